@@ -12,6 +12,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -42,7 +43,7 @@ func (c combination) possible(workers int) bool {
 // symmetry and memory either finds what the twin finds, or is refused.
 func TestCombinations(t *testing.T) {
 	root, n := t.TempDir(), 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := randomModel(t)
 		symmetry := rapid.Bool().Draw(t, "symmetry")
 		want := modeltest.Explore(m, symmetry)

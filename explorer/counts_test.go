@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -33,7 +34,7 @@ func drawCounts(t *rapid.T, m *model.Model[procs], opt *explorer.Options) {
 // changes for it.
 func TestCountsTwin(t *testing.T) {
 	found := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m, opt := randomModel(t), explorer.Options{Symmetry: rapid.Bool().Draw(t, "symmetry")}
 		drawCounts(t, m, &opt)
 		want := modeltest.Explore(m, opt.Symmetry)
@@ -155,7 +156,7 @@ func compareCoverage(t *rapid.T, c *explorer.Coverage, want modeltest.Counts, by
 // what one in memory counts, and so does every part of it that tells.
 func TestCountsOnDisk(t *testing.T) {
 	cuts := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m, opt := randomModel(t), onDisk(t, runstest.NewMemory())
 		drawCounts(t, m, &opt)
 		whole := modeltest.Explore(m, opt.Symmetry)

@@ -17,6 +17,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -25,7 +26,7 @@ import (
 // loss of power; and never before another run takes the directory.
 func TestKeptResults(t *testing.T) {
 	traces := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		opt.Keep, opt.Note = true, "a note"

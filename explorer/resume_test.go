@@ -15,6 +15,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -54,7 +55,7 @@ func undisturbed(t *rapid.T, m *model.Model[procs], opt explorer.Options) *explo
 // TestDiskAgrees: a run that spills and saves has the result of one in
 // memory, and leaves nothing behind.
 func TestDiskAgrees(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		want := undisturbed(t, m, opt)
@@ -77,7 +78,7 @@ func TestDiskAgrees(t *testing.T) {
 // TestInterruptedRunsAgree: a run that is stopped by a limit again and again,
 // and resumed, ends with the result of one that was not.
 func TestInterruptedRunsAgree(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := randomModel(t)
 		opt := onDisk(t, runstest.NewMemory())
 		want := undisturbed(t, m, opt)
@@ -115,7 +116,7 @@ func inPieces(t *rapid.T, m *model.Model[procs], opt explorer.Options, judge fun
 // the power loss after it leaves, the run is resumed to the same result, or
 // says that there is nothing to resume.
 func TestCrashedRunsAgree(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		want := undisturbed(t, m, opt)
@@ -177,7 +178,7 @@ func removeGarbled(t *rapid.T, disk *runstest.Memory, err error) bool {
 // result.
 func TestDamageIsNotBelieved(t *testing.T) {
 	damaged := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		want := undisturbed(t, m, opt)

@@ -18,6 +18,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -146,7 +147,7 @@ func (c *cluster) same(disk *runstest.Memory) {
 // TestShards: a run in tasks comes to what Check does, whoever does what how often.
 func TestShards(t *testing.T) {
 	tasks := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		disk := runstest.NewMemory()
 		c := &cluster{t: t, most: 3, disk: func() runs.Disk { return disk }}
 		c.m, c.opt = drawTasks(t)
@@ -172,7 +173,7 @@ func ofStates(name string) bool { return filepath.Ext(name) == ".run" }
 // TestShardsOnABadDisk: it does, too, where names show late and operations fail.
 func TestShardsOnABadDisk(t *testing.T) {
 	fails := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		disk := runstest.NewMemory()
 		chance := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
 		shared := &runstest.Shared{Disk: disk, Rand: chance, Late: 5, Fails: 40}

@@ -13,6 +13,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -48,7 +49,7 @@ func slowSums(m *model.Model[procs], symmetry bool) (sums []string) {
 // asked.
 func TestSums(t *testing.T) {
 	root, n := t.TempDir(), 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := randomModel(t)
 		symmetry := rapid.Bool().Draw(t, "symmetry")
 		want := slowSums(m, symmetry)
@@ -85,7 +86,7 @@ func TestSums(t *testing.T) {
 
 // TestNoSums: an order without levels has none, and says so.
 func TestNoSums(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		_, err := explorer.Check(context.Background(), randomModel(t), explorer.Options{Search: "depth-first", Sums: true, Workers: 1})
 		if err == nil {
 			t.Fatal("a depth-first search has sums")

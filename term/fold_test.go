@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 func ExampleFold() {
@@ -46,7 +48,7 @@ func folded(line string, n int) string {
 // TestFold: folded text is what the obvious way makes of it, however it is cut into
 // pieces; only words that are longer stand out.
 func TestFold(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(4, 40).Draw(t, "columns")
 		lines := rapid.SliceOf(rapid.StringMatching(`( {0,6}([a-zé世]{1,9}|\x1b\[31ma\x1b\[0m)){0,12}`)).Draw(t, "lines")
 		text, want := "", ""

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 func TestWidth(t *testing.T) {
@@ -58,7 +60,7 @@ func TestWrap(t *testing.T) {
 // However a text is wrapped, no word is lost, and no line is too long that
 // could be broken.
 func TestWrapKeepsEveryWord(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`([a-z日é]{0,9} ){0,20}`).Draw(t, "text")
 		n := rapid.IntRange(1, 30).Draw(t, "columns")
 		lines := slices.Collect(Wrap("", text, n))

@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 func TestVisible(t *testing.T) {
@@ -50,7 +52,7 @@ func TestFilterLetsColoursPass(t *testing.T) {
 // TestFilterInPieces: however a text is cut into writes, the same comes out, it
 // is text, and nothing in it moves a cursor.
 func TestFilterInPieces(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[\x00-\x{ff}日\x{202e}a-c]*`).Draw(t, "text")
 		var out bytes.Buffer
 		w := Filter(&out, false)

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -26,7 +27,7 @@ func eventful(t *rapid.T) *File {
 // TestChapters: every step is in one chapter, in order; every turn is in the heading of
 // the chapter of its step, and no heading is empty; short runs have none.
 func TestChapters(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		f := eventful(t)
 		chapters := f.Chapters()
 		var turns []string

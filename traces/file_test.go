@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/traces/internal/toy"
 )
@@ -38,7 +39,7 @@ func TestFileReadsBackAsWritten(t *testing.T) {
 }
 
 func TestFileOfARandomRunReadsBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		f := randomFile(t)
 		var out bytes.Buffer
 		if err := f.Write(&out); err != nil {

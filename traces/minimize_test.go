@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/traces/internal/toy"
 )
@@ -77,7 +78,7 @@ func TestMinimizeNeverMakesItWorse(t *testing.T) {
 	c := newAim(m, "committed-on-leader")
 	w := &weigher[toy.State]{m: m, lanes: map[string]int{}, records: map[string]int{}}
 	found := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		path := detouredLoss(t, c)
 		if path == nil {
 			return

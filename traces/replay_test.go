@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/traces/internal/toy"
 )
@@ -107,7 +108,7 @@ func TestRecordRefusesWhatIsNoRun(t *testing.T) {
 
 func TestRandomRunsReplay(t *testing.T) {
 	m := toy.Model(toy.Config{Brokers: 3, Records: 3, Kills: 3, AskEpoch: true})
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		path := randomWalk(t, m, 12)
 		f, err := Record(m, path, Meta{MC: "test", Verdict: "holds"})
 		if err != nil {

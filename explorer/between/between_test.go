@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/between"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -94,7 +95,7 @@ func TestRefusals(t *testing.T) {
 			actions = append(actions, fmt.Sprintf("Go%d %d", rule, arg))
 		}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		a, b := mazes(t)
 		got, err := between.Refusals(context.Background(), a, b, between.Options{Most: 10_000})
 		if err != nil || got.Cut {
@@ -178,7 +179,7 @@ func levels(m *model.Model[place]) (all []map[place]bool) {
 // TestPart: the level that is said to differ is the first that does, and the states
 // are of it.
 func TestPart(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		a, b := mazes(t)
 		got, err := between.Part(context.Background(), a, b, between.Options{Most: 1000})
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/region"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -41,7 +42,7 @@ func maze(steps [][2]uint8) *model.Model[place] {
 // TestAround: the states around a random run are those whose distance from the
 // run, by the definition, is small enough; its own come first and in its order.
 func TestAround(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		pair := rapid.Custom(func(t *rapid.T) [2]uint8 {
 			return [2]uint8{rapid.Uint8Range(0, 11).Draw(t, "from"), rapid.Uint8Range(0, 11).Draw(t, "to")}
 		})

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/retrace"
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/evidence"
 )
@@ -98,7 +99,7 @@ func walk(t *rapid.T, m *model.Model[post], slack int) (lines []evidence.Line) {
 // look for a run say the same.
 func TestTwin(t *testing.T) {
 	m := mail()
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		slack := rapid.IntRange(1, 30).Draw(t, "slack")
 		lines := walk(t, m, slack)
 		changed := len(lines) > 0 && rapid.Bool().Draw(t, "changed")

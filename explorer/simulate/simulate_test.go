@@ -17,6 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/simulate"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -102,7 +103,7 @@ func slowly(m *model.Model[place], o simulate.Options, number uint64) (path mode
 
 // TestAsPromised: without a constraint a walk is that of the slow twin.
 func TestAsPromised(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := anyGraph(t)
 		m.Within = nil
 		number := rapid.Uint64Range(0, 1000).Draw(t, "walk")
@@ -146,7 +147,7 @@ func TestAsPromised(t *testing.T) {
 // the model that decides the property, also when it is shortened, and then no
 // single step of it can be spared.
 func TestWalks(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := anyGraph(t)
 		o := simulate.Options{Seed: rapid.Uint64().Draw(t, "seed"), Walks: rapid.Uint64Range(1, 200).Draw(t, "walks"), Depth: 15,
 			Swarm: rapid.Bool().Draw(t, "swarm"), Check: []string{"good", "forth", "far", model.DeadlockName}, Workers: 1}

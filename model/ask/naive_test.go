@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // town is a state with something of every type.
@@ -349,7 +351,7 @@ func drawTown(t *rapid.T) (s town) {
 // compiling, and with the whole history in place of a memory.
 func TestAgainstNaive(t *testing.T) {
 	kinds := map[string]int{}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		w := &writer{t: t, steps: rapid.Bool().Draw(t, "steps")}
 		text := w.truth(3)
 		p, wrong := Compile(townWords(), text)

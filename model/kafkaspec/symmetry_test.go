@@ -5,6 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -68,7 +69,7 @@ func TestCanonical(t *testing.T) {
 	for _, p := range ladder {
 		for n := 2; n <= MaxReplicas; n++ {
 			m := build(t, p.name, n, 3, 4, 4)
-			rapid.Check(t, func(t *rapid.T) {
+			proptest.Check(t, func(t *rapid.T) {
 				symmetric(t, m, rename, permutation(t, n, 0))
 			})
 		}
@@ -78,7 +79,7 @@ func TestCanonical(t *testing.T) {
 func TestCanonicalAsync(t *testing.T) {
 	for n := 2; n <= MaxReplicas; n++ {
 		m := buildAsync(t, n, 3, 4)
-		rapid.Check(t, func(t *rapid.T) {
+		proptest.Check(t, func(t *rapid.T) {
 			symmetric(t, m, renameAsync, permutation(t, n, 1))
 		})
 	}

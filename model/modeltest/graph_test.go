@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/graph/topo"
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -33,7 +34,7 @@ func maze(t *rapid.T) *model.Model[spot] {
 // TestComponents holds the obvious components to those of Tarjan's algorithm,
 // and the graph to the twin of the engine.
 func TestComponents(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := maze(t)
 		g := modeltest.GraphOf(m)
 		edges := 0

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/schedule"
 )
@@ -27,7 +28,7 @@ func TestLine(t *testing.T) {
 // TestLineTakesAnything: no text makes the reader fall over, and reading what
 // a command prints changes nothing.
 func TestLineTakesAnything(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		c := schedule.Line(rapid.String().Draw(t, "text"))
 		if again := schedule.Line(c.String()); again.String() != c.String() {
 			t.Fatalf("%q becomes %q", c, again)

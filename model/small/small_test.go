@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/modeltest"
 	"mc/model/small"
@@ -57,9 +58,9 @@ func asMap[W small.Word](s small.Set[node, W]) map[node]bool {
 
 // TestSet does the same to sets and to maps.
 func TestSet(t *testing.T) {
-	t.Run("8", rapid.MakeCheck(func(t *rapid.T) { sets[uint8](t, 8) }))
-	t.Run("16", rapid.MakeCheck(func(t *rapid.T) { sets[uint16](t, 16) }))
-	t.Run("64", rapid.MakeCheck(func(t *rapid.T) { sets[uint64](t, 64) }))
+	t.Run("8", func(t *testing.T) { proptest.Check(t, func(t *rapid.T) { sets[uint8](t, 8) }) })
+	t.Run("16", func(t *testing.T) { proptest.Check(t, func(t *rapid.T) { sets[uint16](t, 16) }) })
+	t.Run("64", func(t *testing.T) { proptest.Check(t, func(t *rapid.T) { sets[uint64](t, 64) }) })
 }
 
 func sets[W small.Word](t *rapid.T, room uint8) {
@@ -154,7 +155,7 @@ func TestSubsets(t *testing.T) {
 // TestQueue does the same to a queue and to a slice; after each deed, one that
 // was filled afresh is equal.
 func TestQueue(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		var q small.Queue[node, [4]node]
 		var items []node
 		deeds := map[string]func(*rapid.T){
@@ -290,7 +291,7 @@ func TestLeast(t *testing.T) {
 		return out
 	}
 	least := small.Least(perms, rename)
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		draw := func(name string) (s [3]node) {
 			for i := range s {
 				s[i] = node(rapid.Uint8Range(0, 2).Draw(t, name))

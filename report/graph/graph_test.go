@@ -18,6 +18,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -113,7 +114,7 @@ func TestAnyText(t *testing.T) {
 	for _, text := range hostile {
 		check(t, text)
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		if rapid.Bool().Draw(t, "text") {
 			check(t, rapid.String().Draw(t, "text"))
 		} else {
@@ -203,7 +204,7 @@ func split(t fataler, dot string) (parts []string) {
 // TestLayout draws random graphs: no two states cover one another, every state
 // lies in the picture, and a level lies to the right of those before it.
 func TestLayout(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		g := &Graph{Heading: "random"}
 		for i := range rapid.IntRange(1, 40).Draw(t, "states") {
 			n := Node{Label: []string{"state " + strconv.Itoa(i)}}

@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/run/assess"
 	"mc/run/registry"
@@ -202,7 +203,7 @@ func TestUpgrade(t *testing.T) {
 // TestFoundTwin: a harm is found within what is to be survived if some probe within
 // reaches a burst, by counting, and beyond it if only one with one jam more does.
 func TestFoundTwin(t *testing.T) {
-	rapid.Check(t, func(r *rapid.T) {
+	proptest.Check(t, func(r *rapid.T) {
 		n := func(name string) int { return rapid.IntRange(0, 3).Draw(r, name) }
 		var probes []string
 		var list [][3]int

@@ -7,13 +7,15 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/magiconair/properties"
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestPropertiesTwin: files of properties are read as a library for them does. A name
 // that goes on in the next line is not among them: the library keeps the line's end in
 // it, and Java does not. It is not linked into the program, for it brings net/http.
 func TestPropertiesTwin(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		line := rapid.StringMatching(`[ \t]*([#!][a-z=]*|([a-c.]{1,3}|\\u00e9|a\\ b)([ \t]*|[ \t]*[=: ][ \t]*([x-z]{0,3}|\\n|q\\t)(\\\n)?)|)`)
 		text := strings.Join(rapid.SliceOfN(line, 0, 6).Draw(t, "lines"), "\n")
 		same(t, text)

@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model/examples/diehard"
 	"mc/model/examples/messages"
 	"mc/model/examples/missionaries"
@@ -48,7 +49,7 @@ func at(t interface{ Fatalf(string, ...any) }, e *explore.Engine, place explore.
 // what can be done is what the model says.
 func TestCourse(t *testing.T) {
 	s := puzzles()
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		e := explore.New(s, "test")
 		m := rapid.SampledFrom(s.Models).Draw(t, "model")
 		place := explore.Place{Model: m.Name()}

@@ -8,13 +8,14 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/term"
 )
 
 // TestPageKeepsEveryWord: however narrow the lines are, all words of a row are there in
 // their order, and a line is too wide only where the cells before the last one are.
 func TestPageKeepsEveryWord(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		word := rapid.StringMatching(`[a-z]{1,9}`)
 		cells := rapid.SliceOfN(rapid.Map(rapid.SliceOfN(word, 1, 12), func(all []string) string { return strings.Join(all, " ") }), 1, 4)
 		rows := rapid.SliceOfN(cells, 1, 5).Draw(t, "rows")

@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/report"
 )
 
@@ -214,7 +215,7 @@ func same(t *rapid.T, what string, got, want shown, text string) {
 // cells, newest columns and the worst impacts come first, and the rows that are
 // changed are exactly those that differ.
 func TestRenderersSayTheCells(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		table := tables(t)
 		differ, all := differingRows(table), len(table.Rows)
 		want, wantClaims := meant(table), claims(table)
@@ -312,7 +313,7 @@ func rendered(t *rapid.T, write func(*bytes.Buffer) error) string {
 // TestListingIsForNarrowTerminals: the cells stand in columns as long as no line of
 // them is wider than the terminal.
 func TestListingIsForNarrowTerminals(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		table, width := tables(t), rapid.IntRange(1, 120).Draw(t, "width")
 		if len(table.Rows) == 0 {
 			return

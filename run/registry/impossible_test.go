@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/script"
@@ -101,7 +102,7 @@ var spending = map[string]string{
 func TestImpossibleInKafka(t *testing.T) {
 	entry := registry.OfLanguage(*kafka.Template, script.Language())
 	bounds := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		set := map[string]string{"generation": rapid.SampledFrom(kafka.Variants.Names()).Draw(t, "generation")}
 		for name, value := range spending {
 			set[name] = value

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/run/registry"
 )
@@ -44,7 +45,7 @@ var lamps = model.Template[lamp]{
 // TestSession drives a session at random, beside the presses that it stands
 // for.
 func TestSession(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		s, err := registry.Of(lamps).Begin(nil, nil)
 		if err != nil || s.Starts != 2 {
 			t.Fatal(s, err)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestWords holds what a text is taken apart into.
@@ -101,7 +103,7 @@ func TestRankingIsThatOfATwin(t *testing.T) {
 			t.Error("no question had several hits")
 		}
 	}()
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		texts := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) Text {
 			return Text{rapid.SliceOfN(randomText(5), 0, 2).Draw(t, "forms"), randomText(4).Draw(t, "title"), randomText(9).Draw(t, "body")}
 		}), 0, 6).Draw(t, "texts")

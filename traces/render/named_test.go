@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/kafkaspec"
 	"mc/traces"
@@ -20,7 +21,7 @@ import (
 // back as the very same trace; its sets are those that the view shows.
 func TestNamesInITFReadBack(t *testing.T) {
 	m, set := ladder(t, "kip-320", constants("3", "2", "2", "2"))
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		path := &model.Path[kafkaspec.State]{}
 		m.Init(func(s kafkaspec.State) { path.Start = s })
 		for range rapid.IntRange(0, 20).Draw(t, "steps") {

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -15,7 +16,7 @@ import (
 
 // TestWholeLeavesNothingOut: lines fit, and put together again are the text.
 func TestWholeLeavesNothingOut(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOf(rapid.StringMatching(`[a-zé本{}:@]{1,30}`)).Draw(t, "words"), " ")
 		n := rapid.IntRange(4, 20).Draw(t, "columns")
 		lines := whole(text, n)

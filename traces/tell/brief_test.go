@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/toy"
@@ -41,7 +42,7 @@ var (
 // order.
 func TestBriefTakesAny(t *testing.T) {
 	m := toy.Model(toy.Loss)
-	rapid.Check(t, func(rt *rapid.T) {
+	proptest.Check(t, func(rt *rapid.T) {
 		n := rapid.IntRange(0, 40).Draw(rt, "steps")
 		path := toy.Walk(m, n, func(next []model.Transition[toy.State], i int) int {
 			return rapid.IntRange(0, len(next)-1).Draw(rt, "step")

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/traces"
 )
@@ -14,7 +15,7 @@ import (
 // TestQuiet: what is folded has no news, in no chapter but its own, and everything else
 // is told; the whole text has every title.
 func TestQuiet(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		f := &traces.File{Model: "toy", Verdict: model.Violated, Steps: make([]traces.Event, rapid.IntRange(1, 40).Draw(t, "steps"))}
 		for i := range f.Steps {
 			f.Steps[i].Title = fmt.Sprintf("step-%d-ends", i+1)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 func TestFolded(t *testing.T) {
@@ -35,7 +37,7 @@ func TestFolded(t *testing.T) {
 // TestAlike: what is folded says each text that it was made of, in order, and no
 // other.
 func TestAlike(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		word := rapid.SampledFrom([]string{"Fetch", "Learn", "b1", "b2", "weak fairness of"})
 		texts := rapid.SliceOf(rapid.Map(rapid.SliceOfN(word, 1, 4), func(w []string) string { return strings.Join(w, " ") })).
 			Draw(t, "texts")

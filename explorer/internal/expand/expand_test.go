@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -80,7 +81,7 @@ func (c *collector) Decided(i int, at Where) { c.decided[i] = at }
 // TestExpanderAgreesWithTheModel: in bulk or one by one, what a sink gets is
 // what the model's rules lead to, canonical and within the constraint.
 func TestExpanderAgreesWithTheModel(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		m := leaps(t)
 		symmetry, steps, each := rapid.Bool().Draw(t, "symmetry"), rapid.Bool().Draw(t, "steps"), rapid.Bool().Draw(t, "each")
 		from := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) pair {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // item is a state in the twin: a slice that is searched.
@@ -35,7 +37,7 @@ func TestFrontiersAgreeWithASlice(t *testing.T) {
 		"promising": {NewPromising, best},
 	} {
 		t.Run(name, func(t *testing.T) {
-			rapid.Check(t, func(t *rapid.T) {
+			proptest.Check(t, func(t *rapid.T) {
 				f := c.open()
 				defer f.Free()
 				var twin []item

@@ -8,12 +8,14 @@ import (
 	"unsafe"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestRoundTrip holds both ways of packing against each other and against the
 // bits themselves, for random masks and states.
 func TestRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 100).Draw(t, "bytes")
 		widest := rapid.SliceOfN(rapid.SampledFrom([]byte{0, 0, 1, 3, 7, 0x1f, 0xff, 0xa5}), n, n).Draw(t, "widest")
 		if rapid.Bool().Draw(t, "full") {
@@ -60,7 +62,7 @@ func TestRoundTrip(t *testing.T) {
 // TestMany: states packed together come out as each by itself, and a stray
 // bit in any of them is seen.
 func TestMany(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		size := rapid.IntRange(1, 40).Draw(t, "bytes")
 		widest := rapid.SliceOfN(rapid.SampledFrom([]byte{0, 1, 3, 0x1f, 0xff, 0xa5}), size, size).Draw(t, "widest")
 		p := newPacker(widest, rapid.SampledFrom([]int{64, 20}).Draw(t, "limit"))
@@ -96,7 +98,7 @@ func TestMany(t *testing.T) {
 
 // TestStray: a bit outside the mask is reported wherever it is.
 func TestStray(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 12).Draw(t, "words") * 8
 		widest := rapid.SliceOfN(rapid.SampledFrom([]byte{0, 1, 7, 0x7f}), n, n).Draw(t, "widest")
 		state := make([]byte, n+8)

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 )
 
 type state = [2]uint64
@@ -86,7 +87,7 @@ func drawShared(t *rapid.T, f *Folder, levels [][]state) *Part {
 // TestWindow: of a part that levels share each level can be read by itself, in
 // any order, whatever room there is.
 func TestWindow(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		levels := drawLevels(t)
 		f := &Folder{Disk: runstest.NewMemory(), Dir: "d", Words: 2}
 		p := drawShared(t, f, levels)
@@ -116,7 +117,7 @@ func TestWindow(t *testing.T) {
 // TestFind: which records are in a part is found as by looking at each of its
 // states.
 func TestFind(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		levels := drawLevels(t)
 		f := &Folder{Disk: runstest.NewMemory(), Dir: "d", Words: 2}
 		list := fold(t, f, levels)
@@ -191,7 +192,7 @@ func TestDamaged(t *testing.T) {
 
 // TestVisit: a part gives the states between two keys, whatever these are, and no others.
 func TestVisit(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		f := &Folder{Disk: runstest.NewMemory(), Dir: "run", Words: 2, Plain: rapid.Bool().Draw(t, "plain")}
 		levels := drawLevels(t)
 		parts := fold(t, f, levels)

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestSort: records of every width come out in order, whatever bits differ.
 func TestSort(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		r := NewRecords(rapid.IntRange(1, 6).Draw(t, "words"))
 		defer r.Free()
 		random := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))

@@ -6,13 +6,15 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestCodec: what is packed is unpacked, whichever way words lie in memory.
 func TestCodec(t *testing.T) {
 	was := native
 	defer func() { native = was }()
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		h := Header{Words: rapid.IntRange(1, 4).Draw(t, "words"), Rules: rapid.Bool().Draw(t, "rules")}
 		n := rapid.IntRange(1, 50).Draw(t, "records")
 		states := rapid.SliceOfN(rapid.Uint64Range(0, rapid.SampledFrom([]uint64{3, 1 << 40, 1<<64 - 1}).Draw(t, "most")), n*h.Words, n*h.Words).Draw(t, "states")

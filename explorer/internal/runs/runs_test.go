@@ -15,6 +15,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 )
 
 const path = "run/level-3"
@@ -117,7 +118,7 @@ func refused(err error) bool {
 }
 
 func TestRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		d := runstest.NewMemory()
 		h := runs.Header{
 			Words: rapid.IntRange(1, 5).Draw(t, "words"),

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestSeek: the lines are read the same with and without vector instructions.
@@ -14,7 +16,7 @@ func TestSeek(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer f.Free()
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		clear(f.table[:6*lineSlots])
 		s := &stage{n: rapid.IntRange(1, BatchSize).Draw(t, "states")}
 		for i := range s.n {

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestFind: what was inserted is found under its number, in a copy, too, and what
 // was not is nobody's.
 func TestFind(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		e, err := NewExact(2, 0)
 		if err != nil {
 			t.Fatal(err)

@@ -5,13 +5,15 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestNumberedAgreesWithAMap: numbers come without gaps, and with them state,
 // parent and depth.
 func TestNumberedAgreesWithAMap(t *testing.T) {
 	type seen struct{ number, parent, depth uint64 }
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		words := rapid.IntRange(1, 3).Draw(t, "words")
 		n, err := NewNumbered(words, 0)
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/proptest"
 )
 
 // pretended is a segment of so many states in so many files.
@@ -22,7 +23,7 @@ func pretended(from, levels int, states ...uint64) *segment {
 // TestRipe: what is merged may be, and comes by it to another number of digits;
 // nothing is left that may be merged and has fewer states, but for younger ones.
 func TestRipe(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		var list []*segment
 		for range rapid.IntRange(0, 40).Draw(t, "segments") {
 			levels := rapid.SampledFrom([]int{1, 1, 1, 7, 8, 9, 60, 64, 500}).Draw(t, "levels")

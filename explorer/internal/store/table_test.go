@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // TestPlaces: a slot's line, detour and tag tell its place, whatever the
 // number of lines.
 func TestPlaces(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		lines := rapid.Uint64Range(manyLines, 1<<31).Draw(t, "lines")
 		h := rapid.Uint64().Draw(t, "hash")
 		home, detour := lineOf(h, lines), rapid.Uint64Range(0, far).Draw(t, "detour")
@@ -107,7 +109,7 @@ func checkTable(t *testing.T, e *Exact, n uint64) {
 
 // TestLook: the lines are read the same with and without vector instructions.
 func TestLook(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		e, err := NewExact(1, 0)
 		if err != nil {
 			t.Fatal(err)

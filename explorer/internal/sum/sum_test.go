@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 // mixed has fields of all widths, with padding between them.
@@ -62,7 +64,7 @@ func written(m mixed) (text []byte) {
 
 // TestTwin: the sum is that of the states written out, in whatever order they come.
 func TestTwin(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		states := rapid.SliceOf(rapid.Custom(func(t *rapid.T) (m mixed) {
 			m.A, m.B, m.F = rapid.Uint8().Draw(t, "A"), rapid.Int().Draw(t, "B"), rapid.Int32().Draw(t, "F")
 			m.C[1].D, m.C[0].E, m.G[2] = rapid.Bool().Draw(t, "D"), rapid.Uint16().Draw(t, "E"), rapid.Uint8().Draw(t, "G")

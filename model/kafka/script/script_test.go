@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model/kafka"
 	"mc/model/schedule"
 )
@@ -216,7 +217,7 @@ func TestAnyCourse(t *testing.T) {
 	lines := []string{"produce", "produce acks=1", "produce acks=0", "fetch b2", "respond b2", "replicate b2", "learn b1", "learn b2", "settle",
 		"shrink b2", "alter-partition", "answer", "fence b1", "fence b2", "unfence b1", "unfence b2", "elect b1", "elect b2", "kill b1", "kill b2",
 		"restart b1", "restart b2", "freeze b2", "thaw b2", "hold b2", "release b2", "advance 1s", "advance 20s", "read", "min-isr 2"}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		chosen := rapid.SliceOfN(rapid.SampledFrom(lines), 1, 15).Draw(t, "lines")
 		sc := steps(chosen...)
 		if slices.Contains(chosen, "advance 1s") || slices.Contains(chosen, "advance 20s") {

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/schedule"
@@ -112,7 +113,7 @@ var startSets = []map[string]string{
 
 // TestStartReadsBack: what runs come to, written down as a start, is read as what it was.
 func TestStartReadsBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		set := map[string]string{"replicas": "3", "min_insync_replicas": "1", "records": "4", "max_leader_epoch": "5"}
 		for k, v := range rapid.SampledFrom(startSets).Draw(t, "set") {
 			set[k] = v

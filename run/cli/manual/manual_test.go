@@ -9,6 +9,7 @@ import (
 	"github.com/alecthomas/kong"
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/run/cli/manual"
 )
 
@@ -97,7 +98,7 @@ func TestComplete(t *testing.T) {
 // TestCompleteAny: whatever was typed, each word goes on from what was begun.
 func TestCompleteAny(t *testing.T) {
 	word := rapid.SampledFrom([]string{"bake", "shop", "buy", "list", "--", "-", "--rack", "--rack=", "-t", "-f", "pie", "p", "", "=", "--heat=1"})
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		words := rapid.SliceOfN(word, 1, 6).Draw(t, "words")
 		for _, c := range manual.Complete(app(t), words, names) {
 			if !strings.HasPrefix(c.Word, words[len(words)-1]) {

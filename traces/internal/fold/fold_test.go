@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 )
 
@@ -50,7 +51,7 @@ func TestFoldOffsets(t *testing.T) {
 // However logs are folded, every offset is drawn once, and a fold holds
 // nothing that could be told apart.
 func TestFoldsCoverEveryOffsetOnce(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		logs := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) Pair {
 			epochs := rapid.SliceOfN(rapid.IntRange(0, 2), 0, 16)
 			return Pair{Was: logOfEpochs(0, epochs.Draw(t, "was")...), Is: logOfEpochs(rapid.IntRange(0, 16).Draw(t, "hw"), epochs.Draw(t, "is")...)}

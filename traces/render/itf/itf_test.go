@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/proptest"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/toy"
@@ -43,7 +44,7 @@ func TestITFReadsBackAndReplays(t *testing.T) {
 }
 
 func TestITFOfARandomRunReadsBack(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		c := toy.Config{Brokers: rapid.IntRange(1, 3).Draw(t, "brokers"), Records: rapid.IntRange(0, 4).Draw(t, "records"), Kills: rapid.IntRange(0, 3).Draw(t, "kills")}
 		m := toy.Model(c)
 		path := toy.Walk(m, rapid.IntRange(0, 12).Draw(t, "steps"), func(next []model.Transition[toy.State], _ int) int {
@@ -122,7 +123,7 @@ func TestITFIsReadStrictly(t *testing.T) {
 // A run that goes on for ever has the format's own loop, and reads back.
 func TestITFOfALassoReadsBack(t *testing.T) {
 	m := toy.Commit(true)
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, func(t *rapid.T) {
 		lasso := toy.Lasso(m, rapid.IntRange(0, 9).Draw(t, "steps"), func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") })
 		f, err := traces.RecordLasso(m, lasso, traces.Meta{MC: "test", Verdict: "violated"})
 		if err != nil {
@@ -154,7 +155,7 @@ func TestITFOfALassoReadsBack(t *testing.T) {
 func TestITFOfVariablesThatComeAndGo(t *testing.T) {
 	_, loss := lossFile(t)
 	parts := []string{`"a":%d`, `"b":{"c":[%d,true],"d":"x"}`, `"e":[{"f":%d}]`, `"g":%d`}
-	rapid.Check(t, func(rt *rapid.T) {
+	proptest.Check(t, func(rt *rapid.T) {
 		f := *loss
 		f.Steps = append([]traces.Event{}, loss.Steps...)
 		state := func() []byte {
