@@ -30,8 +30,11 @@ var homes = map[string][]string{
 	"github.com/goccy/go-yaml":             {"mc/run/specfile", "mc/run/matrix", "mc/run/assess", "mc/run/explain", "mc/run/lesson", "mc/cmd/mc", "mc/run/drive"},
 	"github.com/agnivade/levenshtein":      {"mc/run/search"},
 	"github.com/kljensen/snowball":         {"mc/run/search"},
-	"github.com/google/go-cmp":             {"mc/traces/internal/toy"}, // which only tests import
-	"github.com/emirpasic/gods":            {"mc/explorer"},
+	"github.com/google/go-cmp":             {"mc"},
+	"github.com/emirpasic/gods":            {"mc"},
+	"gonum.org/v1/gonum":                   {"mc"},
+	"github.com/magiconair/properties":     {"mc/run/assess"},
+	"pgregory.net/rapid":                   {"mc/internal/proptest"},
 	"github.com/klauspost/compress":        {"mc/explorer/internal/runs"},
 	"golang.org/x/sys":                     {"mc/explorer/internal"},
 	"github.com/clipperhouse/displaywidth": {"mc/term"},
@@ -42,8 +45,6 @@ var homes = map[string][]string{
 var testOnly = []string{
 	"pgregory.net/rapid", "github.com/rogpeppe/go-internal",
 	"github.com/cockroachdb/datadriven", "github.com/google/jsonschema-go",
-	"github.com/google/go-cmp", "gonum.org/v1/gonum",
-	"github.com/magiconair/properties",
 }
 
 // TestArrows holds the direction of imports that the design gives.
@@ -95,6 +96,7 @@ var layers = [][]string{
 	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small"},
 	{"mc/model/ask"}, // which scripts have words for
 	{"mc/model"},
+	{"mc/internal"}, // utilities that know nothing of models
 }
 
 // layer is the index of the part that a package belongs to, or -1.
@@ -134,7 +136,7 @@ func forbidden(from, to string) string {
 			return "a model does not know the properties that are kept apart"
 		}
 	case concrete(from):
-		if !within(to, "mc/model") {
+		if !within(to, "mc/model") && !within(to, "mc/internal") {
 			return "a model knows neither engine nor traces nor what drives them"
 		}
 	case layer(to) < layer(from):

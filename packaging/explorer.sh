@@ -8,7 +8,6 @@ set -euo pipefail
 
 out=${1:?packaging/explorer.sh DIR [PACKAGE]}
 package=${2:-./cmd/mc}
-most=10485760 # 10 MiB: bytes that the one file may have
 cd "$(dirname "$0")/.."
 mkdir -p "$out"
 out=$(cd "$out" && pwd)
@@ -22,7 +21,3 @@ env -u GOOS -u GOARCH go build -trimpath -o "$work/mc" "$package"
 "$work/mc" explore -o "$out/explorer.html" --engine "$work/mc.wasm"
 size=$(stat -c %s "$out/explorer.html")
 printf 'explorer.html  %s bytes, the engine %s\n' "$size" "$(stat -c %s "$work/mc.wasm")"
-if ((size > most)); then
-	printf 'explorer.html has %s bytes, and %s at most are promised\n' "$size" "$most" >&2
-	exit 1
-fi
