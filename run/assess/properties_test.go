@@ -11,9 +11,8 @@ import (
 	"mc/internal/proptest"
 )
 
-// TestPropertiesTwin: files of properties are read as a library for them does. A name
-// that goes on in the next line is not among them: the library keeps the line's end in
-// it, and Java does not. It is not linked into the program, for it brings net/http.
+// TestPropertiesTwin checks that parsing line by line agrees with parsing the whole
+// file. It omits continued names, where the library differs from Java.
 func TestPropertiesTwin(t *testing.T) {
 	proptest.Check(t, func(t *rapid.T) {
 		line := rapid.StringMatching(`[ \t]*([#!][a-z=]*|([a-c.]{1,3}|\\u00e9|a\\ b)([ \t]*|[ \t]*[=: ][ \t]*([x-z]{0,3}|\\n|q\\t)(\\\n)?)|)`)
@@ -60,6 +59,17 @@ func TestProperties(t *testing.T) {
 	for text, want := range map[string]string{"a=1\n=2": "f:2: there is no name", `a=\u12`: "four hexadecimal digits"} {
 		if _, err := Properties("f", text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, err, want)
+		}
+	}
+}
+
+func TestPropertiesVariations(t *testing.T) {
+	for _, text := range []string{
+		"\ufeffacks=${x}", "acks : ${x}\r", "ac\\\r\n  ks ${x}", "acks=${x}\\", "\\u0061cks\t${x}\n#\\\n",
+	} {
+		got, err := Properties("f", text)
+		if diff := cmp.Diff([]Given{{"acks", "${x}", "f:1"}}, got); diff != "" || err != nil {
+			t.Errorf("%q: %v, -want +got:\n%s", text, err, diff)
 		}
 	}
 }
