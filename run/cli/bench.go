@@ -14,6 +14,7 @@ import (
 
 	"mc/explorer"
 	"mc/run/bench"
+	"mc/run/cli/progress"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/verdict"
@@ -52,10 +53,11 @@ func (c *benchCommand) Run(w *world) error {
 	case c.Profile != "":
 		return c.profile(ctx, w)
 	}
+	line := &progress.Line{Out: w.err, Terminal: w.errTTY}
 	plan := bench.Plan{Cases: cases, Runs: c.Runs, Command: c.process(w), Version: version(), Fixed: len(c.Specs) == 0,
 		Say: func(round int, name string) {
 			if !c.Quiet {
-				fmt.Fprintf(w.err, "mc: round %d of %d: %s\n", round, c.Runs, name)
+				line.Step(fmt.Sprintf("mc: round %d of %d: %s", round, c.Runs, name))
 			}
 		}}
 	report, err := plan.Run(ctx)

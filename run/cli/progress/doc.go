@@ -1,3 +1,3 @@
-// Package progress shows how far a run has come: about once a second one line
-// on standard error, over itself on a terminal, line by line in a log.
+// Package progress reports the progress of a run on standard error. On a terminal,
+// it updates one line every second. In a log, it adds a line at most every 30 seconds.
 package progress

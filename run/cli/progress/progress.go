@@ -11,8 +11,12 @@ import (
 	"mc/term"
 )
 
-// interval is the time between two lines.
-const interval = time.Second
+// Minimum times between two progress lines. The terminal's interval is just
+// under a second so that no report of a once-a-second ticker is dropped.
+const (
+	terminalInterval = 900 * time.Millisecond
+	logInterval      = 30 * time.Second
+)
 
 // Line writes the progress of one run after the other to a stream.
 type Line struct {
@@ -26,7 +30,7 @@ type Line struct {
 	width int // of what stands on the terminal
 }
 
-// Show writes p unless the last line is less than a second old.
+// Show writes p if a progress line is due.
 func (l *Line) Show(p explorer.Progress) { l.show(l.Name, p) }
 
 // Of shows the progress of one of several runs that share the line.
@@ -34,14 +38,7 @@ func (l *Line) Of(name string) func(explorer.Progress) {
 	return func(p explorer.Progress) { l.show(name, p) }
 }
 
-func (l *Line) show(name string, p explorer.Progress) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if now := time.Now(); now.Sub(l.last) >= interval*9/10 {
-		l.last = now
-		l.write(Text(name, p))
-	}
-}
+func (l *Line) show(name string, p explorer.Progress) { l.Say(Text(name, p)) }
 
 // Apart prints something else, on whatever stream, while there is no line.
 func (l *Line) Apart(print func() error) error {

@@ -3,6 +3,7 @@ package progress
 import (
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"mc/explorer"
@@ -40,15 +41,36 @@ func TestNarrow(t *testing.T) {
 	}
 }
 
-// TestLog adds a line to a log, and no second one within the second.
-func TestLog(t *testing.T) {
+// TestIntervals reports progress every second for 100 seconds of simulated time.
+func TestIntervals(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log, terminal strings.Builder
+		toLog, toTerminal := &Line{Out: &log}, &Line{Out: &terminal, Terminal: true}
+		for second := range 100 {
+			toLog.Show(glance)
+			toLog.Say("text")
+			toLog.Step("step")
+			toLog.Clear()
+			if got := log.String(); strings.Count(got, "\n") != second/30 || strings.Contains(got, "\r") {
+				t.Fatalf("after %d seconds the log has %q, want %d lines", second, got, second/30)
+			}
+			toTerminal.Show(glance)
+			toTerminal.Say("text")
+			time.Sleep(time.Second)
+		}
+		if got := strings.Count(terminal.String(), "\r"); got != 100 {
+			t.Errorf("the terminal was updated %d times, want 100", got)
+		}
+	})
+}
+
+func TestTerminalShowsEveryStep(t *testing.T) {
 	var out strings.Builder
-	l := &Line{Out: &out, Name: "x"}
-	l.Show(glance)
-	l.Show(glance)
-	l.Clear()
-	if got := out.String(); strings.Count(got, "\n") != 1 || strings.Contains(got, "\r") {
-		t.Errorf("got %q, want one line", got)
+	l := &Line{Out: &out, Terminal: true}
+	l.Step("one")
+	l.Step("two")
+	if got := out.String(); got != "one\ntwo\n" {
+		t.Errorf("got %q", got)
 	}
 }
 
