@@ -19,7 +19,7 @@ type Answer struct {
 	Upgrade *Upgrade  `json:"other_value,omitempty"` // what differs with the other value of a setting that nobody gave
 	OnFile  []string  `json:"on_file"`               // losses on record for this variant that no harm is about: specs
 	Seconds float64   `json:"seconds"`
-	Expired bool      `json:"expired"` // time ended it
+	Expired bool      `json:"expired"` // the time limit or the total state limit stopped a search
 }
 
 // Finding is a harm after it was looked for.

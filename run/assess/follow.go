@@ -119,7 +119,7 @@ func (s *search) any(f *Finding, base map[string]string) (found bool, runs []Ran
 			}
 		}
 	}
-	runs = slices.DeleteFunc(again.Runs, func(r Ran) bool { return r.Why != "" && r.Why != timeOver })
+	runs = slices.DeleteFunc(again.Runs, func(r Ran) bool { return r.Why != "" && r.Why != timeOver && r.Why != statesSpent })
 	return false, runs, nil
 }
 

@@ -20,7 +20,7 @@ type Options struct {
 	Survive Survive
 	Workers int
 	Memory  uint64
-	Timeout time.Duration // for the whole answer
+	Timeout time.Duration // for the whole answer; if zero, a total number of states bounds it
 	States  uint64        // most distinct states of one search
 	Brief   bool          // neither later variants nor remedies
 
@@ -28,16 +28,11 @@ type Options struct {
 	Command  func(set map[string]string, model, property, goal string) string // shows a run; may be nil
 }
 
-// Usual limits, where nobody gives others: an answer is to come within a minute
-// on two processors.
+// Limits of one search: the default, and that of the first pass.
 const (
-	usualTime   = 55 * time.Second
 	usualStates = 10_000_000
 	glance      = 400_000
 )
-
-// timeOver is why a search was not run that had no time left.
-const timeOver = "the time was over"
 
 // search is an answer on its way.
 type search struct {
@@ -45,7 +40,7 @@ type search struct {
 	Options
 	ctx    context.Context
 	setup  *Setup
-	ends   time.Time
+	work   workLimit
 	quests []quest
 	most   uint64 // distinct states of a search at this time
 	answer *Answer
@@ -56,7 +51,7 @@ type search struct {
 //
 // A glance comes first: what can be found is mostly found among few states. Then
 // what was cut goes on, then what was found is taken to later variants and to its
-// remedies, each until its share of the time is over.
+// remedies, each until its share of the work limit is spent.
 func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error) {
 	s := k.begin(ctx, setup, o)
 	began := time.Now()
@@ -66,19 +61,18 @@ func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error)
 	if err := s.onFile(); err != nil {
 		return nil, err
 	}
-	whole := s.ends
 	for _, pass := range []struct {
 		states uint64
-		until  time.Time
-	}{{min(glance, s.States), whole}, {s.States, began.Add(s.Timeout * 6 / 10)}} {
-		s.most, s.ends = pass.states, pass.until
+		share  float64
+	}{{min(glance, s.States), 1}, {s.States, 0.6}} {
+		s.most, s.work.share = pass.states, pass.share
 		for i := range s.quests {
 			if err := s.look(&s.quests[i]); err != nil {
 				return nil, err
 			}
 		}
 	}
-	s.ends = whole
+	s.work.share = 1
 	s.settle()
 	if err := s.otherwise(); err != nil {
 		return nil, err
@@ -127,11 +121,11 @@ func (s *search) open() error {
 }
 
 func (k *Know) begin(ctx context.Context, setup *Setup, o Options) *search {
-	o.Timeout, o.States = cmp.Or(o.Timeout, usualTime), cmp.Or(o.States, usualStates)
+	o.States = cmp.Or(o.States, usualStates)
 	if o.Survive == nil {
 		o.Survive, _ = k.Survives("") // the usual ones are no mistake
 	}
-	return &search{Know: k, Options: o, ctx: ctx, setup: setup, ends: time.Now().Add(o.Timeout), most: o.States, answer: &Answer{Schema: Schema, Setup: setup, Survive: Budgets(o.Survive),
+	return &search{Know: k, Options: o, ctx: ctx, setup: setup, work: newWorkLimit(o), most: o.States, answer: &Answer{Schema: Schema, Setup: setup, Survive: Budgets(o.Survive),
 		Found: []Finding{}, Beyond: []Finding{}, Absent: []Finding{}, Skipped: []Note{}, OnFile: []string{}}}
 }
 
@@ -321,13 +315,13 @@ func (s *search) plain(set map[string]string) map[string]string {
 	return out
 }
 
-// check runs one search, within what is left of the time; without an outcome Ran
+// check runs one search, within what is left of the work limit; without an outcome Ran
 // says why.
 func (s *search) check(entry registry.Entry, set map[string]string, property string) (out *report.Outcome, ran Ran, err error) {
-	left := time.Until(s.ends)
-	if left <= 0 {
+	states, timeout, spent := s.work.next(s.most)
+	if spent != "" {
 		s.answer.Expired = true
-		return nil, Ran{Why: timeOver}, nil
+		return nil, Ran{Why: spent}, nil
 	}
 	if err := s.ctx.Err(); err != nil {
 		return nil, ran, err
@@ -343,14 +337,19 @@ func (s *search) check(entry registry.Entry, set map[string]string, property str
 		s.Progress(property)
 	}
 	job := registry.Job{Set: set, Options: explorer.Options{Check: []string{property}, Workers: s.Workers, Memory: s.Memory,
-		MaxStates: s.most, Timeout: left}}
+		MaxStates: states, Timeout: timeout}}
 	if out, err = entry.Check(s.ctx, job); err != nil {
 		if s.Command != nil {
 			err = fmt.Errorf("%s: %w", s.Command(set, s.Model, property, ""), err)
 		}
 		return nil, ran, err
 	}
-	s.answer.Expired = s.answer.Expired || out.Cut.By(explorer.Timeout)
+	if out.Cut.By(explorer.MaxStates) {
+		s.work.used += states // The reported count omits the unfinished level.
+	} else {
+		s.work.used += out.States.Distinct
+	}
+	s.answer.Expired = s.answer.Expired || out.Cut.By(explorer.Timeout) || states < s.most && out.Cut.By(explorer.MaxStates)
 	ran.States, ran.Depth, ran.Whole = out.States.Distinct, out.States.Depth, out.Exhaustive
 	return out, ran, s.ctx.Err()
 }

@@ -216,7 +216,7 @@ func (t *writer) rest(a *Answer) {
 		t.line("On record for this release besides: %s.", strings.Join(a.OnFile, ", "))
 	}
 	if a.Expired {
-		t.line("The time was over before all was done; give it more.")
+		t.line("The assessment is incomplete: it stopped at a limit. Set a longer timeout to search further.")
 	}
 	t.line("%.0f seconds", a.Seconds)
 }

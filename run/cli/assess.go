@@ -31,7 +31,7 @@ type assessCommand struct {
 	Quiet   bool     `short:"q" help:"No progress on standard error."`
 
 	Workers   int           `placeholder:"N" help:"Goroutines that expand states; the default is one a processor."`
-	Timeout   time.Duration `placeholder:"D" help:"Stop after this time, as in 5m, and say what was not looked at; about a minute if nothing is said."`
+	Timeout   time.Duration `placeholder:"D" help:"Stop after this time, as in 5m. Without a timeout, all searches together stop after 60,000,000 states, or six times --max-states if that is more."`
 	MaxStates uint64        `placeholder:"N" help:"Most distinct states of one search; 10,000,000 if nothing is said."`
 	Memory    report.Size   `placeholder:"SIZE" help:"Stop a search when it needs more than this, as in 4GiB."`
 }

@@ -46,6 +46,9 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 	override(&o.Workers, c.Workers)
 	override(&o.Memory, uint64(c.Memory))
 	override(&o.Timeout, time.Duration(c.Timeout))
+	if c.Timeout > 0 && w.guarded(p.spec) {
+		o.MaxStates = 0
+	}
 	dir := o.Dir
 	override(&dir, c.Dir)
 	asked := *o

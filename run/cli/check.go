@@ -29,7 +29,7 @@ type checkCommand struct {
 	Memory    report.Size `placeholder:"SIZE" help:"Stop when the run needs more than this, as in 4GiB. It holds at any moment of a widening, too. Default: a share of what the container or the machine leaves; the report says how much."`
 	MaxDepth  int         `placeholder:"N" help:"Stop after this many levels."`
 	MaxStates uint64      `placeholder:"N" help:"Stop when there are more distinct states than this; complete levels are reported."`
-	Timeout   form.Span   `placeholder:"D" help:"Stop after this time, as in 60s."`
+	Timeout   form.Span   `placeholder:"D" help:"Stop after this time, as in 60s. It replaces the default state limit of a built-in spec."`
 	Continue  bool        `help:"Go on past violations, through the whole space, and count for each property all states or steps that break it, or reach a goal."`
 	Coverage  bool        `help:"Also tell how much of the model the run came to: for each rule how often it fired, in how many states it was enabled or a budget stopped it, and at which depths; for each premise in how many states it was true."`
 	Digests   bool        `help:"Also add up the states of each level, so that runs can be compared: with -v or in --json, 32 hexadecimal digits a level, the same for any number of workers, in memory, in files and in tasks."`
@@ -39,7 +39,7 @@ type checkCommand struct {
 	Dir       string      `placeholder:"DIR" help:"Save the run in this directory now and then, and let what --memory has no room for go there. With fp64 and fp128 nothing is saved: only their levels go there."`
 	Resume    bool        `help:"Go on with the run that --dir holds."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between two saves of the run in --dir, as in 5m. Default: a minute."`
-	Widen     bool        `help:"Run what is on record to fail under the same rules, then raise the budgets that kept the run from more, cheapest first, until every property breaks or what --timeout and --max-states give is spent. Default: a minute."`
+	Widen     bool        `help:"Run what is on record to fail under the same rules, then raise the budgets that kept the run from more, cheapest first, until every property breaks or what --timeout and --max-states give is spent. Default: 30,000,000 states."`
 	Strict    bool        `help:"Fail on verdicts that hold only within bounds, or of nothing."`
 
 	Jobs         int        `placeholder:"N" help:"Specs checked at a time, each with its share of the processors and of --memory; one that its share cuts short is checked again alone. Default: one per processor."`
@@ -234,8 +234,11 @@ func (c *checkCommand) print(w *world, r *report.Report, plans []plan) error {
 }
 
 // options are the limits of the spec where no flag gives others.
-func (c *checkCommand) options(s *specfile.Spec) explorer.Options {
+func (c *checkCommand) options(w *world, s *specfile.Spec) explorer.Options {
 	o := suite.Options(s)
+	if c.Timeout > 0 && w.guarded(s) {
+		o.MaxStates = 0
+	}
 	o.Workers, o.Search, o.Store = c.Workers, c.Search, c.Store
 	o.Keep, o.Continue, o.Coverage, o.Sums = true, c.Continue, c.Coverage, c.Digests
 	o.Result = c.result
@@ -246,6 +249,19 @@ func (c *checkCommand) options(s *specfile.Spec) explorer.Options {
 	override(&o.Memory, uint64(c.Memory))
 	return o
 }
+
+// guarded reports whether s is a built-in spec whose state limit only guards
+// against runaway searches. --timeout replaces such a limit.
+func (w *world) guarded(s *specfile.Spec) bool {
+	if s.Limits.States < guardStates {
+		return false
+	}
+	embedded, err := w.Embedded(s.Name)
+	return err == nil && embedded.Hash == s.Hash
+}
+
+// guardStates is the smallest state limit that counts as such a guard.
+const guardStates = 50_000_000
 
 func override[T comparable](to *T, by T) {
 	var none T

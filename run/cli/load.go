@@ -114,7 +114,7 @@ func (c *checkCommand) searchFlags(plans []plan) error {
 }
 
 func (c *checkCommand) job(w *world, s *specfile.Spec) registry.Job {
-	o := c.options(s)
+	o := c.options(w, s)
 	if c.Dir != "" {
 		o.Note = c.note(w, s)
 	}

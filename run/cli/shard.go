@@ -66,7 +66,7 @@ func (c *shardInitCommand) Run(w *world) error {
 	if err != nil {
 		return check.tellMistakes(w, err)
 	}
-	run, err := openShards(p, c.Dir, check, share{}, check.note(w, p.spec))
+	run, err := openShards(w, p, c.Dir, check, share{}, check.note(w, p.spec))
 	if err != nil {
 		return failed(p.spec.Name, err)
 	}
@@ -102,8 +102,8 @@ type share struct {
 }
 
 // openShards is the search of a plan in tasks.
-func openShards(p plan, dir string, check *checkCommand, s share, note string) (explorer.Shards, error) {
-	o := check.options(p.spec)
+func openShards(w *world, p plan, dir string, check *checkCommand, s share, note string) (explorer.Shards, error) {
+	o := check.options(w, p.spec)
 	o.Dir = dir // it is saved, and so has an identity
 	job := suite.Job(p.spec, o, version())
 	job.Options.Dir, job.Options.Note = "", note
@@ -160,7 +160,7 @@ func (c *shardNextCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
-	run, err := openShards(p, c.Dir, check, share{uint64(c.Memory), c.Workers}, "")
+	run, err := openShards(w, p, c.Dir, check, share{uint64(c.Memory), c.Workers}, "")
 	if err != nil {
 		return failed(p.spec.Name, err)
 	}
@@ -239,7 +239,7 @@ func (c *shardDoCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
-	run, err := openShards(p, c.Dir, check, share{uint64(c.Memory), min(c.Workers, 4*runtime.NumCPU())}, "")
+	run, err := openShards(w, p, c.Dir, check, share{uint64(c.Memory), min(c.Workers, 4*runtime.NumCPU())}, "")
 	if err != nil {
 		return failed(p.spec.Name, err)
 	}
@@ -287,7 +287,7 @@ func (c *shardShowCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
-	run, err := openShards(p, c.Dir, check, share{}, "")
+	run, err := openShards(w, p, c.Dir, check, share{}, "")
 	if err != nil {
 		return failed(p.spec.Name, err)
 	}

@@ -11,6 +11,7 @@ import (
 	"mc/explorer"
 	"mc/model"
 	"mc/report"
+	"mc/run/cli/progress"
 	"mc/run/matrix"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -18,8 +19,8 @@ import (
 	"mc/run/widen"
 )
 
-// widenFor is how long budgets are raised if nobody says.
-const widenFor = time.Minute
+// defaultWidenStates bounds all runs of a widening together if no limit is given.
+const defaultWidenStates = 30_000_000
 
 // widens reports whether the budgets of a run are to be raised: if that is asked
 // for, or if a model was named and nothing said of its bounds and limits.
@@ -52,7 +53,7 @@ func (c *checkCommand) widen(ctx context.Context, w *world, p plan, out *report.
 	job.Options.Progress, job.Options.Dir = nil, ""
 	job.Options.Continue, job.Options.Coverage = false, false
 	if job.Options.Timeout == 0 && job.Options.MaxStates == 0 {
-		job.Options.Timeout = widenFor
+		job.Options.MaxStates = defaultWidenStates
 	}
 	fixed := map[string]bool{}
 	for name := range p.spec.Constants() {
@@ -60,8 +61,9 @@ func (c *checkCommand) widen(ctx context.Context, w *world, p plan, out *report.
 	}
 	plan := widen.Plan{Entry: p.entry, Job: job, Fixed: fixed}
 	if !c.Quiet {
-		plan.Ran = func(r widen.Run) { fmt.Fprintf(w.err, "mc: %s\n", r.Words()) }
-		plan.TriedOut = func(t widen.Tried) { fmt.Fprintf(w.err, "mc: %s\n", t.Words()) }
+		line := &progress.Line{Out: w.err, Terminal: w.errTTY}
+		plan.Ran = func(r widen.Run) { line.Step("mc: " + r.Words()) }
+		plan.TriedOut = func(t widen.Tried) { line.Step("mc: " + t.Words()) }
 	}
 	if p.bare() {
 		known, err := matrix.Failures(&w.Suite, p.entry, p.job.Set)

@@ -9,5 +9,5 @@ expect:
   committed-on-leader: {violated: 12}
   consumer-repeatable: {violated: 13}
   committed-somewhere: {violated: 15}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -10,5 +10,5 @@ without: [Fence]
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 13}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -9,5 +9,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, l
 check: [no-uncommitted-exposure]
 expect:
   no-uncommitted-exposure: {violated: 11}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

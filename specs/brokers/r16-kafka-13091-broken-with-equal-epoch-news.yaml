@@ -10,5 +10,5 @@ check: [hw-raised-when-possible, committed-on-leader]
 expect:
   hw-raised-when-possible: {violated: 5}
   committed-on-leader: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -11,5 +11,5 @@ check: [committed-on-leader, unclean-restart-excluded]
 expect:
   committed-on-leader: {violated: 11}
   unclean-restart-excluded: {violated: 15}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -10,5 +10,5 @@ without: ["LossyCrash b1"]
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

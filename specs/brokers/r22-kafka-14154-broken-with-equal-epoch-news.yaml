@@ -10,5 +10,5 @@ check: [pending-change-under-way, committed-on-leader]
 expect:
   pending-change-under-way: {violated: 4}
   committed-on-leader: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -10,5 +10,5 @@ check: [epoch-start-fixed, committed-on-leader]
 expect:
   epoch-start-fixed: {violated: 4}
   committed-on-leader: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -8,5 +8,5 @@ set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unf
 check: [newcomer-not-alone-behind]
 expect:
   newcomer-not-alone-behind: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -8,5 +8,5 @@ set: {replicas: 3, min_insync_replicas: 2, records: 1, acks: "1", fences: 3, unf
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 17}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -10,5 +10,5 @@ expect:
   log-matching-below-hw: {violated: 11}
   consumer-repeatable: {violated: 11}
   committed-stable: {violated: 11}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -9,5 +9,5 @@ set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, l
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 18}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

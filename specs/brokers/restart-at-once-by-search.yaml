@@ -12,5 +12,5 @@ expect:
   committed-somewhere: holds
   hw-within-maximal-isr: holds
   elr-complete: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

@@ -14,5 +14,5 @@ expect:
   committed-somewhere: holds
   hw-within-maximal-isr: holds
   elr-complete: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

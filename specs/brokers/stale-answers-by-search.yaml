@@ -10,5 +10,5 @@ expect:
   committed-on-leader: {violated: 17}
   never-truncates-committed: {violated: 15}
   hw-within-maximal-isr: {violated: 17}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-18991]

@@ -11,5 +11,5 @@ expect:
   committed-on-leader: holds
   never-truncates-committed: holds
   hw-within-maximal-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-18991]

@@ -13,5 +13,5 @@ expect:
   hw-within-maximal-isr: {violated: 9}
   hw-within-controller-isr: {violated: 8}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -11,5 +11,5 @@ expect:
   committed-on-leader: {violated: 10}
   committed-stable: {violated: 11}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

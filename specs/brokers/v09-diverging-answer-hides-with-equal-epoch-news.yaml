@@ -11,5 +11,5 @@ check: [no-uncommitted-exposure]
 expect:
   no-uncommitted-exposure: {violated: 11}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

@@ -10,5 +10,5 @@ check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 17}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

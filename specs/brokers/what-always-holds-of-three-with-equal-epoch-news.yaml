@@ -10,5 +10,5 @@ expect:
   elr-complete: {violated: 13}
   committed-on-leader: {violated: 13}
   committed-somewhere: {violated: 17}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

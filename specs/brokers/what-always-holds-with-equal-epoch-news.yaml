@@ -7,5 +7,5 @@ set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfe
 check: [isr-within-maximal]
 expect:
   isr-within-maximal: {violated: 7}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13790]

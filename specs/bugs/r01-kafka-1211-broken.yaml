@@ -18,5 +18,5 @@ expect:
   committed-on-leader: {violated: 10}
   hw-within-maximal-isr: {violated: 8}
   never-truncates-committed: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R01, KAFKA-1211, KIP-101]

@@ -14,5 +14,5 @@ expect:
   committed-on-leader: holds
   hw-within-maximal-isr: holds
   never-truncates-committed: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R01, KAFKA-1211, KIP-101]

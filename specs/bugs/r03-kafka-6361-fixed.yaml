@@ -15,5 +15,5 @@ without: [Shrink]
 check: [remote-prefix-matches]
 expect:
   remote-prefix-matches: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R03, KAFKA-6361, KIP-279]

@@ -16,5 +16,5 @@ without: [Shrink]
 check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: {violated: 18}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R04, KAFKA-6880, KIP-320]

@@ -12,5 +12,5 @@ without: [Shrink]
 check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R04, KAFKA-6880, KIP-320]

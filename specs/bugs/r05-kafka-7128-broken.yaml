@@ -16,5 +16,5 @@ without: [Fence]
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R05, KAFKA-7128]

@@ -14,5 +14,5 @@ without: [Fence]
 check: [committed-on-leader]
 expect:
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R05, KAFKA-7128, KIP-497]

@@ -16,5 +16,5 @@ check: [log-matching-below-hw, remote-prefix-matches]
 expect:
   log-matching-below-hw: {violated: 19}
   remote-prefix-matches: {violated: 13}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R06, KAFKA-7164]

@@ -15,5 +15,5 @@ check: [log-matching-below-hw, remote-prefix-matches]
 expect:
   log-matching-below-hw: holds
   remote-prefix-matches: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R06, KAFKA-7164]

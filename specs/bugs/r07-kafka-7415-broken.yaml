@@ -15,5 +15,5 @@ check: [never-truncates-committed, remote-prefix-matches]
 expect:
   never-truncates-committed: {violated: 12}
   remote-prefix-matches: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R07, KAFKA-7415]

@@ -13,5 +13,5 @@ check: [never-truncates-committed, remote-prefix-matches]
 expect:
   never-truncates-committed: holds
   remote-prefix-matches: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R07, R08, KAFKA-7415, KAFKA-7897]

@@ -13,5 +13,5 @@ check: [never-truncates-committed, remote-prefix-matches]
 expect:
   never-truncates-committed: {violated: 8}
   remote-prefix-matches: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R08, KAFKA-7897]

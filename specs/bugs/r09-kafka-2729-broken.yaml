@@ -15,5 +15,5 @@ check: [stale-leader-has-news, committed-on-leader]
 expect:
   stale-leader-has-news: {violated: 2}
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R09, KAFKA-2729, KIP-497]

@@ -12,5 +12,5 @@ check: [removes-only-laggards]
 expect:
   removes-only-laggards: {violated: 3}
 liveness: [isr-stabilises]
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R11, KAFKA-7152]

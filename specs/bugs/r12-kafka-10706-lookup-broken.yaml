@@ -12,5 +12,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, l
 check: [divergence-shrinks]
 expect:
   divergence-shrinks: {violated: 11}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R12, KAFKA-10706]

@@ -16,5 +16,5 @@ check: [epoch-cache-matches-log, committed-on-leader]
 expect:
   epoch-cache-matches-log: {violated: 3}
   committed-on-leader: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R13, KAFKA-10432]

@@ -12,5 +12,5 @@ check: [epoch-cache-matches-log, committed-on-leader]
 expect:
   epoch-cache-matches-log: holds
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R13, KAFKA-10432]

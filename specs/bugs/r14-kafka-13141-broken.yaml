@@ -15,5 +15,5 @@ check: [committed-on-leader, committed-stable]
 expect:
   committed-on-leader: {violated: 9}
   committed-stable: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R14, KAFKA-13141]

@@ -14,5 +14,5 @@ check: [committed-on-leader, committed-stable]
 expect:
   committed-on-leader: holds
   committed-stable: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R14, KAFKA-13141]

@@ -14,5 +14,5 @@ set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, l
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 14}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R14, KAFKA-13141]

@@ -14,5 +14,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, l
 check: [no-uncommitted-exposure]
 expect:
   no-uncommitted-exposure: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R15, KAFKA-14704]

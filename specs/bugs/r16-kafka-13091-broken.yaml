@@ -14,5 +14,5 @@ check: [hw-raised-when-possible, committed-on-leader]
 expect:
   hw-raised-when-possible: {violated: 5}
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R16, KAFKA-13091]

@@ -11,5 +11,5 @@ set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 2, unfences: 1, l
 check: [fenced-not-in-isr]
 expect:
   fenced-not-in-isr: {violated: 2}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R17, KAFKA-13173]

@@ -10,5 +10,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, l
 check: [fenced-not-in-isr]
 expect:
   fenced-not-in-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R18, KAFKA-13916, KIP-841]

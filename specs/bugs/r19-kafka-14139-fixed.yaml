@@ -12,5 +12,5 @@ without: [Elect, "LossyCrash b1"]
 check: [committed-on-leader]
 expect:
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R19, KAFKA-14139, KIP-903]

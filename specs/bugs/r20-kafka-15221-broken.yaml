@@ -15,5 +15,5 @@ check: [committed-on-leader, unclean-restart-excluded]
 expect:
   committed-on-leader: {violated: 17}
   unclean-restart-excluded: {violated: 15}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R20, KAFKA-15221]

@@ -13,5 +13,5 @@ check: [committed-on-leader, unclean-restart-excluded]
 expect:
   committed-on-leader: holds
   unclean-restart-excluded: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R20, KAFKA-15221]

@@ -15,5 +15,5 @@ expect:
   hw-waits-only-for-eligible: {violated: 6}
   epoch-bumped-only-when-needed: {violated: 2}
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R21, KAFKA-15021]

@@ -14,5 +14,5 @@ expect:
   hw-waits-only-for-eligible: holds
   epoch-bumped-only-when-needed: holds
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R21, KAFKA-15021]

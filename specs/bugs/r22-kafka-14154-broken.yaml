@@ -14,5 +14,5 @@ check: [pending-change-under-way, committed-on-leader]
 expect:
   pending-change-under-way: {violated: 4}
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R22, KAFKA-14154]

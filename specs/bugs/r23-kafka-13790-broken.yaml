@@ -14,5 +14,5 @@ check: [epoch-start-fixed, committed-on-leader]
 expect:
   epoch-start-fixed: {violated: 4}
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R23, KAFKA-13790]

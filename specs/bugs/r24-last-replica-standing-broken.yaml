@@ -16,5 +16,5 @@ without: [Elect, ProposeShrink, Unfence]
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R24, KIP-966, KAFKA-15581]

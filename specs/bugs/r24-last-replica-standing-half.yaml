@@ -15,5 +15,5 @@ without: [Elect, ProposeShrink, Unfence]
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R24, KIP-966, KAFKA-15583]

@@ -14,5 +14,5 @@ check: [unclean-restart-excluded, committed-on-leader]
 expect:
   unclean-restart-excluded: {violated: 3}
   committed-on-leader: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R25, KAFKA-18106, KAFKA-18635]

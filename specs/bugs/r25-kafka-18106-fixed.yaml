@@ -12,5 +12,5 @@ check: [unclean-restart-excluded, committed-on-leader]
 expect:
   unclean-restart-excluded: holds
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R25, KAFKA-18106, KAFKA-18635]

@@ -12,5 +12,5 @@ set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 3, fences: 3, unfe
 check: [fenced-not-in-isr]
 expect:
   fenced-not-in-isr: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R26, KAFKA-19522]

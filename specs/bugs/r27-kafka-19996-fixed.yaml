@@ -12,5 +12,5 @@ check: [newcomer-not-alone-behind]
 expect:
   newcomer-not-alone-behind: holds
 liveness: [isr-stabilises]
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R27, KAFKA-19996]

@@ -14,5 +14,5 @@ set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unf
 check: [newcomer-caught-up]
 expect:
   newcomer-caught-up: {violated: 6}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R27, KAFKA-4313]

@@ -13,5 +13,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 0, 
 check: [epoch-cache-matches-log]
 expect:
   epoch-cache-matches-log: {violated: 2}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R28, KAFKA-15608, KAFKA-20961]

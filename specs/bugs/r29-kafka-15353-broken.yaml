@@ -14,5 +14,5 @@ check: [leader-in-isr, isr-non-empty]
 expect:
   leader-in-isr: {violated: 5}
   isr-non-empty: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R29, KAFKA-15353]

@@ -13,5 +13,5 @@ expect:
   leader-in-isr: holds
   isr-non-empty: holds
   pending-change-under-way: {violated: 6}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R29, KAFKA-15353]

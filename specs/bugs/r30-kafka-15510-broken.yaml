@@ -14,5 +14,5 @@ check: [remote-prefix-matches, log-matching-below-hw]
 expect:
   remote-prefix-matches: {violated: 11}
   log-matching-below-hw: {violated: 18}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R30, KAFKA-15510]

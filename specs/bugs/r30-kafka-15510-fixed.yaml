@@ -12,5 +12,5 @@ check: [remote-prefix-matches, log-matching-below-hw]
 expect:
   remote-prefix-matches: holds
   log-matching-below-hw: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R30, KAFKA-15510]

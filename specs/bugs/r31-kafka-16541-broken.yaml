@@ -12,5 +12,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences:
 check: [epoch-cache-matches-log]
 expect:
   epoch-cache-matches-log: {violated: 7}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R31, KAFKA-16541, KAFKA-15046]

@@ -14,5 +14,5 @@ check: [elr-complete, committed-on-leader]
 expect:
   elr-complete: {violated: 5}
   committed-on-leader: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R32, KAFKA-16540]

@@ -11,5 +11,5 @@ check: [elr-complete, committed-on-leader]
 expect:
   elr-complete: holds
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R32, KAFKA-16540]

@@ -15,5 +15,5 @@ check: [elr-complete, committed-on-leader]
 expect:
   elr-complete: {violated: 6}
   committed-on-leader: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R32, KAFKA-16540]

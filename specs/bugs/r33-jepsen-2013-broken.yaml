@@ -13,5 +13,5 @@ check: [acked-all-never-lost, committed-on-leader]
 expect:
   acked-all-never-lost: {violated: 5}
   committed-on-leader: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R33, KIP-106]

@@ -12,5 +12,5 @@ check: [acked-all-never-lost, committed-on-leader]
 expect:
   acked-all-never-lost: holds
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R33, KIP-106]

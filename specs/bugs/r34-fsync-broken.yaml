@@ -12,5 +12,5 @@ set: {replicas: 3, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences:
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R34, KIP-966]

@@ -16,5 +16,5 @@ expect:
   log-matching-below-hw: holds
   consumer-repeatable: holds
   committed-stable: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R35]

@@ -10,5 +10,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, l
 check: [nobody-halts]
 expect:
   nobody-halts: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R36, KAFKA-7414]

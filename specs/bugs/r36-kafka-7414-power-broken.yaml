@@ -14,5 +14,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, lossy_crashes: 
 check: [nobody-halts]
 expect:
   nobody-halts: {violated: 11}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R36, KAFKA-7414, KAFKA-3410]

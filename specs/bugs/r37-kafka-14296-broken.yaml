@@ -15,5 +15,5 @@ expect:
   stale-leader-has-news: {violated: 2}
   acked-one-lost: {reachable: 4}
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R37, KAFKA-13858, KAFKA-14296]

@@ -15,5 +15,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, fences: 1, unfe
 check: [latest-offset-monotone]
 expect:
   latest-offset-monotone: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R38, KIP-207]

@@ -14,5 +14,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, fences: 1, unfe
 check: [latest-offset-monotone]
 expect:
   latest-offset-monotone: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R38, KIP-207]

@@ -14,5 +14,5 @@ check: [no-uncommitted-exposure, consumer-repeatable]
 expect:
   no-uncommitted-exposure: {violated: 8}
   consumer-repeatable: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R39, KAFKA-9807, KAFKA-9835, KAFKA-9838]

@@ -12,5 +12,5 @@ check: [no-uncommitted-exposure, consumer-repeatable]
 expect:
   no-uncommitted-exposure: holds
   consumer-repeatable: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R39, KAFKA-9807, KAFKA-9835, KAFKA-9838]

@@ -15,5 +15,5 @@ set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, l
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R40, KIP-106]

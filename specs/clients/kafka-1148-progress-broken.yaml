@@ -9,5 +9,5 @@ fairness: all
 check: [produce-answered]
 expect:
   produce-answered: {violated: 7}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-1148]

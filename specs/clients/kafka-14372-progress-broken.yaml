@@ -10,5 +10,5 @@ fairness: silent
 check: [reader-advances]
 expect:
   reader-advances: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-14372, KIP-392]

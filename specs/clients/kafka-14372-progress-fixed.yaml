@@ -9,5 +9,5 @@ fairness: silent
 check: [reader-advances]
 expect:
   reader-advances: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-14372, KIP-392]

@@ -10,5 +10,5 @@ expect:
   preferred-in-sync: {violated: 6}
   reader-not-reset: holds
   reader-misses-nothing: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-14372, KIP-392]

@@ -11,5 +11,5 @@ fairness: all
 check: [lso-advances]
 expect:
   lso-advances: holds-within-bounds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-20716, KIP-98]

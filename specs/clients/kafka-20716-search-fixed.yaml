@@ -10,5 +10,5 @@ without: [AbortHanging]
 check: [open-has-owner]
 expect:
   open-has-owner: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-20716, KIP-98]

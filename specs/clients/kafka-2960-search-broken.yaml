@@ -10,5 +10,5 @@ expect:
   ack-is-own-record: {violated: 10}
   acked-all-never-lost: {violated: 10}
   wait-belongs-to-leader: {violated: 4}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-2960, KAFKA-1148]

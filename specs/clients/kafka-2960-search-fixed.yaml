@@ -10,5 +10,5 @@ expect:
   ack-is-own-record: holds
   acked-all-never-lost: holds
   wait-belongs-to-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-2960, KAFKA-1148]

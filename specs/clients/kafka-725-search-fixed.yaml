@@ -9,5 +9,5 @@ check: [reader-not-reset, reader-misses-nothing]
 expect:
   reader-not-reset: holds
   reader-misses-nothing: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-725, KIP-207]

@@ -11,5 +11,5 @@ check: [no-duplicate-committed, acked-all-never-lost]
 expect:
   no-duplicate-committed: {violated: 8}
   acked-all-never-lost: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R35, KIP-98]

@@ -11,5 +11,5 @@ expect:
   no-duplicate-committed: holds
   sequence-in-order: holds
   acked-all-never-lost: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R35, KIP-98]

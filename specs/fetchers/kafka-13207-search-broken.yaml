@@ -10,5 +10,5 @@ check: [committed-on-leader, never-truncates-committed]
 expect:
   committed-on-leader: {violated: 16}
   never-truncates-committed: {violated: 16}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13207]

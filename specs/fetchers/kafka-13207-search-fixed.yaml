@@ -11,5 +11,5 @@ check: [committed-on-leader, never-truncates-committed]
 expect:
   committed-on-leader: holds
   never-truncates-committed: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13207]

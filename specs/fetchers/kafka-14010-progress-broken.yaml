@@ -9,5 +9,5 @@ fairness: all
 check: [pending-resolves]
 expect:
   pending-resolves: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-14010]

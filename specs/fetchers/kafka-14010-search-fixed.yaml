@@ -9,5 +9,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, l
 check: [pending-change-under-way]
 expect:
   pending-change-under-way: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-14010]

@@ -13,5 +13,5 @@ check: [follower-catches-up, joins-isr]
 expect:
   follower-catches-up: {violated: 3}
   joins-isr: {violated: 3}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-8346, KIP-461]

@@ -9,5 +9,5 @@ without: [PartitionFails]
 check: [fetcher-alive]
 expect:
   fetcher-alive: {violated: 2}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-8346, KIP-461]

@@ -10,5 +10,5 @@ without: [PartitionFails]
 check: [fetcher-alive]
 expect:
   fetcher-alive: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-8346, KIP-461]

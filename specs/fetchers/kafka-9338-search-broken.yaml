@@ -9,5 +9,5 @@ without: [Shrink]
 check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: {violated: 18}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-9338, KIP-227, KIP-320]

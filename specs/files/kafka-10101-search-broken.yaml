@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_cr
 check: [recovered-is-durable]
 expect:
   recovered-is-durable: {violated: 6}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-10101]

@@ -9,5 +9,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_cr
 check: [recovered-is-durable]
 expect:
   recovered-is-durable: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-10101]

@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, loading_c
 check: [recovered-is-durable]
 expect:
   recovered-is-durable: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-10471]

@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 2, half_appends: 1, kills: 1
 check: [acked-all-never-lost]
 expect:
   acked-all-never-lost: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-10778]

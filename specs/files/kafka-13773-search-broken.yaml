@@ -9,5 +9,5 @@ without: [DirFails]
 check: [recovered-is-durable]
 expect:
   recovered-is-durable: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13773]

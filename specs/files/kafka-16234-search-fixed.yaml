@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, dir_failures: 1, fences: 
 check: [committed-on-leader]
 expect:
   committed-on-leader: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-16234]

@@ -9,5 +9,5 @@ never:
   the-checkpoint-falls: "any b: checkpoint(b) falls"
 expect:
   the-checkpoint-falls: violated
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-6604, KAFKA-851]

@@ -10,4 +10,4 @@ check: [pending-change-under-way]
 expect:
   pending-change-under-way: {violated: 3}
 refs: [KAFKA-14010]
-limits: {time: 60s}
+limits: {states: 50000000}

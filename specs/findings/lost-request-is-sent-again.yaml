@@ -8,4 +8,4 @@ check: [pending-change-under-way]
 expect:
   pending-change-under-way: holds
 refs: [KAFKA-14010]
-limits: {time: 60s}
+limits: {states: 50000000}

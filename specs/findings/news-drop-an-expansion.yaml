@@ -13,4 +13,4 @@ expect:
   hw-within-controller-isr: {violated: 11}
   hw-within-maximal-isr: {violated: 12}
 refs: [KAFKA-13790]
-limits: {time: 60s}
+limits: {states: 50000000}

@@ -12,4 +12,4 @@ expect:
   hw-within-controller-isr: holds
   hw-within-maximal-isr: holds
 refs: [KAFKA-13790]
-limits: {time: 60s}
+limits: {states: 50000000}

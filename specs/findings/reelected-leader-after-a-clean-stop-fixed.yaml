@@ -11,4 +11,4 @@ expect:
   committed-on-leader: holds
   hw-within-maximal-isr: holds
   isr-recorded-sound: holds
-limits: {time: 60s}
+limits: {states: 50000000}

@@ -14,4 +14,4 @@ expect:
   committed-on-leader: {violated: 14}
   hw-within-maximal-isr: {violated: 12}
   isr-recorded-sound: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}

@@ -16,4 +16,4 @@ expect:
   isr-recorded-sound: {violated: 12}
   remote-leo-sound: {violated: 13}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}

@@ -13,4 +13,4 @@ expect:
   isr-recorded-sound: holds
   remote-leo-sound: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}

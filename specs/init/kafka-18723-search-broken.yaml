@@ -14,5 +14,5 @@ init:
 check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: {violated: 15}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-18723]

@@ -16,5 +16,5 @@ init:
 check: [nobody-halts]
 expect:
   nobody-halts: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [Yolean/kubernetes-kafka-98, KAFKA-7414]

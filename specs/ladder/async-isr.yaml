@@ -7,5 +7,5 @@ expect:
   ValidHighWatermark: holds-within-bounds    # the model is infinite; its constants constrain it
   TypeOkIntended: holds-within-bounds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 500000000}
 refs: [KIP-497]

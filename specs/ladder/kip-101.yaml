@@ -7,5 +7,5 @@ expect:
   WeakIsr: {violated: 12}
   StrongIsr: {violated: 12}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 500000000}
 refs: [KIP-101, KIP-279]

@@ -6,5 +6,5 @@ check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]
 expect:
   StrongIsr: {violated: 12}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 500000000}
 refs: [KIP-279, KIP-320]

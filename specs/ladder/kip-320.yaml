@@ -9,5 +9,5 @@ expect:
   LeaderInIsrIntended: holds
   TypeOk: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 500000000}
 refs: [KIP-320]

@@ -7,5 +7,5 @@ expect:
   WeakIsr: {violated: 9}        # states in the shortest trace
   StrongIsr: {violated: 10}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 500000000}
 refs: [KIP-101]

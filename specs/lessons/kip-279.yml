@@ -72,7 +72,7 @@ exercises:
             cache_trunc_on_noop: on, truncation: epoch-offset}
       without: [Shrink]
       check: [remote-prefix-matches]
-      limits: {time: 60s, states: 3000000}
+      limits: {states: 3000000}
     keep: [reply_hw, hw_waits_for_caught_up]
     musts:
       - claim: remote-prefix-matches

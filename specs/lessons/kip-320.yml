@@ -98,7 +98,7 @@ exercises:
             truncate_every_epoch_bump: on, register_epoch_on_election: on, expand_needs_leso: on}
       without: [Shrink]
       check: [log-matching-below-hw]
-      limits: {time: 60s, states: 3000000}
+      limits: {states: 3000000}
     keep: [reply_hw, hw_waits_for_caught_up]
     musts:
       - claim: log-matching-below-hw

@@ -68,7 +68,7 @@ exercises:
             diverge_skips_hw: on, equal_epoch_news: off}
       without: [Elect, "LossyCrash b1"]
       check: [committed-on-leader]
-      limits: {time: 60s, states: 3000000}
+      limits: {states: 3000000}
     keep: [reply_hw, hw_waits_for_caught_up]
     free: [min_insync_replicas]
     musts:

@@ -93,7 +93,7 @@ exercises:
             max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off}
       without: [Elect, ProposeShrink, Unfence]
       check: [committed-somewhere]
-      limits: {time: 60s, states: 3000000}
+      limits: {states: 3000000}
     keep: [reply_hw, hw_waits_for_caught_up]
     free: [min_insync_replicas]
     musts:

@@ -9,5 +9,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 4, acks: "1", fences: 1, unf
 check: [fetcher-alive]
 expect:
   fetcher-alive: {violated: 11}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-12996]

@@ -9,5 +9,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, u
 check: [full-truncation-needed]
 expect:
   full-truncation-needed: {violated: 11}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-2143]

@@ -10,5 +10,5 @@ check: [full-truncation-needed, hw-within-controller-isr]
 expect:
   full-truncation-needed: {violated: 8}
   hw-within-controller-isr: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-2477, KAFKA-2143]

@@ -10,5 +10,5 @@ check: [full-truncation-needed, hw-within-controller-isr]
 expect:
   full-truncation-needed: holds
   hw-within-controller-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-2477, KAFKA-2143]

@@ -10,5 +10,5 @@ check: [hw-not-below-log-start, fetcher-alive]
 expect:
   hw-not-below-log-start: {violated: 7}
   fetcher-alive: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-3978]

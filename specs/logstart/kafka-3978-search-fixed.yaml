@@ -10,5 +10,5 @@ check: [hw-not-below-log-start, fetcher-alive]
 expect:
   hw-not-below-log-start: holds
   fetcher-alive: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-3978]

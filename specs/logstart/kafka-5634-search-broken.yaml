@@ -10,5 +10,5 @@ expect:
   log-start-within-hw: {violated: 3}
   hw-not-below-log-start: {violated: 3}
   fetcher-alive: {violated: 7}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-5634]

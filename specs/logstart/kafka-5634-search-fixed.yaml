@@ -10,5 +10,5 @@ expect:
   log-start-within-hw: holds
   hw-not-below-log-start: holds
   fetcher-alive: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-5634]

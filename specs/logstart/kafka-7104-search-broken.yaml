@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, e
 check: [fetcher-alive]
 expect:
   fetcher-alive: {violated: 7}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-7104]

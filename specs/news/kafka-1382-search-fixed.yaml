@@ -8,5 +8,5 @@ set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, l
 check: [stale-leader-has-news]
 expect:
   stale-leader-has-news: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-1382]

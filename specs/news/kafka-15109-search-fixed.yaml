@@ -8,5 +8,5 @@ set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, l
 check: [pending-change-under-way]
 expect:
   pending-change-under-way: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-15109, KIP-866]

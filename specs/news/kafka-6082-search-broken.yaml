@@ -9,5 +9,5 @@ check: [one-leader-per-epoch, committed-on-leader]
 expect:
   one-leader-per-epoch: {violated: 6}
   committed-on-leader: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-6082]

@@ -23,5 +23,5 @@ expect:
   broker-recovers: holds
   follower-hw-converges: {violated: 11}
   elr-recovers: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

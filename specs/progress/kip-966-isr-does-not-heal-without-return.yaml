@@ -22,5 +22,5 @@ expect:
   broker-recovers: {violated: 6}
   follower-hw-converges: {violated: 10}
   elr-recovers: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

@@ -23,5 +23,5 @@ expect:
   broker-recovers: {violated: 5}
   follower-hw-converges: {violated: 10}
   elr-recovers: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

@@ -20,5 +20,5 @@ expect:
   broker-recovers: holds
   follower-hw-converges: holds
   elr-recovers: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

@@ -15,5 +15,5 @@ fairness: all
 check: [follower-catches-up]
 expect:
   follower-catches-up: {violated: 13}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R03, KAFKA-6361, KIP-279]

@@ -14,5 +14,5 @@ fairness: all
 check: [follower-catches-up]
 expect:
   follower-catches-up: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R03, KAFKA-6361, KIP-279]

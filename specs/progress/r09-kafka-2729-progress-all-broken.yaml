@@ -13,5 +13,5 @@ fairness: all
 check: [joins-isr]
 expect:
   joins-isr: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R09, KAFKA-2729, KIP-497]

@@ -11,5 +11,5 @@ fairness: all
 check: [joins-isr]
 expect:
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R09, KAFKA-2729, KIP-497]

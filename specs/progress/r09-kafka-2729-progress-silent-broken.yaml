@@ -16,5 +16,5 @@ check: [produce-answered, hw-advances]
 expect:
   produce-answered: {violated: 4}
   hw-advances: {violated: 4}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R09, KAFKA-2729, KIP-497]

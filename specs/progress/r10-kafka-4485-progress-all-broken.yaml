@@ -16,5 +16,5 @@ check: [fetcher-joins-isr, joins-isr]
 expect:
   fetcher-joins-isr: {violated: 7}
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R10, KAFKA-4485]

@@ -14,5 +14,5 @@ check: [fetcher-joins-isr, joins-isr]
 expect:
   fetcher-joins-isr: holds
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R10, KAFKA-4485]

@@ -15,5 +15,5 @@ fairness: all
 check: [isr-settles]
 expect:
   isr-settles: {violated: 4}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R11, KAFKA-7152]

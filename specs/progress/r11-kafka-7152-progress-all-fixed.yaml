@@ -13,5 +13,5 @@ fairness: all
 check: [isr-settles]
 expect:
   isr-settles: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R11, KAFKA-7152]

@@ -16,5 +16,5 @@ expect:
   produce-answered: {violated: 10}
   hw-advances: {violated: 10}
   follower-hw-converges: {violated: 13}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R12, KAFKA-10706]

@@ -17,5 +17,5 @@ expect:
   produce-answered: {violated: 8}
   hw-advances: {violated: 10}
   follower-hw-converges: {violated: 12}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R12, KAFKA-10706]

@@ -15,5 +15,5 @@ expect:
   produce-answered: holds
   hw-advances: holds
   follower-hw-converges: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R12, KAFKA-10706]

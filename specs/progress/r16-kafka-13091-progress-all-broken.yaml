@@ -14,5 +14,5 @@ check: [produce-answered, hw-advances]
 expect:
   produce-answered: holds
   hw-advances: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R16, KAFKA-13091]

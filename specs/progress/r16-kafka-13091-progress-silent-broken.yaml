@@ -15,5 +15,5 @@ check: [produce-answered, hw-advances]
 expect:
   produce-answered: {violated: 5}
   hw-advances: {violated: 5}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R16, KAFKA-13091]

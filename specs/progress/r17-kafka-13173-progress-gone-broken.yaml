@@ -14,5 +14,5 @@ check: [offline-heals, joins-isr]
 expect:
   offline-heals: {violated: 4}
   joins-isr: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R17, KAFKA-13173]

@@ -13,5 +13,5 @@ check: [offline-heals, joins-isr]
 expect:
   offline-heals: holds
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R17, KAFKA-13173]

@@ -14,5 +14,5 @@ check: [offline-heals, produce-answered]
 expect:
   offline-heals: holds
   produce-answered: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R18, KAFKA-13916, KIP-841]

@@ -13,5 +13,5 @@ fairness: silent
 check: [produce-answered]
 expect:
   produce-answered: {violated: 7}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R18, KAFKA-13916, KIP-841]

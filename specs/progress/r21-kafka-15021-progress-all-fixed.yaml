@@ -13,5 +13,5 @@ check: [produce-answered, hw-advances]
 expect:
   produce-answered: holds
   hw-advances: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R21, KAFKA-15021]

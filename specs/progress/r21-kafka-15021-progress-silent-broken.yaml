@@ -15,5 +15,5 @@ check: [produce-answered, hw-advances]
 expect:
   produce-answered: {violated: 8}
   hw-advances: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R21, KAFKA-15021]

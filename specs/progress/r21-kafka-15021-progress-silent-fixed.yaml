@@ -14,5 +14,5 @@ check: [produce-answered, hw-advances]
 expect:
   produce-answered: {violated: 6}
   hw-advances: {violated: 6}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R21, KAFKA-15021]

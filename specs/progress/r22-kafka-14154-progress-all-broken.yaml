@@ -14,5 +14,5 @@ check: [pending-resolves, joins-isr]
 expect:
   pending-resolves: {violated: 6}
   joins-isr: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R22, KAFKA-14154]

@@ -13,5 +13,5 @@ check: [pending-resolves, joins-isr]
 expect:
   pending-resolves: holds
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R22, KAFKA-14154]

@@ -15,5 +15,5 @@ check: [joins-isr, pending-resolves]
 expect:
   joins-isr: holds
   pending-resolves: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R23, KAFKA-13790]

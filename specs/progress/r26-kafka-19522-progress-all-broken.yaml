@@ -15,5 +15,5 @@ check: [offline-heals, elr-recovers]
 expect:
   offline-heals: holds-within-bounds
   elr-recovers: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R26, KAFKA-19522]

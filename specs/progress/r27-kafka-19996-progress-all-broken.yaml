@@ -17,5 +17,5 @@ fairness: all
 check: [isr-stabilises]
 expect:
   isr-stabilises: {violated: 15}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R27, KAFKA-19996]

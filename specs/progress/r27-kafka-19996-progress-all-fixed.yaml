@@ -13,5 +13,5 @@ fairness: all
 check: [isr-stabilises]
 expect:
   isr-stabilises: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R27, KAFKA-19996]

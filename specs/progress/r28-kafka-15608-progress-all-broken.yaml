@@ -17,5 +17,5 @@ check: [follower-catches-up, joins-isr]
 expect:
   follower-catches-up: {violated: 6}
   joins-isr: {violated: 6}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R28, KAFKA-15608, KAFKA-20961]

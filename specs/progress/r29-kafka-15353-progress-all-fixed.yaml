@@ -10,5 +10,5 @@ fairness: all
 check: [pending-resolves]
 expect:
   pending-resolves: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R29, KAFKA-15353]

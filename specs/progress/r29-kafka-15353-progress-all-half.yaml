@@ -12,5 +12,5 @@ fairness: all
 check: [pending-resolves]
 expect:
   pending-resolves: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R29, KAFKA-15353]

@@ -13,5 +13,5 @@ fairness: all
 check: [follower-catches-up]
 expect:
   follower-catches-up: {violated: 24}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R30, KAFKA-15510]

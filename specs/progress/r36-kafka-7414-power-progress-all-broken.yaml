@@ -16,5 +16,5 @@ check: [broker-recovers, follower-catches-up]
 expect:
   broker-recovers: {violated: 13}
   follower-catches-up: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R36, KAFKA-7414, KAFKA-3410]

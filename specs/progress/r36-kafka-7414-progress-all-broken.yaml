@@ -18,5 +18,5 @@ expect:
   offline-heals: holds-within-bounds
   follower-catches-up: holds
   broker-recovers: holds-within-bounds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R36, KAFKA-7414]

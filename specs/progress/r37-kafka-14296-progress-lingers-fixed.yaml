@@ -14,5 +14,5 @@ check: [produce-answered, shutdown-completes]
 expect:
   produce-answered: holds
   shutdown-completes: {violated: 3}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [R37, KAFKA-13858, KAFKA-14296]

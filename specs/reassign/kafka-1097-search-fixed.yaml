@@ -11,5 +11,5 @@ set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, l
 check: [leader-in-isr]
 expect:
   leader-in-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-1097, KAFKA-1170]

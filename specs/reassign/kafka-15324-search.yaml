@@ -15,5 +15,5 @@ expect:
   committed-on-leader: holds
   hw-within-controller-isr: holds
   leader-in-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-15324]

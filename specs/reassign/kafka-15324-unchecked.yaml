@@ -13,5 +13,5 @@ set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, fenc
 check: [leader-in-isr]
 expect:
   leader-in-isr: {violated: 9}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-15324]

@@ -8,5 +8,5 @@ set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, records: 0, fenc
 check: [reassignment-ends-in-sync]
 expect:
   reassignment-ends-in-sync: {violated: 4}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-15665]

@@ -13,5 +13,5 @@ fairness: all
 check: [joins-isr]
 expect:
   joins-isr: {violated: 8}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-16121]

@@ -10,5 +10,5 @@ fairness: all
 check: [joins-isr]
 expect:
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-16121]

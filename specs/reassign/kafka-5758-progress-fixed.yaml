@@ -13,5 +13,5 @@ check: [follower-catches-up, joins-isr]
 expect:
   follower-catches-up: holds
   joins-isr: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-5758]

@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, l
 check: [hw-within-controller-isr]
 expect:
   hw-within-controller-isr: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-9539, KIP-570]

@@ -13,5 +13,5 @@ expect:
   hw-within-maximal-isr: holds
   hw-within-controller-isr: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-497]

@@ -12,5 +12,5 @@ expect:
   committed-on-leader: {violated: 5}
   hw-within-controller-isr: {violated: 3}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-497]

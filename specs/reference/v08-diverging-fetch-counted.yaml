@@ -13,5 +13,5 @@ expect:
   committed-on-leader: {violated: 9}
   committed-stable: {violated: 9}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-13141]

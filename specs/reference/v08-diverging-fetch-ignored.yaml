@@ -12,5 +12,5 @@ expect:
   committed-on-leader: holds
   committed-stable: holds
 symmetry: off
-limits: {time: 60s, states: 3000000}
+limits: {states: 3000000}
 refs: [KAFKA-13141]

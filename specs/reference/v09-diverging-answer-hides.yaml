@@ -11,5 +11,5 @@ check: [no-uncommitted-exposure]
 expect:
   no-uncommitted-exposure: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-14704]

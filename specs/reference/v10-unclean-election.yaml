@@ -11,5 +11,5 @@ check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 7}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

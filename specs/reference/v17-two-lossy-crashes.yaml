@@ -10,5 +10,5 @@ check: [committed-somewhere]
 expect:
   committed-somewhere: {violated: 9}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-966]

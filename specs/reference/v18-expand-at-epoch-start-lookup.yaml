@@ -14,5 +14,5 @@ check: [committed-on-leader]
 expect:
   committed-on-leader: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-7128]

@@ -13,5 +13,5 @@ check: [committed-on-leader]
 expect:
   committed-on-leader: holds
 symmetry: off
-limits: {time: 60s, states: 3000000}
+limits: {states: 3000000}
 refs: [KAFKA-7128]

@@ -14,5 +14,5 @@ check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 12}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-7128]

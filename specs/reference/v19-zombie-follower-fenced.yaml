@@ -10,5 +10,5 @@ check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-6880, KIP-320]

@@ -11,5 +11,5 @@ check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: {violated: 18}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-6880, KIP-320]

@@ -10,5 +10,5 @@ check: [remote-prefix-matches]
 expect:
   remote-prefix-matches: holds
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-320]

@@ -10,5 +10,5 @@ check: [remote-prefix-matches]
 expect:
   remote-prefix-matches: {violated: 11}
 symmetry: off
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KIP-279, KAFKA-6361]

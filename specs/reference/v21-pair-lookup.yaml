@@ -10,5 +10,5 @@ check: [remote-prefix-matches]
 expect:
   remote-prefix-matches: holds
 symmetry: off
-limits: {time: 60s, states: 4000000}
+limits: {states: 4000000}
 refs: [KIP-279, KAFKA-6361]

@@ -20,4 +20,4 @@ expect:
   one-leader-per-epoch: holds
 symmetry: on
 refs: [KIP-966]
-limits: {time: 300s}
+limits: {states: 50000000}

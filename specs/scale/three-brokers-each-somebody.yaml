@@ -18,4 +18,4 @@ expect:
   one-leader-per-epoch: holds
 symmetry: off
 refs: [KIP-966]
-limits: {time: 60s}
+limits: {states: 50000000}

@@ -9,5 +9,5 @@ expect:
   committed-never-lost: holds
   consumer-repeatable: holds
   committed-somewhere: holds
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [B21, C12]

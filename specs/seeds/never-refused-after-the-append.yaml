@@ -6,5 +6,5 @@ set: {replicas: 2, min_insync_replicas: 2, records: 1, fences: 1, unfences: 1, l
 check: [after-append-reachable]
 expect:
   after-append-reachable: unreachable
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [A42]

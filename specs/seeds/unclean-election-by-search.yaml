@@ -8,5 +8,5 @@ expect:
   committed-never-lost: {violated: 7}
   consumer-repeatable: {violated: 8}
   committed-somewhere: {violated: 10}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [B21, C13]

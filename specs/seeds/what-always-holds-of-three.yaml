@@ -7,5 +7,5 @@ set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences:
 check: [leader-in-isr, isr-non-empty, one-leader-per-epoch, log-matching-below-hw, leader-hw-monotone,
         follower-hw-within-log, hw-needs-min-isr, single-pending, isr-within-maximal, epochs-monotone,
         elr-well-formed, elr-complete, committed-on-leader, committed-somewhere]
-limits: {time: 60s, states: 4000000}
+limits: {states: 4000000}
 refs: [A03, A31, B12, B27, B28, B30, KIP-966]

@@ -11,5 +11,5 @@ set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfe
 check: [leader-in-isr, isr-non-empty, one-leader-per-epoch, log-matching-below-hw, remote-leo-sound, leader-hw-monotone,
         follower-hw-within-log, hw-within-maximal-isr, hw-needs-min-isr, single-pending, isr-within-maximal, epochs-monotone,
         elr-well-formed, elr-complete, committed-on-leader]
-limits: {time: 60s, states: 4000000}
+limits: {states: 4000000}
 refs: [A03, A12, A21, A24, A31, A32, B03, B12, B27, B30, C03, KIP-966]

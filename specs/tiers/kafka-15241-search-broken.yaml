@@ -8,5 +8,5 @@ set: {replicas: 2, min_insync_replicas: 1, records: 4, fences: 2, unfences: 1, u
 check: [history-has-no-hole]
 expect:
   history-has-no-hole: {violated: 13}
-limits: {time: 60s}
+limits: {states: 50000000}
 refs: [KAFKA-15241]

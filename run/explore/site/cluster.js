@@ -194,7 +194,7 @@ function findingsOf(s, { answer, opens }) {
         (cluster.settings || []).map((g) => el('span', { class: 'name' }, `${g.name}=${g.value}`)),
         el('span', {}, `${answer.seconds.toFixed(1)} s`),
       ),
-      answer.expired && el('p', { class: 'error' }, 'Time ended the search before all was looked for.'),
+      answer.expired && el('p', { class: 'error' }, 'The assessment is incomplete: it stopped at a limit.'),
       (cluster.no_part || []).map((n) => el('p', { class: 'dim' }, `${n.name}: ${n.why}`)),
     ),
     answer.found.map((f, i) => findingOf(f, opens[i], lost)),
