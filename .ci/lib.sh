@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# Functions shared by the CI scripts. Source this file from the repository root.
+
+scratch=$(mktemp -d)
+trap 'chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT
+export MC_CACHE=off
+
+# .ci/run skips these specs, and .ci/full checks them.
+large_specs=(specs/scale/five-brokers-any-leader.yaml)
+
+step() { printf '\n=== %s (%ss)\n' "$*" "$SECONDS"; }
+
+# tool NAME ARG... runs a Go tool at the version pinned in tools/go.mod.
+tool() { go tool -modfile=tools/go.mod "$@"; }
+
+install_packages() {
+	local as_root=()
+	if [[ $(id -u) != 0 ]]; then as_root=(sudo); fi
+	"${as_root[@]}" apt-get update -q
+	"${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@"
+}
+
+# require COMMAND [PACKAGE...] installs Debian packages if COMMAND is missing.
+# The default package has the name of the command.
+require() {
+	if command -v "$1" >/dev/null; then return; fi
+	if (($# > 1)); then shift; fi
+	install_packages "$@"
+}
+
+require_python() {
+	if ! python3 -c 'import ensurepip' 2>/dev/null; then install_packages python3 python3-venv; fi
+}
+
+require_java() {
+	require javac default-jdk-headless
+	require mvn maven
+}
+
+# pip_install PACKAGE... installs Python packages into $scratch/venv.
+pip_install() {
+	require_python
+	if [[ ! -d $scratch/venv ]]; then python3 -m venv "$scratch/venv"; fi
+	"$scratch/venv/bin/pip" install -q --disable-pip-version-check "$@"
+}
+
+# mc ARG... runs the command as built from this checkout.
+mc() {
+	if [[ ! -x $scratch/mc ]]; then go build -o "$scratch/mc" ./cmd/mc; fi
+	"$scratch/mc" "$@"
+}
+
+# race_test ARG... runs go test with the race detector, which needs a C compiler.
+race_test() {
+	require "${CC:-cc}" gcc libc6-dev
+	CGO_ENABLED=1 go test -race -short -vet=off -timeout 2h "$@"
+}
+
+# check_specs SPEC... checks the specs, repeats the check from the result cache,
+# and requires identical reports.
+check_specs() {
+	local pass
+	for pass in first cached; do
+		if ! mc check -q "$@" --cache "$scratch/results" --report junit="$scratch/$pass.xml" \
+			--report sarif="$scratch/$pass.sarif" >"$scratch/specs.log"; then
+			cat "$scratch/specs.log"
+			return 1
+		fi
+		tail -n 1 "$scratch/specs.log"
+	done
+	cmp "$scratch/first.xml" "$scratch/cached.xml"
+	cmp "$scratch/first.sarif" "$scratch/cached.sarif"
+}
+
+# ordinary_specs lists the shipped specs that are not in large_specs.
+ordinary_specs() {
+	find specs -name '*.yaml' | sort | grep -vxFf <(printf '%s\n' "${large_specs[@]}")
+}
