@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -101,7 +102,7 @@ func (w *world) carryOut(args []string) (code verdict.Code) {
 			panic(p)
 		}
 	}()
-	command, wrong := w.parser(&commands{}).Parse(args)
+	command, wrong := w.parser(&commands{}, args).Parse(args)
 	if wrong != nil && w.kept.err == nil {
 		fmt.Fprintf(w.err, "mc: %s; mc --help lists commands and flags\n", strings.TrimSuffix(wrong.Error(), "?"))
 		return verdict.Usage
@@ -112,9 +113,28 @@ func (w *world) carryOut(args []string) (code verdict.Code) {
 	return w.finish(command.Run())
 }
 
-// parser reads a command line into c.
-func (w *world) parser(c *commands) *kong.Kong {
-	return kong.Must(c, kong.Name("mc"), kong.Bind(w), w.vars(), kong.Writers(w.out, w.err),
+// omitOtherCommands returns an option that omits the commands that args does not name.
+// Building their grammar would take about a third of the time of a short run.
+func omitOtherCommands(args []string) kong.Option {
+	if len(args) == 0 || args[0] == "man" || args[0] == "complete" { // These two read the whole grammar.
+		return kong.IgnoreFields()
+	}
+	var names []string
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[commands]()) {
+		if _, isCommand := field.Tag.Lookup("cmd"); isCommand {
+			names = append(names, field.Name)
+		}
+	}
+	i := slices.IndexFunc(names, func(name string) bool { return strings.ToLower(name) == args[0] })
+	if i < 0 {
+		return kong.IgnoreFields()
+	}
+	return kong.IgnoreFields(`^commands\.(` + strings.Join(slices.Delete(names, i, i+1), "|") + `)$`)
+}
+
+// parser returns a parser that reads args into c.
+func (w *world) parser(c *commands, args []string) *kong.Kong {
+	return kong.Must(c, kong.Name("mc"), kong.Bind(w), w.vars(), kong.Writers(w.out, w.err), omitOtherCommands(args),
 		kong.Exit(func(code int) { panic(left(code)) }),
 		kong.Description("An explicit-state model checker with a faithful model of Kafka's partition replication."),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}))

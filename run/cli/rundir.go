@@ -149,7 +149,7 @@ func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) e
 // was, and leaves the directory as it is.
 func (c *runShowCommand) result(w *world, n *note) error {
 	var again commands
-	if _, err := w.parser(&again).Parse(n.Args); err != nil {
+	if _, err := w.parser(&again, n.Args).Parse(n.Args); err != nil {
 		return usage("%s holds a run of another version of mc (%v); show it with that one", c.Dir, err)
 	}
 	check := &again.Check

@@ -126,7 +126,7 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 	if err := json.Unmarshal([]byte(text), &n); err != nil || len(n.Args) == 0 {
 		return nil, plan{}, usage("%s holds a run of another program; go on with that", dir)
 	}
-	if _, err := w.parser(&again).Parse(n.Args); err != nil {
+	if _, err := w.parser(&again, n.Args).Parse(n.Args); err != nil {
 		return nil, plan{}, usage("%s holds a run of another version of mc (%v); go on with that one", dir, err)
 	}
 	check := again.Shard.Init.check()
