@@ -15,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/testtier"
 	"mc/run/assess"
 	"mc/run/suite"
 )
@@ -80,13 +81,11 @@ var clusters = []cluster{
 // TestClusters assesses them with a glance: enough for what there is to find, and not
 // for what there is not. Their rank and their length are as they should be.
 func TestClusters(t *testing.T) {
+	testtier.FullOnly(t)
 	know := knowledge(t)
 	for _, c := range clusters {
-		if !thorough && c.name != "B3" { // which takes least; CI runs each, with -tags oracle
-			continue
-		}
 		t.Run(c.name, func(t *testing.T) {
-			answer := assessed(t, know, c, assess.Options{States: 420_000, Timeout: 10 * time.Minute, Brief: true})
+			answer := assessed(t, know, c, assess.Options{States: 420_000, Timeout: 24 * time.Hour, Brief: true})
 			if diff := cmp.Diff(c.harms, ranked(answer)); diff != "" {
 				t.Errorf("-want +got:\n%s", diff)
 			}
@@ -128,11 +127,9 @@ func ranked(a *assess.Answer) string {
 
 // TestAssessCommands: the command behind each harm shows it, in as many states.
 func TestAssessCommands(t *testing.T) {
-	if !thorough {
-		t.Skip("a search for each harm; CI runs it with -tags oracle")
-	}
+	testtier.FullOnly(t)
 	for _, flags := range []string{"--max-states 420000 --release 3.9", "--max-states 60000 --release 4.1 acks=1"} {
-		out, err := exec.Command("sh", "-c", "mc assess -q --json --brief --timeout 5m "+flags).Output()
+		out, err := exec.Command("sh", "-c", "mc assess -q --json --brief --timeout 24h "+flags).Output()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/report"
@@ -20,10 +21,7 @@ import (
 // one more of a budget that it calls binding leads to more states, or another
 // that binds with it is named.
 func TestBoundsAreRight(t *testing.T) {
-	rounds := 12
-	if thorough {
-		rounds = 500
-	}
+	rounds := testtier.Pick(3, 500)
 	entry, _ := models().Find("kafka")
 	b := &bounded{t: t, entry: entry, r: rand.New(rand.NewPCG(4, 2))}
 	for done := 0; done < rounds; {
@@ -45,9 +43,6 @@ type bounded struct {
 	all, silent int
 }
 
-// mostStates is what a configuration may have.
-const mostStates = 12_000
-
 // draw is a random configuration.
 func (b *bounded) draw() map[string]string {
 	set := map[string]string{
@@ -68,7 +63,7 @@ func (b *bounded) draw() map[string]string {
 // explore is the outcome of a configuration, or nil if it is refused.
 func (b *bounded) explore(set map[string]string) *report.Outcome {
 	out, err := b.entry.Check(b.t.Context(), registry.Job{Set: set,
-		Options: explorer.Options{KeepGoing: true, MaxStates: mostStates}})
+		Options: explorer.Options{KeepGoing: true, MaxStates: testtier.Pick[uint64](2_000, 12_000)}})
 	if err != nil {
 		return nil
 	}

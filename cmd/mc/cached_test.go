@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/cli"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -79,7 +80,8 @@ func TestCachedIsFresh(t *testing.T) {
 		return out.String(), errs.String(), code
 	}
 	hits, refused := 0, 0
-	for range 60 {
+	rounds := testtier.Pick(6, 60)
+	for range rounds {
 		args := []string{"--json"}
 		for _, forms := range mixtures {
 			if r.IntN(5) == 0 {
@@ -112,7 +114,7 @@ func TestCachedIsFresh(t *testing.T) {
 			sameFiles(t, filepath.Join(reports, "a.sarif"), filepath.Join(reports, "b.sarif"))
 		}
 	}
-	if hits < 50 || refused > 30 {
+	if hits < rounds*5/6 || refused > rounds/2 {
 		t.Errorf("%d answers from the cache, %d mixtures refused", hits, refused)
 	}
 }
@@ -141,7 +143,7 @@ func TestJobs(t *testing.T) {
 	want, codes := "", map[verdict.Code]bool{}
 	for _, args := range [][]string{{"--jobs=1"}, {}, {"--jobs=8", "--workers=2"}, {"--jobs=8", "--memory=32MiB"}} {
 		var out, errs bytes.Buffer
-		code := mc(append([]string{"check", "-q", "../../specs/examples", suiteOf(t)}, args...), &out, &errs)
+		code := mc(append([]string{"check", "-q", testtier.Pick("die-hard", "../../specs/examples"), suiteOf(t)}, args...), &out, &errs)
 		codes[code] = true
 		got := took.ReplaceAllString(out.String(), "T")
 		if want == "" {

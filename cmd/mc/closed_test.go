@@ -26,6 +26,7 @@ func TestClosed(t *testing.T) {
 		"v17-two-lossy-crashes":          {"", "fsync_each_write=on"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			fullOnlyExcept(t, name, "kip-101", "v09-diverging-answer-shows", "v10-unclean-election")
 			file, _ := shippedSpecs.Path(name)
 			s := embeddedSpec(t, file)
 			entry, err := shipped.Resolve(s)

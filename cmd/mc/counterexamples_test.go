@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/run/cure"
@@ -23,21 +25,21 @@ import (
 // TestExpectedCounterexamples has the expected traces of embedded specs found,
 // written, read and replayed: every violation, every goal and every script.
 // From mc.trace/1 and from ITF what is read is what was written, and it
-// replays to the same end. In a quick run every eighth spec is enough, without
-// those that asBrokersDo; CI takes all.
+// replays to the same end. The quick tier takes one small spec of each kind.
 func TestExpectedCounterexamples(t *testing.T) {
 	t.Parallel()
-	specs, taken, kept := 0, 0, 0
+	quick := []string{"die-hard", "kip-101-data-loss", "kafka-14010-progress-broken", "round-trips"}
+	taken, kept := 0, 0
 	for _, file := range shippedSpecs.Paths() {
+		if !testtier.Full() && !slices.Contains(quick, strings.TrimSuffix(filepath.Base(file), ".yaml")) {
+			continue
+		}
 		s := embeddedSpec(t, file)
 		entry, err := shipped.Resolve(s)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if !onlyTraces(s) {
-			continue
-		}
-		if specs++; !thorough && (specs%8 != 1 || asBrokersDo(s)) {
 			continue
 		}
 		taken++
@@ -48,10 +50,10 @@ func TestExpectedCounterexamples(t *testing.T) {
 			}
 		})
 	}
-	if kept < taken*3/4 || taken < 20 {
+	if kept < taken*3/4 || taken < testtier.Pick(len(quick), 20) {
 		t.Errorf("only %d traces were found in %d specs", kept, taken)
 	}
-	t.Logf("%d traces of %d specs among %d", kept, taken, specs)
+	t.Logf("%d traces of %d specs", kept, taken)
 }
 
 func embeddedSpec(t *testing.T, file string) *specfile.Spec {
@@ -83,11 +85,6 @@ func onlyTraces(s *specfile.Spec) bool {
 	return len(s.Check) > 0
 }
 
-// asBrokersDo reports whether s is another spec but for the news of an equal
-// partition epoch. There are some thirty of them, which take as long as all
-// others.
-func asBrokersDo(s *specfile.Spec) bool { return strings.HasSuffix(s.Name, "-with-equal-epoch-news") }
-
 // tracesOf runs s and returns every trace that comes out of it, as long as the
 // spec expects it to be.
 func tracesOf(t *testing.T, s *specfile.Spec, entry registry.Entry) (all []*traces.File) {
@@ -114,7 +111,7 @@ func tracesOf(t *testing.T, s *specfile.Spec, entry registry.Entry) (all []*trac
 }
 
 // long is how many steps a trace may have to go through ITF as well in every
-// run of the tests; with -tags oracle all do.
+// run of the tests; in the full tier all do.
 const long = 11
 
 // survives sends f through both file formats, one after the other, and replays
@@ -122,7 +119,7 @@ const long = 11
 func survives(t *testing.T, entry registry.Entry, f *traces.File) {
 	t.Helper()
 	formats := []string{"json", "itf"}
-	if len(f.Steps) > long && !thorough {
+	if len(f.Steps) > long && !testtier.Full() {
 		formats = formats[:1]
 	}
 	for _, format := range formats {

@@ -10,12 +10,23 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mc/internal/testtier"
+)
+
+// Opening fences of console blocks. Markdown renderers ignore the second word.
+const (
+	consoleFence = "```console"
+	slowFence    = "```console slow"
 )
 
 // TestDocs types every command of the console blocks in README.md and docs/,
 // and holds what it prints against what the page shows. The commands of a
 // page share a directory, so that one may read what another wrote. Run it
 // with -update to write the outputs into the pages.
+//
+// A block that opens with slowFence runs only in the full tier and with -update,
+// so other blocks must not depend on the files that it writes.
 func TestDocs(t *testing.T) {
 	pages, err := filepath.Glob("../../docs/*.md")
 	if err != nil {
@@ -47,6 +58,14 @@ func TestDocs(t *testing.T) {
 	}
 }
 
+// TestFirstExampleIsQuick checks that the quick tier runs the README's first example.
+func TestFirstExampleIsQuick(t *testing.T) {
+	_, rest, _ := strings.Cut(contents("../../README.md"), consoleFence)
+	if !strings.HasPrefix(rest, "\n$ ") {
+		t.Errorf("the first console block of README.md must open with %q and a command", consoleFence)
+	}
+}
+
 // refresh runs the commands of a page and puts their output in place of the
 // old.
 func refresh(t *testing.T, page, dir string) (fresh string, commands int) {
@@ -55,8 +74,11 @@ func refresh(t *testing.T, page, dir string) (fresh string, commands int) {
 	for line := range strings.Lines(page) {
 		text := strings.TrimSuffix(line, "\n")
 		switch command, isCommand := strings.CutPrefix(text, "$ "); {
-		case text == "```console":
-			inside = true
+		case strings.HasPrefix(text, consoleFence):
+			if text != consoleFence && text != slowFence {
+				t.Errorf("unknown fence %q; use %q or %q", text, consoleFence, slowFence)
+			}
+			inside = text == consoleFence || testtier.Full() || *update
 			out.WriteString(line)
 		case text == "```":
 			inside = false

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -17,6 +18,9 @@ var driverSpecs = []string{"reelected-leader-after-a-clean-stop", "r24-last-repl
 // to write them.
 func TestDrivers(t *testing.T) {
 	for _, name := range driverSpecs {
+		if name != "r26-kafka-19522-broken" && !testtier.Full() && !*update {
+			continue
+		}
 		var out, errs bytes.Buffer
 		if code := mc([]string{"show", name, "--format", "cluster"}, &out, &errs); code != verdict.OK {
 			t.Fatalf("%s: %v: %s", name, code, errs.String())
@@ -42,6 +46,9 @@ func TestNoDriver(t *testing.T) {
 		"r05-kafka-7128-broken":          "step 5 (Shrink b1 b2): nothing that is done to a cluster brings about Shrink",
 		"r16-kafka-13091-broken":         "hw-raised-when-possible is a claim about steps or whole runs",
 	} {
+		if name == "reelected-leader-after-a-fence" && !testtier.Full() {
+			continue
+		}
 		var out, errs bytes.Buffer
 		code := mc([]string{"show", name, "--format", "cluster"}, &out, &errs)
 		if code != verdict.Usage || !strings.Contains(errs.String(), want) || out.Len() > 0 {

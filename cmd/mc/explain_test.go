@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"mc/internal/testtier"
 	"mc/run/explain"
 )
 
@@ -20,14 +21,11 @@ func TestEveryNameIsExplained(t *testing.T) {
 	if len(names) < 100 {
 		t.Errorf("there are %d names only", len(names))
 	}
-	for i, name := range names {
+	for _, name := range testtier.Sample(names, 20) {
 		a, found := l.Find(name)
 		if !found {
 			t.Errorf("there is nothing to say on %q", name)
 			continue
-		}
-		if !thorough && i%16 != 0 {
-			continue // CI writes each
 		}
 		for form, write := range map[string]func(*bytes.Buffer) error{
 			"text": func(b *bytes.Buffer) error { return a.Text(b, false, 0) },
@@ -49,7 +47,7 @@ func TestEveryNameIsExplained(t *testing.T) {
 // broken and its fixed form are each other's twins.
 func TestEveryCaseIsExplained(t *testing.T) {
 	l := library(t)
-	for n := 1; n <= 40; n++ {
+	for n := 1; n <= 40; n += testtier.Pick(13, 1) {
 		topic := fmt.Sprintf("R%02d", n)
 		a, found := l.Find(topic)
 		if !found || len(a.Scenarios) == 0 {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/specfile"
 	"mc/run/verdict"
@@ -161,15 +162,14 @@ func alike(t *testing.T, a, b *specfile.Spec) {
 	}
 }
 
-// TestFailuresAreAsExpected checks them all; in a quick run without the large forms
-// with three brokers of cases that have a form with two.
+// TestFailuresAreAsExpected checks all specs in specs/bugs.
 func TestFailuresAreAsExpected(t *testing.T) {
+	testtier.FullOnly(t)
 	t.Parallel()
 	files, err := filepath.Glob("../../specs/bugs/*.yaml")
 	if err != nil || len(files) < 90 {
 		t.Fatalf("there are %d specs, %v", len(files), err)
 	}
-	files = slices.DeleteFunc(files, func(f string) bool { return !thorough && strings.Contains(f, "-three-") })
 	var out, errs bytes.Buffer
 	if code := mc(append([]string{"check", "-q"}, files...), &out, &errs); code != verdict.OK {
 		t.Errorf("exit code %d\n%s%s", code, out.String(), errs.String())

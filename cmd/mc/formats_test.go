@@ -15,6 +15,7 @@ import (
 	"github.com/google/jsonschema-go/jsonschema"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/report/graph"
@@ -35,6 +36,7 @@ type format struct {
 }
 
 // formats are all that leaves as JSON, each with commands whose output is of it.
+// The quick tier runs only the first command of each format.
 var formats = []format{
 	{report.Schema, report.Shapes()[report.Schema], []string{
 		"mc check -q --json kip-101-data-loss", "mc check -q --json kip-279 --set max_leader_epoch=0 --coverage",
@@ -50,23 +52,31 @@ var formats = []format{
 	{traces.SchemaInit, reflect.TypeFor[traces.File](), []string{
 		"mc check -q kubernetes-kafka-98-search-broken -o t.json >/dev/null; cat t.json"}},
 	{report.ValidationSchema, report.Shapes()[report.ValidationSchema], []string{
+		"mc validate -q --json brokers/recorded/testdata/d02-last-known-leader-fenced-4.0.0.tar.gz",
 		"mc validate -q --json brokers/recorded/testdata/e11-reelected-leader-keeps-remotes-4.4.0.tar.gz",
 		"mc validate -q --json brokers/recorded/testdata/e08-last-known-leader-fenced-4.0.0.tar.gz --set last_known_leader_must_be_alive=on"}},
 	{report.SimulationSchema, report.Shapes()[report.SimulationSchema], []string{"mc simulate -q --json kip-101-data-loss --walks 200"}},
 	{graph.Schema, graph.Shape(), []string{"mc graph die-hard --format json"}},
-	{matrix.Schema, reflect.TypeFor[matrix.Table](), []string{"mc matrix -q --json kip-101-data-loss --columns kip-101,kip-320"}},
+	{matrix.Schema, reflect.TypeFor[matrix.Table](), []string{
+		"mc matrix -q --json two-phase-commit-fickle", "mc matrix -q --json kip-101-data-loss --columns kip-101,kip-320"}},
 	{explain.Schema, reflect.TypeFor[explain.Article](), []string{
-		"mc explain --json R05", "mc explain --json KIP-320", "mc explain --json hw-advances", "mc explain --json Fetch",
+		"mc explain --json R15", "mc explain --json R05", "mc explain --json KIP-320", "mc explain --json hw-advances", "mc explain --json Fetch",
 		"mc explain --json ISR", "mc why --json OFFSET_OUT_OF_RANGE", "mc explain --json all", "mc explain --json kip-966", "mc explain --json kafka"}},
-	{assess.Schema, reflect.TypeFor[assess.Answer](), []string{"mc assess -q --json --release 3.9 --brief --max-states 2000",
+	{assess.Schema, reflect.TypeFor[assess.Answer](), []string{
+		"mc assess -q --json --release 3.9 --max-states 2000 --survive '1 power failure, 1 session expiry, nothing else' " +
+			"--replication-factor 2 min.insync.replicas=1",
+		"mc assess -q --json --release 3.9 --brief --max-states 2000",
 		"mc assess -q --json --release 4.1 --max-states 2000 --survive 'no power failure' log.flush.interval.messages=5"}},
-	{assess.UpgradeSchema, reflect.TypeFor[assess.Upgrade](), []string{"mc assess -q --json --compare 3.9 4.1 --max-states 2000"}},
+	{assess.UpgradeSchema, reflect.TypeFor[assess.Upgrade](), []string{
+		"mc assess -q --json --compare 3.9 4.1 --max-states 100 --survive '1 clean stop, nothing else'",
+		"mc assess -q --json --compare 3.9 4.1 --max-states 2000"}},
 	{lesson.Schema, reflect.TypeFor[lesson.Grade](), []string{
 		"mc learn kip-101 --exercise 1 | mc learn check --json /dev/stdin", "mc learn kip-320 --exercise 2 | sed 's/set: {/set: {fence_fetch: on, /' | mc learn check --json /dev/stdin"}},
 	{cert.Schema, reflect.TypeFor[cert.File](), []string{
 		"mc cert new -q die-hard", "mc cert new -q kip-279 --set max_leader_epoch=0 --max-depth 3",
 		"mc cert new -q die-hard --goal 'big = 4'"}},
 	{cert.DiffSchema, reflect.TypeFor[cert.Diff](), []string{
+		"mc cert diff -q --json kip-279 kip-320 --set replicas=2 --set max_leader_epoch=1 --max-states 200",
 		"mc cert diff -q --json kip-279 'kip-320 max_leader_epoch=1' --max-states 2000", "mc cert diff -q --json die-hard die-hard"}},
 	{bench.Schema, reflect.TypeFor[bench.Report](), nil}, // it takes too long here; TestFormatsAreDescribed looks at the type
 }
@@ -118,10 +128,7 @@ func TestFormats(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for i, command := range f.commands {
-			if i == 2 && !thorough {
-				break // CI runs each, with -tags oracle
-			}
+		for _, command := range testtier.Sample(f.commands, 1) {
 			cmd := exec.Command("sh", "-c", command)
 			cmd.Dir = withRecordings(t, t.TempDir())
 			out, err := cmd.Output()

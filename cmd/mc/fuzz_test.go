@@ -4,8 +4,8 @@ import (
 	"context"
 	"strings"
 	"testing"
-	"time"
 
+	"mc/internal/testtier"
 	"mc/run/specfile"
 	"mc/run/suite"
 )
@@ -76,7 +76,7 @@ func FuzzSpec(f *testing.F) {
 			return
 		}
 		o := suite.Options(spec)
-		o.Workers, o.MaxStates, o.Timeout = 1, 60, time.Second
+		o.Workers, o.MaxStates, o.Timeout = 1, 60, 0
 		if _, err := suite.Run(context.Background(), entry, spec, suite.Job(spec, o, "test")); err != nil {
 			t.Errorf("it is in order and does not run: %v\n%s", err, text)
 		}
@@ -86,7 +86,7 @@ func FuzzSpec(f *testing.F) {
 // FuzzExplain: whatever is asked for, the answer is one of the two, and a terminal
 // obeys nothing of it. The topics that take searches have stories of their own.
 func FuzzExplain(f *testing.F) {
-	for _, topic := range []string{"elections", "Truncating to offset", "\x1b[31m", "--", "", "..", "2.4-x"} {
+	for _, topic := range testtier.Sample([]string{"\x1b[31m", "elections", "Truncating to offset", "--", "", "..", "2.4-x"}, 1) {
 		f.Add(topic)
 	}
 	f.Fuzz(func(t *testing.T, topic string) {

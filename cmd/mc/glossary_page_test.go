@@ -5,8 +5,10 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/explain"
 )
@@ -51,11 +53,20 @@ offline
 under min ISR
 under-replicated`
 
+// glossaryTerms draws the pictures of the glossary once for all tests.
+var glossaryTerms = sync.OnceValues(func() ([]explain.Term, error) {
+	l, err := opened()
+	if err != nil {
+		return nil, err
+	}
+	return l.Glossary()
+})
+
 // glossary gathers all terms, with their pictures.
 func glossary(t *testing.T) (*explain.Library, []explain.Term) {
 	t.Helper()
 	l := library(t)
-	all, err := l.Glossary()
+	all, err := glossaryTerms()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +91,7 @@ func TestEveryTermIsTold(t *testing.T) {
 		return found
 	}
 	lines := strings.Split(kafkaWords, "\n")
-	for _, line := range lines {
+	for _, line := range testtier.Sample(lines, 3) {
 		words := strings.Split(line, ", ")
 		first := find(words[0])
 		for _, word := range words {
@@ -102,6 +113,8 @@ func TestEveryTermIsTold(t *testing.T) {
 		if len(one.See) == 0 {
 			t.Errorf("%s says nothing of where to read on", one.Name)
 		}
+	}
+	for _, one := range testtier.Sample(all, 3) {
 		for _, topic := range one.See {
 			if _, ok := l.Find(topic); !ok {
 				t.Errorf("%s refers to %s, on which there is nothing to say", one.Name, topic)

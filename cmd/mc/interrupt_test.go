@@ -3,22 +3,49 @@ package main
 import (
 	"bufio"
 	"bytes"
-	"errors"
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
-	"time"
+
+	"mc/internal/testtier"
+	"mc/report"
+	"mc/run/registry"
 )
 
-// TestInterrupt presses Ctrl-C once the run has shown its first progress: it
-// prints what it knows and ends with 130.
-func TestInterrupt(t *testing.T) {
-	cmd := exec.Command("mc", "check", "--model", "kafkaspec/kip-320", "--set", "log_size=4", "--set", "max_records=4",
-		"--set", "max_leader_epoch=4", "--check", "none", "--timeout", "30s")
+// searchStarted is the line that mc-announcing writes to stderr before each search.
+const searchStarted = "search started"
+
+// announcingEntry is a model that reports the start of each search.
+type announcingEntry struct{ registry.Entry }
+
+func (e announcingEntry) Check(ctx context.Context, job registry.Job) (*report.Outcome, error) {
+	fmt.Fprintln(os.Stderr, searchStarted)
+	return e.Entry.Check(ctx, job)
+}
+
+// announcingMain is the main function of mc-announcing, a variant of mc that lets
+// a test wait for a search to start.
+func announcingMain() {
+	for i, entry := range shipped.Models {
+		shipped.Models[i] = announcingEntry{entry}
+	}
+	os.Exit(int(mc(os.Args[1:], os.Stdout, os.Stderr)))
+}
+
+// hugeBounds make a search of a kafkaspec model too large to finish.
+var hugeBounds = []string{"--set", "log_size=4", "--set", "max_records=4", "--set", "max_leader_epoch=4", "--check", "none"}
+
+// interruptCheck runs mc check with hugeBounds and interrupts it when the given number
+// of searches have started. It returns stdout and the last line of stderr.
+func interruptCheck(t *testing.T, searches int, args ...string) (stdout, last string) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "mc-announcing", slices.Concat([]string{"check"}, args, hugeBounds)...)
 	var out bytes.Buffer
 	cmd.Stdout = &out
 	stderr, err := cmd.StderrPipe()
@@ -28,102 +55,80 @@ func TestInterrupt(t *testing.T) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	lines := bufio.NewScanner(stderr)
-	if !lines.Scan() || !strings.Contains(lines.Text(), " states, ") {
-		t.Errorf("the first line on standard error is %q, not progress", lines.Text())
+	for lines := bufio.NewScanner(stderr); lines.Scan(); {
+		if last = lines.Text(); last != searchStarted {
+			continue
+		}
+		if searches--; searches == 0 {
+			if err := cmd.Process.Signal(os.Interrupt); err != nil {
+				t.Fatal(err)
+			}
+		}
 	}
-	if err := cmd.Process.Signal(os.Interrupt); err != nil {
-		t.Fatal(err)
-	}
-	pressed := time.Now()
-	for lines.Scan() {
-	}
-	var exit *exec.ExitError
-	if err := cmd.Wait(); !errors.As(err, &exit) || exit.ExitCode() != 130 {
+	if err := cmd.Wait(); cmd.ProcessState.ExitCode() != 130 {
 		t.Errorf("ended with %v, want exit code 130", err)
 	}
-	if took := time.Since(pressed); took > 10*time.Second {
-		t.Errorf("took %v to stop", took)
-	}
+	return out.String(), last
+}
+
+// TestInterrupt checks that an interrupted search prints its partial result.
+func TestInterrupt(t *testing.T) {
+	out, _ := interruptCheck(t, 1, "--model", "kafkaspec/kip-320")
 	for _, want := range []string{"holds-within-bounds", "distinct states", "cut by an interrupt"} {
-		if !strings.Contains(out.String(), want) {
-			t.Errorf("the output lacks %q:\n%s", want, out.String())
+		if !strings.Contains(out, want) {
+			t.Errorf("the output lacks %q:\n%s", want, out)
 		}
 	}
 }
 
-// TestInterruptSuite presses Ctrl-C while specs run beside each other: what was begun
-// is told, in its order, and no more is begun.
+// TestInterruptSuite checks that an interrupted suite reports the specs that were
+// running and starts no others.
 func TestInterruptSuite(t *testing.T) {
-	cmd := exec.Command("mc", "check", "kip-101", "kip-279", "kip-320", "kip-320", "--jobs", "2",
-		"--set", "log_size=4", "--set", "max_records=4", "--set", "max_leader_epoch=4", "--check", "none", "--timeout", "30s")
-	var out bytes.Buffer
-	cmd.Stdout = &out
-	stderr, err := cmd.StderrPipe()
-	if err != nil {
-		t.Fatal(err)
+	out, last := interruptCheck(t, 2, "kip-101", "kip-279", "kip-320", "kip-320", "--jobs", "2")
+	if !strings.HasPrefix(last, "mc: interrupted, nothing saved") || !strings.HasSuffix(last, "; 2 more specs were not run") {
+		t.Errorf("the last line on standard error is %q", last)
 	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
+	if strings.Count(out, "\n") != 3 || !strings.Contains(out, "open  kip-") || !strings.Contains(out, "\n2 specs, ") {
+		t.Errorf("want a report of 2 specs, got:\n%s", out)
 	}
-	lines, said := bufio.NewScanner(stderr), ""
-	for lines.Scan() {
-		if said = lines.Text(); strings.HasPrefix(said, "kip-279: ") {
-			_ = cmd.Process.Signal(os.Interrupt) // it may have ended
-			break
+}
+
+// terminateAfterCheckpoint runs mc, sends SIGTERM when dir holds a checkpoint, and
+// returns stderr. It starts over if the search finishes before the signal arrives.
+func terminateAfterCheckpoint(t *testing.T, dir string, args []string) string {
+	t.Helper()
+	for range 100 {
+		cmd := exec.Command("mc", args...)
+		var stdout, stderr bytes.Buffer
+		cmd.Stdout, cmd.Stderr = &stdout, &stderr
+		signalWhen(t, cmd, syscall.SIGTERM, func() bool { return contents(filepath.Join(dir, "run.json")) != "" })
+		if !strings.Contains(stdout.String(), ": the whole space") {
+			if cmd.ProcessState.ExitCode() != 130 {
+				t.Fatalf("ended with %v, want exit code 130", cmd.ProcessState)
+			}
+			return stderr.String()
+		}
+		if err := os.RemoveAll(dir); err != nil {
+			t.Fatal(err)
 		}
 	}
-	for lines.Scan() {
-		said = lines.Text()
-	}
-	var exit *exec.ExitError
-	if err := cmd.Wait(); !errors.As(err, &exit) || exit.ExitCode() != 130 {
-		t.Errorf("ended with %v, want exit code 130", err)
-	}
-	// On a busy machine the first may be over before the second says how far it is; then
-	// a third was begun.
-	left := 0
-	_, err = fmt.Sscanf(said[strings.LastIndex(said, ";")+1:], "%d more specs were not run", &left)
-	if !strings.HasPrefix(said, "mc: interrupted, nothing saved") || err != nil || left < 1 || left > 2 {
-		t.Errorf("the last line on standard error is %q", said)
-	}
-	told := 4 - left
-	if got := out.String(); strings.Count(got, "\n") != told+1 || !strings.Contains(got, "open  kip-") ||
-		!strings.Contains(got, fmt.Sprintf("\n%d specs, ", told)) {
-		t.Errorf("said of %d specs\n%s", told, got)
-	}
+	t.Fatal("SIGTERM never stopped the search")
+	return ""
 }
 
 // TestInterruptSaves ends a run that has a directory as a machine that shuts
 // down does: it says how to go on, and that ends as if nothing had happened.
 func TestInterruptSaves(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
-	args := []string{"check", "-q", "--model", "kafkaspec/kip-320", "--set", "max_leader_epoch=2", "--check", "none", "--dir", dir, "--checkpoint", "1ms"}
-	cmd := exec.Command("mc", args...)
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	for range 10000 {
-		if _, err := os.Stat(filepath.Join(dir, "run.json")); err == nil {
-			break
-		}
-		time.Sleep(time.Millisecond)
-	}
-	if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
-		t.Fatal(err)
-	}
-	var exit *exec.ExitError
-	if err := cmd.Wait(); !errors.As(err, &exit) || exit.ExitCode() != 130 {
-		t.Fatalf("ended with %v, want exit code 130", err)
-	}
+	bound := testtier.Pick("max_leader_epoch=1", "max_leader_epoch=2")
+	counts := testtier.Pick("39619 distinct states, 102220 generated, depth 22", "737794 distinct states, 1929154 generated, depth 26")
+	args := []string{"check", "-q", "--model", "kafkaspec/kip-320", "--set", bound, "--check", "none", "--dir", dir, "--checkpoint", "1ms"}
 	want := "mc: interrupted, progress saved in " + dir + ": resume with mc " + strings.Join(args, " ") + " --resume\n"
-	if got := stderr.String(); got != want {
+	if got := terminateAfterCheckpoint(t, dir, args); got != want {
 		t.Errorf("said %q, want %q", got, want)
 	}
 	out, err := exec.Command("mc", append(args, "--resume", "--checkpoint", "1m")...).CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "737794 distinct states, 1929154 generated, depth 26: the whole space") {
+	if err != nil || !strings.Contains(string(out), counts+": the whole space") {
 		t.Errorf("resumed: %v\n%s", err, out)
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mc/internal/testtier"
 )
 
 // TestKilledAtTheEnd kills a run between its last level and its output: the same
@@ -16,7 +18,7 @@ import (
 func TestKilledAtTheEnd(t *testing.T) {
 	root := t.TempDir()
 	dir, file := filepath.Join(root, "run"), filepath.Join(root, "t.json")
-	args := []string{"check", "-q", "kip-320-first-try", "--minimize", "-o", file}
+	args := []string{"check", "-q", testtier.Pick("kip-279", "kip-320-first-try"), "--minimize", "-o", file}
 	want, err := exec.Command("mc", args...).Output()
 	if err != nil {
 		t.Fatalf("%v: %s", err, want)
@@ -25,15 +27,8 @@ func TestKilledAtTheEnd(t *testing.T) {
 	args = append(args, "--dir", dir)
 	for left := ""; left == ""; left = over(dir) { // until a kill comes before the end
 		os.Remove(file)
-		cmd := exec.Command("mc", args...)
-		if err := cmd.Start(); err != nil {
-			t.Fatal(err)
-		}
-		done := make(chan struct{})
-		go func() { _ = cmd.Wait(); close(done) }()
-		until(done, func() bool { return over(dir) != "" })
-		_ = cmd.Process.Kill()
-		<-done
+		os.RemoveAll(dir)
+		signalWhen(t, exec.Command("mc", args...), os.Kill, func() bool { return over(dir) != "" })
 	}
 	for _, again := range [][]string{{"run", "show", dir}, append(args, "--resume", "--max-depth", "1")} {
 		got, err := exec.Command("mc", again...).CombinedOutput()
@@ -60,6 +55,19 @@ func told(text string) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// signalWhen runs cmd until it exits and sends it sig as soon as ready returns true.
+func signalWhen(t *testing.T, cmd *exec.Cmd, sig os.Signal, ready func() bool) {
+	t.Helper()
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	done := make(chan struct{})
+	go func() { _ = cmd.Wait(); close(done) }()
+	until(done, ready)
+	_ = cmd.Process.Signal(sig) // The process may have exited.
+	<-done
 }
 
 // until polls a condition as long as the process lives.

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unicode"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/ask"
 	"mc/run/lesson"
@@ -108,6 +109,7 @@ func command(action string) string {
 func TestSchedulesAreGradedAsSessionsGo(t *testing.T) {
 	t.Parallel()
 	book, r := lessons(t), rand.New(rand.NewPCG(18, 4))
+	rounds := testtier.Pick(3, 25)
 	seen, done := map[bool]int{}, map[string]bool{}
 	for _, a := range answers {
 		l, n, err := book.Exercise(a.exercise)
@@ -121,7 +123,7 @@ func TestSchedulesAreGradedAsSessionsGo(t *testing.T) {
 		done[a.exercise] = true
 		start := l.File(n, 0)
 		_, given := driven(t, e, a.exercise, start)
-		for range 25 {
+		for range rounds {
 			session, known := driven(t, e, a.exercise, a.text(start))
 			begins := []int{len(given), len(given) + r.IntN(len(known)-len(given)), len(known)}[r.IntN(3)]
 			if err := session.Follow(known[:begins]); err != nil {
@@ -154,7 +156,7 @@ func TestSchedulesAreGradedAsSessionsGo(t *testing.T) {
 			seen[grade.Right]++
 		}
 	}
-	if len(done) < 3 || seen[true] < 10 || seen[false] < 30 {
+	if len(done) < 3 || seen[true] < rounds*2/5 || seen[false] < rounds*6/5 {
 		t.Errorf("%d exercises, %d right and %d wrong schedules say little", len(done), seen[true], seen[false])
 	}
 }
@@ -178,7 +180,7 @@ func TestNumbersAreThoseOfTheState(t *testing.T) {
 		if !slices.Equal(right, shown) {
 			t.Errorf("%s: %v is right, and the states show %v", a.exercise, right, shown)
 		}
-		for place := range right {
+		for place := range testtier.Pick(1, len(right)) {
 			for number := range 6 {
 				numbers := slices.Clone(right)
 				numbers[place] = fmt.Sprint(number)

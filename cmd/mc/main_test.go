@@ -9,13 +9,21 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"mc/internal/testtier"
 )
+
+// childProcs is GOMAXPROCS for child processes. It is fixed because the default
+// number of workers affects the output and the memory use of mc.
+const childProcs = "2"
 
 func TestMain(m *testing.M) {
 	if _, said := os.LookupEnv("MC_CACHE"); !said {
 		os.Setenv("MC_CACHE", "off") // what is tested is run
 	}
+	os.Setenv("GOMAXPROCS", childProcs)
 	testscript.Main(m, map[string]func(){
+		"mc-announcing": announcingMain,
 		"mc": func() {
 			code := mc(os.Args[1:], os.Stdout, os.Stderr)
 			keepPeak()
@@ -35,18 +43,20 @@ func TestScripts(t *testing.T) {
 		Condition:           condition,
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("MC_CACHE", "off")
+			env.Setenv("GOMAXPROCS", childProcs)
+			env.Setenv("GOGC", "400") // Most commands then exit before their first collection.
 			return nil
 		},
 	})
 }
 
-// condition is what a line of a story may depend on: [thorough] is for searches
-// of several hundred thousand states, as -tags oracle makes them; [zero] for a
+// condition is what a line of a story may depend on: [thorough] is for the
+// full test tier; [zero] for a
 // device that never ends, [full] for one that is always full.
 func condition(name string) (bool, error) {
 	switch name {
 	case "thorough":
-		return thorough, nil
+		return testtier.Full(), nil
 	case "zero", "full":
 		_, err := os.Stat("/dev/" + name)
 		return err == nil, nil

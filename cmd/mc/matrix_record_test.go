@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/kafka"
 	"mc/run/matrix"
 )
@@ -54,7 +55,7 @@ func TestRecordIsWhatIsExplored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := quick(t, 8_000, "2.8", "3.3", "3.7", "4.1")
+	rows := testtier.Sample(quick(t, testtier.Pick[uint64](500, 8_000), "2.8", "3.3", "3.7", "4.1"), 4)
 	record, err := matrix.NewRecord(shipped)
 	if err != nil {
 		t.Fatal(err)
@@ -70,7 +71,7 @@ func TestRecordIsWhatIsExplored(t *testing.T) {
 			}
 		}
 	}
-	if cells := len(rows) * len(columns); len(rows) < 20 || taken.Recorded < cells/2 || taken.Recorded > cells-len(rows)/2 {
+	if cells := len(rows) * len(columns); len(rows) < testtier.Pick(4, 20) || taken.Recorded < cells/2 || taken.Recorded > cells-len(rows)/2 {
 		t.Errorf("%d of %d cells of %d rows are recorded: the test shows little", taken.Recorded, cells, len(rows))
 	}
 }
@@ -79,7 +80,7 @@ func TestRecordIsWhatIsExplored(t *testing.T) {
 // same length.
 func TestAgainShowsTheCell(t *testing.T) {
 	names := []string{}
-	for _, r := range quick(t, 3_000, "0.11", "2.8", "4.1") {
+	for _, r := range quick(t, testtier.Pick[uint64](300, 3_000), "0.11", "2.8", "4.1") {
 		if !slices.Contains(names, r.Spec.Name) {
 			names = append(names, r.Spec.Name)
 		}
@@ -93,10 +94,10 @@ func TestAgainShowsTheCell(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := 0
-	for i, r := range table.Rows {
-		for j, c := range r.Cells {
-			if c.Verdict != matrix.Violated || !thorough && (i+j)%6 > 0 {
+	n, want := 0, testtier.Pick(1, 3)
+	for _, r := range table.Rows {
+		for _, c := range r.Cells {
+			if c.Verdict != matrix.Violated || !testtier.Full() && n == want {
 				continue
 			}
 			n++
@@ -107,7 +108,7 @@ func TestAgainShowsTheCell(t *testing.T) {
 			}
 		}
 	}
-	if n < 3 {
+	if n < want {
 		t.Errorf("%d cells: the test shows little", n)
 	}
 }
@@ -139,6 +140,7 @@ func lengthIn(out []byte, property string) (int, error) {
 // TestPagesOfCells: each violated cell of a page in a directory leads to a page beside
 // it, which tells the trace that the cell counts.
 func TestPagesOfCells(t *testing.T) {
+	testtier.FullOnly(t)
 	dir := filepath.Join(t.TempDir(), "pages")
 	cmd := exec.Command("mc", "matrix", "-q", "--no-cache", "--recorded", "--columns", "0.10.2,0.11,2.8", "--format", "html",
 		"-o", dir+"/", "r36-kafka-7414-broken", "r11-kafka-7152-broken", "r15-kafka-14704-broken")

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // peakOf runs mc as a process of its own and gives exit code, output and the
@@ -47,10 +49,14 @@ func allowed(memory uint64) uint64 { return memory + memory/10 + 31<<20 }
 // what would let it go on; in a directory it goes on.
 func TestDefaultMemory(t *testing.T) {
 	t.Parallel()
-	room, depth := uint64(100), "12"
-	if thorough {
-		room, depth = 400, "15"
-	}
+	testtier.FullOnly(t)
+	checkDefaultMemory(t, 100, "12")
+	checkDefaultMemory(t, 400, "15")
+}
+
+// checkDefaultMemory runs searches with GOMEMLIMIT set to room MiB.
+func checkDefaultMemory(t *testing.T, room uint64, depth string) {
+	t.Helper()
 	environment := []string{fmt.Sprintf("GOMEMLIMIT=%dMiB", room)}
 	args := []string{"check", "-q", "kip-320", "--set", "max_leader_epoch=4", "--set", "max_records=3"}
 	code, out, peak := peakOf(t, environment, args...)
@@ -75,6 +81,7 @@ func TestDefaultMemory(t *testing.T) {
 // TestMinimizeMemory: the search for a trace that is easier to follow keeps to
 // its limit, too, and shows what it has come to.
 func TestMinimizeMemory(t *testing.T) {
+	testtier.FullOnly(t)
 	trace := filepath.Join(t.TempDir(), "v18.json")
 	if out, err := exec.Command("mc", "check", "-q", "v18-expand-below-epoch-start", "-o", trace).CombinedOutput(); err != nil {
 		t.Fatalf("%v:\n%s", err, out)
@@ -93,9 +100,9 @@ func TestMinimizeMemory(t *testing.T) {
 // TestMemoryLimit: a process keeps to --memory, but for a tenth and what it
 // needs for itself, in every order and with every store, in memory and on disk.
 func TestMemoryLimit(t *testing.T) {
-	const limit = 32
-	for _, how := range []string{"", "--store interned", "--store fp64", "--store fp128", "--search depth-first",
-		"--search guided", "--dir run"} {
+	limit := testtier.Pick[uint64](4, 32)
+	for _, how := range testtier.Sample([]string{"", "--store interned", "--store fp64", "--store fp128", "--search depth-first",
+		"--search guided", "--dir run"}, 1) {
 		args := append([]string{"check", "-q", "kip-320", "--set", "max_leader_epoch=3", "--set", "max_records=3",
 			"--memory", fmt.Sprintf("%dMiB", limit)}, strings.Fields(how)...)
 		cut := "cut by memory"
@@ -117,6 +124,7 @@ func TestMemoryLimit(t *testing.T) {
 // TestFewFiles: a run that spills may have more files than a process may have
 // open.
 func TestFewFiles(t *testing.T) {
+	testtier.FullOnly(t)
 	const script = `ulimit -n 40 && exec mc check -q kip-320 --set max_leader_epoch=2 --dir "$1" --memory 4MiB`
 	out, err := exec.Command("sh", "-c", script, "sh", filepath.Join(t.TempDir(), "run")).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "737794 distinct states") {

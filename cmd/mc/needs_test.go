@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"
@@ -22,8 +23,11 @@ func TestNeedsAreNeeded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tested := 0
+	tested, want := 0, testtier.Pick(1, 6)
 	for _, p := range v.Properties {
+		if p.Name != "acked-all-never-lost" && !testtier.Full() {
+			continue
+		}
 		if p.Temporal {
 			continue // a search that is cut says nothing of runs that go on for ever
 		}
@@ -52,7 +56,7 @@ func TestNeedsAreNeeded(t *testing.T) {
 			}
 		}
 	}
-	if tested < 6 {
+	if tested < want {
 		t.Errorf("%d properties need something; those about clients and restarts are more", tested)
 	}
 }
@@ -80,7 +84,7 @@ func about(p report.Property) int {
 // judged is what a short run says of a property.
 func judged(t *testing.T, e registry.Entry, property string, set map[string]string) report.Property {
 	t.Helper()
-	o := explorer.Options{Workers: 1, Check: []string{property}, MaxStates: 20_000}
+	o := explorer.Options{Workers: 1, Check: []string{property}, MaxStates: testtier.Pick[uint64](2_000, 20_000)}
 	out, err := e.Check(context.Background(), registry.Job{Set: set, Options: o})
 	if err != nil {
 		t.Fatalf("%s with %v: %v", property, set, err)

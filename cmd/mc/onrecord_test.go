@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/matrix"
 	"mc/run/verdict"
 )
@@ -40,15 +41,14 @@ const minute = "650000"
 
 // TestOnRecord: of the failures that the recorded table has for a release at
 // most a quarter is not reached, each counted for itself, and the commands show
-// what they are said to, as far as every 24th of them tells; CI takes all.
+// what they are said to.
 func TestOnRecord(t *testing.T) {
+	testtier.FullOnly(t)
 	t.Parallel()
 	for _, release := range []string{"3.7"} { // TestOnRecordEverywhere has the others
 		t.Run(release, func(t *testing.T) {
-			for i, one := range onRecord(t, release) {
-				if thorough || i%24 == 0 {
-					shows(t, one)
-				}
+			for _, one := range onRecord(t, release) {
+				shows(t, one)
 			}
 		})
 	}
@@ -63,7 +63,7 @@ func TestNotReached(t *testing.T) {
 	if len(w.Missed) != len(ofTheTable(t, "3.7")) || len(w.Missed) != len(w.OnRecord) {
 		t.Errorf("%d of %d failures were not reached with one state", len(w.Missed), len(w.OnRecord))
 	}
-	for i, one := range w.Missed {
+	for i, one := range testtier.Sample(w.Missed, 1) {
 		if i%16 != 0 {
 			continue
 		}
@@ -107,6 +107,9 @@ func onRecord(t *testing.T, release string) (found []shown) {
 func TestFailuresOfARelease(t *testing.T) {
 	e, _ := shipped.Models.Find("kafka")
 	for release, more := range map[string]bool{"2.8": false, "3.7": false, "3.6": true} {
+		if release != "3.7" && !testtier.Full() {
+			continue
+		}
 		failures, err := matrix.Failures(shipped, e, map[string]string{"generation": release})
 		if err != nil {
 			t.Fatal(err)

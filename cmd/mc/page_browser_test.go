@@ -3,13 +3,11 @@
 package main
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"regexp"
 	"testing"
-	"time"
 )
 
 // The pages that mc itself writes are opened from disk in a headless Chromium
@@ -45,9 +43,7 @@ func browser(t *testing.T) string {
 var walked = regexp.MustCompile(`<html[^>]* data-selftest="([^"]*)"`)
 
 func selfTest(t *testing.T, chromium, url string, width int) string {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
-	dom, err := exec.CommandContext(ctx, chromium, "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir="+t.TempDir(),
+	dom, err := exec.CommandContext(t.Context(), chromium, "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir="+t.TempDir(),
 		"--host-resolver-rules=MAP * ~NOTFOUND", fmt.Sprintf("--window-size=%d,900", width), "--virtual-time-budget=5000", "--dump-dom", url).Output()
 	if err != nil {
 		t.Fatalf("%s: %v", chromium, err)

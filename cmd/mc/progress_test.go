@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/specfile"
 	"mc/run/verdict"
@@ -95,6 +96,7 @@ func TestProgressSpecs(t *testing.T) {
 
 // TestProgressIsAsExpected checks them all.
 func TestProgressIsAsExpected(t *testing.T) {
+	testtier.FullOnly(t)
 	var out, errs bytes.Buffer
 	if code := mc([]string{"check", "-q", "../../specs/progress"}, &out, &errs); code != verdict.OK {
 		t.Errorf("exit code %d\n%s%s", code, out.String(), errs.String())

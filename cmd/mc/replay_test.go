@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 	"mc/traces"
 )
@@ -104,7 +105,7 @@ func TestDamagedTrace(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i := 0; i < len(text); i += len(text)/40 + 1 {
+	for i := 0; i < len(text); i += len(text)/testtier.Pick(8, 40) + 1 {
 		damaged := bytes.Clone(text)
 		damaged[i] ^= 1
 		if err := os.WriteFile(file, damaged, 0o644); err != nil {

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -54,11 +55,15 @@ func agree(t *testing.T, name string, one, other map[string]decision) {
 // TestSymmetryDecidesAsWithout checks three brokers of specs/scale, and failures of them,
 // with symmetry and without: the verdicts, and the shortest lengths, are the same.
 func TestSymmetryDecidesAsWithout(t *testing.T) {
-	by, few, whole := decisions(t, "../../specs/scale/three-brokers-any-leader.yaml")
-	without, all, too := decisions(t, "../../specs/scale/three-brokers-each-somebody.yaml")
+	bounds := testtier.Pick([]string{"--set", "unfences=0", "--set", "reads=0"}, nil)
+	by, few, whole := decisions(t, append(bounds, "../../specs/scale/three-brokers-any-leader.yaml")...)
+	without, all, too := decisions(t, append(bounds, "../../specs/scale/three-brokers-each-somebody.yaml")...)
 	agree(t, "three brokers", by, without)
 	if !whole || !too || few*2 > all {
 		t.Errorf("%d states with symmetry, %d without", few, all)
+	}
+	if !testtier.Full() {
+		return
 	}
 	for _, name := range []string{"kip-101-data-loss", "news-drop-an-expansion", "r24-last-replica-standing-broken", "v10-unclean-election", "v02-hw-truncation-isr"} {
 		by, few, _ := decisions(t, name, "--set", "next_leader=any", "--symmetry", "on")
@@ -74,7 +79,8 @@ func TestSymmetryDecidesAsWithout(t *testing.T) {
 func TestSymmetricTraceReplays(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "trace.json")
 	var errs bytes.Buffer
-	if code := mc([]string{"check", "-q", "news-drop-an-expansion", "--set", "next_leader=any", "--symmetry", "on", "-o", file},
+	spec := testtier.Pick("kip-101-data-loss", "news-drop-an-expansion")
+	if code := mc([]string{"check", "-q", spec, "--set", "next_leader=any", "--symmetry", "on", "-o", file},
 		io.Discard, &errs); code != verdict.Safety {
 		t.Fatalf("exit code %d: %s", code, errs.String())
 	}

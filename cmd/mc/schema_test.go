@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/jsonschema-go/jsonschema"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/specfile"
 )
@@ -50,7 +51,7 @@ func TestSchemaTakesSpecs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, file := range shippedSpecs.Paths() {
+	for _, file := range testtier.Sample(shippedSpecs.Paths(), 60) {
 		data, err := shippedSpecs.Data(file)
 		if err != nil {
 			t.Fatal(err)

@@ -2,9 +2,11 @@ package main
 
 import (
 	"io"
+	"slices"
 	"sync"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/cli"
 	"mc/run/explain"
 	"mc/run/suite"
@@ -27,4 +29,12 @@ func library(t *testing.T) *explain.Library {
 		t.Fatal(err)
 	}
 	return l
+}
+
+// fullOnlyExcept skips the subtest for name in the quick tier unless quick lists it.
+func fullOnlyExcept(t *testing.T, name string, quick ...string) {
+	t.Helper()
+	if !slices.Contains(quick, name) {
+		testtier.FullOnly(t)
+	}
 }

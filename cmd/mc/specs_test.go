@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/specfile"
 	"mc/run/verdict"
 )
@@ -70,6 +71,7 @@ func TestFilesAreAsExpected(t *testing.T) { asExpected(t, "files") }
 // asExpected checks the specs of a directory.
 func asExpected(t *testing.T, directory string) {
 	t.Helper()
+	testtier.FullOnly(t)
 	files, err := filepath.Glob("../../specs/" + directory + "/*.yaml")
 	if err != nil || len(files) < 4 {
 		t.Fatalf("there are %d specs, %v", len(files), err)

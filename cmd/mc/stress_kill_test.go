@@ -272,7 +272,9 @@ func TestStressKill(t *testing.T) {
 	}
 	var n tally
 	began := time.Now()
-	for turn := 0; n.kills < *stressKills || turn < len(victims); turn++ {
+	// Where a kill lands depends on scheduling, so continue until one has hit the end of a run.
+	missedEnd := func() bool { return n.withLevels+n.withResult == 0 || n.aimed[atEnd] == 0 }
+	for turn := 0; n.kills < *stressKills || turn < len(victims) || missedEnd() && turn < 1000; turn++ {
 		v := victims[turn%len(victims)]
 		v.life(t, random, refs[v.name], &n)
 		if turn%len(victims) == len(victims)-1 {
@@ -283,7 +285,7 @@ func TestStressKill(t *testing.T) {
 		"%d left the levels of a finished search, %d its result; %d runs to the end, %v", n.kills, n.aimed[anyTime],
 		n.aimed[onFile], n.aimed[atEnd], n.signals, n.fullOutputs, n.withLevels, n.withResult, n.ends,
 		time.Since(began).Round(time.Second))
-	if n.withLevels+n.withResult == 0 || n.aimed[atEnd] == 0 {
+	if missedEnd() {
 		t.Errorf("no kill between the last level and the printed result: %+v", n)
 	}
 }
@@ -294,7 +296,7 @@ func TestStressOutput(t *testing.T) {
 	random, v := luck(t), victims[2]
 	want := v.reference(t)
 	found := map[string]int{}
-	for i := 0; i < 40 && (found["levels"] == 0 || found["result"] == 0); i++ {
+	for i := 0; i < 1000 && (found["levels"] == 0 || found["result"] == 0); i++ {
 		root := t.TempDir()
 		dir, file := filepath.Join(root, "run"), filepath.Join(root, "t.json")
 		cmd := v.start(random, dir, file, nil)

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -34,17 +35,23 @@ var (
 	stressCheck  = flag.String("properties", "WeakIsr,StrongIsr,TypeOk", "the properties to check")
 	stressMemory = flag.String("memory", "4MiB", "the memory of the runs that spill")
 	stressEvery  = flag.String("every", "40ms", "the time between checkpoints")
-	stressDelay  = flag.Duration("delay", 1500*time.Millisecond, "the longest time until a kill")
+	stressDelay  = flag.Duration("delay", 0, "the minimum time until a kill")
 	stressKills  = flag.Int("kills", 24, "how often to kill")
 	stressHarm   = flag.Int("harm", 60, "how many damaged copies to try")
-	stressSeed   = flag.Uint64("seed", 0, "of the bad luck; 0 draws one")
+	stressSeed   = flag.Uint64("seed", 0, "random seed; 0 selects RAPID_SEED or a fixed default")
 )
 
 // luck is bad luck that can be had again.
 func luck(t *testing.T) *rand.Rand {
 	seed := *stressSeed
 	if seed == 0 {
-		seed = uint64(time.Now().UnixNano())
+		seed = 101
+		if text := os.Getenv("RAPID_SEED"); text != "" {
+			var err error
+			if seed, err = strconv.ParseUint(text, 0, 64); err != nil {
+				t.Fatalf("RAPID_SEED: %v", err)
+			}
+		}
 	}
 	t.Logf("-args -seed %d", seed)
 	return rand.New(rand.NewPCG(seed, 0))
@@ -103,19 +110,22 @@ func undisturbed(t *testing.T) (map[string]any, int) {
 	return want, code
 }
 
-// killed starts a run and kills it after a while; done tells that it came to
-// its end before.
-func killed(t *testing.T, after time.Duration, args []string) (done bool, code int, out, said string) {
+// killed starts a run and kills it after the given number of new checkpoints in dir.
+// It reports whether the run finished first.
+func killed(t *testing.T, dir string, checkpoints int, args []string) (done bool, code int, out, said string) {
 	t.Helper()
 	cmd := exec.Command("mc", args...)
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	timer := time.AfterFunc(after, func() { _ = cmd.Process.Kill() })
-	_ = cmd.Wait()
-	timer.Stop()
+	manifest := filepath.Join(dir, "run.json")
+	last, began := contents(manifest), time.Now()
+	signalWhen(t, cmd, os.Kill, func() bool {
+		if now := contents(manifest); now != last {
+			last = now
+			checkpoints--
+		}
+		return checkpoints <= 0 && time.Since(began) >= *stressDelay
+	})
 	status, ok := cmd.ProcessState.Sys().(syscall.WaitStatus)
 	return !(ok && status.Signaled()), cmd.ProcessState.ExitCode(), stdout.String(), stderr.String()
 }
@@ -131,14 +141,14 @@ func halfway(t *testing.T, random *rand.Rand) string {
 	t.Helper()
 	for range 100 {
 		dir := filepath.Join(t.TempDir(), "run")
-		done, _, _, said := killed(t, *stressDelay/2+time.Duration(random.Int64N(int64(*stressDelay)/2)), spilling(dir))
+		done, _, _, said := killed(t, dir, 1+random.IntN(12), spilling(dir))
 		runs, _ := filepath.Glob(filepath.Join(dir, "*.run"))
 		if !done && resumable(dir) && len(runs) > 2 {
 			return dir
 		}
 		t.Logf("not halfway: done %v, %d files, %s", done, len(runs), said)
 	}
-	t.Fatal("no run could be killed halfway; change -delay")
+	t.Fatal("no run could be killed halfway; lower -every or -delay")
 	return ""
 }
 
@@ -227,7 +237,7 @@ func TestStressMixed(t *testing.T) {
 	if err := os.CopyFS(newer, os.DirFS(older)); err != nil {
 		t.Fatal(err)
 	}
-	if done, _, _, said := killed(t, *stressDelay, spilling(newer, "--resume")); done {
+	if done, _, _, said := killed(t, newer, 4, spilling(newer, "--resume")); done {
 		t.Skipf("the run came to its end before it could be killed: %s", said)
 	}
 	data, err := os.ReadFile(filepath.Join(older, "run.json"))

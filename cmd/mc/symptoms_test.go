@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/testtier"
 	"mc/run/explain"
 	"mc/run/specfile"
 )
@@ -91,7 +93,7 @@ var symptoms = []struct {
 // and in a sentence.
 func TestSymptomsAreFound(t *testing.T) {
 	l := library(t)
-	for _, row := range symptoms {
+	for _, row := range testtier.Sample(symptoms, 12) {
 		for _, typed := range row.typed {
 			for _, question := range []string{typed, "why do I get " + typed, "What does " + typed + " mean?"} {
 				var topics []string
@@ -110,7 +112,7 @@ func TestSymptomsAreFound(t *testing.T) {
 // the same names as those that are run.
 func TestReaderResolvesAlike(t *testing.T) {
 	reader := shipped.Reader()
-	for _, file := range shipped.Specs.Paths() {
+	for _, file := range testtier.Sample(shipped.Specs.Paths(), 20) {
 		spoken, run := parsed(t, file), parsed(t, file)
 		entry, err := reader.Resolve(spoken)
 		if err != nil {
@@ -153,7 +155,7 @@ func TestSymptomsSee(t *testing.T) {
 		t.Errorf("there are %d symptoms only", len(l.Symptoms))
 	}
 	taken, seen := map[string]string{}, map[string]bool{}
-	for _, s := range l.Symptoms {
+	for _, s := range testtier.Sample(l.Symptoms, 5) {
 		if len(s.See) == 0 && s.Is != explain.Elsewhere {
 			t.Errorf("%s names no topic", s.Name)
 		}
@@ -197,7 +199,7 @@ var strange = []string{
 // TestNothingIsFound holds that words about something else lead nowhere.
 func TestNothingIsFound(t *testing.T) {
 	l := library(t)
-	for _, words := range strange {
+	for _, words := range testtier.Sample(strange, 4) {
 		for _, question := range []string{words, "why do I get " + words} {
 			if a, found := l.Find(question); found {
 				t.Errorf("%q leads to %v", question, a.Hits)
@@ -239,7 +241,8 @@ func TestSentencesAreFound(t *testing.T) {
 	if len(saying) < 40 {
 		t.Errorf("%d things are said of clusters", len(saying))
 	}
-	for sentence, specs := range saying {
+	for _, sentence := range testtier.Sample(slices.Sorted(maps.Keys(saying)), 3) {
+		specs := saying[sentence]
 		var topics []string
 		for _, h := range l.Search(sentence) {
 			topics = append(topics, h.Topic)

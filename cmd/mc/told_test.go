@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/testtier"
 	"mc/traces"
 	"mc/traces/tell"
 )
@@ -56,6 +57,9 @@ func shippedTrace(t *testing.T, name string) *traces.File {
 func TestToldCourses(t *testing.T) {
 	for _, name := range toldSpecs {
 		t.Run(name, func(t *testing.T) {
+			if !*update {
+				fullOnlyExcept(t, name, "kip-101-data-loss", "kip-279", "last-replica-is-remembered", "r34-fsync-broken", "r40-unclean-by-default-broken")
+			}
 			f := shippedTrace(t, name)
 			var out bytes.Buffer
 			if err := tell.Brief(&out, f, tell.Options{Unicode: true}); err != nil {
@@ -102,6 +106,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 	for _, name := range []string{"r24-last-replica-standing-broken", "v13-last-replica-standing", "v17-two-lossy-crashes",
 		"reelected-leader-keeps-remotes", "kip-101-data-loss", "r05-kafka-7128-broken"} {
 		t.Run(name, func(t *testing.T) {
+			fullOnlyExcept(t, name, "kip-101-data-loss", "v13-last-replica-standing")
 			f := shippedTrace(t, name)
 			summary := tell.Summary(f)
 			i := slices.IndexFunc(summary, whatAndWhen.MatchString)
@@ -120,6 +125,9 @@ func TestSummaryHasTheFour(t *testing.T) {
 				t.Errorf("closed by %s, and the summary says %s", f.Closed.Rules, m[1])
 			}
 		})
+	}
+	if !testtier.Full() {
+		return
 	}
 	end := tell.Closed(shippedTrace(t, "reelected-leader-keeps-remotes"))
 	if len(end) != 1 || !strings.Contains(end[0], "reelection_resets_remotes=on does") {

@@ -3,12 +3,15 @@ package main
 import (
 	"bufio"
 	"fmt"
+	"io"
 	"os"
+	"os/exec"
 	"strings"
 	"syscall"
 	"testing"
 	"unsafe"
 
+	"mc/internal/testtier"
 	"mc/term"
 )
 
@@ -40,7 +43,7 @@ func openTerminal(t *testing.T, columns uint16) (shown, terminal *os.File) {
 // TestTextIsAsWideAsTheTerminal: sentences are wrapped where the terminal ends, and
 // at 96 columns where there is none.
 func TestTextIsAsWideAsTheTerminal(t *testing.T) {
-	for _, columns := range []int{50, 70, 120} {
+	for _, columns := range testtier.Sample([]int{50, 70, 120}, 1) {
 		shown, terminal := openTerminal(t, uint16(columns))
 		go func() {
 			mc([]string{"explain", "hw-within-maximal-isr"}, terminal, terminal)
@@ -61,20 +64,27 @@ func TestTextIsAsWideAsTheTerminal(t *testing.T) {
 // colours or without; only a word that has no space in it stands out.
 func TestNothingIsWiderThanTheTerminal(t *testing.T) {
 	const columns = 60
-	for _, args := range [][]string{
+	commands := [][]string{
 		{"check", "kip-101-data-loss"},
-		{"check", "-v", "--full", "kip-101-data-loss"},
 		{"check", "kip-101-data-loss", "die-hard", "--max-states", "10"},
 		{"check", "--model", "kafka", "--set", "replicas=2", "--max-states", "100"},
 		{"check", "--model", "kafka", "--set", "replicas=two", "--set", "min_insync_replicas=9"},
 		{"simulate", "-q", "kip-101-data-loss", "--walks", "20"},
 		{"cert", "diff", "-q", "die-hard", "two-phase-commit"},
-		{"list", "specs"}, {"list", "switches"}, {"list", "rules", "--model", "kafka"},
-		{"list", "properties"}, {"list", "models", "--model", "kafka"}, {"list", "variants"}, {"list", "specs", "--release", "2.8"},
-		{"explain", "KIP-320"}, {"show", "kip-101-data-loss"},
-		{"matrix", "--recorded", "--columns", "releases"}, {"matrix", "--recorded", "--columns", "3.7,4.1", "--changed"},
+		{"list", "switches"}, {"list", "rules", "--model", "kafka"},
+		{"list", "properties"}, {"list", "models", "--model", "kafka"}, {"list", "variants"},
+		{"matrix", "--recorded", "--columns", "releases"},
 		{"matrix", "-q", "--columns", "2.1,2.8", "r15-kafka-14704-broken"},
-	} {
+	}
+	if testtier.Full() {
+		commands = append(commands, [][]string{
+			{"check", "-v", "--full", "kip-101-data-loss"},
+			{"list", "specs"}, {"list", "specs", "--release", "2.8"},
+			{"explain", "KIP-320"}, {"show", "kip-101-data-loss"},
+			{"matrix", "--recorded", "--columns", "3.7,4.1", "--changed"},
+		}...)
+	}
+	for _, args := range commands {
 		shown, terminal := openTerminal(t, columns)
 		go func() {
 			mc(args, terminal, terminal)
@@ -91,5 +101,33 @@ func TestNothingIsWiderThanTheTerminal(t *testing.T) {
 		if lines == 0 {
 			t.Errorf("mc %s: says nothing", strings.Join(args, " "))
 		}
+	}
+}
+
+// TestProgressOnTerminal checks that long commands report progress when stderr is a terminal.
+func TestProgressOnTerminal(t *testing.T) {
+	for _, c := range testtier.Sample([]struct {
+		args []string
+		want string
+	}{
+		{[]string{"bench", "--only", "kip-320-e1/none/exact/w1", "--runs", "2"}, "mc: round 2 of 2: kip-320-e1/none/exact/w1"},
+		{append([]string{"check", "--model", "kafkaspec/kip-320"}, hugeBounds...), " states, "},
+	}, 1) {
+		shown, terminal := openTerminal(t, 200)
+		cmd := exec.Command("mc", c.args...)
+		cmd.Stderr = terminal
+		if err := cmd.Start(); err != nil {
+			t.Fatal(err)
+		}
+		terminal.Close()
+		var text strings.Builder
+		for !strings.Contains(text.String(), c.want) {
+			if _, err := io.CopyN(&text, shown, 1); err != nil {
+				t.Errorf("mc %v: stderr lacks %q: %q", c.args, c.want, text.String())
+				break
+			}
+		}
+		_ = cmd.Process.Signal(os.Interrupt) // The process may have exited.
+		_ = cmd.Wait()
 	}
 }

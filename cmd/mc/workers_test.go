@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -14,7 +15,7 @@ import (
 // where all hold.
 func TestWorkers(t *testing.T) {
 	for name, args := range map[string][]string{
-		"violated": {"kip-320-first-try"},
+		"violated": {testtier.Pick("kip-279", "kip-320-first-try")},
 		"holds":    {"kip-320", "--set", "max_leader_epoch=1"},
 		"cut":      {"kip-320", "--set", "max_leader_epoch=1", "--max-states", "5000"},
 	} {

@@ -1,5 +1,3 @@
-//go:build oracle
-
 package examplemodels
 
 import (
@@ -19,10 +17,7 @@ import (
 	"mc/run/registry"
 )
 
-// all says that every model is compared.
-const all = true
-
-// others are the models that an ordinary run does not compare.
+// others are the models that only the full tier compares.
 func others() registry.Models {
 	return registry.Models{registry.Of(diehard.Template), registry.Of(missionaries.Template), registry.Of(commit.Template),
 		registry.Of(messages.Template), registry.Of(ewd840.Template), registry.Of(leader.Template),

@@ -8,6 +8,7 @@ import (
 	"mc/cmd/mc/internal/kafkamodels"
 	"mc/explorer"
 	"mc/explorer/simulate"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/examples/twophase"
 	"mc/model/kafkaspec"
@@ -15,22 +16,19 @@ import (
 	"mc/run/registry"
 )
 
-// most bounds the states of a search: what differs shows early.
-const most = 3000
-
 // TestBoxed holds the models whose states ship in boxes against the same models with
 // states of their own types: all that can be seen of either is equal. It is also what says
-// that each is given with its own type of state, which no compiler does. An engine of its
-// own is compiled for each of these types, in more than a second; -tags oracle has all.
+// that each is given with its own type of state, which no compiler does.
 func TestBoxed(t *testing.T) {
 	var plain registry.Models
 	for _, template := range kafkaspec.Templates() {
 		plain = append(plain, registry.Of(template))
 	}
 	plain = append(plain, registry.Of(twophase.Template))
-	plain = append(plain, others()...)
 	boxed := append(kafkamodels.All()[1:], All()...) // the first is too large for a box
-	if !all {
+	if testtier.Full() {
+		plain = append(plain, others()...)
+	} else {
 		boxed = slices.DeleteFunc(boxed, func(e registry.Entry) bool { _, found := plain.Find(e.Name()); return !found })
 	}
 	if len(boxed) != len(plain) {
@@ -87,7 +85,7 @@ func (p pair) searches() {
 		orders = append(orders, "symmetry")
 	}
 	for _, order := range orders {
-		o := explorer.Options{Check: append(v.PropertyNames(), model.DeadlockName), MaxStates: most, Workers: 1,
+		o := explorer.Options{Check: append(v.PropertyNames(), model.DeadlockName), MaxStates: testtier.Pick[uint64](500, 3000), Workers: 1,
 			Coverage: true, Continue: true, Sums: true}
 		if o.Symmetry = order == "symmetry"; o.Symmetry {
 			o.Check = nil // claims about runs cannot be asked for
