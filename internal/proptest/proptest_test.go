@@ -21,6 +21,24 @@ func TestCasesAreRepeatable(t *testing.T) {
 	}
 }
 
+func TestCheckUntil(t *testing.T) {
+	first := draws(t, 50)
+	for needed, rounds := range map[int]int{1: 1, 3: 3, maxRounds + 1: maxRounds} {
+		var values []uint64
+		CheckUntil(t, 50, func() bool { return len(values) >= needed*len(first) }, func(t *rapid.T) {
+			values = append(values, rapid.Uint64().Draw(t, "value"))
+		})
+		if len(values) != rounds*len(first) {
+			t.Fatalf("ran %d cases, want %d rounds of %d", len(values), rounds, len(first))
+		}
+		for i, round := range slices.Collect(slices.Chunk(values, len(first))) {
+			if slices.Equal(round, first) != (i == 0) {
+				t.Errorf("round %d drew %v; CheckN drew %v", i, round, first)
+			}
+		}
+	}
+}
+
 func TestNumberOfCases(t *testing.T) {
 	configured := 0
 	Check(t, func(*rapid.T) { configured++ })
