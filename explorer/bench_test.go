@@ -59,7 +59,7 @@ func BenchmarkStores(b *testing.B) {
 	})
 }
 
-func benchmarkCheck(b *testing.B, m *model.Model[spread], opt explorer.Options) {
+func benchmarkCheck[S comparable](b *testing.B, m *model.Model[S], opt explorer.Options) {
 	var distinct, generated, bytes uint64
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"mc/explorer"
@@ -88,36 +89,38 @@ func TestStopsAtViolation(t *testing.T) {
 }
 
 func TestLimitsAreLoud(t *testing.T) {
-	ended, cancel := context.WithCancel(context.Background())
-	cancel()
-	for _, tc := range []struct {
-		name   string
-		ctx    context.Context
-		opt    explorer.Options
-		reason string
-	}{
-		{"depth", context.Background(), explorer.Options{MaxDepth: 3}, "max-depth 3"},
-		{"states", context.Background(), explorer.Options{MaxStates: 8}, "max-states 8"},
-		{"memory", context.Background(), explorer.Options{Memory: 1}, "memory 1 bytes"},
-		{"interrupt", ended, explorer.Options{}, "interrupted"},
-		{"timeout", context.Background(), explorer.Options{Timeout: 1}, "timeout 1ns"},
-	} {
-		m := diehard()
-		if tc.name == "interrupt" || tc.name == "timeout" {
-			m.Rules[0].Expand = func(s *jugs, out *model.Steps[jugs]) { time.Sleep(20 * time.Millisecond); out.Step().Small = 3 }
+	synctest.Test(t, func(t *testing.T) {
+		ended, cancel := context.WithCancel(context.Background())
+		cancel()
+		for _, tc := range []struct {
+			name   string
+			ctx    context.Context
+			opt    explorer.Options
+			reason string
+		}{
+			{"depth", context.Background(), explorer.Options{MaxDepth: 3}, "max-depth 3"},
+			{"states", context.Background(), explorer.Options{MaxStates: 8}, "max-states 8"},
+			{"memory", context.Background(), explorer.Options{Memory: 1}, "memory 1 bytes"},
+			{"interrupt", ended, explorer.Options{}, "interrupted"},
+			{"timeout", context.Background(), explorer.Options{Timeout: 1}, "timeout 1ns"},
+		} {
+			m := diehard()
+			if tc.name == "interrupt" || tc.name == "timeout" {
+				m.Rules[0].Expand = func(s *jugs, out *model.Steps[jugs]) { time.Sleep(20 * time.Millisecond); out.Step().Small = 3 }
+			}
+			tc.opt.Check = []string{"fits", "big-seven"}
+			r, err := explorer.Check(tc.ctx, m, tc.opt)
+			if err != nil {
+				t.Fatalf("%s: %v", tc.name, err)
+			}
+			if r.Exhaustive || len(r.Cut.Reasons) != 1 || r.Cut.Reasons[0].String() != tc.reason || r.Cut.Frontier == 0 {
+				t.Errorf("%s: exhaustive %v, cut %+v, want reason %q and a frontier", tc.name, r.Exhaustive, r.Cut, tc.reason)
+			}
+			if p := r.Properties; p[0].Verdict != model.HoldsWithinBounds || p[1].Verdict != model.Inconclusive {
+				t.Errorf("%s: %s and %s; nothing cut short may hold outright", tc.name, p[0].Verdict, p[1].Verdict)
+			}
 		}
-		tc.opt.Check = []string{"fits", "big-seven"}
-		r, err := explorer.Check(tc.ctx, m, tc.opt)
-		if err != nil {
-			t.Fatalf("%s: %v", tc.name, err)
-		}
-		if r.Exhaustive || len(r.Cut.Reasons) != 1 || r.Cut.Reasons[0].String() != tc.reason || r.Cut.Frontier == 0 {
-			t.Errorf("%s: exhaustive %v, cut %+v, want reason %q and a frontier", tc.name, r.Exhaustive, r.Cut, tc.reason)
-		}
-		if p := r.Properties; p[0].Verdict != model.HoldsWithinBounds || p[1].Verdict != model.Inconclusive {
-			t.Errorf("%s: %s and %s; nothing cut short may hold outright", tc.name, p[0].Verdict, p[1].Verdict)
-		}
-	}
+	})
 }
 
 func TestDeadlockIsCountedAndChecked(t *testing.T) {
@@ -191,17 +194,19 @@ func TestBadOptions(t *testing.T) {
 }
 
 func TestProgressIsReported(t *testing.T) {
-	m := diehard()
-	m.Rules[0].Expand = func(s *jugs, out *model.Steps[jugs]) { time.Sleep(80 * time.Millisecond); out.Step().Small = 3 }
-	calls := 0
-	_, err := explorer.Check(context.Background(), m, explorer.Options{Workers: 1, Progress: func(p explorer.Progress) {
-		if calls++; p.Depth == 0 || p.Frontier == 0 || p.Memory == 0 {
-			t.Errorf("no progress: %+v", p)
+	synctest.Test(t, func(t *testing.T) {
+		m := diehard()
+		m.Rules[0].Expand = func(s *jugs, out *model.Steps[jugs]) { time.Sleep(80 * time.Millisecond); out.Step().Small = 3 }
+		calls := 0
+		_, err := explorer.Check(context.Background(), m, explorer.Options{Workers: 1, Progress: func(p explorer.Progress) {
+			if calls++; p.Depth == 0 || p.Frontier == 0 || p.Memory == 0 {
+				t.Errorf("no progress: %+v", p)
+			}
+		}})
+		if err != nil || calls == 0 {
+			t.Errorf("%d calls in 1.3 s, %v", calls, err)
 		}
-	}})
-	if err != nil || calls == 0 {
-		t.Errorf("%d calls in 1.3 s, %v", calls, err)
-	}
+	})
 }
 
 // TestStateWithoutBits: a state type may be empty.
@@ -220,21 +225,29 @@ func TestStateWithoutBits(t *testing.T) {
 // TestCountsAgree: what progress shows last is what the result counts, in its
 // complete levels and in the one that was not completed.
 func TestCountsAgree(t *testing.T) {
-	shown := uint64(0)
-	options := explorer.Options{Workers: 1, Timeout: 1200 * time.Millisecond}
-	options.Progress = func(p explorer.Progress) { shown = p.States }
-	r, err := explorer.Check(context.Background(), congruential(23), options)
-	if err != nil || !r.Cut.By(explorer.Timeout) || shown == 0 {
-		t.Skipf("the run was over at once: %v, %d shown", err, shown)
-	}
-	levels := uint64(0)
-	for _, n := range r.States.Levels {
-		levels += n
-	}
-	if levels != r.States.Distinct || shown > r.States.Distinct+r.Beyond {
-		t.Errorf("%d states were shown; the result has %d in complete levels, %d in all, and %d beyond",
-			shown, levels, r.States.Distinct, r.Beyond)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		shown := uint64(0)
+		options := explorer.Options{Workers: 1, Timeout: 1200 * time.Millisecond}
+		options.Progress = func(p explorer.Progress) { shown = p.States }
+		m := congruential(23)
+		expand := m.Rules[0].Expand
+		m.Rules[0].Expand = func(s *spread, out *model.Steps[spread]) {
+			time.Sleep(70 * time.Microsecond) // Advance the fake clock.
+			expand(s, out)
+		}
+		r, err := explorer.Check(context.Background(), m, options)
+		if err != nil || !r.Cut.By(explorer.Timeout) || shown == 0 {
+			t.Fatalf("got error %v and %d states shown, want a timeout after a progress report", err, shown)
+		}
+		levels := uint64(0)
+		for _, n := range r.States.Levels {
+			levels += n
+		}
+		if levels != r.States.Distinct || shown > r.States.Distinct+r.Beyond {
+			t.Errorf("%d states were shown; the result has %d in complete levels, %d in all, and %d beyond",
+				shown, levels, r.States.Distinct, r.Beyond)
+		}
+	})
 }
 
 // TestPanicBeyondTheRules: a constraint or a property that panics is an error

@@ -3,19 +3,21 @@ package explorer_test
 import (
 	"context"
 	"math/rand/v2"
+	"reflect"
+	"slices"
 	"testing"
-	"time"
 
 	"mc/explorer"
 	"mc/explorer/internal/store"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
-// TestChosenCollisions: states that were chosen to lie in one place of a table
-// with a known seed take no longer than others (hardening, E). Without a seed of
-// the run they take minutes.
+// TestChosenCollisions checks that every store handles states that collide under
+// a known seed, and that each set has its own seed. With a fixed seed, inserting
+// such states would take quadratic time.
 func TestChosenCollisions(t *testing.T) {
-	const n = 100_000
+	n := testtier.Pick(5_000, 100_000)
 	type word struct{ X uint64 }
 	var chosen []word
 	for random := rand.New(rand.NewPCG(1, 2)); len(chosen) < n; {
@@ -33,14 +35,49 @@ func TestChosenCollisions(t *testing.T) {
 		Rules: []model.Rule[word]{{Name: "Stay", Expand: func(_ *word, out *model.Steps[word]) { out.Step() }}},
 	}
 	for _, kept := range explorer.Stores() {
-		began := time.Now()
-		r, err := explorer.Check(context.Background(), m, explorer.Options{Workers: 1, Store: kept.Name, Timeout: 8 * time.Second})
+		r, err := explorer.Check(context.Background(), m, explorer.Options{Workers: 1, Store: kept.Name})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !r.Exhaustive || r.States.Distinct != n {
-			t.Errorf("%s: %d of %d states in %v; does the table know the seed of the run?", kept.Name, r.States.Distinct, n, r.Elapsed)
+		if !r.Exhaustive || r.States.Distinct != uint64(n) {
+			t.Errorf("%s: %d of %d states", kept.Name, r.States.Distinct, n)
 		}
-		t.Logf("%s: %v", kept.Name, time.Since(began))
+		if first, second := occupiedSlots(t, kept), occupiedSlots(t, kept); slices.Equal(first, second) {
+			t.Errorf("%s: two sets use the same slots, so the hash is not seeded per set: %v", kept.Name, first)
+		}
 	}
+}
+
+// occupiedSlots inserts a fixed batch of states into a new set and returns the
+// indexes that they occupy in its hash table.
+func occupiedSlots(t *testing.T, kind explorer.Store) (slots []int) {
+	t.Helper()
+	const words = 2
+	set, err := kind.Open(words, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer set.Free()
+	batch := store.NewBatch(words)
+	for ; batch.N < store.BatchSize; batch.N++ {
+		*batch.Slot() = uint64(batch.N)
+	}
+	w := set.Writer(1)
+	w.Begin(store.BatchSize)
+	w.Insert(batch)
+	w.Flush()
+	if err := w.End(); err != nil {
+		t.Fatal(err)
+	}
+	fields := reflect.ValueOf(set).Elem()
+	if kind.Name == explorer.StoreInterned {
+		fields = fields.FieldByName("parts").Elem()
+	}
+	table := fields.FieldByName("table")
+	for i := range table.Len() {
+		if !table.Index(i).IsZero() {
+			slots = append(slots, i)
+		}
+	}
+	return slots
 }

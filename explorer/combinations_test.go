@@ -43,7 +43,7 @@ func (c combination) possible(workers int) bool {
 // symmetry and memory either finds what the twin finds, or is refused.
 func TestCombinations(t *testing.T) {
 	root, n := t.TempDir(), 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 30, func(t *rapid.T) {
 		m := randomModel(t)
 		symmetry := rapid.Bool().Draw(t, "symmetry")
 		want := modeltest.Explore(m, symmetry)

@@ -34,7 +34,7 @@ func drawCounts(t *rapid.T, m *model.Model[procs], opt *explorer.Options) {
 // changes for it.
 func TestCountsTwin(t *testing.T) {
 	found := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 25, func() bool { return found >= 10 }, func(t *rapid.T) {
 		m, opt := randomModel(t), explorer.Options{Symmetry: rapid.Bool().Draw(t, "symmetry")}
 		drawCounts(t, m, &opt)
 		want := modeltest.Explore(m, opt.Symmetry)
@@ -65,7 +65,7 @@ func TestCountsTwin(t *testing.T) {
 			t.Fatalf("%s, without and with counts:\n%s", order.Name, diff)
 		}
 	})
-	if found < 10 && !testing.Short() { // of how many depends on the models drawn, and -short draws few
+	if found < 10 {
 		t.Errorf("%d states and steps broke anything: the test shows little", found)
 	}
 }
@@ -156,7 +156,7 @@ func compareCoverage(t *rapid.T, c *explorer.Coverage, want modeltest.Counts, by
 // what one in memory counts, and so does every part of it that tells.
 func TestCountsOnDisk(t *testing.T) {
 	cuts := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 10, func() bool { return cuts >= 5 }, func(t *rapid.T) {
 		m, opt := randomModel(t), onDisk(t, runstest.NewMemory())
 		drawCounts(t, m, &opt)
 		whole := modeltest.Explore(m, opt.Symmetry)
@@ -174,7 +174,7 @@ func TestCountsOnDisk(t *testing.T) {
 			}
 		})
 	})
-	if cuts < 5 && !testing.Short() {
+	if cuts < 5 {
 		t.Errorf("%d runs were cut: the test shows little", cuts)
 	}
 }

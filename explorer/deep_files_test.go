@@ -15,6 +15,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -94,7 +95,7 @@ func concluded(m *model.Model[shaft], opt explorer.Options) (r *explorer.Result[
 // these there are few.
 func TestDeepRunsOnDisk(t *testing.T) {
 	r := rand.New(rand.NewPCG(5, 8))
-	for i := range 12 {
+	for i := range testtier.Pick(4, 12) {
 		m, disk := drawShaft(r, 20+r.IntN(60)), runstest.NewMemory()
 		want := decided(t, m, explorer.Options{})
 		opt := deepOnDisk(r, disk)
@@ -130,7 +131,9 @@ func TestDeepRunsOnDisk(t *testing.T) {
 func TestDeepRunsCutOff(t *testing.T) {
 	r := rand.New(rand.NewPCG(13, 21))
 	resumed := 0
-	for i := range 25 {
+	// Scheduling decides which disk operation fails, so draw until enough runs resume.
+	models := testtier.Pick(12, 25)
+	for i := 0; i < models || resumed < models/2 && i < 20*models; i++ {
 		m, disk := drawShaft(r, 20+r.IntN(40)), runstest.NewMemory()
 		want := told(decided(t, m, explorer.Options{}))
 		opt := deepOnDisk(r, disk)
@@ -163,7 +166,7 @@ func TestDeepRunsCutOff(t *testing.T) {
 			t.Fatalf("model %d:\n%s", i, cmp.Diff(want, told(got)))
 		}
 	}
-	if resumed < 12 {
+	if resumed < models/2 {
 		t.Errorf("only %d runs were resumed: the test shows little", resumed)
 	}
 }
@@ -172,7 +175,7 @@ func TestDeepRunsCutOff(t *testing.T) {
 // changed, exchanged or gone.
 func TestSharedFilesAreNotBelieved(t *testing.T) {
 	r := rand.New(rand.NewPCG(34, 55))
-	for i := range 20 {
+	for i := range testtier.Pick(8, 20) {
 		m, disk := drawShaft(r, 40), runstest.NewMemory()
 		m.Properties = nil
 		opt := explorer.Options{Dir: "run", MaxDepth: 35, Memory: uint64(1 + i%2<<20)}.OnDisk(disk, 1)
@@ -230,10 +233,11 @@ func TestManySuccessorsOnDisk(t *testing.T) {
 	}
 }
 
-// fans is a model that begins with so many states, every 300th of which has 20,000
+// fans is a model that begins with so many states, every 300th of which has many
 // successors by one rule and half of them again by another; the last of these leads on.
 func fans(start uint32) *model.Model[fan] {
-	const first, many = 1 << 20, 20_000
+	const first = 1 << 20
+	many := testtier.Pick[uint32](10_000, 20_000)
 	expand := func(step uint32) func(s *fan, o *model.Steps[fan]) {
 		return func(s *fan, o *model.Steps[fan]) {
 			for i := uint32(0); s.N < start && s.N%300 == 0 && i < many; i += step {

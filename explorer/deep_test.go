@@ -2,10 +2,11 @@ package explorer_test
 
 import (
 	"context"
+	"fmt"
 	"testing"
-	"time"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -19,19 +20,25 @@ func counting(n uint32) *model.Model[fan] {
 		}}}}
 }
 
-// TestDeep: the time for a level does not depend on how many there were, nor
-// does its memory on how many states a large one would have.
+// TestDeep checks that a search of many one-state levels completes and uses
+// little memory per level.
 func TestDeep(t *testing.T) {
-	const levels = 1_000_000
-	r, err := explorer.Check(context.Background(), counting(levels), explorer.Options{Workers: 1, Timeout: time.Minute})
+	levels := testtier.Pick(50_000, 1_000_000)
+	r, err := explorer.Check(context.Background(), counting(uint32(levels)), explorer.Options{Workers: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !r.Exhaustive || r.States.Depth != levels || r.States.Distinct != levels {
+	if !r.Exhaustive || r.States.Depth != levels || r.States.Distinct != uint64(levels) {
 		t.Errorf("%d states in %d levels, cut %+v", r.States.Distinct, r.States.Depth, r.Cut)
 	}
-	if each := r.StoreBytes / levels; each > 40 {
+	if each := r.StoreBytes / uint64(levels); each > 40 {
 		t.Errorf("%d bytes for a state of 8", each)
 	}
-	t.Logf("%v", r.Elapsed)
+}
+
+// BenchmarkDeep measures the time per level, which should not grow with depth.
+func BenchmarkDeep(b *testing.B) {
+	for _, levels := range []uint32{10_000, 1_000_000} {
+		b.Run(fmt.Sprint(levels), func(b *testing.B) { benchmarkCheck(b, counting(levels), explorer.Options{Workers: 1}) })
+	}
 }

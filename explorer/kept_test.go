@@ -18,6 +18,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -26,7 +27,7 @@ import (
 // loss of power; and never before another run takes the directory.
 func TestKeptResults(t *testing.T) {
 	traces := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 15, func() bool { return traces > 0 }, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		opt.Keep, opt.Note = true, "a note"
@@ -116,7 +117,7 @@ func TestInterruptedRebuild(t *testing.T) {
 			t.Fatal(err)
 		}
 		ended := 0
-		for at := int64(1); at <= counting.Operations(); at++ {
+		for at := int64(1); at <= counting.Operations(); at += testtier.Pick[int64](3, 1) {
 			disk = runstest.NewMemory()
 			faulty := &runstest.Faulty{Disk: disk, At: at, Stuck: true, Fault: runstest.Broken}
 			r, err := explorer.Check(context.Background(), diehard(), opt.OnDisk(faulty, 1))

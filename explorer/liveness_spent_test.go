@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -16,7 +17,7 @@ import (
 func TestBudgetOfZero(t *testing.T) {
 	r := rand.New(rand.NewPCG(27, 1))
 	verdicts := map[model.Verdict]int{}
-	for i := range 600 {
+	for i := range testtier.Pick(300, 600) {
 		asked := drawModel(r, 8, 16)
 		asked.Budgets = []model.Budget{{Constant: "zero"}}
 		last := len(asked.Rules) - 1

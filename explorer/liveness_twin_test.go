@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -113,7 +114,7 @@ func waited(p *model.Property[uint8], l *model.Lasso[uint8]) bool {
 func TestRunsAgainstWalks(t *testing.T) {
 	r := rand.New(rand.NewPCG(14, 8))
 	verdicts := map[model.Verdict]int{}
-	for i := range 1500 {
+	for i := range testtier.Pick(300, 1500) {
 		m := drawModel(r, 4, 7)
 		p := &m.Properties[0]
 		got := check(t, m, explorer.Options{Workers: 1}).Properties[0]
@@ -140,7 +141,7 @@ func TestRunsAgainstWalks(t *testing.T) {
 			t.Fatalf("model %d: a run of %v, and a walk of %v", i, n, least)
 		}
 	}
-	if verdicts[model.Violated] < 300 || verdicts[model.Holds] < 100 {
+	if verdicts[model.Violated] < testtier.Pick(60, 300) || verdicts[model.Holds] < testtier.Pick(20, 100) {
 		t.Errorf("%v", verdicts)
 	}
 }
@@ -149,7 +150,7 @@ func TestRunsAgainstWalks(t *testing.T) {
 // same verdicts and the same runs.
 func TestRunsUnderEveryOption(t *testing.T) {
 	r := rand.New(rand.NewPCG(14, 9))
-	for i := range 40 {
+	for i := range testtier.Pick(6, 40) {
 		m := drawModel(r, 30, 70)
 		want := check(t, m, explorer.Options{Workers: 1})
 		for name, opt := range map[string]explorer.Options{

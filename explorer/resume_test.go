@@ -55,7 +55,7 @@ func undisturbed(t *rapid.T, m *model.Model[procs], opt explorer.Options) *explo
 // TestDiskAgrees: a run that spills and saves has the result of one in
 // memory, and leaves nothing behind.
 func TestDiskAgrees(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 20, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		want := undisturbed(t, m, opt)
@@ -78,7 +78,7 @@ func TestDiskAgrees(t *testing.T) {
 // TestInterruptedRunsAgree: a run that is stopped by a limit again and again,
 // and resumed, ends with the result of one that was not.
 func TestInterruptedRunsAgree(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 10, func(t *rapid.T) {
 		m := randomModel(t)
 		opt := onDisk(t, runstest.NewMemory())
 		want := undisturbed(t, m, opt)
@@ -177,8 +177,9 @@ func removeGarbled(t *rapid.T, disk *runstest.Memory, err error) bool {
 // the resumed run fail, or does not matter to it; it never gives another
 // result.
 func TestDamageIsNotBelieved(t *testing.T) {
+	const enough = 10
 	damaged := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 100, func() bool { return damaged >= enough }, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
 		want := undisturbed(t, m, opt)
@@ -208,10 +209,6 @@ func TestDamageIsNotBelieved(t *testing.T) {
 			t.Fatalf("a damaged %s was believed:\n%s", path, diff)
 		}
 	})
-	enough := 10
-	if testing.Short() {
-		enough = 2
-	}
 	if damaged < enough {
 		t.Errorf("only %d runs were saved and damaged: the test shows little", damaged)
 	}

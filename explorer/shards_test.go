@@ -19,6 +19,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -146,8 +147,9 @@ func (c *cluster) same(disk *runstest.Memory) {
 
 // TestShards: a run in tasks comes to what Check does, whoever does what how often.
 func TestShards(t *testing.T) {
+	const least = 20
 	tasks := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 50, func() bool { return tasks >= least }, func(t *rapid.T) {
 		disk := runstest.NewMemory()
 		c := &cluster{t: t, most: 3, disk: func() runs.Disk { return disk }}
 		c.m, c.opt = drawTasks(t)
@@ -159,10 +161,6 @@ func TestShards(t *testing.T) {
 			t.Errorf("%d calls failed, and there are %v", c.fails, names)
 		}
 	})
-	least := 20 // of some hundred, as a rule
-	if testing.Short() {
-		least = 2 // a fifth of the samples are drawn
-	}
 	if tasks < least {
 		t.Errorf("only %d tasks were done", tasks)
 	}
@@ -173,7 +171,7 @@ func ofStates(name string) bool { return filepath.Ext(name) == ".run" }
 // TestShardsOnABadDisk: it does, too, where names show late and operations fail.
 func TestShardsOnABadDisk(t *testing.T) {
 	fails := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 100, func() bool { return fails >= 20 }, func(t *rapid.T) {
 		disk := runstest.NewMemory()
 		chance := rand.New(rand.NewPCG(rapid.Uint64().Draw(t, "seed"), 0))
 		shared := &runstest.Shared{Disk: disk, Rand: chance, Late: 5, Fails: 40}
@@ -212,20 +210,21 @@ func shardsOf(t *testing.T, m *model.Model[uint16], dir string, opt explorer.Opt
 	return s
 }
 
-// TestShardsOfManyLevels: a thousand levels of few states are done in one call, and leave
+// TestShardsOfManyLevels: many levels of few states are done in one call, and leave
 // few files.
 func TestShardsOfManyLevels(t *testing.T) {
+	levels := testtier.Pick(100, 1000)
 	dir := filepath.Join(t.TempDir(), "run")
-	s := shardsOf(t, chain(1000), dir, explorer.Options{})
+	s := shardsOf(t, chain(uint16(levels)), dir, explorer.Options{})
 	if err := s.Init(); err != nil {
 		t.Fatal(err)
 	}
 	stand, err := s.Next(context.Background(), explorer.Inline{States: 10})
-	if err != nil || !stand.Ended || stand.Depth != 1000 {
+	if err != nil || !stand.Ended || stand.Depth != levels {
 		t.Fatalf("%+v %v", stand, err)
 	}
-	r, err := explorer.Check(context.Background(), chain(1000), explorer.Options{Result: stand.Result})
-	if err != nil || r.States.Depth != 1000 || len(r.Properties[0].Path.Steps) != 999 {
+	r, err := explorer.Check(context.Background(), chain(uint16(levels)), explorer.Options{Result: stand.Result})
+	if err != nil || r.States.Depth != levels || len(r.Properties[0].Path.Steps) != levels-1 {
 		t.Errorf("%+v %v", r, err)
 	}
 	left, err := filepath.Glob(filepath.Join(dir, "*"))
@@ -316,7 +315,7 @@ func damage(t *testing.T, file string) []byte {
 // is lost.
 func TestShardsHaveOneDriver(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
-	m := chain(300)
+	m := chain(testtier.Pick[uint16](40, 300))
 	if err := shardsOf(t, m, dir, explorer.Options{}).Init(); err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -27,7 +28,7 @@ func fanOut(n uint32) *model.Model[fan] {
 // TestManySuccessorsTime: so is a limit of time, and a deadline of the caller.
 func TestManySuccessorsTime(t *testing.T) {
 	for _, search := range []string{explorer.BreadthFirst, explorer.DepthFirst, explorer.Guided} {
-		r, err := explorer.Check(context.Background(), fanOut(1<<32-1), explorer.Options{Search: search, Timeout: 200 * time.Millisecond})
+		r, err := explorer.Check(context.Background(), fanOut(1<<32-1), explorer.Options{Search: search, Timeout: testtier.Pick(20*time.Millisecond, 200*time.Millisecond)})
 		if err != nil {
 			t.Fatal(err)
 		}

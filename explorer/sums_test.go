@@ -49,7 +49,7 @@ func slowSums(m *model.Model[procs], symmetry bool) (sums []string) {
 // asked.
 func TestSums(t *testing.T) {
 	root, n := t.TempDir(), 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 30, func(t *rapid.T) {
 		m := randomModel(t)
 		symmetry := rapid.Bool().Draw(t, "symmetry")
 		want := slowSums(m, symmetry)

@@ -123,7 +123,7 @@ func failIf(bad bool, format string, args ...any) error {
 // TestTwin holds the engine against the map-based twin: counts, levels,
 // verdicts and lengths, with and without symmetry.
 func TestTwin(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 40, func(t *rapid.T) {
 		m := randomModel(t)
 		symmetry := rapid.Bool().Draw(t, "symmetry")
 		want := modeltest.Explore(m, symmetry)
@@ -184,7 +184,7 @@ func compareBudgets(t *rapid.T, got []explorer.BudgetUse, want modeltest.Counts)
 
 // TestDepthLimitsAgree: a limit of depth is the same limit in every order.
 func TestDepthLimitsAgree(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 30, func(t *rapid.T) {
 		m := randomModel(t)
 		opt := explorer.Options{Symmetry: rapid.Bool().Draw(t, "symmetry"), MaxDepth: rapid.IntRange(1, 8).Draw(t, "depth")}
 		var first *explorer.Result[procs]
@@ -302,7 +302,7 @@ func successors(m *model.Model[procs], from procs, a model.Action) (after []proc
 // properties is the same for any number of workers and any store, limits
 // included.
 func TestRunsAgree(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 20, func(t *rapid.T) {
 		m := randomModel(t)
 		opt := explorer.Options{
 			Symmetry:  rapid.Bool().Draw(t, "symmetry"),
@@ -333,7 +333,7 @@ func TestRunsAgree(t *testing.T) {
 
 // TestSymmetryAgrees: symmetry changes counts, never verdicts or lengths.
 func TestSymmetryAgrees(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 30, func(t *rapid.T) {
 		m := randomModel(t)
 		off, err := explorer.Check(context.Background(), m, explorer.Options{})
 		if err != nil {

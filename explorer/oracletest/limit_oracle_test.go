@@ -2,7 +2,9 @@
 
 package oracletest
 
-import "math"
+import (
+	"math"
+)
 
 // limit lets every row through.
-const limit = math.MaxInt
+func limit() uint64 { return math.MaxUint64 }

@@ -2,6 +2,10 @@
 
 package oracletest
 
+import (
+	"mc/internal/testtier"
+)
+
 // limit is the number of distinct states beyond which a row is left to
 // -tags oracle.
-const limit = 250_000
+func limit() uint64 { return testtier.Pick[uint64](50_000, 250_000) }

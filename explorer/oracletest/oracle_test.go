@@ -50,7 +50,7 @@ func TestOracle(t *testing.T) {
 		runs[r.run()] = append(runs[r.run()], r)
 	}
 	for _, name := range slices.Sorted(maps.Keys(runs)) {
-		if size(rows, runs[name][0]) > limit {
+		if size(rows, runs[name][0]) > limit() {
 			continue
 		}
 		compared += len(runs[name])

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -297,11 +298,14 @@ func TestWalkRefuses(t *testing.T) {
 
 // TestClock: a timeout ends walks that would not end, and says so.
 func TestClock(t *testing.T) {
-	m := graph([]edge{{0, 0, 1}, {1, 0, 0}}, 1, nil, nil)
-	r, err := simulate.Walk(t.Context(), m, simulate.Options{Timeout: 50 * time.Millisecond, KeepGoing: true})
-	if err != nil || !r.Cut || r.Walks == 0 {
-		t.Errorf("%+v, %v", r, err)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		m := graph([]edge{{0, 0, 1}, {1, 0, 0}}, 1, nil, nil)
+		advanceClock := func(_, _ uint64) { time.Sleep(30 * time.Millisecond) }
+		r, err := simulate.Walk(t.Context(), m, simulate.Options{Timeout: 50 * time.Millisecond, KeepGoing: true, Progress: advanceClock})
+		if err != nil || !r.Cut || r.Walks == 0 {
+			t.Errorf("%+v, %v", r, err)
+		}
+	})
 }
 
 // TestInterrupted: an interrupt is not taken for the clock, with a timeout or without.

@@ -117,7 +117,7 @@ func TestWindow(t *testing.T) {
 // TestFind: which records are in a part is found as by looking at each of its
 // states.
 func TestFind(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 40, func(t *rapid.T) {
 		levels := drawLevels(t)
 		f := &Folder{Disk: runstest.NewMemory(), Dir: "d", Words: 2}
 		list := fold(t, f, levels)

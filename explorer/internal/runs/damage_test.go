@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/testtier"
 )
 
 // believed reads data as a file and tells whether it was taken for good.
@@ -39,7 +40,7 @@ func TestEveryChange(t *testing.T) {
 	for _, h := range []runs.Header{{Words: 2, Rules: true, Run: [16]byte{1, 2, 3}}, {Words: 1}} {
 		data := whole(t, h, 3, 0)
 		for at, was := range data {
-			for v := range 256 {
+			for v := 0; v < 256; v += testtier.Pick(15, 1) {
 				if data[at] = byte(v); believed(t, data, h) != (data[at] == was) {
 					t.Errorf("byte %d changed from %d to %d: believed is %v", at, was, v, data[at] != was)
 				}

@@ -66,7 +66,7 @@ func TestRewriting(t *testing.T) {
 		"growing": func(i int) uint64 { return uint64(i) },
 		"falling": func(i int) uint64 { return uint64(20001 - i) },
 		"mixed":   func(i int) uint64 { return uint64(1) << (i * 7 % 17) },
-		"random":  func(int) uint64 { return rand.Uint64N(1000) },
+		"random":  func(i int) uint64 { return rand.New(rand.NewPCG(1, uint64(i))).Uint64N(1000) },
 	}
 	for name, size := range sizes {
 		for _, levels := range []int{41, 1000, 20_000} {
