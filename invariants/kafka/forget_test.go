@@ -5,6 +5,7 @@ import (
 	"maps"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/modeltest"
 )
 
@@ -55,8 +56,8 @@ func TestForgettingChangesNothing(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			first, walks := 20, 2
-			if everyMutant {
+			first, walks := 10, 1
+			if testtier.Full() {
 				first, walks = 500, 20
 			}
 			modeltest.Conform(t, m, first)

@@ -9,7 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
+
+	"mc/internal/testtier"
 )
 
 // caughtAtLeast is how many mutants of a hundred must be caught.
@@ -18,25 +19,16 @@ const caughtAtLeast = 95
 // TestMutants changes the claims one small piece at a time, negates them,
 // blinds them and takes their premises away, and asks who notices: the tests
 // of this package, or else a shipped spec whose verdict, or its length, is no
-// longer as it expects. With -tags oracle it tries all of them, and asks the specs
-// about those that are left:
+// longer as it expects. It runs only in the full tier:
 //
-//	go test -tags oracle -run Mutants -timeout 2h -v ./invariants/kafka
-//
-// otherwise every so many, and only the tests of this package.
+//	MC_TEST_TIER=full go test -run Mutants -timeout 2h -v ./invariants/kafka
 func TestMutants(t *testing.T) {
+	testtier.FullOnly(t) // It runs the compiler.
 	dir := t.TempDir()
-	overlay, all := mutate(t, dir)
-	tried := all
-	if !everyMutant {
-		tried = nil
-		for i := 0; i < len(all); i += len(all) / 60 {
-			tried = append(tried, all[i])
-		}
-	}
+	overlay, tried := mutate(t, dir)
 	survivors := unnoticed(t, compile(t, dir, overlay, "test", "-c", "."), tried)
 	t.Logf("%d mutants, %d caught by the tests of this package", len(tried), len(tried)-len(survivors))
-	if everyMutant && len(survivors) > 0 {
+	if len(survivors) > 0 {
 		survivors = unspecified(t, compile(t, dir, overlay, "build", "mc/cmd/mc"), survivors)
 		t.Logf("%d left by the shipped specs", len(survivors))
 	}
@@ -86,11 +78,11 @@ func unnoticed(t *testing.T, program string, tried []mutant) (left []mutant) {
 	return left
 }
 
-// shippedSpec is a spec, how long it takes, and what it speaks of.
+// shippedSpec is a spec, how many states it generates, and what it speaks of.
 type shippedSpec struct {
-	file   string
-	takes  time.Duration
-	claims []string
+	file      string
+	generated int
+	claims    []string
 }
 
 // unspecified are the mutants under which the shipped specs that speak of
@@ -114,8 +106,10 @@ func unspecified(t *testing.T, program string, tried []mutant) (left []mutant) {
 	return left
 }
 
-// quick are the specs that are as they expect within two seconds, the
-// quickest first.
+// maxGenerated bounds the size of the specs that run against surviving mutants.
+const maxGenerated = 5_000_000
+
+// quick returns the specs that generate at most maxGenerated states, smallest first.
 func quick(t *testing.T, program string) (specs []shippedSpec) {
 	t.Helper()
 	files, err := filepath.Glob("../../specs/*/*.yaml")
@@ -126,26 +120,25 @@ func quick(t *testing.T, program string) (specs []shippedSpec) {
 		if strings.Contains(file, "ladder") || strings.Contains(file, "examples") {
 			continue
 		}
-		begun := time.Now()
 		out, err := with(0, program, "check", "-q", "--json", file).Output()
-		takes := time.Since(begun)
 		if err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
 		var result struct {
 			Properties []struct{ Name string }
+			States     struct{ Generated int }
 		}
 		if err := json.Unmarshal(out, &result); err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
-		s := shippedSpec{file: file, takes: takes}
+		s := shippedSpec{file: file, generated: result.States.Generated}
 		for _, p := range result.Properties {
 			s.claims = append(s.claims, p.Name)
 		}
-		if takes < 2*time.Second {
+		if s.generated <= maxGenerated {
 			specs = append(specs, s)
 		}
 	}
-	slices.SortFunc(specs, func(a, b shippedSpec) int { return int(a.takes - b.takes) })
+	slices.SortFunc(specs, func(a, b shippedSpec) int { return a.generated - b.generated })
 	return specs
 }

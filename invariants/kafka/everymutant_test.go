@@ -1,6 +1,0 @@
-//go:build !oracle
-
-package kafka
-
-// everyMutant is for -tags oracle.
-const everyMutant = false
