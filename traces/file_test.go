@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/traces/internal/toy"
 )
@@ -92,7 +93,7 @@ func TestIncompleteFilesAreNotWritten(t *testing.T) {
 func TestFlippedByteIsRefused(t *testing.T) {
 	_, f := lossFile(t)
 	text := []byte(written(t, f))
-	for i := range text {
+	for i := 0; i < len(text); i += testtier.Pick(5, 1) {
 		if i%3 != 0 && i > 900 || i%37 != 0 && i > 1200 { // every byte of the head, a sample of the steps
 			continue
 		}

@@ -43,7 +43,7 @@ func TestLoopNamesTheStepThatLeadsBack(t *testing.T) {
 func TestLassosReadBackAndReplay(t *testing.T) {
 	m := toy.Commit(true)
 	loops := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 50, func() bool { return loops > 0 }, func(t *rapid.T) {
 		lasso := toy.Lasso(m, rapid.IntRange(0, 9).Draw(t, "steps"), func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") })
 		f, err := RecordLasso(m, lasso, Meta{MC: "test", Verdict: model.Violated})
 		if err != nil {

@@ -78,7 +78,7 @@ func TestMinimizeNeverMakesItWorse(t *testing.T) {
 	c := newAim(m, "committed-on-leader")
 	w := &weigher[toy.State]{m: m, lanes: map[string]int{}, records: map[string]int{}}
 	found := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 50, func() bool { return found > 0 }, func(t *rapid.T) {
 		path := detouredLoss(t, c)
 		if path == nil {
 			return

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 func ask(set map[string]string) *options {
@@ -63,6 +65,7 @@ func TestEqual(t *testing.T) {
 // schedule shown is short and shows it.
 func TestDifferent(t *testing.T) {
 	o := ask(nil)
+	o.walks = testtier.Pick(24, o.walks)
 	result := against(t, o, map[string]string{"strict_min_isr_hw": "off"})
 	if len(result.Findings) == 0 {
 		t.Fatal("the high watermark rises below min ISR, and nothing is different")

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // TestUsage holds that what whoever calls can put right ends with 2 and says
@@ -41,7 +43,9 @@ func TestExplainRunsNothing(t *testing.T) {
 
 // TestSameFacts holds that text and JSON say the same of a difference.
 func TestSameFacts(t *testing.T) {
-	result := against(t, ask(nil), map[string]string{"strict_min_isr_hw": "off"})
+	o := ask(nil)
+	o.walks = testtier.Pick(24, o.walks)
+	result := against(t, o, map[string]string{"strict_min_isr_hw": "off"})
 	var text, line bytes.Buffer
 	if err := result.write(&text, false); err != nil {
 		t.Fatal(err)

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // anOffset are the places of logs, request logs and files where an offset stands.
@@ -57,9 +59,9 @@ func inflate(t *testing.T, dir string, k int) {
 // taken for many, come to the same verdict as they are: under a scale they are the same.
 func TestInflated(t *testing.T) {
 	r := rand.New(rand.NewPCG(20, 3))
-	all := slices.DeleteFunc(folders(t), func(dir string) bool { return strings.Contains(dir, "one-stall") })
+	all := slices.DeleteFunc(tierFolders(t, "d01", "d02", "d04", "e02", "e04", "e07", "e08", "e11", "ree"), func(dir string) bool { return strings.Contains(dir, "one-stall") })
 	ways, scaled := tamperings(), 0
-	for i := range len(all) + 4**times {
+	for i := range len(all) + testtier.Pick(1, 4)**times {
 		dir, how := all[i%len(all)], "as it is"
 		if i >= len(all) {
 			tp := ways[r.IntN(len(ways))]

@@ -8,10 +8,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"mc/explorer/retrace"
+	"mc/internal/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model"
 	"mc/model/evidence"
@@ -35,6 +37,15 @@ func folders(t testing.TB) (list []string) {
 		list = append(list, filepath.Join(dir, strings.TrimSuffix(filepath.Base(file), ".tar.gz")))
 	}
 	return list
+}
+
+// tierFolders is like folders, but the quick tier keeps only the recordings whose
+// names start with one of the prefixes.
+func tierFolders(t testing.TB, prefixes ...string) []string {
+	t.Helper()
+	return slices.DeleteFunc(folders(t), func(dir string) bool {
+		return !testtier.Full() && !slices.Contains(prefixes, filepath.Base(dir)[:3])
+	})
 }
 
 func unpack(file, dir string) error {
@@ -151,7 +162,7 @@ func TestWrongRules(t *testing.T) {
 		"e08": {{"last_known_leader_must_be_alive": "on"}},
 		"e11": {{"reelection_resets_remotes": "on"}},
 	}
-	for _, dir := range folders(t) {
+	for _, dir := range tierFolders(t, "e07", "e08", "e11") {
 		for _, set := range wrong[filepath.Base(dir)[:3]] {
 			r, _, out, err := validate(t, dir, set, 0)
 			if err != nil || out.Found || out.Cut {
@@ -166,7 +177,7 @@ func TestWrongRules(t *testing.T) {
 // TestInfoOnly: of the default level, leaders, epochs, ISR and ELR are held against the model;
 // what depends on records is said to be open. Without the right rules it is refused as well.
 func TestInfoOnly(t *testing.T) {
-	for _, dir := range folders(t) {
+	for _, dir := range tierFolders(t, "d01", "e02", "e04", "e08") {
 		logs, _ := filepath.Glob(filepath.Join(dir, "n?.log*"))
 		for _, file := range logs {
 			text, err := os.ReadFile(file)
@@ -204,8 +215,9 @@ func told(r *evidence.Recording[kafka.State], out *retrace.Outcome[kafka.State])
 	return l.File + ": " + r.Told(l.Stream, l.Fact) + ": " + l.Text
 }
 
-// TestLong: a hundred thousand lines without news change nothing.
+// TestLong: thousands of lines without news change nothing.
 func TestLong(t *testing.T) {
+	lines := testtier.Pick(5_000, 100_000)
 	for _, dir := range folders(t) {
 		if !strings.Contains(dir, "e11") {
 			continue
@@ -220,7 +232,7 @@ func TestLong(t *testing.T) {
 			t.Fatal("the recording is another")
 		}
 		var idle strings.Builder
-		for i := range 100_000 {
+		for i := range lines {
 			fmt.Fprintf(&idle, "23:29:%02d.%03d DEBUG Partition [Partition t-0 broker=1] Recorded replica %d log end offset (LEO) position 0 and log start offset 0. [h]\n",
 				48, 860+i/1000, 2+i%2)
 		}
@@ -228,7 +240,7 @@ func TestLong(t *testing.T) {
 			t.Fatal(err)
 		}
 		r, m, out, err := validate(t, dir, nil, 0)
-		if err != nil || !out.Found || len(r.Lines) < 100_000 {
+		if err != nil || !out.Found || len(r.Lines) < lines {
 			t.Fatalf("not accepted: %v; stuck at %s", err, told(r, out))
 		}
 		if got := strings.Join(broken(m, out), " "); got != lost[filepath.Base(dir)] {

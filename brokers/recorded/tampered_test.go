@@ -220,7 +220,7 @@ func group(s *evidence.Scale, offset int) int {
 // contradicted only at their end the search comes to its bounds.
 func TestTampered(t *testing.T) {
 	r := rand.New(rand.NewPCG(19, 1))
-	all := folders(t)
+	all := tierFolders(t, "d01", "e07", "e08", "e11")
 	refused, accepted, open, places := 0, 0, 0, 0
 	if *times <= 2 {
 		places = 300_000 // a short run has no minute for one search

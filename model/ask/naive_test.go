@@ -351,7 +351,7 @@ func drawTown(t *rapid.T) (s town) {
 // compiling, and with the whole history in place of a memory.
 func TestAgainstNaive(t *testing.T) {
 	kinds := map[string]int{}
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 100, func() bool { return len(kinds) == 8 }, func(t *rapid.T) {
 		w := &writer{t: t, steps: rapid.Bool().Draw(t, "steps")}
 		text := w.truth(3)
 		p, wrong := Compile(townWords(), text)

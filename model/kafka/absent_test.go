@@ -68,7 +68,7 @@ func optional(t *rapid.T, set map[string]string, name string, values ...string) 
 // TestAbsentRulesAreNotEnabled expands the rules that a run leaves out in the
 // states that it reaches without them: there must be no step.
 func TestAbsentRulesAreNotEnabled(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 15, func(t *rapid.T) {
 		set := settings(t)
 		m, _, err := Template.Build(set)
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -21,6 +22,9 @@ func TestStoppedAgreesWithMore(t *testing.T) {
 	}
 	stopped := map[string]int{}
 	for seed := range rounds {
+		if !testtier.Full() && len(stopped) == len((&Protocol{}).declared()) {
+			break
+		}
 		w := &widening{t: t, r: rand.New(rand.NewPCG(seed, 11)), twins: map[string]*model.Model[State]{}}
 		if w.draw() {
 			w.try(stopped)
@@ -155,9 +159,10 @@ func (w *widening) start() (s State) {
 }
 
 // try walks through the model at random and asks of every state on the way.
+// The quick tier checks a sample, and the first state in which each budget stops a step.
 func (w *widening) try(stopped map[string]int) {
 	s := w.start()
-	for range 50 {
+	for step := range 50 {
 		if all := successors(w.m, s); len(all) > 0 {
 			s = all[w.r.IntN(len(all))].after
 		} else {
@@ -170,6 +175,9 @@ func (w *widening) try(stopped map[string]int) {
 		var named model.Budgets = alone
 		for _, by := range jointly {
 			named |= by
+		}
+		if !testtier.Full() && step%25 != 24 && !w.firstStop(alone, stopped) {
+			continue
 		}
 		var silent []string
 		for i, b := range w.m.Budgets {
@@ -193,6 +201,16 @@ func (w *widening) try(stopped map[string]int) {
 		}
 		w.together(s, jointly)
 	}
+}
+
+// firstStop reports whether budgets contains one that is not yet counted in stopped.
+func (w *widening) firstStop(budgets model.Budgets, stopped map[string]int) bool {
+	for i, b := range w.m.Budgets {
+		if b.Limit > 0 && budgets.Has(i) && stopped[b.Constant] == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // together holds the sets of budgets that stop a step together to what all of

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -203,7 +204,11 @@ func grounds() (list []ground) {
 // other states or steps on some ground. A switch that nothing reads does not.
 func TestEveryConstantActs(t *testing.T) {
 	all, known := grounds(), runs{}
-	for _, c := range parameters() {
+	for k, c := range parameters() {
+		// The sample includes numbers because no other test in this package slides logs.
+		if !testtier.Full() && k%12 != 0 && c.Name != "numbers" {
+			continue
+		}
 		for i, value := range values(c)[1:] {
 			before := values(c)[i]
 			acts := slices.ContainsFunc(likely(all, c), func(g ground) bool {

@@ -110,7 +110,7 @@ func heldCut(x toldStep, m []string) bool {
 // against the state, or against the same step under the rule that it names.
 func TestWhatDidNotHappenDidNot(t *testing.T) {
 	seen := map[string]int{}
-	walked(t, func(x toldStep) {
+	walked(t, 40, func(x toldStep) {
 		for _, h := range x.story.Held {
 			known := false
 			for _, k := range heldKinds {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -70,14 +71,17 @@ var later = map[string]string{
 // takes longer, may make none. No state has a bit that Widest lacks.
 func TestEverySetting(t *testing.T) {
 	const limit = 700
-	for _, g := range Generations {
+	for i, g := range Generations {
 		base := map[string]string{"generation": g.Name, "replicas": "2"}
 		list, err := Template.Constants(base)
 		if err != nil {
 			t.Fatal(err)
 		}
 		was := look(t, base, limit)
-		for _, c := range list[1:] {
+		for k, c := range list[1:] {
+			if !testtier.Full() && k%len(Generations) != i {
+				continue // The quick tier tries each constant in one generation.
+			}
 			for _, value := range some(c) {
 				set := with(base, c.Name, value)
 				if c.Name == "replicas" || refusedWith(t, set, c.Name) {
@@ -156,7 +160,7 @@ func inside(s, widest *State) bool {
 // TestOwnValue gives every constant that a variant has the value that it has
 // there by itself, one at a time and all together.
 func TestOwnValue(t *testing.T) {
-	for _, name := range Variants.Names() {
+	for _, name := range testtier.Sample(Variants.Names(), 2) {
 		base := map[string]string{"generation": name}
 		_, want, err := Template.Build(base)
 		if err != nil {

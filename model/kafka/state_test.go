@@ -9,6 +9,7 @@ import (
 	"testing"
 	"unsafe"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -90,7 +91,7 @@ func TestStateTakesWholeLines(t *testing.T) {
 
 func TestConform(t *testing.T) {
 	for _, set := range variants {
-		t.Run(fmt.Sprint(set), func(t *testing.T) { modeltest.Conform(t, build(t, set), 1500) })
+		t.Run(fmt.Sprint(set), func(t *testing.T) { modeltest.Conform(t, build(t, set), testtier.Pick(200, 1500)) })
 	}
 }
 
@@ -132,7 +133,7 @@ func TestEveryRuleFires(t *testing.T) {
 	for _, set := range variants {
 		m := build(t, set)
 		rules = m.Rules
-		reaching(m, 20000, func(a model.Action) { fired[m.Rules[a.Rule].Name] = true })
+		reaching(m, testtier.Pick(6000, 20000), func(a model.Action) { fired[m.Rules[a.Rule].Name] = true })
 	}
 	for _, r := range rules {
 		if !fired[r.Name] {
@@ -175,7 +176,7 @@ func TestNarrowSteps(t *testing.T) {
 		var narrow []taken
 		out := model.NewSteps(func(a model.Action, n *State) { narrow = append(narrow, taken{a, *n}) })
 		out.Narrow(m.Widest)
-		for _, s := range reach(m, 1000) {
+		for _, s := range reach(m, testtier.Pick(200, 1000)) {
 			narrow = narrow[:0]
 			m.Expand(&s, out)
 			if whole := successors(m, s); !slices.Equal(whole, narrow) {
@@ -193,7 +194,7 @@ func TestRulesDoNotReadGhosts(t *testing.T) {
 	scrambled.Consumed = Log{Records: [Capacity]Record{NewRecord(2, 5)}, End: 1}
 	for _, set := range variants {
 		m := build(t, set)
-		for _, s := range reach(m, 4000) {
+		for _, s := range reach(m, testtier.Pick(300, 4000)) {
 			other := s
 			other.Ghosts = scrambled
 			plain, strange := successors(m, s), successors(m, other)
@@ -213,7 +214,7 @@ func TestRulesDoNotReadGhosts(t *testing.T) {
 func TestExpandDoesNotAllocate(t *testing.T) {
 	for _, set := range variants {
 		m := build(t, set)
-		states := reach(m, 300)
+		states := reach(m, testtier.Pick(100, 300))
 		out := model.NewSteps(func(model.Action, *State) {})
 		if n := testing.AllocsPerRun(3, func() {
 			for i := range states {

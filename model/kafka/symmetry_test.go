@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -218,7 +219,7 @@ func permutation(r *rand.Rand, p *Protocol) []int {
 // names takes the same steps with other names, and budgets stop the same.
 func TestInterchangeable(t *testing.T) {
 	elections := map[string]bool{}
-	wander(t, 5, 500, func(m *model.Model[State], p *Protocol, s *State, r *rand.Rand) string {
+	wander(t, 5, testtier.Pick(100, 500), func(m *model.Model[State], p *Protocol, s *State, r *rand.Rand) string {
 		to := permutation(r, p)
 		other := apply(s, to)
 		here, there := map[model.Transition[State]]int{}, map[model.Transition[State]]int{}
@@ -254,6 +255,9 @@ func TestInterchangeable(t *testing.T) {
 		return ""
 	})
 	for _, rule := range []string{"Fence", "Unfence", "Restart", "ShutDown", "AlterPartition", "Reassign", "RemoveReplica", "ReportDir"} {
+		if rule == "Reassign" && !testtier.Full() {
+			continue // It takes hundreds of mixtures to reach this election.
+		}
 		if !elections[rule] && !testing.Short() {
 			t.Errorf("no %s has elected anybody", rule)
 		}
@@ -287,7 +291,7 @@ func every(n int) (all [][]int) {
 // names, and that of all states that are.
 func TestCanonical(t *testing.T) {
 	tied := 0
-	wander(t, 6, 120, func(m *model.Model[State], p *Protocol, s *State, r *rand.Rand) string {
+	wander(t, 6, testtier.Pick(12, 120), func(m *model.Model[State], p *Protocol, s *State, r *rand.Rand) string {
 		least := *s
 		m.Canonical(&least)
 		found := false
@@ -317,7 +321,7 @@ func TestCanonical(t *testing.T) {
 // with the same mark are told apart.
 func TestCanonicalOfAnything(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 8))
-	for n := range 300 {
+	for n := range testtier.Pick(40, 300) {
 		set := map[string]string{"next_leader": "any", "replicas": "5"}
 		var s State
 		for b := range MaxBrokers { // who follows whom, and sets: graphs of which many look the same from everywhere

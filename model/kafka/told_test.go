@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -20,10 +21,11 @@ type toldStep struct {
 }
 
 // walked takes random steps through random mixtures of protocols, some of them with much
-// that makes elections, and shows every step.
-func walked(t *testing.T, visit func(toldStep)) {
+// that makes elections, and shows every step. The parameter quick is the number of
+// mixtures in the quick tier.
+func walked(t *testing.T, quick int, visit func(toldStep)) {
 	r := rand.New(rand.NewPCG(17, 4))
-	mixtures := 120
+	mixtures := testtier.Pick(quick, 120)
 	if testing.Short() {
 		mixtures = 60
 	}
@@ -106,7 +108,7 @@ var (
 // unclean elections and without recovery have it.
 func TestElectionsAreExplained(t *testing.T) {
 	seen := map[string]int{}
-	walked(t, func(x toldStep) {
+	walked(t, 120, func(x toldStep) {
 		was, c := &x.before.Controller, &x.after.Controller
 		if c.Leader == was.Leader && c.Epoch == was.Epoch || strings.HasPrefix(x.story.Title, "a deposed controller") {
 			return
@@ -251,7 +253,7 @@ func said(what *regexp.Regexp, words string, group int) string {
 // TestTurnsSayWhatHappened holds the turns of random steps against the states: each
 // election, commitment and loss of records has one, and nothing else has.
 func TestTurnsSayWhatHappened(t *testing.T) {
-	walked(t, func(x toldStep) {
+	walked(t, 30, func(x toldStep) {
 		kinds := map[model.TurnKind]int{}
 		for _, turn := range x.story.Turns {
 			kinds[turn.Kind]++

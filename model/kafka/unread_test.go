@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -71,7 +72,7 @@ func TestMessagesHaveNothingUnread(t *testing.T) {
 		".Response.Epoch of kind 5":           true, // the leader lacks an epoch
 		".Request.Answer in progress 2":       true, // a new leader epoch tells as little as no answer
 	}
-	for _, set := range unread() {
+	for _, set := range testtier.Sample(unread(), 8) {
 		m := build(t, set)
 		seen, read := map[string]int{}, map[string]bool{}
 		try := func(s State, name string, clear func(*State)) {

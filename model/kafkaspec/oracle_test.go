@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -66,7 +67,7 @@ func TestOracle(t *testing.T) {
 		size[r.run()] = max(size[r.run()], r.Distinct)
 	}
 	for _, name := range slices.Sorted(maps.Keys(runs)) {
-		if size[name] <= small {
+		if size[name] <= testtier.Pick(small/5, small) {
 			t.Run(name, func(t *testing.T) { compareRun(t, runs[name]) })
 		}
 	}

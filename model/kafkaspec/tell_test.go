@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -14,7 +15,7 @@ import (
 // and no two steps of one state are called the same.
 func TestEveryStepIsTold(t *testing.T) {
 	for _, p := range ladder {
-		m := build(t, p.name, 2, 2, 2, 2)
+		m := build(t, p.name, 2, 2, testtier.Pick(1, 2), 2)
 		if told := tellAll(t, m); len(told) != len(m.Rules) {
 			t.Errorf("%s: only %v of %d rules were told", p.name, told, len(m.Rules))
 		}

@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/run/verdict"
 	"mc/traces"
 )
@@ -24,6 +25,7 @@ import (
 // TestEveryFlagIsRead: a field of a command that nothing looks at is a flag
 // without effect.
 func TestEveryFlagIsRead(t *testing.T) {
+	testtier.FullOnly(t) // go list -export runs the compiler.
 	cli, read := typed(t)
 	seen := map[string]bool{}
 	for _, command := range leaves(reflect.TypeFor[commands]()) {

@@ -102,7 +102,7 @@ var spending = map[string]string{
 func TestImpossibleInKafka(t *testing.T) {
 	entry := registry.OfLanguage(*kafka.Template, script.Language())
 	bounds := 0
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckUntil(t, 10, func() bool { return bounds > 0 }, func(t *rapid.T) {
 		set := map[string]string{"generation": rapid.SampledFrom(kafka.Variants.Names()).Draw(t, "generation")}
 		for name, value := range spending {
 			set[name] = value

@@ -21,7 +21,7 @@ import (
 // back as the very same trace; its sets are those that the view shows.
 func TestNamesInITFReadBack(t *testing.T) {
 	m, set := ladder(t, "kip-320", constants("3", "2", "2", "2"))
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 30, func(t *rapid.T) {
 		path := &model.Path[kafkaspec.State]{}
 		m.Init(func(s kafkaspec.State) { path.Start = s })
 		for range rapid.IntRange(0, 20).Draw(t, "steps") {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"
 )
@@ -104,12 +105,14 @@ var ofRefused = []string{"Fetch", "FetchEarly", "FetchWaits", "Poll"}
 func TestEveryRefusalHasItsReason(t *testing.T) {
 	seen, missing := map[string]int{}, ""
 	for seed := uint64(1); seed <= 5; seed++ { // some mixtures are rare
-		mixtures := 400
+		mixtures, stride, visited := 400, testtier.Pick(5, 1), 0
 		if testing.Short() {
 			mixtures = 30
 		}
 		walks(t, seed, mixtures, func(m *model.Model[kafka.State], p *kafka.Protocol, s *kafka.State) {
-			explainAll(t, m, p, s, seen)
+			if visited++; visited%stride == 0 {
+				explainAll(t, m, p, s, seen)
+			}
 		})
 		missing = ""
 		for rule := range reasons {
@@ -233,7 +236,7 @@ func (p picture) field(lane, name string) string {
 // TestReasonsAreTrue reads the sentences that people go by most against the view.
 func TestReasonsAreTrue(t *testing.T) {
 	read := make([]int, len(readings))
-	walks(t, 1, 40, func(m *model.Model[kafka.State], p *kafka.Protocol, s *kafka.State) {
+	walks(t, 1, testtier.Pick(20, 40), func(m *model.Model[kafka.State], p *kafka.Protocol, s *kafka.State) {
 		view := picture(m.Describe(s))
 		for i, r := range m.Rules {
 			if r.Absent {

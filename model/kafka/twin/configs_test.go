@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"
 )
@@ -136,7 +137,11 @@ func other(c model.Constant, random *rand.Rand) string {
 // TestRandomConfigurations holds the model to the twin under mixtures of every
 // generation, budget and switch, in a sample of their states.
 func TestRandomConfigurations(t *testing.T) {
-	sample(t, 1, configurations, width)
+	if everything || testtier.Full() {
+		sample(t, 1, configurations, width)
+	} else {
+		sample(t, 1, configurations/2, 2)
+	}
 }
 
 // sample compares configurations by seed. Where they are many, each rule and each

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 )
 
 // small are runs whose spaces are visited whole. Each has what random ones
@@ -48,7 +49,7 @@ func TestPaths(t *testing.T) {
 // TestCounts holds the engine's counts of whole spaces to the twin's: every
 // level, and for every rule how often it fired and how many states were new.
 func TestCounts(t *testing.T) {
-	for _, r := range small {
+	for _, r := range testtier.Sample(small, 2) {
 		t.Run(r.name, func(t *testing.T) { r.holdCounts(t, r.compare(t)) })
 	}
 }

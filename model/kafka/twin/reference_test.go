@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/specfile"
 	"mc/specs"
 )
@@ -40,7 +41,7 @@ func references(t *testing.T) (all []run) {
 func TestReference(t *testing.T) {
 	for _, r := range references(t) {
 		t.Run(r.name, func(t *testing.T) {
-			r.width = referenceWidth
+			r.width = testtier.Pick(min(2, referenceWidth), referenceWidth)
 			if n := r.compare(t); !n.thinned {
 				r.holdCounts(t, n)
 			}

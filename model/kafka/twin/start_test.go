@@ -3,6 +3,7 @@ package twin
 import (
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/script"
@@ -46,7 +47,7 @@ func TestStartAnywhere(t *testing.T) {
 		{map[string]string{"generation": "0.11", "records": "4", "elections": "1", "kills": "1", "retentions": "1", "checkpoints": "1", "max_leader_epoch": "4"}, deleted},
 		{map[string]string{"generation": "2.8", "records": "4", "elections": "1", "deletes": "1", "max_leader_epoch": "4"}, deleted},
 	} {
-		n := run{name: "from a given state", set: r.set, given: r.given, width: 300, depth: 10, seed: 1}.compare(t)
+		n := run{name: "from a given state", set: r.set, given: r.given, width: testtier.Pick(15, 300), depth: 10, seed: 1}.compare(t)
 		if len(n.levels) < 8 {
 			t.Errorf("%v: %d levels", r.set, len(n.levels))
 		}

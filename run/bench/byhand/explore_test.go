@@ -6,13 +6,15 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model/kafkaspec"
 	"mc/run/bench/byhand"
 )
 
 // TestSameAsTheModel: the loop counts what the engine counts on the model.
 func TestSameAsTheModel(t *testing.T) {
-	for _, c := range []byhand.Constants{{1, 1, 0}, {2, 1, 1}, {1, 2, 1}, {2, 2, 1}, {2, 3, 1}, {3, 3, 1}, {2, 2, 2}, {1, 1, 3}} {
+	cases := []byhand.Constants{{1, 1, 0}, {2, 1, 1}, {1, 2, 1}, {2, 2, 1}, {2, 3, 1}, {3, 3, 1}, {2, 2, 2}, {1, 1, 3}}
+	for _, c := range testtier.Pick(cases[:7], cases) {
 		got, err := byhand.Explore(c, true)
 		if err != nil {
 			t.Fatal(err)

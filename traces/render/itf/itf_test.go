@@ -44,7 +44,7 @@ func TestITFReadsBackAndReplays(t *testing.T) {
 }
 
 func TestITFOfARandomRunReadsBack(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
+	proptest.CheckN(t, 30, func(t *rapid.T) {
 		c := toy.Config{Brokers: rapid.IntRange(1, 3).Draw(t, "brokers"), Records: rapid.IntRange(0, 4).Draw(t, "records"), Kills: rapid.IntRange(0, 3).Draw(t, "kills")}
 		m := toy.Model(c)
 		path := toy.Walk(m, rapid.IntRange(0, 12).Draw(t, "steps"), func(next []model.Transition[toy.State], _ int) int {
