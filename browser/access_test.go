@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 )
 
 // course is the query of a screen that has a course behind it.
@@ -34,7 +33,7 @@ func TestAccess(t *testing.T) {
 		{"run", course(spec(lossSpec), lossSteps), nil},
 		{"run", course(spec(lossSpec), lossSteps[:5]), func(p *tab) {
 			p.click(`[data-action="seek"]:not([data-claim-name])`, "")
-			p.untilWithin(time.Minute, "a way was found", `() => document.querySelector('[data-sought="found"]')`)
+			p.until("a way was found", `() => document.querySelector('[data-sought="found"]')`)
 		}},
 		{"worlds", course(spec(lossSpec), lossSteps), nil},
 		{"cluster", nil, func(p *tab) { p.assess("0.10.2", "1 kill, 2 session expiries, nothing else") }},

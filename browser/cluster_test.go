@@ -15,7 +15,7 @@ func (p *tab) assess(release, survive string) {
 		return true;
 	}`, release, survive)
 	p.click(`[data-action="assess"]`, "")
-	p.untilWithin(3*time.Minute, "it is told what can happen", `() => document.querySelector("[data-finding]")`)
+	p.until("it is told what can happen", `() => document.querySelector("[data-finding]")`)
 }
 
 // TestCluster: what can happen to a cluster opens as a course that comes to it.

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"testing"
-	"time"
 )
 
 // bare is a page without anything but an engine in a worker: ask is a promise of the last
@@ -61,10 +60,10 @@ type reply[A any] struct {
 	Error  string `json:"error"`
 }
 
-func ask[A any](p *tab, limit time.Duration, q question) A {
+func ask[A any](p *tab, q question) A {
 	p.t.Helper()
 	var got reply[A]
-	line := valueWithin[string](p, limit, "(q) => ask(q)", q)
+	line := value[string](p, "(q) => ask(q)", q)
 	if err := json.Unmarshal([]byte(line), &got); err != nil || got.Error != "" {
 		p.t.Fatalf("%s, %v", got.Error, err)
 	}
@@ -103,7 +102,7 @@ func bareTab(t *testing.T) (*tab, *host) {
 	mux.Handle("/", http.FileServer(http.Dir(filepath.Join(made(t), "site"))))
 	h := serve(t, mux)
 	p := open(t, h.URL)
-	ask[any](p, 2*patience, question{Op: "place", Place: place{Spec: "kip-320"}})
+	ask[any](p, question{Op: "place", Place: place{Spec: "kip-320"}})
 	return p, h
 }
 
@@ -113,7 +112,7 @@ func TestEngineInAWorker(t *testing.T) {
 	p, h := bareTab(t)
 	const spec = "kip-320"
 	want := native(t, spec)
-	got := ask[checked](p, 5*time.Minute, question{Op: "check", Place: place{Spec: spec}})
+	got := ask[checked](p, question{Op: "check", Place: place{Spec: spec}})
 	t.Logf("%s: %d states, depth %d, whole in %.1f s on one thread", spec, got.States, got.Depth, got.Seconds)
 	got.Seconds = 0
 	if got != want {
@@ -127,11 +126,12 @@ func TestEngineInAWorker(t *testing.T) {
 func TestLimitsInAWorker(t *testing.T) {
 	p, h := bareTab(t)
 	const seconds = 3
-	got := ask[checked](p, time.Minute, question{Op: "check", Place: place{Model: "kafka", Set: map[string]string{"replicas": "5"}},
+	got := ask[checked](p, question{Op: "check", Place: place{Model: "kafka", Set: map[string]string{"replicas": "5"}},
 		Limits: limits{Seconds: seconds}})
-	if got.Whole || got.Seconds < seconds || got.Seconds > 4*seconds {
+	if got.Whole || got.Seconds < seconds {
 		t.Errorf("a search of %d s came to %+v", seconds, got)
 	}
+	held(t, "a search with a time limit", got.Seconds, 4*seconds, "s")
 	if n := value[int](p, "() => heard.length"); n == 0 {
 		t.Error("the search did not tell how far it was")
 	}

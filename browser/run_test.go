@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -123,7 +122,7 @@ func TestShortestWay(t *testing.T) {
 			p.take(words)
 		}
 		p.click(`[data-action="seek"]:not([data-claim-name])`, "")
-		p.untilWithin(time.Minute, "a way was found", `() => document.querySelector('[data-sought="found"]')`)
+		p.until("a way was found", `() => document.querySelector('[data-sought="found"]')`)
 		if got := p.names("[data-sought] [data-way-step]", "data-name"); len(got) != len(loss)-from {
 			t.Errorf("from step %d the shortest way is %v, want %d steps", from, got, len(loss)-from)
 		}

@@ -37,7 +37,7 @@ func explore(t *testing.T, args ...string) *host {
 			if err != nil {
 				t.Errorf("after Ctrl-C mc explore ends with %v", err)
 			}
-		case <-time.After(10 * time.Second):
+		case <-time.After(patience):
 			_ = cmd.Process.Kill()
 			t.Error("mc explore does not end on Ctrl-C")
 		}

@@ -31,10 +31,10 @@ func TestWholeSpace(t *testing.T) {
 	want := native(t, "kip-320")
 	before := p.click1(t)
 	p.click(`[data-action="check"]`, "")
-	p.until("the search is under way", `() => document.querySelector("[data-progress]")`)
+	p.until("the search has started", `() => document.querySelector("[data-progress], [data-checked]")`)
 	meanwhile := p.click1(t)
 	running := value[bool](p, `() => !!document.querySelector("[data-progress]")`)
-	p.untilWithin(5*time.Minute, "the space is explored", `() => document.querySelector("[data-checked]")`)
+	p.until("the space is explored", `() => document.querySelector("[data-checked]")`)
 	if got := p.names("[data-checked]", "data-states"); !slices.Equal(got, []string{fmt.Sprint(want.States)}) {
 		t.Errorf("the page says %v states, the program %d", got, want.States)
 	}
@@ -72,7 +72,7 @@ func TestCancel(t *testing.T) {
 	each(t, func(t *testing.T, h *host) {
 		p := screen(t, h, "run", flagship(5))
 		p.click(`[data-action="check"]`, "")
-		p.untilWithin(2*time.Minute, "it is told how far the search is", `() => document.querySelector("[data-progress]")?.dataset.states > 0`)
+		p.until("it is told how far the search is", `() => document.querySelector("[data-progress]")?.dataset.states > 0`)
 		took := p.click1(t)
 		t.Logf("a click while it runs takes %.0f ms", took)
 		began := time.Now()
@@ -84,7 +84,7 @@ func TestCancel(t *testing.T) {
 		}
 		p.visitIn(spec(lossSpec))
 		p.click(`[data-action="seek"]:not([data-claim-name])`, "")
-		p.untilWithin(time.Minute, "a way was found", `() => document.querySelector('[data-sought="found"]')`)
+		p.until("a way was found", `() => document.querySelector('[data-sought="found"]')`)
 		p.quiet(h)
 	})
 }

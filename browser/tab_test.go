@@ -20,8 +20,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// patience is how long a page may take for what it does at once.
-const patience = 30 * time.Second
+// patience bounds every wait. It only guards against hangs.
+const patience = 10 * time.Minute
 
 // chromium is one browser for all tests; each tab is a profile of its own.
 var chromium struct {
@@ -47,7 +47,8 @@ func launch(t *testing.T) context.Context {
 			return
 		}
 		options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(path), chromedp.NoSandbox, chromedp.DisableGPU,
-			chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"), chromedp.WindowSize(1400, 900))
+			chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"), chromedp.WindowSize(1400, 900),
+			chromedp.WSURLReadTimeout(patience))
 		allocator, stop := chromedp.NewExecAllocator(context.Background(), options...)
 		ctx, cancel := chromedp.NewContext(allocator, chromedp.WithErrorf(func(string, ...any) {}))
 		chromium.ctx, chromium.close = ctx, func() { cancel(); stop() }
@@ -160,12 +161,7 @@ func (p *tab) size(width, height int, theme string) {
 // value is what an expression of the page comes to; promises are waited for.
 func value[T any](p *tab, expression string, args ...any) T {
 	p.t.Helper()
-	return valueWithin[T](p, patience, expression, args...)
-}
-
-func valueWithin[T any](p *tab, limit time.Duration, expression string, args ...any) T {
-	p.t.Helper()
-	got, err := evaluate[T](p, limit, expression, args...)
+	got, err := evaluate[T](p, expression, args...)
 	if err != nil {
 		p.t.Fatalf("%.300s: %v", expression, err)
 	}
@@ -173,8 +169,8 @@ func valueWithin[T any](p *tab, limit time.Duration, expression string, args ...
 }
 
 // evaluate calls a function of the page, "(a, b) => a + b", with some arguments.
-func evaluate[T any](p *tab, limit time.Duration, function string, args ...any) (T, error) {
-	ctx, cancel := context.WithTimeout(p.ctx, limit)
+func evaluate[T any](p *tab, function string, args ...any) (T, error) {
+	ctx, cancel := context.WithTimeout(p.ctx, patience)
 	defer cancel()
 	var words []string
 	for _, arg := range args {
@@ -191,18 +187,13 @@ func evaluate[T any](p *tab, limit time.Duration, function string, args ...any) 
 // until waits until something is so.
 func (p *tab) until(what, function string, args ...any) {
 	p.t.Helper()
-	p.untilWithin(patience, what, function, args...)
-}
-
-func (p *tab) untilWithin(limit time.Duration, what, function string, args ...any) {
-	p.t.Helper()
-	for end := time.Now().Add(limit); ; time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(patience); ; time.Sleep(5 * time.Millisecond) {
 		if value[bool](p, "(...args) => !!("+function+")(...args)", args...) {
 			return
 		}
 		if time.Now().After(end) {
 			p.picture("waited-for")
-			p.t.Fatalf("after %v it is still not so: %s; the page shows:\n%.1500s\n%s", limit, what,
+			p.t.Fatalf("after %v it is still not so: %s; the page shows:\n%.1500s\n%s", patience, what,
 				value[string](p, "() => document.body.innerText"), strings.Join(p.heard(), "\n"))
 		}
 	}

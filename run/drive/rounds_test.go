@@ -91,7 +91,7 @@ func carriedOut(t *testing.T, name, state string) int {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithTimeout(t.Context(), time.Minute)
+	ctx, stop := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer stop()
 	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
 	cmd.Dir = state

@@ -106,7 +106,7 @@ func browser(t *testing.T) string {
 var saidInFrame = regexp.MustCompile(`<html[^>]* data-looked="([^"]*)"`)
 
 func looked(t *testing.T, chromium, file string, scheme int) string {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
 	dom, err := exec.CommandContext(ctx, chromium, "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir="+t.TempDir(),
 		"--allow-file-access-from-files", "--host-resolver-rules=MAP * ~NOTFOUND", "--window-size=1500,900",

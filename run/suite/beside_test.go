@@ -3,8 +3,10 @@ package suite_test
 import (
 	"context"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"mc/explorer"
@@ -16,25 +18,27 @@ import (
 // TestInOrder: whatever the order in which things end, they are handed over in
 // theirs, each once, and no more are under way than may be.
 func TestInOrder(t *testing.T) {
-	for _, jobs := range []int{0, 1, 2, 7, 100} {
-		var now, most atomic.Int32
-		var got []int
-		suite.InOrder(t.Context(), 30, jobs, func(_ context.Context, i int) int {
-			most.Store(max(most.Load(), now.Add(1)))
-			time.Sleep(time.Duration(30-i) * 50 * time.Microsecond)
-			now.Add(-1)
-			return i
-		}, func(i, came int) bool {
-			if i != came {
-				t.Errorf("%d is handed over as %d", came, i)
+	synctest.Test(t, func(t *testing.T) {
+		for _, jobs := range []int{0, 1, 2, 7, 100} {
+			var now, most atomic.Int32
+			var got []int
+			suite.InOrder(t.Context(), 30, jobs, func(_ context.Context, i int) int {
+				most.Store(max(most.Load(), now.Add(1)))
+				time.Sleep(time.Duration(30-i) * 50 * time.Microsecond)
+				now.Add(-1)
+				return i
+			}, func(i, came int) bool {
+				if i != came {
+					t.Errorf("%d is handed over as %d", came, i)
+				}
+				got = append(got, i)
+				return true
+			})
+			if len(got) != 30 || !slices.IsSorted(got) || int(most.Load()) > max(1, jobs) {
+				t.Errorf("%d jobs, %d at once: %v", jobs, most.Load(), got)
 			}
-			got = append(got, i)
-			return true
-		})
-		if len(got) != 30 || !slices.IsSorted(got) || int(most.Load()) > max(1, jobs) {
-			t.Errorf("%d jobs, %d at once: %v", jobs, most.Load(), got)
 		}
-	}
+	})
 }
 
 // TestInOrderEnds: after enough nothing is begun and nothing handed over, and what was
@@ -63,8 +67,11 @@ func TestInOrderInterrupted(t *testing.T) {
 	for _, jobs := range []int{1, 3} {
 		ctx, stop := context.WithCancel(t.Context())
 		var begun atomic.Int32
+		var mu sync.Mutex // Keeps other jobs from finishing between the tenth start and stop.
 		taken := 0
 		suite.InOrder(ctx, 1000, jobs, func(ctx context.Context, i int) int {
+			mu.Lock()
+			defer mu.Unlock()
 			if begun.Add(1) == 10 {
 				stop()
 			}

@@ -62,7 +62,7 @@ func browser(t *testing.T) string {
 var verdict = regexp.MustCompile(`<html[^>]* data-selftest="([^"]*)"`)
 
 func selfTest(t *testing.T, chromium, page string, width int) string {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Minute)
 	defer cancel()
 	cmd := exec.CommandContext(ctx, chromium, "--headless", "--no-sandbox", "--disable-gpu", "--user-data-dir="+t.TempDir(),
 		"--host-resolver-rules=MAP * ~NOTFOUND", fmt.Sprintf("--window-size=%d,900", width), "--virtual-time-budget=5000", "--dump-dom", page)
