@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/statelayout"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/render"
@@ -45,6 +46,7 @@ func (c *checking[S]) breaksAgain(t *testing.T, property string) bool {
 	}
 	var f *traces.File
 	if err == nil {
+		statelayout.Register(c.m.Layout())
 		f, err = render.Read(bytes.NewReader(text))
 	}
 	if err != nil {

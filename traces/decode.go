@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io"
 	"slices"
+
+	"mc/internal/jsonlimit"
 )
 
 // maxFile bounds what Read takes in: far above any trace, far below memory.
@@ -35,9 +37,9 @@ func (e *FileError) Error() string {
 	return fmt.Sprintf("traces: %s: %s; %s", e.Where, e.Problem, e.Remedy)
 }
 
-// Read reads a trace file. It takes only what Write writes: a file with an
-// unknown key, a changed byte, a missing end or anything after it is refused
-// with a *FileError; other errors come from r.
+// Read reads a trace file of at most 64 MiB and verifies its checksums. White
+// space, line endings, key order and a byte order mark do not matter. A malformed
+// or modified file is refused with a *FileError; other errors come from r.
 func Read(r io.Reader) (*File, error) {
 	text, err := ReadText(r)
 	if err != nil {
@@ -53,11 +55,12 @@ func ReadText(r io.Reader) ([]byte, error) {
 		return nil, &FileError{"the file", fmt.Sprintf("is larger than %d MiB; mc writes no such trace", maxFile>>20),
 			WriteAgain}
 	}
-	return text, err
+	return plainUTF8(text), err
 }
 
 // Parse is Read of a text.
 func Parse(text []byte) (*File, error) {
+	text = plainUTF8(text)
 	if err := checkSchema(text); err != nil {
 		return nil, err
 	}
@@ -66,9 +69,6 @@ func Parse(text []byte) (*File, error) {
 		return nil, err
 	}
 	if err := f.Verify(); err != nil {
-		return nil, err
-	}
-	if err := f.asWritten(text); err != nil {
 		return nil, err
 	}
 	return f, nil
@@ -102,6 +102,9 @@ func decodeStrict(text []byte) (*File, error) {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	f := new(File)
+	if err := checkSize(text, f); err != nil {
+		return nil, err
+	}
 	if err := d.Decode(f); err != nil {
 		if place := d.InputOffset(); place > 0 && place < int64(len(text)) {
 			return nil, strictError(text, place, err)
@@ -114,6 +117,9 @@ func decodeStrict(text []byte) (*File, error) {
 // Decode decodes one JSON value, a part of a trace in another format, without
 // unknown keys or anything after it. What it finds wrong is a *FileError.
 func Decode(text []byte, into any) error {
+	if err := checkSize(text, into); err != nil {
+		return err
+	}
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode(into); err != nil {
@@ -121,6 +127,14 @@ func Decode(text []byte, into any) error {
 	}
 	if d.More() {
 		return &FileError{place(text, d.InputOffset()), "there is text after its end", WriteAgain}
+	}
+	return nil
+}
+
+// checkSize refuses text that would decode to far more memory than its own size.
+func checkSize(text []byte, into any) error {
+	if err := jsonlimit.Check(text, into); err != nil {
+		return &FileError{place(text, err.Offset), err.Error(), WriteAgain}
 	}
 	return nil
 }
@@ -173,26 +187,11 @@ func (f *File) Verify() error {
 	if err := f.complete(); err != nil {
 		return err
 	}
-	if err := f.intact(); err != nil {
+	if err := f.verifyContent(); err != nil {
 		return err
 	}
 	for i := range f.Steps {
 		recognise(f.Steps[i].Changes, f.Frame(i).View, f.Steps[i].View)
-	}
-	return nil
-}
-
-// asWritten holds text against what f is written as: the checksums have found
-// the place of what was changed, the bytes find everything else.
-func (f *File) asWritten(text []byte) error {
-	canonical, err := f.encode()
-	if err != nil {
-		return err
-	}
-	if !bytes.Equal(canonical, text) {
-		at := firstDifference(canonical, text)
-		return &FileError{place(text, int64(at)+1),
-			"not as mc writes it, although nothing in it differs (reformatted, or text after its end)", WriteAgain}
 	}
 	return nil
 }
@@ -209,16 +208,6 @@ func (f *File) intact() error {
 		return &FileError{"the head of the file", "the checksum does not match; it was changed or damaged", WriteAgain}
 	}
 	return nil
-}
-
-func firstDifference(a, b []byte) int {
-	n := min(len(a), len(b))
-	for i := range n {
-		if a[i] != b[i] {
-			return i
-		}
-	}
-	return n
 }
 
 // complete asks for the parts without which a trace cannot be shown or

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"mc/internal/statelayout"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/report"
@@ -20,6 +21,7 @@ func ofKind[S comparable](t model.Template[S], l schedule.Language[S], kind refl
 	if t.Constants == nil {
 		t.Constants = func(map[string]string) ([]model.Constant, error) { return nil, nil }
 	}
+	statelayout.Register(kind)
 	return &entry[S]{template: t, language: l, kind: kind}
 }
 
