@@ -241,6 +241,9 @@ type Model[S comparable] struct {
 	// View lays a state out for people; nil falls back to the fields of S.
 	View func(s *S) View
 
+	// Migration reads what an earlier version of the model recorded. It may be nil.
+	Migration *Migration[S]
+
 	leftOut []string     // the rules that Without has taken away
 	layout  reflect.Type // of a state in a Box; nil if that is S
 	_       struct{}

@@ -47,6 +47,7 @@ func Compare[S comparable](a *model.Model[S], f *File, b *model.Model[S], names 
 	if err != nil {
 		return nil, err
 	}
+	f = refreshed(a, f, &own.Path)
 	var starts []S
 	b.Init(func(s S) { starts = append(starts, s) })
 	if len(starts) == 0 {

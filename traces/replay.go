@@ -27,6 +27,9 @@ type Divergence struct {
 	Detail  string
 	Changes []Change // StateDiffers: what the trace has, and what the model has
 	Enabled []string // NotEnabled: what the model could do instead
+
+	// Correction describes the model correction that explains the divergence, if one is known.
+	Correction string
 }
 
 // Error is the step, what it does, and how the model differs.
@@ -35,7 +38,11 @@ func (d *Divergence) Error() string {
 	if d.Step == 0 {
 		at = "the start"
 	}
-	return fmt.Sprintf("traces: %s: %s; %s", at, d.Kind, d.Detail)
+	text := fmt.Sprintf("traces: %s: %s; %s", at, d.Kind, d.Detail)
+	if d.Correction != "" {
+		text += ". The model was corrected after this trace was recorded: " + d.Correction + " (see docs/upgrading.md)"
+	}
+	return text
 }
 
 // Replayed is a trace that a model was seen to follow to its end.
@@ -97,8 +104,12 @@ func (r *Replayed[S]) judge(m *model.Model[S], f *File) error {
 	if f.Property.Name == "" || r.Broken || !decides || f.Loop != nil {
 		return nil
 	}
-	return &Divergence{Step: len(f.Steps), Action: f.lastAction(), Kind: NotBroken,
+	d := &Divergence{Step: len(f.Steps), Action: f.lastAction(), Kind: NotBroken,
 		Detail: fmt.Sprintf("the trace says that %s is %s there, the model does not", f.Property.Name, f.Verdict)}
+	if _, ok := migrated(m, f.Last()); ok {
+		d.Correction = m.Migration.Properties[f.Property.Name]
+	}
+	return d
 }
 
 // judgeRun asks whether the run breaks a claim about what goes on for ever.
@@ -127,12 +138,8 @@ func findStart[S comparable](m *model.Model[S], f *File) (start S, err error) {
 	var starts []S
 	m.Init(func(s S) { starts = append(starts, s) })
 	for _, s := range starts {
-		text, err := stateJSON(m, &s)
-		if err != nil {
-			return start, err
-		}
-		if sameState(text, f.Start.State) {
-			return s, nil
+		if same, err := matches(m, &f.Start, &s); same || err != nil {
+			return s, err
 		}
 	}
 	const detail = "none of the model's %d initial states is the one that the trace starts in"
@@ -148,20 +155,16 @@ func takeStep[S comparable](m *model.Model[S], s S, f *File, i int) (model.Trans
 	e := &f.Steps[i-1]
 	moves := movesOf(m, &s, e)
 	for _, move := range moves {
-		text, err := stateJSON(m, &move.After)
-		if err != nil {
-			return model.Transition[S]{}, err
-		}
-		if sameState(text, e.State) {
-			return move, nil
+		if same, err := matches(m, &e.Frame, &move.After); same || err != nil {
+			return move, err
 		}
 	}
 	if len(moves) == 0 {
-		return model.Transition[S]{}, notEnabled(m, &s, e, i)
+		return model.Transition[S]{}, nameCorrection(notEnabled(m, &s, e, i), m, e, &s, nil)
 	}
 	d := &Divergence{Step: i, Action: e.Action, Kind: StateDiffers, Detail: "the model ends in another state"}
 	d.tell(differences(m, f, &e.Frame, &moves[0].After))
-	return model.Transition[S]{}, d
+	return model.Transition[S]{}, nameCorrection(d, m, e, &s, &moves[0].After)
 }
 
 // tell adds differences to what is said of a divergence.
@@ -172,7 +175,11 @@ func (d *Divergence) tell(changes []Change) {
 
 // differences are those that people see, or else those of the exact states.
 func differences[S comparable](m *model.Model[S], f *File, was *Frame, is *S) []Change {
-	if changes := Diff(was.View, f.describe(m.Describe(is))); len(changes) > 0 {
+	view := was.View
+	if current, ok := recordedView(m, was, is); ok {
+		view = f.describe(current)
+	}
+	if changes := Diff(view, f.describe(m.Describe(is))); len(changes) > 0 {
 		return changes
 	}
 	text, err := stateJSON(m, is)
@@ -186,7 +193,8 @@ func differences[S comparable](m *model.Model[S], f *File, was *Frame, is *S) []
 // Arguments are compared as texts, so that a file outlives a renumbering.
 func movesOf[S comparable](m *model.Model[S], s *S, e *Event) (moves []model.Transition[S]) {
 	eachSuccessor(m, s, func(a model.Action, after *S) {
-		if m.Rules[a.Rule].Name == e.Rule && m.Text(a) == e.Action {
+		current := m.Rules[a.Rule].Name == e.Rule && m.Text(a) == e.Action
+		if current || m.Migration != nil && m.Migration.FormerAction(m.Text(a)) == e.Action {
 			moves = append(moves, model.Transition[S]{Action: a, After: *after})
 		}
 	})

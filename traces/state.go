@@ -22,7 +22,7 @@ func stateJSON[S comparable](m *model.Model[S], s *S) (json.RawMessage, error) {
 }
 
 // sameState reports whether a state is the one that was written down, whatever the
-// order of its fields. One that the writer did not know of is to be zero.
+// order of its fields. A field that only one of the two has must be zero.
 func sameState(is, written json.RawMessage) bool {
 	return bytes.Equal(is, written) || sameValue(decoded(is), decoded(written))
 }
@@ -41,9 +41,9 @@ func sameValue(is, written any) bool {
 	switch w := written.(type) {
 	case map[string]any:
 		now, ok := is.(map[string]any)
-		for field := range w {
+		for field, old := range w {
 			_, known := now[field]
-			ok = ok && known
+			ok = ok && (known || zero(old))
 		}
 		for field, v := range now {
 			old, known := w[field]

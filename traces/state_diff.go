@@ -28,6 +28,8 @@ func diffStates(before, after json.RawMessage) []Change {
 
 func diffTrees(path string, was, is jsontext.Tree) (out []Change) {
 	switch {
+	case was.Empty() && zero(decoded(is.Text(nil))), is.Empty() && zero(decoded(was.Text(nil))):
+		return nil // An unused field was added or removed.
 	case was.Object != nil && is.Object != nil:
 		for _, m := range is.Object {
 			out = append(out, diffTrees(join(path, m.Key), was.Member(m.Key), m.Value)...)

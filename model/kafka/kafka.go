@@ -38,6 +38,7 @@ func (p *Protocol) Model() *model.Model[State] {
 		Endless:    p.endless(),
 		Widest:     p.widest(),
 		View:       p.view,
+		Migration:  p.migration(),
 	}
 	if m.Asymmetric == "" {
 		m.Canonical = p.canonical()

@@ -63,12 +63,20 @@ func (s *Session[S]) Enabled() (texts []string) {
 	return texts
 }
 
-// Named finds the enabled action of that text ("Fetch b2").
+// Named finds the enabled action of that text ("Fetch b2"). It also accepts the
+// text that an action had in an earlier version, if only one enabled action had it.
 func (s *Session[S]) Named(text string) (model.Action, bool) {
+	var former []model.Action
 	for _, a := range s.actions() {
-		if s.Model.Text(a) == text {
+		switch current := s.Model.Text(a); {
+		case current == text:
 			return a, true
+		case s.Model.Migration != nil && s.Model.Migration.FormerAction(current) == text:
+			former = append(former, a)
 		}
+	}
+	if len(former) == 1 {
+		return former[0], true
 	}
 	return model.Action{}, false
 }
