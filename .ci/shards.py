@@ -154,7 +154,7 @@ broken = [str(work / "broken.yaml")]
 (work / "broken.yaml").write_text(
     "name: broken\nmodel: kafkaspec/kip-320-first-try\ncheck: [WeakIsr]\nexpect: {WeakIsr: holds}\n"
     "set: {replicas: 3, log_size: 1, max_records: 1, max_leader_epoch: 2}\n")
-flags = ["-q", "--inline", "0", "--target", "50ms", "--program", "mc-twice"]
+flags = ["-q", "--inline", "0", "--target", "50ms", "--task-memory", "256MiB", "--task-workers", "1", "--program", "mc-twice"]
 
 
 def dask():
@@ -198,6 +198,12 @@ def dask():
     run = init("broken run's", broken)
     ended(drive(run), 120)
     compare(run, broken)
+
+    failed = subprocess.run([sys.executable, str(work / "drive-dask"), str(init("failing", broken)), "--inline", "0",
+                             "--program", "mc-missing"], capture_output=True, text=True, timeout=120)
+    if failed.returncode != 1 or "not found" not in failed.stderr:
+        sys.exit(f"the driver did not show the task's error: {failed}")
+    say("the driver showed the error of a failing task")
 
 
 def spark():

@@ -7,6 +7,7 @@
 //   - it ends, with code 0, when no task is left;
 //   - it ends with the code of who was asked for tasks, when that fails;
 //   - it goes on when tasks fail, since what is left is told again;
+//   - it shows a failed task's error, and pauses after a round without progress;
 //   - it ends with an error when five rounds left the very same tasks;
 //   - if it is killed, the same command goes on.
 package drive

@@ -24,7 +24,7 @@ var Drivers = []Driver{
 	{"spark", "Spark from Scala, with no Python on its workers.", "spark.scala"},
 	{"slurm", "Slurm, an array of jobs for each round.", "slurm.sh"},
 	{"kubernetes", "Kubernetes, an indexed Job for each round.", "kubernetes.sh"},
-	{"argo", "Argo Workflows, a workflow that calls itself for each round.", "argo.yaml"},
+	{"argo", "Argo Workflows, a workflow that runs a pod for each task.", "argo.yaml"},
 }
 
 // Named is the driver of a name.

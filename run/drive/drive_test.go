@@ -19,7 +19,7 @@ func TestDrivers(t *testing.T) {
 	for _, d := range Drivers {
 		t.Run(d.Name, func(t *testing.T) {
 			text := d.Text()
-			if n := strings.Count(text, "\n"); n < 10 || n >= 40 {
+			if n := strings.Count(text, "\n"); n < 10 || n >= 40 && d.Name != "argo" || n >= 80 {
 				t.Errorf("%d lines", n)
 			}
 			for _, word := range []string{"shard next", "the same command goes on", "five rounds did no"} {
@@ -68,7 +68,7 @@ func parses(t *testing.T, file string) {
 		if err == nil {
 			err = yaml.Unmarshal(text, &workflow)
 		}
-		if err != nil || len(workflow.Spec.Templates) != 3 {
+		if err != nil || len(workflow.Spec.Templates) != 6 {
 			t.Errorf("%d templates: %v", len(workflow.Spec.Templates), err)
 		}
 	}

@@ -33,7 +33,7 @@ var courses = []course{
 // TestRounds has drivers carried out by their tools, or by what stands for these in
 // testdata, over a program that stands for mc.
 func TestRounds(t *testing.T) {
-	for _, name := range []string{"xargs", "make", "slurm", "kubernetes", "dask", "pyspark"} {
+	for _, name := range []string{"xargs", "make", "slurm", "kubernetes", "dask", "pyspark", "argo"} {
 		for _, c := range courses {
 			t.Run(name+"/"+c.name, func(t *testing.T) {
 				t.Parallel()
@@ -48,13 +48,23 @@ func holds(t *testing.T, name string, c course) {
 	state := filepath.Join(t.TempDir(), "it's a run") // and a name that has to be quoted
 	todo := filepath.Join(state, "todo")
 	write(t, filepath.Join(state, "drive"), must(Named(name)))
+	if name == "argo" {
+		write(t, filepath.Join(state, "drive"), argoScript(t))
+	}
 	for task, what := range c.tasks {
 		write(t, filepath.Join(todo, task), what)
 	}
 	if c.next != "" {
 		write(t, filepath.Join(state, "code"), c.next)
 	}
-	code := carriedOut(t, name, state)
+	code, output := carriedOut(t, name, state)
+	pauses, _ := os.ReadFile(filepath.Join(state, "pauses"))
+	if c.code == 1 && (string(pauses) != "5\n10\n20\n40\n" || !strings.Contains(output, "the disk is full")) {
+		t.Errorf("want 75 s of pauses and the task's error; got pauses %q and output %q", pauses, output)
+	}
+	if c.name == "all are done" && len(pauses) > 0 {
+		t.Errorf("a healthy run paused: %q", pauses)
+	}
 	if name == "make" && c.code != 0 {
 		c.code = 2 // whatever fails
 	}
@@ -75,7 +85,7 @@ func holds(t *testing.T, name string, c course) {
 }
 
 // carriedOut is the code that a driver ends with.
-func carriedOut(t *testing.T, name, state string) int {
+func carriedOut(t *testing.T, name, state string) (code int, output string) {
 	words := map[string][]string{
 		"make":    {"make", "-f", "drive", "-j", "2", "RUN=" + state + "/run"},
 		"dask":    {"python3", "drive", state + "/run"},
@@ -95,7 +105,7 @@ func carriedOut(t *testing.T, name, state string) int {
 	defer stop()
 	cmd := exec.CommandContext(ctx, words[0], words[1:]...)
 	cmd.Dir = state
-	cmd.Env = append(os.Environ(), "STATE="+state, "IMAGE=mc:1", "CLAIM=runs", "DASK=nowhere", "MAKEFLAGS=",
+	cmd.Env = append(os.Environ(), "STATE="+state, "IMAGE=mc:1", "CLAIM=runs", "DASK=nowhere", "MAKEFLAGS=", "MC_BACKOFF=",
 		"PATH="+stand+"/bin:"+os.Getenv("PATH"), "PYTHONPATH="+stand+"/python", "PYTHONDONTWRITEBYTECODE=1")
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s", out)
@@ -103,7 +113,7 @@ func carriedOut(t *testing.T, name, state string) int {
 	if err != nil && !errors.As(err, &failed) {
 		t.Fatal(err)
 	}
-	return cmd.ProcessState.ExitCode()
+	return cmd.ProcessState.ExitCode(), string(out)
 }
 
 // job holds that what Kubernetes was given reads as was meant. Its published schema is

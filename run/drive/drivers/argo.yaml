@@ -1,38 +1,72 @@
-# Has the tasks of a run done by Argo Workflows: argo submit drive.yaml -p run=/runs/1 -p next='flags of mc shard next'
-# Set image (sh, sed, cmp, and mc built with CGO_ENABLED=0), the ReadWriteMany claim and where it is mounted, and in
-# resources the processors (= --task-workers) and memory (= --task-memory and a fifth more) of a task.
-# If next fails the workflow does, and its log has the code. If it is stopped, the same command goes on.
+# Runs the tasks of a run on Argo Workflows: argo submit drive.yaml -p run=/runs/1 -p next='flags of mc shard next'
+# Set the image (packaging/Containerfile), the ReadWriteMany claim and its mount path. In resources, set the
+# processors (= --task-workers) and the memory (= --task-memory plus a fifth) of a task.
+# If next fails, the workflow fails and the log has the cause. If it is stopped, the same command goes on.
 apiVersion: argoproj.io/v1alpha1
 kind: Workflow
 metadata: {generateName: mc-}
 spec:
-  entrypoint: round
-  arguments: {parameters: [{name: run}, {name: next, value: ""}]}
+  entrypoint: loop
+  arguments: {parameters: [{name: run}, {name: next, value: ""}, {name: image, value: "mc:1"}]}
   volumes: [{name: runs, persistentVolumeClaim: {claimName: runs}}]
   templates:
+  - name: loop # Argo limits recursion to a depth of 100, so each call does 20 rounds
+    steps:
+    - [{name: a, template: five-rounds}]
+    - [{name: b, template: five-rounds}]
+    - [{name: c, template: five-rounds}]
+    - [{name: d, template: five-rounds}]
+    - [{name: left, template: left}]
+    - [{name: again, template: loop, when: "{{steps.left.outputs.result}} > 0"}]
+  - name: five-rounds
+    steps:
+    - [{name: a, template: round}]
+    - [{name: b, template: round}]
+    - [{name: c, template: round}]
+    - [{name: d, template: round}]
+    - [{name: e, template: round}]
   - name: round
     steps:
     - - {name: next, template: next}
     - - {name: do, template: do, continueOn: {failed: true, error: true},
          arguments: {parameters: [{name: line, value: "{{item}}"}]},
          withSequence: {start: "1", count: "{{steps.next.outputs.result}}"}}
-    - - {name: again, template: round, when: "{{steps.next.outputs.result}} > 0"}
-  - name: next # the tasks into a file beside the run, a line into another for each round that left the same; tells how many
-    script: &pod
-      image: mc:1
+  - name: next # writes the tasks to RUN.tasks and prints their number; RUN.same counts rounds without progress
+    script:
+      image: "{{workflow.parameters.image}}"
       command: [sh]
-      env: [{name: RUN, value: "{{workflow.parameters.run}}"}]
-      volumeMounts: [{name: runs, mountPath: /runs}]
-      resources: {requests: {cpu: "2"}, limits: {memory: 5Gi}}
+      env: &env [{name: RUN, value: "{{workflow.parameters.run}}"}]
+      volumeMounts: &mounts [{name: runs, mountPath: /runs}]
+      resources: &resources {requests: {cpu: "2"}, limits: {memory: 5Gi}}
       source: |
         mc shard next --run "$RUN" {{workflow.parameters.next}} >"$RUN.new" || exit
-        if cmp -s "$RUN.new" "$RUN.tasks"; then echo >>"$RUN.same"; else : >"$RUN.same"; fi
+        if [ -s "$RUN.new" ] && cmp -s "$RUN.new" "$RUN.tasks"; then echo >>"$RUN.same"; else : >"$RUN.same"; fi
         mv "$RUN.new" "$RUN.tasks"
-        if [ "$(wc -l <"$RUN.same")" -ge 5 ]; then rm "$RUN.same"; echo "five rounds did nothing" >&2; exit 1; fi
+        same=$(wc -l <"$RUN.same")
+        if [ "$same" -ge 5 ]; then
+          { echo "mc: five rounds did none of:"; cat "$RUN.tasks" "$RUN.error"; } >&2
+          rm -f "$RUN.same" "$RUN.tasks" "$RUN.error"
+          exit 1
+        fi
+        if [ "$same" -gt 0 ]; then sleep $((${MC_BACKOFF:-5} << (same - 1))); fi # NFS can hide reports for 60 s
         wc -l <"$RUN.tasks"
   - name: do
     inputs: {parameters: [{name: line}]}
     retryStrategy: {limit: "3", retryPolicy: Always}
     script:
-      <<: *pod
-      source: sh -c "$(sed -n "{{inputs.parameters.line}}p" "$RUN.tasks")"
+      image: "{{workflow.parameters.image}}"
+      command: [sh]
+      env: *env
+      volumeMounts: *mounts
+      resources: *resources
+      source: |
+        output=$(sh -c "$(sed -n "{{inputs.parameters.line}}p" "$RUN.tasks")" 2>&1) && exit
+        printf 'exit code %s: %s\n' "$?" "$output" | tee "$RUN.error" >&2
+        exit 1
+  - name: left
+    script:
+      image: "{{workflow.parameters.image}}"
+      command: [sh]
+      env: *env
+      volumeMounts: *mounts
+      source: wc -l <"$RUN.tasks"

@@ -4,11 +4,13 @@ Workers start with --nthreads = their cores / --task-workers and --memory-limit 
 --task-memory; Dask would count it as the worker's own and end it). Worker and driver see RUN under
 one path and mc under one name (--program). If this is killed, the same command goes on.
 """
-import os, subprocess, sys
-from dask.distributed import Client, wait
+import os, subprocess, sys, time
+from dask.distributed import Client
 
 def do(line):
-    subprocess.run(line, shell=True, check=True)
+    p = subprocess.run(line, shell=True, stderr=subprocess.PIPE, text=True, errors="replace")
+    if p.returncode:
+        raise RuntimeError(f"{line}: exit code {p.returncode}\n{p.stderr}")
 
 if __name__ == "__main__":
     client = Client(os.environ["DASK"])
@@ -20,5 +22,9 @@ if __name__ == "__main__":
         before, rounds = p.stdout, rounds + 1 if p.stdout == before else 1
         if rounds > 5:
             sys.exit("mc: five rounds did none of:\n" + p.stdout)
+        if rounds > 1:  # NFS can hide reports for 60 s
+            time.sleep(int(os.environ.get("MC_BACKOFF") or 5) << (rounds - 2))
         # Not pure: a line that comes again is to be done again, not remembered.
-        wait(client.map(do, p.stdout.splitlines(), pure=False, retries=3))
+        for task in client.map(do, p.stdout.splitlines(), pure=False, retries=3):
+            if error := task.exception():  # waits for the task
+                print(error, file=sys.stderr)

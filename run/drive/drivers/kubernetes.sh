@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Has the tasks of a run done by Kubernetes, an indexed Job a round:
+# Has the tasks of a run done by Kubernetes 1.29 or later, an indexed Job a round:
 #   IMAGE=mc:1 CLAIM=runs CPU=2 MEMORY=5Gi bash drive.sh /runs/1 --task-workers 2 --task-memory 4GiB [more of mc shard next]
 # It runs where the ReadWriteMany volume of CLAIM is mounted as in the pods, at the directory that RUN is
-# in (a pod of IMAGE). IMAGE has sh, sed and mc, built with CGO_ENABLED=0. CPU = --task-workers; MEMORY =
+# in, and needs kubectl. IMAGE has sh, sed and mc (packaging/Containerfile). CPU = --task-workers; MEMORY =
 # --task-memory and a fifth more. If this is killed, the same command goes on.
 set -uo pipefail
 : "${IMAGE:?}" "${CLAIM:?}"
@@ -13,6 +13,7 @@ while lines=$(mc shard next --run "$run" "$@") || exit; [[ -n $lines ]]; do
 	[[ $lines == "$before" ]] || rounds=0
 	before=$lines
 	if ((++rounds > 5)); then printf 'mc: five rounds did none of:\n%s\n' "$lines" >&2; exit 1; fi
+	if ((rounds > 1)); then sleep $((${MC_BACKOFF:-5} << (rounds - 2))); fi # NFS can hide reports for 60 s
 	printf '%s\n' "$lines" >"$tasks.new" && mv "$tasks.new" "$tasks"
 	job=$(kubectl create -o name -f - <<-JOB
 		{apiVersion: batch/v1, kind: Job, metadata: {generateName: mc-}, spec: {
@@ -28,4 +29,8 @@ while lines=$(mc shard next --run "$run" "$@") || exit; [[ -n $lines ]]; do
 	while is=$(kubectl get "$job" -o 'jsonpath={.status.conditions[*].type}') && ! grep -Eqw 'Complete|Failed' <<<"$is"; do
 		sleep 2
 	done
+	if [[ $is == *Failed* ]]; then
+		kubectl get pods -l "job-name=${job##*/}" --field-selector status.phase=Failed >&2
+		kubectl logs -l "job-name=${job##*/}" --prefix --tail 20 --ignore-errors >&2
+	fi
 done

@@ -11,6 +11,7 @@ all:
 	while now=$$(mc shard next --run "$$RUN" $(NEXT)) || exit; [[ -n $$now ]]; do \
 		[[ $$now == "$$before" ]] || rounds=0; before=$$now; \
 		if ((++rounds > 5)); then printf 'mc: five rounds did none of:\n%s\n' "$$now" >&2; exit 1; fi; \
+		if ((rounds > 1)); then sleep $$(($${MC_BACKOFF:-5} << (rounds - 2))); fi; \
 		printf '%s\n' "$$now" >"$$tasks"; \
 		TASKS=$$tasks $(MAKE) -s -k -f $(firstword $(MAKEFILE_LIST)) $$(seq -f task-%.0f $$(wc -l <"$$tasks")) || true; \
 	done

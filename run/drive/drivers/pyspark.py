@@ -5,11 +5,13 @@ spark.executor.memoryOverhead is at least --task-memory, times the tasks at once
 Never set spark.executor.pyspark.memory: it limits the address space, and no Go program starts then.
 mc is built with CGO_ENABLED=0; all see RUN under one path. If this is killed, the same command goes on.
 """
-import subprocess, sys
+import os, subprocess, sys, time
 from pyspark import SparkContext
 
 def do(line):
-    subprocess.run(line, shell=True, check=True)
+    p = subprocess.run(line, shell=True, stderr=subprocess.PIPE, text=True, errors="replace")
+    if p.returncode:
+        raise RuntimeError(f"{line}: exit code {p.returncode}\n{p.stderr}")
 
 sc = SparkContext(appName="mc shard")
 before, rounds = "", 0
@@ -20,6 +22,8 @@ while True:
     before, rounds = p.stdout, rounds + 1 if p.stdout == before else 1
     if rounds > 5:
         sys.exit("mc: five rounds did none of:\n" + p.stdout)
+    if rounds > 1:  # NFS can hide reports for 60 s
+        time.sleep(int(os.environ.get("MC_BACKOFF") or 5) << (rounds - 2))
     lines = p.stdout.splitlines()
     try:
         sc.parallelize(lines, len(lines)).foreach(do)

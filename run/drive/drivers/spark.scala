@@ -15,9 +15,11 @@
     before = lines
     over = lines.isEmpty
     if (!over && rounds > 5) { Console.err.println("mc: five rounds did none of:\n" + lines.mkString("\n")); sys.exit(1) }
-    // Where some tasks fail, after Spark's own tries, what is left is told again.
-    val sh = Seq("xargs", "-d", "\n", "-I{}", "sh", "-c", "{}")
-    try { if (!over) sc.parallelize(lines, lines.length).pipe(sh).count() }
+    // NFS can hide reports for 60 s.
+    if (!over && rounds > 1) Thread.sleep((sys.env.getOrElse("MC_BACKOFF", "5").toLong * 1000) << (rounds - 2))
+    // Task output returns to the driver. The next round repeats a failed task.
+    val sh = Seq("xargs", "-d", "\n", "-n", "1", "sh", "-c", "sh -c \"$1\" 2>&1 || echo \"$1: exit code $?\"", "sh")
+    try { if (!over) sc.parallelize(lines, lines.length).pipe(sh).collect().foreach(line => Console.err.println(line)) }
     catch { case e: Exception => Console.err.println(e) }
   }
   sys.exit(0)

@@ -7,12 +7,16 @@ class Client:
 
     def map(self, do, lines, pure, retries):
         assert not pure and retries == 3
-        for line in lines:
-            try:
-                do(line)
-            except Exception:
-                pass
+        return [Future(do, line) for line in lines]
 
 
-def wait(futures):
-    pass
+class Future:
+    def __init__(self, do, line):
+        self.error = None
+        try:
+            do(line)
+        except Exception as error:
+            self.error = error
+
+    def exception(self):
+        return self.error

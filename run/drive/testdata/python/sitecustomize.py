@@ -1,0 +1,6 @@
+"""Routes pauses to the sleep command, which the tests replace."""
+
+import subprocess
+import time
+
+setattr(time, "sleep", lambda seconds: subprocess.run(["sleep", str(seconds)], check=True))
