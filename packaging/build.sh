@@ -2,7 +2,8 @@
 # Builds what is released: packaging/build.sh DIR [OS/ARCH ...]
 #
 # For each system an archive in DIR with the program, its licence texts, its manual
-# page and its completion for shells; and SHA256SUMS. Needs Go, git and GNU tar. The
+# page, shell completion, the docs and the WebAssembly engine; and SHA256SUMS.
+# Needs Go, git and GNU tar. The
 # same commit gives the same bytes with the same Go, wherever and however often it is
 # built: no path, no time and no user is in them but the time of the commit.
 set -euo pipefail
@@ -30,7 +31,10 @@ mkdir -p "$work/common/completion"
 "$work/mc" man >"$work/common/mc.1"
 for shell in bash zsh fish; do "$work/mc" completion "$shell" >"$work/common/completion/mc.$shell"; done
 "$work/mc" licenses --text >"$work/common/LICENSES"
-cp README.md CHANGELOG.md "$work/common/"
+git ls-files -z README.md CHANGELOG.md DEVELOPING.md docs specs 'brokers/*.md' packaging/Containerfile ':!:specs/*.go' |
+	tar --null -T - -cf - | tar -C "$work/common" -xf -
+GOOS=js GOARCH=wasm go build -buildvcs=true -trimpath -ldflags='-s -w -buildid=' -o "$work/common/mc.wasm" ./cmd/mc
+cp "$(go env GOROOT)/lib/wasm/wasm_exec.js" "$work/common/"
 
 for system in "${systems[@]}"; do
 	os=${system%/*} arch=${system#*/} program=mc

@@ -25,7 +25,7 @@ type exploreCommand struct {
 	Port    int         `placeholder:"N" help:"The port on loopback; any that is free if nothing is said."`
 	Open    bool        `default:"true" negatable:"" help:"Open the page in a browser, or only say where it is."`
 	Output  string      `short:"o" placeholder:"PATH" help:"Write the page instead of serving it: a directory for any web server, or one file (.html) that opens from disk."`
-	Engine  string      `placeholder:"FILE" help:"With -o: this program built with GOOS=js GOARCH=wasm; wasm_exec.js of the same Go lies beside it."`
+	Engine  string      `placeholder:"FILE" help:"With -o: this program built with GOOS=js GOARCH=wasm; wasm_exec.js of the same Go lies beside it. Default: mc.wasm beside the executable."`
 	Workers int         `placeholder:"N" help:"Goroutines that expand states; the default is one a processor."`
 	Memory  report.Size `placeholder:"SIZE" help:"Stop a search when it needs more than this, as in 4GiB."`
 	Worker  bool        `hidden:"" help:"Answer the page in whose worker this program runs."`
@@ -33,6 +33,9 @@ type exploreCommand struct {
 
 // Run serves the page, or writes it, or asks in the terminal.
 func (c *exploreCommand) Run(w *world) error {
+	if c.Output != "" && c.Engine == "" {
+		c.Engine = installedEngine()
+	}
 	if err := c.contradictions(); err != nil {
 		return err
 	}
@@ -65,7 +68,8 @@ func (c *exploreCommand) contradictions() error {
 	case c.Output != "" && c.What != "":
 		return usage("a page that is written has what comes with the program; drop %s, and choose it on the page", c.What)
 	case c.Output != "" && c.Engine == "":
-		return usage("-o %s needs the engine for browsers: GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc, and beside it a copy of "+
+		return usage("-o %s needs the engine for browsers: keep mc.wasm and wasm_exec.js from the release archive beside the executable, "+
+			"or run GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc, and beside it a copy of "+
 			"\"$(go env GOROOT)/lib/wasm/wasm_exec.js\"; then --engine mc.wasm", c.Output)
 	case c.Port < 0 || c.Port > 65535:
 		return usage("--port %d is no port; ports are 1 to 65535, and 0 is any that is free", c.Port)

@@ -136,10 +136,10 @@ func (w *world) style(verbose bool) report.Style {
 // version is that of the binary, as the Go toolchain stamped it.
 func version() string {
 	info, ok := debug.ReadBuildInfo()
-	if !ok || info.Main.Version == "" {
+	if !ok {
 		return "(devel)"
 	}
-	return info.Main.Version
+	return moduleVersion(info.Main)
 }
 
 // vars are what the help texts refer to.

@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"strings"
+)
+
+// moduleVersion returns the version of the code that was built. Under a replace
+// directive, the required version is only a placeholder.
+func moduleVersion(m debug.Module) string {
+	if m.Replace != nil {
+		m = *m.Replace
+	}
+	return cmp.Or(m.Version, "(devel)")
+}
+
+// installedEngine returns the WebAssembly build beside this executable, or "".
+func installedEngine() string {
+	executable, err := os.Executable()
+	if err != nil {
+		return ""
+	}
+	info, ok := debug.ReadBuildInfo()
+	return engineBeside(executable, ok && strings.HasSuffix(info.Path, "/cmd/mc"))
+}
+
+// engineBeside looks for NAME.wasm. A renamed mc also accepts mc.wasm. Other programs
+// do not, because that engine lacks their models.
+func engineBeside(executable string, isMC bool) string {
+	if target, err := filepath.EvalSymlinks(executable); err == nil {
+		executable = target
+	}
+	candidates := []string{strings.TrimSuffix(executable, ".exe") + ".wasm"}
+	if isMC {
+		candidates = append(candidates, filepath.Join(filepath.Dir(executable), "mc.wasm"))
+	}
+	for _, file := range candidates {
+		if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() {
+			return file
+		}
+	}
+	return ""
+}
