@@ -33,6 +33,9 @@ type Options struct {
 	Coverage bool
 	// Sums adds up the states of every level, in a second pass: Result.Sums.
 	Sums bool
+	// SumLayout is the state layout that a certificate records for its sums. Empty
+	// selects the model's own layout, which sharded runs always use.
+	SumLayout string
 	// Symmetry explores one state of each orbit of the model's Canonical.
 	Symmetry bool
 

@@ -186,7 +186,7 @@ func (s *search[S]) addUp() (sums []string, err error) {
 
 // addPart is one worker's part of a level.
 func (s *search[S]) addPart() (sum.Sum, error) {
-	add, err := sum.New[S](s.m.Layout())
+	add, err := sum.WithLayout[S](s.m.Layout(), s.opt.SumLayout)
 	if err != nil {
 		return sum.Sum{}, &ModelError{s.m.Name, err.Error()}
 	}

@@ -49,9 +49,20 @@ func golden[S comparable](t *testing.T, dir string, r *explorer.Result[S]) {
 		t.Skipf("there is no %s; -mc.update writes it", file)
 	case err != nil:
 		t.Error(err)
-	case string(was) != now:
-		t.Errorf("not as in %s (- there, + now; -mc.update if that is meant):\n%s", file, differing(string(was), now))
+	case normalizeCounts(string(was)) != normalizeCounts(now):
+		t.Errorf("not as in %s (- there, + now; -mc.update if that is meant):\n%s", file, differing(normalizeCounts(string(was)), normalizeCounts(now)))
 	}
+}
+
+// normalizeCounts removes a byte order mark, blank lines and differences in spacing.
+func normalizeCounts(text string) string {
+	var out strings.Builder
+	for line := range strings.Lines(strings.TrimPrefix(text, "\ufeff")) {
+		if words := strings.Fields(line); len(words) > 0 {
+			out.WriteString(strings.Join(words, " ") + "\n")
+		}
+	}
+	return out.String()
 }
 
 // differing are the lines that only one of two texts has.

@@ -20,6 +20,7 @@ func (p *Protocol) canonical() func(s *State) { return newCanon(p).rewrite }
 type canon struct {
 	brokers   int
 	kept      []word // of a broker, what is nobody's name
+	factor    uint64 // the weight in a mark of all that is not in kept
 	news      bool   // older versions of the metadata are kept
 	waits     bool   // requests outlive leaderships
 	renamings []Renaming
@@ -30,6 +31,9 @@ type canon struct {
 type word struct {
 	at   uintptr
 	bits uint64
+
+	rotate int    // moves the bits to their position in the released layout
+	factor uint64 // their weight in a mark
 }
 
 func newCanon(p *Protocol) *canon {
@@ -40,11 +44,7 @@ func newCanon(p *Protocol) *canon {
 	all.Remotes, all.Sessions, all.Failed, all.Starved = [MaxBrokers]Remote{}, 0, 0, 0
 	all.Request.From, all.Request.Isr, all.Request.Incarnations = 0, 0, [MaxBrokers]Known[Incarnation]{}
 	used := p.widest().Brokers[0]
-	for at := uintptr(0); at < unsafe.Sizeof(all); at += 8 {
-		if meant := wordAt(&all, at); meant&wordAt(&used, at) != 0 {
-			c.kept = append(c.kept, word{at, meant})
-		}
-	}
+	c.kept, c.factor = markWords(&all, &used)
 	c.permute(nil, p.all)
 	return c
 }
@@ -190,9 +190,9 @@ func (c *canon) mark(s *State, o *places) {
 	t := standings(s)
 	for b := range c.brokers {
 		x := &s.Brokers[b]
-		m := t.of(b).mixed() + x.says(b).mixed()
+		m := (t.of(b).mixed() + x.says(b).mixed()) * c.factor
 		for _, w := range c.kept {
-			m = (m + wordAt(x, w.at)&w.bits) * odd
+			m += bits.RotateLeft64(wordAt(x, w.at)&w.bits, w.rotate) * w.factor
 		}
 		if c.news || c.waits {
 			m += c.past(s, b)

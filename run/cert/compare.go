@@ -7,7 +7,8 @@ import (
 )
 
 // Compare says in what a run differs from its certificate, each in a sentence; the
-// first levels of it where depth is not 0.
+// first levels of it where depth is not 0. Only behaviour counts. Descriptions are
+// ignored, and an added or removed constant or rule matters only through its effect.
 func Compare(f, again *File, depth int) (differences []string) {
 	differ := func(format string, args ...any) { differences = append(differences, fmt.Sprintf(format, args...)) }
 	value := func(what string, a, b any) {
@@ -15,15 +16,30 @@ func Compare(f, again *File, depth int) (differences []string) {
 			differ("%s: certified %v, now %v", what, a, b)
 		}
 	}
-	if f.Model.Hash != again.Model.Hash {
-		differ("model %s: its rules or properties are not those that were certified (hash %s, now %s)", f.Model.Name, f.Model.Hash, again.Model.Hash)
-	}
+	value("model", f.Model.Name, again.Model.Name)
 	for _, name := range names(f.Constants, again.Constants) {
-		value("constant "+name, either(f.Constants[name]), either(again.Constants[name]))
+		if !addedOrRemoved(f, again, name) {
+			value("constant "+name, either(f.Constants[name]), either(again.Constants[name]))
+		}
 	}
-	value("forgets", either(f.Forgets), either(again.Forgets))
+	if (f.Forgets == "") != (again.Forgets == "") {
+		value("forgets", either(f.Forgets), either(again.Forgets))
+	}
 	levels(f, again, depth, differ)
+	paired(f.Properties, again.Properties, func(p Property) string { return p.Name }, func(name string, a, b *Property) {
+		if a != nil && b != nil {
+			value("kind of property "+name, a.Kind, b.Kind)
+		} else if depth > 0 {
+			value("property "+name+" checked", a != nil, b != nil)
+		}
+	})
 	if depth > 0 {
+		value("levels", min(depth, len(f.Levels)), min(depth, len(again.Levels)))
+		paired(f.Rules, again.Rules, func(r Rule) string { return r.Name }, func(name string, a, b *Rule) {
+			if a == nil && b.Fired > 0 || b == nil && a.Fired > 0 {
+				value("rule "+name+" present", a != nil, b != nil)
+			}
+		})
 		return differences
 	}
 	value("distinct states", f.States.Distinct, again.States.Distinct)
@@ -31,16 +47,31 @@ func Compare(f, again *File, depth int) (differences []string) {
 	value("depth", f.States.Depth, again.States.Depth)
 	value("deadlocks", f.States.Deadlocks, again.States.Deadlocks)
 	value("whole", f.Whole, again.Whole)
-	value("cut", fmt.Sprint(f.Cut), fmt.Sprint(again.Cut))
+	value("states cut by the constraint", f.Cut.Constraint, again.Cut.Constraint)
+	value("unexpanded states", f.Cut.Frontier, again.Cut.Frontier)
+	value("depth limit reached", len(f.Cut.Reasons) > 0, len(again.Cut.Reasons) > 0)
 	value("verdict", f.Verdict, again.Verdict)
 	mapped(differ, "property", f.Properties, again.Properties, func(p Property) (string, string) { return p.Name, p.words() })
 	mapped(differ, "rule", f.Rules, again.Rules, func(r Rule) (string, string) {
+		if r.Fired == 0 && r.New == 0 {
+			return r.Name, ""
+		}
 		return r.Name, fmt.Sprintf("fired %s, new %s", thousands(r.Fired), thousands(r.New))
 	})
 	mapped(differ, "budget", f.Bounds, again.Bounds, func(b Bound) (string, string) {
+		if addedOrRemoved(f, again, b.Name) {
+			return b.Name, ""
+		}
 		return b.Name, fmt.Sprintf("limit %d, stopped %s alone and %s jointly", b.Limit, thousands(b.Stopped), thousands(b.Jointly))
 	})
 	return differences
+}
+
+// addedOrRemoved reports whether exactly one of the certificates has a constant.
+func addedOrRemoved(a, b *File, constant string) bool {
+	_, inA := a.Constants[constant]
+	_, inB := b.Constants[constant]
+	return inA != inB
 }
 
 // levels compares levels, and stops at the first that differs.

@@ -99,6 +99,9 @@ func Between(a, b *File) *Diff {
 		}
 	})
 	d.level(a, b)
+	if !d.Equal && a.Model.Name == b.Model.Name && a.Layout != b.Layout {
+		d.Notes = append(d.Notes, "The certificates record different state layouts, so equal states can have different sums. Compare the older certificate with the spec instead.")
+	}
 	return d
 }
 

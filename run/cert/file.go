@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"mc/explorer"
+	"mc/internal/statelayout"
 	"mc/model"
 	"mc/model/ask"
 	"mc/report"
@@ -53,6 +54,9 @@ type File struct {
 	Levels     []Level    `json:"levels"`
 	Rules      []Rule     `json:"rules"`
 	Collision  float64    `json:"collision_probability"`
+
+	// Layout is the state layout of the level sums. Released layouts are omitted.
+	Layout string `json:"layout,omitempty"`
 }
 
 // Program is what made the run.
@@ -183,7 +187,7 @@ func Of(entry registry.Entry, s *specfile.Spec, job registry.Job, out *report.Ou
 			f.Rules = append(f.Rules, Rule{a.Rule, a.Fired, a.New})
 		}
 	}
-	f.Certifies = f.certifies()
+	f.Certifies, f.Layout = f.certifies(), layoutOf(entry, job)
 	f.seal()
 	return f, nil
 }
@@ -206,14 +210,32 @@ func (f *File) certifies() string {
 	return what
 }
 
-// hashOf is a hash of what a model says of itself under a job: its rules and
-// properties with all their words. What the rules do is in the program.
+// layoutOf returns the layout that a later build needs to reproduce the job's sums.
+func layoutOf(entry registry.Entry, job registry.Job) string {
+	t := registry.StateType(entry)
+	if job.Options.SumLayout != "" || t == nil || statelayout.Released(t) != "" {
+		return job.Options.SumLayout
+	}
+	return statelayout.Describe(t)
+}
+
+// hashOf hashes the names of a model's rules and properties. Compare ignores the hash:
+// it says nothing about behaviour, and release f4025b4 included descriptions in it.
 func hashOf(entry registry.Entry, job registry.Job) (string, error) {
 	v, err := entry.Vocabulary(job.Set)
 	if err != nil {
 		return "", err
 	}
-	return cache.Key(map[string]any{"model": entry.Name(), "rules": v.Rules, "properties": v.Properties, "fairness": v.Fairness})[:32], nil
+	var rules, properties []string
+	for _, r := range v.Rules {
+		if !r.Absent {
+			rules = append(rules, r.Name)
+		}
+	}
+	for _, p := range v.Properties {
+		properties = append(properties, p.Name)
+	}
+	return cache.Key(map[string]any{"model": entry.Name(), "rules": rules, "properties": properties})[:32], nil
 }
 
 // Adopt makes a spec ask for what the certificate is of.
@@ -224,6 +246,9 @@ func (f *File) Adopt(file string) *specfile.Spec {
 		s.Set[k] = v
 	}
 	s.Without, s.Check, s.Fairness, s.Init = slices.Clone(f.Without), slices.Clone(f.Check), f.Fairness, f.Init
+	if s.Check == nil && len(f.Properties) == 0 {
+		s.Check = []string{} // the file omits an empty list, and nil selects the defaults
+	}
 	if f.Symmetry {
 		s.Symmetry = specfile.On
 	}

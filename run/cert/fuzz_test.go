@@ -36,8 +36,10 @@ func FuzzParse(f *testing.F) {
 		switch {
 		case err != nil && !errors.As(err, &wrong):
 			t.Errorf("%q is refused by %v", text, err)
-		case err == nil && !bytes.Equal(parsed.Text(), text):
-			t.Errorf("%q is written again as %q", text, parsed.Text())
+		case err == nil:
+			if reread, err := Parse(parsed.Text()); err != nil || !bytes.Equal(reread.Text(), parsed.Text()) {
+				t.Errorf("%q is written again as %q: %v", text, parsed.Text(), err)
+			}
 		}
 		forged := &File{}
 		if json.Unmarshal(text, forged) != nil {
@@ -94,7 +96,7 @@ func TestCompare(t *testing.T) {
 		"level": func(f *File) { f.Levels[0].States++ }, "verdict": func(f *File) { f.Properties[0].Verdict = "holds" },
 		"length": func(f *File) { f.Properties[0].Length++ }, "rule": func(f *File) { f.Rules[0].New++ },
 		"rules": func(f *File) { f.Rules = nil }, "constant": func(f *File) { f.Constants["replicas"] = "4" },
-		"model": func(f *File) { f.Model.Hash = "g" }, "deadlocks": func(f *File) { f.States.Deadlocks++ },
+		"model": func(f *File) { f.Model.Name = "g" }, "deadlocks": func(f *File) { f.States.Deadlocks++ },
 		"bound": func(f *File) { f.Bounds = []Bound{{"fences", 1, 2, 3}} }, "whole": func(f *File) { f.Whole = false },
 		"cut": func(f *File) { f.Cut.Frontier++ }, "forgets": func(f *File) { f.Forgets = "up to" },
 		"overall": func(f *File) { f.Verdict = "holds" },

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+
+	"mc/internal/statelayout"
 )
 
 // MaxFile bounds what is read, in bytes: far above any certificate.
@@ -18,14 +20,16 @@ func (e *Wrong) Error() string { return e.Problem }
 const again = "get the file again, or make a new one"
 
 // Is reports whether a text means to be a certificate.
-func Is(text []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(text), []byte(`{`)) }
+func Is(text []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(toUTF8(text)), []byte(`{`)) }
 
-// Parse reads a certificate. It takes only what Text wrote; the error is *Wrong.
+// Parse reads a certificate. The checksum covers its content, so any JSON formatting
+// is accepted. The error is *Wrong.
 func Parse(text []byte) (*File, error) {
 	wrong := func(format string, args ...any) (*File, error) { return nil, &Wrong{fmt.Sprintf(format, args...)} }
 	if len(text) > MaxFile {
 		return wrong("it is larger than %d MiB, and mc writes no such certificate", MaxFile>>20)
 	}
+	text = toUTF8(text)
 	if len(bytes.TrimSpace(text)) == 0 {
 		return wrong("it is empty; %s", again)
 	}
@@ -41,18 +45,28 @@ func Parse(text []byte) (*File, error) {
 	case head.Schema == "":
 		return wrong("it has no schema, and is no certificate")
 	case head.Schema != Schema:
-		return wrong("its schema is %q, and this mc reads %s", head.Schema, Schema)
+		return wrong("its schema is %.60q, and this mc reads %s", head.Schema, Schema)
+	}
+	if err := checkStructure(text); err != nil {
+		return wrong("%v; %s", err, again)
 	}
 	f := &File{}
-	if err := json.Unmarshal(text, f); err != nil {
-		return wrong("it is damaged: %v; %s", err, again)
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(f); err != nil {
+		return wrong("it is damaged: %.200v; %s", err, again)
 	}
 	checksum := f.Checksum
-	if f.seal(); f.Checksum != checksum || !bytes.Equal(f.text(), text) {
+	if f.seal(); f.Checksum != checksum {
 		return wrong("its checksum is not that of what it holds: it was changed or damaged; %s", again)
 	}
 	if problem := f.contradiction(); problem != "" {
 		return wrong("it contradicts itself: %s; %s", problem, again)
+	}
+	if f.Layout != "" {
+		if _, err := statelayout.Parse(f.Layout); err != nil {
+			return wrong("%v; %s", err, again)
+		}
 	}
 	return f, nil
 }

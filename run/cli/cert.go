@@ -193,6 +193,9 @@ func readCert(file string) ([]byte, error) {
 			return nil, specfile.Unreadable(file, err)
 		}
 		defer f.Close()
+		if info, err := f.Stat(); err == nil && info.Size() > cert.MaxFile {
+			return nil, noCert(file, fmt.Errorf("the file is larger than %d MiB, the limit for a certificate", cert.MaxFile>>20))
+		}
 		in = f
 	}
 	text, err := io.ReadAll(io.LimitReader(in, cert.MaxFile+1))
@@ -215,7 +218,7 @@ func certified(w *world, file string, f *cert.File) (plan, error) {
 		return plan{}, usage("%s is of a run that this program cannot make: %v", file, err)
 	}
 	o := suite.Options(s)
-	o.Store = f.Store
+	o.Store, o.SumLayout = f.Store, f.Layout
 	return plan{s, entry, registry.Job{Spec: suite.Job(s, o, version()).Spec, Version: version(), Set: s.Constants(), Without: s.Without, Options: o}}, nil
 }
 
@@ -269,13 +272,16 @@ func (c *certDiffCommand) Run(w *world) error {
 			notes = append(notes, files[i].Foreign([]string{c.A, c.B}[i])...)
 			continue
 		}
+		if other := files[1-i]; other != nil && other.Model.Name == plans[i].entry.Name() {
+			plans[i].job.Options.SumLayout = other.Layout
+		}
 		var err error
 		if files[i], err = c.establish(ctx, w, plans[i]); err != nil {
 			return err
 		}
 	}
 	d := cert.Between(files[0], files[1])
-	d.Notes, d.More = notes, "a larger --max-states goes further"
+	d.Notes, d.More = append(d.Notes, notes...), "a larger --max-states goes further"
 	if most := given(c.MaxStates, defaultPairs); most > 0 && plans[0].entry != nil && plans[1].entry != nil {
 		apart, err := plans[0].entry.Between(ctx, plans[0].job, plans[1].entry, plans[1].job, most)
 		var strangers *registry.Strangers

@@ -7,6 +7,10 @@
 // same bytes on every machine, and few. The first sixteen bytes of their SHA-256, as a
 // number with its highest byte first, are added modulo 2^128: the order does not
 // matter, nor who adds.
+//
+// A recorded layout (package statelayout) overrides the order of the type. Fields that
+// the layout lacks are hashed by path, and only when they are not zero, so an unused
+// field changes no sum.
 package sum
 
 import (
@@ -47,8 +51,7 @@ func (s *Sum) UnmarshalText(text []byte) error {
 
 // Summer adds up states of one type; it is used by one goroutine.
 type Summer[S comparable] struct {
-	plan []piece
-	text []byte // all bytes of a state
+	encoding
 	kept []byte // those that are hashed
 	Sum  Sum
 }
@@ -56,6 +59,7 @@ type Summer[S comparable] struct {
 // piece is a field, or several of single bytes that lie next to each other.
 type piece struct {
 	offset uintptr
+	to     int     // offset in the encoded state
 	bytes  uintptr // that it has in memory
 	number bool    // it is one number, else so many bytes
 	signed bool    // an int, whose sign fills the eight bytes
@@ -64,45 +68,7 @@ type piece struct {
 // New makes a summer of states that have the fields of a type, which S is unless it is
 // a box that they lie in; its error says that they are not made of numbers alone.
 func New[S comparable](layout reflect.Type) (*Summer[S], error) {
-	s := &Summer[S]{}
-	return s, s.lay(layout, 0)
-}
-
-// lay adds what a type has at an offset to the plan.
-func (s *Summer[S]) lay(t reflect.Type, at uintptr) error {
-	switch t.Kind() {
-	case reflect.Struct:
-		for f := range t.Fields() {
-			if f.Name == "_" {
-				continue
-			}
-			if err := s.lay(f.Type, at+f.Offset); err != nil {
-				return err
-			}
-		}
-	case reflect.Array:
-		for i := range uintptr(t.Len()) {
-			if err := s.lay(t.Elem(), at+i*t.Elem().Size()); err != nil {
-				return err
-			}
-		}
-	case reflect.Bool, reflect.Int8, reflect.Uint8:
-		if n := len(s.plan); n > 0 && !s.plan[n-1].number && s.plan[n-1].offset+s.plan[n-1].bytes == at {
-			s.plan[n-1].bytes++
-			break
-		}
-		s.plan = append(s.plan, piece{offset: at, bytes: 1})
-	case reflect.Int, reflect.Uint, reflect.Uintptr, reflect.Int16, reflect.Uint16, reflect.Int32, reflect.Uint32,
-		reflect.Int64, reflect.Uint64, reflect.Float32, reflect.Float64:
-		s.plan = append(s.plan, piece{offset: at, bytes: t.Size(), number: true})
-		if k := t.Kind(); k == reflect.Int || k == reflect.Uint || k == reflect.Uintptr {
-			s.plan[len(s.plan)-1].bytes = 0 // as wide as the machine likes, and written with eight
-			s.plan[len(s.plan)-1].signed = k == reflect.Int
-		}
-	default:
-		return fmt.Errorf("states have a %s, which is not the same in every process", t)
-	}
-	return nil
+	return WithLayout[S](layout, "")
 }
 
 // Add adds a state.
@@ -110,26 +76,8 @@ func (s *Summer[S]) Add(state *S) { s.Sum.Add(s.Of(state)) }
 
 // Of is the number that stands for one state.
 func (s *Summer[S]) Of(state *S) Sum {
-	s.text = s.text[:0]
 	for _, p := range s.plan {
-		at := unsafe.Add(unsafe.Pointer(state), p.offset)
-		switch {
-		case !p.number:
-			s.text = append(s.text, unsafe.Slice((*byte)(at), p.bytes)...)
-		case p.bytes == 2:
-			s.text = binary.LittleEndian.AppendUint16(s.text, *(*uint16)(at))
-		case p.bytes == 4:
-			s.text = binary.LittleEndian.AppendUint32(s.text, *(*uint32)(at))
-		case p.bytes == 8:
-			s.text = binary.LittleEndian.AppendUint64(s.text, *(*uint64)(at))
-		case p.signed:
-			s.text = binary.LittleEndian.AppendUint64(s.text, uint64(*(*int)(at)))
-		default:
-			s.text = binary.LittleEndian.AppendUint64(s.text, uint64(*(*uint)(at)))
-		}
-	}
-	for len(s.text)%8 != 0 {
-		s.text = append(s.text, 0)
+		p.encode(s.text[p.to:], unsafe.Pointer(state))
 	}
 	s.kept = s.kept[:0]
 	for i := 0; i < len(s.text); i += 8 {
@@ -138,6 +86,33 @@ func (s *Summer[S]) Of(state *S) Sum {
 			s.kept = binary.LittleEndian.AppendUint64(s.kept, word)
 		}
 	}
+	for _, f := range s.added {
+		var value [8]byte
+		if f.encode(value[:], unsafe.Pointer(state)); value != [8]byte{} {
+			s.kept = append(s.kept, 0xff, 0xff, 0xff, 0xff) // no word has this index
+			s.kept = append(append(s.kept, f.path...), 0)
+			s.kept = append(s.kept, value[:]...)
+		}
+	}
 	h := sha256.Sum256(s.kept)
 	return Sum{binary.BigEndian.Uint64(h[:8]), binary.BigEndian.Uint64(h[8:16])}
+}
+
+// encode writes this piece of a state to the start of out.
+func (p piece) encode(out []byte, state unsafe.Pointer) {
+	at := unsafe.Add(state, p.offset)
+	switch {
+	case !p.number:
+		copy(out, unsafe.Slice((*byte)(at), p.bytes))
+	case p.bytes == 2:
+		binary.LittleEndian.PutUint16(out, *(*uint16)(at))
+	case p.bytes == 4:
+		binary.LittleEndian.PutUint32(out, *(*uint32)(at))
+	case p.bytes == 8:
+		binary.LittleEndian.PutUint64(out, *(*uint64)(at))
+	case p.signed:
+		binary.LittleEndian.PutUint64(out, uint64(*(*int)(at)))
+	default:
+		binary.LittleEndian.PutUint64(out, uint64(*(*uint)(at)))
+	}
 }
