@@ -12,5 +12,6 @@ while tasks=$(mc shard next --run "$run" "$@") || exit; [[ -n $tasks ]]; do
 	if ((++rounds > 5)); then printf 'mc: five rounds did none of:\n%s\n' "$tasks" >&2; exit 1; fi
 	if ((rounds > 1)); then sleep $((${MC_BACKOFF:-5} << (rounds - 2))); fi # NFS can hide reports for 60 s
 	# The inner sh keeps a task that is killed from ending xargs.
+	# shellcheck disable=SC2016 # the inner sh expands $1
 	printf '%s\n' "$tasks" | tr '\n' '\0' | xargs -0 -n 1 -P "${JOBS:-2}" sh -c 'sh -c "$1" || false' sh
 done
