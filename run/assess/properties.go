@@ -7,14 +7,29 @@ import (
 	"strings"
 
 	"github.com/magiconair/properties"
+
+	"mc/internal/bounded"
 )
+
+// maxSettings is the number of settings that a properties file may have.
+const maxSettings = 10_000
 
 // Properties parses a Java properties file and returns its settings in file
 // order, each with its line number. If a name occurs twice, the last value applies.
 func Properties(file, text string) (all []Given, err error) {
+	if len(text) > bounded.MiB {
+		return nil, fmt.Errorf("%s: %w", file, bounded.TooLarge(bounded.MiB))
+	}
+	if strings.Contains(text, "\x00") {
+		return nil, fmt.Errorf("%s: the file is binary or UTF-16; save it as UTF-8 text", file)
+	}
+	count := 0
 	index := map[string]int{}
 	for number, line := range logicalLines(text) {
 		place := fmt.Sprintf("%s:%d", file, number)
+		if count++; count > maxSettings {
+			return nil, fmt.Errorf("%s: the file has more than %d settings; check that it is a properties file", place, maxSettings)
+		}
 		name, value, err := parseProperty(line)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", place, err)

@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+
+	"mc/internal/bounded"
 )
 
 // Cache is a directory of results. A nil Cache keeps nothing.
@@ -70,6 +72,9 @@ func Key(parts any) string {
 	return fmt.Sprintf("%x", sha256.Sum256(text))
 }
 
+// maxEntry is the size limit of an entry on disk.
+const maxEntry = 16 * bounded.MiB
+
 // entry is the form of a result on disk.
 type entry struct {
 	Key  string          `json:"key"`
@@ -92,7 +97,7 @@ func (c *Cache) Read(key string, value any) error {
 	if c == nil {
 		return ErrNone
 	}
-	data, err := os.ReadFile(c.file(key))
+	data, err := bounded.ReadRegular(c.file(key), maxEntry)
 	switch {
 	case errors.Is(err, os.ErrNotExist):
 		return ErrNone
@@ -123,6 +128,9 @@ func (c *Cache) Put(key string, value any) error {
 	data, err := json.Marshal(entry{key, sum(body), body})
 	if err != nil {
 		return fmt.Errorf("cache: %w", err)
+	}
+	if len(data) > maxEntry {
+		return nil // Read would refuse the entry, so the result is recomputed.
 	}
 	f, err := os.CreateTemp(c.dir, "new-*")
 	if err != nil {

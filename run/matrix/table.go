@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/bounded"
+	"mc/internal/jsonlimit"
 	"mc/model"
 )
 
@@ -140,7 +142,15 @@ func (t *Table) JSON(w io.Writer) error {
 
 // Read is the inverse of JSON.
 func Read(data []byte) (*Table, error) {
+	const limit = 64 * bounded.MiB
+	if len(data) > limit {
+		return nil, fmt.Errorf("matrix: %w", bounded.TooLarge(limit))
+	}
+	data = bounded.TrimBOM(data)
 	t := &Table{}
+	if err := jsonlimit.Check(data, t); err != nil {
+		return nil, fmt.Errorf("matrix: %w", err)
+	}
 	if err := json.Unmarshal(data, t); err != nil {
 		return nil, fmt.Errorf("matrix: %w", err)
 	}

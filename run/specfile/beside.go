@@ -3,6 +3,7 @@ package specfile
 import (
 	"errors"
 	"fmt"
+	"strings"
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/lexer"
@@ -22,6 +23,7 @@ func Beside(data []byte, into any) (err error) {
 	if len(data) > maxFile {
 		return fmt.Errorf("is larger than %d KiB", maxFile>>10)
 	}
+	data = normalize(data)
 	tokens := lexer.Tokenize(string(data))
 	if at, why := excess(tokens); why != "" {
 		return fmt.Errorf("line %d %s", at.Position.Line, why)
@@ -31,5 +33,10 @@ func Beside(data []byte, into any) (err error) {
 			return fmt.Errorf("line %d has an anchor or alias, which is not used here", t.Position.Line)
 		}
 	}
-	return yaml.UnmarshalWithOptions(data, into, yaml.Strict())
+	if err = yaml.UnmarshalWithOptions(data, into, yaml.Strict()); err != nil {
+		if p := misplacedCharacter("", strings.Split(string(data), "\n")); p != nil {
+			return fmt.Errorf("line %d %s: %w", p.Place.Line, p.Message, err)
+		}
+	}
+	return err
 }

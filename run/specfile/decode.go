@@ -25,7 +25,7 @@ func Parse(file string, data []byte) (*Spec, error) {
 	if len(data) > maxFile {
 		return nil, &Problem{Place{File: file}, fmt.Sprintf("is larger than %d KiB; is it a spec?", maxFile>>10)}
 	}
-	data = bytes.TrimPrefix(data, []byte("\ufeff")) // some editors begin a text in UTF-8 with a mark
+	data = normalize(data)
 	d := &decoder{file: file, lines: strings.Split(string(data), "\n")}
 	body, problem := d.body(data)
 	if problem != nil {
@@ -40,6 +40,7 @@ func Parse(file string, data []byte) (*Spec, error) {
 	if len(d.problems) == 0 {
 		d.problems = spec.validate()
 	}
+	d.nameMisplacedCharacter()
 	if err := d.problems.Err(); err != nil {
 		return nil, err
 	}
@@ -57,6 +58,9 @@ type decoder struct {
 // body finds the one mapping that a spec consists of.
 func (d *decoder) body(data []byte) (ast.Node, *Problem) {
 	whole := Place{File: d.file}
+	if bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff")) {
+		return nil, &Problem{whole, "is not a text file in UTF-8: it starts with a UTF-16 byte order mark; save it as UTF-8"}
+	}
 	if i := bytes.IndexByte(data, 0); i >= 0 || !utf8.Valid(data) {
 		return nil, &Problem{whole, "is not a text file; a spec is YAML in UTF-8"}
 	}
@@ -100,6 +104,9 @@ func (d *decoder) parse(data []byte) (file *ast.File, problem *Problem) {
 }
 
 func (d *decoder) syntax(err error) *Problem {
+	if problem := misplacedCharacter(d.file, d.lines); problem != nil {
+		return problem
+	}
 	var located yaml.Error
 	if !errors.As(err, &located) || located.GetToken() == nil {
 		return &Problem{Place{File: d.file}, err.Error()}

@@ -33,7 +33,7 @@ type Problem struct {
 }
 
 func (p *Problem) Error() string {
-	text := p.Place.String() + ": " + clip(p.Message)
+	text := p.Place.String() + ": " + clip(p.Message) + p.characterHint()
 	if p.Place.Excerpt != "" {
 		text += fmt.Sprintf("\n  %4d | %s", p.Place.Line, p.Place.window())
 	}

@@ -1,16 +1,16 @@
 package recording
 
 import (
-	"encoding/json"
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/model/evidence"
 	"mc/model/kafka"
 )
@@ -34,7 +34,7 @@ const noEpoch = -1
 // a process that starts takes it.
 func (d *folder) readFiles() error {
 	const name = "steps.jsonl"
-	text, err := os.ReadFile(filepath.Join(d.dir, name))
+	text, err := bounded.ReadRegular(filepath.Join(d.dir, name), maxSteps)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -42,10 +42,13 @@ func (d *folder) readFiles() error {
 		return err
 	}
 	n, looks := 0, map[int][]*evidence.Line{}
-	for line := range strings.Lines(string(text)) {
+	for line := range bytes.Lines(text) {
 		n++
+		if len(bytes.TrimSpace(line)) == 0 {
+			continue
+		}
 		var one looked
-		if err := json.Unmarshal([]byte(line), &one); err != nil {
+		if err := decodeJSON(line, &one); err != nil {
 			return fmt.Errorf("%s:%d: it is not JSON: %w", name, n, err)
 		}
 		at, is := stamp(one.End + " ")
@@ -64,7 +67,7 @@ func (d *folder) readFiles() error {
 			cacheOf(held.Cache, &f)
 			f[early] = f[0]
 			looks[b] = append(looks[b], &evidence.Line{File: name, Number: n, At: at + looking, After: at, Stream: d.of(b, files), Fact: f,
-				Text: strings.TrimSpace(line), Look: true})
+				Text: string(bytes.TrimSpace(line)), Look: true})
 		}
 	}
 	for b, list := range looks {

@@ -1,7 +1,6 @@
 package recording
 
 import (
-	"bufio"
 	"fmt"
 	"io"
 	"regexp"
@@ -9,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"mc/internal/bounded"
 	"mc/model/evidence"
 )
 
@@ -111,11 +111,13 @@ var (
 
 // read reads the log of one broker, from when the partition was created.
 func (l *logged) read(r io.Reader) error {
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, 16<<20)
+	lines := bounded.Lines(r, maxLine)
 	all, n, above := patterns(), 0, int64(-1)
 	for lines.Scan() {
 		n++
+		if len(l.lines) > maxEvents {
+			return tooMany(l.file, n, maxEvents, "events")
+		}
 		at, is := stamp(lines.Text())
 		if !is {
 			continue

@@ -1,8 +1,6 @@
 package recording
 
 import (
-	"bufio"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/model/evidence"
 	"mc/model/kafka"
 )
@@ -69,8 +68,7 @@ var createTime = regexp.MustCompile(`CreateTime: (\d+)`)
 // readMetadata reads the dump; the options say of which partition, and when to end.
 func readMetadata(file string, r io.Reader, o *evidence.Options) (*metadata, error) {
 	m := &metadata{file: file, topic: o.Topic, partition: o.Partition, until: o.Until, features: map[string]int{}, isFenced: map[int]bool{}}
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, 16<<20)
+	lines := bounded.Lines(r, maxLine)
 	var batch []record
 	var at int64
 	for n := 1; lines.Scan(); n++ {
@@ -89,8 +87,14 @@ func readMetadata(file string, r io.Reader, o *evidence.Options) (*metadata, err
 		if !found {
 			continue
 		}
+		if len(batch) >= maxBatch {
+			return nil, tooMany(file, n, maxBatch, "records in one batch")
+		}
+		if len(m.lines) > maxEvents {
+			return nil, tooMany(file, n, maxEvents, "events")
+		}
 		one := record{line: n}
-		if err := json.Unmarshal([]byte(payload), &one); err != nil {
+		if err := decodeJSON([]byte(payload), &one); err != nil {
 			return nil, fmt.Errorf("%s:%d: a record of the metadata log is not JSON: %w; dump it with the cluster metadata decoder", file, n, err)
 		}
 		batch = append(batch, one)

@@ -9,6 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"mc/internal/bounded"
 )
 
 // mostUnpacked is how many bytes an archive may hold.
@@ -43,16 +45,22 @@ func unpacked(dir string) (folder string, done func(), err error) {
 
 // unpack writes the files of an archive into one folder, whichever folder they lie in there.
 func unpack(r *tar.Reader, folder string) error {
-	for {
+	left := int64(mostUnpacked)
+	for entries := 1; ; entries++ {
 		head, err := r.Next()
 		switch {
 		case errors.Is(err, io.EOF):
 			return nil
 		case err != nil:
 			return err
+		case entries > maxEntries:
+			return fmt.Errorf("it has more than %d entries", maxEntries)
+		case head.Size > left:
+			return bounded.TooLarge(mostUnpacked)
 		case head.Typeflag != tar.TypeReg:
 			continue
 		}
+		left -= head.Size
 		f, err := os.Create(filepath.Join(folder, filepath.Base(head.Name)))
 		if err != nil {
 			return err

@@ -2,17 +2,16 @@ package recording
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/model"
 	"mc/model/evidence"
 	"mc/model/kafka"
@@ -36,7 +35,7 @@ func Open(dir string, o evidence.Options) (*evidence.Recording[kafka.State], err
 	if err != nil {
 		return nil, err
 	}
-	f, err := os.Open(filepath.Join(dir, "metadata.dump.txt"))
+	f, err := bounded.OpenRegular(filepath.Join(dir, "metadata.dump.txt"), maxFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("there is no metadata.dump.txt; a recording needs the dump of the metadata log as Kafka's dump tool writes it with the decoder of cluster metadata")
 	}
@@ -59,14 +58,14 @@ func Open(dir string, o evidence.Options) (*evidence.Recording[kafka.State], err
 }
 
 func readConfig(dir string) (c config, err error) {
-	text, err := os.ReadFile(filepath.Join(dir, "config.json"))
+	text, err := bounded.ReadRegular(filepath.Join(dir, "config.json"), maxJSON)
 	if errors.Is(err, fs.ErrNotExist) {
 		return c, nil
 	}
 	if err != nil {
 		return c, err
 	}
-	if err := json.Unmarshal(text, &c); err != nil {
+	if err := decodeJSON(text, &c); err != nil {
 		return c, fmt.Errorf("config.json: %w", err)
 	}
 	return c, nil
@@ -92,7 +91,7 @@ func (d *folder) readLogs() error {
 	d.lines = d.meta.lines
 	for b, id := range d.meta.brokers {
 		name := fmt.Sprintf("n%d.log", id)
-		f, err := os.Open(filepath.Join(d.dir, name))
+		f, err := bounded.OpenRegular(filepath.Join(d.dir, name), maxFile)
 		if errors.Is(err, fs.ErrNotExist) {
 			d.missing = append(d.missing, fmt.Sprintf("broker %d", id))
 			continue
@@ -129,22 +128,31 @@ var (
 
 // readAcks is, by base offset, with which acks records were sent to a broker.
 func readAcks(dir, name string) (map[int][]int32, error) {
-	text, err := os.ReadFile(filepath.Join(dir, name))
+	f, err := bounded.OpenRegular(filepath.Join(dir, name), maxFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	acks := map[int][]int32{}
-	for line := range strings.Lines(string(text)) {
+	defer f.Close()
+	acks, requests := map[int][]int32{}, 0
+	lines := bounded.Lines(f, maxLine)
+	for n := 1; lines.Scan(); n++ {
+		line := lines.Text()
 		a, o := acksOf.FindStringSubmatch(line), offsetOf.FindStringSubmatch(line)
 		if a == nil || o == nil || !strings.Contains(line, `"PRODUCE"`) {
 			continue
 		}
+		if requests++; requests > maxEvents {
+			return nil, tooMany(name, n, maxEvents, "produce requests")
+		}
 		offset, _ := strconv.Atoi(o[1])
 		asked := map[string]uint8{"-1": kafka.AcksAll, "1": kafka.AcksOne, "0": kafka.AcksNone}[a[1]]
 		acks[offset] = append(acks[offset], int32(asked))
+	}
+	if err := lines.Err(); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return acks, nil
 }

@@ -1,0 +1,85 @@
+// Package bounded reads input up to a size limit.
+package bounded
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+)
+
+// MiB is the unit of all limits.
+const MiB = 1 << 20
+
+// TooLarge returns the error for input that exceeds limit bytes.
+func TooLarge(limit int64) error {
+	return fmt.Errorf("the input exceeds the limit of %d MiB; check that it is the right file", limit/MiB)
+}
+
+// ReadAll reads r to its end. It fails if r has more than limit bytes.
+func ReadAll(r io.Reader, limit int64) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(r, limit+1))
+	if int64(len(data)) > limit {
+		return nil, TooLarge(limit)
+	}
+	return data, err
+}
+
+// ReadFile reads a file, pipe or device of at most limit bytes.
+func ReadFile(name string, limit int64) ([]byte, error) {
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	if info, err := f.Stat(); err == nil && info.Size() > limit {
+		return nil, TooLarge(limit)
+	}
+	return ReadAll(f, limit)
+}
+
+// OpenRegular opens a regular file of at most limit bytes. Use it for files found
+// in a directory, where opening a named pipe would block forever.
+func OpenRegular(name string, limit int64) (*os.File, error) {
+	info, err := os.Stat(name)
+	switch {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, &fs.PathError{Op: "open", Path: name, Err: errors.New("not a regular file")}
+	case info.Size() > limit:
+		return nil, &fs.PathError{Op: "open", Path: name, Err: TooLarge(limit)}
+	}
+	return os.Open(name)
+}
+
+// ReadRegular reads a regular file of at most limit bytes.
+func ReadRegular(name string, limit int64) ([]byte, error) {
+	f, err := OpenRegular(name, limit)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return ReadAll(f, limit)
+}
+
+// TrimBOM removes a leading UTF-8 byte order mark.
+func TrimBOM(text []byte) []byte { return bytes.TrimPrefix(text, []byte("\ufeff")) }
+
+// Lines returns a scanner for lines shorter than limit bytes. It removes byte
+// order marks and line endings.
+func Lines(r io.Reader, limit int) *bufio.Scanner {
+	lines := bufio.NewScanner(r)
+	lines.Buffer(nil, limit)
+	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
+		n, line, err := bufio.ScanLines(data, atEOF)
+		if n == 0 && len(data) >= limit {
+			err = fmt.Errorf("a line exceeds the limit of %d MiB; check that this is the right file", limit/MiB)
+		}
+		return n, TrimBOM(line), err
+	})
+	return lines
+}

@@ -1,0 +1,32 @@
+package recording
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"mc/internal/bounded"
+)
+
+// Limits of a recording. docs/files.md lists them.
+const (
+	maxFile    = mostUnpacked
+	maxLine    = 16 * bounded.MiB
+	maxSteps   = 64 * bounded.MiB // steps.jsonl
+	maxJSON    = bounded.MiB      // config.json, a metadata record or a line of steps.jsonl
+	maxEvents  = 2_000_000        // kept from one file
+	maxBatch   = 100_000          // records in one metadata batch
+	maxEntries = 10_000           // in an archive
+)
+
+// tooMany returns the error for a count that exceeds its limit at a line.
+func tooMany(file string, line, limit int, what string) error {
+	return fmt.Errorf("%s:%d: the file has more than %d %s; record a shorter period", file, line, limit, what)
+}
+
+// decodeJSON decodes a value of at most maxJSON bytes.
+func decodeJSON(text []byte, into any) error {
+	if len(text) > maxJSON {
+		return bounded.TooLarge(maxJSON)
+	}
+	return json.Unmarshal(bounded.TrimBOM(text), into)
+}
