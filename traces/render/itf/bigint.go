@@ -3,17 +3,17 @@ package itf
 import (
 	"encoding/json"
 	"fmt"
-	"math/big"
+	"regexp"
 
 	"mc/traces/internal/jsontext"
 )
 
-// largest is the last integer that every JSON reader takes exactly.
-var largest = big.NewInt(1<<53 - 1)
+// integer matches the canonical decimal form of an integer.
+var integer = regexp.MustCompile(`^(0|-?[1-9]\d*)$`)
 
 const bigint = "#bigint"
 
-// toBig writes the integers that other readers may round as ITF's big integers.
+// toBig writes every integer as {"#bigint": "digits"}, as the format requires.
 func toBig(t jsontext.Tree) jsontext.Tree {
 	switch {
 	case t.Object != nil:
@@ -29,12 +29,10 @@ func toBig(t jsontext.Tree) jsontext.Tree {
 		}
 		return out
 	}
-	n, ok := new(big.Int).SetString(string(t.Literal), 10)
-	if !ok || n.CmpAbs(largest) <= 0 {
+	if !integer.Match(t.Literal) {
 		return t
 	}
-	return jsontext.Tree{Object: []jsontext.Member{{Key: bigint,
-		Value: jsontext.Tree{Literal: json.RawMessage(`"` + n.String() + `"`)}}}}
+	return single(bigint, text(string(t.Literal)))
 }
 
 // fromBig is the inverse of toBig.
@@ -43,9 +41,8 @@ func fromBig(t jsontext.Tree) (jsontext.Tree, error) {
 	case len(t.Object) == 1 && t.Object[0].Key == bigint:
 		var digits string
 		err := json.Unmarshal(t.Object[0].Value.Text(nil), &digits)
-		n, ok := new(big.Int).SetString(digits, 10)
-		if err != nil || !ok || n.String() != digits {
-			return jsontext.Tree{}, fmt.Errorf("%s holds %s, which is no integer", bigint, t.Object[0].Value.Text(nil))
+		if err != nil || !integer.MatchString(digits) {
+			return jsontext.Tree{}, fmt.Errorf("%s holds %.100s, which is no integer", bigint, t.Object[0].Value.Text(nil))
 		}
 		return jsontext.Tree{Literal: json.RawMessage(digits)}, nil
 	case t.Object != nil:

@@ -24,6 +24,11 @@ func itfText(t fataler, f *traces.File) string {
 	return out.String()
 }
 
+// variable returns the text of an integer variable in a written file.
+func variable(name string, value int) string {
+	return fmt.Sprintf("%q: {\n    \"#bigint\": \"%d\"\n   }", name, value)
+}
+
 // fataler is what testing.T and rapid.T share.
 type fataler interface{ Fatal(...any) }
 
@@ -99,9 +104,9 @@ func TestITFIsReadStrictly(t *testing.T) {
 	_, f := lossFile(t)
 	text := itfText(t, f)
 	for _, c := range []struct{ name, old, new, want string }{
-		{"a variable's value", `"Epoch": 1`, `"Epoch": 7`, "checksum"},
+		{"a variable's value", variable("Epoch", 1), variable("Epoch", 7), "checksum"},
 		{"the head", `"kills": "2"`, `"kills": "3"`, "checksum"},
-		{"a variable is missing", `"Kills": 0,`, ``, "variables"},
+		{"a variable is missing", variable("Kills", 0) + ",", ``, "variables"},
 		{"unknown key", `"vars":`, `"lope": 0, "vars":`, `unknown field "lope"`},
 		{"loop that the head lacks", `"vars":`, `"loop": 0, "vars":`, `it is not the loop that "#meta" has`},
 		{"states out of order", `"index": 3`, `"index": 4`, "its index is 4"},
@@ -192,12 +197,37 @@ func TestITFLeavesOutZeros(t *testing.T) {
 	_, f := lossFile(t)
 	f.Steps[0].State = append(append([]byte{}, f.Steps[0].State[:len(f.Steps[0].State)-1]...), `,"more":3}`...)
 	text := itfText(t, f)
-	i := strings.Index(text, `"more": 0`) // of the start, which has no such part
+	i := strings.Index(text, variable("more", 0)) // of the start, which has no such part
 	if i < 0 || !strings.Contains(text, `"mc.absent"`) {
 		t.Fatalf("no state leaves anything out:\n%s", text)
 	}
 	broken := text[:i] + strings.Replace(text[i:], "0", "7", 1)
 	if _, err := Parse([]byte(broken)); err == nil || !strings.Contains(err.Error(), "leaves out more, which is 7") {
 		t.Errorf("a value that is left out and is not zero: %v", err)
+	}
+}
+
+func TestUnportableValuesAreRewrittenAndRestored(t *testing.T) {
+	_, f := lossFile(t)
+	const state = `{"r":{"from":1,"from_":2,"_x":0.5}}`
+	for i := range f.States() {
+		f.Frame(i).State = []byte(state)
+	}
+	text := itfText(t, f)
+	for _, want := range []string{`"from__"`, `"f_x"`, `"#unserializable": "0.5"`} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the export lacks %s", want)
+		}
+	}
+	if back, err := Parse([]byte(text)); err != nil || string(back.Start.State) != state {
+		t.Errorf("the state was not restored: %v", err)
+	}
+}
+
+func TestOversizedStateIsRefused(t *testing.T) {
+	_, f := lossFile(t)
+	text := strings.Replace(itfText(t, f), variable("Kills", 0), `"Kills":[`+strings.Repeat("0,", maxValues)+"0]", 1)
+	if _, err := Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), "more than 250000 values") {
+		t.Errorf("got %v, want the limit", err)
 	}
 }

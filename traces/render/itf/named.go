@@ -1,8 +1,6 @@
 package itf
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"slices"
 
@@ -34,7 +32,7 @@ func encodeNamed(f *traces.File, out *document, named func(i int) (*traces.Named
 		}
 	}
 	for i, n := range states {
-		members, err := members(n, params)
+		members, err := members(n)
 		if err != nil {
 			return fmt.Errorf("traces: state %d: %w", i, err)
 		}
@@ -42,7 +40,8 @@ func encodeNamed(f *traces.File, out *document, named func(i int) (*traces.Named
 		if err != nil {
 			return err
 		}
-		meta, err := jsontext.Compact(stateHead{Index: i, Step: step, State: f.Frame(i).State, Sum: sumOf(members)})
+		meta, err := jsontext.Compact(stateHead{Index: i, Step: step, State: f.Frame(i).State, Sum: sumOf(members),
+			Picks: allPicks(n, params)})
 		if err != nil {
 			return err
 		}
@@ -57,7 +56,7 @@ func encodeNamed(f *traces.File, out *document, named func(i int) (*traces.Named
 }
 
 // members are the variables of a state, the action among them.
-func members(n *traces.Named, params []string) ([]jsontext.Member, error) {
+func members(n *traces.Named) ([]jsontext.Member, error) {
 	state, err := jsontext.Parse(n.State)
 	if err != nil {
 		return nil, err
@@ -66,18 +65,30 @@ func members(n *traces.Named, params []string) ([]jsontext.Member, error) {
 	if all == nil || len(all) == 1 && all[0].Key[0] == '#' { // a set or a map, and no record
 		all = []jsontext.Member{{Key: oneValue, Value: state}}
 	}
-	for i := range all {
-		all[i].Value = toBig(all[i].Value)
-	}
+	all, _ = portableVariables(all)
 	taken := atStart
 	if n.Rule != "" {
 		taken = n.Rule
 	}
+	// itf-py cannot load the tag None, so the variable has only the action's own arguments.
+	picks := jsontext.Tree{Object: []jsontext.Member{}}
+	for _, p := range n.Picks {
+		picks.Object = append(picks.Object, jsontext.Member{Key: p.Name, Value: text(p.Value)})
+	}
+	picks = portable(picks)
+	for i, p := range n.Picks {
+		picks.Object[i].Value = pickOf(n, p.Name)
+	}
+	return append(all, jsontext.Member{Key: actionTaken, Value: text(taken)}, jsontext.Member{Key: nondetPicks, Value: picks}), nil
+}
+
+// allPicks returns an option for every parameter, as Quint writes them.
+func allPicks(n *traces.Named, params []string) []byte {
 	picks := jsontext.Tree{Object: []jsontext.Member{}}
 	for _, name := range params {
 		picks.Object = append(picks.Object, jsontext.Member{Key: name, Value: pickOf(n, name)})
 	}
-	return append(all, jsontext.Member{Key: actionTaken, Value: text(taken)}, jsontext.Member{Key: nondetPicks, Value: picks}), nil
+	return picks.Text(nil)
 }
 
 // pickOf is an option: an argument, or none of that name.
@@ -94,10 +105,4 @@ func pickOf(n *traces.Named, name string) jsontext.Tree {
 func text(words string) jsontext.Tree {
 	quoted, _ := jsontext.Compact(words) // a string always can
 	return jsontext.Tree{Literal: quoted}
-}
-
-// sumOf guards variables.
-func sumOf(members []jsontext.Member) string {
-	sum := sha256.Sum256(jsontext.Tree{Object: members}.Text(nil))
-	return hex.EncodeToString(sum[:8])
 }

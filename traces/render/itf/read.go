@@ -1,10 +1,12 @@
 package itf
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"slices"
 
+	"mc/internal/bounded"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 )
@@ -19,14 +21,14 @@ func Is(text []byte) bool {
 		Meta   *json.RawMessage `json:"#meta"`
 		States *json.RawMessage `json:"states"`
 	}
-	return json.Unmarshal(text, &head) == nil && head.Schema == nil && head.Meta != nil && head.States != nil
+	return json.Unmarshal(bounded.TrimBOM(text), &head) == nil && head.Schema == nil && head.Meta != nil && head.States != nil
 }
 
 // Parse reads what Write writes; it may have been laid out in another way. ITF
 // files of other tools are refused: they do not say which rules were taken.
 func Parse(text []byte) (*traces.File, error) {
 	var d document
-	if err := traces.Decode(text, &d); err != nil {
+	if err := traces.Decode(bounded.TrimBOM(text), &d); err != nil {
 		return nil, err
 	}
 	if d.Meta.Format != format || len(d.Meta.Trace) == 0 {
@@ -59,14 +61,34 @@ func Parse(text []byte) (*traces.File, error) {
 	return f, nil
 }
 
+// maxValues limits the JSON values in one state, each of which takes about 100 bytes
+// of memory while the state is decoded.
+const maxValues = 250_000
+
+// orderMembers puts "#meta" first and the variables in their declared order.
+func orderMembers(members []jsontext.Member, vars []string) {
+	rank := map[string]int{"#meta": -1}
+	for i, name := range vars {
+		rank[name] = i
+	}
+	slices.SortStableFunc(members, func(a, b jsontext.Member) int { return rank[a.Key] - rank[b.Key] })
+}
+
 // decodeState adds state i to f.
 func decodeState(f *traces.File, i int, text json.RawMessage, vars []string) error {
+	if bytes.Count(text, []byte(","))+bytes.Count(text, []byte("["))+bytes.Count(text, []byte("{")) > maxValues {
+		return fmt.Errorf("the state has more than %d values", maxValues)
+	}
 	all, err := jsontext.Parse(text)
 	if err != nil {
 		return err
 	}
+	orderMembers(all.Object, vars[:min(len(vars), len(all.Object))])
 	if len(all.Object) == 0 || all.Object[0].Key != "#meta" {
 		return traces.Missing("the state", "#meta")
+	}
+	if len(all.Object)-1 != len(vars) {
+		return fmt.Errorf(`the state has %d variables, but "vars" declares %d`, len(all.Object)-1, len(vars))
 	}
 	var meta stateHead
 	if err := traces.Decode(all.Object[0].Value.Text(nil), &meta); err != nil {
@@ -75,6 +97,7 @@ func decodeState(f *traces.File, i int, text json.RawMessage, vars []string) err
 	if meta.Index != i {
 		return &traces.FileError{Where: "the state", Problem: fmt.Sprintf("its index is %d", meta.Index), Remedy: WriteITF}
 	}
+	meta.keysSorted = slices.IsSortedFunc(all.Object[0].Value.Object, byKey)
 	state, err := meta.state(all.Object[1:], vars)
 	if err != nil {
 		return err
@@ -96,7 +119,7 @@ func (h *stateHead) state(members []jsontext.Member, vars []string) (json.RawMes
 	switch {
 	case len(h.State) == 0:
 		return fromVars(members, vars, h.Absent)
-	case sumOf(members) != h.Sum:
+	case !h.accepts(members):
 		return nil, &traces.FileError{Where: "the state", Problem: "its variables do not match the checksum", Remedy: WriteITF}
 	}
 	return h.State, nil
@@ -116,9 +139,10 @@ func fromVars(members []jsontext.Member, vars, absent []string) (json.RawMessage
 		return nil, &traces.FileError{Where: "the state", Problem: fmt.Sprintf("it has the variables %v, not %v", names,
 			vars), Remedy: WriteITF}
 	}
+	slices.Sort(absent)
 	left := members[:0]
 	for _, m := range members {
-		if !slices.Contains(absent, m.Key) {
+		if _, omitted := slices.BinarySearch(absent, m.Key); !omitted {
 			left = append(left, m)
 			continue
 		}

@@ -43,6 +43,11 @@ type stateHead struct {
 	// Where the variables have names: the state itself, and a sum of the variables.
 	State json.RawMessage `json:"mc.state,omitempty"`
 	Sum   string          `json:"mc.sum,omitempty"`
+
+	// Picks has an option for every parameter in the trace, including those tagged None.
+	Picks json.RawMessage `json:"mbt::nondetPicks,omitempty"`
+
+	keysSorted bool // A formatter has sorted the keys of the file.
 }
 
 // Write writes f in the Informal Trace Format. States are their numbers.
@@ -131,7 +136,12 @@ func encodeState(f *traces.File, i int, state jsontext.Tree, all *variables) (js
 		return nil, err
 	}
 	members, absent := all.of(state)
-	meta, err := jsontext.Compact(stateHead{Index: i, Step: told, Absent: absent})
+	head := stateHead{Index: i, Step: told, Absent: absent}
+	members, reversible := portableVariables(members)
+	if !reversible {
+		head.State, head.Sum = f.Frame(i).State, sumOf(members)
+	}
+	meta, err := jsontext.Compact(head)
 	if err != nil {
 		return nil, err
 	}
@@ -153,9 +163,7 @@ func stepOf(f *traces.File, i int) (json.RawMessage, error) {
 // withMeta is a state of the format.
 func withMeta(meta json.RawMessage, variables []jsontext.Member) json.RawMessage {
 	out := jsontext.Tree{Object: []jsontext.Member{{Key: "#meta", Value: jsontext.Tree{Literal: meta}}}}
-	for _, m := range variables {
-		out.Object = append(out.Object, jsontext.Member{Key: m.Key, Value: toBig(m.Value)})
-	}
+	out.Object = append(out.Object, variables...)
 	return out.Text(nil)
 }
 

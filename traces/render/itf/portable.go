@@ -1,0 +1,79 @@
+package itf
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"mc/traces/internal/jsontext"
+)
+
+// itf-py turns a record into a named tuple, so every field name must be a Python
+// identifier that is not a keyword and does not start with an underscore.
+var (
+	pythonKeywords = strings.Fields(`False None True and as assert async await break class continue def del elif else
+		except finally for from global if import in is lambda nonlocal not or pass raise return try while with yield`)
+	notIdentifier = regexp.MustCompile(`[^\pL\d_]`)
+	leadingLetter = regexp.MustCompile(`^\pL`)
+)
+
+// fieldName returns a name for the field key of record that itf-py accepts and
+// that no other field of record or of renamed has.
+func fieldName(key string, record, renamed jsontext.Tree) string {
+	name := notIdentifier.ReplaceAllString(key, "_")
+	if !leadingLetter.MatchString(name) {
+		name = "f" + name
+	}
+	looksLikeVariant := key == "tag" && len(record.Object) == 2 && !record.Member("value").Empty()
+	if looksLikeVariant || slices.Contains(pythonKeywords, name) {
+		name += "_"
+	}
+	for name != key && !(record.Member(name).Empty() && renamed.Member(name).Empty()) {
+		name += "_"
+	}
+	return name
+}
+
+// portable rewrites the field names and literals of t that ITF readers reject.
+func portable(t jsontext.Tree) jsontext.Tree {
+	switch {
+	case len(t.Object) == 1 && strings.HasPrefix(t.Object[0].Key, "#"): // a set or a map
+		return single(t.Object[0].Key, portableList(t.Object[0].Value.Array))
+	case t.Object != nil:
+		out := jsontext.Tree{Object: []jsontext.Member{}}
+		for _, m := range t.Object {
+			out.Object = append(out.Object, jsontext.Member{Key: fieldName(m.Key, t, out), Value: portable(m.Value)})
+		}
+		return out
+	case t.Array != nil:
+		return portableList(t.Array)
+	case t.Literal[0] == '"' || t.Literal[0] == 't' || t.Literal[0] == 'f' || integer.Match(t.Literal):
+		return t
+	}
+	return single("#unserializable", text(string(t.Literal))) // null or a fraction
+}
+
+func portableList(items []jsontext.Tree) jsontext.Tree {
+	out := jsontext.Tree{Array: []jsontext.Tree{}}
+	for _, item := range items {
+		out.Array = append(out.Array, portable(item))
+	}
+	return out
+}
+
+// portableVariables returns the variables as ITF expressions. It also reports
+// whether fromBig restores the original values.
+func portableVariables(variables []jsontext.Member) (out []jsontext.Member, reversible bool) {
+	reversible = true
+	for _, m := range variables {
+		value := portable(m.Value)
+		reversible = reversible && slices.Equal(value.Text(nil), m.Value.Text(nil))
+		out = append(out, jsontext.Member{Key: m.Key, Value: toBig(value)})
+	}
+	return out, reversible
+}
+
+// single returns an object with one member.
+func single(key string, value jsontext.Tree) jsontext.Tree {
+	return jsontext.Tree{Object: []jsontext.Member{{Key: key, Value: value}}}
+}
