@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"mc/internal/jsonlimit"
 	"mc/model"
 	"mc/run/assess"
 	"mc/run/registry"
@@ -60,6 +61,10 @@ func (e *Engine) Serve(ctx context.Context, question []byte, reply func(line []b
 		reply(line)
 	}
 	var q Question
+	if err := jsonlimit.Check(question, &q); err != nil {
+		say(Reply{Error: "the request is malformed: " + err.Error()})
+		return
+	}
 	if err := json.Unmarshal(question, &q); err != nil {
 		say(Reply{Error: fmt.Sprintf("the question is no JSON of this version (%v); load the page again", err)})
 		return

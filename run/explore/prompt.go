@@ -41,6 +41,9 @@ func (e *Engine) Prompt(lines *bufio.Scanner, t Terminal) error {
 			return err
 		}
 		if !lines.Scan() {
+			if err := lines.Err(); err != nil {
+				return fmt.Errorf("cannot read a command of at most 64 KiB: %w", err)
+			}
 			return x.say("\n")
 		}
 		if !t.Typed {

@@ -8,15 +8,15 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"time"
 )
 
-// Handler serves an explorer's page at the host that it is told, and answers its
-// questions. Requests for any other host, and questions from any other page, are
-// refused: a page of somebody else's in the same browser can neither ask nor, by a name
-// that leads to this machine, pretend to be this one.
+// Handler serves the explorer at host and, to allow port forwarding, at loopback names
+// on any port. It refuses other hosts, which prevents DNS rebinding, and requests whose
+// Origin differs from their Host.
 func (e *Engine) Handler(host string) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /ask", e.ask)
@@ -38,14 +38,20 @@ func (e *Engine) Handler(host string) http.Handler {
 		h.Set("Cache-Control", "no-cache")
 		origin := r.Header.Get("Origin")
 		switch {
-		case r.Host != host:
-			http.Error(w, "this explorer answers at http://"+host+" only", http.StatusMisdirectedRequest)
-		case origin != "" && origin != "http://"+host:
+		case r.Host != host && !isLoopback(r.Host):
+			http.Error(w, "this explorer answers at http://"+host+" and at loopback names only", http.StatusMisdirectedRequest)
+		case origin != "" && !strings.EqualFold(origin, "http://"+r.Host):
 			http.Error(w, "this explorer answers its own page only", http.StatusForbidden)
 		default:
 			mux.ServeHTTP(w, r)
 		}
 	})
+}
+
+// isLoopback reports whether a Host header is localhost or a loopback address.
+func isLoopback(host string) bool {
+	name := strings.ToLower((&url.URL{Host: host}).Hostname())
+	return name == "localhost" || name == "localhost." || net.ParseIP(name).IsLoopback()
 }
 
 // longest is how many bytes a question may have: a course of thousands of steps.
