@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"mc/run/internal/filetree"
 )
 
 // Changes tells which files differ from those of a revision, in the git repositories
@@ -19,6 +21,8 @@ type Changes struct {
 
 	tops  map[string]string              // by directory; empty if it is in no repository
 	repos map[string]map[string]struct{} // the changed files, by repository
+
+	unchanged map[string]bool // the tracked files that equal the revision, by absolute path
 }
 
 // Source is a changed source that a program in the repository may be made of, or "".
@@ -58,26 +62,30 @@ func isSource(file string) bool {
 	return false
 }
 
-// Changed reports whether a file may differ: it does, or it is in no repository.
+// Changed reports whether a file may differ: it does, git does not track it, or
+// the same is true of a symbolic link in the repository that leads to it.
 func (c *Changes) Changed(ctx context.Context, file string) (bool, error) {
 	top, name, err := c.place(ctx, file)
 	if err != nil || top == "" {
 		return true, err
 	}
-	_, differs := c.repos[top][name]
-	return differs, nil
+	_, links := filetree.Resolve(file)
+	for _, link := range links {
+		if rel, err := filepath.Rel(top, link); err == nil && filepath.IsLocal(rel) && !c.unchanged[link] {
+			return true, nil
+		}
+	}
+	return !c.unchanged[filepath.Join(top, name)], nil
 }
 
 // place is the repository of a file, and its name there.
 func (c *Changes) place(ctx context.Context, file string) (top, name string, err error) {
-	whole, err := filepath.Abs(file)
-	if err == nil {
-		whole, err = filepath.EvalSymlinks(whole)
-	}
+	whole, err := filepath.EvalSymlinks(filetree.RealPath(file))
 	if file == "" || err != nil {
 		return "", "", nil // it comes with the program, or from a pipe
 	}
 	if c.tops == nil {
+		c.unchanged = map[string]bool{}
 		c.tops, c.repos = map[string]string{}, map[string]map[string]struct{}{}
 	}
 	dir := filepath.Dir(whole)
@@ -126,6 +134,14 @@ func (c *Changes) look(ctx context.Context, dir string) (top string, err error) 
 		if name != "" {
 			c.repos[top][name] = struct{}{}
 		}
+	}
+	tracked, err := git(ctx, top, "ls-files", "-z")
+	if err != nil {
+		return "", err
+	}
+	for name := range strings.SplitSeq(tracked, "\x00") {
+		_, differs := c.repos[top][name]
+		c.unchanged[filepath.Join(top, name)] = !differs
 	}
 	return top, nil
 }

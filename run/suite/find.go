@@ -2,9 +2,7 @@ package suite
 
 import (
 	"fmt"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,7 +19,7 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	info, err := os.Stat(name)
 	switch {
 	case err == nil && info.IsDir():
-		return readDirectory(name)
+		return s.readDirectory(name)
 	case err == nil:
 		return one(specfile.Read(name))
 	}
@@ -115,31 +113,4 @@ func (s *Suite) Embedded(name string) (*specfile.Spec, error) {
 		return nil, fmt.Errorf("there is no embedded spec %q%s", name, model.Nearest(name, s.Specs.Names()))
 	}
 	return s.Specs.Parse(file)
-}
-
-// readDirectory reads every spec below a directory.
-func readDirectory(dir string) (all []*specfile.Spec, err error) {
-	var problems specfile.Problems
-	err = filepath.WalkDir(dir, func(file string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return specfile.Unreadable(file, err)
-		case d.IsDir() || filepath.Ext(file) != ".yaml":
-			return nil
-		}
-		s, err := specfile.Read(file)
-		if err != nil {
-			problems = append(problems, specfile.ProblemsOf(err)...)
-			return nil
-		}
-		all = append(all, s)
-		return nil
-	})
-	if err == nil {
-		err = problems.Err()
-	}
-	if err == nil && len(all) == 0 {
-		err = fmt.Errorf("%s holds no spec; specs end in .yaml", dir)
-	}
-	return all, err
 }

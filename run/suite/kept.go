@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
 	"reflect"
 
@@ -160,7 +161,7 @@ func Get(c *cache.Cache, key string) (*report.Outcome, error) {
 		return nil, &cache.Damaged{File: key}
 	}
 	var k kept
-	if err := json.NewDecoder(zip).Decode(&k); err != nil {
+	if err := json.NewDecoder(io.LimitReader(zip, maxUnpacked)).Decode(&k); err != nil || len(k.Traces) < len(tracesOf(&k.Outcome)) {
 		return nil, &cache.Damaged{File: key}
 	}
 	for i, t := range tracesOf(&k.Outcome) {

@@ -9,6 +9,7 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/cure"
+	"mc/run/internal/filetree"
 	"mc/run/specfile"
 	"mc/traces"
 	"mc/traces/render"
@@ -27,20 +28,26 @@ type Saved struct {
 // Saved reads the traces that the suite in a directory keeps, in the order of their
 // files. What is no violation is not among them.
 func (s *Suite) Saved(dir string) (all []Saved, err error) {
-	err = filepath.WalkDir(filepath.Join(dir, SavedIn), func(file string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || filepath.Ext(file) != ".json" {
-			return err
-		}
-		f, err := readTrace(file)
-		if err == nil && f.Verdict == model.Violated {
-			all = append(all, Saved{file, f})
-		}
-		return err
-	})
-	if errors.Is(err, fs.ErrNotExist) {
+	dir = filepath.Join(dir, SavedIn)
+	if _, err := os.Lstat(dir); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
-	return all, err
+	for _, entry := range filetree.List(dir, ".json") {
+		if errors.Is(entry.Err, filetree.ErrBrokenLink) {
+			continue // Find reports it.
+		}
+		if entry.Err != nil {
+			return nil, specfile.Unreadable(entry.Path, entry.Err)
+		}
+		f, err := readTrace(entry.Path)
+		if err != nil {
+			return nil, err
+		}
+		if f.Verdict == model.Violated {
+			all = append(all, Saved{entry.Path, f})
+		}
+	}
+	return all, nil
 }
 
 func readTrace(file string) (*traces.File, error) {

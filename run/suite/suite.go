@@ -5,12 +5,12 @@ import (
 	"compress/gzip"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"slices"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/run/registry"
 	"mc/run/specfile"
 )
@@ -27,6 +27,10 @@ type Suite struct {
 	// Renamed is told when a spec is asked for by a name that it had before; nil:
 	// nobody is.
 	Renamed func(former, now string)
+
+	// Skipped, if set, receives the entries of a directory that Find did not read
+	// although they could have been specs. kind describes them in the plural.
+	Skipped func(kind string, files []string)
 }
 
 // listing is where all names of a kind are, as the end of a sentence.
@@ -148,7 +152,10 @@ func (s Specs) Data(file string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s.gz: %w", file, err)
 	}
-	return io.ReadAll(zip)
+	return bounded.ReadAll(zip, maxUnpacked)
 }
+
+// maxUnpacked is the size limit of a data file or cached result after decompression.
+const maxUnpacked = 64 * bounded.MiB
 
 func nameOf(file string) string { return strings.TrimSuffix(path.Base(file), ".yaml") }

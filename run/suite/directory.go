@@ -1,0 +1,43 @@
+package suite
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"mc/run/internal/filetree"
+	"mc/run/specfile"
+)
+
+// readDirectory reads every spec below a directory. A .yaml file is always a spec.
+// A .yml file is one unless it clearly holds other data.
+func (s *Suite) readDirectory(dir string) (all []*specfile.Spec, err error) {
+	var problems specfile.Problems
+	var data, broken []string
+	for _, entry := range filetree.YAML(dir) {
+		switch {
+		case errors.Is(entry.Err, filetree.ErrBrokenLink):
+			broken = append(broken, entry.Path)
+		case entry.Err != nil:
+			problems = append(problems, specfile.Unreadable(entry.Path, entry.Err))
+		case strings.EqualFold(filepath.Ext(entry.Path), ".yml") && specfile.IsOtherData(entry.Path):
+			data = append(data, entry.Path)
+		default:
+			spec, err := one(specfile.Read(entry.Path))
+			all, problems = append(all, spec...), append(problems, specfile.ProblemsOf(err)...)
+		}
+	}
+	s.skip("YAML files that are not specs", data)
+	s.skip("broken symbolic links", broken)
+	if err = problems.Err(); err == nil && len(all) == 0 {
+		err = fmt.Errorf("%s holds no spec; specs end in .yaml or .yml", dir)
+	}
+	return all, err
+}
+
+func (s *Suite) skip(kind string, files []string) {
+	if s.Skipped != nil && len(files) > 0 {
+		s.Skipped(kind, files)
+	}
+}
