@@ -167,7 +167,7 @@ func TestSARIF(t *testing.T) {
 		if r.Level != level || !strings.HasPrefix(r.Message.Text, want.claim+": ") || run.Tool.Driver.Rules[r.Index].ID != r.Rule {
 			t.Errorf("result %d: %+v, want %+v", i, r, want)
 		}
-		if want.line > 0 && at.Region.StartLine != want.line || want.line == 0 && at.Region != nil {
+		if at.Region.StartLine != max(want.line, 1) {
 			t.Errorf("result %d is at %+v, want line %d", i, at, want.line)
 		}
 	}

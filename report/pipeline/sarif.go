@@ -1,7 +1,9 @@
 package pipeline
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/url"
 	"path/filepath"
@@ -38,6 +40,8 @@ type (
 	sarifRule struct {
 		ID    string    `json:"id"`
 		Short sarifText `json:"shortDescription"`
+		Full  sarifText `json:"fullDescription"`
+		Help  sarifText `json:"help"`
 	}
 	sarifText struct {
 		Text string `json:"text"`
@@ -82,6 +86,12 @@ type (
 
 const sarifSchema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"
 
+// Limits of GitHub code scanning.
+const (
+	maxDescription = 1024 // characters
+	maxFlowSteps   = 10_000
+)
+
 // notChecked is the rule of a spec that could not be checked.
 const notChecked = "not-checked"
 
@@ -100,7 +110,8 @@ func sarif(w io.Writer, s *Suite) error {
 		if !known {
 			index = len(run.Tool.Driver.Rules)
 			rules[id] = index
-			run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{id, sarifText{doc}})
+			description := sarifText{fmt.Sprintf("%.*s", maxDescription, doc)}
+			run.Tool.Driver.Rules = append(run.Tool.Driver.Rules, sarifRule{id, description, description, sarifText{doc}})
 		}
 		run.Results = append(run.Results, c.sarif(id, index))
 	}
@@ -130,7 +141,9 @@ func (c claim) sarif(rule string, index int) sarifResult {
 	}
 	r := sarifResult{Rule: rule, Index: index, Level: level, Message: sarifText{c.title() + ": " + c.said},
 		Locations: []sarifLocation{c.place()}}
-	if c.trace != nil && len(c.trace.Steps) > 0 {
+	if c.trace != nil && len(c.trace.Steps) > maxFlowSteps {
+		r.Message.Text += " (the trace is too long for a code flow; save it with -o)"
+	} else if c.trace != nil && len(c.trace.Steps) > 0 {
 		r.Flows = []sarifFlow{{[]sarifThread{{c.steps(c.trace)}}}}
 	}
 	return r
@@ -139,12 +152,9 @@ func (c claim) sarif(rule string, index int) sarifResult {
 // place is where it is said what is expected.
 func (c claim) place() sarifLocation {
 	at := sarifLocation{Logical: []sarifLogical{{c.title(), "object"}}}
-	if c.of.File != "" {
-		at.Physical = &sarifPhysical{Artifact: sarifArtifact{address(c.of.File)}}
-		if c.line > 0 {
-			at.Physical.Region = &sarifRegion{c.line}
-		}
-	}
+	// GitHub rejects the whole log if one result has no file.
+	file := cmp.Or(c.of.File, strings.TrimLeft(c.of.Name, "./"), "spec")
+	at.Physical = &sarifPhysical{sarifArtifact{address(file)}, &sarifRegion{max(c.line, 1)}}
 	return at
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/bounded"
 	"mc/report"
 	"mc/run/assess"
 	"mc/run/cli/progress"
@@ -110,7 +111,7 @@ func (c *assessCommand) given() (all []assess.Given, releases []string, err erro
 
 // file reads a file of properties.
 func (c *assessCommand) file(name string) ([]assess.Given, error) {
-	text, err := os.ReadFile(name)
+	text, err := bounded.ReadFile(name, bounded.MiB)
 	if err != nil {
 		return nil, usage("%s is neither a setting (name=value) nor a file of properties: %v", name, err)
 	}

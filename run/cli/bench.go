@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -153,7 +154,7 @@ func (c *benchCommand) profile(ctx context.Context, w *world) error {
 		}
 	}
 	pprof.StopCPUProfile()
-	if err := os.WriteFile(c.Profile, samples.Bytes(), 0o666); err != nil {
+	if err := create(c.Profile, func(f io.Writer) error { _, err := samples.WriteTo(f); return err }); err != nil {
 		return &faultError{fmt.Errorf("bench: the profile cannot be written: %w", err)}
 	}
 	return nil

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"mc/internal/bounded"
 	"mc/report"
 	"mc/run/explore"
 	"mc/run/specfile"
@@ -40,6 +41,9 @@ func (c *exploreCommand) Run(w *world) error {
 		return err
 	}
 	if c.Output != "" {
+		if err := w.protect(c); err != nil { // The engine may be a default.
+			return err
+		}
 		return c.write()
 	}
 	e, err := c.engine(w)
@@ -162,11 +166,11 @@ func visit(url string) error {
 
 // write writes the page with its engine.
 func (c *exploreCommand) write() error {
-	engine, err := os.ReadFile(c.Engine)
+	engine, err := bounded.ReadFile(c.Engine, 256*bounded.MiB)
 	if err != nil {
 		return usage("--engine: %v", err)
 	}
-	loader, err := os.ReadFile(filepath.Join(filepath.Dir(c.Engine), "wasm_exec.js"))
+	loader, err := bounded.ReadFile(filepath.Join(filepath.Dir(c.Engine), "wasm_exec.js"), bounded.MiB)
 	if err != nil {
 		return usage("beside --engine %s belongs the loader of the same Go: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
 	}

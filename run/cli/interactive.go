@@ -41,6 +41,9 @@ func (k *walk) stroll() error {
 			return err
 		}
 		if !lines.Scan() {
+			if err := lines.Err(); err != nil {
+				return usage("cannot read a command of at most 64 KiB: %v", err)
+			}
 			return k.say("\n")
 		}
 		if !typed {

@@ -13,6 +13,7 @@ import (
 	"mc/model"
 	"mc/run/cli/manual"
 	"mc/run/explain"
+	"mc/run/internal/actions"
 	"mc/run/licenses"
 	"mc/run/listing"
 	"mc/run/suite"
@@ -55,10 +56,17 @@ func Main(s suite.Suite, args []string, out, err io.Writer) verdict.Code {
 	s.Listing = func(kind, model string) string { return "mc list " + kind + " --model " + model }
 	kept := &keptError{w: out}
 	colors := term.Paint(term.IsTerminal(out) && term.ColorsWanted())
-	shown := term.Filter(kept, colors)
+	shown := term.Filter(actions.Escape(kept), colors)
 	w := &world{args: args, out: shown, prose: term.Fold(shown, term.Columns(out)), kept: kept, colors: colors,
-		columns: term.Columns(out), err: term.Fold(term.Filter(err, false), term.Columns(err)), line: err,
+		columns: term.Columns(out), err: term.Fold(term.Filter(actions.Escape(err), false), term.Columns(err)), line: err,
 		errTTY: term.IsTerminal(err), Suite: s}
+	if !w.errTTY {
+		w.line = actions.Escape(err)
+	}
+	w.streams = []io.Writer{out, err}
+	w.Skipped = func(kind string, files []string) {
+		fmt.Fprintf(w.err, "mc: skipped %s: %s\n", kind, strings.Join(files, ", "))
+	}
 	w.Renamed = w.renamed()
 	code := w.carryOut(spelled(args))
 	if kept.err != nil && code != verdict.IO {
@@ -109,6 +117,9 @@ func (w *world) carryOut(args []string) (code verdict.Code) {
 	}
 	if wrong != nil {
 		return verdict.OK // but for the stream, which Main looks at
+	}
+	if err := w.protect(command.Selected().Target.Addr().Interface()); err != nil {
+		return w.finish(err)
 	}
 	return w.finish(command.Run())
 }

@@ -29,6 +29,9 @@ func writable(file string) error {
 
 // outputsWritable makes sure of all files that a check is to write.
 func (c *checkCommand) outputsWritable(plans []plan) error {
+	if err := c.filesFor(plans).Check(); err != nil {
+		return err
+	}
 	files := c.reportFiles()
 	switch {
 	case c.manyTraces():

@@ -9,13 +9,13 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"mc/report"
 	"mc/report/pipeline"
 	"mc/run/cli/outfile"
 	"mc/run/specfile"
+	"mc/term"
 )
 
 // stepSummary names the variable in which GitHub's runners give the file for what
@@ -59,12 +59,6 @@ func (c *checkCommand) reportsContradict() error {
 			return usage("--report %s goes to the runner, not to a file; drop =%s", name, file)
 		case !format.File && c.JSON:
 			return usage("--report %s writes to standard output, and so does --json; drop one of them", name)
-		}
-	}
-	files := append(c.reportFiles(), c.Output)
-	for i, file := range files {
-		if file != "" && slices.Contains(files[:i], file) {
-			return usage("%s is to hold two outputs; give each a file of its own", file)
 		}
 	}
 	return nil
@@ -146,6 +140,7 @@ func (c *checkCommand) tellPipeline(w *world, t *told) error {
 	suite := &pipeline.Suite{Program: "mc " + version(), Results: t.results}
 	for _, given := range c.Report {
 		name, file, _ := strings.Cut(given, "=")
+		suite := w.withRepositoryPaths(name, suite)
 		var err error
 		if file != "" {
 			err = create(file, func(f io.Writer) error { return pipeline.Write(f, name, suite) })
@@ -162,7 +157,8 @@ func (c *checkCommand) tellPipeline(w *world, t *told) error {
 // tellRunner writes a report that goes to the runner: commands on standard output,
 // and what is to be shown of the step at the end of the file that is for it.
 func (w *world) tellRunner(name string, suite *pipeline.Suite) error {
-	if err := pipeline.Write(w.out, name, suite); err != nil {
+	// These are the only intended workflow commands, so they bypass the escaping of w.out.
+	if err := pipeline.Write(term.Filter(w.kept, false), name, suite); err != nil {
 		return written(err)
 	}
 	file := os.Getenv(stepSummary)

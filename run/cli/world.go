@@ -33,6 +33,8 @@ type world struct {
 	line     io.Writer // where progress moves the cursor
 	errTTY   bool      // that is a terminal
 
+	streams []io.Writer // standard output and standard error, unfiltered
+
 	suite.Suite // what can be named
 }
 

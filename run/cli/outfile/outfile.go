@@ -80,7 +80,8 @@ func beside(path string) (*os.File, error) {
 		mode = info.Mode().Perm()
 	}
 	there := err == nil
-	name := filepath.Join(filepath.Dir(path), fmt.Sprintf(".%s.%d.tmp", filepath.Base(path), os.Getpid()))
+	dir, base := filepath.Split(path)
+	name := fmt.Sprintf("%s.%s.%d.tmp", dir, base, os.Getpid())
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
 	switch {
 	case err != nil && there && errors.Is(err, fs.ErrPermission):
@@ -110,7 +111,8 @@ func followed(file string) (string, error) {
 			return file, nil // no link, or nothing: opening it tells
 		}
 		if !filepath.IsAbs(to) {
-			to = filepath.Join(filepath.Dir(file), to)
+			dir, _ := filepath.Split(file)
+			to = dir + to // filepath.Join would resolve ".." without regard to links.
 		}
 		file = to
 	}

@@ -1,0 +1,158 @@
+package outfile
+
+import (
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"mc/run/internal/filetree"
+)
+
+// Plan lists the files that a command uses. Empty names are ignored.
+type Plan struct {
+	Inputs    []string    // Files that the command reads. "-" also stands for standard input.
+	Recording string      // A directory in which every file except a trace is an input.
+	Outputs   []string    // Files that the command writes or removes.
+	Possible  []string    // Files that the command may write, depending on its results.
+	Dirs      []string    // Directories that the command creates or writes to.
+	RunDir    string      // The run or shard directory, which need not exist yet.
+	Streams   []io.Writer // Standard output and standard error.
+}
+
+// Check returns an error if an output would replace an input, another output, or
+// a file of any run or shard directory. It compares files, not the spellings of
+// their names, and changes nothing. Devices and pipes never conflict.
+func (p Plan) Check() error {
+	outputs := identify(p.Outputs)
+	all := slices.Concat(outputs, identify(p.Possible))
+	if len(all) == 0 {
+		return nil
+	}
+	inputs, streams := p.inputs(), p.streams()
+	runFiles := identify(filesIn(p.RunDir, hasRunFileName))
+	for _, out := range all {
+		if i := slices.IndexFunc(inputs, out.same); i >= 0 {
+			return fmt.Errorf("output %s would replace the input %s; choose another output path", out.name, inputs[i].name)
+		}
+		if slices.ContainsFunc(runFiles, out.same) || p.reservedForRun(out) {
+			return fmt.Errorf("output %s would replace a file of a run directory; choose another output path", out.name)
+		}
+	}
+	for i, out := range outputs {
+		namesStream := strings.HasPrefix(out.name, "/dev/std") || strings.HasPrefix(out.name, "/dev/fd/")
+		if slices.ContainsFunc(outputs[:i], out.same) || !namesStream && slices.ContainsFunc(streams, out.same) {
+			return fmt.Errorf("%s is the destination of two outputs; give each output its own file", out.name)
+		}
+		for _, dir := range append([]string{p.RunDir}, p.Dirs...) {
+			if dir != "" && strings.HasPrefix(canonical(dir)+string(filepath.Separator), out.path+string(filepath.Separator)) {
+				return fmt.Errorf("output %s conflicts with the directory %s; choose another output path", out.name, dir)
+			}
+		}
+	}
+	return nil
+}
+
+// identity identifies a regular file, which need not exist.
+type identity struct {
+	name string      // as the user wrote it
+	path string      // canonical
+	info fs.FileInfo // nil if the file does not exist
+}
+
+func (a identity) same(b identity) bool { return a.path == b.path || os.SameFile(a.info, b.info) }
+
+func identify(names []string) (files []identity) {
+	for _, name := range names {
+		if info, err := os.Stat(name); name != "" && (err != nil || info.Mode().IsRegular()) {
+			files = append(files, identity{name, canonical(name), info})
+		}
+	}
+	return files
+}
+
+// canonical returns the same path for all spellings of a name.
+func canonical(name string) string {
+	path := filetree.RealPath(name)
+	if runtime.GOOS == "darwin" || runtime.GOOS == "windows" {
+		return strings.ToLower(path) // Their default file systems ignore case.
+	}
+	return path
+}
+
+// inputs returns the inputs that exist. Other names refer to built-in specs.
+func (p Plan) inputs() []identity {
+	recorded := filesIn(p.Recording, func(file string) bool { return !headContains(file, `"mc.trace/`) })
+	files := identify(slices.Concat(p.Inputs, recorded))
+	if slices.Contains(p.Inputs, "-") {
+		info, _ := os.Stdin.Stat()
+		files = append(files, identity{name: "on standard input", info: info})
+	}
+	return slices.DeleteFunc(files, func(f identity) bool { return f.info == nil })
+}
+
+func (p Plan) streams() (files []identity) {
+	for _, stream := range p.Streams {
+		if f, ok := stream.(*os.File); ok {
+			info, _ := f.Stat()
+			files = append(files, identity{info: info})
+		}
+	}
+	return files
+}
+
+var (
+	runFileName   = regexp.MustCompile(`^(lock|(run|result|(plan|report|failed)-\d{6}[\d-]*)\.json|\d+-.+\.run)(\..*tmp)?$`)
+	stateFileName = regexp.MustCompile(`^\d{6,}-[a-z]+[\d-]*\.run$`)
+)
+
+func hasRunFileName(file string) bool { return runFileName.MatchString(filepath.Base(file)) }
+
+// reservedForRun reports whether a run uses the name of out, now or later.
+func (p Plan) reservedForRun(out identity) bool {
+	for _, path := range []string{filetree.RealPath(out.name), out.path, out.name} {
+		dir := filepath.Dir(path)
+		if hasRunFileName(path) && (p.RunDir != "" && canonical(p.RunDir) == canonical(dir) || holdsRun(dir)) {
+			return true
+		}
+	}
+	return false
+}
+
+// holdsRun reports whether dir has the manifest or a state file of a run.
+func holdsRun(dir string) bool {
+	manifest := filepath.Join(dir, "run.json")
+	return headContains(manifest, `"mc-run/`) || headContains(manifest, `"mc-shard`) ||
+		len(filesIn(dir, func(file string) bool { return stateFileName.MatchString(filepath.Base(file)) })) > 0
+}
+
+// filesIn lists the entries of dir that match. The command itself reports a
+// directory that it cannot read.
+func filesIn(dir string, match func(file string) bool) (files []string) {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if file := filepath.Join(dir, entry.Name()); match(file) {
+			files = append(files, file)
+		}
+	}
+	return files
+}
+
+// headContains reports whether text occurs near the start of a regular file.
+func headContains(file, text string) bool {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	f, err := os.Open(file)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	head, _ := io.ReadAll(io.LimitReader(f, 256))
+	return strings.Contains(string(head), text)
+}

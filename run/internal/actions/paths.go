@@ -1,0 +1,49 @@
+package actions
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"mc/run/internal/filetree"
+)
+
+// RepositoryPath returns file relative to the repository root, with forward
+// slashes. The root is the first of these that contains the file: the repository
+// of the working directory, that of the file, GITHUB_WORKSPACE, and the working
+// directory. The result is empty if none does.
+func RepositoryPath(file string) string {
+	if file == "" {
+		return ""
+	}
+	wd, real := filetree.RealPath("."), filetree.RealPath(file)
+	link := filepath.Join(filetree.RealPath(filepath.Dir(file)), filepath.Base(file))
+	for _, root := range []string{gitRoot(wd), gitRoot(real), filetree.RealPath(cmp.Or(os.Getenv("GITHUB_WORKSPACE"), wd)), wd} {
+		for _, path := range []string{real, link} {
+			if rel, err := filepath.Rel(root, path); err == nil && filepath.IsLocal(rel) {
+				return filepath.ToSlash(rel)
+			}
+		}
+	}
+	return ""
+}
+
+// gitRoot returns the root of the working tree that contains path, or "".
+func gitRoot(path string) string {
+	for ; path != filepath.Dir(path); path = filepath.Dir(path) {
+		if _, err := os.Stat(filepath.Join(path, ".git")); err == nil {
+			return path
+		}
+	}
+	return ""
+}
+
+// WorkflowFile returns the repository path of the running workflow, or "".
+func WorkflowFile() string {
+	ref, _, _ := strings.Cut(os.Getenv("GITHUB_WORKFLOW_REF"), "@") // OWNER/REPOSITORY/PATH@REF
+	if parts := strings.SplitN(ref, "/", 3); len(parts) == 3 {
+		return parts[2]
+	}
+	return ""
+}
