@@ -22,6 +22,9 @@ func Check[S comparable](ctx context.Context, m *model.Model[S], opt Options) (*
 		return nil, err
 	}
 	defer s.close()
+	if err := s.migrate(ctx); err != nil {
+		return nil, err
+	}
 	stopWatching := s.watch(ctx)
 	if s.ordered != nil {
 		err = s.ordered.run()
@@ -87,6 +90,7 @@ type search[S comparable] struct {
 	levelsLost error     // why a search that is over could not keep its levels
 	saved      time.Time // the last checkpoint
 	everSaved  bool
+	superseded []string // see origin.Superseded
 }
 
 func newSearch[S comparable](m *model.Model[S], opt Options) (*search[S], error) {

@@ -1,14 +1,9 @@
 package explorer
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
-	"fmt"
 	"time"
-	"unsafe"
 
 	"mc/explorer/internal/expand"
-	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
 )
 
@@ -17,8 +12,9 @@ const defaultCheckpoint = time.Minute
 
 // checkpoint is what resuming needs, beside the states themselves.
 type checkpoint struct {
-	Run     string // see identity
-	Note    string // see Options.Note
+	Run     string  // see identity
+	Note    string  // see Options.Note
+	Origin  *origin `json:",omitempty"`
 	Counts  expand.Counts
 	Begun   bool    // there is nothing yet but the directory
 	Ended   *ending // the search has come to its end
@@ -69,30 +65,6 @@ type savedFind struct {
 func savedOf(f expand.Find) savedFind { return savedFind{uint8(f.At), f.State} }
 
 func (f savedFind) restored() expand.Find { return expand.Find{At: expand.Where(f.At), State: f.State} }
-
-// identity digests everything that two runs must have in common to share
-// their files.
-func (s *search[S]) identity() (id [16]byte) {
-	h := sha256.New()
-	fmt.Fprintln(h, "mc run 1", s.opt.Identity, s.m.Name, s.opt.Symmetry)
-	for _, r := range s.m.Rules {
-		fmt.Fprintln(h, "rule", r.Name)
-	}
-	for _, d := range s.decisions {
-		fmt.Fprintln(h, "claim", d.Property.Name)
-	}
-	if s.m.Widest != nil {
-		h.Write(unsafe.Slice((*byte)(unsafe.Pointer(s.m.Widest)), unsafe.Sizeof(*s.m.Widest)))
-	}
-	copy(id[:], h.Sum(nil))
-	return id
-}
-
-// digest is the identity as a manifest has it.
-func (s *search[S]) digest() string {
-	id := s.identity()
-	return hex.EncodeToString(id[:])
-}
 
 // restore brings the search back to where c was made.
 func (s *search[S]) restore(c *checkpoint) error {
@@ -154,7 +126,7 @@ func (s *search[S]) save(work *store.Work) error {
 	if c.Store, err = s.keeper.Save(work); err != nil {
 		return s.unsaved("saving the run", err)
 	}
-	if err = runs.WriteManifest(s.opt.disk, s.manifest(), &c); err != nil {
+	if err = s.writeCheckpoint(&c); err != nil {
 		return s.unsaved("saving the run", err)
 	}
 	s.keeper.Written(c.Store)
@@ -168,14 +140,19 @@ func (s *search[S]) saveSealed() (err error) {
 	if s.keeper == nil || !s.pass.missing.Load() {
 		return nil
 	}
-	c := checkpoint{Run: s.digest(), Note: s.opt.Note, Sizes: s.sizes, Total: s.total, Sealed: s.sealed,
+	// A resumed search checks the last level again, so nothing found in it is saved.
+	c := checkpoint{Run: s.digest(), Note: s.opt.Note, Counts: s.counts(), Sizes: s.sizes, Total: s.sealed, Sealed: s.sealed, ByDepth: s.byDepth,
 		Finds: make([]savedFind, len(s.decisions)), Elapsed: time.Since(s.started)}
 	for _, d := range s.decisions {
-		c.Claims = append(c.Claims, d.saved())
+		claim := d.saved()
+		if depth := len(s.sizes); d.Length > depth || d.Length == depth && d.Find.At == expand.AtState {
+			claim = savedDecision{Premise: claim.Premise}
+		}
+		c.Claims = append(c.Claims, claim)
 	}
 	if c.Store, err = s.keeper.SaveLevels(len(s.levels)); err == nil {
 		c.Store.External = s.keeper.External()
-		err = runs.WriteManifest(s.opt.disk, s.manifest(), &c)
+		err = s.writeCheckpoint(&c)
 	}
 	if err != nil {
 		return s.unsaved("saving the run", err)

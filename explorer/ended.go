@@ -73,7 +73,7 @@ func (s *search[S]) conclude() (*Result[S], error) {
 	case !s.opt.Keep:
 		return r, s.clear()
 	}
-	r.Kept = &Kept{Dir: s.opt.Dir, Whole: s.keepResult() == nil, clear: s.clear, unlock: s.unlock}
+	r.Kept = &Kept{Dir: s.opt.Dir, Whole: s.keepResult(r.Sums) == nil, clear: s.clear, unlock: s.unlock}
 	s.unlock = nil
 	return r, nil
 }
@@ -104,7 +104,7 @@ func (s *search[S]) keepLevels() (err error) {
 	if c.Store, err = s.keeper.SaveLevels(len(s.levels)); err != nil {
 		return err
 	}
-	if err = runs.WriteManifest(s.opt.disk, s.manifest(), c); err == nil {
+	if err = s.writeCheckpoint(c); err == nil {
 		s.keeper.Written(c.Store)
 		s.everSaved, s.naming = true, true
 	}
@@ -113,16 +113,16 @@ func (s *search[S]) keepLevels() (err error) {
 
 // keepResult saves the result, without which the files of states can go. Claims
 // about runs are decided anew from the levels, which stay.
-func (s *search[S]) keepResult() error {
+func (s *search[S]) keepResult(sums []string) error {
 	if len(s.temporal()) > 0 {
 		return s.levelsLost
 	}
 	c := s.atEnd()
-	c.Ended.Rebuilt = true
+	c.Ended.Rebuilt, c.Ended.Sums = true, sums
 	for _, d := range s.decisions {
 		c.Ended.Paths = append(c.Ended.Paths, d.states)
 	}
-	if err := runs.WriteManifest(s.opt.disk, s.manifest(), c); err != nil {
+	if err := s.writeCheckpoint(c); err != nil {
 		return err
 	}
 	s.everSaved, s.naming = true, false
@@ -181,7 +181,7 @@ func (s *search[S]) restoreResult() error {
 	if err := runs.ReadManifest(disk, s.opt.Result, &c); err != nil {
 		return err
 	}
-	if c.Run != s.digest() {
+	if s.adoptBuild(c.Origin); c.Run != s.digest() {
 		return &runs.Foreign{Path: s.opt.Result, What: "it was saved for another model, spec, set of properties or version"}
 	}
 	if differs := counted(c.Counts, s.counts()); differs != "" {

@@ -2,9 +2,13 @@ package explorer
 
 import (
 	"path/filepath"
+	"slices"
 
+	"mc/explorer/internal/build"
+	"mc/explorer/internal/mem"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
+	"mc/model"
 )
 
 // OnDisk returns o with another disk under it, a buffer that may be pressed from
@@ -30,4 +34,30 @@ func SharedFiles(d runs.Disk, dir string) (names []string, err error) {
 		}
 	}
 	return names, err
+}
+
+// AsBuild returns o as another build of the program would have it.
+func (o Options) AsBuild(id, source, platform string) Options {
+	o.build = &build.Info{ID: id, Source: source, Platform: platform}
+	return o
+}
+
+// RunOutOfMemory runs a search with one worker, to which the system refuses
+// memory at the given expansion. It reports whether that stopped the search.
+func RunOutOfMemory[S comparable](m *model.Model[S], opt Options, at int) (stopped bool, err error) {
+	var s *search[S]
+	failing := *m
+	failing.Rules = slices.Clone(m.Rules)
+	failing.Rules[0].Expand = func(state *S, out *model.Steps[S]) {
+		if at--; at == 0 && s != nil {
+			s.noRoom(&mem.Refused{}, 0)
+		}
+		m.Rules[0].Expand(state, out)
+	}
+	if s, err = newSearch(&failing, opt); err != nil {
+		return false, err
+	}
+	defer s.close()
+	err = s.run()
+	return s.cut.By(SystemMemory), err
 }

@@ -43,8 +43,8 @@ func TestRunsOfLargeLevels(t *testing.T) {
 	}
 }
 
-// TestRunsOfOlderForms: a run that the form before was saved in is refused by the
-// name of its form, and so is each of its files, and nothing of it is touched.
+// TestRunsOfOlderForms: another model's run in an older format is neither resumed
+// nor overwritten, and its state files are never read as current ones.
 func TestRunsOfOlderForms(t *testing.T) {
 	const saved = "testdata/run-of-form-1"
 	dir := t.TempDir()
@@ -54,7 +54,8 @@ func TestRunsOfOlderForms(t *testing.T) {
 	for _, resume := range []bool{true, false} {
 		_, err := explorer.Check(context.Background(), lamps(2), explorer.Options{Dir: dir, Resume: resume})
 		var foreign *runs.Foreign
-		if !errors.As(err, &foreign) || !strings.Contains(err.Error(), `it has form "mc-run/3"`) {
+		var occupied *explorer.Occupied
+		if resume && !errors.As(err, &foreign) || !resume && !errors.As(err, &occupied) {
 			t.Errorf("resume %v: %v", resume, err)
 		}
 	}

@@ -12,6 +12,9 @@ func (s *search[S]) run() error {
 		return err
 	}
 	for s.sizes[len(s.sizes)-1] > 0 {
+		if err := s.verifyLevel(); err != nil {
+			return err
+		}
 		depth := len(s.levels)
 		s.open = s.roster()
 		if s.opt.MaxDepth > 0 && depth >= s.opt.MaxDepth {
@@ -64,7 +67,7 @@ func (s *search[S]) begin() error {
 	if s.opt.Result != "" {
 		return s.restoreResult()
 	}
-	if s.keeper != nil {
+	if s.keeper != nil && s.opt.migration == nil {
 		saved, err := s.prepareDir()
 		if err != nil {
 			return err

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"time"
 
+	"mc/explorer/internal/build"
 	"mc/explorer/internal/runs"
 	"mc/model"
 )
@@ -64,8 +65,19 @@ type Options struct {
 
 	// Result is a file with the result of a search that has ended elsewhere, in tasks
 	// (Shards): it is taken from there, and nothing is searched.
-	Result   string
-	Identity string // what else must be equal for runs to share files: constants, spec, version
+	Result string
+
+	// Identity and Constants describe what is checked. A saved run is refused if
+	// its Identity differs, or the value of a constant that both runs have.
+	Identity  string
+	Constants map[string]string
+	// Revision is any other input that may affect the model's behaviour. A run
+	// saved with another Revision, or by another executable, is recomputed, and
+	// refused only if its levels differ.
+	Revision string
+
+	// Warn, if set, receives notices about the run directory.
+	Warn func(message string)
 
 	// Keep leaves the result of a search that is over in Dir, where Resume finds
 	// it without searching again, until the result's Kept is released.
@@ -81,6 +93,8 @@ type Options struct {
 	segments    int         // likewise
 	root        fs.FS       // for tests: the files of the system; nil is the machine's
 	limit       MemoryLimit // that Memory is
+	build       *build.Info // nil is the running program
+	migration   *migration  // set while a saved run is recomputed
 
 	_ struct{}
 }
@@ -101,6 +115,12 @@ type Progress struct {
 func (o Options) Shortest() bool {
 	order := searchNamed(o.Search)
 	return order != nil && order.Shortest
+}
+
+func (o Options) warn(message string) {
+	if o.Warn != nil {
+		o.Warn(message)
+	}
 }
 
 // normalise fills in defaults and refuses what cannot be done.

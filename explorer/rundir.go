@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"mc/explorer/internal/runs"
+	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
 )
 
@@ -45,9 +46,13 @@ func (s *search[S]) openKeeper(kept *Store) (err error) {
 }
 
 // lock keeps other processes out of a directory.
-func lock(dir string) (unlock func(), err error) {
+func lock(dir string, warn func(string)) (unlock func(), err error) {
 	if unlock, err = runs.Lock(dir); errors.Is(err, runs.ErrBusy) {
 		return nil, &Busy{dir}
+	}
+	if errors.Is(err, runs.ErrNoLocks) {
+		warn(fmt.Sprintf("the file system of %s does not support locks; make sure that only one process manages this run at a time", dir))
+		return func() {}, nil
 	}
 	return unlock, err
 }
@@ -56,8 +61,11 @@ func lock(dir string) (unlock func(), err error) {
 // before any other: it is what tells a run's directory in which there is no
 // manifest yet.
 func (s *search[S]) lockDir() (err error) {
+	if s.opt.migration != nil {
+		return nil // The search that started the migration holds the lock.
+	}
 	if _, real := s.opt.disk.(runs.OS); real {
-		if s.unlock, err = lock(s.opt.Dir); err != nil {
+		if s.unlock, err = lock(s.opt.Dir, s.opt.warn); err != nil {
 			return err
 		}
 	} else if f, err := s.opt.disk.Create(filepath.Join(s.opt.Dir, runs.LockFile)); err != nil {
@@ -107,7 +115,7 @@ func (s *search[S]) prepareDir() (*checkpoint, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, s.beginDir()
 	case err != nil:
-		return nil, err // also of a run that is not to be resumed: nobody could
+		return nil, err
 	case !s.opt.Resume:
 		return nil, &Occupied{Dir: s.opt.Dir, Ended: c.Ended != nil}
 	}
@@ -203,7 +211,7 @@ func (s *search[S]) removeManifest() error {
 // writeBegun puts a manifest in place that names no file.
 func (s *search[S]) writeBegun() error {
 	c := checkpoint{Run: s.digest(), Note: s.opt.Note, Counts: s.counts(), Begun: true}
-	err := runs.WriteManifest(s.opt.disk, s.manifest(), &c)
+	err := s.writeCheckpoint(&c)
 	s.naming = s.naming && err != nil
 	return err
 }
@@ -212,20 +220,21 @@ func (s *search[S]) writeBegun() error {
 type SavedRun struct {
 	Dir     string
 	Note    string // see Options.Note
+	Model   string // empty if the manifest does not record it
 	Begun   bool   // nothing of it was saved yet
 	Ended   bool   // its search is over: resuming it gives the result
 	States  uint64 // distinct, over complete levels
 	Depth   int    // levels found
 	Elapsed time.Duration
+	Sharded bool // the run is sharded; Shards.Stand reports its progress
 }
 
 // ReadRun reads the manifest of a run directory. Where there is none, the error
 // is *NothingToResume, or *Stray if files of a run lie there without it.
 func ReadRun(dir string) (*SavedRun, error) {
-	var c checkpoint
-	err := runs.ReadManifest(runs.OS{}, filepath.Join(dir, runs.ManifestFile), &c)
+	c, err := readSummary(runs.OS{}, dir)
 	if errors.Is(err, fs.ErrNotExist) {
-		there, err := runs.Look(runs.OS{}, dir)
+		there, err := surveyRun(runs.OS{}, dir)
 		if err == nil && there.Stray() {
 			return nil, &Stray{dir, fileNames(there.Files)}
 		}
@@ -234,11 +243,27 @@ func ReadRun(dir string) (*SavedRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &SavedRun{Dir: dir, Note: c.Note, Begun: c.Begun, Ended: c.Ended != nil, Depth: len(c.Sizes), Elapsed: c.Elapsed}
-	for _, size := range c.Sizes {
-		r.States += size
+	r := &SavedRun{Dir: dir, Note: c.Note, Begun: c.Begun, Ended: c.Ended != nil, States: totalStates(c.Sizes), Depth: len(c.Sizes),
+		Elapsed: c.Elapsed, Sharded: c.sharded()}
+	if c.Origin != nil {
+		r.Model = c.Origin.Model
 	}
 	return r, nil
+}
+
+// surveyRun is runs.Look for both kinds of run.
+func surveyRun(disk runs.Disk, dir string) (*runs.Survey, error) {
+	there, err := runs.Look(disk, dir)
+	if err != nil {
+		return nil, err
+	}
+	m, err := readSummary(disk, dir)
+	var own []string
+	own, there.Foreign = shards.Split(disk, dir, there.Foreign, err == nil && m.sharded())
+	for _, name := range own {
+		there.Files = append(there.Files, runs.Found{Name: name})
+	}
+	return there, nil
 }
 
 // Discarded is what Discard did.
@@ -253,19 +278,19 @@ type Discarded struct {
 // the error is *NothingToResume.
 func Discard(dir string) (*Discarded, error) {
 	disk := runs.OS{}
-	there, err := runs.Look(disk, dir)
+	there, err := surveyRun(disk, dir)
 	if err != nil {
 		return nil, fmt.Errorf("explorer: the run directory cannot be read: %w", err)
 	}
 	if !there.Manifest && len(there.Files) == 0 && (len(there.Leftovers) == 0 || !there.Locked) {
 		return nil, &NothingToResume{dir}
 	}
-	unlock, err := lock(dir)
+	unlock, err := lock(dir, func(string) {})
 	if err != nil {
 		return nil, err
 	}
 	defer unlock()
-	if there, err = runs.Look(disk, dir); err != nil {
+	if there, err = surveyRun(disk, dir); err != nil {
 		return nil, fmt.Errorf("explorer: the run directory cannot be read: %w", err)
 	}
 	d := &Discarded{Kept: there.Foreign}

@@ -29,12 +29,16 @@ func (r *sharded[S]) Next(ctx context.Context, o Inline) (*Stand, error) {
 	}
 	defer unlock()
 	r.inline = o
-	p, err := r.latest()
+	last, err := r.prepare(ctx)
 	if err != nil {
 		return nil, err
 	}
-	known, written := true, time.Now() // p is in the directory
-	kept := p.Files()
+	kept := last.Files()
+	p, err := r.reopen(last)
+	if err != nil {
+		return nil, err
+	}
+	known, written := p == last, time.Now() // p is in the directory
 	for p.Work != shards.Ended {
 		done, open, err := r.reports(p, known)
 		if err != nil {
@@ -77,6 +81,25 @@ func (r *sharded[S]) Next(ctx context.Context, o Inline) (*Stand, error) {
 		}
 	}
 	return r.stand(p, nil), r.end(p, known)
+}
+
+// prepare migrates the directory if necessary, stores new limits and returns the latest plan.
+func (r *sharded[S]) prepare(ctx context.Context) (*plan, error) {
+	changed, err := r.loadLimits()
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, &NothingToResume{r.dir}
+	} else if err != nil {
+		return nil, err
+	}
+	if err := r.migrate(ctx, 0); err != nil {
+		return nil, err
+	}
+	if changed != nil {
+		if err := runs.WriteManifest(r.s.opt.disk, filepath.Join(r.dir, aboutFile), changed); err != nil {
+			return nil, err
+		}
+	}
+	return r.latest()
 }
 
 // keepReported adds the files that reports name.
@@ -155,12 +178,12 @@ func (r *sharded[S]) discard(p, next *plan, kept map[string]bool) {
 	}
 }
 
-// end writes the result, and removes the states.
+// end writes the result, and removes the states unless the run can continue.
 func (r *sharded[S]) end(p *plan, known bool) error {
 	s := r.s
 	keepTraces(r.paths)
 	c := s.atEnd()
-	c.Ended.Rebuilt, c.Elapsed = true, time.Since(r.began)
+	c.Ended.Rebuilt, c.Elapsed, c.Origin = true, r.worked, s.origin()
 	for _, d := range s.decisions {
 		c.Ended.Paths = append(c.Ended.Paths, d.states)
 	}
@@ -168,22 +191,26 @@ func (r *sharded[S]) end(p *plan, known bool) error {
 		c.Ended.Sums = append(c.Ended.Sums, one.String())
 	}
 	path := filepath.Join(r.dir, resultFile)
-	if there, err := s.opt.disk.Open(path); err == nil {
-		_ = there.Close()
-	} else if err := runs.WriteManifest(s.opt.disk, path, c); err != nil {
-		return err
+	// A new final plan replaces the result of an earlier stop at a limit.
+	if there, _ := runs.Sniff(s.opt.disk, path); !there || !known {
+		if err := runs.WriteManifest(s.opt.disk, path, c); err != nil {
+			return err
+		}
 	}
-	p.Segments, p.Candidates = nil, nil
+	if p.Candidates = nil; !r.resumable() {
+		p.Segments = nil
+	}
 	if !known {
 		if err := r.write(p); err != nil {
 			return err
 		}
 	}
-	return r.folder.Sweep(p.Number+1, nil)
+	return r.folder.Sweep(p.Number+1, p.Files())
 }
 
 // follow takes up what the tasks of a plan have found, and plans what comes next.
 func (r *sharded[S]) follow(p *plan, done []*report) (*plan, error) {
+	r.worked += busyTime(done)
 	switch p.Work {
 	case shards.Merge:
 		return r.merged(p, done)
@@ -268,7 +295,7 @@ func (r *sharded[S]) merged(p *plan, done []*report) (*plan, error) {
 	next := r.add(p, done)
 	s.cover()
 	if s.opt.MaxStates > 0 && s.distinct() > s.opt.MaxStates {
-		s.halt(Reason{MaxStates, s.opt.MaxStates})
+		r.stopAt(Reason{MaxStates, s.opt.MaxStates})
 		s.forget(p.Level - 1)
 		return r.ending(next), nil
 	}
@@ -310,9 +337,9 @@ func (r *sharded[S]) expansion(p *plan) *plan {
 	}
 	switch {
 	case s.opt.MaxDepth > 0 && p.Level >= s.opt.MaxDepth:
-		s.halt(Reason{MaxDepth, uint64(s.opt.MaxDepth)})
-	case s.opt.Timeout > 0 && time.Since(r.began) >= s.opt.Timeout:
-		s.halt(Reason{Timeout, uint64(s.opt.Timeout)})
+		r.stopAt(Reason{MaxDepth, uint64(s.opt.MaxDepth)})
+	case s.opt.Timeout > 0 && r.worked >= s.opt.Timeout:
+		r.stopAt(Reason{Timeout, uint64(s.opt.Timeout)})
 	}
 	p.Work = shards.Expand
 	if s.pass.halted() {

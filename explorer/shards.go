@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"mc/explorer/internal/expand"
@@ -23,6 +24,7 @@ import (
 // time.
 type Shards interface {
 	// Init begins the run: in an empty directory, or one that does not exist.
+	// An Init that was interrupted can be repeated.
 	Init() error
 	// Next takes up what is done, does what is little, and tells what is left.
 	Next(ctx context.Context, o Inline) (*Stand, error)
@@ -40,6 +42,13 @@ type Shards interface {
 type Inline struct {
 	States uint64        // levels up to so many are not made into tasks
 	Target time.Duration // what a task is to take, of one worker; 0 means half a minute
+
+	// Limits that are not zero replace those of the run from now on. A run that a
+	// limit stopped continues once that limit is higher. Timeout bounds the total
+	// time during which tasks were running.
+	MaxDepth  int
+	MaxStates uint64
+	Timeout   time.Duration
 }
 
 // Stand is how far a run in tasks is.
@@ -51,6 +60,11 @@ type Stand struct {
 	Level  int      // that is expanded, made or sought in
 	States uint64   // distinct, in complete levels
 	Depth  int      // complete levels
+
+	// Stopped is the limit that ended a run which can continue, and Used is the
+	// amount that a new limit must exceed. Both are zero for other runs.
+	Stopped Reason
+	Used    uint64
 }
 
 // TooEarly says that a task is not known yet: shared storage may show names late.
@@ -77,17 +91,21 @@ const aboutFile = "run.json"
 // resultFile is the result of a run in tasks, in the form of a manifest.
 const resultFile = "result.json"
 
-type about struct{ Note string }
+type about struct {
+	Note   string
+	Limits shardLimits `json:",omitzero"`
+}
 
 // ReadShards is the note of the run in tasks that a directory holds. If it holds none the
 // error is *NothingToResume.
 func ReadShards(dir string) (note string, err error) {
-	var a about
-	err = runs.ReadManifest(runs.OS{}, filepath.Join(dir, aboutFile), &a)
-	if errors.Is(err, fs.ErrNotExist) {
+	a, err := readSummary(runs.OS{}, dir)
+	if errors.Is(err, fs.ErrNotExist) || err == nil && !a.sharded() {
 		return "", &NothingToResume{dir}
+	} else if err != nil {
+		return "", err
 	}
-	return a.Note, err
+	return a.Note, nil
 }
 
 // shardSearch is all that is known of a search between two plans.
@@ -107,6 +125,10 @@ type shardSearch struct {
 	Nexts   []int        // and where the next of each is sought
 	Began   time.Time
 	Rates   [2]float64 // states a second, of one worker: expanded, merged
+
+	Origin *origin       `json:",omitempty"`
+	Worked time.Duration `json:",omitempty"` // time during which tasks were running
+	Resume *shardSearch  `json:",omitempty"` // the search just before a limit stopped it
 }
 
 // savedCut is in what a search came short of the whole.
@@ -122,6 +144,9 @@ type shardReport struct {
 	Premises []bool
 	Sum      sum.Sum
 	Least    [][]uint64 // by path that passes the level
+
+	Start int64         `json:",omitempty"` // Unix time in nanoseconds
+	Took  time.Duration `json:",omitempty"`
 }
 
 type (
@@ -139,6 +164,8 @@ type sharded[S comparable] struct {
 	sums   []sum.Sum
 	began  time.Time
 	rates  [2]float64
+	worked time.Duration
+	resume *shardSearch
 }
 
 // NewShards makes a search of m in tasks, in a directory. Options.Dir and Resume have no
@@ -171,7 +198,7 @@ func (r *sharded[S]) lock() (unlock func(), err error) {
 	if _, real := r.s.opt.disk.(runs.OS); !real {
 		return func() {}, nil
 	}
-	return lock(r.dir)
+	return lock(r.dir, r.s.opt.warn)
 }
 
 // Init implements Shards.
@@ -180,34 +207,51 @@ func (r *sharded[S]) Init() error {
 	if err := disk.MkdirAll(r.dir); err != nil {
 		return &NoDirectory{r.dir, err}
 	}
-	names, err := disk.ReadDir(r.dir)
-	if err != nil {
-		return fmt.Errorf("explorer: the run directory cannot be read: %w", err)
-	}
-	if len(names) > 0 {
-		return &Taken{r.dir, names}
+	if err := r.admit(); err != nil {
+		return err
 	}
 	unlock, err := r.lock()
 	if err != nil {
 		return err
 	}
 	defer unlock()
-	if err := runs.WriteManifest(disk, filepath.Join(r.dir, aboutFile), &about{r.s.opt.Note}); err != nil {
+	if err := r.admit(); err != nil { // Another process may have finished first.
+		return err
+	}
+	if err := runs.WriteManifest(disk, filepath.Join(r.dir, aboutFile), &about{Note: r.s.opt.Note}); err != nil {
 		return err
 	}
 	r.began = time.Now()
-	p, err := r.initial()
+	p, err := r.initial(0)
 	if err == nil {
 		_, err = shards.Write(r.folder, p)
 	}
 	return err
 }
 
-// initial builds level 1.
-func (r *sharded[S]) initial() (*plan, error) {
+// admit accepts a directory that is empty or holds only what an interrupted Init left.
+func (r *sharded[S]) admit() error {
+	there, err := runs.Look(r.s.opt.disk, r.dir)
+	if err != nil {
+		return fmt.Errorf("explorer: the run directory cannot be read: %w", err)
+	}
+	names := append(slices.DeleteFunc(there.Foreign, shards.FromInit), fileNames(there.Files)...)
+	if there.Manifest {
+		if m, err := readSummary(r.s.opt.disk, r.dir); err != nil || !m.sharded() {
+			names = append(names, aboutFile)
+		}
+	}
+	if len(names) > 0 {
+		return &Taken{r.dir, names}
+	}
+	return nil
+}
+
+// initial builds level 1 and returns the plan that follows plan number after.
+func (r *sharded[S]) initial(after int) (*plan, error) {
 	s := r.s
 	s.open = s.roster()
-	first := shards.Attempt{}
+	first := shards.Attempt{Plan: after}
 	w := &taskWorker[S]{gathered: r.folder.Gather(first, 1<<24)}
 	w.x = s.expander(w, false)
 	if err := s.start(w.x); err != nil {
@@ -218,12 +262,13 @@ func (r *sharded[S]) initial() (*plan, error) {
 		return nil, err
 	}
 	s.total.Add(&w.x.Tally)
-	at := &plan{Work: shards.Merge, Level: 1, Candidates: found, Tasks: []shards.Task{{}}}
+	at := &plan{Number: after, Work: shards.Merge, Level: 1, Candidates: found, Tasks: []shards.Task{{}}}
 	level, err := r.merge(at, 0)
 	if err != nil {
 		return nil, err
 	}
 	next := r.add(at, []*report{level})
+	r.discard(at, next, nil)
 	s.decideBy(0, func(i int) expand.Find { return w.x.Finds[i] })
 	s.sealed = s.total.Clone()
 	return r.expansion(next), nil
@@ -233,7 +278,7 @@ func (r *sharded[S]) initial() (*plan, error) {
 func (r *sharded[S]) saved() shardSearch {
 	s := r.s
 	c := shardSearch{Counts: s.counts(), Sizes: s.sizes, Total: s.total.Clone(), Sealed: s.sealed.Clone(), ByDepth: s.byDepth, Sums: r.sums,
-		Whole: s.whole, Began: r.began, Rates: r.rates}
+		Whole: s.whole, Began: r.began, Rates: r.rates, Origin: s.origin(), Worked: r.worked, Resume: r.resume}
 	for _, d := range s.decisions {
 		c.Claims = append(c.Claims, d.saved())
 	}
@@ -270,6 +315,9 @@ func (r *sharded[S]) restore(p *plan) error {
 		d.Premise.Store(c.Claims[i].Premise)
 	}
 	r.sums, r.began, r.rates, r.paths = c.Sums, c.Began, c.Rates, nil
+	r.worked, r.resume = c.Worked, c.Resume
+	s.cut, s.pass.halt = Cut{}, false
+	s.pass.checkOnly.Store(false)
 	if c.Why != nil {
 		s.halt(Reason(*c.Why))
 	}
@@ -304,6 +352,20 @@ func (r *sharded[S]) latest() (*plan, error) {
 
 // Stand implements Shards.
 func (r *sharded[S]) Stand() (*Stand, error) {
+	old, err := r.outdated()
+	if err != nil {
+		return nil, err
+	}
+	if old != nil && old.Work != shards.Ended { // Progress is not a verdict and needs no verification.
+		st := r.stand(&plan{Number: old.Number, Work: old.Work, Level: old.Level, Tasks: make([]shards.Task, len(old.Tasks))}, func(int) bool { return true })
+		st.States, st.Depth = totalStates(old.Search.Sizes), len(old.Search.Sizes)
+		return st, nil
+	}
+	if old != nil {
+		if err := r.lockAndMigrate(context.Background(), 0); err != nil {
+			return nil, err
+		}
+	}
 	p, err := r.latest()
 	if err != nil {
 		return nil, err
@@ -316,6 +378,10 @@ func (r *sharded[S]) stand(p *plan, meant func(task int) bool) *Stand {
 	st := &Stand{Work: string(p.Work), Level: p.Level, States: r.s.distinct(), Depth: len(r.s.sizes)}
 	if p.Work == shards.Ended {
 		st.Ended, st.Result = true, filepath.Join(r.dir, resultFile)
+		if r.resumable() {
+			st.Stopped, _ = r.s.pass.reason()
+			_, st.Used = r.usage()
+		}
 		return st
 	}
 	for i := range p.Tasks {

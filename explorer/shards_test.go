@@ -157,7 +157,7 @@ func TestShards(t *testing.T) {
 		c.run()
 		c.same(disk)
 		tasks += c.tasks
-		if names, _ := disk.ReadDir("run"); slices.ContainsFunc(names, ofStates) || c.fails > 0 {
+		if names, _ := disk.ReadDir("run"); slices.ContainsFunc(names, ofStates) != (c.next().Stopped.Kind != 0) || c.fails > 0 {
 			t.Errorf("%d calls failed, and there are %v", c.fails, names)
 		}
 	})

@@ -30,6 +30,21 @@ func (r *sharded[S]) Do(ctx context.Context, task string) error {
 		return err
 	}
 	p, err := shards.Read[shardSearch](r.folder, a.Plan)
+	var foreign *Foreign
+	if errors.As(err, &foreign) {
+		var old *planSummary
+		if old, err = r.outdated(); err != nil {
+			return err
+		} else if old != nil {
+			// One more level includes this task's work, so the run advances even
+			// if the planner and the workers keep using different builds.
+			return r.lockAndMigrate(ctx, 1)
+		}
+		if is, err := r.past(a); is || err != nil {
+			return err
+		}
+		p, err = shards.Read[shardSearch](r.folder, a.Plan)
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return &TooEarly{r.dir, task}
 	} else if err != nil {
@@ -91,6 +106,7 @@ func (r *sharded[S]) perform(p *plan, i int) (made *report, err error) {
 		made, err = r.expand(p, i)
 	}
 	if err == nil {
+		made.Search.Start, made.Search.Took = began.UnixNano(), max(1, time.Since(began))
 		made.Seconds = time.Since(began).Seconds() * float64(r.s.opt.Workers)
 	}
 	return made, err

@@ -58,6 +58,7 @@ type checkCommand struct {
 	narrowed bool   // to the specs that have changed
 	looking  *note  // the command is given again, by one who looks at its result
 	result   string // the file that has it, of a run in tasks
+	stopped  string // how to continue that run, if a limit stopped it
 }
 
 // plan is one spec, ready to run.
@@ -91,6 +92,9 @@ func (c *checkCommand) Run(w *world) error {
 		return usage("--coverage is a table, and these are %d specs, each with a line; check one of them, or give -v or --json", len(plans))
 	case c.Dir != "" && len(plans) > 1:
 		return usage("--dir holds one run, and these are %d specs; check one of them", len(plans))
+	}
+	if err := c.matchOldRun(w, plans); err != nil {
+		return err
 	}
 	if !c.Quiet {
 		w.tellApart(c.Specs, plans)

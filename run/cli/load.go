@@ -116,7 +116,7 @@ func (c *checkCommand) searchFlags(plans []plan) error {
 func (c *checkCommand) job(w *world, s *specfile.Spec) registry.Job {
 	o := c.options(w, s)
 	if c.Dir != "" {
-		o.Note = c.note(w, s)
+		o.Note, o.Warn = c.note(w, s), w.warnAboutRun
 	}
 	job := suite.Job(s, o, version())
 	job.Minimize = c.Minimize

@@ -100,15 +100,18 @@ func (c *checkCommand) warnUnsaved(out io.Writer) {
 	}
 }
 
+// warnAboutRun prints a notice from the engine about a run directory.
+func (w *world) warnAboutRun(message string) { fmt.Fprintf(w.err, "mc: warning: %s\n", message) }
+
 // runCommand is mc run: what is in the directory of a run.
 type runCommand struct {
-	Show    runShowCommand    `cmd:"" help:"Say how far a saved run has come; print the result of one that is over but was not told to the end. Changes nothing."`
+	Show    runShowCommand    `cmd:"" help:"Say how far a saved run has come; print the result of one that is over but was not told to the end. The run stays in its directory."`
 	Discard runDiscardCommand `cmd:"" help:"Remove the run that a directory holds, also a damaged one; files that are not of a run stay."`
 }
 
 // runShowCommand is mc run show.
 type runShowCommand struct {
-	Dir     string `arg:"" help:"The directory, as given to mc check --dir."`
+	Dir     string `arg:"" help:"The directory, as given to mc check --dir or mc shard init --run."`
 	JSON    bool   `name:"json" help:"Print the result as one object (mc.result/1) instead of text."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the first violated property to this file."`
 	Full    bool   `help:"Tell the counterexample step by step, not in brief."`
@@ -120,6 +123,13 @@ func (c *runShowCommand) Run(w *world) error {
 	saved, err := explorer.ReadRun(c.Dir)
 	if err != nil {
 		return ofRun(c.Dir, err)
+	}
+	if saved.Sharded {
+		show := shardShowCommand{Dir: c.Dir, JSON: c.JSON, Output: c.Output, Full: c.Full, Verbose: c.Verbose}
+		return show.show(w, nil)
+	}
+	if saved.Note == "" && !saved.Ended { // Older manifests do not record the command.
+		return c.progress(w, saved, &note{Args: []string{"check", "SPEC", "--dir", c.Dir}})
 	}
 	var n note
 	if err := json.Unmarshal([]byte(saved.Note), &n); err != nil || len(n.Args) == 0 {
@@ -161,7 +171,7 @@ func (c *runShowCommand) result(w *world, n *note) error {
 
 // runDiscardCommand is mc run discard.
 type runDiscardCommand struct {
-	Dir string `arg:"" help:"The directory, as given to mc check --dir."`
+	Dir string `arg:"" help:"The directory, as given to mc check --dir or mc shard init --run."`
 }
 
 // Run removes the run.
@@ -254,6 +264,8 @@ func quoted(arg string) string {
 func (c *checkCommand) goOn(out *report.Outcome, resume string) string {
 	dir := out.Run.Checkpoint
 	switch {
+	case c.stopped != "":
+		return c.stopped
 	case dir == "" && len(out.Cut.Reasons) > 0:
 		return c.unsaved()
 	case dir == "":

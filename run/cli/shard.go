@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"syscall"
@@ -40,7 +42,7 @@ type shardInitCommand struct {
 
 	MaxDepth  int       `placeholder:"N" help:"Stop after this many levels."`
 	MaxStates uint64    `placeholder:"N" help:"Stop when there are more distinct states than this; complete levels are reported."`
-	Timeout   form.Span `placeholder:"D" help:"Expand no further level after this time, as in 3h; tasks at work are not stopped."`
+	Timeout   form.Span `placeholder:"D" help:"Start no further level once tasks have run for this long, as in 3h. Idle time does not count."`
 	Continue  bool      `help:"Go on past violations, and count all states or steps that break each property."`
 	Coverage  bool      `help:"Also tell how much of the model the run came to."`
 	Digests   bool      `help:"Also add up the states of each level, so that runs can be compared."`
@@ -68,11 +70,11 @@ func (c *shardInitCommand) Run(w *world) error {
 	}
 	run, err := openShards(w, p, c.Dir, check, share{}, check.note(w, p.spec))
 	if err != nil {
-		return failed(p.spec.Name, err)
+		return shardFailed(p.spec.Name, err)
 	}
 	defer run.Close()
 	if err := run.Init(); err != nil {
-		return failed(p.spec.Name, err)
+		return shardFailed(p.spec.Name, err)
 	}
 	_, err = fmt.Fprintf(w.err, "mc: the run is in %s; mc shard next --run %[1]s prints its tasks, mc shard drive a program that has them done\n", quoted(c.Dir))
 	return written(err)
@@ -107,7 +109,7 @@ func openShards(w *world, p plan, dir string, check *checkCommand, s share, note
 	o.Dir = dir // it is saved, and so has an identity
 	job := suite.Job(p.spec, o, version())
 	job.Options.Dir, job.Options.Note = "", note
-	job.Options.Workers = s.workers
+	job.Options.Workers, job.Options.Warn = s.workers, w.warnAboutRun
 	override(&job.Options.Memory, s.memory)
 	return p.entry.Shards(job, dir)
 }
@@ -119,7 +121,7 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 	if errors.As(err, &nothing) || errors.Is(err, syscall.ENOTDIR) {
 		return nil, plan{}, usage("%s holds no run in tasks; mc shard init begins one", dir)
 	} else if err != nil {
-		return nil, plan{}, coded(err, errors.New(worded(err)))
+		return nil, plan{}, shardFailed(dir, err)
 	}
 	var n note
 	var again commands
@@ -148,13 +150,23 @@ type shardNextCommand struct {
 	Program     string      `default:"mc" placeholder:"NAME" help:"What this program is called where tasks are done."`
 	TaskMemory  report.Size `placeholder:"SIZE" help:"What a task may take (--memory of its line)."`
 	TaskWorkers int         `placeholder:"N" help:"Goroutines of a task (--workers of its line)."`
-	Quiet       bool        `short:"q" help:"Nothing on standard error."`
+	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. A run that stopped at a lower limit continues."`
+	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. A run that stopped at a lower limit continues."`
+	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total working time. A run that stopped at a lower limit continues."`
+	Quiet       bool        `short:"q" help:"No progress on standard error."`
 }
 
 // Run prints the tasks.
 func (c *shardNextCommand) Run(w *world) error {
-	if c.Workers < 0 || c.TaskWorkers < 0 {
-		return usage("--workers and --task-workers cannot be negative; leave them out for the default")
+	if c.Workers < 0 || c.TaskWorkers < 0 || c.MaxDepth < 0 {
+		return usage("--workers, --task-workers and --max-depth cannot be negative; leave them out for the default")
+	}
+	dir, err := filepath.Abs(c.Dir)
+	if err != nil {
+		return err
+	}
+	if strings.ContainsAny(dir+c.Program, "\n\r") {
+		return usage("a task must fit on one line, but the directory %q or the program %q contains a line break; rename it", dir, c.Program)
 	}
 	check, p, err := begun(w, c.Dir)
 	if err != nil {
@@ -162,20 +174,21 @@ func (c *shardNextCommand) Run(w *world) error {
 	}
 	run, err := openShards(w, p, c.Dir, check, share{uint64(c.Memory), c.Workers}, "")
 	if err != nil {
-		return failed(p.spec.Name, err)
+		return shardFailed(p.spec.Name, err)
 	}
 	defer run.Close()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	stand, err := run.Next(ctx, explorer.Inline{States: c.Inline, Target: time.Duration(c.Target)})
+	stand, err := run.Next(ctx, explorer.Inline{States: c.Inline, Target: time.Duration(c.Target),
+		MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout)})
 	if err != nil {
 		return notNext(ctx, p.spec.Name, err)
 	}
 	if !c.Quiet {
-		fmt.Fprintln(w.err, "mc: "+howFar(stand))
+		fmt.Fprintln(w.err, "mc: "+cmp.Or(howToContinue(c.Dir, stand), howFar(stand)))
 	}
 	for _, task := range stand.Tasks {
-		if _, err := fmt.Fprintln(w.out, c.line(task)); err != nil {
+		if _, err := fmt.Fprintln(w.out, c.line(dir, task)); err != nil {
 			return written(err)
 		}
 	}
@@ -191,7 +204,37 @@ func notNext(ctx context.Context, spec string, err error) error {
 	case ctx.Err() != nil && errors.Is(err, ctx.Err()):
 		return &codedError{fmt.Errorf("interrupted; the same command goes on"), verdict.Interrupted}
 	}
-	return failed(spec, err)
+	return shardFailed(spec, err)
+}
+
+// shardFailed is failed with remedies that apply to a sharded run.
+func shardFailed(spec string, err error) error {
+	var (
+		nothing *explorer.NothingToResume
+		taken   *explorer.Taken
+		busy    *explorer.Busy
+		none    *explorer.NoDirectory
+		foreign *explorer.Foreign
+		damaged *explorer.Damaged
+		text    string
+	)
+	switch {
+	case errors.As(err, &nothing):
+		text = fmt.Sprintf("%s has no plan because mc shard init did not finish; repeat that command", nothing.Dir)
+	case errors.As(err, &taken):
+		text = fmt.Sprintf("%s is not empty: it holds %s; give a --run directory that is empty or does not exist", taken.Dir, explorer.Named(taken.Names))
+	case errors.As(err, &busy):
+		text = fmt.Sprintf("another process is using %s; repeat the command when it has finished", busy.Dir)
+	case errors.As(err, &none):
+		text = fmt.Sprintf("--run %s is not a usable directory (%v); give one that is empty or does not exist", quoted(none.Dir), none.Err)
+	case errors.As(err, &foreign):
+		text = fmt.Sprintf("%s does not match this run: %s; use the program that wrote it, or start a new run with mc shard init", foreign.Path, foreign.What)
+	case errors.As(err, &damaged):
+		text = fmt.Sprintf("%s is damaged at byte %d: %s; restore the file, or start a new run with mc shard init", damaged.Path, damaged.Offset, damaged.What)
+	default:
+		return failed(spec, err)
+	}
+	return coded(err, fmt.Errorf("%s: %s", spec, text))
 }
 
 // codedError ends a command with a code that somebody else has given it.
@@ -201,15 +244,32 @@ type codedError struct {
 }
 
 // line is the command line of a task.
-func (c *shardNextCommand) line(task string) string {
-	words := []string{quoted(c.Program), "shard", "do", "--run", quoted(c.Dir), task}
+func (c *shardNextCommand) line(dir, task string) string {
+	words := []string{quoted(c.Program), "shard", "do", "--run", quoted(dir), task}
 	if c.TaskMemory > 0 {
-		words = append(words, "--memory", fmt.Sprint(uint64(c.TaskMemory)))
+		words = append(words, "--memory", fmt.Sprintf("%dB", uint64(c.TaskMemory)))
 	}
 	if c.TaskWorkers > 0 {
 		words = append(words, "--workers", fmt.Sprint(c.TaskWorkers))
 	}
 	return strings.Join(words, " ")
+}
+
+// howToContinue gives the command that continues a run which a limit stopped.
+// It returns "" for other runs.
+func howToContinue(dir string, s *explorer.Stand) string {
+	var flag string
+	switch twice := 2 * max(s.Used, s.Stopped.Limit); s.Stopped.Kind {
+	case explorer.MaxDepth:
+		flag = fmt.Sprintf("--max-depth %d", twice)
+	case explorer.MaxStates:
+		flag = fmt.Sprintf("--max-states %d", twice)
+	case explorer.Timeout:
+		flag = fmt.Sprintf("--timeout %v", time.Duration(twice).Truncate(time.Minute)+time.Minute)
+	default:
+		return ""
+	}
+	return fmt.Sprintf("the run stopped at %s and its levels are saved; continue with a higher limit: mc shard next --run %s %s", s.Stopped, quoted(dir), flag)
 }
 
 // howFar is how far a run is, in a line.
@@ -241,14 +301,15 @@ func (c *shardDoCommand) Run(w *world) error {
 	}
 	run, err := openShards(w, p, c.Dir, check, share{uint64(c.Memory), min(c.Workers, 4*runtime.NumCPU())}, "")
 	if err != nil {
-		return failed(p.spec.Name, err)
+		return shardFailed(p.spec.Name, err)
 	}
 	defer run.Close()
 	var early *explorer.TooEarly
+	var busy *explorer.Busy // Another task is migrating the run.
 	until := time.Now().Add(time.Duration(c.Wait))
 	for {
 		err = run.Do(context.Background(), c.Task)
-		if !errors.As(err, &early) || time.Now().After(until) {
+		if !errors.As(err, &early) && !errors.As(err, &busy) || time.Now().After(until) {
 			break
 		}
 		time.Sleep(200 * time.Millisecond)
@@ -256,7 +317,7 @@ func (c *shardDoCommand) Run(w *world) error {
 	if err == nil {
 		return nil
 	}
-	text := failed(p.spec.Name, err)
+	text := shardFailed(p.spec.Name, err)
 	if lasting(err) {
 		err := run.Refuse(c.Task, int(codeOf(text)), text.Error())
 		return errors.Join(text, err)
@@ -269,7 +330,9 @@ func lasting(err error) bool {
 	var damaged *explorer.Damaged
 	var foreign *explorer.Foreign
 	var broken *explorer.ModelError
-	return errors.As(err, &damaged) || errors.As(err, &foreign) || errors.As(err, &broken)
+	// A plan that this program refuses is still valid for the program that wrote it.
+	wrongStates := errors.As(err, &foreign) && filepath.Ext(foreign.Path) == ".run"
+	return errors.As(err, &damaged) || wrongStates || errors.As(err, &broken)
 }
 
 // shardShowCommand is mc shard show.
@@ -282,19 +345,22 @@ type shardShowCommand struct {
 }
 
 // Run prints the result, or how far the run is.
-func (c *shardShowCommand) Run(w *world) error {
+func (c *shardShowCommand) Run(w *world) error { return c.show(w, ended{verdict.Inconclusive}) }
+
+// show prints the result. For a run in progress it prints the progress and returns unfinished.
+func (c *shardShowCommand) show(w *world, unfinished error) error {
 	check, p, err := begun(w, c.Dir)
 	if err != nil {
 		return err
 	}
 	run, err := openShards(w, p, c.Dir, check, share{}, "")
 	if err != nil {
-		return failed(p.spec.Name, err)
+		return shardFailed(p.spec.Name, err)
 	}
 	stand, err := run.Stand()
 	run.Close()
 	if err != nil {
-		return failed(p.spec.Name, err)
+		return shardFailed(p.spec.Name, err)
 	}
 	if !stand.Ended {
 		if c.JSON || c.Output != "" {
@@ -303,9 +369,9 @@ func (c *shardShowCommand) Run(w *world) error {
 		if _, err := fmt.Fprintln(w.prose, howFar(stand)); err != nil {
 			return written(err)
 		}
-		return ended{verdict.Inconclusive}
+		return unfinished
 	}
-	check.result = stand.Result
+	check.result, check.stopped = stand.Result, howToContinue(c.Dir, stand)
 	check.JSON, check.Output, check.Full, check.Verbose = c.JSON, c.Output, c.Full, c.Verbose
 	return check.Run(w)
 }

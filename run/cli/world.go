@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -94,6 +95,8 @@ func coded(err, text error) error {
 		errors.As(err, &taken), errors.As(err, &stray), errors.As(err, &none),
 		errors.As(err, &place) && errors.Is(err, syscall.ENOTDIR):
 		return text
+	case errors.Is(err, context.Canceled):
+		return &codedError{text, verdict.Interrupted}
 	case errors.As(err, &damaged), errors.As(err, &disk), errors.As(err, &system):
 		return &outputError{text}
 	}

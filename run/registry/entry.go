@@ -132,7 +132,7 @@ func (e *entry[S]) Check(ctx context.Context, job Job) (*report.Outcome, error) 
 	if err != nil {
 		return nil, err
 	}
-	r, err := explorer.Check(ctx, m, job.Options)
+	r, err := explorer.Check(ctx, m, withConstants(job.Options, settings))
 	if err != nil {
 		return nil, err
 	}
@@ -177,11 +177,24 @@ func (e *entry[S]) Check(ctx context.Context, job Job) (*report.Outcome, error) 
 }
 
 func (e *entry[S]) Shards(job Job, dir string) (explorer.Shards, error) {
-	m, _, err := e.build(job.Set, job.Without)
+	m, values, err := e.build(job.Set, job.Without)
 	if err != nil {
 		return nil, err
 	}
-	return explorer.NewShards(m, dir, job.Options)
+	settings, err := e.settings(job.Set, values)
+	if err != nil {
+		return nil, err
+	}
+	return explorer.NewShards(m, dir, withConstants(job.Options, settings))
+}
+
+// withConstants adds the resolved constants, which identify a saved run.
+func withConstants(o explorer.Options, settings []report.Setting) explorer.Options {
+	o.Constants = make(map[string]string, len(settings))
+	for _, s := range settings {
+		o.Constants[s.Name] = s.Text
+	}
+	return o
 }
 
 // needs are what a property of a model needs.

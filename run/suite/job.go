@@ -2,10 +2,8 @@ package suite
 
 import (
 	"context"
-	"crypto/sha256"
 	"fmt"
-	"io"
-	"os"
+	"slices"
 	"strings"
 
 	"mc/explorer"
@@ -18,7 +16,10 @@ import (
 // Job is the exploration, or the play, that a resolved spec asks for. Version
 // is of the program that runs it.
 func Job(s *specfile.Spec, o explorer.Options, version string) registry.Job {
-	o.Identity = identity(s, o.Dir != "" || o.Result != "", version)
+	o.Identity = ""
+	if o.Dir != "" || o.Result != "" {
+		o.Identity, o.Revision = identity(s), revision(s)
+	}
 	return registry.Job{
 		Spec:    traces.Spec{Name: s.Name, Title: s.Title, Hash: s.Hash, Refs: s.Refs},
 		Version: version, Set: s.Constants(), Without: s.Without, Options: o,
@@ -41,49 +42,26 @@ func Options(s *specfile.Spec) explorer.Options {
 	}
 }
 
-// identity is what two runs must have in common, beside the model, to share
-// the files of a run: the spec's text, what was said over it, and the program.
-func identity(s *specfile.Spec, saved bool, version string) string {
-	if !saved {
-		return ""
+// identity describes the initial state and the predicates of a spec, whatever
+// their order and spacing. The engine compares constants, rules and properties.
+// Saved runs store this text, so its format must not change.
+func identity(s *specfile.Spec) string {
+	var parts []string
+	for _, g := range s.Init {
+		parts = append(parts, fmt.Sprintf("init %q %q %q", g.Key, g.Of, g.Values))
 	}
-	return fmt.Sprintf("%q %q %q %q %q", s.Name, s.Hash, s.Constants(), s.Without, program(version)) + started(s) + asked(s)
-}
-
-// started is where the runs start as part of its identity.
-func started(s *specfile.Spec) string {
-	if s.Init == nil {
-		return ""
-	}
-	return fmt.Sprintf(" init %q", s.Init)
-}
-
-// asked are the questions of a run as part of its identity.
-func asked(s *specfile.Spec) (text string) {
 	for _, q := range s.Questions {
-		text += fmt.Sprintf(" %s %q %q", q.Verb(), q.Name, q.Text)
+		parts = append(parts, fmt.Sprintf("predicate %q %t %q", q.Name, q.Goal, strings.Join(strings.Fields(q.Text), "")))
+	}
+	slices.Sort(parts)
+	return strings.Join(parts, "; ")
+}
+
+// revision is the exact input of the model, including what identity normalizes.
+func revision(s *specfile.Spec) string {
+	text := fmt.Sprintf("%q %q %q", s.Constants(), s.Without, s.Init)
+	for _, q := range s.Questions {
+		text += fmt.Sprintf(" %q", q.Text)
 	}
 	return text
-}
-
-// program names the version of the program; one that is not a committed state
-// of its source is told from others by its own bytes.
-func program(version string) string {
-	if version != "(devel)" && !strings.HasSuffix(version, "+dirty") {
-		return version
-	}
-	name, err := os.Executable()
-	if err != nil {
-		return version
-	}
-	f, err := os.Open(name)
-	if err != nil {
-		return version
-	}
-	defer f.Close()
-	h := sha256.New()
-	if _, err := io.Copy(h, f); err != nil {
-		return version
-	}
-	return fmt.Sprintf("%s %x", version, h.Sum(nil))
 }

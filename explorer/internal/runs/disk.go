@@ -54,14 +54,16 @@ type OS struct{}
 var _ Disk = OS{}
 
 // Create implements Disk.
-func (OS) Create(path string) (File, error) { return osFile(os.Create(path)) }
+func (OS) Create(path string) (File, error) {
+	return osFile(openRegular(path, os.O_RDWR|os.O_CREATE|os.O_TRUNC))
+}
 
 // Open implements Disk.
-func (OS) Open(path string) (File, error) { return osFile(os.Open(path)) }
+func (OS) Open(path string) (File, error) { return osFile(openRegular(path, os.O_RDONLY)) }
 
 // Sync implements Disk. Windows wants a handle that may write.
 func (OS) Sync(path string) error {
-	f, err := os.OpenFile(path, os.O_RDWR, 0)
+	f, err := openRegular(path, os.O_RDWR)
 	if err != nil {
 		return err
 	}

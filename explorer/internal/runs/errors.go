@@ -8,6 +8,9 @@ import (
 // ErrBusy says that another process works in a run directory.
 var ErrBusy = errors.New("runs: another process works in the directory")
 
+// ErrNoLocks reports that a file system does not support locks.
+var ErrNoLocks = errors.New("runs: the file system does not support locks")
+
 // Damaged says that a file is not what was written: cut short, changed, or
 // put together from parts of several. Nothing of it is to be believed.
 type Damaged struct {

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
+	"slices"
 )
 
 // manifestSchema names the form of a manifest; it changes when the meaning of
@@ -96,6 +98,23 @@ func ReadManifest[T any](d Disk, path string, contents *T) error {
 	return nil
 }
 
+// ReadSummary reads the fields that contents has from a manifest of this or any
+// earlier version, and ignores the others. Its errors are those of ReadManifest.
+func ReadSummary(d Disk, path string, contents any) error {
+	text, err := readAll(d, path)
+	if err != nil {
+		return err
+	}
+	body, err := openBody(path, text, manifestFamily+"1", manifestFamily+"2", manifestFamily+"3")
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal(body, contents); err != nil {
+		return &Foreign{path, fmt.Sprintf("another version of the program wrote it (%v)", err)}
+	}
+	return nil
+}
+
 func encodeBody(contents any) ([]byte, error) {
 	body, err := json.MarshalIndent(contents, "", "  ")
 	if err != nil {
@@ -115,7 +134,7 @@ func sealBody(schema string, body []byte) []byte {
 
 // openBody checks the text of a manifest and takes its body out. A text is
 // intact only if sealing its body gives the same text.
-func openBody(path string, text []byte) (body []byte, err error) {
+func openBody(path string, text []byte, older ...string) (body []byte, err error) {
 	var m struct {
 		Schema   string          `json:"schema"`
 		Checksum string          `json:"checksum"`
@@ -127,8 +146,13 @@ func openBody(path string, text []byte) (body []byte, err error) {
 	if !bytes.Equal(text, sealBody(m.Schema, m.Run)) {
 		return nil, &Damaged{path, 0, "the checksum of the manifest does not match"}
 	}
-	if m.Schema != manifestSchema {
+	if m.Schema != manifestSchema && !slices.Contains(older, m.Schema) {
 		return nil, &Foreign{path, fmt.Sprintf("it has form %q, and this program reads %q", m.Schema, manifestSchema)}
+	}
+	// Every object that mc writes has indented fields. Denser text would take far
+	// more memory to decode than its size suggests.
+	if bytes.Count(m.Run, []byte("{")) > 1<<16+len(m.Run)/24 {
+		return nil, &Damaged{path, 0, "it has too many objects for a manifest of its size"}
 	}
 	return m.Run, nil
 }
@@ -144,11 +168,43 @@ func readAll(d Disk, path string) ([]byte, error) {
 		return nil, unread(path, err)
 	}
 	if size > maxManifest {
-		return nil, &Damaged{path, 0, fmt.Sprintf("%d bytes are too many for a manifest", size)}
+		return nil, &Damaged{path, 0, fmt.Sprintf("%d bytes are too many for a manifest (the limit is %d MiB)", size, maxManifest>>20)}
+	}
+	if size > maxUnverified {
+		if err := verifyStream(path, f, size); err != nil {
+			return nil, err
+		}
 	}
 	text := make([]byte, size)
 	if n, err := f.ReadAt(text, 0); n < len(text) && err != nil && !errors.Is(err, io.EOF) {
 		return nil, unread(path, err)
 	}
 	return text, nil
+}
+
+// maxUnverified is the largest manifest that is loaded before its checksum is verified.
+const maxUnverified = 1 << 20
+
+// sealStart matches the text that sealBody puts before the body.
+var sealStart = regexp.MustCompile(`^\{"schema": ("[^"]*"),\n"checksum": "([0-9a-f]{64})",\n"run": `)
+
+// verifyStream verifies the checksum of a large manifest in constant memory.
+func verifyStream(path string, f File, size int64) error {
+	head := make([]byte, 256)
+	if _, err := f.ReadAt(head, 0); err != nil {
+		return unread(path, err)
+	}
+	m := sealStart.FindSubmatch(head)
+	if m == nil {
+		return &Damaged{path, 0, "it is not a manifest"}
+	}
+	h, start := sha256.New(), int64(len(m[0]))
+	h.Write(m[1])
+	if _, err := io.Copy(h, io.NewSectionReader(f, start, size-start-int64(len("}\n")))); err != nil {
+		return unread(path, err)
+	}
+	if fmt.Sprintf("%x", h.Sum(nil)) != string(m[2]) {
+		return &Damaged{path, 0, "the checksum of the manifest does not match"}
+	}
+	return nil
 }

@@ -152,3 +152,10 @@ func looksSealed(begins []byte) bool {
 	start := []byte(`{"schema": "` + manifestFamily)
 	return len(begins) > 0 && bytes.HasPrefix(begins, start[:min(len(begins), len(start))])
 }
+
+// Sniff reports whether path is a readable regular file, and whether it starts
+// like a manifest or a state file.
+func Sniff(d Disk, path string) (regular, marked bool) {
+	begins, size := beginning(d, path)
+	return size >= 0, size >= headBytes && (looksSealed(begins) || bytes.HasPrefix(begins, []byte(magic)))
+}

@@ -1,0 +1,63 @@
+package explorer_test
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"mc/explorer"
+	"mc/explorer/internal/runs"
+)
+
+func TestShardsWithoutLocks(t *testing.T) {
+	t.Cleanup(func() { runs.Flock = syscall.Flock })
+	for _, errno := range []error{syscall.ENOSYS, syscall.ENOLCK, syscall.EOPNOTSUPP} {
+		runs.Flock = func(int, int) error { return errno }
+		var warning string
+		dir := t.TempDir()
+		s := shardsOf(t, chain(2), dir, explorer.Options{Warn: func(text string) { warning = text }})
+		if err := s.Init(); err != nil {
+			t.Fatal(err)
+		}
+		stand, err := s.Next(context.Background(), explorer.Inline{States: 10})
+		if err != nil || !stand.Ended || !strings.Contains(warning, "locks") {
+			t.Errorf("%v: got %+v, %v, warning %q", errno, stand, err, warning)
+		}
+		if _, err := explorer.Discard(dir); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func TestOnlyRegularFilesAreOpened(t *testing.T) {
+	outside := filepath.Join(t.TempDir(), "notes")
+	if err := os.WriteFile(outside, []byte("notes"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for kind, create := range map[string]func(string) error{
+		"pipe":      func(path string) error { return syscall.Mkfifo(path, 0o600) },
+		"link":      func(path string) error { return os.Symlink(outside, path) },
+		"directory": func(path string) error { return os.Mkdir(path, 0o700) },
+	} {
+		for _, name := range []string{"run.json", "run.json.tmp", "lock", "000000-level.run"} {
+			dir := t.TempDir()
+			decided(t, chain(9), explorer.Options{Dir: dir, MaxDepth: 2})
+			path := filepath.Join(dir, name)
+			if err := errors.Join(os.RemoveAll(path), create(path)); err != nil {
+				t.Fatal(err)
+			}
+			_, err := explorer.Check(context.Background(), chain(9), explorer.Options{Dir: dir, Resume: true, MaxDepth: 4})
+			var stray *explorer.Stray
+			if !errors.Is(err, runs.ErrNotRegular) && !errors.As(err, &stray) {
+				t.Errorf("%s as %s: %v", kind, name, err)
+			}
+		}
+	}
+	if text, err := os.ReadFile(outside); string(text) != "notes" {
+		t.Errorf("the link's target holds %q, %v", text, err)
+	}
+}

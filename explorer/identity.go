@@ -1,0 +1,120 @@
+package explorer
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"slices"
+	"unsafe"
+
+	"mc/explorer/internal/build"
+)
+
+// origin records what a saved run checks and which build computed it.
+type origin struct {
+	Build      build.Info
+	Model      string
+	Identity   string
+	Symmetry   bool
+	Constants  map[string]string
+	Rules      []string // those that can fire, sorted
+	Properties []string // in the order of the saved decisions
+	Defaults   bool     // Properties is the model's default set
+
+	// Superseded lists the digests of state files that a migration has replaced.
+	Superseded []string `json:",omitempty"`
+}
+
+func (s *search[S]) origin() *origin {
+	o := &origin{Build: s.build(), Model: s.m.Name, Identity: s.opt.Identity, Symmetry: s.opt.Symmetry,
+		Constants: s.opt.Constants, Defaults: s.opt.Check == nil, Superseded: s.superseded}
+	for _, r := range s.m.Rules {
+		if !r.Absent {
+			o.Rules = append(o.Rules, r.Name)
+		}
+	}
+	slices.Sort(o.Rules)
+	for _, d := range s.decisions {
+		o.Properties = append(o.Properties, d.Property.Name)
+	}
+	return o
+}
+
+func (s *search[S]) build() build.Info {
+	if s.opt.build != nil {
+		return *s.opt.build
+	}
+	return build.Current()
+}
+
+// adoptBuild lets builds of one release for different platforms share a sharded run.
+func (s *search[S]) adoptBuild(saved *origin) {
+	if saved != nil && s.build().PortOf(saved.Build) {
+		s.opt.build = &saved.Build
+	}
+}
+
+// identity digests everything that must be equal for a search to use saved
+// states without recomputing them.
+func (s *search[S]) identity() (id [16]byte) {
+	h := sha256.New()
+	fmt.Fprintf(h, "mc run 2 %q %q %q %q %q %t\n", s.build().ID, s.opt.Identity, s.opt.Revision, s.opt.Constants, s.m.Name, s.opt.Symmetry)
+	for _, r := range s.m.Rules {
+		fmt.Fprintln(h, "rule", r.Name, r.Absent)
+	}
+	for _, d := range s.decisions {
+		fmt.Fprintln(h, "claim", d.Property.Name)
+	}
+	if s.m.Widest != nil {
+		h.Write(unsafe.Slice((*byte)(unsafe.Pointer(s.m.Widest)), unsafe.Sizeof(*s.m.Widest)))
+	}
+	copy(id[:], h.Sum(nil))
+	return id
+}
+
+// digest is the identity in the form that manifests store.
+func (s *search[S]) digest() string {
+	id := s.identity()
+	return hex.EncodeToString(id[:])
+}
+
+// originMismatch describes how a saved run checks something else than s does.
+// It returns "" if only recomputation could find a difference. That includes
+// constants that only one side knows.
+func (s *search[S]) originMismatch(saved *origin) string {
+	now := s.origin()
+	switch {
+	case saved.Model != now.Model:
+		return fmt.Sprintf("the saved run checks model %s, not %s", saved.Model, now.Model)
+	case saved.Symmetry != now.Symmetry:
+		return "the saved run has a different symmetry setting"
+	case saved.Identity != now.Identity:
+		return "the saved run has a different initial state, predicate or identity"
+	}
+	for _, name := range slices.Sorted(maps.Keys(saved.Constants)) {
+		if value, known := now.Constants[name]; known && value != saved.Constants[name] {
+			return fmt.Sprintf("the saved run has %s=%s, not %s", name, saved.Constants[name], value)
+		}
+	}
+	for _, name := range slices.Concat(saved.Rules, now.Rules) {
+		if slices.Contains(saved.Rules, name) != slices.Contains(now.Rules, name) {
+			return fmt.Sprintf("only one of the two runs has rule %s", name)
+		}
+	}
+	missing := slices.ContainsFunc(saved.Properties, func(name string) bool { return s.decisionNamed(name) == nil })
+	// A later release may add default properties, which recomputation then checks.
+	if missing || len(saved.Properties) != len(now.Properties) && !(saved.Defaults && now.Defaults) {
+		return "the saved run checks other properties: " + Named(saved.Properties)
+	}
+	return ""
+}
+
+func (s *search[S]) decisionNamed(name string) *decision[S] {
+	for _, d := range s.decisions {
+		if d.Property.Name == name || slices.Contains(d.Property.Aliases, name) {
+			return d
+		}
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+package explorer
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"mc/explorer/internal/runs"
+)
+
+// shardLimits replace the limits that a sharded run began with. Zero keeps a limit.
+type shardLimits struct {
+	MaxDepth  int
+	MaxStates uint64
+	Timeout   time.Duration
+}
+
+// loadLimits applies the limits given to this call of Next and to earlier ones.
+// It returns the new contents of run.json if they have changed.
+func (r *sharded[S]) loadLimits() (changed *about, err error) {
+	var a about
+	o := &r.s.opt
+	if err := runs.ReadSummary(o.disk, filepath.Join(r.dir, aboutFile), &a); err != nil {
+		return nil, err
+	}
+	l := shardLimits{
+		MaxDepth:  cmp.Or(r.inline.MaxDepth, a.Limits.MaxDepth),
+		MaxStates: cmp.Or(r.inline.MaxStates, a.Limits.MaxStates),
+		Timeout:   cmp.Or(r.inline.Timeout, a.Limits.Timeout),
+	}
+	o.MaxDepth, o.MaxStates, o.Timeout = cmp.Or(l.MaxDepth, o.MaxDepth), cmp.Or(l.MaxStates, o.MaxStates), cmp.Or(l.Timeout, o.Timeout)
+	if l == a.Limits {
+		return nil, nil
+	}
+	return &about{Note: a.Note, Limits: l}, nil
+}
+
+// stopAt halts the search at a limit and records where it can continue. The
+// newest level must be complete and not yet checked.
+func (r *sharded[S]) stopAt(why Reason) {
+	if r.s.pass.halted() {
+		return
+	}
+	at := r.saved()
+	at.Origin, at.Sealed = nil, at.Total.Clone()
+	r.resume = &at
+	r.s.halt(why)
+}
+
+// resumable reports whether a limit stopped the search with work left.
+func (r *sharded[S]) resumable() bool { return r.resume != nil && !r.s.over() }
+
+// usage returns the limit that stopped a resumable search, at its current
+// value, and how much of it the search has used.
+func (r *sharded[S]) usage() (limit Reason, used uint64) {
+	switch why, _ := r.s.pass.reason(); why.Kind {
+	case MaxDepth:
+		return Reason{MaxDepth, uint64(r.s.opt.MaxDepth)}, uint64(len(r.resume.Sizes))
+	case MaxStates:
+		return Reason{MaxStates, r.s.opt.MaxStates}, totalStates(r.resume.Sizes)
+	}
+	return Reason{Timeout, uint64(r.s.opt.Timeout)}, uint64(r.resume.Worked)
+}
+
+// reopen continues a stopped search whose limit has been raised. It returns the
+// next plan, not yet published, or p if the search cannot continue.
+func (r *sharded[S]) reopen(p *plan) (*plan, error) {
+	if !r.resumable() {
+		return p, nil
+	}
+	if l, used := r.usage(); l.Limit > 0 && (used > l.Limit || used == l.Limit && l.Kind != MaxStates) {
+		return p, nil
+	}
+	next := &plan{Number: p.Number + 1, Level: len(r.resume.Sizes), Segments: p.Segments, Search: *r.resume}
+	if len(next.Segments) == 0 {
+		return nil, &Damaged{Path: filepath.Join(r.dir, aboutFile), What: "the latest plan lists no levels"}
+	}
+	if err := r.restore(next); err != nil {
+		return nil, err
+	}
+	return r.expansion(next), nil
+}
+
+// busyTime is the time during which at least one of the tasks was running.
+func busyTime(done []*report) (busy time.Duration) {
+	var covered int64
+	for _, one := range slices.SortedFunc(slices.Values(done), func(a, b *report) int { return cmp.Compare(a.Search.Start, b.Search.Start) }) {
+		if end := one.Search.Start + int64(one.Search.Took); end > covered {
+			busy += time.Duration(end - max(covered, one.Search.Start))
+			covered = end
+		}
+	}
+	return busy
+}

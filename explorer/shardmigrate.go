@@ -1,0 +1,163 @@
+package explorer
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"maps"
+	"path/filepath"
+	"time"
+
+	"mc/explorer/internal/shards"
+)
+
+// searchSummary is what the plans of every version say about the search.
+type searchSummary struct {
+	baseline
+	Why           *savedReason
+	Whole, Ending bool
+	Worked        time.Duration
+}
+
+type planSummary = shards.Summary[searchSummary]
+
+// outdated returns the latest plan if another build wrote it, and nil if this
+// build can use the directory as it is. It refuses the run of another job.
+func (r *sharded[S]) outdated() (*planSummary, error) {
+	old, err := shards.LatestSummary[searchSummary](r.folder)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, &NothingToResume{r.dir}
+	} else if err != nil {
+		return nil, err
+	}
+	saved, own := &old.Search, r.s.opt.build
+	if r.s.adoptBuild(saved.Origin); old.Run == r.s.digest() {
+		r.folder.Run = r.s.identity()
+		return nil, nil
+	}
+	r.s.opt.build = own
+	if differs := r.s.jobMismatch(&saved.baseline); differs != "" {
+		return nil, r.foreign(differs)
+	}
+	saved.whole, saved.finished = saved.Whole, saved.Ending && saved.Why == nil
+	return old, nil
+}
+
+func (r *sharded[S]) foreign(what string) error {
+	return &Foreign{Path: filepath.Join(r.dir, aboutFile), What: what}
+}
+
+// lockAndMigrate is migrate for callers other than the planner.
+func (r *sharded[S]) lockAndMigrate(ctx context.Context, extra int) error {
+	unlock, err := r.lock()
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	if _, err := r.loadLimits(); err != nil {
+		return err
+	}
+	return r.migrate(ctx, extra)
+}
+
+// migrate recomputes the levels that another build saved, and extra more. If
+// they match, it publishes them as the next plan, which supersedes all pending
+// tasks. Otherwise it removes what it wrote. The caller holds the lock.
+func (r *sharded[S]) migrate(ctx context.Context, extra int) error {
+	old, err := r.outdated()
+	if old == nil {
+		return err
+	}
+	r.s.announceMigration(r.dir, &old.Search.baseline)
+	s, err := newSearch(r.s.m, r.s.opt)
+	if err != nil {
+		return err
+	}
+	defer s.close()
+	m := shardMigration[S]{old: old, files: map[string]bool{},
+		sharded: &sharded[S]{s: s, dir: r.dir, folder: r.folder, inline: r.inline, began: time.Now()}}
+	if err := m.recompute(ctx, extra); err != nil {
+		m.removeExcept(nil)
+		return err
+	}
+	if m.at.Work == shards.Ended {
+		err = m.end(m.at, false)
+	} else {
+		err = m.write(m.at)
+	}
+	if err != nil {
+		return err
+	}
+	return r.folder.Forget(old.Number, len(old.Tasks))
+}
+
+// shardMigration is a search whose plans stay unpublished.
+type shardMigration[S comparable] struct {
+	*sharded[S]
+	old   *planSummary
+	at    *plan
+	files map[string]bool // state files that the migration has written
+}
+
+func (m *shardMigration[S]) recompute(ctx context.Context, extra int) (err error) {
+	s, saved, limits := m.s, &m.old.Search, m.s.opt
+	s.opt.MaxDepth, s.opt.MaxStates, s.opt.Timeout = 0, 0, 0
+	if m.at, err = m.initial(m.old.Number); err != nil {
+		return err
+	}
+	m.files = m.at.Files()
+	if err := m.advance(ctx, saved.depth()); err != nil {
+		return err
+	}
+	if differs := s.resultMismatch(&saved.baseline); differs != "" {
+		return m.foreign(differs)
+	}
+	if m.at.Work == shards.Ended {
+		return nil
+	}
+	s.opt, m.worked = limits, saved.Worked
+	if why := saved.Why; why != nil { // Stop where the saved run stopped.
+		extra = 1
+		if why.Kind == MaxStates {
+			s.opt.MaxStates, s.opt.Timeout = why.Limit, 0
+		} else {
+			m.stopAt(Reason(*why))
+		}
+	}
+	m.at = m.expansion(m.at)
+	return m.advance(ctx, saved.depth()+extra)
+}
+
+// advance performs tasks until the search has ended or is about to expand a level.
+func (m *shardMigration[S]) advance(ctx context.Context, level int) (err error) {
+	for p := m.at; p.Work != shards.Ended && (p.Work != shards.Expand || p.Level < level); p = m.at {
+		if differs := m.s.levelMismatch(&m.old.Search.baseline); differs != "" {
+			return m.foreign(differs)
+		}
+		done := make([]*report, len(p.Tasks))
+		for i := range done {
+			if ctx.Err() != nil {
+				return migrationStopped(m.dir, ctx.Err())
+			}
+			if done[i], err = m.perform(p, i); err != nil {
+				return err
+			}
+			keepReported(m.files, done[i:i+1])
+		}
+		if m.at, err = m.follow(p, done); err != nil {
+			return err
+		}
+		m.at.Number = p.Number
+		m.removeExcept(m.at.Files())
+	}
+	return nil
+}
+
+func (m *shardMigration[S]) removeExcept(needed map[string]bool) {
+	for name := range m.files {
+		if !needed[name] {
+			_ = m.s.opt.disk.Remove(filepath.Join(m.dir, name)) // A later plan sweeps what remains.
+		}
+	}
+	m.files = maps.Clone(needed)
+}
