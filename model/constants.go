@@ -26,8 +26,12 @@ type Constant struct {
 	Spelled map[string]string
 
 	// Formerly are names that it had before. They are still understood where
-	// values are given, and said nowhere.
+	// values are given. JSON results repeat the value under the first of them.
 	Formerly []string
+
+	// SplitFrom names a former switch that was split into this one and others.
+	// Its value applies to each of them that has a meaning and no value of its own.
+	SplitFrom string
 
 	// Role says whose the constant is where variants are compared.
 	Role Role
@@ -122,7 +126,7 @@ type Values map[string]int
 func (v Values) On(name string) bool { return v[name] != 0 }
 
 // Current gives the keys of set the names that constants have now. It refuses
-// a constant that is given under two names.
+// a constant that is given different values under two names.
 func Current(constants []Constant, set map[string]string) (map[string]string, error) {
 	var problems []error
 	out := maps.Clone(set)
@@ -133,7 +137,7 @@ func Current(constants []Constant, set map[string]string) (map[string]string, er
 				continue
 			}
 			delete(out, old)
-			if _, twice := out[c.Name]; twice {
+			if other, twice := out[c.Name]; twice && other != value {
 				problems = append(problems, fmt.Errorf("%s is given twice: %s is its former name; keep %[1]s", c.Name, old))
 			}
 			out[c.Name] = value
@@ -152,6 +156,9 @@ func Resolve(constants []Constant, set map[string]string) (Values, error) {
 	for i, c := range constants {
 		names[i] = c.Name
 		text, given := set[c.Name]
+		if !given && c.SplitFrom != "" && !c.NotThere {
+			text, given = set[c.SplitFrom]
+		}
 		if !given {
 			text = c.Default
 		}
@@ -162,11 +169,29 @@ func Resolve(constants []Constant, set map[string]string) (Values, error) {
 		values[c.Name] = v
 	}
 	for _, k := range slices.Sorted(maps.Keys(set)) {
-		if !slices.Contains(names, k) {
+		if !slices.Contains(names, k) && SplitInto(constants, k) == nil {
 			problems = append(problems, fmt.Errorf("%s: no such constant%s", k, DidYouMean(k, names)))
 		}
 	}
 	return values, errors.Join(problems...)
+}
+
+// SplitInto returns the names of the constants that replaced a former switch.
+func SplitInto(constants []Constant, former string) (names []string) {
+	for _, c := range constants {
+		if former != "" && c.SplitFrom == former {
+			names = append(names, c.Name)
+		}
+	}
+	return names
+}
+
+// FormerName returns the name that earlier releases used for c, or "".
+func (c Constant) FormerName() string {
+	if len(c.Formerly) > 0 {
+		return c.Formerly[0]
+	}
+	return c.SplitFrom
 }
 
 // Fixed makes a template's Constants of a list whose defaults depend on

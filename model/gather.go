@@ -50,8 +50,10 @@ func (g *Gatherer[S]) WithArgs(wanted bool) { g.steps.named = wanted }
 
 // At is the i-th of the successors that sink is called for. They lie one
 // behind the other, each at a multiple of 8 bytes.
-func (g *Gatherer[S]) At(i int) *S {
-	return (*S)(unsafe.Pointer(&g.steps.words[uintptr(i)*g.steps.stride/8]))
+func (g *Gatherer[S]) At(i int) *S { return g.steps.at(i) }
+
+func (o *Steps[S]) at(i int) *S {
+	return (*S)(unsafe.Pointer(&o.words[uintptr(i)*o.stride/8]))
 }
 
 // Flush passes on what has been gathered.
@@ -62,7 +64,9 @@ func (g *Gatherer[S]) Count() int { return g.steps.passed + g.steps.n }
 
 // Narrow tells that no state has a bit that widest lacks, so that a step need
 // not copy what comes behind the last of them. Nil tells nothing.
-func (g *Gatherer[S]) Narrow(widest *S) {
+func (g *Gatherer[S]) Narrow(widest *S) { g.steps.narrow(widest) }
+
+func (o *Steps[S]) narrow(widest *S) {
 	if widest == nil {
 		return
 	}
@@ -74,7 +78,7 @@ func (g *Gatherer[S]) Narrow(widest *S) {
 	const stride = 32 // of the copy; a partial one takes as long
 	n = (n + stride - 1) &^ (stride - 1)
 	if n <= len(bytes)*3/4 { // else a copy of known length is faster
-		g.steps.span = uintptr(n)
+		o.span = uintptr(n)
 	}
 }
 

@@ -106,7 +106,7 @@ func TestFormerNames(t *testing.T) {
 	if err != nil || values["size"] != 7 || given["most"] != "7" {
 		t.Errorf("most: 7 is %v, %v; given was %v", values, err, given)
 	}
-	if _, _, err := m.Build(map[string]string{"most": "7", "size": "7"}); err == nil || !strings.Contains(err.Error(), "size is given twice") {
+	if _, _, err := m.Build(map[string]string{"most": "7", "size": "6"}); err == nil || !strings.Contains(err.Error(), "size is given twice") {
 		t.Errorf("both names: %v", err)
 	}
 	list, _ := m.Constants(nil)

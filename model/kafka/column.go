@@ -27,7 +27,8 @@ type setting struct {
 
 // Column is an axis or a switch with its value in every generation.
 type Column struct {
-	setting
+	model.Constant
+	set   func(p *Protocol, v int)
 	Cells []string // one per generation; notThere where the key has no meaning
 	needs string   // the axis, and the values of it, that give the key a meaning
 }
@@ -38,7 +39,7 @@ const notThere = "n/a"
 // flag is a switch: its field, its cells, what it goes back to, what it says.
 func flag(name string, field func(*Protocol) *bool, cells, ref, doc string) Column {
 	c := model.Constant{Name: name, Doc: doc, Switch: true, Ref: ref, Role: model.OfVariant, Prevents: prevents[name]}
-	return Column{setting: setting{c, func(p *Protocol, v int) { *field(p) = v != 0 }}, Cells: spread(cells)}
+	return Column{Constant: c, set: func(p *Protocol, v int) { *field(p) = v != 0 }, Cells: spread(cells)}
 }
 
 // axis is a choice: its field, its values in the order of their numbers, and

@@ -12,7 +12,7 @@ import (
 
 // Generations are the stretches of Kafka's history in which the protocol was
 // one protocol, oldest first.
-var Generations = []model.Variant{
+var Generations = withKips([]model.Variant{
 	{Name: "hw-truncation", Doc: "A follower cuts its log at its own high watermark before it talks to the new leader (until 0.10.2)."},
 	{Name: "kip-101", Ref: "KIP-101", Doc: "A follower asks the leader where its last epoch ends; the answer is an offset (0.11 to 1.x)."},
 	{Name: "kip-279", Ref: "KIP-279", Doc: "The answer names the epoch it is about, and the follower may ask again (2.0)."},
@@ -20,7 +20,7 @@ var Generations = []model.Variant{
 	{Name: "kip-497", Ref: "KIP-497", Doc: "Fetches tell divergence (KIP-595), and the controller decides ISR changes that leaders propose (3.1)."},
 	{Name: "kip-903", Ref: "KIP-903", Doc: "Fenced brokers and former incarnations may not join the ISR (KIP-841, KIP-903; 3.6)."},
 	{Name: "kip-966", Ref: "KIP-966", Doc: "The high watermark needs min ISR, and eligible leader replicas outlive the ISR (4.1)."},
-}
+})
 
 // Releases are Kafka versions as variations of a generation.
 var Releases = []model.Variant{

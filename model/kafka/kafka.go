@@ -27,6 +27,7 @@ var Template = &model.Template[State]{
 
 // Model is the transition system of the protocol.
 func (p *Protocol) Model() *model.Model[State] {
+	p.applyDropStale()
 	m := &model.Model[State]{
 		Name:       "kafka",
 		Doc:        doc,

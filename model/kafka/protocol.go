@@ -69,6 +69,12 @@ type Protocol struct {
 
 	Switches
 
+	// DropStaleResponses combines two switches. Model applies a changed value to both.
+	//
+	// Deprecated: Use DropStaleFetches and DropStaleLookups.
+	DropStaleResponses bool
+	derivedDropStale   bool // the value before any assignment by the caller
+
 	TrackAcks                                      TrackAcks
 	Numbers                                        Numbers
 	RestartBeforeFence, PartialLoss, TrackRestarts bool
@@ -155,6 +161,7 @@ func (p *Protocol) UncleanUsed(s *State) bool {
 func NewProtocol(v model.Values) (*Protocol, error) {
 	p := &Protocol{Generation: Variants.Names()[v["generation"]]}
 	p.read(v)
+	p.deriveDropStale()
 	p.all = Set(1<<p.Brokers - 1)
 	if p.IsrUpdate == ZkCas { // that controller handles one event after the other
 		p.FenceOneAtATime = true

@@ -217,11 +217,12 @@ var Columns = []Column{
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
 		"A follower drops the answer to an epoch lookup that is in flight when it learns of a new epoch; off: one "+
-			"of the same leader is kept and believed if the offset fits.").when(needsLookup).needing("split_lookup"),
+			"of the same leader is kept and believed if the offset fits.").when(needsLookup).needing("split_lookup").
+		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
 		"A follower drops the answer to a fetch of another epoch; off: it is believed if it is of the leader that "+
-			"the follower has when it arrives, and the offset fits."),
+			"the follower has when it arrives, and the offset fits.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
 		"A fetcher that has read a diverging answer cuts the log by it later, also if the partition has left it "+

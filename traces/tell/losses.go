@@ -2,7 +2,6 @@ package tell
 
 import (
 	"fmt"
-	"strings"
 
 	"mc/traces"
 	"mc/traces/internal/views"
@@ -111,28 +110,8 @@ func (l loss) named(step string) string {
 }
 
 // Moment is a moment as a line of a timeline.
-func Moment(m traces.Moment) string {
-	records := strings.Join(m.Records, ", ")
-	if n := len(m.Records); n > 4 {
-		records = fmt.Sprintf("%s to %s (%d records)", m.Records[0], m.Records[n-1], n)
-	}
-	switch m.What {
-	case traces.MomentCut:
-		return fmt.Sprintf("%s cut from %s", records, m.Lane)
-	case traces.MomentAcked:
-		return fmt.Sprintf("%s acknowledged to the producer", records)
-	}
-	return fmt.Sprintf("%s committed: below the high watermark of %s", records, m.Lane)
-}
+func Moment(m traces.Moment) string { return m.Words() }
 
 // Wrong is where a reader should look first: where a committed record is cut,
 // or the two sets of rules part, or else the end. c may be nil.
-func Wrong(f *traces.File, c *traces.Comparison) int {
-	if cuts := f.Analysis().Cuts; len(cuts) > 0 {
-		return cuts[0].Cut
-	}
-	if c != nil && c.Parting > 0 {
-		return c.Parting
-	}
-	return len(f.Steps)
-}
+func Wrong(f *traces.File, c *traces.Comparison) int { return traces.Wrong(f, c) }
