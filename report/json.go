@@ -176,6 +176,9 @@ func (r *Report) result() (out result, err error) {
 	for _, c := range o.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}
+	for name, text := range o.formerConstants() {
+		out.Constants[name] = scalar(text)
+	}
 	for _, a := range o.Actions {
 		if !a.Absent {
 			out.Actions[a.Rule] = action{a.Fired, a.New}
@@ -185,12 +188,12 @@ func (r *Report) result() (out result, err error) {
 		q := property{Name: p.Name, Kind: p.KindText(), Verdict: p.Verdict, Impact: p.Impact, Known: p.Known,
 			Note: r.Findings[i].Note, Lacks: p.Lacks, Witness: p.Witness, Asked: p.Asked, Fairness: p.Fairness,
 			TraceLength: p.States(), Counted: countedOf(p.Breaks)}
-		if q.Trace, err = sealed(p.Trace); err != nil {
+		if q.Trace, err = sealed(o.withFormerNames(p.Trace)); err != nil {
 			return out, err
 		}
 		out.Properties = append(out.Properties, q)
 	}
-	out.Trace, err = sealed(r.Trace())
+	out.Trace, err = sealed(o.withFormerNames(r.Trace()))
 	return out, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/goccy/go-yaml"
@@ -200,6 +201,12 @@ func constantsSchema(constants []model.Constant) *jsonschema.Schema {
 		}
 		s.Properties[c.Name] = p
 		s.PropertyOrder = append(s.PropertyOrder, c.Name)
+		if c.SplitFrom != "" {
+			former := *p
+			former.Deprecated = true
+			former.Description = "Sets " + strings.Join(model.SplitInto(constants, c.SplitFrom), " and ") + "."
+			s.Properties[c.SplitFrom] = &former
+		}
 		for _, old := range c.Formerly {
 			former := *p
 			former.Deprecated, former.Description = true, "The former name of "+c.Name+"."

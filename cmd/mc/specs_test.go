@@ -42,6 +42,9 @@ func TestSpecs(t *testing.T) {
 		if _, err := shipped.Resolve(s); err != nil {
 			t.Error(err)
 		}
+		for _, warning := range s.Warnings {
+			t.Error(warning)
+		}
 	}
 	if len(seen) == 0 {
 		t.Error("there are no embedded specs")

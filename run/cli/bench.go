@@ -188,6 +188,7 @@ func prepare(w *world, k bench.Case) (entry registry.Entry, job registry.Job, er
 	if entry, err = w.Resolve(spec); err != nil {
 		return nil, job, err
 	}
+	w.warnAbout(spec)
 	return entry, registry.Job{Set: spec.Constants(), Without: spec.Without, Options: explorer.Options{
 		Workers: k.Workers, Store: k.Store, Check: spec.Check, Symmetry: spec.Symmetry == specfile.On,
 	}}, nil

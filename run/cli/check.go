@@ -73,6 +73,7 @@ func (p plan) bare() bool { return p.spec.Name == p.spec.Model && p.spec.Hash ==
 
 // Run checks the specs, several at a time.
 func (c *checkCommand) Run(w *world) error {
+	c.dropUnusedCheckpoint(w)
 	if err := c.contradictions(); err != nil {
 		return err
 	}

@@ -28,12 +28,13 @@ func (c *checkCommand) plans(w *world) ([]plan, error) {
 			problems = append(problems, specfile.ProblemsOf(err)...)
 			continue
 		}
+		w.warnAbout(s)
 		plans = append(plans, plan{s, entry, c.job(w, s)})
 	}
 	if err := problems.Err(); err != nil {
 		return nil, err
 	}
-	return plans, c.searchFlags(plans)
+	return plans, c.searchFlags(w, plans)
 }
 
 // changed are the plans whose specs may have changed, where only these are asked for.
@@ -88,29 +89,6 @@ func one(w *world, do, spec, model string, o overrides) (plan, error) {
 		return plan{}, usage("%s is a script, one run and no search; mc check plays it", plans[0].spec.Name)
 	}
 	return plans[0], nil
-}
-
-// searchFlags refuses what only a search obeys where there is none.
-func (c *checkCommand) searchFlags(plans []plan) error {
-	for _, p := range plans {
-		if p.spec.Script() == nil {
-			return nil
-		}
-	}
-	for _, f := range []struct {
-		flag  string
-		given bool
-	}{
-		{"--workers", c.Workers != 0}, {"--memory", c.Memory != 0}, {"--max-depth", c.MaxDepth != 0},
-		{"--max-states", c.MaxStates != 0}, {"--timeout", c.Timeout != 0}, {"--minimize", c.Minimize},
-		{"--continue", c.Continue}, {"--coverage", c.Coverage},
-		{"--search", c.Search != ""}, {"--store", c.Store != ""}, {"--dir", c.Dir != ""}, {"--widen", c.Widen},
-	} {
-		if f.given {
-			return usage("%s is for searches, and %s is a script, one run and no search; drop it", f.flag, plans[0].spec.Name)
-		}
-	}
-	return nil
 }
 
 func (c *checkCommand) job(w *world, s *specfile.Spec) registry.Job {

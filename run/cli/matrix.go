@@ -163,6 +163,9 @@ func (c *matrixCommand) rows(w *world) (rows []matrix.Row, err error) {
 		for _, problem := range leftOut {
 			fmt.Fprintf(w.err, "mc: left out: %v\n", problem)
 		}
+		for _, row := range rows {
+			w.warnAbout(row.Spec)
+		}
 	}
 	if c.MaxStates > 0 {
 		for i := range rows {
@@ -262,7 +265,7 @@ func (w *world) againIn(s matrix.Story) string {
 	return strings.Join(append(words, "--check", quoted(s.Row.Property)), " ")
 }
 
-// acting are constants without those that would be refused because they do nothing.
+// acting are constants without those that would cause a warning because they have no effect.
 func acting(e registry.Entry, given map[string]string) map[string]string {
 	set := maps.Clone(given)
 	for {

@@ -197,7 +197,7 @@ func (c *checkCommand) showsAsSpec(w *world, p plan, t *widen.Tried, names []str
 	if err := o.apply(w, spec); err != nil {
 		return false
 	}
-	if _, err := w.Resolve(spec); err != nil {
+	if _, err := w.Resolve(spec); err != nil || len(spec.Warnings) > 0 {
 		return false
 	}
 	return sameProtocol(p.entry, spec, t) && (t.Replays(p.entry, spec.Constants()) ||

@@ -135,8 +135,10 @@ func (r Rules) target(models registry.Models, own registry.Entry, f *traces.File
 			return nil, nil, err
 		}
 	}
+	assigned := map[string]string{}
 	for _, one := range r.Set {
-		v.Set[one.Name] = one.Text
+		registry.Assign(v.Entry, v.Set, one.Name, one.Text, assigned)
+		assigned[one.Name] = one.Text
 	}
 	return v.Entry, v.Set, nil
 }

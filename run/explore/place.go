@@ -45,6 +45,11 @@ func (e *Engine) build(asked Place) (*place, error) {
 	if err != nil {
 		return nil, err
 	}
+	for _, warning := range spec.Warnings {
+		if warning.Place.Line == 0 { // caused by the request, not by the spec file
+			return nil, warning
+		}
+	}
 	p := &place{place: asked, spec: spec, entry: entry}
 	if p.words, err = entry.Vocabulary(spec.Constants()); err != nil {
 		return nil, err

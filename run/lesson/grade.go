@@ -69,6 +69,9 @@ func (b *Book) Grade(spec *specfile.Spec) (*Grade, error) {
 	if g.entry, err = b.suite.Resolve(spec); err != nil {
 		return nil, err
 	}
+	if err := spec.Warnings.Err(); err != nil { // an answer must not contain settings without effect
+		return nil, err
+	}
 	if v := spec.Variant; v.Constant != "" {
 		g.given[v.Constant] = v.Value
 	}

@@ -15,6 +15,7 @@ type constantRow struct {
 	Default string `json:"default,omitempty"`
 	Doc     string `json:"doc"`
 	Ref     string `json:"ref,omitempty"`
+	Former  string `json:"former_name,omitempty"`
 }
 
 // cells are the values and the meaning of a constant as columns; a list of
@@ -46,7 +47,7 @@ func listModels(models registry.Models, f *Filter) (out Listing, err error) {
 		row, whole := modelRow{e.Name(), e.Doc(), []constantRow{}}, f.keeps(nil, e.Name(), e.Doc())
 		for _, c := range constants {
 			if whole || f.keeps(nil, c.Name, c.Range(), c.Doc) {
-				row.Constants = append(row.Constants, constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref})
+				row.Constants = append(row.Constants, constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref, c.FormerName()})
 			}
 		}
 		if whole || len(row.Constants) > 0 {

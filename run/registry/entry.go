@@ -281,6 +281,9 @@ func (e *entry[S]) settings(set map[string]string, values model.Values) ([]repor
 		bound := !c.Switch && c.Choices == nil
 		notable := key == "" || c.Name == key || c.Text(v) != own[c.Name] || c.Text(v) != c.Default || bound && v != 0
 		out[i] = report.Setting{Name: c.Name, Text: c.Text(v), Notable: notable && !c.NotThere}
+		if c.Name != key && !c.NotThere {
+			out[i].Former = c.FormerName()
+		}
 	}
 	return out, nil
 }

@@ -32,3 +32,15 @@ func valuesOf(e Entry, set map[string]string, wanted func(model.Constant) bool) 
 	}
 	return out, nil
 }
+
+// Assign sets a constant in set. If name is a former switch that was split, its
+// value also replaces the values that set has for the parts, except for those in keep.
+func Assign(e Entry, set map[string]string, name, value string, keep map[string]string) {
+	set[name] = value
+	constants, _ := e.Constants(nil) // building the model reports the error
+	for _, part := range model.SplitInto(constants, name) {
+		if _, kept := keep[part]; !kept {
+			delete(set, part)
+		}
+	}
+}

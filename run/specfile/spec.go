@@ -75,6 +75,9 @@ type Spec struct {
 	// name that is a variant's own.
 	Asked, Taken string
 
+	// Warnings lists problems that do not prevent a run. Resolving the spec sets it.
+	Warnings Problems
+
 	Hash string // of the file's text; empty without a file
 	Text string // of the file
 

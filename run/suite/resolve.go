@@ -23,13 +23,14 @@ type resolver struct {
 
 // Resolve makes sure that everything a spec names exists; afterwards the spec
 // calls properties by their own names, not by aliases, and constants by those
-// that they have now.
+// that they have now. Settings without effect are listed in spec.Warnings.
 func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	r := &resolver{suite: s, spec: spec}
 	entry, ok := s.Models.Find(spec.Model)
 	if !ok {
 		return nil, spec.Complain("model", "there is no model %q%s; mc list models names all", spec.Model, s.NoModel(spec.Model))
 	}
+	spec.Warnings = nil
 	r.problems = spec.Adopt(entry.Variants().Key())
 	r.current(entry)
 	given := maps.Clone(spec.Set)
@@ -50,7 +51,7 @@ func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 		r.complain("symmetry", "symmetry cannot be used: %s; leave it off", why)
 	}
 	if why := r.vocabulary.Endless; spec.Script() == nil && why != "" {
-		r.refused(entry, errors.New(why))
+		r.place(entry, errors.New(why), r.warn)
 	}
 	r.start(entry)
 	return entry, r.problems.Err()
@@ -79,6 +80,10 @@ func (r *resolver) complain(path, format string, args ...any) {
 	r.problems = append(r.problems, r.spec.Complain(path, format, args...))
 }
 
+func (r *resolver) warn(path, format string, args ...any) {
+	r.spec.Warnings = append(r.spec.Warnings, r.spec.Complain(path, format, args...))
+}
+
 // script checks the words of a schedule, and sets the bounds that it needs
 // and the spec leaves alone.
 func (r *resolver) script(entry registry.Entry) {
@@ -90,7 +95,7 @@ func (r *resolver) script(entry registry.Entry) {
 		return
 	}
 	if r.spec.Limits != (specfile.Limits{}) {
-		r.complain("limits", "are for searches, and a script is one run; drop them")
+		r.warn("limits", "limits have no effect on a script")
 	}
 	r.steps(entry.CheckScript(*sc))
 	r.scriptDefaults(entry)
@@ -219,7 +224,7 @@ func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place fu
 		if now == entry.Variants().Key() {
 			spec.Drop(now)
 		}
-		spec.Set[now] = value
+		registry.Assign(entry, spec.Set, now, value, values)
 		spec.Override("set."+now, place(name))
 	}
 	return nil
@@ -240,7 +245,11 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		i := slices.Index(names, name)
-		if i < 0 {
+		if i < 0 && model.SplitInto(constants, name) != nil {
+			if _, err := (model.Constant{Name: name, Switch: true}).Parse(set[name]); err != nil {
+				r.complain(r.spec.ConstantPath(name), "%v", err)
+			}
+		} else if i < 0 {
 			r.complain(r.spec.ConstantPath(name), "%s has no constant %q%s; %s", entry.Name(), name, model.Nearest(name, names),
 				r.suite.listing(names, "models", entry.Name()))
 		} else if _, err := constants[i].Parse(set[name]); err != nil {
@@ -249,21 +258,40 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 	}
 	if values, err := model.Resolve(constants, set); err == nil {
 		if idle := model.Idle(constants, values, given); idle != nil {
-			r.refused(entry, idle)
+			r.place(entry, idle, r.warn)
+		}
+		r.expandSplit(constants)
+	}
+}
+
+// expandSplit replaces each former switch in the spec with the switches it was split into.
+func (r *resolver) expandSplit(constants []model.Constant) {
+	given := maps.Clone(r.spec.Set)
+	for _, c := range constants {
+		value, split := given[c.SplitFrom]
+		if !split {
+			continue
+		}
+		delete(r.spec.Set, c.SplitFrom)
+		if _, own := given[c.Name]; !own && !c.NotThere {
+			r.spec.Set[c.Name] = value
 		}
 	}
 }
 
 // refused places what a model says against a mixture of constants: each line
 // begins with the constant that it is about, if it is about one.
-func (r *resolver) refused(entry registry.Entry, err error) {
+func (r *resolver) refused(entry registry.Entry, err error) { r.place(entry, err, r.complain) }
+
+// place reports each line of err at the constant that the line begins with.
+func (r *resolver) place(entry registry.Entry, err error, report func(path, format string, args ...any)) {
 	for line := range strings.SplitSeq(err.Error(), "\n") {
 		line = strings.TrimPrefix(line, entry.Name()+": ")
 		name, _, _ := strings.Cut(strings.ReplaceAll(line, "=", " "), " ")
 		if _, given := r.spec.Set[name]; !given {
 			name = entry.Variants().Key()
 		}
-		r.complain(r.spec.ConstantPath(name), "%s", line)
+		report(r.spec.ConstantPath(name), "%s", line)
 	}
 }
 
@@ -353,11 +381,20 @@ func (r *resolver) fairness() {
 	}
 }
 
+// without rejects unknown rules. Excluding an instance that a known rule does not
+// have changes nothing, so such an entry is dropped with a warning.
 func (r *resolver) without() {
-	for _, name := range r.spec.Without {
-		if err := r.vocabulary.Without(name); err != nil {
-			r.complain("without."+name, "%s; %s", strings.TrimRight(strings.TrimPrefix(err.Error(), "model: "), "?"),
-				r.suite.listing(r.vocabulary.RuleNames(), "rules", r.spec.Model))
+	r.spec.Without = slices.DeleteFunc(slices.Clone(r.spec.Without), func(name string) bool {
+		err := r.vocabulary.Without(name)
+		if err == nil {
+			return false
 		}
-	}
+		cause := strings.TrimRight(strings.TrimPrefix(err.Error(), "model: "), "?")
+		if rule, _, _ := strings.Cut(name, " "); r.vocabulary.Without(rule) == nil {
+			r.warn("without."+name, "%s; this entry has no effect", cause)
+			return true
+		}
+		r.complain("without."+name, "%s; %s", cause, r.suite.listing(r.vocabulary.RuleNames(), "rules", r.spec.Model))
+		return false
+	})
 }

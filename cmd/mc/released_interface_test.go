@@ -1,0 +1,99 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+)
+
+// releasedMatches returns the fixtures of all releases that match pattern.
+func releasedMatches(t *testing.T, pattern string) []string {
+	t.Helper()
+	files, err := filepath.Glob("../../testdata/released/*/" + pattern)
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no fixtures match %s: %v", pattern, err)
+	}
+	return files
+}
+
+// successfulOutput runs mc, requires exit code 0 and returns standard output.
+func successfulOutput(t *testing.T, args ...string) []byte {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	if code := mc(args, &stdout, &stderr); code != 0 {
+		t.Fatalf("mc %q: exit code %d\n%s%s", args, code, &stdout, &stderr)
+	}
+	return stdout.Bytes()
+}
+
+func TestReleasedSpecsPass(t *testing.T) {
+	for _, file := range releasedMatches(t, "specs/*.yaml") {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			successfulOutput(t, "check", "-q", "--no-cache", "--timeout", "1h", "--workers", "1", file)
+		})
+	}
+}
+
+func TestReleasedJSONKeys(t *testing.T) {
+	for name, args := range map[string][]string{
+		"result.json":           {"check", "kip-101-data-loss", "--json", "--no-cache"},
+		"list-generations.json": {"list", "generations", "--json"},
+	} {
+		var current any
+		if err := json.Unmarshal(successfulOutput(t, args...), &current); err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range releasedMatches(t, name) {
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var old any
+			if err := json.Unmarshal(text, &old); err != nil {
+				t.Fatal(err)
+			}
+			present := typedKeys("", current, map[string]bool{})
+			for key := range typedKeys("", old, map[string]bool{}) {
+				if !present[key] {
+					t.Errorf("%s: the output no longer has %s", file, key)
+				}
+			}
+		}
+	}
+}
+
+// The trace in a result lists some constants under two names.
+func TestTraceWithFormerNamesReplays(t *testing.T) {
+	var result struct{ Trace json.RawMessage }
+	if err := json.Unmarshal(successfulOutput(t, "check", "kip-101-data-loss", "--json", "--no-cache"), &result); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), "trace.json")
+	if err := os.WriteFile(file, result.Trace, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	successfulOutput(t, "replay", file)
+	successfulOutput(t, "replay", file, "--set", "drop_stale_responses=off")
+}
+
+// typedKeys adds the path and type of every value in a JSON document to keys.
+// It skips raw states and the memory limit, which depends on the system.
+func typedKeys(path string, value any, keys map[string]bool) map[string]bool {
+	keys[fmt.Sprintf("%s (%T)", path, value)] = true
+	switch value := value.(type) {
+	case map[string]any:
+		for key, child := range value {
+			if key != "state" && key != "memory" {
+				typedKeys(path+"."+key, child, keys)
+			}
+		}
+	case []any:
+		for _, child := range value {
+			typedKeys(path+"[]", child, keys)
+		}
+	}
+	return keys
+}
