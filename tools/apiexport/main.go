@@ -1,0 +1,63 @@
+// Command apiexport prints the API of the module in a directory, in the format
+// of apidiff -m -w. It type-checks the source instead of compiling it, which
+// takes a fraction of the time.
+package main
+
+import (
+	"archive/zip"
+	"errors"
+	"go/token"
+	"io"
+	"log"
+	"os"
+	"strings"
+
+	"golang.org/x/tools/go/gcexportdata"
+	"golang.org/x/tools/go/packages"
+)
+
+func main() {
+	log.SetFlags(0)
+	if len(os.Args) != 2 {
+		log.Fatal("usage: apiexport DIRECTORY")
+	}
+	if err := export(os.Args[1]); err != nil {
+		log.Fatalf("apiexport: %s: %v", os.Args[1], err)
+	}
+}
+
+func export(dir string) error {
+	config := &packages.Config{
+		Dir:  dir,
+		Env:  append(os.Environ(), "CGO_ENABLED=0"),
+		Fset: token.NewFileSet(),
+		Mode: packages.LoadAllSyntax | packages.NeedModule,
+	}
+	loaded, err := packages.Load(config, "./...")
+	if err != nil {
+		return err
+	}
+	if len(loaded) == 0 || packages.PrintErrors(loaded) > 0 {
+		return errors.New("cannot load the module")
+	}
+	archive := zip.NewWriter(os.Stdout)
+	entry, err := archive.Create("module")
+	if err != nil {
+		return err
+	}
+	if _, err := io.WriteString(entry, loaded[0].Module.Path); err != nil {
+		return err
+	}
+	for _, p := range loaded {
+		if p.Name == "main" || strings.Contains(p.PkgPath+"/", "/internal/") {
+			continue
+		}
+		if entry, err = archive.Create(p.PkgPath + ".x"); err != nil {
+			return err
+		}
+		if err := gcexportdata.Write(entry, config.Fset, p.Types); err != nil {
+			return err
+		}
+	}
+	return archive.Close()
+}
