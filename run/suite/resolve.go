@@ -384,7 +384,7 @@ func (r *resolver) fairness() {
 // without rejects unknown rules. Excluding an instance that a known rule does not
 // have changes nothing, so such an entry is dropped with a warning.
 func (r *resolver) without() {
-	r.spec.Without = slices.DeleteFunc(slices.Clone(r.spec.Without), func(name string) bool {
+	kept := slices.DeleteFunc(slices.Clone(r.spec.Without), func(name string) bool {
 		err := r.vocabulary.Without(name)
 		if err == nil {
 			return false
@@ -397,4 +397,8 @@ func (r *resolver) without() {
 		r.complain("without."+name, "%s; %s", cause, r.suite.listing(r.vocabulary.RuleNames(), "rules", r.spec.Model))
 		return false
 	})
+	if len(kept) == 0 {
+		kept = nil // a trace omits a nil list, but not an empty one
+	}
+	r.spec.Without = kept
 }
