@@ -73,6 +73,7 @@ func TestReleasedTracesReplay(t *testing.T) {
 	traceCommand(t, 0, "replay", first+"traces/kafka-search.json", "--as", "kip-101")
 	traceCommand(t, 0, "replay", first+"traces/kafka-alter-partition.json", "--as", "kip-966")
 	traceCommand(t, 0, "check", "-q", first+"specs/exported-script.yaml")
+	traceCommand(t, 0, "check", "-q", first+"specs/lag-shrink-by-the-leader.yaml")
 }
 
 // correctedTraces lists the traces of release c89cdd8 that a model correction

@@ -162,6 +162,15 @@ func (x *Player) Look(w schedule.Want) (want, seen string, err error) {
 		return "", "", fmt.Errorf("%s: %w", w.Name(), err)
 	}
 	seen = s.see(x, b)
+	if s.name == "actions" && x.Model.Migration != nil {
+		former := x.texts(x.outcome.taken)
+		for i := range former {
+			former[i] = x.Model.Migration.FormerAction(former[i])
+		}
+		if want == listed(former) {
+			want = seen
+		}
+	}
 	if (s.name == "now" || s.name == "elapsed") && want != "" {
 		d, _ := time.ParseDuration(seen) // it is one that was just printed
 		want, err = within(want, d)
