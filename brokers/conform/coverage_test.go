@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "rewrite the table of rules in ../README.md")
+var update = flag.Bool("update", false, "rewrite the table of rules in docs/reference/conformance.md")
 
 // TestEveryRuleIsCovered holds that each rule of the model is told of once, and
 // that those are compared which a release of Kafka 4 can take.
@@ -40,9 +40,9 @@ func TestEveryRuleIsCovered(t *testing.T) {
 	}
 }
 
-// TestReadmeHasTheTable holds the table in the README to this one.
-func TestReadmeHasTheTable(t *testing.T) {
-	const name, from, to = "../README.md", "<!-- rules -->\n", "<!-- end -->"
+// TestCoveragePage checks that the generated coverage table is current.
+func TestCoveragePage(t *testing.T) {
+	const name, from, to = "../../docs/reference/conformance.md", "<!-- rules -->\n", "<!-- end -->"
 	text, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)

@@ -169,11 +169,11 @@ func TestOwnModelPage(t *testing.T) {
 // TestPublishedNames holds the page's table of the names of the published
 // modules against those that the rules carry.
 func TestPublishedNames(t *testing.T) {
-	page, err := os.ReadFile("../../docs/02-the-model.md")
+	page, err := os.ReadFile("../../docs/internals/protocol.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, after, _ := strings.Cut(string(page), "## 2.10 ")
+	_, after, _ := strings.Cut(string(page), "## Ports of Kafka's TLA+ specs")
 	after, _, _ = strings.Cut(after, "\n## ")
 	var rungs [][]string // of each column
 	compared := 0

@@ -24,7 +24,7 @@ func TestFiveBrokersBySymmetry(t *testing.T) {
 	}
 }
 
-const modelChapter = "../../docs/02-the-model.md"
+const modelChapter = "../../docs/reference/model-options.md"
 
 // TestNextLeader and TestFetchWaits take every search of the Kafka model that is shipped as it is
 // and with another value of a setting, and keep the table of what differs. Run them with -update
@@ -100,7 +100,7 @@ func compared(t *testing.T, name, setting string) (r *differing, changes string)
 
 func table(rows map[string]*differing) string {
 	var b strings.Builder
-	b.WriteString("| searches of | specs | other states | verdicts | other verdicts | other shortest lengths |\n| --- | --- | --- | --- | --- | --- |\n")
+	b.WriteString("| Directory | Specs | Changed state counts | Verdicts | Changed verdicts | Changed trace lengths |\n| --- | --- | --- | --- | --- | --- |\n")
 	var sum differing
 	for _, dir := range sorted(rows) {
 		r := rows[dir]

@@ -42,7 +42,7 @@ func (t *twin) onFetch() bool      { return t.is("truncation", "on-fetch") }
 func (t *twin) reassigns() bool    { return t.is("reassignment", "process") }
 func (t *twin) zookeeper() bool    { return t.is("reassigned_by", "zookeeper") }
 
-// What is kept of a state: section 2.1.
+// What is kept of a state: "Unused fields" in docs/internals/protocol.md.
 
 func (t *twin) someStop() bool {
 	halts := t.number("half_appends") > 0 && !t.on("append_after_failed_append") ||

@@ -1,0 +1,4 @@
+---- MODULE MC ----
+EXTENDS TwoPhase
+Consistent == TC!TCConsistent
+====
