@@ -1,6 +1,6 @@
 name: kafka-1148-fixed
-title: A leader that becomes a follower answers its producers in that step
-about: The twin of kafka-1148-broken with what 0.10.0 has.
+title: "KAFKA-1148: with the fix, a leader that becomes a follower responds to waiting producers"
+about: This spec repeats kafka-1148-broken with the fix from Kafka 0.10.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -14,7 +14,7 @@ steps:
   - elect: b2
   - learn: b2
   - learn: b1
-    note: The producer of v is told NOT_LEADER_OR_FOLLOWER in this step, and looks for the new leader.
+    note: b1 returns NOT_LEADER_OR_FOLLOWER for record v, and the producer looks up the new leader.
     expect: {role: {b1: follower}, waiting: {b1: none}}
   - produce: {to: b2, values: w}
   - retry: {value: v}

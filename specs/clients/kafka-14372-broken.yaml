@@ -1,9 +1,9 @@
 name: kafka-14372-broken
-title: A reader is sent for ever to a follower that has fallen out of the ISR
+title: "KAFKA-14372: a consumer is repeatedly redirected to an out-of-sync follower"
 about: >-
-  The reader is in the rack of b3, which has lagged out of the ISR and fetches no more. It has the reader's position, so
-  that the leader sends the reader there whenever it asks, and never anything is read. In a cluster (2.4 to 3.3.1):
-  consumers with client.rack stand still, with a lag that grows, while others of the same partition read on.
+  The consumer is in the same rack as b3, which has stopped fetching and left the ISR. The leader keeps choosing b3 as
+  the preferred read replica, so the consumer receives no new records. In a cluster (2.4 to 3.3.1): consumers with
+  client.rack stall and their lag grows, while other consumers of the partition keep reading.
 model: kafka
 generation: "3.3"
 set: {replicas: 3, min_insync_replicas: 1, fetch_from_follower: on}
@@ -21,10 +21,10 @@ steps:
   - poll: b3
     expect: {position: 1, consumed: v}
   - return-to-leader: b3
-    note: The lease ends with metadata.max.age.ms.
+    note: The consumer's preferred read replica expires after metadata.max.age.ms.
   - produce: {to: b1, values: w}
   - shrink: b3
-    note: b3 fetches no more.
+    note: b3 has stopped fetching.
   - alter-partition: b1
   - learn: [b1, b2]
   - replicate: {follower: b2, rounds: 2}
@@ -32,9 +32,9 @@ steps:
   - poll: b1
     expect: {reads_from: b3, position: 1}
   - poll: b3
-    note: It has nothing beyond 1.
+    note: b3 has no records at offset 1 or later.
     expect: {position: 1, consumed: v}
   - return-to-leader: b3
   - poll: b1
-    note: And so on.
+    note: The leader redirects the consumer to b3 again.
     expect: {reads_from: b3, position: 1}

@@ -1,6 +1,7 @@
 name: kafka-14372-fixed
-title: A reader is sent to followers of the ISR only
-about: The twin of kafka-14372-broken with what 3.3.2 and 3.4.0 have. The leader reads to the reader itself.
+title: "KAFKA-14372: with the fix, the leader redirects consumers only to followers in the ISR"
+about: >-
+  This spec repeats kafka-14372-broken with the fix from Kafka 3.3.2 and 3.4.0. The leader serves the consumer itself.
 model: kafka
 generation: "3.5"
 set: {replicas: 3, min_insync_replicas: 1, fetch_from_follower: on}
@@ -18,10 +19,10 @@ steps:
   - poll: b3
     expect: {position: 1, consumed: v}
   - return-to-leader: b3
-    note: The lease ends with metadata.max.age.ms.
+    note: The consumer's preferred read replica expires after metadata.max.age.ms.
   - produce: {to: b1, values: w}
   - shrink: b3
-    note: b3 fetches no more.
+    note: b3 has stopped fetching.
   - alter-partition: b1
   - learn: [b1, b2]
   - replicate: {follower: b2, rounds: 2}

@@ -1,7 +1,8 @@
 name: kafka-14372-progress-broken
-title: A reader that is sent to a follower outside the ISR never reads on
+title: "KAFKA-14372: a consumer redirected to an out-of-sync follower stalls forever"
 about: >-
-  kafka-14372-broken as a question about runs that go on for ever, in which who is outside the ISR may fetch no more.
+  This spec checks liveness for the bug that kafka-14372-broken shows step by step. A follower outside the ISR may stop
+  fetching permanently.
 model: kafka
 generation: "3.3"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 0, lag_timeouts: 1,

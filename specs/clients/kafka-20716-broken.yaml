@@ -1,10 +1,10 @@
 name: kafka-20716-broken
-title: An unclean election leaves a transaction open of which its coordinator knows nothing more
+title: "KAFKA-20716: unclean leader election leaves a hanging transaction"
 about: >-
-  b2 has the record of a transaction and is out of the ISR when b1 commits the marker, with which the transaction is over
-  for its coordinator. Then b2 is elected uncleanly: the transaction is open there and nobody will end it. In a cluster
-  (all releases with transactions, since 0.11): readers with isolation.level=read_committed stand still at the last stable
-  offset, although the high watermark goes on. An operator ends it by hand (kafka-transactions.sh abort).
+  b2 has a transactional record but leaves the ISR before it copies the transaction marker. b1 commits the marker, so
+  the coordinator considers the transaction complete. After an unclean leader election, the transaction is still open on
+  the new leader b2. In a cluster (all releases since 0.11): consumers with isolation.level=read_committed stall at the
+  last stable offset while the high watermark advances. An operator must run kafka-transactions.sh abort.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1}

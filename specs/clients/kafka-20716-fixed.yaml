@@ -1,7 +1,8 @@
 name: kafka-20716-fixed
-title: Without an unclean election the marker is where its transaction is
+title: "KAFKA-20716: without unclean leader election, the transaction marker survives a leader crash"
 about: >-
-  The twin of kafka-20716-broken without unclean elections. The partition has no leader until b1 is back, with the marker.
+  This spec repeats kafka-20716-broken with unclean leader election disabled. The partition is offline until b1 restarts
+  with the transaction marker.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,6 +1,8 @@
 name: kafka-20716-progress-broken
-title: A last stable offset that never moves again after an unclean election
-about: kafka-20716-broken as a question about runs that go on for ever, in which no operator aborts by hand.
+title: "KAFKA-20716: after an unclean leader election, the last stable offset can stall forever"
+about: >-
+  This spec checks liveness for the bug that kafka-20716-broken shows step by step. No operator aborts the hanging
+  transaction.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, elections: 0, unclean_elections: 1,

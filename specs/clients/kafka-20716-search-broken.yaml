@@ -1,6 +1,6 @@
 name: kafka-20716-search-broken
-title: A search finds an open transaction that nobody will end
-about: The search that finds the safe side of kafka-20716-broken.
+title: "KAFKA-20716: unclean leader election can leave a transaction that no coordinator completes"
+about: This spec searches for the shortest counterexample for the bug that kafka-20716-broken shows step by step.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, elections: 0, unclean_elections: 1,

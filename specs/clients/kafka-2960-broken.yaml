@@ -1,10 +1,10 @@
 name: kafka-2960-broken
-title: A request that outlives two changes of leader acknowledges a record that is gone
+title: "KAFKA-2960: data loss when a re-elected leader acknowledges a record that it truncated"
 about: >-
-  b1 takes v and waits for its high watermark to reach 1. It loses its role before b2 has copied v, and cuts v; the
-  request waits on, and knows nothing but its offset. When b1 leads again the high watermark passes that offset, of
-  other records, and the producer of v is told success. In a cluster (before 0.10.0): a record that was acknowledged
-  with acks=all late, after leadership had gone and come back within its timeout, is on no broker.
+  b1 appends record v, loses leadership and truncates v. The Produce request keeps waiting for the high watermark to
+  reach offset 1. When b1 is leader again, other records advance the high watermark and b1 acknowledges v. In a cluster
+  (before 0.10.0): a record acknowledged with acks=all is on no broker, after leadership moved away and back within the
+  request timeout.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, wait_checked_on_demotion: off}
@@ -20,7 +20,7 @@ steps:
   - elect: b2
   - learn: b2
   - learn: b1
-    note: Nobody tells the producer of v.
+    note: b1 does not respond to the Produce request for record v.
     expect: {role: {b1: follower}, log: {b1: none}, waiting: {b1: v}}
   - produce: {to: b2, values: w}
   - replicate: {follower: b1, rounds: 1}

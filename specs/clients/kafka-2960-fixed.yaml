@@ -1,8 +1,8 @@
 name: kafka-2960-fixed
-title: A leader that becomes a follower answers what waits there
+title: "KAFKA-2960: with the fix, a former leader fails waiting Produce requests, avoiding data loss"
 about: >-
-  The twin of kafka-2960-broken with what 0.10.0 has: the requests that wait are looked at in the step in which their
-  leader becomes a follower, and answered NOT_LEADER_OR_FOLLOWER. The producer of v sends it again, to b2.
+  This spec repeats kafka-2960-broken with the fix from Kafka 0.10.0. b1 returns NOT_LEADER_OR_FOLLOWER when it becomes
+  a follower, and the producer resends record v to b2.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -18,7 +18,7 @@ steps:
   - elect: b2
   - learn: b2
   - learn: b1
-    note: The producer of v is told NOT_LEADER_OR_FOLLOWER in this step, and looks for the new leader.
+    note: b1 returns NOT_LEADER_OR_FOLLOWER for record v, and the producer looks up the new leader.
     expect: {role: {b1: follower}, log: {b1: none}, waiting: {b1: none}}
   - produce: {to: b2, values: w}
   - retry: {value: v}

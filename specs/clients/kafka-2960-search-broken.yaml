@@ -1,6 +1,6 @@
 name: kafka-2960-search-broken
-title: A request that outlives its leader acknowledges what is not there
-about: The search that finds kafka-2960-broken, or a shorter one.
+title: "KAFKA-2960: a Produce request that waits through two leader changes can cause data loss"
+about: This spec searches for the shortest counterexample for the bug that kafka-2960-broken shows step by step.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,

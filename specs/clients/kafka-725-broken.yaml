@@ -1,10 +1,10 @@
 name: kafka-725-broken
-title: A reader is set back because the new leader does not know how much is committed
+title: "KAFKA-725: a new leader's stale high watermark resets a consumer's offset"
 about: >-
-  The reader has read what b1 had committed. b2 has it all, but its high watermark is behind when it is elected, so that
-  the position of the reader is above it: out of range, and the reader begins anew, though nothing was lost. In a cluster
-  (before 0.10.0): consumers that are reset (auto.offset.reset) when a leader changes, and read again what they have
-  read, or, with latest, skip.
+  The consumer has read every committed record from b1. b2 has the same records but becomes leader with a lower high
+  watermark. b2 rejects the consumer's offset as out of range, although no record was lost. In a cluster (before
+  0.10.0): after a leader change, consumers are reset (auto.offset.reset) and read records again or, with latest, skip
+  records.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, read_above_hw_is_error: on}
@@ -26,5 +26,5 @@ steps:
   - learn: b2
   - learn: b1
   - poll: b2
-    note: OFFSET_OUT_OF_RANGE at 2, where the high watermark is 1 and the log ends at 2.
+    note: b2 returns OFFSET_OUT_OF_RANGE for offset 2, because its high watermark is 1. Its log end offset is 2.
     expect: {position: 0, hw: {b2: 1}, leo: {b2: 2}}

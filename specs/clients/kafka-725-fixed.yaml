@@ -1,7 +1,8 @@
 name: kafka-725-fixed
-title: A reader above the high watermark waits for it
+title: "KAFKA-725: with the fix, a consumer ahead of the high watermark waits instead of resetting"
 about: >-
-  The twin of kafka-725-broken with what 0.10.0.0 has: between high watermark and log end there is an empty answer.
+  This spec repeats kafka-725-broken with the fix from Kafka 0.10.0.0. A consumer fetch between the high watermark and
+  the log end offset gets an empty response.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -23,7 +24,7 @@ steps:
   - learn: b2
   - learn: b1
   - poll: b2
-    note: No records, and no error.
+    note: b2 returns no records and no error.
     expect: {position: 2, hw: {b2: 1}, leo: {b2: 2}}
   - produce: {to: b2, values: x}
   - replicate: {follower: b1, rounds: 2}

@@ -1,6 +1,6 @@
 name: kafka-725-search-broken
-title: A search finds a reader that is set back though nothing is lost
-about: The search that finds kafka-725-broken, or a shorter one.
+title: "KAFKA-725: a leader change can reset a consumer's offset although no record is lost"
+about: This spec searches for the shortest counterexample for the bug that kafka-725-broken shows step by step.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 2, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,

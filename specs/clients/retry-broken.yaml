@@ -1,10 +1,9 @@
 name: retry-broken
-title: A record whose acknowledgement was lost is there twice, and nothing is lost
+title: "KIP-98: without idempotence, a retry after a lost response duplicates a record"
 about: >-
-  The record is committed and acknowledged, but the answer does not reach its producer. Leadership moves, and the
-  producer sends the record again, to the new leader, which knows nothing of the first time. In a cluster: two equal
-  records at two offsets, both read by everybody, after a change of leader or a lost connection; enable.idempotence is
-  false. That is a duplicate and no loss: whatever was acknowledged is there.
+  The record is committed, but the Produce response does not reach the producer. After a leader change, the producer
+  retries and the new leader appends the record again. No acknowledged record is lost. In a cluster: with
+  enable.idempotence=false, consumers read duplicate records at two offsets after a leader change or a lost connection.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -18,7 +17,7 @@ steps:
   - replicate: {follower: b2, rounds: 2}
     expect: {committed: v, acked: v}
   - elect: b2
-    note: The answer, success, is lost on its way to the producer.
+    note: The successful Produce response is lost before it reaches the producer.
   - learn: b2
   - learn: b1
   - retry: {value: v, to: b2}

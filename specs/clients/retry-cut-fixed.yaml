@@ -1,9 +1,8 @@
 name: retry-cut-fixed
-title: An idempotent producer's record that was cut is appended again, in its order
+title: "KIP-98: an idempotent producer's retries restore truncated records in order"
 about: >-
-  Two records of an idempotent producer are appended by a leader that loses its role before anybody has copied them.
-  The new leader knows of neither. It refuses the second (OUT_OF_ORDER_SEQUENCE_NUMBER) until the first is there, so
-  that each is there once, and in order.
+  The leader appends two records and loses leadership before they are replicated. The new leader rejects the later
+  record with OUT_OF_ORDER_SEQUENCE_NUMBER until the earlier record arrives. Each record is committed once, in order.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1, idempotence: on}

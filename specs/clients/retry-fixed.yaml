@@ -1,9 +1,8 @@
 name: retry-fixed
-title: An idempotent producer's record is there once, however often it is sent
+title: "KIP-98: the new leader recognizes an idempotent producer's retry and appends no duplicate"
 about: >-
-  The twin of retry-broken with enable.idempotence (KIP-98, since 0.11). The new leader finds the record among the last
-  five batches of its producer, which its own log tells, though it did not lead when they were written. It appends
-  nothing and answers with the old offset.
+  This script repeats retry-broken with enable.idempotence=true, available since Kafka 0.11. The new leader finds the
+  record among the producer's last five batches in its log. The leader returns the original offset without appending.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1, idempotence: on}
@@ -18,11 +17,11 @@ steps:
   - replicate: {follower: b2, rounds: 2}
     expect: {committed: v, acked: v}
   - elect: b2
-    note: The answer, success, is lost on its way to the producer.
+    note: The successful Produce response is lost before it reaches the producer.
   - learn: b2
   - learn: b1
   - retry: {value: v, to: b2}
-    note: DUPLICATE_SEQUENCE_NUMBER, which is a success for its producer. The high watermark of b2 covers it already.
+    note: b2 detects a duplicate sequence number. The record is already committed, so the request succeeds.
     expect: {offsets: 0, log: {b2: v}, waiting: none, acked: v}
   - replicate: {follower: b1, rounds: 2}
     expect: {committed: v, log: {b1: v}}

@@ -1,8 +1,8 @@
 name: retry-search-broken
-title: A retry duplicates a record, and loses none
+title: "KIP-98: without idempotence, a producer retry can duplicate a record but loses none"
 about: >-
-  The search that finds retry-broken, or a shorter one. The claim about duplicates is promised to idempotent producers
-  alone; that acknowledged records are never lost holds without it.
+  This spec searches for the shortest trace with a duplicate like the one in retry-broken. Kafka prevents duplicates
+  only for idempotent producers.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

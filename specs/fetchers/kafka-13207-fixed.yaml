@@ -1,8 +1,8 @@
 name: kafka-13207-fixed
-title: A fetcher leaves alone what is no longer its own
+title: "KAFKA-13207: with the fix, a replica fetcher does not truncate a partition it no longer owns"
 about: >-
-  The same schedule with what 2.8.1 and 3.0 have: before it cuts, the fetcher looks under its lock whether the partition
-  is still its own. In a cluster: no truncation by a leader.
+  This spec repeats kafka-13207-broken with the fix from Kafka 2.8.1 and 3.0. Before truncating, the fetcher takes its
+  lock and checks that it still owns the partition. In a cluster: a leader never logs a truncation.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, diverge_skips_state_update: on, removed_partition_is_cut: off}
@@ -19,7 +19,7 @@ steps:
   - fetch: b1
     expect: {in_flight: {b1: "diverging: epoch 0 ends at 0"}}
   - respond: b1
-    note: The fetcher has read the answer, and has taken the high watermark with it. The cut is still to come.
+    note: b1's fetcher has read the response and updated the high watermark, but has not truncated yet.
     expect: {in_flight: {b1: "diverging: epoch 0 ends at 0"}, leo: {b1: 1}}
   - elect: b1
   - learn: b1

@@ -1,6 +1,6 @@
 name: kafka-13207-search-broken
-title: A cut that outlives the role loses a committed record
-about: The search that finds kafka-13207-broken, or a shorter one.
+title: "KAFKA-13207: a delayed truncation on a new leader can cause data loss"
+about: This spec searches for the shortest counterexample for the bug that kafka-13207-broken shows step by step.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 3, lag_timeouts: 0,

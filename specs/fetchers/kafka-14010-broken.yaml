@@ -1,10 +1,10 @@
 name: kafka-14010-broken
-title: A proposal that is to be tried again is not, and the leader waits for it for ever
+title: "KAFKA-14010: a failed AlterPartition retry leaves an ISR shrink pending forever"
 about: >-
-  b1 asks the controller to take b2 out of the ISR, and is told to try again. It does, while the slot of the first
-  request is still taken: the second is refused by b1's own broker. b1 keeps its pending change, proposes nothing else,
-  and its high watermark waits for b2. In a cluster (2.7 to 3.0): "Failed to enqueue ISR change state" after "Retrying",
-  and an ISR that no longer changes until there is a new leader epoch.
+  b1 asks the controller to remove b2 from the ISR and receives a retriable error. b1 cannot enqueue the retry because
+  the first request still occupies the queue. The ISR change stays pending, and the high watermark keeps waiting for b2.
+  In a cluster (2.7 to 3.0): the leader logs "Retrying" and then "Failed to enqueue ISR change state", and the ISR does
+  not change until the next leader epoch.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -20,5 +20,5 @@ steps:
   - retriable-error: b1
     expect: {pending: {b1: shrink}, proposal: none}
   - settle:
-    note: Nothing is on its way, and nothing will be sent.
+    note: No AlterPartition request is in flight, and b1 will not send another.
     expect: {pending: {b1: shrink}, isr: "b1, b2", committed: none}

@@ -1,6 +1,6 @@
 name: kafka-14010-progress-broken
-title: A leader that was told to try again and could not waits for ever, and so do its producers
-about: kafka-14010-broken as a question about runs that go on for ever.
+title: "KAFKA-14010: after a retriable AlterPartition error, the ISR change never completes"
+about: This spec checks liveness for the bug that kafka-14010-broken shows step by step.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,6 +1,6 @@
 name: kafka-14010-search-broken
-title: After an error that asks for another try a leader may wait for nothing
-about: The search that finds kafka-14010-broken.
+title: "KAFKA-14010: an ISR change can be pending with no AlterPartition request in flight"
+about: This spec searches for the shortest counterexample for the bug that kafka-14010-broken shows step by step.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,10 +1,10 @@
 name: kafka-8012-broken
-title: A fetcher thread dies because the partition that it is about to cut has left it
+title: "KAFKA-8012: a replica fetcher thread dies while truncating a partition it no longer owns"
 about: >-
-  b2 has no epoch to ask with, and its fetcher of b1 makes a list of what to cut at the high watermark. Before it does,
-  b2 is elected, and the partition leaves the fetcher: it is not found, and the thread ends. When b1 leads again b2
-  follows it and never fetches. In a cluster (2.1.1 only): NullPointerException by ReplicaFetcherThread during a leader
-  election, then under-replicated partitions that all have the same leader.
+  b2 has an empty epoch cache, so its fetcher prepares to truncate to the high watermark. b2 then becomes leader, which
+  removes the partition from the fetcher. The fetcher thread cannot find the partition and dies. When b1 is leader
+  again, b2 never fetches. In a cluster (2.1.1 only): ReplicaFetcherThread throws NullPointerException during a leader
+  election, followed by under-replicated partitions that all have the same leader.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, truncation_of_removed_kills_thread: on}
@@ -17,13 +17,13 @@ steps:
   - elect: b1
   - learn: b1
   - learn: b2
-    note: Epoch 2, the same leader. b2 has never had a record.
+    note: b2 learns that b1 is leader in epoch 2. b2's log is empty.
     expect: {in_flight: {b2: a cut at the high watermark}}
   - elect: b2
   - learn: b2
     expect: {role: {b2: leader}}
   - respond: b2
-    note: The partition is not among those of the thread.
+    note: The fetcher thread no longer owns the partition that it tries to truncate.
   - elect: b1
   - learn: [b1, b2]
     expect: {fetcher: {b2: dead}}

@@ -1,8 +1,8 @@
 name: kafka-8012-fixed
-title: A fetcher thread passes over a partition that has left it
+title: "KAFKA-8012: with the fix, a replica fetcher thread skips a removed partition and survives"
 about: >-
-  The same schedule with what 2.2 has: whether the partition is still the fetcher's is asked with the cut, under one
-  lock. In the model Learn and the cut are one step.
+  This spec repeats kafka-8012-broken with the fix from Kafka 2.2. The fetcher checks that it owns the partition and
+  truncates under one lock. The model therefore applies the metadata update and the truncation in one step.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, truncation_of_removed_kills_thread: off}
@@ -15,7 +15,7 @@ steps:
   - elect: b1
   - learn: b1
   - learn: b2
-    note: Epoch 2, the same leader. b2 has never had a record.
+    note: b2 learns that b1 is leader in epoch 2. b2's log is empty.
     expect: {in_flight: {b2: none}}
   - elect: b2
   - learn: b2

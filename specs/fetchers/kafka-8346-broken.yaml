@@ -1,10 +1,9 @@
 name: kafka-8346-broken
-title: A fetcher thread dies of an error at another partition, and a healthy one is never fetched again
+title: "KAFKA-8346: an error in one partition stops the replica fetcher thread for healthy partitions"
 about: >-
-  The thread in which b2 fetches from b1 meets an error at some other partition, and ends. Nothing is wrong with this
-  partition, but b2 fetches it no more: it lags, leaves the ISR, and stays out, until another broker leads or b2 is
-  restarted. In a cluster (to 2.2): "Error due to" and a stack trace by ReplicaFetcherThread, then under-replicated
-  partitions that all have the same leader, for ever.
+  b2's fetcher thread dies because of an error in another partition. b2 stops fetching the healthy partition too, and
+  leaves the ISR until the leader changes or b2 restarts. In a cluster (up to 2.2): ReplicaFetcherThread logs "Error due
+  to" with a stack trace, and partitions that have the same leader stay under-replicated.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -30,5 +29,5 @@ steps:
   - fence: b2
   - restart: b2
   - settle:
-    note: Only a new process fetches again.
+    note: The restart creates a new fetcher thread, so b2 catches up.
     expect: {isr: "b1, b2", log: {b2: "a, b"}, fetcher: {b2: running}}

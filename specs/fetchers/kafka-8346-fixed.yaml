@@ -1,9 +1,8 @@
 name: kafka-8346-fixed
-title: A fetcher thread that fails at a partition leaves that one alone, and fetches the others
+title: "KAFKA-8346: with the fix, a replica fetcher keeps fetching when another partition fails"
 about: >-
-  KIP-461: an error at another partition concerns that partition. One at this partition takes it out of the fetcher
-  until the next leader epoch. In a cluster (2.3): FailedPartitionsCount is not 0, and the other partitions stay in
-  sync.
+  With KIP-461, the fetcher suspends only the failed partition, until that partition's next leader epoch. In a cluster
+  (2.3): FailedPartitionsCount is above 0, and the other partitions stay in sync.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, thread_dies_with_partition: off}

@@ -1,8 +1,8 @@
 name: kafka-8346-own-partition
-title: A partition that has failed is fetched again in the next leader epoch
+title: "KAFKA-8346: even with the fix, a failed partition is not fetched until the next leader epoch"
 about: >-
-  What KIP-461 leaves: b2 meets an error at this very partition, and leaves it alone. News within the epoch do not
-  bring it back; a new leader epoch does. In a cluster (2.3): FailedPartitionsCount is 1 until a leader election.
+  With KIP-461, b2 stops fetching the partition in which the error occurred. A metadata update within the same leader
+  epoch does not resume fetching. In a cluster (2.3): FailedPartitionsCount is 1 until a leader election.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, thread_dies_with_partition: off}

@@ -1,6 +1,6 @@
 name: kafka-8346-search-broken
-title: An error at another partition ends the fetcher of a follower
-about: The search that finds the safe side of kafka-8346-broken.
+title: "KAFKA-8346: an error in another partition can kill the replica fetcher thread"
+about: This spec searches for the shortest counterexample for the bug that kafka-8346-broken shows step by step.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

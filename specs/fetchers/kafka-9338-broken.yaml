@@ -1,10 +1,10 @@
 name: kafka-9338-broken
-title: Within a fetch session no leader epoch is looked at
+title: "KAFKA-9338: incremental fetch sessions skip the leader epoch check, causing log divergence"
 about: >-
-  b1 loses leadership, cuts its record, and leads again. b3 has heard of none of it and goes on fetching, in a session
-  that it opened in epoch 0: the broker keeps of the session everything but the epoch, so the fetch is served, and b3
-  takes a high watermark over that covers its old record. In a cluster (2.1 to 2.4): followers that missed a leader
-  change are not fenced; FENCED_LEADER_EPOCH is seen only after a restart or in lookups.
+  b1 loses leadership, truncates its record and becomes leader again. b3 misses both leader changes and keeps using its
+  fetch session from epoch 0. The session does not store the leader epoch, so b1 accepts the fetch. b3's high watermark
+  then passes a record that b1 has truncated. In a cluster (2.1 to 2.4): followers that missed a leader change are not
+  fenced; FENCED_LEADER_EPOCH appears only after a restart or in OffsetsForLeaderEpoch responses.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1}
@@ -14,7 +14,7 @@ expect:
 refs: [KAFKA-9338, KIP-227, KIP-320]
 steps:
   - fetch: [b2, b3]
-    note: The sessions are there, in epoch 0.
+    note: b2 and b3 open their fetch sessions in leader epoch 0.
   - respond: [b2, b3]
     expect: {sessions: {b2: b1, b3: b1}}
   - produce: {to: b1, values: old}
@@ -35,7 +35,7 @@ steps:
   - produce: {to: b1, values: new}
   - replicate: {follower: b2, rounds: 2}
   - fetch: b3
-    note: b3 is in epoch 0, its leader in epoch 2. Nobody asks.
+    note: b3 is in leader epoch 0 and b1 is in leader epoch 2, but b1 does not compare the epochs.
     expect: {epoch: {b1: 2, b3: 0}, hw: {b1: 1}}
   - respond: b3
     expect: {log: {b1: new, b3: old}, hw: {b1: 1, b3: 1}}

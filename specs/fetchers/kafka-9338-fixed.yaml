@@ -1,9 +1,8 @@
 name: kafka-9338-fixed
-title: Within a fetch session the leader epoch of every fetch is looked at
+title: "KAFKA-9338: with the fix, the leader rejects a stale leader epoch within a fetch session"
 about: >-
-  The same schedule with what 2.5 has: the broker keeps the epoch with the session, and each fetch brings its own. b3 is
-  refused until it has learned of epoch 2, and then it cuts its old record. In a cluster: FENCED_LEADER_EPOCH in the
-  fetcher's log after a leader change.
+  This spec repeats kafka-9338-broken with the fix from Kafka 2.5. The leader rejects b3's fetches until b3 learns of
+  epoch 2 and truncates its old record. In a cluster: the fetcher logs FENCED_LEADER_EPOCH after a leader change.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, session_forgets_epoch: off}
@@ -32,7 +31,7 @@ steps:
   - produce: {to: b1, values: new}
   - replicate: {follower: b2, rounds: 2}
   - fetch: b3
-    note: b3 is in epoch 0, its leader in epoch 2.
+    note: b3 is in leader epoch 0 and b1 is in leader epoch 2.
     expect: {refused: FENCED_LEADER_EPOCH, epoch: {b1: 2, b3: 0}, hw: {b1: 0}}
   - learn: b3
   - lookup: b3

@@ -1,10 +1,10 @@
 name: kafka-10101-broken
-title: Log recovery moves the recovery point beyond what is flushed
+title: "KAFKA-10101: data loss when log recovery advances the recovery point without flushing"
 about: >-
-  b2 is killed and recovers its log, of which nothing is flushed; the recovery point moves to the end all the same. Then
-  the machine loses power: the record is spoilt, and the next recovery begins behind it. b2 comes back with a log that
-  ends where it ended, has nothing to fetch, joins the ISR and is elected without the record. In a cluster (to 2.7): after
-  two failures in a row a follower is in sync and answers CORRUPT_MESSAGE once it leads.
+  After a process crash, b2 moves its recovery point past an unflushed record. A power failure then corrupts that
+  record, and the next log recovery skips it. b2 appears caught up, joins the ISR and becomes leader with the corrupt
+  record. In a cluster (up to 2.7): after two failures in a row, an in-sync follower returns CORRUPT_MESSAGE once it
+  becomes leader.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, torn_writes: on}
@@ -20,14 +20,14 @@ steps:
   - kill: b2
   - fence: b2
   - restart: b2
-    note: Nothing says that it stopped cleanly, so it recovers, and flushes nothing.
+    note: b2 finds no clean shutdown file and runs log recovery, but does not flush the log.
     expect: {log: {b2: m}, flushed: {b2: 0}, recovery_point: {b2: 1}}
   - learn: b2
   - crash: b2
     expect: {log: {b2: torn}}
   - fence: b2
   - restart: b2
-    note: Recovery begins at 1.
+    note: Log recovery starts at offset 1 and skips the corrupt record at offset 0.
     expect: {log: {b2: torn}}
   - learn: [b1, b2]
   - fetch: b2

@@ -1,8 +1,8 @@
 name: kafka-10101-fixed
-title: Log recovery leaves the recovery point at what is flushed
+title: "KAFKA-10101: with the fix, log recovery finds the corrupt record and prevents data loss"
 about: >-
-  The same schedule with what 2.8 has: the recovery point moves when something is flushed, so the second recovery finds
-  the spoilt record, and b2 fetches it again before it joins.
+  This spec repeats kafka-10101-broken with the fix from Kafka 2.8. The recovery point advances only on a flush. The
+  second log recovery removes the corrupt record, and b2 fetches the record again before joining the ISR.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, torn_writes: on, recovery_point_at_end_after_recovery: off}

@@ -1,6 +1,6 @@
 name: kafka-10101-search-broken
-title: Two failures in a row leave a record that is spoilt and that nobody finds
-about: The search that finds kafka-10101-broken, or a shorter one.
+title: "KAFKA-10101: a crash followed by a power failure can leave undetected log corruption"
+about: This spec searches for the shortest counterexample for the bug that kafka-10101-broken shows step by step.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_crashes: 1, kills: 1, fences: 0, unfences: 0,

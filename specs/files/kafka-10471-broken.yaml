@@ -1,9 +1,10 @@
 name: kafka-10471-broken
-title: A crash while files are loaded leaves the marker of the clean stop before it
+title: "KAFKA-10471: a power failure during log loading is mistaken for a clean shutdown"
 about: >-
-  b2 stops cleanly. When it is started again its machine loses power while it loads its files. The marker is removed when
-  everything is loaded, so it is there still, and what loading had begun to do to the time index is taken for whole. In a
-  cluster (to 2.7): no log recovery after a crash, then a segment whose largest timestamp is 0, which retention deletes.
+  b2 shuts down cleanly and then loses power while loading its logs at the next startup. The clean shutdown file still
+  exists because the broker deletes it only after loading. b2 therefore skips log recovery and uses a corrupt time
+  index. In a cluster (up to 2.7): no log recovery runs after a crash, and retention deletes a segment whose largest
+  timestamp is 0.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1}

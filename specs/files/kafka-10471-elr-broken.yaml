@@ -1,8 +1,9 @@
 name: kafka-10471-elr-broken
-title: With the old order of loading a crashed broker would stay eligible
+title: "KAFKA-10471: without the fix, a broker that loses power during startup would stay in the ELR"
 about: >-
-  No release: 4.1 with the marker removed after loading. b2 stops cleanly, keeps its place in the ELR, and loses power
-  while it loads its files. It registers with the broker epoch of its marker, as after a clean stop.
+  This spec adds the bug to Kafka 4.1; no release behaves this way. b2 shuts down cleanly, becomes an eligible leader
+  replica (ELR), and loses power while loading its logs. The clean shutdown file still exists, so b2 registers as if it
+  had shut down cleanly.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 2, track_restarts: on, lossy_crashes: 1, marker_removed_after_loading: on}

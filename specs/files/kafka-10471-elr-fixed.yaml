@@ -1,8 +1,9 @@
 name: kafka-10471-elr-fixed
-title: A crash while files are loaded takes a broker out of the eligible leaders
+title: "KAFKA-10471: with the fix, a broker that loses power during startup leaves the ELR"
 about: >-
-  The same schedule as 4.1 has it: the marker is removed first, so b2 registers without its broker epoch and loses its
-  place in the ELR. It lost no record, which the controller cannot know.
+  Kafka 4.1 deletes the clean shutdown file before loading logs. After the power failure, b2 registers without its
+  previous broker epoch and stops being an eligible leader replica (ELR). b2 lost no records, but the controller cannot
+  know that.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 2, track_restarts: on, lossy_crashes: 1}

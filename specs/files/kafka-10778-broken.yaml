@@ -1,10 +1,10 @@
 name: kafka-10778-broken
-title: After a failed append another record is written at the same offset
+title: "KAFKA-10778: data loss when the leader reuses the offset of a failed append"
 about: >-
-  The disk of b1 fails when x is in the file and the end of the log has not moved. The log is closed a moment later, and
-  before that y is appended at the same offset and acknowledged. When b1 is back the first record at the offset is the
-  one that counts: x, of which its producer was told that it failed. In a cluster (1.0 to 2.7): KAFKA_STORAGE_ERROR at one
-  producer, and a record that another was promised is not there after the restart.
+  b1's disk fails after record x is written but before the log end offset advances. Before the log goes offline, b1
+  appends record y at the same offset and acknowledges y. After a restart, the log contains x instead of y. In a cluster
+  (1.0 to 2.7): one producer gets KAFKA_STORAGE_ERROR, and another producer's acknowledged record is missing after the
+  restart.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}
@@ -22,7 +22,7 @@ steps:
   - produce: {to: b1, values: y}
     expect: {offsets: 0, log: {b1: y}, acked: y}
   - kill: b1
-    note: The error has closed its directory.
+    note: The disk error has taken b1's log directory offline.
   - restart: b1
     expect: {log: {b1: x}}
   - learn: b1

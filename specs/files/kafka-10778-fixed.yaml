@@ -1,9 +1,9 @@
 name: kafka-10778-fixed
-title: After a failed append nothing is appended any more
+title: "KAFKA-10778: with the fix, the leader accepts no writes after a failed append"
 about: >-
-  The same beginning with what 2.8 has (and 0.11, where the process halts at once): no append comes between the error and
-  the end of the log. y is refused; x, which was whole in the file, is in the log after the restart, and nobody was
-  promised that it is not.
+  This spec repeats kafka-10778-broken with the fix from Kafka 2.8. Kafka 0.11 is also safe because the broker halts
+  immediately. Record y is never acknowledged. Record x is in the log after the restart, which Kafka allows for a failed
+  Produce request.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on, append_after_failed_append: off}

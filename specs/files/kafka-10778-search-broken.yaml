@@ -1,6 +1,6 @@
 name: kafka-10778-search-broken
-title: An append after a failed one is acknowledged and lost
-about: The search that finds kafka-10778-broken, or a shorter one.
+title: "KAFKA-10778: an append that follows a disk error can cause data loss"
+about: This spec searches for the shortest counterexample for the bug that kafka-10778-broken shows step by step.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, half_appends: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: kafka-13773-broken
-title: A broker that cannot load its files says that it stopped cleanly
+title: "KAFKA-13773: data loss when a failed startup writes a clean shutdown file"
 about: >-
-  b2 loses power, and part of its log is spoilt. When it is started its disk is full: the error stops it by the way of a
-  clean stop, and the marker is written. With room on the disk it starts without log recovery, has nothing to fetch,
-  joins the ISR and is elected without the record. In a cluster (1.0 to 3.2.0): "Error while loading log dir", then a
-  start without "Recovering unflushed segment", then CORRUPT_MESSAGE.
+  A power failure corrupts a record on b2. The next startup fails because the disk is full, but b2 still writes a clean
+  shutdown file. b2 later starts without log recovery, joins the ISR and becomes leader with the corrupt record. In a
+  cluster (1.0 to 3.2.0): the broker logs "Error while loading log dir", restarts without "Recovering unflushed
+  segment", and then returns CORRUPT_MESSAGE.
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, torn_writes: on}
@@ -23,7 +23,7 @@ steps:
   - load-fails: b2
     expect: {marker: {b2: yes}}
   - restart: b2
-    note: It need not look through its log.
+    note: b2 finds the clean shutdown file and skips log recovery.
     expect: {log: {b2: torn}}
   - learn: [b1, b2]
   - fetch: b2

@@ -1,8 +1,8 @@
 name: kafka-13773-fixed
-title: A broker that cannot load its files leaves no marker
+title: "KAFKA-13773: with the fix, log recovery runs after a failed startup and prevents data loss"
 about: >-
-  The same schedule with what 3.3 and 3.2.1 have: the broker stops without the marker, recovers its log when it is
-  started again, and fetches what is missing before it joins.
+  This spec repeats kafka-13773-broken with the fix from Kafka 3.2.1 and 3.3. The failed startup writes no clean
+  shutdown file. b2 recovers its log and fetches the missing record before joining the ISR.
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, torn_writes: on, load_error_stops_cleanly: off}

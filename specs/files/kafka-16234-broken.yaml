@@ -1,10 +1,10 @@
 name: kafka-16234-broken
-title: A replica whose directory has failed is hosted anew, empty, in another
+title: "KAFKA-16234: data loss when a log directory fails and the replica is recreated empty"
 about: >-
-  The directory of b2 that has the replica fails. b2 makes a new, empty log in its other directory and follows on, before
-  the controller has heard of the failure: to it b2 is in the ISR. b1 is fenced, and b2 leads with an empty log. In a
-  cluster (3.7.0 with several log directories): after "Stopping serving logs in dir" the partition appears in another
-  directory, and its log starts at 0.
+  One of b2's log directories fails, and b2 creates an empty replica in another directory. The controller does not know
+  of the failure yet, so b2 stays in the ISR. When b1 is fenced, b2 becomes leader with an empty log. In a cluster
+  (3.7.0 with several log directories): after "Stopping serving logs in dir", the partition appears in another directory
+  with a log that starts at offset 0.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,8 +1,8 @@
 name: kafka-16234-fixed
-title: A replica whose directory has failed is offline
+title: "KAFKA-16234: with the fix, a replica in a failed log directory stays offline"
 about: >-
-  The same schedule with what 3.7.1 has: b2 does not host the partition. The controller may elect it while it has not
-  heard of the failure, but b2 does not lead; when it has heard, nobody leads until b1 is back with the record.
+  This spec repeats kafka-16234-broken with the fix from Kafka 3.7.1. The controller can still elect b2 before it learns
+  of the failure, but b2 does not act as leader. The partition is then offline until b1 returns with the record.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, replica_recreated_in_other_dir: off}

@@ -1,6 +1,6 @@
 name: kafka-16234-search-broken
-title: A replica that begins anew is elected without what is committed
-about: The search that finds kafka-16234-broken, or a shorter one.
+title: "KAFKA-16234: electing a replica that was recreated after a disk failure can cause data loss"
+about: This spec searches for the shortest counterexample for the bug that kafka-16234-broken shows step by step.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, dir_failures: 1, fences: 1, unfences: 0, lag_timeouts: 0,

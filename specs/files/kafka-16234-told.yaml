@@ -1,8 +1,8 @@
 name: kafka-16234-told
-title: A replica whose directory has failed leaves the ISR when the controller hears of it
+title: "KIP-112: a replica leaves the ISR when its broker reports a failed log directory"
 about: >-
-  With no other failure: b2 tells the controller, the ISR is without it, and what b1 takes is committed by b1 alone. The
-  broker lives on.
+  b2 reports the failed directory to the controller and keeps running. The controller removes b2 from the ISR, and b1
+  commits new records alone.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,10 +1,10 @@
 name: kafka-6604-broken
-title: A broker that writes its high watermarks before it hosts the partition forgets this one's
+title: "KAFKA-6604: a lost high watermark checkpoint moves the latest offset backward"
 about: >-
-  The file of high watermarks is written whole, from the partitions that a broker hosts by now. b2 is back and has been
-  told of others in the directory and not yet of this one: its entry is dropped. It is elected, and tells clients that
-  the latest offset is 0, after they were told 1. In a cluster (to 2.8, with ZooKeeper): "No checkpointed highwatermark
-  is found for partition" at a broker that has had the partition for long, and consumers reset by OFFSET_OUT_OF_RANGE.
+  A broker rewrites the high watermark checkpoint file with only the partitions that it currently hosts. After a
+  restart, b2 writes the file before it learns of this partition, which drops the entry. b2 becomes leader and reports
+  latest offset 0 to clients that had already seen 1. In a cluster (up to 2.8, with ZooKeeper): a broker logs "No
+  checkpointed highwatermark is found for partition" for an existing replica, and OFFSET_OUT_OF_RANGE resets consumers.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}
@@ -24,7 +24,7 @@ steps:
   - restart: b2
     expect: {role: {b2: idle}, hw: {b2: 1}}
   - checkpoint-early: b2
-    note: It hosts other partitions of the file by now.
+    note: b2 writes the checkpoint file while it knows only of other partitions.
     expect: {checkpoint: {b2: 0}}
   - elect: b2
   - learn: b2

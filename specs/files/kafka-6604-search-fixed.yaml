@@ -1,6 +1,8 @@
 name: kafka-6604-search-fixed
-title: Where entries stay in the file the high watermark on disk does not fall
-about: The twin of kafka-6604-search-broken without the switch.
+title: "KAFKA-6604: with the proposed fix, the checkpointed high watermark never decreases"
+about: >-
+  This spec repeats kafka-6604-search-broken, but the broker preserves checkpoint entries for partitions that it has not
+  learned of yet.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, checkpoints: 1, early_checkpoints: 1, fences: 0, unfences: 0,

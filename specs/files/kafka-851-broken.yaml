@@ -1,11 +1,10 @@
 name: kafka-851-broken
-title: A follower whose high watermark was dropped from the file cuts its whole log
+title: "KAFKA-851: data loss when a follower loses its high watermark checkpoint and truncates to 0"
 about: >-
-  b2 is back, and writes its file of high watermarks before it has been told that it follows b1: the entry is gone. A
-  follower trusts its log up to its high watermark only, which is 0 now, so it cuts what is committed while it is in the
-  ISR. b1 goes, and b2 leads without the record. In a cluster (0.8 before its release had it at every restart, because
-  replicas were made one request at a time): the file replication-offset-checkpoint shrinks after a restart, then
-  follower logs begin at 0.
+  After a restart, b2 rewrites its high watermark checkpoint file before it learns of this partition, which drops the
+  entry. b2 then truncates to high watermark 0 while still in the ISR. When b1 is fenced, b2 becomes leader without the
+  committed record. In a cluster (prerelease 0.8, on every restart): the file replication-offset-checkpoint shrinks, and
+  followers copy their logs again from offset 0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}
@@ -22,7 +21,7 @@ steps:
   - kill: b2
   - restart: b2
   - checkpoint-early: b2
-    note: Before it has learned of the partition.
+    note: b2 writes the checkpoint file before it learns of this partition.
     expect: {checkpoint: {b2: 0}}
   - learn: b2
     expect: {leo: {b2: 0}, isr: [b1, b2], committed: m}

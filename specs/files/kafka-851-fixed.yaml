@@ -1,8 +1,8 @@
 name: kafka-851-fixed
-title: A follower whose high watermark stays in the file keeps its log
+title: "KAFKA-851: with the fix, a restarted follower keeps its high watermark and its log"
 about: >-
-  The same schedule where a broker learns of all its partitions before it writes the file: the entry stays, the
-  follower trusts its log up to it, and leads with the record.
+  This script repeats kafka-851-broken, but b2 learns of all its partitions before it writes the checkpoint file. b2
+  keeps the committed record and becomes leader.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on, checkpoint_drops_unhosted: off}

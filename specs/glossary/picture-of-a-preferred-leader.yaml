@@ -1,5 +1,5 @@
 name: picture-of-a-preferred-leader
-title: Leadership is moved back to the first replica of the list, in a new epoch and without a record lost
+title: Preferred leader election returns leadership to the first replica in a new leader epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

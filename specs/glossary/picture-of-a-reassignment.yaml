@@ -1,5 +1,5 @@
 name: picture-of-a-reassignment
-title: A reassignment adds a replica, which fetches what it lacks before another one goes
+title: A reassignment adds the new replica before it removes the old one
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, reassignment: process, initial_replicas: 2}

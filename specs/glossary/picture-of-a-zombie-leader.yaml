@@ -1,5 +1,5 @@
 name: picture-of-a-zombie-leader
-title: A broker that was deposed appends without knowing it, and nobody fetches that from it
+title: A zombie leader appends a record that no follower fetches
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,5 +1,5 @@
 name: picture-of-acks
-title: One record is acknowledged by its append, the other waits until the whole ISR has it
+title: An acks=1 record is acknowledged on append; an acks=all record waits for the whole ISR
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}

@@ -1,5 +1,5 @@
 name: picture-of-an-acknowledgement
-title: The fetch that moves the high watermark over a record is what acknowledges it
+title: The leader acknowledges an acks=all record when a fetch moves the high watermark past it
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}

@@ -1,5 +1,5 @@
 name: picture-of-an-alter-partition-request
-title: A leader has asked the controller for a smaller ISR, and goes by the old one until it is answered
+title: The leader uses the old ISR until the controller confirms an ISR shrink
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

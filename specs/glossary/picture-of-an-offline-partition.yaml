@@ -1,5 +1,5 @@
 name: picture-of-an-offline-partition
-title: The last member of the ISR is gone, and nobody leads until somebody who may be elected is back
+title: A partition goes offline when its last ISR member fails
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,5 +1,5 @@
 name: picture-of-an-unclean-election
-title: A replica outside the ISR is elected, and what only the others had is gone
+title: Unclean leader election of a replica outside the ISR causes data loss
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, unclean_elections: 1}

@@ -1,5 +1,5 @@
 name: picture-of-broker-epochs
-title: A broker that was restarted has registered again, so that what it asked for before is another's
+title: A restarted broker registers with a new broker epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

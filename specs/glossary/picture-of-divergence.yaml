@@ -1,5 +1,5 @@
 name: picture-of-divergence
-title: Two logs have different records at one offset, above what is committed
+title: After a leader change, two logs have different uncommitted records at the same offset
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,5 +1,5 @@
 name: picture-of-fencing
-title: A broker is silent for longer than its session, so the controller fences it and takes it out of the ISR
+title: The controller fences a broker whose session expires and removes it from the ISR
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,5 +1,5 @@
 name: picture-of-leader-epochs
-title: The leader's session expires, another member of the ISR leads in the next epoch, and its records say so
+title: A new leader writes its records with the next leader epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,5 +1,5 @@
 name: picture-of-logs
-title: Three replicas of one partition hold as much of its log as they have fetched
+title: Each follower holds the part of the leader's log that it has fetched
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,5 +1,5 @@
 name: picture-of-min-insync-replicas
-title: The ISR is below min.insync.replicas, so that acks=all is refused and the high watermark stands
+title: Below min.insync.replicas, acks=all is rejected and the high watermark stops advancing
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}

@@ -1,5 +1,5 @@
 name: picture-of-shutdowns
-title: A broker that stops cleanly has all of its log on disk, one that loses power has what was flushed
+title: A controlled shutdown flushes the log; a power failure loses unflushed records
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,5 +1,5 @@
 name: picture-of-the-elr
-title: Who leaves the ISR when that falls below min ISR has everything that is committed, and stays eligible
+title: A replica whose removal takes the ISR below min.insync.replicas stays eligible to lead
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

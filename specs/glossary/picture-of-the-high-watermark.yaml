@@ -1,5 +1,5 @@
 name: picture-of-the-high-watermark
-title: The leader's log goes on, and its high watermark is where the slowest member of the ISR has come to
+title: The high watermark advances only as far as the slowest ISR member has replicated
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

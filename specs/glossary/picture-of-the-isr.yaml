@@ -1,5 +1,5 @@
 name: picture-of-the-isr
-title: A slow follower leaves the ISR, and the high watermark waits for it no longer
+title: The high watermark advances after an ISR shrink removes a slow follower
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,5 +1,5 @@
 name: picture-of-the-lag-window
-title: A follower that has not caught up for replica.lag.time.max.ms is no member of the ISR any more
+title: A follower that lags for longer than replica.lag.time.max.ms leaves the ISR
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

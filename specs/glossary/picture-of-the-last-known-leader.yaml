@@ -1,5 +1,5 @@
 name: picture-of-the-last-known-leader
-title: Nobody is in the ISR or eligible, and who led last is elected with what it has left
+title: When the ISR and ELR are empty, the last known leader is elected despite data loss
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,5 +1,5 @@
 name: picture-of-the-maximal-isr
-title: A leader has proposed a newcomer, and the high watermark waits for it before the controller has said yes
+title: During ISR expansion, the high watermark already waits for the joining follower
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

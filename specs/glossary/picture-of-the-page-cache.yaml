@@ -1,5 +1,5 @@
 name: picture-of-the-page-cache
-title: Of two brokers with the same log the one that was killed has it still, the one that lost power has what was flushed
+title: Records in the page cache survive a process crash but not a power failure
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

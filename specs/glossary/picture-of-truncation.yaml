@@ -1,5 +1,5 @@
 name: picture-of-truncation
-title: A follower hears that its leader's log parts from its own, and cuts what only it has
+title: A follower truncates the records that diverge from the leader's log
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,10 +1,9 @@
 name: kafka-18723-broken
-title: KAFKA-18723. A follower copies a record of an epoch that its leader is not in yet
+title: "KAFKA-18723: replicating a record from a future epoch causes log divergence and data loss"
 about: >-
-  b1 leads epoch 1, and its log has a record of epoch 2: a directory that was put back from elsewhere, or a torn
-  batch. b2 copies it as it is. b3 is elected, in epoch 2, and writes a record of its own there; b1 is told that it
-  diverges, and b2 is not, for epoch 2 ends where its log ends. From then on two replicas differ below both high
-  watermarks, and nobody notices.
+  b1 is leader in epoch 1, but its log has a record marked epoch 2, for example from a restored directory or a corrupt
+  batch. b2 copies that record. b3 becomes leader in epoch 2 and appends a different record at the same offset. b2's
+  last epoch and log end offset match b3's, so b2 never detects the divergence.
 model: kafka
 generation: "4.0"
 set: {replicas: 3, min_insync_replicas: 1, reply_hw: after}

@@ -1,6 +1,6 @@
 name: kafka-18723-search-broken
-title: A record of a later epoch in the leader's log spreads, and stays
-about: The search that finds kafka-18723-broken, or a shorter one.
+title: "KAFKA-18723: a record from a future leader epoch can cause log divergence"
+about: This spec searches for the shortest counterexample for the bug that kafka-18723-broken shows step by step.
 model: kafka
 generation: "4.0"
 set: {replicas: 3, min_insync_replicas: 1, records: 3, fetch_records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

@@ -1,10 +1,9 @@
 name: kubernetes-kafka-98-broken
-title: After a power failure of all machines the broker that kept its record stops itself, again and again
+title: "KAFKA-7414: after a cluster-wide power failure, the follower with the longer log keeps exiting"
 about: >-
-  Yolean/kubernetes-kafka 98: every machine loses power at once, and b1 a record that was committed and not
-  flushed. It is in the ISR still, comes back first and leads; b2, which has the record, finds itself beyond the
-  end of its leader's log and ends its process, after every restart anew. How the cluster got there need not be
-  found: it is where the cluster is in the morning.
+  This script starts just after the power failure reported in Yolean/kubernetes-kafka issue 98. b1 has lost a committed,
+  unflushed record, but restarts first and becomes leader. b2 still has the record, finds that its log is longer than
+  the leader's, and exits after every restart.
 model: kafka
 generation: "2.0"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -29,7 +28,7 @@ steps:
     expect: {role: {b1: leader, b2: follower}, log: {b2: a}}
   - lookup: b2
     expect: {log: {b2: a}}
-    note: b1 knows of no epoch, so b2 cuts at its high watermark, and keeps its record.
+    note: b1's epoch cache is empty, so b2 truncates to its own high watermark and keeps its record.
   - fetch: b2
     expect: {in_flight: {b2: "out of range, ends at 0"}}
   - respond: b2
@@ -41,4 +40,4 @@ steps:
   - fetch: b2
   - respond: b2
     expect: {role: {b2: down}, log: {b2: a}, isr: b1}
-    note: And so on, until somebody empties its disk.
+    note: b2 exits after every restart until an operator deletes its log.

@@ -1,9 +1,8 @@
 name: kubernetes-kafka-98-fixed
-title: KAFKA-7414. The broker that kept its record cuts it and follows
+title: "KAFKA-7414: with the fix, the follower truncates instead of exiting; the data loss remains"
 about: >-
-  kubernetes-kafka-98-broken, from the same morning, under rules that never end a process for this (2.1): a leader
-  that has nothing knows where its epoch starts, and its follower cuts there. The record is lost as before; the
-  cluster runs.
+  This spec repeats kubernetes-kafka-98-broken with the fix from Kafka 2.1. The follower truncates to the start offset
+  of the new leader's epoch. The committed record is lost, but both brokers keep running.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -29,7 +28,7 @@ steps:
     expect: {role: {b1: leader, b2: follower}, log: {b2: a}}
   - lookup: b2
     expect: {log: {b2: none}}
-    note: Epoch 0 ends where the first epoch that b1 knows begins.
+    note: b1 responds that epoch 0 ends at offset 0, where b1's earliest known epoch starts.
   - fetch: b2
     expect: {in_flight: {b2: "no records"}}
   - respond: b2

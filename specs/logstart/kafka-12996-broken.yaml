@@ -1,11 +1,10 @@
 name: kafka-12996-broken
-title: A follower below the start of its leader's log is told that it diverges, and fails of it
+title: "KAFKA-12996: a fetch below the log start offset is treated as divergence and stops replication"
 about: >-
-  b2 has led epoch 1 and written a record that b1 never had; b1 leads again, and what it has begins at 3. The fetch of b2
-  at 2 is below that, and of an epoch that b1 does not know. 2.7 and 2.8.0 look at the epoch first: the answer is where b1
-  sees the logs diverge, and it carries the start of b1's log, which b2 cannot take over since its own ends before. In a
-  cluster: "Cannot increment the log start offset to 3 ... since it is larger than the high watermark 2", and the
-  partition is a failed one until the next leader epoch.
+  b2 has a record from epoch 1, which leader b1 never had. b2 fetches from offset 2, but b1's log starts at offset 3.
+  Kafka 2.7 and 2.8.0 check the epoch first and return a diverging epoch with log start offset 3. b2 cannot move its log
+  start offset past the end of its log. In a cluster: the follower logs "Cannot increment the log start offset to 3 ...
+  since it is larger than the high watermark 2", and the partition is marked as failed until the next leader epoch.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -20,7 +19,7 @@ steps:
   - learn: b2
   - produce: {to: b2, values: x}
   - produce: {to: b1, values: [b, c, d], acks: 1}
-    note: b1 has not heard of epoch 1.
+    note: b1 has not learned of leader epoch 1 yet.
     expect: {log: {b1: "a, b, c, d", b2: "a, x"}}
   - fence: b2
   - learn: b1

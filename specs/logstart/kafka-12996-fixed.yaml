@@ -1,8 +1,8 @@
 name: kafka-12996-fixed
-title: A follower below the start of its leader's log is told so, and starts anew
+title: "KAFKA-12996: with the fix, a follower below the leader's log start offset catches up"
 about: >-
-  The same schedule with what 2.7.2, 2.8.1 and 3.0 have: that a fetch is below the start of the log is looked at before
-  epochs. b2 asks for the range, and begins its log where b1 does.
+  This spec repeats kafka-12996-broken with the fix from Kafka 2.7.2, 2.8.1 and 3.0. The leader checks the offset range
+  before the epoch. b2 receives OFFSET_OUT_OF_RANGE and restarts its log at b1's log start offset.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, divergence_before_range: off}
@@ -17,7 +17,7 @@ steps:
   - learn: b2
   - produce: {to: b2, values: x}
   - produce: {to: b1, values: [b, c, d], acks: 1}
-    note: b1 has not heard of epoch 1.
+    note: b1 has not learned of leader epoch 1 yet.
     expect: {log: {b1: "a, b, c, d", b2: "a, x"}}
   - fence: b2
   - learn: b1

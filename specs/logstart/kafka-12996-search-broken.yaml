@@ -1,6 +1,6 @@
 name: kafka-12996-search-broken
-title: A fetch below the log start that is taken for a diverging one ends in a failed partition
-about: The search that finds kafka-12996-broken.
+title: "KAFKA-12996: a diverging fetch below the log start offset can stop replication"
+about: This spec searches for the shortest counterexample for the bug that kafka-12996-broken shows step by step.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 4, acks: "1", fences: 1, unfences: 1, elections: 1, lag_timeouts: 0,

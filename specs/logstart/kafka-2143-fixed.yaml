@@ -1,8 +1,8 @@
 name: kafka-2143-fixed
-title: A follower starts anew only where its leader's log begins beyond its end
+title: "KAFKA-2143: with the fix, a follower that was briefly ahead of the leader keeps its log"
 about: >-
-  The same schedule with what 0.9.0.1 has: b1 asks where the log of b2 begins, and since that is not beyond its own end it
-  goes on at 3. Below that the two logs differ, and nobody notices: epochs came with KIP-101.
+  This spec repeats kafka-2143-broken with the fix from Kafka 0.9.0.1. b1 is not behind b2's log start offset, so b1
+  continues fetching from offset 3. The logs still diverge below offset 3, which Kafka could not detect before KIP-101.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1, out_of_range: truncate, range_questions: in-steps,
@@ -22,7 +22,7 @@ steps:
     expect: {committed: "a, b, c", isr: b1}
   - fence: b1
   - unfence: b2
-    note: An unclean election.
+    note: b2 becomes leader through an unclean leader election.
   - learn: b2
   - learn: b1
     expect: {role: {b2: leader}, leo: {b1: 3, b2: 1}, hw: {b1: 3}}
@@ -33,7 +33,7 @@ steps:
   - respond: b1
     expect: {refused: has to ask its leader}
   - ask-latest: b1
-    note: The end of the log of b2 is 4 by now.
+    note: b2's log end offset has reached 4 by now.
     expect: {leo: {b1: 3}, in_flight: {b1: "asks where the leader's log begins"}}
   - ask-earliest: b1
     expect: {leo: {b1: 3}, in_flight: {b1: none}}

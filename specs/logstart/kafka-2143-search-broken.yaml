@@ -1,6 +1,6 @@
 name: kafka-2143-search-broken
-title: A follower empties its log though its leader's begins no later
-about: The search that finds kafka-2143-broken.
+title: "KAFKA-2143: an out-of-range fetch can make a follower delete its log unnecessarily"
+about: This spec searches for the shortest counterexample for the bug that kafka-2143-broken shows step by step.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, unclean_elections: 1, elections: 0,

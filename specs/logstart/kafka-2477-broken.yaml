@@ -1,11 +1,10 @@
 name: kafka-2477-broken
-title: A follower that is served what its leader's log does not cover yet empties its own
+title: "KAFKA-2477: a follower reads past the leader's log end offset and then deletes its own log"
 about: >-
-  b1 has written a record, and has not moved the end of its log yet, when the fetch of b2 reads it from the file. The next
-  fetch of b2 is beyond the end of b1's log, and out of range. Before b2 asks where that is, the end moves: it is not below
-  b2's own, so that b2 asks where the log begins, and empties its own (KAFKA-2143 is in the same releases). It is in the ISR
-  all the time, and its high watermark goes. In a cluster (0.8.2): now and then "Replica ... out of range" by a follower
-  that lags by nothing, and a full copy of the partition.
+  b2 fetches a record that b1 has written to the segment file before b1 advances its log end offset. b2's next fetch is
+  therefore out of range. Because these releases also have KAFKA-2143, b2 deletes its entire log while still in the ISR.
+  In a cluster (0.8.2): a follower with no lag occasionally logs "Replica ... out of range" and makes a full copy of the
+  partition.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, reads_beyond_end: on, range_questions: in-steps, out_of_range_empties_log: on}

@@ -1,7 +1,6 @@
 name: kafka-2477-fixed
-title: A follower is served what its leader's log covers
-about: >-
-  The same events with what 0.9.0.0 has: a fetch reads no further than to the end of the log, and nobody is out of range.
+title: "KAFKA-2477: with the fix, a fetch stops at the leader's log end offset"
+about: This spec repeats kafka-2477-broken with the fix from Kafka 0.9.0.0. The follower's fetch offset stays in range.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, range_questions: in-steps, out_of_range_empties_log: on}

@@ -1,6 +1,6 @@
 name: kafka-2477-search-fixed
-title: A member of the ISR that was served what is covered keeps its log
-about: The twin of kafka-2477-search-broken with what 0.9.0.0 has.
+title: "KAFKA-2477: with the fix, a race between append and fetch never empties a follower's log"
+about: This spec repeats kafka-2477-search-broken with the fix from Kafka 0.9.0.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: kafka-3978-broken
-title: A leader whose high watermark is below its log has -1, and its follower fails of it
+title: "KAFKA-3978: a high watermark below the log start offset becomes -1 and kills a fetcher thread"
 about: >-
-  b2 has deleted the first two records, and is killed before its high watermark is on disk. It comes back with 0, below
-  its log, and is elected. It looks 0 up in its log in vain: its high watermark is -1, and b1 takes that over. The next
-  time that b1 has to cut at its high watermark there is nothing to cut at, and its fetcher thread ends. In a cluster
-  (to 1.0.1): "Cannot truncate to a negative offset (-1)" by ReplicaFetcherThread, or by the broker that changes its state.
+  Retention deletes two records on b2, which crashes before checkpointing its high watermark. b2 restarts with high
+  watermark 0, below its log start offset, and becomes leader. b2 cannot find offset 0 and sets the high watermark to
+  -1, which b1 copies. b1's fetcher thread dies when it next truncates to the high watermark. In a cluster (up to
+  1.0.1): the broker logs "Cannot truncate to a negative offset (-1)" in ReplicaFetcherThread or during a state change.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on}
@@ -34,5 +34,5 @@ steps:
   - elect: b2
   - learn: b2
   - learn: b1
-    note: It is to cut at its high watermark.
+    note: b1 tries to truncate to its high watermark, which is -1.
     expect: {fetcher: {b1: dead}, leo: {b1: 2}}

@@ -1,8 +1,8 @@
 name: kafka-3978-fixed
-title: A high watermark is never below its log
+title: "KAFKA-3978: with the fix, a restarted broker raises its high watermark to the log start offset"
 about: >-
-  The same schedule with what 1.0.2, 1.1 and 2.0 have: a high watermark that would be below the start of its log is the
-  start of the log. What was below was committed, or retention would not have deleted it.
+  This spec repeats kafka-3978-broken with the fix from Kafka 1.0.2, 1.1 and 2.0. Raising the high watermark is safe
+  because the records that retention deleted were committed.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on, hw_stays_above_start: on}
@@ -32,5 +32,5 @@ steps:
   - elect: b2
   - learn: b2
   - learn: b1
-    note: It is to cut at its high watermark.
+    note: b1 truncates to its high watermark, which is 2.
     expect: {fetcher: {b1: running}, leo: {b1: 2}}

@@ -1,6 +1,6 @@
 name: kafka-3978-search-fixed
-title: A high watermark that is raised to the start of its log ends nothing
-about: The twin of kafka-3978-search-broken with what 1.0.2, 1.1 and 2.0 have.
+title: "KAFKA-3978: with the fix, the high watermark is never below the log start offset"
+about: This spec repeats kafka-3978-search-broken with the fix from Kafka 1.0.2, 1.1 and 2.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 0, unfences: 0, elections: 3, lag_timeouts: 0,

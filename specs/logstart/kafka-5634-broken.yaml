@@ -1,11 +1,11 @@
 name: kafka-5634-broken
-title: Retention deletes what is not committed yet, and the follower's fetcher dies of it
+title: "KAFKA-5634: retention deletes uncommitted records, which kills the follower's fetcher thread"
 about: >-
-  b1 has three records that b2 has copied; b1 does not know that yet, so that its high watermark is 0. Retention does not
-  look at the high watermark: the log of b1 begins at 2 from now on. Its next answer says so, with the high watermark from
-  before, and b2, which may delete nothing beyond its own, ends its fetcher thread. In a cluster (0.11.0.0): "Cannot
-  increment the log start offset ... since it is larger than the high watermark" by ReplicaFetcherThread, once, and then
-  under-replicated partitions. (Up to 0.10.2 followers are not told, and records that nobody has committed are gone.)
+  Retention advances leader b1's log start offset to 2 while its high watermark is still 0. The next Fetch response
+  carries both values. b2 cannot move its log start offset past its high watermark, so its fetcher thread dies. Up to
+  Kafka 0.10.2, the records are also deleted, but followers do not receive the log start offset. In a cluster
+  (0.11.0.0): ReplicaFetcherThread logs "Cannot increment the log start offset ... since it is larger than the high
+  watermark" once, and partitions become under-replicated.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -23,7 +23,7 @@ steps:
   - retain: {broker: b1, to: 2}
     expect: {log_start: {b1: 2}, hw: {b1: 0}, log: {b1: c}}
   - fetch: {follower: b2, early: yes}
-    note: The answer carries the high watermark from before this fetch, as brokers send it.
+    note: The response carries the high watermark from before this fetch, as in real brokers.
     expect: {answered_hw: {b2: 0}, answered_start: {b2: 2}, hw: {b1: 3}}
   - respond: b2
     expect: {fetcher: {b2: dead}, log_start: {b2: 0}}

@@ -1,6 +1,6 @@
 name: kafka-5634-search-broken
-title: Retention deletes what is not committed yet
-about: The search that finds kafka-5634-broken.
+title: "KAFKA-5634: retention can move the log start offset past the high watermark"
+about: This spec searches for the shortest counterexample for the bug that kafka-5634-broken shows step by step.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: kafka-7104-fixed
-title: An answer has its records and the log start of one moment
+title: "KAFKA-7104: with the fix, the leader reads the records and the log start offset together"
 about: >-
-  The same schedule with what 1.0.2, 1.1.1 and 2.0 have: the log start was read with the records. The next fetch of b2 is
-  below it, and b2 starts anew where the log of b1 begins.
+  This spec repeats kafka-7104-broken with the fix from Kafka 1.0.2, 1.1.1 and 2.0. b2's next fetch is out of range, so
+  b2 restarts its log at b1's log start offset.
 model: kafka
 generation: "1.1"
 set: {replicas: 2, min_insync_replicas: 1, fetch_records: 1, reply_start: with-records}

@@ -1,6 +1,6 @@
 name: kafka-7104-search-broken
-title: A log start that is younger than the records of its answer ends a fetcher
-about: The search that finds kafka-7104-broken.
+title: "KAFKA-7104: an inconsistent log start offset in a Fetch response can kill the fetcher thread"
+about: This spec searches for the shortest counterexample for the bug that kafka-7104-broken shows step by step.
 model: kafka
 generation: "1.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, elections: 0, lag_timeouts: 0,

@@ -1,11 +1,9 @@
 name: kafka-1097-broken
-title: A leader that does not know that a replica has left puts it back into the ISR
+title: "KAFKA-1097: ISR expansion adds back a replica that a reassignment removed"
 about: >-
-  A reassignment takes b3 out. b1 hears of the smaller ISR, in the same leader epoch, and not of the smaller
-  assignment; b3 has not been told yet and fetches on, so that b1 finds it caught up outside the ISR and writes it
-  back: its version of the ISR is the newest. b3 is in the ISR and is no replica; once it has stopped, the high
-  watermark stands until somebody finds it lagging. In a cluster (before 0.8.1): an ISR with a broker that is not
-  among the replicas, after a reassignment with little traffic.
+  A reassignment removes b3. Leader b1 learns the new ISR but not the new replica assignment. b3 is still fetching, so
+  b1 adds b3 back to the ISR. After b3 stops, the high watermark stalls until b1 removes b3 for lagging. In a cluster
+  (before 0.8.1): after a reassignment with little traffic, the ISR contains a broker that is not among the replicas.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, reassignment_raises_epoch: never, leader_keeps_old_assignment: on}
@@ -21,7 +19,7 @@ steps:
   - learn: b1
     expect: {known_isr: "b1, b2", known_replicas: "b1, b2, b3"}
   - fetch: b3
-    note: Nothing tells b3 from a replica that has caught up.
+    note: b1 treats b3 as an assigned replica that has caught up.
     expect: {isr: "b1, b2, b3", replicas: "b1, b2"}
   - respond: b3
   - stop-replica: b3

@@ -1,9 +1,9 @@
 name: kafka-1097-fixed
-title: A leader that knows who is a replica counts nobody else
+title: "KAFKA-1097: with the fix, a replica that a reassignment removed stays out of the ISR"
 about: >-
-  The twin of kafka-1097-broken with what 0.8.1 has: the leader hears of the assignment with the ISR. The leader
-  epoch need not rise for this. In a cluster: the replica that has left fetches until it is told, and nothing comes
-  of it.
+  This spec repeats kafka-1097-broken with the fix from Kafka 0.8.1. The leader learns the replica assignment together
+  with the ISR, even without a new leader epoch. In a cluster: the removed replica keeps fetching harmlessly until it
+  receives StopReplica.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, reassignment_raises_epoch: never, unassigned_fetch: answered}

@@ -1,6 +1,6 @@
 name: kafka-1097-search-broken
-title: A broker that is no replica joins the ISR
-about: The search that finds kafka-1097-broken.
+title: "KAFKA-1097: a broker outside the replica assignment can join the ISR"
+about: This spec searches for the shortest counterexample for the bug that kafka-1097-broken shows step by step.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,10 +1,10 @@
 name: kafka-15324-never-raised
-title: A late fetch of a replica that has left, without a new leader epoch
+title: "KAFKA-15324: without a leader epoch bump, the controller keeps a removed replica out of the ISR"
 about: >-
-  A proposal (KAFKA-15324, never merged): the leader epoch does not rise when a replica leaves. The answer to its own
-  proposal tells the leader a smaller ISR, and not that b3 is no replica any more; b3 has not heard either, fetches,
-  and is proposed for the ISR. The controller refuses who is no replica, and the leader then learns the assignment
-  with the partition epoch. In a cluster: INELIGIBLE_REPLICA or INVALID_REQUEST for a moment after a reassignment.
+  KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The
+  AlterPartition response gives the leader the new ISR but not the new assignment. The removed replica b3 fetches again,
+  so the leader requests an ISR expansion, which the controller rejects. In a cluster: INELIGIBLE_REPLICA or
+  INVALID_REQUEST would appear briefly after a reassignment.
 model: kafka
 generation: "3.6"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 1, reassignment_raises_epoch: never}
@@ -24,7 +24,7 @@ steps:
   - answer:
     expect: {known_isr: "b1, b2, b4", known_replicas: "b1, b2, b3, b4"}
   - fetch: b3
-    note: b1 does not know that b3 is no replica any more.
+    note: b1 does not know yet that the reassignment removed b3.
     expect: {pending: expand, maximal_isr: "b1, b2, b3, b4"}
   - alter-partition:
     expect: {isr: "b1, b2, b4", verdict: INELIGIBLE_REPLICA}

@@ -1,10 +1,9 @@
 name: kafka-15324-search
-title: Nothing is lost where no reassignment raises the leader epoch
+title: "KAFKA-15324: reassignment without a leader epoch bump causes no data loss within small bounds"
 about: >-
-  A proposal (closed, never merged): the leader epoch does not rise when a replica leaves the assignment. Within
-  these bounds nothing is lost by that, and nobody is in the ISR who is no replica, since the controller looks who is
-  one. Two faults that have nothing to do with reassignments are closed: news that drop an expansion, and leaders
-  that are elected again.
+  KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The
+  invariants hold because the controller admits only assigned replicas to the ISR. Two unrelated bugs are disabled: a
+  metadata update that discards a pending ISR expansion, and stale follower state on a re-elected leader.
 model: kafka
 generation: "3.6"
 set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,9 +1,9 @@
 name: kafka-15324-unchecked
-title: Without a new leader epoch the controller has to look who is a replica
+title: "KAFKA-15324: a removed replica rejoins the ISR if the controller does not check the assignment"
 about: >-
-  kafka-15324-search with a controller that takes any ISR on the newest partition epoch, as ZooKeeper's did in 2.8. A
-  leader knows the new partition epoch from the answer to its own proposal, and not yet that a replica has left: that
-  one fetches once more, and is back in the ISR. There the leader epoch rises, which keeps it out.
+  This spec repeats kafka-15324-search with a controller that checks the partition epoch but not the replica assignment.
+  The removed replica fetches once more, and the leader adds it back to the ISR. The ZooKeeper controller in Kafka 2.8
+  also omits the check, but avoids the problem by incrementing the leader epoch.
 model: kafka
 generation: "3.6"
 set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: kafka-15665-fixed
-title: A reassignment ends when all who are to stay are in sync
+title: "KAFKA-15665: with the fix, a reassignment waits until all target replicas are in the ISR"
 about: >-
-  The twin of kafka-15665-broken with what 3.8 has: b4 joins the ISR, and b1 and b2 stay until b3 is back in it. In a
-  cluster: the reassignment is reported as in progress for as long as any of its replicas lags.
+  This spec repeats kafka-15665-broken with the fix from Kafka 3.8. b1 and b2 remain replicas until b3 rejoins the ISR.
+  In a cluster: the reassignment stays in progress while any target replica lags.
 model: kafka
 generation: "3.7"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, completes_when_added_joined: off}

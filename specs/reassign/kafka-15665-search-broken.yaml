@@ -1,6 +1,6 @@
 name: kafka-15665-search-broken
-title: A reassignment ends when its newcomers are in sync, though one who stays is not
-about: The search that finds kafka-15665-broken.
+title: "KAFKA-15665: a reassignment can complete while a target replica is out of sync"
+about: This spec searches for the shortest counterexample for the bug that kafka-15665-broken shows step by step.
 model: kafka
 generation: "3.7"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, records: 0, fences: 0, unfences: 0, lag_timeouts: 1,

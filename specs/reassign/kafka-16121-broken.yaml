@@ -1,9 +1,9 @@
 name: kafka-16121-broken
-title: A replica that comes without a new leader epoch is not counted, and never joins
+title: "KAFKA-16121: during KRaft migration, an added replica stays out of the ISR until an election"
 about: >-
-  In a migration the controller of KRaft moves replicas of brokers that take news from ZooKeeper's: they hear of a
-  new leader epoch only. A reassignment that brings b3 raises none as it begins: b1 does not know that b3 is a
-  replica, and counts nothing that it fetches. In a cluster: a reassignment that makes no progress during a
+  During a migration to KRaft, brokers in ZooKeeper mode ignore LeaderAndIsr requests that do not increase the leader
+  epoch. The KRaft controller adds b3 to the assignment without a new leader epoch. Leader b1 does not learn that b3 is
+  a replica, so b3 copies the log but cannot join the ISR. In a cluster: a reassignment makes no progress during a
   migration.
 model: kafka
 generation: "2.1"
@@ -21,5 +21,5 @@ steps:
     expect: {log: {b3: a}, known_replicas: "b1, b2", known_leo: {b3: unknown}, isr: "b1, b2", adding: b3}
   - elect: b2
   - settle:
-    note: A new leader epoch is news.
+    note: The election increments the leader epoch, so the brokers accept the new replica assignment.
     expect: {leader: b2, known_replicas: "b1, b2, b3", isr: "b1, b2, b3"}

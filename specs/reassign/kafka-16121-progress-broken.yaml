@@ -1,9 +1,10 @@
 name: kafka-16121-progress-broken
-title: A leader never hears of a replica that comes without a new leader epoch
+title: "KAFKA-16121: during KRaft migration, a replica added by reassignment never joins the ISR"
 about: >-
-  In a migration the controller of KRaft moves replicas of brokers that take news from ZooKeeper's: they hear of a
-  new leader epoch only. A reassignment that brings b3 raises none as it begins, so that b1 does not count b3, which
-  copies everything and never joins the ISR. In a cluster: a reassignment that makes no progress during a migration.
+  During a migration to KRaft, brokers in ZooKeeper mode ignore LeaderAndIsr requests that do not increase the leader
+  epoch. The KRaft controller adds b3 to the assignment without a new leader epoch. Leader b1 does not learn that b3 is
+  a replica, so b3 copies the log but cannot join the ISR. In a cluster: a reassignment makes no progress during a
+  migration.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 0,

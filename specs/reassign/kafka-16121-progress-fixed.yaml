@@ -1,6 +1,8 @@
 name: kafka-16121-progress-fixed
-title: A reassignment that begins with a new leader epoch reaches a leader that hears of nothing else
-about: The twin of kafka-16121-progress-broken with the leader epoch that ZooKeeper's own controller raises.
+title: "KAFKA-16121: with a leader epoch bump, a replica added during KRaft migration joins the ISR"
+about: >-
+  This spec repeats kafka-16121-progress-broken, but the reassignment starts with a new leader epoch, as it does with
+  the ZooKeeper controller.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 0,

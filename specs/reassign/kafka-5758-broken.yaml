@@ -1,11 +1,10 @@
 name: kafka-5758-broken
-title: A partition that has left a follower fails its requests for all others
+title: "KAFKA-5758: one reassigned partition makes a follower's whole Fetch request fail"
 about: >-
-  A reassignment of another partition takes it from b2, which has not been told yet and goes on naming it in its
-  requests to b1. The leader finds that b2 is no replica of that partition, and fails the whole request: this
-  partition, with which nothing is wrong, is not fetched either. In a cluster (to 0.11): "Leader ... failed to record
-  follower ... position ... since the replica is not recognized to be one of the assigned replicas", and other
-  partitions of the same leader that shrink their ISRs during a reassignment.
+  A reassignment removes another partition from b2, but b2 still includes that partition in its Fetch requests. The
+  leader fails each whole request, so the healthy partition stops replicating too. In a cluster (up to 0.11): the leader
+  logs "Leader ... failed to record follower ... position ... since the replica is not recognized to be one of the
+  assigned replicas", and its other partitions shrink their ISRs during a reassignment.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,8 +1,8 @@
 name: kafka-5758-fixed
-title: A partition that has left a follower concerns that partition alone
+title: "KAFKA-5758: with the fix, a reassigned partition does not fail the rest of a Fetch request"
 about: >-
-  The twin of kafka-5758-broken with what 1.0 has: the rest of the request is answered. In a cluster: an error for
-  one partition, and the others stay in sync.
+  This spec repeats kafka-5758-broken with the fix from Kafka 1.0. In a cluster: one partition gets an error, and the
+  other partitions stay in sync.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, unassigned_fetch: answered}

@@ -1,8 +1,8 @@
 name: kafka-5758-progress-broken
-title: A follower that is never told of another partition never catches up with this one
+title: "KAFKA-5758: a follower that misses StopReplica for another partition never catches up"
 about: >-
-  kafka-5758-broken as a question about runs that go on for ever, where the request to stop the other partition is
-  lost: every follower may fetch, and b2 does without success. Once it is told (OtherStopped), it catches up.
+  This spec checks liveness for the bug that kafka-5758-broken shows step by step. The StopReplica request for the other
+  partition is lost, so all of b2's Fetch requests fail.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,8 +1,8 @@
 name: kafka-5758-progress-fixed
-title: A follower that is told of another partition catches up with this one
+title: "KAFKA-5758: a follower catches up once it receives StopReplica for the other partition"
 about: >-
-  The twin of kafka-5758-progress-broken in which b2 is told in the end: what starves it is the wait. With what 1.0
-  has it does not wait at all.
+  This spec repeats kafka-5758-progress-broken, but the StopReplica request eventually reaches b2. With the fix in Kafka
+  1.0, b2 does not have to wait for that request.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,10 +1,9 @@
 name: kafka-9539-broken
-title: A late StopReplica request deletes a replica that is one again, and in the ISR
+title: "KAFKA-9539: data loss when a delayed StopReplica request deletes an in-sync replica"
 about: >-
-  A reassignment takes b3 out, and the request that tells it so is slow. Another brings b3 back: it hears of the new
-  leader epoch first, follows, has everything and joins the ISR. Then the old request arrives. It names no leader
-  epoch, and b3 deletes its log. In a cluster (to 2.5): after quick reassignments to and fro, a replica in the ISR
-  without a log.
+  A reassignment removes b3, but the StopReplica request is delayed. A second reassignment adds b3 back, and b3 rejoins
+  the ISR. The old request then arrives. It carries no leader epoch, so b3 accepts it and deletes its log. In a cluster
+  (up to 2.5): after quick reassignments away from a broker and back, a replica in the ISR has no log.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, unassigned_fetch: answered}
@@ -26,7 +25,7 @@ steps:
     expect: {adding: b3, leader_epoch: 3}
   - learn: b1
   - learn: b3
-    note: It has its log still, and fetches on.
+    note: b3 still has its log and resumes fetching.
   - lookup: b3
   - replicate: {follower: b3, rounds: 2}
     expect: {isr: "b1, b2, b3", log: {b3: a}, epoch: {b3: 3}}

@@ -1,7 +1,7 @@
 name: kafka-9539-fixed
-title: A StopReplica request that is older than what a broker knows does nothing
+title: "KAFKA-9539: with the fix, a broker ignores a StopReplica request with a stale leader epoch"
 about: >-
-  KIP-570: the request names the leader epoch in which it was decided. In a cluster (2.6): "Ignoring StopReplica
+  KIP-570 adds the leader epoch to the StopReplica request. In a cluster (2.6): the broker logs "Ignoring StopReplica
   request ... since its associated leader epoch is smaller than the current leader epoch".
 model: kafka
 generation: "2.1"

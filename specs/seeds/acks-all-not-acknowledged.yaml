@@ -1,6 +1,6 @@
 name: acks-all-not-acknowledged
-title: With acks=all the five records that are lost with their leader are never acknowledged
-about: The same course as acks-one-lost-acks-all-kept, with producers that ask for acks=all.
+title: With acks=all, records that only a crashed leader had are never acknowledged
+about: This script repeats the failure in acks-one-lost-acks-all-kept, but every producer uses acks=all.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

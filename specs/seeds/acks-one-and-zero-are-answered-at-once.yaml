@@ -1,5 +1,5 @@
 name: acks-one-and-zero-are-answered-at-once
-title: acks=1 is acknowledged by the append itself, acks=0 not at all, acks=all when the high watermark covers it
+title: acks=1 is acknowledged on append, acks=all on commit, and acks=0 never
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2}

@@ -1,10 +1,9 @@
 name: acks-one-lost-acks-all-kept
-title: A leader returns with five acknowledged records that only it had, and cuts them off where its epoch ended
+title: A leader crash causes data loss for acks=1 records, but acks=all records survive
 about: >-
-  Ten records reach everybody. Both followers are frozen, five more reach the leader alone and are acknowledged
-  because their producer asked for acks=1 only; the leader is killed. The new leader writes on at offset 10. The old
-  one asks for offset 15 of epoch 0, is told that this epoch ends at 10, and cuts. Everything that was committed survives;
-  losing the five is allowed.
+  All replicas have ten records when both followers are paused. Leader b1 acknowledges five more records with acks=1 and
+  crashes. The new leader appends from offset 10. After restarting, b1 fetches from offset 15, learns that epoch 0 ends
+  at offset 10, and truncates the five records. Kafka allows this loss because those records were never committed.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -22,7 +21,7 @@ steps:
       cache: {b1: "0 0", b2: "0 0", b3: "0 0"}
   - freeze: [b2, b3]
   - advance: 1s
-    note: Requests wait half a second at most, so nothing of the followers is parked at the leader any more.
+    note: A Fetch request waits at most 500 ms, so no follower has a request waiting at the leader now.
   - produce: {values: lost, count: 5, acks: 1}
     expect: {offsets: "10..14", acked_by_leader: lost-1..lost-5, hw: {b1: 10}, leo: {b1: 15, b2: 10, b3: 10}}
   - kill: b1
@@ -45,7 +44,7 @@ steps:
   - learn: b1
     expect: {follows: {b1: b2}, leo: {b1: 15}}
   - fetch: b1
-    note: Fetch at offset 15, last fetched epoch 0.
+    note: b1 fetches from offset 15 with last fetched epoch 0.
     expect: {in_flight: {b1: "diverging: epoch 0 ends at 10"}, known_leo: {b1: unknown}}
   - respond: b1
     expect: {leo: {b1: 10}, log: {b1: ok-1..ok-10}, cache: {b1: "0 0"}}

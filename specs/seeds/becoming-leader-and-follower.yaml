@@ -1,5 +1,8 @@
 name: becoming-leader-and-follower
-title: A new leader registers its epoch, knows nobody's LEO and keeps its high watermark; a follower fetches from its LEO
+title: A new leader keeps its high watermark; followers fetch from their log end offsets
+doc: >-
+  A new leader adds its epoch to the leader epoch cache. It does not know a follower's log end offset until that
+  follower fetches.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -17,7 +20,7 @@ steps:
   - learn: b3
     expect: {follows: {b3: b2}, leo: {b3: 2}, in_flight: {b3: none}}
   - fetch: b3
-    note: It asks the leader that the metadata names, and from its own end, though its high watermark is 0.
+    note: b3 fetches from the new leader, starting at b3's log end offset, although b3's high watermark is 0.
     expect: {known_leo: {b3: 2}, hw: {b2: 2}, in_flight: {b3: no records}}
   - respond: b3
     expect: {hw: {b3: 2}, leo: {b3: 2}}

@@ -1,6 +1,8 @@
 name: below-the-leaders-epoch-start-admitted
-title: Admitted at a stale high watermark, a follower without the committed record is elected and the record is lost
-about: As below-the-leaders-epoch-start, with expand_needs_leso off, as before KAFKA-7128 was fixed.
+title: "KAFKA-7128: ISR expansion at a stale high watermark causes data loss"
+about: >-
+  This script repeats below-the-leaders-epoch-start without the fix for KAFKA-7128. b3 joins the ISR without a committed
+  record and is then elected leader.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, expand_needs_leso: off}

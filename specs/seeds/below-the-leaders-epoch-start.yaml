@@ -1,8 +1,9 @@
 name: below-the-leaders-epoch-start
-title: A new leader's high watermark is behind what is committed; a follower at it must not join before the epoch's start
+title: "KAFKA-7128: ISR expansion waits until the follower reaches the leader epoch start offset"
 about: >-
-  b3 is out of the ISR and has nothing. A record is committed by b1 and b2, then b2 leads with a high watermark of 0. A
-  fetch of b3 at 0 reaches that high watermark, but not the start of the epoch, so it stays out.
+  b3 is outside the ISR and has an empty log. A record is committed on b1 and b2. Then b2 becomes leader with a stale
+  high watermark of 0. b3 has reached that high watermark but not the leader epoch start offset, so b3 stays out of the
+  ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,6 +1,8 @@
 name: chasing-follower-joins
-title: A caught-up follower outside the ISR holds the high watermark back, and so can join a leader that writes all the time
-about: One record is written between every two fetches.
+title: "KAFKA-4485: with the fix, ISR expansion starts even under continuous writes"
+about: >-
+  The leader appends one record between consecutive fetches. The high watermark waits for a caught-up follower outside
+  the ISR, so that follower can reach the high watermark and join.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}

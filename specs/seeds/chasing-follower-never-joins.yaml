@@ -1,6 +1,8 @@
 name: chasing-follower-never-joins
-title: Without that clause the lone leader commits as it writes, and the follower is always one record short
-about: As chasing-follower-joins, with hw_waits_for_caught_up off.
+title: "KAFKA-4485: continuous writes keep a follower one record short of ISR expansion"
+about: >-
+  Unlike in chasing-follower-joins, the high watermark does not wait for caught-up followers outside the ISR. The leader
+  is the only ISR member, so it commits each record on append.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, hw_waits_for_caught_up: off}

@@ -1,5 +1,5 @@
 name: clean-election-by-search
-title: Without unclean election no course of the same cluster loses a record, or shows a consumer another one than before
+title: No data loss after a process crash when unclean leader election is disabled
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 2, unclean_elections: 0, reads: 2, reply_hw: after,

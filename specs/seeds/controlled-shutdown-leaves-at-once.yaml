@@ -1,6 +1,6 @@
 name: controlled-shutdown-leaves-at-once
-title: A broker that asks to stop is out of the ISR at once
-about: The same ISR as after a fence or a lag timeout, with no time in between, and by the controller again.
+title: Controlled shutdown removes a broker from the ISR immediately
+about: The controller shrinks the ISR without waiting for a session timeout or for replica.lag.time.max.ms.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

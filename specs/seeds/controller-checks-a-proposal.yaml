@@ -1,8 +1,12 @@
 name: controller-checks-a-proposal
-title: What the controller says of a proposed ISR - accepted, built on an old version, from an old leader, or with a member that may not join
+title: The controller rejects AlterPartition requests that are stale or add an ineligible replica
+doc: >-
+  A leader has at most one pending ISR change per partition. Kafka batches the changes of different partitions, but the
+  model has only one partition.
 about: >-
-  Each refusal by itself: a member fenced meanwhile, a member stopping, a member restarted, a proposal built on an old
-  partition epoch. A refusal for a member lets the leader forget its proposal; a stale one makes it wait for metadata.
+  The controller rejects ISR expansion for a fenced broker, a restarted broker and a broker that is shutting down. Each
+  time, the leader drops the pending ISR change. The controller also rejects a request with a stale partition epoch. The
+  leader then waits for a metadata update.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -25,7 +29,9 @@ steps:
     expect: {pending: expand}
   - respond: b3
   - fence: b3
-    note: Fenced before the controller decides; the partition does not change by it, for b3 is not in the ISR.
+    note: >-
+      b3 is fenced before the controller handles the request. b3 is not in the ISR, so the partition epoch does not
+      change.
     expect: {partition_epoch: 1}
   - alter-partition:
     expect: {verdict: INELIGIBLE_REPLICA, isr: "1,2", partition_epoch: 1}
@@ -38,7 +44,7 @@ steps:
   - kill: b3
   - fence: b3
   - restart: b3
-    note: Another incarnation than the one that has fetched.
+    note: b3 now has a newer broker epoch than the one in its last Fetch request.
     expect: {incarnation: {b3: 1}, fenced: none}
   - alter-partition:
     expect: {verdict: INELIGIBLE_REPLICA, isr: "1,2"}
@@ -57,7 +63,7 @@ steps:
   - shrink: b2
     expect: {pending: shrink}
   - fence: b2
-    note: Now the controller itself removes b2, which makes the proposal one on an old partition epoch.
+    note: The controller removes b2 from the ISR, so the leader's pending request now has a stale partition epoch.
     expect: {isr: b1, partition_epoch: 2}
   - alter-partition:
     expect: {verdict: refused as stale, partition_epoch: 2}

@@ -1,5 +1,5 @@
 name: deposed-leader-is-not-listened-to
-title: A proposal of a leader that was deposed meanwhile is refused
+title: The controller rejects an AlterPartition request from a former leader
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}
@@ -14,6 +14,6 @@ steps:
     expect: {verdict: refused as stale, isr: b2}
   - answer:
     expect: {pending: shrink, known_isr: "1,2", hw: {b1: 0}}
-    note: It stays pending, and the zombie commits nothing.
+    note: The ISR change stays pending, so the former leader b1 cannot commit records.
   - learn: b1
     expect: {role: {b1: follower}}

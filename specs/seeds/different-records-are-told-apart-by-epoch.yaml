@@ -1,6 +1,8 @@
 name: different-records-are-told-apart-by-epoch
-title: Asked for the end of epoch 0, the leader answers with the start of its own epoch, and the foreign record is cut
-about: As different-records-at-one-offset, under KIP-101. What the power failure lost stays lost, and was committed twice over.
+title: "KIP-101: epoch-based truncation repairs log divergence, but not data loss from a power failure"
+about: >-
+  This script repeats different-records-at-one-offset with KIP-101. b2 truncates its diverging record, so the logs match
+  again. The invariant is still violated because two different records were committed at offset 0.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,8 +1,10 @@
 name: different-records-at-one-offset
-title: Both replicas go down, the shorter one comes up first and writes; by their high watermarks the logs seem to agree
+title: "KIP-101: without leader epochs, a power failure causes data loss and log divergence"
+doc: A high watermark is only an offset, so it cannot reveal that two logs contain different records.
 about: >-
-  b1 loses power and its record, b2 is killed with it. b1 leads again and writes another record at offset 0. b2 returns
-  with a high watermark of 1 and keeps what it has: different records below both high watermarks.
+  b2 crashes but keeps its record. b1 loses its copy in a power failure, becomes leader again and appends a different
+  record at offset 0. b2 restarts with high watermark 1 and truncates nothing. The logs now differ below both high
+  watermarks.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1}

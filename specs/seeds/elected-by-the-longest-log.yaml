@@ -1,6 +1,8 @@
 name: elected-by-the-longest-log
-title: Recovery as the KIP describes it elects the longest log of those last known to be eligible
-about: Not as shipped. Balanced waits for all of them, aggressive takes the longest that is there.
+title: "KIP-966: the proposed unclean recovery elects the replica with the longest log"
+about: >-
+  KIP-966 describes this recovery, but the modeled releases do not implement it. The balanced strategy waits for all
+  last known eligible leader replicas. The aggressive strategy elects the available replica with the longest log.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, recovery: balanced}
@@ -23,5 +25,5 @@ steps:
   - restart: b3
     expect: {leader: nobody, elr: b1, last_known: b3}
   - restart: b1
-    note: Now that everybody who is known is back, the longest log leads.
+    note: All last known eligible leader replicas are back, so the controller elects the one with the longest log.
     expect: {leader: b1, isr: b1, elr: none, last_known: none}

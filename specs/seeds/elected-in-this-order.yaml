@@ -1,5 +1,5 @@
 name: elected-in-this-order
-title: First the ISR, then a live member of the ELR; then nobody, until the last leader is back
+title: The controller elects from the ISR first, then the ELR, then the last known leader
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 3, restart_before_fence: off}
@@ -14,15 +14,15 @@ steps:
   - kill: b1
   - fence: b1
     expect: {leader: b2, isr: b2, elr: "1,3"}
-    note: From the ISR.
+    note: The controller elects b2 from the ISR.
   - kill: b2
   - fence: b2
     expect: {leader: nobody, isr: none, elr: "1,2,3", last_known: b2}
   - restart: b3
-    note: Killed, so not eligible any more.
+    note: b3 restarts after an unclean shutdown, so it is no longer an eligible leader replica (ELR).
     expect: {leader: nobody, elr: "1,2"}
   - restart: b1
     expect: {leader: nobody, elr: b2}
   - restart: b2
     expect: {leader: b2, isr: b2, elr: none, last_known: none}
-    note: Nobody is eligible; the last leader is elected by the recovery rule.
+    note: The ISR and the ELR are empty, so the controller elects the last known leader.

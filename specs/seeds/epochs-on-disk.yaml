@@ -1,8 +1,10 @@
 name: epochs-on-disk
-title: Epoch 5 to epoch 6, with what the caches hold and what the returning leader is answered
+title: "KIP-101: the leader epoch cache lets a restarted broker keep its matching records"
+doc: Each entry in the leader-epoch-checkpoint file is a leader epoch followed by its start offset.
 about: >-
-  Two replicas hold offsets 0 and 1 of epoch 5. The leader goes down, the other leads epoch 6 and writes offset 2. The old
-  leader returns, asks where epoch 5 ends, is answered 2, and keeps both.
+  Both replicas have offsets 0 and 1 from epoch 5. The leader crashes, and the new leader appends offset 2 in epoch 6.
+  The former leader restarts and sends an OffsetsForLeaderEpoch request for epoch 5. The response is end offset 2, so
+  the former leader keeps both records.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1}
@@ -30,7 +32,7 @@ steps:
   - learn: b2
     expect: {follows: {b2: b1}, truncating: {b2: yes}}
   - lookup: b2
-    note: The end of epoch 5, asked of the current leader, b1; nobody else is needed.
+    note: b2 asks the current leader, b1, for the end offset of epoch 5.
     expect: {leo: {b2: 2}, log: {b2: m-1..m-2}}
   - settle:
     expect: {log: {b2: "m-1, m-2, m2"}, cache: {b1: "5 0, 6 2", b2: "5 0, 6 2"}}

@@ -1,8 +1,8 @@
 name: follower-high-watermark-may-fall
-title: A follower's high watermark goes back when its new leader knows a lower one; a leader's does not
+title: A follower's high watermark can decrease after a leader change; a leader's does not
 about: >-
-  Everybody has the record and it is committed, but the follower that leads next has not heard of that. Until it has, others
-  take its high watermark over.
+  All replicas have a committed record, but b3 becomes leader before it learns the new high watermark. Follower b2 then
+  copies b3's lower high watermark.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

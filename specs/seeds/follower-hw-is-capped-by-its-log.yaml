@@ -1,6 +1,8 @@
 name: follower-hw-is-capped-by-its-log
-title: A follower far behind takes the smaller of the leader's high watermark and its own LEO
-about: A follower outside the ISR is given ten of twelve committed records with a high watermark of 12; it takes 10.
+title: A follower's high watermark is capped at its own log end offset
+about: >-
+  A follower outside the ISR receives ten of twelve committed records. The Fetch response carries high watermark 12, but
+  the follower sets its own high watermark to 10.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, fetch_records: 10}

@@ -1,8 +1,8 @@
 name: fork-at-one-offset
-title: A record of epoch 5 and one of epoch 6 at the same offset; the answer is the offset of the fork
+title: OffsetsForLeaderEpoch returns the offset at which two logs diverge
 about: >-
-  The source tells this with records at offset 200 and an answer of 2, which cannot both be. The answer is where the fork is:
-  200 there, 2 in this run, which is scaled down to offsets 0 to 2.
+  At offset 2, b2 has a record from epoch 5 and the new leader b1 has a record from epoch 6. b1 reports that epoch 5
+  ends at offset 2, and b2 truncates to that offset.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1}

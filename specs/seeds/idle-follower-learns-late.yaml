@@ -1,8 +1,11 @@
 name: idle-follower-learns-late
-title: Without traffic a follower has the new high watermark only with the answer after the one that moved it
+title: A follower learns the new high watermark only from a later Fetch response
+doc: >-
+  Under load, a follower's high watermark is one round trip behind the leader's. On an idle partition, a Fetch request
+  can wait at the leader for up to 500 ms.
 about: >-
-  Nothing moves on its own. An idle follower's fetch waits half a second at the leader; under traffic the next one
-  is a round trip away. The two sources give different times for the same two fetches.
+  The first fetch copies the record. The second fetch advances the leader's high watermark, and the response carries the
+  new value to the follower.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2}
@@ -12,12 +15,12 @@ refs: [A10, A11, A20, B05, C03, C04, D01]
 steps:
   - respond: b2
     expect: {refused: nothing is on its way to b2}
-    note: A leader sends nothing that was not asked for.
+    note: The leader sends data only in response to a Fetch request.
   - hold: b2
   - produce: {values: r, count: 1}
   - advance: 20s
     expect: {hw: {b1: 0}, known_leo: {b2: unknown}, isr: "1,2"}
-    note: Time alone moves no high watermark.
+    note: The high watermark does not advance without a fetch, however much time passes.
   - fetch: b2
     expect: {in_flight: {b2: r}, hw: {b1: 0}}
   - fetch: b2

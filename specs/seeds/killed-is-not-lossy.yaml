@@ -1,6 +1,6 @@
 name: killed-is-not-lossy
-title: A killed process loses nothing that it wrote, a power failure all that was not flushed
-about: The page cache belongs to the operating system.
+title: A process crash keeps unflushed records, but a power failure loses them
+about: Unflushed records are in the operating system's page cache, which survives a crash of the broker process.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,6 +1,8 @@
 name: last-leader-returns-without-its-page-cache
-title: The same course with a power failure loses what min ISR 1 had committed on the leader alone
-about: As last-leader-returns, but the leader loses power and with it what it had not flushed.
+title: With min.insync.replicas=1, one power failure causes data loss despite acks=all
+about: >-
+  As in last-leader-returns, the ISR shrinks to the leader. The leader then loses its unflushed records in a power
+  failure.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -18,7 +20,7 @@ steps:
   - await: {known_isr: b1, within: 15s}
   - produce: {values: lost, count: 5, acks: all}
     expect: {acked: "ok-1..ok-10, lost-1..lost-5"}
-    note: acks=all succeeds with the leader alone, because min ISR is 1.
+    note: The leader is the only ISR member, but acks=all succeeds because min.insync.replicas is 1.
   - crash: b1
     expect: {log: {b1: ok-1..ok-10}}
   - await: {leader: nobody, within: 9s}

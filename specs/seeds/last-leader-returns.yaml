@@ -1,9 +1,9 @@
 name: last-leader-returns
-title: The ISR shrinks to the leader, the leader is killed, nobody leads until it returns with its log whole
+title: When the last ISR member crashes, the partition is offline until that broker restarts
 about: >-
-  A producer took longer than the lag window, so that the followers had left the ISR before the leader died. With min ISR 1
-  the five records were committed by the leader alone. Nobody is eligible until the last leader is back. It was killed
-  and did not lose power, so its log is whole, and all fifteen records survive. The followers learn them from it.
+  Both followers leave the ISR. With min.insync.replicas=1, the leader commits five more records alone and then crashes.
+  No other replica is eligible to lead. A process crash keeps unflushed records, so the leader restarts with all 15
+  records and the followers catch up.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -25,7 +25,7 @@ steps:
   - thaw: [b2, b3]
   - advance: 20s
     expect: {leader: nobody, isr: none, elr: b1, role: {b2: follower, b3: follower}, follows: {b2: nobody}}
-    note: Unavailable, and nothing is lost.
+    note: The partition is offline, but no record is lost.
   - restart: b1
     expect: {leader: b1, isr: b1, elr: none, last_known: none}
   - advance: 1s

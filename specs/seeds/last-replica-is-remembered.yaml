@@ -1,8 +1,12 @@
 name: last-replica-is-remembered
-title: With eligible leader replicas the one that left last is elected, and nothing is lost
+title: "KIP-966: eligible leader replicas (ELR) prevent data loss when the last ISR member loses power"
+doc: >-
+  ELR members have every committed record, so electing one is a clean election. ELR requires Kafka 4.0 or later with
+  eligible.leader.replicas.version=1.
 about: >-
-  The same course. The source says that both who left are eligible; by the rule only the one is whose leaving took the ISR
-  below min ISR, for the high watermark could still move without the other.
+  This script repeats last-replica-standing with ELR enabled. b3 enters the ELR because its removal takes the ISR below
+  min.insync.replicas, which stops the high watermark. b2 does not enter the ELR because the high watermark could still
+  advance after b2 left the ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}
@@ -22,7 +26,7 @@ steps:
   - fence: b1
     expect: {leader: nobody, isr: none, elr: "1,3"}
   - restart: b1
-    note: Its clean-shutdown file is missing, so it is not eligible any more.
+    note: b1 has no clean shutdown file, so the controller removes b1 from the ELR.
     expect: {leader: nobody, elr: b3}
   - unfence: b2
     expect: {leader: nobody}

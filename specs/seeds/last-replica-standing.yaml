@@ -1,9 +1,9 @@
 name: last-replica-standing
-title: The last member of the ISR loses a committed record, leads again, and the others cut it from their logs
+title: "KIP-966: without ELR, a power failure on the last ISR member causes data loss"
 about: >-
-  Three replicas, min ISR 2. Everybody has the record, and it is committed. Two leave the ISR; their disks still hold it.
-  The last one loses power and with it the record. It is the only one that may lead, so those who have the record cut it.
-  Who lost it and who had the last copies are not the same.
+  All three replicas have a committed record, and min.insync.replicas is 2. b2 and b3 leave the ISR but keep the record.
+  b1 loses the record in a power failure and is re-elected because it is the only ISR member. b2 and b3 then truncate
+  the last copies of the record.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2}

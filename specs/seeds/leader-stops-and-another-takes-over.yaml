@@ -1,5 +1,5 @@
 name: leader-stops-and-another-takes-over
-title: The leader is stopped; the next replica leads the next epoch
+title: Controlled shutdown of the leader moves leadership and increments the leader epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

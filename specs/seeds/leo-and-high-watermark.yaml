@@ -1,8 +1,11 @@
 name: leo-and-high-watermark
-title: Where a log ends, what is committed, and what each side is given
+title: Followers read up to the log end offset; consumers read up to the high watermark
+doc: >-
+  A record is committed when the high watermark passes it. This is unrelated to the offsets that consumer groups commit.
 about: >-
-  LEO and high watermark are exclusive ends. Followers copy the leader's high watermark and know it later; there is no
-  acknowledgement but the next fetch. Followers read up to the end of the log, consumers up to the high watermark.
+  The log end offset and the high watermark are both exclusive: with high watermark 10, the last visible offset is 9. A
+  follower acknowledges records only through the offset of its next Fetch request. Followers learn the high watermark
+  from Fetch responses.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, fetch_records: 10}
@@ -17,11 +20,11 @@ steps:
     expect: {leo: {b2: 8, b3: 8}, known_leo: {b2: 0, b3: 0}, hw: {b1: 0}}
   - produce: {values: b, count: 2}
   - fetch: [b2, b3]
-    note: The fetch at 8 is what tells the leader that they have everything below 8.
+    note: A fetch from offset 8 tells the leader that the follower has every record below offset 8.
     expect: {known_leo: {b2: 8, b3: 8}, hw: {b1: 8, b2: 0, b3: 0}, sees: a-1..a-8, in_flight: {b3: "b-1, b-2"}, answered_hw: {b2: 0, b3: 8}, acked: a-1..a-8}
   - respond: b3
     expect: {leo: {b3: 10}, hw: {b3: 8}}
-    note: The smaller of the leader's high watermark, 8, and its own LEO, 10.
+    note: b3's high watermark is the minimum of the leader's high watermark (8) and b3's log end offset (10).
   - respond: b2
     expect: {leo: {b2: 10}, hw: {b2: 0}}
   - replicate: [b2, b3]

@@ -1,6 +1,8 @@
 name: log-without-epochs-is-cut-at-the-high-watermark
-title: A follower whose records carry no epoch has nothing to ask about and cuts at its high watermark
-about: Records of an old format leave the epoch cache empty. The records come back from the new leader, which has them.
+title: A follower with an empty leader epoch cache truncates to its high watermark
+about: >-
+  Records in the old message format carry no leader epoch, so the epoch cache stays empty. The follower fetches the
+  truncated records again from the new leader.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, cache_without_batch_epochs: on}

@@ -1,8 +1,9 @@
 name: lose-the-data-or-wait-for-it
-title: The member that is eligible returns; the partition is available again and nothing is lost
+title: Waiting for an eligible leader replica restores an offline partition without data loss
 about: >-
-  The ISR is empty and one broker is eligible. Before enabling unclean election look at the ELR: when the eligible broker
-  returns, the partition is available as well. The other course is lose-the-data-to-be-available.
+  The ISR is empty, and b2 is an eligible leader replica (ELR). The partition comes back online when b2 returns. Check
+  the ELR before you enable unclean leader election. The spec lose-the-data-to-be-available shows the result of not
+  waiting.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,8 +1,8 @@
 name: lose-the-data-to-be-available
-title: Unclean election makes the partition available at once and loses what was acknowledged
+title: Unclean leader election restores an offline partition but causes data loss
 about: >-
-  As lose-the-data-or-wait-for-it, with unclean election on, and the wrong broker back first. The suggestion to switch it on for
-  the whole cluster hides a loss; reading the ELR and waiting for the eligible broker is as available in the end.
+  This script repeats lose-the-data-or-wait-for-it with unclean leader election enabled. b3 returns first and is elected
+  without an acknowledged record. Waiting for the eligible leader replica b2 would have preserved the record.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, unclean_elections: 1}

@@ -1,9 +1,12 @@
 name: min-isr-refuses-before-the-append
-title: Below min ISR acks=all is refused and leaves the log untouched, while acks=1 is accepted and stays invisible
+title: Below min.insync.replicas, acks=all is rejected and consumers cannot see acks=1 records
+doc: >-
+  Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas, with or without ELR. Producers
+  retry NOT_ENOUGH_REPLICAS until delivery.timeout.ms expires (two minutes by default).
 about: >-
-  Three replicas, min ISR 3. One broker is stopped: the ISR is below min ISR, so acks=all is refused before anything is
-  written, and the high watermark stands still. Lowering min ISR clears the ELR and lets both go on, the high watermark
-  from the next record on: a change of settings alone makes nobody look at it.
+  The partition has three replicas and min.insync.replicas=3. After one broker stops, the leader rejects acks=all writes
+  before appending them, and the high watermark stops advancing. Lowering min.insync.replicas clears the eligible leader
+  replicas (ELR) and allows acks=all again. The high watermark advances only after the next write.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 3}

@@ -1,6 +1,8 @@
 name: no-election-without-the-isr
-title: By default nobody is elected; the partition waits for a member of the ISR and loses nothing
-about: As unclean-election-takes-the-consumer-back, with unclean election off, as it is by default.
+title: Without unclean leader election, the partition stays offline and avoids data loss
+about: >-
+  This script repeats unclean-election-takes-the-consumer-back with unclean leader election disabled, which is the
+  default. The partition has no leader until the last ISR member restarts.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,8 +1,8 @@
 name: one-fetch-joins-commits-and-answers
-title: One fetch brings a follower into the maximal ISR, moves the high watermark and answers the producer, in this order
+title: During ISR expansion, the joining follower's fetch commits and acknowledges a record
 about: >-
-  The expansion is considered first, so that the high watermark of the same step already waits for the newcomer, whose
-  fetch has reached the end; then what waited is answered.
+  On each fetch, the leader first checks whether the follower can join the ISR. The leader then updates the high
+  watermark, counting the joining follower. Finally, the leader completes waiting Produce requests.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}
@@ -17,14 +17,14 @@ steps:
     expect: {known_isr: b1}
   - produce: {values: r}
     expect: {hw: {b1: 0}, waiting: r}
-    note: The follower is outside the ISR, but caught up a moment ago; the high watermark waits for it.
+    note: b2 is outside the ISR but was recently caught up, so the high watermark waits for b2.
   - replicate: b2
     expect: {pending: expand, hw: {b1: 0}}
   - fetch: b2
     expect: {actions: Fetch b2, pending: expand, maximal_isr: "1,2", known_isr: b1, isr: b1, hw: {b1: 1}, acked: r}
   - send-expand: b1
     expect: {refused: not enabled}
-    note: A change is pending; there is never a second one.
+    note: The leader cannot start a second ISR change while one is pending.
   - alter-partition
   - answer
   - look:

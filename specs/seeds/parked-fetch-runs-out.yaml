@@ -1,6 +1,8 @@
 name: parked-fetch-runs-out
-title: A second after the freeze nothing is parked any more, and the record dies with the leader
-about: As parked-fetch-survives-the-freeze, with a wait of a second between the freeze and the record.
+title: A paused follower whose Fetch request has expired does not receive the leader's last record
+about: >-
+  This script repeats parked-fetch-survives-the-freeze, but the leader appends the acks=1 record one second after the
+  followers pause. The record is lost when the leader crashes.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,9 +1,9 @@
 name: parked-fetch-survives-the-freeze
-title: A fetch that was parked at the leader carries a record into a frozen follower's socket, and it survives the leader
+title: A waiting Fetch request delivers a record to a paused follower before the leader crashes
 about: >-
-  A follower is frozen while its request waits at the leader. A record written within the half second for which requests
-  wait is sent to it all the same. Thawed, it appends the record, though the leader is dead by then, and leads with it. The
-  request is counted once, when it arrives: completing it tells the leader nothing new.
+  Follower b2 is paused while its Fetch request waits at the leader. The leader appends a record within the 500 ms wait,
+  sends the record to b2, and crashes. b2 resumes, appends the record and becomes leader. A leader records the fetch
+  offset only when the request arrives, not again when it responds.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

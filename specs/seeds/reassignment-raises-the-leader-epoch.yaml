@@ -1,6 +1,6 @@
 name: reassignment-raises-the-leader-epoch
-title: A replica leaves the assignment; the leader stays, and its epoch rises all the same
-about: A shrink of the ISR alone does not raise it, since 3.6.
+title: A reassignment that removes a replica increments the leader epoch without a leader change
+about: Since Kafka 3.6, an ISR shrink alone does not increment the leader epoch.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

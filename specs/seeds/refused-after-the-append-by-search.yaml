@@ -1,5 +1,5 @@
 name: refused-after-the-append-by-search
-title: The shortest way to NOT_ENOUGH_REPLICAS_AFTER_APPEND, if requests are looked at in a step of their own
+title: NOT_ENOUGH_REPLICAS_AFTER_APPEND is reachable if the leader commits first and responds later
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 1, fences: 1, unfences: 0, lag_timeouts: 1, max_leader_epoch: 1, track_acks: separate, reply_hw: after}

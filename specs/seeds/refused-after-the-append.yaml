@@ -1,8 +1,9 @@
 name: refused-after-the-append
-title: NOT_ENOUGH_REPLICAS_AFTER_APPEND needs the ISR to shrink between the high watermark's move and the look at the request
+title: An ISR shrink between commit and response causes NOT_ENOUGH_REPLICAS_AFTER_APPEND
 about: >-
-  With strict min ISR a shrunk ISR stops the high watermark, so that a request normally times out. Only if the look comes late is
-  it refused after its record was written and committed. A source says simply that the ISR shrank while it waited.
+  Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas, so a waiting Produce request
+  normally times out. The producer gets this error only if the ISR shrinks after the record is committed and before the
+  leader responds.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, track_acks: separate}

@@ -1,6 +1,8 @@
 name: request-times-out-and-the-record-stays
-title: A producer gives up after 30 seconds; its record stays in the log and may still be committed
-about: The lag window is longer than the request timeout here, so that the silent follower still counts.
+title: A Produce request times out, but its record stays in the log and is committed later
+about: >-
+  The request times out after 30 seconds. replica.lag.time.max.ms is 60 seconds in this script, so the stalled follower
+  is still in the ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2}

@@ -1,6 +1,8 @@
 name: restarted-follower-asks
-title: Asking where its epoch ends, the same follower keeps the record and leads with it
-about: As restarted-follower-forgets, under KIP-101. The leader answers 3 for the epoch that is still its own.
+title: "KIP-101: epoch-based truncation prevents data loss after a follower restart"
+about: >-
+  This script repeats restarted-follower-forgets with KIP-101. The restarted follower sends an OffsetsForLeaderEpoch
+  request, receives end offset 3, and keeps all three records.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}

@@ -1,8 +1,8 @@
 name: restarted-follower-forgets
-title: Restarted, a follower cuts its log at its own stale high watermark; elected next, it leads without the acknowledged record
+title: "KIP-101: before the fix, truncation to a stale high watermark causes data loss"
 about: >-
-  Two replicas, min ISR 2. The record is in both logs and acknowledged; the follower does not know yet that it is
-  committed. It restarts, cuts it off, and is elected before it could fetch it again.
+  Both replicas have an acknowledged record, but the follower's high watermark does not cover the record yet. The
+  follower restarts and truncates the record. The follower is then elected leader before it can fetch the record again.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}

@@ -1,8 +1,8 @@
 name: rolling-restart
-title: A rolling restart is a chain of leader changes, and nothing is lost if each waits for the ISR to be whole
+title: A rolling restart that waits for a full ISR after each broker causes no data loss
 about: >-
-  Under the oldest rules, which forget records when brokers are restarted carelessly. Waiting until no partition is
-  under-replicated makes them safe too.
+  This script uses the protocol before KIP-101, in which restarts can lose committed records. Waiting until the
+  partition is fully replicated before each restart avoids that loss here.
 model: kafka
 generation: hw-truncation
 set: {replicas: 3, min_insync_replicas: 2}

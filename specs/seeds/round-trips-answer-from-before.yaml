@@ -1,6 +1,8 @@
 name: round-trips-answer-from-before
-title: If the answer carries the high watermark from before its fetch was counted, the follower knows it one fetch later
-about: As round-trips, for an answer that was built before the leader updated what it knows.
+title: A Fetch response with the previous high watermark delays the follower's update by one fetch
+about: >-
+  Unlike in the spec round-trips, the leader builds the Fetch response before it records the follower's new fetch
+  offset.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2}

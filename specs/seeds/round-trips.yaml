@@ -1,9 +1,9 @@
 name: round-trips
-title: Counted in round trips, the leader commits after two fetches of every follower, which then know it from the same answer
+title: The leader commits a record after two fetches from every follower
 about: >-
-  Everybody is at 10 of 20 records. The first round brings the records, the second tells the leader, whose answer already
-  carries the new high watermark to the follower that completes it; the other one has it a fetch later. Scaled down by ten
-  from the source.
+  All replicas have ten records, and the leader appends ten more. Each follower's first fetch copies the records, and
+  its second fetch confirms them. The last follower to confirm receives the new high watermark in that response. The
+  other follower needs one more fetch to learn the high watermark.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, fetch_records: 20}
@@ -24,7 +24,7 @@ steps:
   - fetch: b2
     expect: {known_leo: {b2: 20}, hw: {b1: 10}, in_flight: {b2: no records}, answered_hw: {b2: 10}}
   - fetch: b3
-    note: The slower of the two completes it; its acks=all requests are answered in this step.
+    note: b3 is the last follower to confirm the records, so the leader commits and acknowledges them.
     expect: {hw: {b1: 20, b2: 10, b3: 10}, answered_hw: {b3: 20}, acked: "old-1..old-10, new-1..new-10"}
   - respond: b3
     expect: {hw: {b3: 20}}

@@ -1,9 +1,10 @@
 name: session-fence-by-the-controller
-title: A paused broker stops its heartbeats too, and is fenced after 9 seconds, long before the lag window ends
+title: The controller fences a paused broker after 9 seconds, before the leader detects any lag
+doc: To test replica.lag.time.max.ms, block the follower's Fetch requests instead of pausing the whole broker.
 about: >-
-  Pausing a whole broker does not test the lag path. The ISR is the same in the end, but the controller made it, and the
-  record has no leader in it: the leader epoch stays. With two of three in the ISR and min ISR 2 the ELR is empty. The
-  paused broker does not answer; it is not an error elsewhere.
+  A paused broker stops sending heartbeats, so its session expires before replica.lag.time.max.ms does. The controller
+  shrinks the ISR without changing the leader epoch. The ISR still meets min.insync.replicas, so the broker does not
+  become an eligible leader replica.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

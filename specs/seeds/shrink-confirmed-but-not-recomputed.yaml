@@ -1,6 +1,8 @@
 name: shrink-confirmed-but-not-recomputed
-title: Without the recomputation after a confirmed shrink the high watermark stands until somebody fetches or writes
-about: The mistake of KAFKA-13091. Safety holds; the producer waits for no reason.
+title: "KAFKA-13091: after an ISR shrink, the high watermark stalls until the next fetch or write"
+about: >-
+  The leader does not recompute the high watermark when the controller confirms the ISR shrink. No record is lost, but
+  the producer waits unnecessarily.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, hw_after_alter_commit: off}

@@ -1,6 +1,8 @@
 name: shrink-counted-before-it-is-confirmed
-title: A leader that counts its proposal before the answer commits what the ISR does not have
-about: The mistake that the maximal ISR prevents; the reference verdict V6 is the same by search.
+title: Applying an ISR shrink before it is confirmed commits a record that an ISR member lacks
+about: >-
+  Kafka prevents this with the maximal ISR, which includes a leaving follower until the controller confirms the shrink.
+  The spec v06-shrink-eagerly finds the same bug by model checking.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, shrink_eagerly: on}

@@ -1,9 +1,11 @@
 name: shrink-releases-the-high-watermark
-title: A frozen follower leaves the ISR; the high watermark jumps from 12 to 18 in the step in which that is confirmed
+title: The high watermark advances as soon as the leader learns that an ISR shrink is confirmed
+doc: Brokers write their high watermarks to a checkpoint file every five seconds.
 about: >-
-  Idle, a frozen follower stays in the ISR however long it is silent, since it lacks nothing. With records that it lacks,
-  the leader proposes to drop it at the first check after the lag window; it still waits for it until the controller has
-  confirmed. Then the acks=all request that waited is answered. Thawed, the follower catches up and joins again.
+  A paused follower stays in the ISR while the partition is idle. Once the follower has lagged for
+  replica.lag.time.max.ms, the leader requests an ISR shrink. When the AlterPartition response arrives, the high
+  watermark jumps from 12 to 18 and the waiting acks=all request succeeds. The follower later resumes and rejoins the
+  ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -18,7 +20,7 @@ steps:
   - freeze: b3
   - advance: 12s
     expect: {isr: "1,2,3", partition_epoch: 0}
-    note: Twelve seconds of silence, and nothing happens; there is nothing that b3 lacks.
+    note: b3 has not fetched for 12 seconds, but it stays in the ISR because it has every record.
   - thaw: b3
   - produce: {values: warm-1, acks: 1}
     expect: {offsets: 10}
@@ -30,7 +32,7 @@ steps:
   - produce: {values: one, count: 5, acks: 1}
     expect: {offsets: "12..16", acked_by_leader: "warm-1, one-1..one-5", hw: {b1: 12}, leo: {b1: 17}}
   - fetch: b2
-    note: A follower is given records up to the end of the log; a consumer is not.
+    note: Followers receive records up to the log end offset. Consumers read only up to the high watermark.
     expect: {in_flight: {b2: "one-1, one-2, one-3, one-4, one-5"}, sees: "first-1..first-10, warm-1, warm-all"}
   - respond: b2
   - produce: {values: probe, acks: all}

@@ -1,6 +1,8 @@
 name: slowest-of-those-that-count
-title: The high watermark is the smallest LEO of the ISR; without the slowest it is the next
-about: LEOs of 15, 12 and 10.
+title: The high watermark is the smallest log end offset in the ISR
+about: >-
+  The log end offsets are 15, 12 and 10. The high watermark advances from 10 to 12 when the slowest follower leaves the
+  ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

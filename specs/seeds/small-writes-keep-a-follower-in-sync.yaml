@@ -1,6 +1,8 @@
 name: small-writes-keep-a-follower-in-sync
-title: A follower that always fetches one record behind stays in the ISR, because it had what the leader had at its previous fetch
-about: One record is written between every two fetches, so that no fetch ever finds the follower at the leader's end.
+title: "KAFKA-4485: with the fix, a follower that is always one record behind stays in the ISR"
+about: >-
+  The leader appends one record between consecutive fetches, so the follower never reaches the current log end offset.
+  The follower counts as caught up because it has every record that the leader had at the previous fetch.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}

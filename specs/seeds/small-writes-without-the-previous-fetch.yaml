@@ -1,6 +1,8 @@
 name: small-writes-without-the-previous-fetch
-title: Without that rule the same follower is never caught up and leaves the ISR
-about: As small-writes-keep-a-follower-in-sync, with caught_up_by_previous_fetch off, as before 0.10.2.
+title: "KAFKA-4485: a follower that is always one record behind is removed from the ISR"
+about: >-
+  This script repeats small-writes-keep-a-follower-in-sync with the behavior before Kafka 0.10.2. A follower counts as
+  caught up only when it reaches the leader's current log end offset.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, caught_up_by_previous_fetch: off}

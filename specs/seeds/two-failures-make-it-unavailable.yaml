@@ -1,5 +1,5 @@
 name: two-failures-make-it-unavailable
-title: With min ISR 2 of three replicas the first failure is not noticed and the second refuses acks=all
+title: With 3 replicas and min.insync.replicas=2, acks=all is rejected after two brokers fail
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

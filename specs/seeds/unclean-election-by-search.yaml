@@ -1,5 +1,5 @@
 name: unclean-election-by-search
-title: The shortest ways in which an unclean election loses a record, and takes what a consumer has read
+title: Unclean leader election causes data loss, including records that a consumer has read
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 2, unclean_elections: 1, reads: 2, reply_hw: after}

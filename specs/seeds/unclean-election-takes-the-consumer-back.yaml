@@ -1,6 +1,8 @@
 name: unclean-election-takes-the-consumer-back
-title: An unclean election makes the partition available and loses what only the ISR had; a consumer sees the end go back
-about: The ISR is the leader alone, and it is down. The follower that is elected never had the second record.
+title: Unclean leader election causes data loss and moves the latest offset backward
+about: >-
+  The leader is the only ISR member when it crashes. The controller elects a follower that never received the second
+  record.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1}

@@ -1,5 +1,5 @@
 name: unknown-epoch-is-asked-again
-title: Told of an epoch that it never had, a follower drops its own last epoch and asks again
+title: "KIP-279: a follower repeats OffsetsForLeaderEpoch until it finds an epoch that both logs share"
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1}
@@ -20,7 +20,9 @@ steps:
     expect: {log: {b1: "x, z", b2: "x, y, w"}, cache: {b1: "0 0, 2 1", b2: "0 0, 1 1, 3 2"}}
   - learn: b1
   - lookup: b1
-    note: Asked of epoch 2, b2 answers that epoch 1 ends at 2. b1 has no epoch 1; its epoch 0 ends at 1.
+    note: >-
+      b1 asks about epoch 2, and b2 responds that epoch 1 ends at offset 2. b1 has no epoch 1, so it truncates to offset
+      1, the end of its epoch 0.
     expect: {log: {b1: x}, truncating: {b1: yes}}
   - lookup: b1
     expect: {log: {b1: x}, truncating: {b1: no}}

@@ -1,6 +1,8 @@
 name: unknown-epoch-is-fetched-again
-title: The same fork is found by fetching, with the same logs in the end
-about: As unknown-epoch-is-asked-again, with truncation on fetch. The two ways agree.
+title: "KIP-595: the diverging epoch in a Fetch response repairs log divergence"
+about: >-
+  This script repeats unknown-epoch-is-asked-again, but the follower detects divergence through Fetch instead of
+  OffsetsForLeaderEpoch. Both methods produce the same logs.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,9 +1,9 @@
 name: what-always-holds
-title: What the sources say always holds, held against every state of a small cluster
+title: The core replication invariants hold with two replicas and one process crash
 about: >-
-  Leaders are in the ISR, one to an epoch; logs agree below the high watermarks; what the leader knows of a follower
-  is never more than it has; high watermarks of leaders do not go back, nor beyond a log, nor up while the ISR is below min ISR;
-  one ISR change is under way at a time, and the ISR is within what the leader waits for.
+  Each epoch has at most one leader, and the leader is in the ISR. Logs match below the high watermark. The leader never
+  overestimates a follower's log end offset. A leader's high watermark never decreases, and does not advance while the
+  ISR is below min.insync.replicas. At most one ISR change is pending, and the maximal ISR contains the ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfences: 2, lag_timeouts: 2, max_leader_epoch: 2, reply_hw: after,

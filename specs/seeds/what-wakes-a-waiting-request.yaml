@@ -1,5 +1,5 @@
 name: what-wakes-a-waiting-request
-title: A follower's fetch, a confirmed ISR change and the leader's own append each release waiting requests
+title: A follower fetch, an ISR shrink or a leader append can each complete an acks=all request
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}
@@ -20,5 +20,5 @@ steps:
   - answer:
     expect: {acked: "a, b", hw: {b1: 2}}
   - produce: {values: c}
-    note: Alone in the ISR and with nobody caught up, the leader commits as it appends.
+    note: The leader is the only ISR member and no follower is caught up, so the leader commits the record on append.
     expect: {acked: "a, b, c", hw: {b1: 3}, isr: b1}

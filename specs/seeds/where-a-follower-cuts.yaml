@@ -1,8 +1,8 @@
 name: where-a-follower-cuts
-title: A follower cuts at the smallest of the leader's end, its own end of that epoch and its LEO, and asks again if it does not know the epoch
+title: A follower truncates to the end of the last shared epoch, in whichever log ends it first
 about: >-
-  First the leader's epoch 0 goes on beyond the follower's. Then the leader answers with an epoch that the follower
-  never saw, so that it can only drop its own last epoch and ask once more.
+  Epoch 0 is longer in the leader's log than in the follower's. The follower also has records from epoch 1, which the
+  leader never had. The follower truncates to the end of its own epoch 0 and fetches again.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1}
@@ -24,7 +24,7 @@ steps:
   - fetch: b2
     expect: {in_flight: {b2: "diverging: epoch 0 ends at 3"}}
   - respond: b2
-    note: Epoch 0 ends at 3 there and at 1 here.
+    note: Epoch 0 ends at offset 3 on leader b1 and at offset 1 on b2, so b2 truncates to offset 1.
     expect: {log: {b2: x}, cache: {b2: "0 0"}}
   - settle:
     expect: {log: {b2: "x, long-1, long-2, z"}, cache: {b2: "0 0, 2 3"}}

@@ -1,5 +1,8 @@
 name: who-may-join-the-isr
-title: A follower joins from the high watermark and the start of the leader's epoch on, if it is not fenced, not stopping, and the one that fetched
+title: ISR expansion requires an unfenced follower that has reached the high watermark
+doc: >-
+  To join the ISR, a follower must also reach the leader epoch start offset, must not be shutting down, and must not
+  have restarted since its last fetch.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
@@ -13,11 +16,11 @@ steps:
   - replicate: {follower: b2, rounds: 2}
     expect: {hw: {b1: 2}}
   - fetch: b3
-    note: Below the high watermark, and fenced.
+    note: b3 cannot join the ISR because it is fenced and has not reached the high watermark.
     expect: {pending: none, known_leo: {b3: 0}, hw: {b1: 2}}
   - respond: b3
   - fetch: b3
-    note: At the high watermark, but fenced.
+    note: b3 has reached the high watermark but is still fenced.
     expect: {pending: none, known_leo: {b3: 2}}
   - respond: b3
   - unfence: b3

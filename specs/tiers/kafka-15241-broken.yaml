@@ -1,11 +1,10 @@
 name: kafka-15241-broken
-title: A new leader takes for copied what only its predecessor had
+title: "KAFKA-15241: data loss when tiered storage skips records after an unclean leader election"
 about: >-
-  b1 has three records, all committed, and copies them to remote storage. b2, which has one of them, is elected uncleanly,
-  writes two of its own at the same offsets, and commits them. It is to go on copying where its own history ends in remote
-  storage, which is at 1. 3.6 takes what remote storage has of epoch 0, which is up to 3, whoever wrote that: the records
-  of b2 are never copied, and local retention deletes them. In a cluster: "OffsetOutOfRangeException" at consumers and
-  followers that read from there, and records that exist nowhere any more.
+  b1 uploads offsets 0 to 2 to remote storage. b2 has only offset 0, wins an unclean leader election, and commits
+  different records at offsets 1 and 2. In Kafka 3.6, b2 assumes that those offsets are already uploaded. Local
+  retention then deletes the only copies of b2's new records. In a cluster: consumers and followers that read those
+  offsets from remote storage get "OffsetOutOfRangeException", and the records no longer exist anywhere.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1}
@@ -27,7 +26,7 @@ steps:
     expect: {copied: {b1: 3}}
   - fence: b1
   - unfence: b2
-    note: An unclean election.
+    note: b2 becomes leader through an unclean leader election.
   - learn: b2
     expect: {role: {b2: leader}, leo: {b2: 1}}
   - produce: {to: b2, values: [x, y]}
@@ -38,5 +37,5 @@ steps:
     expect: {local_start: {b2: 3}, log_start: {b2: 0}, reads_remote: {b2: a}}
   - learn: b1
   - settle:
-    note: b1 cannot start from remote storage either.
+    note: b1 cannot rebuild its log from remote storage either.
     expect: {leo: {b1: 1}}

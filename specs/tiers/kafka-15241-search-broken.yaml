@@ -1,6 +1,6 @@
 name: kafka-15241-search-broken
-title: A hole in the history of a leader that remote storage does not fill
-about: The search that finds kafka-15241-broken.
+title: "KAFKA-15241: unclean leader election can leave a gap in tiered storage, causing data loss"
+about: This spec searches for the shortest counterexample for the bug that kafka-15241-broken shows step by step.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, records: 4, fences: 2, unfences: 1, unclean_elections: 1, elections: 0, lag_timeouts: 0,

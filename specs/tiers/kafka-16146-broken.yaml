@@ -1,11 +1,10 @@
 name: kafka-16146-broken
-title: A log that begins in remote storage begins at 0 again after a restart
+title: "KAFKA-16146: with tiered storage, a restart resets the log start offset to 0"
 about: >-
-  All records are in remote storage, b1 has none of them any more on its own disks, and then retention deletes them there,
-  too: the log begins at 3, which is where the first local segment does. 3.6 and 3.7 write a log start to disk only if it is
-  beyond the first local segment, as it was to be before there was remote storage, and without an entry the log of a
-  partition with remote storage begins at 0. So even a clean stop loses it. In a cluster: ListOffsets answers offsets that
-  were deleted long ago, and reading them fails.
+  Retention deletes all three records locally and remotely, so the log and its first local segment both start at offset
+  3. Kafka 3.6 and 3.7 checkpoint the log start offset only if it is past the start of the first local segment. Without
+  a checkpoint entry, a tiered log starts at offset 0, even after a clean shutdown. In a cluster: ListOffsets returns
+  offsets that were deleted long ago, and reading them fails.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1}

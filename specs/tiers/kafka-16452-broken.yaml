@@ -1,11 +1,11 @@
 name: kafka-16452-broken
-title: A leader whose high watermark is not on its own disks fails every fetch
+title: "KAFKA-16452: a leader whose high watermark is in tiered storage fails every fetch"
 about: >-
-  All records are in remote storage, and local retention has left b2 none of them. b2 is killed before it has written a
-  high watermark; it comes back with 0, which is where its log begins, and leads before anybody has told it more. To raise
-  the high watermark it looks up where that is in its log. 3.6 and 3.7 look on its own disks only, which begin at 3: the
-  error fails the fetch that was to raise it, and every other. In a cluster: "OffsetOutOfRangeException: Received request
-  for offset 0 ... but we only have log segments upto", followers that never catch up, and acks=all that times out.
+  All records are in remote storage, and b2's local log starts at offset 3. b2 crashes before checkpointing its high
+  watermark, restarts with high watermark 0 and becomes leader. Kafka 3.6 and 3.7 must find the old high watermark in a
+  local segment before advancing it, so every fetch fails. In a cluster: the leader logs "OffsetOutOfRangeException:
+  Received request for offset 0 ... but we only have log segments upto", followers never catch up, and acks=all requests
+  time out.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on}

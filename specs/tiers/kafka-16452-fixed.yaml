@@ -1,8 +1,8 @@
 name: kafka-16452-fixed
-title: A high watermark that is not on the own disks of a leader rises by the next fetches
+title: "KAFKA-16452: with the fix, a high watermark in tiered storage advances on the next fetch"
 about: >-
-  kafka-16452-broken with 3.8: where the high watermark is in the files need not be known to raise it, and the first fetch
-  of b1 does.
+  This spec repeats kafka-16452-broken with the fix from Kafka 3.8. The leader no longer needs to find the old high
+  watermark in a local segment.
 model: kafka
 generation: "3.8"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on}
