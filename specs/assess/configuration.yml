@@ -1,12 +1,12 @@
-# What mc assess takes, in Kafka's own names, and what it becomes in the model.
+# The Kafka settings that mc assess accepts, and the model constants they map to.
 #
-# lost:     the last impact in which something is gone
-# base:     constants of every run
-# settings: a configuration; sets names the constant that takes its number, values
-#           what each of its values stands for; only the releases that have it
-# idle:     configurations that change nothing here, and why
-# news:     what comes with a key, where an upgrade turns it
-# events:   what a cluster is to survive: the budget, and how often if nobody says
+# lost:     the least severe impact that counts as data loss
+# base:     constants for every run
+# settings: Kafka settings; sets names the constant that receives a numeric value,
+#           values maps each value to constants, variants lists the supporting releases
+# idle:     settings that do not affect the assessment, with the reason
+# news:     notes to print when an upgrade changes a constant
+# events:   faults that --survive accepts, with the bounding constant and default count
 model: kafka
 lost: acks=1 record lost
 base: {track_acks: with-hw, lag_timeouts: "0", fences: "0", unfences: "0"}
@@ -25,7 +25,7 @@ settings:
       "-1": {acks: all}
       "1": {acks: "1"}
     refused:
-      "0": nothing is acknowledged, so that nothing acknowledged can be lost; ask for acks=1
+      "0": no record is acknowledged, so there is no durability guarantee to check; use acks=1
   - names: [unclean.leader.election.enable]
     usual: "false"
     values:
@@ -34,7 +34,7 @@ settings:
   - names: [eligible.leader.replicas.version]
     variants: ["4.0", 4.0-elr, "4.1", "4.3"]
     either: ["1", "0"]
-    ask: a feature level, on by default only in clusters that began with 4.1 or later and off after an upgrade; kafka-features.sh describe shows it
+    ask: a feature level that is enabled by default only in clusters created with 4.1 or later, not in upgraded clusters; check it with kafka-features.sh describe
     values:
       "1": {}
       "0": {elr: "off", recovery: none}
@@ -43,7 +43,7 @@ settings:
   - names: [log.flush.interval.messages, flush.messages]
     values:
       "1": {fsync_each_write: "on"}
-    others: only 1 forces every batch to disk; with any other value a power failure takes what was not flushed
+    others: only the value 1 flushes every batch; with any other value, a power failure can lose unflushed records
   - names: [replica.selector.class]
     values:
       org.apache.kafka.common.replica.RackAwareReplicaSelector: {fetch_from_follower: "on"}
@@ -51,18 +51,18 @@ settings:
 
 idle:
   - names: [replica.lag.time.max.ms, broker.session.timeout.ms, zookeeper.session.timeout.ms, broker.heartbeat.interval.ms]
-    why: there is no time in a search; a follower may fall behind and a session may expire as often as --survive says
+    why: the model has no clock; --survive sets the number of lag timeouts and session expiries
   - names: [num.replica.fetchers, replica.fetch.max.bytes, replica.fetch.wait.max.ms, replica.fetch.min.bytes,
             replica.fetch.backoff.ms, num.io.threads, num.network.threads, log.flush.interval.ms,
             log.flush.scheduler.interval.ms, replica.high.watermark.checkpoint.interval.ms]
-    why: when a step is taken depends on it, and a search takes steps in every order
+    why: this setting affects only timing, and the search covers every order of steps
   - names: [enable.idempotence, transactional.id, retries, delivery.timeout.ms, request.timeout.ms]
-    why: a producer is asked for one record at a time here; mc explain idempotence and mc explain transactions have more
+    why: the assessment models a producer that sends one record at a time; see mc explain idempotence and mc explain transactions
   - names: [log.retention.ms, log.retention.hours, log.retention.bytes, retention.ms, retention.bytes, cleanup.policy,
             log.cleanup.policy, remote.storage.enable, remote.log.storage.system.enable]
-    why: nothing is deleted here, so that what is lost is lost by replication; mc explain retention has more
+    why: the assessment covers data loss in replication, not record deletion; see mc explain retention
   - names: [controlled.shutdown.enable, auto.leader.rebalance.enable, leader.imbalance.check.interval.seconds]
-    why: clean stops and leader moves happen as often as --survive says
+    why: --survive sets the number of controlled shutdowns and leader moves
 
 events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}
@@ -77,6 +77,6 @@ news:
   - key: elr
     value: "on"
     says:
-      - "a partition below min ISR waits for an eligible replica (OfflinePartitionsCount) where it elected the one that had lost its log"
-      - "ElectionFromEligibleLeaderReplicasPerSec counts the elections of such a replica"
-      - "min.insync.replicas can no longer be set for single brokers: eligible leader replicas rest on all going by one value (R32, KAFKA-16540)"
+      - "a partition stays offline (OfflinePartitionsCount) until an eligible leader replica returns, instead of electing a broker that may have lost records"
+      - "ElectionFromEligibleLeaderReplicasPerSec counts elections of eligible leader replicas"
+      - "min.insync.replicas can no longer be set per broker, because eligible leader replicas require the brokers and the controller to use the same value (KAFKA-16540)"

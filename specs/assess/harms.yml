@@ -1,19 +1,19 @@
-# The harms that mc assess looks for, each by searches of the model.
+# The risks that mc assess checks by searching the model.
 #
-# property: what is decided; its impact is the harm's
-# needs:    conditions on the constants without which it is not asked; otherwise gives
-#           them, where two releases are compared
-# set:      constants of its runs, beside those of the configuration
-# probes:   budgets under which it shows itself, the fewest events first
-# apart:    what puts it right, and nothing else: it is turned on where others are
-#           looked for, so that what is found there is theirs
-# by:       harms that lead to it, and are not put right in its runs
-# covers:   larger budgets to look within where no probe shows it
-# behind:   harms that say it all where they are found
+# property: the property to check; the risk has this property's impact
+# needs:    conditions on the constants; the risk is skipped unless they hold
+# otherwise: constants that satisfy needs when two releases are compared
+# set:      constants added to the user's configuration
+# probes:   fault bounds that expose the risk, fewest faults first
+# apart:    constants that fix only this risk; applied while checking other risks,
+#           so that their counterexamples are not caused by this one
+# by:       risks that cause this one and stay enabled while it is checked
+# covers:   larger fault bounds to search if no probe finds the risk
+# behind:   risks that make this one redundant when they are found
 # likely:   always (no race is needed), often (the default), window, rare
-# remedies: what helps today; each is put to the test
+# remedies: mitigations; mc assess checks each one against the model
 - name: last-replica-loses-its-tail
-  title: The last replica in the ISR commits alone, and a power failure takes what it had not flushed
+  title: A power failure on the last ISR member loses acknowledged records
   property: acked-all-never-lost
   needs: [acks=all, "min_insync_replicas>1"]
   otherwise: {acks: all, min_insync_replicas: "2"}
@@ -24,18 +24,17 @@
   refs: [R24, KIP-966, KAFKA-15581]
   spec: r24-last-replica-standing-broken
   story: >-
-    The ISR shrinks until one replica is left, which goes on leading. A power failure takes the end of its log, which only
-    the page cache had. It comes back, is still the only member of the ISR, is elected without the records, and the others
-    cut theirs.
+    The ISR shrinks to the leader. The leader then loses its unflushed records in a power failure. After restarting, it
+    is re-elected because it is the only ISR member. The followers truncate their copies of the lost records.
   shows:
     - "UnderMinIsrPartitionCount > 0 and OfflinePartitionsCount > 0 before the loss"
-    - "after it, on the others: Truncating <partition> to offset N below high watermark M (WARN)"
+    - "after the loss, a follower logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "a forced write for every batch; from 2.7 on (KAFKA-10432)"}
-    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", "4.1", "4.3"], name: eligible.leader.replicas.version=1, says: whoever left the ISR below min ISR stays eligible}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch to disk; requires Kafka 2.7 or later because of KAFKA-10432"}
+    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", "4.1", "4.3"], name: eligible.leader.replicas.version=1, says: a replica stays eligible to lead if its removal leaves the ISR below min.insync.replicas}
 
 - name: min-isr-of-one
-  title: With min.insync.replicas=1 the ISR shrinks to the leader, and one power failure takes what it alone had
+  title: With min.insync.replicas=1, one power failure loses acknowledged records
   property: acked-all-never-lost
   needs: [acks=all, min_insync_replicas=1]
   otherwise: {acks: all, min_insync_replicas: "1"}
@@ -45,16 +44,16 @@
   refs: [R34, KIP-966]
   spec: r34-fsync-broken
   story: >-
-    acks=all asks for all of the ISR, and min ISR 1 lets that be the leader alone. It loses its unflushed tail in a power
-    failure. It returns as the only member of the ISR, leads, and the others cut what they had.
+    With min.insync.replicas=1, acks=all succeeds when the leader is the only ISR member. The leader loses its unflushed
+    records in a power failure and is re-elected. The followers truncate their logs to match.
   shows:
     - "UnderReplicatedPartitions > 0 before the loss; UnderMinIsrPartitionCount stays 0"
   remedies:
-    - {set: {min_insync_replicas: "2", elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], name: min.insync.replicas=2 with eligible.leader.replicas.version=1, says: min ISR 2 without it does not help}
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "a forced write for every batch; from 2.7 on (KAFKA-10432)"}
+    - {set: {min_insync_replicas: "2", elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], name: min.insync.replicas=2 with eligible.leader.replicas.version=1, says: both settings are required}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch to disk; requires Kafka 2.7 or later because of KAFKA-10432"}
 
 - name: more-power-failures-than-elr-carries
-  title: As many replicas lose power as min.insync.replicas asks for, and nobody has the record any more
+  title: Power failures on min.insync.replicas or more brokers lose acknowledged records
   property: acked-all-never-lost
   needs: [acks=all, "min_insync_replicas>1"]
   behind: [last-replica-loses-its-tail]
@@ -66,17 +65,17 @@
   refs: [V17, KIP-966]
   spec: v17-two-lossy-crashes
   story: >-
-    Eligible leader replicas outlive min.insync.replicas - 1 losses of unflushed data. One more takes the last copy. Nobody
-    is eligible then; the last known leader is elected when it is back, with what it has, also with
+    Eligible leader replicas tolerate min.insync.replicas - 1 power failures. One more power failure can destroy the
+    last copy of a record. No replica is then eligible, so the controller elects the last known leader, even with
     unclean.leader.election.enable=false.
   shows:
     - "OfflinePartitionsCount > 0, then UncleanLeaderElectionsPerSec > 0 although unclean election is off"
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: a forced write for every batch}
-    - {set: {min_insync_replicas: "3"}, name: min.insync.replicas=3, says: writes are refused whenever one of three brokers is away}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: flushes every batch to disk}
+    - {set: {min_insync_replicas: "3"}, name: min.insync.replicas=3, says: acks=all writes are rejected whenever one of the three brokers is down}
 
 - name: every-copy-gone
-  title: No disk has an acknowledged record any more, though no leader may have been elected yet
+  title: Power failures destroy every copy of an acknowledged record
   property: committed-somewhere
   behind: [last-replica-loses-its-tail]
   needs: [acks=all]
@@ -89,15 +88,15 @@
   refs: [R24, R34, V17]
   spec: v17-two-lossy-crashes
   story: >-
-    All who had the record when it was acknowledged lose power before it was flushed. What is left to decide is only when a
-    replica without it is elected.
+    Every replica that has the record loses power before flushing it. The record is lost regardless of which replica is
+    elected next.
   shows:
-    - "OfflinePartitionsCount > 0; brokers start with: no clean shutdown file was found"
+    - "OfflinePartitionsCount > 0; brokers log 'no clean shutdown file was found' at startup"
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: a forced write for every batch}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: flushes every batch to disk}
 
 - name: back-before-it-was-fenced
-  title: A machine that lost power is back before its session was ended, and keeps its seat in the ISR with a shorter log
+  title: A broker re-registers before it is fenced and stays in the ISR with missing records
   property: acked-all-never-lost
   needs: [acks=all]
   otherwise: {acks: all}
@@ -109,17 +108,16 @@
   refs: [R25, KAFKA-18106, KAFKA-18635]
   spec: r25-kafka-18106-broken
   story: >-
-    A broker loses power and registers again in the moment in which its old session has lapsed and the controller has not
-    fenced it yet. Its new incarnation counts as the old one: it is still in the ISR, without its tail. It is elected, and
-    an acknowledged record is gone.
+    A broker loses unflushed records in a power failure. It registers again after its old session expires but before the
+    controller fences it. The broker stays in the ISR and is elected without an acknowledged record.
   shows:
-    - "DUPLICATE_BROKER_REGISTRATION while the old session lives, which is harmless; harm comes if the new registration is the first sign"
+    - "DUPLICATE_BROKER_REGISTRATION is harmless; the risk arises when a new registration succeeds before the broker is fenced"
   apart: {rereg_removes_isr: "on"}
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: a forced write for every batch}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: flushes every batch to disk}
 
 - name: unclean-election
-  title: Whoever is alive leads, with what it has
+  title: Unclean leader election loses acknowledged records
   property: acked-all-never-lost
   needs: [acks=all, unclean_elections]
   otherwise: {acks: all, unclean_elections: "1"}
@@ -131,16 +129,16 @@
   refs: [R33, R40, KIP-106]
   spec: r40-unclean-by-default-broken
   story: >-
-    The ISR has shrunk to brokers that are away, and a replica outside of it is elected. It never had the newest records.
-    All others cut theirs when they follow it.
+    All ISR members are unavailable, so the controller elects a replica outside the ISR. The new leader never received
+    the latest records. The other replicas truncate those records when they become followers.
   shows:
     - "UncleanLeaderElectionsPerSec > 0"
-    - "Truncating <partition> to offset N below high watermark M (WARN); consumers see the latest offset go back"
+    - "consumers see the latest offset decrease, and a follower logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
   remedies:
-    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: "the partition is offline instead, until a member of the ISR is back"}
+    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: "the partition stays offline until an ISR member returns"}
 
 - name: two-leaders-commit-different-records
-  title: A follower's diverging fetch counts as progress, and a leader commits what nobody else has
+  title: The leader counts a diverging fetch as progress and commits an unreplicated record
   property: acked-all-never-lost
   needs: [acks=all]
   otherwise: {acks: all}
@@ -153,15 +151,15 @@
   refs: [R14, KAFKA-13141]
   spec: r14-kafka-13141-broken
   story: >-
-    Leadership moves while a record is under way, and a follower with another record at that offset asks the new leader for
-    more. The leader takes the place where it asks for what it has, and raises its high watermark. The record is
-    acknowledged with one copy, and the next leader has another one there.
+    After a leader change, a follower and the new leader have different records at the same offset. The leader counts
+    the follower's fetch offset as progress and advances the high watermark. The leader acknowledges a record that the
+    follower lacks, and the next leader change loses that record.
   shows:
-    - "Truncating partition ... below high watermark; two consumers were given different records at one offset"
+    - "a follower truncates below its high watermark; two consumers read different records at the same offset"
   remedies: []
 
 - name: cut-by-a-fetcher-that-has-left
-  title: A fetcher that has read a diverging answer cuts the log of a broker that leads by now
+  title: A replica fetcher truncates the log after its broker has become leader
   property: acked-all-never-lost
   needs: [acks=all]
   otherwise: {acks: all}
@@ -174,14 +172,14 @@
   refs: [KAFKA-13207]
   spec: kafka-13207-search-broken
   story: >-
-    A follower's fetcher thread reads that its log diverges. Before it cuts, the broker becomes the leader and takes new
-    records, which are acknowledged. The thread goes on and cuts the leader's log by the old answer.
+    A follower's fetcher thread receives a response with a diverging epoch. Before the thread truncates, the broker
+    becomes leader and acknowledges new records. The thread then applies the stale response and truncates those records.
   shows:
-    - "Truncating partition ... at a broker that became its leader just before"
+    - "a broker logs 'Truncating partition ...' just after becoming leader of that partition"
   remedies: []
 
 - name: expansion-forgotten
-  title: The leader forgets a newcomer that it has proposed for the ISR, and commits without it
+  title: The leader discards a pending ISR expansion and commits without the joining replica
   property: acked-all-never-lost
   needs: [acks=all]
   otherwise: {acks: all}
@@ -194,15 +192,15 @@
   refs: [KAFKA-13790]
   spec: news-drop-an-expansion
   story: >-
-    A leader hears of an ISR change twice, by the controller's answer and by the metadata log. The second time it drops what
-    it has proposed since, a newcomer, which the controller takes in all the same. The high watermark passes the newcomer's
-    log; it is elected, and an acknowledged record is gone.
+    A leader learns of each ISR change twice: from the AlterPartition response and from the metadata log. The second
+    update makes the leader discard a newer, pending ISR expansion, which the controller still accepts. The leader
+    commits a record without waiting for the joining replica. Electing that replica loses the record.
   shows:
-    - "Ignoring failed ISR update (or: ignored) at the leader although the ISR changed; seen on clusters, a loss was not"
+    - "the leader logs 'Ignoring failed ISR update' although the ISR changed; real clusters have shown this race, but no resulting data loss"
   remedies: []
 
 - name: reelected-leader-keeps-beliefs
-  title: A broker that is leader, then not, then leader again, and hears of both moves at once, keeps what it believed of its followers
+  title: A re-elected leader commits a record based on stale follower offsets
   property: acked-all-never-lost
   needs: [acks=all]
   otherwise: {acks: all}
@@ -215,17 +213,17 @@
   refs: [KAFKA-13141]
   spec: reelected-leader-keeps-remotes
   story: >-
-    Leadership goes to another broker and comes back while the first one hears nothing: a stall of two seconds is enough. In
-    between, a follower has cut its log; the first leader still counts what it knew of it and commits. The next leader has
-    not the record.
+    A broker stalls while leadership moves away from it and back; two seconds can be enough. Meanwhile, a follower
+    truncates its log. The re-elected leader still uses that follower's old offset and commits a record that the
+    follower no longer has. Electing that follower loses the record.
   shows:
-    - "starts at leader epoch E ... Previous leader Some(N) and previous leader epoch was E-2, at broker N itself"
-    - "then, at a follower: Truncating <partition> to offset N below high watermark M (WARN)"
+    - "broker N logs 'starts at leader epoch E ... Previous leader Some(N) and previous leader epoch was E-2'"
+    - "a follower then logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
   remedies:
-    - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, says: "no release has it, and no configuration; do not move leadership back while the leader before it does not answer"}
+    - {set: {reelection_resets_remotes: "on"}, name: resetting follower state on re-election, says: "a proposed fix that is in no release; avoid moving leadership back to an unresponsive broker"}
 
 - name: recovery-forgets-an-epoch
-  title: Log recovery after a power failure forgets the first leader epoch, and a follower cuts too much
+  title: Log recovery drops leader epoch 0, and a follower truncates acknowledged records
   property: acked-all-never-lost
   needs: [acks=all, fsync_each_write=on]
   otherwise: {acks: all, fsync_each_write: "on"}
@@ -235,14 +233,15 @@
   refs: [R13, KAFKA-10432]
   spec: r13-kafka-10432-broken
   story: >-
-    Every batch is flushed, so that a power failure takes nothing of the log. But recovery writes the epoch file anew without
-    its first entry. Asked where that epoch ends the broker names its start, and a follower cuts what was acknowledged.
+    Every batch is flushed, so the log survives a power failure. However, log recovery rebuilds the leader epoch cache
+    without epoch 0. The broker then reports too low an end offset for that epoch, and a follower truncates acknowledged
+    records.
   shows:
-    - "leader-epoch-checkpoint without an entry for epoch 0 after an unclean start"
+    - "leader-epoch-checkpoint has no entry for epoch 0 after an unclean shutdown"
   remedies: []
 
 - name: read-then-gone
-  title: A consumer is given a record that later readers do not get
+  title: A consumer reads a record that is later lost
   property: consumer-repeatable
   by: [unclean-election]
   set: {reads: "1"}
@@ -253,15 +252,15 @@
     - {lossy_crashes: 2, fences: 3, max_leader_epoch: 3}
   refs: [R24, R40]
   story: >-
-    Consumers read up to the high watermark, and what is below it can be lost as above. Whoever read it has it alone; the
-    offset is given to another record.
+    A consumer reads a committed record. A power failure or an unclean leader election then loses the record. Later
+    consumers see a different record at that offset.
   shows:
-    - "OFFSET_OUT_OF_RANGE at consumers, or records that other consumers never saw"
+    - "consumers get OFFSET_OUT_OF_RANGE, or one consumer has read records that others never see"
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: a forced write for every batch}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: flushes every batch to disk}
 
 - name: leader-acknowledged-alone
-  title: What the leader alone has acknowledged is gone when leadership moves
+  title: A leader change loses records acknowledged with acks=1
   property: acked-one-lost
   needs: [acks=1]
   otherwise: {acks: "1"}
@@ -273,15 +272,16 @@
   refs: [KAFKA-14296]
   spec: r37-kafka-14296-broken
   story: >-
-    acks=1 asks for the leader's log and no other. Any move of leadership, planned ones as well, before a follower has
-    fetched the record makes the old leader cut it. No consumer had seen it.
+    With acks=1, the leader acknowledges a record before any follower has it. If leadership moves before the record is
+    replicated, the former leader truncates the record. Planned leader changes have the same effect. No consumer has
+    read the record.
   shows:
-    - "Truncating partition ... (INFO) after a leader change; the producer had success"
+    - "the former leader logs 'Truncating partition ...' (INFO) although the Produce request succeeded"
   remedies:
-    - {set: {acks: all}, name: acks=all, says: the answer waits for all of the ISR}
+    - {set: {acks: all}, name: acks=all, says: the leader responds only after every ISR member has the record}
 
 - name: written-but-not-shown
-  title: acks=1 is accepted while the ISR is below min ISR, and consumers do not see it until the ISR has grown
+  title: Consumers cannot read new acks=1 records while the ISR is below min.insync.replicas
   goal: "hw(leader) < leo(leader) and size(isr) < min_isr and true_leader != none"
   impact: slow
   needs: [acks=1, strict_min_isr_hw=on]
@@ -293,14 +293,14 @@
     - {fences: 2, max_leader_epoch: 3}
   refs: [KAFKA-15583]
   story: >-
-    From 3.7 on the high watermark stands while the ISR is below min ISR, also for what acks=1 has acknowledged. Nothing is
-    lost by that; readers wait.
+    Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas. The leader still acknowledges
+    acks=1 writes, but consumers must wait for the ISR to grow. The delay loses no records.
   shows:
-    - "Not increasing HWM because partition is under min ISR (TRACE)"
+    - "the leader logs 'Not increasing HWM because partition is under min ISR' (TRACE)"
   remedies: []
 
 - name: offline
-  title: Nobody may lead
+  title: "Partition offline: no eligible leader"
   property: partition-offline
   likely: always
   probes:
@@ -309,14 +309,14 @@
   refs: [R33, KIP-966]
   spec: two-failures-make-it-unavailable
   story: >-
-    All who may be elected are away. The partition waits for one of them; clients get no answer meanwhile. That is by design:
-    the other way is an unclean election, which loses records.
+    Every replica that could be elected is unavailable. Clients cannot read or write until one of those replicas
+    returns. Kafka waits by design, because an unclean leader election could lose records.
   shows:
-    - "OfflinePartitionsCount > 0, LEADER_NOT_AVAILABLE at clients"
+    - "OfflinePartitionsCount > 0; clients get LEADER_NOT_AVAILABLE"
   remedies: []
 
 - name: refused
-  title: Writes with acks=all are refused, because too few replicas are in sync
+  title: The leader rejects acks=all writes because too few replicas are in sync
   property: produce-refused
   needs: [acks=all]
   likely: always
@@ -327,14 +327,14 @@
   refs: [KAFKA-15583]
   spec: two-failures-make-it-unavailable
   story: >-
-    The ISR is below min ISR, and the leader refuses acks=all before it writes (NOT_ENOUGH_REPLICAS). Nothing is written and
-    nothing lost. It ends when a follower has caught up.
+    The ISR is below min.insync.replicas, so the leader returns NOT_ENOUGH_REPLICAS without appending. No records are
+    lost. Writes resume when enough followers have rejoined the ISR.
   shows:
-    - "UnderMinIsrPartitionCount > 0; NOT_ENOUGH_REPLICAS at producers"
+    - "UnderMinIsrPartitionCount > 0; producers get NOT_ENOUGH_REPLICAS"
   remedies: []
 
 - name: refused-after-it-was-written
-  title: A producer is refused, and its record is there all the same
+  title: A producer gets an error although its record is committed
   property: after-append-reachable
   needs: [acks=all]
   otherwise: {acks: all}
@@ -342,14 +342,15 @@
     - {fences: 2, lag_timeouts: 1, max_leader_epoch: 2}
   refs: [KAFKA-15583]
   story: >-
-    The ISR falls below min ISR after the append, and the high watermark passes the record nevertheless. The producer is told
-    NOT_ENOUGH_REPLICAS_AFTER_APPEND and sends again. The record is there twice, unless the producer is idempotent.
+    The ISR falls below min.insync.replicas after the append, but the high watermark still passes the record. The
+    producer receives NOT_ENOUGH_REPLICAS_AFTER_APPEND and retries. The retry duplicates the record unless the producer
+    is idempotent.
   shows:
-    - "NOT_ENOUGH_REPLICAS_AFTER_APPEND at producers"
+    - "producers get NOT_ENOUGH_REPLICAS_AFTER_APPEND"
   remedies: []
 
 - name: high-watermark-stands-after-a-shrink
-  title: A confirmed shrink of the ISR does not move the high watermark
+  title: The high watermark does not advance after an ISR shrink
   property: hw-raised-when-possible
   probes:
     - {lag_timeouts: 1, max_leader_epoch: 2}
@@ -357,14 +358,14 @@
   spec: r16-kafka-13091-broken
   apart: {hw_after_alter_commit: "on"}
   story: >-
-    A follower is slow, and the leader takes it out of the ISR. Nobody looks at the high watermark when the controller has
-    agreed, so that it waits for the next fetch or write. Producers time out meanwhile.
+    The leader removes a slow follower from the ISR but does not recompute the high watermark when the controller
+    confirms the change. The high watermark stalls until the next fetch or write, so producers can time out.
   shows:
-    - "REQUEST_TIMED_OUT at producers on a quiet partition right after Shrinking ISR"
+    - "producers get REQUEST_TIMED_OUT on a low-traffic partition just after the leader logs 'Shrinking ISR'"
   remedies: []
 
 - name: far-behind-and-in-sync
-  title: A follower that is far behind joins the ISR, falls out, and joins again
+  title: A lagging follower repeatedly joins and leaves the ISR
   property: newcomer-caught-up
   set: {acks: "1"}
   probes:
@@ -372,8 +373,9 @@
   refs: [R27, KAFKA-19996, KAFKA-4313]
   spec: r27-kafka-19996-broken
   story: >-
-    The high watermark stands, below min ISR or beside a slow member, while the leader's log grows. A follower need only
-    reach the high watermark to join, falls out of the lag window, and joins again. Min ISR is met for moments only.
+    The leader's log grows while the high watermark stalls, because the ISR is too small or has a slow member. A lagging
+    follower can join the ISR by reaching that high watermark. The leader then removes the follower for lagging, and the
+    cycle repeats. The ISR may meet min.insync.replicas only briefly.
   shows:
-    - "IsrShrinksPerSec and IsrExpandsPerSec rise in step"
+    - "IsrShrinksPerSec and IsrExpandsPerSec rise together"
   remedies: []

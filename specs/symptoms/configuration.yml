@@ -5,160 +5,172 @@ entries:
     by: brokers and topics
     is: setting
     means: >-
-      How many members the ISR must have for acks=all to be accepted, the leader included; from 3.7 on the high watermark
-      stands below it, too. With 1, "all" may mean the leader alone, and one power failure loses what was acknowledged, ELR
-      or not. With as many as there are replicas every single stop refuses producers.
-    releases: >-
-      every release; as a broker's own setting it is refused where ELR is on, because brokers and controller could go by
-      different values
+      This setting is the smallest ISR, including the leader, at which the leader accepts acks=all writes. Since Kafka
+      3.7, the high watermark also stops while the ISR is smaller. With a value of 1, one power failure can lose
+      acknowledged records, even with eligible leader replicas (ELR). If the value equals the replication factor,
+      stopping any replica blocks acks=all writes.
+    releases: all; with ELR enabled, Kafka rejects per-broker values because the brokers and the controller must agree
     next: >-
-      Replication factor 3 and min.insync.replicas 2 is the usual choice. Lowering it lets producers in at once; an idle
-      partition's high watermark waits for the next write.
+      Use replication factor 3 with min.insync.replicas=2. Lowering the value unblocks producers immediately, but an
+      idle partition's high watermark advances only after the next write.
     see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, R24, R32, R34]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]
     by: brokers and topics
     is: setting
     means: >-
-      Whether a replica may lead that need not have everything, when no other is there. With true acknowledged records go
-      without any power failure, consumers go back, and offsets get other records; min.insync.replicas does not help, ELR
-      postpones it. With false the partition waits, offline.
+      If true, the controller elects an out-of-sync replica when no safe candidate is available. Acknowledged records
+      can then be lost and their offsets reused, even without a power failure. min.insync.replicas does not prevent this
+      loss, and eligible leader replicas only delay it. If false, the partition stays offline instead.
     releases: true by default up to 0.10.2, false since 0.11 (KIP-106)
-    next: Leave it false; where the partition must go on, look for the replica with the most records first.
+    next: Keep this setting false. If you must force an election, first find the replica with the most records.
     see: [unclean_elections, recovery, R33, R40, unclean-election-takes-the-consumer-back]
   - name: replica.lag.time.max.ms
     words: [replica.lag.time.max.ms, lag window]
     by: brokers
     is: setting
     means: >-
-      How long a follower may not have caught up before its leader takes it out of the ISR. There is no time in a search:
-      it is one bit for each follower and a budget of lag timeouts; in a script it is the time lag of the clock.
-    releases: 30 s since 2.5, 10 s before
-    next: A value that is too small makes the ISR shrink and grow; a large one makes acks=all wait for a dead follower.
+      The leader removes a follower from the ISR when the follower has not caught up for this long. Model checking has
+      no clock, so the constant lag_timeouts limits how often followers time out. Scripts set the duration with the lag
+      key under clock.
+    releases: the default is 30 seconds since 2.5 and 10 seconds before
+    next: >-
+      A low value makes followers leave and rejoin the ISR repeatedly. A high value makes acks=all requests wait longer
+      for a failed follower.
     see: [lag_timeouts, LagTimeout, caught_up_by_previous_fetch, R11, R27]
   - name: flush.messages
     words: [log.flush.interval.messages, flush.messages, log.flush.interval.messages=1, flush.messages=1, log.flush.interval.ms, flush.ms, fsync every write, does flushing every write help]
     by: brokers and topics
     is: setting
     means: >-
-      After how many records a log is forced to disk. With 1 every write is, and no number of power failures loses what
-      was acknowledged, also with min.insync.replicas 1; the price is a disk write for each. It does not help against a
-      disk that is replaced by an empty one, unclean election, or leader moves that a broker hears of at once.
+      The broker flushes a log to disk after this many records. With a value of 1, power failures lose no acknowledged
+      records, but every write costs an fsync. Flushing does not protect against a replaced disk, an unclean leader
+      election, or stale follower state on a re-elected leader.
     releases: >-
-      from 2.7 on; before, recovery forgets epoch 0 (R13), and the loss comes back; up to 0.10.2 R01 remains
-    next: Or spread the replicas over racks, and switch eligible leader replicas on.
+      effective since 2.7; earlier releases can still lose records through KAFKA-10432 and, up to 0.10.2, KAFKA-1211
+    next: >-
+      To reduce the risk without flushing every write, spread replicas across racks and enable eligible leader replicas.
     see: [fsync_each_write, R34, R13, flushes]
   - name: eligible.leader.replicas.version
     words: [eligible.leader.replicas.version, eligible leader replicas, am I protected by ELR, "feature level eligible.leader.replicas.version 1"]
-    by: a feature level of the cluster
+    by: the cluster (feature level)
     is: setting
     means: >-
-      Whether eligible leader replicas are on: who leaves the ISR below min ISR stays eligible, and a partition waits for
-      one of them rather than elect a broker that lost its log. It carries min.insync.replicas - 1 power failures. It
-      belongs to the cluster and not to the release.
+      Version 1 of this cluster feature enables eligible leader replicas (ELR). A replica stays eligible to lead if its
+      removal leaves the ISR below min.insync.replicas. The controller waits for an eligible replica instead of electing
+      a broker that may have lost records. ELR tolerates min.insync.replicas - 1 power failures.
     releases: >-
-      1 by default in new clusters from 4.1 on; off in 4.0, and after every upgrade until somebody raises it
+      enabled by default in clusters created with 4.1 or later; disabled in 4.0 and in upgraded clusters until an
+      operator enables it
     next: >-
-      Ask: kafka-features.sh describe. A 4.1 to 4.4 cluster with it off behaves as 4.0 does.
+      Run kafka-features.sh describe to check the feature level. With ELR disabled, Kafka 4.1 to 4.4 elect leaders as
+      4.0 does.
     see: [elr, kip-966, "4.0", "4.1", R24, KAFKA-19522, v17-two-lossy-crashes]
   - name: acks=all
     words: [acks=all, acks=-1, "acks = all", "acks = -1", request.required.acks=-1, acks all]
     by: producers
     is: setting
     means: >-
-      -1 is all: a produce request is answered when the high watermark covers its records, which waits for the whole ISR,
-      however small that is; min.insync.replicas says how small it may be. What was so acknowledged is committed.
-    releases: every release; the default of producers since 3.0
-    next: Together with min.insync.replicas 2 of 3.
+      With acks=all (or -1), the leader acknowledges a record once every ISR member has it and the record is committed.
+      The ISR can be as small as min.insync.replicas.
+    releases: all; the producer default since 3.0
+    next: Combine acks=all with replication factor 3 and min.insync.replicas=2.
     see: [acks, acked-all-never-lost, acks-one-lost-acks-all-kept, acks-all-not-acknowledged]
   - name: acks=1
     words: [acks=1, "acks = 1", acks=0, acks one]
     by: producers
     is: setting
     means: >-
-      1 is the leader alone, 0 nobody. What the old leader acknowledged and nobody had fetched is lost with every change of
-      leader, also planned ones and rolling restarts; that is allowed. A record that a consumer saw is not lost so.
-    releases: every release
-    next: Use acks=all where a record must not go.
+      With acks=1, the leader acknowledges a record as soon as it appends the record. With acks=0, the producer gets no
+      acknowledgment. Any leader change, including a planned one, loses records that no follower has fetched. Consumers
+      have not seen those records.
+    releases: all
+    next: Use acks=all for records that must not be lost.
     see: [acked-one-lost, acks-one-lost-acks-all-kept, acks-one-and-zero-are-answered-at-once, rolling-restart]
   - name: broker.session.timeout.ms
     words: [broker.session.timeout.ms, zookeeper.session.timeout.ms, session timeout, session expired, broker is fenced, session expiry, broker.heartbeat.interval.ms]
     by: brokers
     is: setting
     means: >-
-      How long a broker may be silent towards the controller before it is fenced: it leaves the ISR, and whoever it led
-      gets another leader. Here it is a budget, fences, and restart_before_fence lets a broker come back before that.
-    releases: 9 s with KRaft; 18 s with ZooKeeper, 6 s before 2.5
+      The controller fences a broker that sends no heartbeat for this long. The broker leaves the ISR, and its
+      partitions get new leaders. In the model, the constant fences limits the number of session expiries. The constant
+      restart_before_fence lets a broker restart before it is fenced.
+    releases: the default is 9 seconds with KRaft and 18 seconds with ZooKeeper (6 seconds before 2.5)
     next: >-
-      A machine that lost power and is back within it is the case of R25: closed in 4.0.
+      Before Kafka 4.0, a broker that loses power and re-registers before it is fenced can cause data loss
+      (KAFKA-18106).
     see: [fences, Fence, restart_before_fence, R25, session-fence-by-the-controller]
   - name: replication.factor
     words: [replication.factor, default.replication.factor, RF]
     by: topics
     is: setting
-    means: How many brokers have a copy. In a search replicas, 2 to 5.
-    releases: every release
-    next: Three, in three racks.
+    means: >-
+      The replication factor is the number of brokers that store a partition. The model's replicas constant accepts 2 to
+      5.
+    releases: all
+    next: Use three replicas in three racks.
     see: [replicas, min_insync_replicas]
   - name: auto.leader.rebalance.enable
     words: [auto.leader.rebalance.enable, preferred leader election, preferred replica election, kafka-leader-election]
     by: the controller
     is: depends
     means: >-
-      Leadership moves back to the first replica without a failure. Nothing is lost by one move; a broker that loses
-      leadership, gets it back, and hears of both at once keeps what it believed of its followers, and then an acknowledged
-      record can be lost, in every release.
-    releases: every release
-    next: Wait between leader moves.
+      The controller moves leadership back to the preferred replica automatically. A single move loses no committed
+      records. A broker that loses and regains leadership within one metadata update keeps stale follower offsets, which
+      can lose an acknowledged record.
+    releases: all
+    next: Let each leader change reach all replicas before you move leadership again.
     see: [elections, Elect, reelected-leader-keeps-remotes, reelection_resets_remotes]
   - name: auto.offset.reset
     words: [auto.offset.reset, consumer was reset, consumer starts from the beginning]
     by: consumers
     is: setting
     means: >-
-      Where a consumer goes on whose position is out of range: at the beginning, which reads everything again, or at the
-      end, which skips. It is the consequence of OFFSET_OUT_OF_RANGE, not its cause.
-    releases: every release
-    next: Find out why the position was out of range.
+      This setting selects where a consumer resumes when its offset is out of range. With earliest, the consumer reads
+      the log again; with latest, it skips records. A reset is the result of OFFSET_OUT_OF_RANGE, not the cause.
+    releases: all
+    next: Find out why the consumer's offset was out of range.
     see: [auto_offset_reset, reader, reader-not-reset, KAFKA-725, KAFKA-6604]
   - name: client.rack
     words: [client.rack, replica.selector.class, fetch from follower, preferred read replica, KIP-392]
     by: consumers and brokers
     is: setting
     means: >-
-      Consumers read from a follower in their rack. Up to 3.4 a follower could show records that did not stay, and up to
-      3.3.1 consumers could be sent for ever to a follower that had stopped.
+      This setting lets consumers read from a follower in their own rack. Up to Kafka 3.4, a follower could return
+      records that were later truncated. Up to 3.3.1, the leader could keep redirecting consumers to a follower that had
+      stopped fetching.
     releases: since 2.4 (KIP-392)
-    next: See R15 for what is shown, KAFKA-14372 for consumers that stand still.
+    next: See KAFKA-14704 for reads of truncated records and KAFKA-14372 for stalled consumers.
     see: [fetch_from_follower, R15, KAFKA-14704, KAFKA-14372, preferred-in-sync]
   - name: message.format.version
     words: [message.format.version, log.message.format.version, old message format]
     by: brokers and topics
     is: harm
     means: >-
-      Below 0.11 records carry no epoch, and the epoch cache is filled by elections alone: on brokers that register epochs
-      on election a follower may cut committed records by the thousand after a change of leader.
-    releases: 2.0.1 to 2.1; from 3.0 on nothing else is written
-    next: Raise it.
+      In message formats older than 0.11, records carry no leader epoch, so only elections add entries to the epoch
+      cache. With that incomplete cache, a follower can truncate many committed records after a leader change.
+    releases: 2.0.1 to 2.1; since 3.0, brokers write only the current format
+    next: Upgrade the message format to 0.11 or later.
     see: [R08, KAFKA-7897, cache_without_batch_epochs]
   - name: enable.idempotence
     words: [enable.idempotence, idempotent producer, duplicate records, duplicates]
     by: producers
     is: setting
     means: >-
-      Records are numbered, so that one that is sent again after an error is not there twice. Without it an answer that is
-      lost makes a duplicate, with nothing lost. The model has one such producer; its state is what the log has.
+      An idempotent producer adds sequence numbers to records, so the leader can detect retries. Without idempotence, a
+      retry after a lost response duplicates the record. The model has one idempotent producer and derives its state
+      from the log.
     releases: since 0.11, on by default since 3.0
-    next: Producer epochs, snapshots of producer state and retries within transactions are left out of the model.
+    next: The model does not cover producer epochs, producer state snapshots or retries within transactions.
     see: [idempotence, retries, no-duplicate-committed, sequence-in-order, retry-broken]
   - name: replica.high.watermark.checkpoint.interval.ms
     words: [replica.high.watermark.checkpoint.interval.ms, replication-offset-checkpoint, high watermark checkpoint]
     by: brokers
     is: setting
     means: >-
-      How often the high watermarks are written to replication-offset-checkpoint: a killed broker comes back with one that
-      is so old. By itself that is harmless; up to 0.10.2 a follower cuts its log there, and entries that were dropped from
-      the file did the same or told clients 0.
-    releases: every release, 5 s
-    next: Compare the file before and after a restart.
+      The broker writes its high watermarks to replication-offset-checkpoint at this interval. After a crash, the broker
+      restarts with the checkpointed value, which is normally harmless. Up to Kafka 0.10.2, a follower truncates its log
+      to that stale value. If the entry is missing from the file, the broker uses high watermark 0.
+    releases: all; the default is 5 seconds
+    next: Compare replication-offset-checkpoint before and after a restart.
     see: [checkpoints, Checkpoint, R01, KAFKA-851, KAFKA-6604]

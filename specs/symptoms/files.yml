@@ -9,9 +9,10 @@ entries:
     by: a broker's log directory
     is: depends
     means: >-
-      Where each leader epoch starts in the log. It lacks epoch 0: recovery after a power failure forgot it (R13). It has a
-      start above the log's end: the file survived a power failure that the log did not (R31). It ends before the current
-      epoch: the replica was moved between directories (R28). An empty newest epoch that is gone after a restart is normal.
-    releases: since 0.11; R13 up to 2.6
-    next: Compare the file with the first batch of the first segment, and with those of the other replicas.
+      This file lists the start offset of each leader epoch. Epoch 0 can be missing because log recovery dropped it
+      (KAFKA-10432). A start offset above the log end offset means that a power failure lost records but not their epoch
+      entry (KAFKA-16541). The current epoch can be missing after a replica moves between log directories (KAFKA-15608).
+      It is normal for a restart to remove the latest epoch if that epoch has no records.
+    releases: since 0.11; KAFKA-10432 affects releases up to 2.6
+    next: Compare the file with the first batch in the log, and with the same file on the other replicas.
     see: [R13, R31, R28, epoch-cache-matches-log, KAFKA-16541]

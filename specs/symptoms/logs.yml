@@ -1,4 +1,4 @@
-# What the logs of brokers and controllers say. docs/symptoms.md is made of these files.
+# Broker and controller log lines. docs/reference/symptoms.md is generated from this directory.
 kind: log line
 entries:
   - name: cached-zkversion
@@ -8,12 +8,12 @@ entries:
     by: a leader, with ZooKeeper
     is: harm
     means: >-
-      The leader goes by a version of the partition's state that is not the newest, so that each of its own changes of
-      the ISR is refused, and it refreshes nothing: it is stuck. Nothing is lost, but the high watermark waits for a
-      follower that is gone, and acks=all with it.
-    releases: up to 2.6, with ZooKeeper; since AlterPartition (KIP-497, 2.7) a refused leader learns the newest state
+      The leader has a stale version of the partition state and does not refresh it, so ZooKeeper rejects every ISR
+      change. No records are lost. However, the leader cannot remove a failed follower, so the high watermark and
+      acks=all requests stall.
+    releases: up to 2.6, with ZooKeeper; fixed by AlterPartition in 2.7 (KIP-497)
     next: >-
-      Restart the broker that says so, or move the leadership. Look for a session that expired just before.
+      Restart the broker that logs this line, or move leadership. Check whether a ZooKeeper session expired just before.
     see: [R09, KAFKA-2729, isr_news_lost, stale-leader-has-news, KAFKA-1382]
   - name: truncation-not-allowed
     words:
@@ -21,16 +21,13 @@ entries:
       - "Halting because log truncation is not allowed for topic <topic>"
       - log truncation is not allowed
       - broker crash loop at startup
-    by: a follower, in its last lines before it stops
+    by: a follower, just before it exits
     is: harm
     means: >-
-      The follower's log is longer than its leader's, and with unclean election off it stops rather than cut it: a crash
-      loop, for nothing has changed when it is started again. It loses nothing by that; the longer log may be the only one
-      with the records, so it is the one to keep.
-    releases: up to 2.0; since 2.1 a follower cuts to where the leader's epochs part (KIP-279, KIP-320)
-    next: >-
-      Keep a copy of the stopped broker's log. Find out how the leader came to be shorter: a power failure of the leader,
-      or all machines at once.
+      The follower's log is longer than the leader's. With unclean leader election disabled, the follower exits instead
+      of truncating, and exits again after every restart. The follower may have the only copy of the extra records.
+    releases: up to 2.0; since 2.1, the follower truncates to the offset where the logs diverge (KIP-279, KIP-320)
+    next: Back up the stopped broker's log. Check whether the leader, or the whole cluster, had a power failure.
     see: [R36, KAFKA-7414, KAFKA-3410, out_of_range, nobody-halts, kubernetes-kafka-98-broken]
   - name: truncating-below-the-high-watermark
     words:
@@ -39,14 +36,15 @@ entries:
     by: a follower (WARN)
     is: harm
     means: >-
-      Records that this replica took for committed go. If its new leader does not have them, committed records are
-      lost; acks=all has been promised for them.
+      The follower is deleting records that it considered committed. If the new leader lacks them, records acknowledged
+      with acks=all are lost. The absence of this warning proves nothing, because a regression suppressed it until
+      KAFKA-19474. In recorded losses, Kafka 3.9.1, 4.0.0 and 4.1.1 did not log it; 4.3.1 and 4.4.0 did.
     releases: >-
-      every release, after a power failure, an unclean election, or two leader moves that a broker hears of at once; up to
-      0.10.2 also without any of these
+      the loss is possible in all releases after a power failure, an unclean election or two rapid leader changes; up to
+      0.10.2, a restart can be enough
     next: >-
-      Keep the other replicas' logs. Look for an unclean shutdown of the present leader, for UncleanLeaderElectionsPerSec,
-      and for two leader moves within seconds.
+      Back up the logs of the other replicas. Check UncleanLeaderElectionsPerSec, and look for an unclean shutdown of
+      the current leader or two leader changes within seconds.
     see: [R01, R24, R25, R40, reelected-leader-keeps-remotes, never-truncates-committed]
   - name: truncation-state
     words:
@@ -56,10 +54,14 @@ entries:
     by: a follower (INFO)
     is: normal
     means: >-
-      After a change of leader a follower cuts what its new leader does not have. Only records that were never committed
-      go, unless the line about a truncation below the high watermark is there, too.
-    releases: every release; by the high watermark up to 0.10.2, by epochs since 0.11
-    next: Look whether the same moment has a line "below high watermark".
+      After a leader change, a follower truncates records that the new leader does not have. Usually those records were
+      never committed, but the same line appears when committed records are lost. Do not rely on the "below high
+      watermark" warning, which some releases omit (KAFKA-19474).
+    releases: all; followers truncate to the high watermark up to 0.10.2 and by leader epoch since 0.11
+    next: >-
+      Compare the truncation offset with the high watermark in the broker's preceding "Follower ... starts at" line in
+      state-change.log. A lower truncation offset means that committed records were deleted. This check can miss a loss,
+      because a restarted broker's high watermark may be stale.
     see: [truncation, KIP-101, KIP-279, KIP-320, where-a-follower-cuts]
   - name: truncation-has-no-effect
     words:
@@ -68,11 +70,11 @@ entries:
     by: a follower (INFO), many times a second
     is: harm
     means: >-
-      The follower and its leader disagree about where an epoch ends, and the cut that should settle it cuts nothing: the
-      follower never fetches again. Nothing is lost, but it stays out of the ISR. Once after a change of leader the line
-      is normal.
-    releases: up to 2.6
-    next: Restart the follower, or move the leadership.
+      This line is normal once after a leader change. If it repeats, the follower and the leader disagree about where an
+      epoch ends, and truncation does not resolve the disagreement. No records are lost, but the follower stops
+      replicating and stays out of the ISR.
+    releases: the endless truncation loop affects releases up to 2.6
+    next: If the line keeps repeating, restart the follower or move leadership.
     see: [R12, KAFKA-10706, cache_trunc_on_noop, divergence-shrinks]
   - name: offset-out-of-range-of-the-leader
     words:
@@ -82,13 +84,12 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The follower's log ends beyond its leader's, or before the leader's log begins. The first is a leader that has less
-      than its follower, and the follower cuts; the second is a follower that was away while retention or DeleteRecords
-      moved the start of the log, and it starts anew from there.
-    releases: every release
+      The follower's fetch offset is outside the leader's log. A follower that is ahead of the leader truncates its log.
+      A follower that fell behind retention or DeleteRecords restarts its log at the leader's log start offset.
+    releases: all
     next: >-
-      Compare the two numbers with the leader's log start and log end. A leader that is shorter has lost its tail, or was
-      elected uncleanly.
+      Compare the fetch offset with the leader's log start and end offsets. A leader with a shorter log has lost
+      unflushed records or won an unclean election.
     see: [out_of_range, r36-kafka-7414-fixed, R28, AskLatest, AskEarliest, KAFKA-2143]
   - name: shrinking-isr
     words:
@@ -99,12 +100,13 @@ entries:
     by: a leader
     is: depends
     means: >-
-      A follower has not caught up for replica.lag.time.max.ms (30 s; 10 s before 2.5), and it takes up to half as long
-      again until the leader looks. Nothing is lost by it, but the ISR is what acks=all and the next election go by.
-    releases: every release; up to 2.0 also followers of idle partitions that have everything
+      A follower has not caught up within replica.lag.time.max.ms (30 seconds by default, 10 seconds before 2.5). The
+      leader can take up to 1.5 times that long to remove the follower. The shrink loses no records, but later acks=all
+      writes have fewer copies.
+    releases: all; up to 2.0, the leader could also remove fully caught-up followers of idle partitions
     next: >-
-      Look whether the follower is down, fetches, or only lags; whether the partition has traffic; and whether "Expanding
-      ISR" comes in step with it.
+      Check whether the follower is down or only slow, and whether the partition has traffic. Check whether "Expanding
+      ISR" alternates with this line.
     see: [Shrink, ProposeShrink, LagTimeout, R11, R27, lag-shrink-by-the-leader]
   - name: expanding-isr
     words:
@@ -117,11 +119,13 @@ entries:
     by: a leader
     is: depends
     means: >-
-      A follower has caught up and counts again. (With nothing behind "updated to" it is R29.) Right after a change of leader it is the symptom of a newcomer that is
-      taken in below what is committed: a broker whose lag is not zero, that is fenced or stopping, or whose disk is
-      new. Elected next, it takes committed records with it.
-    releases: below what is committed up to 2.0; fenced or stopping brokers before 3.3; a new disk before 3.5
-    next: Compare the newcomer's log end with the offset at which the leader's epoch starts.
+      A follower has rejoined the ISR, which is usually normal. Older releases could admit a follower that lacked
+      committed records, was fenced or shutting down, or had an empty disk. Electing such a follower can lose committed
+      records. An empty list after "ISR updated to" indicates KAFKA-15353.
+    releases: >-
+      followers could join without committed records up to 2.0, while fenced or shutting down before 3.3, and with an
+      empty disk before 3.5
+    next: Check that the joining follower's log end offset has reached the leader epoch start offset.
     see: [R05, KAFKA-7128, R18, R19, R29, expand_needs_leso, who-may-join-the-isr]
   - name: isr-updated-to-nothing
     words:
@@ -131,11 +135,10 @@ entries:
     by: a leader
     is: harm
     means: >-
-      The leader's ISR is empty, as it was told: a repeated AlterPartition request carried nobody. acks=all is refused
-      though all brokers are up. Depending on the release the controller stores that, or refuses it and the ISR does not
-      change any more.
+      A retried AlterPartition request contained an empty ISR. If the controller accepts the request, the leader rejects
+      acks=all writes although all brokers are up. If the controller rejects the request, the ISR stops changing.
     releases: 3.5.0 and 3.5.1
-    next: Move the leadership, or restart the leader.
+    next: Move leadership to another broker, or restart the leader.
     see: [R29, KAFKA-15353, controller_checks_leader_in_isr, retry_empties_isr]
   - name: hw-not-increased-under-min-isr
     words:
@@ -144,12 +147,13 @@ entries:
     by: a leader (TRACE)
     is: remedy
     means: >-
-      The high watermark stands while the ISR is smaller than min.insync.replicas, so that nothing counts as committed that
-      too few have. Consumers see nothing new, acks=1 writes are accepted and stay invisible, and acks=all waits or is
-      refused. When min.insync.replicas is lowered an idle partition stays where it is until somebody writes one more
-      record.
+      The high watermark stops while the ISR is below min.insync.replicas, so no record is committed with too few
+      copies. The leader accepts acks=1 writes, but consumers cannot read them yet. acks=all requests wait or are
+      rejected.
     releases: 3.7 and later
-    next: Bring the missing replicas back. After lowering min.insync.replicas send one more record.
+    next: >-
+      Restore the missing replicas. If you lower min.insync.replicas instead, write one more record so that the high
+      watermark advances.
     see: [strict_min_isr_hw, KAFKA-15583, hw-needs-min-isr, ChangeMinIsr]
   - name: hw-not-monotone
     words:
@@ -158,11 +162,12 @@ entries:
     by: a broker (WARN)
     is: normal
     means: >-
-      A follower's high watermark falls after a change of leader, for a new leader may know a lower one than its
-      predecessor. By itself it is harmless: the log stays. Together with a truncation below the high watermark records
-      are lost.
-    releases: every release
-    next: Look for "Truncating ... below high watermark" at the same broker.
+      A follower's high watermark can decrease after a leader change, because the new leader's high watermark may be
+      stale. The decrease is harmless unless the follower also truncates committed records.
+    releases: all
+    next: >-
+      Check whether a broker logged "Truncating to offset N" with N below the high watermark in its preceding "Follower
+      ... starts at" line. Some releases log no warning for this loss (KAFKA-19474).
     see: [follower-hw-monotone, follower-high-watermark-may-fall, leader-hw-monotone]
   - name: no-clean-shutdown-file
     words:
@@ -170,18 +175,18 @@ entries:
       - "Attempting recovery for all logs in <directory> since no clean shutdown file was found"
       - no clean shutdown file was found
       - unclean shutdown
-    by: a broker that starts
+    by: a broker during startup
     is: depends
     means: >-
-      The broker did not stop cleanly. A killed process has lost nothing; after a power failure the end of its log that was
-      not flushed is gone, although it may be in the ISR still. With eligible leader replicas it leaves ISR and ELR when
-      it registers.
+      The broker did not shut down cleanly. A process crash loses no records. A power failure loses unflushed records,
+      although the broker may still be in the ISR. With eligible leader replicas (ELR), the controller removes the
+      broker from the ISR and the ELR when the broker registers.
     releases: >-
-      every release; the last replica in the ISR that comes back so takes committed records with it before ELR is on (4.0
-      has it off, upgraded clusters too)
+      all; without ELR, a power failure on the last ISR member can lose committed records (ELR is off by default in 4.0
+      and in upgraded clusters)
     next: >-
-      Look whether the machine or only the process went, who else was in the ISR, and whether other brokers cut their logs
-      after it came back.
+      Check whether the machine failed or only the process. Then check which replicas were in the ISR, and whether other
+      brokers truncated their logs after the restart.
     see: [clean_shutdown_detection, rereg_removes_isr, R24, R25, R26]
   - name: log-start-beyond-high-watermark
     words:
@@ -189,19 +194,21 @@ entries:
     by: a follower's fetcher
     is: harm
     means: >-
-      The leader's log begins beyond what the follower knows to be committed, the follower may not take that over, and its
-      fetcher fails. Nothing is lost, the follower stays out of the ISR.
+      The leader's log start offset is above the follower's high watermark. The follower cannot apply that offset, so
+      its fetcher fails. No committed records are lost, but the follower stays out of the ISR.
     releases: 0.11.0.0 (KAFKA-5634), 1.0.1 and 1.1.0 (KAFKA-7104), 2.7 and 2.8.0 (KAFKA-12996)
-    next: Look for retention or DeleteRecords at that moment. A restart of the follower, or a new leader, ends it.
+    next: >-
+      Check whether retention or DeleteRecords ran at that time. Restart the follower or move leadership to resume
+      replication.
     see: [KAFKA-5634, KAFKA-7104, KAFKA-12996, fetcher-alive, log-start-within-hw]
   - name: negative-offset
     words: ["Cannot truncate partition <partition> to a negative offset (-1)"]
     by: a follower's fetcher
     is: harm
     means: >-
-      The leader's high watermark was below its own log after a restart, became -1, and the follower took that over.
-      Nothing is lost; the fetcher thread has ended.
-    releases: to 1.0.1
+      After a restart, the leader's high watermark was below its log start offset and became -1. The follower copied
+      that value, and its fetcher thread died while truncating. No records are lost.
+    releases: up to 1.0.1
     next: Restart the follower.
     see: [KAFKA-3978, hw_stays_above_start, hw-not-below-log-start]
   - name: fetcher-error
@@ -212,11 +219,11 @@ entries:
     by: a follower
     is: harm
     means: >-
-      The thread that fetches from one leader has ended, and with it every partition that is fetched from there lags and
-      leaves the ISR. Nothing is lost.
+      A replica fetcher thread has died. Every partition that the thread was fetching falls behind, and the follower
+      leaves those ISRs. The failure itself loses no records.
     releases: >-
-      a whole thread up to 2.2; since 2.3 (KIP-461) the partition alone fails, until its next leader epoch
-    next: Look at the stack trace for the partition at fault; restart the follower.
+      the whole thread dies up to 2.2; since 2.3 (KIP-461), only the failed partition stops, until its next leader epoch
+    next: Find the failed partition in the stack trace, then restart the follower.
     see: [KAFKA-8346, fetcher-alive, thread_dies_with_partition, KAFKA-8012, KIP-461]
   - name: isr-change-cannot-be-enqueued
     words:
@@ -225,10 +232,10 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A proposal that was to be tried again was not, and the leader waits for it for ever: its ISR does not change any
-      more. Nothing is lost.
+      The leader failed to resend an AlterPartition request but still waits for the response, so the ISR stops changing.
+      No records are lost.
     releases: 2.7 to 3.0
-    next: Move the leadership, or restart the leader.
+    next: Move leadership to another broker, or restart the leader.
     see: [KAFKA-14010, proposal_after_error, pending-resolves]
   - name: directory-stopped
     words:
@@ -239,20 +246,20 @@ entries:
     by: a broker
     is: depends
     means: >-
-      A log directory has failed; its replicas are offline, and the broker lives on without them. In 3.7.0 the replica
-      could come back empty in another directory, in the ISR, and be elected.
-    releases: since 1.0 a directory fails alone; before, the broker stops
-    next: Look whether the partition turns up in another directory with a log that starts at 0.
+      A log directory has failed. Its replicas are offline, but the broker keeps running. Kafka 3.7.0 could recreate
+      such a replica empty in another directory and elect it while it was still in the ISR.
+    releases: since 1.0; earlier releases stop the whole broker
+    next: Check whether the partition appears in another directory with a log that starts at offset 0.
     see: [KAFKA-16234, dir_failures, directory_fails_alone, KAFKA-10778, KAFKA-13773]
   - name: no-checkpointed-high-watermark
     words: ["No checkpointed highwatermark is found for partition <partition>"]
     by: a broker
     is: depends
     means: >-
-      The file of high watermarks has no entry for this partition. For a new replica that is normal. For one that the
-      broker has had for long the entry was dropped: as leader it tells clients that the latest offset is 0, and up to
-      0.10.2, as follower, it cuts its whole log.
-    releases: to 2.8, with ZooKeeper
+      The high watermark checkpoint file has no entry for this partition, which is normal for a new replica. For an
+      existing replica, the entry was dropped. As leader, that replica reports latest offset 0 to clients. As a follower
+      up to Kafka 0.10.2, the replica truncates its whole log.
+    releases: entries can be dropped up to 2.8, with ZooKeeper
     next: Compare replication-offset-checkpoint before and after a restart.
     see: [KAFKA-6604, KAFKA-851, checkpoint_drops_unhosted, checkpoints]
   - name: leader-failed-to-record-follower
@@ -260,18 +267,19 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A broker fetches a partition that has been taken from it. Up to 0.11 the whole request fails, and with it other
-      partitions of that leader, whose ISRs shrink. Nothing is lost.
-    releases: to 0.11; later it concerns the one partition
-    next: Look for a reassignment under way.
+      A broker is fetching a partition that is no longer assigned to it. Up to Kafka 0.11, the whole Fetch request
+      fails, so the ISRs of the leader's other partitions shrink. No records are lost.
+    releases: up to 0.11; in later releases, only the reassigned partition is affected
+    next: Check whether a reassignment is in progress.
     see: [KAFKA-5758, unassigned_fetch, KAFKA-1097]
   - name: leader-log-range
     words: ["OffsetOutOfRangeException: Received request for offset <offset> for partition <partition>, but we only have log segments upto <offset>"]
     by: a leader
     is: depends
     means: >-
-      Somebody asks beyond what the leader has on its own disks. With remote storage, 3.6 and 3.7: a leader whose high
-      watermark is below its own disks serves nobody any more. Without: a follower or consumer that is beyond its end.
-    releases: every release; of all fetches 3.6 and 3.7
-    next: Look whether the topic has remote.storage.enable, and which offset is asked for.
+      The requested offset is outside the leader's local log. Without tiered storage, a follower or consumer is ahead of
+      the leader's log end offset. With tiered storage in Kafka 3.6 and 3.7, every fetch fails if the leader's high
+      watermark is below its local log start offset.
+    releases: all; the tiered storage bug affects 3.6 and 3.7 (KAFKA-16452)
+    next: Check the requested offset and whether the topic sets remote.storage.enable.
     see: [KAFKA-16452, hw_position_must_be_local, out_of_range]

@@ -5,100 +5,112 @@ entries:
     by: producers and consumers
     is: harm
     means: >-
-      With acks=1 what the old leader alone had is lost, as it is allowed to be. With acks=all it takes, in the order in
-      which it is met: a power failure of the last ISR member without ELR (R24) or within its session (R25), min ISR 1
-      (R34), unclean election (R40, R33), a disk that was replaced (R19), an old release (R05, R01, R14), or two leader moves
-      that a broker hears of at once.
-    releases: ask for the release, acks, min.insync.replicas, and whether ELR is on
+      With acks=1, a leader change loses records that only the former leader had. With acks=all, a power failure can
+      lose records if it hits the last ISR member without eligible leader replicas (KIP-966), if the broker re-registers
+      before it is fenced (KAFKA-18106), or if min.insync.replicas is 1. Other causes are unclean leader election, a
+      replaced disk (KAFKA-14139), older bugs (KAFKA-7128, KAFKA-1211, KAFKA-13141), and stale follower state on a
+      re-elected leader.
+    releases: all; the possible causes depend on the release, acks, min.insync.replicas and eligible leader replicas
     next: >-
-      Look for "Truncating ... below high watermark", an unclean shutdown of the present leader, and
-      UncleanLeaderElectionsPerSec; keep the logs of all replicas.
+      Back up the logs of all replicas. Check whether a broker logged "Truncating to offset N" with N below the high
+      watermark in its preceding "Follower ... starts at" line. Some releases log no warning for this loss
+      (KAFKA-19474). Also check UncleanLeaderElectionsPerSec and whether the current leader had an unclean shutdown.
     see: [R24, R25, R34, R40, R33, R19, R05, R01, R14, reelected-leader-keeps-remotes, acked-one-lost, committed-on-leader]
   - name: two leaders
     words: [two leaders, split brain, zombie, zombie leader, two brokers lead, two brokers think that they are the leader, stale leader]
     by: brokers
     is: depends
     means: >-
-      Two brokers that take themselves for the leader are normal for moments: the deposed one has not heard of it, and what
-      it appends is never committed by the rules. Two leaders of one epoch are a fault; so is one of them that commits
-      alone, because its ISR has shrunk to itself, and unclean election picks another.
-    releases: normal in every release; two in one epoch up to 2.0, by a deposed controller (KAFKA-6082)
-    next: Compare the leader epochs of the two.
+      Two brokers can briefly act as leader until the former leader learns of the election. The former leader normally
+      cannot commit records. It can commit alone if it was the only ISR member and an unclean election replaced it. Two
+      leaders in the same leader epoch indicate a bug.
+    releases: all; up to 2.0, a former controller could create two leaders in one epoch (KAFKA-6082)
+    next: Compare the leader epochs of the two brokers.
     see: [one-leader-per-epoch, R04, R14, R33, R37, commit_by, deposed-leader-is-not-listened-to]
   - name: consumer goes back
     words: [consumer goes back, consumer read a record that later does not exist, record that was read and is gone, negative consumer lag, consumer lag is negative, latest offset went back, latest offset goes back, latest offset, offset lookup goes back, log end offset went back]
     by: consumers
     is: depends
     means: >-
-      Up to 2.1 a new leader tells a stale high watermark; later only a deposed leader that does not know it can tell an
-      older offset than the true one. Nothing is lost by either. If a record that was read is gone, a committed record was
-      lost, or it was read from a follower before 3.5 (R15).
-    releases: closed in 2.2 (KIP-207) but for a deposed leader
-    next: Look whether records are gone, too; if so, look for an unclean election or a power failure.
+      Up to Kafka 2.1, a new leader can report a stale high watermark as the latest offset. In later releases, only a
+      former leader that has not learned of the election can do so. Neither case loses records. If a record that was
+      read is gone, either a committed record was lost or a follower returned an uncommitted record (KAFKA-14704, before
+      3.5).
+    releases: fixed in 2.2 (KIP-207), except for responses from a former leader
+    next: Check whether records are also missing. If they are, look for an unclean leader election or a power failure.
     see: [R38, KIP-207, latest-offset-monotone, consumer-repeatable, R15, R39]
   - name: lost broker
     words: [lost broker, broker is lost for good, broker never comes back, dead broker, machine is gone, lost disk, disk replaced, broker came back with an empty disk]
     by: operators
     is: depends
     means: >-
-      One broker of three, with min ISR 2: nothing is lost, and writes go on. Two: nothing acknowledged is lost while the
-      third is in the ISR, but acks=all is refused until the replicas are reassigned. If the only ISR member is lost for
-      good, the partition is offline until an unclean election, which loses. A broker that comes back with an empty disk
-      may be taken into the ISR before 3.5.
-    releases: every release
-    next: 'In a search leave its return out: mc check ... --without "Restart b1".'
+      With three replicas and min.insync.replicas=2, losing one broker loses no committed records, and writes continue.
+      Losing two brokers blocks acks=all writes until you reassign the replicas, but committed records survive if the
+      third broker is in the ISR. If the only ISR member is lost for good, the partition stays offline until an unclean
+      election, which can lose records. Before Kafka 3.5, a broker with an empty disk could join the ISR.
+    releases: all
+    next: To model a broker that never returns, run mc check ... --without "Restart b1".
     see: [Restart, two-failures-make-it-unavailable, last-leader-returns, R19, reassignments]
   - name: power failure
     words: [power failure, power outage, all replicas restart uncleanly, rack power, power loss, page cache lost, all machines lost power]
     by: operators
     is: harm
     means: >-
-      What was not flushed is gone. One machine: nothing acknowledged is lost if others are in the ISR, or with ELR. All
-      replicas of a partition: lost in every release; with ELR the last known leader is elected when it is back, with
-      whatever it kept.
-    releases: every release
-    next: Start the broker with the longest log first; spread replicas over racks; flush every write where that is not enough.
+      A power failure loses the records that a broker has not flushed. Committed records survive one power failure if
+      another ISR member or an eligible leader replica (ELR) takes over. If all replicas lose power, any release can
+      lose committed records. With ELR, the controller then elects the last known leader, even if its log is incomplete.
+    releases: all
+    next: >-
+      Start the broker with the longest log first. Spread replicas across racks, and flush every write if that is not
+      enough.
     see: [LossyCrash, lossy_crashes, R24, v17-two-lossy-crashes, R36, fsync_each_write]
   - name: rolling restart
     words: [rolling restart, controlled shutdown, restart all brokers, clean restart]
     by: operators
     is: normal
     means: >-
-      With acks=all and clean stops nothing is lost, but for leader moves that a broker hears of at once. With acks=1 what
-      the old leader alone had is lost, as it is allowed to be. With as many min.insync.replicas as replicas producers are
-      refused while each broker is down.
-    releases: every release; with timeouts of acks=all before 3.6 (R21)
-    next: Wait until UnderReplicatedPartitions is 0 before the next broker.
+      A rolling restart with controlled shutdowns normally loses no acks=all records. The exception is a rare race in
+      which a broker loses and regains leadership within one metadata update. With acks=1, records that only the former
+      leader had are lost. If min.insync.replicas equals the replication factor, acks=all writes are rejected while each
+      broker is down.
+    releases: all; before 3.6, acks=all requests can time out during the restart (KAFKA-15021)
+    next: Wait until UnderReplicatedPartitions is 0 before you restart the next broker.
     see: [rolling-restart, clean_stops, ShutDown, acked-one-lost, R21, reelected-leader-after-a-clean-stop]
   - name: leaders move
     words: [leaders move without a failure, leadership moves back and forth, nobody fails, leader election storm]
     by: operators
     is: depends
     means: >-
-      A broker that is leader, then not, then leader again, and hears of both changes at once, keeps what it believed of its
-      followers, and may acknowledge what only it has. No configuration and no release closes that; the window is narrow.
-    releases: 2.1 to 4.4; before, there are easier ways
-    next: Wait between leader moves.
+      A broker that loses and regains leadership within one metadata update keeps stale follower offsets. The broker can
+      then acknowledge a record that no follower has. The race is rare, but no setting or release prevents it.
+    releases: 2.1 to 4.4; earlier releases also lose records through simpler bugs
+    next: Let each leader change reach all replicas before you move leadership again.
     see: [reelected-leader-keeps-remotes, elections, isr-recorded-sound, reelection_resets_remotes]
   - name: follower ahead of its leader
     words: [follower's high watermark is above the leader's log end, follower ahead of the leader, high watermark above the new leader's end, follower has more records than the leader]
     by: brokers
     is: harm
     means: >-
-      A committed record is missing from the new leader: by an unclean election, more power failures than the configuration
-      carries, an old release (R01, R05 up to 2.0; R24, R25 without ELR), or leader moves that a broker hears of at once. A
-      follower's log that is longer than the leader's above the high watermark is normal after an election.
-    releases: every release
-    next: Look for "Truncating ... below high watermark" when the follower hears of it.
+      If a follower's high watermark is above the new leader's log end offset, the leader is missing a committed record.
+      Possible causes are an unclean election, power failures (KIP-966, KAFKA-18106), bugs up to Kafka 2.0 (KAFKA-1211,
+      KAFKA-7128), and stale follower state on a re-elected leader. It is normal for a follower to have extra
+      uncommitted records after an election.
+    releases: all
+    next: >-
+      Check whether a broker logged "Truncating to offset N" with N below the high watermark in its preceding "Follower
+      ... starts at" line. Some releases log no warning for this loss (KAFKA-19474).
     see: [committed-on-leader, R40, R01, R05, R24, R25, reelected-leader-keeps-remotes]
   - name: replicas differ
     words: [replicas differ, logs diverge, divergent logs, replica verification fails, different records at one offset, same offset twice]
     by: kafka-replica-verification, consumers
     is: harm
     means: >-
-      Two replicas have different records at one offset. Above the high watermark that is normal until the follower has
-      cut its log; below it a committed record is lost for some readers, and no truncation puts it right.
-    releases: up to 2.0 (R02, R03, R04), 2.7.0 to 2.8.0 (R14), and after unclean elections in every release
+      Two replicas have different records at the same offset. Above the high watermark, this is normal until the
+      follower truncates. Below the high watermark, one replica has lost a committed record, and truncation does not
+      repair the difference.
+    releases: >-
+      up to 2.0 (KIP-101, KAFKA-6361, KAFKA-6880), 2.7.0 to 2.8.0 (KAFKA-13141), and any release after an unclean
+      election
     next: Compare the leader-epoch-checkpoint files of the replicas.
     see: [log-matching-below-hw, committed-stable, R14, R03, R04, R02, KAFKA-18723]
   - name: acks=all hangs
@@ -106,50 +118,57 @@ entries:
     by: producers
     is: depends
     means: >-
-      The high watermark waits for somebody: a follower in the ISR that does not fetch, one that may not join (before 3.6),
-      an ISR change that is never confirmed, or an ISR below min ISR (since 3.7). Nothing is lost.
-    releases: every release, for as long as a lag window; for longer R09 (to 2.6), R16 (2.7 to 3.0), R21 (before 3.6), R22 (before 3.3)
-    next: Compare the ends of the replicas with the ISR, and look for refused ISR changes in the leader's log.
+      acks=all requests wait because the high watermark is not advancing. A follower in the ISR may have stopped
+      fetching, or an ISR change may be stuck. Before Kafka 3.6, the leader could also wait for a follower that was
+      ineligible to join the ISR. Since 3.7, the high watermark stops while the ISR is below min.insync.replicas. The
+      stall loses no records.
+    releases: >-
+      all, until the lagging follower leaves the ISR; longer stalls come from KAFKA-2729 (up to 2.6), KAFKA-13091 (2.7
+      to 3.0), KAFKA-14154 (before 3.3) and KAFKA-15021 (before 3.6)
+    next: Compare the log end offsets of the ISR members, and look for rejected ISR changes in the leader's log.
     see: [hw-advances, produce-answered, R16, R21, R09, R22, strict_min_isr_hw]
   - name: leader epoch not raised
     words: [leader epoch is not raised when a replica is removed, safe not to raise the leader epoch, reassignment without a new leader epoch, KAFKA-15324]
     by: developers of Kafka
     is: depends
     means: >-
-      A proposal that was never merged. The model has it (reassignment_raises_epoch=never): within small bounds nothing is
-      lost as long as the controller looks who is a replica; where it does not, as ZooKeeper's in 2.8, a replica that has
-      left is back in the ISR. Nothing is established beyond those bounds.
-    releases: none; before 0.8.1 it was so (KAFKA-1097)
-    next: mc explain KAFKA-15324, and the two searches that differ in controller_checks_replicas.
+      KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged.
+      Set reassignment_raises_epoch=never to model it. Within small bounds, no record is lost if the controller checks
+      that ISR members are assigned replicas. Without that check, which the ZooKeeper controller in 2.8 lacks, a removed
+      replica can rejoin the ISR. Larger bounds have not been checked.
+    releases: only before 0.8.1 (KAFKA-1097)
+    next: Run mc explain KAFKA-15324, and compare the specs kafka-15324-search and kafka-15324-unchecked.
     see: [KAFKA-15324, reassignment_raises_epoch, controller_checks_replicas, KAFKA-1097, KAFKA-1170]
   - name: reassignment
     words: [reassignment, partition reassignment, kafka-reassign-partitions, replica removed, moving partitions, StopReplica]
     by: operators
     is: depends
     means: >-
-      Brokers that hold a replica are exchanged: newcomers copy, join the ISR, and then the leavers go. Up to 3.7, with KRaft,
-      it may end while a replica that stays lags, and leave the ISR below min ISR without a failure; with ZooKeeper a
-      late request may delete a replica that is one again (to 2.5).
-    releases: every release; see each ticket
-    next: Look at the ISR before you call it complete.
+      A reassignment adds the new replicas, waits for them to join the ISR, and then removes the old replicas. With
+      KRaft up to 3.7, it can complete while a remaining replica lags, leaving the ISR below min.insync.replicas. With
+      ZooKeeper up to 2.5, a delayed StopReplica request can delete a replica that was added back.
+    releases: all
+    next: Check that all target replicas are in the ISR before you treat a reassignment as complete.
     see: [reassignment, KAFKA-15665, KAFKA-9539, KAFKA-5758, KAFKA-1097, reassignment-ends-in-sync]
   - name: controller fail-over
     words: [controller fail-over, controller failover, deposed controller, controller election]
     by: the controller
     is: depends
     means: >-
-      Another controller takes over. With ZooKeeper, up to 2.0, the deposed one may write over the other's decisions; before
-      3.3 its last answer may stop a leader's ISR changes. With KRaft what is not in the metadata log never happened.
-    releases: up to 2.0 (KAFKA-6082), before 3.3 (R22)
-    next: Look for ISRs that no longer change.
+      In a failover, another controller becomes active. With ZooKeeper up to Kafka 2.0, the former controller can
+      overwrite the new controller's decisions. Before 3.3, a response from the former controller can stop a leader from
+      changing its ISR. With KRaft, only changes committed to the metadata log take effect.
+    releases: up to 2.0 (KAFKA-6082); before 3.3 (KAFKA-14154)
+    next: Look for partitions whose ISR has stopped changing since the failover.
     see: [controller_failovers, KAFKA-6082, R22, single_controller]
   - name: upgrade
     words: [upgrade from ZooKeeper, migration from ZooKeeper, KRaft migration, ZooKeeper migration]
     by: operators
     is: depends
     means: >-
-      During a migration brokers in ZooKeeper mode hear the KRaft controller in the old way, by news with a higher leader
-      epoch only. On trunk before 3.6.0 a leader could wait for ever; reassignments that begin then may make no progress.
+      During a migration to KRaft, brokers in ZooKeeper mode ignore LeaderAndIsr requests that do not increase the
+      leader epoch. In development builds before 3.6.0, a leader could therefore miss an ISR change permanently. A
+      reassignment that starts during the migration may make no progress.
     releases: 3.4 to 3.9
-    next: Let no reassignment be under way when the migration begins.
+    next: Finish all reassignments before you start the migration.
     see: [zk_mode_brokers, KAFKA-15109, KAFKA-16121, migration_shrink_keeps_leader_epoch]
