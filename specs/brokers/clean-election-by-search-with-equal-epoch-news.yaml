@@ -1,6 +1,10 @@
 name: clean-election-by-search-with-equal-epoch-news
-title: Equal-epoch news. Without unclean election no course of the same cluster loses a record, or shows a consumer another one than before
-about: The twin of clean-election-by-search, as brokers do it.
+title: Data loss from a dropped ISR expansion, with only clean leader elections
+about: >-
+  This spec repeats clean-election-by-search with a behavior of real brokers that the original disables. The
+  leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 2, unclean_elections: 0, reads: 2, reply_hw: after}

@@ -1,10 +1,11 @@
 name: equal-epoch-news
-title: A leader that knows a partition epoch from an answer hears of it once more, and forgets the newcomer that it has proposed since
+title: Data loss when a late metadata update cancels a pending ISR expansion (script)
 about: >-
-  The answer to a shrink comes before the news of it, on another thread. In between the leader proposes to take the
-  follower back, and waits for it. Then the news come, of the partition epoch that it has already, and put it back to the
-  ISR of that epoch: its pending change is dropped, though the request is on its way. It commits without the newcomer,
-  the controller takes the newcomer in, and elects it. No broker stops, no session expires, min ISR is 2.
+  The leader receives the AlterPartition response for an ISR shrink, and then requests that the follower be
+  added back. The metadata update for the shrink arrives later, on another thread. The leader applies the update
+  and drops its pending ISR expansion, although the request is still in flight. It commits a record without the
+  follower. The controller then adds the follower to the ISR and elects it. No broker stops, no session expires,
+  and min.insync.replicas is 2.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}
@@ -27,7 +28,7 @@ steps:
   - fetch: b2
     expect: {hw: {b1: 0}}
   - learn: b1
-    note: The news of the shrink. The request for b3 is on its way all the same.
+    note: The metadata update for the ISR shrink arrives. The request to add b3 is still in flight.
     expect: {pending: none, maximal_isr: "1,2", hw: {b1: 1}, acked: m, proposal: requested}
   - alter-partition:
     expect: {isr: "1,2,3", leo: {b3: 0}}

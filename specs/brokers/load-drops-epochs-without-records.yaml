@@ -1,8 +1,8 @@
 name: load-drops-epochs-without-records
-title: A broker that is started again has no epoch in its cache that has no records
+title: "KAFKA-16541: a restart removes epochs without records from the end of the epoch cache"
 about: >-
-  Loading a log cuts its epoch cache to the end of the log, whether the process was killed or stopped cleanly. A leader
-  that has written nothing loses the entry of its epoch with that, and fetches without naming an epoch afterwards.
+  Loading a log truncates its epoch cache to the log end offset, after a crash or a controlled shutdown. A
+  leader with an empty log loses the entry for its own epoch. Its later fetches carry no last fetched epoch.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}
@@ -18,7 +18,7 @@ steps:
   - learn: [b1, b2]
     expect: {follows: {b1: b2}, cache: {b1: none, b2: "1 0"}}
   - fetch: b1
-    note: With its entry of epoch 0 it would be told that this epoch ends at 0.
+    note: If the broker still had its entry for epoch 0, the leader would respond that epoch 0 ends at offset 0.
     expect: {in_flight: {b1: "no records"}}
   - respond: b1
   - produce: {to: b2, values: m, count: 1}
@@ -31,5 +31,5 @@ steps:
   - learn: b1
   - stop: b1
   - restart: b1
-    note: A clean stop is no exception.
+    note: The epoch cache is also truncated after a controlled shutdown.
     expect: {cache: {b1: "1 0"}, leo: {b1: 1}}

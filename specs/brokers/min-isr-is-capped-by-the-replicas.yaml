@@ -1,12 +1,10 @@
 name: min-isr-is-capped-by-the-replicas
-title: Whom a reassignment leaves behind in the ELR is forgotten at the next election
-about: >
-  The controller counts the ISR against min.insync.replicas, but against no more
-  than there are replicas. With a min ISR of 3 a reassignment from three replicas
-  to two leaves the third in the ELR, since three still were there when it was
-  decided; the next change of the partition finds both replicas in the ISR, which
-  is enough, and empties the ELR. The fence of a broker that is in no ISR any more
-  changes nothing.
+title: "KIP-966: a replica removed by reassignment stays in the ELR until the next election"
+about: >-
+  The controller caps min.insync.replicas at the number of replicas. With min.insync.replicas=3, a reassignment
+  from three replicas to two leaves the removed replica among the eligible leader replicas (ELR). At the next
+  partition change, two ISR members meet the capped minimum, so the controller clears the ELR. Fencing a broker
+  that is in no ISR changes nothing.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,6 +1,10 @@
 name: r05-kafka-7128-proposed-broken-with-equal-epoch-news
-title: Equal-epoch news. R05. A newcomer at a high watermark that lags joins the ISR and is elected, where the controller decides
-about: The twin of r05-kafka-7128-proposed-broken, as brokers do it.
+title: Data loss from a dropped ISR expansion, without the KAFKA-7128 fix (small bounds)
+about: >-
+  This spec repeats r05-kafka-7128-proposed-broken with a behavior of real brokers that the original disables.
+  The leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,6 +1,9 @@
 name: r19-kafka-14139-fixed-with-equal-epoch-news
-title: Equal-epoch news. R19. A proposal names the incarnation that has fetched
-about: The twin of r19-kafka-14139-fixed, as brokers do it.
+title: Data loss from a dropped ISR expansion, despite the KAFKA-14139 fix
+about: >-
+  This spec repeats r19-kafka-14139-fixed with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

@@ -1,6 +1,10 @@
 name: r20-kafka-15221-broken-with-equal-epoch-news
-title: Equal-epoch news. R20. The newcomer is tested in one incarnation and named in the next
-about: The twin of r20-kafka-15221-broken, as brokers do it.
+title: Data loss from a dropped ISR expansion, without the KAFKA-15221 fix
+about: >-
+  This spec repeats r20-kafka-15221-broken with a behavior of real brokers that the original disables. The
+  leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -1,6 +1,9 @@
 name: r21-kafka-15021-fixed-with-equal-epoch-news
-title: Equal-epoch news. R21. Who may not join is not waited for, and a shrink keeps the leader epoch
-about: The twin of r21-kafka-15021-fixed, as brokers do it.
+title: Data loss from a dropped ISR expansion, despite the KAFKA-15021 fix
+about: >-
+  This spec repeats r21-kafka-15021-fixed with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1,

@@ -1,6 +1,9 @@
 name: r23-kafka-13790-fixed-with-equal-epoch-news
-title: Equal-epoch news. R23. Only a new leader epoch starts anything over
-about: The twin of r23-kafka-13790-fixed, as brokers do it.
+title: Data loss from a dropped ISR expansion, despite the KAFKA-13790 fix
+about: >-
+  This spec repeats r23-kafka-13790-fixed with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

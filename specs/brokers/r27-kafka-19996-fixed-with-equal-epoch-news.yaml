@@ -1,6 +1,9 @@
 name: r27-kafka-19996-fixed-with-equal-epoch-news
-title: Equal-epoch news. R27. With a high watermark that goes on, a newcomer at it is no further behind than somebody for whom it waits
-about: The twin of r27-kafka-19996-fixed, as brokers do it.
+title: A lagging follower joins the ISR after the leader drops its pending ISR expansion
+about: >-
+  This spec repeats r27-kafka-19996-fixed with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,

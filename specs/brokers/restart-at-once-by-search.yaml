@@ -1,6 +1,8 @@
 name: restart-at-once-by-search
-title: Started and registered in one step a broker is in the ELR with a whole log only
-about: The twin of restart-in-steps-by-search.
+title: "KIP-966: ELR members have every committed record if start and registration are one step"
+about: >-
+  This spec is restart-in-steps-by-search with one change: a broker starts and registers with the controller in
+  a single step.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, restart: at-once, lossy_crashes: 1, fences: 2, unfences: 0,

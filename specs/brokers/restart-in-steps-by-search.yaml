@@ -1,8 +1,9 @@
 name: restart-in-steps-by-search
-title: Between its start and its registration a broker may be in the ELR with an empty log, and nothing is lost by it
+title: "KIP-966: a restarting broker can be in the ELR with an empty log, but is never elected"
 about: >-
-  The session of a broker that lost its log ends after it has started again: it leaves the ISR below min ISR, and so it
-  is eligible, until its registration is accepted in the same moment or later. It is fenced until then, and is not elected.
+  A broker loses its log and restarts before its old session expires. The expiry takes the ISR below
+  min.insync.replicas, so the broker joins the eligible leader replicas (ELR) until it registers. It stays
+  fenced during that time, so it cannot be elected and no record is lost.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, restart: in-steps, lossy_crashes: 1, fences: 2, unfences: 0,

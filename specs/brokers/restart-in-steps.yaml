@@ -1,9 +1,10 @@
 name: restart-in-steps
-title: A broker that starts again fetches before it is registered, and is registered when its old session has ended
+title: "KIP-966: a restarted broker can fetch at once, but registers only after its session expires"
 about: >-
-  b3 loses its log in a power failure and is back at once. Its registration is turned away while its old session lives,
-  and so long the ISR has it, with an empty log. It fetches all the same, without a broker epoch. When the session ends it
-  leaves the ISR; then it registers, uncleanly, leaves the ELR too, and is unfenced.
+  Broker b3 loses its log in a power failure and restarts immediately. The controller rejects its registration
+  while the old session is active, so b3 stays in the ISR with an empty log. Meanwhile b3 fetches without a
+  broker epoch. When the session expires, b3 leaves the ISR. It then registers, is removed from the eligible
+  leader replicas (ELR) for its unclean shutdown, and is unfenced.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, restart: in-steps}
@@ -20,7 +21,7 @@ steps:
     expect: {refused: its old session has not expired, incarnation: {b3: 0}}
   - learn: b3
   - fetch: b3
-    note: The leader counts it, and waits for it.
+    note: The leader records b3's fetch offset, and the high watermark waits for b3.
     expect: {known_leo: {b3: 0}, isr: "1,2,3"}
   - respond: b3
     expect: {leo: {b3: 2}}

@@ -1,9 +1,10 @@
 name: stale-answer-cuts-what-is-committed
-title: A diverging answer of an epoch ago cuts a record that was committed since
+title: "KAFKA-18991: data loss when a stale Fetch response truncates a committed record (script)"
 about: >-
-  b1 asks b2 at offset 1 and is to be told that its epoch ends at 0. Before that is there, b1 leads again, commits the
-  record with b2, and follows b2 again, at the same offset. To 4.0.0 nothing but the offset is compared: b1 cuts its log
-  below its high watermark while it is in the ISR, and when it is elected the record is gone.
+  Follower b1 fetches from b2 at offset 1, and the response tells b1 to truncate to offset 0. Before it arrives,
+  b1 becomes leader, commits the record, and follows b2 again. Up to 4.0.0, the fetcher checks only that the
+  fetch offset is unchanged. b1 therefore truncates a committed record while in the ISR, and is later elected
+  without it.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1}
@@ -22,14 +23,14 @@ steps:
     expect: {in_flight: {b1: "diverging: epoch 0 ends at 0"}}
   - elect: b1
   - learn: b1
-    note: The fetcher's answer is still out.
+    note: The Fetch response is still in flight.
   - learn: b2
   - replicate: {follower: b2, rounds: 4}
     expect: {committed: m, hw: {b1: 1}}
   - elect: b2
   - learn: b2
   - learn: b1
-    note: The same leader, the same offset.
+    note: b1 has the same leader and fetch offset as when it sent the request.
   - respond: b1
     expect: {leo: {b1: 0}, isr: "1,2"}
   - fence: b2

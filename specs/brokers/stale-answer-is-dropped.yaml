@@ -1,8 +1,8 @@
 name: stale-answer-is-dropped
-title: A diverging answer of an epoch ago is dropped
+title: "KAFKA-18991: the record survives when the follower discards a stale Fetch response (script)"
 about: >-
-  The twin of stale-answer-cuts-what-is-committed with what 4.0.1 and 4.1 have: an answer is believed only if its fetch
-  was of the leader epoch that the follower is in when it arrives.
+  Since 4.0.1 and 4.1, a follower discards a Fetch response if the leader epoch has changed since it sent the
+  request.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1, drop_stale_fetches: on}
@@ -21,14 +21,14 @@ steps:
     expect: {in_flight: {b1: "diverging: epoch 0 ends at 0"}}
   - elect: b1
   - learn: b1
-    note: The fetcher's answer is still out.
+    note: The Fetch response is still in flight.
   - learn: b2
   - replicate: {follower: b2, rounds: 4}
     expect: {committed: m, hw: {b1: 1}}
   - elect: b2
   - learn: b2
   - learn: b1
-    note: The same leader, the same offset.
+    note: b1 has the same leader and fetch offset as when it sent the request.
   - respond: b1
     expect: {refused: nothing is on its way to b1, leo: {b1: 1}}
   - settle:

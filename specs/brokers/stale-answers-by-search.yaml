@@ -1,6 +1,7 @@
 name: stale-answers-by-search
-title: Believing the answer to a fetch of another epoch loses a committed record
-about: The search that finds stale-answer-cuts-what-is-committed, or a shorter one.
+title: "KAFKA-18991: data loss when a follower applies a Fetch response from an earlier epoch"
+about: >-
+  This spec searches for the shortest trace of the bug shown in the script stale-answer-cuts-what-is-committed.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, elections: 4, lag_timeouts: 0,

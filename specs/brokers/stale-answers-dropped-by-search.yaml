@@ -1,6 +1,8 @@
 name: stale-answers-dropped-by-search
-title: With stale answers dropped the same cluster keeps what is committed
-about: The twin of stale-answers-by-search, as since 4.0.1 and 4.1. What a re-elected leader keeps is reset in both, so that nothing else is at fault.
+title: "KAFKA-18991: records survive when followers discard Fetch responses from earlier epochs"
+about: >-
+  This spec is stale-answers-by-search with the fix from 4.0.1 and 4.1. Both specs reset follower state on
+  re-election, to exclude a different bug.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, elections: 4, lag_timeouts: 0,

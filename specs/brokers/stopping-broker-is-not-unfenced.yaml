@@ -1,8 +1,9 @@
 name: stopping-broker-is-not-unfenced
-title: A fenced broker that wants to stop is told that it may, and stays fenced until it is started again
+title: A broker that is fenced during controlled shutdown stays fenced until it restarts
 about: >-
-  A broker announces its shutdown and is fenced before it could stop. Its next heartbeats still carry the wish, and the
-  answer is that it may stop now: it is not unfenced in between, so it can neither lead nor join.
+  A broker requests a controlled shutdown and is fenced before it stops. Its later heartbeats still request
+  shutdown, and the controller responds that it may stop. The broker is not unfenced, so it cannot become leader
+  or join the ISR.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

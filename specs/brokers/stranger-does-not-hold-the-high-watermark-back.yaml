@@ -1,8 +1,8 @@
 name: stranger-does-not-hold-the-high-watermark-back
-title: The high watermark does not wait for a follower outside the ISR that the leader has not heard from
+title: "KIP-903: the high watermark does not wait for a non-ISR follower that has not fetched yet"
 about: >-
-  A follower may join if its last fetch was made in the incarnation that is registered. Of a follower that has not
-  fetched from this leader there is no incarnation, so it may not join, and what may not join is not waited for.
+  A follower may join the ISR only if its last fetch carried its current broker epoch. A follower that has not
+  fetched from this leader is therefore ineligible. The high watermark does not wait for ineligible followers.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 1}
@@ -14,14 +14,14 @@ steps:
   - unfence: b2
   - produce: {values: m, count: 2}
   - settle:
-    note: b2 was in the ISR until a moment ago, and counts as caught up for as long as the lag window is.
+    note: b2 has just left the ISR, and counts as caught up until replica.lag.time.max.ms passes.
     expect: {known_isr: "1,3", known_leo: {b2: unknown}, caught_up: {b2: yes}, hw: {b1: 2}}
   - fetch: b2
     expect: {known_leo: {b2: 0}, hw: {b1: 2}}
   - respond: b2
   - produce: {values: n}
   - settle:
-    note: Now it has been heard from, and the high watermark lets it catch up.
+    note: b2 has now fetched, so the high watermark waits for it to catch up.
     expect: {hw: {b1: 2}}
   - release: b2
   - settle:

@@ -1,8 +1,9 @@
 name: two-laggards-in-one-shrink
-title: A leader whose followers both lag asks for an ISR without both, and the ELR has both
+title: "KIP-966: one ISR shrink removes two lagging followers, and both join the ELR"
 about: >-
-  Looking for laggards is looking at all followers at once: one proposal, one partition epoch. One after the other the
-  first would have left with min ISR members remaining, and would not be eligible.
+  The leader removes all lagging followers in one AlterPartition request, so both become eligible leader
+  replicas (ELR). With two separate requests, the first follower would not be eligible, because the ISR would
+  still meet min.insync.replicas.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,9 +1,9 @@
 name: two-requests-at-once
-title: A deposed leader's request is on its way while the next leader sends one
+title: "KIP-497: with two AlterPartition requests in flight, the former leader's is rejected"
 about: >-
-  Every broker has a queue of its own for what it asks of the controller, with one request under way. b1 has asked for a
-  shrink when its session expires; b2 leads, and asks to take b1 back. The controller decides on both in any order, and
-  refuses the older by its leader epoch.
+  Each broker can have one AlterPartition request in flight. Leader b1 requests an ISR shrink, and then its
+  session expires. The new leader b2 requests that b1 be added back. In either order, the controller rejects
+  b1's request for its stale leader epoch.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}
@@ -18,14 +18,14 @@ steps:
   - learn: b1
     expect: {leader: b2, leader_epoch: 1, proposal: requested}
   - fetch: b1
-    note: With its record it is beyond what b2 has, and is told to cut.
+    note: b1 has a record that b2 lacks, so b2 tells b1 to truncate.
   - respond: b1
   - fetch: b1
     expect: {known_leo: {b1: 0}, pending: {b2: expand}}
   - alter-partition: b2
     expect: {isr: "1,2,3", verdict: accepted}
   - alter-partition: b1
-    note: Built on epoch 0.
+    note: This request carries the old leader epoch 0.
     expect: {isr: "1,2,3"}
   - answer: b1
   - answer: b2

@@ -1,6 +1,9 @@
 name: v04-kip-497-holds-with-equal-epoch-news
-title: Equal-epoch news. V4. Proposed ISR changes hold when a broker comes back before its session has expired
-about: The twin of v04-kip-497-holds, as brokers do it.
+title: Data loss from a dropped ISR expansion, with KIP-497 and fast broker restarts
+about: >-
+  This spec repeats v04-kip-497-holds with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

@@ -1,6 +1,10 @@
 name: v05-sender-epoch-not-checked-with-equal-epoch-news
-title: Equal-epoch news. V5. A leader bounces inside its epoch, forgets its proposal and commits alone; the old request lands
-about: The twin of v05-sender-epoch-not-checked, as brokers do it.
+title: Data loss from a dropped ISR expansion, with the sender's broker epoch unchecked
+about: >-
+  This spec repeats v05-sender-epoch-not-checked with a behavior of real brokers that the original disables. The
+  leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

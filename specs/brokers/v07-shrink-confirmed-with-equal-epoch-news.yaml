@@ -1,6 +1,9 @@
 name: v07-shrink-confirmed-with-equal-epoch-news
-title: Equal-epoch news. V7. A leader that waits for the confirmation is safe
-about: The twin of v07-shrink-confirmed, as brokers do it.
+title: Data loss from a dropped ISR expansion, although ISR shrinks wait for the controller
+about: >-
+  This spec repeats v07-shrink-confirmed with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,

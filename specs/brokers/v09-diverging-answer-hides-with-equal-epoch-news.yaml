@@ -1,6 +1,10 @@
 name: v09-diverging-answer-hides-with-equal-epoch-news
-title: Equal-epoch news. V9. A diverging answer only cuts
-about: The twin of v09-diverging-answer-hides, as brokers do it.
+title: A dropped ISR expansion exposes uncommitted records, although followers truncate first
+about: >-
+  This spec repeats v09-diverging-answer-hides with a behavior of real brokers that the original disables. The
+  leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,6 +1,9 @@
 name: v10-clean-election-with-equal-epoch-news
-title: Equal-epoch news. V10. Without unclean election the partition waits instead
-about: The twin of v10-clean-election, as brokers do it.
+title: Data loss from a dropped ISR expansion, with unclean leader election off (2 replicas)
+about: >-
+  This spec repeats v10-clean-election with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 15,

@@ -1,6 +1,9 @@
 name: v11-lost-disk-joins-with-equal-epoch-news
-title: Equal-epoch news. V11. A follower loses its disk while the proposal to admit it is under way
-about: The twin of v11-lost-disk-joins, as brokers do it.
+title: Data loss from a dropped ISR expansion, without KIP-903
+about: >-
+  This spec repeats v11-lost-disk-joins with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

@@ -1,6 +1,9 @@
 name: v11-lost-disk-refused-with-equal-epoch-news
-title: Equal-epoch news. V11. The controller refuses a newcomer that is in another incarnation
-about: The twin of v11-lost-disk-refused, as brokers do it.
+title: Data loss from a dropped ISR expansion, despite KIP-903
+about: >-
+  This spec repeats v11-lost-disk-refused with a behavior of real brokers that the original disables. The leader
+  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
+  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

@@ -1,6 +1,10 @@
 name: v16-elr-with-strict-min-isr-with-equal-epoch-news
-title: Equal-epoch news. V16. With a strict min ISR every eligible replica is complete
-about: The twin of v16-elr-with-strict-min-isr, as brokers do it.
+title: Data loss from a dropped ISR expansion, despite eligible leader replicas (KIP-966)
+about: >-
+  This spec repeats v16-elr-with-strict-min-isr with a behavior of real brokers that the original disables. The
+  leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

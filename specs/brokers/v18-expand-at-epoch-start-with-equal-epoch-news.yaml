@@ -1,6 +1,10 @@
 name: v18-expand-at-epoch-start-with-equal-epoch-news
-title: Equal-epoch news. V18. A newcomer must reach the start of the epoch, by AlterPartition
-about: The twin of v18-expand-at-epoch-start, as brokers do it.
+title: Data loss from a dropped ISR expansion, despite the KAFKA-7128 fix
+about: >-
+  This spec repeats v18-expand-at-epoch-start with a behavior of real brokers that the original disables. The
+  leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
+  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

@@ -1,14 +1,14 @@
-# The shortest lengths are those of V1 and V2 (specs/reference), with fewer bounds. A deposed leader that
-# learns of its successor cuts in 7 states, but it is in no ISR then, and has what it cut again before it
-# may join: never-truncates-committed is about those who may be elected.
+# The counterexamples are as long as those of specs/reference/v01-* and v02-*, within smaller bounds. A former
+# leader can truncate a committed record after only 6 steps, but it is outside the ISR and must fetch the record
+# again to rejoin. never-truncates-committed covers only electable replicas.
 name: r01-kafka-1211-broken
-title: R01. A restarted follower cuts a committed record at its stale high watermark and is elected
+title: "KAFKA-1211: data loss when a follower truncates to a stale high watermark and is elected"
 about: >-
-  A follower has a committed record, but has not heard the high watermark that covers it. When it restarts, it
-  cuts its log at its own high watermark before it asks anybody; if the leader fails before it has fetched
-  again, it leads without the record. In a cluster: the broker's log says that it truncates a partition to an
-  offset below what the leader had as its high watermark, right after a restart, and consumers then report
-  offsets out of range or see the same offset twice with different records.
+  A follower has a committed record, but its own high watermark does not cover the record yet. On restart, the
+  follower truncates its log to that stale high watermark. If the leader fails before the next fetch, the
+  follower becomes leader without the record. In a cluster: right after a restart, a broker logs a truncation
+  below the leader's high watermark. Consumers then report offsets out of range, or read different records at
+  the same offset.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 0, lag_timeouts: 0,

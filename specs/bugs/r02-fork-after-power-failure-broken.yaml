@@ -1,14 +1,14 @@
-# A schedule: whoever loses a record to a power failure while it is in the ISR breaks most claims for
-# a while, repaired or not. What differs is the end.
+# This spec is a script because only the final state shows the effect of the fix. An ISR member that loses a
+# record in a power failure temporarily violates most invariants, with or without the fix.
 name: r02-fork-after-power-failure-broken
 formerly: [r02-kip-101-fork-broken]
-title: R02. After a power failure two replicas have different records at one offset, for good
+title: "KIP-101: permanent log divergence after a power failure, without leader epochs"
 about: >-
-  Both replicas go down; the one that comes back first has lost its last record to the power failure and
-  writes another at the same offset. The other one comes back, finds that its high watermark covers its own
-  record, keeps it, and goes on from the same offset: the replicas differ for good, and nobody notices. In a
-  cluster: replicas of equal size and end offset whose segments differ (kafka-replica-verification reports
-  it); consumers get other records after the next leader change.
+  Both replicas go down. The first to restart has lost its last record in a power failure, and writes a
+  different record at the same offset. The second keeps the original record, which is below its high watermark.
+  The logs now differ permanently, and neither broker detects it. In a cluster: replicas have equal sizes and
+  log end offsets but different segments, which kafka-replica-verification reports. Consumers read different
+  records after the next leader change.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1}
@@ -18,7 +18,7 @@ steps:
   - replicate: {follower: b2, rounds: 2}
     expect: {leo: {b1: 1, b2: 1}, hw: {b1: 1, b2: 1}, committed: m2}
   - crash: b2
-    note: Its page cache is gone, and m2 with it.
+    note: The broker loses its page cache, including record m2.
   - kill: b1
   - fence: b1
   - fence: b2

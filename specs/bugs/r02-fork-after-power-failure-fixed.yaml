@@ -1,11 +1,11 @@
 name: r02-fork-after-power-failure-fixed
 formerly: [r02-kip-101-fork-fixed]
-title: R02. The replica that comes back asks for the end of its epoch, and drops what only it has
+title: "KIP-101: logs converge after a power failure, although the unflushed record is lost"
 about: >-
-  KIP-101: the epochs of the two records differ, so the replica that comes back is told to cut its own. Both
-  end with the same log. The first record is lost all the same: min ISR 1 does not survive the power failure
-  of an ISR member that is elected again. In a cluster: look for a truncation to an offset below the high
-  watermark in the log of the broker that came back last.
+  With KIP-101, the two records have different leader epochs, so the returning replica truncates its record and
+  the logs match. The original record is still lost: min.insync.replicas=1 gives no protection when an ISR
+  member loses power and is elected again. In a cluster: the broker that restarted last logs a truncation below
+  its high watermark.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1}
@@ -15,7 +15,7 @@ steps:
   - replicate: {follower: b2, rounds: 2}
     expect: {leo: {b1: 1, b2: 1}, hw: {b1: 1, b2: 1}, committed: m2}
   - crash: b2
-    note: Its page cache is gone, and m2 with it.
+    note: The broker loses its page cache, including record m2.
   - kill: b1
   - fence: b1
   - fence: b2

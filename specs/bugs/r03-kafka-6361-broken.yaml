@@ -1,11 +1,11 @@
-# The shortest length is that of V21; three epochs are enough for it.
+# The counterexample is as long as that of v21-offset-only-lookup, and needs only three leader epochs.
 name: r03-kafka-6361-broken
-title: R03. An end offset alone leaves foreign records in place after quick fail-overs
+title: "KAFKA-6361: log divergence after fast leader failovers, because truncation stops too early"
 about: >-
-  The leader does not know the follower's last epoch and answers with the start of the next one that it does
-  know. That lies beyond the fork, so the follower keeps records that the leader never had, and fetches on
-  from there. In a cluster: after several leader changes with unclean election, followers on 0.11 or 1.x catch
-  up without a truncation in their log although the epoch files of the replicas disagree.
+  A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader returns the start
+  offset of the next epoch that it knows, which is past the point where the logs diverge. The follower keeps
+  records that the leader never had, and resumes fetching. In a cluster: after several unclean leader elections
+  on 0.11 or 1.x, followers catch up without logging a truncation, although the replicas' epoch files disagree.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,

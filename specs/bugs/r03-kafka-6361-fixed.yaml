@@ -1,11 +1,10 @@
 name: r03-kafka-6361-fixed
-title: R03. The answer names the epoch that it is about, and the follower goes back to the fork
+title: "KAFKA-6361: logs of 2 replicas match when OffsetsForLeaderEpoch also returns the epoch"
 about: >-
-  KIP-279: the leader answers with its largest epoch that is not newer than the one asked for, and where that
-  ends. The follower cuts to there or to where its own log leaves that epoch, and asks again until both agree.
-  Nothing above the fork survives. That is so with two replicas. With three the claim breaks in 14 states by
-  what chapter 2.7 tells, and no fork (r03-kafka-6361-three-broken). In a cluster: the truncations after one
-  leader change come in several rounds.
+  With KIP-279, the leader returns its latest epoch at or below the requested one, and the end offset of that
+  epoch. The follower truncates to that offset, or to its own end of that epoch if lower. It repeats the request
+  until both agree on the epoch. This spec has two replicas; r03-kafka-6361-three-broken shows a different bug
+  with three. In a cluster: a follower truncates in several rounds after one leader change.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: r03-kafka-6361-three-broken
-title: R03. With three replicas logs differ below what a leader believes, and no fork is behind it
+title: "KAFKA-6361: despite the fix, a re-elected leader trusts a stale follower offset (3 replicas)"
 about: >-
-  The remedy of KIP-279 is in place. Leadership comes back to a broker that has learned of nothing in between
-  (chapter 2.7), and it believes a follower that has cut its log meanwhile. The remedy is not at fault: it
-  answers lookups, and here nobody asks. In a cluster: leadership leaves a broker and is back before the broker
-  has noticed, and a follower truncates in between.
+  A broker loses and regains leadership before it receives any metadata update. It keeps its recorded offset for
+  a follower that has truncated in the meantime. KIP-279 cannot help, because it only changes the
+  OffsetsForLeaderEpoch response. In a cluster: leadership leaves a broker and returns before the broker
+  notices, and a follower truncates in between.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

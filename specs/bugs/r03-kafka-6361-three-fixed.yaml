@@ -1,8 +1,9 @@
 name: r03-kafka-6361-three-fixed
-title: R03. With three replicas the answer that names its epoch is enough if a leader forgets in every new epoch
+title: "KAFKA-6361: logs of 3 replicas match if a re-elected leader also resets follower state"
 about: >-
-  Both remedies together: the lookup finds the fork, and a leader that is elected again hears from its
-  followers before it believes anything of them. No release has the second. In a cluster: no sign.
+  With KIP-279, followers find the offset where the logs diverge. This spec adds a proposed fix that no release
+  has: a re-elected leader discards its recorded follower offsets. In a cluster: no sign of this appears in logs
+  or metrics.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,11 +1,11 @@
-# The shortest length is that of V19.
+# The counterexample is as long as that of v19-zombie-follower.
 name: r04-kafka-6880-broken
-title: R04. A follower that missed two leader changes goes on fetching in the old epoch
+title: "KAFKA-6880: log divergence when a zombie follower misses two leader changes"
 about: >-
-  A leader loses leadership, cuts its uncommitted tail, and leads again. A follower that heard of none of it
-  has the old tail and asks for the next offset; nothing in its fetch tells which epoch it believes in, so it
-  is served, counted, and takes over a high watermark above records that are not the leader's. In a cluster: a
-  broker with a long pause (GC, network) whose metadata lags; no log line before 2.1.
+  A broker loses leadership, truncates its uncommitted records, and becomes leader again. A follower that missed
+  both changes still has those records. Its Fetch request carries no leader epoch, so the leader accepts it. The
+  follower's high watermark then passes records that differ from the leader's. In a cluster: a broker has a long
+  GC or network pause, and its metadata lags. Releases before 2.1 log nothing.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,9 +1,10 @@
 name: r04-kafka-6880-fixed
-title: R04. A fetch in an old epoch is refused
+title: "KAFKA-6880: logs match when the leader rejects fetches with an old leader epoch (KIP-320)"
 about: >-
-  KIP-320: fetches and lookups carry the leader epoch that the follower knows, and the leader refuses any but
-  its own. The zombie has to learn first, and then cuts its tail. In a cluster: FENCED_LEADER_EPOCH and
-  UNKNOWN_LEADER_EPOCH in the fetcher's log after a leader change are this at work.
+  With KIP-320, Fetch and OffsetsForLeaderEpoch requests carry the follower's current leader epoch. The leader
+  rejects any epoch but its own. A stale follower must first receive the new metadata and truncate. In a
+  cluster: the fetcher logs FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH after a leader change. These errors are
+  expected.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

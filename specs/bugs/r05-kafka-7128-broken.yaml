@@ -1,11 +1,11 @@
-# The shortest length is that of V18 with lookups; one lag timeout is enough for it.
+# The counterexample is as long as that of v18-expand-below-epoch-start-lookup, and needs only one lag timeout.
 name: r05-kafka-7128-broken
-title: R05. A newcomer at a high watermark that lags joins the ISR and is elected
+title: "KAFKA-7128: data loss after an ISR expansion based on a stale high watermark"
 about: >-
-  A new leader's high watermark lags behind what is committed until its followers have fetched. A follower
-  that is as far as that stale high watermark is taken into the ISR, though it lacks committed records, and
-  may be elected next. In a cluster: "Expanding ISR" (since 2.7 "ISR updated") right after a leader change,
-  for a broker whose lag (MaxLag, or the end offsets of the replicas) is not zero.
+  A new leader's high watermark can be below the committed offset until its followers fetch. A follower that
+  reaches this stale high watermark joins the ISR although it lacks committed records. That follower can be
+  elected next. In a cluster: right after a leader change, the leader logs "Expanding ISR" (since 2.7, "ISR
+  updated") for a broker that still lags, as MaxLag or the log end offsets show.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

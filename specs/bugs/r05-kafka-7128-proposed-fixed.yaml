@@ -1,9 +1,9 @@
 name: r05-kafka-7128-proposed-fixed
-title: R05. The start of the epoch guards proposed newcomers as well
+title: "KAFKA-7128: ISR expansion by AlterPartition is safe if it requires the epoch start offset"
 about: >-
-  The controller cannot tell how far a newcomer is, so the leader's own test is the only guard: the newcomer
-  has reached the start of the leader's epoch. In a cluster: "ISR updated" after a leader change only for
-  brokers without lag.
+  The controller does not know the followers' offsets, so only the leader can check them. With the fix, the
+  leader requests an ISR expansion only after the follower reaches the leader epoch start offset. In a cluster:
+  after a leader change, "ISR updated" adds only brokers that have caught up.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

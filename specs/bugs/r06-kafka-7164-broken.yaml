@@ -1,12 +1,12 @@
-# reelection_resets_remotes is on because without it another fault (reelected-leader-keeps-remotes)
-# breaks remote-prefix-matches in both forms.
+# reelection_resets_remotes is on to disable a different bug (see reelected-leader-keeps-remotes), which
+# violates remote-prefix-matches with or without this fix.
 name: r06-kafka-7164-broken
-title: R06. A follower that sees the same leader again skips its truncation
+title: "KAFKA-7164: log divergence when a follower skips truncation after its leader is re-elected"
 about: >-
-  A follower misses two elections and sees the old leader's name with a newer epoch. Before the fix it took
-  that for no change and kept its log, though the leader had cut its own meanwhile as a follower of somebody
-  else. Its suffix is foreign from then on. In a cluster: after two quick leader changes a follower has no
-  truncation and no "starting fetcher" line for the second one.
+  A follower misses two elections, then sees the same leader with a newer epoch. The follower treats this as no
+  change and skips truncation. The leader truncated its own log between the elections, so the logs now diverge.
+  In a cluster: after two quick leader changes, a follower logs no truncation and no "starting fetcher" line for
+  the second change.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,11 +1,10 @@
-# reelection_resets_remotes is on because without it another fault (reelected-leader-keeps-remotes)
-# breaks remote-prefix-matches in both forms.
+# reelection_resets_remotes is on to disable a different bug (see reelected-leader-keeps-remotes), which
+# violates remote-prefix-matches with or without this fix.
 name: r06-kafka-7164-fixed
-title: R06. Every new epoch makes a follower look for its cut
+title: "KAFKA-7164: logs match when followers check for truncation in every new leader epoch"
 about: >-
-  The remedy: what counts is the epoch, not the leader's name. Every new epoch stops the fetcher, and the
-  follower asks for its cut before it fetches again. In a cluster: the fetcher is restarted for each leader
-  epoch.
+  With the fix, every new leader epoch stops the fetcher, even if the leader is unchanged. The follower sends
+  OffsetsForLeaderEpoch before it fetches again. In a cluster: the fetcher restarts for each leader epoch.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,11 +1,10 @@
 name: r07-kafka-7415-broken
-title: R07. A leader that has written nothing in its epoch cannot say where an older one ends
+title: "KAFKA-7415: a follower truncates committed records when the new leader has written nothing"
 about: >-
-  Before the fix the epoch cache got entries only from records. A leader that was elected and has not written
-  yet does not know its own epoch, so that it has no answer to a follower's lookup of a newer epoch than its
-  records have; the follower falls back to its own high watermark, which is R01 again. In a cluster:
-  back-to-back elections on an idle partition, then truncations to the high watermark on a broker that has
-  epochs.
+  Only appended records add entries to the leader epoch cache, so a new leader has no entry for its epoch until
+  it writes. The leader cannot answer OffsetsForLeaderEpoch for an epoch newer than its last record. The
+  follower falls back to truncating to its high watermark, as in KAFKA-1211. In a cluster: after back-to-back
+  elections on an idle partition, a broker that supports leader epochs truncates to its high watermark.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,11 +1,10 @@
 name: r07-kafka-7415-fixed
-title: R07. A new leader registers its epoch before it has written anything
+title: "KAFKA-7415: truncation is safe with 2 replicas if a leader caches its epoch on election"
 about: >-
-  The remedy: becoming leader enters the epoch and the current end of the log into the cache, and a new entry
-  drops those that conflict with it. Every lookup then has an answer. That is so with two replicas. With three
-  both claims break, in 11 and 12 states, by what chapter 2.7 tells: a leader that missed an epoch commits what
-  a follower has cut meanwhile (r07-kafka-7415-three-broken). In a cluster: the leader-epoch-checkpoint file
-  changes at every election, written to or not.
+  With the fix, a new leader adds its epoch and log end offset to the epoch cache, and removes conflicting
+  entries. It can then answer every OffsetsForLeaderEpoch request. This spec has two replicas;
+  r07-kafka-7415-three-broken shows a different bug with three. In a cluster: the leader-epoch-checkpoint file
+  changes at every election, even on an idle partition.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, lag_timeouts: 0,

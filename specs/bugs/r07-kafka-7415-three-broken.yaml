@@ -1,10 +1,10 @@
 name: r07-kafka-7415-three-broken
-title: R07. With three replicas an ISR member cuts a committed record though every leader registers its epoch
+title: "KAFKA-7415: despite the fix, a committed record is truncated after re-election (3 replicas)"
 about: >-
-  Leadership comes back to a broker that has learned of nothing in between (chapter 2.7). It counts what it knew
-  of a follower that has cut its log meanwhile, and commits without it; another member of the ISR then cuts the
-  record. In a cluster: leadership leaves a broker and is back before the broker has noticed, and a follower
-  truncates in between.
+  A broker loses and regains leadership before it receives any metadata update. It keeps its recorded offset for
+  a follower that has truncated in the meantime. The leader commits a record that this follower lacks, and
+  another ISR member then truncates the record. In a cluster: leadership leaves a broker and returns before the
+  broker notices, and a follower truncates in between.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,8 +1,9 @@
 name: r07-kafka-7415-three-fixed
-title: R07. With three replicas registering the epoch is enough if a leader forgets in every new epoch
+title: "KAFKA-7415: truncation is safe with 3 replicas if re-election also resets follower state"
 about: >-
-  Both remedies together: every lookup has an answer, and a leader that is elected again hears from its
-  followers before it commits. No release has the second. In a cluster: no sign.
+  With the fix for KAFKA-7415, the leader can answer every OffsetsForLeaderEpoch request. This spec adds a
+  proposed fix that no release has: a re-elected leader discards its recorded follower offsets. In a cluster: no
+  sign of this appears in logs or metrics.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

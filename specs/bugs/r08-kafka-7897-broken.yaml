@@ -1,11 +1,11 @@
 name: r08-kafka-7897-broken
-title: R08. Records without epochs, and an epoch cache that elections fill
+title: "KAFKA-7897: followers truncate committed records when the message format has no epochs"
 about: >-
-  Records in an old format carry no epoch, but since KAFKA-7415 an election enters one into the cache. That
-  lone, late entry makes followers trust epochs: a lookup is answered with the start of the entry, far below
-  what they share with the leader, and they cut committed records. In a cluster: log.message.format.version
-  (or a topic's message.format.version) below 0.11 on brokers that have KAFKA-7415, and truncations by
-  thousands of records after a leader change.
+  Records in an old message format carry no leader epoch, but since KAFKA-7415 each election adds an epoch cache
+  entry. Followers then truncate by epoch using an incomplete cache. OffsetsForLeaderEpoch returns an offset
+  that is far too low, and the followers delete committed records. In a cluster: followers truncate thousands of
+  records after a leader change, with log.message.format.version (or a topic's message.format.version) below
+  0.11.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

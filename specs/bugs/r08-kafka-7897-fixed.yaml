@@ -1,10 +1,9 @@
 name: r08-kafka-7897-fixed
-title: R08. Every record carries its epoch
+title: "KAFKA-7897: truncation is safe with 2 replicas when every record carries its leader epoch"
 about: >-
-  With epochs in the records the cache has an entry for each of them, and a lookup finds the fork. That is so
-  with two replicas. With three both claims break as those of r07-kafka-7415-three-broken do, which is the same
-  protocol, by what chapter 2.7 tells. In a cluster: raise the message format to 0.11 or later; from 3.0 on
-  nothing else is written.
+  When records carry their leader epoch, the epoch cache is complete and followers truncate at the right offset.
+  This spec has two replicas; r07-kafka-7415-three-broken shows a different bug with three. In a cluster: raise
+  the message format to 0.11 or later. Since 3.0, brokers write no older format.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

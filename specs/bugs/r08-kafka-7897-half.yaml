@@ -1,9 +1,10 @@
 name: r08-kafka-7897-half
-title: R08. Without the cache old records are safe from that cut, and open to the older one
+title: "KAFKA-7897: with the epoch cache disabled, old formats still truncate committed records"
 about: >-
-  What shipped for old formats was to leave the epoch cache alone, so that a follower cuts at its own high
-  watermark. That takes back the deep cut and brings back R01: a committed record above a stale high watermark
-  is cut, as early as here. In a cluster: as in r01-kafka-1211-broken.
+  The released fix disables the epoch cache for old message formats, so followers truncate to their high
+  watermark. This avoids the large truncation but brings back KAFKA-1211: a follower deletes a committed record
+  above its stale high watermark. In a cluster: as in KAFKA-1211, a follower logs a truncation below the
+  leader's high watermark.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -1,12 +1,12 @@
-# Safety holds; what is checked here is the state in which the leader is stuck.
+# No record is lost. This spec searches for the state in which the leader is stuck.
 name: r09-kafka-2729-broken
-title: R09. A leader on a stale version of the partition's state can never change the ISR again
+title: "KAFKA-2729: a leader with a stale zkVersion can never change the ISR again"
 about: >-
-  After a session hiccup the controller writes the partition's state, and the leader never hears of it. From
-  then on each of its own writes is refused because the version is not the one it knows, and it refreshes
-  nothing: the high watermark stays behind a follower that is gone. In a cluster: "Cached zkVersion ... not
-  equal to that in zookeeper, skip updating ISR" over and over, UnderReplicatedPartitions stays up until the
-  broker is restarted.
+  After a brief session loss, the controller updates the partition state in ZooKeeper, and the leader is never
+  notified. ZooKeeper rejects all of the leader's later ISR updates, because the leader never refreshes its
+  cached version. The high watermark keeps waiting for a follower that is gone. In a cluster: the leader
+  repeatedly logs "Cached zkVersion ... not equal to that in zookeeper, skip updating ISR".
+  UnderReplicatedPartitions stays above zero until the broker restarts.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: r11-kafka-7152-fixed
-title: R11. A follower whose log ends where the leader's does stays in the ISR
+title: "KAFKA-7152: a follower at the leader's log end offset stays in the ISR"
 about: >-
-  The remedy: a follower that is known to be at the leader's end is in sync however long it is silent; only
-  its session decides then. In a cluster: no shrinks without traffic, unless a broker is gone.
+  With the fix, a follower at the leader's log end offset stays in the ISR until its session expires, however
+  rarely it fetches. In a cluster: the ISR of an idle partition shrinks only when a broker is down.
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,

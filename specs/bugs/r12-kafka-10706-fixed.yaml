@@ -1,8 +1,9 @@
 name: r12-kafka-10706-fixed
-title: R12. A truncation that cuts no record still cuts the epoch cache
+title: "KAFKA-10706: the truncation loop ends when empty epochs are removed from the epoch cache"
 about: >-
-  The remedy: the cache is cut to the end of the log whether or not records go. The latest epoch then falls
-  with every answer, and the search ends. In a cluster: at most a few truncations after a leader change.
+  With the fix, every truncation also truncates the epoch cache, even if it removes no record. Each response
+  lowers the follower's latest epoch, so the loop ends. In a cluster: a follower logs at most a few truncations
+  after a leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0,

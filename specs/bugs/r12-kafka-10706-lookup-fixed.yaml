@@ -1,8 +1,8 @@
 name: r12-kafka-10706-lookup-fixed
-title: R12. The cut of the cache ends the lookups as well
+title: "KAFKA-10706: the OffsetsForLeaderEpoch loop ends when the epoch cache is truncated"
 about: >-
-  The remedy back-ported: with each lookup the follower's latest epoch falls, so that it reaches one that both
-  know. In a cluster: the partition leaves the truncating state.
+  With the backported fix, each OffsetsForLeaderEpoch response lowers the follower's latest epoch until it
+  reaches an epoch that the leader also has. In a cluster: the partition leaves the truncating state.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

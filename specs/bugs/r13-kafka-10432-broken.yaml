@@ -1,12 +1,12 @@
-# fsync_each_write: nothing but the cache is lost here. The loss is as long as that of R01, and is the
-# same.
+# With fsync_each_write, the power failure affects only the epoch cache. The record is then lost in the same
+# steps as in KAFKA-1211.
 name: r13-kafka-10432-broken
-title: R13. Recovery after a power failure forgets epoch 0
+title: "KAFKA-10432: data loss because log recovery omits epoch 0 from the leader epoch cache"
 about: >-
-  After an unclean stop the epoch cache is rebuilt from the records, and epoch 0 was left out. A log that has
-  nothing newer then has no epochs at all: a leader answers lookups of epoch 0 as unknown, and a follower does
-  not ask but cuts at its own high watermark, which is R01 again, with everything on disk. In a cluster:
-  leader-epoch-checkpoint of a recovered partition lacks the line for epoch 0.
+  After an unclean shutdown, the broker rebuilds its epoch cache from the log but skips epoch 0. A log with no
+  later epoch gets an empty cache. As leader, the broker reports epoch 0 as unknown. As follower, it truncates
+  to its high watermark as in KAFKA-1211, even if every record was flushed. In a cluster: the
+  leader-epoch-checkpoint file of a recovered partition lacks the line for epoch 0.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 0,

@@ -1,11 +1,11 @@
-# The shortest lengths are those of V8; one fence is enough for them.
+# The counterexamples are as long as those of v08-diverging-fetch-counted, and need only one session expiry.
 name: r14-kafka-13141-broken
-title: R14. A diverging fetch counts as progress, and a leader commits what its follower does not have
+title: "KAFKA-13141: data loss when the leader counts a diverging fetch as replication progress"
 about: >-
-  The leader tells a follower to cut its log and, in the same step, notes the offset that the follower asked
-  for as reached. Its high watermark may pass records that the follower has others for, and two leaders commit
-  different records at one offset. In a cluster (2.7.0 and 2.8.0 only): the leader's high watermark moves in
-  the moment in which a follower logs a truncation.
+  The leader tells a diverging follower to truncate, but also records the fetch offset as that follower's
+  progress. The high watermark can then pass records that the follower lacks. Two leaders can commit different
+  records at one offset. In a cluster (2.7.0 and 2.8.0 only): the leader's high watermark advances at the moment
+  a follower logs a truncation.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

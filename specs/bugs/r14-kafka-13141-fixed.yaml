@@ -1,10 +1,10 @@
 name: r14-kafka-13141-fixed
-title: R14. A diverging fetch changes nothing at the leader
+title: "KAFKA-13141: committed records survive on 2 replicas if diverging fetches are not counted"
 about: >-
-  The remedy: a fetch that diverges is answered and otherwise forgotten; the follower counts again once it has
-  cut its log and asks from there. That is so with two replicas. With three a committed record is lost in 14
-  states all the same, by what chapter 2.7 tells (r14-kafka-13141-three-broken). In a cluster: no sign; the
-  follower's lag is the old one until its next fetch.
+  With the fix, the leader responds to a diverging fetch without recording its offset. The follower counts
+  toward the high watermark again after it truncates and fetches. This spec has two replicas;
+  r14-kafka-13141-three-broken shows a different bug with three. In a cluster: no sign of this appears in logs
+  or metrics. The follower's reported lag is unchanged until its next fetch.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: r14-kafka-13141-three-broken
-title: R14. With three replicas a committed record is lost though a diverging fetch counts for nothing
+title: "KAFKA-13141: despite the fix, data loss after a leader is re-elected (3 replicas)"
 about: >-
-  The remedy of KAFKA-13141 is in place. Leadership comes back to a broker that has learned of nothing in
-  between (chapter 2.7): it counts what it knew of a follower that has cut its log meanwhile, and commits
-  without it. Not the diverging fetch is counted, but an older one. In a cluster: leadership leaves a broker and
-  is back before the broker has noticed, and a follower truncates in between.
+  A broker loses and regains leadership before it receives any metadata update. It keeps its recorded offset for
+  a follower that has truncated in the meantime. The leader commits a record that this follower lacks. The fix
+  for KAFKA-13141 cannot help, because the stale offset came from an earlier, valid fetch. In a cluster:
+  leadership leaves a broker and returns before the broker notices, and a follower truncates in between.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

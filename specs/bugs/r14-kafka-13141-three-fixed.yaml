@@ -1,8 +1,9 @@
 name: r14-kafka-13141-three-fixed
-title: R14. With three replicas it is enough if a leader forgets in every new epoch as well
+title: "KAFKA-13141: records survive on 3 replicas if re-election also resets follower state"
 about: >-
-  Both remedies together: a diverging fetch counts for nothing, and a leader that is elected again hears from
-  its followers before it commits. No release has the second. In a cluster: no sign.
+  With the fix for KAFKA-13141, the leader does not record the offset of a diverging fetch. This spec adds a
+  proposed fix that no release has: a re-elected leader discards its recorded follower offsets. In a cluster: no
+  sign of this appears in logs or metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

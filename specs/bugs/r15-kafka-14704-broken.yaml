@@ -1,11 +1,10 @@
-# The shortest length is that of V9.
+# The counterexample is as long as that of v09-diverging-answer-shows.
 name: r15-kafka-14704-broken
-title: R15. A follower takes the high watermark of a diverging answer before it cuts its log
+title: "KAFKA-14704: a follower exposes uncommitted records just before it truncates them"
 about: >-
-  The answer to a diverging fetch carries the leader's high watermark. The follower applied it first and cut
-  its log afterwards; in between, its own uncommitted tail lies below its high watermark, for whoever reads
-  from followers. In a cluster: consumers with client.rack (fetch from follower) that see a record which later
-  does not exist.
+  The response to a diverging fetch carries the leader's high watermark. The follower adopts that high watermark
+  before it truncates. In between, consumers can read the follower's uncommitted records. In a cluster:
+  consumers with client.rack (fetch from follower) read a record that later does not exist.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: r16-kafka-13091-fixed
-title: R16. A confirmed ISR is a reason to recompute the high watermark
+title: "KAFKA-13091: the high watermark advances as soon as an ISR shrink is confirmed"
 about: >-
-  The remedy: the high watermark is recomputed whenever something it depends on has changed, the ISR among
-  them. In a cluster: waiting produce requests end with the ISR change.
+  With the fix, the leader also recomputes the high watermark when the ISR changes. In a cluster: waiting
+  Produce requests complete when the ISR changes.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,

@@ -1,9 +1,9 @@
 name: r17-kafka-13173-broken
-title: R17. Two sessions expire together, and the second removal undoes the first
+title: "KAFKA-13173: a fenced broker stays in the ISR when two sessions expire together"
 about: >-
-  Both removals from the ISR are computed from the state before either. The one that is written last brings
-  back the broker that the other one took out, fenced as it is, perhaps as leader. In a cluster: a partition
-  whose leader or ISR contains a broker that the controller has fenced, after a rack or network failure.
+  The controller fences two brokers at once, and computes both ISR changes from the same old state. The second
+  change puts the first broker back into the ISR, possibly as leader. In a cluster: after a rack or network
+  failure, a partition's leader or ISR member is a broker that the controller has fenced.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,11 +1,11 @@
-# The shortest length is that of V11.
+# The counterexample is as long as that of v11-lost-disk-joins.
 name: r19-kafka-14139-broken
-title: R19. A broker comes back with an empty disk while the proposal to admit it is under way
+title: "KAFKA-14139: data loss when a broker restarts with an empty disk during its ISR expansion"
 about: >-
-  The leader proposes a follower on the strength of a fetch. Before the controller decides, the follower loses
-  its disk and registers again; the proposal is accepted for a broker that has nothing, and that broker is
-  elected next. In a cluster: a broker restarted with an empty log directory that is in an ISR seconds later,
-  before it can have copied anything.
+  The leader sends AlterPartition to add a caught-up follower to the ISR. While the request is in flight, the
+  follower loses its disk and registers again. The controller adds the empty replica to the ISR, and later
+  elects it. In a cluster: a broker restarted with an empty log directory is in an ISR seconds later, before it
+  can have copied any data.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

@@ -1,8 +1,9 @@
 name: r19-kafka-14139-fixed
-title: R19. A proposal names the incarnation that has fetched
+title: "KAFKA-14139: broker epochs keep a replica that lost its disk out of the ISR (KIP-903)"
 about: >-
-  KIP-903: the request carries the broker epoch of each member as the leader saw it in a fetch; the controller
-  refuses any that is not current. In a cluster: INELIGIBLE_REPLICA after a restart with a new disk.
+  With KIP-903, AlterPartition carries the broker epoch that the leader saw in each member's fetch. The
+  controller rejects the request if a broker epoch is stale. In a cluster: the leader gets INELIGIBLE_REPLICA
+  after a follower restarts with a new disk.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

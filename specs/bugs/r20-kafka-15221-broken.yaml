@@ -1,10 +1,10 @@
 name: r20-kafka-15221-broken
-title: R20. The newcomer is tested in one incarnation and named in the next
+title: "KAFKA-15221: data loss when an ISR expansion pairs an old offset with a new broker epoch"
 about: >-
-  The leader tests the follower's offset, and builds the request a moment later from what it knows by then. In
-  between the follower has restarted without its log and has fetched once: the old offset passes the test, the
-  new incarnation goes into the request, and the controller has nothing to object. In a cluster: as R19, on
-  releases that have KIP-903.
+  The leader checks a follower's offset, and builds the AlterPartition request a moment later. In between, the
+  follower restarts with an empty log and fetches once. The request carries the new broker epoch, so the
+  controller adds the empty replica to the ISR. In a cluster: as in KAFKA-14139, an empty replica joins the ISR,
+  but on a release that has KIP-903.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -1,8 +1,9 @@
 name: r20-kafka-15221-fixed
-title: R20. Test and request are one decision
+title: "KAFKA-15221: ISR expansion is safe when offset and broker epoch come from the same fetch"
 about: >-
-  The remedy: offset and broker epoch come from the same fetch, under one lock, and a fetch of an incarnation
-  that the metadata do not have is refused. In a cluster: no sign.
+  With the fix, the leader reads the offset and the broker epoch of the same fetch, under one lock. It rejects a
+  fetch whose broker epoch does not match the metadata. In a cluster: no sign of this appears in logs or
+  metrics.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -1,10 +1,10 @@
 name: r21-kafka-15021-broken
-title: R21. The high watermark waits for a broker that may not join, and every shrink costs a leader epoch
+title: "KAFKA-15021: controlled shutdown stalls the high watermark and bumps the leader epoch"
 about: >-
-  A broker that is shutting down has left the ISR, but still counts as caught up: until it falls out of the
-  lag window the high watermark waits for it, and produce requests time out. Besides, each shrink raised the
-  leader epoch, so that all followers start anew. In a cluster: timeouts of acks=all during rolling restarts,
-  and leader epochs that grow by one per restart without a new leader.
+  A broker that is shutting down has left the ISR, but still counts as caught up. The high watermark waits for
+  that broker until replica.lag.time.max.ms passes, so Produce requests time out. Each ISR shrink also bumps the
+  leader epoch, which restarts fetching on all followers. In a cluster: acks=all requests time out during
+  rolling restarts, and the leader epoch grows by one per restart without a new leader.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1,

@@ -1,9 +1,9 @@
 name: r21-kafka-15021-fixed
-title: R21. Who may not join is not waited for, and a shrink keeps the leader epoch
+title: "KAFKA-15021: controlled shutdown causes no high watermark stall and no extra leader epoch"
 about: >-
-  The remedy has two parts: caught-up followers outside the ISR count only if they may join it, and only a new
-  leader is a new epoch. In a cluster (3.6): rolling restarts without timeouts and with one leader epoch per
-  move of leadership.
+  With the fix, the high watermark waits for a caught-up follower outside the ISR only if that follower is
+  eligible to join. An ISR shrink no longer bumps the leader epoch. In a cluster (3.6): rolling restarts cause
+  no timeouts, and the leader epoch rises only when leadership moves.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1,

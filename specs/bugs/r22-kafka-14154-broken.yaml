@@ -1,10 +1,10 @@
 name: r22-kafka-14154-broken
-title: R22. A deposed controller calls the leader fenced, and the leader waits for ever
+title: "KAFKA-14154: an ISR change is stuck after a stale controller returns FENCED_LEADER_EPOCH"
 about: >-
-  The leader is ahead of the controller that it talks to, which has been deposed or lags. It is told that its
-  epoch is fenced, takes that as final, and waits for metadata that it already has: its ISR change stays
-  pending, and no other can follow. In a cluster: FENCED_LEADER_EPOCH in the leader's log around a controller
-  fail-over, after which that partition's ISR never changes.
+  The leader sends AlterPartition to a controller that has been replaced or is lagging, and gets
+  FENCED_LEADER_EPOCH. The leader waits for newer metadata, but already has the latest. Its ISR change stays
+  pending and blocks all later ones. In a cluster: the leader logs FENCED_LEADER_EPOCH around a controller
+  failover, and that partition's ISR never changes again.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,9 +1,9 @@
 name: r22-kafka-14154-fixed
-title: R22. A controller that is behind says so, and the leader asks the next one
+title: "KAFKA-14154: the leader retries an ISR change after a stale controller's NOT_CONTROLLER"
 about: >-
-  The remedy: a request with larger epochs than the controller's own is answered with NOT_CONTROLLER, and the
-  leader sends it again to the one that is. In the model a single controller decides. In a cluster:
-  NOT_CONTROLLER and a retry in the leader's log.
+  With the fix, a controller returns NOT_CONTROLLER if a request has newer epochs than it knows. The leader
+  retries with the active controller. The model represents this as a single controller. In a cluster: the leader
+  logs NOT_CONTROLLER and a retry.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,10 +1,10 @@
 name: r23-kafka-13790-broken
-title: R23. News within an epoch move the start of that epoch
+title: "KAFKA-13790: a metadata update moves the leader epoch start offset"
 about: >-
-  A change of ISR or assignment in the same leader epoch made the leader start over: it forgot what it knew of
-  its followers and took its present end for the start of the epoch. Followers that had long been beyond the
-  start are below it again, and may not join. In a cluster: followers without lag that stay out of the ISR
-  after a reassignment or config change, until the next write or leader change.
+  An ISR or assignment change within one leader epoch makes the leader reset its follower state. The leader also
+  moves its epoch start offset to its current log end offset. Followers below the new start offset cannot join
+  the ISR. In a cluster: after a reassignment or config change, followers without lag stay out of the ISR until
+  the next write or leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

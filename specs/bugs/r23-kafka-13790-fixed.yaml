@@ -1,8 +1,9 @@
 name: r23-kafka-13790-fixed
-title: R23. Only a new leader epoch starts anything over
+title: "KAFKA-13790: the epoch start offset changes only with a new leader epoch"
 about: >-
-  The remedy: within an epoch the leader takes over the ISR and keeps the rest, also when the news and the
-  answer to its own request arrive with the same partition epoch. In a cluster: no sign.
+  With the fix, a metadata update within a leader epoch changes the ISR, but not the follower state or the epoch
+  start offset. This also applies when the update has the same partition epoch as an AlterPartition response. In
+  a cluster: no sign of this appears in logs or metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,12 +1,12 @@
-# The shortest length is that of V13.
+# The counterexample is as long as that of v13-last-replica-standing.
 name: r24-last-replica-standing-broken
 formerly: [r24-kip-966-broken]
-title: R24. Before KIP-966 the last replica in the ISR commits alone and loses its log
+title: "KIP-966: data loss when the last ISR member commits alone and then loses power"
 about: >-
-  The others leave the ISR one by one; the last one is leader and ISR in one person, and its high watermark is
-  its own end. It loses what it had not flushed, comes back, is the only candidate, and makes the others cut
-  the last copies. In a cluster: UnderMinIsrPartitionCount above zero, then a power failure or a forced stop
-  of the last member, then truncations on brokers that were healthy all the time.
+  The followers leave the ISR, and the leader keeps committing records as the last replica standing. The leader
+  then loses its unflushed records in a power failure. It restarts and is elected as the only candidate, so the
+  followers truncate their remaining copies. In a cluster: UnderMinIsrPartitionCount is above zero, and the last
+  ISR member has a power failure or a forced stop. Healthy brokers then log truncations.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,

@@ -1,11 +1,11 @@
-# The shortest length is that of V14.
+# The counterexample is as long as that of v14-strict-min-isr-alone.
 name: r24-last-replica-standing-half
 formerly: [r24-kip-966-half]
-title: R24. A high watermark that needs min ISR does not help by itself
+title: "KIP-966: data loss remains if the high watermark requires min ISR but ELR is disabled"
 about: >-
-  With strict min ISR alone, as in 3.7, nothing is committed by the last replica any more, but what was
-  committed before is still lost with it: it is elected because it is the last in the ISR. In a cluster: as in
-  r24-last-replica-standing-broken.
+  In 3.7, the high watermark stops while the ISR is smaller than min.insync.replicas, so the last ISR member
+  cannot commit alone. That broker is still elected after a power failure, so records committed earlier can be
+  lost. In a cluster: as before 3.7, healthy brokers truncate after the last ISR member restarts.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,

@@ -1,10 +1,10 @@
 name: r25-kafka-18106-broken
-title: R25. A broker that lost its log registers again before it was fenced, and keeps its place
+title: "KAFKA-18106: data loss when a broker loses its log and re-registers before it is fenced"
 about: >-
-  The session has expired, but the controller has not come to fencing the broker when it is back already: the
-  new incarnation is recorded, and the partition is not touched. A broker without its log keeps its seat in
-  the ISR, or its leadership without a new epoch. In a cluster: an abrupt restart within the session timeout
-  after which the ISR never shrank.
+  A broker loses its log and registers again after its session has expired, but before the controller has fenced
+  it. The controller records the new broker epoch and leaves the partition unchanged. The broker stays in the
+  ISR, or even stays leader in the same epoch. In a cluster: a broker restarts abruptly within the session
+  timeout, and the ISR never shrinks.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

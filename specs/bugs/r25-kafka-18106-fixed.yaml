@@ -1,8 +1,8 @@
 name: r25-kafka-18106-fixed
-title: R25. A new incarnation after an unclean stop leaves ISR and ELR
+title: "KAFKA-18106: records survive because an unclean restart removes a broker from ISR and ELR"
 about: >-
-  The remedy: registering again counts as leaving; the broker comes back into the ISR by catching up. In a
-  cluster: each unclean restart has a shrink and an expansion.
+  With the fix, the controller removes a broker from the ISR when it registers again. The broker must catch up
+  to rejoin. In a cluster: each unclean restart causes an ISR shrink and an ISR expansion.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

@@ -1,10 +1,9 @@
 name: r26-kafka-19522-broken
-title: R26. The last known leader is elected though it is not there
+title: "KAFKA-19522: the controller elects the last known leader while that broker is fenced"
 about: >-
-  ISR and ELR are both empty because everybody came back from an unclean stop; what is left is the memory of
-  the last leader. It was chosen without a look at whether it is there, and the partition has a leader that is
-  down. In a cluster: a partition with a leader that is fenced, and LastKnownElr naming it, until that broker
-  returns.
+  The ISR and the eligible leader replicas (ELR) are both empty, because every replica had an unclean shutdown.
+  The controller elects the last known leader without checking that it is running. In a cluster: a partition's
+  leader is a fenced broker, which LastKnownElr also names, until that broker returns.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 3, fences: 3, unfences: 0, lag_timeouts: 0,

@@ -1,13 +1,12 @@
-# Open when this was written: the fixed form is the older rule, not a release.
+# No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: r27-kafka-19996-broken
-title: R27. Below min ISR the high watermark stands, so that a follower far behind joins, falls out, and joins again
+title: "KAFKA-19996: below min ISR, a lagging follower joins the ISR at a frozen high watermark"
 about: >-
-  With strict min ISR the high watermark does not move while the ISR is too small, but a newcomer is still
-  measured by it: a follower that has reached the frozen high watermark joins however far it is behind the
-  log, then falls out of the lag window, and so on. That a newcomer is far behind beside a slow member of the
-  ISR is older and no fault of this rule (r27-kafka-4313-control); here nobody else is that far behind. Safety
-  holds; min ISR is met for moments. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec in step on partitions
-  with acks=1 traffic and a slow follower.
+  Since 3.7, the high watermark stops while the ISR is smaller than min.insync.replicas. A follower that reaches
+  this frozen high watermark joins the ISR, however far it is behind the log end offset. The leader then removes
+  it for lagging, and the cycle repeats. No committed record is lost, but min.insync.replicas is met only
+  briefly. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with acks=1 traffic
+  and a slow follower.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,

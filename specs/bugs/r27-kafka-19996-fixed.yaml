@@ -1,9 +1,10 @@
 name: r27-kafka-19996-fixed
-title: R27. With a high watermark that goes on, a newcomer at it is no further behind than somebody for whom it waits
+title: "KAFKA-19996: before 3.7, a follower joins the ISR far behind only if another lags as much"
 about: >-
-  Without strict min ISR the high watermark stands only because of somebody who is that far behind: a member of
-  the ISR, or a follower within the lag window. Who has reached it and joins makes nothing worse. That rule
-  loses more (R24), so that it is no remedy, only the difference. In a cluster: as before 3.7.
+  Before 3.7, only a slow ISR member or a recently caught-up follower holds back the high watermark. A follower
+  that joins at the high watermark lags no more than that replica. This is a comparison, not a fix: the older
+  behavior allows the data loss that KIP-966 addresses. In a cluster: as in releases before 3.7, the high
+  watermark advances below min.insync.replicas.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,

@@ -1,12 +1,12 @@
-# With two replicas the claim holds here: who has reached a lone leader's high watermark has everything. It
-# takes a third that is slow.
+# The violation needs a third, slow replica. With two replicas, a follower at the high watermark of a leader
+# that is alone in the ISR has every record.
 name: r27-kafka-4313-control
-title: R27. Beside a slow member of the ISR a newcomer joins that is as far behind, in every release
+title: "KAFKA-4313: in every release, a lagging follower can join an ISR that has a slow member"
 about: >-
-  A newcomer is measured by the high watermark. Where that waits for a slow member of the ISR, a follower far
-  behind the log joins as soon as it is where the slow one is, since 2016. It makes nothing worse than it was,
-  and is not what strict min ISR brought. In a cluster: a follower counts as in sync with a large lag in records
-  while another one is slow.
+  A follower joins the ISR when it reaches the high watermark. If a slow ISR member holds the high watermark
+  back, the follower can join far behind the log end offset. Kafka has behaved this way since 2016,
+  independently of KAFKA-19996, and durability is no worse for it. In a cluster: a follower with a large lag in
+  records counts as in sync while another follower is slow.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,

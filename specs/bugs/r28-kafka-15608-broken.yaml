@@ -1,9 +1,9 @@
 name: r28-kafka-15608-broken
-title: R28. A replica moved between directories forgets the epoch that has no records yet
+title: "KAFKA-15608: a move between log directories drops the current epoch from the epoch cache"
 about: >-
-  The moved log brings the epochs of its records, but not the entry that the election made. A follower that
-  reports the current epoch is then out of range for its leader, and asks the same again until somebody
-  writes. In a cluster: after an intra-broker move (alterReplicaLogDirs), a follower's OFFSET_OUT_OF_RANGE or
+  A leader's log moves to another directory before any record is written in the current epoch. The new epoch
+  cache lacks that epoch. Followers get an out-of-range error, and repeat the same fetch until a producer
+  writes. In a cluster: after an intra-broker move (alterReplicaLogDirs), a follower gets OFFSET_OUT_OF_RANGE or
   unknown-epoch errors on an idle partition.
 model: kafka
 generation: kip-497

@@ -1,8 +1,8 @@
 name: r28-kafka-15608-fixed
-title: R28. A moved replica keeps its leader's epoch
+title: "KAFKA-15608: the epoch cache stays complete after a move between log directories"
 about: >-
-  The remedy: the epoch cache moves with the log, the entry without records included. In a cluster:
-  leader-epoch-checkpoint in the new directory ends with the current epoch.
+  With the fix, the moved log keeps its whole epoch cache, including an epoch that has no records yet. In a
+  cluster: leader-epoch-checkpoint in the new directory ends with the current epoch.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 0, unfences: 0,

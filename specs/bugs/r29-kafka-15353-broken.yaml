@@ -1,10 +1,10 @@
 name: r29-kafka-15353-broken
-title: R29. A repeated AlterPartition request carries an empty ISR, and the controller stores it
+title: "KAFKA-15353: a retried AlterPartition request has an empty ISR, which the controller stores"
 about: >-
-  Building the request a second time emptied the list that the first time had filled. A controller that does
-  not look for the leader in the proposed ISR stores it: the partition has a leader and no ISR. In a cluster:
-  "ISR updated to" with nothing after it, and acks=all refused for want of in-sync replicas although all
-  brokers are up.
+  Building an AlterPartition request for a retry empties its ISR list. A controller that does not require the
+  leader to be in the ISR stores the empty list. The partition then has a leader and no ISR. In a cluster: the
+  leader logs "ISR updated to" with an empty list. It rejects acks=all writes for too few in-sync replicas,
+  although all brokers are up.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1,

@@ -1,7 +1,8 @@
 name: r29-kafka-15353-fixed
-title: R29. A repeated request says what the first one said
+title: "KAFKA-15353: the ISR stays valid when an AlterPartition retry repeats the original request"
 about: >-
-  The remedy: a retry sends the same proposal. In a cluster: no sign.
+  With the fix, a retried AlterPartition request carries the same ISR as the original. In a cluster: no sign of
+  this appears in logs or metrics.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1,

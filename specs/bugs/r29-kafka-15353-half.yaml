@@ -1,9 +1,9 @@
 name: r29-kafka-15353-half
-title: R29. A controller that looks refuses the empty ISR, and the leader waits
+title: "KAFKA-15353: an ISR change is stuck after the controller rejects a retry with an empty ISR"
 about: >-
-  If the controller refuses an ISR without the leader, nothing bad is stored, but the leader's change stays
-  pending: the refusal tells it to wait for metadata, and there are none. In a cluster: INVALID_REQUEST once,
-  and that partition's ISR does not change any more.
+  The controller rejects a retried AlterPartition request because its ISR lacks the leader. The stored ISR stays
+  valid. However, the leader waits for a metadata update that never comes, so its ISR change stays pending. In a
+  cluster: the leader logs INVALID_REQUEST once, and that partition's ISR never changes again.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1,

@@ -1,9 +1,9 @@
 name: r31-kafka-16541-broken
-title: R31. The epoch file survives a power failure that the log does not
+title: "KAFKA-16541: after a power failure, the epoch cache has entries beyond the end of the log"
 about: >-
-  Records are gone after the power failure, but the epoch file, written at another time, still has entries for
-  them. A cache that is loaded as it is has epochs that start beyond the log, and answers lookups with them.
-  In a cluster: leader-epoch-checkpoint with a start offset above the end of the recovered log.
+  A power failure loses unflushed records, but the separately written epoch checkpoint file keeps their entries.
+  The broker loads these entries unchanged and uses them to answer OffsetsForLeaderEpoch requests. In a cluster:
+  leader-epoch-checkpoint has a start offset above the end of the recovered log.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

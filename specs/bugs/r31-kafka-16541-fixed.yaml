@@ -1,8 +1,9 @@
 name: r31-kafka-16541-fixed
-title: R31. The cache is cut to the log that was recovered
+title: "KAFKA-16541: the epoch cache matches the log when recovery truncates the cache"
 about: >-
-  The repair: on start, entries at or beyond the recovered end are dropped. It makes the order in which the
-  two files reach the disk harmless in this direction. In a cluster: the file is rewritten during recovery.
+  With the fix, a starting broker drops epoch cache entries at or beyond the recovered log end offset. The epoch
+  file can then safely reach the disk before the log does. In a cluster: recovery rewrites
+  leader-epoch-checkpoint.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

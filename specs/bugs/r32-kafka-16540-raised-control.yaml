@@ -1,12 +1,13 @@
-# A control: the other way to two min ISRs is a change that the leader has not heard of yet. It learns
-# ISR and min ISR together, and acts on the ISR first.
+# This spec has no fixed counterpart. The leader and the controller disagree on min.insync.replicas only until
+# the leader applies the change.
 name: r32-kafka-16540-raised-control
-title: R32. A leader that hears of a smaller ISR and of a raised min ISR together goes by the old min ISR once more
+title: "KAFKA-16540: data loss when min.insync.replicas is raised just before an ISR shrink"
 about: >-
-  Between the change and the moment in which the leader learns of it, both go by different numbers. Whoever leaves after
-  the change is eligible, for the controller goes by the new number. The leader takes over the ISR before the settings, so
-  that it commits alone what was waiting, and who is eligible has not got it. No release keeps them in order; seen in the
-  model, and on clusters only the order. In a cluster: kafka-configs --alter on min.insync.replicas wants a quiet time.
+  An operator raises min.insync.replicas. A follower then leaves the ISR, and the controller lists it as an
+  eligible leader replica. The leader receives both changes together but applies the smaller ISR first. Using
+  the old minimum, it commits a record that the eligible replica lacks. No release fixes this order. The order
+  was observed on real clusters; the data loss only in the model. In a cluster: change min.insync.replicas with
+  kafka-configs --alter only while the cluster is quiet.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, records: 1, min_isr_changes: 1, fences: 3, unfences: 1,

@@ -1,10 +1,9 @@
 name: r33-jepsen-2013-broken
-title: R33. An isolated leader shrinks the ISR to itself, acknowledges, and dies; somebody else is elected
+title: "KIP-106: data loss from unclean leader election after a leader is isolated (Jepsen 2013)"
 about: >-
-  The leader drops its unreachable followers from the ISR and goes on acknowledging to producers that asked
-  for all in-sync replicas: that is itself. When it dies, a broker outside the ISR is elected because nobody
-  else is there, and everything since then is gone. In a cluster: UncleanLeaderElectionsPerSec above zero;
-  UnderReplicatedPartitions before it.
+  An isolated leader shrinks the ISR to itself and keeps acknowledging acks=all writes. When it fails, an
+  unclean leader election picks a broker outside the ISR. Every record written since the shrink is lost. In a
+  cluster: UnderReplicatedPartitions rises, and then UncleanLeaderElectionsPerSec is above zero.
 model: kafka
 generation: hw-truncation
 set: {replicas: 3, min_insync_replicas: 1, records: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 2,

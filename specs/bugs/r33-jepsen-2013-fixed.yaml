@@ -1,9 +1,9 @@
 name: r33-jepsen-2013-fixed
-title: R33. Without unclean election the partition waits for its last ISR member
+title: "KIP-106: acknowledged records survive with unclean leader election off (Jepsen 2013)"
 about: >-
-  The remedy is a choice: without unclean election (the default since 0.11, KIP-106) the partition is offline
-  until the last member returns; min ISR 2 would have refused the writes in the first place. In a cluster:
-  OfflinePartitionsCount.
+  With unclean leader election disabled (the default since 0.11), the partition stays offline until the last ISR
+  member returns. With min.insync.replicas=2, the isolated leader would have rejected the writes. In a cluster:
+  OfflinePartitionsCount is above zero.
 model: kafka
 generation: hw-truncation
 set: {replicas: 3, min_insync_replicas: 1, records: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 2,

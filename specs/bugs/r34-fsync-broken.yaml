@@ -1,10 +1,10 @@
 name: r34-fsync-broken
-title: R34. With min ISR 1 one node's unflushed tail is everybody's loss
+title: "KIP-966: data loss from one power failure with min.insync.replicas=1, even with ELR"
 about: >-
-  The leader is alone in the ISR and may be, with min ISR 1. It loses its unflushed tail, returns, leads, and
-  the others cut their logs to its. No generation helps: nobody else had to have the record (try --set
-  generation=kip-101, and any other). In a cluster: min.insync.replicas 1, a machine that lost power, and a
-  leader whose end offset went back.
+  With min.insync.replicas=1, the leader can commit records as the only ISR member. It loses its unflushed
+  records in a power failure, restarts and is elected again. The followers truncate to match its log. No
+  protocol version prevents this loss, because no second copy was required. In a cluster: with
+  min.insync.replicas=1, a leader's log end offset goes back after its machine loses power.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,

@@ -1,9 +1,9 @@
 name: r34-fsync-fixed
-title: R34. A log that is flushed with every write survives the power failure
+title: "KIP-966: with an fsync on every write, committed records survive a power failure"
 about: >-
-  Flushing every append (log.flush.interval.messages=1) keeps what was acknowledged, at the price of a disk
-  write each. Min ISR 2 with ELR is the other way (R24). It holds in every generation but the first, where R01
-  needs no power failure, and before 2.7 only without R13. In a cluster: the flush rate equals the append
+  With log.flush.interval.messages=1, acknowledged records survive a power failure, at the cost of one flush per
+  append. The alternative is min.insync.replicas=2 with eligible leader replicas (KIP-966). Flushing does not
+  prevent KAFKA-1211 (before 0.11) or KAFKA-10432 (before 2.7). In a cluster: the flush rate equals the append
   rate.
 model: kafka
 generation: kip-966

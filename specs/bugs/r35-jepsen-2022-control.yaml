@@ -1,12 +1,12 @@
-# A control, not a pair: docs/warts.md says what of the fault is expressed.
+# This spec is a control: it reproduces no bug and has no fixed counterpart.
 name: r35-jepsen-2022-control
-title: R35. The core of replication keeps what those clients saw broken
+title: "Jepsen 2022: replication alone does not change or move records that consumers have read"
 about: >-
-  The report found duplicates and shifted offsets in a compatible system, from retries of idempotent and
-  transactional producers. retry-broken and retry-fixed have the retries, without and with numbers; epochs of
-  producers are not part of the model. What a client may rely on from replication alone holds here: nothing that
-  was read changes, and no two replicas differ below their high watermarks. In a cluster: if this is what you see,
-  look at producer ids and transactions, not at replication.
+  Jepsen found duplicates and shifted offsets in a Kafka-compatible system, caused by retries of idempotent and
+  transactional producers. This spec checks replication alone: consumed records never change, and replicas agree
+  below their high watermarks. The specs retry-broken and retry-fixed cover retries without and with
+  idempotence. Producer epochs are not modeled. In a cluster: if you see duplicates or shifted offsets,
+  investigate producer IDs and transactions first.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 1, fences: 1, unfences: 1, lag_timeouts: 1,

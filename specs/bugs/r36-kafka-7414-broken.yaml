@@ -1,9 +1,10 @@
 name: r36-kafka-7414-broken
-title: R36. A follower whose log is longer than its leader's stops the broker
+title: "KAFKA-7414: a broker halts when its log is longer than the leader's"
 about: >-
-  A guard against unclean elections: a follower that finds its leader's log shorter than its own ends the
-  process. Legal fail-overs get there as well, and the broker does it again after every restart. Safety holds.
-  In a cluster: "log truncation is not allowed" in the last lines of a broker that keeps stopping.
+  To guard against unclean leader election, a follower halts its broker if the leader's log is shorter than its
+  own. Clean failovers can trigger the guard too, and the halt can recur after every restart. No committed
+  record is lost. In a cluster: a broker keeps stopping, with "log truncation is not allowed" in its last log
+  lines.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: r36-kafka-7414-fixed
-title: R36. A follower whose log is longer cuts it
+title: "KAFKA-7414: a follower with a longer log than the leader's truncates and keeps running"
 about: >-
-  The remedy: what a longer log means is decided by epochs, not by stopping; the follower cuts to its leader's
-  end and goes on. In a cluster: a line about an offset out of range and a truncation.
+  With the fix, the follower truncates to the leader's log end offset and resumes fetching. In a cluster: the
+  follower logs an out-of-range offset and a truncation.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

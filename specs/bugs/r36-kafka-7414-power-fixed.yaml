@@ -1,8 +1,8 @@
 name: r36-kafka-7414-power-fixed
-title: R36. A follower whose log is longer than that of a leader that has lost its own cuts it
+title: "KAFKA-7414: a follower truncates and keeps running after its leader's power failure"
 about: >-
-  The remedy of 2.1: what a longer log means is decided by epochs and not by stopping. The record is lost, as
-  with min ISR 1 it must be, and every broker runs. In a cluster: a truncation on the broker that lost nothing.
+  Since 2.1, a follower with a longer log truncates instead of halting. All brokers keep running, but the record
+  is lost, which min.insync.replicas=1 allows. In a cluster: the broker that lost no data logs a truncation.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, lossy_crashes: 1, fences: 2, unfences: 0,

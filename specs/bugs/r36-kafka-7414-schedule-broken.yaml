@@ -1,10 +1,10 @@
-# r36-kafka-7414-power-broken step by step, as KAFKA-3410 and its operators tell it.
+# The script version of r36-kafka-7414-power-broken, following the report in KAFKA-3410.
 name: r36-kafka-7414-schedule-broken
-title: R36. A broker that was killed and is back stops itself
+title: "KAFKA-7414: a restarted follower halts after its leader's power failure (script)"
 about: >-
-  The schedule of the power failure: b2 is killed with everything, b1 loses power and leads again with nothing,
-  and b2 ends its process as soon as it has fetched. In a cluster: "Halting because log truncation is not
-  allowed" in the last lines of a broker that had just been started.
+  Broker b2 crashes with a complete log. Broker b1 loses power and becomes leader again with an empty log. After
+  restarting, b2 halts at its first fetch. In a cluster: a broker that has just started logs "Halting because
+  log truncation is not allowed" and stops.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, out_of_range: halt}
@@ -19,7 +19,7 @@ steps:
   - kill: b2
   - fence: b2
   - crash: b1
-    note: The record is lost with b1's page cache.
+    note: b1 loses the record, which was only in its page cache.
   - fence: b1
   - restart: b1
     expect: {leader: b1}

@@ -1,8 +1,8 @@
 name: r36-kafka-7414-schedule-fixed
-title: R36. A broker that was killed and is back cuts what its leader has lost
+title: "KAFKA-7414: a restarted follower truncates the record that its leader lost (script)"
 about: >-
-  The same schedule: b2 cuts its log to the leader's end and goes on. In a cluster: a truncation, and no line
-  about stopping.
+  Leader b1 has lost a record in a power failure. With the fix, follower b2 truncates to b1's log end offset and
+  keeps running. In a cluster: the follower logs a truncation and does not halt.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, out_of_range: truncate}
@@ -17,7 +17,7 @@ steps:
   - kill: b2
   - fence: b2
   - crash: b1
-    note: The record is lost with b1's page cache.
+    note: b1 loses the record, which was only in its page cache.
   - fence: b1
   - restart: b1
     expect: {leader: b1}

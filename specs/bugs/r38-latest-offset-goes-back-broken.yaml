@@ -1,12 +1,11 @@
-# commit_by: true-leader keeps apart what a deposed leader still tells, which no answer of the new one
-# can mend.
+# "commit_by: true-leader" ignores offsets reported by a former leader, which KIP-207 cannot fix.
 name: r38-latest-offset-goes-back-broken
 formerly: [r38-kip-207-broken]
-title: R38. Before KIP-207 the latest offset goes back after a leader change
+title: "KIP-207: without the fix, the latest offset goes backward after a leader change"
 about: >-
-  A new leader knows the high watermark only as its last fetch brought it, and tells clients that as the
-  latest offset: less than its predecessor told them. In a cluster: consumer lag that turns negative, or
-  offset lookups (GetOffsetShell, seekToEnd) that go back right after a leader change.
+  A new leader starts with the high watermark from its last fetch as a follower. It reports that value to
+  clients as the latest offset, which can be lower than the previous leader reported. In a cluster: right after
+  a leader change, consumer lag turns negative, or offset lookups (GetOffsetShell, seekToEnd) go back.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, fences: 1, unfences: 0, lag_timeouts: 0,

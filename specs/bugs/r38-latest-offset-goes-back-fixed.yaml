@@ -1,11 +1,11 @@
-# commit_by: true-leader keeps apart what a deposed leader still tells, which no answer of the new one
-# can mend.
+# "commit_by: true-leader" ignores offsets reported by a former leader, which KIP-207 cannot fix.
 name: r38-latest-offset-goes-back-fixed
 formerly: [r38-kip-207-fixed]
-title: R38. A new leader tells no latest offset before its high watermark has caught up
+title: "KIP-207: the latest offset never goes backward, because a new leader delays reporting it"
 about: >-
-  KIP-207: until the high watermark has reached the start of its epoch, a leader answers OFFSET_NOT_AVAILABLE,
-  and the client asks again. In a cluster (2.2): that error for moments after a leader change.
+  With KIP-207, a new leader responds with OFFSET_NOT_AVAILABLE until its high watermark reaches its epoch start
+  offset. The client retries. In a cluster (2.2): clients briefly get OFFSET_NOT_AVAILABLE after a leader
+  change.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,10 +1,9 @@
 name: r39-kafka-9807-broken
-title: R39. A read looks at the high watermark first and at the log later
+title: "KAFKA-9807: a consumer reads an uncommitted record when a fetch races with an append"
 about: >-
-  The high watermark was at the end of the log when the read began, so it was allowed to take the file to its
-  end; meanwhile a record was appended, and the consumer gets it before it is committed. If leadership moves
-  now, the consumer has read what does not exist. In a cluster: offsets consumed that are beyond the end of
-  the log after a leader change.
+  A read starts while the high watermark equals the log end offset, so it may continue to the end of the
+  segment. A record is appended during the read, and the consumer receives it uncommitted. A leader change can
+  then remove that record. In a cluster: after a leader change, consumed offsets are beyond the end of the log.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 2, fences: 1, unfences: 1, lag_timeouts: 0,

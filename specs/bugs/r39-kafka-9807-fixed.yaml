@@ -1,8 +1,8 @@
 name: r39-kafka-9807-fixed
-title: R39. A read takes high watermark and records at one moment
+title: "KAFKA-9807: consumers read only committed records when a read fixes its end offset first"
 about: >-
-  The remedy: the bound of a read is fixed once, as an offset, and holds however long the log is when the
-  records are taken. In a cluster: no sign.
+  With the fix, the broker sets the upper offset of a read once, and ignores records appended later. In a
+  cluster: no sign of this appears in logs or metrics.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 2, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -1,12 +1,12 @@
-# Two states longer than V10, which is the same with two brokers and min ISR 1: the third broker has
-# to leave the ISR first, and two sessions expire.
+# The counterexample is longer than that of v10-unclean-election, which has two brokers. Here the third broker
+# must leave the ISR first, and two sessions expire.
 name: r40-unclean-by-default-broken
-title: R40. The two brokers that are in sync are cut off, and the third is elected with nothing
+title: "KIP-106: data loss from unclean leader election, despite min.insync.replicas=2"
 about: >-
-  Unclean election was the default, the in-sync brokers were unreachable, and the third was elected at once.
-  When the others came back they cut their logs to its. Min ISR does not help: it was met when the records
-  were acknowledged. In a cluster: UncleanLeaderElectionsPerSec, and truncations by thousands of records when
-  the brokers return.
+  Both in-sync brokers become unreachable. Unclean leader election, the default before 0.11, makes the
+  out-of-sync third broker leader. The other two truncate to match its log when they return. min.insync.replicas
+  does not help, because it was met when the records were acknowledged. In a cluster:
+  UncleanLeaderElectionsPerSec is above zero, and returning brokers truncate thousands of records.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, lag_timeouts: 0,

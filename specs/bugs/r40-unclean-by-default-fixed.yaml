@@ -1,8 +1,8 @@
 name: r40-unclean-by-default-fixed
-title: R40. Without unclean election the third broker waits
+title: "KIP-106: with unclean leader election off, the partition goes offline and keeps its records"
 about: >-
-  With unclean.leader.election.enable=false the partition is offline until one of the two is back, and nothing
-  is lost. In a cluster: OfflinePartitionsCount above zero instead.
+  With unclean.leader.election.enable=false, the partition stays offline until an in-sync broker returns. No
+  committed record is lost. In a cluster: OfflinePartitionsCount is above zero.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, lag_timeouts: 0,

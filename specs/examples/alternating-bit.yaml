@@ -1,7 +1,7 @@
 name: alternating-bit
-title: One bit is enough over lines that lose
-doc: >
-  States with more than two messages on a line are not looked at.
+title: "Alternating bit protocol: messages are delivered over lossy channels"
+doc: >-
+  The search skips states with more than two messages in a channel.
 model: alternating-bit
 check: [d1-arrives, d2-arrives, received-is-sent, received]
 expect:

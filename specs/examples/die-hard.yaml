@@ -1,7 +1,7 @@
 name: die-hard
-title: Four gallons with jugs of three and five
-doc: >
-  What breaks the second claim is the answer to the puzzle.
+title: "Die Hard puzzle: a counterexample measures 4 gallons with 3- and 5-gallon jugs"
+doc: >-
+  The counterexample to the invariant never-four solves the puzzle.
 model: die-hard
 check: [no-more-than-they-hold, never-four]
 expect:

@@ -1,5 +1,5 @@
 name: dining-philosophers
-title: Five philosophers eat, and no two neighbours at once
+title: "Dining philosophers: five philosophers can eat, and neighbors never eat at the same time"
 model: dining-philosophers
 check: [p1-is-fed, neighbours-do-not-eat, p1-eats]
 expect:

@@ -1,5 +1,5 @@
 name: ewd840
-title: A token finds out that all nodes of a ring are passive
+title: "Dijkstra's EWD840: a token detects that all nodes in a ring have terminated"
 model: ewd840
 check: [notices-termination, detects-termination, dijkstra, detected]
 expect:

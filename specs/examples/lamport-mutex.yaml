@@ -1,7 +1,7 @@
 name: lamport-mutex
-title: No two processes are inside
-doc: >
-  States with a clock above three are not looked at.
+title: "Lamport's mutex: at most one process is in the critical section"
+doc: >-
+  The search skips states in which a logical clock exceeds 3.
 model: lamport-mutex
 set: {max_clock: 3}
 check: [one-inside]

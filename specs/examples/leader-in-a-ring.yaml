@@ -1,5 +1,5 @@
 name: leader-in-a-ring
-title: A ring elects the least of those that want to lead
+title: "Ring leader election: the candidate with the lowest ID becomes the only leader"
 model: leader-in-a-ring
 set: {nodes: 4}
 check: [elects, one-leader, someone-wins]

@@ -1,7 +1,7 @@
 name: missionaries-and-cannibals
-title: Three missionaries and three cannibals cross a river
-doc: >
-  What breaks the claim is the answer to the puzzle: eleven crossings.
+title: "Missionaries and cannibals puzzle: a counterexample gets all six across the river"
+doc: >-
+  The counterexample solves the puzzle in eleven crossings.
 model: missionaries-and-cannibals
 check: [somebody-stays]
 expect:

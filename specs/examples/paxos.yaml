@@ -1,5 +1,5 @@
 name: paxos
-title: Three acceptors choose one value
+title: "Paxos: three acceptors never choose two different values"
 model: paxos
 check: [agreement, reports-are-true, one-value-a-ballot, chosen-twice]
 expect:

@@ -1,5 +1,5 @@
 name: readers-and-writers
-title: Writers are alone
+title: "Readers and writers: a writer always has exclusive access"
 model: readers-and-writers
 check: [writers-are-alone, one-writer, all-read]
 expect:

@@ -1,7 +1,7 @@
 name: termination
-title: That all has ended is detected only if it is so
-doc: >
-  States with more than three messages under way to a node are not looked at.
+title: "Termination detection: termination is reported only after all nodes have finished"
+doc: >-
+  The search skips states with more than three messages in flight to one node.
 model: termination
 set: {nodes: 3}
 check: [notices-termination, detects-termination, stays-terminated]

@@ -1,7 +1,8 @@
 name: transaction-commit
-title: Managers of a transaction commit together or not at all
-doc: >
-  The deadlock is the end: all have aborted. All can also commit.
+title: "Transaction commit: resource managers never disagree, and the final state is a deadlock"
+doc: >-
+  The expected deadlock is the final state in which all resource managers have aborted. They can also all
+  commit.
 model: transaction-commit
 check: [consistent, deadlock]
 expect:

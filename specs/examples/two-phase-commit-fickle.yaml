@@ -1,8 +1,8 @@
 name: two-phase-commit-fickle
-title: A manager that aborts although it has promised to commit
-doc: >
-  The transaction manager decides by what it has heard. Between the promise and
-  the decision the manager aborts its part; the others commit theirs.
+title: "Two-phase commit: atomicity is violated if a prepared resource manager aborts"
+doc: >-
+  A resource manager votes to commit, then aborts before the transaction manager decides. The transaction
+  manager acts on the vote, so the other resource managers commit.
 model: two-phase-commit
 variant: fickle
 set: {managers: 3}

@@ -1,5 +1,5 @@
 name: two-phase-commit-happens
-title: All managers can commit, so the other claims do not hold for want of commits
+title: "Two-phase commit: a state in which all resource managers commit is reachable"
 model: two-phase-commit
 check: [all-commit]
 expect:

@@ -1,6 +1,7 @@
 name: two-phase-commit
-title: Managers that keep their promises commit together or not at all
-doc: Nobody fails here and no message is lost; it only may take its time.
+title: "Two-phase commit: resource managers either all commit or all abort"
+doc: >-
+  Messages can be delayed, but no message is lost and no process fails.
 model: two-phase-commit
 set: {managers: 3}
 check: [consistent, commit-was-promised, final-is-final]

@@ -1,5 +1,5 @@
 name: two-phase-messages
-title: Two-phase commit by messages does what commitment means
+title: Two-phase commit with messages implements the transaction commit specification
 model: two-phase-messages
 check: [consistent, commits-a-transaction, all-commit]
 expect:

@@ -1,7 +1,6 @@
-# KAFKA-14010: a retry that is due is never sent. Resend is left out, so that a request that is lost is on its
-# way to nobody.
+# This spec models KAFKA-14010 by disabling the Resend action, so the leader never retries a lost request.
 name: lost-request-is-not-sent-again
-title: An AlterPartition request is lost and never sent again; the leader waits for ever
+title: "KAFKA-14010: an ISR change is stuck when a lost AlterPartition request is not retried"
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, fences: 0, unfences: 0, lost_answers: 1}

@@ -1,6 +1,6 @@
-# The same loss with a leader that retries: the request is sent again.
+# The same as lost-request-is-not-sent-again, but the leader retries the request.
 name: lost-request-is-sent-again
-title: An AlterPartition request that is lost is sent again, and the ISR change ends
+title: "KAFKA-14010: an ISR change is never stuck when a lost AlterPartition request is retried"
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, fences: 0, unfences: 0, lost_answers: 1}

@@ -1,6 +1,6 @@
-# lost-request-is-not-sent-again step by step: whatever else happens, the change stays pending.
+# The script version of lost-request-is-not-sent-again.
 name: lost-request-schedule
-title: After a lost AlterPartition request everything settles but the change that it asked for
+title: "KAFKA-14010: an ISR change stays pending after its AlterPartition request is lost (script)"
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, lost_answers: 1}

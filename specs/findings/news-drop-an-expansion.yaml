@@ -1,7 +1,8 @@
-# The second finding of docs/findings.md as a search: no broker stops, no session expires. The answer to a shrink
-# comes before the news of it; what the leader proposes in between is forgotten when the news come.
+# See docs/findings.md. No broker stops and no session expires. The AlterPartition response for an ISR shrink
+# arrives before the metadata update for that shrink. The update makes the leader drop an ISR expansion that it
+# requested in between.
 name: news-drop-an-expansion
-title: A leader forgets the newcomer that it has proposed when it hears twice of the change before
+title: Data loss when a late metadata update makes the leader drop a pending ISR expansion
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 1,

@@ -1,6 +1,6 @@
-# The remedy of news-drop-an-expansion: news of an equal partition epoch tell a leader nothing new.
+# The proposed fix for news-drop-an-expansion.
 name: news-drop-nothing
-title: A leader that passes over news of a partition epoch that it knows keeps its proposal
+title: ISR expansion is safe if the leader ignores updates for a partition epoch it already has
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 1,

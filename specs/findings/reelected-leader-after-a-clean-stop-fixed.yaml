@@ -1,6 +1,6 @@
-# The remedy of reelected-leader-keeps-remotes closes this form of it as well.
+# The proposed fix for reelected-leader-keeps-remotes also covers controlled shutdown.
 name: reelected-leader-after-a-clean-stop-fixed
-title: A leader that forgets its followers' ends in every new epoch survives a clean stop in between
+title: Records survive re-election after a controlled shutdown if the leader resets follower state
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0, clean_stops: 1,

@@ -1,9 +1,8 @@
-# The natural form of reelected-leader-keeps-remotes: b1 misses that b2 was preferred for a while and was then
-# stopped cleanly, as in a rolling restart. b2 gives up its place in the ISR with its leadership, so that b1 goes
-# by what it recorded of b3 alone, and acknowledges what only b1 has. docs/findings.md tells how it was played on
-# clusters.
+# The rolling-restart version of reelected-leader-keeps-remotes. b2 briefly becomes leader and then shuts down,
+# which removes it from the ISR. b1 misses that epoch, relies on its stale offset for b3, and acknowledges a
+# record that only b1 has. docs/findings.md describes the reproduction on real clusters.
 name: reelected-leader-after-a-clean-stop
-title: A leader misses an epoch that ends with a clean stop, and acknowledges what only it has
+title: Data loss when a leader re-elected after a controlled shutdown uses stale follower offsets
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0, clean_stops: 1,

@@ -1,6 +1,6 @@
-# As reelected-leader-after-a-clean-stop, but the broker in between loses its session.
+# The same as reelected-leader-after-a-clean-stop, but the interim leader's session expires.
 name: reelected-leader-after-a-fence
-title: A leader misses an epoch that ends with a lost session, and acknowledges what only it has
+title: Data loss when a leader re-elected after a session expiry uses stale follower offsets
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,10 +1,8 @@
-# Found by mc, not in the list of known failures. It needs no crash: leadership
-# moves from b1 to b3 and back while b1 learns of nothing in between. In that
-# epoch b2 cuts an uncommitted record that b1 still has; b1, leading again,
-# goes by what it knew of b2, and commits the record with b3 alone. b2 is in
-# the ISR and is elected next.
+# mc found this bug; see docs/findings.md. Leadership moves from b1 to b3 and back before b1 receives a metadata
+# update. Meanwhile b2 truncates an uncommitted record. b1 relies on its stale offset for b2 and commits that
+# record. b2 is still in the ISR and is elected next.
 name: reelected-leader-keeps-remotes
-title: A leader that missed an epoch counts a follower that has cut its log meanwhile
+title: Data loss without a crash when a re-elected leader uses stale follower offsets
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0,

@@ -1,7 +1,7 @@
-# The remedy: in every new epoch a leader has to hear from its followers first.
-# All properties that this generation promises are checked.
+# The proposed fix: in every new epoch, the leader counts a follower only after that follower fetches. This spec
+# checks all properties that the protocol version is expected to satisfy.
 name: reelected-leader-resets-remotes
-title: A leader that forgets its followers' ends in every new epoch is safe
+title: Committed records survive re-election if the leader resets follower state in every epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, fences: 0, lag_timeouts: 0,

@@ -1,7 +1,8 @@
-# reelected-leader-keeps-remotes step by step. While b2 is still in the epoch in between, remote-leo-sound passes
-# it over; isr-recorded-sound does not: from the second election of b1 on, its word on b2 is wrong.
+# The script version of reelected-leader-keeps-remotes. b1's recorded offset for b2 is wrong from b1's second
+# election onward. isr-recorded-sound detects this at once; remote-leo-sound skips b2 while b2 is in the
+# previous epoch.
 name: reelected-leader-schedule
-title: A leader that missed an epoch believes a follower that is still in it
+title: Data loss when a re-elected leader uses stale follower offsets (script)
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}

@@ -1,10 +1,10 @@
 name: async-isr
-title: A leader that asks for ISR changes and does not wait keeps its high watermark valid
+title: "KIP-497: the high watermark stays valid with asynchronous ISR changes (TLA+ port)"
 model: kafkaspec/async-isr
 set: {replicas: 3, max_offset: 2, max_version: 3}
 check: [ValidHighWatermark, TypeOkIntended]
 expect:
-  ValidHighWatermark: holds-within-bounds    # the model is infinite; its constants constrain it
+  ValidHighWatermark: holds-within-bounds    # the state space is infinite, so the constants bound the search
   TypeOkIntended: holds-within-bounds
 symmetry: off
 limits: {states: 500000000}

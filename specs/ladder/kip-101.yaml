@@ -1,5 +1,5 @@
 name: kip-101
-title: "Published model: asked for the end of an epoch it never saw, the leader has no answer, and the follower falls back on a stale high watermark"
+title: "KIP-101: data loss when an unknown epoch forces truncation to the high watermark (TLA+ port)"
 model: kafkaspec/kip-101
 set: {replicas: 2, log_size: 2, max_records: 2, max_leader_epoch: 2}
 check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]

@@ -1,5 +1,5 @@
 name: kip-279
-title: "Published model: a new leader whose high watermark lags takes a follower into the ISR that lacks what the old leader committed"
+title: "KIP-279: an ISR expansion adds a follower that lacks committed records (TLA+ port)"
 model: kafkaspec/kip-279
 set: {replicas: 3, log_size: 1, max_records: 1, max_leader_epoch: 1}
 check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]

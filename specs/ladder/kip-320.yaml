@@ -1,5 +1,5 @@
 name: kip-320
-title: "Published model: with leader epochs in fetches and truncation, no committed record is lost"
+title: "KIP-320: committed records survive when requests carry the leader epoch (TLA+ port)"
 model: kafkaspec/kip-320
 set: {replicas: 3, log_size: 2, max_records: 2, max_leader_epoch: 2}
 check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]

@@ -1,10 +1,10 @@
 name: ladder-truncate-to-hw
-title: A committed record is lost when a new follower cuts its log at a high watermark that lags behind
+title: "KIP-101: data loss when a follower truncates to a stale high watermark (TLA+ port)"
 model: kafkaspec/truncate-to-hw
 set: {replicas: 2, log_size: 1, max_records: 1, max_leader_epoch: 1}
 check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]
 expect:
-  WeakIsr: {violated: 9}        # states in the shortest trace
+  WeakIsr: {violated: 9}        # counts states: the initial state, plus one for each step
   StrongIsr: {violated: 10}
 symmetry: off
 limits: {states: 500000000}

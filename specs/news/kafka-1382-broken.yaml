@@ -1,11 +1,11 @@
 name: kafka-1382-broken
-title: A leader is refused by the version that it has written itself, from then on for ever
+title: "KAFKA-1382: a leader's zkVersion stays stale after a lost ZooKeeper response (script)"
 about: >-
-  b1 takes b2 out of the ISR; ZooKeeper applies the write, and the connection breaks before its answer. The client
-  library writes once more, by itself, and is refused, for the version is no longer the one that b1 has read. b1
-  refreshes nothing: b2 is in the ISR as b1 knows it, every later write of b1 is refused, and the high watermark
-  waits for b2. In a cluster (before 0.8.2): "Cached zkVersion not equal to that in zookeeper, skip updating ISR"
-  over and over, at a leader that nobody else has written past.
+  Leader b1 removes b2 from the ISR. ZooKeeper applies the write, but the connection drops before the response.
+  The client library retries, and ZooKeeper rejects the retry because the version has changed. b1 never
+  refreshes its cached version, so all its later ISR updates fail and the high watermark waits for b2. In a
+  cluster (before 0.8.2): the leader repeatedly logs "Cached zkVersion not equal to that in zookeeper, skip
+  updating ISR", although no other node changed the partition state.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, isr_news_lost: on, cas_retry_sees_own_write: on}

@@ -1,9 +1,9 @@
 name: kafka-1382-fixed
-title: KAFKA-1382. A leader that tries again sees that what is there is its own
+title: "KAFKA-1382: a leader recognizes its own ZooKeeper write on retry (script)"
 about: >-
-  kafka-1382-broken with the check of 0.8.2: a write that is refused is compared with what is there, and if that is
-  what was to be written its version is taken. To the model it is a shrink like any other. The control is R09
-  (KAFKA-2729), in which somebody else has written, so that the content differs.
+  Since 0.8.2, the leader compares a rejected write with the data in ZooKeeper. If they match, the leader adopts
+  the stored version. The model treats this as a normal ISR shrink. The check does not fix KAFKA-2729, where the
+  controller wrote different data.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, isr_news_lost: on}

@@ -1,6 +1,7 @@
 name: kafka-1382-search-broken
-title: A lost answer of ZooKeeper leaves a leader behind its own write
-about: The search that finds kafka-1382-broken, or a shorter one.
+title: "KAFKA-1382: a lost ZooKeeper response leaves the leader with a stale zkVersion"
+about: >-
+  This spec searches for the shortest trace of the bug shown in the script kafka-1382-broken.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 2, max_leader_epoch: 1,

@@ -1,11 +1,11 @@
 name: kafka-15109-broken
-title: A leader in a migration never hears that the controller has taken a fenced follower out of the ISR
+title: "KAFKA-15109: a leader misses an ISR shrink during KRaft migration and is stuck (script)"
 about: >-
-  During a migration (KIP-866) brokers in ZooKeeper mode hear the KRaft controller by LeaderAndIsr requests, of
-  which they take those with a higher leader epoch than they know. Since 3.6 a KRaft controller need not raise it
-  for a smaller ISR. b2 is fenced and out of the ISR, and b1 waits for it for ever: its own proposal is refused,
-  for it builds on a version that is gone, and the news that would help have been ignored. On trunk only, before
-  3.6.0. In a cluster: "INVALID_UPDATE_VERSION" at every lag check, and a high watermark that stands still.
+  During a migration to KRaft (KIP-866), ZooKeeper-mode brokers ignore LeaderAndIsr requests that do not raise
+  the leader epoch. The KRaft controller removes the fenced follower b2 from the ISR without raising it. Leader
+  b1 ignores the change and waits for b2 forever. Its own AlterPartition requests fail on a stale partition
+  epoch. Only development builds before 3.6.0 had this bug. In a cluster: the leader logs
+  "INVALID_UPDATE_VERSION" at every lag check, and the high watermark stops advancing.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, zk_mode_brokers: on, migration_shrink_keeps_leader_epoch: on}
@@ -30,4 +30,4 @@ steps:
     expect: {pending: {b1: shrink}, proposal: none, hw: {b1: 0}}
   - settle:
     expect: {hw: {b1: 0}, isr: b1, known_isr: {b1: "b1, b2"}, pending: {b1: shrink}}
-    note: Nothing is on its way that could end this.
+    note: No request or metadata update is in flight that could complete the ISR change.

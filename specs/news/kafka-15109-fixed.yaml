@@ -1,8 +1,7 @@
 name: kafka-15109-fixed
-title: KAFKA-15109. A shrink in a migration comes with a new leader epoch, and is heard
+title: "KAFKA-15109: a new leader epoch delivers the ISR shrink during KRaft migration (script)"
 about: >-
-  kafka-15109-broken as it was released: while brokers in ZooKeeper mode are registered, every shrink of the ISR
-  raises the leader epoch.
+  With the fix, every ISR shrink raises the leader epoch while ZooKeeper-mode brokers are registered.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, zk_mode_brokers: on}

@@ -1,6 +1,7 @@
 name: kafka-15109-search-broken
-title: In a migration a leader waits for an ISR change that nothing ends
-about: The search that finds kafka-15109-broken, or a shorter one.
+title: "KAFKA-15109: a leader's ISR change is stuck during KRaft migration"
+about: >-
+  This spec searches for the shortest trace of the bug shown in the script kafka-15109-broken.
 model: kafka
 generation: "3.6"
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1, max_leader_epoch: 3,

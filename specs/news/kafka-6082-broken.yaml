@@ -1,10 +1,10 @@
 name: kafka-6082-broken
-title: Two brokers lead one epoch, for a controller that was deposed writes what it had decided
+title: "KAFKA-6082: a zombie controller causes two leaders in one epoch and data loss (script)"
 about: >-
-  A controller decides that b2 leads, and pauses. Another one takes over, moves leadership to b3, and b3 commits a
-  record while b2 is out of the ISR. Then the first one wakes up and writes: b2 leads, in the very epoch in which
-  b3 does, with an ISR of all. b2 has not got the record. In a cluster: two active controllers for a moment
-  (ActiveControllerCount), after a long pause or a ZooKeeper session that expired.
+  A controller chooses b2 as leader, but pauses before writing to ZooKeeper. A new controller elects b3, which
+  commits a record while b2 is outside the ISR. The old controller resumes and writes its decision. b2 becomes
+  leader in the same epoch as b3, without the record. In a cluster: ActiveControllerCount briefly shows two
+  active controllers, after a long pause or an expired ZooKeeper session.
 model: kafka
 generation: "2.0"
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,8 +1,8 @@
 name: kafka-6082-fixed
-title: KAFKA-6082. A controller that was deposed writes nothing any more
+title: "KAFKA-6082: ZooKeeper rejects a zombie controller's write, and the record survives (script)"
 about: >-
-  kafka-6082-broken since 2.1: every write of a controller is conditional on the controller epoch in ZooKeeper, and
-  the one that paused is refused.
+  Since 2.1, every controller write is conditional on the controller epoch in ZooKeeper. A controller that has
+  been replaced can no longer write.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1}

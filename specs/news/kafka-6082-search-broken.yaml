@@ -1,6 +1,7 @@
 name: kafka-6082-search-broken
-title: A deposed controller makes a second leader of an epoch, without what the first has committed
-about: The search that finds kafka-6082-broken, or a shorter one.
+title: "KAFKA-6082: a zombie controller causes two leaders in one epoch and data loss"
+about: >-
+  This spec searches for the shortest trace of the bug shown in the script kafka-6082-broken.
 model: kafka
 generation: "2.0"
 set: {replicas: 3, min_insync_replicas: 1, records: 1, elections: 1, controller_failovers: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,11 +1,11 @@
 name: kip-966-isr-does-not-heal-around-silent-followers
-title: Followers that stay silent outside the ISR keep the high watermark where it is
+title: "KIP-966: the high watermark stalls if followers outside the ISR stop fetching"
 about: >-
-  Who lags is removed and says nothing more. If both followers do, the ISR is below min ISR and a record that
-  was taken before waits for them, as it must. If one does, the other fetches and has everything, but the lag
-  window of the silent one ends without anybody looking at the high watermark: the next append would. The
-  partition is led, and no ISR change hangs. In a cluster: a broker whose fetcher thread died while its
-  session lives.
+  A lagging follower leaves the ISR and never fetches again. If both followers do so, the ISR is below
+  min.insync.replicas and pending records correctly stay uncommitted. If only one does, the high watermark can
+  still stall. When the follower's lag timeout expires, the leader does not recompute the high watermark until
+  the next append. The partition keeps a leader, and every ISR change completes. In a cluster: a broker's
+  fetcher thread has died while the broker still sends heartbeats.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,

@@ -1,10 +1,9 @@
 name: kip-966-isr-does-not-heal-without-return
-title: One broker that was fenced and does not return leaves the partition led, and itself behind
+title: "KIP-966: a fenced broker that never returns stays behind, but the partition stays online"
 about: >-
-  Nobody has to come back. With one fence the partition is led and its high watermark advances; the broker
-  that is gone has neither its leader's log nor its high watermark, and if it led before, whoever wrote to it
-  last gets no answer from it. With a second fence the high watermark may stand
-  (kip-966-isr-does-not-heal-without-second-return). In a cluster: a machine that stays lost.
+  One broker is fenced and may never return. The partition keeps a leader, and its high watermark advances. The
+  lost broker never catches up. If it was the leader, its last Produce requests get no response. For two session
+  expiries, see kip-966-isr-does-not-heal-without-second-return. In a cluster: a machine is lost permanently.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 1, unfences: 1, lag_timeouts: 0,

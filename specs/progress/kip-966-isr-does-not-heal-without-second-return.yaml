@@ -1,11 +1,11 @@
 name: kip-966-isr-does-not-heal-without-second-return
-title: A broker that returns and is fenced again keeps the high watermark where it is
+title: "KIP-966: the high watermark stalls when a follower returns and is fenced again"
 about: >-
-  Two fences and one return. A follower that is back may join, so that the leader waits for it; it is fenced
-  again, and as that is no ISR change nobody looks at the high watermark: the other follower's fetches tell
-  nothing new, and the next append would. Whether a leader that is gone gets rid of its proposal is
-  left open, as it might be by a lag window, of which there is none here. The partition is led, and who is
-  there joins. In a cluster: a broker that comes and goes, and produce requests that time out on an idle partition.
+  A fenced follower returns and is eligible to join the ISR, so the high watermark waits for it. The follower is
+  then fenced again. The ISR does not change, so the leader does not recompute the high watermark until the next
+  append. The partition keeps a leader, and running followers join the ISR. Lag timeouts are excluded, so
+  pending-resolves holds only within bounds. In a cluster: a broker repeatedly loses its session, and Produce
+  requests time out on an idle partition.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

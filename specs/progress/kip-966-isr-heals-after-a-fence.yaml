@@ -1,8 +1,9 @@
 name: kip-966-isr-heals-after-a-fence
-title: The ISR heals after a session that expired, if the broker returns and every follower fetches
+title: "KIP-966: the ISR recovers from a session expiry if the broker returns and followers fetch"
 about: >-
-  One session expires and is renewed. Everything comes back: a leader, the ISR, the high watermark at the
-  leader and at its followers, the producers' answers. In a cluster (4.1 with ELR): one shrink, one expansion.
+  One broker's session expires and is renewed. Eventually the partition has a leader and a full ISR, all high
+  watermarks advance, and producers get their responses. In a cluster (4.1 with ELR): the ISR shrinks once and
+  expands once.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 1, unfences: 1, lag_timeouts: 0,

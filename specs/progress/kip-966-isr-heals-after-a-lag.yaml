@@ -1,8 +1,8 @@
 name: kip-966-isr-heals-after-a-lag
-title: The ISR heals after a lag window that ended, if every follower fetches
+title: "KIP-966: the ISR recovers from a lag timeout if every follower keeps fetching"
 about: >-
-  A follower falls behind, is removed, fetches again and rejoins, in whatever order requests and answers come.
-  In a cluster (4.1 with ELR): one shrink, one expansion.
+  A follower lags, leaves the ISR, fetches again and rejoins, for every order of requests and responses. In a
+  cluster (4.1 with ELR): the ISR shrinks once and expands once.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,10 +1,9 @@
 name: r03-kafka-6361-progress-all-broken
-title: R03. A follower that kept foreign records fetches on for ever, and never has its leader's log
+title: "KAFKA-6361: log divergence is permanent, although the follower keeps fetching"
 about: >-
-  The lookup has left a record in place that the leader never had. The follower is at the leader's end,
-  fetches, gets nothing, and is in the ISR: both logs are as long as each other and not the same, and no step
-  is left that would make them so. In a cluster: lag 0, UnderReplicatedPartitions 0, and two replicas whose
-  segments differ.
+  After truncation, the follower still has a record that the leader never had. Both logs have the same length,
+  so every Fetch response is empty and the logs never converge. In a cluster: two replicas have different
+  segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 2, lag_timeouts: 0,

@@ -1,9 +1,9 @@
 name: r03-kafka-6361-progress-all-fixed
-title: R03. With epoch and offset in the answer every follower gets its leader's log in the end
+title: "KAFKA-6361: every follower eventually matches the leader's log (KIP-279)"
 about: >-
-  The remedy: the leader says which of its epochs the end belongs to, so that the follower finds the fork and
-  cuts there. Whoever fetches has the leader's log again and again. In a cluster: a truncation after each
-  unclean election, and replicas that agree.
+  With KIP-279, the OffsetsForLeaderEpoch response includes the epoch, so the follower truncates where the logs
+  diverge. Every follower that keeps fetching eventually matches the leader. In a cluster: followers truncate
+  after each unclean leader election, and the replicas agree.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 2, lag_timeouts: 0,

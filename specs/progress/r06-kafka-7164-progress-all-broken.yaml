@@ -1,9 +1,9 @@
 name: r06-kafka-7164-progress-all-broken
-title: R06. A follower that skipped its truncation fetches on for ever beside its leader's log
+title: "KAFKA-7164: log divergence is permanent after a follower skips truncation"
 about: >-
-  The follower took the new epoch of a leader that it knew for no change and kept its own record. Leader and
-  follower have logs of one length with other records, and every fetch is answered with nothing. In a cluster:
-  lag 0, UnderReplicatedPartitions 0, and two replicas whose segments differ.
+  The follower skips truncation when the same leader gets a new epoch, and keeps a diverging record. Both logs
+  have the same length, so every Fetch response is empty and the logs never converge. In a cluster: two replicas
+  have different segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: r06-kafka-7164-progress-all-fixed
-title: R06. A follower that looks for its cut in every epoch has its leader's log in the end
+title: "KAFKA-7164: a follower that checks for truncation in every epoch eventually catches up"
 about: >-
-  The remedy: every new epoch stops the fetcher until the cut is found. In a cluster: a truncation in the
-  follower's log after the second leader change.
+  With the fix, the follower finds its truncation offset in every new leader epoch before it fetches. In a
+  cluster: the follower logs a truncation after the second leader change.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,10 +1,9 @@
 name: r09-kafka-2729-progress-all-broken
-title: R09. A leader that never hears of an ISR change never takes the follower back
+title: "KAFKA-2729: a follower never rejoins the ISR if the leader missed its removal"
 about: >-
-  The controller fences the follower and writes an ISR without it; the leader goes on believing that the
-  follower is in. The follower returns, has everything and fetches for ever, and the leader sees no reason to
-  add it. In a cluster: UnderReplicatedPartitions stays up although the follower's lag is 0, until the leader
-  is restarted.
+  The controller fences a follower and removes it from the ISR, but the leader is never notified. The follower
+  returns and catches up. The leader never adds it, because the leader's copy of the ISR still contains it. In a
+  cluster: UnderReplicatedPartitions stays above zero with no follower lag, until the leader restarts.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

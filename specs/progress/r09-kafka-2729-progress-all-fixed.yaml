@@ -1,8 +1,9 @@
 name: r09-kafka-2729-progress-all-fixed
-title: R09. A leader that hears of every ISR change takes back whoever has caught up
+title: "KAFKA-2729: a caught-up follower rejoins the ISR if the leader gets every metadata update"
 about: >-
-  The remedy: the ISR comes with the metadata, which are not lost. A follower that returns and fetches is in
-  the ISR again and again. In a cluster: every ISR shrink after a session hiccup is followed by an expansion.
+  With the fix, the leader receives every ISR change as a metadata update. A follower that returns and fetches
+  eventually rejoins the ISR. In a cluster: an ISR expansion follows every shrink caused by a brief session
+  loss.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

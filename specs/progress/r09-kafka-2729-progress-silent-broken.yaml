@@ -1,11 +1,10 @@
 name: r09-kafka-2729-progress-silent-broken
-title: R09. A leader on a stale version waits for ever for a follower that is back and mute
+title: "KAFKA-2729: with a stale zkVersion, writes wait forever for a follower that stopped fetching"
 about: >-
-  The follower is fenced and its session is renewed, but it does not fetch any more: outside the ISR its
-  fetcher may be mute. The leader has not heard that it is outside, waits for it, and its own removal of the
-  follower is refused for ever because the version is not the one it knows. Under fairness all the claims
-  hold, for then the follower fetches. In a cluster: "Cached zkVersion ...
-  skip updating ISR", and producers with acks=all time out.
+  The controller removes a follower from the ISR without notifying the leader. The follower renews its session
+  but never fetches again. The leader waits for it, and cannot remove it because the cached zkVersion is stale.
+  Both properties hold if the follower is assumed to resume fetching. In a cluster: the leader logs "Cached
+  zkVersion ... skip updating ISR", and acks=all producers time out.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

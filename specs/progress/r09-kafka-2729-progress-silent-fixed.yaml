@@ -1,8 +1,9 @@
 name: r09-kafka-2729-progress-silent-fixed
-title: R09. A leader that hears of every ISR change waits for nobody who is out and mute
+title: "KAFKA-2729: with the fix, writes complete although a removed follower stops fetching"
 about: >-
-  The follower may be silent for ever once it has left the ISR: the leader hears that it has, or proposes it,
-  and the high watermark goes on without it. In a cluster: one ISR shrink, and producers are answered.
+  A follower may stop fetching after it leaves the ISR. The leader always learns of the removal, so the high
+  watermark advances without that follower. In a cluster: the ISR shrinks once, and producers get their
+  responses.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,11 +1,11 @@
 name: r10-kafka-4485-progress-all-broken
-title: R10. While one record is written for each fetch, a follower never rejoins
+title: "KAFKA-4485: a follower never rejoins the ISR while one record is written per fetch"
 about: >-
-  The leader is alone in the ISR. The follower fetches for ever and gets everything each time; there is one
-  record more when it asks again, so that it is at the leader's end at no fetch. Each turn writes a record:
-  logs slide, or it would be no loop. The claim asks for whoever goes on fetching; joins-isr holds here, since
-  a follower without the last record need not be in the ISR. In a cluster: a partition with small constant
-  writes stays in UnderReplicatedPartitions until the producer pauses.
+  The leader is the only ISR member, and appends one record between any two fetches. The follower keeps fetching
+  but never reaches the log end offset, which violates fetcher-joins-isr. joins-isr holds, because it covers
+  only followers that have every record. To detect the cycle, mc ignores old, fully replicated records when it
+  compares states. In a cluster: a partition with small constant writes stays in UnderReplicatedPartitions until
+  the producer pauses.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fetch_records: 2, fences: 0, unfences: 0,

@@ -1,9 +1,10 @@
 name: r10-kafka-4485-progress-all-fixed
-title: R10. Who has what the leader had at the previous fetch rejoins, however much is written
+title: "KAFKA-4485: a follower that keeps up eventually rejoins the ISR, even if writes never stop"
 about: >-
-  The remedy: that follower counts as caught up, and the high watermark waits for it, so that it reaches it
-  and joins. It fetches as many records as the leader can be ahead: who fetches less than is written is
-  rightly left out. In a cluster: the ISR grows back while the writes go on.
+  With the fix, a follower is caught up if it has every record that the leader had at the previous fetch. The
+  high watermark waits for that follower, so it can join the ISR. This spec lets one fetch return all
+  outstanding records; a slower follower would correctly stay out. In a cluster: the ISR expands while writes
+  continue.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fetch_records: 2, fences: 0, unfences: 0,

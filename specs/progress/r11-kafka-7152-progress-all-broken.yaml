@@ -1,11 +1,9 @@
 name: r11-kafka-7152-progress-all-broken
-title: R11. A follower that has everything leaves the ISR and joins it again, for ever
+title: "KAFKA-7152: endless ISR flapping on an idle partition with a slow follower"
 about: >-
-  Nothing is written and nobody fails; the follower fetches, but slowly. Each lag window that ends without a
-  fetch takes it out of the ISR, and the fetch that comes next takes it back. Every turn raises the partition
-  epoch by two, so that no state would be met twice if states were not told apart up to these numbers. In a
-  cluster: IsrShrinksPerSec and IsrExpandsPerSec in step on partitions without traffic, for as long as fetches
-  are slow.
+  A follower of an idle partition fetches slowly. Each lag timeout removes it from the ISR, and its next fetch
+  adds it back. Each cycle raises the partition epoch by two, so mc renumbers partition epochs to detect the
+  cycle. In a cluster: IsrShrinksPerSec and IsrExpandsPerSec rise together on partitions without traffic.
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

@@ -1,9 +1,9 @@
 name: r11-kafka-7152-progress-all-fixed
-title: R11. A follower that has everything stays, and the ISR settles
+title: "KAFKA-7152: the ISR eventually stops changing on an idle partition"
 about: >-
-  The remedy: who is at the leader's end is in sync however long it is silent. A follower that lacks the one
-  record may still leave, but comes back with it and then stays. In a cluster: no shrinks without traffic,
-  unless a broker is gone.
+  With the fix, a follower at the leader's log end offset stays in sync, however rarely it fetches. A follower
+  that lacks a record can leave the ISR, but stays once it has rejoined. In a cluster: the ISR of an idle
+  partition shrinks only when a broker is down.
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

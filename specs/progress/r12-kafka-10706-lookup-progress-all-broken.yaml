@@ -1,9 +1,9 @@
 name: r12-kafka-10706-lookup-progress-all-broken
-title: R12. A follower asks for the end of the same epoch for ever
+title: "KAFKA-10706: an endless OffsetsForLeaderEpoch loop blocks replication and writes"
 about: >-
-  The lookup cuts no record and leaves the epoch in the cache, so the next lookup asks the same. The step
-  changes nothing at all, so a run in which it is taken for ever looks like one that stands still. In a
-  cluster: a partition that stays in the truncating state while its fetcher is busy.
+  The OffsetsForLeaderEpoch response removes no record and no epoch cache entry, so the follower repeats the
+  request. The repeated step changes no state, so the counterexample ends in stuttering. In a cluster: a
+  partition stays in the truncating state while its fetcher is busy.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

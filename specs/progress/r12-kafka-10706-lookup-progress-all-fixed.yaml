@@ -1,8 +1,8 @@
 name: r12-kafka-10706-lookup-progress-all-fixed
-title: R12. Each lookup takes an epoch from the cache, so that the follower fetches in the end
+title: "KAFKA-10706: the follower eventually leaves the OffsetsForLeaderEpoch loop and catches up"
 about: >-
-  The remedy back-ported: with each lookup the latest epoch falls until leader and follower share one. In a
-  cluster: the partition leaves the truncating state.
+  With the backported fix, each OffsetsForLeaderEpoch response lowers the follower's latest epoch until it
+  reaches an epoch that the leader also has. In a cluster: the partition leaves the truncating state.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

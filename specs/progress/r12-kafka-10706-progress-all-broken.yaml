@@ -1,10 +1,10 @@
 name: r12-kafka-10706-progress-all-broken
-title: R12. A follower gets the same diverging answer for ever
+title: "KAFKA-10706: an endless loop of diverging fetches blocks replication and writes"
 about: >-
-  Each answer names an epoch without records as the one that diverges. There is nothing to cut, so nothing
-  changes, and the next fetch is the same. The follower fetches as often as anyone could ask, never has its
-  leader's log, and as it is in the ISR the high watermark and the producers wait for it. In a cluster:
-  "Truncating to ... has no effect" many times a second; MaxLag of that fetcher grows.
+  Each Fetch response reports divergence in an epoch that has no records. The follower has nothing to truncate,
+  and repeats the same fetch. It stays in the ISR without catching up, so the high watermark and the producers
+  wait forever. In a cluster: the follower logs "Truncating to ... has no effect" many times a second, and the
+  fetcher's MaxLag grows.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0,

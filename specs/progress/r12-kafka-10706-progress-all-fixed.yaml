@@ -1,8 +1,9 @@
 name: r12-kafka-10706-progress-all-fixed
-title: R12. Each diverging answer takes an epoch from the cache, so that the search ends
+title: "KAFKA-10706: the follower eventually leaves the truncation loop and catches up"
 about: >-
-  The remedy: the cache is cut also where no record is. The follower's latest epoch falls with every answer
-  until both know it; then it fetches. In a cluster: at most as many truncations as there were leader changes.
+  With the fix, the follower truncates its epoch cache even if it removes no record. Each response lowers the
+  follower's latest epoch until it reaches an epoch that the leader also has. In a cluster: the follower
+  truncates at most once for each leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,7 +1,8 @@
 name: r16-kafka-13091-progress-all-fixed
-title: R16. With the remedy the high watermark rises at the confirmation, and again when the laggard fetches
+title: "KAFKA-13091: with the fix, writes complete when every follower keeps fetching"
 about: >-
-  Nothing changes for the claims: they held before. In a cluster: no delay.
+  The liveness properties of this spec hold with or without the fix. In a cluster: an ISR shrink does not delay
+  Produce requests.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,

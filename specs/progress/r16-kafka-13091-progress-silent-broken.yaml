@@ -1,10 +1,10 @@
 name: r16-kafka-13091-progress-silent-broken
-title: R16. After a confirmed shrink nobody raises the high watermark if the laggard stays silent
+title: "KAFKA-13091: writes hang after an ISR shrink if the removed follower never fetches again"
 about: >-
-  The shrink is confirmed and everybody who is left has the record, but the leader looks at the high watermark
-  only when somebody fetches or writes. Who is left has fetched everything; who could fetch is the laggard. So
-  the producer waits as long as the laggard is silent. In a cluster (2.7 to 3.0): produce requests with
-  acks=all that time out right after "ISR updated", on partitions with little traffic.
+  After an ISR shrink, all remaining members have the record. The leader recomputes the high watermark only when
+  a follower makes progress or a producer writes. The producer therefore waits until the removed follower
+  fetches. In a cluster (2.7 to 3.0): on partitions with little traffic, acks=all requests time out right after
+  "ISR updated".
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,

@@ -1,8 +1,8 @@
 name: r16-kafka-13091-progress-silent-fixed
-title: R16. A confirmed shrink is itself a reason to raise the high watermark
+title: "KAFKA-13091: writes complete after an ISR shrink, even if the removed follower never fetches"
 about: >-
-  The remedy: the leader looks at the high watermark when the controller confirms, and needs no fetch of the
-  laggard. In a cluster: the producers are answered in the moment of "ISR updated".
+  With the fix, the leader recomputes the high watermark when the controller confirms the ISR shrink. In a
+  cluster: producers get their responses as soon as the leader logs "ISR updated".
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,

@@ -1,10 +1,10 @@
 name: r17-kafka-13173-progress-gone-broken
-title: R17. Two sessions expire together, and the partition stays with a leader that is gone
+title: "KAFKA-13173: a fenced broker stays leader forever after two sessions expire together"
 about: >-
-  The second removal puts back what the first took out: a fenced broker leads, and a live member of the ISR is
-  not asked. Nobody elects again, because on paper there is a leader. If the fenced broker does not return,
-  that is for ever. In a cluster: OfflinePartitionsCount 0 and clients that cannot reach the leader, after a
-  rack was lost.
+  The second ISR change undoes the first, so a fenced broker is leader although another ISR member is running.
+  The controller holds no election, because the metadata shows a leader. The partition is unavailable until the
+  fenced broker returns. In a cluster: after a rack failure, clients cannot reach the leader while
+  OfflinePartitionsCount is 0.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 2, unfences: 1, lag_timeouts: 0,

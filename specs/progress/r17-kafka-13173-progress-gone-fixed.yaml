@@ -1,9 +1,8 @@
 name: r17-kafka-13173-progress-gone-fixed
-title: R17. Sessions that expire together are handled one after the other, and somebody live leads
+title: "KAFKA-13173: a running broker eventually becomes leader after two sessions expire together"
 about: >-
-  The remedy: each removal starts from what the one before has decided. As long as an unfenced broker is left
-  in the ISR, one leads again and again, and nobody who is gone has to return. In a cluster: leadership moves
-  off the rack that was lost.
+  With the fix, the controller fences one broker at a time. If the ISR has an unfenced member, the partition
+  gets a leader even if the fenced brokers never return. In a cluster: leadership moves off the failed rack.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,10 +1,9 @@
 name: r18-kafka-13916-progress-all-broken
-title: R18. Where everybody returns, a fenced broker in the ISR stops nothing for ever
+title: "KAFKA-13916: even with a fenced broker in the ISR, writes complete if all brokers return"
 about: >-
-  Both claims hold with and without the remedy. What is wrong is a state, not an end of progress: a fenced
-  broker is in the ISR, and is elected if the leader fails now. The broker returns and the partition goes on;
-  fenced-not-in-isr sees the state (r18-kafka-13916-broken). In a cluster: OfflinePartitionsCount above zero
-  until it has returned.
+  The liveness properties of this spec hold with or without the fix. A fenced broker can join the ISR and be
+  elected, but the partition recovers when that broker returns. r18-kafka-13916-broken detects the bug with an
+  invariant. In a cluster: OfflinePartitionsCount is above zero until the broker returns.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: r18-kafka-13916-progress-all-fixed
-title: R18. Where everybody returns, progress is the same with fenced brokers kept out of the ISR
+title: "KAFKA-13916: with the fix, the partition recovers and writes complete if all brokers return"
 about: >-
-  The remedy moves when the partition can be led, not whether it can. In a cluster: no partition is led by
-  somebody who is not there.
+  The liveness properties of this spec hold with or without the fix. The fix changes only how soon the partition
+  has a working leader. In a cluster: no partition has a fenced leader.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: r18-kafka-13916-progress-silent-broken
-title: R18. Where who has left may be silent, a request waits though the lag window has ended
+title: "KAFKA-13916: without the fix, a write hangs if a follower outside the ISR stops fetching"
 about: >-
-  The leader waits for a follower that was caught up, is out of the ISR, and says nothing more. Its lag window
-  ends, and nobody looks at the high watermark then: the next append would. So this fairness does not tell the
-  broken form from the fixed one either. In a cluster: on an idle partition the request times out, with and
-  without KIP-841.
+  The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the
+  follower's lag timeout expires, the leader does not recompute the high watermark until the next append.
+  KIP-841 does not change this. In a cluster: a Produce request times out on an idle partition, and the next
+  append commits its record.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 1,

@@ -1,7 +1,10 @@
 name: r18-kafka-13916-progress-silent-fixed
-title: R18. Keeping fenced brokers out of the ISR does not make the leader look when a lag window ends
+title: "KAFKA-13916: despite the fix, a write hangs if a follower outside the ISR stops fetching"
 about: >-
-  The same run as without the remedy. In a cluster: on an idle partition the request times out.
+  The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the
+  follower's lag timeout expires, the leader does not recompute the high watermark until the next append.
+  KIP-841 does not change this. In a cluster: a Produce request times out on an idle partition, and the next
+  append commits its record.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 1,

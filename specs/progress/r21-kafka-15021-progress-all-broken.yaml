@@ -1,10 +1,9 @@
 name: r21-kafka-15021-progress-all-broken
-title: R21. The wait for a broker that may not join ends, one lag window late
+title: "KAFKA-15021: even with the bug, writes eventually complete during a controlled shutdown"
 about: >-
-  Both claims hold with and without the remedy: what is wrong is how long it takes, and these claims know no
-  clock. The broker stops or comes back, and the high watermark goes on. hw-waits-only-for-eligible sees the
-  wait (r21-kafka-15021-broken). In a cluster: acks=all latency of up to replica.lag.time.max.ms with each
-  restart.
+  The liveness properties of this spec hold with or without the fix. The bug causes only a delay, and liveness
+  properties do not measure time. r21-kafka-15021-broken detects the unnecessary wait with a safety property. In
+  a cluster: each restart raises acks=all latency to as much as replica.lag.time.max.ms.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1, lag_timeouts:

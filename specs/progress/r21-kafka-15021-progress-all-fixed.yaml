@@ -1,8 +1,8 @@
 name: r21-kafka-15021-progress-all-fixed
-title: R21. Without the wait for a broker that may not join producers are answered as well
+title: "KAFKA-15021: with the fix, writes eventually complete during a controlled shutdown"
 about: >-
-  The remedy takes the delay away; that they are answered was so before. In a cluster: latency as usual in a
-  rolling restart.
+  The liveness properties of this spec hold with or without the fix. The fix only removes a delay. In a cluster:
+  latency stays normal during a rolling restart.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1, lag_timeouts:

@@ -1,10 +1,10 @@
 name: r21-kafka-15021-progress-silent-broken
-title: R21. Where who has left may be silent, the wait ends with the lag window and nobody looks
+title: "KAFKA-15021: without the fix, the high watermark stalls if a removed follower stops fetching"
 about: >-
-  The high watermark waits for a caught-up follower outside the ISR that is silent. The lag window ends, and
-  with it the reason to wait, but nobody looks at the high watermark then. The remedy is about who is waited
-  for, so both forms do it. In a cluster: on an idle partition the request times out; the next append commits
-  the record.
+  The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the
+  follower's lag timeout expires, the leader does not recompute the high watermark until the next append. The
+  fix for KAFKA-15021 does not change this. In a cluster: a Produce request times out on an idle partition, and
+  the next append commits its record.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1, lag_timeouts:

@@ -1,9 +1,10 @@
 name: r21-kafka-15021-progress-silent-fixed
-title: R21. A follower that may join is waited for, and when its lag window ends nobody looks
+title: "KAFKA-15021: despite the fix, the high watermark stalls if a removed follower stops fetching"
 about: >-
-  The follower is unfenced again, so that it may join and is waited for; it is silent, the lag window ends,
-  and nobody looks at the high watermark. In a cluster: on an idle partition the request times out; the next
-  append commits the record.
+  A follower is unfenced and eligible to join the ISR, so the high watermark waits for it. The follower never
+  fetches. When the follower's lag timeout expires, the leader does not recompute the high watermark until the
+  next append. In a cluster: a Produce request times out on an idle partition, and the next append commits its
+  record.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1, lag_timeouts:

@@ -1,9 +1,9 @@
 name: r22-kafka-14154-progress-all-broken
-title: R22. A leader that was called fenced waits for ever for metadata that will not come
+title: "KAFKA-14154: an ISR change never completes after a stale controller rejects it"
 about: >-
-  A deposed controller refuses the change and names a newer leader epoch, which the leader waits for. There is
-  none. The follower fetches on, nothing else is to be done, and the change stays pending. In a cluster: that
-  partition's ISR does not change any more until the leader is restarted.
+  A stale controller rejects AlterPartition with FENCED_LEADER_EPOCH. The leader waits for a newer leader epoch,
+  which does not exist. The ISR change stays pending forever. In a cluster: the partition's ISR does not change
+  until the leader restarts.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

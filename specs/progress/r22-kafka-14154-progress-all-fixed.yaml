@@ -1,8 +1,8 @@
 name: r22-kafka-14154-progress-all-fixed
-title: R22. A leader that asks the controller in charge gets an answer that ends the wait
+title: "KAFKA-14154: an ISR change completes when the leader retries with the active controller"
 about: >-
-  The remedy: a controller that is behind says so, and the leader sends the change to the next one. In a
-  cluster: one retry, and "ISR updated".
+  With the fix, a stale controller returns NOT_CONTROLLER, and the leader sends AlterPartition to the active
+  controller. In a cluster: the leader logs one retry and then "ISR updated".
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,10 +1,10 @@
 name: r23-kafka-13790-progress-all-broken
-title: R23. With a log that ends a follower reaches an epoch start that moves, and joins
+title: "KAFKA-13790: even with the bug, a follower rejoins the ISR once writes stop"
 about: >-
-  Both claims hold with and without the remedy. The start of the epoch moves to the leader's end with each
-  piece of news; a follower that chases it loses only if records are written for ever, and a run of the model
-  has so many and no more. epoch-start-fixed sees the move (r23-kafka-13790-broken). In a cluster: under
-  steady load the follower is at the high watermark and stays out of the ISR.
+  The liveness properties of this spec hold with or without the fix. Each metadata update moves the epoch start
+  offset to the leader's log end offset. That keeps a follower out only while writes continue, and this spec
+  bounds the number of writes. r23-kafka-13790-broken detects the moving offset directly. In a cluster: under
+  steady load, a follower at the high watermark stays out of the ISR.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,8 +1,9 @@
 name: r23-kafka-13790-progress-all-fixed
-title: R23. With an epoch start that stays a follower that fetches joins
+title: "KAFKA-13790: with the fix, a follower that keeps fetching rejoins the ISR"
 about: >-
-  The remedy: only a new leader epoch starts anything over. With finitely many records that was so before. In
-  a cluster: the follower joins at its first fetch beyond the start.
+  With the fix, only a new leader epoch moves the epoch start offset. This spec bounds the number of writes, so
+  its properties also hold without the fix. In a cluster: the follower joins the ISR at its first fetch past the
+  epoch start offset.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,11 +1,10 @@
 name: r26-kafka-19522-progress-all-broken
-title: R26. The dead leader that was elected comes back, and the partition is led
+title: "KAFKA-19522: even with the bug, the partition recovers when its fenced leader returns"
 about: >-
-  The last known leader is elected while it is down. It comes back sooner or later, since every broker does,
-  and leads; with the remedy it is elected when it is back. So neither claim tells the two apart, and
-  fenced-not-in-isr does (r26-kafka-19522-broken). Within bounds: where the budget of fences or of leader
-  epochs is used up, a dead broker is never found dead. In a cluster: OfflinePartitionsCount 0 while nobody
-  serves the partition.
+  The controller elects the last known leader while it is down. This spec assumes that every broker returns, so
+  the partition recovers with or without the fix. r26-kafka-19522-broken detects the bug with an invariant.
+  offline-heals holds only within bounds, because the bounds on session expiries and leader epochs can prevent
+  fencing a dead broker. In a cluster: OfflinePartitionsCount is 0 while no broker serves the partition.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 2, fences: 3, unfences: 3, lag_timeouts: 0,

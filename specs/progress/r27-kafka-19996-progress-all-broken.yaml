@@ -1,13 +1,13 @@
-# Open when this was written: the fixed form is the older rule, not a release.
+# No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: r27-kafka-19996-progress-all-broken
-title: R27. Under acks=1 load a slow follower joins at a frozen high watermark, falls out, and joins again, for ever
+title: "KAFKA-19996: endless ISR flapping below min ISR with acks=1 writes and a slow follower"
 about: >-
-  Below min ISR the high watermark stands, and a follower that has reached it joins although the log goes on;
-  then its lag window ends and it is removed. Each turn writes a record and takes two partition epochs, so
-  that it is a loop only where both are forgotten. The ISR changes for ever in both forms, since any follower
-  may fall out at any time; what ceases with the older rule is that somebody joins who is behind. It is the
-  same with records 3 and 4, and with three replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec in
-  step on partitions with acks=1 traffic and a slow follower.
+  The high watermark stops while the ISR is smaller than min.insync.replicas, but acks=1 writes keep extending
+  the log. A slow follower joins at the frozen high watermark, is removed for lagging, and joins again. Each
+  cycle adds one record and two partition epochs, which mc ignores when it compares states. The property permits
+  endless ISR changes, but not endless joins by a lagging follower. The verdict is the same with 3 or 4 records,
+  and with three replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with
+  acks=1 traffic and a slow follower.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts:

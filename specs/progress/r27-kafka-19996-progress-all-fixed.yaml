@@ -1,9 +1,10 @@
 name: r27-kafka-19996-progress-all-fixed
-title: R27. With a high watermark that goes on nobody joins for ever who is behind
+title: "KAFKA-19996: before 3.7, a lagging follower does not keep rejoining the ISR"
 about: >-
-  Without strict min ISR the high watermark of a lone leader is the end of its log, or where somebody is that
-  it waits for: whoever reaches it is not behind. That rule loses more (R24), so that it is no remedy, only
-  the difference. In a cluster: as before 3.7.
+  Before 3.7, only a slow ISR member or a recently caught-up follower holds back the high watermark. A follower
+  that joins at the high watermark lags no more than that replica. This is a comparison, not a fix: the older
+  behavior allows the data loss that KIP-966 addresses. In a cluster: as in releases before 3.7, the high
+  watermark advances below min.insync.replicas.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts:

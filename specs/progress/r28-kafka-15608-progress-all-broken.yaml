@@ -1,12 +1,10 @@
 name: r28-kafka-15608-progress-all-broken
-title: R28. A follower that is out of range and cannot be told where it diverges asks for ever
+title: "KAFKA-15608: a follower retries an out-of-range fetch forever after a log directory move"
 about: >-
-  The leader has forgotten its epoch with the directory that it left, so that no fetch diverges: whatever the
-  follower asks is out of range, and one that only tries again (out_of_range: retry) does so for ever. One
-  that cuts its log (truncate, the default here) gets away. A follower with a record too many never has the
-  leader's log; one that was fenced and is back, with an empty log like the leader's, has it and never joins,
-  for no fetch of it counts. Without a fence nobody leaves the ISR, and joins-isr holds. In a cluster:
-  OFFSET_OUT_OF_RANGE for one partition, again and again, after a move between directories.
+  The leader loses its current epoch cache entry in a move between log directories, and rejects every fetch as
+  out of range. In this spec, the follower only retries; with out_of_range=truncate it recovers. A follower with
+  an extra record never matches the leader's log. A follower that was fenced never rejoins the ISR. In a
+  cluster: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between log directories.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 1, unfences: 1, lag_timeouts: 0,

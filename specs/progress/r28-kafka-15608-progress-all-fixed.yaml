@@ -1,8 +1,8 @@
 name: r28-kafka-15608-progress-all-fixed
-title: R28. A leader that keeps its epoch tells the follower where it diverges
+title: "KAFKA-15608: followers catch up and rejoin the ISR after a log directory move"
 about: >-
-  The remedy: the epoch moves with the log, the fetch is answered with the point of divergence, and the
-  follower cuts there, or has nothing to cut, and joins. In a cluster: one truncation after the move.
+  With the fix, the leader keeps its epoch cache entry and can report where the logs diverge. The follower
+  truncates if necessary and joins the ISR. In a cluster: the follower logs one truncation after the move.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 1, unfences: 1, lag_timeouts: 0,

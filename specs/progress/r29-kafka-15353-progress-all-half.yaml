@@ -1,9 +1,9 @@
 name: r29-kafka-15353-progress-all-half
-title: R29. A controller that refuses the empty ISR leaves the leader waiting for ever
+title: "KAFKA-15353: the leader waits forever after the controller rejects an empty ISR"
 about: >-
-  Half a remedy: the repeated request is refused because the leader is not in the ISR that it names, and the
-  refusal tells the leader to wait for metadata. There are none, for nothing was changed. In a cluster:
-  INVALID_REQUEST once, and that partition's ISR does not change any more.
+  The controller rejects a retried AlterPartition request because its ISR lacks the leader. The stored ISR stays
+  valid. However, the leader waits for a metadata update that never comes, so its ISR change stays pending. In a
+  cluster: the leader logs INVALID_REQUEST once, and that partition's ISR never changes again.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1, lag_timeouts:

@@ -1,9 +1,9 @@
 name: r30-kafka-15510-progress-all-broken
-title: R30. A follower whose fetches name no epoch is never told that it diverges
+title: "KAFKA-15510: log divergence is permanent when fetches omit the last fetched epoch"
 about: >-
-  The follower has forgotten which epoch it fetched last, so its fetch is not tested, and is answered with
-  nothing: it is as long as its leader's log. Nothing reminds it, and it keeps the foreign record for ever. In
-  a cluster: lag 0, no truncation, and two replicas whose segments differ.
+  The follower's fetches carry no last fetched epoch, so the leader does not check them for divergence. Both
+  logs have the same length, so every Fetch response is empty and the logs never converge. In a cluster: two
+  replicas have different segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

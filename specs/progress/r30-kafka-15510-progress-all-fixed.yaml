@@ -1,8 +1,8 @@
 name: r30-kafka-15510-progress-all-fixed
-title: R30. A follower that names its last epoch in every fetch has its leader's log in the end
+title: "KAFKA-15510: a follower that always sends its last epoch eventually matches the leader"
 about: >-
-  The remedy: the leader tests every fetch, and the follower cuts where it diverges. In a cluster: a
-  truncation after the leader change.
+  With the fix, the leader checks every fetch for divergence, and the follower truncates where the logs differ.
+  In a cluster: the follower logs a truncation after the leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

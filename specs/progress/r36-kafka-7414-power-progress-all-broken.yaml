@@ -1,12 +1,11 @@
 name: r36-kafka-7414-power-progress-all-broken
-title: R36. After the leader's power failure the follower that has everything stops itself after every start
+title: "KAFKA-7414: a follower halts after every restart once its leader has lost records"
 about: >-
-  The leader has lost its record and leads with a shorter log. The follower starts, keeps its log because the
-  leader knows no end of its epoch, fetches beyond the leader's end, and ends its process; and so after every
-  start. It is up again and again, so that only "from some moment on it is up" tells. follower-catches-up holds
-  of one record alone, and tells nothing: with a second (records=2) the leader writes another record where it
-  lost one, in the same epoch, and the follower has its own for ever, stopping itself or not. In a cluster: "log
-  truncation is not allowed" in the last lines of a broker that its supervisor starts again and again.
+  The leader loses a record in a power failure. The follower keeps the record, fetches beyond the leader's log
+  end offset, and halts after every restart. This violates broker-recovers, which requires the broker to stay up
+  eventually. follower-catches-up holds only because this spec writes one record; with records=2, the logs can
+  diverge permanently, with or without the fix. In a cluster: a broker in a restart loop logs "log truncation is
+  not allowed" before each exit.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 1, lag_timeouts:

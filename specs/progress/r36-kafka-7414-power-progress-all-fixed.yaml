@@ -1,9 +1,10 @@
 name: r36-kafka-7414-power-progress-all-fixed
-title: R36. After the leader's power failure the follower that has everything cuts its log and stays up
+title: "KAFKA-7414: a follower truncates and stays up after its leader has lost records"
 about: >-
-  The remedy of 2.1: a longer log is cut. The record is lost, as with min ISR 1 it must be, and from some
-  moment on both brokers are up. follower-catches-up holds of one record alone; with a second it is violated
-  here as it is in the broken form. In a cluster: a truncation on the broker that lost nothing.
+  Since 2.1, a follower with a longer log truncates, so both brokers eventually stay up. The record is lost,
+  which min.insync.replicas=1 allows. follower-catches-up holds only because this spec writes one record; with
+  records=2, the logs can diverge permanently, with or without the fix. In a cluster: the broker that lost no
+  data logs a truncation.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 1, lag_timeouts:

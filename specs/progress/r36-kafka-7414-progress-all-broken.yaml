@@ -1,13 +1,12 @@
 name: r36-kafka-7414-progress-all-broken
-title: R36. A broker that stops itself once and is started again cuts its log, and the partition goes on
+title: "KAFKA-7414: before KIP-101, a halted broker recovers after one restart"
 about: >-
-  Here a start cuts the log at the broker's own high watermark (before KIP-101), so that the broker that
-  stopped itself does not do it again: no claim about progress tells it from one that cuts at once. What
-  differs is how much the bounds excuse: a broker that stopped needs a fence of the budget before it can come
-  back. nobody-halts sees the stop (r36-kafka-7414-broken), and r36-kafka-7414-power-progress-all-broken has
-  the broker that stops for ever. follower-catches-up holds of one record alone: with a second (records=2) a
-  follower takes its leader's high watermark for its own record at the same offset and never cuts it (R02),
-  with and without the stop. In a cluster: one restart by hand.
+  Before KIP-101, a restarted broker truncates to its high watermark, so it halts only once and violates no
+  liveness property. Recovery holds only within bounds, because the halted broker needs a session expiry before
+  it can return. r36-kafka-7414-broken detects the halt itself, and r36-kafka-7414-power-progress-all-broken
+  shows an endless restart loop. follower-catches-up holds only because this spec writes one record; with
+  records=2, the logs can diverge permanently, with or without the fix. In a cluster: the broker needs one
+  manual restart.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 1,

@@ -1,8 +1,9 @@
 name: r36-kafka-7414-progress-all-fixed
-title: R36. A follower whose log is longer cuts it and goes on
+title: "KAFKA-7414: a follower with a longer log truncates and catches up without a restart"
 about: >-
-  The claims hold, as they do for one that stops itself once; follower-catches-up of one record
-  alone, as there: with a second it is violated. In a cluster: a truncation, and no restart.
+  With the fix, the follower truncates instead of halting. follower-catches-up holds only because this spec
+  writes one record; with records=2, the logs can diverge permanently, with or without the fix. In a cluster:
+  the follower logs a truncation and does not restart.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 1,

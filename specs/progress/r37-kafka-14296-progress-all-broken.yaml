@@ -1,9 +1,9 @@
 name: r37-kafka-14296-progress-all-broken
-title: R37. When the stopping broker's process ends, nobody waits for it any more
+title: "KAFKA-14296: even with the bug, producers stop waiting when the old leader's process exits"
 about: >-
-  Under the fairness that ends every process that was let go both claims hold with and without the remedy;
-  r37-kafka-14296-progress-lingers-broken asks what happens before that. In a cluster: the producers'
-  connections close with the process.
+  This spec assumes that a broker in controlled shutdown eventually exits. The liveness properties of this spec
+  hold with or without the fix. r37-kafka-14296-progress-lingers-broken covers a broker that does not exit. In a
+  cluster: the producers' connections close when the process exits.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, track_acks: with-hw, clean_stops: 1, fences: 0,

@@ -1,10 +1,10 @@
 name: r37-kafka-14296-progress-lingers-broken
-title: R37. A stopping leader that hears nothing keeps producers waiting as long as its process lives
+title: "KAFKA-14296: writes hang on the old leader for as long as its shutdown takes"
 about: >-
-  Leadership has moved and the stopping broker does not know: it takes a record with acks=all and waits for
-  followers that fetch from somebody else. Stop is left out, so that the process does not end.
-  shutdown-completes says no more than that it does not, on both sides. In a cluster: produce requests that
-  hang on a broker whose shutdown takes long.
+  A broker in controlled shutdown does not know that leadership has moved. It accepts an acks=all write and
+  waits for followers that now fetch from the new leader. This spec disables the Stop action, so the process
+  never exits and shutdown-completes is violated by design. In a cluster: Produce requests hang on a broker that
+  is slow to shut down.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, track_acks: with-hw, clean_stops: 1, fences: 0,

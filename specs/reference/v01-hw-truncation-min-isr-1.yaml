@@ -1,7 +1,7 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
-# idle_stuck_stays: on, because the prototype shrinks only whom it knows to differ.
+# "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
+# leader's log end offset.
 name: v01-hw-truncation-min-isr-1
-title: V1. A committed record is lost when a restarted follower cuts its log at a stale high watermark (min ISR 1)
+title: "KIP-101: data loss from truncation to a stale high watermark, with min.insync.replicas=1"
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

@@ -1,7 +1,7 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
-# idle_stuck_stays: on, because the prototype shrinks only whom it knows to differ.
+# "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
+# leader's log end offset.
 name: v03-kip-101-holds
-title: V3. Asking the leader where the last epoch ends saves the record (KIP-101)
+title: "KIP-101: committed records survive a restart when followers truncate by leader epoch"
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v04-kip-497-holds
-title: V4. Proposed ISR changes hold when a broker comes back before its session has expired
+title: "KIP-497: AlterPartition is safe when a broker restarts before its session expires"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v05-sender-epoch-not-checked
-title: V5. A leader bounces inside its epoch, forgets its proposal and commits alone; the old request lands
+title: "KIP-497: data loss if the controller accepts AlterPartition sent before a leader's restart"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

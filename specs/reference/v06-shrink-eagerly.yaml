@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v06-shrink-eagerly
-title: V6. A leader counts its proposed shrink before it is confirmed
+title: "KIP-497: data loss if the leader applies an ISR shrink before the controller confirms it"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v07-shrink-confirmed
-title: V7. A leader that waits for the confirmation is safe
+title: "KIP-497: an ISR shrink is safe when the leader waits for the controller to confirm it"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,

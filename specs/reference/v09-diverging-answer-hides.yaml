@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v09-diverging-answer-hides
-title: V9. A diverging answer only cuts
+title: "KAFKA-14704: a diverging follower that truncates first exposes no uncommitted record"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 15,

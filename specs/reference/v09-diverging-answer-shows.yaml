@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v09-diverging-answer-shows
-title: V9. A follower takes the high watermark of a diverging answer before it cuts its log
+title: "KAFKA-14704: raising the high watermark before truncation exposes uncommitted records"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 15,

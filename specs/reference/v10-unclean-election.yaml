@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v10-unclean-election
-title: V10. An election outside the ISR loses what was committed
+title: "Unclean leader election causes data loss: the new leader lacks a committed record"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 15,

@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v11-lost-disk-joins
-title: V11. A follower loses its disk while the proposal to admit it is under way
+title: "KIP-903: without the fix, data loss when a follower loses its disk during ISR expansion"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

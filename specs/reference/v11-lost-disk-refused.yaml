@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v11-lost-disk-refused
-title: V11. The controller refuses a newcomer that is in another incarnation
+title: "KIP-903: records survive when the controller rejects ISR expansion with a stale broker epoch"
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

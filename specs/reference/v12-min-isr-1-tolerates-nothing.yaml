@@ -1,6 +1,6 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
+# "lag_timeouts: 15" means unlimited.
 name: v12-min-isr-1-tolerates-nothing
-title: V12. With min ISR 1 the last ISR member may lose the only copy
+title: "KIP-903: despite the fix, data loss with min.insync.replicas=1 when the only copy is lost"
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

@@ -1,7 +1,7 @@
-# lag_timeouts: 15 does not count them, as in the prototype.
-# idle_stuck_stays: on, because the prototype shrinks only whom it knows to differ.
+# "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
+# leader's log end offset.
 name: v18-expand-at-epoch-start-lookup
-title: V18. A newcomer must reach the start of the epoch
+title: "KAFKA-7128: ISR expansion at or above the epoch start offset is safe (ZooKeeper)"
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

@@ -1,5 +1,5 @@
 name: v19-zombie-follower-fenced
-title: V19. A fetch in an old epoch is refused
+title: "KAFKA-6880: logs match when the leader rejects a zombie follower's fetches"
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,5 +1,5 @@
 name: v19-zombie-follower
-title: V19. A follower that missed two leader changes goes on fetching
+title: "KAFKA-6880: log divergence when the leader accepts a zombie follower's fetches"
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

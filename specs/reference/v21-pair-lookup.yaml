@@ -1,5 +1,5 @@
 name: v21-pair-lookup
-title: V21. Epoch and end offset find the fork
+title: "KIP-279: logs match when OffsetsForLeaderEpoch returns an epoch and its end offset"
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 4, unfences: 4, lag_timeouts: 0,

@@ -1,8 +1,8 @@
-# What does not end in a minute where each of five brokers is somebody, whether in order (93 million states) or not. With
-# next_leader: any they are interchangeable, but for who leads at the start: one state stands for up to 24. A chapter of
-# docs/02-the-model.md has what that costs, and which verdicts the axis changes.
+# Without symmetry reduction, five brokers take over a minute (93 million states when leaders are elected in
+# replica order). With "next_leader: any", all brokers but the initial leader are interchangeable, so one stored
+# state represents up to 24 states.
 name: five-brokers-any-leader
-title: Five brokers, two lost sessions, whoever is elected; a state stands for all that it is with other names
+title: "KIP-966: invariants hold for 5 brokers and 2 session expiries, with symmetry reduction"
 model: kafka
 generation: "4.3"
 set: {next_leader: any, replicas: 5, min_insync_replicas: 3, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,
