@@ -1,0 +1,178 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"text/template"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mc/model"
+	"mc/run/specfile"
+)
+
+const knownBugsPage = "../../docs/reference/known-bugs.md"
+
+// bugGroups lists the bugs outside specs/bugs: the name prefix of the specs
+// for each bug, and the affected releases.
+var bugGroups = []struct {
+	heading, dir string
+	bugs         [][2]string
+}{
+	{"Replica fetchers and retries", "fetchers", [][2]string{
+		{"kafka-8012", "2.1.1"}, {"kafka-8346", "2.2 and earlier"}, {"kafka-9338", "2.1 to 2.4"},
+		{"kafka-13207", "2.7 and 2.8.0"}, {"kafka-14010", "2.7 to 3.0"}}},
+	{"Stale Fetch responses", "brokers", [][2]string{{"stale-answer", "2.7 to 4.0.0"}}},
+	{"Controllers and ZooKeeper", "news", [][2]string{
+		{"kafka-1382", "releases before 0.8.2"}, {"kafka-6082", "releases before 2.1"}, {"kafka-15109", "no release"}}},
+	{"Producers and consumers", "clients", [][2]string{
+		{"retry", "all releases, unless the producer is idempotent"}, {"kafka-725", "releases before 0.10.0"},
+		{"kafka-1148", "releases before 0.10.0"}, {"kafka-2960", "releases before 0.10.0"},
+		{"kafka-14372", "2.4 to 3.3.1"}, {"kafka-20716", "0.11 and later"}}},
+	{"Reassignments", "reassign", [][2]string{
+		{"kafka-1097", "releases before 0.8.1"}, {"kafka-5758", "0.11 and earlier"}, {"kafka-9539", "2.5 and earlier"},
+		{"kafka-15665", "3.7 and earlier, with KRaft"}, {"kafka-16121", "clusters migrating to KRaft"}}},
+	{"Log recovery and checkpoint files", "files", [][2]string{
+		{"kafka-851", "0.8"}, {"kafka-6604", "2.8 and earlier, with ZooKeeper; KIP-207 hides the effect since 2.2"},
+		{"kafka-10101", "2.7 and earlier"}, {"kafka-10471", "2.7 and earlier"}, {"kafka-10778", "1.0 to 2.7"},
+		{"kafka-13773", "1.0 to 3.2.0"}, {"kafka-16234", "3.7.0"}}},
+	{"Retention and the log start offset", "logstart", [][2]string{
+		{"kafka-2143", "0.9.0.0 and earlier"}, {"kafka-2477", "0.8.2 and earlier"}, {"kafka-3978", "1.0.1 and earlier"},
+		{"kafka-5634", "0.11.0.0 and earlier"}, {"kafka-7104", "1.0.0 to 1.1.0"}, {"kafka-12996", "2.7 and 2.8.0"}}},
+	{"Tiered storage", "tiers", [][2]string{
+		{"kafka-15241", "3.6"}, {"kafka-16146", "3.6 and 3.7"}, {"kafka-16452", "3.6 and 3.7"}}},
+}
+
+type bugGroup struct {
+	Heading string
+	Bugs    []bugEntry
+}
+
+type bugEntry struct {
+	Spec                                                 *specfile.Spec
+	About, Fix, Affected, Violated, Changes, Specs, Refs string
+}
+
+// TestKnownBugsPage compares the page with the specs. With -update, it writes the page.
+func TestKnownBugsPage(t *testing.T) {
+	layout, err := template.ParseFiles("testdata/known-bugs.md.tmpl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := allProgress(t)
+	recovery := slices.DeleteFunc(slices.Clone(all), func(s *specfile.Spec) bool { return !strings.HasPrefix(s.Name, "kip-966-") })
+	var page strings.Builder
+	if err := layout.Execute(&page, map[string]any{"Groups": knownBugs(t), "Liveness": livenessRows(all), "Recovery": recovery}); err != nil {
+		t.Fatal(err)
+	}
+	if *update {
+		if err := os.WriteFile(knownBugsPage, []byte(page.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	old, err := os.ReadFile(knownBugsPage)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(string(old), page.String()); diff != "" {
+		t.Errorf("%s is out of date; run go test ./cmd/mc -run TestKnownBugsPage -update\n%s", knownBugsPage, diff)
+	}
+}
+
+func knownBugs(t *testing.T) []bugGroup {
+	core := bugGroup{Heading: "Truncation, ISR changes and elections"}
+	for _, f := range allFailures(t) {
+		core.Bugs = append(core.Bugs, describeBug(t, f, ""))
+	}
+	groups := []bugGroup{core}
+	for _, g := range bugGroups {
+		group, specs := bugGroup{Heading: g.heading}, specsIn(t, g.dir)
+		for _, bug := range g.bugs {
+			f := failure{id: bug[0]}
+			for _, s := range specs {
+				if strings.HasPrefix(s.Name, f.id+"-") {
+					f.specs = append(f.specs, s)
+				}
+			}
+			group.Bugs = append(group.Bugs, describeBug(t, f, bug[1]))
+		}
+		groups = append(groups, group)
+	}
+	return groups
+}
+
+// describeBug builds an entry from the bug's first spec and its fixed counterpart.
+func describeBug(t *testing.T, f failure, affected string) bugEntry {
+	if len(f.specs) == 0 {
+		t.Fatalf("%s has no specs", f.id)
+	}
+	s := f.specs[0]
+	e := bugEntry{Spec: s, About: strings.TrimSpace(s.Doc + " " + s.About), Affected: affected}
+	if fixed := f.sibling(s, "fixed"); fixed != nil {
+		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " In a cluster")
+		e.Fix = strings.NewReplacer("This spec", "The fixed spec", "This script", "The fixed script").Replace(e.Fix)
+		for _, spec := range []*specfile.Spec{s, fixed} { // expands release aliases such as 1.1
+			if _, err := shipped.Resolve(spec); err != nil {
+				t.Fatal(err)
+			}
+		}
+		e.Changes = strings.Join(protocolChanges(t, s, fixed), ", ")
+	}
+	var violated, specs, refs []string
+	for _, p := range s.Check {
+		if s.Expect[p].Verdict == model.Violated {
+			violated = append(violated, "`"+p+"`")
+		}
+	}
+	for _, other := range f.specs {
+		specs = append(specs, "`"+other.Name+"`")
+	}
+	for _, ref := range s.Refs {
+		if strings.HasPrefix(ref, "KAFKA-") {
+			refs = append(refs, fmt.Sprintf("[%s](https://issues.apache.org/jira/browse/%[1]s)", ref))
+		} else if strings.HasPrefix(ref, "KIP-") {
+			refs = append(refs, ref)
+		}
+	}
+	e.Violated, e.Specs, e.Refs = strings.Join(violated, ", "), strings.Join(specs, ", "), strings.Join(refs, ", ")
+	return e
+}
+
+// protocolChanges lists the differences between two specs, except for bounds.
+func protocolChanges(t *testing.T, a, b *specfile.Spec) []string {
+	changes := differences(t, a, b)
+	for _, c := range constantsOf(t, a) {
+		if c.Choices == nil && !c.Switch && !slices.Contains(policies, c.Name) {
+			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, "`"+c.Name+"`") })
+		}
+	}
+	return changes
+}
+
+// livenessRows reports which liveness properties distinguish each bug from its fix.
+func livenessRows(all progress) (rows []string) {
+	for _, s := range all {
+		if !broken(s) {
+			continue
+		}
+		var detect, miss []string
+		for _, p := range s.Check {
+			if all.tell(s, p) {
+				detect = append(detect, "`"+p+"`")
+			} else {
+				miss = append(miss, "`"+p+"`")
+			}
+		}
+		rows = append(rows, fmt.Sprintf("`%s` | `%s` | %s | %s", s.Name, s.Fairness, strings.Join(detect, ", "), strings.Join(miss, ", ")))
+	}
+	return rows
+}
+
+// titleTicket returns the part of a spec's title before the colon.
+func titleTicket(s *specfile.Spec) string {
+	prefix, _, _ := strings.Cut(s.Title, ": ")
+	return prefix
+}

@@ -1,0 +1,20 @@
+name: kip-966-data-loss
+title: "KIP-966: data loss when a broker loses power and is elected as the last ISR member"
+about: >-
+  Kafka 4.0 disables eligible leader replicas (ELR) by default. A broker loses a committed but unflushed record
+  in a power failure, and ends up as the last ISR member. When it restarts, the controller elects it, although
+  another broker still has the record. min.insync.replicas=2 does not prevent the loss. kip-966-fixed runs the
+  same search with ELR enabled. The search covers 3 replicas, 1 record, 1 power failure and 3 session expiries.
+  It excludes lag timeouts, unclean leader elections, planned leader changes, and fenced brokers that return
+  without restarting.
+  Both specs include the fix for an unrelated bug, KAFKA-18991.
+model: kafka
+generation: "4.0"
+set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on}
+without: [Elect, ProposeShrink, Unfence]
+check: [committed-on-leader]
+expect:
+  committed-on-leader: {violated: 12}    # counts states: the initial state, plus one for each step
+limits: {states: 50000000, memory: 1GiB}
+refs: [KIP-966]

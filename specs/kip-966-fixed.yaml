@@ -1,0 +1,20 @@
+name: kip-966-fixed
+title: "KIP-966: with eligible leader replicas, committed records survive one power failure"
+about: >-
+  This spec is kip-966-data-loss with eligible leader replicas (ELR) enabled. A replica joins the ELR if its
+  removal leaves the ISR smaller than min.insync.replicas. A broker that restarts after a power failure is
+  removed from both the ISR and the ELR, so the partition waits for a replica that has every committed record.
+  The search covers 3 replicas, 1 record, 1 power failure and 3 session expiries. It excludes lag timeouts,
+  unclean leader elections, planned leader changes, and fenced brokers that return without restarting. Outside
+  these bounds, records can still be lost: see v17-two-lossy-crashes and docs/findings.md.
+  Both specs include the fix for an unrelated bug, KAFKA-18991.
+model: kafka
+generation: 4.0-elr
+set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on}
+without: [Elect, ProposeShrink, Unfence]
+check: [committed-on-leader]
+expect:
+  committed-on-leader: holds
+limits: {states: 50000000, memory: 1GiB}
+refs: [KIP-966]
