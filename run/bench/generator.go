@@ -28,7 +28,7 @@ func nearlyNothing() *model.Model[node] {
 		Name: "generator",
 		Doc:  "Four full-period congruential generators from one seed.",
 		Init: func(add func(node)) { add(node{}) },
-		Rules: []model.Rule[node]{{Name: "Next", Doc: "Go on to the next number of one of the generators.",
+		Rules: []model.Rule[node]{{Name: "Next", Doc: "Advance one generator to its next number.",
 			Params: []model.Param{{Name: "generator"}},
 			Expand: func(s *node, out *model.Steps[node]) {
 				for i, c := range [4]uint64{0x2545f1, 0x1b3, 0x3c6ef3, 0x5851f5} {

@@ -90,7 +90,7 @@ func median(samples []Sample) (m Sample, err error) {
 	m.Counts = samples[0].Counts
 	for _, s := range samples {
 		if s.Counts != m.Counts {
-			return m, fmt.Errorf("bench: two runs of one case count %+v and %+v; one of them is wrong", m.Counts, s.Counts)
+			return m, fmt.Errorf("bench: two runs of the same benchmark produced different counts: %+v and %+v", m.Counts, s.Counts)
 		}
 	}
 	m.Wall = middleOf(samples, func(s Sample) float64 { return s.Wall })

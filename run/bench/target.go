@@ -43,7 +43,7 @@ func (r *Report) targets() (all []Target) {
 	r.addLadder(add)
 	r.addSpace(add)
 	r.addFlagship(add)
-	add(Target{What: "engine without rules or invariants: user time per generated state", Unit: "ns", AtMost: 50},
+	add(Target{What: "engine overhead (trivial model): user time per generated state", Unit: "ns", AtMost: 50},
 		[]Case{generator(1)}, func(s []*Series) float64 { return s[0].NsPerGenerated })
 	return all
 }
@@ -52,7 +52,7 @@ func (r *Report) targets() (all []Target) {
 func (r *Report) addFlagship(add adder) {
 	for _, v := range slices.Concat(variants, extensions) {
 		for _, workers := range []int{1, 2} {
-			add(Target{What: fmt.Sprintf("flagship, %s, %s: states per second of user time", v.name, plural(workers)), Unit: "M", AtLeast: 1},
+			add(Target{What: fmt.Sprintf("kafka model, %s, %s: states per second of user time", v.name, plural(workers)), Unit: "M", AtLeast: 1},
 				[]Case{flagship(v, workers)}, perSecond)
 		}
 	}
@@ -69,15 +69,15 @@ func (r *Report) addLadder(add adder) {
 	for _, c := range []Case{one, two} {
 		add(Target{What: fmt.Sprintf("kip-320, 10 M states, both invariants, %s: states per second of user time", plural(c.Workers)), Unit: "M", AtLeast: 4.5}, []Case{c}, perSecond)
 	}
-	add(Target{What: "the same, 2 workers, wall time: states per second", Unit: "M", AtLeast: 8},
+	add(Target{What: "kip-320, 10 M states, 2 workers: states per second of wall time", Unit: "M", AtLeast: 8},
 		[]Case{two}, func(s []*Series) float64 { return s[0].PerSecond / 1e6 })
-	add(Target{What: "1 to 2 workers, wall time", Unit: "times", AtLeast: 1.85},
+	add(Target{What: "speedup from 1 to 2 workers, wall time", Unit: "times", AtLeast: 1.85},
 		[]Case{one, two}, func(s []*Series) float64 { return s[0].Median.Wall / s[1].Median.Wall })
-	add(Target{What: "against a loop written by hand, one worker, user time", Unit: "%", AtLeast: 90},
+	add(Target{What: "throughput relative to a handwritten search loop, 1 worker, user time", Unit: "%", AtLeast: 90},
 		[]Case{byHand(middle, both), one}, func(s []*Series) float64 { return 100 * s[0].Median.User / s[1].Median.User })
-	add(Target{What: "rate at 10 M states against that at 1 M, user time, one worker", Unit: "%", AtLeast: 85},
+	add(Target{What: "throughput at 10 M states relative to 1 M states, 1 worker, user time", Unit: "%", AtLeast: 85},
 		[]Case{one, ladder(small, both, exact, 1)}, ratio)
-	add(Target{What: "rate at 65 M states against that at 1 M, user time, one worker", Unit: "%", AtLeast: 85},
+	add(Target{What: "throughput at 65 M states relative to 1 M states, 1 worker, user time", Unit: "%", AtLeast: 85},
 		[]Case{ladder(large, both, exact, 1), ladder(small, both, exact, 1)}, ratio)
 }
 
@@ -105,7 +105,7 @@ func (r *Report) addSpace(add adder) {
 			cases = append(cases, c)
 		}
 		if len(cases) > 1 {
-			add(Target{What: fmt.Sprintf("%s: runs with the counts of the first, of %d (workers, stores, by hand)", size.name, len(cases)), AtLeast: float64(len(cases))}, cases, same)
+			add(Target{What: fmt.Sprintf("%s: configurations that agree on the state counts, out of %d", size.name, len(cases)), AtLeast: float64(len(cases))}, cases, same)
 		}
 	}
 }

@@ -27,10 +27,10 @@ func (r *Report) Text(w io.Writer) error {
 
 func (r *Report) tables(w io.Writer) error {
 	m := r.Machine
-	fmt.Fprintf(w, "mc %s, %s, %d processors, %s, %s; load %.2f before, %.2f after; medians of %d\n",
+	fmt.Fprintf(w, "mc %s, %s, %d CPUs, %s, %s; load average %.2f before, %.2f after; medians of %d runs\n",
 		r.Version, m.CPU, m.Processors, m.System, m.Go, m.LoadBefore, m.LoadAfter, r.Runs)
 	if m.busy() {
-		fmt.Fprintf(w, "the machine is busy: wall times and scaling say little, user times are longer than on a quiet one\n")
+		fmt.Fprintf(w, "the machine is busy: wall times and speedups are unreliable, and user times are inflated\n")
 	}
 	tab := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintf(tab, "\ncase\tstates\tdepth\twall s\tuser s\tsystem s\tstates/s\tstates/user-s\tns/generated\tB/state\tallocs/state\t\n")
@@ -76,7 +76,7 @@ func (r *Report) peerTable(w io.Writer) error {
 		return nil
 	}
 	tab := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(tab, "\nother tools on kip-320, measured once, elsewhere\t737,794 states\t9,985,570 states\t\n")
+	fmt.Fprintf(tab, "\nother tools on kip-320 (recorded earlier, not in this run)\t737,794 states\t9,985,570 states\t\n")
 	for _, p := range r.Peers {
 		fmt.Fprintf(tab, "%s\t%s\t%s\t%s\n", p.Tool, p.Small, p.Middle, p.Omissions)
 	}

@@ -21,7 +21,7 @@ type Cache struct{ dir string }
 func DefaultDir() (string, error) {
 	dir, err := os.UserCacheDir()
 	if err != nil {
-		return "", fmt.Errorf("cache: the system has no place for results: %w", err)
+		return "", fmt.Errorf("cache: cannot find the user cache directory: %w", err)
 	}
 	return filepath.Join(dir, "mc"), nil
 }
@@ -83,7 +83,7 @@ type entry struct {
 }
 
 // ErrNone is that nothing is kept under a key.
-var ErrNone = errors.New("cache: there is no such result")
+var ErrNone = errors.New("cache: result not found")
 
 // Damaged is an entry that is there and not whole, or that cannot be read. It is not
 // believed, and the next Put replaces it.

@@ -37,7 +37,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 		value("levels", min(depth, len(f.Levels)), min(depth, len(again.Levels)))
 		paired(f.Rules, again.Rules, func(r Rule) string { return r.Name }, func(name string, a, b *Rule) {
 			if a == nil && b.Fired > 0 || b == nil && a.Fired > 0 {
-				value("rule "+name+" present", a != nil, b != nil)
+				value("action "+name+" present", a != nil, b != nil)
 			}
 		})
 		return differences
@@ -47,7 +47,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 	value("depth", f.States.Depth, again.States.Depth)
 	value("deadlocks", f.States.Deadlocks, again.States.Deadlocks)
 	value("whole", f.Whole, again.Whole)
-	value("states cut by the constraint", f.Cut.Constraint, again.Cut.Constraint)
+	value("states excluded by the state constraint", f.Cut.Constraint, again.Cut.Constraint)
 	value("unexpanded states", f.Cut.Frontier, again.Cut.Frontier)
 	value("depth limit reached", len(f.Cut.Reasons) > 0, len(again.Cut.Reasons) > 0)
 	value("verdict", f.Verdict, again.Verdict)
@@ -56,13 +56,13 @@ func Compare(f, again *File, depth int) (differences []string) {
 		if r.Fired == 0 && r.New == 0 {
 			return r.Name, ""
 		}
-		return r.Name, fmt.Sprintf("fired %s, new %s", thousands(r.Fired), thousands(r.New))
+		return r.Name, fmt.Sprintf("taken %s times, %s new states", thousands(r.Fired), thousands(r.New))
 	})
 	mapped(differ, "budget", f.Bounds, again.Bounds, func(b Bound) (string, string) {
 		if addedOrRemoved(f, again, b.Name) {
 			return b.Name, ""
 		}
-		return b.Name, fmt.Sprintf("limit %d, stopped %s alone and %s jointly", b.Limit, thousands(b.Stopped), thousands(b.Jointly))
+		return b.Name, fmt.Sprintf("limit %d, blocked %s steps alone and %s together with other bounds", b.Limit, thousands(b.Stopped), thousands(b.Jointly))
 	})
 	return differences
 }
@@ -83,10 +83,10 @@ func levels(f, again *File, depth int, differ func(string, ...any)) {
 	for i := range n {
 		switch a, b := f.Levels[i], again.Levels[i]; {
 		case a.States != b.States:
-			differ("level %d: certified %s, now %s; later levels were not compared", i+1, counted(a.States, "state"), thousands(b.States))
+			differ("depth %d: certified %s, now %s; greater depths were not compared", i+1, counted(a.States, "state"), thousands(b.States))
 			return
 		case a.Sum != b.Sum:
-			differ("level %d: as many states, and not the same (sum %s, now %s); later levels were not compared", i+1, a.Sum, b.Sum)
+			differ("depth %d: the state count matches but the states differ (checksum %s, now %s); greater depths were not compared", i+1, a.Sum, b.Sum)
 			return
 		}
 	}
@@ -114,7 +114,7 @@ func (p Property) words() string {
 	if p.Length == 0 {
 		return p.Verdict
 	}
-	return fmt.Sprintf("%s in %d states", p.Verdict, p.Length)
+	return fmt.Sprintf("%s after %s", p.Verdict, p.Length)
 }
 
 // names are those of both, in order.

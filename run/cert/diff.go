@@ -100,7 +100,7 @@ func Between(a, b *File) *Diff {
 	})
 	d.level(a, b)
 	if !d.Equal && a.Model.Name == b.Model.Name && a.Layout != b.Layout {
-		d.Notes = append(d.Notes, "The certificates record different state layouts, so equal states can have different sums. Compare the older certificate with the spec instead.")
+		d.Notes = append(d.Notes, "The certificates record different state layouts, so equal states can have different checksums. Compare the older certificate with the spec instead.")
 	}
 	return d
 }
@@ -186,15 +186,15 @@ func (f Fired) words() string {
 		change(f.Fired[0], f.Fired[1]), thousands(f.New[0]), thousands(f.New[1]))
 	switch often := times(f.Fired[0], f.Fired[1]); {
 	case !f.Has[0]:
-		return fmt.Sprintf("is only in the second: %s, %s", counted(f.Fired[1], "step"), counted(f.New[1], "new state"))
+		return fmt.Sprintf("exists only in the second model: %s, %s", counted(f.Fired[1], "step"), counted(f.New[1], "new state"))
 	case !f.Has[1]:
-		return fmt.Sprintf("is only in the first: %s, %s", counted(f.Fired[0], "step"), counted(f.New[0], "new state"))
+		return fmt.Sprintf("exists only in the first model: %s, %s", counted(f.Fired[0], "step"), counted(f.New[0], "new state"))
 	case f.Fired[0] == 0:
-		return "fires now: " + steps
+		return "is taken only in the second model: " + steps
 	case f.Fired[1] == 0:
-		return "fires no more: " + steps
+		return "is taken only in the first model: " + steps
 	case often != "":
-		return "fires " + often + ": " + steps
+		return "is taken " + often + ": " + steps
 	}
 	return steps
 }
@@ -206,12 +206,12 @@ func (v Verdicts) words() string {
 		case v.Verdicts[i] == "":
 			return "not checked"
 		case v.Lengths[i] > 0:
-			return fmt.Sprintf("%s in %s", v.Verdicts[i], counted(uint64(v.Lengths[i]), "state"))
+			return fmt.Sprintf("%s after %s", v.Verdicts[i], counted(uint64(v.Lengths[i]), "state"))
 		}
 		return v.Verdicts[i]
 	}
 	if v.Verdicts[0] == v.Verdicts[1] {
-		return fmt.Sprintf("%s, trace %d to %d states", v.Verdicts[0], v.Lengths[0], v.Lengths[1])
+		return fmt.Sprintf("%s; the trace length changed from %d to %d steps", v.Verdicts[0], v.Lengths[0], v.Lengths[1])
 	}
 	return word(0) + ", now " + word(1)
 }

@@ -133,7 +133,7 @@ type Rule struct {
 type Unfit struct{ Reason string }
 
 func (e *Unfit) Error() string {
-	return fmt.Sprintf("the run was cut by %s, and what it saw depends on when: there is nothing to certify", e.Reason)
+	return fmt.Sprintf("cannot certify a search that stopped early (%s), because its result is not reproducible", e.Reason)
 }
 
 // Of is the certificate of a run. One that was cut by anything but a number of levels
@@ -197,15 +197,15 @@ func (f *File) certifies() string {
 	what := "the whole space"
 	switch {
 	case len(f.Cut.Reasons) > 0:
-		what = fmt.Sprintf("the first %s, and nothing of the rest", counted(uint64(f.States.Depth), "level"))
+		what = fmt.Sprintf("only the first %s of the breadth-first search", counted(uint64(f.States.Depth), "level"))
 	case !f.Whole:
 		what = "all states within the constraint"
 	}
 	if f.Symmetry {
-		what += "; a state stands for all that symmetry makes equal to it"
+		what += ", with symmetry reduction"
 	}
 	if f.Forgets != "" {
-		what += "; states are told apart " + f.Forgets
+		what += "; states are compared " + f.Forgets
 	}
 	return what
 }

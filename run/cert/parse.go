@@ -17,7 +17,7 @@ type Wrong struct{ Problem string }
 
 func (e *Wrong) Error() string { return e.Problem }
 
-const again = "get the file again, or make a new one"
+const again = "restore the file or create a new certificate"
 
 // Is reports whether a text means to be a certificate.
 func Is(text []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(toUTF8(text)), []byte(`{`)) }
@@ -27,11 +27,11 @@ func Is(text []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(toUTF8(text))
 func Parse(text []byte) (*File, error) {
 	wrong := func(format string, args ...any) (*File, error) { return nil, &Wrong{fmt.Sprintf(format, args...)} }
 	if len(text) > MaxFile {
-		return wrong("it is larger than %d MiB, and mc writes no such certificate", MaxFile>>20)
+		return wrong("the file is larger than %d MiB, the limit for a certificate", MaxFile>>20)
 	}
 	text = toUTF8(text)
 	if len(bytes.TrimSpace(text)) == 0 {
-		return wrong("it is empty; %s", again)
+		return wrong("the file is empty; %s", again)
 	}
 	var head struct {
 		Schema string `json:"schema"`
@@ -39,13 +39,13 @@ func Parse(text []byte) (*File, error) {
 	err := json.Unmarshal(text, &head)
 	switch {
 	case !Is(text):
-		return wrong("it is no certificate")
+		return wrong("the file is not a certificate")
 	case err != nil:
-		return wrong("it is damaged or cut short: %v; %s", err, again)
+		return wrong("the file is damaged or truncated: %v; %s", err, again)
 	case head.Schema == "":
-		return wrong("it has no schema, and is no certificate")
+		return wrong("the file is not a certificate: it has no schema field")
 	case head.Schema != Schema:
-		return wrong("its schema is %.60q, and this mc reads %s", head.Schema, Schema)
+		return wrong("the file has schema %.60q, but this version of mc reads %s", head.Schema, Schema)
 	}
 	if err := checkStructure(text); err != nil {
 		return wrong("%v; %s", err, again)
@@ -54,14 +54,14 @@ func Parse(text []byte) (*File, error) {
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
 	if err := decoder.Decode(f); err != nil {
-		return wrong("it is damaged: %.200v; %s", err, again)
+		return wrong("the file is damaged: %.200v; %s", err, again)
 	}
 	checksum := f.Checksum
 	if f.seal(); f.Checksum != checksum {
-		return wrong("its checksum is not that of what it holds: it was changed or damaged; %s", again)
+		return wrong("checksum mismatch: the file was changed or damaged; %s", again)
 	}
 	if problem := f.contradiction(); problem != "" {
-		return wrong("it contradicts itself: %s; %s", problem, again)
+		return wrong("the certificate contradicts itself: %s; %s", problem, again)
 	}
 	if f.Layout != "" {
 		if _, err := statelayout.Parse(f.Layout); err != nil {
@@ -79,7 +79,7 @@ func (f *File) contradiction() string {
 	var states, fired uint64
 	for i, l := range f.Levels {
 		if !sums.MatchString(l.Sum) {
-			return fmt.Sprintf("the sum of level %d is %q", i+1, l.Sum)
+			return fmt.Sprintf("depth %d has the invalid checksum %q", i+1, l.Sum)
 		}
 		states += l.States
 	}
@@ -88,11 +88,11 @@ func (f *File) contradiction() string {
 	}
 	switch {
 	case len(f.Levels) != f.States.Depth:
-		return fmt.Sprintf("it has %d levels and a depth of %d", len(f.Levels), f.States.Depth)
+		return fmt.Sprintf("it lists %d search levels but records a depth of %d", len(f.Levels), f.States.Depth)
 	case states != f.States.Distinct:
-		return fmt.Sprintf("its levels have %d states, and it says %d", states, f.States.Distinct)
+		return fmt.Sprintf("its search levels add up to %d states, but the recorded total is %d", states, f.States.Distinct)
 	case fired > f.States.Generated:
-		return fmt.Sprintf("its rules fired %d times and generated %d states", fired, f.States.Generated)
+		return fmt.Sprintf("actions were taken %d times but generated only %d states", fired, f.States.Generated)
 	}
 	return ""
 }

@@ -141,23 +141,23 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 		width = narrow
 	}
 	var lines []string
-	compared := fmt.Sprintf("%s states in %s, their sums, %s, %s", thousands(again.States.Distinct),
+	compared := fmt.Sprintf("%s states in %s, their checksums, %s, %s", thousands(again.States.Distinct),
 		counted(uint64(again.States.Depth), "level"), counted(uint64(len(f.Rules)), "rule"), counted(uint64(len(f.Properties)), "verdict"))
 	if depth > 0 {
-		compared = fmt.Sprintf("the first %s of %d, their %s states and sums; nothing is said of the rest", counted(uint64(depth), "level"),
+		compared = fmt.Sprintf("the first %s of %d (%s states and their checksums); deeper levels were not verified", counted(uint64(depth), "level"),
 			f.States.Depth, thousands(again.States.Distinct))
 	}
 	switch {
 	case len(differences) > 0:
-		lines = append(lines, fmt.Sprintf("%s: not as certified", file))
+		lines = append(lines, fmt.Sprintf("%s: the results differ from the certificate", file))
 	default:
-		lines = append(lines, fmt.Sprintf("%s: as certified: %s", file, compared))
+		lines = append(lines, fmt.Sprintf("%s: the results match the certificate: %s", file, compared))
 	}
 	for _, d := range differences {
 		lines = append(lines, "  "+d)
 	}
 	if f.Program.Sum != again.Program.Sum {
-		lines = append(lines, "It was certified by another program (mc "+f.Program.Version+", "+f.Program.Sum+").")
+		lines = append(lines, "The certificate was written by a different build (mc "+f.Program.Version+", "+f.Program.Sum+").")
 	}
 	for _, l := range lines {
 		indent := l[:len(l)-len(strings.TrimLeft(l, " "))]
@@ -175,5 +175,5 @@ func (f *File) Foreign(file string) []string {
 	if here, err := cache.Program(); err != nil || here == f.Program.Sum {
 		return nil
 	}
-	return []string{fmt.Sprintf("%s was certified by another program: its numbers are as certified, and what its model does is told as in this one.", file)}
+	return []string{fmt.Sprintf("%s was written by a different build. Counts come from the certificate; traces come from the current model.", file)}
 }

@@ -37,7 +37,7 @@ func (d *Diff) sections() (all []section) {
 	}
 	s := section{title: "Constants that differ"}
 	for _, c := range d.Constants {
-		s.rows = append(s.rows, row{name: c.Name, words: cmp.Or(c.Values[0], "not there") + " to " + cmp.Or(c.Values[1], "not there")})
+		s.rows = append(s.rows, row{name: c.Name, words: cmp.Or(c.Values[0], "undefined") + " to " + cmp.Or(c.Values[1], "undefined")})
 	}
 	add(s)
 	s = section{title: "Verdicts that differ"}
@@ -45,15 +45,15 @@ func (d *Diff) sections() (all []section) {
 		s.rows = append(s.rows, row{name: p.Name, words: p.words()})
 	}
 	if len(s.rows) == 0 {
-		s = section{note: "No verdict and no length of a trace differs."}
+		s = section{note: "All verdicts and trace lengths are the same."}
 	}
 	add(s)
-	s = section{title: "Rules that differ"}
+	s = section{title: "Actions that differ"}
 	for _, r := range d.Rules {
 		s.rows = append(s.rows, row{name: r.Name, words: r.words()})
 	}
 	if len(s.rows) == 0 {
-		s = section{note: "Every rule takes as many steps in both."}
+		s = section{note: "Each action is taken equally often in both models."}
 	}
 	add(s)
 	add(d.levels())
@@ -73,34 +73,34 @@ func (d *Diff) sections() (all []section) {
 // levels says where the levels part: their sums, and what both keep of their states.
 func (d *Diff) levels() section {
 	if d.Equal {
-		return section{note: "Both reach the same states, level by level."}
+		return section{note: "Both models reach the same states at every depth."}
 	}
-	sums := fmt.Sprintf("level %d (%s)", d.Differs, Count{Values: d.Sizes}.words())
-	s := section{title: "The first level that differs", rows: []row{{name: "by its sum", words: sums}}}
+	sums := fmt.Sprintf("depth %d (%s)", d.Differs, Count{Values: d.Sizes}.words())
+	s := section{title: "First depth at which the states differ", rows: []row{{name: "by checksum", words: sums}}}
 	if d.Apart == nil || d.Apart.Levels == nil {
 		return s
 	}
 	l := d.Apart.Levels
 	switch {
 	case l.Differs == 0 && l.Cut:
-		s.note = fmt.Sprintf("In what both keep track of, %s are the same; the next are more states than were to be followed%s.", counted(uint64(l.Same), "level"), d.more())
+		s.note = fmt.Sprintf("The variables common to both models agree for %s of the search; the comparison then reached its state limit%s.", counted(uint64(l.Same), "level"), d.more())
 		return s
 	case l.Differs == 0:
-		s.note = "In what both keep track of, no level differs."
+		s.note = "The variables common to both models agree at every depth."
 		return s
 	case l.Differs < d.Differs:
-		s.note = "Which states these are is not said: the models of this program are not those of the certificates."
+		s.note = "The differing states cannot be shown because the models have changed since the certificates were written."
 		return s
 	case l.Differs > d.Differs:
 		size := Count{Values: [2]uint64{uint64(l.States[0]), uint64(l.States[1])}}
-		s.rows = append(s.rows, row{name: "in what both keep track of", words: fmt.Sprintf("level %d (%s)", l.Differs, size.words())})
+		s.rows = append(s.rows, row{name: "by common variables", words: fmt.Sprintf("depth %d (%s)", l.Differs, size.words())})
 	}
 	for i, c := range l.First {
 		if c == nil {
-			s.rows = append(s.rows, row{name: "only " + d.Names[i], words: "no state"})
+			s.rows = append(s.rows, row{name: "only in " + d.Names[i], words: "no states"})
 			continue
 		}
-		one := row{name: "only " + d.Names[i], words: counted(uint64(l.Only[i]), "state") + ", one of them: " + c.State}
+		one := row{name: "only in " + d.Names[i], words: counted(uint64(l.Only[i]), "state") + ", for example: " + c.State}
 		for _, step := range c.Steps {
 			one.steps = append(one.steps, step.Title)
 		}
@@ -113,7 +113,7 @@ func (d *Diff) levels() section {
 func (d *Diff) courses(i int, all []registry.Course) section {
 	whose, other := d.Names[i], d.Names[1-i]
 	verb := []string{"removes", "adds"}[i]
-	s := section{title: fmt.Sprintf("Behaviours that %s %s", d.Names[1], verb)}
+	s := section{title: fmt.Sprintf("Behaviors that %s %s", d.Names[1], verb)}
 	slices.SortStableFunc(all, func(a, b registry.Course) int { return len(a.Steps) - len(b.Steps) })
 	for _, c := range all {
 		last := c.Steps[len(c.Steps)-1]
@@ -122,20 +122,20 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 			one.steps = append(one.steps, step.Title)
 		}
 		if len(c.Apart) > 0 {
-			one.below = append(one.below, fmt.Sprintf("before it, in %s and there: %s", whose, strings.Join(c.Apart, "; ")))
+			one.below = append(one.below, fmt.Sprintf("state before this step, in %s versus the other model: %s", whose, strings.Join(c.Apart, "; ")))
 		}
 		s.rows = append(s.rows, one)
 	}
 	a := d.Apart
-	looked := fmt.Sprintf("after the same schedules of up to %s: %s", counted(uint64(a.Deepest), "step"), counted(uint64(a.Pairs), "pair")+" of states")
-	whole := "no more are there"
+	looked := fmt.Sprintf("common traces of up to %s (%s)", counted(uint64(a.Deepest), "step"), counted(uint64(a.Pairs), "pair")+" of states")
+	whole := "the comparison is exhaustive"
 	if a.Cut {
-		whole = "there are more, and other rules may differ there" + d.more()
+		whole = "the comparison stopped at its limit, so more actions may differ" + d.more()
 	}
 	if len(all) == 0 {
-		s.note = fmt.Sprintf("None %s; %s.", looked, whole)
+		s.note = fmt.Sprintf("None found in %s; %s.", looked, whole)
 	} else {
-		s.note = fmt.Sprintf("A shortest schedule for each rule, of those that both take but for the last step. Looked at %s; %s.", looked, whole)
+		s.note = fmt.Sprintf("Each entry is a shortest trace whose last step only one model allows. Compared %s; %s.", looked, whole)
 	}
 	return s
 }
@@ -144,11 +144,11 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 func (d *Diff) refused(other string, c *registry.Course) string {
 	switch {
 	case c.Lacks:
-		return other + " has no rule " + c.Rule
+		return other + " has no action " + c.Rule
 	case len(c.Apart) == 0:
-		return other + " looks the same before it, and refuses it"
+		return other + " does not allow this step, although its visible state is the same"
 	}
-	return other + " refuses it"
+	return other + " does not allow this step"
 }
 
 // more is how to go further.

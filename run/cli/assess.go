@@ -21,20 +21,20 @@ import (
 
 // assessCommand is mc assess.
 type assessCommand struct {
-	Settings []string `arg:"" optional:"" help:"Settings in the system's own names (min.insync.replicas=2, acks=all), and files of a broker's or a topic's properties."`
+	Settings []string `arg:"" optional:"" help:"Configuration settings such as min.insync.replicas=2 or acks=all, or broker and topic .properties files."`
 
-	Release string   `placeholder:"R" help:"The release that is asked about; the newest if nothing is said."`
+	Release string   `placeholder:"R" help:"Release to assess. Default: the newest."`
 	Factor  int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
-	Survive string   `placeholder:"EVENTS" help:"What the cluster is to survive, as in \"2 power failures, 1 session expiry\"; what is not named happens as often as usual. \"no kill\" takes an event out, \"nothing else\" all that are not named."`
-	Compare []string `sep:"none" placeholder:"R" help:"Say what an upgrade closes, opens and leaves: --compare 3.9 --compare 4.1, or --compare 3.9 4.1."`
-	Brief   bool     `help:"Only what can happen: neither which later release closes it, nor what helps."`
-	JSON    bool     `name:"json" help:"Print one object (mc.assess/1, with --compare mc.upgrade/1) instead of text."`
-	Quiet   bool     `short:"q" help:"No progress on standard error."`
+	Survive string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Other faults keep their default counts. \"no kill\" excludes process crashes; \"nothing else\" excludes all unlisted faults."`
+	Compare []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
+	Brief   bool     `help:"List the risks only; skip the search for fixes and mitigations."`
+	JSON    bool     `name:"json" help:"Print JSON (schema mc.assess/1, or mc.upgrade/1 with --compare)."`
+	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
 
-	Workers   int           `placeholder:"N" help:"Goroutines that expand states; the default is one a processor."`
-	Timeout   time.Duration `placeholder:"D" help:"Stop after this time, as in 5m. Without a timeout, all searches together stop after 60,000,000 states, or six times --max-states if that is more."`
-	MaxStates uint64        `placeholder:"N" help:"Most distinct states of one search; 10,000,000 if nothing is said."`
-	Memory    report.Size   `placeholder:"SIZE" help:"Stop a search when it needs more than this, as in 4GiB."`
+	Workers   int           `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`
+	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. Without it, the assessment stops after a total of 60,000,000 states or six times --max-states, whichever is larger."`
+	MaxStates uint64        `placeholder:"N" help:"Maximum number of distinct states per search. Default: 10,000,000."`
+	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit per search, such as 4GiB."`
 }
 
 // Run looks for every harm, and tells what was found.
@@ -101,10 +101,10 @@ func (c *assessCommand) given() (all []assess.Given, releases []string, err erro
 		all = append(all, assess.Given{Name: "replication.factor", Value: fmt.Sprint(c.Factor)})
 	}
 	if n := len(releases); n > 0 && n != 2 {
-		return nil, nil, usage("--compare takes two releases, as in --compare 3.9 4.1; there are %d", n)
+		return nil, nil, usage("--compare needs two releases, as in --compare 3.9 4.1; got %d", n)
 	}
 	if len(releases) > 0 && c.Release != "" {
-		return nil, nil, usage("--compare names the releases; drop --release %s", c.Release)
+		return nil, nil, usage("--compare already selects the releases; remove --release %s", c.Release)
 	}
 	return all, releases, nil
 }
@@ -113,7 +113,7 @@ func (c *assessCommand) given() (all []assess.Given, releases []string, err erro
 func (c *assessCommand) file(name string) ([]assess.Given, error) {
 	text, err := bounded.ReadFile(name, bounded.MiB)
 	if err != nil {
-		return nil, usage("%s is neither a setting (name=value) nor a file of properties: %v", name, err)
+		return nil, usage("%s is neither a setting (name=value) nor a readable properties file: %v", name, err)
 	}
 	all, err := assess.Properties(name, string(text))
 	if err != nil {

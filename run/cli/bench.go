@@ -23,17 +23,17 @@ import (
 
 // benchCommand is mc bench.
 type benchCommand struct {
-	Specs []string `arg:"" optional:"" name:"spec" help:"Measure these specs, with one worker and with two, rather than the fixed set."`
-	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Give a constant of the specs another value; repeatable."`
-	Runs  int      `default:"3" placeholder:"N" help:"Measurements of each case, each in a process of its own; medians are shown. Default: 3."`
-	Large bool     `help:"Also the largest models: half a minute and 3 GB for each case."`
-	Only  string   `placeholder:"TEXT" help:"Only the cases whose name holds this text."`
-	JSON  bool     `name:"json" help:"Print one object (mc.bench/1), all samples included, instead of tables."`
-	Quiet bool     `short:"q" help:"No progress on standard error."`
+	Specs []string `arg:"" optional:"" name:"spec" help:"Specs to benchmark, each with one and with two workers. Default: the built-in benchmarks."`
+	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant in the benchmarked specs. Repeatable."`
+	Runs  int      `default:"3" placeholder:"N" help:"Number of runs per benchmark, each in a new process. The report shows medians. Default: 3."`
+	Large bool     `help:"Include the largest models. Each needs about 30 seconds and 3 GB of memory."`
+	Only  string   `placeholder:"TEXT" help:"Run only the benchmarks whose name contains TEXT."`
+	JSON  bool     `name:"json" help:"Print JSON with every sample (schema mc.bench/1)."`
+	Quiet bool     `short:"q" help:"Do not print progress on standard error."`
 
-	Profile string `placeholder:"FILE" help:"Rather than measure, explore the ladder and the flagship once and write a processor profile for go build -pgo."`
+	Profile string `placeholder:"FILE" help:"Write a CPU profile for go build -pgo to FILE instead of running the benchmarks."`
 
-	One string `hidden:"" help:"Measure the case of this name in this process and print the sample."`
+	One string `hidden:"" help:"Run the named benchmark in this process and print the sample."`
 }
 
 // Run measures the cases and prints a report.
@@ -64,7 +64,7 @@ func (c *benchCommand) Run(w *world) error {
 	report, err := plan.Run(ctx)
 	switch {
 	case ctx.Err() != nil:
-		fmt.Fprintln(w.err, "mc: interrupted; measurements are of no use unless they are whole")
+		fmt.Fprintln(w.err, "mc: interrupted; the incomplete measurements were discarded")
 		return ended{verdict.Interrupted}
 	case err != nil:
 		return &faultError{err}
@@ -81,7 +81,7 @@ func (c *benchCommand) cases(w *world, set map[string]string) ([]bench.Case, err
 	case c.Runs < 1:
 		return nil, usage("--runs must be 1 or more, got %d", c.Runs)
 	case len(c.Specs) == 0 && len(set) > 0:
-		return nil, usage("--set changes specs, and none is named; name one (mc list specs)")
+		return nil, usage("--set needs a spec to apply to; name one (see mc list specs)")
 	}
 	cases := bench.Fixed(c.Large || c.One != "")
 	if len(c.Specs) > 0 {
@@ -89,7 +89,7 @@ func (c *benchCommand) cases(w *world, set map[string]string) ([]bench.Case, err
 	}
 	if c.Only != "" {
 		if cases = bench.Only(cases, c.Only); len(cases) == 1 {
-			return nil, usage("no case has a name with %q; mc bench without --only says all as it goes", c.Only)
+			return nil, usage("no benchmark name contains %q; run mc bench without --only to see the names", c.Only)
 		}
 	}
 	if c.One != "" {
@@ -118,7 +118,7 @@ func (c *benchCommand) process(w *world) func(bench.Case) *exec.Cmd {
 func (c *benchCommand) measure(ctx context.Context, w *world, cases []bench.Case) error {
 	i := slices.IndexFunc(cases, func(k bench.Case) bool { return k.Name == c.One })
 	if i < 0 {
-		return usage("no case %q", c.One)
+		return usage("unknown benchmark %q", c.One)
 	}
 	entry, job, err := prepare(w, cases[i])
 	if err != nil {
@@ -155,7 +155,7 @@ func (c *benchCommand) profile(ctx context.Context, w *world) error {
 	}
 	pprof.StopCPUProfile()
 	if err := create(c.Profile, func(f io.Writer) error { _, err := samples.WriteTo(f); return err }); err != nil {
-		return &faultError{fmt.Errorf("bench: the profile cannot be written: %w", err)}
+		return &faultError{fmt.Errorf("bench: cannot write the profile: %w", err)}
 	}
 	return nil
 }
@@ -177,7 +177,7 @@ func prepare(w *world, k bench.Case) (entry registry.Entry, job registry.Job, er
 		spec = found[0]
 	}
 	if spec.Script() != nil {
-		return nil, job, usage("%s is a script: one run, nothing to measure", k.Spec)
+		return nil, job, usage("cannot benchmark %s: it is a script, which runs fixed steps instead of a search", k.Spec)
 	}
 	if err := w.Override(spec, k.Set, setFlag(k.Set)); err != nil {
 		return nil, job, usage("--set %v", err)

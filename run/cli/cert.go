@@ -25,18 +25,18 @@ import (
 
 // certCommand is mc cert.
 type certCommand struct {
-	New    certNewCommand    `cmd:"" help:"Explore a model whole, and write down what was established (mc.cert/1)."`
-	Verify certVerifyCommand `cmd:"" help:"Explore again what a certificate is of, and compare everything."`
-	Diff   certDiffCommand   `cmd:"" help:"Say what a change did to the states of a model: counts, rules, verdicts, and behaviours that only one of two models has."`
+	New    certNewCommand    `cmd:"" help:"Check a model and write a certificate: a JSON record of state counts, checksums and verdicts."`
+	Verify certVerifyCommand `cmd:"" help:"Repeat the check recorded in a certificate and compare the results."`
+	Diff   certDiffCommand   `cmd:"" help:"Compare the state counts, actions, verdicts and behaviors of two models or certificates."`
 }
 
 // certRun is how a run for a certificate is made.
 type certRun struct {
-	Workers int         `placeholder:"N" help:"Goroutines that expand states; no certificate depends on it. Default: one per processor."`
-	Memory  report.Size `placeholder:"SIZE" help:"Stop when the run needs more than this, as in 4GiB."`
-	Timeout form.Span   `placeholder:"D" help:"Stop after this time, as in 60s."`
-	Dir     string      `placeholder:"DIR" help:"Let what --memory has no room for go to this directory."`
-	Quiet   bool        `short:"q" help:"No progress on standard error."`
+	Workers int         `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB."`
+	Timeout form.Span   `placeholder:"D" help:"Time limit, such as 60s."`
+	Dir     string      `placeholder:"DIR" help:"Spill states to this directory when they exceed --memory."`
+	Quiet   bool        `short:"q" help:"Do not print progress on standard error."`
 }
 
 // establish runs a plan and certifies what it found. What was cut is not certified.
@@ -66,13 +66,13 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 		return nil, failed(p.spec.Name, errors.Join(err, cleared))
 	}
 	if ctx.Err() != nil {
-		fmt.Fprintf(w.err, "mc: interrupted; nothing is certified\n")
+		fmt.Fprintf(w.err, "mc: interrupted; no certificate was written or verified\n")
 		return nil, ended{verdict.Interrupted}
 	}
 	f, err := cert.Of(p.entry, p.spec, p.job, out)
 	var unfit *cert.Unfit
 	if errors.As(err, &unfit) {
-		fmt.Fprintf(w.err, "mc: %s: %v; --max-depth N certifies the first N levels\n", p.spec.Name, unfit)
+		fmt.Fprintf(w.err, "mc: %s: %v; use --max-depth N to certify the states up to depth N\n", p.spec.Name, unfit)
 		return nil, ended{verdict.Inconclusive}
 	}
 	return f, err
@@ -80,15 +80,15 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 
 // certNewCommand is mc cert new.
 type certNewCommand struct {
-	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, or the name of an embedded spec (mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Certify a model without a spec (mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Decide these properties, separated by commas; none certifies counts and states alone."`
+	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
+	Model string   `placeholder:"NAME" help:"Certify a model without a spec (see mc list models)."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. \"none\" records only state counts and checksums."`
 	variation
 	asking
-	Fairness string `placeholder:"NAME" help:"Decide claims about runs that go on for ever under this fairness of the model."`
-	Symmetry string `placeholder:"on|off" help:"Visit one state per orbit of the model's symmetry; the certificate says so."`
-	Store    string `placeholder:"NAME" help:"How seen states are kept: ${stores}."`
-	MaxDepth int    `placeholder:"N" help:"Certify the first N levels, and nothing of the rest."`
+	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
+	Symmetry string `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
+	Store    string `placeholder:"NAME" help:"How to store visited states: ${stores}."`
+	MaxDepth int    `placeholder:"N" help:"Certify only the states up to depth N."`
 	certRun
 	Output string `short:"o" placeholder:"FILE" help:"Write the certificate to this file instead of standard output."`
 }
@@ -97,11 +97,11 @@ type certNewCommand struct {
 func (c *certNewCommand) Run(w *world) error {
 	switch {
 	case c.Model != "" && c.Spec != "":
-		return usage("--model certifies a model without a spec, but %s is given too; drop one of them", c.Spec)
+		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
 	case c.Model == "" && c.Spec == "":
 		return usage("nothing to certify; name a spec (mc list specs) or a model (--model, mc list models)")
 	case c.Workers < 0 || c.MaxDepth < 0 || c.Timeout < 0:
-		return usage("--workers, --max-depth and --timeout cannot be negative; leave them out for the default")
+		return usage("--workers, --max-depth and --timeout cannot be negative; omit them to use the defaults")
 	}
 	p, err := one(w, "certify", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check, Fairness: c.Fairness, Symmetry: c.Symmetry})
 	if err != nil {
@@ -139,15 +139,15 @@ func stoppable() (context.Context, context.CancelFunc) {
 
 // certVerifyCommand is mc cert verify.
 type certVerifyCommand struct {
-	File string `arg:"" help:"A certificate, as mc cert new writes it; - for standard input."`
-	Spot int    `placeholder:"N" help:"Explore and compare only the first N levels, states and sums: it shows that these are as certified, and nothing of the rest."`
+	File string `arg:"" help:"A certificate written by mc cert new, or - for standard input."`
+	Spot int    `placeholder:"N" help:"Verify only the state counts and checksums up to depth N."`
 	certRun
 }
 
 // Run verifies.
 func (c *certVerifyCommand) Run(w *world) error {
 	if c.Spot < 0 || c.Workers < 0 || c.Timeout < 0 {
-		return usage("--spot, --workers and --timeout cannot be negative; leave them out for the default")
+		return usage("--spot, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
 	text, err := readCert(c.File)
 	if err != nil {
@@ -207,7 +207,7 @@ func readCert(file string) ([]byte, error) {
 
 // noCert words why a file is refused.
 func noCert(file string, err error) error {
-	return usage("%s: %v; mc cert new -o writes certificates", file, err)
+	return usage("%s: %v; to create a certificate, run mc cert new SPEC -o FILE", file, err)
 }
 
 // certified is the run that a certificate is of.
@@ -215,7 +215,7 @@ func certified(w *world, file string, f *cert.File) (plan, error) {
 	s := f.Adopt(file)
 	entry, err := w.Resolve(s)
 	if err != nil {
-		return plan{}, usage("%s is of a run that this program cannot make: %v", file, err)
+		return plan{}, usage("this program cannot repeat the check recorded in %s: %v", file, err)
 	}
 	o := suite.Options(s)
 	o.Store, o.SumLayout = f.Store, f.Layout
@@ -224,23 +224,22 @@ func certified(w *world, file string, f *cert.File) (plan, error) {
 
 // certDiffCommand is mc cert diff.
 type certDiffCommand struct {
-	A string `arg:"" help:"A certificate; or a spec, a model or a variant of one, with constants behind it in the same word, as in \"kafka generation=kip-903 replicas=3\", which is run."`
-	B string `arg:"" help:"What it became, likewise."`
+	A string `arg:"" help:"The baseline: a certificate, spec, model or protocol version. To set constants, quote them with the name: \"MODEL NAME=VALUE\"."`
+	B string `arg:"" help:"The certificate, spec, model or protocol version to compare with the baseline."`
 
-	Set       []string `sep:"none" placeholder:"NAME=VALUE" help:"Give a constant of both another value; repeatable."`
-	Check     []string `name:"check" placeholder:"PROPERTY" help:"Decide these properties of both, separated by commas; none compares states and rules alone."`
-	MaxStates *int     `placeholder:"N" help:"Follow the two together through at most so many states of each, and pairs of them. 0 compares numbers alone. Default: 200000."`
+	Set       []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant in both models. Repeatable."`
+	Check     []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check in both models. \"none\" compares only states and actions."`
+	MaxStates *int     `placeholder:"N" help:"Maximum number of states per model, and of state pairs, when comparing behaviors. 0 skips that comparison. Default: 200000."`
 	certRun
 
-	Format string `placeholder:"FORMAT" help:"One of text, markdown, json. Default: text."`
-	JSON   bool   `name:"json" help:"Print one object (mc.certdiff/1); short for --format json."`
+	Format string `placeholder:"FORMAT" help:"Output format: text, markdown or json. Default: text."`
+	JSON   bool   `name:"json" help:"Same as --format json (schema mc.certdiff/1)."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 }
 
 // Help is what the command says of itself beyond a sentence.
 func (c *certDiffCommand) Help() string {
-	return "A behaviour that one has and the other has not is a schedule that the one takes, and the other takes but for its last step. " +
-		"That two differ is no failure: the exit code is 0."
+	return "Each difference in behavior is shown as a trace whose last step only one of the models allows. The exit code is 0 even if the models differ."
 }
 
 // defaultPairs are followed where nothing else is said.
@@ -281,7 +280,7 @@ func (c *certDiffCommand) Run(w *world) error {
 		}
 	}
 	d := cert.Between(files[0], files[1])
-	d.Notes, d.More = append(d.Notes, notes...), "a larger --max-states goes further"
+	d.Notes, d.More = append(d.Notes, notes...), "raise --max-states to compare more states"
 	if most := given(c.MaxStates, defaultPairs); most > 0 && plans[0].entry != nil && plans[1].entry != nil {
 		apart, err := plans[0].entry.Between(ctx, plans[0].job, plans[1].entry, plans[1].job, most)
 		var strangers *registry.Strangers
@@ -289,7 +288,7 @@ func (c *certDiffCommand) Run(w *world) error {
 		case errors.Is(err, context.Canceled):
 			return ended{verdict.Interrupted}
 		case errors.As(err, &strangers):
-			d.Apartness = "Behaviours were not compared: " + strangers.Error() + "."
+			d.Apartness = "Behaviors were not compared: " + strangers.Error() + "."
 		case err != nil:
 			return failed(plans[0].spec.Name, err)
 		}
@@ -302,11 +301,11 @@ func (c *certDiffCommand) contradictions() error {
 	formats := []string{"text", "markdown", "json"}
 	switch {
 	case c.MaxStates != nil && *c.MaxStates < 0 || c.Workers < 0 || c.Timeout < 0:
-		return usage("--max-states, --workers and --timeout cannot be negative; leave them out for the default")
+		return usage("--max-states, --workers and --timeout cannot be negative; omit them to use the defaults")
 	case c.JSON && c.Format != "" && c.Format != "json":
-		return usage("--json contradicts --format %s; give one of them", c.Format)
+		return usage("cannot use both --json and --format %s; remove one of them", c.Format)
 	case c.Format != "" && c.Format != "text" && c.Format != "markdown" && c.Format != "json":
-		return usage("--format %s: a difference has no such format%s; one of %s", c.Format, model.Nearest(c.Format, formats), strings.Join(formats, ", "))
+		return usage("--format %s: unknown format%s; use one of %s", c.Format, model.Nearest(c.Format, formats), strings.Join(formats, ", "))
 	}
 	return nil
 }
@@ -320,7 +319,7 @@ func (c *certDiffCommand) side(w *world, given string) (plan, *cert.File, error)
 	}
 	words := strings.Fields(given)
 	if len(words) == 0 {
-		return plan{}, nil, usage("an empty word names nothing to compare; give a certificate, a spec, or a model with its constants")
+		return plan{}, nil, usage("an argument is empty; name a certificate, a spec, or a model with its constants")
 	}
 	spec, model := words[0], ""
 	if _, is := w.Models.Find(spec); is && spec != "" {
@@ -335,7 +334,7 @@ func (c *certDiffCommand) side(w *world, given string) (plan, *cert.File, error)
 // kept is a certificate, and the run that it is of, if this program can make it.
 func (c *certDiffCommand) kept(w *world, file string) (plan, *cert.File, error) {
 	if len(c.Set)+len(c.Check) > 0 {
-		return plan{}, nil, usage("%s is a certificate of a run with its own constants and properties; drop --set and --check", file)
+		return plan{}, nil, usage("the certificate %s already specifies its constants and properties; remove --set and --check", file)
 	}
 	text, err := readCert(file)
 	if err != nil {
@@ -347,7 +346,7 @@ func (c *certDiffCommand) kept(w *world, file string) (plan, *cert.File, error) 
 	}
 	p, err := certified(w, file, f)
 	if err != nil {
-		fmt.Fprintf(w.err, "mc: %v; numbers alone are compared\n", err)
+		fmt.Fprintf(w.err, "mc: %v; comparing only the recorded results\n", err)
 		return plan{}, f, nil
 	}
 	return p, f, nil

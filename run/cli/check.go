@@ -20,40 +20,40 @@ import (
 
 // checkCommand is mc check.
 type checkCommand struct {
-	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a directory of them, or the name of an embedded spec (mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Explore a model without a spec (mc list models)."`
+	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a directory of spec files, or the name of a built-in spec (see mc list specs)."`
+	Model string   `placeholder:"NAME" help:"Check a model without a spec (see mc list models)."`
 
 	overrides
 
-	Workers   int         `placeholder:"N" help:"Goroutines that expand states; the results do not depend on it. Default: one per processor."`
-	Memory    report.Size `placeholder:"SIZE" help:"Stop when the run needs more than this, as in 4GiB. It holds at any moment of a widening, too. Default: a share of what the container or the machine leaves; the report says how much."`
-	MaxDepth  int         `placeholder:"N" help:"Stop after this many levels."`
-	MaxStates uint64      `placeholder:"N" help:"Stop when there are more distinct states than this; complete levels are reported."`
-	Timeout   form.Span   `placeholder:"D" help:"Stop after this time, as in 60s. It replaces the default state limit of a built-in spec."`
-	Continue  bool        `help:"Go on past violations, through the whole space, and count for each property all states or steps that break it, or reach a goal."`
-	Coverage  bool        `help:"Also tell how much of the model the run came to: for each rule how often it fired, in how many states it was enabled or a budget stopped it, and at which depths; for each premise in how many states it was true."`
-	Digests   bool        `help:"Also add up the states of each level, so that runs can be compared: with -v or in --json, 32 hexadecimal digits a level, the same for any number of workers, in memory, in files and in tasks."`
-	Minimize  bool        `help:"Of the shortest traces show the one that is easiest to follow, with the fewest participants and faults."`
-	Search    string      `placeholder:"ORDER" help:"The order in which states are visited: ${searches}."`
-	Store     string      `placeholder:"NAME" help:"How seen states are kept: ${stores}."`
-	Dir       string      `placeholder:"DIR" help:"Save the run in this directory now and then, and let what --memory has no room for go there. With fp64 and fp128 nothing is saved: only their levels go there."`
-	Resume    bool        `help:"Go on with the run that --dir holds."`
-	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between two saves of the run in --dir, as in 5m. Default: a minute."`
-	Widen     bool        `help:"Run what is on record to fail under the same rules, then raise the budgets that kept the run from more, cheapest first, until every property breaks or what --timeout and --max-states give is spent. Default: 30,000,000 states."`
-	Strict    bool        `help:"Fail on verdicts that hold only within bounds, or of nothing."`
+	Workers   int         `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
+	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: a fraction of the available memory."`
+	MaxDepth  int         `placeholder:"N" help:"Stop the search at depth N."`
+	MaxStates uint64      `placeholder:"N" help:"Stop after more than N distinct states. The result covers only fully explored depths."`
+	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. Replaces the default state limit of a built-in spec."`
+	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
+	Coverage  bool        `help:"Report how often each action was enabled, taken or blocked by a fault bound, and how often each property's precondition held."`
+	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Shown with -v or --json."`
+	Minimize  bool        `help:"Among the shortest counterexamples, show the one with the fewest participants and faults."`
+	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
+	Store     string      `placeholder:"NAME" help:"How to store visited states: ${stores}."`
+	Dir       string      `placeholder:"DIR" help:"Write checkpoints to DIR, and spill states there when they exceed --memory. --store fp64 and fp128 write no checkpoints."`
+	Resume    bool        `help:"Resume from the checkpoint in --dir."`
+	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
+	Widen     bool        `help:"Try known bug scenarios, then raise the fault bounds until every property is violated or --timeout or --max-states is reached. Default limit: 30,000,000 states."`
+	Strict    bool        `help:"Treat the verdicts holds-within-bounds and vacuous as failures."`
 
-	Jobs         int        `placeholder:"N" help:"Specs checked at a time, each with its share of the processors and of --memory; one that its share cuts short is checked again alone. Default: one per processor."`
-	Shard        form.Shard `placeholder:"I/N" help:"Check only every N-th spec, beginning with the I-th: N machines with I from 1 to N check all."`
-	ChangedSince string     `placeholder:"REV" help:"Check only specs whose file differs from that of this revision of its git repository; all if sources of programs there differ, too."`
+	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. They share CPUs and --memory; a spec that exceeds its share is retried alone. Default: one per CPU."`
+	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
+	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. If Go sources changed too, check all specs."`
 
 	results
 
-	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also tell a pipeline what was found, in a format that it reads, as in junit=FILE; may be given again: ${reports}."`
-	JSON    bool     `name:"json" help:"Print one object per spec (mc.result/1) instead of text."`
-	Output  string   `short:"o" placeholder:"FILE" help:"Write the trace of the first violated property to this file; a page if it ends in .html, and so on by the formats of mc show. To a directory (DIR/) go a trace and a page of each spec that is not as expected."`
-	Quiet   bool     `short:"q" help:"No progress on standard error."`
-	Full    bool     `help:"Tell the counterexample step by step, not in brief."`
-	Verbose bool     `short:"v" help:"Also the table of rules, the levels, bytes per state, and the counterexample step by step."`
+	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. Formats: ${reports}."`
+	JSON    bool     `name:"json" help:"Print one JSON object per spec (schema mc.result/1)."`
+	Output  string   `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. With DIR/, write a trace and an HTML report for each failing spec."`
+	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
+	Full    bool     `help:"Print every step of the counterexample in detail."`
+	Verbose bool     `short:"v" help:"Also print action statistics, states per depth, memory use and the full counterexample."`
 
 	narrowed bool   // to the specs that have changed
 	looking  *note  // the command is given again, by one who looks at its result
@@ -87,12 +87,11 @@ func (c *checkCommand) Run(w *world) error {
 	plans = form.Of(plans, c.Shard)
 	switch {
 	case c.Output != "" && len(plans) > 1 && !c.manyTraces():
-		return usage("-o holds one trace, and these are %d specs; check the one whose trace you want, or name a directory (-o traces/) "+
-			"for those of all that are not as expected", len(plans))
+		return usage("-o FILE stores one trace, but %d specs are selected; check one spec, or name a directory (-o traces/) to save the trace of each failing spec", len(plans))
 	case c.Coverage && len(plans) > 1 && !c.JSON && !c.Verbose:
-		return usage("--coverage is a table, and these are %d specs, each with a line; check one of them, or give -v or --json", len(plans))
+		return usage("the summary of %d specs cannot show --coverage; check one spec, or add -v or --json", len(plans))
 	case c.Dir != "" && len(plans) > 1:
-		return usage("--dir holds one run, and these are %d specs; check one of them", len(plans))
+		return usage("--dir stores one run, but %d specs are selected; check one spec", len(plans))
 	}
 	if err := c.matchOldRun(w, plans); err != nil {
 		return err
@@ -118,11 +117,11 @@ func (c *checkCommand) Run(w *world) error {
 func (c *checkCommand) contradictions() error {
 	switch {
 	case c.Model != "" && len(c.Specs) > 0:
-		return usage("--model explores a model without a spec, but %s is given too; drop one of them", c.Specs[0])
+		return usage("cannot use both --model and the spec %s; remove one of them", c.Specs[0])
 	case c.Model == "" && len(c.Specs) == 0:
 		return usage("nothing to check; name a spec (mc list specs) or a model (--model, mc list models)")
 	case c.Workers < 0 || c.Jobs < 0 || c.MaxDepth < 0 || c.Timeout < 0 || c.Interval < 0:
-		return usage("--workers, --jobs, --max-depth, --timeout and --checkpoint cannot be negative; leave them out for the default")
+		return usage("--workers, --jobs, --max-depth, --timeout and --checkpoint cannot be negative; omit them to use the defaults")
 	}
 	asked := explorer.Options{Workers: c.Workers, Search: c.Search, Store: c.Store, Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval)}
 	if err := refusal(asked.Validate()); err != nil {
@@ -149,10 +148,10 @@ func (c *checkCommand) report(w *world, p plan, out *report.Outcome, judged verd
 		Search: p.job.Options.Search, GoOn: c.goOn(out, w.resumeCommand()), Advice: advice,
 	}
 	disk := onDisk(p.job.Options.Search, out.Run.Store)
-	r.Advice.Spill = fmt.Sprintf("with %s they go to disk instead", disk)
-	r.Advice.Limit = fmt.Sprintf("with --memory below that and %s they go to disk instead", disk)
+	r.Advice.Spill = fmt.Sprintf("use %s to spill states to disk", disk)
+	r.Advice.Limit = fmt.Sprintf("use a lower --memory and %s to spill states to disk", disk)
 	if c.dives() {
-		r.Notes = append(r.Notes, c.Search+" search: traces need not be shortest, and their lengths were not held against the expectations")
+		r.Notes = append(r.Notes, c.Search+" search: counterexamples may not be the shortest, so their expected lengths were not checked")
 	}
 	return r
 }
@@ -175,10 +174,10 @@ func onDisk(search, store string) (flags string) {
 
 // advice is what a reader of a report may do next on this command line.
 var advice = report.Advice{
-	Exact:  "--store exact misses none",
+	Exact:  "use --store exact to rule out hash collisions",
 	Rules:  "-v lists them",
-	Script: "-v tells it, -o keeps it",
-	Traces: "check one alone, or all with -v, to see its trace",
+	Script: "use -v to print the trace or -o to save it",
+	Traces: "to see a counterexample, check one spec or add -v",
 	Replay: again,
 	Whole:  whole,
 }
@@ -193,7 +192,7 @@ func whole(r *report.Report, f *traces.File) string {
 	case f.Spec.Name != "":
 		return "mc check " + f.Spec.Name + " --full"
 	}
-	return "the same with --full"
+	return "repeat the command with --full"
 }
 
 // again takes the steps of a trace again, after writing it to a file if

@@ -19,25 +19,24 @@ import (
 
 // graphCommand is mc graph.
 type graphCommand struct {
-	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, or the name of an embedded spec (mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Draw a model without a spec (mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Mark what decides these properties, separated by commas; none marks nothing."`
+	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
+	Model string   `placeholder:"NAME" help:"Draw a model without a spec (see mc list models)."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations or goal states are highlighted, or \"none\"."`
 	variation
 	asking
 
-	Around    string `placeholder:"TRACE" help:"Draw only the states of this trace, and those a few steps from it: a trace file; - for standard input; or an embedded spec, for what it breaks."`
-	Steps     *int   `placeholder:"K" help:"How many steps from the trace a state may be. Default: 1."`
-	MaxStates *int   `placeholder:"N" help:"Draw no more states than this, the first in breadth-first order; of a trace all are drawn. Default: 200."`
-	Strict    bool   `help:"Exit with 3 where the limit left states out."`
+	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, - for standard input, or a built-in spec with a counterexample."`
+	Steps     *int   `placeholder:"K" help:"With --around, include states up to K steps from the trace. Default: 1."`
+	MaxStates *int   `placeholder:"N" help:"Draw at most N states, in breadth-first order. A trace is always drawn in full. Default: 200."`
+	Strict    bool   `help:"Exit with code 3 if --max-states leaves the graph incomplete."`
 
-	Format string `placeholder:"FORMAT" help:"One of dot, svg, json (mc.graph/1). Default: what the name of the file to write asks for, or dot."`
+	Format string `placeholder:"FORMAT" help:"Output format: dot, svg or json (schema mc.graph/1). Default: from the -o extension, otherwise dot."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 }
 
 // Help is what the command says of itself beyond a sentence.
 func (c *graphCommand) Help() string {
-	return "Every state is drawn for itself, also where the spec asks for symmetry. A state that breaks a property is no failure here: " +
-		"it is marked, and mc check judges it."
+	return "The graph does not use symmetry reduction. States that violate a property are highlighted but do not change the exit code."
 }
 
 // What is drawn if nothing else is said, and the most that may be asked for.
@@ -103,7 +102,7 @@ func (c *graphCommand) writer() (func(*graph.Graph, io.Writer) error, error) {
 		}
 		names = append(names, f.name)
 	}
-	return nil, usage("--format %s: a graph has no such format%s; one of %s", name, model.Nearest(name, names), strings.Join(names, ", "))
+	return nil, usage("--format %s: unknown format%s; use one of %s", name, model.Nearest(name, names), strings.Join(names, ", "))
 }
 
 // contradictions refuses flags that cannot both be meant.
@@ -111,19 +110,19 @@ func (c *graphCommand) contradictions() error {
 	around := c.Around != ""
 	switch {
 	case around && c.Spec != "":
-		return usage("--around draws the surroundings of a trace, which names its model, but %s is given too; drop one of them", c.Spec)
+		return usage("cannot use both --around and the spec %s, because the trace already specifies its model; remove one of them", c.Spec)
 	case around && (c.Model != "" || len(c.Set)+len(c.Check)+len(c.Without) > 0):
-		return usage("--around takes model, constants and property from the trace; drop --model, --set, --check and --without")
+		return usage("--around reads the model, constants and property from the trace; remove --model, --set, --check and --without")
 	case c.Model != "" && c.Spec != "":
-		return usage("--model draws a model without a spec, but %s is given too; drop one of them", c.Spec)
+		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
 	case !around && c.Model == "" && c.Spec == "":
 		return usage("nothing to draw; name a spec (mc list specs), a model (--model, mc list models) or a trace (--around)")
 	case c.Steps != nil && !around:
-		return usage("--steps is how far from a trace a state may be; name the trace with --around, or drop it")
+		return usage("--steps requires --around; add --around TRACE or remove --steps")
 	case c.Steps != nil && (*c.Steps < 0 || *c.Steps > mostAway):
 		return usage("--steps must be 0..%d, got %d", mostAway, *c.Steps)
 	case c.MaxStates != nil && (*c.MaxStates < 1 || *c.MaxStates > mostDrawn):
-		return usage("--max-states must be 1..%d, got %d: nobody reads a larger drawing", mostDrawn, *c.MaxStates)
+		return usage("--max-states must be 1..%d, got %d", mostDrawn, *c.MaxStates)
 	}
 	return nil
 }
@@ -187,18 +186,18 @@ func given(flag *int, otherwise int) int {
 
 // note says what lies beyond the drawing, and how to have more of it.
 func (c *graphCommand) note(g *graph.Graph) string {
-	beyond := fmt.Sprintf("%d more are one step away", g.Beyond)
+	beyond := fmt.Sprintf("%d successor states are not shown", g.Beyond)
 	if g.Beyond == 1 {
-		beyond = "1 more is one step away"
+		beyond = "1 successor state is not shown"
 	}
 	most := given(c.MaxStates, defaultDrawn)
 	switch {
 	case g.Beyond == 0:
 		return ""
 	case g.Cut && most < mostDrawn:
-		return fmt.Sprintf("cut at %d states, %s; --max-states %d draws more", len(g.Nodes), beyond, min(2*len(g.Nodes), mostDrawn))
+		return fmt.Sprintf("the graph is limited to %d states, and %s; use --max-states %d to draw more", len(g.Nodes), beyond, min(2*len(g.Nodes), mostDrawn))
 	case g.Cut:
-		return fmt.Sprintf("cut at %d states, %s; a drawing has no more", len(g.Nodes), beyond)
+		return fmt.Sprintf("the graph reached its maximum size of %d states, and %s", len(g.Nodes), beyond)
 	}
-	return fmt.Sprintf("%s; --steps %d draws them", beyond, given(c.Steps, 1)+1)
+	return fmt.Sprintf("%s; use --steps %d to draw more", beyond, given(c.Steps, 1)+1)
 }

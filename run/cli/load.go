@@ -52,7 +52,7 @@ func (c *checkCommand) changed(w *world, plans []plan) (left []plan, err error) 
 	case err != nil:
 		return nil, usage("--changed-since: %v", err)
 	case source != "":
-		fmt.Fprintf(w.err, "mc: %s has changed since %s, and the program may be made of it: all specs are checked\n", source, c.ChangedSince)
+		fmt.Fprintf(w.err, "mc: checking all specs because the source file %s has changed since %s\n", source, c.ChangedSince)
 		return plans, nil
 	}
 	for i, p := range plans {
@@ -84,9 +84,9 @@ func one(w *world, do, spec, model string, o overrides) (plan, error) {
 	case err != nil:
 		return plan{}, err
 	case len(plans) != 1:
-		return plan{}, usage("%s holds %d specs; name the one to %s", spec, len(plans), do)
+		return plan{}, usage("%s matches %d specs; name the one to %s", spec, len(plans), do)
 	case plans[0].spec.Script() != nil:
-		return plan{}, usage("%s is a script, one run and no search; mc check plays it", plans[0].spec.Name)
+		return plan{}, usage("%s is a script, which runs fixed steps instead of a search; run it with mc check", plans[0].spec.Name)
 	}
 	return plans[0], nil
 }
@@ -123,10 +123,10 @@ func (c *checkCommand) load(w *world) ([]*specfile.Spec, error) {
 			c.Set = append([]string{set}, c.Set...)
 			return []*specfile.Spec{specfile.New(model, specfile.Place{Flag: name})}, nil
 		} else if ok {
-			return nil, usage("%s is no spec, but a variant of a model; check it alone, or a spec under it with --set %s", name, set)
+			return nil, usage("%s is a protocol version, not a spec; check it separately, or apply it to a spec with --set %s", name, set)
 		}
 		if _, ok := w.Models.Find(name); ok {
-			return nil, usage("there is no spec %q, but a model: mc check --model %s", name, name)
+			return nil, usage("%q is a model, not a spec; run mc check --model %s", name, name)
 		}
 		wrong := specfile.ProblemsOf(err)
 		if wrong == nil {

@@ -24,30 +24,30 @@ import (
 
 // commands is the command line of mc; each command is a file of its own.
 type commands struct {
-	Check    checkCommand    `cmd:"" help:"Explore a model; say verdict, counts and a shortest counterexample (of claims about runs, shortest as far as its loop)."`
-	Simulate simulateCommand `cmd:"" help:"Take random walks of a model; show what they meet. It proves nothing."`
-	Replay   replayCommand   `cmd:"" help:"Take the steps of a trace again, here or under another variant of the model."`
-	Show     showCommand     `cmd:"" help:"Render a trace."`
-	Graph    graphCommand    `cmd:"" help:"Draw the states of a small model, or those around a trace, and the steps between them."`
-	Matrix   matrixCommand   `cmd:"" help:"Which variants of its model (generations, releases) does a scenario hit? A table of verdicts."`
-	Cert     certCommand     `cmd:"" help:"Write down what a run established, hold another run to it, or say what a change did to the states of a model."`
-	Explain  explainCommand  `cmd:"" help:"Say what a case, ticket, KIP, variant, switch, rule or property is."`
-	Why      whyCommand      `cmd:"" help:"Say what a line of a log, a metric, an error or a setting means, and what to look at next."`
-	Explore  exploreCommand  `cmd:"" help:"Choose what happens next: take the steps of a model one by one, in a browser or in the terminal."`
-	Learn    learnCommand    `cmd:"" help:"Go through a lesson, with questions and runs; check an exercise."`
-	Assess   assessCommand   `cmd:"" help:"Answer in the system's own words: what can happen to a cluster of this release and configuration, what closes it, what helps."`
-	Validate validateCommand `cmd:"" help:"Hold a recording of a real system against a model: is it a run of it, what was lost, or which line no run explains."`
-	Bench    benchCommand    `cmd:"" help:"Measure the engine: states a second, bytes a state, scaling, beside what they are to be."`
-	Shard    shardCommand    `cmd:"" help:"Have a search carried out in tasks by whatever runs command lines: one machine, or the cluster that is there."`
-	Run      runCommand      `cmd:"" help:"Show or discard what the directory of a run holds."`
-	List     listCommand     `cmd:"" help:"List models, variants, axes, rules, properties, the commands of scripts, or specs."`
+	Check    checkCommand    `cmd:"" help:"Check invariants and liveness properties."`
+	Simulate simulateCommand `cmd:"" help:"Run random traces (not exhaustive)."`
+	Replay   replayCommand   `cmd:"" help:"Re-run a trace, optionally on another protocol version."`
+	Show     showCommand     `cmd:"" help:"Print or export a trace."`
+	Graph    graphCommand    `cmd:"" help:"Draw the state graph."`
+	Matrix   matrixCommand   `cmd:"" help:"Show which bugs affect which releases."`
+	Cert     certCommand     `cmd:"" help:"Record, verify and compare model-checking results."`
+	Explain  explainCommand  `cmd:"" help:"Describe a KIP, ticket, property or term."`
+	Why      whyCommand      `cmd:"" help:"Explain a log line, metric or error."`
+	Explore  exploreCommand  `cmd:"" help:"Step through a model interactively."`
+	Learn    learnCommand    `cmd:"" help:"Take a lesson or check an exercise."`
+	Assess   assessCommand   `cmd:"" help:"Find data-loss and availability risks."`
+	Validate validateCommand `cmd:"" help:"Check broker logs against the model."`
+	Bench    benchCommand    `cmd:"" help:"Measure the model checker's speed and memory use."`
+	Shard    shardCommand    `cmd:"" help:"Distribute a search across processes or machines."`
+	Run      runCommand      `cmd:"" help:"Show or delete a saved run."`
+	List     listCommand     `cmd:"" help:"List specs, models, properties, actions or constants."`
 
-	Licenses   licensesCommand   `cmd:"" help:"Name what this program is built from, and under which licenses."`
-	Completion completionCommand `cmd:"" help:"Print what a shell reads to complete commands, flags and names."`
-	Man        manCommand        `cmd:"" help:"Print the manual page, for man to read."`
-	Complete   completeCommand   `cmd:"" hidden:"" help:"Print the words that may stand in the place of the last one; shells ask."`
+	Licenses   licensesCommand   `cmd:"" help:"List third-party modules and their licenses."`
+	Completion completionCommand `cmd:"" help:"Print a shell completion script."`
+	Man        manCommand        `cmd:"" help:"Print the man page."`
+	Complete   completeCommand   `cmd:"" hidden:"" help:"Print completions for the last argument. Used by shell completion scripts."`
 
-	Version kong.VersionFlag `help:"Print the version and leave."`
+	Version kong.VersionFlag `help:"Print the version and exit."`
 }
 
 // Main is the whole command line of a program that can check what the suite
@@ -147,13 +147,13 @@ func omitOtherCommands(args []string) kong.Option {
 func (w *world) parser(c *commands, args []string) *kong.Kong {
 	return kong.Must(c, kong.Name("mc"), kong.Bind(w), w.vars(), kong.Writers(w.out, w.err), omitOtherCommands(args),
 		kong.Exit(func(code int) { panic(left(code)) }),
-		kong.Description("An explicit-state model checker with a faithful model of Kafka's partition replication."),
+		kong.Description("An explicit-state model checker."),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}))
 }
 
 // licensesCommand is mc licenses.
 type licensesCommand struct {
-	Text bool `help:"Print the licenses themselves."`
+	Text bool `help:"Print the full license texts."`
 }
 
 // Run names the modules that the program contains, with their licenses.
@@ -173,7 +173,7 @@ type completionCommand struct {
 // Run prints the script.
 func (c *completionCommand) Run(w *world) error {
 	if !slices.Contains(manual.Shells(), c.Shell) {
-		return usage("there is no completion for %s%s; there is for %s", c.Shell, model.Nearest(c.Shell, manual.Shells()),
+		return usage("unsupported shell %s%s; use one of %s", c.Shell, model.Nearest(c.Shell, manual.Shells()),
 			strings.Join(manual.Shells(), ", "))
 	}
 	return written(manual.Script(w.out, c.Shell, c.Name))
@@ -289,11 +289,11 @@ func (w *world) listed(name string) (out []manual.Candidate) {
 var sections = []manual.Section{
 	{Name: "exit codes", Terms: exitTerms()},
 	{Name: "environment", Terms: []manual.Term{
-		{Word: "NO_COLOR", Means: "No colours, if it is set and not empty."},
-		{Word: "GOMAXPROCS", Means: "How many processors are used; one worker runs on each."},
-		{Word: "GOMEMLIMIT", Means: "A run without --memory keeps below it."}}},
+		{Word: "NO_COLOR", Means: "Disables colored output if set to a non-empty value."},
+		{Word: "GOMAXPROCS", Means: "Number of CPUs to use. By default, mc runs one worker per CPU."},
+		{Word: "GOMEMLIMIT", Means: "Caps the default memory limit, which applies when --memory is not set."}}},
 	{Name: "see also", Terms: []manual.Term{
-		{Means: "mc explain TOPIC says what a case, a ticket, a switch or a property is; mc list names all there is."}}},
+		{Means: "mc explain TOPIC describes a ticket, constant or property. mc list prints the available names."}}},
 }
 
 func exitTerms() (terms []manual.Term) {

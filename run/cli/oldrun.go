@@ -56,7 +56,7 @@ func planMismatch(old, now plan) string {
 	case a.Identity != b.Identity:
 		return "the saved run has a different initial state or predicate"
 	case !same(old.job.Without, now.job.Without):
-		return "the saved run leaves out different rules"
+		return "the saved run disables different actions"
 	case a.Check != nil && b.Check != nil && !same(a.Check, b.Check):
 		return "the saved run checks other properties: " + explorer.Named(a.Check)
 	}

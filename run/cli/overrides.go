@@ -10,14 +10,14 @@ import (
 
 // variation are the flags that make another run of the same model.
 type variation struct {
-	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Give a constant, axis or switch another value; repeatable."`
-	Without []string `sep:"none" placeholder:"RULE" help:"Leave out a rule, or one instance of it (\"Elect b1\"); repeatable."`
+	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant. Repeatable."`
+	Without []string `sep:"none" placeholder:"RULE" help:"Disable an action, or one instance of it (\"ACTION ARGUMENT\"). Repeatable."`
 }
 
 // asking are the flags that ask for what the model has no property for.
 type asking struct {
-	Never []string `sep:"none" placeholder:"PREDICATE" help:"Check that this is so in no state and of no step, as in 'hw(f) > leo(leader)' (mc list terms); repeatable. A name before a colon is its own: 'lost: ...'."`
-	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest way to a state, or a step, of which this is so; repeatable."`
+	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. Write 'NAME: PREDICATE' to name the check. mc list terms shows the available variables. Repeatable."`
+	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Repeatable."`
 }
 
 // asked reports whether anything is asked.
@@ -58,10 +58,10 @@ func (a *asking) apply(s *specfile.Spec) {
 type overrides struct {
 	variation
 	asking
-	Check    []string `name:"check" placeholder:"PROPERTY" help:"Check these properties, separated by commas; none explores only."`
-	Expect   []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Expect this verdict, N states long; repeatable."`
-	Fairness string   `placeholder:"NAME" help:"Decide claims about runs that go on for ever under this fairness of the model; none supposes nothing."`
-	Symmetry string   `placeholder:"on|off" help:"Visit one state per orbit of the model's symmetry."`
+	Check    []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
+	Expect   []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Expect this verdict for a property. N is the number of states in the trace, including the initial state. Repeatable."`
+	Fairness string   `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
+	Symmetry string   `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
 }
 
 // words are the flags that change a run's inputs, as they were typed.
@@ -89,15 +89,15 @@ func (o *overrides) contradictions() error {
 	}
 	for _, rule := range o.Without {
 		if strings.TrimSpace(rule) == "" {
-			return usage("--without needs the name of a rule; mc list rules names all")
+			return usage("--without needs an action name; see mc list actions")
 		}
 	}
 	if slices.Contains(o.Check, "none") {
 		switch {
 		case len(o.Check) > 1:
-			return usage("--check none contradicts --check %s; give one of them", other(o.Check, "none"))
+			return usage("cannot use both --check none and --check %s; remove one of them", other(o.Check, "none"))
 		case len(o.Expect) > 0 && !o.asked():
-			return usage("--check none checks nothing, so --expect %s cannot be met; drop one of them", o.Expect[0])
+			return usage("--check none checks no properties, so --expect %s cannot be met; remove one of them", o.Expect[0])
 		}
 	}
 	return nil

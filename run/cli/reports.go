@@ -52,13 +52,13 @@ func (c *checkCommand) reportsContradict() error {
 		format, known := pipeline.Find(name)
 		switch {
 		case !known:
-			return usage("--report: there is no format %q; give one of %s", name, reportHelp())
+			return usage("--report: unknown format %q; use one of %s", name, reportHelp())
 		case format.File && file == "":
-			return usage("--report %s goes to a file; name it: --report %[1]s=FILE", name)
+			return usage("--report %s needs a file name; use --report %[1]s=FILE", name)
 		case !format.File && named:
-			return usage("--report %s goes to the runner, not to a file; drop =%s", name, file)
+			return usage("--report %s writes to the CI job's output, not to a file; remove =%s", name, file)
 		case !format.File && c.JSON:
-			return usage("--report %s writes to standard output, and so does --json; drop one of them", name)
+			return usage("--report %s and --json both write to standard output; remove one of them", name)
 		}
 	}
 	return nil
@@ -73,7 +73,7 @@ type told struct {
 func newTold(plans []plan) *told {
 	t := &told{}
 	for _, p := range plans {
-		r := pipeline.Result{Name: p.spec.Name, Failed: "not run: the command ended before", Line: func(property string) int {
+		r := pipeline.Result{Name: p.spec.Name, Failed: "not run: mc exited before it reached this spec", Line: func(property string) int {
 			return p.spec.Line("expect."+property, "expect", "check", "steps", "model")
 		}}
 		r.File = onDiskOnly(p.spec.File())

@@ -75,7 +75,7 @@ func stillThere(r *report.Report, err error) error {
 
 // keptIn says what can be done with the result in a directory.
 func keptIn(dir string) string {
-	return fmt.Sprintf("the result is kept: mc run show %s prints it, mc run discard %[1]s removes it", quoted(dir))
+	return fmt.Sprintf("the result is saved: mc run show %s prints it, mc run discard %[1]s deletes it", quoted(dir))
 }
 
 // unsaved says of a run whose directory only holds its states while it lasts
@@ -86,7 +86,7 @@ func (c *checkCommand) unsaved() string {
 	}
 	for _, s := range explorer.Stores() {
 		if s.Name == c.Store && !s.Resumes {
-			return fmt.Sprintf("nothing is saved in %s: --store %s only keeps its levels there while it runs; %s saves", c.Dir, s.Name,
+			return fmt.Sprintf("no checkpoints will be written to %s because --store %s does not support them; use %s to make the run resumable", c.Dir, s.Name,
 				onDisk(c.Search, c.Store))
 		}
 	}
@@ -105,17 +105,17 @@ func (w *world) warnAboutRun(message string) { fmt.Fprintf(w.err, "mc: warning: 
 
 // runCommand is mc run: what is in the directory of a run.
 type runCommand struct {
-	Show    runShowCommand    `cmd:"" help:"Say how far a saved run has come; print the result of one that is over but was not told to the end. The run stays in its directory."`
-	Discard runDiscardCommand `cmd:"" help:"Remove the run that a directory holds, also a damaged one; files that are not of a run stay."`
+	Show    runShowCommand    `cmd:"" help:"Print the progress of a saved run, or its result if it has finished."`
+	Discard runDiscardCommand `cmd:"" help:"Delete a saved run, even a damaged one. Other files in the directory are kept."`
 }
 
 // runShowCommand is mc run show.
 type runShowCommand struct {
-	Dir     string `arg:"" help:"The directory, as given to mc check --dir or mc shard init --run."`
-	JSON    bool   `name:"json" help:"Print the result as one object (mc.result/1) instead of text."`
-	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the first violated property to this file."`
-	Full    bool   `help:"Tell the counterexample step by step, not in brief."`
-	Verbose bool   `short:"v" help:"Also the table of rules, the levels, bytes per state, and the counterexample step by step."`
+	Dir     string `arg:"" help:"The directory passed to mc check --dir or mc shard init --run."`
+	JSON    bool   `name:"json" help:"Print the result as JSON (schema mc.result/1)."`
+	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to this file."`
+	Full    bool   `help:"Print every step of the counterexample in detail."`
+	Verbose bool   `short:"v" help:"Also print action statistics, states per depth, memory use and the full counterexample."`
 }
 
 // Run tells how far the run has come, or its result.
@@ -133,7 +133,7 @@ func (c *runShowCommand) Run(w *world) error {
 	}
 	var n note
 	if err := json.Unmarshal([]byte(saved.Note), &n); err != nil || len(n.Args) == 0 {
-		return usage("%s holds a run of another program; show it with that, or remove it by mc run discard %s", c.Dir, quoted(c.Dir))
+		return usage("the run in %s was saved by a different program; open it with that program, or delete it with mc run discard %s", c.Dir, quoted(c.Dir))
 	}
 	if saved.Ended {
 		return c.result(w, &n)
@@ -145,13 +145,13 @@ func (c *runShowCommand) Run(w *world) error {
 func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) error {
 	goOn := (&world{args: n.movedTo(c.Dir)}).resumeCommand()
 	if c.JSON || c.Output != "" {
-		return usage("%s holds an unfinished run, which has no result yet; go on with it: %s", c.Dir, goOn)
+		return usage("the run in %s is unfinished and has no result yet; resume it with: %s", c.Dir, goOn)
 	}
-	far := "nothing saved yet"
+	far := "no checkpoint yet"
 	if !saved.Begun {
 		far = fmt.Sprintf("%d distinct states, depth %d, after %v", saved.States, saved.Depth, saved.Elapsed.Round(time.Millisecond))
 	}
-	_, err := fmt.Fprintf(w.prose, "%s holds an unfinished run: %s\ngo on with it, by a higher limit if one ended it: %s\n", c.Dir, far, goOn)
+	_, err := fmt.Fprintf(w.prose, "%s contains an unfinished run: %s\nTo resume (raise any limit that stopped the run): %s\n", c.Dir, far, goOn)
 	return written(err)
 }
 
@@ -160,7 +160,7 @@ func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) e
 func (c *runShowCommand) result(w *world, n *note) error {
 	var again commands
 	if _, err := w.parser(&again, n.Args).Parse(n.Args); err != nil {
-		return usage("%s holds a run of another version of mc (%v); show it with that one", c.Dir, err)
+		return usage("the run in %s was saved by a different version of mc (%v); use that version", c.Dir, err)
 	}
 	check := &again.Check
 	check.looking, check.Quiet, check.Resume, check.Dir = n, true, true, c.Dir
@@ -171,7 +171,7 @@ func (c *runShowCommand) result(w *world, n *note) error {
 
 // runDiscardCommand is mc run discard.
 type runDiscardCommand struct {
-	Dir string `arg:"" help:"The directory, as given to mc check --dir or mc shard init --run."`
+	Dir string `arg:"" help:"The directory passed to mc check --dir or mc shard init --run."`
 }
 
 // Run removes the run.
@@ -182,7 +182,7 @@ func (c *runDiscardCommand) Run(w *world) error {
 	}
 	text := fmt.Sprintf("%s: %s removed", c.Dir, files(len(d.Removed)))
 	if len(d.Kept) > 0 {
-		text += ", not of a run and kept: " + strings.Join(d.Kept, ", ")
+		text += "; unrelated files kept: " + strings.Join(d.Kept, ", ")
 	}
 	_, err = fmt.Fprintln(w.prose, text)
 	return written(err)
@@ -200,9 +200,9 @@ func ofRun(dir string, err error) error {
 	var nothing *explorer.NothingToResume
 	switch {
 	case errors.As(err, &nothing):
-		return usage("%s holds no run", nothing.Dir)
+		return usage("%s contains no saved run", nothing.Dir)
 	case errors.Is(err, syscall.ENOTDIR):
-		return usage("%s is no directory, so it holds no run; name what was given to mc check --dir", dir)
+		return usage("%s is not a directory; name the directory passed to mc check --dir", dir)
 	}
 	return coded(err, errors.New(worded(err)))
 }
@@ -281,7 +281,7 @@ func (c *checkCommand) goOn(out *report.Outcome, resume string) string {
 
 // whatIsLeft tells a user who pressed Ctrl-C what became of the run.
 func whatIsLeft(r *report.Report, specs int) string {
-	text := fmt.Sprintf(", nothing saved; %s saves a run so that it can be resumed", onDisk(r.Search, r.Outcome.Run.Store))
+	text := fmt.Sprintf(", progress not saved; use %s to make a run resumable", onDisk(r.Search, r.Outcome.Run.Store))
 	if saved := r.GoOn; saved != "" {
 		text = ", " + saved
 	}

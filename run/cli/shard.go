@@ -24,28 +24,28 @@ import (
 
 // shardCommand is mc shard.
 type shardCommand struct {
-	Init shardInitCommand `cmd:"" help:"Begin a run in tasks, in a directory that all machines see."`
-	Next shardNextCommand `cmd:"" help:"Take up what is done, do what is little, and print the tasks that are left, a command line each; nothing if the run is over."`
-	Do   shardDoCommand   `cmd:"" help:"Do one task. It may be done twice, or by two at once; if it is done, nothing happens."`
-	Show shardShowCommand `cmd:"" help:"Print the result as mc check does, with its exit code; or how far the run is."`
+	Init shardInitCommand `cmd:"" help:"Create a distributed run in a directory that all machines can access."`
+	Next shardNextCommand `cmd:"" help:"Collect finished tasks, run small ones locally, and print one command per remaining task."`
+	Do   shardDoCommand   `cmd:"" help:"Run one task. Repeating a task, even concurrently, is safe."`
+	Show shardShowCommand `cmd:"" help:"Print the progress of a distributed run, or its result if it has finished."`
 
-	Drive shardDriveCommand `cmd:"" help:"Print a program that has the tasks of a run done, for a scheduler; without a name, list them."`
+	Drive shardDriveCommand `cmd:"" help:"Print a script that runs the tasks on a job scheduler."`
 }
 
 // shardInitCommand is mc shard init.
 type shardInitCommand struct {
-	Spec  string `arg:"" optional:"" help:"A spec file, or the name of an embedded spec (mc list specs)."`
-	Model string `placeholder:"NAME" help:"Explore a model without a spec (mc list models)."`
-	Dir   string `name:"run" required:"" placeholder:"DIR" help:"The directory of the run, which is empty or does not exist."`
+	Spec  string `arg:"" optional:"" help:"A spec file or the name of a built-in spec (see mc list specs)."`
+	Model string `placeholder:"NAME" help:"Check a model without a spec (see mc list models)."`
+	Dir   string `name:"run" required:"" placeholder:"DIR" help:"Directory for the run. It must be empty or not exist yet."`
 
 	overrides
 
-	MaxDepth  int       `placeholder:"N" help:"Stop after this many levels."`
-	MaxStates uint64    `placeholder:"N" help:"Stop when there are more distinct states than this; complete levels are reported."`
-	Timeout   form.Span `placeholder:"D" help:"Start no further level once tasks have run for this long, as in 3h. Idle time does not count."`
-	Continue  bool      `help:"Go on past violations, and count all states or steps that break each property."`
-	Coverage  bool      `help:"Also tell how much of the model the run came to."`
-	Digests   bool      `help:"Also add up the states of each level, so that runs can be compared."`
+	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
+	MaxStates uint64    `placeholder:"N" help:"Stop after more than N distinct states. The result covers only fully explored depths."`
+	Timeout   form.Span `placeholder:"D" help:"Limit on total working time, such as 3h, checked before each new search depth. Idle time does not count."`
+	Continue  bool      `help:"Keep searching after a violation, and count all states or steps that violate each property."`
+	Coverage  bool      `help:"Report how often each action was enabled, taken or blocked by a fault bound, and how often each property's precondition held."`
+	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Shown with -v or --json."`
 }
 
 // check is the check that is carried out in tasks.
@@ -61,7 +61,7 @@ func (c *shardInitCommand) check() *checkCommand {
 // Run begins the run.
 func (c *shardInitCommand) Run(w *world) error {
 	if strings.ContainsAny(c.Dir, "\n\r") {
-		return usage("the directory %q has a line break in its name, and tasks are lines; give it another", c.Dir)
+		return usage("the directory name %q contains a line break, but task commands must fit on one line; choose another name", c.Dir)
 	}
 	check := c.check()
 	p, err := check.sharded(w)
@@ -76,7 +76,7 @@ func (c *shardInitCommand) Run(w *world) error {
 	if err := run.Init(); err != nil {
 		return shardFailed(p.spec.Name, err)
 	}
-	_, err = fmt.Fprintf(w.err, "mc: the run is in %s; mc shard next --run %[1]s prints its tasks, mc shard drive a program that has them done\n", quoted(c.Dir))
+	_, err = fmt.Fprintf(w.err, "mc: created the run in %s; list its tasks with mc shard next --run %[1]s, or get a scheduler script with mc shard drive\n", quoted(c.Dir))
 	return written(err)
 }
 
@@ -90,9 +90,9 @@ func (c *checkCommand) sharded(w *world) (plan, error) {
 	case err != nil:
 		return plan{}, err
 	case len(plans) != 1:
-		return plan{}, usage("%s holds %d specs, and a run is of one; name it", c.Specs[0], len(plans))
+		return plan{}, usage("%s matches %d specs, but a distributed run checks one; name a single spec", c.Specs[0], len(plans))
 	case plans[0].spec.Script() != nil:
-		return plan{}, usage("%s is a script, one run and no search; mc check plays it", plans[0].spec.Name)
+		return plan{}, usage("%s is a script, which runs fixed steps instead of a search; run it with mc check", plans[0].spec.Name)
 	}
 	return plans[0], nil
 }
@@ -119,17 +119,17 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 	text, err := explorer.ReadShards(dir)
 	var nothing *explorer.NothingToResume
 	if errors.As(err, &nothing) || errors.Is(err, syscall.ENOTDIR) {
-		return nil, plan{}, usage("%s holds no run in tasks; mc shard init begins one", dir)
+		return nil, plan{}, usage("%s contains no distributed run; create one with mc shard init", dir)
 	} else if err != nil {
 		return nil, plan{}, shardFailed(dir, err)
 	}
 	var n note
 	var again commands
 	if err := json.Unmarshal([]byte(text), &n); err != nil || len(n.Args) == 0 {
-		return nil, plan{}, usage("%s holds a run of another program; go on with that", dir)
+		return nil, plan{}, usage("the run in %s was created by a different program; continue it with that program", dir)
 	}
 	if _, err := w.parser(&again, n.Args).Parse(n.Args); err != nil {
-		return nil, plan{}, usage("%s holds a run of another version of mc (%v); go on with that one", dir, err)
+		return nil, plan{}, usage("the run in %s was saved by a different version of mc (%v); use that version", dir, err)
 	}
 	check := again.Shard.Init.check()
 	check.looking = &n
@@ -142,24 +142,24 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 
 // shardNextCommand is mc shard next.
 type shardNextCommand struct {
-	Dir         string      `name:"run" required:"" placeholder:"DIR" help:"The directory of the run."`
-	Inline      uint64      `default:"2000000" placeholder:"N" help:"Do levels of at most so many states here, rather than in tasks."`
-	Target      form.Span   `default:"30s" placeholder:"D" help:"About how long a task is to take."`
-	Workers     int         `placeholder:"N" help:"Goroutines for what is done here. Default: one per processor."`
-	Memory      report.Size `placeholder:"SIZE" help:"What that may take, as in 4GiB. Default: a share of what the container or the machine leaves."`
-	Program     string      `default:"mc" placeholder:"NAME" help:"What this program is called where tasks are done."`
-	TaskMemory  report.Size `placeholder:"SIZE" help:"What a task may take (--memory of its line)."`
-	TaskWorkers int         `placeholder:"N" help:"Goroutines of a task (--workers of its line)."`
+	Dir         string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
+	Inline      uint64      `default:"2000000" placeholder:"N" help:"Explore a search depth locally, without creating tasks, if it has at most N states."`
+	Target      form.Span   `default:"30s" placeholder:"D" help:"Target duration of each task."`
+	Workers     int         `placeholder:"N" help:"Number of worker threads for local work. Default: one per CPU."`
+	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for local work, such as 4GiB. Default: a fraction of the available memory."`
+	Program     string      `default:"mc" placeholder:"NAME" help:"Name or path of this program on the machines that run the tasks."`
+	TaskMemory  report.Size `placeholder:"SIZE" help:"Memory limit for each task."`
+	TaskWorkers int         `placeholder:"N" help:"Number of worker threads for each task."`
 	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. A run that stopped at a lower limit continues."`
 	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. A run that stopped at a lower limit continues."`
 	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total working time. A run that stopped at a lower limit continues."`
-	Quiet       bool        `short:"q" help:"No progress on standard error."`
+	Quiet       bool        `short:"q" help:"Do not print progress on standard error."`
 }
 
 // Run prints the tasks.
 func (c *shardNextCommand) Run(w *world) error {
 	if c.Workers < 0 || c.TaskWorkers < 0 || c.MaxDepth < 0 {
-		return usage("--workers, --task-workers and --max-depth cannot be negative; leave them out for the default")
+		return usage("--workers, --task-workers and --max-depth cannot be negative; omit them to use the defaults")
 	}
 	dir, err := filepath.Abs(c.Dir)
 	if err != nil {
@@ -202,7 +202,7 @@ func notNext(ctx context.Context, spec string, err error) error {
 	case errors.As(err, &refused):
 		return &codedError{err, verdict.Code(refused.Code)}
 	case ctx.Err() != nil && errors.Is(err, ctx.Err()):
-		return &codedError{fmt.Errorf("interrupted; the same command goes on"), verdict.Interrupted}
+		return &codedError{fmt.Errorf("interrupted; repeat the command to continue"), verdict.Interrupted}
 	}
 	return shardFailed(spec, err)
 }
@@ -222,7 +222,7 @@ func shardFailed(spec string, err error) error {
 	case errors.As(err, &nothing):
 		text = fmt.Sprintf("%s has no plan because mc shard init did not finish; repeat that command", nothing.Dir)
 	case errors.As(err, &taken):
-		text = fmt.Sprintf("%s is not empty: it holds %s; give a --run directory that is empty or does not exist", taken.Dir, explorer.Named(taken.Names))
+		text = fmt.Sprintf("%s is not empty: it contains %s; give a --run directory that is empty or does not exist", taken.Dir, explorer.Named(taken.Names))
 	case errors.As(err, &busy):
 		text = fmt.Sprintf("another process is using %s; repeat the command when it has finished", busy.Dir)
 	case errors.As(err, &none):
@@ -269,31 +269,31 @@ func howToContinue(dir string, s *explorer.Stand) string {
 	default:
 		return ""
 	}
-	return fmt.Sprintf("the run stopped at %s and its levels are saved; continue with a higher limit: mc shard next --run %s %s", s.Stopped, quoted(dir), flag)
+	return fmt.Sprintf("the run stopped at %s and its progress is saved; continue with a higher limit: mc shard next --run %s %s", s.Stopped, quoted(dir), flag)
 }
 
 // howFar is how far a run is, in a line.
 func howFar(s *explorer.Stand) string {
 	if s.Ended {
-		return fmt.Sprintf("the run is over, with %d distinct states in %d levels; mc shard show prints its result", s.States, s.Depth)
+		return fmt.Sprintf("the run has finished with %d distinct states at depth %d; mc shard show prints the result", s.States, s.Depth)
 	}
-	what := map[string]string{"expand": "expand", "judge": "judge", "merge": "make", "seek": "look for predecessors in"}[s.Work]
-	return fmt.Sprintf("%d tasks to %s level %d; %d distinct states in %d levels so far", len(s.Tasks), what, s.Level, s.States, s.Depth)
+	what := map[string]string{"expand": "expand", "judge": "judge", "merge": "make", "seek": "find the predecessors of a counterexample among"}[s.Work]
+	return fmt.Sprintf("%d tasks remain to %s the states at depth %d; so far %d distinct states, depth %d", len(s.Tasks), what, s.Level, s.States, s.Depth)
 }
 
 // shardDoCommand is mc shard do.
 type shardDoCommand struct {
-	Task    string      `arg:"" help:"The task, as mc shard next names it."`
-	Dir     string      `name:"run" required:"" placeholder:"DIR" help:"The directory of the run."`
-	Workers int         `default:"1" placeholder:"N" help:"Goroutines, as many as the task has processors."`
-	Memory  report.Size `default:"2GiB" placeholder:"SIZE" help:"What the task may take."`
-	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait for a plan that storage does not show yet."`
+	Task    string      `arg:"" help:"A task name printed by mc shard next."`
+	Dir     string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
+	Workers int         `default:"1" placeholder:"N" help:"Number of worker threads. Use one per CPU available to the task."`
+	Memory  report.Size `default:"2GiB" placeholder:"SIZE" help:"Memory limit for the task."`
+	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait for the task's plan file to appear on shared storage."`
 }
 
 // Run does the task. What no retry cures is written down for mc shard next.
 func (c *shardDoCommand) Run(w *world) error {
 	if c.Workers < 1 {
-		return usage("--workers is at least 1")
+		return usage("--workers must be at least 1")
 	}
 	check, p, err := begun(w, c.Dir)
 	if err != nil {
@@ -337,11 +337,11 @@ func lasting(err error) bool {
 
 // shardShowCommand is mc shard show.
 type shardShowCommand struct {
-	Dir     string `name:"run" required:"" placeholder:"DIR" help:"The directory of the run."`
-	JSON    bool   `name:"json" help:"Print the result as one object (mc.result/1) instead of text."`
-	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the first violated property to this file."`
-	Full    bool   `help:"Tell the counterexample step by step, not in brief."`
-	Verbose bool   `short:"v" help:"Also the table of rules, the levels, their digests, and the counterexample step by step."`
+	Dir     string `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
+	JSON    bool   `name:"json" help:"Print the result as JSON (schema mc.result/1)."`
+	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to this file."`
+	Full    bool   `help:"Print every step of the counterexample in detail."`
+	Verbose bool   `short:"v" help:"Also print action statistics, state counts and checksums per depth, and the full counterexample."`
 }
 
 // Run prints the result, or how far the run is.
@@ -364,7 +364,7 @@ func (c *shardShowCommand) show(w *world, unfinished error) error {
 	}
 	if !stand.Ended {
 		if c.JSON || c.Output != "" {
-			return usage("%s holds a run that is not over and has no result yet: %s", c.Dir, howFar(stand))
+			return usage("the run in %s is unfinished and has no result yet: %s", c.Dir, howFar(stand))
 		}
 		if _, err := fmt.Fprintln(w.prose, howFar(stand)); err != nil {
 			return written(err)
@@ -378,7 +378,7 @@ func (c *shardShowCommand) show(w *world, unfinished error) error {
 
 // shardDriveCommand is mc shard drive.
 type shardDriveCommand struct {
-	Name string `arg:"" optional:"" help:"The scheduler."`
+	Name string `arg:"" optional:"" help:"The job scheduler. Omit it to list the supported schedulers."`
 }
 
 // Run prints a driver as it is, or what there are.
@@ -393,7 +393,7 @@ func (c *shardDriveCommand) Run(w *world) error {
 	}
 	driver, found := drive.Named(c.Name)
 	if !found {
-		return usage("there is no driver %q; there are %s", c.Name, drive.Names())
+		return usage("unknown scheduler %q; use one of %s", c.Name, drive.Names())
 	}
 	_, err := fmt.Fprint(w.out, driver.Text())
 	return written(err)

@@ -22,13 +22,13 @@ import (
 
 // showCommand is mc show.
 type showCommand struct {
-	Trace  string `arg:"" help:"A trace file, as mc check -o writes it; - for standard input; or a spec, for what it breaks."`
-	Format string `placeholder:"FORMAT" help:"One of ${formats}. Default: what the name of the file to write asks for, or text."`
+	Trace  string `arg:"" help:"A trace file written by mc check -o, - for standard input, or a spec with a counterexample."`
+	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. Default: from the -o extension, otherwise text."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 
-	Minimize bool        `help:"Of the traces that break the same property show the one that is easiest to follow, with the fewest steps, participants and faults."`
-	Memory   report.Size `placeholder:"SIZE" help:"What --minimize may take, as in 512MiB. Default: a share of what the container or the machine leaves."`
-	Alone    bool        `help:"Show a page of the trace alone. Without it the rules that close what the trace shows stand beside it, if any are known."`
+	Minimize bool        `help:"Search for a counterexample to the same property with fewer steps, participants and faults."`
+	Memory   report.Size `placeholder:"SIZE" help:"Memory limit for --minimize, such as 512MiB. Default: a fraction of the available memory."`
+	Alone    bool        `help:"Omit the side-by-side comparison with the fixed protocol from the HTML report."`
 
 	elsewhere
 }
@@ -39,17 +39,17 @@ func (c *showCommand) Run(w *world) error {
 	c.choose()
 	format, ok := render.Find(c.Format)
 	if names := render.Names(); !ok {
-		return usage("--format %s: there is no such format%s; one of %s", c.Format, model.Nearest(c.Format, names), strings.Join(names, ", "))
+		return usage("--format %s: unknown format%s; use one of %s", c.Format, model.Nearest(c.Format, names), strings.Join(names, ", "))
 	}
 	if c.asked() && !format.Beside {
 		besides := render.Names(func(f render.Format) bool { return f.Beside })
-		return usage("--format %s shows a trace alone; for other rules beside it use one of %s", c.Format, strings.Join(besides, ", "))
+		return usage("--format %s cannot compare protocol versions; use one of %s", c.Format, strings.Join(besides, ", "))
 	}
 	if c.asked() && c.Alone {
-		return usage("--alone shows the trace alone, and --as and --set ask for other rules beside it; give one of them")
+		return usage("--alone disables the comparison that --as and --set request; use only one of them")
 	}
 	if c.Memory != 0 && !c.Minimize {
-		return usage("--memory is what --minimize may take; give that, too, or drop it")
+		return usage("--memory requires --minimize; add --minimize or remove --memory")
 	}
 	f, err := w.openTrace(c.Trace)
 	if err != nil {
@@ -133,7 +133,7 @@ func (c *showCommand) choose() {
 // least is the trace that breaks the same property with the least.
 func (c *showCommand) least(w *world, f *traces.File) (*traces.File, error) {
 	if f.Property.Name == "" {
-		return nil, usage("--minimize: %s is a trace of no property, so there is nothing that a shorter one would have to show; drop --minimize", c.Trace)
+		return nil, usage("cannot minimize %s: the trace is not a counterexample to any property; remove --minimize", c.Trace)
 	}
 	entry, err := owner(w, c.Trace, f)
 	if err != nil {
@@ -145,7 +145,7 @@ func (c *showCommand) least(w *world, f *traces.File) (*traces.File, error) {
 	if err != nil {
 		return nil, refused(c.Trace, err)
 	}
-	fmt.Fprintf(w.err, "mc: %d states instead of %d; seen to replay%s\n", least.States(), f.States(), mayBeLess(short, limit))
+	fmt.Fprintf(w.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", least.States(), f.States(), mayBeLess(short, limit))
 	if least.Closed, err = cure.ClosedBy(w.Models, entry, least); err != nil {
 		return nil, err
 	}
@@ -171,9 +171,9 @@ func mayBeLess(short traces.Shortfall, limit uint64) string {
 	case traces.Complete:
 		return ""
 	case traces.ShortOfMemory:
-		return fmt.Sprintf("; it may not be the least: %v; the limit is %v, and a larger --memory lets it look further", short, report.Size(limit))
+		return fmt.Sprintf("; a simpler trace may exist: %v; raise --memory above %v to search further", short, report.Size(limit))
 	}
-	return fmt.Sprintf("; it may not be the least: %v", short)
+	return fmt.Sprintf("; a simpler trace may exist: %v", short)
 }
 
 // recalled is a trace that its model was seen to follow; nil if it does not.
@@ -204,10 +204,10 @@ func (r recalled) into(o *render.Options) {
 // driver is the trace as a driver of a real system.
 func (r recalled) driver(file string, f *traces.File) (string, error) {
 	if r.Replayed == nil {
-		return "", usage("%s: there is no driver of it: its model does not take its steps today; see what mc replay says", file)
+		return "", usage("%s: cannot generate a reproduction script: the current model does not allow the trace's steps; run mc replay for details", file)
 	}
 	if r.Drive == nil {
-		return "", usage("%s: there is no driver of it: nothing is known of how to bring about the steps of %s on a real system", file, f.Model)
+		return "", usage("%s: cannot generate a reproduction script: model %s does not map its actions to a real system", file, f.Model)
 	}
 	about := schedule.Course{Title: f.Spec.Title, Property: f.Property.Name, Of: file}
 	for i := range f.Steps {
@@ -216,7 +216,7 @@ func (r recalled) driver(file string, f *traces.File) (string, error) {
 	text, err := r.Drive(about)
 	var stands *schedule.Undriven
 	if errors.As(err, &stands) {
-		return "", usage("%s: there is no driver of it: %v", file, err)
+		return "", usage("%s: cannot generate a reproduction script: %v", file, err)
 	}
 	return text, err
 }

@@ -25,32 +25,31 @@ import (
 
 // simulateCommand is mc simulate.
 type simulateCommand struct {
-	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, or the name of an embedded spec (mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Walk a model without a spec (mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Check these properties, separated by commas; none walks only."`
+	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
+	Model string   `placeholder:"NAME" help:"Simulate a model without a spec (see mc list models)."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
 	variation
 	asking
 
-	Seed      uint64    `default:"1" placeholder:"N" help:"What the walks are drawn from; the same seed gives the same walks. Default: 1."`
-	Walks     *uint64   `placeholder:"N" help:"How many walks. Default: 10000, and without a limit if there is --timeout."`
-	Depth     *int      `placeholder:"N" help:"Most steps of a walk. Default: 100."`
-	Timeout   form.Span `placeholder:"D" help:"Stop after this time, as in 60s."`
-	Walk      *uint64   `placeholder:"N" help:"Take only the walk of this number, however many there are."`
-	Weight    []string  `sep:"none" placeholder:"RULE=N" help:"How often a rule is drawn, against 1 for every other; 0 leaves it out; repeatable."`
-	Swarm     bool      `help:"Leave some rules out of each walk, faults more often, weigh the rest at random, and let some faults happen a few times only."`
-	KeepGoing bool      `help:"Walk on when every property is decided, for the counts."`
-	Workers   int       `placeholder:"N" help:"Goroutines that walk; the results do not depend on it. Default: one per processor."`
+	Seed      uint64    `default:"1" placeholder:"N" help:"Random seed. The same seed produces the same random walks. Default: 1."`
+	Walks     *uint64   `placeholder:"N" help:"Number of random walks. Default: 10000, or unlimited with --timeout."`
+	Depth     *int      `placeholder:"N" help:"Maximum number of steps per random walk. Default: 100."`
+	Timeout   form.Span `placeholder:"D" help:"Time limit, such as 60s."`
+	Walk      *uint64   `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
+	Weight    []string  `sep:"none" placeholder:"RULE=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
+	Swarm     bool      `help:"Use swarm testing: each random walk disables some actions, weights the rest randomly and caps some faults."`
+	KeepGoing bool      `help:"Keep simulating after every property has a verdict, to collect statistics."`
+	Workers   int       `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
 
-	JSON    bool   `name:"json" help:"Print one object (mc.simulation/1) instead of text."`
-	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the first violated property to this file, in the format that its name asks for."`
-	Quiet   bool   `short:"q" help:"No progress on standard error."`
-	Verbose bool   `short:"v" help:"Also how often each rule was taken."`
+	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
+	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
+	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
+	Verbose bool   `short:"v" help:"Also print how often each action was taken."`
 }
 
 // Help is what the command says of itself beyond a sentence.
 func (c *simulateCommand) Help() string {
-	return "What no walk meets may be there all the same: a simulation proves nothing. What one meets is a run of the model, " +
-		"and is shown with the steps left out that it can do without."
+	return "A simulation can find violations but cannot prove that a property holds. Unnecessary steps are removed from each counterexample."
 }
 
 // defaultWalks are taken where no limit is given.
@@ -103,15 +102,15 @@ func (c *simulateCommand) options() (simulate.Options, error) {
 		Swarm: c.Swarm, KeepGoing: c.KeepGoing, Workers: c.Workers, Weights: map[string]int{}}
 	switch {
 	case c.Model != "" && c.Spec != "":
-		return o, usage("--model walks a model without a spec, but %s is given too; drop one of them", c.Spec)
+		return o, usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
 	case c.Model == "" && c.Spec == "":
-		return o, usage("nothing to walk; name a spec (mc list specs) or a model (--model, mc list models)")
+		return o, usage("nothing to simulate; name a spec (mc list specs) or a model (--model, mc list models)")
 	case c.Workers < 0:
-		return o, usage("--workers cannot be negative; leave it out for the default")
+		return o, usage("--workers cannot be negative; omit it to use the default")
 	case c.Depth != nil && *c.Depth < 1:
-		return o, usage("--depth must be at least 1, got %d; leave it out for %d", *c.Depth, simulate.DefaultDepth)
+		return o, usage("--depth must be at least 1, got %d; the default is %d", *c.Depth, simulate.DefaultDepth)
 	case c.Walks != nil && *c.Walks < 1:
-		return o, usage("--walks must be at least 1, got 0; leave it out for %d", defaultWalks)
+		return o, usage("--walks must be at least 1, got 0; the default is %d", defaultWalks)
 	case c.Walk != nil && *c.Walk > simulate.LastWalk:
 		return o, usage("--walk must be 0..%d, got %d", uint64(simulate.LastWalk), *c.Walk)
 	case c.Workers > 1024:
@@ -141,7 +140,7 @@ func weight(given string) (rule string, n int, err error) {
 	rule, number, _ := strings.Cut(given, "=")
 	n, err = strconv.Atoi(number)
 	if err != nil || n < 0 || n > simulate.MaxWeight {
-		return "", 0, usage("--weight %s: write a rule and a number, as in Fetch=10, from 0 to %d", given, simulate.MaxWeight)
+		return "", 0, usage("--weight %s: expected ACTION=N, with N from 0 to %d", given, simulate.MaxWeight)
 	}
 	return rule, n, nil
 }
@@ -171,13 +170,13 @@ func (c *simulateCommand) weighable(p *plan, v *registry.Vocabulary) error {
 		case err != nil:
 			return err
 		case !slices.Contains(v.RuleNames(), rule):
-			return usage("--weight %s: %s has no rule %q%s; mc list rules names all", given, p.entry.Name(), rule,
+			return usage("--weight %s: %s has no action %q%s; see mc list actions", given, p.entry.Name(), rule,
 				model.Nearest(rule, v.RuleNames()))
 		case n == 0 || !slices.Contains(p.job.Without, rule):
 		case slices.Contains(c.Without, rule):
-			return usage("--weight %s: --without %s leaves the rule out, so that no walk draws it; drop one of the two", given, rule)
+			return usage("--weight %s has no effect because --without %s disables the action; remove one of them", given, rule)
 		default:
-			return usage("--weight %s: %s leaves the rule out (without), so that no walk draws it; drop the weight", given, p.spec.Name)
+			return usage("--weight %s has no effect because the spec %s disables the action; remove the weight", given, p.spec.Name)
 		}
 	}
 	return nil
@@ -201,8 +200,7 @@ func walkable(p *plan, v *registry.Vocabulary) error {
 	if len(names) == 0 {
 		return nil
 	}
-	return usage("%s: no walk decides %s: only a run that goes on for ever breaks it, and a walk ends; "+
-		"use mc check, or name other claims by --check", p.spec.Name, strings.Join(names, ", "))
+	return usage("%s: cannot simulate %s: finite random walks cannot check liveness properties; use mc check, or select other properties with --check", p.spec.Name, strings.Join(names, ", "))
 }
 
 func (c *simulateCommand) progress(w *world, o *simulate.Options) {

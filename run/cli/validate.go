@@ -21,21 +21,21 @@ import (
 
 // validateCommand is mc validate.
 type validateCommand struct {
-	Dir string `arg:"" name:"dir" help:"The folder of the recording: metadata.dump.txt, and of each broker N its log nN.log."`
+	Dir string `arg:"" name:"dir" help:"Directory with the cluster's logs: metadata.dump.txt, and nN.log for each broker N."`
 
-	Release   string      `placeholder:"R" help:"The release that was recorded; the recording says if nothing is said."`
-	Topic     string      `placeholder:"NAME" help:"The topic; the first that the recording has if nothing is said."`
-	Partition int         `placeholder:"N" help:"The partition of the topic; 0 if nothing is said."`
-	Set       []string    `sep:"none" placeholder:"K=V" help:"Take a constant of the model otherwise than the recording suggests."`
-	Model     string      `placeholder:"NAME" help:"The model that the recording is held against; the first that can read one if nothing is said."`
-	Until     string      `placeholder:"TIME" help:"Read what was written up to this time of the day, as in 22:12:30, and no further."`
-	Places    int         `placeholder:"N" help:"Most places that the search looks at; 2,000,000 if nothing is said."`
-	Memory    report.Size `placeholder:"SIZE" help:"Stop when these need more than this, as in 4GiB. Default: a share of what the container or the machine leaves."`
+	Release   string      `placeholder:"R" help:"Release that wrote the logs. Default: detected from the logs."`
+	Topic     string      `placeholder:"NAME" help:"Topic to validate. Default: the first topic in the logs."`
+	Partition int         `placeholder:"N" help:"Partition to validate. Default: 0."`
+	Set       []string    `sep:"none" placeholder:"K=V" help:"Override a model constant that was inferred from the logs. Repeatable."`
+	Model     string      `placeholder:"NAME" help:"Model to check the logs against. Default: the first model that supports log validation."`
+	Until     string      `placeholder:"TIME" help:"Ignore log lines after this time of day, such as 22:12:30."`
+	Places    int         `placeholder:"N" help:"Maximum number of search states (a model state plus a position in the logs). Default: 2,000,000."`
+	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: a fraction of the available memory."`
 
-	Steps  bool   `help:"Tell the whole course, each step with the lines that show it."`
-	Output string `short:"o" placeholder:"FILE" help:"Write the course as a trace to this file, for mc show and mc replay."`
-	JSON   bool   `name:"json" help:"Print one object (mc.validate/1) instead of text."`
-	Quiet  bool   `short:"q" help:"No progress on standard error."`
+	Steps  bool   `help:"Print each step of the reconstructed trace with the log lines that match it."`
+	Output string `short:"o" placeholder:"FILE" help:"Write the reconstructed trace to this file, for mc show and mc replay."`
+	JSON   bool   `name:"json" help:"Print JSON (schema mc.validate/1)."`
+	Quiet  bool   `short:"q" help:"Do not print progress on standard error."`
 }
 
 // Run holds the recording against the model, and says what was found.
@@ -54,7 +54,7 @@ func (c *validateCommand) Run(w *world) error {
 	line := &progress.Line{Out: w.line, Terminal: w.errTTY}
 	if !c.Quiet {
 		o.Progress = func(told, lines, places int) {
-			line.Say(fmt.Sprintf("%d of %d lines, %d places", told, lines, places))
+			line.Say(fmt.Sprintf("%d of %d log lines matched, %d states searched", told, lines, places))
 		}
 	}
 	v, err := entry.Validate(ctx, c.Dir, o)
@@ -95,9 +95,9 @@ func (c *validateCommand) entry(w *world) (registry.Entry, error) {
 		names = append(names, e.Name())
 	}
 	if len(names) == 0 {
-		return nil, usage("no model of this program can be held against recordings")
+		return nil, usage("no model in this program supports log validation")
 	}
-	return nil, usage("no recordings are read for a model %q; for these they are: %s", c.Model, strings.Join(names, ", "))
+	return nil, usage("model %q does not support log validation; use one of %s", c.Model, strings.Join(names, ", "))
 }
 
 func (c *validateCommand) options() (o registry.ValidateOptions, err error) {
@@ -109,14 +109,14 @@ func (c *validateCommand) options() (o registry.ValidateOptions, err error) {
 	if c.Until != "" {
 		at, err := time.Parse("15:04:05", c.Until) // which takes a fraction of a second as well
 		if err != nil {
-			return o, usage("--until takes a time of the day, as in 22:12:30 or 22:12:30.5; got %q", c.Until)
+			return o, usage("--until needs a time of day, such as 22:12:30 or 22:12:30.5; got %q", c.Until)
 		}
 		o.Until = max(1, at.Sub(at.Truncate(24*time.Hour)).Milliseconds())
 	}
 	for _, s := range c.Set {
 		name, value, is := strings.Cut(s, "=")
 		if !is {
-			return o, usage("--set takes a constant and its value, as in --set hw_after_alter_commit=off; got %q", s)
+			return o, usage("--set needs NAME=VALUE; got %q", s)
 		}
 		o.Set[name] = value
 	}

@@ -28,7 +28,7 @@ func (c *checkCommand) searchFlags(w *world, plans []plan) error {
 	script := plans[0].spec.Name
 	for _, f := range []flag{{"--continue", c.Continue}, {"--coverage", c.Coverage}, {"--widen", c.Widen}} {
 		if f.given {
-			return usage("%s is for searches, and %s is a script, one run and no search; drop it", f.name, script)
+			return usage("%s applies only to searches, but %s is a script with fixed steps; remove the flag", f.name, script)
 		}
 	}
 	for _, f := range []flag{
@@ -51,7 +51,7 @@ func (c *checkCommand) searchFlags(w *world, plans []plan) error {
 func (c *checkCommand) dropUnusedCheckpoint(w *world) {
 	for _, store := range explorer.Stores() {
 		if store.Name == c.Store && !store.Resumes && c.Interval > 0 && c.Dir != "" {
-			fmt.Fprintf(w.err, "mc: warning: --checkpoint has no effect because --store %s cannot be saved\n", c.Store)
+			fmt.Fprintf(w.err, "mc: warning: --checkpoint has no effect because --store %s does not support checkpoints\n", c.Store)
 			c.Interval = 0
 		}
 	}

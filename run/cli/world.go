@@ -172,9 +172,9 @@ func pairs(flag string, given []string) (map[string]string, error) {
 
 // remedies are what to type about a trace file that is refused.
 var remedies = map[traces.Remedy]string{
-	traces.WriteAgain: "get the file again, or write a new one with mc check -o",
-	traces.GiveTrace:  "give the file that mc check -o wrote",
-	itf.WriteITF:      "mc reads the ITF files that mc show --format itf writes; write it again",
+	traces.WriteAgain: "restore the file, or write a new trace with mc check -o",
+	traces.GiveTrace:  "use a trace file written by mc check -o",
+	itf.WriteITF:      "mc reads only its own ITF files; export the trace again with mc show --format itf",
 }
 
 // ofTrace words an error about a trace file.

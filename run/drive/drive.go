@@ -17,14 +17,14 @@ type Driver struct {
 
 // Drivers are all there are, those first that need least.
 var Drivers = []Driver{
-	{"xargs", "This machine, by bash and xargs.", "xargs.sh"},
-	{"make", "This machine, by GNU make.", "make.mk"},
-	{"dask", "A cluster of Dask, or machines that one names.", "dask.py"},
-	{"pyspark", "Spark from Python.", "pyspark.py"},
-	{"spark", "Spark from Scala, with no Python on its workers.", "spark.scala"},
-	{"slurm", "Slurm, an array of jobs for each round.", "slurm.sh"},
-	{"kubernetes", "Kubernetes, an indexed Job for each round.", "kubernetes.sh"},
-	{"argo", "Argo Workflows, a workflow that runs a pod for each task.", "argo.yaml"},
+	{"xargs", "Run tasks locally with bash and xargs.", "xargs.sh"},
+	{"make", "Run tasks locally with GNU make.", "make.mk"},
+	{"dask", "Run tasks on a Dask cluster or a list of hosts.", "dask.py"},
+	{"pyspark", "Run tasks on Spark, using Python.", "pyspark.py"},
+	{"spark", "Run tasks on Spark, using Scala. Workers do not need Python.", "spark.scala"},
+	{"slurm", "Run each batch of tasks as a Slurm job array.", "slurm.sh"},
+	{"kubernetes", "Run each batch of tasks as a Kubernetes indexed Job.", "kubernetes.sh"},
+	{"argo", "Run each task as a pod in Argo Workflows.", "argo.yaml"},
 }
 
 // Named is the driver of a name.

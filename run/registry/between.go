@@ -50,7 +50,7 @@ type Told struct {
 type Strangers struct{ Of, Other string }
 
 func (s *Strangers) Error() string {
-	return fmt.Sprintf("%s and %s have different kinds of state, and no schedule of the one goes to the other", s.Of, s.Other)
+	return fmt.Sprintf("%s and %s have different state types, so a trace of one cannot be replayed on the other", s.Of, s.Other)
 }
 
 // differences are those that are told of two states.
@@ -125,7 +125,7 @@ func courses[S comparable](m, other *model.Model[S], all []between.Refusal[S]) [
 		before.Steps = before.Steps[:len(before.Steps)-1]
 		here := before.Last()
 		for _, d := range traces.DiffShared(m.Describe(&here), other.Describe(&r.Other)) {
-			c.Apart = append(c.Apart, fmt.Sprintf("%s: %s is %s, there %s", d.Lane, d.Field, word(d.Before), word(d.After)))
+			c.Apart = append(c.Apart, fmt.Sprintf("%s: %s is %s versus %s", d.Lane, d.Field, word(d.Before), word(d.After)))
 		}
 		if n := len(c.Apart); n > differences {
 			c.Apart = append(slices.Clip(c.Apart[:differences]), fmt.Sprintf("and %d more", n-differences))

@@ -17,7 +17,7 @@ type Stopped struct {
 	Name string // of the step
 }
 
-func (e *Stopped) Error() string { return fmt.Sprintf("step %d (%s) cannot be taken", e.Step, e.Name) }
+func (e *Stopped) Error() string { return fmt.Sprintf("step %d (%s) is not enabled", e.Step, e.Name) }
 
 // Follow makes the course the one with these steps, by the names that Enabled gives
 // them. What it has in common with the present one is kept. Where a step cannot be
@@ -109,7 +109,7 @@ func (c *course[S]) prefix(n int) model.Path[S] {
 
 func (c *course[S]) judgeAt(name string, n int) (*Judged, error) {
 	if n < 0 || n > len(c.path.Steps) {
-		return nil, fmt.Errorf("registry: the course has no step %d; it has %d", n, len(c.path.Steps))
+		return nil, fmt.Errorf("registry: the trace has no step %d; it has %d steps", n, len(c.path.Steps))
 	}
 	p, known := c.m.Property(name)
 	if !known {
@@ -170,7 +170,7 @@ func (c *course[S]) seek(names []string) (func(context.Context, explorer.Options
 		case !known:
 			return nil, fmt.Errorf("registry: %s has no property %q", c.m.Name, name)
 		case p.Kind.Temporal() || p.Kind.Subject() == model.OfSuccessors:
-			return nil, fmt.Errorf("registry: %s is no claim about a state or a step; a check decides it", name)
+			return nil, fmt.Errorf("registry: %s cannot be evaluated on a single state or step; run a full check", name)
 		}
 		claims, steps = append(claims, p), steps || p.Kind.Subject() == model.OfSteps
 	}
@@ -193,7 +193,7 @@ func (c *course[S]) seek(names []string) (func(context.Context, explorer.Options
 
 // decidedBy is the claim that nothing decides any of others.
 func decidedBy[S comparable](claims []*model.Property[S], steps bool) model.Property[S] {
-	p := model.Property[S]{Name: sought, Doc: "None of what is sought is so.", Kind: model.Always}
+	p := model.Property[S]{Name: sought, Doc: "None of the target conditions is true.", Kind: model.Always}
 	p.State = func(s *S) error {
 		for _, claim := range claims {
 			if claim.Kind.Subject() != model.OfStates {

@@ -98,7 +98,7 @@ func (e *entry[S]) Vocabulary(set map[string]string) (*Vocabulary, error) {
 		}
 		v.Fairness = append(v.Fairness, one)
 	}
-	v.Fairness = append(v.Fairness, Fairness{Name: model.NoFairness, Doc: "Nothing is supposed: a run may stop anywhere."})
+	v.Fairness = append(v.Fairness, Fairness{Name: model.NoFairness, Doc: "No fairness assumption: the system may stop taking steps in any state."})
 	for _, r := range m.Rules {
 		rule := Rule{Name: r.Name, Doc: r.Doc, Ref: r.Ref, Counterpart: r.Counterpart, Published: r.Published, Absent: r.Absent}
 		for _, p := range r.Params {
@@ -155,7 +155,7 @@ func (e *entry[S]) Check(ctx context.Context, job Job) (*report.Outcome, error) 
 		if p.Excuse != nil {
 			v.Waits = out.Limits(p.Excuse.Budgets)
 			if p.Excuse.Constraint {
-				v.Waits = append(v.Waits, "the constraint")
+				v.Waits = append(v.Waits, "the state constraint")
 			}
 		}
 		if p.Run != nil {
@@ -354,7 +354,7 @@ func (e *entry[S]) Compare(f *traces.File, other Entry, set map[string]string, n
 	defer e.guard(&err)
 	there, same := other.(*entry[S])
 	if !same || e.kind != there.kind {
-		return nil, fmt.Errorf("registry: %s has another kind of state than %s; its schedules cannot go there", other.Name(), e.Name())
+		return nil, fmt.Errorf("registry: %s and %s have different state types, so a trace of one cannot be replayed on the other", other.Name(), e.Name())
 	}
 	a, _, err := e.build(f.Constants, f.Without)
 	if err != nil {

@@ -197,11 +197,11 @@ func (c *course[S]) usedUp(spent model.Budgets) string {
 	case n < 0:
 		return ""
 	case n == 0 && c.m.Budgets[spent.First()].Limit == 0:
-		return "the bound " + words[0] + " allows none"
+		return "the bound " + words[0] + " disables this action"
 	case n == 0:
-		return "the bound " + words[0] + " is used up"
+		return "the bound " + words[0] + " has been reached"
 	default:
-		return "the bounds " + strings.Join(words[:n], ", ") + " and " + words[n] + " are used up"
+		return "the bounds " + strings.Join(words[:n], ", ") + " and " + words[n] + " have been reached"
 	}
 }
 

@@ -118,7 +118,7 @@ func (p *played[S]) properties() error {
 func (p *played[S]) judge(property *model.Property[S]) (v report.Property, err error) {
 	v = report.Property{Name: property.Name, Kind: property.Kind, Verdict: model.Holds, Impact: property.Impact, Asked: property.Asked}
 	if property.Kind.Temporal() {
-		v.Verdict, v.Witness = model.Inconclusive, "a script ends, and the claim is about what goes on for ever"
+		v.Verdict, v.Witness = model.Inconclusive, "a finite script cannot check a liveness property"
 		return v, nil
 	}
 	n := p.first(property)

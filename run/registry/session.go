@@ -73,7 +73,7 @@ func (s *Session) Take(i int) error {
 // Back takes the last action back; at the start there is none.
 func (s *Session) Back() error {
 	if s.at() == 0 {
-		return fmt.Errorf("registry: this is the start; there is no action to take back")
+		return fmt.Errorf("registry: there is no step to undo in the initial state")
 	}
 	s.back()
 	return nil

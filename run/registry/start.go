@@ -55,7 +55,7 @@ func (e *entry[S]) CheckStart(set map[string]string, given []model.Given) (probl
 // started is the model that starts there, as its language reads it.
 func (e *entry[S]) started(m *model.Model[S], v model.Values, given []model.Given) (*model.Model[S], []schedule.Problem) {
 	if e.language.Start == nil {
-		return nil, []schedule.Problem{{Init: &model.Given{}, Message: e.template.Name + " has no words for the state in which runs start; drop init"}}
+		return nil, []schedule.Problem{{Init: &model.Given{}, Message: e.template.Name + " does not support a custom initial state; remove init"}}
 	}
 	return e.language.Start(m, v, given)
 }

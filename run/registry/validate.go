@@ -35,7 +35,7 @@ func (e *entry[S]) Reads() bool { return e.read != nil }
 
 func (e *entry[S]) Validate(ctx context.Context, dir string, o ValidateOptions) (*report.Validation, error) {
 	if e.read == nil {
-		return nil, fmt.Errorf("registry: no recordings are read for model %s", e.Name())
+		return nil, fmt.Errorf("registry: model %s does not support log validation", e.Name())
 	}
 	r, err := e.read(dir, o.Options)
 	if err != nil {

@@ -57,7 +57,7 @@ func (m Models) Under(own Entry, name string, set map[string]string) (v Variant,
 			return v, nil
 		}
 	}
-	return v, &NoVariant{name, fmt.Sprintf("%s has no such variant; its schedules can go to %s%s",
+	return v, &NoVariant{name, fmt.Sprintf("%s has no such protocol version; its traces can be replayed on %s%s",
 		own.Name(), strings.Join(known, ", "), model.DidYouMean(name, known))}
 }
 

@@ -17,7 +17,7 @@ import (
 func Beside(data []byte, into any) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = errors.New("is not YAML that can be read; check its indentation and brackets")
+			err = errors.New("is not valid YAML; check its indentation and brackets")
 		}
 	}()
 	if len(data) > maxFile {
@@ -30,7 +30,7 @@ func Beside(data []byte, into any) (err error) {
 	}
 	for _, t := range tokens {
 		if t.Type == token.AnchorType || t.Type == token.AliasType || t.Type == token.MergeKeyType {
-			return fmt.Errorf("line %d has an anchor or alias, which is not used here", t.Position.Line)
+			return fmt.Errorf("line %d has a YAML anchor or alias, which is not supported", t.Position.Line)
 		}
 	}
 	if err = yaml.UnmarshalWithOptions(data, into, yaml.Strict()); err != nil {

@@ -42,11 +42,11 @@ func excess(tokens token.Tokens) (at *token.Token, why string) {
 		}
 		switch {
 		case i >= maxSign:
-			return t, fmt.Sprintf("has more than %d words and signs; no spec has, so divide it or mend what wrote it", maxSign)
+			return t, fmt.Sprintf("has more than %d YAML tokens; split it into several specs", maxSign)
 		case keys > maxKeys:
-			return t, fmt.Sprintf("has more than %d keys; divide it into several specs", maxKeys)
+			return t, fmt.Sprintf("has more than %d keys; split it into several specs", maxKeys)
 		case n.after(tokens, i) > deepest:
-			return t, fmt.Sprintf("is nested more than %d deep; no key of a spec is", deepest)
+			return t, fmt.Sprintf("is nested more than %d levels deep; check its indentation and brackets", deepest)
 		}
 	}
 	return nil, ""

@@ -23,7 +23,7 @@ import (
 // its form.
 func Parse(file string, data []byte) (*Spec, error) {
 	if len(data) > maxFile {
-		return nil, &Problem{Place{File: file}, fmt.Sprintf("is larger than %d KiB; is it a spec?", maxFile>>10)}
+		return nil, &Problem{Place{File: file}, fmt.Sprintf("is larger than %d KiB, the limit for a spec file", maxFile>>10)}
 	}
 	data = normalize(data)
 	d := &decoder{file: file, lines: strings.Split(string(data), "\n")}
@@ -80,7 +80,7 @@ func (d *decoder) body(data []byte) (ast.Node, *Problem) {
 	case 1:
 		return bodies[0], nil
 	}
-	return nil, &Problem{d.place(bodies[1]), "begins a second document; keep one spec to a file"}
+	return nil, &Problem{d.place(bodies[1]), "starts a second YAML document; put each spec in its own file"}
 }
 
 // parse calls the YAML parser, within bounds. Repeated keys are let through, to
@@ -89,7 +89,7 @@ func (d *decoder) body(data []byte) (ast.Node, *Problem) {
 func (d *decoder) parse(data []byte) (file *ast.File, problem *Problem) {
 	defer func() {
 		if p := recover(); p != nil {
-			file, problem = nil, &Problem{Place{File: d.file}, "is not YAML that can be read; check its indentation and brackets"}
+			file, problem = nil, &Problem{Place{File: d.file}, "is not valid YAML; check its indentation and brackets"}
 		}
 	}()
 	tokens := lexer.Tokenize(string(data))
@@ -166,7 +166,7 @@ func (d *decoder) unknown(path, key string, at, value ast.Node, known []string) 
 	hint := model.DidYouMean(key, known)
 	near := hint != ""
 	if !near {
-		hint = "; the keys here are " + strings.Join(known, ", ")
+		hint = "; valid keys are " + strings.Join(known, ", ")
 	}
 	mistake := &Problem{d.place(at), fmt.Sprintf("unknown key %q%s", key, hint)}
 	if word, ok := text(value); ok && path == key && !near {
@@ -244,7 +244,7 @@ func kind(n ast.Node) string {
 	case *ast.SequenceNode:
 		return "a list"
 	case *ast.AnchorNode, *ast.AliasNode, *ast.MergeKeyNode:
-		return "an anchor or alias, which specs do not use"
+		return "a YAML anchor or alias, which is not supported"
 	}
 	return "a " + strings.ToLower(n.Type().String())
 }

@@ -58,11 +58,11 @@ func newExpectation(verdict, length string) (Expectation, error) {
 		return e, nil
 	}
 	if !e.HasTrace() {
-		return e, fmt.Errorf("%s has no trace, so no length; write %s alone", e.Verdict, e.Verdict)
+		return e, fmt.Errorf("the verdict %s has no trace, so it takes no length; write only %s", e.Verdict, e.Verdict)
 	}
 	n, err := strconv.Atoi(strings.TrimSpace(length))
 	if err != nil || n < 1 {
-		return e, fmt.Errorf("%s: the number of states in the trace must be a whole number from 1, got %q", e.Verdict, length)
+		return e, fmt.Errorf("%s: the number of states in the trace must be a positive integer, got %q", e.Verdict, length)
 	}
 	e.Length = n
 	return e, nil

@@ -181,13 +181,13 @@ func size(to *report.Size) reader {
 
 func whole(set func(uint64)) reader {
 	return func(d *decoder, path string, n ast.Node) {
-		s, ok := d.want(path, n, "a whole number")
+		s, ok := d.want(path, n, "an integer")
 		if !ok {
 			return
 		}
 		v, err := strconv.ParseUint(s, 10, 63)
 		if err != nil || v == 0 {
-			d.complain(n, "%s must be a whole number from 1, got %q", path, s)
+			d.complain(n, "%s must be a positive integer, got %q", path, s)
 			return
 		}
 		set(v)

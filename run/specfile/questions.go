@@ -22,7 +22,7 @@ func questions(to *[]ask.Question, goal bool) reader {
 				return
 			}
 			if taken := slices.ContainsFunc(*to, func(other ask.Question) bool { return other.Name == name }); taken {
-				d.complain(value, "two questions are called %q; give one of them another name", name)
+				d.complain(value, "two predicates are named %q; rename one of them", name)
 				return
 			}
 			d.spec.places[at] = d.place(value)

@@ -242,12 +242,12 @@ func (s *Spec) validate() (problems Problems) {
 	case s.Name == "":
 		complain("name", "has no name; add name: followed by the name of the file without .yaml")
 	case !nameForm.MatchString(s.Name):
-		complain("name", "%q is not a name; use lower-case letters, digits and hyphens", s.Name)
+		complain("name", "%q is not a valid name; use lower-case letters, digits and hyphens", s.Name)
 	}
 	var asked []string
 	for _, q := range s.Questions {
 		if !nameForm.MatchString(q.Name) {
-			complain(QuestionPath(q.Name), "%q is not a name; use lower-case letters, digits and hyphens", q.Name)
+			complain(QuestionPath(q.Name), "%q is not a valid name; use lower-case letters, digits and hyphens", q.Name)
 		}
 		asked = append(asked, q.Name)
 	}
@@ -255,7 +255,7 @@ func (s *Spec) validate() (problems Problems) {
 		s.Check = append(asked, s.Check...) // what is asked comes first
 	}
 	if s.Model == "" {
-		complain("model", "names no model; add model: with one of mc list models")
+		complain("model", "has no model; add model: followed by a name from mc list models")
 	}
 	return problems
 }

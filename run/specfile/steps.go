@@ -46,14 +46,14 @@ func (d *decoder) step(path string, n ast.Node) (step schedule.Step) {
 			step.Note, _ = d.want(inner, value, "text")
 		default:
 			if commands++; commands > 1 {
-				d.complain(at, "a step is one command, and this one has %s and %s; make them two steps", step.Command.Name, key)
+				d.complain(at, "a step takes one command, but this step has both %s and %s; split it into two steps", step.Command.Name, key)
 				return
 			}
 			step.Command = schedule.Command{Name: key, Args: d.args(inner, value)}
 		}
 	})
 	if commands == 0 {
-		d.complain(n, "this step has no command; look: does nothing but expect")
+		d.complain(n, "this step has no command; to check the state without changing it, use the look command")
 	}
 	return step
 }

@@ -109,7 +109,7 @@ func (c *Changes) look(ctx context.Context, dir string) (top string, err error) 
 	var missing *exec.Error
 	switch {
 	case errors.As(err, &missing):
-		return "", fmt.Errorf("there is no git to ask what has changed: %w", missing.Err)
+		return "", fmt.Errorf("cannot run git to find the changed files: %w", missing.Err)
 	case err != nil:
 		return "", nil // no repository
 	}
@@ -119,7 +119,7 @@ func (c *Changes) look(ctx context.Context, dir string) (top string, err error) 
 	}
 	revision, err := git(ctx, top, "rev-parse", "--verify", "--quiet", "--end-of-options", c.Since+"^{commit}")
 	if err != nil {
-		return "", fmt.Errorf("%s is no revision of the repository in %s; a shallow clone may lack it", c.Since, top)
+		return "", fmt.Errorf("Git revision %s was not found in %s; if the clone is shallow, fetch more history", c.Since, top)
 	}
 	differ, err := git(ctx, top, "diff", "--name-only", "--no-renames", "-z", strings.TrimSpace(revision), "--")
 	if err != nil {

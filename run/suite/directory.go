@@ -31,7 +31,7 @@ func (s *Suite) readDirectory(dir string) (all []*specfile.Spec, err error) {
 	s.skip("YAML files that are not specs", data)
 	s.skip("broken symbolic links", broken)
 	if err = problems.Err(); err == nil && len(all) == 0 {
-		err = fmt.Errorf("%s holds no spec; specs end in .yaml or .yml", dir)
+		err = fmt.Errorf("%s contains no specs; spec files end in .yaml or .yml", dir)
 	}
 	return all, err
 }

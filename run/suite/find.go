@@ -103,14 +103,14 @@ func isAbout(ref, topic string) bool {
 type Unknown struct{ Name, near string }
 
 func (e *Unknown) Error() string {
-	return fmt.Sprintf("there is no spec %q%s; mc list specs names all", e.Name, e.near)
+	return fmt.Sprintf("there is no spec %q%s; see mc list specs", e.Name, e.near)
 }
 
 // Embedded reads the spec of that name that comes with the program.
 func (s *Suite) Embedded(name string) (*specfile.Spec, error) {
 	file, ok := s.Path(name)
 	if !ok {
-		return nil, fmt.Errorf("there is no embedded spec %q%s", name, model.Nearest(name, s.Specs.Names()))
+		return nil, fmt.Errorf("there is no built-in spec %q%s", name, model.Nearest(name, s.Specs.Names()))
 	}
 	return s.Specs.Parse(file)
 }

@@ -24,23 +24,23 @@ func (r *resolver) questions(entry registry.Entry) registry.Entry {
 		path := specfile.QuestionPath(q.Name)
 		for _, other := range r.spec.Questions[:i] {
 			if other.Name == q.Name {
-				r.complain(path, "two questions are called %q; give one of them another name", q.Name)
+				r.complain(path, "two predicates are named %q; rename one of them", q.Name)
 			}
 		}
 		if err == nil {
 			_, taken := own.Property(q.Name)
 			if taken || q.Name == model.DeadlockName {
-				r.complain(path, "%s has a property %q itself; give the question another name", entry.Name(), q.Name)
+				r.complain(path, "%s already has a property named %q; rename the predicate", entry.Name(), q.Name)
 			}
 		}
 		if wrong, err := entry.CheckQuestion(r.spec.Constants(), q); err == nil && wrong != nil {
 			if wrong.Unknown && r.suite.Listing != nil {
-				wrong.Message += "; " + r.suite.Listing("terms", entry.Name()) + " names all"
+				wrong.Message += "; " + r.suite.Listing("terms", entry.Name()) + " lists the valid names"
 			}
 			r.problems = append(r.problems, r.spec.Misasked(q, wrong))
 		}
 		if r.spec.Symmetry == specfile.On {
-			r.complain("symmetry", "symmetry takes away who is who, and %s may ask for somebody; leave it off, or do not ask", q.Name)
+			r.complain("symmetry", "symmetry reduction cannot be used with the predicate %s, which may refer to a specific participant; turn symmetry off or remove the predicate", q.Name)
 		}
 	}
 	if len(r.problems) > before {

@@ -26,7 +26,7 @@ func (s *Suite) Reader() *Reader {
 func (r *Reader) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	entry, ok := r.suite.Models.Find(spec.Model)
 	if !ok {
-		return nil, spec.Complain("model", "there is no model %q%s; mc list models names all", spec.Model, model.Nearest(spec.Model, r.suite.Models.Names()))
+		return nil, spec.Complain("model", "there is no model %q%s; see mc list models", spec.Model, model.Nearest(spec.Model, r.suite.Models.Names()))
 	}
 	of := &resolver{suite: r.suite, spec: spec, problems: spec.Adopt(entry.Variants().Key())}
 	if !r.current(entry, spec.Set) {

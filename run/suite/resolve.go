@@ -28,7 +28,7 @@ func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	r := &resolver{suite: s, spec: spec}
 	entry, ok := s.Models.Find(spec.Model)
 	if !ok {
-		return nil, spec.Complain("model", "there is no model %q%s; mc list models names all", spec.Model, s.NoModel(spec.Model))
+		return nil, spec.Complain("model", "there is no model %q%s; see mc list models", spec.Model, s.NoModel(spec.Model))
 	}
 	spec.Warnings = nil
 	r.problems = spec.Adopt(entry.Variants().Key())
@@ -48,7 +48,7 @@ func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	r.liveness()
 	r.fairness()
 	if why := r.vocabulary.Asymmetric; spec.Symmetry == specfile.On && why != "" {
-		r.complain("symmetry", "symmetry cannot be used: %s; leave it off", why)
+		r.complain("symmetry", "symmetry reduction cannot be used: %s; turn symmetry off", why)
 	}
 	if why := r.vocabulary.Endless; spec.Script() == nil && why != "" {
 		r.place(entry, errors.New(why), r.warn)
@@ -90,7 +90,7 @@ func (r *resolver) script(entry registry.Entry) {
 	sc := r.spec.Script()
 	if sc == nil {
 		if r.spec.Clock != nil {
-			r.complain("clock", "is for scripts, and there are no steps; drop it")
+			r.complain("clock", "clock applies only to scripts, but this spec has no steps; remove clock")
 		}
 		return
 	}
@@ -149,7 +149,7 @@ func (r *resolver) start(entry registry.Entry) {
 	case err != nil:
 		r.refused(entry, err)
 	case session.Starts != 1:
-		r.complain("steps", "a script begins in the one initial state, and %s has %d; explore it instead", entry.Name(), session.Starts)
+		r.complain("steps", "a script needs exactly one initial state, but %s has %d; remove steps to search the model instead", entry.Name(), session.Starts)
 	default:
 		problems, err := entry.FitScript(r.spec.Constants(), r.spec.Without, *r.spec.Script())
 		if err != nil {
@@ -300,7 +300,7 @@ func (r *resolver) property(path, name string) (registry.Property, bool) {
 	p, ok := r.vocabulary.Property(name)
 	if !ok {
 		known := append(r.vocabulary.PropertyNames(), model.DeadlockName)
-		r.complain(path, "%s has no property %q%s; mc list properties names all", r.spec.Model, name, model.Nearest(name, known))
+		r.complain(path, "%s has no property %q%s; see mc list properties", r.spec.Model, name, model.Nearest(name, known))
 	}
 	return p, ok
 }
@@ -327,7 +327,7 @@ func (r *resolver) expect() {
 			continue
 		}
 		if !r.checked(p) {
-			r.complain(path, "expects a verdict on %q, which is not checked; add it to check", name)
+			r.complain(path, "expect lists the property %q, which is not checked; add it to check", name)
 		}
 		resolved[p.Name] = r.spec.Expect[name]
 	}
@@ -351,7 +351,7 @@ func (r *resolver) liveness() {
 	alone := []string{}
 	for _, name := range r.spec.Liveness {
 		if known := r.vocabulary.Liveness; !slices.Contains(known, name) {
-			r.complain("liveness."+name, "there is no claim about progress %q%s", name, model.DidYouMean(name, known))
+			r.complain("liveness."+name, "there is no liveness property %q%s", name, model.DidYouMean(name, known))
 		}
 		if p, is := r.vocabulary.Property(name); !is || !r.checked(p) {
 			alone = append(alone, name)
@@ -367,7 +367,7 @@ func (r *resolver) liveness() {
 func (r *resolver) fairness() {
 	known := r.vocabulary.FairnessNames()
 	if name := r.spec.Fairness; name != "" && !slices.Contains(known, name) {
-		r.complain("fairness", "%s has no fairness %q%s; it has %s", r.spec.Model, name, model.Nearest(name, known),
+		r.complain("fairness", "%s has no fairness assumption %q%s; use one of %s", r.spec.Model, name, model.Nearest(name, known),
 			strings.Join(known, ", "))
 	}
 	if r.spec.Symmetry != specfile.On {
@@ -375,8 +375,7 @@ func (r *resolver) fairness() {
 	}
 	for _, p := range r.vocabulary.Properties {
 		if p.Temporal && r.checked(p) {
-			r.complain("symmetry", "symmetry mixes up who takes the steps of a loop, so that %s cannot be decided; leave it off, "+
-				"or leave that claim out of check", p.Name)
+			r.complain("symmetry", "symmetry reduction is unsound for the liveness property %s; turn symmetry off or remove the property from check", p.Name)
 		}
 	}
 }

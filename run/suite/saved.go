@@ -58,7 +58,7 @@ func readTrace(file string) (*traces.File, error) {
 	defer in.Close()
 	f, err := render.Read(in)
 	if err != nil {
-		return nil, &specfile.Problem{Place: specfile.Place{File: file}, Message: "is no trace: " + err.Error()}
+		return nil, &specfile.Problem{Place: specfile.Place{File: file}, Message: "is not a valid trace: " + err.Error()}
 	}
 	return f, nil
 }

@@ -47,7 +47,7 @@ func (s *Suite) Senses(name string) (all []Sense) {
 			continue
 		}
 		if strings.EqualFold(spec.Name, name) {
-			all = append(all, Sense{Is: "the spec " + spec.Name + ", of model " + spec.Model, Spec: spec.Name, Model: spec.Model})
+			all = append(all, Sense{Is: "the spec " + spec.Name + " for model " + spec.Model, Spec: spec.Name, Model: spec.Model})
 		}
 		if i := slices.IndexFunc(spec.Refs, func(ref string) bool { return strings.EqualFold(ref, name) }); i >= 0 {
 			about = cmp.Or(about, spec.Refs[i])
@@ -56,7 +56,7 @@ func (s *Suite) Senses(name string) (all []Sense) {
 	if about != "" {
 		kind := "the ticket "
 		if tracker, _, _ := strings.Cut(about, "-"); tracker == Proposals {
-			kind = "the proposal "
+			kind = "the design proposal "
 		}
 		all = append(all, Sense{Is: kind + about, Ref: about})
 	}
@@ -101,5 +101,5 @@ func (s *Suite) NoModel(name string) string {
 	if len(others) == 0 {
 		return model.Nearest(name, s.Models.Names())
 	}
-	return ", but " + strings.Join(others, " and ")
+	return "; that name refers to " + strings.Join(others, " and ")
 }

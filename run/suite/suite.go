@@ -36,9 +36,9 @@ type Suite struct {
 // listing is where all names of a kind are, as the end of a sentence.
 func (s *Suite) listing(known []string, kind, model string) string {
 	if len(known) > 10 && s.Listing != nil {
-		return s.Listing(kind, model) + " names all"
+		return s.Listing(kind, model) + " lists the valid names"
 	}
-	return "it has " + strings.Join(known, ", ")
+	return "valid names are " + strings.Join(known, ", ")
 }
 
 // Specs are the spec files that come with a program. A spec is found by its

@@ -18,16 +18,16 @@ func (s *Span) UnmarshalText(text []byte) error {
 	number, bare := strconv.ParseFloat(given, 64)
 	switch {
 	case err == nil && d < 0:
-		return fmt.Errorf("%s is negative; leave it out for no limit", given)
+		return fmt.Errorf("%s is negative; omit the flag for no limit", given)
 	case err == nil:
 		*s = Span(d)
 		return nil
 	case bare == nil && number >= 0:
-		return fmt.Errorf("%s has no unit; write %ss, or another of ms, s, m, h", given, given)
+		return fmt.Errorf("%s has no unit; write %ss for seconds (units: ms, s, m, h)", given, given)
 	case strings.TrimLeft(given, "0123456789.hmsnuµ") == "" && given != "" && strings.Trim(given, "0123456789.") != given:
-		return fmt.Errorf("%s is longer than a run can wait; the longest is about 290 years", given)
+		return fmt.Errorf("the duration %s is too long; the maximum is about 290 years", given)
 	}
-	return fmt.Errorf("%q is not a length of time; write a number and a unit, as in 60s or 5m", given)
+	return fmt.Errorf("%q is not a duration; write a number and a unit, as in 60s or 5m", given)
 }
 
 // Shard is a part of a suite: every n-th spec, beginning with the i-th; none is all.
@@ -40,7 +40,7 @@ func (s *Shard) UnmarshalText(text []byte) error {
 	s.i, err[0] = strconv.Atoi(i)
 	s.n, err[1] = strconv.Atoi(n)
 	if !parts || err[0] != nil || err[1] != nil || s.i < 1 || s.n < s.i {
-		return fmt.Errorf("%q is no part of a suite; write which of how many, as in 1/4", text)
+		return fmt.Errorf("%q is not a valid shard; write I/N with I from 1 to N, as in 1/4", text)
 	}
 	return nil
 }

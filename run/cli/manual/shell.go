@@ -56,7 +56,7 @@ func Shells() []string { return slices.Sorted(maps.Keys(scripts)) }
 func Script(out io.Writer, shell, program string) error {
 	script, known := scripts[shell]
 	if !known {
-		return fmt.Errorf("there is no completion for %q; there is for %s", shell, strings.Join(Shells(), ", "))
+		return fmt.Errorf("unsupported shell %q; use one of %s", shell, strings.Join(Shells(), ", "))
 	}
 	function := strings.Map(func(r rune) rune {
 		if r == '-' || r == '.' {

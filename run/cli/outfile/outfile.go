@@ -116,7 +116,7 @@ func followed(file string) (string, error) {
 		}
 		file = to
 	}
-	return "", &fs.PathError{Op: "open", Path: file, Err: errors.New("too many links")}
+	return "", &fs.PathError{Op: "open", Path: file, Err: errors.New("too many symbolic links")}
 }
 
 // Writable makes sure, before a run that may take hours, that a file can be

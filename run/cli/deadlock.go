@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"slices"
+
+	"mc/model"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+// resolve resolves a spec and applies --deadlock. The flag adds to the default
+// properties, which are known only once the spec is resolved.
+func (o *overrides) resolve(w *world, s *specfile.Spec) (registry.Entry, error) {
+	if !o.Deadlock {
+		return w.Resolve(s)
+	}
+	expectation, expected := s.Expect[model.DeadlockName]
+	delete(s.Expect, model.DeadlockName)
+	entry, err := w.Resolve(s)
+	if err != nil {
+		return nil, err
+	}
+	if expected {
+		s.Expect[model.DeadlockName] = expectation
+	}
+	if s.Check == nil && s.Script() == nil {
+		v, err := entry.Vocabulary(s.Constants())
+		if err != nil {
+			return nil, s.Complain("model", "%v", err)
+		}
+		for _, p := range v.Properties {
+			if !p.OnRequest {
+				s.Check = append(s.Check, p.Name)
+			}
+		}
+	}
+	if !slices.Contains(s.Check, model.DeadlockName) {
+		s.Check = append(s.Check, model.DeadlockName)
+	}
+	return entry, nil
+}

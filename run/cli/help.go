@@ -1,0 +1,192 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"mc/run/verdict"
+	"mc/term"
+)
+
+const (
+	helpWidth      = 100 // columns, unless the terminal is narrower
+	ungroupedFlags = 9   // the longest list of flags that needs no headings
+	flagWidth      = 22  // a longer flag gets a line of its own
+)
+
+// helpPage accumulates one page of help.
+type helpPage struct {
+	strings.Builder
+	width int
+}
+
+func (w *world) newHelpPage() *helpPage {
+	return &helpPage{width: min(cmp.Or(w.columns, helpWidth), helpWidth)}
+}
+
+// printHelp prints the help of the selected command, or the overview.
+func (w *world) printHelp(_ kong.HelpOptions, ctx *kong.Context) error {
+	p := w.newHelpPage()
+	if command := ctx.Selected(); command != nil {
+		p.command(command, w.helpText())
+	} else {
+		p.overview(ctx.Model.Node, w.helpText())
+	}
+	_, err := io.WriteString(w.out, p.String())
+	return err
+}
+
+// printExitCodes is mc help exit-codes.
+func (w *world) printExitCodes() error {
+	p := w.newHelpPage()
+	p.WriteString("Exit codes\n")
+	for _, code := range exitTerms() {
+		p.row(code.Word, 3, code.Means)
+	}
+	p.paragraph("A violation that the spec expects is a success and exits with 0. " +
+		"If several codes apply, mc returns the first of 2, 74, 75, 12, 13, 11, 1, 3.")
+	p.paragraph("A failure to write standard output exits with 74. A failure to write standard error is ignored. " +
+		"A run with --dir also exits with 74 if the operating system cannot provide more memory. " +
+		"If that run already has a result, mc run show DIR prints it.")
+	_, err := io.WriteString(w.out, p.String())
+	return written(err)
+}
+
+// paragraph writes a blank line and wrapped text.
+func (p *helpPage) paragraph(text string) {
+	p.WriteByte('\n')
+	for line := range term.Wrap("", text, p.width) {
+		fmt.Fprintln(p, line)
+	}
+}
+
+// row writes a name in a column of the given width, and wrapped text beside it.
+func (p *helpPage) row(name string, width int, text string) {
+	if p.width-width < 30 {
+		width = 4
+	}
+	if len(name) > width {
+		fmt.Fprintf(p, "  %s\n", name)
+		name = ""
+	}
+	for line := range term.Wrap("", text, p.width-width-4) {
+		fmt.Fprintf(p, "  %-*s  %s\n", width, name, line)
+		name = ""
+	}
+}
+
+func (p *helpPage) examples(all []example) {
+	width := 0
+	for _, e := range all {
+		width = max(width, len(e.Run))
+	}
+	for _, e := range all {
+		p.row(e.Run, width, e.Does)
+	}
+}
+
+func (p *helpPage) overview(root *kong.Node, text helpText) {
+	fmt.Fprintf(p, "mc: %s\n\nUsage: mc <command> [flags]\n\n", text.Summary)
+	p.examples(text.Examples["mc"])
+	p.WriteByte('\n')
+	summaries := map[string]string{}
+	for _, c := range root.Children {
+		summaries[c.Name] = strings.TrimSuffix(c.Help, ".")
+	}
+	for _, group := range []struct{ heading, names string }{
+		{"Model checking", "check simulate list"},
+		{"Counterexamples", "show replay explore graph"},
+		{text.Heading, "assess why explain matrix validate learn"},
+		{"Advanced", "run shard cert bench"},
+		{"Other", "completion man licenses"},
+	} {
+		fmt.Fprintln(p, group.heading)
+		for name := range strings.FieldsSeq(group.names) {
+			p.row(name, len("completion"), summaries[name])
+		}
+	}
+	p.paragraph("More: mc help <command>, mc help exit-codes, mc --version")
+}
+
+func (p *helpPage) command(c *kong.Node, text helpText) {
+	fmt.Fprintf(p, "Usage: mc %s\n", c.Summary())
+	p.paragraph(c.Help)
+	if c.Detail != "" {
+		p.paragraph(c.Detail)
+	}
+	examples := text.Examples[c.Path()]
+	for _, child := range c.Children {
+		examples = slices.Concat(examples, text.Examples[child.Path()])
+	}
+	if len(examples) > 0 {
+		p.paragraph("Examples")
+		p.examples(examples)
+	}
+	if len(c.Children) > 0 {
+		p.paragraph("Commands")
+		for _, child := range c.Children {
+			p.row(child.Path(), 12, child.Help)
+		}
+		p.paragraph("More: mc help " + c.Path() + " <command>, mc help exit-codes")
+		return
+	}
+	if len(c.Positional) > 0 {
+		p.paragraph("Arguments")
+	}
+	for _, a := range c.Positional {
+		p.row(a.Summary(), flagWidth, a.Help)
+	}
+	p.groupedFlags(c.Flags)
+	p.exits(commandExits[c.Path()])
+}
+
+func (p *helpPage) groupedFlags(all []*kong.Flag) {
+	rest := slices.DeleteFunc(slices.Clone(all), func(f *kong.Flag) bool { return f.Hidden })
+	if len(rest) <= ungroupedFlags {
+		p.flags("Flags", rest)
+		return
+	}
+	for _, group := range flagGroups {
+		var members []*kong.Flag
+		for name := range strings.FieldsSeq(group.names) {
+			if i := slices.IndexFunc(rest, func(f *kong.Flag) bool { return f.Name == name }); i >= 0 {
+				members = append(members, rest[i])
+				rest = slices.Delete(rest, i, i+1)
+			}
+		}
+		p.flags(group.heading, members)
+	}
+	p.flags("Other flags", rest)
+}
+
+func (p *helpPage) flags(heading string, flags []*kong.Flag) {
+	if len(flags) > 0 {
+		p.paragraph(heading)
+	}
+	for _, f := range flags {
+		name, help := f.String(), f.Help
+		if f.Tag.Negatable != "" {
+			name = strings.Replace(name, "--", "--[no-]", 1)
+		}
+		if f.HasDefault && !f.IsBool() && !strings.Contains(help, "Default") {
+			help += " Default: " + f.Default + "."
+		}
+		p.row(name, flagWidth, help)
+	}
+}
+
+func (p *helpPage) exits(own map[verdict.Code]string) {
+	labels := maps.Clone(exitLabels)
+	maps.Copy(labels, own)
+	var parts []string
+	for _, code := range slices.Sorted(maps.Keys(labels)) {
+		parts = append(parts, fmt.Sprintf("%d %s", code, labels[code]))
+	}
+	p.paragraph("Exit codes: " + strings.Join(parts, ", ") + ". Full list: mc help exit-codes")
+}

@@ -1,0 +1,101 @@
+package cli
+
+import (
+	"maps"
+
+	"mc/run/specfile"
+	"mc/run/verdict"
+)
+
+// helpFile is the optional file among a program's specs that adapts the help to its models.
+const helpFile = "help/examples.yml"
+
+// helpText is the part of the help that depends on the program's models.
+type helpText struct {
+	Model    string               `yaml:"model"`    // the model that the examples need
+	Summary  string               `yaml:"summary"`  // describes the program
+	Heading  string               `yaml:"heading"`  // of the commands about the modeled system
+	Examples map[string][]example `yaml:"examples"` // by command; "mc" is the overview
+}
+
+// example is a command line and its purpose. Upper-case words are placeholders.
+type example struct {
+	Run  string `yaml:"run"`
+	Does string `yaml:"does"`
+}
+
+// helpText returns the program's own help text, completed with text that fits any model.
+func (w *world) helpText() helpText {
+	text := helpText{Summary: "An explicit-state model checker.", Heading: "Modeled system", Examples: maps.Clone(genericExamples)}
+	var own helpText
+	if data, err := w.Specs.Data(helpFile); err != nil || specfile.Beside(data, &own) != nil {
+		return text
+	}
+	if _, ok := w.Models.Find(own.Model); ok {
+		override(&text.Summary, own.Summary)
+		override(&text.Heading, own.Heading)
+		maps.Copy(text.Examples, own.Examples)
+	}
+	return text
+}
+
+var genericExamples = map[string][]example{
+	"mc":          {{"mc list models", "List the models"}, {"mc check --model NAME", "Check a model"}},
+	"check":       {{"mc check SPEC -o trace.json", "Check a spec and save its counterexample"}, {"mc check --model NAME --deadlock", "Check a model, including for deadlock"}},
+	"simulate":    {{"mc simulate SPEC --walks 1000", "Run 1000 random walks"}},
+	"list":        {{"mc list models", "List the models"}},
+	"show":        {{"mc show TRACE -o trace.html", "Write a trace as an HTML report"}},
+	"replay":      {{"mc replay TRACE --set NAME=VALUE", "Run the same steps with a changed constant"}},
+	"explore":     {{"mc explore SPEC", "Open a spec in a browser"}},
+	"graph":       {{"mc graph SPEC -o graph.svg", "Draw the first 200 states"}},
+	"explain":     {{"mc explain PROPERTY", "Describe a property"}},
+	"matrix":      {{"mc matrix SPEC", "Check a spec on each protocol version"}},
+	"run show":    {{"mc run show DIR", "Show a run saved by mc check --dir DIR"}},
+	"run discard": {{"mc run discard DIR", "Delete the run saved in DIR"}},
+	"shard init":  {{"mc shard init SPEC --run DIR", "Create a distributed run"}},
+	"shard next":  {{"mc shard next --run DIR", "Print the remaining tasks, or nothing if the run has finished"}},
+	"shard do":    {{"mc shard do TASK --run DIR", "Run one task"}},
+	"shard show":  {{"mc shard show --run DIR", "Print the progress or the result"}},
+	"shard drive": {{"mc shard drive xargs", "Print a script that runs the tasks on this machine"}},
+	"cert new":    {{"mc cert new SPEC -o cert.json", "Record the result of a check"}},
+	"cert verify": {{"mc cert verify FILE", "Confirm that the result has not changed"}},
+	"cert diff":   {{"mc cert diff FILE SPEC", "Compare a certificate with the current model"}},
+	"bench":       {{"mc bench SPEC --runs 5", "Benchmark one spec"}},
+	"completion":  {{"mc completion bash", "Print the completion script for bash"}},
+	"licenses":    {{"mc licenses --text", "Print every license in full"}},
+	"man":         {{"mc man", "Print the man page in roff format"}},
+}
+
+// flagGroups sorts long lists of flags under headings. Unlisted flags go under "Other flags".
+var flagGroups = []struct{ heading, names string }{
+	{"Model", "model release as set without replication-factor survive compare columns"},
+	{"Properties", "check deadlock never goal expect fairness strict"},
+	{"Search", "search store symmetry continue widen workers seed walk weight swarm keep-going causes"},
+	{"Limits", "timeout memory max-states max-depth walks depth places"},
+	{"Tasks", "inline target program task-memory task-workers"},
+	{"Saved runs and results", "run dir resume checkpoint cache no-cache recorded"},
+	{"Multiple specs and CI", "jobs shard changed-since report"},
+	{"Output", "output format json full brief changed verbose quiet minimize coverage digests"},
+}
+
+// exitLabels are short forms of the exit codes that any command can return.
+var exitLabels = map[verdict.Code]string{verdict.OK: "success", verdict.Usage: "invalid input", verdict.IO: "I/O error"}
+
+var checkExits = map[verdict.Code]string{
+	verdict.OK: "all results as expected", verdict.Unmet: "expectation not met", verdict.Inconclusive: "inconclusive",
+	verdict.Deadlock: "deadlock", verdict.Safety: "safety violation", verdict.Liveness: "liveness violation",
+	verdict.Fault: "model error", verdict.Interrupted: "interrupted",
+}
+
+// commandExits adds to exitLabels, by command.
+var commandExits = map[string]map[verdict.Code]string{
+	"check": checkExits, "run show": checkExits, "shard show": checkExits,
+	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Deadlock: "deadlock", verdict.Safety: "safety violation"},
+	"replay":      {verdict.Fault: "the trace does not match the model"},
+	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},
+	"matrix":      {verdict.Unmet: "a result differs from the recorded one (with --strict)"},
+	"validate":    {verdict.Unmet: "the logs do not match the model", verdict.Inconclusive: "inconclusive"},
+	"learn check": {verdict.Unmet: "incorrect solution"},
+	"cert new":    {verdict.Inconclusive: "stopped at a limit"},
+	"cert verify": {verdict.Unmet: "the results differ", verdict.Inconclusive: "stopped at a limit"},
+}

@@ -1,0 +1,158 @@
+package cli
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/run/assess"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+// releaseModel returns the model that --release refers to when no spec or model is named.
+func (w *world) releaseModel(release string) (string, error) {
+	var first error
+	for _, e := range w.Models {
+		if e.Variants().Key() == "" {
+			continue
+		}
+		_, err := e.Variants().Resolve(release)
+		if err == nil {
+			return e.Name(), nil
+		}
+		first = cmp.Or(first, err)
+	}
+	return "", usage("--release %s: %v", release, cmp.Or(first, usage("no model in this program has releases")))
+}
+
+// applyConstants applies --release and --set to a spec. A name in set is a constant
+// or a configuration setting that mc assess knows.
+func (v *variation) applyConstants(w *world, s *specfile.Spec, set map[string]string) error {
+	entry, ok := w.Models.Find(s.Model)
+	if !ok {
+		return nil // Resolve reports the unknown model.
+	}
+	if key := entry.Variants().Key(); v.Release != "" {
+		if key == "" {
+			return usage("--release %s: model %s has no releases; remove the flag", v.Release, s.Model)
+		}
+		if given := set[key]; given != "" && given != v.Release {
+			return usage("cannot use both --release %s and --set %s=%s; remove one of them", v.Release, key, given)
+		}
+		if err := w.Override(s, map[string]string{key: v.Release}, func(string) string { return "--release " + v.Release }); err != nil {
+			return usage("--release %v", err)
+		}
+	}
+	constants := maps.Clone(set)
+	settings := slices.DeleteFunc(slices.Sorted(maps.Keys(set)), func(name string) bool { return !strings.Contains(name, ".") })
+	var config assess.Configuration
+	if len(settings) > 0 {
+		if config = w.configuration(); config.Model != entry.Name() {
+			settings = nil
+		}
+	}
+	for _, name := range settings {
+		delete(constants, name)
+	}
+	if err := w.Override(s, constants, setFlag(set)); err != nil {
+		return usage("--set %v", err)
+	}
+	for _, name := range settings {
+		if err := w.applySetting(s, entry, name, set[name], constants); err != nil {
+			return usage("--set %s=%s: %v", name, set[name], err)
+		}
+	}
+	return nil
+}
+
+// configuration returns the settings that mc assess knows, if the program has any.
+func (w *world) configuration() assess.Configuration {
+	if w.settings == nil {
+		w.settings = &assess.Configuration{}
+		if know, err := assess.Read(&w.Suite); err == nil {
+			w.settings = &know.Configuration
+		}
+	}
+	return *w.settings
+}
+
+// findSetting looks up a configuration setting by any of its names.
+func findSetting(config assess.Configuration, name string) (assess.Setting, error) {
+	var known []string
+	for _, one := range config.Settings {
+		if slices.Contains(one.Names, name) {
+			return one, nil
+		}
+		known = append(known, one.Names[0])
+	}
+	return assess.Setting{}, usage("model %s does not support this setting; use one of %s", config.Model, strings.Join(known, ", "))
+}
+
+// applySetting sets the constants that a configuration setting stands for.
+// explicit holds the constants that the command line has set so far.
+func (w *world) applySetting(s *specfile.Spec, entry registry.Entry, name, value string, explicit map[string]string) error {
+	setting, err := findSetting(w.configuration(), name)
+	if err != nil {
+		return err
+	}
+	version := protocolVersion(*s, entry)
+	if version != "" && setting.Variants != nil && !slices.Contains(setting.Variants, version) {
+		return usage("this setting needs --release %s or later", setting.Variants[0])
+	}
+	flag := setFlag(map[string]string{name: value})(name)
+	place := func(string) string { return flag }
+	if constant := setting.Sets; constant != "" {
+		if given, ok := explicit[constant]; ok && given != value {
+			return usage("%s is already set to %s; set it once", constant, given)
+		}
+		explicit[constant] = value
+		return w.Override(s, map[string]string{constant: value}, place)
+	}
+	choices := slices.Sorted(maps.Keys(setting.Values))
+	i := slices.IndexFunc(choices, func(choice string) bool { return strings.EqualFold(choice, value) })
+	if i >= 0 {
+		value = choices[i]
+	} else if setting.Others == "" || strings.Trim(value, "0123456789") != "" {
+		return usage("the value must be %s", strings.Join(choices, " or "))
+	}
+	values, special := setting.At[version][value]
+	if !special {
+		values = setting.Values[value]
+	}
+	values = maps.Clone(values)
+	// A value lists only what differs from the defaults, so first undo the spec's choice.
+	// An explicit constant is more precise than a setting and takes precedence.
+	for _, affected := range setting.Values {
+		for constant := range affected {
+			if _, ok := explicit[constant]; ok {
+				delete(values, constant)
+			} else {
+				delete(s.Set, constant)
+			}
+		}
+	}
+	return w.Override(s, values, place)
+}
+
+// protocolVersion returns the variant that a spec runs, or "" if it names an unknown one.
+func protocolVersion(s specfile.Spec, entry registry.Entry) string {
+	key := entry.Variants().Key()
+	if key == "" {
+		return ""
+	}
+	_ = s.Adopt(key) // s is a copy; Resolve reports the problems of the original.
+	name := s.Constants()[key]
+	constants, _ := entry.Constants(nil)
+	for _, c := range constants {
+		if c.Name == key {
+			name = cmp.Or(name, c.Default)
+		}
+	}
+	meant, err := entry.Variants().Resolve(name)
+	if err != nil {
+		return ""
+	}
+	return meant.Name
+}

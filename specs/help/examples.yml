@@ -1,0 +1,41 @@
+# The parts of mc's help that are specific to Kafka. Examples are keyed by command.
+model: kafka
+summary: An explicit-state model checker for Kafka partition replication.
+heading: Kafka
+examples:
+  mc:
+    - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
+    - {run: mc assess --release 3.9, does: List a release's risks}
+  check:
+    - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
+    - {run: mc check kip-101-data-loss --release 3.9, does: Check another Kafka release}
+    - {run: mc check kip-101-data-loss --set min.insync.replicas=1, does: Change a Kafka setting}
+    - {run: "mc check kip-101-data-loss --never 'hw(f) falls'", does: Check that no follower's HW decreases}
+  simulate:
+    - {run: mc simulate kip-101-data-loss --walks 1000, does: Run 1000 random walks}
+  list:
+    - {run: mc list specs --kip 966, does: List the specs about KIP-966}
+    - {run: mc list releases, does: List the modeled Kafka releases}
+  show:
+    - {run: mc show kip-101-data-loss -o trace.html, does: Write the counterexample as an HTML report}
+  replay:
+    - {run: mc replay kip-101-data-loss --as kip-101, does: Run the same steps with the KIP-101 fix}
+  explore:
+    - {run: mc explore kip-101-data-loss, does: Open the spec in a browser}
+  graph:
+    - {run: mc graph --around kip-101-data-loss -o graph.svg, does: Draw the states near a counterexample}
+  assess:
+    - {run: mc assess --release 3.9 min.insync.replicas=2, does: List the risks of a configuration}
+    - {run: mc assess --compare 3.9 4.1, does: Show how an upgrade changes the risks}
+  why:
+    - {run: mc why UnderMinIsrPartitionCount, does: Explain a broker metric}
+  explain:
+    - {run: mc explain KIP-966, does: Describe the problem and its fix}
+  matrix:
+    - {run: mc matrix --columns releases --recorded, does: Show the known bugs by release}
+  validate:
+    - {run: mc validate DIR --topic orders, does: Check the logs of partition orders-0}
+  learn lesson:
+    - {run: mc learn, does: List the lessons}
+  learn check:
+    - {run: mc learn check FILE, does: Check your solution to an exercise}
