@@ -90,12 +90,12 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 	all := models()
 	for _, entry := range all {
 		if key := entry.Variants().Key(); key != "" {
-			properties[key] = text("A variant of " + entry.Variants().Subject + "; short for the constant of that name.")
+			properties[key] = text("The protocol version of " + entry.Variants().Subject + ". Equivalent to setting this constant under set.")
 		}
 	}
 	s := &jsonschema.Schema{
 		Schema: "https://json-schema.org/draft/2020-12/schema",
-		Title:  "A spec of mc", Type: "object", Required: []string{"name", "model"},
+		Title:  "mc spec", Type: "object", Required: []string{"name", "model"},
 		Properties: properties, AdditionalProperties: nothing(),
 	}
 	for _, entry := range all {
@@ -120,35 +120,35 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 	positive := func(doc string) *jsonschema.Schema {
 		return &jsonschema.Schema{Type: "integer", Minimum: jsonschema.Ptr(1.0), Description: doc}
 	}
-	check := texts("Properties to check; none explores only. Without it, the model's default set.")
+	check := texts("The properties to check, or none to only explore the states. Default: the model's default properties.")
 	check.Type, check.Types = "", []string{"array", "string"}
 	return map[string]*jsonschema.Schema{
-		"name":     {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The name of the file without .yaml."},
-		"formerly": texts("Names that the spec had before; they are still understood."),
-		"title":    text("One sentence: what the spec shows."),
-		"doc":      text("A few sentences more."),
-		"about":    text("What goes wrong in a real cluster, and where to look."),
-		"model":    text("The model to explore."),
-		"set":      {Type: "object", Description: "Values of constants, axes and switches."},
-		"without":  texts("Rules, or single actions, to leave out."),
-		"init": {Type: "object", Description: "The state in which runs start, in the words of what a step may expect.", AdditionalProperties: &jsonschema.Schema{
+		"name":     {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The spec's name: its file name without .yaml. Use lower-case letters, digits and hyphens."},
+		"formerly": texts("Former names of the spec, which still work on the command line."),
+		"title":    text("One sentence that states the expected result."),
+		"doc":      text("A longer description of the spec."),
+		"about":    text("How the problem appears in a real cluster, and how to diagnose it."),
+		"model":    text("The model to check (see mc list models)."),
+		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}."},
+		"without":  texts("Actions to disable. An entry with arguments, such as Elect b1, disables only that instance of the action."),
+		"init": {Type: "object", Description: "A custom initial state, written with the same fields as the expect key of a script step.", AdditionalProperties: &jsonschema.Schema{
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},
 		"check":    check,
-		"expect":   {Type: "object", AdditionalProperties: expectationSchema(), Description: "The verdict expected of each property."},
-		"never":    predicates("What is never so of a state or of a step: one predicate, or several by name."),
-		"goal":     predicates("What there is to be a shortest way to: one predicate, or several by name."),
-		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Visit one state per orbit of the model's symmetry."},
-		"limits": {Type: "object", AdditionalProperties: nothing(), Description: "What ends the run early.", Properties: map[string]*jsonschema.Schema{
-			"time":   text("As in 60s."),
-			"memory": text("As in 1GiB."),
-			"states": positive("Distinct states."),
-			"depth":  positive("Levels."),
+		"expect":   {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as holds or {violated: 10}."},
+		"never":    predicates("A predicate that must never be true, or a map from names to such predicates."),
+		"goal":     predicates("A predicate to find a shortest trace to, or a map from names to such predicates."),
+		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Turns symmetry reduction on or off."},
+		"limits": {Type: "object", AdditionalProperties: nothing(), Description: "Limits that stop the search early.", Properties: map[string]*jsonschema.Schema{
+			"time":   text("Time limit, such as 60s."),
+			"memory": text("Memory limit, such as 1GiB."),
+			"states": positive("Maximum number of distinct states. Unlike a time limit, it gives the same result on every machine."),
+			"depth":  positive("Maximum search depth."),
 		}},
-		"liveness": {Type: "array", Description: "Claims about progress that the spec is about and leaves alone.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
-		"fairness": text("The set of the model's that claims about runs are decided under; none supposes nothing."),
-		"refs":     texts("KIPs and tickets."),
-		"steps":    {Type: "array", Description: "The schedule of a script: one command to a step, with what is expected after it.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
-		"clock":    {Type: "object", AdditionalProperties: text("As in 30s."), Description: "The times of a script's clock: lag, check, session, fetch_wait, checkpoint, request."},
+		"liveness": {Type: "array", Description: "Liveness properties that are relevant to the spec but that it does not check. The result lists them in a warning.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
+		"fairness": text("The fairness assumption for liveness properties, or none."),
+		"refs":     texts("Related KIPs and tickets."),
+		"steps":    {Type: "array", Description: "A script to run instead of a search. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
+		"clock":    {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Timeouts and intervals for a script's simulated clock: lag, check, session, fetch_wait, checkpoint, request."},
 	}
 }
 
@@ -178,7 +178,7 @@ func expectationSchema() *jsonschema.Schema {
 	for _, v := range specfile.Verdicts {
 		word.Enum = append(word.Enum, v)
 		if (specfile.Expectation{Verdict: model.Verdict(v)}).HasTrace() {
-			counted.Properties[v] = &jsonschema.Schema{Type: "integer", Minimum: jsonschema.Ptr(1.0), Description: "States in the trace of a breadth-first run: a shortest one, or of a claim about runs a shortest way to a loop and the shortest loop from there."}
+			counted.Properties[v] = &jsonschema.Schema{Type: "integer", Minimum: jsonschema.Ptr(1.0), Description: "The number of states in the shortest trace, including the initial state. For a liveness property, the trace is a shortest prefix plus the shortest cycle from there."}
 		}
 	}
 	return &jsonschema.Schema{AnyOf: []*jsonschema.Schema{word, counted}}
@@ -234,7 +234,7 @@ func nothing() *jsonschema.Schema { return &jsonschema.Schema{Not: &jsonschema.S
 
 // TestKeysAreDocumented: the page names every key that a spec may have (H3).
 func TestKeysAreDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../docs/01-first-check.md")
+	page, err := os.ReadFile("../../docs/reference/spec-format.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package assess
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"io"
 	"maps"
 	"slices"
@@ -93,6 +94,7 @@ func (s *search) compare(u *Upgrade) error {
 	changes, most := make([]Change, len(s.Harms)), s.States
 	for _, s.most = range []uint64{min(glance, most), most} {
 		for i := range s.Harms {
+			s.status = fmt.Sprintf("comparing risk %d/%d: %s", i+1, len(s.Harms), s.Harms[i].Title)
 			if err := s.change(&changes[i], &s.Harms[i], u); err != nil {
 				return err
 			}

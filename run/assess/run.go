@@ -44,6 +44,7 @@ type search struct {
 	quests []quest
 	most   uint64 // distinct states of a search at this time
 	answer *Answer
+	status string // the progress line of the current search
 }
 
 // Run looks for every harm in a cluster. What is found within the events that it
@@ -61,12 +62,13 @@ func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error)
 	if err := s.onFile(); err != nil {
 		return nil, err
 	}
-	for _, pass := range []struct {
+	for n, pass := range []struct {
 		states uint64
 		share  float64
 	}{{min(glance, s.States), 1}, {s.States, 0.6}} {
 		s.most, s.work.share = pass.states, pass.share
 		for i := range s.quests {
+			s.status = fmt.Sprintf("risk %d/%d (pass %d of 2): %s", i+1, len(s.quests), n+1, s.quests[i].Title)
 			if err := s.look(&s.quests[i]); err != nil {
 				return nil, err
 			}
@@ -77,11 +79,14 @@ func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error)
 	if err := s.otherwise(); err != nil {
 		return nil, err
 	}
+	followed, found := 0, len(s.answer.Found)+len(s.answer.Beyond)
 	for _, list := range [][]Finding{s.answer.Found, s.answer.Beyond} {
 		for i := range list {
 			if s.Brief {
 				break
 			}
+			followed++
+			s.status = fmt.Sprintf("finding fixes for risk %d/%d: %s", followed, found, list[i].Title)
 			if err := s.follow(&list[i]); err != nil {
 				return nil, err
 			}
@@ -334,7 +339,7 @@ func (s *search) check(entry registry.Entry, set map[string]string, property str
 		return nil, Ran{Why: "it has no " + property}, nil
 	}
 	if s.Progress != nil {
-		s.Progress(property)
+		s.Progress(s.status)
 	}
 	job := registry.Job{Set: set, Options: explorer.Options{Check: []string{property}, Workers: s.Workers, Memory: s.Memory,
 		MaxStates: states, Timeout: timeout}}

@@ -52,7 +52,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 	value("depth limit reached", len(f.Cut.Reasons) > 0, len(again.Cut.Reasons) > 0)
 	value("verdict", f.Verdict, again.Verdict)
 	mapped(differ, "property", f.Properties, again.Properties, func(p Property) (string, string) { return p.Name, p.words() })
-	mapped(differ, "rule", f.Rules, again.Rules, func(r Rule) (string, string) {
+	mapped(differ, "action", f.Rules, again.Rules, func(r Rule) (string, string) {
 		if r.Fired == 0 && r.New == 0 {
 			return r.Name, ""
 		}
@@ -62,7 +62,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 		if addedOrRemoved(f, again, b.Name) {
 			return b.Name, ""
 		}
-		return b.Name, fmt.Sprintf("limit %d, blocked %s steps alone and %s together with other bounds", b.Limit, thousands(b.Stopped), thousands(b.Jointly))
+		return b.Name, fmt.Sprintf("limit %d, blocked a step in %s states alone and in %s together with other bounds", b.Limit, thousands(b.Stopped), thousands(b.Jointly))
 	})
 	return differences
 }
@@ -114,7 +114,7 @@ func (p Property) words() string {
 	if p.Length == 0 {
 		return p.Verdict
 	}
-	return fmt.Sprintf("%s after %s", p.Verdict, p.Length)
+	return fmt.Sprintf("%s after %s", p.Verdict, counted(uint64(p.Length-1), "step"))
 }
 
 // names are those of both, in order.

@@ -206,12 +206,12 @@ func (v Verdicts) words() string {
 		case v.Verdicts[i] == "":
 			return "not checked"
 		case v.Lengths[i] > 0:
-			return fmt.Sprintf("%s after %s", v.Verdicts[i], counted(uint64(v.Lengths[i]), "state"))
+			return fmt.Sprintf("%s after %s", v.Verdicts[i], counted(uint64(v.Lengths[i]-1), "step"))
 		}
 		return v.Verdicts[i]
 	}
 	if v.Verdicts[0] == v.Verdicts[1] {
-		return fmt.Sprintf("%s; the trace length changed from %d to %d steps", v.Verdicts[0], v.Lengths[0], v.Lengths[1])
+		return fmt.Sprintf("%s; the trace length changed from %d to %d steps", v.Verdicts[0], max(v.Lengths[0]-1, 0), max(v.Lengths[1]-1, 0))
 	}
 	return word(0) + ", now " + word(1)
 }

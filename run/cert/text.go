@@ -142,7 +142,7 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 	}
 	var lines []string
 	compared := fmt.Sprintf("%s states in %s, their checksums, %s, %s", thousands(again.States.Distinct),
-		counted(uint64(again.States.Depth), "level"), counted(uint64(len(f.Rules)), "rule"), counted(uint64(len(f.Properties)), "verdict"))
+		counted(uint64(again.States.Depth), "level"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "verdict"))
 	if depth > 0 {
 		compared = fmt.Sprintf("the first %s of %d (%s states and their checksums); deeper levels were not verified", counted(uint64(depth), "level"),
 			f.States.Depth, thousands(again.States.Distinct))

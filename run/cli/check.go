@@ -98,6 +98,7 @@ func (c *checkCommand) Run(w *world) error {
 	}
 	if !c.Quiet {
 		w.tellApart(c.Specs, plans)
+		w.announceNames(c.Specs)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -118,7 +119,7 @@ func (c *checkCommand) contradictions() error {
 	switch {
 	case c.Model != "" && len(c.Specs) > 0:
 		return usage("cannot use both --model and the spec %s; remove one of them", c.Specs[0])
-	case c.Model == "" && len(c.Specs) == 0:
+	case c.Model == "" && len(c.Specs) == 0 && c.Release == "":
 		return usage("nothing to check; name a spec (mc list specs) or a model (--model, mc list models)")
 	case c.Workers < 0 || c.Jobs < 0 || c.MaxDepth < 0 || c.Timeout < 0 || c.Interval < 0:
 		return usage("--workers, --jobs, --max-depth, --timeout and --checkpoint cannot be negative; omit them to use the defaults")

@@ -111,8 +111,8 @@ func (c *graphCommand) contradictions() error {
 	switch {
 	case around && c.Spec != "":
 		return usage("cannot use both --around and the spec %s, because the trace already specifies its model; remove one of them", c.Spec)
-	case around && (c.Model != "" || len(c.Set)+len(c.Check)+len(c.Without) > 0):
-		return usage("--around reads the model, constants and property from the trace; remove --model, --set, --check and --without")
+	case around && (c.Model != "" || c.Release != "" || len(c.Set)+len(c.Check)+len(c.Without) > 0):
+		return usage("--around reads the model, constants and property from the trace; remove --model, --release, --set, --check and --without")
 	case c.Model != "" && c.Spec != "":
 		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
 	case !around && c.Model == "" && c.Spec == "":

@@ -90,11 +90,11 @@ var checkExits = map[verdict.Code]string{
 // commandExits adds to exitLabels, by command.
 var commandExits = map[string]map[verdict.Code]string{
 	"check": checkExits, "run show": checkExits, "shard show": checkExits,
-	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Deadlock: "deadlock", verdict.Safety: "safety violation"},
+	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Safety: "violation"},
 	"replay":      {verdict.Fault: "the trace does not match the model"},
 	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},
 	"matrix":      {verdict.Unmet: "a result differs from the recorded one (with --strict)"},
-	"validate":    {verdict.Unmet: "the logs do not match the model", verdict.Inconclusive: "inconclusive"},
+	"validate":    {verdict.Unmet: "the logs do not match the model", verdict.Inconclusive: "inconclusive", verdict.Safety: "the logs show a violation"},
 	"learn check": {verdict.Unmet: "incorrect solution"},
 	"cert new":    {verdict.Inconclusive: "stopped at a limit"},
 	"cert verify": {verdict.Unmet: "the results differ", verdict.Inconclusive: "stopped at a limit"},

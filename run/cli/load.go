@@ -23,7 +23,7 @@ func (c *checkCommand) plans(w *world) ([]plan, error) {
 		if err := c.overrides.apply(w, s); err != nil {
 			return nil, err
 		}
-		entry, err := w.Resolve(s)
+		entry, err := c.overrides.resolve(w, s)
 		if err != nil {
 			problems = append(problems, specfile.ProblemsOf(err)...)
 			continue
@@ -106,6 +106,13 @@ func (c *checkCommand) job(w *world, s *specfile.Spec) registry.Job {
 func (c *checkCommand) load(w *world) ([]*specfile.Spec, error) {
 	if c.Model != "" {
 		return []*specfile.Spec{specfile.New(c.Model, specfile.Place{Flag: "--model " + c.Model})}, nil
+	}
+	if len(c.Specs) == 0 && c.Release != "" {
+		name, err := w.releaseModel(c.Release)
+		if err != nil {
+			return nil, err
+		}
+		return []*specfile.Spec{specfile.New(name, specfile.Place{Flag: "--release " + c.Release})}, nil
 	}
 	if c.looking != nil && c.looking.Text != "" {
 		spec, err := specfile.Parse(c.looking.File, []byte(c.looking.Text))

@@ -91,7 +91,9 @@ func (w *world) renamed() func(former, now string) {
 // spelled are arguments with the words that are short for flags.
 func spelled(args []string) []string {
 	switch {
-	case len(args) > 0 && args[0] == "help":
+	case len(args) == 0, slices.Equal(args, []string{"help", "help"}):
+		return []string{"--help"}
+	case args[0] == "help":
 		return append(slices.Clone(args[1:]), "--help")
 	case len(args) == 1 && args[0] == "version":
 		return []string{"--version"}
@@ -110,6 +112,9 @@ func (w *world) carryOut(args []string) (code verdict.Code) {
 			panic(p)
 		}
 	}()
+	if slices.Equal(args, []string{"exit-codes", "--help"}) {
+		return w.finish(w.printExitCodes())
+	}
 	command, wrong := w.parser(&commands{}, args).Parse(args)
 	if wrong != nil && w.kept.err == nil {
 		fmt.Fprintf(w.err, "mc: %s; mc --help lists commands and flags\n", strings.TrimSuffix(wrong.Error(), "?"))
@@ -147,8 +152,7 @@ func omitOtherCommands(args []string) kong.Option {
 func (w *world) parser(c *commands, args []string) *kong.Kong {
 	return kong.Must(c, kong.Name("mc"), kong.Bind(w), w.vars(), kong.Writers(w.out, w.err), omitOtherCommands(args),
 		kong.Exit(func(code int) { panic(left(code)) }),
-		kong.Description("An explicit-state model checker."),
-		kong.ConfigureHelp(kong.HelpOptions{Compact: true}))
+		kong.Help(w.printHelp))
 }
 
 // licensesCommand is mc licenses.
@@ -184,6 +188,7 @@ type manCommand struct{}
 
 // Run prints the manual page.
 func (c *manCommand) Run(w *world, k *kong.Kong) error {
+	k.Model.Help = w.helpText().Summary
 	return written(manual.Page(w.out, k.Model, manual.About{Version: "mc " + version(), Sections: sections}))
 }
 

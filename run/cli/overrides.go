@@ -10,8 +10,9 @@ import (
 
 // variation are the flags that make another run of the same model.
 type variation struct {
-	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant. Repeatable."`
-	Without []string `sep:"none" placeholder:"RULE" help:"Disable an action, or one instance of it (\"ACTION ARGUMENT\"). Repeatable."`
+	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant, or a configuration setting that the model supports. Repeatable."`
+	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action, or one instance of it (\"ACTION ARGUMENT\"). Repeatable."`
+	Release string   `placeholder:"RELEASE" help:"Use the protocol of this release (see mc list variants)."`
 }
 
 // asking are the flags that ask for what the model has no property for.
@@ -58,7 +59,8 @@ func (a *asking) apply(s *specfile.Spec) {
 type overrides struct {
 	variation
 	asking
-	Check    []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
+	Check    []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
+	Deadlock bool     `help:"Also check for deadlock: a state with no enabled action. Exhausted bounds can cause one."`
 	Expect   []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Expect this verdict for a property. N is the number of states in the trace, including the initial state. Repeatable."`
 	Fairness string   `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
 	Symmetry string   `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
@@ -67,6 +69,9 @@ type overrides struct {
 // words are the flags that change a run's inputs, as they were typed.
 func (o *overrides) words() string {
 	var words []string
+	if o.Release != "" {
+		words = append(words, "--release", quoted(o.Release))
+	}
 	for _, set := range o.Set {
 		words = append(words, "--set", quoted(set))
 	}
@@ -96,7 +101,7 @@ func (o *overrides) contradictions() error {
 		switch {
 		case len(o.Check) > 1:
 			return usage("cannot use both --check none and --check %s; remove one of them", other(o.Check, "none"))
-		case len(o.Expect) > 0 && !o.asked():
+		case len(o.Expect) > 0 && !o.asked() && !o.Deadlock:
 			return usage("--check none checks no properties, so --expect %s cannot be met; remove one of them", o.Expect[0])
 		}
 	}
@@ -115,11 +120,11 @@ func (o *overrides) apply(w *world, s *specfile.Spec) error {
 	if err != nil {
 		return err
 	}
-	if len(set) > 0 || len(o.Without) > 0 || len(o.Check) > 0 || o.asked() || o.Fairness != "" {
+	if len(set) > 0 || o.Release != "" || len(o.Without) > 0 || len(o.Check) > 0 || o.asked() || o.Fairness != "" {
 		s.Expect = map[string]specfile.Expectation{}
 	}
-	if err := w.Override(s, set, setFlag(set)); err != nil {
-		return usage("--set %v", err)
+	if err := o.applyConstants(w, s, set); err != nil {
+		return err
 	}
 	o.applyNames(s)
 	return o.applyExpect(s)

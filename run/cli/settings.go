@@ -129,11 +129,23 @@ func (w *world) applySetting(s *specfile.Spec, entry registry.Entry, name, value
 			if _, ok := explicit[constant]; ok {
 				delete(values, constant)
 			} else {
-				delete(s.Set, constant)
+				resetConstant(s, entry, constant)
 			}
 		}
 	}
 	return w.Override(s, values, place)
+}
+
+// resetConstant restores the default of a constant. A number stays in the spec,
+// because mc check may raise the fault bounds if the spec sets none.
+func resetConstant(s *specfile.Spec, entry registry.Entry, name string) {
+	delete(s.Set, name)
+	constants, _ := entry.Constants(nil) // Resolve reports the error.
+	for _, c := range constants {
+		if c.Name == name && !c.Switch && c.Choices == nil {
+			s.Set[name] = c.Default
+		}
+	}
 }
 
 // protocolVersion returns the variant that a spec runs, or "" if it names an unknown one.

@@ -277,7 +277,7 @@ func howFar(s *explorer.Stand) string {
 	if s.Ended {
 		return fmt.Sprintf("the run has finished with %d distinct states at depth %d; mc shard show prints the result", s.States, s.Depth)
 	}
-	what := map[string]string{"expand": "expand", "judge": "judge", "merge": "make", "seek": "find the predecessors of a counterexample among"}[s.Work]
+	what := map[string]string{"expand": "expand", "judge": "check", "merge": "merge", "seek": "find the predecessors of a counterexample among"}[s.Work]
 	return fmt.Sprintf("%d tasks remain to %s the states at depth %d; so far %d distinct states, depth %d", len(s.Tasks), what, s.Level, s.States, s.Depth)
 }
 

@@ -145,7 +145,7 @@ func (c *showCommand) least(w *world, f *traces.File) (*traces.File, error) {
 	if err != nil {
 		return nil, refused(c.Trace, err)
 	}
-	fmt.Fprintf(w.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", least.States(), f.States(), mayBeLess(short, limit))
+	fmt.Fprintf(w.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", len(least.Steps), len(f.Steps), mayBeLess(short, limit))
 	if least.Closed, err = cure.ClosedBy(w.Models, entry, least); err != nil {
 		return nil, err
 	}

@@ -27,7 +27,7 @@ import (
 type simulateCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Simulate a model without a spec (see mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
+	Check []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
 	variation
 	asking
 
@@ -36,7 +36,7 @@ type simulateCommand struct {
 	Depth     *int      `placeholder:"N" help:"Maximum number of steps per random walk. Default: 100."`
 	Timeout   form.Span `placeholder:"D" help:"Time limit, such as 60s."`
 	Walk      *uint64   `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
-	Weight    []string  `sep:"none" placeholder:"RULE=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
+	Weight    []string  `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
 	Swarm     bool      `help:"Use swarm testing: each random walk disables some actions, weights the rest randomly and caps some faults."`
 	KeepGoing bool      `help:"Keep simulating after every property has a verdict, to collect statistics."`
 	Workers   int       `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
@@ -147,7 +147,7 @@ func weight(given string) (rule string, n int, err error) {
 
 // plan is the spec or the model that is to be walked.
 func (c *simulateCommand) plan(w *world) (plan, error) {
-	p, err := one(w, "walk", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check})
+	p, err := one(w, "simulate", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check})
 	if err != nil {
 		return plan{}, err
 	}

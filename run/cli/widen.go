@@ -127,6 +127,9 @@ func (c *checkCommand) raisedCommand(p plan, raised []widen.Raise, property stri
 func (c *checkCommand) command(p plan, subject string, names []string, set map[string]string,
 	without []string, property string) string {
 	words := []string{"mc check", subject}
+	if c.Release != "" && !slices.Contains(names, p.entry.Variants().Key()) {
+		words = append(words, "--release", quoted(c.Release))
+	}
 	for _, given := range c.Set {
 		name, _, _ := strings.Cut(given, "=")
 		if !slices.ContainsFunc(names, func(now string) bool { return p.isNow(name, now) }) {
@@ -190,7 +193,7 @@ func (c *checkCommand) showsAsSpec(w *world, p plan, t *widen.Tried, names []str
 	if err != nil {
 		return false
 	}
-	o := overrides{variation: variation{slices.Clone(c.Set), c.Without}, Check: []string{t.Property}}
+	o := overrides{variation: variation{slices.Clone(c.Set), c.Without, c.Release}, Check: []string{t.Property}}
 	for _, name := range names {
 		o.Set = append(o.Set, name+"="+t.Set[name])
 	}

@@ -14,6 +14,7 @@ import (
 
 	"mc/explorer"
 	"mc/report"
+	"mc/run/assess"
 	"mc/run/cli/manual"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -35,6 +36,8 @@ type world struct {
 	errTTY   bool      // that is a terminal
 
 	streams []io.Writer // standard output and standard error, unfiltered
+
+	settings *assess.Configuration // loaded on first use
 
 	suite.Suite // what can be named
 }

@@ -83,9 +83,9 @@ func TestImpossible(t *testing.T) {
 	take("Fill 3")
 	see("Fill 1:  []") // it is full
 	take("Empty")
-	see("Fill 2: the bound well <= 4 is used up [well]", "Empty:  []")
+	see("Fill 2: the bound well <= 4 has been reached [well]", "Empty:  []")
 	take("Fill 1")
-	see("Fill 1: the bound well <= 4 is used up [well]")
+	see("Fill 1: the bound well <= 4 has been reached [well]")
 	if first := s.Impossible()[0]; first.Rule != "Fill" || first.Doc != "Pour water into the jug." {
 		t.Errorf("%+v", first)
 	}

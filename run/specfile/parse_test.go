@@ -86,7 +86,7 @@ func TestCheckNone(t *testing.T) {
 // be complained of in its own place.
 func TestComplaints(t *testing.T) {
 	for line, want := range map[string]string{
-		"paint: red":                          `x.yaml:3:1: unknown key "paint"; the keys here are about, check,`,
+		"paint: red":                          `x.yaml:3:1: unknown key "paint"; valid keys are about, check,`,
 		"modle: m":                            `x.yaml:3:1: unknown key "modle", did you mean "model"?`,
 		"name: y":                             `x.yaml:3:1: key "name" is repeated`,
 		"title: [a]":                          `x.yaml:3:8: title must be text, got a list`,
@@ -96,17 +96,17 @@ func TestComplaints(t *testing.T) {
 		"set: {a: 1, a: 2}":                   `x.yaml:3:13: key "a" is repeated`,
 		"check: 7":                            `x.yaml:3:8: check must be a list, as in [a, b], got a number`,
 		"expect: {p: 3}":                      `x.yaml:3:13: expect.p: "3" is not a verdict`,
-		"expect: {p: {violated: 0}}":          `the number of states in the trace must be a whole number from 1`,
+		"expect: {p: {violated: 0}}":          `the number of states in the trace must be a positive integer`,
 		"expect: {p: {violated: 1, a: 2}}":    `expect.p must be one verdict with a number of states`,
 		"symmetry: maybe":                     `x.yaml:3:11: symmetry must be on or off, got "maybe"`,
 		"limits: {time: 60}":                  `limits.time: "60" is not a duration`,
 		"limits: {time: -1s}":                 `limits.time: "-1s" is not a duration`,
 		"limits: {memory: 0B}":                `limits.memory: "0B" is not a size`,
 		"limits: {memory: 99999999999GiB}":    `is too large`,
-		"limits: {states: -5}":                `limits.states must be a whole number from 1, got "-5"`,
+		"limits: {states: -5}":                `limits.states must be a positive integer, got "-5"`,
 		"limits: {space: 5}":                  `x.yaml:3:10: unknown key "space"`,
 		"steps: {a: b}":                       `steps must be a list of steps, got a mapping`,
-		"title: &a b":                         `got an anchor or alias, which specs do not use`,
+		"title: &a b":                         `got a YAML anchor or alias, which is not supported`,
 		"generation: a\nset: {generation: b}": `x.yaml:4:19: generation is given twice`,
 	} {
 		s, err := Parse("x.yaml", []byte("name: x\nmodel: m\n"+line+"\n"))
@@ -127,11 +127,11 @@ func TestWholeFiles(t *testing.T) {
 		"\x00\x01":               "x.yaml: is not a text file",
 		"name: \xff\n":           "x.yaml: is not a text file",
 		"- a\n":                  "x.yaml:1:1: a spec must be a mapping (key: value), got a list",
-		"name: x\n---\nname: y":  "begins a second document",
+		"name: x\n---\nname: y":  "starts a second YAML document",
 		"name: [\n":              "is not YAML",
 		"title: x\n":             "x.yaml: has no name",
-		"name: Big Name\n":       `"Big Name" is not a name`,
-		"name: x\ntitle: none\n": "names no model",
+		"name: Big Name\n":       `"Big Name" is not a valid name`,
+		"name: x\ntitle: none\n": "has no model",
 	} {
 		_, err := Parse("x.yaml", []byte(text))
 		if err == nil || !strings.Contains(err.Error(), want) {

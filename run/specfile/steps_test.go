@@ -75,8 +75,8 @@ func TestNoSteps(t *testing.T) {
 func TestStepComplaints(t *testing.T) {
 	for line, want := range map[string]string{
 		"steps: 7":                           `x.yaml:3:8: steps must be a list of steps, got a number`,
-		"steps: [{fetch: b2, learn: b3}]":    `x.yaml:3:21: a step is one command, and this one has fetch and learn; make them two steps`,
-		"steps: [{note: x}]":                 `this step has no command; look: does nothing but expect`,
+		"steps: [{fetch: b2, learn: b3}]":    `x.yaml:3:21: a step takes one command, but this step has both fetch and learn; split it into two steps`,
+		"steps: [{note: x}]":                 `this step has no command; to check the state without changing it, use the look command`,
 		"steps: [[a]]":                       `must be a mapping (key: value), got a list`,
 		"steps: [{fetch: b2, expect: 3}]":    `steps.1.expect must be a mapping (key: value), got a number`,
 		"steps: [{fetch: b2, note: [a]}]":    `steps.1.note must be text, got a list`,

@@ -82,7 +82,7 @@ func TestChanged(t *testing.T) {
 	}
 	for _, since := range []string{"none", "--output=x", ""} {
 		_, err := (&suite.Changes{Since: since}).Changed(t.Context(), filepath.Join(dir, "a.yaml"))
-		if err == nil || !strings.Contains(err.Error(), "is no revision") {
+		if err == nil || !strings.Contains(err.Error(), "was not found in") {
 			t.Errorf("since %q: %v", since, err)
 		}
 	}

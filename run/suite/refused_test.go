@@ -57,7 +57,7 @@ func TestScriptBegins(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const want = "x.yaml:4:1: a script begins in the one initial state, and many has 2"
+	const want = "x.yaml:4:1: a script needs exactly one initial state, but many has 2"
 	if _, err := s.Resolve(spec); err == nil || !strings.Contains(err.Error(), want) {
 		t.Errorf("%v, want %q", err, want)
 	}

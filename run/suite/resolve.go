@@ -249,9 +249,11 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 			if _, err := (model.Constant{Name: name, Switch: true}).Parse(set[name]); err != nil {
 				r.complain(r.spec.ConstantPath(name), "%v", err)
 			}
+		} else if len(names) == 0 {
+			r.complain(r.spec.ConstantPath(name), "%s has no constants; remove %q", entry.Name(), name)
 		} else if i < 0 {
 			r.complain(r.spec.ConstantPath(name), "%s has no constant %q%s; %s", entry.Name(), name, model.Nearest(name, names),
-				r.suite.listing(names, "models", entry.Name()))
+				r.suite.listing(names, "constants", entry.Name()))
 		} else if _, err := constants[i].Parse(set[name]); err != nil {
 			r.complain(r.spec.ConstantPath(name), "%v", err)
 		}
@@ -393,7 +395,7 @@ func (r *resolver) without() {
 			r.warn("without."+name, "%s; this entry has no effect", cause)
 			return true
 		}
-		r.complain("without."+name, "%s; %s", cause, r.suite.listing(r.vocabulary.RuleNames(), "rules", r.spec.Model))
+		r.complain("without."+name, "%s; %s", cause, r.suite.listing(r.vocabulary.RuleNames(), "actions", r.spec.Model))
 		return false
 	})
 	if len(kept) == 0 {

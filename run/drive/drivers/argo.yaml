@@ -1,7 +1,7 @@
 # Runs the tasks of a run on Argo Workflows: argo submit drive.yaml -p run=/runs/1 -p next='flags of mc shard next'
 # Set the image (packaging/Containerfile), the ReadWriteMany claim and its mount path. In resources, set the
-# processors (= --task-workers) and the memory (= --task-memory plus a fifth) of a task.
-# If next fails, the workflow fails and the log has the cause. If it is stopped, the same command goes on.
+# processors (= --task-workers) and the memory (= --task-memory plus 20%) of a task.
+# If next fails, the workflow fails and the log has the cause. If it is stopped, repeat the command to resume.
 apiVersion: argoproj.io/v1alpha1
 kind: Workflow
 metadata: {generateName: mc-}
@@ -44,7 +44,7 @@ spec:
         mv "$RUN.new" "$RUN.tasks"
         same=$(wc -l <"$RUN.same")
         if [ "$same" -ge 5 ]; then
-          { echo "mc: five rounds did none of:"; cat "$RUN.tasks" "$RUN.error"; } >&2
+          { echo "mc: five rounds did not finish:"; cat "$RUN.tasks" "$RUN.error"; } >&2
           rm -f "$RUN.same" "$RUN.tasks" "$RUN.error"
           exit 1
         fi

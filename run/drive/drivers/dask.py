@@ -1,8 +1,8 @@
-"""Has the tasks of a run done by Dask: DASK=tcp://HOST:8786 python drive.py RUN [flags of mc shard next]
+"""Runs the tasks of mc shard on Dask: DASK=tcp://HOST:8786 python drive.py RUN [flags of mc shard next]
 
 Workers start with --nthreads = their cores / --task-workers and --memory-limit 0 (mc keeps to
 --task-memory; Dask would count it as the worker's own and end it). Worker and driver see RUN under
-one path and mc under one name (--program). If this is killed, the same command goes on.
+one path and mc under one name (--program). If this script is killed, repeat the command to resume.
 """
 import os, subprocess, sys, time
 from dask.distributed import Client
@@ -21,7 +21,7 @@ if __name__ == "__main__":
             sys.exit(p.returncode)
         before, rounds = p.stdout, rounds + 1 if p.stdout == before else 1
         if rounds > 5:
-            sys.exit("mc: five rounds did none of:\n" + p.stdout)
+            sys.exit("mc: five rounds did not finish:\n" + p.stdout)
         if rounds > 1:  # NFS can hide reports for 60 s
             time.sleep(int(os.environ.get("MC_BACKOFF") or 5) << (rounds - 2))
         # Not pure: a line that comes again is to be done again, not remembered.

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Has the tasks of a run done by Kubernetes 1.29 or later, an indexed Job a round:
-#   IMAGE=mc:1 CLAIM=runs CPU=2 MEMORY=5Gi bash drive.sh /runs/1 --task-workers 2 --task-memory 4GiB [more of mc shard next]
+# Runs the tasks of mc shard on Kubernetes 1.29 or later, an indexed Job per round:
+#   IMAGE=mc:1 CLAIM=runs CPU=2 MEMORY=5Gi bash drive.sh /runs/1 --task-workers 2 --task-memory 4GiB [mc shard next flags]
 # It runs where the ReadWriteMany volume of CLAIM is mounted as in the pods, at the directory that RUN is
 # in, and needs kubectl. IMAGE has sh, sed and mc (packaging/Containerfile). CPU = --task-workers; MEMORY =
-# --task-memory and a fifth more. If this is killed, the same command goes on.
+# --task-memory plus 20%. If this script is killed, repeat the command to resume.
 set -uo pipefail
 : "${IMAGE:?}" "${CLAIM:?}"
 run=$1 before='' rounds=0 tasks=$1.tasks
@@ -12,7 +12,7 @@ yaml() { printf "'%s'" "${1//\'/\'\'}"; }
 while lines=$(mc shard next --run "$run" "$@") || exit; [[ -n $lines ]]; do
 	[[ $lines == "$before" ]] || rounds=0
 	before=$lines
-	if ((++rounds > 5)); then printf 'mc: five rounds did none of:\n%s\n' "$lines" >&2; exit 1; fi
+	if ((++rounds > 5)); then printf 'mc: five rounds did not finish:\n%s\n' "$lines" >&2; exit 1; fi
 	if ((rounds > 1)); then sleep $((${MC_BACKOFF:-5} << (rounds - 2))); fi # NFS can hide reports for 60 s
 	printf '%s\n' "$lines" >"$tasks.new" && mv "$tasks.new" "$tasks"
 	job=$(kubectl create -o name -f - <<-JOB

@@ -1,9 +1,9 @@
-"""Has the tasks of a run done by Spark: spark-submit drive.py RUN [flags of mc shard next]
+"""Runs the tasks of mc shard on Spark: spark-submit drive.py RUN [flags of mc shard next]
 
 Set spark.task.cpus = --task-workers. mc is outside the JVM: on YARN and Kubernetes
-spark.executor.memoryOverhead is at least --task-memory, times the tasks at once, and a fifth more.
+spark.executor.memoryOverhead is at least --task-memory, times the number of concurrent tasks, plus 20%.
 Never set spark.executor.pyspark.memory: it limits the address space, and no Go program starts then.
-mc is built with CGO_ENABLED=0; all see RUN under one path. If this is killed, the same command goes on.
+mc is built with CGO_ENABLED=0; RUN must have the same path on all nodes. If killed, repeat the command to resume.
 """
 import os, subprocess, sys, time
 from pyspark import SparkContext
@@ -21,7 +21,7 @@ while True:
         sys.exit(p.returncode)
     before, rounds = p.stdout, rounds + 1 if p.stdout == before else 1
     if rounds > 5:
-        sys.exit("mc: five rounds did none of:\n" + p.stdout)
+        sys.exit("mc: five rounds did not finish:\n" + p.stdout)
     if rounds > 1:  # NFS can hide reports for 60 s
         time.sleep(int(os.environ.get("MC_BACKOFF") or 5) << (rounds - 2))
     lines = p.stdout.splitlines()

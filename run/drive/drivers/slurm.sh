@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Has the tasks of a run done by Slurm, an array of jobs a round:
-#   OPTIONS='--cpus-per-task=2 --mem=5G' bash drive.sh RUN --task-workers 2 --task-memory 4GiB [flags of mc shard next]
-# --cpus-per-task = --task-workers, --mem = --task-memory and a fifth more. All nodes see RUN, and the
-# file RUN.tasks beside it, under one path. If this is killed, the same command goes on.
+# Runs the tasks of mc shard on Slurm, an array of jobs per round:
+#   OPTIONS='--cpus-per-task=2 --mem=5G' bash drive.sh RUN --task-workers 2 --task-memory 4GiB [mc shard next flags]
+# --cpus-per-task = --task-workers, --mem = --task-memory plus 20%. All nodes see RUN, and the
+# file RUN.tasks beside it, under one path. If this script is killed, repeat the command to resume.
 set -uo pipefail
 run=$1 before='' rounds=0
 export TASKS=$run.tasks
@@ -10,7 +10,7 @@ shift
 while tasks=$(mc shard next --run "$run" "$@") || exit; [[ -n $tasks ]]; do
 	[[ $tasks == "$before" ]] || rounds=0
 	before=$tasks
-	if ((++rounds > 5)); then printf 'mc: five rounds did none of:\n%s\n' "$tasks" >&2; exit 1; fi
+	if ((++rounds > 5)); then printf 'mc: five rounds did not finish:\n%s\n' "$tasks" >&2; exit 1; fi
 	if ((rounds > 1)); then sleep $((${MC_BACKOFF:-5} << (rounds - 2))); fi # NFS can hide reports for 60 s
 	printf '%s\n' "$tasks" | head -n 1000 >"$TASKS.new" && mv "$TASKS.new" "$TASKS" # 1001 is Slurm's MaxArraySize
 	logs=$(mktemp -d "$run.logs.XXXXXX") || exit

@@ -1,8 +1,8 @@
-// Has the tasks of a run done by Spark, with no Python on its workers:
+// Runs the tasks of mc shard on Spark, with no Python on its workers:
 //   RUN=/shared/run NEXT='flags of mc shard next' spark-shell -i drive.scala
 // Set spark.task.cpus = --task-workers. mc is outside the JVM: on YARN and Kubernetes
-// spark.executor.memoryOverhead is at least --task-memory, times the tasks at once, and a fifth more.
-// mc is built with CGO_ENABLED=0; all see RUN under one path. If this is killed, the same command goes on.
+// spark.executor.memoryOverhead is at least --task-memory, times the number of concurrent tasks, plus 20%.
+// mc is built with CGO_ENABLED=0; RUN must have the same path on all nodes. If killed, repeat the command to resume.
 {
   import scala.sys.process._
   val ask = Seq("mc", "shard", "next", "--run", sys.env("RUN")) ++ sys.env.getOrElse("NEXT", "").split(" +").filter(_ != "")
@@ -14,7 +14,7 @@
     rounds = if (lines == before) rounds + 1 else 1
     before = lines
     over = lines.isEmpty
-    if (!over && rounds > 5) { Console.err.println("mc: five rounds did none of:\n" + lines.mkString("\n")); sys.exit(1) }
+    if (!over && rounds > 5) { Console.err.println("mc: five rounds did not finish:\n" + lines.mkString("\n")); sys.exit(1) }
     // NFS can hide reports for 60 s.
     if (!over && rounds > 1) Thread.sleep((sys.env.getOrElse("MC_BACKOFF", "5").toLong * 1000) << (rounds - 2))
     // Task output returns to the driver. The next round repeats a failed task.
