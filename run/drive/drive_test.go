@@ -22,7 +22,7 @@ func TestDrivers(t *testing.T) {
 			if n := strings.Count(text, "\n"); n < 10 || n >= 40 && d.Name != "argo" || n >= 80 {
 				t.Errorf("%d lines", n)
 			}
-			for _, word := range []string{"shard next", "repeat the command to resume", "five rounds did no"} {
+			for _, word := range []string{"shard next", "repeat the command to resume", "no progress in 5 rounds"} {
 				if !strings.Contains(text, word) {
 					t.Errorf("nothing is said of %q", word)
 				}

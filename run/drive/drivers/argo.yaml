@@ -44,7 +44,7 @@ spec:
         mv "$RUN.new" "$RUN.tasks"
         same=$(wc -l <"$RUN.same")
         if [ "$same" -ge 5 ]; then
-          { echo "mc: five rounds did not finish:"; cat "$RUN.tasks" "$RUN.error"; } >&2
+          { echo "mc: no progress in 5 rounds:"; cat "$RUN.tasks" "$RUN.error"; } >&2
           rm -f "$RUN.same" "$RUN.tasks" "$RUN.error"
           exit 1
         fi

@@ -21,7 +21,7 @@ if __name__ == "__main__":
             sys.exit(p.returncode)
         before, rounds = p.stdout, rounds + 1 if p.stdout == before else 1
         if rounds > 5:
-            sys.exit("mc: five rounds did not finish:\n" + p.stdout)
+            sys.exit("mc: no progress in 5 rounds:\n" + p.stdout)
         if rounds > 1:  # NFS can hide reports for 60 s
             time.sleep(int(os.environ.get("MC_BACKOFF") or 5) << (rounds - 2))
         # Not pure: a line that comes again is to be done again, not remembered.

@@ -12,7 +12,7 @@ yaml() { printf "'%s'" "${1//\'/\'\'}"; }
 while lines=$(mc shard next --run "$run" "$@") || exit; [[ -n $lines ]]; do
 	[[ $lines == "$before" ]] || rounds=0
 	before=$lines
-	if ((++rounds > 5)); then printf 'mc: five rounds did not finish:\n%s\n' "$lines" >&2; exit 1; fi
+	if ((++rounds > 5)); then printf 'mc: no progress in 5 rounds:\n%s\n' "$lines" >&2; exit 1; fi
 	if ((rounds > 1)); then sleep $((${MC_BACKOFF:-5} << (rounds - 2))); fi # NFS can hide reports for 60 s
 	printf '%s\n' "$lines" >"$tasks.new" && mv "$tasks.new" "$tasks"
 	job=$(kubectl create -o name -f - <<-JOB

@@ -10,7 +10,7 @@ all:
 	@tasks=$$(mktemp) before='' rounds=0; trap 'rm -f "$$tasks"' EXIT; \
 	while now=$$(mc shard next --run "$$RUN" $(NEXT)) || exit; [[ -n $$now ]]; do \
 		[[ $$now == "$$before" ]] || rounds=0; before=$$now; \
-		if ((++rounds > 5)); then printf 'mc: five rounds did not finish:\n%s\n' "$$now" >&2; exit 1; fi; \
+		if ((++rounds > 5)); then printf 'mc: no progress in 5 rounds:\n%s\n' "$$now" >&2; exit 1; fi; \
 		if ((rounds > 1)); then sleep $$(($${MC_BACKOFF:-5} << (rounds - 2))); fi; \
 		printf '%s\n' "$$now" >"$$tasks"; \
 		TASKS=$$tasks $(MAKE) -s -k -f $(firstword $(MAKEFILE_LIST)) $$(seq -f task-%.0f $$(wc -l <"$$tasks")) || true; \

@@ -10,7 +10,7 @@ shift
 while tasks=$(mc shard next --run "$run" "$@") || exit; [[ -n $tasks ]]; do
 	[[ $tasks == "$before" ]] || rounds=0
 	before=$tasks
-	if ((++rounds > 5)); then printf 'mc: five rounds did not finish:\n%s\n' "$tasks" >&2; exit 1; fi
+	if ((++rounds > 5)); then printf 'mc: no progress in 5 rounds:\n%s\n' "$tasks" >&2; exit 1; fi
 	if ((rounds > 1)); then sleep $((${MC_BACKOFF:-5} << (rounds - 2))); fi # NFS can hide reports for 60 s
 	printf '%s\n' "$tasks" | head -n 1000 >"$TASKS.new" && mv "$TASKS.new" "$TASKS" # 1001 is Slurm's MaxArraySize
 	logs=$(mktemp -d "$run.logs.XXXXXX") || exit

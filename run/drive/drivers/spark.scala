@@ -14,7 +14,7 @@
     rounds = if (lines == before) rounds + 1 else 1
     before = lines
     over = lines.isEmpty
-    if (!over && rounds > 5) { Console.err.println("mc: five rounds did not finish:\n" + lines.mkString("\n")); sys.exit(1) }
+    if (!over && rounds > 5) { Console.err.println("mc: no progress in 5 rounds:\n" + lines.mkString("\n")); sys.exit(1) }
     // NFS can hide reports for 60 s.
     if (!over && rounds > 1) Thread.sleep((sys.env.getOrElse("MC_BACKOFF", "5").toLong * 1000) << (rounds - 2))
     // Task output returns to the driver. The next round repeats a failed task.
