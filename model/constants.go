@@ -25,6 +25,10 @@ type Constant struct {
 	// Spelled are other spellings of choices: "-1" for "all".
 	Spelled map[string]string
 
+	// Alias is a clearer name to display. It is accepted wherever Name is.
+	// JSON output and stored files keep Name.
+	Alias string
+
 	// Formerly are names that it had before. They are still understood where
 	// values are given. JSON results repeat the value under the first of them.
 	Formerly []string
@@ -73,6 +77,25 @@ type Compared struct {
 	Use string
 }
 
+// Display returns the name to show to users: the alias, if there is one.
+func (c Constant) Display() string { return cmp.Or(c.Alias, c.Name) }
+
+// OtherNames returns the names accepted besides Name: former names and the alias.
+func (c Constant) OtherNames() []string {
+	if c.Alias == "" {
+		return c.Formerly
+	}
+	return append(slices.Clip(c.Formerly), c.Alias)
+}
+
+// label identifies the constant in an error, whichever name the user wrote.
+func (c Constant) label() string {
+	if c.Alias == "" {
+		return c.Name
+	}
+	return c.Alias + " (" + c.Name + ")"
+}
+
 // Range is the constant's domain in words.
 func (c Constant) Range() string {
 	switch {
@@ -99,13 +122,13 @@ func (c Constant) Parse(text string) (int, error) {
 		if i := slices.Index(c.Choices, cmp.Or(c.Spelled[text], text)); i >= 0 {
 			return i, nil
 		}
-		return 0, fmt.Errorf("%s: %q is not one of %s%s", c.Name, text, c.Range(), DidYouMean(text, c.Choices))
+		return 0, fmt.Errorf("%s: %q is not one of %s%s", c.label(), text, c.Range(), DidYouMean(text, c.Choices))
 	default:
 		if n, err := strconv.Atoi(text); err == nil && n >= c.Min && n <= c.Max {
 			return n, nil
 		}
 	}
-	return 0, fmt.Errorf("%s: must be %s, got %q", c.Name, c.Range(), text)
+	return 0, fmt.Errorf("%s: must be %s, got %q", c.label(), c.Range(), text)
 }
 
 // Text is the inverse of Parse.
@@ -131,14 +154,14 @@ func Current(constants []Constant, set map[string]string) (map[string]string, er
 	var problems []error
 	out := maps.Clone(set)
 	for _, c := range constants {
-		for _, old := range c.Formerly {
+		for _, old := range c.OtherNames() {
 			value, given := out[old]
 			if !given {
 				continue
 			}
 			delete(out, old)
 			if other, twice := out[c.Name]; twice && other != value {
-				problems = append(problems, fmt.Errorf("%s is given twice: %s is its former name; keep %[1]s", c.Name, old))
+				problems = append(problems, fmt.Errorf("%s is given twice: %s is another name for the same constant; keep only one", c.Name, old))
 			}
 			out[c.Name] = value
 		}
@@ -155,6 +178,9 @@ func Resolve(constants []Constant, set map[string]string) (Values, error) {
 	names := make([]string, len(constants))
 	for i, c := range constants {
 		names[i] = c.Name
+		if c.Alias != "" {
+			names = append(names, c.Alias)
+		}
 		text, given := set[c.Name]
 		if !given && c.SplitFrom != "" && !c.NotThere {
 			text, given = set[c.SplitFrom]

@@ -9,27 +9,29 @@ import (
 
 // clientFamily is what producers and consumers see.
 func (c *catalogue) clientFamily() {
-	c.family = "what clients see"
+	c.family = "client guarantees"
 	reads := c.p.TracksReads()
 	consumed := func(s *State) bool { return s.Ghosts.Consumed.End > 0 }
 	c.always("consumer-repeatable", []string{"K12"}, "",
-		"What a consumer was given once, the true leader has at that offset, and every consumer is given again. Needs reads.", c.repeatable).Premise = consumed
+		"Once a consumer has read a record, the current leader and all later reads have that record at the same offset."+
+			" Requires reads > 0.", c.repeatable).Premise = consumed
 	c.needs("reads")
 	c.promisedIf(reads)
 	c.always("latest-offset-monotone", []string{"K12b"}, "KIP-207",
-		"The latest offset that clients are told does not go back. Expected to fail where two brokers take themselves for the leader. Needs reads.", c.latestMonotone)
+		"The latest offset returned to clients never decreases. A violation is expected when two brokers act as leader."+
+			" Requires reads > 0.", c.latestMonotone)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.Latest > 0 }
 	c.needs("reads")
 	c.promisedIf(false)
 	acked := func(s *State) bool { return s.Ghosts.AckedAll != 0 }
 	c.step("ack-implies-copies", []string{"K25"}, "KAFKA-15583",
-		"When a record is acknowledged for acks=all, at least min ISR brokers have it, running or not. "+
-			"Excused: after a power failure, which may take a copy that the leader has counted. Needs track_acks.",
+		"When an acks=all record is acknowledged, at least min.insync.replicas brokers have it, including stopped "+
+			"brokers. Not enforced after a power failure. Requires track_acks.",
 		c.ackCopies).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff && c.p.StrictMinIsrHW)
 	c.step("ack-is-own-record", nil, "KAFKA-2960",
-		"When a record is acknowledged for acks=all, some broker that leads has it below its high watermark. Needs track_acks.",
+		"When an acks=all record is acknowledged, a leader has that record below its high watermark. Requires track_acks.",
 		c.ackOfRecord).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())
@@ -37,37 +39,35 @@ func (c *catalogue) clientFamily() {
 		return slices.ContainsFunc(s.Brokers[:c.p.Brokers], func(b kafka.Broker) bool { return b.Waiting != 0 })
 	}
 	c.always("wait-belongs-to-leader", nil, "KAFKA-1148",
-		"Where produce requests wait the broker leads, in the epoch in which it took them: nobody keeps one since it led. "+
-			"Needs track_acks.", c.waitsLead).Premise = waits
+		"Produce requests wait only on a broker that is still leader in the epoch in which it accepted them. Requires track_acks.", c.waitsLead).Premise = waits
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())
 	again := func(s *State) bool { return s.Used.Retries > 0 }
 	c.always("no-duplicate-committed", nil, "KIP-98",
-		"Below the high watermark of the true leader no record is there twice. That is promised to idempotent producers "+
-			"alone. Needs retries.", c.noDuplicate).Premise = again
+		"No record appears twice below the current leader's high watermark. Kafka guarantees this only for idempotent "+
+			"producers. Requires retries > 0.", c.noDuplicate).Premise = again
 	c.needs("retries")
 	c.promisedIf(c.p.Idempotence)
 	c.always("sequence-in-order", nil, "KIP-98",
-		"Below the high watermark of the true leader the records of an idempotent producer are in the order in which it sent "+
-			"them. That is promised to idempotent producers alone. Needs retries.", c.inSequence).Premise = again
+		"Records below the current leader's high watermark are in the order in which they were sent. Kafka guarantees "+
+			"this only for idempotent producers. Requires retries > 0.", c.inSequence).Premise = again
 	c.needs("retries")
 	c.promisedIf(c.p.Idempotence)
 	c.goal("after-append-reachable", []string{"K26"}, "",
-		"A producer can be refused after its record was written (NOT_ENOUGH_REPLICAS_AFTER_APPEND). Needs track_acks.",
+		"A Produce request can fail after its record was appended (NOT_ENOUGH_REPLICAS_AFTER_APPEND). Requires track_acks.",
 		func(s *State) bool { return s.Ghosts.AfterAppend })
 	c.needs(acksKept, acksAllSent)
 	c.goal("produce-refused", nil, "",
-		"A producer with acks=all is refused by a leader whose ISR is below min ISR, before anything is written "+
-			"(NOT_ENOUGH_REPLICAS).", c.refuses)
+		"A leader can reject an acks=all write because its ISR is below min.insync.replicas (NOT_ENOUGH_REPLICAS).", c.refuses)
 	c.needs(acksAllSent)
 	c.goal("acked-one-lost", nil, "KAFKA-14296",
-		"A record that was acknowledged for acks=1 is missing from the true leader. That is allowed. Needs track_acks.", c.ackedOneLost)
+		"A record acknowledged with acks=1 can be missing from the current leader, which Kafka allows. Requires track_acks.", c.ackedOneLost)
 	c.needs(acksKept, "acks=1|any")
 }
 
 func (c *catalogue) repeatable(s *State) error {
 	if s.Ghosts.ReadConflict {
-		return wrong("a consumer was given another record at an offset that had been read before")
+		return wrong("two consumer reads returned different records at the same offset")
 	}
 	l, ok := c.trueLeader(s)
 	if !ok {
@@ -76,7 +76,7 @@ func (c *catalogue) repeatable(s *State) error {
 	log, read := &s.Brokers[l].Log, &s.Ghosts.Consumed
 	for o := s.Brokers[l].Start; o < read.End; o++ {
 		if r := read.Records[o]; r != 0 && r != log.Records[o] {
-			return wrong("a consumer was given %s at offset %d, where leader %s has %s", read.Records[o], at(o), name(l), log.Records[o])
+			return wrong("a consumer read %s at offset %d, but leader %s has %s there", read.Records[o], at(o), name(l), log.Records[o])
 		}
 	}
 	return nil
@@ -84,7 +84,7 @@ func (c *catalogue) repeatable(s *State) error {
 
 func (c *catalogue) latestMonotone(s *State) error {
 	if s.Ghosts.LatestWentBack {
-		return wrong("a client was told a latest offset below %d, which had been told before", s.Ghosts.Latest)
+		return wrong("the latest offset returned to clients dropped below its earlier value, %d", s.Ghosts.Latest)
 	}
 	return nil
 }
@@ -96,7 +96,8 @@ func (c *catalogue) ackCopies(before *State, _ model.Action, after *State) error
 			continue
 		}
 		if n, need := c.copies(after, v), c.p.ControllerMinIsr(&after.Controller); n < need {
-			return c.excuseLossy(after, wrong("%s is acknowledged for acks=all with %d copies; min ISR is %d",
+			return c.excuseLossy(after, wrong("%s is acknowledged with acks=all while on only %d of the brokers; "+
+				"min.insync.replicas is %d",
 				v, n, need))
 		}
 	}
@@ -117,7 +118,7 @@ func (c *catalogue) noDuplicate(s *State) error {
 	l, records := c.covered(s)
 	for o, r := range records {
 		if seen.Has(r.Value()) {
-			return wrong("leader %s has %s again at offset %d, below its high watermark", name(l), r.Value(), at(kafka.Offset(o)))
+			return wrong("leader %s has a duplicate of %s at offset %d, below its high watermark", name(l), r.Value(), at(kafka.Offset(o)))
 		}
 		seen |= 1 << r.Value()
 	}
@@ -129,7 +130,7 @@ func (c *catalogue) inSequence(s *State) error {
 	l, records := c.covered(s)
 	for o, r := range records {
 		if r.Value() <= last {
-			return wrong("leader %s has %s at offset %d, behind %s", name(l), r.Value(), at(kafka.Offset(o)), last)
+			return wrong("leader %s has %s out of order at offset %d, after %s", name(l), r.Value(), at(kafka.Offset(o)), last)
 		}
 		last = r.Value()
 	}
@@ -146,7 +147,7 @@ func (c *catalogue) ackOfRecord(before *State, _ model.Action, after *State) err
 		}
 	}
 	if shown != 0 {
-		return wrong("acknowledged for acks=all, but below no leader's high watermark: %s", shown)
+		return wrong("the producer got an acks=all acknowledgment for %s, which no leader has below its high watermark", shown)
 	}
 	return nil
 }
@@ -155,7 +156,7 @@ func (c *catalogue) waitsLead(s *State) error {
 	for b := range c.p.Brokers {
 		x := &s.Brokers[b]
 		if kept := s.WaitingAt(b); kept != 0 && (x.Role != kafka.Leader || kept != x.Waiting) {
-			return wrong("%s still keeps producers waiting that it took before it lost its role: %s", name(b), kept)
+			return wrong("%s still holds Produce requests from before it lost leadership: %s", name(b), kept)
 		}
 	}
 	return nil

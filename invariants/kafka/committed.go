@@ -11,10 +11,10 @@ import (
 func (c *catalogue) committedFamily() {
 	c.family = "committed offsets are never lost"
 	c.always("committed-on-leader", []string{"committed-never-lost", "K01a"}, "KIP-101, KIP-966",
-		"The controller's leader, once it knows that it leads, has every record that any leader ever covered with its high watermark.",
+		"The current leader has every committed record. A record is committed once any leader's high watermark has passed it.",
 		c.committedOnLeader).Parts = c.committedParts
 	c.always("acked-all-never-lost", []string{"K01c"}, "",
-		"The true leader has every record that was acknowledged for acks=all. Records with acks=1 are not covered.", c.ackedNeverLost)
+		"The current leader has every record that was acknowledged with acks=all. Records sent with acks=1 are not checked.", c.ackedNeverLost)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.AckedAll != 0 }
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff)
@@ -23,9 +23,8 @@ func (c *catalogue) committedFamily() {
 	c.always("committed-stable", []string{"K01d", "K02"}, "KAFKA-13141",
 		"No two leaders commit different records at one offset.", c.committedStable)
 	c.step("never-truncates-committed", []string{"K27"}, "KIP-101",
-		"A running member of the controller's ISR or ELR, who may be elected, cuts no committed record from a log "+
-			"that agrees with what is committed. "+
-			"Excused: after an unclean election.",
+		"A running ISR or ELR member whose log matches the committed records never truncates any of them. Not enforced "+
+			"after an unclean election.",
 		c.keepsCommitted)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0)
 }
@@ -39,7 +38,7 @@ func (c *catalogue) ackedNeverLost(s *State) error {
 	if lost == 0 {
 		return nil
 	}
-	return wrong("acknowledged for acks=all, but missing from leader %s: %s", name(l), lost)
+	return wrong("leader %s is missing %s, acknowledged with acks=all", name(l), lost)
 }
 
 func (c *catalogue) keepsCommitted(before *State, _ model.Action, after *State) error {
@@ -54,7 +53,8 @@ func (c *catalogue) keepsCommitted(before *State, _ model.Action, after *State) 
 			continue
 		}
 		if agree(before, b) {
-			return wrong("%s cuts its log from %d to %d, below the committed end %d, though all it had was committed or beyond",
+			return wrong("%s truncates from offset %d to %d, though the records below offset %d are committed and its log had"+
+				" not diverged",
 				name(b), was.End, is, committed.End)
 		}
 	}
@@ -97,19 +97,19 @@ func (c *catalogue) committedOnLeader(s *State) error {
 	if !lost {
 		return nil
 	}
-	return wrong("%s, committed at offset %d, is missing from leader %s, which has %s there",
+	return wrong("committed record %s (offset %d) is missing from leader %s, which has %s at that offset",
 		s.Ghosts.Committed.Records[o], at(o), name(l), log.Records[o])
 }
 
 func (c *catalogue) committedParts(s *State) []model.Part {
 	l, ok := c.trueLeader(s)
-	parts := []model.Part{{Text: "the controller's leader knows that it leads", Holds: ok}}
+	parts := []model.Part{{Text: "the elected leader knows that it is the leader", Holds: ok}}
 	if ok {
 		_, lost := missing(s, l)
 		parts = append(parts,
-			model.Part{Text: fmt.Sprintf("the LEO of %s (%d) has reached the committed end (%d)", name(l), s.Brokers[l].Log.End, s.Ghosts.Committed.End),
+			model.Part{Text: fmt.Sprintf("%s's LEO (%d) has reached the end of the committed records (offset %d)", name(l), s.Brokers[l].Log.End, s.Ghosts.Committed.End),
 				Holds: s.Brokers[l].Log.End >= s.Ghosts.Committed.End},
-			model.Part{Text: fmt.Sprintf("%s has the committed records, one by one", name(l)), Holds: !lost})
+			model.Part{Text: fmt.Sprintf("%s has every committed record", name(l)), Holds: !lost})
 	}
 	return parts
 }
@@ -120,12 +120,12 @@ func (c *catalogue) committedSomewhere(s *State) error {
 			return nil
 		}
 	}
-	return wrong("no broker has all %d committed records any more", s.Ghosts.Committed.End)
+	return wrong("no broker still has all committed records (those below offset %d)", s.Ghosts.Committed.End)
 }
 
 func (c *catalogue) committedStable(s *State) error {
 	if s.Ghosts.Conflict {
-		return wrong("two leaders have committed different records at one offset; the first were %s", &s.Ghosts.Committed)
+		return wrong("two leaders committed different records at the same offset; the records committed first were %s", &s.Ghosts.Committed)
 	}
 	return nil
 }

@@ -9,27 +9,30 @@ import (
 func (c *catalogue) controllerFamily() {
 	c.family = "the controller's state"
 	c.always("leader-in-isr", []string{"K17"}, "KAFKA-15353",
-		"A leader is a member of the ISR, and the ISR consists of replicas.", c.leaderInIsr)
+		"The leader is in the ISR, and every ISR member is an assigned replica.", c.leaderInIsr)
 	c.always("isr-non-empty", []string{"K18"}, "KIP-966",
-		"The ISR is not empty; with ELR it may be, but then nobody leads.", c.isrNonEmpty)
+		"The ISR is never empty, except when ELR is enabled and the partition has no leader.", c.isrNonEmpty)
 	c.always("fenced-not-in-isr", []string{"K19"}, "KIP-841",
-		"A fenced broker is not in the ISR, unless it is the last one and there is no ELR.", c.fencedNotInIsr)
+		"A fenced broker is not in the ISR, unless it is the last member and ELR is disabled.", c.fencedNotInIsr)
 	c.promisedIf(c.p.EligibleNotFenced && c.p.FenceOneAtATime)
 	c.step("epochs-monotone", []string{"K28"}, "",
-		"Leader and partition epochs do not decrease, at the controller and at running brokers; a new leader epoch is a new partition epoch.", c.epochsMonotone)
+		"Leader epochs and partition epochs never decrease on the controller or on a running broker. Every new leader "+
+			"epoch also raises the partition epoch.", c.epochsMonotone)
 	c.step("epoch-bumped-only-when-needed", []string{"K29"}, "KAFKA-15021",
-		"The leader epoch rises only with a new leader, or with a replica that leaves the assignment or a reassignment that begins or ends, or when nobody leads; twice in one step means that nobody led in between.", c.bumpNeeded)
+		"The leader epoch increases only when the leader changes, the partition has no leader, a replica is removed, or"+
+			" a reassignment starts or ends.", c.bumpNeeded)
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",
-		"An ISR change that is applied was built on the current partition epoch, by the current incarnation of the current leader, for newcomers in their current incarnation.", c.staleRejected)
+		"The controller accepts an ISR change only from the current leader and with the current partition epoch. The "+
+			"leader and all added replicas must have current broker epochs.", c.staleRejected)
 	c.promisedIf(c.p.EligibleBrokerEpoch && c.p.ApCarriesSenderBrokerEpoch)
 	ends := c.step("reassignment-ends-in-sync", nil, "KAFKA-15665",
-		"When a reassignment ends, and is not cancelled, all replicas that are left are in the ISR.", c.endsInSync)
+		"When a reassignment completes, all remaining replicas are in the ISR.", c.endsInSync)
 	ends.Premise = func(s *State) bool { return s.Used.Reassignments > 0 }
 	c.request(ends)
 	c.needs("reassignments")
 	c.goal("partition-offline", nil, "",
-		"Nobody leads: the controller has no replica that it may elect.",
+		"The partition can go offline because the controller has no eligible leader.",
 		func(s *State) bool { return s.Controller.Leader == kafka.Nobody })
 }
 
@@ -38,9 +41,9 @@ func (c *catalogue) leaderInIsr(s *State) error {
 	replicas := c.p.Replicas(k)
 	switch {
 	case k.Leader != kafka.Nobody && !k.Isr.Has(k.Leader.Index()):
-		return wrong("the leader is %s, the ISR is %s", k.Leader, k.Isr)
+		return wrong("leader %s is not in the ISR %s", k.Leader, k.Isr)
 	case !k.Isr.Subset(replicas):
-		return wrong("%s of the ISR %s is no replica", k.Isr&^replicas, k.Isr)
+		return wrong("%s is in the ISR %s but not in the assignment", k.Isr&^replicas, k.Isr)
 	}
 	return nil
 }
@@ -58,16 +61,16 @@ func (c *catalogue) fencedNotInIsr(s *State) error {
 	if k.Isr&k.Fenced == 0 || !c.p.Elr && k.Isr.Len() == 1 {
 		return nil
 	}
-	return wrong("%s of the ISR %s is fenced", k.Isr&k.Fenced, k.Isr)
+	return wrong("%s is in the ISR %s despite being fenced", k.Isr&k.Fenced, k.Isr)
 }
 
 func (c *catalogue) epochsMonotone(before *State, _ model.Action, after *State) error {
 	b, a := &before.Controller, &after.Controller
 	switch {
 	case a.Epoch < b.Epoch || a.Version < b.Version:
-		return wrong("at the %s, leader epoch %d and partition epoch %d become %d and %d", controller, b.Epoch, b.Version.Value(), a.Epoch, a.Version.Value())
+		return wrong("an epoch decreases on the %s: leader epoch %d and partition epoch %d become %d and %d", controller, b.Epoch, b.Version.Value(), a.Epoch, a.Version.Value())
 	case a.Epoch > b.Epoch && a.Version == b.Version:
-		return wrong("leader epoch %d comes without a new partition epoch", a.Epoch)
+		return wrong("the leader epoch increases to %d, but the partition epoch does not change", a.Epoch)
 	}
 	for i := range c.p.Brokers {
 		x, y := &before.Brokers[i], &after.Brokers[i]
@@ -75,7 +78,7 @@ func (c *catalogue) epochsMonotone(before *State, _ model.Action, after *State) 
 			continue
 		}
 		if y.Epoch < x.Epoch || x.Role == kafka.Leader && y.Role == kafka.Leader && y.Version < x.Version {
-			return wrong("%s goes back from leader epoch %d to %d", name(i), x.Epoch, y.Epoch)
+			return wrong("%s returns to an older leader epoch or partition epoch (leader epoch %d before, %d after)", name(i), x.Epoch, y.Epoch)
 		}
 	}
 	return nil
@@ -85,7 +88,7 @@ func (c *catalogue) bumpNeeded(before *State, _ model.Action, after *State) erro
 	b, a := &before.Controller, &after.Controller
 	if a.Epoch == b.Epoch+1 && a.Leader == b.Leader && a.Leader != kafka.Nobody && a.Removed == b.Removed &&
 		a.Adding|a.Removing == b.Adding|b.Removing {
-		return wrong("the leader epoch rises to %d, but the leader is %s as before", a.Epoch, a.Leader)
+		return wrong("the leader epoch increases to %d, though %s is still the leader", a.Epoch, a.Leader)
 	}
 	return nil
 }
@@ -99,7 +102,7 @@ func (c *catalogue) endsInSync(before *State, _ model.Action, after *State) erro
 	case !under && replicas == was: // there is none
 	case under && replicas != c.p.Staying(b): // it is cancelled
 	case !replicas.Subset(a.Isr):
-		return wrong("a reassignment ends with the replicas %s and the ISR %s", replicas, a.Isr)
+		return wrong("a reassignment completes with replicas %s, but the ISR is only %s", replicas, a.Isr)
 	}
 	return nil
 }
@@ -123,15 +126,16 @@ func (c *catalogue) staleRejected(before *State, _ model.Action, after *State) e
 func (c *catalogue) appliedRightly(k *kafka.Controller, r *kafka.Alter, from int) error {
 	switch {
 	case r.Epoch != k.Epoch || r.Version != k.Version || kafka.NodeOf(from) != k.Leader:
-		return wrong("a proposal of %s built on leader epoch %d and partition epoch %d is applied; current are %d and %d of %s",
+		return wrong("the controller accepts a stale ISR change from %s (leader epoch %d, partition epoch %d); the current "+
+			"epochs are %d and %d, with leader %s",
 			name(from), r.Epoch, r.Version.Int(), k.Epoch, k.Version.Value(), k.Leader)
 	case r.Sender != k.Incarnations[from]:
-		return wrong("a proposal of %s from before its restart is applied", name(from))
+		return wrong("the controller accepts an AlterPartition request that %s sent before restarting", name(from))
 	}
 	for f := range c.p.Brokers {
 		claimed := r.Incarnations[f]
 		if joins := r.Isr &^ k.Isr; joins.Has(f) && claimed.Known() && !claimed.Is(k.Incarnations[f]) {
-			return wrong("%s joins the ISR on the word of its former incarnation", name(f))
+			return wrong("%s joins the ISR based on a fetch from before its restart", name(f))
 		}
 	}
 	return nil

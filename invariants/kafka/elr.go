@@ -4,13 +4,15 @@ package kafka
 func (c *catalogue) elrFamily() {
 	c.family = "eligible leader replicas"
 	c.always("elr-well-formed", []string{"K20"}, "KIP-966",
-		"The ELR has no members of the ISR, and is empty, as is the last known ELR, while the ISR is not below min ISR.", c.elrWellFormed)
+		"The ELR and the ISR never overlap. The ELR and the last known ELR are empty while the ISR has at least "+
+			"min.insync.replicas members.", c.elrWellFormed)
 	c.promisedIf(c.p.Elr)
 	c.always("elr-complete", []string{"K21"}, "KIP-966",
 		"A running member of the ELR has every committed record.", c.elrComplete)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("unclean-restart-excluded", []string{"K22"}, "KIP-903, KIP-966",
-		"A broker that runs again after a power failure is in neither ISR nor ELR before its log has reached the leader's high watermark and epoch start in a fetch. Needs track_restarts.",
+		"After a power failure, a restarted broker stays out of the ISR and ELR until it fetches up to the leader's "+
+			"high watermark and epoch start offset. Requires track_restarts.",
 		c.uncleanExcluded)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.Suspects != 0 }
 	c.needs("track_restarts", "lossy_crashes")
@@ -23,7 +25,7 @@ func (c *catalogue) elrWellFormed(s *State) error {
 	case k.Elr&k.Isr != 0:
 		return wrong("%s is in both the ISR and the ELR", k.Elr&k.Isr)
 	case k.Isr.Len() >= c.p.ControllerMinIsr(k) && k.Elr|k.LastKnown != 0:
-		return wrong("the ISR %s is not below min ISR, but the ELR is %s and the last known %s", k.Isr, k.Elr, k.LastKnown)
+		return wrong("the ISR %s meets min.insync.replicas, but the ELR %s or the last known ELR %s is not empty", k.Isr, k.Elr, k.LastKnown)
 	}
 	return nil
 }

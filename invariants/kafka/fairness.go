@@ -18,11 +18,12 @@ type (
 func Fairness(p *kafka.Protocol, m *model.Model[State]) []*fairness {
 	f := &fair{p: p, m: m}
 	return []*fairness{
-		{Name: "all", Doc: "Every broker returns, and every follower fetches.",
+		{Name: "all", Doc: "Every stopped or fenced broker eventually returns, and every follower keeps fetching.",
 			Conditions: f.conditions(always, true, gone)},
-		{Name: "silent", Doc: "As all, but a follower outside the ISR may fetch no more, and who lags is found to.",
+		{Name: "silent", Doc: "Like `all`, but a follower outside the ISR may stop fetching, and leaders eventually detect " +
+			"every lagging follower.",
 			Conditions: f.conditions(inIsr, true, anybody)},
-		{Name: "gone", Doc: "As all, but who left need not return, and who is fenced need not fetch.",
+		{Name: "gone", Doc: "Like `all`, but a failed broker may never return, and a fenced broker may stop fetching.",
 			Conditions: f.conditions(notFenced, false, gone)},
 	}
 }

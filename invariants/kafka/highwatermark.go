@@ -13,24 +13,24 @@ import (
 func (c *catalogue) hwFamily() {
 	c.family = "the high watermark never exceeds an ISR member's LEO"
 	c.always("hw-within-maximal-isr", []string{"hw-within-isr", "K03b"}, "KIP-497",
-		"The log of every running member of the true leader's maximal ISR reaches the leader's high watermark. Excused: after a power failure.",
+		"The current leader's high watermark never exceeds the LEO of a running member of its maximal ISR (the ISR plus"+
+			" pending additions). Not enforced after a power failure.",
 		func(s *State) error { return c.excuseLossy(s, c.hwWithin(s, "its maximal ISR", c.maximalIsr)) }).Parts = c.hwParts
 	c.always("hw-within-controller-isr", []string{"K03c"}, "KIP-497",
-		"The log of every running member of the controller's ISR reaches the true leader's high watermark: any of them may be elected.",
+		"The current leader's high watermark never exceeds the LEO of a running member of the controller's ISR.",
 		func(s *State) error { return c.hwWithin(s, phrase{"the %s's ISR", controller}, controllerIsr) })
 	c.always("hw-within-eligible", []string{"K03d"}, "KIP-966",
-		"The log of every running member of ISR and ELR reaches the committed end, while a true leader is there. "+
-			"Excused: after an unclean election, which gives committed records up.", c.hwWithinEligible)
+		"While the partition has a leader, the log of every running ISR or ELR member extends to the last committed "+
+			"record. Not enforced after an unclean election.", c.hwWithinEligible)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("hw-within-local-isr", []string{"K03e", "weak-isr"}, "KIP-320",
-		"Whoever takes itself for the leader, a zombie too: the logs of the ISR as it knows it reach its high "+
-			"watermark. "+
-			"Excused: after a power failure or an unclean election, which gives up what a zombie has committed; who is no "+
-			"replica any more and has deleted its log.",
+		"No leader, even a deposed one, has a high watermark above the LEO of a member of its own ISR. Not enforced for"+
+			" removed replicas, or after a power failure or an unclean election.",
 		c.hwWithinLocal)
 	c.promisedIf(c.fenced())
 	c.always("strong-isr", []string{"K03f"}, "KIP-320",
-		"Whoever takes itself for the leader: below its high watermark, the running members of the controller's ISR have the same records.", c.strongIsr)
+		"Every running member of the controller's ISR matches the log of every leader, even a deposed one, below that "+
+			"leader's high watermark.", c.strongIsr)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0 && !c.p.UncleanAllowed())
 }
 
@@ -69,7 +69,7 @@ func (c *catalogue) hwWithin(s *State, what any, members func(*State, int) kafka
 func (c *catalogue) reach(s *State, members kafka.Set, end kafka.Offset, whose, what any) error {
 	for f := range c.p.Brokers {
 		if b := &s.Brokers[f]; members.Has(f) && !b.Down() && b.Log.End < end {
-			return wrong("%s is %d, but the log of %s, a member of %s, ends at %d", whose, end, name(f), what, b.Log.End)
+			return wrong("%s is %d, but %s, a member of %s, has LEO %d", whose, end, name(f), what, b.Log.End)
 		}
 	}
 	return nil
@@ -80,7 +80,7 @@ func (c *catalogue) hwWithinEligible(s *State) error {
 		return nil
 	}
 	eligible := s.Controller.Isr | s.Controller.Elr
-	return c.excuseUnclean(s, c.reach(s, eligible, s.Ghosts.Committed.End, "the committed end", "ISR and ELR"))
+	return c.excuseUnclean(s, c.reach(s, eligible, s.Ghosts.Committed.End, "the end offset of the committed records", "the ISR or ELR"))
 }
 
 func (c *catalogue) hwWithinLocal(s *State) error {
@@ -113,7 +113,7 @@ func (c *catalogue) strongIsr(s *State) error {
 			}
 			for o := max(x.LocalStart(), b.LocalStart()); o < x.HW; o++ {
 				if b.Log.Records[o] != x.Log.Records[o] {
-					return wrong("below the high watermark %d of %s, at offset %d, %s has %s and ISR member %s has %s",
+					return wrong("logs diverge below high watermark %d of %s: at offset %d, %s has %s but ISR member %s has %s",
 						x.HW, name(l), at(o), name(l), x.Log.Records[o], name(f), b.Log.Records[o])
 				}
 			}
@@ -124,7 +124,7 @@ func (c *catalogue) strongIsr(s *State) error {
 
 func (c *catalogue) hwParts(s *State) []model.Part {
 	l, ok := c.trueLeader(s)
-	parts := []model.Part{{Text: "the controller's leader knows that it leads", Holds: ok}}
+	parts := []model.Part{{Text: "the elected leader knows that it is the leader", Holds: ok}}
 	if !ok {
 		return parts
 	}

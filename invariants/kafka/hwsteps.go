@@ -9,21 +9,20 @@ import (
 func (c *catalogue) hwStepFamily() {
 	c.family = "how the high watermark moves"
 	c.step("hw-within-recorded", []string{"K03a"}, "KIP-497",
-		"When a leader raises its high watermark, every member of its maximal ISR has been heard from and was at least there.", c.raisedWithinRecorded)
+		"A leader advances its high watermark only to an offset that every member of its maximal ISR has reached in a fetch.", c.raisedWithinRecorded)
 	c.step("leader-hw-monotone", []string{"K08"}, "",
-		"While a broker leads one epoch, its high watermark does not fall.", c.leaderHwMonotone)
+		"A leader's high watermark never decreases within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"No leader's high watermark is beyond what is committed; once the true leader's has reached the start of "+
-			"its epoch, it is the committed end. "+
-			"Excused of the second: after an unclean election.", c.hwBehindCommitted)
+		"No leader's high watermark passes the committed records. Once the current leader's high watermark reaches its "+
+			"epoch start offset, it covers all committed records, unless an election was unclean.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0 && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
-		"No replica's high watermark is beyond its own log.", c.hwWithinLog)
+		"A replica's high watermark never exceeds its log end offset.", c.hwWithinLog)
 	c.step("follower-hw-monotone", []string{"K11"}, "",
-		"A follower's high watermark does not fall. Expected to fail: a new leader may know a lower one.", c.followerHwMonotone)
+		"A follower's high watermark never decreases. A violation is expected, because a new leader may have a lower high watermark.", c.followerHwMonotone)
 	c.promisedIf(false)
 	c.step("hw-needs-min-isr", []string{"K23"}, "KAFKA-15583",
-		"A leader raises its high watermark only with an ISR of at least min ISR.", c.raiseNeedsMinIsr)
+		"A leader advances its high watermark only while its ISR has at least min.insync.replicas members.", c.raiseNeedsMinIsr)
 	c.promisedIf(c.p.StrictMinIsrHW)
 }
 
@@ -45,7 +44,7 @@ func (c *catalogue) raisedWithinRecorded(before *State, _ model.Action, after *S
 		isr := c.maximalIsr(after, l)
 		for f := range c.p.Brokers {
 			if r := &x.Remotes[f]; f != l && isr.Has(f) && !r.End.AtLeast(x.HW) {
-				return wrong("%s raises its high watermark to %d, but has %s of its maximal ISR recorded at %d", name(l), x.HW, name(f), r.End.Int())
+				return wrong("%s advances its high watermark to %d, but its recorded LEO for maximal ISR member %s is %d", name(l), x.HW, name(f), r.End.Int())
 			}
 		}
 		return nil
@@ -56,7 +55,7 @@ func (c *catalogue) raiseNeedsMinIsr(before *State, _ model.Action, after *State
 	return c.raised(before, after, func(l int) error {
 		x := &after.Brokers[l]
 		if need := c.p.KnownMinIsr(x); x.Isr.Len() < need {
-			return wrong("%s raises its high watermark to %d with ISR %s; min ISR is %d", name(l), x.HW, x.Isr, need)
+			return wrong("%s raises its high watermark to %d with ISR %s; min.insync.replicas is %d", name(l), x.HW, x.Isr, need)
 		}
 		return nil
 	})
@@ -84,8 +83,8 @@ func (c *catalogue) hwBehindCommitted(s *State) error {
 		return nil
 	}
 	if x := &s.Brokers[l]; x.EpochStart <= x.HW && x.HW != end {
-		return c.excuseUnclean(s, wrong("the high watermark of leader %s is %d, beyond the start of its epoch "+
-			"(%d), but %d records are committed",
+		return c.excuseUnclean(s, wrong("leader %s's high watermark (%d) has reached its epoch start offset (%d), but the "+
+			"committed records end at offset %d",
 			name(l), x.HW, x.EpochStart, end))
 	}
 	return nil
@@ -94,7 +93,7 @@ func (c *catalogue) hwBehindCommitted(s *State) error {
 func (c *catalogue) hwWithinLog(s *State) error {
 	for b := range c.p.Brokers {
 		if x := &s.Brokers[b]; x.HW > x.Log.End {
-			return wrong("the high watermark of %s is %d, its log ends at %d", name(b), x.HW, x.Log.End)
+			return wrong("%s's high watermark (%d) exceeds its log end offset (%d)", name(b), x.HW, x.Log.End)
 		}
 	}
 	return nil

@@ -17,16 +17,15 @@ const (
 
 // Impacts are the consequences, the worst first.
 var Impacts = model.Impacts{
-	{Name: ackedLost, Doc: "A producer with acks=all was told that its record is safe, and it is gone."},
-	{Name: committedLost, Doc: "A record that some leader showed to consumers is gone, or replicas have different records there."},
-	{Name: readGone, Doc: "A consumer was given a record that later readers do not get."},
-	{Name: readTwice, Doc: "A consumer is given a record twice, or in another order than its producer wrote."},
-	{Name: ackedOneLost, Doc: "A record that was acknowledged by the leader alone is gone. That is allowed."},
-	{Name: unavailable, Doc: "Nobody leads, a broker stops itself, or clients are not answered any more."},
-	{Name: refused, Doc: "A producer is told that its record was not taken."},
-	{Name: delayed, Doc: "Nothing is lost: something waits longer than it has to, or an offset goes back for a while."},
-	{Name: inside, Doc: "A belief or an order inside the brokers is not as it should be. By itself nobody notices; where it leads to " +
-		"more, another claim breaks."},
+	{Name: ackedLost, Doc: "A record that was acknowledged with acks=all is lost."},
+	{Name: committedLost, Doc: "A committed record is lost, or replicas hold different records at its offset."},
+	{Name: readGone, Doc: "A consumer read a record that later reads no longer return."},
+	{Name: readTwice, Doc: "A consumer receives a record twice or out of order."},
+	{Name: ackedOneLost, Doc: "A record that was acknowledged with acks=1 is lost, which Kafka allows."},
+	{Name: unavailable, Doc: "The partition has no leader, a broker halts, or clients stop getting responses."},
+	{Name: refused, Doc: "The leader rejects a producer's write."},
+	{Name: delayed, Doc: "No data is lost, but an operation is delayed or an offset temporarily goes backward."},
+	{Name: inside, Doc: "Internal broker state is inconsistent. Clients are affected only if another property is also violated."},
 }
 
 // impacts are those of the properties by name.

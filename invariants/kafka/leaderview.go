@@ -7,29 +7,28 @@ import (
 
 // leaderViewFamily is what a leader believes against what is so.
 func (c *catalogue) leaderViewFamily() {
-	c.family = "what a leader believes"
+	c.family = "the leader's state"
 	c.always("remote-leo-sound", []string{"K05"}, "KAFKA-13141",
-		"What a leader recorded of a follower that is in the leader's own epoch by now is not beyond the "+
-			"follower's log. "+
-			"Excused: followers of another epoch (isr-recorded-sound has them); after a power failure.", c.remoteSound)
+		"The LEO that a leader records for a follower in the same leader epoch never exceeds that follower's actual "+
+			"LEO. Not enforced after a power failure.", c.remoteSound)
 	c.promisedIf(c.fenced())
 	c.always("isr-recorded-sound", nil, "KAFKA-13141",
-		"What the true leader recorded of a member of its maximal ISR is not beyond that member's log, whatever "+
-			"epoch the member is in: the high watermark goes by it. "+
-			"Excused: after a power failure.", c.isrRecordedSound)
+		"The LEO that the current leader records for a maximal ISR member never exceeds that member's actual LEO, in "+
+			"any epoch. Not enforced after a power failure.", c.isrRecordedSound)
 	c.promisedIf(c.fenced())
 	c.always("remote-prefix-matches", []string{"K05b"}, "KIP-279, KIP-320",
-		"Up to what a leader recorded of a follower that is in the leader's own epoch by now, both logs are equal. "+
-			"Excused: followers of another epoch; after a power failure.", c.remotePrefix)
+		"A follower in the leader's epoch has the same records as the leader, up to the LEO that the leader recorded "+
+			"for it. Not enforced after a power failure.", c.remotePrefix)
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
-		"The controller's ISR is within the true leader's maximal ISR, and so is the ELR while the leader's ISR is not below min ISR.", c.isrWithinMaximal)
+		"The current leader's maximal ISR includes the controller's ISR. It also includes the ELR while the leader's "+
+			"ISR meets min.insync.replicas.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
-		"A leader has one ISR change pending at a time: a new one waits until the old one is decided.", c.singlePending)
+		"A leader has at most one pending ISR change.", c.singlePending)
 	c.always("one-leader-per-epoch", []string{"K16"}, "",
 		"No two brokers lead the same epoch.", c.oneLeaderPerEpoch)
 	c.step("append-needs-min-isr", []string{"K24"}, "",
-		"A record with acks=all is appended only with an ISR of at least min ISR, as the leader knows it.", c.appendNeedsMinIsr)
+		"A leader appends an acks=all record only while its own ISR has at least min.insync.replicas members.", c.appendNeedsMinIsr)
 }
 
 // follows reports whether f follows l in l's own epoch.
@@ -61,7 +60,7 @@ func (c *catalogue) recorded(s *State, check func(l, f int, end kafka.Offset) er
 func (c *catalogue) remoteSound(s *State) error {
 	return c.recorded(s, func(l, f int, end kafka.Offset) error {
 		if leo := s.Brokers[f].Log.End; end > leo {
-			return wrong("%s believes that %s has its log up to %d, but it ends at %d", name(l), name(f), end, leo)
+			return wrong("%s believes that %s's LEO is %d, but it is %d", name(l), name(f), end, leo)
 		}
 		return nil
 	})
@@ -78,8 +77,7 @@ func (c *catalogue) isrRecordedSound(s *State) error {
 		if !isr.Has(f) || !end.Known() || end.Value() <= b.Log.End {
 			continue
 		}
-		return c.excuseLossy(s, wrong("%s counts on %s, a member of its ISR, to have its log up to %d, but it "+
-			"ends at %d",
+		return c.excuseLossy(s, wrong("%s believes that ISR member %s has LEO %d, but the actual LEO is %d",
 			name(l), name(f), end.Value(), b.Log.End))
 	}
 	return nil
@@ -90,7 +88,7 @@ func (c *catalogue) remotePrefix(s *State) error {
 		x, y := &s.Brokers[l].Log, &s.Brokers[f].Log
 		for o := max(s.Brokers[l].LocalStart(), s.Brokers[f].LocalStart()); o < end; o++ {
 			if x.Records[o] != y.Records[o] {
-				return wrong("%s believes that %s has its log up to %d, but at offset %d %s has %s and not %s",
+				return wrong("%s believes that %s matches its log up to offset %d, but at offset %d %s has %s instead of %s",
 					name(l), name(f), end, at(o), name(f), y.Records[o], x.Records[o])
 			}
 		}
@@ -105,10 +103,10 @@ func (c *catalogue) isrWithinMaximal(s *State) error {
 	}
 	x, maximal := &s.Brokers[l], c.maximalIsr(s, l)
 	if isr := s.Controller.Isr; !isr.Subset(maximal) {
-		return wrong("the %s's ISR is %s, but %s reckons at most with %s", controller, isr, name(l), maximal)
+		return wrong("the %s's ISR is %s, but %s's maximal ISR is only %s", controller, isr, name(l), maximal)
 	}
 	if elr := s.Controller.Elr; x.Isr.Len() >= c.p.KnownMinIsr(x) && !elr.Subset(maximal) {
-		return wrong("the ELR is %s, but %s reckons at most with %s and its ISR is not below min ISR", elr, name(l), maximal)
+		return wrong("the ELR %s is not within %s's maximal ISR %s, though the leader's ISR meets min.insync.replicas", elr, name(l), maximal)
 	}
 	return nil
 }
@@ -120,7 +118,7 @@ func (c *catalogue) singlePending(before *State, _ model.Action, after *State) e
 			continue
 		}
 		if was != is {
-			return wrong("%s replaces its pending change, %s, by %s", name(l), was, is)
+			return wrong("%s replaces its pending ISR change (%s) with another (%s)", name(l), was, is)
 		}
 	}
 	return nil
@@ -145,7 +143,7 @@ func (c *catalogue) appendNeedsMinIsr(before *State, a model.Action, after *Stat
 	}
 	l := int(a.Args[0])
 	if x := &before.Brokers[l]; x.Isr.Len() < c.p.KnownMinIsr(x) {
-		return wrong("%s appends with acks=all and ISR %s; min ISR is %d", name(l), x.Isr, c.p.KnownMinIsr(x))
+		return wrong("%s appends with acks=all and ISR %s; min.insync.replicas is %d", name(l), x.Isr, c.p.KnownMinIsr(x))
 	}
 	return nil
 }

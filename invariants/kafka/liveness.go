@@ -19,41 +19,39 @@ var liveness = []string{
 func (c *catalogue) livenessFamily() {
 	c.family = "progress"
 	c.again("offline-heals", "L1", "KAFKA-13173",
-		"A running, unfenced broker leads at the controller's leader epoch, again and again, unless no such broker is left "+
-			"in the ISR and the ELR.", c.led)
+		"The partition always eventually has a running, unfenced leader in the current epoch, unless the ISR and ELR "+
+			"contain no running, unfenced broker.", c.led)
 	c.eachAgain("follower-catches-up", "L2", "KAFKA-9030",
-		"Each broker, again and again, follows in the leader's epoch with the leader's log, or leads, or is down, "+
-			"or there is no leader.", c.caughtUp)
+		"Every running follower always eventually has the leader's epoch and log, unless the partition has no leader.", c.caughtUp)
 	c.eachAgain("joins-isr", "L3", "KAFKA-13858",
-		"Each broker that is up, unfenced, not stopping, and has the leader's log, is in the ISR again and again.", c.joined)
-	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "No leader waits for an ISR change for ever.", nonePending)
-	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "No leader keeps producers waiting for ever.", noneWaits)
+		"Every caught-up broker eventually joins the ISR, unless it is down, fenced or shutting down.", c.joined)
+	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "No leader waits forever for an ISR change.", nonePending)
+	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "No leader keeps Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"From some moment on no leader takes anybody into the ISR who is neither within the lag window nor as far as "+
-			"another for whom the high watermark waits. Needs hw_waits_for_caught_up.",
+		"Leaders eventually stop adding lagging followers to the ISR, except those level with a replica that the high "+
+			"watermark already waits for. Requires hw_waits_for_caught_up.",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
-	c.request(c.add(model.CeasingStep("isr-settles", "From some moment on the ISR stays as it is.", isrChanges), nil, "KAFKA-7152"))
+	c.request(c.add(model.CeasingStep("isr-settles", "The ISR eventually stops changing.", isrChanges), nil, "KAFKA-7152"))
 	c.each(whileInTime, "fetcher-joins-isr", "", "KAFKA-4485, KAFKA-13790",
-		"Each broker that is up, unfenced, and not stopping, and that falls out of the lag window finitely often, is in the "+
-			"ISR again and again, however much is written meanwhile.", c.fetches)
+		"A follower that stops exceeding replica.lag.time.max.ms eventually joins the ISR, even under continuous "+
+			"writes, unless it is down, fenced or shutting down.", c.fetches)
 	c.again("hw-advances", "L7", "KAFKA-13091",
-		"The high watermark of a true leader reaches the least log end of the ISR, again and again, unless the ISR "+
-			"is below min ISR.", c.hwThere)
+		"The current leader's high watermark always eventually reaches the lowest LEO in the ISR, unless the ISR is "+
+			"below min.insync.replicas.", c.hwThere)
 	c.eachLasting("broker-recovers", "L8", "KAFKA-7414",
-		"From some moment on each broker is up, has learned of the partition, and is not fenced: who comes back "+
-			"only to stop again has not recovered.", recovered)
+		"Every broker eventually stays up and unfenced, with metadata for the partition. A crash loop violates this property.", recovered)
 	c.eachAgain("follower-hw-converges", "L9", "",
-		"Each follower has its leader's high watermark, again and again.", c.sameHW)
-	c.eachAgain("shutdown-completes", "L10", "", "No broker waits for ever to be let go.", stopped)
+		"Every follower's high watermark always eventually equals the leader's.", c.sameHW)
+	c.eachAgain("shutdown-completes", "L10", "", "Every controlled shutdown eventually completes.", stopped)
 	c.again("reader-advances", "", "KAFKA-14372",
-		"The reader has been given all that the true leader shows, again and again. Needs reader.", c.read)
+		"The consumer always eventually reads up to the current leader's high watermark. Requires consumer=on.", c.read)
 	c.needs("reader=on")
 	c.again("lso-advances", "", "KAFKA-20716",
-		"The last stable offset of the true leader is its high watermark, again and again. Needs markers.", c.stable)
+		"The current leader's last stable offset always eventually reaches its high watermark. Requires transaction_markers > 0.", c.stable)
 	c.needs("markers")
 	c.again("elr-recovers", "L12", "KIP-966",
-		"There is a leader again and again, unless no running, unfenced broker is left in the ELR.", c.elrBack)
+		"The partition always eventually has a leader, unless the ELR contains no running, unfenced broker.", c.elrBack)
 }
 
 // again adds the claim that it is so again and again.

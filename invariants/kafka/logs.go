@@ -9,18 +9,18 @@ func (c *catalogue) logFamily() {
 	c.always("log-matching-below-hw", []string{"K04"}, "KAFKA-6880",
 		"Any two replicas agree on every record below both high watermarks.", c.logMatching)
 	c.always("no-uncommitted-exposure", []string{"K13"}, "KAFKA-14704",
-		"A record below any replica's high watermark, and any that a consumer was given, is the committed one.", c.noExposure)
+		"Every record that is below a replica's high watermark or was read by a consumer is the committed record for its offset.", c.noExposure)
 	c.promisedIf(c.fenced() && c.p.DivergeSkipsHW && c.p.LossyCrashes() == 0)
 	c.always("epoch-cache-matches-log", []string{"K14"}, "KAFKA-7415, KAFKA-10706",
-		"Epochs and starts grow together in every epoch cache; an entry starts where its epoch's first record is, "+
-			"or at the end of a log that has none of it, and the last record's epoch and a leader's own have one.",
+		"Every epoch cache is sorted by epoch and start offset. Each entry points to its epoch's first record, or to "+
+			"the log end if there is none. The cache includes the last record's epoch and a leader's current epoch.",
 		c.cacheMatches)
 	c.promisedIf(c.fenced())
 	c.always("log-epochs-monotone", []string{"K15"}, "KIP-101",
-		"Epochs do not decrease along a log.", c.epochsGrow)
+		"Leader epochs never decrease from one record to the next in a log.", c.epochsGrow)
 	c.promisedIf(c.p.Truncation != kafka.HighWatermark)
 	c.always("recovered-is-durable", nil, "KAFKA-10101, KAFKA-10471, KAFKA-13773",
-		"What a power failure has spoilt of a broker's files, the log or its index, is found before the broker runs again.",
+		"A broker detects log or index corruption from a power failure before it resumes service.",
 		c.recoveredIsDurable)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Used.LossyCrashes|s.Used.LoadingCrashes != 0 }
 	c.promisedIf(c.p.LoadsUnseen())
@@ -33,11 +33,11 @@ func (c *catalogue) recoveredIsDurable(s *State) error {
 			continue
 		}
 		if x.IndexTorn {
-			return wrong("%s runs, and has taken its time index for whole after a power failure", name(b))
+			return wrong("%s is running with a time index that a power failure corrupted", name(b))
 		}
 		for o, r := range x.Log.Records[:x.Log.End] {
 			if r.Value() == kafka.Torn {
-				return wrong("%s runs, and its record at offset %d, which a power failure has spoilt, is in its log", name(b), o)
+				return wrong("%s is running with a record at offset %d that a power failure corrupted", name(b), o)
 			}
 		}
 	}
@@ -63,14 +63,14 @@ func (c *catalogue) noExposure(s *State) error {
 	g := &s.Ghosts.Committed
 	for o := range s.Ghosts.Consumed.End {
 		if r := s.Ghosts.Consumed.Records[o]; r != 0 && r != g.Records[o] && (g.Records[o] != 0 || o >= g.End) {
-			return wrong("a consumer was given %s at offset %d; committed there is %s", r, at(o), g.Records[o])
+			return wrong("a consumer read %s at offset %d, where %s is committed", r, at(o), g.Records[o])
 		}
 	}
 	for b := range c.p.Brokers {
 		x := &s.Brokers[b]
 		for o := x.LocalStart(); o < min(x.HW, x.Log.End); o++ {
 			if x.Log.Records[o] != g.Records[o] && (g.Records[o] != 0 || o >= g.End) {
-				return wrong("%s shows %s at offset %d, below its high watermark %d; committed there is %s",
+				return wrong("%s exposes %s at offset %d, below its high watermark %d, but %s is committed at that offset",
 					name(b), x.Log.Records[o], at(o), x.HW, g.Records[o])
 			}
 		}
@@ -88,12 +88,12 @@ func (c *catalogue) cacheMatches(s *State) error {
 				continue
 			}
 			if int(start) <= last {
-				return wrong("the epoch cache of %s is %s: starts do not grow", name(b), cache)
+				return wrong("the start offsets in %s's epoch cache (%s) do not increase", name(b), cache)
 			}
 			first := last < 0
 			last = int(start)
 			if !startsAt(x, e, start, first) {
-				return wrong("the epoch cache of %s has epoch %d start at %d, where its log has %s", name(b), e, start, x.Log.Records[start])
+				return wrong("%s's epoch cache says that epoch %d starts at offset %d, but its log has %s there", name(b), e, start, x.Log.Records[start])
 			}
 		}
 		if _, any := cache.Start(x.Epoch); x.Role == kafka.Leader && c.p.RegisterEpochOnElection && !any {
@@ -123,7 +123,7 @@ func (c *catalogue) epochsGrow(s *State) error {
 		log := &s.Brokers[b].Log
 		for o := s.Brokers[b].LocalStart() + 1; o < log.End; o++ {
 			if log.Records[o].Epoch() < log.Records[o-1].Epoch() {
-				return wrong("in the log of %s, %s follows %s", name(b), log.Records[o], log.Records[o-1])
+				return wrong("the leader epoch decreases in %s's log: %s follows %s", name(b), log.Records[o], log.Records[o-1])
 			}
 		}
 	}

@@ -7,19 +7,19 @@ import (
 
 // logStartFamily is where logs begin. What is not deleted begins at offset 0 everywhere.
 func (c *catalogue) logStartFamily() {
-	c.family = "where logs begin"
+	c.family = "log start offsets"
 	c.step("log-start-within-hw", nil, "KAFKA-5634",
-		"Where a log begins later than before, nothing beyond the broker's high watermark was deleted, unless all of the log "+
-			"was given up for the leader's. Needs deletes or retentions.", c.startWithinHW)
+		"A broker never advances its log start offset past its high watermark, unless it discards its whole log to "+
+			"follow the leader. Requires deletes or retentions above 0.", c.startWithinHW)
 	c.ofStarts(c.p.RetentionStopsAtHW)
 	c.always("hw-not-below-log-start", nil, "KAFKA-3978",
-		"No replica's high watermark is below the start of its log. Needs deletes or retentions.", c.hwNotBelowStart)
+		"A replica's high watermark is never below its log start offset. Requires deletes or retentions above 0.", c.hwNotBelowStart)
 	c.ofStarts(c.p.RetentionStopsAtHW && c.p.HWStaysAboveStart)
 	c.always("log-start-within-log", nil, "KAFKA-7104",
-		"No log begins beyond its end. Needs deletes or retentions.", c.startWithinLog)
+		"The log start offset never exceeds the log end offset. Requires deletes or retentions above 0.", c.startWithinLog)
 	c.ofStarts(true)
 	c.step("full-truncation-needed", nil, "KAFKA-2143, KAFKA-2477",
-		"A follower that asks its leader for the range empties its log only if the leader's begins beyond its end.", c.emptiedOnlyIfNeeded)
+		"An out-of-range follower deletes its whole log only if the leader's log start offset is above the follower's LEO.", c.emptiedOnlyIfNeeded)
 	c.promisedIf(c.p.AsksRange() && !c.p.OutOfRangeEmptiesLog)
 }
 
@@ -32,7 +32,7 @@ func (c *catalogue) startWithinHW(before *State, _ model.Action, after *State) e
 	for b := range c.p.Brokers {
 		was, is := &before.Brokers[b], &after.Brokers[b]
 		if is.Start > was.Start && is.Start > is.HW && is.Start <= was.Log.End {
-			return wrong("the log of %s begins at %d from now on, and its high watermark is %d", name(b), is.Start, is.HW)
+			return wrong("%s advances its log start offset to %d, past its high watermark %d", name(b), is.Start, is.HW)
 		}
 	}
 	return nil
@@ -42,9 +42,9 @@ func (c *catalogue) hwNotBelowStart(s *State) error {
 	for b := range c.p.Brokers {
 		if x := &s.Brokers[b]; x.HW < x.Start || x.NoHW {
 			if x.NoHW {
-				return wrong("the high watermark of %s is -1: it was below a log", name(b))
+				return wrong("%s's high watermark became -1 after falling below the log start offset", name(b))
 			}
-			return wrong("the high watermark of %s is %d, its log begins at %d", name(b), x.HW, x.Start)
+			return wrong("%s's high watermark (%d) is below its log start offset (%d)", name(b), x.HW, x.Start)
 		}
 	}
 	return nil
@@ -53,7 +53,7 @@ func (c *catalogue) hwNotBelowStart(s *State) error {
 func (c *catalogue) startWithinLog(s *State) error {
 	for b := range c.p.Brokers {
 		if x := &s.Brokers[b]; x.Start > x.Log.End {
-			return wrong("the log of %s begins at %d and ends at %d", name(b), x.Start, x.Log.End)
+			return wrong("%s's log start offset (%d) exceeds its log end offset (%d)", name(b), x.Start, x.Log.End)
 		}
 	}
 	return nil
@@ -68,7 +68,7 @@ func (c *catalogue) emptiedOnlyIfNeeded(before *State, _ model.Action, after *St
 			continue
 		}
 		if start := before.Brokers[was.Leader.Index()].Start; start <= was.Log.End {
-			return wrong("%s empties its log, which ends at %d, though that of %s begins at %d", name(f), was.Log.End, was.Leader, start)
+			return wrong("%s deletes its whole log (LEO %d), though leader %s's log starts at offset %d", name(f), was.Log.End, was.Leader, start)
 		}
 	}
 	return nil

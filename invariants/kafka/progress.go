@@ -9,44 +9,41 @@ import (
 // step after which something that should go on cannot. They are checked where
 // a spec names them.
 func (c *catalogue) progressFamily() {
-	c.family = "where progress ends"
+	c.family = "stalled replication"
 	c.request(c.always("pending-change-under-way", nil, "KAFKA-14154, KAFKA-15353",
-		"A leader's pending ISR change is on its way to the controller or back, or will be sent again, or there "+
-			"is metadata that ends the wait. "+
-			"A request that is lost where nobody resends is not under way. The safe side of pending-resolves.",
+		"Every pending ISR change can still complete: a request, response or metadata update is in flight, or the "+
+			"leader will retry. Related liveness property: pending-resolves.",
 		c.pendingUnderWay))
 	c.request(c.always("stale-leader-has-news", nil, "KAFKA-2729, KAFKA-13858",
-		"Metadata will reach whoever takes itself for the leader and is behind the controller.", c.staleLeaderHasNews))
+		"A leader with stale metadata always has a metadata update on the way.", c.staleLeaderHasNews))
 	c.request(c.step("hw-raised-when-possible", nil, "KAFKA-13091",
-		"A leader whose ISR, log or knowledge of its followers' logs changes raises its high watermark as far as its "+
-			"own rule lets it then. Excused: what time and the controller change (a lag timeout, a fence, a "+
-			"proposal that is refused), which nobody looks at before the next of these, and a new min ISR. "+
-			"The safe side of hw-advances.",
+		"A leader advances its high watermark as far as possible whenever its ISR, log or follower offsets change. Lag "+
+			"timeouts, fencing, rejected ISR changes and min.insync.replicas changes need not trigger an update. Related "+
+			"liveness property: hw-advances.",
 		c.raisedWhenPossible))
 	c.request(c.always("hw-waits-only-for-eligible", nil, "KAFKA-15021",
-		"Outside its maximal ISR a true leader's high watermark waits for nobody who is fenced or stopping. The safe side of produce-answered. Needs hw_waits_for_caught_up.", c.waitsForEligible))
+		"The current leader's high watermark never waits for a broker outside the maximal ISR that is fenced or "+
+			"shutting down. Requires hw_waits_for_caught_up. Related liveness property: produce-answered.", c.waitsForEligible))
 	c.request(c.step("epoch-start-fixed", nil, "KAFKA-13790",
-		"While a broker leads one epoch, the start of that epoch does not move: a newcomer that has reached it may join. The safe side of joins-isr.", c.epochStartFixed))
+		"A leader's epoch start offset never changes within one leader epoch. Related liveness property: joins-isr.", c.epochStartFixed))
 	c.request(c.step("newcomer-caught-up", nil, "KAFKA-4313",
-		"Whom a leader takes into its maximal ISR is within the lag window, not only at the high watermark. "+
-			"Expected to fail with three replicas: a newcomer may join beside a slow member of the ISR. Needs "+
-			"hw_waits_for_caught_up.", c.newcomerCaughtUp))
+		"A follower joins the maximal ISR only if it caught up within replica.lag.time.max.ms. A violation is expected "+
+			"with three replicas, where a slow ISR member can keep the high watermark low. Requires hw_waits_for_caught_up.", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"Whom a leader takes into its maximal ISR is within the lag window, or no further behind than another for "+
-			"whom the high watermark waits. "+
-			"Excused: where the high watermark is below what its rule would make it (hw-raised-when-possible). "+
-			"The safe side of isr-stabilises. Needs hw_waits_for_caught_up.", c.newcomerNotAlone))
+		"A follower that joins the maximal ISR is caught up, or no further behind than a replica that the high "+
+			"watermark already waits for. Not enforced while a high watermark update is overdue. Requires "+
+			"hw_waits_for_caught_up. Related liveness property: isr-stabilises.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",
-		"No leader removes a follower that is known to have everything.", c.removesLaggards))
+		"A leader never removes a follower from the ISR if it knows that the follower has its whole log.", c.removesLaggards))
 	c.request(c.step("divergence-shrinks", nil, "KAFKA-10706",
-		"A follower that has processed a diverging answer has a shorter log or a shorter epoch cache, and one that has looked up an epoch is not where it was; if not, it gets the same answer again. The safe side of follower-catches-up.", c.divergenceShrinks))
+		"Every diverging fetch response or OffsetsForLeaderEpoch response changes the follower's state, so the follower"+
+			" does not repeat the same request forever. Related liveness property: follower-catches-up.", c.divergenceShrinks))
 	c.request(c.always("fetcher-alive", nil, "KAFKA-8346, KAFKA-8012, KAFKA-5758",
-		"The fetcher of a follower runs, if its leader runs and leads in the epoch that the follower knows: its thread has not "+
-			"died, its partition has not failed, and its requests do not fail because of another partition. Excused: where newer metadata are on their way to the follower. "+
-			"The safe side of follower-catches-up.", c.fetcherAlive))
+		"A follower's fetcher keeps working while its leader is running in the same epoch. Not enforced while newer "+
+			"metadata is on its way to the follower. Related liveness property: follower-catches-up.", c.fetcherAlive))
 	c.request(c.step("nobody-halts", nil, "KAFKA-7414, KAFKA-3410",
-		"No broker goes down in a step that is no kill, power failure or stop, whatever was stopped before. The "+
-			"safe side of broker-recovers.", c.nobodyHalts))
+		"A broker never halts itself; it stops only through a process crash, a power failure or a shutdown. Related "+
+			"liveness property: broker-recovers.", c.nobodyHalts))
 }
 
 // request keeps a property out of every default set.
@@ -61,10 +58,9 @@ func (c *catalogue) pendingUnderWay(s *State) error {
 		}
 		switch stage := c.p.StageOf(s, l); {
 		case stage == kafka.Nothing:
-			return wrong("%s waits for its ISR change (%s), but neither a request nor an answer nor metadata is on its way", name(l), x.Change)
+			return wrong("%s waits for its ISR change (%s), but no request, response or metadata update is in flight", name(l), x.Change)
 		case stage == kafka.Lost && !c.can("Resend"):
-			return wrong("%s waits for its ISR change (%s), but the request or its answer is lost, and nobody "+
-				"sends it again", name(l), x.Change)
+			return wrong("%s waits for its ISR change (%s), but the request or response was lost and is never retried", name(l), x.Change)
 		}
 	}
 	return nil
@@ -85,10 +81,10 @@ func (c *catalogue) fetcherAlive(s *State) error {
 		case x.Failed.Has(l):
 			return wrong("%s follows %s, which leads in the same epoch, but its fetcher thread to %s has died", name(f), name(l), name(l))
 		case x.Starved.Has(l):
-			return wrong("%s follows %s, which leads in the same epoch, but its requests fail there, because of another partition",
+			return wrong("%s follows %s in the same epoch, but its Fetch requests fail because of another partition",
 				name(f), name(l))
 		case x.Failed.Has(f):
-			return wrong("%s follows %s, which leads in the same epoch, but its fetcher has left the partition alone since that failed", name(f), name(l))
+			return wrong("%s follows %s in the same epoch, but its fetcher has marked the partition as failed", name(f), name(l))
 		}
 	}
 	return nil
@@ -102,7 +98,8 @@ func (c *catalogue) staleLeaderHasNews(s *State) error {
 			continue
 		}
 		if x.Epoch != k.Epoch || x.Version != k.Version {
-			return wrong("%s leads by leader epoch %d and partition epoch %d, the %s is at %d and %d, and nothing will tell it",
+			return wrong("leader %s has leader epoch %d and partition epoch %d, but the %s has %d and %d, and no metadata "+
+				"update is on the way",
 				name(l), x.Epoch, x.Version.Int(), controller, k.Epoch, k.Version.Int())
 		}
 	}
@@ -117,7 +114,7 @@ func (c *catalogue) raisedWhenPossible(before *State, _ model.Action, after *Sta
 		}
 		_, already := c.p.CanRaiseHW(before, l)
 		if hw, late := c.p.CanRaiseHW(after, l); late && !(already && was.Role == kafka.Leader) {
-			return wrong("the high watermark of %s is %d; all that it waits for allow %d", name(l), is.HW, hw)
+			return wrong("%s's high watermark stays at %d, though it could advance to %d", name(l), is.HW, hw)
 		}
 	}
 	return nil
@@ -145,7 +142,7 @@ func (c *catalogue) waitsForEligible(s *State) error {
 		end := x.Remotes[f].End
 		below := end.Known() && end <= kafka.Know(x.HW) && end < kafka.Know(x.Log.End)
 		if gone.Has(f) && below && c.p.HeldBack(s, l, f) {
-			return wrong("%s may not join the ISR and its log is known up to %d, but %s, whose log ends at %d, still waits for it", name(f), end.Value(), name(l), x.Log.End)
+			return wrong("%s (LEO %d) is not eligible for the ISR, but the high watermark of %s (LEO %d) still waits for it", name(f), end.Value(), name(l), x.Log.End)
 		}
 	}
 	return nil
@@ -169,7 +166,7 @@ func (c *catalogue) leadsOn(before, after *State, check func(l int, was, is *kaf
 func (c *catalogue) epochStartFixed(before *State, _ model.Action, after *State) error {
 	return c.leadsOn(before, after, func(l int, was, is *kafka.Broker) error {
 		if was.EpochStart != is.EpochStart {
-			return wrong("%s moves the start of its epoch %d from %d to %d", name(l), is.Epoch, was.EpochStart, is.EpochStart)
+			return wrong("%s moves the start offset of leader epoch %d from %d to %d", name(l), is.Epoch, was.EpochStart, is.EpochStart)
 		}
 		return nil
 	})
@@ -194,8 +191,7 @@ func (c *catalogue) joins(before, after *State, check func(l, f int, was, is *ka
 
 func (c *catalogue) newcomerCaughtUp(before *State, _ model.Action, after *State) error {
 	return c.joins(before, after, func(l, f int, _, is *kafka.Broker) error {
-		return wrong("%s takes %s into the ISR at offset %d: that is its high watermark, but its log ends at %d "+
-			"and %s is not within the lag window",
+		return wrong("%s adds %s to the ISR at the high watermark, offset %d, though the leader's LEO is %d and %s is lagging",
 			name(l), name(f), at(is.Remotes[f].End.Value()), is.Log.End, name(f))
 	})
 }
@@ -214,8 +210,8 @@ func (c *catalogue) newcomerNotAlone(before *State, _ model.Action, after *State
 				return nil // its end is not known, or as low
 			}
 		}
-		return wrong("%s takes %s into the ISR at offset %d, its high watermark: its log ends at %d, %s is not "+
-			"within the lag window, and nobody else is that far behind",
+		return wrong("%s adds %s to the ISR at the high watermark, offset %d, though the leader's LEO is %d and only %s lags "+
+			"that far behind",
 			name(l), name(f), at(end.Value()), is.Log.End, name(f))
 	})
 }
@@ -229,7 +225,7 @@ func (c *catalogue) removesLaggards(before *State, _ model.Action, after *State)
 		}
 		for f := range c.p.Brokers {
 			if leaves.Has(f) && was.Remotes[f].End.Is(was.Log.End) {
-				return wrong("%s removes %s, which it knows to have its whole log (up to %d)", name(l), name(f), was.Log.End)
+				return wrong("%s removes %s from the ISR, though that follower has the whole log (LEO %d)", name(l), name(f), was.Log.End)
 			}
 		}
 		return nil
@@ -241,14 +237,15 @@ func (c *catalogue) divergenceShrinks(before *State, _ model.Action, after *Stat
 	for f := range c.p.Brokers {
 		was, is := &before.Brokers[f], &after.Brokers[f]
 		if same && is.Truncating {
-			return wrong("%s has looked up where its last epoch ends, cuts nothing, keeps the epoch cache %s and has to ask the same again", name(f), is.Cache)
+			return wrong("%s truncates nothing after OffsetsForLeaderEpoch and keeps epoch cache %s, so it must repeat the same request", name(f), is.Cache)
 		}
 		kind := was.Response.Kind
 		if kind != kafka.Diverging && kind != kafka.DivergingApplied || is.Response.Kind != kafka.NoResponse {
 			continue
 		}
 		if is.Role == kafka.Follower && is.Epoch == was.Epoch && is.Log.End == was.Log.End && is.Cache == was.Cache {
-			return wrong("%s has processed a diverging answer, but its log still ends at %d and its epoch cache is still %s; its next fetch is the same",
+			return wrong("%s processed a diverging fetch response, but its LEO (%d) and epoch cache (%s) are unchanged, so it"+
+				" repeats the same fetch",
 				name(f), is.Log.End, is.Cache)
 		}
 	}
@@ -265,7 +262,7 @@ func (c *catalogue) nobodyHalts(before *State, _ model.Action, after *State) err
 	for b := range c.p.Brokers {
 		was, is := &before.Brokers[b], &after.Brokers[b]
 		if !was.Down() && is.Down() && !is.Clean {
-			return wrong("%s stops by itself: nobody killed or stopped it, and its power did not fail", name(b))
+			return wrong("%s halts itself without a process crash, power failure or shutdown request", name(b))
 		}
 	}
 	return nil

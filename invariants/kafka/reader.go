@@ -7,33 +7,32 @@ import (
 
 // readerFamily is what a consumer sees that keeps its position.
 func (c *catalogue) readerFamily() {
-	c.family = "what clients see"
+	c.family = "client guarantees"
 	has := func() {
 		c.needs("reader=on")
 		c.promisedIf(c.p.HasReader)
 	}
 	moved := func(s *State) bool { return s.Reader.Position > 0 }
 	c.step("reader-not-reset", nil, "KAFKA-725, KIP-207",
-		"The position of the reader does not fall. Excused: after an unclean election, which takes what it was given. Needs reader.",
+		"The consumer's position never moves backward. Not enforced after an unclean election. Requires consumer=on.",
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"Below its position and the high watermark of the true leader the reader was given what that leader has. "+
-			"Excused: after an unclean election. Needs reader.", c.readerMissesNothing).Premise = moved
+		"Up to its position, the consumer has read the same committed records that the current leader has. Not enforced"+
+			" after an unclean election. Requires consumer=on.", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",
-		"The reader is sent only to a follower that is in the ISR of a leader who knows that it has the reader's position. "+
-			"Needs reader.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
+		"A leader redirects the consumer only to an ISR member that is known to have the consumer's offset. Requires consumer=on.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
 	c.needs("reader=on", "fetch_from_follower=on")
 	c.promisedIf(c.p.HasReader && c.p.FetchFromFollower)
 }
 
 // transactionFamily is what readers of committed transactions wait for.
 func (c *catalogue) transactionFamily() {
-	c.family = "what clients see"
+	c.family = "client guarantees"
 	c.always("open-has-owner", nil, "KAFKA-20716",
-		"Where the last stable offset of the true leader is below its high watermark, a transaction is open that its producer "+
-			"writes or for which the coordinator owes a marker. Needs markers.", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
+		"No transaction hangs: the last stable offset trails the high watermark only while a transaction is ongoing or "+
+			"its marker is pending. Requires transaction_markers > 0.", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
 	c.needs("markers", acksKept)
 	c.promisedIf(c.p.Transactional())
 }
@@ -44,7 +43,7 @@ func (c *catalogue) openHasOwner(s *State) error {
 		return nil
 	}
 	if lso, hw := c.p.LastStable(s, l), s.Brokers[l].HW; lso < hw {
-		return wrong("the last stable offset of leader %s is %d, its high watermark %d, and nobody owes a marker", name(l), lso, hw)
+		return wrong("leader %s's last stable offset (%d) is below its high watermark (%d), but no transaction marker is pending", name(l), lso, hw)
 	}
 	return nil
 }
@@ -57,7 +56,7 @@ func (c *catalogue) stable(s *State) bool {
 
 func (c *catalogue) readerNotReset(before *State, _ model.Action, after *State) error {
 	if was, is := before.Reader.Position, after.Reader.Position; is < was {
-		return c.excuseUnclean(after, wrong("the reader is set back from %d to %d", was, is))
+		return c.excuseUnclean(after, wrong("the consumer's position moves back from offset %d to %d", was, is))
 	}
 	return nil
 }
@@ -70,7 +69,7 @@ func (c *catalogue) readerMissesNothing(s *State) error {
 	x := &s.Brokers[l]
 	for o := range min(s.Reader.Position, x.HW) {
 		if given := s.Ghosts.Consumed.Records[o]; given != x.Log.Records[o] {
-			return c.excuseUnclean(s, wrong("the reader is at %d and was given %s at offset %d, where leader %s has %s",
+			return c.excuseUnclean(s, wrong("the consumer, now at offset %d, read %s at offset %d, but leader %s has %s there",
 				s.Reader.Position, given, at(o), name(l), x.Log.Records[o]))
 		}
 	}
@@ -89,7 +88,7 @@ func (c *catalogue) preferredInSync(before *State, _ model.Action, after *State)
 			return nil
 		}
 	}
-	return wrong("the reader is sent to %s, which is in the ISR of no leader who knows that it has offset %d", to, at(before.Reader.Position))
+	return wrong("the consumer is redirected to %s, which is not an ISR member known to have offset %d", to, at(before.Reader.Position))
 }
 
 // read reports whether the reader has all that the true leader shows.

@@ -7,20 +7,23 @@ import (
 
 // tierFamily is remote storage. It needs leaders that copy to there.
 func (c *catalogue) tierFamily() {
-	c.family = "where logs begin"
+	c.family = "log start offsets"
 	c.always("remote-matches-committed", nil, "KIP-405",
-		"What the true leader reads from remote storage, below where its own disks begin, is what is committed. Excused: after an "+
-			"unclean election. Needs copies.", c.remoteMatches)
+		"The records that the current leader reads from remote storage are the committed records. Not enforced after an"+
+			" unclean election. Requires remote_segment_copies > 0.", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",
-		"What a leader has not on its own disks any more is in remote storage, in the epoch that the leader has it in. Needs copies.",
+		"Every record that a leader no longer stores locally is in remote storage, with the same leader epoch. Requires"+
+			" remote_segment_copies > 0.",
 		c.noHole)
 	c.ofTiers()
 	c.always("hw-position-known", nil, "KAFKA-16452",
-		"A leader serves fetches wherever its high watermark is. Needs copies, retentions and checkpoints.", c.hwPosition)
+		"A leader serves fetches even if its high watermark is below its local log start offset. Requires "+
+			"remote_segment_copies, retentions and checkpoints above 0.", c.hwPosition)
 	c.ofTiers()
 	c.step("log-start-monotone", nil, "KAFKA-16146",
-		"A broker that stops cleanly comes back with a log that begins where it began. Needs deletes, retentions or copies, and checkpoints.",
+		"A broker keeps its log start offset across a clean restart. Requires checkpoints above 0, together with "+
+			"deletes, retentions or remote_segment_copies.",
 		c.startSurvives)
 	c.ofStarts(true)
 }
@@ -36,7 +39,7 @@ func (c *catalogue) remoteMatches(s *State) error {
 	x := &s.Brokers[l]
 	for o := max(x.Start, s.Ghosts.Deleted); o < x.Local; o++ {
 		if r, there := s.InTier(l, o); there && r != s.Ghosts.Committed.Records[o] {
-			return wrong("leader %s reads %s from remote storage at offset %d; committed there is %s",
+			return wrong("leader %s reads %s from remote storage at offset %d, where %s is committed",
 				name(l), r, at(o), s.Ghosts.Committed.Records[o])
 		}
 	}
@@ -51,7 +54,7 @@ func (c *catalogue) noHole(s *State) error {
 		}
 		for o := max(x.Start, s.Ghosts.Deleted); o < x.Local; o++ {
 			if _, there := s.InTier(l, o); !there {
-				return wrong("the own disks of leader %s begin at %d, and remote storage has nothing of its history at offset %d",
+				return wrong("leader %s's local log starts at offset %d, but remote storage has no matching record at offset %d",
 					name(l), x.Local, at(o))
 			}
 		}
@@ -62,7 +65,7 @@ func (c *catalogue) noHole(s *State) error {
 func (c *catalogue) hwPosition(s *State) error {
 	for l := range c.p.Brokers {
 		if x := &s.Brokers[l]; x.Role == kafka.Leader && c.p.HWOutOfSight(x) {
-			return wrong("the high watermark of leader %s is %d, its own disks begin at %d: every fetch fails", name(l), x.HW, x.Local)
+			return wrong("every fetch fails because leader %s's high watermark (%d) is below its local log start offset (%d)", name(l), x.HW, x.Local)
 		}
 	}
 	return nil
@@ -72,7 +75,7 @@ func (c *catalogue) startSurvives(before *State, _ model.Action, after *State) e
 	for b := range c.p.Brokers {
 		was, is := &before.Brokers[b], &after.Brokers[b]
 		if is.Down() && !was.Down() && is.Clean && is.Start < was.Start {
-			return wrong("%s stops cleanly, its log begins at %d, and will begin at %d", name(b), was.Start, is.Start)
+			return wrong("%s shuts down cleanly with log start offset %d, but will restart with log start offset %d", name(b), was.Start, is.Start)
 		}
 	}
 	return nil

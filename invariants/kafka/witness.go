@@ -75,4 +75,4 @@ func (p phrase) String() string { return fmt.Sprintf(p.words, p.lane) }
 // Parts is the lane.
 func (p phrase) Parts() []any { return []any{p.lane} }
 
-func hwOf(l int) phrase { return phrase{"the high watermark of %s", name(l)} }
+func hwOf(l int) phrase { return phrase{"%s's high watermark", name(l)} }

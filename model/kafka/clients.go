@@ -30,7 +30,7 @@ func (p *Protocol) produce(s *State, out *steps) {
 			}
 			n := out.Step(uint8(l), acks)
 			if int(s.Used.Records) == Capacity { // where they slide, on the way of a trace, which has them all
-				out.Overflow(fmt.Sprintf("a log holds %d records", Capacity))
+				out.Overflow(fmt.Sprintf("a log can hold at most %d records", Capacity))
 				return
 			}
 			n.Used.Records++

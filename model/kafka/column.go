@@ -90,167 +90,134 @@ func spread(cells string) []string {
 // prevents says of each switch, of each axis that is a protocol's, and of what else can
 // keep records from being lost, what cannot happen with which value.
 var prevents = map[string]model.Prevention{
-	"unclean_elections": {By: "0", Words: "A replica that lacks committed records cannot be made the leader: the partition waits instead " +
-		"(unclean.leader.election.enable=false)."},
-	"truncation": {By: "on-fetch", Words: "A follower cannot cut what is committed because its own high " +
-		"watermark lags, nor keep records that its leader never had."},
-	"fence_fetch": {By: "on", Words: "A deposed leader cannot serve, or count, a follower that has learned " +
-		"of another epoch."},
-	"fence_lookup": {By: "on", Words: "A follower cannot be told where to cut by a leader of another epoch " +
-		"than its own."},
-	"register_epoch_on_election": {By: "on", Words: "A lookup of a new leader's epoch cannot miss, nor " +
-		"find an entry that the leader's log contradicts, before the first append."},
-	"truncate_every_epoch_bump": {By: "on", Words: "Records that a leader took back cannot stay with a follower because one broker led before and after."},
-	"expand_needs_leso": {By: "on", Words: "A replica that lacks committed records cannot join the ISR at " +
-		"a high watermark that a new leader has not caught up with."},
-	"idle_stuck_stays": {By: "on", Words: "A follower that has everything cannot be put out of the ISR for " +
-		"being silent."},
-	"cache_trunc_on_noop": {By: "on", Words: "An entry of an epoch that the log has no record of cannot " +
-		"stay in the cache and answer lookups."},
-	"isr_update": {By: "alter-partition", Words: "A leader cannot change the ISR behind the controller's " +
-		"back, nor be stuck with a version of it that is old."},
-	"hw_after_alter_commit": {By: "on", Words: "Producers and consumers cannot wait for the next fetch " +
-		"though a confirmed shrink has freed the high watermark."},
-	"diverge_skips_state_update": {By: "on", Words: "A follower whose log is about to be cut cannot raise " +
-		"the high watermark or join the ISR by records that it will lose."},
-	"diverge_skips_hw": {By: "on", Words: "A consumer cannot read from a follower records that it is about to cut."},
-	"ap_carries_sender_broker_epoch": {By: "on", Words: "A request from before a leader's restart cannot " +
-		"change the ISR after it."},
-	"eligible_not_fenced": {By: "on", Words: "A broker that the controller has given up cannot join the " +
-		"ISR and be counted on."},
-	"eligible_broker_epoch": {By: "on", Words: "A broker that came back with an empty disk cannot join the " +
-		"ISR by what it had fetched before."},
-	"hw_ignores_ineligible": {By: "on", Words: "Commits cannot stop for ever because of a broker that is fenced or stopping."},
-	"shrink_bumps_leader_epoch": {By: "on", Words: "A leader that was not told of a shrink cannot commit " +
-		"by the ISR of before, as everybody is fenced by epoch."},
-	"rereg_removes_isr": {By: "on", Words: "A broker that lost its log's tail and is back before its " +
-		"session ended cannot be elected as the ISR member that it was."},
-	"fence_one_at_a_time": {By: "on", Words: "One of two brokers that are gone together cannot stay in the ISR, or be elected."},
-	"strict_min_isr_hw": {By: "on", Words: "A leader cannot commit alone: no record is committed while " +
-		"fewer than min ISR replicas are sure to have it."},
-	"elr": {By: "on", Words: "The last replica of the ISR cannot lose its log's tail and be elected with " +
-		"what is left while an eligible one has everything."},
-	"clean_shutdown_detection": {By: "on", Words: "A rolling restart cannot cost a broker its eligibility, " +
-		"so that nobody is left to lead."},
-	"recovery": {By: "last-leader", Words: "A partition cannot stay without a leader for ever when ISR and " +
-		"ELR are empty and its last leader is back."},
-	"last_known_leader_must_be_alive": {By: "on", Words: "A broker that is not there cannot be made leader."},
-	"shrink_eagerly": {By: "off", Words: "A record cannot be committed without a member of the ISR that " +
-		"the controller may still elect."},
-	"split_expand": {By: "off", Words: "A follower cannot be proposed for the ISR by a test that is no " +
-		"longer true when the request is built."},
-	"fetch_waits":  {By: "off", Words: "An answer cannot tell a follower of what has happened since its request came."},
-	"split_lookup": {By: "off", Words: "An epoch lookup cannot be answered in one epoch and acted on in another."},
+	"unclean_elections": {By: "0", Words: "A replica that lacks committed records cannot be elected; the partition stays " +
+		"offline instead (unclean.leader.election.enable=false)."},
+	"truncation": {By: "on-fetch", Words: "A follower cannot delete committed records because of a stale high watermark, or " +
+		"keep records that its leader never had."},
+	"fence_fetch": {By: "on", Words: "A deposed leader cannot serve a follower that is in another leader epoch, or count its " +
+		"fetch offset."},
+	"fence_lookup": {By: "on", Words: "A follower cannot get its truncation offset from a leader in a different leader epoch."},
+	"register_epoch_on_election": {By: "on", Words: "Before a new leader's first append, OffsetsForLeaderEpoch cannot miss " +
+		"the new epoch or return an offset that contradicts the log."},
+	"truncate_every_epoch_bump": {By: "on", Words: "A follower cannot keep records that its leader deleted between two terms as leader."},
+	"expand_needs_leso": {By: "on", Words: "A replica that lacks committed records cannot join the ISR by reaching a new " +
+		"leader's stale high watermark."},
+	"idle_stuck_stays": {By: "on", Words: "A fully caught-up follower cannot be removed from the ISR just for not fetching."},
+	"cache_trunc_on_noop": {By: "on", Words: "A stale entry for an epoch without records cannot survive and produce wrong " +
+		"epoch end offsets."},
+	"isr_update": {By: "alter-partition", Words: "A leader cannot change the ISR without the controller's approval, or get " +
+		"stuck with a stale zkVersion."},
+	"hw_after_alter_commit": {By: "on", Words: "After a confirmed ISR shrink, a high watermark update cannot be delayed until" +
+		" the next fetch."},
+	"diverge_skips_state_update": {By: "on", Words: "Records that a follower is about to truncate cannot advance the high " +
+		"watermark or qualify the follower for the ISR."},
+	"diverge_skips_hw": {By: "on", Words: "A consumer cannot read records from a follower that is about to truncate them."},
+	"ap_carries_sender_broker_epoch": {By: "on", Words: "A request sent before a leader's restart cannot change the ISR after" +
+		" the restart."},
+	"eligible_not_fenced": {By: "on", Words: "A broker that the controller considers unavailable cannot become an in-sync replica."},
+	"eligible_broker_epoch": {By: "on", Words: "A broker that restarted with an empty disk cannot join the ISR based on a " +
+		"fetch from before the restart."},
+	"hw_ignores_ineligible": {By: "on", Words: "A broker that is fenced or shutting down cannot block commits forever."},
+	"shrink_bumps_leader_epoch": {By: "on", Words: "A leader that missed an ISR shrink cannot commit with the old ISR, " +
+		"because its epoch is fenced."},
+	"rereg_removes_isr": {By: "on", Words: "A broker that lost records and restarted before its session expired cannot be " +
+		"elected as an ISR member."},
+	"fence_one_at_a_time": {By: "on", Words: "When two brokers fail together, one of them cannot remain in the ISR or be elected."},
+	"strict_min_isr_hw": {By: "on", Words: "A leader cannot commit a record that fewer than min.insync.replicas replicas are " +
+		"known to have."},
+	"elr":                             {By: "on", Words: "The last ISR member cannot be elected after losing records while an eligible replica still has them."},
+	"clean_shutdown_detection":        {By: "on", Words: "A rolling restart cannot leave the partition without an eligible leader."},
+	"recovery":                        {By: "last-leader", Words: "A partition with an empty ISR and ELR cannot stay offline after its last leader returns."},
+	"last_known_leader_must_be_alive": {By: "on", Words: "An unavailable broker cannot become leader."},
+	"shrink_eagerly": {By: "off", Words: "A record cannot be committed before it reaches every ISR member that the controller" +
+		" may still elect."},
+	"split_expand": {By: "off", Words: "A leader cannot ask to add a follower to the ISR based on an outdated check."},
+	"fetch_waits":  {By: "off", Words: "A fetch response cannot include changes made after the request arrived."},
+	"split_lookup": {By: "off", Words: "A follower cannot apply an OffsetsForLeaderEpoch response from an earlier leader epoch."},
 	"caught_up_by_previous_fetch": {By: "on", Words: "A follower that is always one batch behind a busy " +
 		"leader cannot be kept out of the ISR."},
-	"hw_waits_for_caught_up": {By: "on", Words: "A lone leader cannot run ahead of a follower that is " +
-		"within the lag window, so that it never joins."},
-	"lag_clock_of_isr_only": {By: "on", Words: "The high watermark cannot wait after an election for a " +
-		"replica that has long been gone."},
-	"recovery_keeps_epoch_zero": {By: "on", Words: "A follower cannot find the first epoch unknown after a " +
-		"power failure, and so cut at its high watermark."},
-	"last_fetched_epoch_kept": {By: "on", Words: "Divergence cannot go unseen in the fetch after an empty answer."},
-	"controller_checks_leader_in_isr": {By: "on", Words: "An ISR without the leader cannot be stored, nor " +
-		"an empty one."},
-	"retry_empties_isr": {By: "off", Words: "A request that is sent again cannot ask for an empty ISR."},
-	"cache_repaired_on_load": {By: "on", Words: "An epoch of which a power failure left no record cannot " +
-		"answer lookups beyond the end of the log."},
-	"cache_without_batch_epochs": {By: "off", Words: "A follower cannot lack the epochs of the records " +
-		"that it has, so that a lookup leads it to the wrong cut."},
-	"checkpoint_drops_unhosted": {By: "off", Words: "A broker that starts cannot forget the high watermark " +
-		"of a partition and cut to zero."},
-	"marker_removed_after_loading": {By: "off", Words: "A crash while files are loaded cannot pass for a " +
-		"clean stop."},
-	"recovery_point_at_end_after_recovery": {By: "off", Words: "A record that a second power failure " +
-		"spoils cannot be passed over by log recovery."},
-	"load_error_stops_cleanly": {By: "off", Words: "A log that nobody has looked through cannot be taken " +
-		"for one that was stopped cleanly."},
-	"append_after_failed_append": {By: "off", Words: "Two records cannot be written at one offset, of " +
-		"which the wrong one is read back."},
+	"hw_waits_for_caught_up": {By: "on", Words: "A leader that is alone in the ISR cannot keep outrunning a follower that is " +
+		"trying to rejoin."},
+	"lag_clock_of_isr_only": {By: "on", Words: "After an election, the high watermark cannot wait for a replica that stopped " +
+		"fetching long ago."},
+	"recovery_keeps_epoch_zero": {By: "on", Words: "After a power failure, a follower cannot fall back to high-watermark " +
+		"truncation because epoch 0 is unknown."},
+	"last_fetched_epoch_kept": {By: "on", Words: "Log divergence cannot go undetected in the fetch that follows an empty response."},
+	"controller_checks_leader_in_isr": {By: "on", Words: "A partition cannot end up with a requested ISR that is empty or " +
+		"excludes its leader."},
+	"retry_empties_isr": {By: "off", Words: "A retry cannot remove every replica from the ISR."},
+	"cache_repaired_on_load": {By: "on", Words: "An epoch whose records were lost in a power failure cannot produce an end " +
+		"offset beyond the log end."},
+	"cache_without_batch_epochs": {By: "off", Words: "A follower cannot truncate to the wrong offset because its epoch cache " +
+		"lacks the epochs of its records."},
+	"checkpoint_drops_unhosted": {By: "off", Words: "A restarting broker cannot forget a partition's high watermark and " +
+		"truncate to offset 0."},
+	"marker_removed_after_loading": {By: "off", Words: "A crash during log loading cannot be mistaken for a clean shutdown."},
+	"recovery_point_at_end_after_recovery": {By: "off", Words: "Log recovery cannot skip a record that a second power failure" +
+		" corrupted."},
+	"load_error_stops_cleanly":   {By: "off", Words: "A log that still needs recovery cannot be treated as cleanly shut down."},
+	"append_after_failed_append": {By: "off", Words: "A broker cannot write two records at one offset and read back the wrong one."},
 	"directory_fails_alone": {By: "on", Words: "The partitions on a broker's good disks cannot go offline " +
 		"because another of its disks has failed."},
-	"replica_recreated_in_other_dir": {By: "off", Words: "A broker with an empty log cannot keep the place " +
-		"in the ISR that it had with a full one."},
-	"fsync_each_write": {By: "on", Words: "A power failure cannot take a record: what was answered for is on disk."},
-	"idempotence":      {By: "on", Words: "A record that is sent again cannot be in the log twice or out of order."},
-	"wait_checked_on_demotion": {By: "on", Words: "A producer cannot be told success for a record that its " +
-		"leader has cut between two terms."},
-	"offset_not_available": {By: "on", Words: "A client cannot be told a latest offset that is lower than " +
-		"it was told before."},
-	"read_above_hw_is_error": {By: "off", Words: "A consumer that is ahead of a new leader's high " +
-		"watermark cannot be thrown back to reset its position."},
-	"consumer_read_atomic": {By: "on", Words: "A consumer cannot be given records above the high watermark " +
-		"because the log moved between two looks."},
-	"drop_stale_lookups": {By: "on", Words: "A follower cannot cut by an answer that was true of an epoch " +
-		"that has ended."},
-	"drop_stale_fetches": {By: "on", Words: "A follower cannot cut or append by an answer of an epoch that " +
-		"has ended."},
-	"removed_partition_is_cut": {By: "off", Words: "A broker that leads by now cannot cut its log by an " +
-		"answer that it got as a follower."},
-	"append_checks_leader_epoch": {By: "on", Words: "A follower cannot get records of an epoch that it " +
-		"does not know of into its log."},
-	"session_forgets_epoch": {By: "off", Words: "A leader cannot go on counting a follower of another " +
-		"epoch because their session was opened before."},
+	"replica_recreated_in_other_dir": {By: "off", Words: "A broker whose log was replaced by an empty one cannot keep its " +
+		"place in the ISR."},
+	"fsync_each_write": {By: "on", Words: "A power failure cannot lose an appended record."},
+	"idempotence":      {By: "on", Words: "A retried record cannot appear twice or out of order."},
+	"wait_checked_on_demotion": {By: "on", Words: "A producer cannot get an acknowledgment for a record that the broker " +
+		"truncated between two terms as leader."},
+	"offset_not_available": {By: "on", Words: "A client cannot see the latest offset go backward."},
+	"read_above_hw_is_error": {By: "off", Words: "A consumer that is ahead of a new leader's high watermark cannot be forced " +
+		"to reset its position."},
+	"consumer_read_atomic": {By: "on", Words: "A consumer cannot receive uncommitted records because the log grew during its read."},
+	"drop_stale_lookups":   {By: "on", Words: "A follower cannot truncate based on outdated epoch end offsets."},
+	"drop_stale_fetches":   {By: "on", Words: "An outdated fetch response cannot make a follower truncate or append."},
+	"removed_partition_is_cut": {By: "off", Words: "A new leader cannot lose records because of a response that it received " +
+		"as a follower."},
+	"append_checks_leader_epoch": {By: "on", Words: "A follower cannot store records from a leader epoch that it has not learned about."},
+	"session_forgets_epoch":      {By: "off", Words: "A follower cannot bypass leader epoch fencing by using an existing fetch session."},
 	"thread_dies_with_partition": {By: "off", Words: "One bad partition cannot stop the replication of all " +
 		"others from that leader."},
-	"truncation_of_removed_kills_thread": {By: "off", Words: "A partition that leaves at the wrong moment " +
-		"cannot stop the replication of all others from that leader."},
-	"log_start_replicated": {By: "on", Words: "A follower cannot keep, and serve as leader, records that " +
-		"clients have deleted."},
+	"truncation_of_removed_kills_thread": {By: "off", Words: "Removing one partition from a fetcher cannot stop replication " +
+		"of the other partitions from that leader."},
+	"log_start_replicated": {By: "on", Words: "A follower cannot keep records that a client deleted and serve them after " +
+		"becoming leader."},
 	"retention_stops_at_hw": {By: "on", Words: "Retention cannot delete a record that is not committed yet."},
-	"hw_stays_above_start": {By: "on", Words: "A broker cannot lead with a high watermark that is below " +
-		"everything it has."},
-	"reply_start": {By: "with-records", Words: "A follower cannot delete up to a log start that is later " +
-		"than the records it was sent with it."},
-	"divergence_before_range": {By: "off", Words: "A follower below the start of its leader's log cannot " +
-		"be told to cut, and fail at it."},
-	"out_of_range_empties_log": {By: "off", Words: "A follower cannot drop a log that is longer, or as " +
-		"long as, its leader's."},
-	"remote_storage": {By: "off", Words: "Records cannot be lost or doubled on their way to another storage."},
-	"copied_ignores_lineage": {By: "off", Words: "A segment that a deposed leader copied cannot stand for " +
-		"records that were never committed."},
-	"hw_position_must_be_local": {By: "off", Words: "A leader cannot refuse every fetch because its high " +
-		"watermark is in remote storage only."},
-	"start_checkpoint_skips_aligned": {By: "off", Words: "Records that were deleted cannot be back after a " +
-		"restart."},
-	"reads_beyond_end": {By: "off", Words: "A follower cannot have a record of which its leader does not " +
-		"know yet that it is in the log."},
-	"same_epoch_keeps_state": {By: "on", Words: "A leader cannot forget in the middle of its epoch whom it " +
-		"may count on, and let the high watermark wait."},
-	"equal_epoch_news": {By: "off", Words: "An ISR change cannot be forgotten by its leader while the controller stores it."},
-	"reelection_resets_remotes": {By: "on", Words: "A leader cannot commit by what a follower had before " +
-		"it cut its log in an epoch that the leader missed."},
-	"isr_news_lost":             {By: "off", Words: "A leader cannot be stuck with an ISR that the controller has changed."},
-	"deposed_controller_writes": {By: "off", Words: "An election cannot be undone by an older one that is written late."},
-	"cas_retry_sees_own_write":  {By: "off", Words: "A leader cannot commit by an ISR that it has itself replaced."},
-	"zk_mode_brokers": {By: "off", Words: "A leader cannot be left without news of an ISR that changes " +
-		"within its epoch."},
-	"migration_shrink_keeps_leader_epoch": {By: "off", Words: "A broker in ZooKeeper mode cannot go on " +
-		"with the ISR of before a shrink."},
-	"deaf_while_stopping": {By: "off", Words: "A broker that has handed over cannot go on taking records " +
-		"as leader until its process ends."},
-	"proposal_after_error": {By: "again", Words: "A leader cannot wait for ever for an ISR change that " +
-		"nobody will send again."},
+	"hw_stays_above_start":  {By: "on", Words: "A broker cannot lead with a high watermark that points before its first record."},
+	"reply_start":           {By: "with-records", Words: "A follower cannot advance its log start offset past the records in the same response."},
+	"divergence_before_range": {By: "off", Words: "A follower that is behind the leader's log start offset cannot be given a " +
+		"truncation offset that it fails to apply."},
+	"out_of_range_empties_log": {By: "off", Words: "A follower cannot discard its whole log while that log still overlaps the leader's."},
+	"remote_storage":           {By: "off", Words: "Records cannot be lost or duplicated by a move to remote storage."},
+	"copied_ignores_lineage":   {By: "off", Words: "A segment uploaded by a deposed leader cannot count as a copy of different records."},
+	"hw_position_must_be_local": {By: "off", Words: "Fetches cannot all fail because the leader's high watermark points into " +
+		"remote storage."},
+	"start_checkpoint_skips_aligned": {By: "off", Words: "Deleted records cannot reappear after a restart."},
+	"reads_beyond_end":               {By: "off", Words: "A follower cannot receive a record that lies beyond its leader's log end offset."},
+	"same_epoch_keeps_state": {By: "on", Words: "A metadata update cannot stall the high watermark by resetting follower " +
+		"state in the middle of an epoch."},
+	"equal_epoch_news": {By: "off", Words: "A leader cannot forget a pending ISR change that the controller goes on to accept."},
+	"reelection_resets_remotes": {By: "on", Words: "A leader cannot commit based on a stale fetch offset from a follower that" +
+		" has since truncated."},
+	"isr_news_lost":                       {By: "off", Words: "A leader cannot be stuck with an ISR that the controller has changed."},
+	"deposed_controller_writes":           {By: "off", Words: "A delayed write from an earlier election cannot overwrite a newer election."},
+	"cas_retry_sees_own_write":            {By: "off", Words: "A leader cannot commit using an ISR that it has already replaced in ZooKeeper."},
+	"zk_mode_brokers":                     {By: "off", Words: "A leader cannot miss an ISR change that happens within its leader epoch."},
+	"migration_shrink_keeps_leader_epoch": {By: "off", Words: "A ZooKeeper-mode broker cannot keep using the old ISR after a shrink."},
+	"deaf_while_stopping":                 {By: "off", Words: "A broker that has handed over leadership cannot keep accepting records until it exits."},
+	"proposal_after_error":                {By: "again", Words: "A leader cannot wait forever for an ISR change that is never retried."},
 	"swap_keeps_epoch": {By: "on", Words: "A replica that is moved to another disk cannot lose the start " +
 		"of its epoch, and fail to rejoin."},
-	"reassigned_by": {By: "kraft", Words: "A replica that was taken out cannot act on an assignment that " +
-		"came on another way than the rest of the news."},
-	"reassignment_raises_epoch": {By: "removals", Words: "A replica that has left the assignment cannot be " +
-		"counted in the epoch that goes on without it."},
-	"completes_when_added_joined": {By: "off", Words: "A reassignment cannot end with fewer in-sync " +
-		"replicas than it was to leave."},
-	"unassigned_fetch": {By: "refused", Words: "A broker that is no replica cannot be counted, nor fail " +
-		"the requests of those that are."},
-	"leader_keeps_old_assignment": {By: "off", Words: "A leader cannot wait for, or take into the ISR, a " +
-		"broker that is no replica any more."},
-	"controller_checks_replicas": {By: "on", Words: "A broker that is no replica cannot be stored as a " +
-		"member of the ISR."},
-	"stop_replica_without_epoch": {By: "off", Words: "A replica that is one again cannot be deleted by a " +
-		"request of before."},
-	"fetch_from_follower": {By: "off", Words: "A consumer cannot read from a replica that is behind, or " +
-		"about to cut."},
-	"preferred_may_lag": {By: "off", Words: "A consumer cannot be sent to a follower that never catches up."},
-	"out_of_range":      {By: "truncate", Words: "One partition whose log is too long cannot keep a whole broker down, start after start."},
-	"single_controller": {By: "on", Words: "A controller that is none any more cannot make a leader give " +
-		"up its ISR changes for good."},
+	"reassigned_by":               {By: "kraft", Words: "A removed replica cannot receive its assignment out of order with other metadata."},
+	"reassignment_raises_epoch":   {By: "removals", Words: "A removed replica cannot count toward commits in the following leader epoch."},
+	"completes_when_added_joined": {By: "off", Words: "A reassignment cannot complete with fewer in-sync replicas than its target."},
+	"unassigned_fetch": {By: "refused", Words: "A broker outside the assignment cannot count as a follower or fail fetches of" +
+		" other partitions."},
+	"leader_keeps_old_assignment": {By: "off", Words: "A leader cannot wait for a removed replica or add it to the ISR."},
+	"controller_checks_replicas":  {By: "on", Words: "A removed replica cannot become an ISR member."},
+	"stop_replica_without_epoch":  {By: "off", Words: "A stale request cannot delete a replica that was added back."},
+	"fetch_from_follower":         {By: "off", Words: "A consumer cannot read from a replica that is lagging or about to truncate."},
+	"preferred_may_lag":           {By: "off", Words: "A consumer cannot be sent to a follower that never catches up."},
+	"out_of_range": {By: "truncate", Words: "One partition whose log is longer than the leader's cannot halt the broker " +
+		"on every restart."},
+	"single_controller": {By: "on", Words: "A deposed controller cannot make a leader stop sending ISR changes permanently."},
 }

@@ -10,45 +10,46 @@ import (
 // sizes are the constants that size the system.
 var sizes = []setting{
 	bound("replicas", func(p *Protocol) *int { return &p.Brokers }, 3, 2, MaxBrokers,
-		"Brokers, each with a replica of the partition."),
+		"Number of brokers, each with one replica of the partition."),
 	bound("initial_replicas", func(p *Protocol) *int { return &p.firstBrokers }, 0, 0, MaxBrokers,
-		"Brokers that have a replica at the start, the first ones; 0 = all.").needing(asProcess),
+		"Number of brokers that start with a replica, counting from b1; 0 means all brokers.").needing(asProcess),
 	bound("min_insync_replicas", func(p *Protocol) *int { return &p.MinIsr }, 2, 1, MaxBrokers,
-		"Smallest ISR that acks=all accepts."),
+		"Minimum ISR size at which the leader accepts acks=all writes."),
 	bound("broker_min_insync_replicas", func(p *Protocol) *int { return &p.BrokerMinIsr }, 0, 0, MaxBrokers,
-		"Min ISR that brokers go by, if it differs from the controller's; 0 = the same (KAFKA-16540)."),
+		"The brokers' min.insync.replicas, if it differs from the controller's; 0 means the same value (KAFKA-16540)."),
 	bound("records", func(p *Protocol) *uint8 { return &p.records }, 1, 0, Capacity,
-		"Records that producers send."),
+		"Maximum number of records that producers send."),
 	bound("fetch_records", func(p *Protocol) *Offset { return &p.fetchRecords }, 1, 1, Capacity,
-		"Most records in one fetch answer."),
+		"Maximum number of records in one fetch response."),
 	epochs(bound("max_leader_epoch", func(p *Protocol) *Epoch { return &p.maxLeaderEpoch }, 2, 0, MaxLeaderEpoch,
 		"Highest leader epoch that the controller may reach.")),
 }
 
 // options are the choices that are no part of any protocol.
 var options = []setting{
-	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks of produce requests.").
+	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks setting of Produce requests.").
 		spelled("-1", "all"),
 	choice("track_acks", "off", "off | with-hw | separate", func(p *Protocol, v int) { p.TrackAcks = TrackAcks(v) },
-		"Whether answers to acks=all are kept: not, in the step in which the high watermark covers them, or in steps "+
-			"of their own."),
+		"How acks=all acknowledgments are modeled. off: not tracked. with-hw: sent in the step that advances the high "+
+			"watermark. separate: sent in a later step."),
 	choice("numbers", "kept", "kept | renumbered | sliding", func(p *Protocol, v int) { p.Numbers = Numbers(v) },
-		"What tells states apart of numbers that only rise: all; of partition epochs only which is the newer; or of logs, "+
-			"too, only the records that not everybody has and knows to be committed, which records then bounds, not "+
-			"how many are ever written. Decides claims about runs in which writes or ISR changes go on for ever."),
+		"Normalizes growing counters so that liveness checks can cover endless writes or ISR changes. kept: exact "+
+			"values. renumbered: only the order of partition epochs is kept. sliding: also drops records that all replicas "+
+			"have and know are committed; `records` then limits the remaining records."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
-		"Whether there is a reader, which keeps its position; it is in the rack of the last broker."),
+		"Adds a consumer that tracks its position. The consumer is in the same rack as the last broker."),
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
-		"Where the reader goes on whose position is out of range.").needing("reader=on"),
+		"The offset that the consumer resets to when its position is out of range.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
-		"Whether it is remembered who restarted after a power failure and has not caught up since.").needing("lossy_crashes or loading_crashes"),
+		"Tracks which brokers restarted after a power failure and have not caught up yet.").needing("lossy_crashes or loading_crashes"),
 	toggle("restart_before_fence", func(p *Protocol) *bool { return &p.RestartBeforeFence },
-		"A broker may come back before its session has expired.").needing(restarts + " or out_of_range=halt"),
+		"A broker may restart before its session expires.").needing(restarts + " or out_of_range=halt"),
 	toggle("torn_writes", func(p *Protocol) *bool { return &p.TornWrites },
-		"A power failure spoils what was not flushed, and only log recovery finds that; off: it is gone at once.").
+		"A power failure corrupts unflushed records, and only log recovery detects this. When off, unflushed records "+
+			"disappear immediately.").
 		needing("lossy_crashes or loading_crashes"),
 	toggle("partial_loss", func(p *Protocol) *bool { return &p.PartialLoss },
-		"A power failure may keep some of what was not flushed.").needing("lossy_crashes"),
+		"Some unflushed records may survive a power failure.").needing("lossy_crashes"),
 }
 
 func bound[T ~int | ~uint8](name string, field func(*Protocol) *T, def, lo, hi int, doc string) setting {
@@ -230,95 +231,98 @@ const Unbounded = 15
 // budgets bound the environment. Elections raise the epoch, and only a fenced
 // broker is unfenced, so that these need no counting under some bounds.
 var budgets = []allowance{
-	limited("kills", "killed processes", func(p *Protocol) *budget { return &p.killBudget },
-		func(u *Used) *uint8 { return &u.Kills }, 0, 15, "Processes killed; what they wrote survives."),
+	limited("kills", "process crashes", func(p *Protocol) *budget { return &p.killBudget },
+		func(u *Used) *uint8 { return &u.Kills }, 0, 15, "Maximum number of process crashes. Written records survive in the page cache."),
 	limited("lossy_crashes", "power failures", func(p *Protocol) *budget { return &p.lossyBudget },
 		func(u *Used) *uint8 { return &u.LossyCrashes }, 0, 15,
-		"Power failures; what was not flushed is lost."),
+		"Maximum number of power failures. A power failure loses unflushed records."),
 	limited("clean_stops", "controlled shutdowns", func(p *Protocol) *budget { return &p.cleanBudget },
-		func(u *Used) *uint8 { return &u.CleanStops }, 0, 15, "Controlled shutdowns."),
+		func(u *Used) *uint8 { return &u.CleanStops }, 0, 15, "Maximum number of controlled shutdowns."),
 	limited("fences", "expired sessions", func(p *Protocol) *budget { return &p.fenceBudget },
-		func(u *Used) *uint8 { return &u.Fences }, 1, 15, "Broker sessions that expire."),
-	limited("unfences", "heartbeats that return", func(p *Protocol) *budget { return &p.unfenceBudget },
+		func(u *Used) *uint8 { return &u.Fences }, 1, 15, "Maximum number of broker session expirations."),
+	limited("unfences", "unfenced brokers", func(p *Protocol) *budget { return &p.unfenceBudget },
 		func(u *Used) *uint8 { return &u.Unfences }, 1, 15,
-		"Fenced brokers whose heartbeats return without a restart.").
+		"Maximum number of times that a fenced broker resumes heartbeats without restarting.").
 		unless(func(p *Protocol) bool { return p.unfenceBudget.limit >= p.fenceBudget.limit && !p.cleanBudget.some() }),
-	limited("elections", "planned moves of leadership", func(p *Protocol) *budget { return &p.electBudget },
-		func(u *Used) *uint8 { return &u.Elections }, 0, 15, "Elections without a failure.").
+	limited("elections", "planned leader elections", func(p *Protocol) *budget { return &p.electBudget },
+		func(u *Used) *uint8 { return &u.Elections }, 0, 15, "Maximum number of planned leader elections (elections not "+
+			"caused by a failure).").
 		unless(func(p *Protocol) bool { return p.electBudget.limit >= uint8(p.maxLeaderEpoch) }),
 	limited("unclean_elections", "unclean elections", func(p *Protocol) *budget { return &p.uncleanBudget },
 		func(u *Used) *uint8 { return &u.UncleanElections }, 0, 15,
-		"Elections of a broker outside ISR and ELR; above 0, unclean election is enabled.").
+		"Maximum number of elections of a broker outside the ISR and ELR. A value above 0 enables unclean leader election.").
 		unless(func(p *Protocol) bool { return p.uncleanBudget.limit >= uint8(p.maxLeaderEpoch) }),
 	limited("min_isr_changes", "changes of min.insync.replicas", func(p *Protocol) *budget { return &p.minIsrBudget },
-		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Changes of min.insync.replicas."),
+		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of changes to min.insync.replicas."),
 	limited("reassignments", "reassignments", func(p *Protocol) *budget { return &p.reassignBudget },
 		func(u *Used) *uint8 { return &u.Reassignments }, 0, MaxBrokers,
-		"Replicas taken out of the assignment; where reassignments are a process, how many begin."),
-	limited("cancels", "reassignments that are cancelled", func(p *Protocol) *budget { return &p.cancelBudget },
+		"Maximum number of replica removals or, with reassignment=process, of reassignments started."),
+	limited("cancels", "canceled reassignments", func(p *Protocol) *budget { return &p.cancelBudget },
 		func(u *Used) *uint8 { return &u.Cancels }, 0, MaxBrokers,
-		"Reassignments that are cancelled while they are under way.").needing(asProcess),
+		"Maximum number of reassignments canceled while in progress.").needing(asProcess),
 	limited("lag_timeouts", "lagging followers", func(p *Protocol) *budget { return &p.lagBudget },
 		func(u *Used) *uint8 { return &u.LagTimeouts }, 1, Unbounded,
-		"Followers that fall behind the lag window; 15 = not counted.").
+		"Maximum number of times that a follower exceeds replica.lag.time.max.ms; 15 means unlimited.").
 		unless(func(p *Protocol) bool { return p.lagBudget.limit == Unbounded }).
 		inComparisons(fmt.Sprint(Unbounded), "2"), // without idle_stuck_stays, uncounted ones never end
-	limited("checkpoints", "high watermarks on disk", func(p *Protocol) *budget { return &p.checkpointBudget },
+	limited("checkpoints", "high watermark checkpoints", func(p *Protocol) *budget { return &p.checkpointBudget },
 		func(u *Used) *uint8 { return &u.Checkpoints }, 0, 15,
-		"High watermarks written to disk; above 0, a killed broker comes back with the one on disk."),
+		"Maximum number of high watermark checkpoints. With a value above 0, a crashed broker restarts with its "+
+			"checkpointed high watermark."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"High watermark files that a restarted broker writes while it hosts others of their partitions, and not yet this one.").
+		"Maximum number of high watermark checkpoints that a restarted broker writes before it hosts this partition.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
-		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Logs forced to disk.").
+		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of log flushes.").
 		needing("lossy_crashes or loading_crashes"),
 	limited("loading_crashes", "power failures while loading", func(p *Protocol) *budget { return &p.loadingBudget },
 		func(u *Used) *uint8 { return &u.LoadingCrashes }, 0, 15,
-		"Power failures of brokers that have started and not yet loaded all files.").
+		"Maximum number of power failures during log loading at startup.").
 		needing(restarts + " or out_of_range=halt"),
-	limited("dir_failures", "errors of log directories", func(p *Protocol) *budget { return &p.dirBudget },
+	limited("dir_failures", "log directory failures", func(p *Protocol) *budget { return &p.dirBudget },
 		func(u *Used) *uint8 { return &u.DirFailures }, 0, 15,
-		"I/O errors of the log directory that has the replica, in use or while it is loaded."),
+		"Maximum number of I/O errors in the replica's log directory, at run time or during log loading."),
 	limited("half_appends", "failed appends", func(p *Protocol) *budget { return &p.halfBudget },
 		func(u *Used) *uint8 { return &u.HalfAppends }, 0, 15,
-		"Appends that fail when the record is in the file already."),
-	limited("lost_answers", "lost AlterPartition answers", func(p *Protocol) *budget { return &p.lostBudget },
+		"Maximum number of appends that fail after the record is written to the segment file."),
+	limited("lost_answers", "lost AlterPartition responses", func(p *Protocol) *budget { return &p.lostBudget },
 		func(u *Used) *uint8 { return &u.LostAnswers }, 0, 15,
-		"AlterPartition requests without an answer: it, or they, do not arrive. With cas_retry_sees_own_write also "+
-			"writes to ZooKeeper that are applied and not answered.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
-	limited("controller_failovers", "controllers that are deposed", func(p *Protocol) *budget { return &p.failoverBudget },
+		"Maximum number of lost AlterPartition requests or responses. With zk_retry_conflicts_with_own_write=on, lost "+
+			"ZooKeeper responses count too.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
+	limited("controller_failovers", "controller failovers", func(p *Protocol) *budget { return &p.failoverBudget },
 		func(u *Used) *uint8 { return &u.Failovers }, 0, 15,
-		"Controllers that are deposed after they have decided who leads, and before they have written it.").needing(needsZk),
+		"Maximum number of controller failovers between choosing a leader and writing that choice to ZooKeeper.").needing(needsZk),
 	limited("log_swaps", "moves between log directories", func(p *Protocol) *budget { return &p.swapBudget },
-		func(u *Used) *uint8 { return &u.LogSwaps }, 0, 15, "Replicas moved between directories of a broker.").
+		func(u *Used) *uint8 { return &u.LogSwaps }, 0, 15, "Maximum number of replica moves between a broker's log directories.").
 		needing("swap_keeps_epoch=off"),
 	limited("reads", "consumers", func(p *Protocol) *budget { return &p.readBudget },
-		func(u *Used) *uint8 { return &u.Reads }, 0, 15, "Reads and latest-offset queries of consumers."),
+		func(u *Used) *uint8 { return &u.Reads }, 0, 15, "Maximum number of consumer reads and latest-offset queries."),
 	limited("produce_timeouts", "produce timeouts", func(p *Protocol) *budget { return &p.timeoutBudget },
-		func(u *Used) *uint8 { return &u.ProduceTimeouts }, 0, 15, "acks=all requests that time out."),
-	limited("retries", "records sent again", func(p *Protocol) *budget { return &p.retryBudget },
+		func(u *Used) *uint8 { return &u.ProduceTimeouts }, 0, 15, "Maximum number of acks=all requests that time out."),
+	limited("retries", "producer retries", func(p *Protocol) *budget { return &p.retryBudget },
 		func(u *Used) *uint8 { return &u.Retries }, 0, 15,
-		"Records that producers send again, after an error, or because an answer was lost.").needing("acks=all|1|any"),
+		"Maximum number of producer retries after an error or a lost response.").needing("acks=all|1|any"),
 	limited("markers", "transactions", func(p *Protocol) *budget { return &p.markerBudget },
 		func(u *Used) *uint8 { return &u.Markers }, 0, 15,
-		"Transaction markers; above 0, the producer is transactional, and a coordinator ends its transactions.").
+		"Maximum number of transaction markers. A value above 0 makes the producer transactional and adds a transaction coordinator.").
 		needing("track_acks=with-hw|separate"),
-	limited("fetcher_failures", "fetchers that fail", func(p *Protocol) *budget { return &p.failureBudget },
+	limited("fetcher_failures", "fetcher failures", func(p *Protocol) *budget { return &p.failureBudget },
 		func(u *Used) *uint8 { return &u.FetcherFailures }, 0, 15,
-		"Errors of fetcher threads, at this partition or at another."),
+		"Maximum number of replica fetcher errors, on this partition or another one."),
 	limited("deletes", "deleted records", func(p *Protocol) *budget { return &p.deleteBudget },
-		func(u *Used) *uint8 { return &u.Deletes }, 0, 15, "DeleteRecords requests, up to the high watermark.").
+		func(u *Used) *uint8 { return &u.Deletes }, 0, 15, "Maximum number of DeleteRecords requests. A request can delete up"+
+			" to the high watermark.").
 		needing("log_start_replicated"),
 	limited("retentions", "retention", func(p *Protocol) *budget { return &p.retentionBudget },
 		func(u *Used) *uint8 { return &u.Retentions }, 0, 15,
-		"Retention runs: a broker deletes the beginning of its log by itself."),
+		"Maximum number of times that retention deletes a broker's oldest records."),
 	limited("copies", "copies to remote storage", func(p *Protocol) *budget { return &p.copyBudget },
 		func(u *Used) *uint8 { return &u.Copies }, 0, maxCopies,
-		"Segments that leaders copy to remote storage; above 0, retention is that of tiered storage.").needing("remote_storage"),
-	limited("controller_errors", "errors of the controller", func(p *Protocol) *budget { return &p.errorBudget },
+		"Maximum number of segments copied to remote storage. With a value above 0, retention follows the tiered storage rules.").needing("remote_storage"),
+	limited("controller_errors", "controller errors", func(p *Protocol) *budget { return &p.errorBudget },
 		func(u *Used) *uint8 { return &u.ControllerErrors }, 0, 15,
-		"AlterPartition requests that the controller answers with an error that asks for another try.").
+		"Maximum number of AlterPartition requests that fail with a retriable error.").
 		needing(needsAlter, "proposal_after_error=dropped|stuck"),
 }
 

@@ -6,7 +6,8 @@ type steps = model.Steps[State]
 
 var fetchWaits = flag("fetch_waits", func(p *Protocol) *bool { return &p.FetchWaits },
 	"off", "",
-	"A fetch that finds nothing may wait at the leader, and is answered with what is there later; off: a fetch at that time stands for it.").
+	"A fetch that finds no records may wait at the leader and return records that arrive later. When off, the model"+
+		" represents this as a later fetch.").
 	ofScenario()
 
 // fetch is one fetch request and the leader's whole processing of it; the

@@ -252,14 +252,14 @@ func (p *Protocol) reportDir(s *State, out *steps) {
 
 func (p *Protocol) tellDirFails(args model.Args, before, after *State) story {
 	b := int(args[0])
-	words := fmt.Sprintf("The log directory of %s that has the replica fails.", name(b))
+	words := fmt.Sprintf("The log directory that holds %s's replica fails.", name(b))
 	switch is := &after.Brokers[b]; {
 	case is.Down():
 		words += " The broker stops."
 	case p.ReplicaRecreatedInOtherDir:
-		words += " The replica is hosted anew, empty, in another directory."
+		words += " The broker recreates the replica with an empty log in another directory."
 	default:
-		words += " The broker lives on without the replica."
+		words += " The broker keeps running without the replica."
 	}
-	return story{Title: fmt.Sprintf("a directory of %s fails", name(b)), Words: words + cutWords(before, after, b)}
+	return story{Title: fmt.Sprintf("%s's log directory fails", name(b)), Words: words + cutWords(before, after, b)}
 }

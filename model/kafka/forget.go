@@ -22,9 +22,9 @@ func (p *Protocol) forgetting() *model.Forgetting[State] {
 	f := &model.Forgetting[State]{Adds: added}
 	switch p.Numbers {
 	case Renumbered:
-		f.Doc, f.Apply = "up to the numbers of partition epochs", p.renumber
+		f.Doc, f.Apply = "ignoring the exact values of partition epochs", p.renumber
 	case Sliding:
-		f.Doc = "up to the numbers of partition epochs, and from the last record on that everybody has and knows to be committed"
+		f.Doc = "ignoring the exact values of partition epochs, and older records that all replicas have and know are committed"
 		f.Apply = func(s *State) {
 			p.renumber(s)
 			p.slide(s)
@@ -186,21 +186,29 @@ func added(before, after *State) string {
 // checkNumbers refuses to forget where that it changes nothing is not established.
 func (p *Protocol) checkNumbers(refuse func(bad bool, format string, args ...any)) {
 	refuse(p.Numbers != NumbersKept && p.AnyNewer,
-		"numbers: renumbered needs metadata: newest: a version that somebody may still learn of is known by its number")
+		"numbers=renumbered requires metadata=newest, because older metadata versions are identified by their exact partition epoch")
 	if p.Numbers != Sliding {
 		return
 	}
-	refuse(p.Reassigns, "numbers: sliding does not go with reassignment: process: who becomes a replica begins with the first record; use renumbered")
-	const unsure = "that nothing else changes then is not established; use renumbered"
-	refuse(p.maxLeaderEpoch > 0, "numbers: sliding needs max_leader_epoch: 0: a new leader cuts logs, and epochs begin anew; %s", unsure)
-	refuse(p.lossyBudget.some(), "numbers: sliding does not go with lossy_crashes: they take records that everybody has; %s", unsure)
-	refuse(p.loadingBudget.some() || p.halfBudget.some() || p.dirBudget.some(), "numbers: sliding does not go with loading_crashes, half_appends and dir_failures: they take records that everybody has; %s", unsure)
-	refuse(p.readBudget.some(), "numbers: sliding does not go with reads: consumers begin with the first record; %s", unsure)
-	refuse(p.HasReader, "numbers: sliding does not go with reader: it begins with the first record; %s", unsure)
-	refuse(p.ReadsBeyondEnd, "numbers: sliding does not go with reads_beyond_end: a log has a record beyond its end; %s", unsure)
-	refuse(p.KeepsStarts, "numbers: sliding does not go with deletes and retentions: logs begin where these say; %s", unsure)
-	refuse(p.TrackAcks != AcksOff, "numbers: sliding does not go with track_acks: requests are known by their records; %s", unsure)
-	refuse(p.markerBudget.some(), "numbers: sliding does not go with markers: transactions are known by their records; %s", unsure)
-	refuse(p.retryBudget.some(), "numbers: sliding does not go with retries: records are known by their offsets; %s", unsure)
-	refuse(int(p.records) >= Capacity, "numbers: sliding keeps one record more than the %d of records, and a log holds %d; give fewer", p.records, Capacity)
+	refuse(p.Reassigns, "numbers=sliding cannot be used with reassignment=process, because a new replica copies the log from "+
+		"the first record; use numbers=renumbered")
+	const unsure = "use numbers=renumbered"
+	refuse(p.maxLeaderEpoch > 0, "numbers=sliding requires max_leader_epoch=0, because a leader change can truncate logs; %s", unsure)
+	refuse(p.lossyBudget.some(), "numbers=sliding cannot be used with lossy_crashes, because a power failure can lose fully "+
+		"replicated records; %s", unsure)
+	refuse(p.loadingBudget.some() || p.halfBudget.some() || p.dirBudget.some(), "numbers=sliding cannot be used with "+
+		"loading_crashes, half_appends or dir_failures, because these faults can lose fully replicated records; %s", unsure)
+	refuse(p.readBudget.some(), "numbers=sliding cannot be used with reads, because consumers start at the first record; %s", unsure)
+	refuse(p.HasReader, "numbers=sliding cannot be used with reader, because the consumer starts at the first record; %s", unsure)
+	refuse(p.ReadsBeyondEnd, "numbers=sliding cannot be used with reads_beyond_end, because a log can then hold a record "+
+		"beyond its end offset; %s", unsure)
+	refuse(p.KeepsStarts, "numbers=sliding cannot be used with deletes or retentions, because they move the log start offset; %s", unsure)
+	refuse(p.TrackAcks != AcksOff, "numbers=sliding cannot be used with track_acks, because Produce requests are identified "+
+		"by their records; %s", unsure)
+	refuse(p.markerBudget.some(), "numbers=sliding cannot be used with markers, because transactions are identified by their "+
+		"records; %s", unsure)
+	refuse(p.retryBudget.some(), "numbers=sliding cannot be used with retries, because retried records are identified by "+
+		"their offsets; %s", unsure)
+	refuse(int(p.records) >= Capacity, "numbers=sliding needs room for one record more than records=%d, but a log holds at "+
+		"most %d records; lower records", p.records, Capacity)
 }

@@ -13,13 +13,20 @@ import (
 // Generations are the stretches of Kafka's history in which the protocol was
 // one protocol, oldest first.
 var Generations = withKips([]model.Variant{
-	{Name: "hw-truncation", Doc: "A follower cuts its log at its own high watermark before it talks to the new leader (until 0.10.2)."},
-	{Name: "kip-101", Ref: "KIP-101", Doc: "A follower asks the leader where its last epoch ends; the answer is an offset (0.11 to 1.x)."},
-	{Name: "kip-279", Ref: "KIP-279", Doc: "The answer names the epoch it is about, and the follower may ask again (2.0)."},
-	{Name: "kip-320", Ref: "KIP-320", Doc: "Fetches and lookups carry the leader epoch and are fenced; a newcomer must reach the epoch's start (2.1)."},
-	{Name: "kip-497", Ref: "KIP-497", Doc: "Fetches tell divergence (KIP-595), and the controller decides ISR changes that leaders propose (3.1)."},
-	{Name: "kip-903", Ref: "KIP-903", Doc: "Fenced brokers and former incarnations may not join the ISR (KIP-841, KIP-903; 3.6)."},
-	{Name: "kip-966", Ref: "KIP-966", Doc: "The high watermark needs min ISR, and eligible leader replicas outlive the ISR (4.1)."},
+	{Name: "hw-truncation", Doc: "A follower truncates to its own high watermark before it fetches from a new leader (Kafka " +
+		"0.10.2 and earlier)."},
+	{Name: "kip-101", Ref: "KIP-101", Doc: "A follower sends OffsetsForLeaderEpoch and truncates to the end offset that the " +
+		"leader returns (Kafka 0.11 to 1.x)."},
+	{Name: "kip-279", Ref: "KIP-279", Doc: "The OffsetsForLeaderEpoch response also names the epoch, so the follower can " +
+		"repeat the request for an earlier one (Kafka 2.0)."},
+	{Name: "kip-320", Ref: "KIP-320", Doc: "Leaders reject follower requests from another leader epoch. A follower must reach" +
+		" the epoch start offset to join the ISR (Kafka 2.1)."},
+	{Name: "kip-497", Ref: "KIP-497", Doc: "Fetch responses report log divergence (KIP-595), and leaders change the ISR " +
+		"through AlterPartition requests (Kafka 3.1)."},
+	{Name: "kip-903", Ref: "KIP-903", Doc: "A broker that is fenced or has a stale broker epoch cannot join the ISR (KIP-841," +
+		" KIP-903; Kafka 3.6)."},
+	{Name: "kip-966", Ref: "KIP-966", Doc: "The high watermark stops below min.insync.replicas, and eligible leader replicas " +
+		"(ELR) can be elected when the ISR is empty (Kafka 4.1)."},
 })
 
 // Releases are Kafka versions as variations of a generation.
@@ -137,7 +144,7 @@ func generation(name string) (row int, set map[string]string, err error) {
 	}
 	meant, err := Variants.Resolve(name)
 	if err == nil {
-		err = fmt.Errorf("%s is %s; give that", name, meant.Said)
+		err = fmt.Errorf("%s is modeled as %s; use that name", name, meant.Said)
 	}
 	return 0, nil, fmt.Errorf("kafka: %w", err)
 }
@@ -166,7 +173,7 @@ func constantsUnder(set map[string]string) ([]model.Constant, error) {
 		return nil, err
 	}
 	list := append(make([]model.Constant, 0, 1+len(sizes)+len(budgets)+len(options)+len(Columns)), model.Constant{Name: "generation",
-		Doc: "A generation of the protocol, or a release.", Formerly: []string{"release"}, Default: name, Choices: Variants.Names()})
+		Doc: "The protocol version or Kafka release to model.", Formerly: []string{"release"}, Default: name, Choices: Variants.Names()})
 	list = fixed(list...)
 	effective := make(map[string]string, len(Columns))
 	var problems []error
@@ -184,6 +191,9 @@ func constantsUnder(set map[string]string) ([]model.Constant, error) {
 			}
 		}
 		list = append(list, c.Constant)
+	}
+	for i := range list {
+		list[i].Alias = constantAliases[list[i].Name]
 	}
 	return list, errors.Join(problems...)
 }
@@ -238,6 +248,6 @@ func (c *Column) refusal(effective map[string]string) error {
 	if ok {
 		return nil
 	}
-	return fmt.Errorf("kafka: %s has no meaning here: it needs %s, and %s is %s",
+	return fmt.Errorf("kafka: %s does not apply: it requires %s, but %s is %s",
 		c.Name, c.needs, key, effective[key])
 }

@@ -12,30 +12,30 @@ var heldKinds = []struct {
 	says *regexp.Regexp
 	hold func(x toldStep, m []string) bool
 }{
-	{"min ISR", regexp.MustCompile(`^The high watermark of (b\d) stays at (\d+): (\d+) of (\d+) required replicas in the ISR`), heldByMinIsr},
-	{"waits", regexp.MustCompile(`^The high watermark of (b\d) stays at (\d+): it waits for (.*)\.$`), heldByWaiting},
-	{"tiers", regexp.MustCompile(`^The high watermark of (b\d) stays at (\d+): it is at an offset`), func(x toldStep, m []string) bool {
+	{"min ISR", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+): only (\d+) of (\d+) required replicas are in the ISR`), heldByMinIsr},
+	{"waits", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+): the leader waits for (.*)\.$`), heldByWaiting},
+	{"tiers", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+): that offset exists only`), func(x toldStep, m []string) bool {
 		_, can := x.raisedUnder(m[1], func(p *Protocol) { p.HWPositionMustBeLocal, p.StrictMinIsrHW = false, false })
 		return can
 	}},
-	{"epoch start", regexp.MustCompile(`^(b\d), at (\d+), does not join the ISR: epoch (\d+) starts at (\d+),`), func(x toldStep, m []string) bool {
+	{"epoch start", regexp.MustCompile(`^(b\d), at offset (\d+), does not join the ISR: it has not reached the start of leader epoch (\d+), offset (\d+)`), func(x toldStep, m []string) bool {
 		lead, end, ok := x.newcomer(m[1], m[2])
 		return ok && lead.Epoch == Epoch(number10(m[3])) && int(lead.EpochStart) == number10(m[4]) && end < int(lead.EpochStart)
 	}},
-	{"not there", regexp.MustCompile(`^(b\d), at (\d+), does not join the ISR: it is (fenced|stopping)`), func(x toldStep, m []string) bool {
+	{"not there", regexp.MustCompile(`^(b\d), at offset (\d+), does not join the ISR: it is (fenced|shutting down)`), func(x toldStep, m []string) bool {
 		_, _, ok := x.newcomer(m[1], m[2])
-		who := map[string]Set{"fenced": x.after.Controller.Fenced, "stopping": x.after.Controller.ShuttingDown}[m[3]]
+		who := map[string]Set{"fenced": x.after.Controller.Fenced, "shutting down": x.after.Controller.ShuttingDown}[m[3]]
 		return ok && who.Has(index(m[1]))
 	}},
-	{"pending", regexp.MustCompile(`^(b\d), at (\d+), does not join the ISR: a change of the ISR is under way`), func(x toldStep, m []string) bool {
+	{"pending", regexp.MustCompile(`^(b\d), at offset (\d+), does not join the ISR: another ISR change is pending`), func(x toldStep, m []string) bool {
 		lead, _, ok := x.newcomer(m[1], m[2])
 		return ok && lead.Change.Kind != NoChange
 	}},
-	{"version", regexp.MustCompile(`^(b\d), at (\d+), does not join the ISR: b\d goes by partition epoch (\d+), and ZooKeeper has (\d+)`), func(x toldStep, m []string) bool {
+	{"version", regexp.MustCompile(`^(b\d), at offset (\d+), does not join the ISR: b\d has cached zkVersion (\d+), but ZooKeeper has version (\d+)`), func(x toldStep, m []string) bool {
 		_, _, ok := x.newcomer(m[1], m[2])
 		return ok && m[3] != m[4] && x.after.Controller.Version.Value() == PartitionEpoch(number10(m[4]))
 	}},
-	{"cut", regexp.MustCompile(`^(b\d) does not cut its log to its high watermark, (\d+): it is to hear from the leader where to \(truncation=`), heldCut},
+	{"cut", regexp.MustCompile(`^(b\d) does not truncate to its high watermark, offset (\d+)\. It will get the truncation offset from the leader \(truncation=`), heldCut},
 }
 
 func index(broker string) int { return number10(broker[1:]) - 1 }

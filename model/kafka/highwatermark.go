@@ -123,9 +123,9 @@ func (p *Protocol) hwHeld(before, after *State, l int) (about, words string) {
 	candidate, known := p.candidateHW(after, l)
 	switch {
 	case known && candidate > is.HW && p.StrictMinIsrHW && is.Isr.Len() < p.KnownMinIsr(is):
-		why = fmt.Sprintf("%d of %d required replicas in the ISR, %s (strict_min_isr_hw=on)", is.Isr.Len(), p.KnownMinIsr(is), is.Isr)
+		why = fmt.Sprintf("only %d of %d required replicas are in the ISR %s (KAFKA-15583)", is.Isr.Len(), p.KnownMinIsr(is), is.Isr)
 	case known && candidate > is.HW && p.HWOutOfSight(is):
-		why = "it is at an offset that is in remote storage only (hw_position_must_be_local=on)"
+		why = "that offset exists only in remote storage (KAFKA-16452)"
 	default:
 		why = p.waitWords(after, l)
 	}
@@ -133,7 +133,7 @@ func (p *Protocol) hwHeld(before, after *State, l int) (about, words string) {
 		return "", ""
 	}
 	about = "the high watermark of " + name(l)
-	return about, fmt.Sprintf("The high watermark of %s stays at %d: %s.", name(l), is.HW, why)
+	return about, fmt.Sprintf("%s's high watermark stays at %d: %s.", name(l), is.HW, why)
 }
 
 // waitWords names whom the high watermark of l waits for, if another replica is known
@@ -149,25 +149,25 @@ func (p *Protocol) waitWords(s *State, l int) string {
 		case end.Known() && end.Value() > lead.HW:
 			beyond = true
 		case (lead.Isr & maximal).Has(f):
-			waits = append(waits, name(f)+", in the ISR, "+known(end))
+			waits = append(waits, name(f)+" (in the ISR, "+known(end))
 		case maximal.Has(f):
-			waits = append(waits, name(f)+", which is to join the ISR, "+known(end))
+			waits = append(waits, name(f)+" (joining the ISR, "+known(end))
 		case p.HeldBack(s, l, f):
-			waits = append(waits, name(f)+", outside the ISR and within the lag window (hw_waits_for_caught_up=on), "+known(end))
+			waits = append(waits, name(f)+" (outside the ISR but recently caught up, "+known(end))
 		}
 	}
 	if !beyond || len(waits) == 0 {
 		return ""
 	}
-	return "it waits for " + strings.Join(waits, ", and for ")
+	return "the leader waits for " + strings.Join(waits, " and for ")
 }
 
 // known is how far a leader knows a follower to be.
 func known(end Known[Offset]) string {
 	if !end.Known() {
-		return "of which it has not heard"
+		return "no fetch received yet)"
 	}
-	return fmt.Sprintf("which it knows to be at %d", end.Value())
+	return fmt.Sprintf("last fetch offset %d)", end.Value())
 }
 
 // commitTurn is what a leader's high watermark covers for the first time.
@@ -197,7 +197,7 @@ func (p *Protocol) commitTurn(before, after *State, add addTurn) {
 func (p *Protocol) doubts(s *State, l int) (how string) {
 	x, c := &s.Brokers[l], &s.Controller
 	if !p.trueLeader(s, l) {
-		how += fmt.Sprintf(", which has not learned that %s is to lead epoch %d", c.Leader, c.Epoch)
+		how += fmt.Sprintf(", which does not know that %s leads epoch %d", c.Leader, c.Epoch)
 	}
 	if n := x.Isr.Len(); n < p.KnownMinIsr(x) {
 		how += fmt.Sprintf(", with %d of %d required replicas in the ISR", n, p.KnownMinIsr(x))
@@ -209,7 +209,7 @@ func (p *Protocol) doubts(s *State, l int) (how string) {
 		}
 	}
 	if lacks != 0 {
-		how += fmt.Sprintf(", though %s, in its ISR, does not have it", lacks.joined(" and "))
+		how += fmt.Sprintf(", without a copy on ISR member %s", lacks.joined(" and "))
 	}
 	return how
 }

@@ -220,7 +220,7 @@ func (p *Protocol) expansionHeld(before, after *State, l int) (about, words stri
 		}
 		if why := p.joinRefusal(after, l, f); why != "" {
 			return fmt.Sprintf("the ISR of %s and %s", name(l), name(f)),
-				fmt.Sprintf("%s, at %d, does not join the ISR: %s.", name(f), end.Value(), why)
+				fmt.Sprintf("%s, at offset %d, does not join the ISR: %s.", name(f), end.Value(), why)
 		}
 	}
 	return "", ""
@@ -233,15 +233,15 @@ func (p *Protocol) joinRefusal(s *State, l, f int) string {
 	r := &lead.Remotes[f]
 	switch {
 	case p.ExpandNeedsLeso && !r.End.AtLeast(lead.EpochStart):
-		return fmt.Sprintf("epoch %d starts at %d, and it has to have reached that (expand_needs_leso=on)", lead.Epoch, lead.EpochStart)
+		return fmt.Sprintf("it has not reached the start of leader epoch %d, offset %d (KAFKA-7128)", lead.Epoch, lead.EpochStart)
 	case p.EligibleNotFenced && c.Fenced.Has(f):
-		return "it is fenced (eligible_not_fenced=on)"
+		return "it is fenced (KIP-841)"
 	case p.EligibleNotFenced && c.ShuttingDown.Has(f):
-		return "it is stopping (eligible_not_fenced=on)"
+		return "it is shutting down (KIP-841)"
 	case lead.Change.Kind != NoChange:
-		return fmt.Sprintf("a change of the ISR is under way, to %s", lead.Change)
+		return fmt.Sprintf("another ISR change is pending (%s)", lead.Change)
 	case p.IsrUpdate == ZkCas && lead.Version != c.Version:
-		return fmt.Sprintf("%s goes by partition epoch %d, and ZooKeeper has %d", name(l), lead.Version.Value(), c.Version.Value())
+		return fmt.Sprintf("%s has cached zkVersion %d, but ZooKeeper has version %d", name(l), lead.Version.Value(), c.Version.Value())
 	}
 	return ""
 }

@@ -53,8 +53,8 @@ func (p *Protocol) endless() string {
 	if p.lagBudget.counted || p.IdleStuckStays || p.Numbers != NumbersKept {
 		return ""
 	}
-	return fmt.Sprintf("lag_timeouts=%d never ends while idle_stuck_stays is off: a follower that has everything leaves the "+
-		"ISR and joins it again for ever; give at most %d, or numbers=renumbered", Unbounded, Unbounded-1)
+	return fmt.Sprintf("lag_timeouts=%d (unlimited) with idle_stuck_stays=off has infinitely many states, because a caught-up"+
+		" follower can leave and rejoin the ISR forever; set lag_timeouts to at most %d, or set numbers=renumbered", Unbounded, Unbounded-1)
 }
 
 // initial is the start: everybody is up, every replica in the ISR, b1 leads epoch

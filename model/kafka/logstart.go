@@ -280,14 +280,17 @@ func (p *Protocol) AsksRange() bool { return p.asksRange }
 
 // checkStarts refuses what was never looked at together.
 func (p *Protocol) checkStarts(refuse func(bool, string, ...any)) {
-	const unseen = "what comes of the two together is not established"
+	const unseen = "the model does not support this combination"
 	starts := p.KeepsStarts || p.RangeInSteps || p.ReadsBeyondEnd
-	refuse(starts && p.readsBad, "deletes, retentions, range_questions: in-steps and reads_beyond_end do not go with torn_writes and half_appends: %s", unseen)
-	refuse(starts && p.dirBudget.some(), "deletes, retentions, range_questions: in-steps and reads_beyond_end do not go with dir_failures: %s", unseen)
-	refuse(starts && p.Reassigns, "deletes, retentions, range_questions: in-steps and reads_beyond_end do not go with reassignment: process: %s", unseen)
-	refuse(starts && p.HasReader, "deletes, retentions, range_questions: in-steps and reads_beyond_end do not go with reader: %s", unseen)
+	refuse(starts && p.readsBad, "deletes, retentions, range_questions=in-steps and reads_beyond_end cannot be used with "+
+		"torn_writes or half_appends: %s", unseen)
+	refuse(starts && p.dirBudget.some(), "deletes, retentions, range_questions=in-steps and reads_beyond_end cannot be used "+
+		"with dir_failures: %s", unseen)
+	refuse(starts && p.Reassigns, "deletes, retentions, range_questions=in-steps and reads_beyond_end cannot be used with "+
+		"reassignment=process: %s", unseen)
+	refuse(starts && p.HasReader, "deletes, retentions, range_questions=in-steps and reads_beyond_end cannot be used with reader: %s", unseen)
 	refuse(starts && (p.retryBudget.some() || p.transactional || p.Idempotence && p.ReadsBeyondEnd),
-		"deletes, retentions, range_questions: in-steps and reads_beyond_end do not go with retries and markers: %s", unseen)
+		"deletes, retentions, range_questions=in-steps and reads_beyond_end cannot be used with retries or markers: %s", unseen)
 	refuse(p.Reassigns && (p.failoverBudget.some() || p.ZkModeBrokers || p.CasRetrySeesOwnWrite),
-		"reassignment: process does not go with controller_failovers, zk_mode_brokers and cas_retry_sees_own_write: %s", unseen)
+		"reassignment=process cannot be used with controller_failovers, zk_mode_brokers or cas_retry_sees_own_write: %s", unseen)
 }

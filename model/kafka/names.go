@@ -94,12 +94,12 @@ func (c Cache) String() string {
 
 // String is the answer in the controller's own words.
 func (a Answer) String() string {
-	return [...]string{"none", "accepted", "INELIGIBLE_REPLICA", "refused as stale", "accepted, in a new leader epoch"}[a]
+	return [...]string{"none", "accepted", "INELIGIBLE_REPLICA", "rejected as stale", "accepted, in a new leader epoch"}[a]
 }
 
 // String is "Expand {b2}" and the like.
 func (c Change) String() string {
-	return [...]string{"none", "expand by ", "shrink by ", "decided to expand by "}[c.Kind] + map[bool]string{true: c.Brokers.String()}[c.Kind != NoChange]
+	return [...]string{"none", "add ", "remove ", "about to add "}[c.Kind] + map[bool]string{true: c.Brokers.String()}[c.Kind != NoChange]
 }
 
 // name is the broker of an index.
@@ -109,241 +109,220 @@ func name(b int) string { return NodeOf(b).String() }
 // with the end of a script of specs/glossary that shows it.
 var glossary = []model.Term{
 	{Names: []string{"partition", "log", "partition log"}, See: []string{"replicas"},
-		Sentence: "The records of one partition of a topic in their order, of which each replica keeps a " +
-			"copy, its log, on its disk.",
-		Picture: picture("logs", "One partition, three logs: b2 and b3 have the beginning of what b1 has."),
-		Doc:     "One partition is modelled; what others share with it are its brokers' fetchers and disks.",
+		Sentence: "A partition is an ordered sequence of records, and a log is one replica's copy of that sequence on disk.",
+		Picture:  picture("logs", "The partition has three logs; the logs of b2 and b3 are prefixes of b1's log."),
+		Doc:      "Only one partition is modeled. Other partitions matter only through shared fetcher threads and disks.",
 	},
 	{Names: []string{"offset"}, See: []string{"log-matching-below-hw", "LEO"},
-		Sentence: "The place of a record in the log, which the leader gives it and which is the same in " +
-			"every copy.",
-		Picture: picture("logs", "The numbers above the logs: c was given offset 2, and whoever fetches it "+
-			"will have it there."),
+		Sentence: "A record's position in the log, assigned by the leader and identical on every replica.",
+		Picture:  picture("logs", "The numbers above the logs are offsets. Record c has offset 2 on every replica that fetches it."),
 	},
 	{Names: []string{"replica", "replication factor", "replication.factor", "default.replication.factor"},
 		See:      []string{"replicas"},
-		Sentence: "A broker's copy of a partition; the replication factor is how many there are.",
-		Picture:  picture("logs", "Replication factor 3: a line for each of b1, b2 and b3."),
-		Doc:      "replicas says how many; each broker has one, unless reassignment is a process.",
+		Sentence: "A replica is one broker's copy of a partition, and the replication factor is the number of replicas.",
+		Picture:  picture("logs", "The replication factor is 3: brokers b1, b2 and b3 each have a replica."),
+		Doc:      "The constant `replicas` sets the replication factor. Every broker has a replica unless reassignment=process.",
 	},
 	{Names: []string{"leader", "follower", "leader and follower"},
-		See: []string{"one-leader-per-epoch", "Learn"},
-		Sentence: "The leader is the one replica that takes writes and answers fetches, and followers are " +
-			"the others, which copy its log.",
-		Picture: picture("logs", "The word beside each broker is what it takes itself for; the controller's "+
-			"leader is who it should be.", "leader"),
+		See:      []string{"one-leader-per-epoch", "Learn"},
+		Sentence: "The leader is the replica that accepts writes and serves fetches, and the followers copy its log.",
+		Picture: picture("logs", "The label next to each broker shows the role that it believes it has. The controller's line"+
+			" shows the elected leader.", "leader"),
 	},
 	{Names: []string{"LEO", "log end offset"}, See: []string{"remote-leo-sound"},
-		Sentence: "The offset that the next record will have in a replica's log, one behind its last; every " +
-			"replica has its own.",
-		Picture: picture("logs", "LEO 3, 2 and 1 at the end of the lines; what b1 knows of the others is "+
-			"what they last asked for.", "LEO of"),
-		Doc: "The end of a broker's log; a leader remembers one for each follower.",
+		Sentence: "The offset that the next record appended to a replica's log will get.",
+		Picture: picture("logs", "The LEOs are 3, 2 and 1. Leader b1 knows each follower's LEO only from that follower's last"+
+			" fetch offset.", "LEO of"),
+		Doc: "Each broker has its own LEO, and the leader also records an LEO for each follower.",
 	},
 	{Names: []string{"HW", "high watermark"},
-		See: []string{"hw_after_alter_commit", "strict_min_isr_hw", "hw-within-maximal-isr"},
-		Sentence: "The offset below which a replica takes every record for committed; consumers are given " +
-			"nothing from it on.",
-		Picture: picture("the-high-watermark", "The bar is at 1 at b1, for b3 has asked for what follows a; "+
-			"b is in two logs and not committed.", "LEO of"),
-		Doc: "Up to where a leader, or a follower by hearsay, takes records for committed. Consumers read up " +
-			"to it.",
+		See:      []string{"hw_after_alter_commit", "strict_min_isr_hw", "hw-within-maximal-isr"},
+		Sentence: "The offset below which a replica considers all records committed and lets consumers read them.",
+		Picture: picture("the-high-watermark", "b1's high watermark is 1 because b3 fetched from offset 1. Record b is in "+
+			"only two logs and is not committed.", "LEO of"),
+		Doc: "The leader computes the high watermark, and followers learn it from fetch responses.",
 	},
 	{Names: []string{"committed", "committed record"},
-		See: []string{"committed-on-leader", "committed-somewhere"},
-		Sentence: "A record is committed as soon as the high watermark of its leader has passed it, and from " +
-			"then on it should outlive any replica.",
-		Picture: picture("the-high-watermark", "a is committed since this fetch; b is not, though b2 has it "+
-			"too.", "committed"),
+		See:      []string{"committed-on-leader", "committed-somewhere"},
+		Sentence: "A record is committed once the leader's high watermark passes it, and should then survive the loss of any replica.",
+		Picture:  picture("the-high-watermark", "This fetch commits record a. Record b is not committed yet, although b2 has it too.", "committed"),
 	},
 	{Names: []string{"ISR", "in-sync replicas"}, See: []string{"isr_update", "KIP-497"},
-		Sentence: "The leader and the followers that have kept up with it: for all of these the high " +
-			"watermark waits, and from among them leaders are elected.",
-		Picture: picture("the-isr", "b3, which fetched nothing, is out of the ISR; in the same step the bar "+
-			"moves to what b1 and b2 have.", "ISR", "partition epoch", "LEO of"),
-		Doc: "The replicas that a commit waits for. Controller and leader each have one, and these may " +
-			"differ for a while.",
+		Sentence: "The leader and its caught-up followers, which must all have a record before it is committed and from which" +
+			" new leaders are elected.",
+		Picture: picture("the-isr", "b3 never fetched and is removed from the ISR. The high watermark then advances over the "+
+			"records that b1 and b2 have.", "ISR", "partition epoch", "LEO of"),
+		Doc: "The controller and the leader each keep a copy of the ISR, and the copies can differ temporarily.",
 	},
 	{Names: []string{"maximal ISR", "maximalIsr"}, See: []string{"hw-within-maximal-isr"},
-		Sentence: "The ISR with the newcomers that the leader has proposed and the controller has not " +
-			"confirmed: the high watermark waits for them already.",
-		Picture: picture("the-maximal-isr", "b1 and b2 have b, and the bar stays at 1: b3 may be in the ISR "+
-			"by now.", "ISR", "pending", "maximal ISR", "LEO of", "AlterPartition"),
+		Sentence: "The ISR plus any followers that a pending AlterPartition request would add, which the leader uses to " +
+			"compute the high watermark.",
+		Picture: picture("the-maximal-isr", "b1 and b2 have record b, but the high watermark stays at 1 because the "+
+			"controller may already have added b3 to the ISR.", "ISR", "pending", "maximal ISR", "LEO of", "AlterPartition"),
 	},
 	{Names: []string{"min.insync.replicas", "min ISR", "min insync replicas"},
 		See: []string{"min_insync_replicas", "strict_min_isr_hw", "append-needs-min-isr"},
-		Sentence: "How many members the ISR must have for acks=all: with fewer such a write is refused and, " +
-			"from 3.7 on, the high watermark stands.",
-		Picture: picture("min-insync-replicas", "The ISR is b1 alone and two are required: b was refused, "+
-			"and c, which was written with acks=1, stays invisible.", "ISR", "ELR"),
-		Doc: "min_insync_replicas; where brokers go by another value than the controller, " +
+		Sentence: "The ISR size below which the leader rejects acks=all writes and, since Kafka 3.7, stops advancing the high" +
+			" watermark.",
+		Picture: picture("min-insync-replicas", "The ISR has 1 of 2 required members. Record b was rejected. Record c, "+
+			"written with acks=1, is not visible to consumers.", "ISR", "ELR"),
+		Doc: "Set the constant min_insync_replicas. To give brokers a different value from the controller, also set " +
 			"broker_min_insync_replicas.",
 	},
 	{Names: []string{"acks", "acks=1", "acks=all", "acks=0", "acks=-1"},
 		See: []string{"acks-one-lost-acks-all-kept", "track_acks"},
-		Sentence: "What a producer waits for before it takes a record for written: nothing (0), the log of " +
-			"the leader (1), or every member of the ISR (all, which is -1).",
-		Picture: picture("acks", "a was sent with acks=1 and is acknowledged, b with acks=all and waits; "+
-			"both are in the leader's log only.", "acked", "acked by the leader alone", "waiting"),
+		Sentence: "The producer setting that determines when a write succeeds: immediately (0), once the leader has it (1), " +
+			"or once every ISR member has it (all or -1).",
+		Picture: picture("acks", "Only the leader has records a and b. Record a (acks=1) is acknowledged, and record b "+
+			"(acks=all) is still waiting.", "acked", "acked with acks=1", "waiting"),
 	},
 	{Names: []string{"acknowledged", "acked"}, See: []string{"acked-all-never-lost", "acked-one-lost"},
-		Sentence: "Answered to the producer as written: with acks=all that is committed, with acks=1 no more " +
-			"than in the leader's log.",
-		Picture: picture("an-acknowledgement", "The fetch of b3 says that it has a, the high watermark moves "+
-			"over it, and the producer is answered.", "committed", "acked"),
+		Sentence: "A record is acknowledged when the leader reports success to the producer: after the commit with acks=all, " +
+			"or after the local append with acks=1.",
+		Picture: picture("an-acknowledgement", "b3's fetch shows that it has record a, so the leader advances the high "+
+			"watermark and acknowledges the record.", "committed", "acked"),
 	},
 	{Names: []string{"leader epoch"}, See: []string{"one-leader-per-epoch", "fence_fetch"},
-		Sentence: "The number of a leadership, one more with each new leader; records are stamped with it, " +
-			"and fetches of another one are refused.",
-		Picture: picture("leader-epochs", "a@e0 was written under b1, b@e1 under b2; b1 is down and knows of "+
-			"epoch 0 only.", "leader epoch", "epochs"),
+		Sentence: "A counter that increases with each leader change, is stored with each record, and lets leaders reject stale fetches.",
+		Picture: picture("leader-epochs", "Leader b1 wrote record a in epoch 0, and leader b2 wrote record b in epoch 1. b1 "+
+			"is down and knows only epoch 0.", "leader epoch", "epochs"),
 	},
 	{Names: []string{"partition epoch", "zkVersion", "partitionEpoch"},
 		See: []string{"stale-proposal-rejected", "isr_update"},
-		Sentence: "A number that rises with each change of leader or ISR, so that the controller can refuse " +
-			"what was proposed on an older state.",
-		Picture: picture("the-isr", "The shrink raised it from 0 to 1; the leader epoch is what it was.",
+		Sentence: "A counter that increases with each leader or ISR change, so that the controller can reject requests based " +
+			"on stale state.",
+		Picture: picture("the-isr", "The ISR shrink raised the partition epoch from 0 to 1 and left the leader epoch unchanged.",
 			"partition epoch", "leader epoch"),
-		Doc: "Version in the code.",
+		Doc: "The partition epoch is the Go field `Version`.",
 	},
 	{Names: []string{"broker epoch", "incarnation"}, See: []string{"eligible_broker_epoch", "KIP-903"},
-		Sentence: "The number that a broker gets each time it registers, by which what it said before a " +
-			"restart is told from what it says now.",
-		Picture: picture("broker-epochs", "b3 has registered again, and is not in the ISR before it has "+
-			"caught up.", "incarnation of", "ISR"),
-		Doc: "Incarnation in the code.",
+		Sentence: "A number that a broker receives each time it registers, which identifies requests sent before a restart as stale.",
+		Picture:  picture("broker-epochs", "b3 has registered with a new broker epoch and stays out of the ISR until it catches up.", "broker epoch of", "ISR"),
+		Doc:      "The Go code calls the broker epoch `Incarnation`.",
 	},
 	{Names: []string{"epoch cache", "leader-epoch-checkpoint", "leader epoch cache"},
 		See: []string{"epoch-cache-matches-log", "where-a-follower-cuts"},
-		Sentence: "What each replica keeps of where every leader epoch begins in its log, in the file " +
-			"leader-epoch-checkpoint; by it two logs are seen to part.",
-		Picture: picture("leader-epochs", "0:0 1:1 at b2: epoch 0 begins at offset 0 and epoch 1 at 1; b1 "+
-			"and b3 know nothing of epoch 1 yet.", "epochs"),
+		Sentence: "A replica's list of leader epochs and their start offsets, stored in leader-epoch-checkpoint and used to " +
+			"find where two logs diverge.",
+		Picture: picture("leader-epochs", "b2's cache, 0:0 1:1, says that epoch 0 starts at offset 0 and epoch 1 at offset 1."+
+			" b1 and b3 do not know epoch 1 yet.", "epochs"),
 	},
 	{Names: []string{"truncation", "truncate"},
 		See:      []string{"where-a-follower-cuts", "never-truncates-committed", "KIP-101"},
-		Sentence: "The cutting of the end of a follower's log, where that is not what its leader has.",
-		Picture: picture("truncation", "The fetch said that epoch 0 ends at 1 in the log of b2, and b1 has "+
-			"cut b, which was in epoch 0 at 1; it was never committed.", "epochs", "committed"),
+		Sentence: "Deleting records from the end of a follower's log so that it matches the leader's log.",
+		Picture: picture("truncation", "Leader b2 reported that epoch 0 ends at offset 1, so b1 deleted the uncommitted "+
+			"record b at offset 1.", "epochs", "committed"),
 	},
 	{Names: []string{"divergence", "diverging logs", "log divergence"},
 		See: []string{"log-matching-below-hw", "different-records-at-one-offset"},
-		Sentence: "That two logs have different records at one offset, which is harmless above the high " +
-			"watermark and a loss below it.",
-		Picture: picture("divergence", "At offset 1 b1 has b and b2 has c, both to the right of the bar; "+
-			"whichever leads next, the other one is cut.", "committed"),
+		Sentence: "Two logs diverge when they hold different records at the same offset, which is harmless above the high " +
+			"watermark and is data loss below it.",
+		Picture: picture("divergence", "At offset 1, b1 has record b and b2 has record c. Neither record is committed, and "+
+			"the broker that ends up as follower truncates.", "committed"),
 	},
 	{Names: []string{"controller"}, See: []string{"single_controller", "AlterPartition"},
-		Sentence: "The node that decides who leads and who is in the ISR: a broker that ZooKeeper elects, " +
-			"and with KRaft, which alone is left since 4.0, a quorum of its own.",
-		Picture: picture("the-elr", "What the controller knows of the partition; brokers have older news of "+
-			"it.", "leader", "leader epoch", "partition epoch", "ISR", "ELR", "last known", "fenced"),
+		Sentence: "The node that elects leaders and manages the ISR: a broker in ZooKeeper mode, or a separate quorum in " +
+			"KRaft mode (the only mode since Kafka 4.0).",
+		Picture: picture("the-elr", "The controller's line shows the current partition state. The brokers' copies of that "+
+			"state can be older.", "leader", "leader epoch", "partition epoch", "ISR", "ELR", "last known", "fenced"),
 	},
 	{Names: []string{"AlterPartition", "AlterIsr", "AlterPartition request"},
 		See: []string{"KIP-497", "isr_update", "pending-change-under-way"},
-		Sentence: "The request by which a leader proposes another ISR to the controller, since 2.7 " +
-			"(KIP-497); before, it wrote the ISR to ZooKeeper itself.",
-		Picture: picture("an-alter-partition-request", "b1 has asked for an ISR without b3 and waits for the "+
-			"answer; until then the high watermark waits for b3.",
+		Sentence: "The request that a leader sends to the controller to change the ISR, which replaced direct ZooKeeper " +
+			"writes in Kafka 2.7 (KIP-497).",
+		Picture: picture("an-alter-partition-request", "b1 has asked to remove b3 from the ISR. The high watermark still "+
+			"waits for b3 until the response arrives.",
 			"ISR", "pending", "maximal ISR", "AlterPartition"),
 	},
 	{Names: []string{"fencing", "fenced"}, See: []string{"fence_fetch", "fenced-not-in-isr"},
-		Sentence: "The decision of the controller that a broker is not there, or the refusal of a request " +
-			"that is of an older epoch.",
-		Picture: picture("fencing", "b3 is alive and frozen; the controller has fenced it, so that it is out "+
-			"of the ISR and cannot be elected.", "fenced", "ISR", "partition epoch"),
+		Sentence: "Shutting out a stale participant, such as a broker whose session has expired or the sender of a request " +
+			"with an old epoch.",
+		Picture: picture("fencing", "b3 is running but unresponsive. The controller has fenced b3, so it is out of the ISR "+
+			"and cannot be elected.", "fenced", "ISR", "partition epoch"),
 	},
 	{Names: []string{"session", "broker session"},
 		See:      []string{"fences", "session-fence-by-the-controller"},
-		Sentence: "How long a broker may be silent towards the controller until that takes it for gone.",
-		Picture:  picture("fencing", "The last heartbeat of b3 was nine seconds before this step.", "fenced"),
-		Doc: "There is no time in a search: any session may end, so often as fences says. In a script it is " +
-			"the time session of the clock.",
+		Sentence: "A broker's lease with the controller, which expires if the broker stops sending heartbeats.",
+		Picture:  picture("fencing", "b3 sent its last heartbeat nine seconds before this step.", "fenced"),
+		Doc: "A model check has no clock: any session may expire at any step, up to the bound session_expirations. Scripts " +
+			"use their `session` timeout.",
 	},
 	{Names: []string{"clean leader election", "clean election"},
-		See: []string{"elected-in-this-order", "unclean_elections"},
-		Sentence: "The election of a leader from the ISR, or from the eligible leader replicas, by which " +
-			"nothing that was committed is lost.",
-		Picture: picture("leader-epochs", "b2 was in the ISR when b1 was fenced; it has a, and leads epoch "+
-			"1.", "leader", "leader epoch", "ISR", "committed"),
+		See:      []string{"elected-in-this-order", "unclean_elections"},
+		Sentence: "The election of a leader from the ISR or the eligible leader replicas, which should preserve all committed records.",
+		Picture:  picture("leader-epochs", "b2 was in the ISR when b1 was fenced. b2 has the committed record a and leads epoch 1.", "leader", "leader epoch", "ISR", "committed"),
 	},
 	{Names: []string{"unclean leader election", "unclean election"},
-		See: []string{"unclean_elections", "R33", "R40"},
-		Sentence: "The election of a replica that may lack committed records, so that there is a leader at " +
-			"the price of these.",
-		Picture: picture("an-unclean-election", "b3 was outside the ISR and has a; b is committed and in the "+
-			"logs of b1 and b2, which will cut it.", "committed", "leader", "ISR"),
+		See:      []string{"unclean_elections", "R33", "R40"},
+		Sentence: "The election of a replica that may lack committed records, which restores availability at the risk of data loss.",
+		Picture: picture("an-unclean-election", "The new leader b3 was outside the ISR and has only record a. b1 and b2 will "+
+			"truncate the committed record b.", "committed", "leader", "ISR"),
 	},
 	{Names: []string{"ELR", "eligible leader replicas"}, See: []string{"elr", "KIP-966", "elr-complete"},
-		Sentence: "Replicas that have left the ISR when it was to be smaller than min.insync.replicas: they " +
-			"have all that was committed, and may be elected (KIP-966).",
-		Picture: picture("the-elr", "b3 left while two members remained; b2 left b1 alone, and is remembered "+
-			"in the ELR.", "ISR", "ELR"),
-		Doc: "Replicas outside the ISR that have every committed record.",
+		Sentence: "Replicas that left the ISR as it fell below min.insync.replicas, and can still be elected because they " +
+			"have every committed record (KIP-966).",
+		Picture: picture("the-elr", "b3 is not in the ELR because two ISR members remained when it left. b2 is in the ELR "+
+			"because its removal left only b1.", "ISR", "ELR"),
+		Doc: "The ELR holds replicas that are outside the ISR but have every committed record.",
 	},
 	{Names: []string{"last known leader", "LastKnownElr", "last known ELR"},
 		See: []string{"recovery", "last_known_leader_must_be_alive"},
-		Sentence: "Who led last when nobody is left in ISR and ELR: it is elected when it returns, with " +
-			"whatever it has then.",
-		Picture: picture("the-last-known-leader", "b1 led last and lost power; it is back after an unclean "+
-			"stop, so that it is not eligible either, and leads all the same, with an empty log.", "leader", "ISR", "ELR", "last known"),
+		Sentence: "The partition's most recent leader, which the controller elects when the ISR and ELR are empty, even if it" +
+			" has lost records.",
+		Picture: picture("the-last-known-leader", "b1 was the last leader and lost power, so it is no longer in the ISR or "+
+			"ELR. The controller still elects b1, with an empty log.", "leader", "ISR", "ELR", "last known"),
 	},
 	{Names: []string{"clean shutdown", "unclean shutdown", "controlled shutdown"},
-		See: []string{"clean_shutdown_detection", "clean_stops"},
-		Sentence: "A clean shutdown leaves a marker file and a log that is flushed whole; after any other " +
-			"the end of the log may be gone.",
-		Picture: picture("shutdowns", "b2 has stopped cleanly and has a; b3 lost power with nothing flushed, "+
-			"and its a is cut.", "flushed"),
+		See:      []string{"clean_shutdown_detection", "clean_stops"},
+		Sentence: "A clean shutdown flushes the log and writes a marker file, whereas an unclean shutdown may lose the end of the log.",
+		Picture:  picture("shutdowns", "b2 shut down cleanly and still has record a. b3 lost power before flushing and lost the record.", "flushed"),
 	},
 	{Names: []string{"page cache", "flush", "fsync"}, See: []string{"fsync_each_write", "lossy_crashes"},
-		Sentence: "The memory in which the operating system keeps what was written until it is flushed to " +
-			"the disk: a killed process loses nothing of it, a power failure all.",
-		Picture: picture("the-page-cache", "b2 was killed and has a and b; b3, which had flushed a only, has "+
-			"lost b with its power.", "flushed"),
+		Sentence: "Operating system memory that holds written data until it is flushed to disk, and survives a process crash " +
+			"but not a power failure.",
+		Picture: picture("the-page-cache", "b2's process crashed, and records a and b survived. b3 lost power and lost the "+
+			"unflushed record b.", "flushed"),
 	},
 	{Names: []string{"replica.lag.time.max.ms", "lag window", "replica lag time"},
 		See:      []string{"lag_timeouts", "idle_stuck_stays"},
-		Sentence: "How long a follower may go without having caught up before its leader takes it out of the ISR.",
-		Picture: picture("the-lag-window", "b3 has fetched nothing since second 1; the leader looks every 15 "+
-			"seconds, and removed it at 45.", "ISR"),
-		Doc: "There is no time in a search: any follower may fall out of the window, so often as " +
-			"lag_timeouts says. In a script it is the time lag of the clock.",
+		Sentence: "The time that a follower may lag behind before the leader removes it from the ISR.",
+		Picture: picture("the-lag-window", "b3 last fetched at 1 second. The leader checks for lag every 15 seconds and "+
+			"removed b3 at 45 seconds.", "ISR"),
+		Doc: "A model check has no clock: any follower may time out at any step, up to the bound lag_timeouts. Scripts use " +
+			"their `lag` timeout.",
 	},
 	{Names: []string{"reassignment", "partition reassignment"}, See: []string{"reassignments", "KAFKA-15665"},
-		Sentence: "The change of the list of brokers that have replicas: the new ones catch up before the " +
-			"old ones go.",
-		Picture: picture("a-reassignment", "From b1 and b2 to b1 and b3: for the time being all three are "+
-			"replicas, and b2 stays in the ISR.", "replicas", "adding", "removing", "ISR"),
+		Sentence: "Moving a partition to a different set of brokers, where the new replicas catch up before the old ones are removed.",
+		Picture: picture("a-reassignment", "The partition is moving from b1 and b2 to b1 and b3. During the move, all three "+
+			"are replicas and b2 stays in the ISR.", "replicas", "adding", "removing", "ISR"),
 	},
 	{Names: []string{"preferred leader", "preferred leader election"},
 		See: []string{"elections", "reelected-leader-keeps-remotes"},
 		Sentence: "The first broker in the list of replicas, to which leadership is moved back when it is in " +
 			"the ISR again.",
-		Picture: picture("a-preferred-leader", "b1 is the first of the list: it leads again, two epochs "+
-			"later; b2 and b3 have not heard of it.", "leader", "leader epoch", "ISR"),
+		Picture: picture("a-preferred-leader", "b1 is first in the replica list and leads again two epochs later. b2 and b3 "+
+			"have not received that update yet.", "leader", "leader epoch", "ISR"),
 	},
 	{Names: []string{"zombie leader", "zombie", "deposed leader"},
-		See: []string{"one-leader-per-epoch", "deposed-leader-is-not-listened-to"},
-		Sentence: "A broker that has not heard that it leads no longer: it may append, and nothing of that " +
-			"is ever committed.",
-		Picture: picture("a-zombie-leader", "b1 still takes itself for the leader and has appended b; the "+
-			"others follow b2, and will not fetch it.", "leader", "leader epoch", "ISR", "committed"),
+		See:      []string{"one-leader-per-epoch", "deposed-leader-is-not-listened-to"},
+		Sentence: "A broker that does not know that it has lost leadership, and may append records that are never committed.",
+		Picture: picture("a-zombie-leader", "b1 still acts as leader and has appended record b. The other brokers follow b2 "+
+			"and will not fetch that record.", "leader", "leader epoch", "ISR", "committed"),
 	},
 	{Names: []string{"offline", "offline partition"},
 		See:      []string{"last-leader-returns", "unclean_elections"},
-		Sentence: "A partition is offline when it has no leader, so that nobody can write or read.",
-		Picture: picture("an-offline-partition", "Nobody leads, and whoever writes or reads waits for b1, which was the last.",
+		Sentence: "A partition is offline when it has no leader, so clients can neither write nor read.",
+		Picture: picture("an-offline-partition", "The partition has no leader. Clients must wait for b1, the last leader, to return.",
 			"leader", "ISR", "ELR", "last known", "fenced"),
 	},
 	{Names: []string{"under min ISR", "below min ISR"},
 		See:      []string{"append-needs-min-isr", "strict_min_isr_hw"},
 		Sentence: "A partition is under min ISR when its ISR has fewer members than acks=all requires.",
-		Picture:  picture("min-insync-replicas", "One member where two are required.", "ISR", "ELR"),
+		Picture:  picture("min-insync-replicas", "The ISR has 1 member, but min.insync.replicas is 2.", "ISR", "ELR"),
 	},
 	{Names: []string{"under-replicated", "under-replicated partition"}, See: []string{"lag_timeouts"},
 		Sentence: "A partition is under-replicated when its ISR has fewer members than it has replicas.",
-		Picture: picture("the-isr", "Three replicas, and two of them in the ISR: one more failure, and "+
-			"acks=all is refused.", "ISR"),
+		Picture:  picture("the-isr", "Two of three replicas are in the ISR. After one more failure, the leader rejects acks=all writes.", "ISR"),
 	},
 }
 
@@ -357,30 +336,36 @@ func picture(of, says string, fields ...string) model.Picture {
 // configuration, and what the model leaves out.
 var terms = append(glossary, []model.Term{
 	{Names: []string{"data loss", "loss"}, See: []string{"committed-on-leader", "committed-somewhere", "acked-all-never-lost"},
-		Doc: "A committed record that the leader has not (committed-on-leader), or nobody (committed-somewhere); an " +
-			"acknowledged one that is gone (acked-all-never-lost)."},
+		Doc: "Three invariants detect data loss: committed-on-leader (the leader has every committed record), " +
+			"committed-somewhere (some broker has them all) and acked-all-never-lost (the leader has every acknowledged " +
+			"record)."},
 	{Names: []string{"flush.messages", "log.flush.interval.messages"}, See: []string{"fsync_each_write", "flushes"},
-		Doc: "flush.messages=1 is fsync_each_write=on; without it a power failure takes what was not flushed."},
+		Doc: "To model flush.messages=1, set fsync_each_write=on. Otherwise a power failure loses unflushed records."},
 	{Names: []string{"unclean.leader.election.enable", "UncleanLeaderElectionsPerSec"}, See: []string{"unclean_elections"},
-		Doc: "It is on where unclean_elections is more than 0, and so often it happens."},
+		Doc: "Set unclean_elections above 0 to enable unclean leader election. The value is the maximum number of such elections."},
 
 	{Names: []string{"retention", "log.retention.ms", "retention.ms", "log start offset", "DeleteRecords"},
 		See: []string{"retentions", "deletes", "log-start-within-hw"},
-		Doc: "retentions: a broker deletes the beginning of its log by itself; deletes: a client has it deleted."},
+		Doc: "The constant `retentions` limits how often retention deletes old records. The constant `deletes` limits " +
+			"DeleteRecords requests."},
 	{Names: []string{"auto.offset.reset", "consumer position", "client.rack", "preferred read replica", "KIP-392"}, See: []string{"reader", "preferred_may_lag"},
-		Doc: "reader: one consumer that keeps its position; with fetch_from_follower it is in the rack of the last broker."},
+		Doc: "Set consumer=on to add one consumer that tracks its position. With fetch_from_follower=on, it shares a rack " +
+			"with the last broker."},
 	{Names: []string{"idempotent producer", "enable.idempotence", "producer id", "sequence number", "KIP-98"}, See: []string{"idempotence", "retries"},
-		Doc: "idempotence: one producer, whose records are numbered. What a broker knows of it is what its log has."},
+		Doc: "Set idempotence=on to model one producer with sequence numbers. Each broker derives the producer state from its log."},
 	{Names: []string{"transactions", "transaction", "transaction marker", "last stable offset", "LSO", "read_committed", "isolation.level"},
 		See: []string{"markers", "open-has-owner", "lso-advances"},
-		Doc: "markers: one producer whose transactions end with a marker; commit and abort are not told apart."},
+		Doc: "Set transaction_markers above 0 to model one transactional producer. The model does not distinguish commit " +
+			"markers from abort markers."},
 	{Names: []string{"exactly once", "producer epoch", "KIP-890"},
-		LeftOut: true, Doc: "No producer is ever fenced by its epoch, and a transaction has no retries."},
+		LeftOut: true, Doc: "The model has no producer epoch fencing and no retries within a transaction."},
 	{Names: []string{"tiered storage", "remote storage", "KIP-405"}, See: []string{"remote_storage", "copies", "history-has-no-hole"},
-		Doc: "copies: leaders copy closed segments, and what is copied may go from the brokers' own disks."},
-	{Names: []string{"compaction", "log compaction", "cleanup.policy"}, LeftOut: true, Doc: "Records are never replaced."},
+		Doc: "Set remote_segment_copies above 0 to let leaders copy closed segments to remote storage. Brokers may then " +
+			"delete their local copies."},
+	{Names: []string{"compaction", "log compaction", "cleanup.policy"}, LeftOut: true, Doc: "The model never compacts a log."},
 	{Names: []string{"consumer group", "consumer groups", "rebalance", "offset commit", "KIP-848"}, LeftOut: true,
 		Doc: "A consumer reads one partition and keeps its own position."},
-	{Names: []string{"quotas", "quota", "ACL", "TLS", "SASL"}, LeftOut: true, Doc: "Requests are neither slowed down nor refused."},
-	{Names: []string{"MirrorMaker", "cluster linking"}, LeftOut: true, Doc: "There is one cluster."},
+	{Names: []string{"quotas", "quota", "ACL", "TLS", "SASL"}, LeftOut: true, Doc: "The model has no throttling, " +
+		"authentication or authorization."},
+	{Names: []string{"MirrorMaker", "cluster linking"}, LeftOut: true, Doc: "The model has only one cluster."},
 }...)

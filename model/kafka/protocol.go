@@ -212,23 +212,32 @@ func (p *Protocol) check(v model.Values) error {
 		}
 	}
 	alter := p.IsrUpdate == AlterPartition
-	refuse(p.Elr && !alter, "elr needs isr_update: alter-partition: the ELR lives in the KRaft controller")
-	refuse(p.Recovery != RecoverNone && !p.Elr, "recovery: %s needs elr: without it the ISR is never empty", []string{"", "last-leader", "balanced", "aggressive"}[p.Recovery])
-	refuse(p.DerivedCache && p.CacheWithoutBatchEpochs, "epoch_cache: derived cannot express cache_without_batch_epochs; use explicit")
-	refuse(p.DerivedCache && !p.CacheRepairedOnLoad, "epoch_cache: derived cannot express cache_repaired_on_load: off; use explicit")
-	refuse(p.DerivedCache && p.KeepsStarts, "epoch_cache: derived cannot express deletes and retentions, which move the first entry; use explicit")
-	refuse(v["fetch_records"] > max(1, v["records"]), "fetch_records (%d) is more than there are records (%d)", v["fetch_records"], v["records"])
-	refuse(p.firstBrokers > p.Brokers, "initial_replicas (%d) is more than there are brokers (%d)", p.firstBrokers, p.Brokers)
-	refuse(p.Reassigns && p.AnyNewer, "reassignment: process needs metadata: newest: of the versions that a broker skips it must tell whether it was a replica")
-	refuse(p.timeoutBudget.limit > 0 && p.TrackAcks == AcksOff, "produce_timeouts needs track_acks: nothing waits")
+	refuse(p.Elr && !alter, "elr requires isr_update=alter-partition, because the KRaft controller maintains the ELR")
+	refuse(p.Recovery != RecoverNone && !p.Elr, "recovery=%s requires elr=on, because the ISR is never empty otherwise", []string{"", "last-leader", "balanced", "aggressive"}[p.Recovery])
+	refuse(p.DerivedCache && p.CacheWithoutBatchEpochs, "epoch_cache=derived cannot be used with cache_without_batch_epochs; "+
+		"use epoch_cache=explicit")
+	refuse(p.DerivedCache && !p.CacheRepairedOnLoad, "epoch_cache=derived cannot be used with cache_repaired_on_load=off; use"+
+		" epoch_cache=explicit")
+	refuse(p.DerivedCache && p.KeepsStarts, "epoch_cache=derived cannot be used with deletes or retentions, which change the "+
+		"first cache entry; use epoch_cache=explicit")
+	refuse(v["fetch_records"] > max(1, v["records"]), "fetch_records (%d) must not exceed records (%d)", v["fetch_records"], v["records"])
+	refuse(p.firstBrokers > p.Brokers, "initial_replicas (%d) must not exceed replicas (%d)", p.firstBrokers, p.Brokers)
+	refuse(p.Reassigns && p.AnyNewer, "reassignment=process requires metadata=newest, because the model does not track "+
+		"assignments in older metadata versions")
+	refuse(p.timeoutBudget.limit > 0 && p.TrackAcks == AcksOff, "produce_timeouts requires track_acks, because no Produce "+
+		"request waits otherwise; set track_acks=with-hw")
 	most := p.values() + int(p.retryBudget.limit)
-	refuse(most > Capacity, "records, retries and markers (together %d) are more than the %d that a log holds", most, Capacity)
-	refuse(p.markerBudget.some() && p.TrackAcks == AcksOff, "markers needs track_acks: a coordinator waits for the answer")
-	refuse(p.markerBudget.some() && p.retryBudget.some(), "markers does not go with retries: a transactional producer numbers its batches by another account than a log of this model has")
+	refuse(most > Capacity, "records, retries and markers add up to %d, but a log holds at most %d records", most, Capacity)
+	refuse(p.markerBudget.some() && p.TrackAcks == AcksOff, "markers requires track_acks, because the transaction coordinator"+
+		" waits for an acknowledgment; set track_acks=with-hw")
+	refuse(p.markerBudget.some() && p.retryBudget.some(), "markers cannot be used with retries: the sequence numbers of a "+
+		"transactional producer are not modeled")
 	p.checkNumbers(refuse)
 	p.checkStarts(refuse)
 	p.checkTiers(refuse)
-	refuse(p.ZkModeBrokers && p.AnyNewer, "zk_mode_brokers needs metadata: newest: which older news a broker in ZooKeeper mode hears is not modelled")
-	refuse(p.AnyNewer && p.versions() > maxVersions, "metadata: any-newer keeps %d versions, and these budgets may need %d; lower them, lag_timeouts first", maxVersions, p.versions())
+	refuse(p.ZkModeBrokers && p.AnyNewer, "zk_mode_brokers requires metadata=newest: delivery of older metadata to "+
+		"ZooKeeper-mode brokers is not modeled")
+	refuse(p.AnyNewer && p.versions() > maxVersions, "metadata=any-newer keeps at most %d metadata versions, but these fault "+
+		"bounds may need %d; lower the bounds, starting with lag_timeouts", maxVersions, p.versions())
 	return errors.Join(problems...)
 }

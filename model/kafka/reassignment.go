@@ -31,13 +31,13 @@ func (p *Protocol) reassignmentRules() []draft {
 	some := p.Reassigns && p.reassignBudget.some()
 	byZooKeeper := some && p.MovedBy == ByZooKeeper
 	return []draft{
-		r("Reassign", "KIP-455", "A reassignment to other replicas begins.",
+		r("Reassign", "KIP-455", "The controller starts reassigning the partition to a new set of replicas.",
 			p.reassign, p.tellReassign, p.brokers("to")).elects(p).needs(some),
-		r("CompleteReassignment", "KIP-455", "The controller finds that a reassignment can end (ZooKeeper).",
-			p.completeReassignment, p.tellReplicas("A reassignment ends")).elects(p).needs(byZooKeeper),
-		r("CancelReassignment", "KIP-455", "A reassignment is given up: its newcomers leave.",
-			p.cancelReassignment, p.tellReplicas("A reassignment is cancelled")).elects(p).needs(some).of(p.cancelBudget.some()),
-		r("StopReplica", "KIP-570", "A broker is told to delete its replica (ZooKeeper).",
+		r("CompleteReassignment", "KIP-455", "The ZooKeeper-mode controller completes a reassignment.",
+			p.completeReassignment, p.tellReplicas("A reassignment completes")).elects(p).needs(byZooKeeper),
+		r("CancelReassignment", "KIP-455", "The controller cancels a reassignment and removes the replicas that it was adding.",
+			p.cancelReassignment, p.tellReplicas("A reassignment is canceled")).elects(p).needs(some).of(p.cancelBudget.some()),
+		r("StopReplica", "KIP-570", "A broker receives a StopReplica request to delete its replica (ZooKeeper mode).",
 			p.stopReplica, p.tellStopReplica, p.broker("broker")).needs(byZooKeeper),
 	}
 }

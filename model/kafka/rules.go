@@ -108,49 +108,54 @@ func (d draft) counterpart(other string) draft {
 func (p *Protocol) replicationRules() []draft {
 	leader, follower := p.broker("leader"), p.broker("follower")
 	return []draft{
-		r("Produce", "", "A producer's record is appended by a broker that takes itself for the leader.",
+		r("Produce", "", "A broker that acts as leader appends a record from a producer.",
 			p.produce, p.tellProduce, leader, acksParam).needs(p.records > 0),
-		r("EndMoves", "KAFKA-2477", "The end of a leader's log covers the record that it has written.",
+		r("EndMoves", "KAFKA-2477", "A leader advances its log end offset past a record that it has already written.",
 			p.endMoves, p.tellEndMoves, leader).needs(p.records > 0 && p.ReadsBeyondEnd),
-		r("Fetch", "", "A follower asks its leader for records; the leader notes how far it is.",
+		r("Fetch", "", "A follower sends a Fetch request, and the leader records the follower's fetch offset.",
 			p.fetch, p.tellFetch, follower),
-		r("FetchEarly", "KAFKA-7104", "As Fetch, but the answer carries the high watermark from before.",
+		r("FetchEarly", "KAFKA-7104", "Like Fetch, but the response carries the high watermark from before the leader "+
+			"processed the request.",
 			p.fetchEarly, p.tellFetch, follower).needs(p.ReplyHW == ReplyEither),
-		r("FetchWaits", "", "A fetch that found nothing has waited at the leader, and is answered with what is there by now.",
+		r("FetchWaits", "", "The leader responds to a fetch that was waiting for new records.",
 			p.fetchWaits, p.tellFetchWaits, follower).needs(p.FetchWaits),
-		r("Respond", "", "A follower processes the answer it waited for.",
+		r("Respond", "", "A follower processes a response from its leader.",
 			p.respond, p.tellRespond, follower),
-		r("Lookup", "KIP-101", "A follower asks where its last epoch ends, and cuts its log.",
+		r("Lookup", "KIP-101", "A follower sends OffsetsForLeaderEpoch for its last epoch and truncates its log to match the leader.",
 			p.lookup, p.tellLookup, follower).needs(p.Truncation == EpochOffset || p.Truncation == EpochPair),
-		r("PartitionFails", "KIP-461", "A follower's fetcher thread fails at this partition.",
+		r("PartitionFails", "KIP-461", "A follower's fetcher thread hits an error on this partition.",
 			p.partitionFails, p.tellFailure, follower).fault().needs(p.failureBudget.some()),
-		r("OtherFails", "KAFKA-8346", "A follower's fetcher thread fails at another partition, and dies of it.",
+		r("OtherFails", "KAFKA-8346", "A follower's fetcher thread dies from an error on another partition.",
 			p.otherFails, p.tellFailure, follower).fault().needs(p.failureBudget.some() && p.ThreadDiesWithPartition),
-		r("OtherLeaves", "KAFKA-5758", "Another partition that a follower fetches leaves it, and fails its requests until it is told.",
-			p.otherLeaves, p.tellOther("%s is no replica of another partition", "%s is no replica of another partition any more "+
-				"and has not been told: its requests to %s name that partition too, and fail."), follower).fault().needs(p.starves()),
-		r("OtherStopped", "KAFKA-5758", "A follower is told that another partition has left it.",
-			p.otherStopped, p.tellOther("%s stops another partition", "%s is told to stop another partition: its requests to %s "+
-				"are without it from now on."), follower, leader).needs(p.starves()),
-		r("AskLatest", "", "A follower that is out of its leader's range asks where the leader's log ends, and cuts its own if that is longer.",
+		r("OtherLeaves", "KAFKA-5758", "Another partition is reassigned away from a follower. The follower's Fetch requests "+
+			"fail until it learns of the change.",
+			p.otherLeaves, p.tellOther("another partition is moved off %s", "%s does not know that it no longer hosts "+
+				"another partition. Its Fetch requests to %s still include that partition and fail."), follower).fault().needs(p.starves()),
+		r("OtherStopped", "KAFKA-5758", "A follower learns that it no longer hosts another partition and stops fetching it.",
+			p.otherStopped, p.tellOther("%s stops fetching another partition", "%s learns that it no longer hosts another partition "+
+				"and drops it from Fetch requests to %s."), follower, leader).needs(p.starves()),
+		r("AskLatest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log end offset and truncates if its "+
+			"own log is longer.",
 			p.askLatest, p.tellAskLatest, follower).needs(p.asksRange),
-		r("AskEarliest", "", "It asks where the leader's log begins, and starts anew from there if its own ends before.",
+		r("AskEarliest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log start offset and restarts its "+
+			"log there if it has fallen behind that offset.",
 			p.askEarliest, p.tellAskEarliest, follower).needs(p.asksRange),
-		r("AskEarliestLocal", "KIP-405", "A follower whose offset its leader has in remote storage only starts where that one's own disks begin.",
+		r("AskEarliestLocal", "KIP-405", "A follower whose fetch offset has moved to remote storage restarts its log at the "+
+			"leader's local log start offset.",
 			p.askEarliestLocal, p.tellAskEarliestLocal, follower).needs(p.Tiered),
 		r("DeleteRecords", "KIP-107", "A client deletes the beginning of a leader's log, up to the high watermark.",
 			p.deleteRecords, p.tellStart, leader, number("to", 1, int(p.records))).needs(p.deleteBudget.some() && p.LogStartReplicated),
-		r("Retain", "KAFKA-5634", "A broker deletes the beginning of its log, by its age or size.",
+		r("Retain", "KAFKA-5634", "Time-based or size-based retention deletes a broker's oldest records.",
 			p.retain, p.tellStart, p.broker("broker"), number("to", 1, int(p.records))).needs(!p.Tiered && p.retentionBudget.some()),
 		r("Copy", "KIP-405", "A leader copies a segment to remote storage, up to its high watermark.",
 			p.copySegment, p.tellCopy, leader, number("to", 1, int(p.records))).needs(p.Tiered),
-		r("RetainLocal", "KIP-405", "A broker deletes from its own disks what it takes for copied.",
+		r("RetainLocal", "KIP-405", "A broker deletes local records that it believes are in remote storage.",
 			p.retainLocal, p.tellRetainLocal, p.broker("broker"), number("to", 1, int(p.records))).needs(p.Tiered && p.retentionBudget.some()),
-		r("RetainRemote", "KIP-405", "A leader deletes the beginning of what is in remote storage, and its log begins later.",
+		r("RetainRemote", "KIP-405", "A leader deletes the oldest records from remote storage and advances its log start offset.",
 			p.retainRemote, p.tellRetainRemote, leader, number("to", 1, int(p.records))).needs(p.Tiered && p.retentionBudget.some()),
-		r("Learn", "", "A broker learns the newest metadata.",
+		r("Learn", "", "A broker applies the latest metadata from the controller.",
 			p.learn, p.tellLearn, p.broker("broker")),
-		r("LearnOlder", "", "A broker learns metadata that is newer than its own and not the newest.",
+		r("LearnOlder", "", "A broker applies a metadata update that is newer than its own state but is not the latest.",
 			p.learnOlder, p.tellLearn, p.broker("broker"), number("version", 0, maxVersions-1)).needs(p.AnyNewer),
 	}
 }
@@ -159,31 +164,33 @@ func (p *Protocol) isrRules() []draft {
 	lags, byLeader, byController := p.lagBudget.some(), p.IsrUpdate == ZkCas, p.IsrUpdate == AlterPartition
 	leader, follower, lagging := p.broker("leader"), p.broker("follower"), p.brokers("followers")
 	return []draft{
-		r("Shrink", "", "A leader removes followers that lag, in ZooKeeper.",
+		r("Shrink", "", "A leader removes lagging followers from the ISR by writing to ZooKeeper.",
 			p.shrink, p.tellShrink, leader, lagging).counterpart("ProposeShrink").needs(byLeader).of(lags),
-		r("ShrinkUnheard", "KAFKA-1382", "A leader's removal of followers is applied by ZooKeeper, and refused when it tries again.",
+		r("ShrinkUnheard", "KAFKA-1382", "ZooKeeper applies a leader's ISR shrink, but the response is lost and the leader's "+
+			"retry is rejected.",
 			p.shrinkUnheard, p.tellShrinkUnheard, leader, lagging).fault().needs(byLeader && p.CasRetrySeesOwnWrite && p.lostBudget.some()).of(lags),
-		r("ProposeShrink", "KIP-497", "A leader asks the controller to remove followers that lag.",
+		r("ProposeShrink", "KIP-497", "A leader sends AlterPartition to remove lagging followers from the ISR.",
 			p.proposeShrink, p.tellShrink, leader, lagging).counterpart("Shrink").needs(byController).of(lags),
-		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR falls out of the lag window.",
+		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR exceeds replica.lag.time.max.ms and no longer counts as caught up.",
 			p.lagQuietly, p.tellLagTimeout, leader, follower).fault().needs(p.HWWaitsForCaughtUp).of(lags),
-		r("SendExpand", "KAFKA-15221", "A leader sends the expansion that it has decided on.",
+		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition for an ISR expansion that it decided on earlier.",
 			p.sendExpand, p.tellSendExpand, leader).needs(byController && p.SplitExpand),
-		r("AlterPartition", "KIP-497", "The controller decides on a proposed ISR.",
+		r("AlterPartition", "KIP-497", "The controller accepts or rejects an AlterPartition request.",
 			p.alterPartition, p.tellAlterPartition, leader).elects(p).needs(byController),
-		r("LateAlterPartition", "KIP-497", "The controller decides on a proposed ISR whose sender has stopped since.",
+		r("LateAlterPartition", "KIP-497", "The controller processes an AlterPartition request from a broker that has since stopped.",
 			p.lateAlterPartition, p.tellLateAlterPartition).elects(p).
 			needs(byController && !p.OneRequest && p.loses()),
-		r("AlterPartitionAnswer", "KIP-497", "The leader learns what became of its proposal.",
+		r("AlterPartitionAnswer", "KIP-497", "A leader receives the AlterPartition response.",
 			p.alterPartitionAnswer, p.tellAnswer, leader).needs(byController),
-		r("LoseAnswer", "", "An AlterPartition request, or the answer to it, does not arrive.",
+		r("LoseAnswer", "", "An AlterPartition request or its response is lost.",
 			p.loseAnswer, p.tellLoseAnswer, leader).fault().needs(byController && p.lostBudget.some()),
-		r("Resend", "KAFKA-15353", "The leader sends its proposal again.",
+		r("Resend", "KAFKA-15353", "A leader resends its AlterPartition request.",
 			p.resend, p.tellResend, leader).needs(byController && p.lostBudget.some()),
-		r("RetriableError", "KAFKA-14010", "The controller answers a proposal with an error that asks for another try, which is not made.",
+		r("RetriableError", "KAFKA-14010", "An AlterPartition request fails with a retriable error, but the leader does not retry it.",
 			p.retriableError, p.tellError, leader).fault().
 			needs(byController && p.OnError != ErrorRetries && p.errorBudget.some()),
-		r("StaleController", "KAFKA-14154", "A deposed controller answers that the leader is fenced.",
+		r("StaleController", "KAFKA-14154", "A deposed controller rejects an AlterPartition request, claiming that the leader"+
+			" epoch is fenced.",
 			p.staleController, p.tellStaleController, leader).fault().needs(byController && !p.SingleController),
 	}
 }
@@ -192,30 +199,32 @@ func (p *Protocol) controllerRules() []draft {
 	b := p.broker("broker")
 	returns := p.RestartInSteps && (p.stops() || p.halts()) // a broker that is back is unfenced without a budget
 	return []draft{
-		r("Fence", "", "A broker's session expires: it leaves the ISR, and leadership.",
+		r("Fence", "", "A broker's session expires. The controller fences the broker and updates the ISR and the leader.",
 			p.fence,
-			decision("the session of %s expires", "The controller has not heard from %s and fences it."), b).elects(p).
+			decision("%s's session expires", "The controller receives no heartbeats from %s and fences it."), b).elects(p).
 			fault().of(p.fenceBudget.some()),
-		r("FenceTogether", "KAFKA-13173", "Two sessions expire at once.",
+		r("FenceTogether", "KAFKA-13173", "The sessions of two brokers expire at the same time.",
 			p.fenceTogether, p.tellFenceTogether, b, p.broker("other")).elects(p).
 			fault().needs(p.fenceBudget.limit >= 2 && !p.FenceOneAtATime),
-		r("Unfence", "", "A fenced broker's heartbeats return.",
-			p.unfence, decision("%s is unfenced", "The controller hears from %s again and unfences it."), b).elects(p).
+		r("Unfence", "", "A fenced broker resumes heartbeats, and the controller unfences it.",
+			p.unfence, decision("%s is unfenced", "The controller receives heartbeats from %s again and unfences it."), b).elects(p).
 			needs(p.fenceBudget.some() || returns).of(p.unfenceBudget.some() || returns),
-		r("Elect", "", "The controller moves leadership without a failure.",
+		r("Elect", "", "The controller elects a new leader although no broker has failed.",
 			p.elect, decision("%s is elected", "The controller moves leadership to %s."), b).
 			needs(p.electBudget.some() && p.maxLeaderEpoch > 0),
-		r("Depose", "KAFKA-6082", "A controller decides who leads next, and another takes its place before it has written that.",
-			p.depose, decision("the controller is deposed with %s in mind", "The controller decides that %s leads next, and pauses; another takes over."), b).
+		r("Depose", "KAFKA-6082", "A controller chooses the next leader but is replaced before it writes that choice to ZooKeeper.",
+			p.depose, decision("the controller fails over while electing %s", "The controller chooses %s as the next leader but"+
+				" stalls before writing to ZooKeeper. Another controller takes over."), b).
 			fault().needs(p.IsrUpdate == ZkCas && p.failoverBudget.some() && p.maxLeaderEpoch > 0),
-		r("DeposedWrites", "KAFKA-6082", "A controller that was deposed writes what it had decided.",
+		r("DeposedWrites", "KAFKA-6082", "A deposed controller tries to write its outdated election result to ZooKeeper.",
 			p.deposedWrites, p.tellDeposedWrites).needs(p.IsrUpdate == ZkCas && p.failoverBudget.some() && p.maxLeaderEpoch > 0),
-		r("ShutDown", "", "The controller lets a broker go: leadership and ISR move away from it.",
-			p.shutDown, decision("%s asks to stop", "%s announces its shutdown to the controller."), b).elects(p).
+		r("ShutDown", "", "A broker starts a controlled shutdown. The controller moves leadership away from it and removes it"+
+			" from the ISR.",
+			p.shutDown, decision("%s starts a controlled shutdown", "%s asks the controller for a controlled shutdown."), b).elects(p).
 			needs(p.cleanBudget.some()),
-		r("RemoveReplica", "", "A replica is taken out of the assignment; the leader epoch rises.",
+		r("RemoveReplica", "", "The controller removes a replica from the assignment and increments the leader epoch.",
 			p.removeReplica,
-			decision("%s is no replica any more", "A reassignment ends: %s is no longer a replica of the partition."),
+			decision("%s is removed from the assignment", "A reassignment ends: %s is no longer a replica of the partition."),
 			b).elects(p).needs(!p.Reassigns && p.reassignBudget.some()),
 		r("ChangeMinIsr", "", "An operator changes min.insync.replicas.",
 			p.changeMinIsr, p.tellChangeMinIsr, number("min", 1, p.Brokers)).needs(p.minIsrBudget.some()),
@@ -225,37 +234,37 @@ func (p *Protocol) controllerRules() []draft {
 func (p *Protocol) machineRules() []draft {
 	b := p.broker("broker")
 	return []draft{
-		r("Kill", "", "A process is killed; its files are whole.",
+		r("Kill", "", "A broker process crashes. Its files stay intact.",
 			p.kill,
-			event("%s is killed", "The process of %s is killed; the operating system still writes what it wrote."), b).
+			event("%s crashes", "%s's process crashes. The records that it wrote survive in the page cache."), b).
 			fault().needs(p.killBudget.some()),
-		r("LossyCrash", "", "A machine loses power and what it had not flushed.",
+		r("LossyCrash", "", "A broker loses power and loses all unflushed records.",
 			p.lossyCrash, p.tellCrash, b).fault().needs(p.lossyBudget.some()),
-		r("PartialCrash", "", "A machine loses power and some of what it had not flushed.",
+		r("PartialCrash", "", "A broker loses power and loses some unflushed records.",
 			p.partialCrash, p.tellCrash, b, number("keeps", 0, p.room())).fault().needs(p.lossyBudget.some() && p.PartialLoss),
-		r("Stop", "", "A broker that may go stops cleanly.",
-			p.stop, event("%s stops", "%s flushes its log, leaves its clean-shutdown file and stops."), b).
+		r("Stop", "", "A broker completes its controlled shutdown.",
+			p.stop, event("%s shuts down cleanly", "%s flushes its log, writes the clean-shutdown file and exits."), b).
 			needs(p.cleanBudget.some()),
-		r("Restart", "", "A broker starts and registers in a new incarnation.",
+		r("Restart", "", "A broker restarts and registers with a new broker epoch.",
 			p.restart, p.tellRestart, b).elects(p).
 			needs(!p.RestartInSteps && (p.stops() || p.halts())),
 		r("Start", "", "A broker's process starts: it loads its log, reads metadata and fetches.",
-			p.start, event("%s starts", "The process of %s starts again and loads its log."), b).
+			p.start, event("%s starts", "%s's process restarts and loads its log."), b).
 			needs(p.RestartInSteps && (p.stops() || p.halts())),
-		r("Register", "", "A broker that has started registers in a new incarnation, once its old session has ended.",
+		r("Register", "", "A restarted broker registers with a new broker epoch after its old session has ended.",
 			p.registration, decision("%s registers", "The controller accepts the registration of %s."), b).elects(p).
 			needs(p.RestartInSteps && (p.stops() || p.halts())),
 		r("SwapLog", "KAFKA-15608", "A replica is moved to another directory.",
-			p.swapLog, event("%s moves its replica", "%s moves its replica to another directory."), b).
+			p.swapLog, event("%s moves its replica to another directory", "%s moves its replica to another directory."), b).
 			needs(p.swapBudget.some() && !p.SwapKeepsEpoch),
 		r("Checkpoint", "", "A broker writes its high watermark to disk.",
-			p.checkpoint, event("%s checkpoints", "%s writes its high watermark to disk."), b).
+			p.checkpoint, event("%s checkpoints its HW", "%s writes its high watermark to disk."), b).
 			needs(p.checkpointBudget.some()),
-		r("CheckpointStart", "KIP-107", "A broker writes to disk where its log begins.",
-			p.checkpointStart, event("%s checkpoints its log start", "%s writes to disk where its log begins."), b).
+		r("CheckpointStart", "KIP-107", "A broker writes its log start offset to disk.",
+			p.checkpointStart, event("%s checkpoints its log start offset", "%s writes its log start offset to disk."), b).
 			needs(p.keepsStartOnDisk),
-		r("Flush", "", "A broker forces its log to disk.",
-			p.flush, event("%s flushes", "%s forces its log to disk."), b).needs(p.flushBudget.some() && p.keepsFlushed),
+		r("Flush", "", "A broker flushes its log to disk.",
+			p.flush, event("%s flushes its log", "%s flushes its log to disk."), b).needs(p.flushBudget.some() && p.keepsFlushed),
 	}
 }
 
@@ -263,20 +272,22 @@ func (p *Protocol) fileRules() []draft {
 	b := p.broker("broker")
 	ends := p.stops() || p.halts()
 	return []draft{
-		r("CheckpointEarly", "KAFKA-6604", "A broker writes its high watermarks before it hosts the partition, and drops its entry.",
-			p.checkpointEarly, event("%s checkpoints without the partition",
-				"%s has started, and writes the high watermarks of the partitions that it hosts by now: this one is not among them."), b).
+		r("CheckpointEarly", "KAFKA-6604", "A restarted broker rewrites the high watermark checkpoint before it hosts the "+
+			"partition, which drops the partition's entry.",
+			p.checkpointEarly, event("%s drops the partition from its HW checkpoint",
+				"%s rewrites its high watermark checkpoint after a restart. It does not host this partition yet, so the "+
+					"partition's entry is lost."), b).
 			needs(p.CheckpointDropsUnhosted && p.keepsCheckpoints && ends).of(p.earlyBudget.some()),
-		r("LoadingCrash", "KAFKA-10471", "A broker that has started loses power before it has loaded its files.",
+		r("LoadingCrash", "KAFKA-10471", "A broker loses power while loading its logs at startup.",
 			p.loadingCrash, p.tellLoadingCrash, b).fault().needs(ends && p.loadingBudget.some()),
-		r("LoadFails", "KAFKA-13773", "A broker that has started meets an I/O error while it loads its files, and stops.",
+		r("LoadFails", "KAFKA-13773", "A broker hits an I/O error while loading its logs at startup, and stops.",
 			p.loadFails, p.tellLoadFails, b).fault().needs(ends && p.dirBudget.some()),
-		r("HalfAppend", "KAFKA-10778", "An append fails at a leader when the record is in its file.",
+		r("HalfAppend", "KAFKA-10778", "A leader's append fails after the record is written to the segment file.",
 			p.halfAppend, p.tellHalfAppend, p.broker("leader")).fault().needs(p.records > 0).of(p.halfBudget.some()),
-		r("DirFails", "KIP-112", "The log directory that has a broker's replica fails.",
+		r("DirFails", "KIP-112", "The log directory that holds a broker's replica fails.",
 			p.dirFails, p.tellDirFails, b).fault().needs(p.dirBudget.some()),
 		r("ReportDir", "KIP-858", "A broker tells the controller that the replica's log directory has failed.",
-			p.reportDir, decision("%s reports a directory", "%s tells the controller that the log directory with its replica has failed."), b).elects(p).
+			p.reportDir, decision("%s reports its failed log directory", "%s tells the controller that the log directory with its replica has failed."), b).elects(p).
 			needs(p.dirBudget.some() && p.DirectoryFailsAlone),
 	}
 }
@@ -286,23 +297,24 @@ func (p *Protocol) clientRules() []draft {
 	value := model.Param{Name: "value", Values: model.Range(1, p.values()),
 		Show: func(v uint8) string { return Value(v).String() }}
 	return []draft{
-		r("AckCheck", "", "A leader answers a produce request that the high watermark covers.",
+		r("AckCheck", "", "A leader responds to a Produce request once the high watermark has passed its record.",
 			p.ackCheck, p.tellAck, leader, value).needs(p.TrackAcks == AcksSeparate),
-		r("Retry", "KIP-98", "A producer sends a record again, after an error or because no answer came.",
+		r("Retry", "KIP-98", "A producer resends a record after an error or a lost response.",
 			p.retry, p.tellRetry, leader, acksParam, value).fault().needs(p.retryBudget.some()),
-		r("WriteMarker", "KIP-98", "The coordinator ends the transaction: it sends its marker to a leader.",
+		r("WriteMarker", "KIP-98", "The transaction coordinator ends a transaction by sending a marker to the leader.",
 			p.writeMarker, p.tellMarker, leader).needs(p.transactional),
-		r("AbortHanging", "KIP-664", "An operator aborts a transaction that a leader shows as open and the coordinator does not know.",
+		r("AbortHanging", "KIP-664", "An operator aborts a hanging transaction: one that is open on the leader but unknown to"+
+			" the coordinator.",
 			p.abortHanging, p.tellMarker, leader).needs(p.transactional),
 		r("ProduceTimeout", "", "A produce request times out; its outcome is unknown.",
 			p.produceTimeout, p.tellTimeout, leader, value).fault().needs(p.timeoutBudget.some()),
 		r("Read", "", "A consumer reads up to the high watermark.",
 			p.consumerRead, p.tellRead, b).needs(p.readBudget.some()),
-		r("Poll", "", "The reader fetches from its position on.",
+		r("Poll", "", "The consumer fetches from its current position.",
 			p.poll, p.tellPoll, b).needs(p.HasReader),
-		r("ReturnToLeader", "KIP-392", "The reader, which was sent to a follower, asks the leader again.",
+		r("ReturnToLeader", "KIP-392", "The consumer stops reading from a follower and returns to the leader.",
 			p.returnToLeader, p.tellReturn, b).needs(p.HasReader && p.FetchFromFollower),
-		r("FinishRead", "KAFKA-9807", "A consumer's read gets its records.",
+		r("FinishRead", "KAFKA-9807", "A consumer read that started earlier returns its records.",
 			p.finishRead, p.tellFinishRead, b).needs(p.readBudget.some() && !p.ConsumerReadAtomic),
 		r("ListLatest", "KIP-207", "A client asks a leader for the latest offset.",
 			p.listLatest, p.tellLatest, b).needs(p.readBudget.some()),

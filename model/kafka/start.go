@@ -11,10 +11,11 @@ func (p *Protocol) Starting(m *model.Model[State], s State, said *model.Start) (
 	later := *p
 	later.firstVersion = s.Controller.Version.Value()
 	if last := later.versions(); last >= 255 || p.AnyNewer && last > maxVersions {
-		return nil, fmt.Errorf("partition_epoch: %d is too high; with these budgets it may rise to %d", later.firstVersion, last)
+		return nil, fmt.Errorf("partition_epoch: %d is too high; with these fault bounds it could reach %d, which the model "+
+			"cannot store", later.firstVersion, last)
 	}
 	if p.Numbers == Sliding {
-		return nil, fmt.Errorf("numbers: sliding needs the model's own start; use renumbered")
+		return nil, fmt.Errorf("numbers=sliding requires the default initial state; use numbers=renumbered")
 	}
 	out := *m
 	out.Init, out.Start = func(add func(State)) { add(s) }, said

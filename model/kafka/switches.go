@@ -47,354 +47,344 @@ var Columns = []Column{
 		"high-watermark | epoch-offset | epoch-pair | on-fetch",
 		"high-watermark epoch-offset epoch-pair epoch-pair on-fetch on-fetch on-fetch",
 		"KIP-101, KIP-279, KIP-595",
-		"Where a follower cuts its log for a new leader: at its own high watermark, where the leader says its "+
-			"last epoch ends (an offset, or epoch and offset), or where a fetch reports divergence."),
+		"How a follower finds its truncation offset. high-watermark: it uses its own HW. epoch-offset: "+
+			"OffsetsForLeaderEpoch returns an offset. epoch-pair: that response also names the epoch. on-fetch: the Fetch "+
+			"response reports divergence."),
 	flag("fence_fetch", func(p *Protocol) *bool { return &p.FenceFetch },
 		"--  off off on  on  on  on", "KIP-320",
-		"Fetches carry the follower's leader epoch and are refused if it is not the leader's.").when(needsEpochs),
+		"The leader rejects Fetch requests whose leader epoch differs from its own.").when(needsEpochs),
 	flag("fence_lookup", func(p *Protocol) *bool { return &p.FenceLookup },
 		"--  off off on  --  --  --", "KIP-320, KAFKA-7786",
-		"Epoch lookups carry the follower's leader epoch and are refused if it is not the leader's.").when(needsLookup),
+		"The leader rejects OffsetsForLeaderEpoch requests whose current leader epoch differs from its own.").when(needsLookup),
 	flag("register_epoch_on_election", func(p *Protocol) *bool { return &p.RegisterEpochOnElection },
 		"--  off off on  on  on  on", "KAFKA-7415",
-		"A new leader enters its epoch in its cache before it has written anything, and a new entry drops those "+
-			"that conflict.").when(needsEpochs),
+		"A new leader adds its epoch to the epoch cache as soon as it is elected. A new cache entry replaces conflicting entries.").when(needsEpochs),
 	flag("truncate_every_epoch_bump", func(p *Protocol) *bool { return &p.TruncateEveryEpochBump },
 		"--  off off on  on  on  on", "KAFKA-7164",
-		"A follower looks for its cut in every new epoch, also when the leader's name is the same.").when(needsEpochs),
+		"A follower checks for truncation in every new leader epoch, even if the same broker is still leader.").when(needsEpochs),
 	flag("expand_needs_leso", func(p *Protocol) *bool { return &p.ExpandNeedsLeso },
 		"off off off on  on  on  on", "KAFKA-7128",
-		"A newcomer must have reached the start of the leader's epoch, not only the high watermark."),
+		"To join the ISR, a follower must reach the leader epoch start offset as well as the high watermark."),
 	flag("idle_stuck_stays", func(p *Protocol) *bool { return &p.IdleStuckStays },
 		"off off off on  on  on  on", "KAFKA-7152",
-		"A follower that has everything stays in the ISR however long it is silent."),
+		"A follower that has the leader's whole log stays in the ISR even if it stops fetching."),
 	flag("cache_trunc_on_noop", func(p *Protocol) *bool { return &p.CacheTruncOnNoop },
 		"off off off off on  on  on", "KAFKA-10706",
-		"A truncation that cuts no record still cuts the epoch cache.").needing(needsEpochs),
+		"A truncation that deletes no records still truncates the epoch cache.").needing(needsEpochs),
 	axis("isr_update", func(p *Protocol) *IsrUpdate { return &p.IsrUpdate },
 		"zk-cas | alter-partition", "zk-cas zk-cas zk-cas zk-cas alter-partition alter-partition alter-partition",
 		"KIP-497",
-		"Who changes the ISR: the leader, by compare-and-set in ZooKeeper, or the controller, on the leader's "+
-			"proposal."),
+		"How the leader changes the ISR. zk-cas: with a conditional write to ZooKeeper. alter-partition: with a request"+
+			" to the controller."),
 	flag("hw_after_alter_commit", func(p *Protocol) *bool { return &p.HWAfterAlterCommit },
 		"--  --  --  --  on  on  on", "KAFKA-13091",
-		"The high watermark is recomputed when a proposed ISR is confirmed.").when(needsAlter),
+		"The leader recomputes the high watermark when the controller confirms an ISR change.").when(needsAlter),
 	flag("diverge_skips_state_update", func(p *Protocol) *bool { return &p.DivergeSkipsStateUpdate },
 		"--  --  --  --  on  on  on", "KAFKA-13141",
-		"A diverging fetch does not count as progress of the follower.").when(needsOnFetch),
+		"The leader does not record the fetch offset of a follower whose log diverges.").when(needsOnFetch),
 	flag("diverge_skips_hw", func(p *Protocol) *bool { return &p.DivergeSkipsHW },
 		"--  --  --  --  off on  on", "KAFKA-14704",
-		"A follower takes no high watermark from a diverging answer.").when(needsOnFetch),
+		"A follower ignores the high watermark in a fetch response that reports divergence.").when(needsOnFetch),
 	flag("ap_carries_sender_broker_epoch", func(p *Protocol) *bool { return &p.ApCarriesSenderBrokerEpoch },
 		"--  --  --  --  on  on  on", "KIP-497",
-		"AlterPartition is refused unless the sender's incarnation is current.").when(needsAlter).needing(restarts),
+		"The controller rejects AlterPartition requests whose sender has a stale broker epoch.").when(needsAlter).needing(restarts),
 	flag("eligible_not_fenced", func(p *Protocol) *bool { return &p.EligibleNotFenced },
 		"--  --  --  --  off on  on", "KIP-841",
-		"Fenced and stopping brokers may not join the ISR.").when(needsAlter),
+		"Brokers that are fenced or shutting down may not join the ISR.").when(needsAlter),
 	flag("eligible_broker_epoch", func(p *Protocol) *bool { return &p.EligibleBrokerEpoch },
 		"--  --  --  --  off on  on", "KIP-903, KAFKA-15221",
-		"A newcomer must be in the incarnation that has fetched.").when(needsAlter).
+		"A follower may join the ISR only if it fetched with its current broker epoch.").when(needsAlter).
 		needing(restarts + " or hw_ignores_ineligible"),
 	flag("hw_ignores_ineligible", func(p *Protocol) *bool { return &p.HWIgnoresIneligible },
 		"--  --  --  --  off on  on", "KAFKA-15021",
-		"A caught-up broker that may not join does not hold the high watermark back.").when(needsAlter),
+		"The high watermark does not wait for a caught-up follower that is ineligible for the ISR.").when(needsAlter),
 	flag("shrink_bumps_leader_epoch", func(p *Protocol) *bool { return &p.ShrinkBumpsLeaderEpoch },
 		"off off off off on  off off", "KAFKA-15021",
 		"Every ISR shrink raises the leader epoch."),
 	flag("rereg_removes_isr", func(p *Protocol) *bool { return &p.ReregRemovesIsr },
 		"--  --  --  --  off off on", "KAFKA-18106",
-		"A broker that registers again after an unclean stop leaves the ISR and the ELR.").when(needsAlter).needing(restarts),
+		"The controller removes a broker from the ISR and ELR when it re-registers after an unclean shutdown.").when(needsAlter).needing(restarts),
 	flag("fence_one_at_a_time", func(p *Protocol) *bool { return &p.FenceOneAtATime },
 		"--  --  --  --  on  on  on", "KAFKA-13173",
-		"Sessions that expire together are handled one after the other.").when(needsAlter).needing("fences>1"),
+		"When several sessions expire together, the controller fences the brokers one at a time.").when(needsAlter).needing("fences>1"),
 	flag("strict_min_isr_hw", func(p *Protocol) *bool { return &p.StrictMinIsrHW },
 		"off off off off off off on", "KAFKA-15583",
-		"The high watermark stands still while the ISR is below min ISR."),
+		"The high watermark does not advance while the ISR is smaller than min.insync.replicas."),
 	flag("elr", func(p *Protocol) *bool { return &p.Elr },
 		"off off off off off off on", "KIP-966",
-		"Who leaves the ISR below min ISR stays eligible; the ISR may become empty."),
+		"Enables eligible leader replicas: a replica stays electable if its removal leaves the ISR below "+
+			"min.insync.replicas. The ISR may become empty."),
 	flag("clean_shutdown_detection", func(p *Protocol) *bool { return &p.CleanShutdownDetection },
 		"--  --  --  --  off off on", "KAFKA-18635",
-		"A broker that was stopped cleanly keeps its place when it registers again; off: every new incarnation "+
-			"counts as unclean.").when("rereg_removes_isr=on").needing("clean_stops"),
+		"A broker stays eligible when it re-registers after a clean shutdown. When off, every restart counts as unclean.").when("rereg_removes_isr=on").needing("clean_stops"),
 	axis("recovery", func(p *Protocol) *Recovery { return &p.Recovery },
 		"none | last-leader | balanced | aggressive", "none none none none none none last-leader",
 		"KIP-966",
-		"Who leads when ISR and ELR are both empty (balanced and aggressive as the KIP describes them, not as "+
-			"shipped)."),
+		"How the controller chooses a leader when the ISR and ELR are both empty. The balanced and aggressive "+
+			"strategies follow KIP-966, not released code."),
 	flag("last_known_leader_must_be_alive", func(p *Protocol) *bool { return &p.LastKnownLeaderMustBeAlive },
 		"--  --  --  --  --  --  on", "KAFKA-19522",
-		"The last leader is elected only when it is there.").when("recovery=last-leader").needing(restarts),
+		"The controller elects the last known leader only if that broker is active.").when("recovery=last-leader").needing(restarts),
 	flag("shrink_eagerly", func(p *Protocol) *bool { return &p.ShrinkEagerly },
 		"--  --  --  --  off off off", "",
-		"A mistake: the leader counts a proposed shrink before it is confirmed.").when(needsAlter),
+		"Injects a bug: the leader applies an ISR shrink before the controller confirms it.").when(needsAlter),
 	flag("split_expand", func(p *Protocol) *bool { return &p.SplitExpand },
 		"--  --  --  --  off off off", "KAFKA-15221",
-		"The test of a newcomer and the building of the request are two steps.").when(needsAlter),
+		"The leader checks that a follower may join the ISR in one step and builds the AlterPartition request in a later step.").when(needsAlter),
 	flag("split_lookup", func(p *Protocol) *bool { return &p.SplitLookup },
 		"--  off off off --  --  --", "KAFKA-7786",
-		"The answer to an epoch lookup travels in a step of its own.").when(needsLookup).ofScenario(),
+		"The OffsetsForLeaderEpoch response arrives in a separate step, so other events can happen first.").when(needsLookup).ofScenario(),
 	flag("caught_up_by_previous_fetch", func(p *Protocol) *bool { return &p.CaughtUpByPreviousFetch },
 		"on", "KAFKA-4485",
-		"A follower is caught up too if it has reached what the leader had at its previous fetch."),
+		"A follower also counts as caught up if it reaches the log end offset that the leader had at the follower's previous fetch."),
 	flag("hw_waits_for_caught_up", func(p *Protocol) *bool { return &p.HWWaitsForCaughtUp },
 		"on", "KAFKA-4485",
 		"The high watermark waits for caught-up followers outside the ISR."),
 	flag("lag_clock_of_isr_only", func(p *Protocol) *bool { return &p.LagClockOfIsrOnly },
 		"off off off off off on on", "KAFKA-13790",
-		"A leader that is elected again counts the last fetch of an ISR member as one of now; off: of every follower.").
+		"A re-elected leader resets the last-fetch time of ISR members only. When off, it resets that time for every follower.").
 		needing("hw_waits_for_caught_up", "caught_up_by_previous_fetch", "max_leader_epoch>1"),
 	flag("recovery_keeps_epoch_zero", func(p *Protocol) *bool { return &p.RecoveryKeepsEpochZero },
 		"--  off off off on  on  on", "KAFKA-10432",
-		"Log recovery after a power failure keeps the cache entry of epoch 0.").when(needsEpochs).needing("lossy_crashes"),
+		"Log recovery after a power failure keeps the epoch cache entry for epoch 0.").when(needsEpochs).needing("lossy_crashes"),
 	flag("last_fetched_epoch_kept", func(p *Protocol) *bool { return &p.LastFetchedEpochKept },
 		"--  --  --  --  on  on  on", "KAFKA-15510",
-		"A follower still names its last epoch after an empty answer.").when(needsOnFetch),
+		"A follower still sends its last fetched epoch after an empty fetch response.").when(needsOnFetch),
 	flag("controller_checks_leader_in_isr", func(p *Protocol) *bool { return &p.ControllerChecksLeaderInIsr },
 		"--  --  --  --  on  on  on", "KAFKA-15353",
-		"The controller refuses an ISR without the leader.").when(needsAlter).needing("retry_empties_isr"),
+		"The controller rejects an ISR that does not include the leader.").when(needsAlter).needing("retry_empties_isr"),
 	flag("retry_empties_isr", func(p *Protocol) *bool { return &p.RetryEmptiesIsr },
 		"--  --  --  --  off off off", "KAFKA-15353",
 		"A repeated AlterPartition request carries an empty ISR.").when(needsAlter).needing("lost_answers"),
 	flag("cache_repaired_on_load", func(p *Protocol) *bool { return &p.CacheRepairedOnLoad },
 		"on", "KAFKA-16541",
-		"On start the epoch cache is cut to the log: of an epoch without records no entry is left.").
+		"At startup, a broker removes epoch cache entries that have no records in its log.").
 		needing(needsEpochs, restarts+" or out_of_range=halt"),
 	flag("cache_without_batch_epochs", func(p *Protocol) *bool { return &p.CacheWithoutBatchEpochs },
 		"--  off off off off off off", "KAFKA-7897",
-		"Records carry no epoch: only elections enter the cache.").when(needsEpochs),
+		"Records carry no leader epoch, so only elections add entries to the epoch cache.").when(needsEpochs),
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
-		"The file of high watermarks is written whole from the partitions that a broker hosts now: the entry of one "+
-			"that it has not been told of yet is dropped.").needing("early_checkpoints"),
+		"A broker rewrites the high watermark checkpoint from the partitions that it currently hosts. Partitions that "+
+			"it has not learned about yet lose their entries.").needing("early_checkpoints"),
 	flag("marker_removed_after_loading", func(p *Protocol) *bool { return &p.MarkerRemovedAfterLoading },
 		"on  on  on  on  off off off", "KAFKA-10471",
-		"The file that says that a broker was stopped cleanly is removed when everything is loaded; off: before.").
+		"A broker deletes the clean-shutdown file after loading its logs. When off, it deletes the file before loading.").
 		needing("loading_crashes or dir_failures"),
 	flag("recovery_point_at_end_after_recovery", func(p *Protocol) *bool { return &p.RecoveryPointAtEnd },
 		"on  on  on  on  off off off", "KAFKA-10101",
-		"Log recovery moves the recovery point to the end of the log, though nothing is flushed.").
+		"Log recovery advances the recovery point to the log end offset without flushing.").
 		needing("torn_writes"),
 	flag("load_error_stops_cleanly", func(p *Protocol) *bool { return &p.LoadErrorStopsCleanly },
 		"off off on  on  on  off off", "KAFKA-13773",
-		"A broker that meets an error while it loads its files stops as cleanly as any, and says so in a file; off: "+
-			"it does not.").needing("dir_failures"),
+		"A broker that fails while loading its logs still writes the clean-shutdown file.").needing("dir_failures"),
 	flag("append_after_failed_append", func(p *Protocol) *bool { return &p.AppendAfterFailedAppend },
 		"off off on  on  off off off", "KAFKA-10778",
-		"After an append that failed others may follow before the log is closed; off: the broker stops at once.").
+		"A broker may append more records after a failed append. When off, the broker stops immediately.").
 		needing("half_appends"),
 	flag("directory_fails_alone", func(p *Protocol) *bool { return &p.DirectoryFailsAlone },
 		"off off on  on  off off on", "KIP-112, KIP-858",
-		"A broker lives on without a log directory that has failed, and the controller is told that the replica is "+
-			"offline; off: it stops.").needing("dir_failures"),
+		"A broker survives a log directory failure and reports the replica as offline. When off, the broker stops.").needing("dir_failures"),
 	flag("replica_recreated_in_other_dir", func(p *Protocol) *bool { return &p.ReplicaRecreatedInOtherDir },
 		"off off off off off off off", "KAFKA-16234",
-		"A broker whose log directory has failed hosts the replica anew, with an empty log, in another directory.").
+		"After a log directory failure, the broker recreates the replica with an empty log in another directory.").
 		needing("dir_failures", "directory_fails_alone"),
 	flag("fsync_each_write", func(p *Protocol) *bool { return &p.FsyncEachWrite },
-		"off", "", "Every append is forced to disk.").ofScenario().needing("lossy_crashes"),
+		"off", "", "Brokers flush every append to disk.").ofScenario().needing("lossy_crashes"),
 	flag("idempotence", func(p *Protocol) *bool { return &p.Idempotence },
 		"--  off off off off off off", "KIP-98",
-		"There is one producer, and it is idempotent: a leader appends a record only if it follows the last that its "+
-			"log has, and answers one of the last five as it was answered before.").when(needsEpochs).ofScenario().
+		"Models one idempotent producer. The leader appends records only in sequence and detects duplicates of the last five records.").when(needsEpochs).ofScenario().
 		needing("retries"),
 	flag("wait_checked_on_demotion", func(p *Protocol) *bool { return &p.WaitCheckedOnDemotion },
 		"on", "KAFKA-1148, KAFKA-2960",
-		"A leader that becomes a follower answers the requests that wait there (NOT_LEADER_OR_FOLLOWER); off, as before "+
-			"0.10: they wait on, and are answered by the high watermark alone if it leads again.").
+		"A leader that becomes a follower fails waiting Produce requests with NOT_LEADER_OR_FOLLOWER. When off (before "+
+			"Kafka 0.10), the requests keep waiting and can succeed if the broker leads again.").
 		needing("track_acks=with-hw|separate"),
 	flag("offset_not_available", func(p *Protocol) *bool { return &p.OffsetNotAvailable },
 		"off off off off on  on  on", "KIP-207",
-		"A new leader does not tell the latest offset before its high watermark has reached its epoch's start.").needing("reads"),
+		"A new leader does not return the latest offset until its high watermark reaches its epoch start offset.").needing("reads"),
 	flag("read_above_hw_is_error", func(p *Protocol) *bool { return &p.ReadAboveHWIsError },
 		"off", "KAFKA-725",
-		"A reader whose position is above the high watermark is out of range; off: only if it is beyond the log, and "+
-			"until then it gets no records.").needing("reader=on"),
+		"A consumer fetch above the high watermark fails as out of range. When off, the fetch returns no records, and "+
+			"fails only beyond the log end offset.").needing("reader=on"),
 	flag("consumer_read_atomic", func(p *Protocol) *bool { return &p.ConsumerReadAtomic },
 		"on", "KAFKA-9807, KAFKA-9835",
-		"A consumer's read takes high watermark and records at one moment; off: the records come later, and a "+
-			"high watermark at the end of the log stands for the end of the file.").needing("reads"),
+		"A consumer fetch reads the high watermark and the records atomically. When off, the records are read later; if"+
+			" the high watermark was at the log end, the read runs to the end of the file.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
-		"A follower drops the answer to an epoch lookup that is in flight when it learns of a new epoch; off: one "+
-			"of the same leader is kept and believed if the offset fits.").when(needsLookup).needing("split_lookup").
+		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, it "+
+			"applies the response if the leader and offset still match.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
-		"A follower drops the answer to a fetch of another epoch; off: it is believed if it is of the leader that "+
-			"the follower has when it arrives, and the offset fits.").splitFrom("drop_stale_responses"),
+		"A follower discards a fetch response from another leader epoch. When off, it applies the response if the "+
+			"leader and offset still match.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
-		"A fetcher that has read a diverging answer cuts the log by it later, also if the partition has left it "+
-			"meanwhile and the broker leads.").when(needsOnFetch),
+		"A fetcher applies a pending truncation even after the partition was removed from it and the broker became leader.").when(needsOnFetch),
 	flag("append_checks_leader_epoch", func(p *Protocol) *bool { return &p.AppendChecksLeaderEpoch },
 		"--  off off off off off on", "KAFKA-18723",
-		"A follower appends no record of a later epoch than its leader's, and nothing that comes after one.").when(needsEpochs),
+		"A follower stops appending at the first record whose epoch is newer than the leader epoch that it knows.").when(needsEpochs),
 	flag("session_forgets_epoch", func(p *Protocol) *bool { return &p.SessionForgetsEpoch },
 		"--  --  --  off off off off", "KAFKA-9338",
-		"A session keeps all of a follower's fetches but the leader epoch, so that only the one which opens it can be "+
-			"refused by its epoch.").when("fence_fetch=on"),
+		"A fetch session does not store the leader epoch, so the leader checks the epoch only on the session's first request.").when("fence_fetch=on"),
 	flag("thread_dies_with_partition", func(p *Protocol) *bool { return &p.ThreadDiesWithPartition },
 		"on  on  on  on  off off off", "KAFKA-8346, KIP-461",
-		"A fetcher thread that fails at one of its partitions dies, and fetches none of them any more; off: that "+
-			"partition alone fails, until the next leader epoch.").needing("fetcher_failures"),
+		"An error on one partition kills the whole fetcher thread. When off, only that partition stops fetching, until "+
+			"the next leader epoch.").needing("fetcher_failures"),
 	flag("truncation_of_removed_kills_thread", func(p *Protocol) *bool { return &p.TruncationOfRemovedKillsThread },
 		"--  off off off off off off", "KAFKA-8012",
-		"A fetcher thread that is about to cut a partition at its high watermark dies if the partition has left it "+
-			"meanwhile.").when(needsEpochs),
+		"A fetcher thread dies if a partition is removed just before the thread truncates it to the high watermark.").when(needsEpochs),
 	flag("log_start_replicated", func(p *Protocol) *bool { return &p.LogStartReplicated },
 		"off on  on  on  on  on  on", "KIP-107",
-		"Clients may delete records up to the high watermark, and a fetch answer says where the leader's log begins: "+
-			"a follower deletes up to there.").needing(starts),
+		"Enables DeleteRecords. Fetch responses carry the leader's log start offset, and followers delete the records below it.").needing(starts),
 	flag("retention_stops_at_hw", func(p *Protocol) *bool { return &p.RetentionStopsAtHW },
 		"off off on  on  on  on  on", "KAFKA-5634",
 		"Retention deletes nothing beyond the broker's own high watermark.").needing("retentions"),
 	flag("hw_stays_above_start", func(p *Protocol) *bool { return &p.HWStaysAboveStart },
 		"off off on  on  on  on  on", "KAFKA-3978",
-		"A high watermark that would be below the start of its log is raised to there.").needing(starts),
+		"A broker raises its high watermark to the log start offset if it would otherwise be lower.").needing(starts),
 	axis("reply_start", func(p *Protocol) *ReplyStart { return &p.ReplyStart },
 		"with-records | after", "with-records", "KAFKA-7104",
-		"When the log start in a fetch answer is read: with the records, or later, when the answer leaves.").
+		"When the leader reads the log start offset for a fetch response: together with the records, or later when it "+
+			"sends the response.").
 		needing(starts),
 	flag("divergence_before_range", func(p *Protocol) *bool { return &p.DivergenceBeforeRange },
 		"--  --  --  --  off off off", "KAFKA-12996",
-		"A leader looks whether a fetch diverges before it looks whether it is below the start of its log.").
+		"The leader checks a fetch for divergence before it checks whether the offset is below the log start offset.").
 		when(needsOnFetch).needing(starts),
 	flag("out_of_range_empties_log", func(p *Protocol) *bool { return &p.OutOfRangeEmptiesLog },
 		"off", "KAFKA-2143",
-		"A follower that was told to be out of range, and finds its leader's log no shorter than its own, empties its own "+
-			"wherever the leader's begins.").needing("range_questions=in-steps or " + starts),
+		"After OFFSET_OUT_OF_RANGE, a follower whose log is not longer than the leader's always deletes its entire log.").needing("range_questions=in-steps or " + starts),
 	remoteStorage, copiedIgnoresLineage, hwPositionMustBeLocal, startCheckpointSkipsAligned,
 	flag("reads_beyond_end", func(p *Protocol) *bool { return &p.ReadsBeyondEnd },
 		"off", "KAFKA-2477",
-		"A record is written before the end of its log covers it, and a follower is served it in between.").needing("records"),
+		"A follower can fetch a newly written record before the leader updates its log end offset.").needing("records"),
 	flag("same_epoch_keeps_state", func(p *Protocol) *bool { return &p.SameEpochKeepsState },
 		"on", "KAFKA-13790",
-		"A leader that learns of a change within its epoch keeps the start of the epoch and what it knows of its "+
-			"followers."),
+		"A leader keeps its epoch start offset and follower state when it receives metadata for the same leader epoch."),
 	flag("equal_epoch_news", func(p *Protocol) *bool { return &p.EqualEpochNews },
 		"-- -- -- -- on on on", "KAFKA-13790",
-		"A leader takes the news of a partition epoch that it has from an answer already, and drops what it has "+
-			"proposed since.").when(needsAlter),
+		"A leader reapplies a metadata update whose partition epoch it already has from an AlterPartition response. "+
+			"This discards any newer pending ISR change.").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
-		"A leader that is elected again without having learned of the epoch in between forgets what it knew of "+
-			"its followers, who may have cut their logs meanwhile; no release does."),
+		"Proposed fix, not in any release: a re-elected leader that missed an epoch resets its follower state, because "+
+			"followers may have truncated."),
 	flag("isr_news_lost", func(p *Protocol) *bool { return &p.IsrNewsLost },
 		"off off off off --  --  --", "KAFKA-2729",
-		"What the ZooKeeper controller changes within a leader's epoch never reaches the leader, and a "+
-			"compare-and-set that fails refreshes nothing.").when(needsZk).ofScenario(),
+		"The leader never learns of ISR changes that the ZooKeeper-mode controller makes within a leader epoch, even "+
+			"after a failed conditional write.").when(needsZk).ofScenario(),
 	flag("deposed_controller_writes", func(p *Protocol) *bool { return &p.DeposedControllerWrites },
 		"on  on  on  off --  --  --", "KAFKA-6082",
-		"A controller that is deposed while it decides writes its decision all the same, over what the next one has decided; "+
-			"off: ZooKeeper refuses it.").when(needsZk).needing("controller_failovers"),
+		"A deposed controller can overwrite its successor's election result. When off, ZooKeeper rejects the write.").when(needsZk).needing("controller_failovers"),
 	flag("cas_retry_sees_own_write", func(p *Protocol) *bool { return &p.CasRetrySeesOwnWrite },
 		"off off off off --  --  --", "KAFKA-1382",
-		"A leader whose write to ZooKeeper was applied and not answered tries again, is refused by the version that it "+
-			"has written itself, and goes by the old one from then on; off: it sees that what is there is its own.").
+		"After a lost ZooKeeper response, the leader's retry conflicts with its own first write, leaving it with a "+
+			"stale zkVersion. When off, the leader recognizes its own write.").
 		when(needsZk).needing("lost_answers"),
 	flag("zk_mode_brokers", func(p *Protocol) *bool { return &p.ZkModeBrokers },
 		"--  --  --  --  off off off", "KIP-866",
-		"A migration: brokers in ZooKeeper mode hear a KRaft controller, and ignore news whose leader epoch they know.").
+		"Models a KRaft migration: ZooKeeper-mode brokers ignore controller updates that do not raise the leader epoch.").
 		when(needsAlter).ofScenario(),
 	flag("migration_shrink_keeps_leader_epoch", func(p *Protocol) *bool { return &p.MigrationShrinkKeepsEpoch },
 		"--  --  --  --  off off off", "KAFKA-15109",
-		"In a migration an ISR shrink raises the leader epoch only where it does otherwise; off: always, so that brokers in "+
-			"ZooKeeper mode hear of it.").
+		"During a KRaft migration, an ISR shrink does not force a new leader epoch. When off, every shrink raises the "+
+			"epoch so that ZooKeeper-mode brokers apply it.").
 		when("zk_mode_brokers=on"),
 	flag("deaf_while_stopping", func(p *Protocol) *bool { return &p.DeafWhileStopping },
 		"--  --  --  --  off off off", "KAFKA-13858, KAFKA-14296",
-		"A broker that may stop learns nothing more: it leads on until its process ends.").when(needsAlter).needing("clean_stops"),
+		"A broker in controlled shutdown stops applying metadata and acts as leader until its process exits.").when(needsAlter).needing("clean_stops"),
 	axis("proposal_after_error", func(p *Protocol) *AfterError { return &p.OnError },
 		"again | dropped | stuck", "--  --  --  --  dropped again again",
 		"KAFKA-14010",
-		"What becomes of a proposal that the controller answers with an error that asks for another try: the leader "+
-			"sends it again; or finds its own slot still taken, and drops the change; or waits for it all the same.").
+		"How a leader handles a retriable AlterPartition error. again: it retries. dropped: it abandons the ISR change."+
+			" stuck: it keeps waiting without retrying.").
 		when(needsAlter).needing("controller_errors"),
 	flag("swap_keeps_epoch", func(p *Protocol) *bool { return &p.SwapKeepsEpoch },
 		"on", "KAFKA-15608",
-		"A replica that is moved between directories keeps the cache entry of an epoch without records.").needing("log_swaps"),
+		"A replica that moves between log directories keeps the epoch cache entry for an epoch without records.").needing("log_swaps"),
 	either("alter_requests", func(p *Protocol) *bool { return &p.OneRequest },
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
-		"AlterPartition requests under way: one of each broker, and one whose sender has stopped since; or one in "+
-			"the whole system.").when(needsAlter).ofScenario(),
+		"Limits in-flight AlterPartition requests. per-leader: one per broker, plus one from a stopped broker. one: one"+
+			" in the whole cluster.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
 		"KIP-455",
-		"How the assignment changes: a replica is taken out in one step, once all others are in the ISR; or a "+
-			"reassignment to any set of brokers begins, newcomers copy and join, and it ends or is cancelled.").
+		"How reassignment is modeled. at-once: a replica is removed in one step, once all others are in the ISR. "+
+			"process: a reassignment starts, new replicas catch up, and it completes or is canceled.").
 		ofScenario().needing("reassignments or fetcher_failures"),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
-		"Who moves replicas: the controller of ZooKeeper, which ends a reassignment some time after the ISR allows it, and "+
-			"tells who is no replica any more in a request of its own; or that of KRaft, which ends it in the change "+
-			"that allows it, and whose metadata tell everybody.").needing(asProcess),
+		"The controller type that runs reassignments. zookeeper: completes them in a later step and sends StopReplica. "+
+			"kraft: completes them together with the ISR change and notifies brokers through metadata.").needing(asProcess),
 	axis("reassignment_raises_epoch", func(p *Protocol) *EpochRises { return &p.EpochRises },
 		"always | removals | never", "always always always always removals removals removals", "KAFKA-15324",
-		"When a reassignment raises the leader epoch: as it begins and as it ends; only where a replica leaves the "+
-			"assignment; or (a proposal) never.").needing(asProcess),
+		"When a reassignment raises the leader epoch. always: at its start and end. removals: only when a replica is "+
+			"removed. never: a proposed change.").needing(asProcess),
 	flag("completes_when_added_joined", func(p *Protocol) *bool { return &p.CompletesWhenAddedJoined },
 		"--  --  --  --  on  on  off", "KAFKA-15665",
-		"A reassignment ends as soon as its newcomers are in the ISR; off: once all who are to stay are.").
+		"A reassignment completes as soon as the added replicas are in the ISR. When off, all target replicas must be in the ISR.").
 		when("reassigned_by=kraft").needing(asProcess),
 	axis("unassigned_fetch", func(p *Protocol) *StrangerFetch { return &p.Strangers },
 		"fails | answered | refused", "fails fails answered answered answered refused refused", "KAFKA-5758",
-		"What becomes of a fetch by a broker that is no replica as far as the leader knows: the request fails with all "+
-			"partitions in it; the partition is answered, and not counted; or it is refused with UNKNOWN_LEADER_EPOCH.").
+		"How a leader handles a fetch from a broker outside the assignment. fails: the whole request fails. answered: "+
+			"the leader responds but ignores the fetch offset. refused: it returns UNKNOWN_LEADER_EPOCH.").
 		needing(asProcess),
 	flag("leader_keeps_old_assignment", func(p *Protocol) *bool { return &p.LeaderKeepsOldAssignment },
 		"off", "KAFKA-1097, KAFKA-1170",
-		"A leader that leads on does not learn who is no replica any more.").needing(asProcess),
+		"A broker that remains leader does not learn that replicas were removed from the assignment.").needing(asProcess),
 	flag("controller_checks_replicas", func(p *Protocol) *bool { return &p.ControllerChecksReplicas },
 		"--  --  --  --  on  on  on", "KAFKA-15324",
-		"The controller refuses an ISR with a member that is no replica; off: the leader epoch alone keeps it out.").
+		"The controller rejects an ISR that includes a broker outside the assignment. When off, only the leader epoch "+
+			"check prevents this.").
 		when(needsAlter).needing(asProcess),
 	flag("stop_replica_without_epoch", func(p *Protocol) *bool { return &p.StopReplicaWithoutEpoch },
 		"on  on  on  on  --  --  --", "KAFKA-9539, KIP-570",
-		"A StopReplica request has no leader epoch: a broker that has become a replica again obeys it.").
+		"StopReplica requests carry no leader epoch, so a broker obeys an old request even after it becomes a replica again.").
 		when("reassigned_by=zookeeper").needing(asProcess),
 	either("restart", func(p *Protocol) *bool { return &p.RestartInSteps },
 		"at-once | in-steps", "-- -- -- -- at-once at-once at-once",
 		"",
-		"A broker starts, registers and is unfenced in one step; or it starts and fetches, registers when its old "+
-			"session has ended, and is unfenced.").when(needsAlter).ofScenario().needing(restarts),
+		"How a restart is modeled. at-once: the broker starts, registers and is unfenced in one step. in-steps: these "+
+			"are three steps, and the broker can fetch before it registers.").when(needsAlter).ofScenario().needing(restarts),
 	either("metadata", func(p *Protocol) *bool { return &p.AnyNewer },
 		"newest | any-newer", "newest", "",
-		"What a broker learns: the newest version of the metadata, or any that is newer than what it "+
-			"knows.").ofScenario(),
+		"Which metadata version a broker applies: always the latest, or any version newer than its own.").ofScenario(),
 	flag("fetch_from_follower", func(p *Protocol) *bool { return &p.FetchFromFollower },
 		"off", "KIP-392",
 		"Consumers may read from followers.").ofScenario().needing("reads or reader=on"),
 	flag("preferred_may_lag", func(p *Protocol) *bool { return &p.PreferredMayLag },
 		"--  --  --  --  on  off off", "KAFKA-14372, KIP-392",
-		"A leader sends the reader to any follower that has its position; off: only to one of the ISR.").
+		"The leader may redirect the consumer to any follower that has the requested offset. When off, the follower must be in the ISR.").
 		when(needsOnFetch).needing("reader=on", "fetch_from_follower=on"),
 	axis("commit_by", func(p *Protocol) *CommitBy { return &p.CommitBy },
 		"any-leader | true-leader", "any-leader",
 		"",
-		"Whose high watermark counts as a commitment: that of every broker that takes itself for the leader, or "+
-			"only the true one's.").ofScenario(),
+		"Which high watermarks mark records as committed. any-leader: those of all brokers that act as leader. "+
+			"true-leader: only the current leader's.").ofScenario(),
 	axis("reply_hw", func(p *Protocol) *ReplyHW { return &p.ReplyHW },
 		"after | before | either", "either",
 		"KAFKA-7104",
-		"The high watermark in a fetch reply: from after the fetch was counted, from before it, or both "+
-			"possibilities.").ofScenario(),
+		"Whether a fetch response carries the high watermark from before or after the leader processed the fetch. The "+
+			"value `either` checks both.").ofScenario(),
 	axis("out_of_range", func(p *Protocol) *RangeAnswer { return &p.OutOfRange },
 		"truncate | retry | halt", "halt halt halt truncate truncate truncate truncate",
 		"KAFKA-7414",
-		"What a follower does whose log is longer than its leader's: cut it, try again, or stop the broker "+
-			"(unless unclean election is allowed)."),
+		"How a follower reacts when its log is longer than the leader's: truncate, retry, or halt the broker (unless "+
+			"unclean election is enabled)."),
 	either("range_questions", func(p *Protocol) *bool { return &p.RangeInSteps },
 		"at-once | in-steps", "at-once",
 		"KAFKA-2143",
-		"What a follower beyond its leader's log goes by: the log end in the answer; or it asks for the end and then, if "+
-			"that is not below its own, for the start, as it always does with deletes or retentions.").ofScenario(),
+		"How an out-of-range follower learns the leader's offsets. at-once: from the fetch response. in-steps: from "+
+			"separate ListOffsets requests, which are always used with DeleteRecords or retention.").ofScenario(),
 	either("epoch_cache", func(p *Protocol) *bool { return &p.DerivedCache },
 		"explicit | derived", "explicit", "",
-		"The epoch cache is state of its own, or is derived from the log.").ofScenario(),
+		"Whether the model stores the epoch cache explicitly or derives it from the log.").ofScenario(),
 	flag("single_controller", func(p *Protocol) *bool { return &p.SingleController },
 		"on", "KAFKA-14154",
-		"There is one controller; off: a deposed one may answer AlterPartition in its place.").needing(needsAlter),
+		"Only the active controller responds to AlterPartition. When off, a deposed controller may respond instead.").needing(needsAlter),
 	nextLeader, fetchWaits,
 }

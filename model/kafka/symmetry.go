@@ -2,8 +2,8 @@ package kafka
 
 var nextLeader = either("next_leader", func(p *Protocol) *bool { return &p.AnyLeader },
 	"in-order | any", "in-order", "",
-	"Who is elected of several that may lead: the first of the assignment, as shipped; or any of them, so that brokers "+
-		"are interchangeable, and symmetry is one.").ofScenario()
+	"Which eligible replica the controller elects. in-order: the first in the assignment, as Kafka does. any: any "+
+		"of them, which allows symmetry reduction.").ofScenario()
 
 // asymmetric says why the brokers of a run are not interchangeable; "" if they are. That
 // runs start with b1 as leader is no reason: a run from a start with other names is a run
@@ -11,11 +11,9 @@ var nextLeader = either("next_leader", func(p *Protocol) *bool { return &p.AnyLe
 func (p *Protocol) asymmetric() string {
 	switch {
 	case !p.AnyLeader:
-		return "elections take the first live replica in assignment order, so brokers are not interchangeable; " +
-			"with next_leader=any they are"
+		return "the controller elects replicas in assignment order, so brokers are not interchangeable; set next_leader=any"
 	case p.HasReader && p.FetchFromFollower:
-		return "the reader is in the rack of the last broker, which is like no other then; with fetch_from_follower=off " +
-			"there are no racks"
+		return "the consumer shares a rack with the last broker, so brokers are not interchangeable; set fetch_from_follower=off"
 	}
 	return ""
 }

@@ -19,9 +19,10 @@ func decision(title, words string) tell {
 // the broker was gone.
 func (p *Protocol) tellRestart(args model.Args, before, after *State) story {
 	b := int(args[0])
-	s := decision("%s restarts", "%s starts again and registers with the controller.")(args, before, after)
+	s := decision("%s restarts", "%s restarts and registers with the controller.")(args, before, after)
 	if !before.Controller.Fenced.Has(b) && after.Controller.Isr.Has(b) {
-		s.Words += " Its session had not expired meanwhile: the ISR still has it."
+		s.Title += ", still in the ISR"
+		s.Words += " Its session did not expire, so it is still in the ISR."
 	}
 	return s
 }
@@ -36,7 +37,7 @@ func event(title, words string) tell {
 
 func (p *Protocol) tellSendExpand(args model.Args, _, after *State) story {
 	l, isr := name(int(args[0])), p.Request(after, int(args[0])).Isr
-	return story{Title: l + " sends its proposal", Words: fmt.Sprintf("%s asks the controller for ISR %s.", l, isr),
+	return story{Title: l + " sends AlterPartition to expand the ISR", Words: fmt.Sprintf("%s sends AlterPartition with ISR %s to the controller.", l, isr),
 		Arrows: []arrow{send(l, controllerLane, "AlterPartition "+isr.String())}}
 }
 
@@ -44,11 +45,11 @@ func (p *Protocol) tellAlterPartition(args model.Args, before, after *State) sto
 	l := int(args[0])
 	a := p.Request(before, l)
 	if !a.Version.Known() {
-		return story{Title: "the controller decides again",
-			Words: fmt.Sprintf("The controller gets from %s what it has decided before: %s.", name(l), p.Request(after, l).Answer)}
+		return story{Title: "the controller receives a duplicate AlterPartition",
+			Words: fmt.Sprintf("The controller receives an AlterPartition request from %s that it has already processed. Result: %s.", name(l), p.Request(after, l).Answer)}
 	}
-	return story{Title: fmt.Sprintf("the controller decides on ISR %s", a.Isr),
-		Words: fmt.Sprintf("The controller decides on the proposal of %s, ISR %s built on %s: %s.", name(l), a.Isr,
+	return story{Title: fmt.Sprintf("the controller %s ISR %s", answerVerb(p.Request(after, l).Answer), a.Isr),
+		Words: fmt.Sprintf("The controller processes %s's AlterPartition request for ISR %s, based on %s. Result: %s.", name(l), a.Isr,
 			builtOn(a), p.Request(after, l).Answer) + leaderWords(before, after)}
 }
 
@@ -58,54 +59,56 @@ func (p *Protocol) tellLateAlterPartition(_ model.Args, before, after *State) st
 	a := &before.Alter
 	words := leaderWords(before, after)
 	if words == "" {
-		words = " Nothing changes."
+		words = " The leader and the ISR do not change."
 	}
-	return story{Title: fmt.Sprintf("the controller decides on ISR %s", a.Isr),
-		Words: fmt.Sprintf("The controller decides on a proposal that %s sent before it stopped, ISR %s built on %s.", a.From,
+	return story{Title: fmt.Sprintf("the controller processes a delayed request for ISR %s", a.Isr),
+		Words: fmt.Sprintf("The controller processes an AlterPartition request that %s sent before it stopped. The request "+
+			"asks for ISR %s, based on %s.", a.From,
 			a.Isr, builtOn(a)) + words}
 }
 
 func (p *Protocol) tellAnswer(args model.Args, before, after *State) story {
 	l := int(args[0])
 	a, was := p.Request(before, l), before.Brokers[l]
-	words := fmt.Sprintf("%s gets the controller's answer: %s.", name(l), a.Answer)
+	words := fmt.Sprintf("%s receives the AlterPartition response: %s.", name(l), a.Answer)
 	if was.Request = after.Brokers[l].Request; after.Brokers[l] == was {
-		words += " It changes nothing there."
+		words += " The broker's state does not change."
 	}
-	return story{Title: fmt.Sprintf("%s hears of its proposal", name(l)), Words: words + isrWords(before, after, l) + hwWords(before, after, l),
+	return story{Title: fmt.Sprintf("%s receives the AlterPartition response", name(l)), Words: words + isrWords(before, after, l) + hwWords(before, after, l),
 		Arrows: []arrow{send(controllerLane, name(l), a.Answer.String())}}
 }
 
 func (p *Protocol) tellLoseAnswer(args model.Args, before, _ *State) story {
 	l := int(args[0])
 	if p.StageOf(before, l) == Requested {
-		return story{Title: "a request is lost", Words: fmt.Sprintf("The request of %s does not reach the controller, so that no answer comes.", name(l))}
+		return story{Title: "an AlterPartition request is lost", Words: fmt.Sprintf("%s's AlterPartition request never reaches the controller.", name(l))}
 	}
-	return story{Title: "an answer is lost", Words: fmt.Sprintf("The controller's answer to %s does not arrive.", name(l))}
+	return story{Title: "an AlterPartition response is lost", Words: fmt.Sprintf("The controller's AlterPartition response never reaches %s.", name(l))}
 }
 
 func (p *Protocol) tellResend(args model.Args, _, after *State) story {
 	l, a := name(int(args[0])), p.Request(after, int(args[0]))
 	if !a.Version.Known() {
-		return story{Title: fmt.Sprintf("%s asks again", l), Words: fmt.Sprintf("%s sends again what was decided before.", l),
+		return story{Title: fmt.Sprintf("%s resends AlterPartition", l), Words: fmt.Sprintf("%s resends an AlterPartition request that "+
+			"the controller has already processed.", l),
 			Arrows: []arrow{send(l, controllerLane, "AlterPartition")}}
 	}
-	return story{Title: fmt.Sprintf("%s asks again", l), Words: fmt.Sprintf("%s sends its proposal again: ISR %s.", l, a.Isr),
+	return story{Title: fmt.Sprintf("%s resends AlterPartition", l), Words: fmt.Sprintf("%s resends its AlterPartition request for ISR %s.", l, a.Isr),
 		Arrows: []arrow{send(l, controllerLane, "AlterPartition "+a.Isr.String())}}
 }
 
 func (p *Protocol) tellError(args model.Args, before, after *State) story {
 	l := int(args[0])
-	words := fmt.Sprintf("The controller answers %s with an error that asks for another try, but the slot of the request is "+
-		"still taken.", name(l))
+	words := fmt.Sprintf("The controller returns a retriable error to %s. The leader cannot retry, because it still marks the"+
+		" first request as in flight.", name(l))
 	switch was, is := before.Brokers[l].Change, after.Brokers[l].Change; {
 	case was.Kind == NoChange:
 	case is == was:
-		words += fmt.Sprintf(" %s goes on waiting for its change, to %s, and sends nothing.", name(l), is)
+		words += fmt.Sprintf(" %s keeps waiting for its ISR change (%s) and sends nothing.", name(l), is)
 	default:
-		words += fmt.Sprintf(" %s drops its change, to %s.", name(l), was)
+		words += fmt.Sprintf(" %s abandons its ISR change (%s).", name(l), was)
 	}
-	return story{Title: fmt.Sprintf("%s is told to try again", name(l)), Words: words,
+	return story{Title: fmt.Sprintf("%s's AlterPartition fails with a retriable error", name(l)), Words: words,
 		Arrows: []arrow{send(controllerLane, name(l), "retriable error")}}
 }
 
@@ -113,22 +116,24 @@ func (p *Protocol) tellDeposedWrites(_ model.Args, before, after *State) story {
 	d := before.Controller.Decided
 	words := fmt.Sprintf("The deposed controller wakes up and writes that %s leads epoch %d with ISR %s. ", d.Leader, d.Epoch, d.Isr)
 	if !p.DeposedControllerWrites {
-		return story{Title: "a deposed controller is refused", Words: words + "ZooKeeper refuses it: there has been another controller since."}
+		return story{Title: "a deposed controller's write is rejected", Words: words + "ZooKeeper rejects the write because a newer " +
+			"controller exists."}
 	}
-	return story{Title: "a deposed controller writes", Words: words + fmt.Sprintf("Before that leader %s was in epoch %d, with ISR %s.",
+	return story{Title: "a deposed controller overwrites the leader and ISR", Words: words + fmt.Sprintf("The write replaces leader %s, epoch %d and ISR %s.",
 		before.Controller.Leader, before.Controller.Epoch, before.Controller.Isr)}
 }
 
 func (p *Protocol) tellStaleController(args model.Args, _, _ *State) story {
 	l := name(int(args[0]))
-	return story{Title: "a deposed controller answers",
-		Words: fmt.Sprintf("A controller that is none any more tells %s that its leader epoch is fenced, and %s believes it.", l, l)}
+	return story{Title: "a deposed controller rejects AlterPartition",
+		Words: fmt.Sprintf("A deposed controller tells %s that its leader epoch is fenced, and %s accepts that response.", l, l)}
 }
 
 func (p *Protocol) tellFenceTogether(args model.Args, before, after *State) story {
 	a, b := name(int(args[0])), name(int(args[1]))
 	return story{Title: fmt.Sprintf("the sessions of %s and %s expire", a, b),
-		Words: fmt.Sprintf("The sessions of %s and %s expire together; both removals start from the same ISR and the second, of %s, overwrites the first.", a, b, b) +
+		Words: fmt.Sprintf("The sessions of %s and %s expire together. The controller computes both removals from the same "+
+			"ISR, so removing %s undoes the first removal.", a, b, b) +
 			leaderWords(before, after)}
 }
 
@@ -145,9 +150,9 @@ func (p *Protocol) tellReplicas(what string) tell {
 		words := fmt.Sprintf("%s: the replicas are %s", what, p.Replicas(is))
 		switch {
 		case is.Adding|is.Removing != 0:
-			words += fmt.Sprintf(" now, of which %s come and %s go.", is.Adding, is.Removing)
+			words += fmt.Sprintf(" (adding %s, removing %s).", is.Adding, is.Removing)
 		case was.Adding|was.Removing == 0:
-			words += ", at once."
+			words += ", effective immediately."
 		default:
 			words += "."
 		}
@@ -163,21 +168,22 @@ func (p *Protocol) tellStopReplica(args model.Args, before, after *State) story 
 	was, is := &before.Brokers[b], &after.Brokers[b]
 	asked := before.Brokers[b].StopReplica
 	s := story{Title: fmt.Sprintf("%s stops its replica", name(b)),
-		Words:  fmt.Sprintf("A StopReplica request of leader epoch %d reaches %s, which deletes its replica.", asked.Value(), name(b)),
+		Words:  fmt.Sprintf("A StopReplica request from leader epoch %d reaches %s, which deletes its replica.", asked.Value(), name(b)),
 		Arrows: []arrow{send(controllerLane, name(b), "StopReplica")}}
 	switch {
 	case is.Role != Idle:
 		s.Title = fmt.Sprintf("%s ignores a StopReplica request", name(b))
-		s.Words = fmt.Sprintf("A StopReplica request of leader epoch %d reaches %s, which knows of epoch %d already: it is ignored.",
+		s.Words = fmt.Sprintf("A StopReplica request from leader epoch %d reaches %s. The broker is already in epoch %d and "+
+			"ignores the request.",
 			asked.Value(), name(b), is.Epoch)
 	case was.Log.End > 0:
-		s.Words += fmt.Sprintf(" Its log went up to %d.", was.Log.End)
+		s.Words += fmt.Sprintf(" The deleted log ended at offset %d.", was.Log.End)
 	}
 	return s
 }
 
 func (p *Protocol) tellChangeMinIsr(args model.Args, before, after *State) story {
-	return story{Title: fmt.Sprintf("min ISR becomes %d", args[0]),
+	return story{Title: fmt.Sprintf("min.insync.replicas becomes %d", args[0]),
 		Words: fmt.Sprintf("An operator sets min.insync.replicas to %d.", args[0]) + leaderWords(before, after)}
 }
 
@@ -187,11 +193,11 @@ func (p *Protocol) tellCrash(args model.Args, before, after *State) story {
 	if p.TornWrites {
 		return story{Title: name(b) + " loses power", Words: fmt.Sprintf("%s loses power.", name(b)) + tornWords(before, after, b)}
 	}
-	words := fmt.Sprintf("%s loses power. Its log had not been flushed beyond %d:", name(b), is)
+	words := fmt.Sprintf("%s loses power. Its log survives up to offset %d:", name(b), is)
 	if was == is {
-		words += " nothing is lost."
+		words += " no records are lost."
 	} else {
-		words += fmt.Sprintf(" %d of %d records are gone.", was-is, was)
+		words += fmt.Sprintf(" it loses %d of %d records.", was-is, was)
 	}
 	return story{Title: name(b) + " loses power", Words: words}
 }
@@ -206,46 +212,47 @@ func tornWords(before, after *State, b int) string {
 		}
 	}
 	if len(spoilt) == 0 {
-		return " Nothing that was not flushed is spoilt."
+		return " No records are corrupted."
 	}
-	return fmt.Sprintf(" What was not flushed is spoilt: %s.", strings.Join(spoilt, ", "))
+	return fmt.Sprintf(" These unflushed records are corrupted: %s.", strings.Join(spoilt, ", "))
 }
 
 func (p *Protocol) tellLoadingCrash(args model.Args, before, after *State) story {
 	b := int(args[0])
-	words := fmt.Sprintf("%s starts, and loses power while it loads its files.", name(b))
+	words := fmt.Sprintf("%s starts and loses power while loading its logs.", name(b))
 	switch was, is := &before.Brokers[b], &after.Brokers[b]; {
 	case is.Clean:
-		words += " The marker of its clean stop is there still."
+		words += " Its clean-shutdown file still exists."
 	case was.Clean:
-		words += " The marker of its clean stop is gone by now."
+		words += " Its clean-shutdown file was already deleted."
 	}
 	if p.TornWrites {
 		words += tornWords(before, after, b)
 	}
-	return story{Title: name(b) + " loses power while it loads", Words: words + cutWords(before, after, b)}
+	return story{Title: name(b) + " loses power during log loading", Words: words + cutWords(before, after, b)}
 }
 
 func (p *Protocol) tellLoadFails(args model.Args, _, after *State) story {
 	b := int(args[0])
-	words := fmt.Sprintf("%s starts, meets an I/O error before it has looked through the log, and stops; ", name(b))
+	words := fmt.Sprintf("%s starts, hits an I/O error before recovering the log, and stops; ", name(b))
 	if after.Brokers[b].Clean {
-		words += "it leaves a file behind that says that it stopped cleanly."
+		words += "it leaves a clean-shutdown file."
 	} else {
-		words += "nothing says that it stopped cleanly."
+		words += "it leaves no clean-shutdown file."
 	}
-	return story{Title: name(b) + " cannot load its files", Words: words}
+	return story{Title: name(b) + " fails to load its logs", Words: words}
 }
 
 func (p *Protocol) tellHalfAppend(args model.Args, before, after *State) story {
 	l := int(args[0])
 	v, at := after.Brokers[l].HalfRecord.Value(), before.Brokers[l].Log.End
-	words := fmt.Sprintf("%s writes %s into its file at offset %d and fails before the end of its log has moved; the producer gets an error.",
+	words := fmt.Sprintf("%s writes %s to the segment file at offset %d but fails before advancing its log end offset. The "+
+		"producer gets an error.",
 		name(l), v, at)
 	if after.Brokers[l].Down() {
-		words += " It stops at once."
+		words += " The broker stops immediately."
 	} else {
-		words += " Its log is still open."
+		words += " The log stays open for further appends."
 	}
 	return story{Title: fmt.Sprintf("%s fails to append %s", name(l), v), Words: words,
 		Arrows: []arrow{send(clientsLane, name(l), "Produce "+v.String()), send(name(l), clientsLane, "error")}}
@@ -263,29 +270,31 @@ func (p *Protocol) whyElected(rule string, before, after *State) string {
 	case leadsOn(before, after):
 		return ""
 	}
-	l, one := name(c.Leader.Index()), "the first"
+	l, one := name(c.Leader.Index()), "the first replica"
 	if p.AnyLeader {
-		one = "one"
+		one = "a replica"
 	}
 	switch claim := p.claim(before, after); {
 	case rule == "DeposedWrites":
-		return fmt.Sprintf(" %s was in the ISR, %s, when that was decided.", l, was.Decided.Isr) + lackWords(after)
+		return fmt.Sprintf(" %s was in the ISR %s when the deposed controller chose it.", l, was.Decided.Isr) + lackWords(after)
 	case rule == "Elect":
-		return fmt.Sprintf(" %s is eligible: it is in the ISR, %s, and neither fenced nor stopping.", l, c.Isr) + lackWords(after)
+		return fmt.Sprintf(" %s is eligible: it is in the ISR %s and is neither fenced nor shutting down.", l, c.Isr) + lackWords(after)
 	case claim == fromIsr && (p.AnyLeader || first(p.Active(c)&c.Isr) == c.Leader):
-		return fmt.Sprintf(" %s is eligible: it is %s in the ISR, %s, that is neither fenced nor stopping.", l, one, c.Isr) + lackWords(after)
+		return fmt.Sprintf(" %s is eligible: it is %s in the ISR %s that is neither fenced nor shutting down.", l, one, c.Isr) + lackWords(after)
 	case claim == fromIsr:
-		return fmt.Sprintf(" %s is eligible: it is in the ISR, %s.", l, c.Isr) + lackWords(after)
+		return fmt.Sprintf(" %s is eligible: it is in the ISR %s.", l, c.Isr) + lackWords(after)
 	case claim == fromElr:
-		return fmt.Sprintf(" %s is eligible: the ISR is empty, and it is %s in the ELR, %s, that is neither fenced nor stopping.",
+		return fmt.Sprintf(" %s is eligible: the ISR is empty, and it is %s in the ELR %s that is neither fenced nor shutting down.",
 			l, one, c.Elr|Of(c.Leader.Index())) + lackWords(after)
 	case claim == lastKnown && p.Recovery == RecoverLastLeader:
-		return fmt.Sprintf(" %s is eligible: ISR and ELR are empty, and it is the last known leader (recovery=last-leader).", l) + lackWords(after)
+		return fmt.Sprintf(" %s is eligible: the ISR and ELR are empty, and it is the last known leader.", l) + lackWords(after)
 	case claim == lastKnown:
-		return fmt.Sprintf(" %s is eligible: ISR and ELR are empty, and of the last known members of the ELR it has the most advanced log.", l) +
+		return fmt.Sprintf(" %s is eligible: the ISR and ELR are empty, and it has the most complete log among the last known"+
+			" ELR members.", l) +
 			lackWords(after)
 	}
-	return fmt.Sprintf(" %s is in neither ISR nor ELR: the election is unclean, of %s that is neither fenced nor stopping.", l, one) +
+	return fmt.Sprintf(" %s is in neither the ISR nor the ELR, so the election is unclean. The controller picks %s that is "+
+		"neither fenced nor shutting down.", l, one) +
 		lackWords(after)
 }
 
@@ -299,27 +308,27 @@ func leadsOn(before, after *State) bool {
 // whyNobody says why a partition is left without a leader.
 func (p *Protocol) whyNobody(c *Controller) string {
 	var words string
-	away := "fenced or stopping"
+	away := "fenced or shutting down"
 	if c.Offline != 0 {
-		away = "fenced, stopping or offline"
+		away = "fenced, shutting down or offline"
 	}
 	switch {
 	case c.Isr != 0:
-		words = fmt.Sprintf("everybody in the ISR, %s, is %s", c.Isr, away)
+		words = fmt.Sprintf("every replica in the ISR %s is %s", c.Isr, away)
 	case c.Elr != 0:
-		words = fmt.Sprintf("the ISR is empty, and everybody in the ELR, %s, is %s", c.Elr, away)
+		words = fmt.Sprintf("the ISR is empty, and every replica in the ELR %s is %s", c.Elr, away)
 	case c.LastKnown != 0:
-		words = fmt.Sprintf("ISR and ELR are empty, and of the last known, %s, somebody is %s", c.LastKnown, away)
+		words = fmt.Sprintf("the ISR and ELR are empty, and a member of the last known ELR %s is %s", c.LastKnown, away)
 	default:
-		words = "ISR and ELR are empty"
+		words = "the ISR and ELR are empty"
 	}
 	switch {
 	case !p.UncleanAllowed():
-		return " Nobody can be elected: " + words + "; an unclean election is not allowed."
+		return " No leader can be elected: " + words + ". Unclean leader election is disabled."
 	case p.Active(c) == 0:
-		return " Nobody can be elected: " + words + ", and so is everybody else."
+		return " No leader can be elected: " + words + ". No other replica is available."
 	}
-	return " Nobody can be elected: " + words + "; the budget of unclean elections is spent."
+	return " No leader can be elected: " + words + ". The trace has reached its limit on unclean elections."
 }
 
 // claim is on what ground somebody is elected.
@@ -364,7 +373,7 @@ func (p *Protocol) claim(before, after *State) claim {
 func lackWords(s *State) string {
 	l := s.Controller.Leader.Index()
 	if lacks := lacking(s, l); lacks != "" {
-		return fmt.Sprintf(" %s lacks %s, committed before.", name(l), lacks)
+		return fmt.Sprintf(" %s is missing committed data: %s.", name(l), lacks)
 	}
 	return ""
 }

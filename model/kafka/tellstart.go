@@ -10,21 +10,21 @@ import (
 func (p *Protocol) tellStart(args model.Args, before, after *State) story {
 	b := int(args[0])
 	was, is := &before.Brokers[b], &after.Brokers[b]
-	s := story{Title: fmt.Sprintf("the log of %s begins at %d", name(b), is.Start)}
+	s := story{Title: fmt.Sprintf("%s advances its log start offset to %d", name(b), is.Start)}
 	if after.Used.Deletes != before.Used.Deletes {
-		s.Words = fmt.Sprintf("A client deletes what %s, which takes itself for the leader, has below offset %d; its high watermark is %d.",
+		s.Words = fmt.Sprintf("A client asks %s, which acts as leader, to delete the records below offset %d. The high watermark is %d.",
 			name(b), is.Start, was.HW)
-		s.Arrows = []arrow{send(clientsLane, name(b), fmt.Sprintf("DeleteRecords to %d", is.Start))}
+		s.Arrows = []arrow{send(clientsLane, name(b), fmt.Sprintf("DeleteRecords below %d", is.Start))}
 		return s
 	}
-	s.Words = fmt.Sprintf("Retention at %s deletes what it has below offset %d; its high watermark is %d.", name(b), is.Start, was.HW)
+	s.Words = fmt.Sprintf("Retention on %s deletes the records below offset %d. The broker's high watermark is %d.", name(b), is.Start, was.HW)
 	return s
 }
 
 func (p *Protocol) tellEndMoves(args model.Args, before, after *State) story {
 	l := int(args[0])
-	return story{Title: grownTitle(fmt.Sprintf("the log of %s ends at %d", name(l), after.Brokers[l].Log.End), before, after, l),
-		Words: fmt.Sprintf("The end of the log of %s covers %s now, which was in the file before.", name(l),
+	return story{Title: grownTitle(fmt.Sprintf("%s advances its LEO to %d", name(l), after.Brokers[l].Log.End), before, after, l),
+		Words: fmt.Sprintf("%s advances its log end offset past %s, which was already in the segment file.", name(l),
 			after.Brokers[l].Log.Records[before.Brokers[l].Log.End].Value()) + hwWords(before, after, l)}
 }
 
@@ -33,14 +33,14 @@ func (p *Protocol) tellAskLatest(args model.Args, before, after *State) story {
 	b := &before.Brokers[f]
 	l := b.Leader.Index()
 	end := before.Brokers[l].Log.End
-	s := story{Title: cutTitle(fmt.Sprintf("%s asks where the log of %s ends", name(f), name(l)), before, after, f),
-		Words:  fmt.Sprintf("%s, out of range at %d, asks %s where its log ends; the answer: %d.", name(f), b.Log.End, name(l), end),
+	s := story{Title: cutTitle(fmt.Sprintf("%s requests %s's log end offset", name(f), name(l)), before, after, f),
+		Words:  fmt.Sprintf("%s's fetch offset %d is out of range. It sends ListOffsets to %s and receives log end offset %d.", name(f), b.Log.End, name(l), end),
 		Arrows: []arrow{send(name(f), name(l), "ListOffsets latest"), send(name(l), name(f), fmt.Sprint(end))}}
 	switch {
 	case after.Brokers[f].Down():
-		s.Words += " To cut its log is not allowed: it stops."
+		s.Words += " The follower is not allowed to truncate, so it halts."
 	case after.Brokers[f].Response.Kind == AskedLatest:
-		s.Words += " Its own is not longer: it is to ask where the other begins."
+		s.Words += " The follower's log is not longer, so it will request the leader's log start offset next."
 	default:
 		s.Words += cutWords(before, after, f) + hwWords(before, after, f)
 	}
@@ -52,15 +52,15 @@ func (p *Protocol) tellAskEarliest(args model.Args, before, after *State) story 
 	was, is := &before.Brokers[f], &after.Brokers[f]
 	l := was.Leader.Index()
 	start := before.Brokers[l].Start
-	s := story{Title: fmt.Sprintf("%s asks where the log of %s begins", name(f), name(l)),
-		Words:  fmt.Sprintf("%s asks %s where its log begins; the answer: %d.", name(f), name(l), start),
+	s := story{Title: fmt.Sprintf("%s requests %s's log start offset", name(f), name(l)),
+		Words:  fmt.Sprintf("%s sends ListOffsets to %s and receives log start offset %d.", name(f), name(l), start),
 		Arrows: []arrow{send(name(f), name(l), "ListOffsets earliest"), send(name(l), name(f), fmt.Sprint(start))}}
 	if was.Log.End == is.Log.End && was.Start == is.Start {
-		s.Words += fmt.Sprintf(" It keeps its log, and fetches on at %d.", is.Log.End)
+		s.Words += fmt.Sprintf(" The follower keeps its log and resumes fetching at offset %d.", is.Log.End)
 		return s
 	}
-	s.Title += ", and empties its own"
-	s.Words += fmt.Sprintf(" It empties its log, which began at %d and ended at %d, and starts anew at %d.", was.Start, was.Log.End, start)
+	s.Title += " and deletes its own log"
+	s.Words += fmt.Sprintf(" The follower deletes its whole log (start offset %d, end offset %d) and restarts at offset %d.", was.Start, was.Log.End, start)
 	s.Words += hwWords(before, after, f)
 	return s
 }
@@ -81,15 +81,15 @@ func segmentWords(segment *[Capacity]Record) string {
 	if first < 0 {
 		return ""
 	}
-	return fmt.Sprintf("from %d: %s", first, strings.Join(words, ", "))
+	return fmt.Sprintf("from offset %d: %s", first, strings.Join(words, ", "))
 }
 
 func (p *Protocol) tellCopy(args model.Args, before, after *State) story {
 	l := int(args[0])
-	s := story{Title: fmt.Sprintf("%s copies a segment", name(l))}
+	s := story{Title: fmt.Sprintf("%s copies a segment to remote storage", name(l))}
 	for i := range after.Tier.Segments {
 		if before.Tier.Segments[i] != after.Tier.Segments[i] {
-			s.Words = fmt.Sprintf("%s, which takes its log for copied up to %d, copies a segment to remote storage: %s.",
+			s.Words = fmt.Sprintf("%s believes that remote storage has its log up to offset %d, and copies the next segment (%s).",
 				name(l), p.CopiedUpTo(before, l), segmentWords(&after.Tier.Segments[i]))
 		}
 	}
@@ -98,15 +98,15 @@ func (p *Protocol) tellCopy(args model.Args, before, after *State) story {
 
 func (p *Protocol) tellRetainLocal(args model.Args, before, after *State) story {
 	b := int(args[0])
-	return story{Title: fmt.Sprintf("the own disks of %s begin at %d", name(b), after.Brokers[b].LocalStart()),
-		Words: fmt.Sprintf("%s takes its log for copied up to %d, and deletes from its own disks what it has below offset %d.",
+	return story{Title: fmt.Sprintf("%s deletes local records below offset %d", name(b), after.Brokers[b].LocalStart()),
+		Words: fmt.Sprintf("%s believes that remote storage has its log up to offset %d, and deletes its local records below offset %d.",
 			name(b), p.CopiedUpTo(before, b), after.Brokers[b].LocalStart())}
 }
 
 func (p *Protocol) tellRetainRemote(args model.Args, _, after *State) story {
 	l := int(args[0])
-	return story{Title: fmt.Sprintf("the log of %s begins at %d", name(l), after.Brokers[l].Start),
-		Words: fmt.Sprintf("Retention: %s deletes what is in remote storage below offset %d, where the log begins now.", name(l), after.Brokers[l].Start)}
+	return story{Title: fmt.Sprintf("%s advances its log start offset to %d", name(l), after.Brokers[l].Start),
+		Words: fmt.Sprintf("Retention on %s deletes the remote records below offset %d, the new log start offset.", name(l), after.Brokers[l].Start)}
 }
 
 func (p *Protocol) tellAskEarliestLocal(args model.Args, before, after *State) story {
@@ -114,15 +114,15 @@ func (p *Protocol) tellAskEarliestLocal(args model.Args, before, after *State) s
 	was, is := &before.Brokers[f], &after.Brokers[f]
 	l := was.Leader.Index()
 	local := before.Brokers[l].LocalStart()
-	s := story{Title: fmt.Sprintf("%s asks where the own disks of %s begin", name(f), name(l)),
-		Words:  fmt.Sprintf("%s asks %s where its log begins on its own disks; the answer: %d.", name(f), name(l), local),
+	s := story{Title: fmt.Sprintf("%s requests %s's local log start offset", name(f), name(l)),
+		Words:  fmt.Sprintf("%s sends ListOffsets to %s and receives local log start offset %d.", name(f), name(l), local),
 		Arrows: []arrow{send(name(f), name(l), "ListOffsets earliest local"), send(name(l), name(f), fmt.Sprint(local))}}
 	if is.Log == was.Log {
-		s.Words += " Remote storage has no segment before that: it will try again."
+		s.Words += " Remote storage has no segment before that offset, so the follower will retry."
 		return s
 	}
-	s.Title += ", and starts there"
-	s.Words += fmt.Sprintf(" It empties its log, which ended at %d, and takes the epochs of the segment before that from remote storage.", was.Log.End)
+	s.Title += " and restarts its log there"
+	s.Words += fmt.Sprintf(" The follower deletes its log (LEO %d) and rebuilds its epoch cache from the preceding remote segment.", was.Log.End)
 	s.Words += hwWords(before, after, f)
 	return s
 }

@@ -8,19 +8,18 @@ type tierSwitches struct {
 var (
 	remoteStorage = flag("remote_storage", func(p *Protocol) *bool { return &p.RemoteStorage },
 		"--  off off off off on  on", "KIP-405",
-		"Leaders copy closed segments to remote storage, and what is copied may go from the brokers' own disks.").
+		"Enables tiered storage: leaders copy closed segments to remote storage, and brokers may then delete their local copies.").
 		when(needsEpochs).needing("copies")
 	copiedIgnoresLineage = flag("copied_ignores_lineage", func(p *Protocol) *bool { return &p.CopiedIgnoresLineage },
 		"--  --  --  --  --  on  off", "KAFKA-15241",
-		"A broker takes for copied whatever remote storage has of an epoch, also beyond where that epoch ends in its own "+
-			"log.").when("remote_storage=on").needing("copies")
+		"A broker counts all remote records of an epoch as copies of its own, even beyond that epoch's end offset in its log.").when("remote_storage=on").needing("copies")
 	hwPositionMustBeLocal = flag("hw_position_must_be_local", func(p *Protocol) *bool { return &p.HWPositionMustBeLocal },
 		"--  --  --  --  --  on  off", "KAFKA-16452",
-		"A leader whose high watermark is below what it has on its own disks fails every fetch; off: the high watermark "+
-			"rises by them.").when("remote_storage=on").needing("copies", "retentions", "checkpoints")
+		"A leader fails every fetch while its high watermark is below its local log start offset. When off, fetches "+
+			"succeed and advance the high watermark.").when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 	startCheckpointSkipsAligned = flag("start_checkpoint_skips_aligned", func(p *Protocol) *bool { return &p.StartCheckpointSkipsAligned },
 		"--  --  --  --  --  on  off", "KAFKA-16146",
-		"A log start is written to disk only where it is beyond the first local segment's.").
+		"A broker checkpoints the log start offset only if it is above the base offset of the first local segment.").
 		when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 )
 
@@ -213,14 +212,15 @@ func (p *Protocol) HWOutOfSight(lead *Broker) bool {
 
 // checkTiers refuses what was never looked at together with remote storage.
 func (p *Protocol) checkTiers(refuse func(bool, string, ...any)) {
-	const unseen = "what comes of the two together is not established"
+	const unseen = "the model does not support this combination"
 	t := p.Tiered
-	refuse(t && p.deleteBudget.some(), "copies does not go with deletes: %s", unseen)
-	refuse(t && p.losesPower(), "copies does not go with lossy_crashes and loading_crashes: %s", unseen)
-	refuse(t && p.readBudget.some(), "copies does not go with reads: %s", unseen)
-	refuse(t && p.RangeInSteps, "copies does not go with range_questions: in-steps: it asks in steps anyway")
-	refuse(t && p.ReadsBeyondEnd, "copies does not go with reads_beyond_end: %s", unseen)
-	refuse(t && p.losesHW, "copies does not go with hw_stays_above_start: off: %s", unseen)
-	refuse(t && p.CacheWithoutBatchEpochs, "copies does not go with cache_without_batch_epochs: %s", unseen)
-	refuse(t && p.swapBudget.some(), "copies does not go with log_swaps: %s", unseen)
+	refuse(t && p.deleteBudget.some(), "copies cannot be used with deletes: %s", unseen)
+	refuse(t && p.losesPower(), "copies cannot be used with lossy_crashes or loading_crashes: %s", unseen)
+	refuse(t && p.readBudget.some(), "copies cannot be used with reads: %s", unseen)
+	refuse(t && p.RangeInSteps, "copies cannot be used with range_questions=in-steps: tiered storage already uses separate "+
+		"ListOffsets steps")
+	refuse(t && p.ReadsBeyondEnd, "copies cannot be used with reads_beyond_end: %s", unseen)
+	refuse(t && p.losesHW, "copies cannot be used with hw_stays_above_start=off: %s", unseen)
+	refuse(t && p.CacheWithoutBatchEpochs, "copies cannot be used with cache_without_batch_epochs: %s", unseen)
+	refuse(t && p.swapBudget.some(), "copies cannot be used with log_swaps: %s", unseen)
 }

@@ -100,7 +100,7 @@ func (x toldStep) under(t *testing.T, change func(*Protocol)) (after State, enab
 var (
 	eligible = regexp.MustCompile(`(b\d) is eligible: (.*?)\.( |$)`)
 	setIn    = regexp.MustCompile(`\{[^}]*\}`)
-	lacks    = regexp.MustCompile(`(b\d) lacks ([^.]*), committed before`)
+	lacks    = regexp.MustCompile(`(b\d) is missing committed data: ([^.]*)`)
 )
 
 // TestElectionsAreExplained holds that each step that makes somebody leader says why it
@@ -116,7 +116,7 @@ func TestElectionsAreExplained(t *testing.T) {
 		words := x.story.Words
 		if c.Leader == Nobody {
 			seen["nobody"]++
-			if !strings.Contains(words, "Nobody can be elected: ") {
+			if !strings.Contains(words, "No leader can be elected: ") {
 				t.Fatalf("nobody leads, and nothing says why: %s", words)
 			}
 			x.holdNobody(t)
@@ -130,7 +130,7 @@ func TestElectionsAreExplained(t *testing.T) {
 		seen[ground]++
 		want := map[string]string{
 			"planned": "it is in the ISR", "isr": "in the ISR", "elr": "in the ELR", "last known": "last known",
-			"unclean": "is in neither ISR nor ELR: the election is unclean",
+			"unclean": "is in neither the ISR nor the ELR, so the election is unclean",
 		}[ground]
 		if !strings.Contains(words, want) {
 			t.Fatalf("%s leads by %s, and the story says: %s", c.Leader, ground, words)
@@ -191,14 +191,14 @@ func (x toldStep) holdEligible(t *testing.T, l int) {
 		t.Fatalf("%s leads, and the story says: %s", name(l), m[0])
 	}
 	members := setIn.FindString(m[2])
-	if strings.Contains(m[2], "neither fenced nor stopping") && away(l) {
+	if strings.Contains(m[2], "neither fenced nor shutting down") && away(l) {
 		t.Fatalf("%s is not there, and the story says: %s", name(l), m[0])
 	}
 	if members != "" && !strings.Contains(members, name(l)) {
 		t.Fatalf("%s is in no such set: %s", name(l), m[0])
 	}
 	for b := range l {
-		if strings.Contains(m[2], "it is the first in") && strings.Contains(members, name(b)) && !away(b) {
+		if strings.Contains(m[2], "it is the first replica in") && strings.Contains(members, name(b)) && !away(b) {
 			t.Fatalf("%s comes before %s: %s", name(b), name(l), m[0])
 		}
 	}
@@ -207,7 +207,7 @@ func (x toldStep) holdEligible(t *testing.T, l int) {
 // holdNobody checks of a partition without a leader that who is named is not there.
 func (x toldStep) holdNobody(t *testing.T) {
 	c := &x.after.Controller
-	words := x.story.Words[strings.Index(x.story.Words, "Nobody can be elected"):]
+	words := x.story.Words[strings.Index(x.story.Words, "No leader can be elected"):]
 	members := setIn.FindString(words)
 	away := 0
 	for b := range x.p.Brokers {
@@ -216,14 +216,14 @@ func (x toldStep) holdNobody(t *testing.T) {
 		}
 		if (c.Fenced | c.ShuttingDown | c.Removed | c.Offline).Has(b) {
 			away++
-		} else if strings.Contains(words, "everybody in") {
+		} else if strings.Contains(words, "every replica in") {
 			t.Fatalf("%s is there: %s", name(b), words)
 		}
 	}
 	if members != "" && away == 0 {
 		t.Fatalf("none of %s is away: %s", members, words)
 	}
-	if strings.Contains(words, "not allowed") != (x.values["unclean_elections"] == 0) {
+	if strings.Contains(words, "is disabled") != (x.values["unclean_elections"] == 0) {
 		t.Fatalf("unclean_elections=%d: %s", x.values["unclean_elections"], words)
 	}
 }

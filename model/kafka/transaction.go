@@ -92,9 +92,9 @@ func (p *Protocol) tellMarker(args model.Args, before, after *State) story {
 	l, v := int(args[0]), after.Used.Values()
 	who := "The coordinator ends the transaction"
 	if before.Txn == NoTransaction {
-		who = "An operator aborts what the coordinator does not know"
+		who = "An operator aborts a hanging transaction"
 	}
-	return story{Title: fmt.Sprintf("the marker %s is sent to %s", v, name(l)),
+	return story{Title: fmt.Sprintf("transaction marker %s is sent to %s", v, name(l)),
 		Words: fmt.Sprintf("%s: %s appends the marker %s at offset %d.", who, name(l), v, before.Brokers[l].Log.End) +
 			hwWords(before, after, l),
 		Arrows: []arrow{send(clientsLane, name(l), "WriteTxnMarkers "+v.String())}}

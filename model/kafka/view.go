@@ -36,18 +36,18 @@ func (p *Protocol) clientsLane(s *State) model.Lane {
 	f.addIf(g.Conflict, "conflict", "two leaders committed different records at one offset")
 	if p.TrackAcks != AcksOff {
 		f = append(f, model.Field{Name: "acked", Value: g.AckedAll.String(), Kind: model.Acknowledged})
-		f.addIf(g.AckedOne != 0, "acked by the leader alone", g.AckedOne)
-		f.addIf(g.Nacked != 0, "refused after append", g.Nacked)
+		f.addIf(g.AckedOne != 0, "acked with acks=1", g.AckedOne)
+		f.addIf(g.Nacked != 0, "rejected after append", g.Nacked)
 	}
-	f.addIf(p.transactional, "transaction", [...]string{"none", "ongoing", "its marker is owed"}[s.Txn])
+	f.addIf(p.transactional, "transaction", [...]string{"none", "ongoing", "marker pending"}[s.Txn])
 	f.addIf(s.Markers != 0, "markers", s.Markers)
-	f.addIf(p.HasReader, "reader at", s.Reader.Position)
-	f.addIf(s.Reader.From != Nobody, "reader reads from", s.Reader.From)
+	f.addIf(p.HasReader, "consumer position", s.Reader.Position)
+	f.addIf(s.Reader.From != Nobody, "consumer reads from", s.Reader.From)
 	if p.readBudget.limit > 0 || p.HasReader {
 		f.add("consumed", &g.Consumed)
-		f.addIf(g.ReadConflict, "read conflict", "a consumer was given another record than before")
-		f.addIf(g.Latest != 0, "latest offset told", g.Latest)
-		f.addIf(g.LatestWentBack, "latest offset", "went back")
+		f.addIf(g.ReadConflict, "read conflict", "consumers read different records at the same offset")
+		f.addIf(g.Latest != 0, "latest offset returned", g.Latest)
+		f.addIf(g.LatestWentBack, "latest offset", "went backward")
 	}
 	return model.Lane{Name: "clients", Fields: f}
 }
@@ -61,8 +61,8 @@ func (p *Protocol) controllerLane(s *State) model.Lane {
 	f.addIf(p.Elr, "ELR", c.Elr)
 	f.addIf(p.Elr && p.Recovery != RecoverNone, "last known", c.LastKnown)
 	f.addIf(c.Fenced != 0, "fenced", c.Fenced)
-	f.addIf(c.ShuttingDown != 0, "stopping", c.ShuttingDown)
-	f.addIf(!p.Reassigns && c.Removed != 0, "no replicas any more", c.Removed)
+	f.addIf(c.ShuttingDown != 0, "shutting down", c.ShuttingDown)
+	f.addIf(!p.Reassigns && c.Removed != 0, "removed replicas", c.Removed)
 	f.addIf(p.Reassigns, "replicas", p.Replicas(c))
 	f.addIf(c.Adding != 0, "adding", c.Adding)
 	f.addIf(c.Removing != 0, "removing", c.Removing)
@@ -70,7 +70,7 @@ func (p *Protocol) controllerLane(s *State) model.Lane {
 	f.addIf(c.Decided.Leader != Nobody, "deposed controller", fmt.Sprintf("about to write leader %s, epoch %d, ISR %s", c.Decided.Leader, c.Decided.Epoch, c.Decided.Isr))
 	f.addIf(p.minIsrBudget.limit > 0, "min ISR", p.ControllerMinIsr(c))
 	for b := range p.Brokers {
-		f.addIf(c.Incarnations[b] != 0, "incarnation of "+name(b), c.Incarnations[b])
+		f.addIf(c.Incarnations[b] != 0, "broker epoch of "+name(b), c.Incarnations[b])
 	}
 	if words := p.requestWords(s); words != "" {
 		f.add("AlterPartition", words)
@@ -91,7 +91,7 @@ func (p *Protocol) requestWords(s *State) string {
 		}
 	}
 	if a := &s.Alter; !p.OneRequest && a.Progress != Nothing {
-		words = append(words, alterWords(a, a.From.String()+", before it stopped,"))
+		words = append(words, alterWords(a, a.From.String()+" (since stopped)"))
 	}
 	return strings.Join(words, "; ")
 }
@@ -101,11 +101,11 @@ func alterWords(a *Alter, from string) string {
 	case a.Progress == Requested && a.Version.Known():
 		return fmt.Sprintf("%s asks for ISR %s (leader epoch %d, partition epoch %d)", from, a.Isr, a.Epoch, a.Version.Value())
 	case a.Progress == Requested:
-		return fmt.Sprintf("%s asks again for what was decided (leader epoch %d)", from, a.Epoch)
+		return fmt.Sprintf("%s resends an already processed request (leader epoch %d)", from, a.Epoch)
 	case a.Progress == Lost:
-		return fmt.Sprintf("answer to %s is lost", from)
+		return fmt.Sprintf("response to %s is lost", from)
 	}
-	return fmt.Sprintf("answer to %s: %s", from, a.Answer)
+	return fmt.Sprintf("response to %s: %s", from, a.Answer)
 }
 
 func (p *Protocol) brokerLane(s *State, b int) model.Lane {
@@ -121,26 +121,26 @@ func (p *Protocol) brokerLane(s *State, b int) model.Lane {
 	f.add("LEO", x.Log.End)
 	f.add("HW", x.HW)
 	f.addIf(x.Half != 0, "half written", x.Log.Records[min(x.Log.End, Capacity-1)].Value())
-	f.addIf(x.NoHW, "its HW", "-1")
+	f.addIf(x.NoHW, "invalid HW", "-1")
 	f.addIf(p.KeepsStarts, "log start", x.Start)
-	f.addIf(p.Tiered, "its own disks begin at", x.LocalStart())
+	f.addIf(p.Tiered, "local log start", x.LocalStart())
 	f.addIf(p.keepsStartOnDisk, "log start on disk", x.StartOnDisk)
 	f.addIf(p.Truncation != HighWatermark, "epochs", p.CacheOf(x))
 	f.addIf(p.transactional, "LSO", p.LastStable(s, b))
 	f.addIf(p.keepsCheckpoints, "HW on disk", x.Checkpoint)
 	f.addIf(p.keepsFlushed, "flushed", x.Flushed)
 	f.addIf(p.keepsRecoveryPoint, "recovery point", x.RecoveryPoint)
-	f.addIf(x.IndexTorn, "time index", "torn")
-	f.addIf(x.HalfAt.Known(), "in the file and not in the log", x.HalfRecord)
+	f.addIf(x.IndexTorn, "time index", "corrupt")
+	f.addIf(x.HalfAt.Known(), "left by a failed append", x.HalfRecord)
 	f.addIf(x.Dir != DirWorks, "log directory", "has failed")
 	f.addIf(x.Sessions != 0, "fetch session with", x.Sessions)
 	f.addIf(x.Failed.Has(b), "fetcher", "this partition has failed")
 	f.addIf(x.Failed&^Of(b) != 0, "dead fetcher thread to", x.Failed&^Of(b))
-	f.addIf(s.WaitingAt(b) != x.Waiting, "waiting since it led", s.WaitingAt(b)&^x.Waiting)
-	f.addIf(x.Boot == Starting, "registration", "to come")
-	f.addIf(x.Boot == Registered, "registration", "accepted, first heartbeat to come")
-	f.addIf(x.Starved != 0, "requests fail at", x.Starved)
-	f.addIf(x.StopReplica.Known(), "StopReplica", fmt.Sprintf("on its way, of leader epoch %d", x.StopReplica.Int()))
+	f.addIf(s.WaitingAt(b) != x.Waiting, "waiting from an earlier term", s.WaitingAt(b)&^x.Waiting)
+	f.addIf(x.Boot == Starting, "registration", "pending")
+	f.addIf(x.Boot == Registered, "registration", "accepted, first heartbeat pending")
+	f.addIf(x.Starved != 0, "fetches failing at", x.Starved)
+	f.addIf(x.StopReplica.Known(), "StopReplica", fmt.Sprintf("in flight, from leader epoch %d", x.StopReplica.Int()))
 	if x.Role == Leader {
 		p.leaderFields(x, b, &f)
 	} else {
@@ -154,7 +154,7 @@ func (p *Protocol) leaderFields(x *Broker, b int, f *fields) {
 	f.add("ISR", x.Isr)
 	f.addIf(p.Reassigns, "replicas", p.all&^x.Gone)
 	f.add("partition epoch", x.Version.Value())
-	f.addIf(x.NewsDue, "news of it", "to come")
+	f.addIf(x.NewsDue, "metadata update", "pending")
 	f.addIf(x.Change.Kind != NoChange, "pending", x.Change)
 	f.addIf(x.Change.Kind != NoChange, "maximal ISR", p.MaximalIsr(x))
 	f.addIf(p.KeepsEpochStart, "epoch start", x.EpochStart)
@@ -191,15 +191,15 @@ func (p *Protocol) responseWords(r *Response) string {
 		if p.asksRange {
 			return "out of range"
 		}
-		return fmt.Sprintf("out of range, the leader's log ends at %d", r.End)
+		return fmt.Sprintf("out of range, leader LEO %d", r.End)
 	case EpochEnd:
-		return "epoch lookup: " + epochEnd(r)
+		return "OffsetsForLeaderEpoch: " + epochEnd(r)
 	case CutToHW:
-		return "its fetcher is about to cut at the high watermark"
+		return "truncation to the HW pending"
 	case MovedToTier:
-		return "that offset is in remote storage only"
+		return "offset moved to remote storage"
 	case AskedLatest:
-		return "its fetcher is about to ask where the leader's log begins"
+		return "ListOffsets for the log start pending"
 	}
 	words := "no records"
 	if len(r.Carried()) > 0 {
@@ -235,7 +235,7 @@ func epochEnd(r *Response) string {
 	if !r.Epoch.Known() {
 		return "unknown epoch"
 	}
-	return fmt.Sprintf("epoch %d ends at %d", r.Epoch.Value(), r.End)
+	return fmt.Sprintf("epoch %d ends at offset %d", r.Epoch.Value(), r.End)
 }
 
 // badge says what the broker takes itself for.
@@ -287,11 +287,11 @@ func (p *Protocol) lostTurn(before, after *State, b int, add addTurn) {
 	case len(gone) > 0 && (stops || after.Used.LossyCrashes != before.Used.LossyCrashes):
 		add(model.Loss, fmt.Sprintf("%s loses %s", name(b), records), ", which it had not flushed")
 	case len(gone) > 0 && committed && p.Truncation == HighWatermark && is.Log.End == was.HW:
-		add(model.Cut, fmt.Sprintf("%s cuts %s", name(b), records), fmt.Sprintf(", which is committed, at its own high watermark, %d", was.HW))
+		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), fmt.Sprintf(" (already committed) because its high watermark is still %d", was.HW))
 	case len(gone) > 0 && committed:
-		add(model.Cut, fmt.Sprintf("%s cuts %s", name(b), records), ", which is committed")
+		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), " (already committed)")
 	case len(gone) > 0:
-		add(model.Cut, fmt.Sprintf("%s cuts %s", name(b), records), "")
+		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), "")
 	case stops:
 		add(model.Failure, name(b)+" stops", "")
 	}
@@ -302,20 +302,20 @@ func (p *Protocol) controlTurn(before, after *State, add addTurn) {
 	was, c := &before.Controller, &after.Controller
 	switch {
 	case c.Leader == Nobody && was.Leader != Nobody:
-		add(model.Election, fmt.Sprintf("nobody leads epoch %d", c.Epoch), "")
+		add(model.Election, fmt.Sprintf("the partition has no leader in epoch %d", c.Epoch), "")
 	case c.Leader == was.Leader && c.Epoch == was.Epoch && c.Fenced&^was.Fenced != 0:
 		add(model.Failure, (c.Fenced&^was.Fenced).joined(" and ")+" is fenced", "")
 	case c.Leader == Nobody || c.Epoch == was.Epoch && c.Leader == was.Leader:
 	case leadsOn(before, after):
-		add(model.Election, fmt.Sprintf("%s leads on in epoch %d", c.Leader, c.Epoch), "")
+		add(model.Election, fmt.Sprintf("%s remains leader in epoch %d", c.Leader, c.Epoch), "")
 	default:
-		how := [...]string{fromElr: " from the ELR", lastKnown: " as the last known leader", unclean: " uncleanly"}[p.claim(before, after)]
+		how := [...]string{fromElr: " from the ELR", lastKnown: " as the last known leader", unclean: " by unclean election"}[p.claim(before, after)]
 		cause := lacking(after, c.Leader.Index())
 		switch {
 		case cause != "":
 			cause = ", though it lacks " + cause
 		case p.claim(before, after) == unclean:
-			cause = ", though it was in neither ISR nor ELR"
+			cause = ", though it was in neither the ISR nor the ELR"
 		}
 		add(model.Election, fmt.Sprintf("%s is elected in epoch %d%s", c.Leader, c.Epoch, how), cause)
 	}
@@ -329,11 +329,11 @@ func (p *Protocol) beliefTurn(before, after *State, b int, add addTurn) {
 	}
 	missed := was.Role == Leader && is.Epoch > was.Epoch+1
 	if missed {
-		add(model.Missed, fmt.Sprintf("%s leads epoch %d having missed epoch %d", name(b), is.Epoch, was.Epoch+1), ", of which it has learned nothing")
+		add(model.Missed, fmt.Sprintf("%s becomes leader in epoch %d after missing epoch %d", name(b), is.Epoch, was.Epoch+1), ", whose metadata it never applied")
 	}
 	if v := after.Used.Values(); is.Log.End > was.Log.End && v > before.Used.Values() && !p.trueLeader(after, b) {
 		add(model.Belief, fmt.Sprintf("%s appends %s as the leader of epoch %d", name(b), v, is.Epoch),
-			fmt.Sprintf(", though epoch %d has begun, which %s is to lead", c.Epoch, c.Leader))
+			fmt.Sprintf(", though the partition is already in epoch %d, led by %s", c.Epoch, c.Leader))
 	}
 	for f := range p.Brokers {
 		if !p.mistaken(after, b, f) || p.mistaken(before, b, f) || after.Brokers[f].Log.End < before.Brokers[f].Log.End {
@@ -341,10 +341,10 @@ func (p *Protocol) beliefTurn(before, after *State, b int, add addTurn) {
 		}
 		kept := ""
 		if missed {
-			kept = ": it kept what it knew of its followers (reelection_resets_remotes=off)"
+			kept = "; the leader kept stale follower state from its earlier term"
 		}
-		add(model.Belief, fmt.Sprintf("%s counts on %s to have its log up to %d", name(b), name(f), is.Remotes[f].End.Value()),
-			fmt.Sprintf(", though that ends at %d", after.Brokers[f].Log.End)+kept)
+		add(model.Belief, fmt.Sprintf("%s believes that %s's LEO is %d", name(b), name(f), is.Remotes[f].End.Value()),
+			fmt.Sprintf(", though it is actually %d", after.Brokers[f].Log.End)+kept)
 	}
 }
 
