@@ -80,8 +80,8 @@ type Compared struct {
 // Display returns the name to show to users: the alias, if there is one.
 func (c Constant) Display() string { return cmp.Or(c.Alias, c.Name) }
 
-// OtherNames returns the names accepted besides Name: former names and the alias.
-func (c Constant) OtherNames() []string {
+// otherNames returns the names accepted besides Name: former names and the alias.
+func (c Constant) otherNames() []string {
 	if c.Alias == "" {
 		return c.Formerly
 	}
@@ -154,7 +154,7 @@ func Current(constants []Constant, set map[string]string) (map[string]string, er
 	var problems []error
 	out := maps.Clone(set)
 	for _, c := range constants {
-		for _, old := range c.OtherNames() {
+		for _, old := range c.otherNames() {
 			value, given := out[old]
 			if !given {
 				continue

@@ -201,6 +201,11 @@ func constantsSchema(constants []model.Constant) *jsonschema.Schema {
 		}
 		s.Properties[c.Name] = p
 		s.PropertyOrder = append(s.PropertyOrder, c.Name)
+		if c.Alias != "" {
+			alias := *p
+			s.Properties[c.Alias] = &alias
+			s.PropertyOrder = append(s.PropertyOrder, c.Alias)
+		}
 		if c.SplitFrom != "" {
 			former := *p
 			former.Deprecated = true

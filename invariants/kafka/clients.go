@@ -84,7 +84,7 @@ func (c *catalogue) repeatable(s *State) error {
 
 func (c *catalogue) latestMonotone(s *State) error {
 	if s.Ghosts.LatestWentBack {
-		return wrong("the latest offset returned to clients dropped below its earlier value, %d", s.Ghosts.Latest)
+		return wrong("the latest offset returned by ListOffsets dropped below its earlier value, %d", s.Ghosts.Latest)
 	}
 	return nil
 }

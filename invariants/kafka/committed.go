@@ -53,8 +53,7 @@ func (c *catalogue) keepsCommitted(before *State, _ model.Action, after *State) 
 			continue
 		}
 		if agree(before, b) {
-			return wrong("%s truncates from offset %d to %d, though the records below offset %d are committed and its log had"+
-				" not diverged",
+			return wrong("%s truncates committed records from a log that had not diverged: its LEO drops from %d to %d, below the committed end offset (%d)",
 				name(b), was.End, is, committed.End)
 		}
 	}
@@ -120,7 +119,7 @@ func (c *catalogue) committedSomewhere(s *State) error {
 			return nil
 		}
 	}
-	return wrong("no broker still has all committed records (those below offset %d)", s.Ghosts.Committed.End)
+	return wrong("no broker still has all committed records (%d in total)", s.Ghosts.Committed.End)
 }
 
 func (c *catalogue) committedStable(s *State) error {

@@ -126,11 +126,11 @@ func (c *catalogue) staleRejected(before *State, _ model.Action, after *State) e
 func (c *catalogue) appliedRightly(k *kafka.Controller, r *kafka.Alter, from int) error {
 	switch {
 	case r.Epoch != k.Epoch || r.Version != k.Version || kafka.NodeOf(from) != k.Leader:
-		return wrong("the controller accepts a stale ISR change from %s (leader epoch %d, partition epoch %d); the current "+
+		return wrong("a stale ISR change from %s is accepted (leader epoch %d, partition epoch %d); the current "+
 			"epochs are %d and %d, with leader %s",
 			name(from), r.Epoch, r.Version.Int(), k.Epoch, k.Version.Value(), k.Leader)
 	case r.Sender != k.Incarnations[from]:
-		return wrong("the controller accepts an AlterPartition request that %s sent before restarting", name(from))
+		return wrong("an AlterPartition request that %s sent before restarting is accepted", name(from))
 	}
 	for f := range c.p.Brokers {
 		claimed := r.Incarnations[f]

@@ -83,8 +83,7 @@ func (c *catalogue) hwBehindCommitted(s *State) error {
 		return nil
 	}
 	if x := &s.Brokers[l]; x.EpochStart <= x.HW && x.HW != end {
-		return c.excuseUnclean(s, wrong("leader %s's high watermark (%d) has reached its epoch start offset (%d), but the "+
-			"committed records end at offset %d",
+		return c.excuseUnclean(s, wrong("leader %s's high watermark (%d) has reached its epoch start offset (%d), but the committed end offset is %d",
 			name(l), x.HW, x.EpochStart, end))
 	}
 	return nil

@@ -88,7 +88,7 @@ func (c *catalogue) remotePrefix(s *State) error {
 		x, y := &s.Brokers[l].Log, &s.Brokers[f].Log
 		for o := max(s.Brokers[l].LocalStart(), s.Brokers[f].LocalStart()); o < end; o++ {
 			if x.Records[o] != y.Records[o] {
-				return wrong("%s believes that %s matches its log up to offset %d, but at offset %d %s has %s instead of %s",
+				return wrong("%s believes that %s matches its log up to LEO %d, but at offset %d %s has %s instead of %s",
 					name(l), name(f), end, at(o), name(f), y.Records[o], x.Records[o])
 			}
 		}

@@ -93,7 +93,7 @@ func (c *catalogue) cacheMatches(s *State) error {
 			first := last < 0
 			last = int(start)
 			if !startsAt(x, e, start, first) {
-				return wrong("%s's epoch cache says that epoch %d starts at offset %d, but its log has %s there", name(b), e, start, x.Log.Records[start])
+				return wrong("%s's epoch cache says that the start offset of epoch %d is %d, but its log has %s there", name(b), e, start, x.Log.Records[start])
 			}
 		}
 		if _, any := cache.Start(x.Epoch); x.Role == kafka.Leader && c.p.RegisterEpochOnElection && !any {

@@ -68,7 +68,7 @@ func (c *catalogue) emptiedOnlyIfNeeded(before *State, _ model.Action, after *St
 			continue
 		}
 		if start := before.Brokers[was.Leader.Index()].Start; start <= was.Log.End {
-			return wrong("%s deletes its whole log (LEO %d), though leader %s's log starts at offset %d", name(f), was.Log.End, was.Leader, start)
+			return wrong("%s deletes its whole log (LEO %d), though leader %s's log start offset is %d", name(f), was.Log.End, was.Leader, start)
 		}
 	}
 	return nil

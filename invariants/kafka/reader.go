@@ -56,7 +56,7 @@ func (c *catalogue) stable(s *State) bool {
 
 func (c *catalogue) readerNotReset(before *State, _ model.Action, after *State) error {
 	if was, is := before.Reader.Position, after.Reader.Position; is < was {
-		return c.excuseUnclean(after, wrong("the consumer's position moves back from offset %d to %d", was, is))
+		return c.excuseUnclean(after, wrong("the consumer's position moves back from %d to %d", was, is))
 	}
 	return nil
 }
@@ -69,7 +69,7 @@ func (c *catalogue) readerMissesNothing(s *State) error {
 	x := &s.Brokers[l]
 	for o := range min(s.Reader.Position, x.HW) {
 		if given := s.Ghosts.Consumed.Records[o]; given != x.Log.Records[o] {
-			return c.excuseUnclean(s, wrong("the consumer, now at offset %d, read %s at offset %d, but leader %s has %s there",
+			return c.excuseUnclean(s, wrong("the consumer, now at position %d, read %s at offset %d, but leader %s has %s there",
 				s.Reader.Position, given, at(o), name(l), x.Log.Records[o]))
 		}
 	}

@@ -54,7 +54,7 @@ func (c *catalogue) noHole(s *State) error {
 		}
 		for o := max(x.Start, s.Ghosts.Deleted); o < x.Local; o++ {
 			if _, there := s.InTier(l, o); !there {
-				return wrong("leader %s's local log starts at offset %d, but remote storage has no matching record at offset %d",
+				return wrong("leader %s's local log start offset is %d, but remote storage has no matching record at offset %d",
 					name(l), x.Local, at(o))
 			}
 		}
@@ -75,7 +75,7 @@ func (c *catalogue) startSurvives(before *State, _ model.Action, after *State) e
 	for b := range c.p.Brokers {
 		was, is := &before.Brokers[b], &after.Brokers[b]
 		if is.Down() && !was.Down() && is.Clean && is.Start < was.Start {
-			return wrong("%s shuts down cleanly with log start offset %d, but will restart with log start offset %d", name(b), was.Start, is.Start)
+			return wrong("%s shuts down cleanly, but its log start offset will drop from %d to %d on restart", name(b), was.Start, is.Start)
 		}
 	}
 	return nil

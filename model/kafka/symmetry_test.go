@@ -353,8 +353,8 @@ func TestAsymmetry(t *testing.T) {
 		set  map[string]string
 		says string
 	}{
-		{map[string]string{}, "with next_leader=any they are"},
-		{map[string]string{"next_leader": "any", "reader": "on", "fetch_from_follower": "on"}, "with fetch_from_follower=off"},
+		{map[string]string{}, "set next_leader=any"},
+		{map[string]string{"next_leader": "any", "reader": "on", "fetch_from_follower": "on"}, "set fetch_from_follower=off"},
 		{map[string]string{"next_leader": "any", "reader": "on"}, ""},
 		{map[string]string{"next_leader": "any"}, ""},
 	} {

@@ -100,7 +100,7 @@ func cutWords(before, after *State, b int) string {
 	for _, r := range before.Brokers[b].Log.Records[is:was] {
 		lost = append(lost, r.String())
 	}
-	return fmt.Sprintf(" The broker truncates its log to offset %d, deleting %s.", is, strings.Join(lost, ", "))
+	return fmt.Sprintf(" %s truncates its log to offset %d, deleting %s.", name(b), is, strings.Join(lost, ", "))
 }
 
 // grownTitle adds to a step's title that a leader's high watermark rises.

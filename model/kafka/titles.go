@@ -50,7 +50,7 @@ func recordNames(records []Record) string {
 
 // answerVerb describes the controller's decision on an AlterPartition request.
 func answerVerb(a Answer) string {
-	if a == Ineligible || a == Stale {
+	if a == Ineligible || a == StaleRequest {
 		return "rejects"
 	}
 	return "accepts"
