@@ -30,6 +30,8 @@ func TestAccess(t *testing.T) {
 		act   func(p *tab)
 	}{
 		{"start", nil, nil},
+		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"4"}}, nil},
+		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"10"}}, func(p *tab) { p.submit("[", "Not graded") }},
 		{"run", course(spec(lossSpec), lossSteps), nil},
 		{"run", course(spec(lossSpec), lossSteps[:5]), func(p *tab) {
 			p.click(`[data-action="seek"]:not([data-claim-name])`, "")

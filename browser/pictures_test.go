@@ -6,6 +6,7 @@ import (
 	"image"
 	"image/color"
 	"image/png"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -25,6 +26,7 @@ var shown = []struct {
 	{"step-by-step", "light", 1400, 1000, openLoss},
 	{"step-by-step-narrow", "dark", 390, 844, openLoss},
 	{"two-worlds", "light", 1400, 1000, func(p *tab, h *host) { p.to(h, "worlds", course(spec(lossSpec), lossSteps)) }},
+	{"lesson", "light", 1366, 768, func(p *tab, h *host) { p.to(h, "lesson", url.Values{"lesson": {"kip-101"}, "page": {"8"}}) }},
 	{"my-cluster", "dark", 1400, 1000, func(p *tab, h *host) {
 		p.to(h, "cluster", nil)
 		p.assess("0.10.2", "1 kill, 2 session expiries, nothing else")

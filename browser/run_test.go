@@ -11,10 +11,6 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// loss is how KIP-101's loss is built, in the words of the tray.
-var loss = []string{"b1 appends r1", "b2 fetches at 0", "b2 appends r1", "b2 fetches at 1, b1 raises its high watermark to 1", "b2 is killed",
-	"b2 restarts", "b2 follows b1 in epoch 0, cuts its log to 0", "the session of b1 expires", "b2 leads epoch 1"}
-
 const lossSpec, lossClaim = "kip-101-data-loss", "committed-on-leader"
 
 func spec(name string) url.Values { return url.Values{"spec": {name}} }
@@ -29,11 +25,11 @@ func each(t *testing.T, test func(t *testing.T, h *host)) {
 // lossByHand clicks the loss together.
 func lossByHand(t *testing.T, p *tab) {
 	t.Helper()
-	for i, words := range loss {
+	for i, action := range lossSteps {
 		if lit := p.names(`[data-alert="`+lossClaim+`"]`, "data-alert"); len(lit) > 0 {
 			t.Errorf("%s is broken after %d steps already", lossClaim, i)
 		}
-		p.take(words)
+		p.take(action)
 	}
 	if got := p.names(`[data-claim="`+lossClaim+`"]`, "data-decided"); !slices.Equal(got, []string{"true"}) {
 		t.Errorf("after all steps %s is decided: %v", lossClaim, got)
@@ -46,7 +42,7 @@ func lossByHand(t *testing.T, p *tab) {
 	}
 }
 
-// TestLossByHand: KIP-101's loss in nine clicks on the words of the tray.
+// TestLossByHand: KIP-101's loss in nine clicks in the tray.
 func TestLossByHand(t *testing.T) {
 	each(t, func(t *testing.T, h *host) {
 		p := screen(t, h, "start", nil)
@@ -55,7 +51,7 @@ func TestLossByHand(t *testing.T) {
 		lossByHand(t, p)
 		p.click(`[data-action="restart"]`, "")
 		p.stands(0)
-		p.click("summary", "Not now, and why")
+		p.click("summary", "Disabled actions")
 		p.until("it is told what cannot happen", `() => document.querySelector("[data-refused]")`)
 		if why := value[string](p, `() => document.querySelector('[data-refused="Restart b1"] [data-why]').textContent`); why != "b1 runs" {
 			t.Errorf("b1 cannot restart because %s", why)
@@ -83,8 +79,8 @@ func TestOneFile(t *testing.T) {
 func TestUndoAndBranch(t *testing.T) {
 	h := site(t)
 	p := screen(t, h, "run", spec(lossSpec))
-	for _, words := range loss[:3] {
-		p.take(words)
+	for _, action := range lossSteps[:3] {
+		p.take(action)
 	}
 	p.click(`[data-action="undo"]`, "")
 	p.stands(2)
@@ -94,7 +90,7 @@ func TestUndoAndBranch(t *testing.T) {
 	p.stands(2)
 	p.click(`[data-action="undo"]`, "")
 	p.stands(1)
-	p.take("b1 is killed")
+	p.take("Kill b1")
 	tried := p.names(`[data-tree] [data-action="branch"]`, "data-name")
 	for _, name := range []string{"Fetch b2", "Respond b2", "Kill b1"} {
 		if !slices.Contains(tried, name) {
@@ -106,7 +102,7 @@ func TestUndoAndBranch(t *testing.T) {
 	if got := p.names("[data-story] [data-step]", "data-step"); len(got) != 4 {
 		t.Errorf("the other branch has the steps %v", got)
 	}
-	p.click(`[data-action="jump"]`, loss[0])
+	p.click(`[data-action="jump"][data-step-to="1"]`, "")
 	p.stands(1)
 	p.click(`[data-action="restart"]`, "")
 	p.stands(0)
@@ -118,16 +114,16 @@ func TestShortestWay(t *testing.T) {
 	h := site(t)
 	for _, from := range []int{0, 5} {
 		p := screen(t, h, "run", spec(lossSpec))
-		for _, words := range loss[:from] {
-			p.take(words)
+		for _, action := range lossSteps[:from] {
+			p.take(action)
 		}
 		p.click(`[data-action="seek"]:not([data-claim-name])`, "")
 		p.until("a way was found", `() => document.querySelector('[data-sought="found"]')`)
-		if got := p.names("[data-sought] [data-way-step]", "data-name"); len(got) != len(loss)-from {
-			t.Errorf("from step %d the shortest way is %v, want %d steps", from, got, len(loss)-from)
+		if got := p.names("[data-sought] [data-way-step]", "data-name"); len(got) != len(lossSteps)-from {
+			t.Errorf("from step %d the shortest way is %v, want %d steps", from, got, len(lossSteps)-from)
 		}
 		p.click(`[data-sought] [data-action="take-all"]`, "")
-		p.stands(len(loss))
+		p.stands(len(lossSteps))
 		if got := p.names("[data-alert]", "data-alert"); !slices.Contains(got, lossClaim) {
 			t.Errorf("at the end of the way the page alarms of %v", got)
 		}
@@ -140,8 +136,8 @@ func TestShortestWay(t *testing.T) {
 func TestTwoWorlds(t *testing.T) {
 	h := site(t)
 	p := screen(t, h, "run", spec(lossSpec))
-	for _, words := range loss {
-		p.take(words)
+	for _, action := range lossSteps {
+		p.take(action)
 	}
 	p.click(`[data-action="worlds"]`, "")
 	p.settled("worlds")
@@ -151,7 +147,7 @@ func TestTwoWorlds(t *testing.T) {
 	if got := p.names("[data-step][data-parting]", "data-step"); !slices.Equal(got, []string{"7"}) {
 		t.Errorf("the worlds part in step %v, want 7", got)
 	}
-	if got := value[string](p, `() => document.querySelector("[data-sentence]").innerText`); !strings.Contains(got, "part in step 7") {
+	if got := value[string](p, `() => document.querySelector("[data-sentence]").innerText`); !strings.Contains(got, "step 7") {
 		t.Errorf("the page says: %s", got)
 	}
 	if got := p.names("[data-switch][data-parts]", "data-switch"); !slices.Equal(got, []string{"truncation"}) {
@@ -167,14 +163,14 @@ func TestTwoWorlds(t *testing.T) {
 func TestAddress(t *testing.T) {
 	h := site(t)
 	p := screen(t, h, "run", spec(lossSpec))
-	for _, words := range loss {
-		p.take(words)
+	for _, action := range lossSteps {
+		p.take(action)
 	}
 	p.click(`[data-action="undo"]`, "")
-	p.stands(len(loss) - 1)
+	p.stands(len(lossSteps) - 1)
 	same(t, p, "run")
 	p.click(`[data-action="redo"]`, "")
-	p.stands(len(loss))
+	p.stands(len(lossSteps))
 	p.click(`[data-action="worlds"]`, "")
 	p.settled("worlds")
 	p.click(`[data-step="8"]`, "")

@@ -40,9 +40,9 @@ type found struct {
 }
 
 // find brings an element into view, opening what it is folded in, and says where it is.
-const find = `async (selector, words, exact) => {
+const find = `async (selector, words) => {
 	const said = (e) => e.textContent.replace(/\s+/g, " ").trim();
-	const all = [...document.querySelectorAll(selector)].filter((e) => !words || (exact ? said(e) === words : said(e).includes(words)));
+	const all = [...document.querySelectorAll(selector)].filter((e) => !words || said(e).includes(words));
 	const fail = (wrong) => ({ X: 0, Y: 0, Wrong: wrong });
 	if (!all.length) return fail("there is none; there are: " + [...document.querySelectorAll(selector)].map(said).join(" | "));
 	const e = all[0];
@@ -59,23 +59,18 @@ const find = `async (selector, words, exact) => {
 // click clicks with the mouse on the first element of a selector that has some words.
 func (p *tab) click(selector, words string) {
 	p.t.Helper()
-	p.clickOn(selector, words, false)
-}
-
-func (p *tab) clickOn(selector, words string, exact bool) {
-	p.t.Helper()
-	at := value[found](p, find, selector, words, exact)
+	at := value[found](p, find, selector, words)
 	if at.Wrong != "" {
 		p.t.Fatalf("%s %q cannot be clicked: %s", selector, words, at.Wrong)
 	}
 	p.do(chromedp.Do(p.ctx, chromedp.MouseClickXY(at.X, at.Y)))
 }
 
-// take clicks in the tray on the step with these words, and waits until it is taken.
-func (p *tab) take(title string) {
+// take clicks in the tray on the step with this action name, and waits until it is taken.
+func (p *tab) take(action string) {
 	p.t.Helper()
 	before := p.at()
-	p.clickOn(`[data-action="take"]`, title, true)
+	p.click(`[data-action="take"][data-name="`+action+`"]`, "")
 	p.stands(before + 1)
 }
 

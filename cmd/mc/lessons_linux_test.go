@@ -27,7 +27,7 @@ func TestLearnStops(t *testing.T) {
 	for all := bufio.NewScanner(shown); all.Scan(); {
 		text.WriteString(all.Text() + "\n")
 	}
-	if n := strings.Count(text.String(), "Enter goes on"); n != 2 {
+	if n := strings.Count(text.String(), "Press Enter"); n != 2 {
 		t.Errorf("it stopped %d times, not twice:\n%s", n, text.String())
 	}
 	if n := strings.Count(text.String(), "Answer: "); n != 1 {

@@ -28,24 +28,24 @@ type answer struct {
 // as they come to mind.
 var answers = []answer{
 	{exercise: "kip-101-exercise-1", numbers: "3 2 3 2"},
-	{exercise: "kip-101-exercise-1", numbers: "3 3 3 2", says: "hw of b2 after step 5 is not what you say"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 2 2", says: "leo of b2 after step 7 is not what you say"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 3 3", says: "leo of b2 after step 8 is not what you say"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 3 __", says: "leo of b2 after step 8 is still to be filled in"},
+	{exercise: "kip-101-exercise-1", numbers: "3 3 3 2", says: "hw of b2 after step 5 is wrong"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 2 2", says: "leo of b2 after step 7 is wrong"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 3 3", says: "leo of b2 after step 8 is wrong"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 3 __", says: "Fill in the value for leo of b2 after step 8"},
 
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b2; elect b2; learn b2"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b1; learn b2; elect b2; learn b2", says: "at most 10 are asked for"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b1; learn b2; elect b2; learn b2", says: "the limit is 10 steps"},
 	{exercise: "kip-101-exercise-2", steps: "elect b2; learn b2; elect b1; learn b2; elect b2; learn b2", says: "not committed yet"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2", says: "When does a replica cut its log"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "The schedule is not carried out to its end: step 5 (kill b2)"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "generation=kip-101", says: "The task is about generation=hw-truncation"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2", says: "When does a replica truncate its log"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "The script stopped early: step 5 (kill b2)"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "generation=kip-101", says: "The exercise requires generation=hw-truncation"},
 
 	{exercise: "kip-279-exercise-1", set: "truncation=epoch-pair"},
 	{exercise: "kip-279-exercise-1", set: "truncation=on-fetch"},
-	{exercise: "kip-279-exercise-1", set: "unclean_elections=0", says: "says how the cluster is set up"},
-	{exercise: "kip-279-exercise-1", set: "truncation=high-watermark", says: "breaks it"},
-	{exercise: "kip-279-exercise-1", set: "strict_min_isr_hw=on", says: "nothing in it depends on that"},
-	{exercise: "kip-279-exercise-1", says: "Nothing is changed yet"},
+	{exercise: "kip-279-exercise-1", set: "unclean_elections=0", says: "defines the scenario"},
+	{exercise: "kip-279-exercise-1", set: "truncation=high-watermark", says: "is still violated"},
+	{exercise: "kip-279-exercise-1", set: "strict_min_isr_hw=on", says: "has no effect on the shortest counterexample"},
+	{exercise: "kip-279-exercise-1", says: "No constant has changed"},
 
 	{exercise: "kip-279-exercise-2", numbers: "4 3 3 1"},
 	{exercise: "kip-279-exercise-2", numbers: "5 3 3 1", says: "leo of b1 after step 6"},
@@ -54,41 +54,46 @@ var answers = []answer{
 	{exercise: "kip-279-exercise-2", numbers: "4 3 3 3", says: "leo of b2 after step 11"},
 
 	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3; fetch b2; respond b2"},
-	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3; fetch b2", says: "Which replica does not know yet"},
-	{exercise: "kip-320-exercise-1", steps: "learn b3; produce to=b3 values=new", says: "has not heard of another epoch itself"},
-	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3", says: "In no later epoch is anything committed yet"},
+	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3; fetch b2", says: "Which replica still has an old high watermark"},
+	{exercise: "kip-320-exercise-1", steps: "learn b3; produce to=b3 values=new", says: "must learn of a new leader epoch"},
+	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3", says: "No record is committed in epoch 2"},
 
 	{exercise: "kip-320-exercise-2", set: "fence_fetch=on"},
 	{exercise: "kip-320-exercise-2", set: "generation=kip-320"},
-	{exercise: "kip-320-exercise-2", set: "fence_lookup=on", says: "Which message of b2"},
-	{exercise: "kip-320-exercise-2", set: "elections=1", says: "says how the cluster is set up"},
-	{exercise: "kip-320-exercise-2", set: "fence_fetch=on fence_lookup=on", says: "2 constants have other values"},
+	{exercise: "kip-320-exercise-2", set: "fence_lookup=on", says: "Which request from b2"},
+	{exercise: "kip-320-exercise-2", set: "elections=1", says: "defines the scenario"},
+	{exercise: "kip-320-exercise-2", set: "fence_fetch=on fence_lookup=on", says: "You changed 2 constants"},
+
+	{exercise: "kip-497-exercise-1", numbers: "1 1 3"},
+	{exercise: "kip-497-exercise-1", numbers: "3 1 3", says: "while the shrink is pending"},
+	{exercise: "kip-497-exercise-1", numbers: "1 3 3", says: "Has b1 received the response"},
+	{exercise: "kip-497-exercise-1", numbers: "1 1 1", says: "after the shrink is confirmed"},
 
 	{exercise: "kip-903-exercise-1", set: "generation=kip-903"},
 	{exercise: "kip-903-exercise-1", set: "eligible_broker_epoch=on eligible_not_fenced=on"},
 	{exercise: "kip-903-exercise-1", set: "fsync_each_write=on"},
-	{exercise: "kip-903-exercise-1", set: "eligible_not_fenced=on", says: "is stopped in step"},
-	{exercise: "kip-903-exercise-1", set: "min_insync_replicas=2", says: "nothing in it depends on that"},
-	{exercise: "kip-903-exercise-1", set: "lossy_crashes=0", says: "says how the cluster is set up"},
+	{exercise: "kip-903-exercise-1", set: "eligible_not_fenced=on", says: "blocks the original counterexample"},
+	{exercise: "kip-903-exercise-1", set: "min_insync_replicas=2", says: "has no effect on the shortest counterexample"},
+	{exercise: "kip-903-exercise-1", set: "lossy_crashes=0", says: "defines the scenario"},
 
 	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1; fence b1; restart b1; learn b1"},
 	{exercise: "kip-903-exercise-2", steps: "do: Learn b1; do: LossyCrash b1; do: Fence b1; do: Restart b1; do: Learn b1"},
-	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1", says: "nobody leads yet who lacks it"},
-	{exercise: "kip-903-exercise-2", steps: "crash b1; fence b1; restart b1; learn b1", says: "For whom does b1 still wait"},
+	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1", says: "no broker has become leader"},
+	{exercise: "kip-903-exercise-2", steps: "crash b1; fence b1; restart b1; learn b1", says: "Does b1 know that b2 has left"},
 	{exercise: "kip-903-exercise-2", steps: "learn b1; fence b1", says: "b1 still has the record"},
 
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1; learn b1"},
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; restart b1; learn b1"},
-	{exercise: "kip-966-exercise-1", steps: "fence b2; crash b1; fence b1; restart b1; learn b1", says: "While others are in the ISR"},
-	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3", says: "What would take it?"},
-	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1", says: "b1 does not know yet that it leads"},
+	{exercise: "kip-966-exercise-1", steps: "fence b2; crash b1; fence b1; restart b1; learn b1", says: "While b2 or b3 is in the ISR"},
+	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3", says: "Which fault destroys"},
+	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1", says: "has not become leader again"},
 
 	{exercise: "kip-966-exercise-2", set: "min_insync_replicas=3"},
 	{exercise: "kip-966-exercise-2", set: "fsync_each_write=on"},
 	{exercise: "kip-966-exercise-2", set: "min_insync_replicas=1", says: "How many copies"},
-	{exercise: "kip-966-exercise-2", set: "strict_min_isr_hw=off", says: "nothing in it depends on that"},
-	{exercise: "kip-966-exercise-2", set: "replicas=2", says: "says how the cluster is set up"},
-	{exercise: "kip-966-exercise-2", set: "lossy_crashes=1", says: "lossy_crashes says"},
+	{exercise: "kip-966-exercise-2", set: "strict_min_isr_hw=off", says: "has no effect on the shortest counterexample"},
+	{exercise: "kip-966-exercise-2", set: "replicas=2", says: "defines the scenario"},
+	{exercise: "kip-966-exercise-2", set: "lossy_crashes=1", says: "Do not change lossy_crashes"},
 }
 
 // text is the file that is handed in.
@@ -227,10 +232,10 @@ func seenAfter(t *testing.T, book *lesson.Book, s *lesson.Scene, step int) bool 
 	return j.Decided
 }
 
-// TestLessonPages keeps docs/lessons the same as what the lessons show today. Run it
+// TestLessonPages keeps docs/reference/lessons the same as what the lessons show today. Run it
 // with -update to write the pages and pictures.
 func TestLessonPages(t *testing.T) {
-	const dir = "../../docs/lessons"
+	const dir = "../../docs/reference/lessons"
 	book := lessons(t)
 	pages := map[string]string{"README.md": lessonsIndex(book)}
 	for i := range book.Lessons {
@@ -284,17 +289,20 @@ func checkPrinted(t *testing.T, l *lesson.Told, page string) {
 	}
 }
 
+const lessonsHeader = "<!-- Generated by `go test ./cmd/mc -run TestLessonPages -update`. Do not edit. -->\n\n"
+
 func lessonsIndex(book *lesson.Book) string {
 	var out strings.Builder
-	out.WriteString("# Lessons\n\nGenerated by `go test ./cmd/mc -run TestLessonPages -update` from specs/lessons; what the runs show is what the model does today.\n\n" +
-		"`mc learn` lists them, `mc learn NAME` goes through one and stops at each question, `mc learn NAME --print -o FILE.html` writes a page\n" +
-		"for paper with the answers on its last sheet. Take them in this order: each breaks the fix of the one before it.\n\n| | lesson | what it is about |\n|---|---|---|\n")
+	out.WriteString(lessonsHeader + "# Lessons\n\nThe lessons follow the history of Kafka's replication protocol, so take them in order.\n\n" +
+		"- `mc learn NAME` runs a lesson in the terminal and pauses at each question.\n" +
+		"- `mc explore` opens the lessons and their exercises in a browser.\n" +
+		"- `mc learn NAME --print -o FILE.html` writes a printable handout.\n\n| | Lesson | Summary |\n|---|---|---|\n")
 	for i, l := range book.Lessons {
 		fmt.Fprintf(&out, "| %d | [%s](%s.md) | %s |\n", i+1, l.Title, l.Name, strings.Join(strings.Fields(l.About), " "))
 	}
-	out.WriteString("\n## Exercises\n\n`mc learn NAME --exercise N -o FILE` writes a spec to complete, with the task in comments: steps, a setting, or numbers.\n" +
-		"`mc learn check FILE` runs it. It takes every answer that does what is asked; of others it says what does not hold, without giving the\n" +
-		"answer away. The exit code is 0 for a right one, 1 for another, and 2 for a file that cannot be run (`--json`: mc.grade/1).\n")
+	out.WriteString("\n## Exercises\n\n`mc learn NAME --exercise N -o FILE` writes a spec for you to complete. Its comments describe the task.\n" +
+		"`mc learn check FILE` runs your spec and accepts any answer that meets the task. An incorrect answer gets a hint.\n" +
+		"The exit code is 0 for a correct answer, 1 for an incorrect answer, and 2 for an invalid file.\n")
 	return out.String()
 }
 
@@ -302,13 +310,14 @@ func lessonsIndex(book *lesson.Book) string {
 func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 	t.Helper()
 	var out strings.Builder
-	fmt.Fprintf(&out, "# %s\n\n%s\n", l.Title, strings.Join(strings.Fields(l.About), " "))
+	fmt.Fprintf(&out, lessonsHeader+"# %s\n\n%s\n", l.Title, strings.Join(strings.Fields(l.About), " "))
 	for _, w := range l.Words {
 		fmt.Fprintf(&out, "\n* **%s**: %s", w.Name, w.Sentence)
 	}
 	if len(l.Words) > 0 {
 		out.WriteString("\n")
 	}
+	fmt.Fprintf(&out, "\n%s\n", l.Legend)
 	for i := range l.Parts {
 		p := &l.Parts[i]
 		fmt.Fprintf(&out, "\n## %d. %s\n", i+1, p.Title)
@@ -318,14 +327,11 @@ func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 		for _, w := range p.Words {
 			fmt.Fprintf(&out, "\n**%s**: %s\n\n```text\n%s\n```\n\n%s\n", w.Name, w.Sentence, strings.Join(w.Picture, "\n"), w.Says)
 		}
-		if p.Comparison != nil {
-			fmt.Fprintf(&out, "\n%s\n", p.Lesson)
-		}
 		out.WriteString("\n")
 		for _, s := range p.Steps {
 			fmt.Fprintf(&out, "%d. %s\n", s.Number, s.Words)
 			if s.Other != "" {
-				fmt.Fprintf(&out, "   *Under %s:* %s\n", p.Comparison.Names[1], s.Other)
+				fmt.Fprintf(&out, "   *With %s:* %s\n", p.Comparison.Names[1], s.Other)
 			}
 		}
 		if len(p.Picture) > 0 {
@@ -351,9 +357,11 @@ func pictureOf(t *testing.T, l *lesson.Told, p *lesson.Part, pages map[string]st
 	if !p.Whole() {
 		return ""
 	}
-	name, text := l.Name, "The whole run"
+	name, text := l.Name, "Timeline of the complete trace"
 	if p.Comparison != nil {
-		name, text = name+"-fixed", "The same schedule under both"
+		name, text = name+"-fixed", "The same steps with and without the fix"
+	} else if p.Course.Property.Name == "" {
+		name += "-safe"
 	}
 	var out bytes.Buffer
 	if err := lesson.SVG(&out, p); err != nil {

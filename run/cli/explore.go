@@ -20,16 +20,16 @@ import (
 
 // exploreCommand is mc explore.
 type exploreCommand struct {
-	What string `arg:"" optional:"" help:"A spec, a trace file (as mc check -o writes it) or a model; nothing for a list of all."`
+	What string `arg:"" optional:"" help:"Spec, model or trace file (from mc check -o) to open. Omit it to choose in the browser."`
 
-	Text    bool        `help:"Explore here in the terminal instead of a browser."`
-	Port    int         `placeholder:"N" help:"The port on loopback; any that is free if nothing is said."`
-	Open    bool        `default:"true" negatable:"" help:"Open the page in a browser, or only say where it is."`
-	Output  string      `short:"o" placeholder:"PATH" help:"Write the page instead of serving it: a directory for any web server, or one file (.html) that opens from disk."`
-	Engine  string      `placeholder:"FILE" help:"With -o: this program built with GOOS=js GOARCH=wasm; wasm_exec.js of the same Go lies beside it. Default: mc.wasm beside the executable."`
-	Workers int         `placeholder:"N" help:"Goroutines that expand states; the default is one a processor."`
-	Memory  report.Size `placeholder:"SIZE" help:"Stop a search when it needs more than this, as in 4GiB."`
-	Worker  bool        `hidden:"" help:"Answer the page in whose worker this program runs."`
+	Text    bool        `help:"Explore in the terminal instead of a browser."`
+	Port    int         `placeholder:"N" help:"Port to listen on at 127.0.0.1. Default: any free port."`
+	Open    bool        `default:"true" negatable:"" help:"Open the explorer in a browser. With --no-open, only print its URL."`
+	Output  string      `short:"o" placeholder:"PATH" help:"Export the explorer as a static site (a directory) or as one self-contained .html file."`
+	Engine  string      `placeholder:"FILE" help:"WebAssembly build of mc for -o, with wasm_exec.js in the same directory. Default: mc.wasm next to the executable."`
+	Workers int         `placeholder:"N" help:"Number of parallel search workers. Default: one per CPU."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit for each search, such as 4GiB."`
+	Worker  bool        `hidden:"" help:"Run as the explorer's web worker."`
 }
 
 // Run serves the page, or writes it, or asks in the terminal.
@@ -66,17 +66,17 @@ func (w *world) terminal() explore.Terminal {
 func (c *exploreCommand) contradictions() error {
 	switch {
 	case c.Text && c.Output != "":
-		return usage("--text contradicts -o %s; give one of them", c.Output)
+		return usage("--text and -o %s cannot be used together", c.Output)
 	case c.Engine != "" && c.Output == "":
-		return usage("--engine is for the page that -o writes; a page that is served asks this program")
+		return usage("--engine requires -o")
 	case c.Output != "" && c.What != "":
-		return usage("a page that is written has what comes with the program; drop %s, and choose it on the page", c.What)
+		return usage("-o exports the explorer with all built-in specs and takes no argument; remove %s", c.What)
 	case c.Output != "" && c.Engine == "":
-		return usage("-o %s needs the engine for browsers: keep mc.wasm and wasm_exec.js from the release archive beside the executable, "+
-			"or run GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc, and beside it a copy of "+
-			"\"$(go env GOROOT)/lib/wasm/wasm_exec.js\"; then --engine mc.wasm", c.Output)
+		return usage("-o %s requires the WebAssembly build of mc: keep mc.wasm and wasm_exec.js from the release archive beside the executable, "+
+			"or run GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc, copy "+
+			"\"$(go env GOROOT)/lib/wasm/wasm_exec.js\" to the same directory, and pass --engine mc.wasm", c.Output)
 	case c.Port < 0 || c.Port > 65535:
-		return usage("--port %d is no port; ports are 1 to 65535, and 0 is any that is free", c.Port)
+		return usage("invalid --port %d; use 1 to 65535, or 0 for any free port", c.Port)
 	}
 	return nil
 }
@@ -112,7 +112,7 @@ func (c *exploreCommand) spec(w *world, e *explore.Engine) error {
 	case err != nil:
 		return err
 	case len(specs) != 1:
-		return usage("%s holds %d specs; name the one to explore", c.What, len(specs))
+		return usage("%s contains %d specs; name the one to explore", c.What, len(specs))
 	}
 	if _, embedded := w.Path(specs[0].Name); !embedded {
 		e.Own = specs[0]
@@ -138,14 +138,14 @@ func (c *exploreCommand) serve(w *world, e *explore.Engine) error {
 	defer stop()
 	server, err := e.Listen(c.Port)
 	if err != nil {
-		return usage("no page can be served on port %d: %v; give --port another, or take --text", c.Port, err)
+		return usage("cannot listen on port %d: %v; choose another --port, or use --text", c.Port, err)
 	}
-	if _, err := fmt.Fprintf(w.prose, "exploring at %s (Ctrl-C ends it)\n", server.URL); err != nil {
+	if _, err := fmt.Fprintf(w.prose, "Explorer running at %s (press Ctrl-C to stop)\n", server.URL); err != nil {
 		return written(err)
 	}
 	if c.Open {
 		if err := visit(server.URL); err != nil {
-			fmt.Fprintf(w.err, "mc: no browser was opened (%v); open the address above\n", err)
+			fmt.Fprintf(w.err, "mc: cannot start a browser (%v); open the URL above manually\n", err)
 		}
 	}
 	return server.Serve(ctx)
@@ -172,7 +172,7 @@ func (c *exploreCommand) write() error {
 	}
 	loader, err := bounded.ReadFile(filepath.Join(filepath.Dir(c.Engine), "wasm_exec.js"), bounded.MiB)
 	if err != nil {
-		return usage("beside --engine %s belongs the loader of the same Go: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
+		return usage("--engine %s requires wasm_exec.js from the same Go version in its directory: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
 	}
 	if err := explore.Write(c.Output, engine, loader); err != nil {
 		return &outputError{err}

@@ -18,17 +18,17 @@ import (
 
 // learnCommand is mc learn.
 type learnCommand struct {
-	Lesson learnLessonCommand `cmd:"" default:"withargs" help:"List the lessons, or go through one of them."`
-	Check  learnCheckCommand  `cmd:"" help:"Say whether the file of an exercise is right and, if not, what does not hold."`
+	Lesson learnLessonCommand `cmd:"" default:"withargs" help:"List the lessons, or start one."`
+	Check  learnCheckCommand  `cmd:"" help:"Grade an exercise file, and print a hint if the answer is incorrect."`
 }
 
 // learnLessonCommand is mc learn without another word, or with the name of a lesson.
 type learnLessonCommand struct {
-	Name     string `arg:"" optional:"" help:"The lesson; without it all are listed."`
-	All      bool   `help:"Do not stop at questions."`
-	Exercise int    `placeholder:"N" help:"Write the file of this exercise, to be completed, instead of the lesson."`
-	Print    bool   `help:"Write the lesson as a page of HTML to be printed, with the answers on its last sheet."`
-	Output   string `short:"o" placeholder:"FILE" help:"Write the exercise or the page to this file instead of standard output."`
+	Name     string `arg:"" optional:"" help:"Lesson name. Omit it to list all lessons."`
+	All      bool   `help:"Print the whole lesson without pausing at questions."`
+	Exercise int    `placeholder:"N" help:"Write the starting file for exercise N."`
+	Print    bool   `help:"Write the lesson as printable HTML, with the answers on the last page."`
+	Output   string `short:"o" placeholder:"FILE" help:"Write the exercise or the HTML to FILE instead of standard output."`
 }
 
 // Run lists the lessons, or tells one.
@@ -43,13 +43,13 @@ func (c *learnLessonCommand) Run(w *world) error {
 	l, found := book.Find(c.Name)
 	switch {
 	case !found:
-		return usage("there is no lesson %q%s; mc learn lists them", c.Name, model.Nearest(c.Name, book.Names()))
+		return usage("unknown lesson %q%s; run mc learn to list the lessons", c.Name, model.Nearest(c.Name, book.Names()))
 	case c.Exercise != 0 && c.Print:
-		return usage("--exercise and --print are two things; drop one of them")
+		return usage("--exercise and --print cannot be used together")
 	case c.Exercise != 0:
 		return c.exercise(w, l)
 	case c.Output != "" && !c.Print:
-		return usage("--output is for --exercise and --print; drop it")
+		return usage("--output requires --exercise or --print")
 	}
 	told, err := book.Tell(l, w.columns)
 	if err != nil {
@@ -76,7 +76,7 @@ func exerciseCommands(name string, n int) []string {
 // list names the lessons; what is of one makes no sense without one.
 func (c *learnLessonCommand) list(w *world, book *lesson.Book) error {
 	if c.Print || c.Exercise != 0 || c.Output != "" || c.All {
-		return usage("name the lesson; mc learn lists them")
+		return usage("missing lesson name; run mc learn to list the lessons")
 	}
 	if len(book.Lessons) == 0 {
 		_, err := fmt.Fprintln(w.prose, "There are no lessons.")
@@ -87,17 +87,17 @@ func (c *learnLessonCommand) list(w *world, book *lesson.Book) error {
 			return written(err)
 		}
 	}
-	_, err := fmt.Fprintf(w.prose, "\nGo through one: mc learn %s\n", book.Lessons[0].Name)
+	_, err := fmt.Fprintf(w.prose, "\nStart the first lesson: mc learn %s\n", book.Lessons[0].Name)
 	return written(err)
 }
 
 // exercise writes the file of an exercise.
 func (c *learnLessonCommand) exercise(w *world, l *lesson.Lesson) error {
 	if c.Exercise < 1 || c.Exercise > len(l.Exercises) {
-		return usage("--exercise %d: %s has %d exercises", c.Exercise, l.Name, len(l.Exercises))
+		return usage("lesson %s has no exercise %d (number of exercises: %d)", l.Name, c.Exercise, len(l.Exercises))
 	}
 	if _, err := os.Stat(c.Output); c.Output != "" && err == nil {
-		return usage("%s is there already, and may be somebody's answer; name another file", c.Output)
+		return usage("%s already exists and was not overwritten; choose another file name", c.Output)
 	}
 	return c.write(w, func(out io.Writer) error {
 		_, err := io.WriteString(out, l.File(c.Exercise, 0))
@@ -117,7 +117,7 @@ func (c *learnLessonCommand) write(w *world, to func(io.Writer) error) error {
 func pause(w *world) func() error {
 	in := bufio.NewReader(os.Stdin)
 	return func() error {
-		if _, err := io.WriteString(w.prose, "Enter goes on, q leaves: "); err != nil {
+		if _, err := io.WriteString(w.prose, "Press Enter to see the answer, or type q to quit: "); err != nil {
 			return err
 		}
 		line, err := in.ReadString('\n')
@@ -130,8 +130,8 @@ func pause(w *world) func() error {
 
 // learnCheckCommand is mc learn check.
 type learnCheckCommand struct {
-	File string `arg:"" help:"The file of an exercise, as mc learn LESSON --exercise N -o FILE writes it, completed."`
-	JSON bool   `name:"json" help:"Print one object (mc.grade/1) instead of text."`
+	File string `arg:"" help:"Your completed exercise file. Create it with mc learn LESSON --exercise N -o FILE."`
+	JSON bool   `name:"json" help:"Print the result as JSON (schema mc.grade/1)."`
 }
 
 // Run grades the file: exit code 1 if it is not right.

@@ -5,20 +5,22 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"mc/run/assess"
 	"mc/traces"
 )
 
-var errNoForm = errors.New("this program knows nothing of clusters; explore a model instead")
+var errNoForm = errors.New("this program does not support cluster assessment; explore a model instead")
 
 // form is what a cluster can be asked about.
 func (e *Engine) form() (*Form, error) {
 	if e.know == nil {
 		return nil, errNoForm
 	}
-	f := &Form{Releases: e.know.Releases(), Settings: []FormSetting{}, Survive: e.know.Usual()}
+	f := &Form{Releases: e.releases(), Settings: []FormSetting{}, Survive: e.know.Usual()}
 	for _, s := range e.know.Settings {
 		one := FormSetting{Name: s.Names[0], Doc: s.Ask, Default: s.Usual, Choices: slices.Sorted(maps.Keys(s.Values))}
 		f.Settings = append(f.Settings, one)
@@ -64,7 +66,7 @@ func (e *Engine) assess(ctx context.Context, q Question, progress func(Progress)
 // given are the settings of a cluster: those of its file, then those of the form.
 func (c *Cluster) given() (all []assess.Given, err error) {
 	if c.File != "" {
-		if all, err = assess.Properties("the file", c.File); err != nil {
+		if all, err = assess.Properties("properties file", c.File); err != nil {
 			return nil, err
 		}
 	}
@@ -110,4 +112,32 @@ func (e *Engine) Trace(f *traces.File) (*Opening, error) {
 	}
 	o.At = len(o.Steps)
 	return o, err
+}
+
+// releases lists every release that can be assessed, oldest first. It includes the
+// releases that the model defines as variations of another release.
+func (e *Engine) releases() []string {
+	names := e.know.Releases()
+	if len(names) == 0 {
+		return nil
+	}
+	families := e.know.Entry.Variants().Families
+	if last := families[len(families)-1]; last.Versions {
+		for _, v := range last.Also {
+			names = append(names, v.Name)
+		}
+		slices.SortStableFunc(names, func(a, b string) int { return slices.Compare(versionNumbers(a), versionNumbers(b)) })
+	}
+	return names
+}
+
+// versionNumbers returns 4 and 0 for both "4.0" and "4.0-elr".
+func versionNumbers(release string) (numbers []int) {
+	version, _, _ := strings.Cut(release, "-")
+	for part := range strings.SplitSeq(version, ".") {
+		if n, err := strconv.Atoi(part); err == nil {
+			numbers = append(numbers, n)
+		}
+	}
+	return numbers
 }

@@ -66,7 +66,7 @@ func (e *Engine) Serve(ctx context.Context, question []byte, reply func(line []b
 		return
 	}
 	if err := json.Unmarshal(question, &q); err != nil {
-		say(Reply{Error: fmt.Sprintf("the question is no JSON of this version (%v); load the page again", err)})
+		say(Reply{Error: fmt.Sprintf("the request is not valid JSON for this version of mc (%v); reload the page", err)})
 		return
 	}
 	answer, err := e.Answer(ctx, q, func(p Progress) { say(Reply{Progress: &p}) })
@@ -82,6 +82,10 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	switch q.Op {
 	case AskHome:
 		return e.home(), nil
+	case AskLesson:
+		return e.lesson(q.Lesson)
+	case AskGrade:
+		return e.grade(ctx, q.Text)
 	case AskForm:
 		return e.form()
 	case AskAssess:
@@ -105,7 +109,7 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	case AskSave:
 		return e.save(p, q)
 	}
-	return nil, fmt.Errorf("there is no question %q; load the page again", q.Op)
+	return nil, fmt.Errorf("unknown operation %q; reload the page", q.Op)
 }
 
 // at is the place that a question is about, built once.

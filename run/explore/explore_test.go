@@ -199,20 +199,23 @@ func TestHalt(t *testing.T) {
 func TestRefusals(t *testing.T) {
 	e := explore.New(puzzles(), "test")
 	for question, want := range map[string]string{
-		`{`:            "no JSON",
-		`{"op":"dig"}`: "nothing is named to explore",
-		`{"op":"dig","place":{"model":"die-hard"}}`:                                                 "no question",
+		`{`:            "not valid JSON",
+		`{"op":"dig"}`: "no spec or model is selected",
+		`{"op":"dig","place":{"model":"die-hard"}}`:                                                 "unknown operation",
 		`{"op":"at","place":{"model":"die-hard","set":{"jugs":"3"}}}`:                               "jugs",
 		`{"op":"at","place":{"model":"die-harder"}}`:                                                "there is no model",
 		`{"op":"at","place":{"spec":"nothing"}}`:                                                    "there is no embedded spec",
 		`{"op":"at","place":{"model":"die-hard","start":9}}`:                                        "no initial state",
 		`{"op":"seek","place":{"model":"die-hard"},"properties":["five-gallons"]}`:                  "no property",
-		`{"op":"seek","place":{"model":"die-hard"},"impacts":["flood"]}`:                            "choose a claim",
+		`{"op":"seek","place":{"model":"die-hard"},"impacts":["flood"]}`:                            "choose a property",
 		`{"op":"seek","place":{"model":"die-hard"},"steps":["Juggle"],"properties":["never-four"]}`: "step 1",
-		`{"op":"save","place":{"model":"die-hard"},"format":"wax"}`:                                 "cannot be saved",
-		`{"op":"form"}`: "knows nothing of clusters",
+		`{"op":"save","place":{"model":"die-hard"},"format":"wax"}`:                                 "unknown export format",
+		`{"op":"form"}`:                                    "does not support cluster assessment",
+		`{"op":"lesson","lesson":"jugs"}`:                  "unknown lesson",
+		`{"op":"grade","text":"name: x\nmodel: die-hard"}`: "unknown exercise",
+		`{"op":"grade","text":"["}`:                        "answer.yaml",
 		`{"op":"worlds","place":{"model":"die-hard"},"other":{"model":"paxos"}}`:                      "there is no model",
-		`{"op":"worlds","place":{"model":"die-hard"},"other":{"model":"missionaries-and-cannibals"}}`: "another kind of state",
+		`{"op":"worlds","place":{"model":"die-hard"},"other":{"model":"missionaries-and-cannibals"}}`: "different state types",
 	} {
 		var lines []explore.Reply
 		e.Serve(t.Context(), []byte(question), func(line []byte) {

@@ -59,7 +59,7 @@ func oneFile(site fs.FS, engine, loader []byte) ([]byte, error) {
 	page := read("index.html")
 	style, entry := styleLink.FindStringSubmatch(page), moduleLink.FindStringSubmatch(page)
 	if style == nil || entry == nil || !policy.MatchString(page) {
-		return nil, fmt.Errorf("explore: index.html has no style, script or policy where they are looked for")
+		return nil, fmt.Errorf("explore: index.html lacks the expected stylesheet link, module script or Content-Security-Policy")
 	}
 	css := read(style[1])
 	code, err := joined(read, entry[1])
@@ -115,7 +115,7 @@ func joined(read func(string) string, entry string) (string, error) {
 		text := read(name)
 		for _, i := range imported.FindAllStringSubmatch(text, -1) {
 			if strings.Contains(i[1], " as ") {
-				return fmt.Errorf("explore: %s imports under another name: {%s}", name, i[1])
+				return fmt.Errorf("explore: %s renames an import, which cannot be bundled: {%s}", name, i[1])
 			}
 			if err := add(i[2]); err != nil {
 				return err
@@ -123,10 +123,10 @@ func joined(read func(string) string, entry string) (string, error) {
 		}
 		text = exported.ReplaceAllString(imported.ReplaceAllString(text, ""), "$1 ")
 		if found := module.FindString(text); found != "" {
-			return fmt.Errorf("explore: %s has an %s that cannot be joined", name, found)
+			return fmt.Errorf("explore: %s has an %s statement that cannot be bundled", name, found)
 		}
 		if strings.Contains(text, "</script") {
-			return fmt.Errorf("explore: %s would end the script that it is put into", name)
+			return fmt.Errorf("explore: %s contains a closing script tag and cannot be inlined", name)
 		}
 		fmt.Fprintf(&out, "// %s\n%s\n", name, text)
 		return nil

@@ -87,7 +87,7 @@ func (e *Engine) specOf(asked Place) (*specfile.Spec, error) {
 		spec.Name = ""
 		return spec, nil
 	}
-	return nil, fmt.Errorf("nothing is named to explore; choose a scenario or a model")
+	return nil, fmt.Errorf("no spec or model is selected; choose one on the home page")
 }
 
 // play finds the course that a spec with a schedule comes with: its steps in the

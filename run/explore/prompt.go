@@ -25,7 +25,7 @@ type Terminal struct {
 // and what can be done, and does what the lines it reads say.
 func (e *Engine) Prompt(lines *bufio.Scanner, t Terminal) error {
 	if e.Opening == nil {
-		return fmt.Errorf("nothing is named to explore; name a spec, a trace or a model")
+		return fmt.Errorf("--text requires a spec, a trace file or a model")
 	}
 	p, err := e.at(e.Opening.Place)
 	if err != nil {
@@ -42,7 +42,7 @@ func (e *Engine) Prompt(lines *bufio.Scanner, t Terminal) error {
 		}
 		if !lines.Scan() {
 			if err := lines.Err(); err != nil {
-				return fmt.Errorf("cannot read a command of at most 64 KiB: %w", err)
+				return fmt.Errorf("cannot read the command (the limit is 64 KiB): %w", err)
 			}
 			return x.say("\n")
 		}
@@ -67,11 +67,19 @@ type prompt struct {
 	undone []string // the steps that were taken back, the next to be taken again last
 }
 
-const promptHelp = `N: take the step of that number    b: take the last back    f or Enter: take it again
-x: what cannot be done now, and why    c: what the claims say    s: the whole state
-l: the shortest way to trouble from here; "l CLAIM" to a claim    w: take that way
-v VARIANT or v NAME=VALUE: the same course under other rules    h: the course so far
-?: this help    q: quit
+const promptHelp = `NUMBER        take the step with that number
+b             undo the last step
+f or Enter    take the next undone, scripted or counterexample step
+w             take all of those remaining steps
+x             list the disabled actions and the reasons
+c             check the properties in this state
+s             print the full state
+h             print the trace so far
+l [PROPERTY]  find the shortest counterexample from this state
+v VERSION     compare this trace with another protocol version
+v NAME=VALUE  compare this trace with another value of a constant
+?             print this help
+q             quit
 `
 
 func (x *prompt) say(format string, args ...any) error {
@@ -93,7 +101,7 @@ func (x *prompt) obey(words []string) (left bool, err error) {
 		return false, x.again()
 	case "x", "not":
 		return false, x.refused()
-	case "c", "claims":
+	case "c", "claims", "properties":
 		return false, x.claims()
 	case "s", "state":
 		return false, x.state()
@@ -117,7 +125,7 @@ func (x *prompt) file() (*traces.File, []Choice, error) {
 	x.p.Lock()
 	defer x.p.Unlock()
 	if halt, err := x.p.follow(x.course); err != nil || halt != nil {
-		return nil, nil, fmt.Errorf("the course cannot be taken: %v %v", halt, err)
+		return nil, nil, fmt.Errorf("cannot replay the trace: %v %v", halt, err)
 	}
 	f, err := x.p.trace(x.e)
 	if err != nil {
@@ -145,7 +153,7 @@ func (x *prompt) show() error {
 		}
 	}
 	if len(choices) == 0 {
-		return x.say("     Nothing can be done any more.\n")
+		return x.say("     No action is enabled in this state.\n")
 	}
 	for i, c := range choices {
 		line := fmt.Sprintf("%4d  %s", i+1, c.Title)
@@ -163,7 +171,7 @@ func (x *prompt) show() error {
 func (x *prompt) number(word string) error {
 	n, err := strconv.Atoi(word)
 	if err != nil {
-		return x.say("%q is no command and no number of a step; ? lists the commands\n", word)
+		return x.say("unknown command %q; type a step number, or ? for help\n", word)
 	}
 	_, choices, err := x.file()
 	if err != nil {
@@ -185,7 +193,7 @@ func (x *prompt) number(word string) error {
 func (x *prompt) back() error {
 	last := len(x.course) - 1
 	if last < 0 {
-		return x.say("this is the start; there is no step to take back\n")
+		return x.say("no step to undo: this is the initial state\n")
 	}
 	x.undone, x.course = append(x.undone, x.course[last]), x.course[:last]
 	return x.show()
@@ -194,7 +202,7 @@ func (x *prompt) back() error {
 func (x *prompt) again() error {
 	last := len(x.undone) - 1
 	if last < 0 {
-		return x.say("no step was taken back; choose one by its number\n")
+		return x.say("no step to redo; choose a step by its number\n")
 	}
 	x.course, x.undone = append(x.course, x.undone[last]), x.undone[:last]
 	return x.show()
@@ -218,7 +226,7 @@ func (x *prompt) refused() error {
 		}
 	}
 	if len(all) == 0 {
-		return x.say("     Nothing is known of that here.\n")
+		return x.say("     The model reports no disabled actions in this state.\n")
 	}
 	return nil
 }
@@ -284,7 +292,7 @@ func (x *prompt) seek(claims []string) error {
 	if found.Found && len(found.Steps) > 0 {
 		x.undone = slices.Clone(found.Steps)
 		slices.Reverse(x.undone)
-		found.Says += " f takes it step by step, w as a whole."
+		found.Says += " Type f to take the next step, or w to take all steps."
 	}
 	return x.say("     %s\n", found.Says)
 }
@@ -292,7 +300,7 @@ func (x *prompt) seek(claims []string) error {
 // way takes all steps that were taken back, or that a search found.
 func (x *prompt) way() error {
 	if len(x.undone) == 0 {
-		return x.say("there is no way to take; l finds one\n")
+		return x.say("no steps remain; type l to search for a counterexample\n")
 	}
 	slices.Reverse(x.undone)
 	x.course, x.undone = append(x.course, x.undone...), nil
@@ -302,7 +310,7 @@ func (x *prompt) way() error {
 // other takes the course to other rules, and says where they part.
 func (x *prompt) other(words []string) error {
 	if len(words) != 1 {
-		return x.say("under which rules? v VARIANT, or v NAME=VALUE\n")
+		return x.say("usage: v VERSION or v NAME=VALUE\n")
 	}
 	there := x.p.place
 	there.Set = map[string]string{}
@@ -320,7 +328,7 @@ func (x *prompt) other(words []string) error {
 	}
 	text := []string{w.Sentence}
 	for _, s := range w.Switches {
-		text = append(text, fmt.Sprintf("%s=%s alone does it, where it is %s here. %s", s.Name, s.Other, s.Value, s.Prevents))
+		text = append(text, fmt.Sprintf("Setting %s=%s (instead of %s) is enough to cause this difference. %s", s.Name, s.Other, s.Value, s.Prevents))
 	}
 	return x.say("%s\n", tell.Wrap(text, x.options()))
 }

@@ -18,6 +18,8 @@ type Question struct {
 	Cluster    Cluster  `json:"cluster"`              // assess
 	Format     string   `json:"format,omitempty"`     // save: one of render's formats
 	Limits     Limits   `json:"limits"`               // seek, check, assess
+	Lesson     string   `json:"lesson,omitempty"`     // lesson: the lesson's name
+	Text       string   `json:"text,omitempty"`       // grade: the completed exercise file
 }
 
 // Op is what is asked.
@@ -34,6 +36,8 @@ const (
 	AskForm   Op = "form"   // Form: what a cluster can be asked about
 	AskAssess Op = "assess" // Assessed: what can happen to a cluster
 	AskSave   Op = "save"   // Saved: the course as a file
+	AskLesson Op = "lesson" // the scenes, questions and exercises of a lesson
+	AskGrade  Op = "grade"  // lesson.Grade: the result of an exercise
 )
 
 // Place is a model with constants, as a spec says or by itself.
@@ -74,6 +78,7 @@ type Home struct {
 	Open    *Opening  `json:"open,omitempty"` // what the explorer was started with
 	Specs   []Subject `json:"specs"`
 	Models  []Subject `json:"models"`
+	Lessons []Subject `json:"lessons,omitempty"`
 	Cluster bool      `json:"cluster"` // there is a form
 	Formats []Format  `json:"formats"` // that a course can be saved in
 }
@@ -101,6 +106,8 @@ type Subject struct {
 	Lost   bool     `json:"lost,omitempty"`   // something is gone then
 	Refs   []string `json:"refs,omitempty"`
 	Script bool     `json:"script,omitempty"` // it comes with a schedule: place gives its course
+
+	Keywords string `json:"keywords,omitempty"` // additional text for the search
 }
 
 // Setting is the model of a place.
@@ -120,6 +127,7 @@ type Setting struct {
 	Steps    []string   `json:"steps,omitempty"`   // of the schedule that the spec has
 	Lost     []string   `json:"lost,omitempty"`    // the impacts in which something is gone
 	Against  string     `json:"against,omitempty"` // the variant, or KEY=VALUE, to compare with at first
+	Check    []string   `json:"check,omitempty"`   // the properties that the spec names
 }
 
 // Impact is a kind of consequence that a broken claim has.

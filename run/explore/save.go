@@ -19,9 +19,9 @@ func (e *Engine) save(p *place, q Question) (*Saved, error) {
 	}
 	format, known := render.Find(q.Format)
 	if !known {
-		return nil, fmt.Errorf("a course cannot be saved as %q", q.Format)
+		return nil, fmt.Errorf("unknown export format %q", q.Format)
 	}
-	name := cmp.Or(p.spec.Name, "course")
+	name := cmp.Or(p.spec.Name, "trace")
 	var out bytes.Buffer
 	if err := render.Render(&out, f, format.Name, render.Options{Replay: "mc replay " + name + ".json"}); err != nil {
 		return nil, err

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -39,7 +40,7 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 	}
 	s := &Sought{Found: way.Property != "", Claim: way.Property, Impact: p.impact(way.Property), Witness: way.Witness, Steps: append([]string{}, way.Names...),
 		Whole: way.Result.Whole, States: way.Result.States, Depth: way.Result.Depth, Seconds: way.Result.Seconds}
-	s.Says = s.sentence(names)
+	s.Says = s.sentence(names, p.outcome(cmp.Or(s.Claim, names[0])))
 	return s, nil
 }
 
@@ -52,7 +53,7 @@ func (p *place) prepare(steps, names []string) (func(context.Context, explorer.O
 	case err != nil:
 		return nil, nil, err
 	case halt != nil:
-		return nil, nil, fmt.Errorf("step %d of the course (%s) cannot be taken here; go back to the step before", halt.Step, halt.Name)
+		return nil, nil, fmt.Errorf("step %d of the trace (%s) is not enabled; go back to the previous step", halt.Step, halt.Name)
 	}
 	for _, name := range names {
 		judged, err := p.session.Judge(name)
@@ -61,7 +62,7 @@ func (p *place) prepare(steps, names []string) (func(context.Context, explorer.O
 		}
 		if judged.Decided {
 			return nil, &Sought{Found: true, Claim: name, Impact: p.impact(name), Witness: judged.Witness, Steps: []string{},
-				Says: fmt.Sprintf("It is so already: %s is broken in this state.", name)}, nil
+				Says: fmt.Sprintf("%s is already %s in this state.", name, p.outcome(name))}, nil
 		}
 	}
 	search, err := p.session.Seek(names)
@@ -89,7 +90,7 @@ func (p *place) sought(q Question) (names []string, err error) {
 		}
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("no claim of %s means %s; choose a claim", p.entry.Name(), strings.Join(q.Impacts, " or "))
+		return nil, fmt.Errorf("model %s has no property with the impact %q; choose a property", p.entry.Name(), strings.Join(q.Impacts, " or "))
 	}
 	return names, nil
 }
@@ -103,25 +104,33 @@ func (p *place) impact(name string) string {
 	return ""
 }
 
+// outcome is the verdict on a property when a search finds a trace for it.
+func (p *place) outcome(name string) string {
+	if slices.ContainsFunc(p.words.Properties, func(c registry.Property) bool { return c.Name == name && goal(c) }) {
+		return "reached"
+	}
+	return "violated"
+}
+
 // sentence says what was found, and what it rests on.
-func (s *Sought) sentence(names []string) string {
-	claims := strings.Join(names, ", ")
+func (s *Sought) sentence(names []string, outcome string) string {
+	claims := strings.Join(names, " or ")
 	if len(names) > 4 {
-		claims = fmt.Sprintf("all %d claims", len(names))
+		claims = fmt.Sprintf("any of the %d properties", len(names))
 	}
 	switch {
 	case s.Found:
-		return fmt.Sprintf("%s is broken after %s: no way is shorter. %d states were looked at.", s.Claim, counted(len(s.Steps), "step"), s.States)
+		return fmt.Sprintf("%s is %s after %s. No shorter trace exists. The search explored %d states.", s.Claim, outcome, counted(len(s.Steps), "step"), s.States)
 	case s.Whole:
-		return fmt.Sprintf("There is no way: all %d states that can be reached from here within the bounds were visited, and in none is one of these broken: %s.", s.States, claims)
+		return fmt.Sprintf("No trace exists in which %s is %s. The search explored all %d states reachable from here within the bounds.", claims, outcome, s.States)
 	}
-	return fmt.Sprintf("Nothing was found among %d states, down to %d steps from here; a limit ended the search before it had seen all.", s.States, s.Depth)
+	return fmt.Sprintf("Inconclusive: the search stopped at a limit. It found no trace in %d states, up to %d steps from here.", s.States, s.Depth)
 }
 
 // check explores the whole space of a place.
 func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(Progress)) (*Checked, error) {
 	if p.spec.Script() != nil {
-		return nil, fmt.Errorf("%s is a schedule, one run and no search; open its model to explore", p.spec.Name)
+		return nil, fmt.Errorf("%s is a script with fixed steps; to check all states, open its model from the home page", p.spec.Name)
 	}
 	o := suite.Options(p.spec)
 	own := e.options(q.Limits, progress)
@@ -161,12 +170,12 @@ func (c *Checked) sentence() string {
 			broken++
 		}
 	}
-	space := "the whole space within the bounds"
+	space := "The search was exhaustive within the bounds"
 	if !c.Whole {
-		space = "not the whole space: a limit ended the search"
+		space = "The search stopped at a limit and is incomplete"
 	}
-	return fmt.Sprintf("%d distinct states, %d generated, depth %d: %s. %d of %s broken.", c.States, c.Generated, c.Depth, space, broken,
-		counted(len(c.Properties), "claim"))
+	return fmt.Sprintf("Properties violated: %d of %d. %s (%d states generated, %d distinct, depth %d).",
+		broken, len(c.Properties), space, c.Generated, c.States, c.Depth)
 }
 
 // counted is a number of things: "1 step", "9 steps".

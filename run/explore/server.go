@@ -39,9 +39,9 @@ func (e *Engine) Handler(host string) http.Handler {
 		origin := r.Header.Get("Origin")
 		switch {
 		case r.Host != host && !isLoopback(r.Host):
-			http.Error(w, "this explorer answers at http://"+host+" and at loopback names only", http.StatusMisdirectedRequest)
+			http.Error(w, "unexpected Host header; use http://"+host+" or another loopback address", http.StatusMisdirectedRequest)
 		case origin != "" && !strings.EqualFold(origin, "http://"+r.Host):
-			http.Error(w, "this explorer answers its own page only", http.StatusForbidden)
+			http.Error(w, "cross-origin requests are not allowed", http.StatusForbidden)
 		default:
 			mux.ServeHTTP(w, r)
 		}
@@ -60,12 +60,12 @@ const longest = 1 << 20
 // ask answers a question, line by line. It ends when whoever asked has gone.
 func (e *Engine) ask(w http.ResponseWriter, r *http.Request) {
 	if kind := r.Header.Get("Content-Type"); !strings.HasPrefix(kind, "application/json") {
-		http.Error(w, "a question is application/json", http.StatusUnsupportedMediaType)
+		http.Error(w, "Content-Type must be application/json", http.StatusUnsupportedMediaType)
 		return
 	}
 	question, err := io.ReadAll(http.MaxBytesReader(w, r.Body, longest))
 	if err != nil {
-		http.Error(w, "the question cannot be read: "+err.Error(), http.StatusRequestEntityTooLarge)
+		http.Error(w, "the request cannot be read: "+err.Error(), http.StatusRequestEntityTooLarge)
 		return
 	}
 	w.Header().Set("Content-Type", "application/x-ndjson")
@@ -109,5 +109,5 @@ func (s *Server) Serve(ctx context.Context) error {
 
 // Work is for programs in a browser.
 func (e *Engine) Work() error {
-	return errors.New("only a program in a browser works for a page; build it with GOOS=js GOARCH=wasm")
+	return errors.New("--worker requires a WebAssembly build; build with GOOS=js GOARCH=wasm")
 }

@@ -5,29 +5,33 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strconv"
+	"strings"
 
 	"mc/model"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/traces/render"
 )
 
 // home lists what there is to explore.
 func (e *Engine) home() *Home {
-	h := &Home{MC: e.version, Open: e.Opening, Specs: []Subject{}, Models: []Subject{}, Cluster: e.know != nil}
+	h := &Home{MC: e.version, Open: e.Opening, Specs: []Subject{}, Models: []Subject{}, Cluster: e.know != nil, Lessons: e.lessons()}
 	reader, words := e.suite.Reader(), map[string]*registry.Vocabulary{}
 	for _, name := range e.suite.Specs.Names() {
 		spec, err := e.suite.Embedded(name)
 		if err != nil {
 			continue // a broken one is told by whoever opens it
 		}
+		text := keywords(spec)
 		entry, err := reader.Resolve(spec)
 		if err != nil {
 			continue
 		}
 		file, _ := e.suite.Path(name)
 		one := Subject{Name: name, Title: cmp.Or(spec.Title, spec.Doc, name), Model: spec.Model, Refs: spec.Refs, Script: spec.Script() != nil}
-		one.Group = path.Dir(file)
+		one.Group, one.Keywords = path.Dir(file), text
 		if words[spec.Model] == nil {
 			words[spec.Model], _ = entry.Vocabulary(nil) // without one nothing is said of impacts
 		}
@@ -57,7 +61,7 @@ func (e *Engine) setting(p *place) (*Setting, error) {
 	}
 	v := p.entry.Variants()
 	s := &Setting{Place: p.place, Title: cmp.Or(p.spec.Title, p.spec.Doc, p.entry.Name()), About: p.spec.About, Refs: p.spec.Refs,
-		Model: p.entry.Name(), Settings: constants, Claims: []Claim{}, Impacts: []Impact{}, Starts: p.session.Starts, Steps: p.script}
+		Model: p.entry.Name(), Settings: constants, Claims: []Claim{}, Impacts: []Impact{}, Starts: p.session.Starts, Steps: p.script, Check: p.spec.Check}
 	if v != nil {
 		s.Subject, s.Variant, s.Variants = v.Subject, v.Key(), v.Names()
 	}
@@ -121,9 +125,9 @@ func (p *place) constants() ([]Constant, error) {
 		one := constant(c, values[c.Name])
 		_, one.Given = given[c.Name]
 		if c.NotThere {
-			one.Idle = "it has no meaning with the other values"
+			one.Idle = "does not apply to this configuration"
 		} else if unmet := model.Unmet(list, resolved, c.Needs); len(unmet) > 0 {
-			one.Idle = "it does nothing without " + unmet[0]
+			one.Idle = "has no effect without " + unmet[0]
 		}
 		all = append(all, one)
 	}
@@ -140,4 +144,16 @@ func constant(c model.Constant, value string) Constant {
 		one.Kind = "choice"
 	}
 	return one
+}
+
+// keywords returns the searchable text of an unresolved spec: its description, its
+// properties and its positive bounds, which name the faults that the spec allows.
+func keywords(spec *specfile.Spec) string {
+	words := slices.Concat([]string{spec.Doc, spec.About}, spec.Formerly, spec.Check)
+	for _, name := range slices.Sorted(maps.Keys(spec.Set)) {
+		if n, err := strconv.Atoi(spec.Set[name]); err == nil && n > 0 {
+			words = append(words, name)
+		}
+	}
+	return strings.Join(words, " ")
 }

@@ -27,7 +27,7 @@ type Server struct{ URL string }
 
 // Listen is refused: nobody can reach a server in a browser.
 func (e *Engine) Listen(int) (*Server, error) {
-	return nil, errors.New("this program runs in a browser, and serves no page; explore with one that runs by itself")
+	return nil, errors.New("the WebAssembly build cannot start a server; use the native mc executable")
 }
 
 // Serve does nothing.

@@ -49,7 +49,7 @@ func (p *place) record(e *Engine, steps []string) (*traces.File, []string, error
 	case err != nil:
 		return nil, nil, err
 	case halt != nil:
-		return nil, nil, fmt.Errorf("step %d of the course (%s) cannot be taken here; go back to the step before", halt.Step, halt.Name)
+		return nil, nil, fmt.Errorf("step %d of the trace (%s) is not enabled; go back to the previous step", halt.Step, halt.Name)
 	}
 	f, err := p.trace(e)
 	return f, p.session.Names(), err
@@ -58,7 +58,7 @@ func (p *place) record(e *Engine, steps []string) (*traces.File, []string, error
 // compare takes a trace of the place to other rules.
 func (p *place) compare(f *traces.File, other registry.Entry, set map[string]string) (*traces.Comparison, error) {
 	if !p.entry.SameState(other) {
-		return nil, fmt.Errorf("%s has another kind of state than %s: the steps of the one cannot be taken in the other", other.Name(), p.entry.Name())
+		return nil, fmt.Errorf("cannot compare %s with %s: the models have different state types", other.Name(), p.entry.Name())
 	}
 	own := p.spec.Constants()
 	return p.entry.Compare(f, other, set, [2]string{called(p.entry, own, other, set), called(other, set, p.entry, own)})

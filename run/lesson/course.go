@@ -34,6 +34,7 @@ type Part struct {
 	Steps      []Step
 	Lesson     string             // of the comparison, in a paragraph
 	Picture    []string           // the state after the last step told
+	Diagrams   []Diagram          // the data of Picture; a comparison has two diagrams
 	Ending     []string           // what is wrong at the end, where the run is told as far as that
 	Course     *traces.File       // the run up to there; nil if there is none
 	Comparison *traces.Comparison // the whole run beside other rules; nil if there is none
@@ -71,7 +72,7 @@ func (b *Book) Tell(l *Lesson, width int) (*Told, error) {
 		t.Words = append(t.Words, one)
 	}
 	for i := range l.Scenes {
-		p, err := b.part(&l.Scenes[i], width)
+		p, err := b.part(l, &l.Scenes[i], width)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %s: %w", l.Name, l.Scenes[i].Title, err)
 		}
@@ -103,7 +104,7 @@ func (b *Book) word(name string, drawn bool, width int) (w Word, err error) {
 }
 
 // part is a scene with what its run shows.
-func (b *Book) part(s *Scene, width int) (*Part, error) {
+func (b *Book) part(l *Lesson, s *Scene, width int) (*Part, error) {
 	p := &Part{Scene: s, Paragraphs: paragraphs(s.Text)}
 	for _, name := range s.Words {
 		one, err := b.word(name, true, width)
@@ -120,44 +121,47 @@ func (b *Book) part(s *Scene, width int) (*Part, error) {
 		return nil, err
 	}
 	if s.Until > len(whole.Steps) {
-		return nil, fmt.Errorf("%s has %d steps, and none with the number %d", s.Run, len(whole.Steps), s.Until)
+		return nil, fmt.Errorf("%s has only %d steps, but the scene ends at step %d", s.Run, len(whole.Steps), s.Until)
 	}
 	if s.Against != nil {
-		return p, b.beside(p, whole, width)
+		return p, b.beside(l, p, whole, width)
 	}
 	p.Course = upTo(whole, s.Until)
 	for i := max(s.From, 1); i <= s.Until; i++ {
 		p.Steps = append(p.Steps, Step{Number: i, Words: tell.Account(&whole.Steps[i-1])})
 	}
 	p.Ending = ending(p.Course)
-	var out bytes.Buffer
-	if err := tell.Scene(&out, p.Course, nil, options(width)); err != nil {
-		return nil, err
-	}
-	p.Picture = lines(out.String())
-	return p, nil
+	return p, p.draw(width, l.diagram(whole, s.Until))
 }
 
 // beside fills in what the schedule does under other rules.
-func (b *Book) beside(p *Part, whole *traces.File, width int) error {
+func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 	c, err := p.Against.cure().Compare(b.suite.Models, whole)
 	if err != nil {
 		return err
 	}
 	p.Comparison, p.Lesson = c, tell.Lesson(c)
 	for i := max(p.From, 1); i <= p.Until; i++ {
-		p.Steps = append(p.Steps, Step{i, tell.Account(&whole.Steps[i-1]), elsewhere(&c.Pairs[i])})
+		p.Steps = append(p.Steps, Step{i, tell.Account(&whole.Steps[i-1]), elsewhere(&whole.Steps[i-1], &c.Pairs[i])})
 	}
-	p.Picture = lines(tell.Pair(c, p.Until, options(width)))
-	return nil
+	if name := whole.Property.Name; name != "" && whole.Verdict == model.Violated && p.Until == len(whole.Steps) {
+		for i, version := range c.Names {
+			result := "holds after these steps"
+			if c.Broken[i] {
+				result = "is violated: " + strings.TrimSuffix(c.Witness[i], ".")
+			}
+			p.Ending = append(p.Ending, fmt.Sprintf("With %s, the property %s %s.", version, name, result))
+		}
+	}
+	return p.draw(width, l.diagrams(c, p.Until)...)
 }
 
 // elsewhere is what other rules made of a step, if that is not the same.
-func elsewhere(p *traces.Pair) string {
+func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
-		return "this cannot be done."
+		return "This step is not enabled."
 	}
-	if p.Kind == traces.Same || p.Other == nil {
+	if p.Other == nil || tell.Account(p.Other) == tell.Account(own) {
 		return ""
 	}
 	return tell.Account(p.Other)
@@ -183,7 +187,7 @@ func (b *Book) Run(name string) (*traces.File, error) {
 	}
 	f := courseOf(out)
 	if f == nil {
-		return nil, fmt.Errorf("%s has no run to show: nothing is broken or reached", name)
+		return nil, fmt.Errorf("%s has no trace to show: it violates no property and reaches no goal", name)
 	}
 	b.played[name] = f
 	return f, nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mc/model"
+	"mc/model/schedule"
 	"mc/run/specfile"
 	"mc/term"
 )
@@ -24,6 +25,10 @@ type Exercise struct {
 
 	// Hints are for numbers, by the step and what is seen: "7 leo b2".
 	Hints map[string]string `yaml:"hints"`
+
+	// Commands names the step commands that the exercise file describes.
+	Commands []string `yaml:"commands"`
+	commands []schedule.Word
 }
 
 // Kind is what a reader hands in.
@@ -54,23 +59,23 @@ const blank = "__"
 func (e *Exercise) problems() (all []error) {
 	complain := func(format string, args ...any) { all = append(all, fmt.Errorf(format, args...)) }
 	if e.Title == "" || e.Task == "" || e.Start == "" {
-		complain("title, task and start are needed")
+		complain("the keys title, task and start are required")
 	}
 	switch e.Kind {
 	case Schedule, Setting:
 		if len(e.Musts) == 0 {
-			complain("musts are needed, or anything is right")
+			complain("the key musts is required; without it, every answer would be correct")
 		}
 	case Numbers:
 		if !strings.Contains(e.Start, blank) {
-			complain("start leaves nothing to fill in: write %s for it", blank)
+			complain("start has no blanks; write %s for each value that the reader fills in", blank)
 		}
 	default:
-		complain("kind: %q is none of schedule, setting, numbers", e.Kind)
+		complain("unknown kind %q; use schedule, setting or numbers", e.Kind)
 	}
 	for _, m := range e.Musts {
 		if (m.Claim == "") == (m.Ask == "") || m.Hint == "" || !slices.Contains(model.Expectable(), m.Is) {
-			complain("each of musts has a claim or a predicate to ask, a verdict that it is, and a hint")
+			complain(`each entry of musts requires either "claim" or "ask", a verdict in "is", and a "hint"`)
 		}
 	}
 	return all
@@ -83,13 +88,13 @@ func (l *Lesson) ExerciseName(n int) string { return fmt.Sprintf("%s-exercise-%d
 func (l *Lesson) File(n, width int) string {
 	e := &l.Exercises[n-1]
 	var out strings.Builder
-	for _, p := range append([]string{e.Title + "."}, paragraphs(e.Task)...) {
+	for _, p := range slices.Concat([]string{e.Title + "."}, paragraphs(e.Task), e.Reference()) {
 		for line := range term.Wrap("# ", p, cmp.Or(width, usual)) {
 			out.WriteString(line + "\n")
 		}
 		out.WriteString("#\n")
 	}
-	fmt.Fprintf(&out, "# mc learn check FILE says whether it is right.\nname: %s\n%s\n", l.ExerciseName(n), strings.TrimSpace(e.Start))
+	fmt.Fprintf(&out, "# Check your answer with: mc learn check FILE\nname: %s\n%s\n", l.ExerciseName(n), strings.TrimSpace(e.Start))
 	return out.String()
 }
 
@@ -108,6 +113,5 @@ func (b *Book) Exercise(name string) (l *Lesson, n int, err error) {
 			}
 		}
 	}
-	return nil, 0, fmt.Errorf("%q is no exercise; the name, a lesson's with -exercise- and a number, "+
-		"stands in the file that was to be completed", name)
+	return nil, 0, fmt.Errorf("unknown exercise %q; keep the original name in the exercise file (LESSON-exercise-N)", name)
 }

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"maps"
@@ -30,9 +31,9 @@ const Schema = "mc.grade/1"
 
 // Text writes the grade, a sentence to a line.
 func (g *Grade) Text(w io.Writer) error {
-	word := "not right yet"
+	word := "incorrect"
 	if g.Right {
-		word = "right"
+		word = "correct"
 	}
 	_, err := fmt.Fprintf(w, "%s: %s\n%s\n", g.Exercise, word, strings.TrimSpace(strings.Join(g.Says, "\n")))
 	return err
@@ -52,6 +53,11 @@ type grader struct {
 
 // Grade runs the spec of a reader. The error is of a file that cannot be run at all.
 func (b *Book) Grade(spec *specfile.Spec) (*Grade, error) {
+	return b.GradeContext(context.Background(), spec)
+}
+
+// GradeContext is like Grade, but stops searching when ctx is canceled.
+func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, error) {
 	l, n, err := b.Exercise(spec.Name)
 	if err != nil {
 		return nil, spec.Complain("name", "%v", err)
@@ -78,7 +84,8 @@ func (b *Book) Grade(spec *specfile.Spec) (*Grade, error) {
 	if err := g.adopt(); err != nil {
 		return nil, err
 	}
-	err = map[Kind]func() error{Schedule: g.schedule, Setting: g.setting, Numbers: g.numbers}[g.exercise.Kind]()
+	setting := func() error { return g.setting(ctx) }
+	err = map[Kind]func() error{Schedule: g.schedule, Setting: setting, Numbers: g.numbers}[g.exercise.Kind]()
 	return &g.out, err
 }
 
@@ -108,7 +115,7 @@ func (g *grader) unfilled() bool {
 	for i, s := range g.spec.Steps {
 		for _, w := range s.Expect {
 			if slices.Contains(w.Values, blank) {
-				g.say("%s is still to be filled in.", seen(i+1, w))
+				g.say("Fill in the value for %s.", seen(i+1, w))
 			}
 		}
 	}
@@ -126,17 +133,17 @@ func (g *grader) otherSystem() bool {
 	was, is := g.start.Constants(), g.given
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if was[name] != is[name] {
-			g.say("The task is about %s=%s; the file has another value.", name, was[name])
+			g.say("The exercise requires %s=%s. Restore that value.", name, was[name])
 		}
 	}
 	policies := g.policies()
 	for _, name := range slices.Sorted(maps.Keys(is)) {
 		if _, given := was[name]; !given && policies[name] {
-			g.say("%s is as it is in this protocol; the task is to be done without setting it.", name)
+			g.say("Remove the constant %s. This exercise does not allow changes to the protocol.", name)
 		}
 	}
 	if !slices.Equal(g.start.Without, g.spec.Without) || (g.start.Init == nil) != (g.spec.Init == nil) {
-		g.say("The task takes no rule out, and starts where the model does.")
+		g.say(`This exercise does not allow changes to the keys "without" and "init".`)
 	}
 	return len(g.out.Says) > 0
 }
@@ -159,7 +166,7 @@ func (g *grader) policies() map[string]bool {
 func (g *grader) otherSteps() bool {
 	for i, s := range g.start.Steps {
 		if i >= len(g.spec.Steps) || g.spec.Steps[i].Command.String() != s.Command.String() {
-			g.say("Step %d of the task is %s; leave the steps that are given as they are.", i+1, s.Command)
+			g.say("Step %d must be %s. Do not change the given steps.", i+1, s.Command)
 			return true
 		}
 	}
@@ -190,7 +197,7 @@ func (g *grader) numbers() error {
 		}
 	}
 	if g.out.Right = len(g.out.Says) == 0; g.out.Right {
-		g.say("All %d are what the run shows.", right)
+		g.say("All %d values match the trace.", right)
 	}
 	return nil
 }
@@ -199,7 +206,7 @@ func (g *grader) numbers() error {
 func (g *grader) number(step int, of schedule.Want) (bool, error) {
 	i := slices.IndexFunc(g.spec.Steps[step].Expect, func(w schedule.Want) bool { return w.Key == of.Key && w.Of == of.Of })
 	if i < 0 {
-		g.say("%s is asked for, and the file does not say it.", seen(step+1, of))
+		g.say("The value for %s is missing from your answer.", seen(step+1, of))
 		return false, nil
 	}
 	alone := schedule.Script{Clock: g.spec.Clock, Init: g.spec.Init}
@@ -211,7 +218,7 @@ func (g *grader) number(step int, of schedule.Want) (bool, error) {
 	if err != nil || out.Properties[0].Verdict == model.Holds {
 		return err == nil, err
 	}
-	g.say("%s is not what you say. %s", seen(step+1, of), g.exercise.Hints[strings.TrimSpace(fmt.Sprintf("%d %s %s", step+1, of.Key, of.Of))])
+	g.say("The value for %s is wrong. %s", seen(step+1, of), g.exercise.Hints[strings.TrimSpace(fmt.Sprintf("%d %s %s", step+1, of.Key, of.Of))])
 	return false, nil
 }
 
@@ -225,7 +232,7 @@ func (g *grader) schedule() error {
 		return err
 	}
 	if script := out.Properties[0]; script.Verdict != model.Holds {
-		g.say("The schedule is not carried out to its end: %s.", strings.TrimSuffix(script.Witness, "."))
+		g.say("The script stopped early: %s.", strings.TrimSuffix(script.Witness, "."))
 		return nil
 	}
 	for i := range g.exercise.Musts {
@@ -235,11 +242,11 @@ func (g *grader) schedule() error {
 		}
 	}
 	if n := out.Script.Actions; g.exercise.Most > 0 && n > g.exercise.Most {
-		g.say("It comes to what it is to come to, in %d actions; at most %d are asked for.%s", n, g.exercise.Most, aside(out))
+		g.say("The script reaches the goal in %d steps, but the limit is %d steps.%s", n, g.exercise.Most, aside(out))
 		return nil
 	}
 	g.out.Right = true
-	g.say("The schedule is carried out, in %d actions, and comes to what it is to come to.%s", out.Script.Actions, witnesses(out))
+	g.say("The script reaches the goal in %d steps.%s", out.Script.Actions, witnesses(out))
 	return nil
 }
 
@@ -255,18 +262,23 @@ func (g *grader) must(out *report.Outcome, i int) (bool, error) {
 		if err != nil || !c.Broken[1] {
 			return err == nil, err
 		}
-		g.say("The schedule is carried out, and does the same harm under %s. %s", c.Names[1], m.Hint)
+		g.say("The script also violates the property with %s, where it must be safe. %s", c.Names[1], m.Hint)
 		return false, nil
 	}
 	if p.Verdict == m.Is {
 		return true, nil
 	}
-	said := fmt.Sprintf("%s is %s along it", p.Name, p.Verdict)
+	said := mismatch(p, m.Is)
 	if m.Ask != "" {
-		said = "it does not come to what is asked for"
+		said = "it does not reach the goal"
 	}
-	g.say("The schedule is carried out, but %s. %s", said, m.Hint)
+	g.say("The script runs, but %s. %s", said, m.Hint)
 	return false, nil
+}
+
+// mismatch describes a verdict that differs from the required one.
+func mismatch(p *report.Property, want model.Verdict) string {
+	return fmt.Sprintf("the result for %s is %q instead of %q", p.Name, p.Verdict, want)
 }
 
 // property is the outcome of what one of the conditions is about.
@@ -296,20 +308,20 @@ func aside(out *report.Outcome) string {
 			}
 		}
 		if left := out.Script.Actions - len(p.Trace.Steps); left > 0 {
-			names = append(names, fmt.Sprintf("the last %d", left))
+			names = append(names, fmt.Sprintf("every step after step %d", len(p.Trace.Steps)))
 		}
 	}
 	if names == nil {
-		return " Each of its steps matters, so it is another way that is shorter."
+		return " No single step can be removed, so look for a different approach."
 	}
-	return " It does not depend on these: " + strings.Join(names, ", ") + "."
+	return " These steps are unnecessary: " + strings.Join(names, ", ") + "."
 }
 
 // witnesses are what is wrong, in the model's words.
 func witnesses(out *report.Outcome) (text string) {
 	for _, p := range out.Properties {
 		if p.Verdict == model.Violated && p.Witness != "" {
-			text += fmt.Sprintf(" %s: %s.", p.Name, p.Witness)
+			text += fmt.Sprintf(" %s is violated: %s.", p.Name, p.Witness)
 		}
 	}
 	return text

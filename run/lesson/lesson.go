@@ -25,6 +25,9 @@ type Lesson struct {
 	Words     []string   `yaml:"words"` // that it takes for known, of a model's glossary
 	Scenes    []Scene    `yaml:"scenes"`
 	Exercises []Exercise `yaml:"exercises"`
+
+	Show   []Field `yaml:"show"`   // the fields that diagrams show beside the logs; nil shows all
+	Legend string  `yaml:"legend"` // explains the notation of the diagrams
 }
 
 // Scene is one stretch of a run with what is to be said of it.
@@ -85,6 +88,9 @@ func Open(s *suite.Suite) (*Book, error) {
 			return err
 		}
 		one, err := parse(data)
+		if err == nil {
+			err = b.describeCommands(one)
+		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.Specs.Shown(file), err)
 		}
@@ -104,18 +110,18 @@ func parse(data []byte) (*Lesson, error) {
 	var problems []error
 	complain := func(format string, args ...any) { problems = append(problems, fmt.Errorf(format, args...)) }
 	if l.Name == "" || l.Title == "" || l.About == "" || len(l.Scenes) == 0 {
-		complain("name, title, about and scenes are needed")
+		complain("a lesson requires the keys name, title, about and scenes")
 	}
 	for i, s := range l.Scenes {
 		switch {
 		case s.Title == "":
 			complain("scene %d has no title", i+1)
 		case s.Run == "" && (s.Until > 0 || s.Against != nil || s.Predict != nil):
-			complain("scene %d: until, against and predict are of a run; name it", i+1)
+			complain("scene %d: the keys until, against and predict require the key run", i+1)
 		case s.Run != "" && s.From > s.Until:
-			complain("scene %d: from %d is after until %d", i+1, s.From, s.Until)
+			complain("scene %d: from (step %d) is greater than until (step %d)", i+1, s.From, s.Until)
 		case s.Predict != nil && (s.Predict.Question == "" || s.Predict.Answer == "" || s.Predict.Sees == ""):
-			complain("scene %d: a prediction needs question, answer and what sees it", i+1)
+			complain("scene %d: predict requires the keys question, answer and sees", i+1)
 		}
 	}
 	for i := range l.Exercises {
@@ -152,5 +158,5 @@ func (b *Book) term(word string) (model.Term, error) {
 			}
 		}
 	}
-	return model.Term{}, fmt.Errorf("no glossary has the word %q", word)
+	return model.Term{}, fmt.Errorf("the term %q is not in any model's glossary", word)
 }

@@ -51,9 +51,9 @@ func TestOthersLesson(t *testing.T) {
 		t.Fatal(err)
 	}
 	for steps, want := range map[string]string{
-		"FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall":                  "right",
+		"FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall":                  ": correct",
 		"FillBig EmptyBig FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall": "6",
-		"FillSmall": "leave the steps that are given",
+		"FillSmall": "Do not change the given steps",
 		"FillBig":   "never has four gallons",
 		"FillBig FillSmall FillBig FillSmall FillBig FillSmall": "never has four gallons",
 	} {
@@ -71,7 +71,7 @@ func TestOthersLesson(t *testing.T) {
 			continue
 		}
 		var told strings.Builder
-		if err := g.Text(&told); err != nil || g.Right != (want == "right") || !strings.Contains(told.String(), want) {
+		if err := g.Text(&told); err != nil || g.Right != (want == ": correct") || !strings.Contains(told.String(), want) {
 			t.Errorf("%s: %s, %v; want %q", steps, told.String(), err, want)
 		}
 	}
@@ -80,14 +80,15 @@ func TestOthersLesson(t *testing.T) {
 // TestUnsound: a lesson that is not what it should be is refused, with the place.
 func TestUnsound(t *testing.T) {
 	for was, now := range map[string]string{
-		"title: Four gallons":                         "titel: Four gallons",
-		"about: Two jugs, and a tap.\n":               "",
-		"    until: 2":                                "    from: 3\n    until: 2",
-		`, sees: "Big = 2"`:                           "",
-		"kind: schedule":                              "kind: poem",
-		"    run: pour\n":                             "",
+		"title: Four gallons":           "titel: Four gallons",
+		"about: Two jugs, and a tap.\n": "",
+		"    until: 2":                  "    from: 3\n    until: 2",
+		`, sees: "Big = 2"`:             "",
+		"most: 6":                       "commands: [juggle]",
+		"kind: schedule":                "kind: poem",
+		"    run: pour\n":               "",
 		", hint: The big jug never has four gallons.": "",
-		"is: violated":                                "is: likely",
+		"is: violated": "is: likely",
 		"    task: There are to be four gallons in the big jug.\n": "",
 	} {
 		if !strings.Contains(jugs, was) {

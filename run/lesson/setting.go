@@ -12,12 +12,12 @@ import (
 )
 
 // setting explores the model under the reader's constants.
-func (g *grader) setting() error {
+func (g *grader) setting(ctx context.Context) error {
 	changed, ok := g.changed()
 	if !ok {
 		return nil
 	}
-	out, err := g.entry.Check(context.Background(), g.job())
+	out, err := g.entry.Check(ctx, g.job())
 	if err != nil {
 		return err
 	}
@@ -27,13 +27,13 @@ func (g *grader) setting() error {
 			continue
 		}
 		if p.Verdict == model.Violated {
-			return g.stillBroken(p, m.Hint)
+			return g.stillBroken(ctx, p, m.Hint)
 		}
-		g.say("With %s %s is %s. %s", changed, p.Name, p.Verdict, m.Hint)
+		g.say("With %s, %s. %s", changed, mismatch(p, m.Is), m.Hint)
 		return nil
 	}
 	g.out.Right = true
-	g.say("With %s all %d states were visited, and what is asked for holds.", changed, out.States.Distinct)
+	g.say("With %s, the check passes. All %d reachable states were explored.", changed, out.States.Distinct)
 	return nil
 }
 
@@ -49,36 +49,36 @@ func (g *grader) changed() (names string, ok bool) {
 		case given && old == is[name]:
 			continue
 		case slices.Contains(g.exercise.Keep, name) || !policies[name] && !slices.Contains(g.exercise.Free, name):
-			g.say("%s says how the cluster is set up and what happens to it, not how the protocol works; leave it as the task has it.", name)
+			g.say("Do not change %s, which defines the scenario. Change a constant that controls the protocol instead.", name)
 		default:
 			list = append(list, name+"="+is[name])
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if _, there := is[name]; !there {
-			g.say("The task gives %s=%s; leave it there.", name, was[name])
+			g.say("The exercise requires %s=%s. Restore that value.", name, was[name])
 		}
 	}
 	switch {
 	case !slices.Equal(g.start.Without, g.spec.Without) || g.spec.Steps != nil || g.spec.Init != nil:
-		g.say("The task is to set constants; leave without, steps and init as they are.")
+		g.say(`Change only constants. Do not change the keys "without", "steps" and "init".`)
 	case len(g.out.Says) == 0 && len(list) == 0:
-		g.say("Nothing is changed yet: give a constant another value under set.")
+		g.say(`No constant has changed yet. Change or add a constant under "set".`)
 	case g.exercise.Most > 0 && len(list) > g.exercise.Most:
-		g.say("%d constants have other values (%s); at most %d are asked for.", len(list), strings.Join(list, ", "), g.exercise.Most)
+		g.say("You changed %d constants (%s), but may change at most %d.", len(list), strings.Join(list, ", "), g.exercise.Most)
 	}
 	return strings.Join(list, ", "), len(g.out.Says) == 0
 }
 
 // stillBroken says what became of the schedule that the task is about.
-func (g *grader) stillBroken(p *report.Property, hint string) error {
+func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint string) error {
 	before := *g.start
 	before.Check = []string{p.Name}
 	entry, err := g.book.suite.Resolve(&before)
 	if err != nil {
 		return err
 	}
-	out, err := entry.Check(context.Background(), suite.Job(&before, suite.Options(&before), ""))
+	out, err := entry.Check(ctx, suite.Job(&before, suite.Options(&before), ""))
 	if err != nil || out.Properties[0].Trace == nil {
 		return err
 	}
@@ -93,11 +93,12 @@ func (g *grader) stillBroken(p *report.Property, hint string) error {
 	case err != nil:
 		return err
 	case c.Parting < 0:
-		g.say("Under %s the shortest schedule that breaks %s goes on step by step as before: nothing in it depends on that. %s", c.Names[1], p.Name, hint)
+		g.say("With %s, %s is still violated. The change has no effect on the shortest counterexample. %s", c.Names[1], p.Name, hint)
 	case c.Broken[1]:
-		g.say("Under %s the shortest schedule that broke %s goes another way from step %d on, and breaks it all the same. %s", c.Names[1], p.Name, c.Parting, hint)
+		g.say("With %s, %s is still violated, although the counterexample changes from step %d onward. %s", c.Names[1], p.Name, c.Parting, hint)
 	default:
-		g.say("Under %s the schedule that broke %s is stopped in step %d, but another, of %d states, breaks it. %s", c.Names[1], p.Name, c.Parting, p.Trace.States(), hint)
+		g.say("With %s, %s is still violated. The change blocks the original counterexample at step %d, but another counterexample of %d steps exists. %s",
+			c.Names[1], p.Name, c.Parting, len(p.Trace.Steps), hint)
 	}
 	return nil
 }

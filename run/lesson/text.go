@@ -58,10 +58,14 @@ func (t *Teller) opening(l *Told) string {
 	fmt.Fprintf(&out, "%s\n", t.Color.Text(term.Bold, l.Name+": "+l.Title))
 	t.para(&out, "", strings.Join(strings.Fields(l.About), " "))
 	if len(l.Words) > 0 {
-		out.WriteString("\nWords\n")
+		out.WriteString("\nTerms\n")
 	}
 	for _, w := range l.Words {
 		t.para(&out, "  ", w.Name+": "+w.Sentence)
+	}
+	if l.Legend != "" {
+		out.WriteString("\n")
+		t.para(&out, "", l.Legend)
 	}
 	return out.String()
 }
@@ -83,11 +87,12 @@ func (t *Teller) part(n int, p *Part, asked *Predict) string {
 	t.steps(&out, p)
 	t.drawn(&out, p.Picture)
 	for _, text := range p.Ending {
+		out.WriteString("\n")
 		t.para(&out, "", text)
 	}
 	if p.Predict != nil {
 		out.WriteString("\n")
-		t.para(&out, "", "Before you go on: "+strings.Join(strings.Fields(p.Predict.Question), " "))
+		t.para(&out, "", "Question: "+strings.Join(strings.Fields(p.Predict.Question), " "))
 	}
 	return out.String()
 }
@@ -96,13 +101,10 @@ func (t *Teller) steps(out *strings.Builder, p *Part) {
 	if len(p.Steps) > 0 {
 		out.WriteString("\n")
 	}
-	if p.Comparison != nil {
-		t.para(out, "", p.Lesson)
-	}
 	for _, s := range p.Steps {
 		t.para(out, "  ", fmt.Sprintf("%d. %s", s.Number, s.Words))
 		if s.Other != "" {
-			t.para(out, "     ", "Under "+p.Comparison.Names[1]+": "+s.Other)
+			t.para(out, "     ", "With "+p.Comparison.Names[1]+": "+s.Other)
 		}
 	}
 }

@@ -1,67 +1,95 @@
 name: kip-101
 place: 2
-title: Where to cut a log (KIP-101)
-about: Up to 0.10.2 a follower that comes back cuts its log at its own high watermark. This loses what was acknowledged.
-words: [log, high watermark, ISR, leader epoch, truncation]
+title: Truncating by leader epoch (KIP-101)
+about: >-
+  Before Kafka 0.11, a restarted follower truncates its log to its own high watermark, which can lose acknowledged
+  records. KIP-101 uses the leader epoch cache to find the truncation offset instead.
+words: [high watermark, ISR, leader epoch, epoch cache, truncation]
+legend: >-
+  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
+show:
+  - {field: epochs, label: epoch cache}
+  - {field: ISR, lane: controller}
 scenes:
-  - title: A record is committed
+  - title: The leader commits a record
     text: >-
-      Two replicas, min.insync.replicas=2. The follower hears of the high watermark with the answer to its next fetch, so
-      its own is one fetch behind.
+      The partition has two replicas and min.insync.replicas=2. A follower learns the high watermark from fetch
+      responses, so the follower's high watermark lags behind the leader's.
     run: lesson-kip-101
     until: 4
   - title: The follower restarts
-    text: b2 is killed and comes back before its session expires. Nothing of its log is gone, and the ISR still has it.
+    text: b2 crashes and restarts before its session expires. b2 keeps its log and stays in the ISR.
     run: lesson-kip-101
     from: 5
     until: 6
     predict:
-      question: b2 learns now that it follows b1. What is in its log after that?
+      question: b2 now becomes a follower of b1 again. What does b2's log contain afterward?
       answer: >-
-        Nothing. b2 trusts its log up to its own high watermark, which is still 0, and cuts off the record that is
-        committed and acknowledged.
+        b2's log is empty. b2 truncates to its own high watermark, which is still 0, and so deletes the committed
+        record.
       after: 7
       sees: leo(b2) = 0 and hw(b1) = 1
-  - title: The cut
-    text: That alone loses nothing yet. b1 has the record, and b2 could fetch it again.
+  - title: The follower truncates to its high watermark
+    text: The record is not lost yet, because b2 could fetch it from b1 again.
     run: lesson-kip-101
     from: 7
     until: 7
     predict:
-      question: Before b2 fetches, the session of b1 expires. Who leads, and has the new leader the record?
-      answer: b2 leads, for it is in the ISR and alive. It has nothing, and b1 would cut its log to that.
+      question: >-
+        b1's session expires before b2 fetches. Which broker becomes leader, and does that broker have the record?
+      answer: b2 becomes leader because it is still in the ISR. b2 does not have the record.
       after: 9
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
-  - title: The loss
+  - title: The record is lost
     run: lesson-kip-101
     from: 8
     until: 9
-  - title: The fix on the same schedule
+  - title: The same steps with KIP-101
     text: >-
-      KIP-101: a follower does not trust its own high watermark. It asks the leader where its last leader epoch ends, and
-      cuts there. Until it has the answer it cuts nothing.
+      With KIP-101, each replica keeps an epoch cache, which stores the start offset of each leader epoch. A follower
+      truncates only after the leader has answered its OffsetsForLeaderEpoch request. Here b1's session expires first,
+      so b2 keeps the record.
     run: lesson-kip-101
     against: {as: kip-101}
     from: 7
     until: 9
-  - title: Break the fix
+  - title: The OffsetsForLeaderEpoch exchange
     text: >-
-      The answer is an offset and says nothing of the epoch that it is about. Here leadership went to b2 and back
-      before b1 heard of it; b2 asks for the end of epoch 1, which b1 never had.
-    run: lesson-kip-279
-    from: 5
-    until: 11
+      Now suppose that b1 stays available after step 7. b2 requests the end offset of epoch 0, the latest epoch in b2's
+      cache. Epoch 0 is still the current epoch, so b1 returns its log end offset, 1. b2 has no records to truncate.
+    run: lesson-kip-101-fixed
+    from: 7
+    until: 8
+  - title: The epoch cache records a leader change
+    text: >-
+      b1 appends record b, but loses leadership before b2 replicates that record. The new leader b2 appends record c at
+      the same offset and adds epoch 1 to its epoch cache.
+    run: lesson-kip-101-fixed
+    from: 9
+    until: 14
     predict:
-      question: b1 answers with the start of the next epoch that it knows, 2. b2 has a and x. What does it keep?
-      answer: Both. x at offset 1 stays, where b1 has b. That is the next lesson, KIP-279.
-      after: 12
-      sees: leo(b2) = 2 and leo(b1) = 3 and not truncating(b2)
+      question: >-
+        b1 sends OffsetsForLeaderEpoch for epoch 0. Which offset does b2 return, and which record does b1 delete?
+      answer: >-
+        b2 returns offset 1, because epoch 1 starts at that offset in b2's epoch cache. b1 deletes the uncommitted
+        record b and keeps the committed record a.
+      after: 15
+      sees: leo(b1) = 1 and leo(b2) = 2
+  - title: The old leader truncates only the uncommitted record
+    text: >-
+      One weakness remains. The response contains an offset, but not the epoch that ends at that offset. The KIP-279
+      lesson shows how logs can still diverge as a result.
+    run: lesson-kip-101-fixed
+    from: 15
+    until: 15
 exercises:
-  - title: Say what the follower has left
+  - title: Predict the follower's offsets
     kind: numbers
     task: >-
-      Three records, of which b2 knows two to be committed. Replace each __ by the number that is seen after the step:
-      leo is where a log ends, hw the high watermark.
+      This script writes three records and restarts b2, using high-watermark truncation. Replace each __ with the value
+      after that step. leo is the log end offset, and hw is the high watermark.
+    commands: [produce, fetch, replicate, kill, restart, learn]
     start: |
       model: kafka
       generation: hw-truncation
@@ -79,16 +107,18 @@ exercises:
         - learn: b2
           expect: {leo: {b2: __}}
     hints:
-      5 hw b1: A leader's high watermark is the smallest end of a log in the ISR, as far as the leader has heard of it.
-      5 hw b2: A follower hears of it in the answer to a fetch, and this answer has not arrived.
-      7 leo b2: Only the process was killed. What did the operating system have of its log?
-      8 leo b2: In this protocol a new follower trusts its log only up to something that it knows itself.
+      5 hw b1: The leader's high watermark is the smallest log end offset in the ISR, as reported by fetch requests.
+      5 hw b2: A follower learns the high watermark from a fetch response, and the latest response has not arrived.
+      7 leo b2: Only the broker process crashed. Does a process crash lose records that are in the page cache?
+      8 leo b2: Before KIP-101, which of its own offsets does a follower truncate to?
   - title: Lose a record without a failure
     kind: schedule
     most: 10
     task: >-
-      Complete the steps so that a committed record is gone from the leader: committed-on-leader breaks. No process is
-      killed, no machine loses power and no session expires: moving leadership (elect) is enough. At most 10 actions.
+      Add steps so that the leader lacks a committed record, which violates the invariant committed-on-leader. Use
+      leader elections (elect), but no crashes, power failures or session expiries. The script may have at most 10 steps
+      in total.
+    commands: [fetch, respond, elect, learn]
     start: |
       model: kafka
       generation: hw-truncation
@@ -100,9 +130,9 @@ exercises:
     musts:
       - ask: size(committed) > 0
         is: reachable
-        hint: "The record is not committed yet. When does a leader raise its high watermark over it?"
+        hint: The record is not committed yet. Which request makes the leader advance its high watermark?
       - claim: committed-on-leader
         is: violated
         hint: >-
-          No leader lacks a committed record when it begins to lead. When does a replica cut its log in this protocol, and
-          who may lead while it has not fetched again?
+          Every new leader still has the committed record. When does a replica truncate its log? Can that replica be
+          elected before it fetches again?

@@ -1,69 +1,82 @@
 name: kip-279
 place: 3
-title: An offset alone does not find the fork (KIP-279)
+title: Log divergence after quick leader changes (KIP-279)
 about: >-
-  In 0.11 and 1.x a follower asks where its last epoch ends, and the answer is an offset. After two quick changes of
-  leadership that is not enough.
-words: [log, leader epoch, truncation, divergence]
+  In Kafka 0.11 and 1.x, the OffsetsForLeaderEpoch response contains an offset but no epoch. After two quick leader
+  changes, the follower can truncate too little.
+words: [leader epoch, epoch cache, truncation, divergence]
+legend: >-
+  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
+show:
+  - {field: epochs, label: epoch cache}
+  - {field: ISR, lane: controller}
 scenes:
-  - title: Leadership moves
-    text: b1 has a and b; b2 has a only, and is in the ISR. The controller moves leadership to b2, which writes x.
+  - title: b2 becomes leader
+    text: >-
+      b1 has records a and b. b2 is in the ISR and has only record a. The controller elects b2, which then appends
+      record x.
     run: lesson-kip-279
     until: 7
-  - title: And back, before the old leader has heard of it
+  - title: b1 is re-elected without having seen epoch 1
     run: lesson-kip-279
     from: 8
     until: 11
     predict:
       question: >-
-        b2 asks b1 where epoch 1 ends. b1 has records of epochs 0 and 2 only, and answers with the offset at which the next
-        epoch that it knows begins. What does b2 keep?
+        b2 requests the end offset of epoch 1. b1's epoch cache has only epochs 0 and 2, so b1 returns the start offset
+        of epoch 2. Which records does b2 keep?
       answer: >-
-        Both its records. The answer is 2, and its log ends at 2. x at offset 1 is of epoch 1; b1 has b there, of epoch 0.
+        b2 keeps both records, because b1 returns offset 2. The logs still differ at offset 1, where b2 has record x and
+        b1 has record b.
       after: 12
       sees: leo(b2) = 2 and leo(b1) = 3 and not truncating(b2)
-  - title: The fork stays
+  - title: The divergence goes undetected
     run: lesson-kip-279
     from: 12
     until: 14
     predict:
-      question: b2 asks for offset 3. What does b1 take for committed, and what follows if b2 leads next?
+      question: b2 now fetches from offset 3. Which records does b1 commit, and what happens if b2 then becomes leader?
       answer: >-
-        All three of its records. b2 is counted for b, which it never had; when it leads, b is gone.
+        b1 commits all three of its records, although b2 never received record b. When b2 becomes leader, record b is
+        lost.
       after: 17
       sees: role(b2) = leader and hw(b1) = 3 and leo(b2) = 3
-  - title: The loss
+  - title: The record is lost
     run: lesson-kip-279
     from: 15
     until: 17
-  - title: The fix on the same schedule
+  - title: The same steps with KIP-279
     text: >-
-      KIP-279: the answer names the largest epoch that the leader knows up to the one asked for, and where that ends. The
-      follower cuts to where its own log leaves that epoch, if this is earlier, and asks again if it does not know it.
+      With KIP-279, the leader finds its largest epoch that does not exceed the requested epoch. The response contains
+      that epoch and its end offset. The follower truncates to the end of that epoch in its own log or in the leader's
+      log, whichever is lower. If the follower's cache lacks that epoch, the follower sends another request.
     run: lesson-kip-279
     against: {as: kip-279}
     from: 12
     until: 17
-  - title: Break the fix
+  - title: What KIP-279 does not fix
     text: >-
-      A lookup helps those who look. b2 has heard of no change of leadership: it believes in epoch 0 and goes on fetching,
-      and nothing in its fetch says so.
+      A follower checks for divergence only when it learns of a leader change. In this new trace, b2 misses two leader
+      changes and keeps fetching in epoch 0. Its fetch requests do not contain the leader epoch.
     run: lesson-kip-320
-    from: 4
+    from: 11
     until: 15
     predict:
-      question: b2 has old at offset 0, b1 has new. b2 asks b1 for offset 1. What does b1 make of that?
-      answer: It counts b2 for new, and its high watermark rises to 1. That is the next lesson, KIP-320.
+      question: >-
+        At offset 0, b2 has record "old" and b1 has record "new". What does b1 conclude when b2 fetches from offset 1?
+      answer: >-
+        b1 wrongly concludes that b2 has record "new", and advances its high watermark to 1. The KIP-320 lesson covers
+        this bug.
       after: 16
       sees: hw(b1) = 1 and epoch(b2) = 0 and epoch(b1) = 2
 exercises:
-  - title: Close the fork
+  - title: Prevent the divergence
     kind: setting
     most: 1
     task: >-
-      Under this setting remote-prefix-matches breaks: a leader believes of a follower that it has the leader's records
-      where it has others. Change one constant, so that it holds in all states. mc explain NAME says what a constant does,
-      mc list switches names them.
+      This spec violates the invariant remote-prefix-matches: the leader counts a follower as having records that the
+      follower lacks. Change one constant so that the invariant holds in every state.
     start: |
       model: kafka
       generation: kip-320
@@ -77,12 +90,15 @@ exercises:
     musts:
       - claim: remote-prefix-matches
         is: holds
-        hint: What does a follower learn of its leader's log before it cuts its own, and is that enough to find where they fork?
-  - title: Say where the follower cuts
+        hint: >-
+          What does a follower learn about the leader's log before truncating? Is that enough to find the offset where
+          the logs diverge?
+  - title: Predict the truncation offset
     kind: numbers
     task: >-
-      The course of the lesson under KIP-279, with two records where there was one. Replace each __ by the number that is
-      seen after the step.
+      This script repeats the lesson's leader changes with KIP-279 and more records. Replace each __ with the value
+      after that step. leo is the log end offset.
+    commands: [produce, replicate, elect, learn, lookup]
     start: |
       model: kafka
       generation: kip-279
@@ -103,7 +119,8 @@ exercises:
         - lookup: b2
           expect: {leo: {b2: __}}
     hints:
-      6 leo b1: Count what was written to b1. Epoch 1 has begun elsewhere, and b1 has not heard of it.
-      6 leo b2: Count what b2 copied, and what it wrote as the leader of epoch 1.
-      10 leo b2: Does a follower cut anything in this protocol before it has asked?
-      11 leo b2: The answer names an epoch and its end at b1. Where does that epoch end in the log of b2 itself?
+      6 leo b1: Count the records written to b1. b1 has not yet learned that b2 is the leader.
+      6 leo b2: Count the records that b2 replicated and the records that b2 appended as leader.
+      10 leo b2: With KIP-279, does a follower truncate before it sends OffsetsForLeaderEpoch?
+      11 leo b2: >-
+        The response contains an epoch and that epoch's end offset on b1. Where does the same epoch end in b2's log?

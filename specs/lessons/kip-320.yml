@@ -1,66 +1,69 @@
 name: kip-320
 place: 4
-title: A fetch says which epoch it believes in (KIP-320)
+title: Fencing fetches by leader epoch (KIP-320)
 about: >-
-  In 2.0 a follower finds the fork when it looks for it. One that has missed the changes of leadership does not look, and its
-  fetches are served.
+  In Kafka 2.0, a follower that misses a leader change does not check its log for divergence. The leader still accepts
+  that follower's fetch requests.
 words: [log, high watermark, leader epoch, fencing]
+legend: >-
+  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
+show:
+  - {field: epochs, label: epoch cache}
+  - {field: ISR, lane: controller}
 scenes:
-  - title: Two followers, one copies
-    text: Three replicas, min.insync.replicas=1. b2 has copied old from b1; b3 has not.
+  - title: One of two followers replicates a record
+    text: >-
+      The partition has three replicas and min.insync.replicas=1. b2 replicates record "old" from b1, but b3 does not.
     run: lesson-kip-320
     until: 3
-  - title: Leadership goes to b3 and back
-    text: b1 follows b3, cuts off old, copies new, and leads again in epoch 2. b2 has heard of none of this.
+  - title: Leadership moves to b3 and back to b1
+    text: >-
+      As a follower of b3, b1 deletes record "old" and replicates record "new". b1 then becomes leader again in epoch 2.
+      b2 misses both leader changes.
     run: lesson-kip-320
     from: 4
     until: 15
     predict:
-      question: b3 has new as far as b1 knows. Now b2, in epoch 0, asks b1 for offset 1. What does the high watermark of b1 do?
+      question: >-
+        b1 knows that b3 has record "new". Now b2, still in epoch 0, fetches from offset 1. What happens to b1's high
+        watermark?
       answer: >-
-        It rises to 1. A fetch at offset 1 means "I have what is before it", and b1 does not ask which record that is.
+        The high watermark advances to 1. b1 treats a fetch from offset 1 as proof that b2 has the leader's record at
+        offset 0.
       after: 16
       sees: hw(b1) = 1
-  - title: It is counted for what it does not have
+  - title: The leader commits a record that b2 lacks
     run: lesson-kip-320
     from: 16
     until: 17
     predict:
-      question: The high watermark of b2 is 1 as well. What do consumers read who ask b1, and later b2?
-      answer: new at b1, and old at b2 once that leads. new was committed and is gone.
+      question: >-
+        b2's high watermark is now also 1. Which record do consumers read from b1, and which do they read if b2 becomes
+        leader?
+      answer: Consumers read record "new" from b1, but record "old" from b2. The committed record "new" is lost.
       after: 19
       sees: role(b2) = leader and hw(b2) = 1
-  - title: The loss
+  - title: The record is lost
     run: lesson-kip-320
     from: 18
     until: 19
-  - title: The fix on the same schedule
+  - title: The same steps with KIP-320
     text: >-
-      KIP-320: a fetch carries the leader epoch that its sender believes in, and a leader of another epoch refuses it. The
-      follower hears of the new epoch first, and looks for the fork.
+      With KIP-320, each fetch request contains the follower's current leader epoch. The leader rejects a fetch from any
+      other epoch. The follower must first learn the new epoch and check its log for divergence.
     run: lesson-kip-320
     against: {as: kip-320}
     from: 16
     until: 19
-  - title: Break the fix
-    text: >-
-      Leader epochs tell leaderships apart, not lives of a broker. Later, the controller decides who joins the ISR, on a
-      leader's proposal (KIP-497). The proposal says that b2 has everything; then b2 loses its disk and comes back.
-    run: lesson-kip-903
-    from: 4
-    until: 9
-    predict:
-      question: The controller decides on the proposal {b1, b2}. Does anything in it tell that b2 has nothing any more?
-      answer: No, and it is accepted. No leader epoch has changed. That is the next lesson, KIP-903.
-      after: 10
-      sees: b2 in isr and leo(b2) = 0 and leader_epoch = 0
 exercises:
-  - title: Carry a foreign record below the high watermark
+  - title: Make two logs diverge below the high watermark
     kind: schedule
     most: 17
     task: >-
-      Complete the steps so that log-matching-below-hw breaks: two replicas have different records at one offset, and both
-      take it for committed. b2 has copied old; it is to hear of no other epoch. At most 17 actions in all.
+      Add steps so that two replicas have different records at an offset below both high watermarks. This violates the
+      invariant log-matching-below-hw. b2 must stay in leader epoch 0. The script may have at most 17 steps in total.
+    commands: [produce, fetch, respond, elect, learn, lookup]
     start: |
       model: kafka
       generation: kip-279
@@ -73,22 +76,25 @@ exercises:
     musts:
       - ask: size(committed) = 0 and epoch(b2) = 0 and epoch(b1) > 0
         is: reachable
-        hint: "The leader that b2 knows has not heard of another epoch itself: what is it to follow, and then to lead?"
+        hint: >-
+          b1 must learn of a new leader epoch while b2 stays in epoch 0. Which broker must b1 follow before b1 becomes
+          leader again?
       - ask: hw(leader) > 0 and epoch(leader) > 1
         is: reachable
-        hint: In no later epoch is anything committed yet. Who is in the ISR, and what has the leader not heard of them?
+        hint: No record is committed in epoch 2 or later yet. Which ISR members have not fetched from the new leader?
       - claim: log-matching-below-hw
         is: violated
-        hint: Which replica does not know yet that the offset of its record is taken for committed, and how would it hear of it?
+        hint: Which replica still has an old high watermark, and which message would update it?
       - claim: log-matching-below-hw
         is: holds
         under: {as: kip-320}
-        hint: Use what KIP-320 refuses.
-  - title: Refuse the right request
+        hint: Use a fetch request that KIP-320 would reject.
+  - title: Reject the stale request
     kind: setting
     most: 1
     task: >-
-      Under this setting log-matching-below-hw breaks, as in the lesson. Change one constant, so that it holds in all states.
+      This spec violates the invariant log-matching-below-hw through the bug shown in the lesson. Change one constant so
+      that the invariant holds in every state.
     start: |
       model: kafka
       generation: kip-279
@@ -103,4 +109,4 @@ exercises:
     musts:
       - claim: log-matching-below-hw
         is: holds
-        hint: Which message of b2 does b1 take for what it is not?
+        hint: Which request from b2 should b1 have rejected?

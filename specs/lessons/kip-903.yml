@@ -1,65 +1,80 @@
 name: kip-903
-place: 5
-title: A proposal is about one life of a broker (KIP-903)
+place: 6
+title: Broker epochs in ISR expansion (KIP-903)
 about: >-
-  Up to 3.5 a leader proposes that a follower joins the ISR, and by the time the controller decides the follower may have
-  come back with an empty disk.
+  Before Kafka 3.5, a follower can restart with an empty log while the request to add it to the ISR is in flight. The
+  controller still accepts the request.
 words: [ISR, high watermark, AlterPartition, broker epoch]
+legend: >-
+  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  the log end offset. The maximal ISR is shown only while an ISR change is pending. At all other times it equals the
+  ISR.
+show:
+  - {field: ISR}
+  - {field: maximal ISR}
+  - {field: pending, label: pending ISR change}
+  - {field: AlterPartition}
 scenes:
   - title: The follower leaves the ISR
-    text: Two replicas, min.insync.replicas=1. The session of b2 expires; b1 commits alone.
+    text: >-
+      The partition has two replicas and min.insync.replicas=1. b2's session expires, and b1 commits the record as the
+      only ISR member.
     run: lesson-kip-903
     until: 5
-  - title: It is to join again
-    text: b2 is back and fetches at offset 1, so it has everything. b1 proposes to take it in. Then b2 loses power.
+  - title: The follower loses power during ISR expansion
+    text: >-
+      b2 reconnects and fetches from offset 1, which shows that b2 has caught up. b1 asks the controller to add b2 to
+      the ISR. Then b2 loses power.
     run: lesson-kip-903
     from: 6
     until: 9
     predict:
-      question: The proposal is still on its way to the controller. What becomes of it?
-      answer: It is accepted. b2 is alive, and nothing says that it is not the b2 that fetched. Its log is empty.
+      question: The AlterPartition request is still in flight. Will the controller accept it?
+      answer: Yes. The request does not show that b2 has restarted since its fetch. b2 joins the ISR with an empty log.
       after: 10
       sees: b2 in isr and leo(b2) = 0
-  - title: An empty member of the ISR
+  - title: An ISR member has an empty log
     run: lesson-kip-903
     from: 10
     until: 10
     predict:
-      question: The session of b1 expires before b2 has fetched. Who leads, and what is left?
-      answer: b2 leads without the record. Only b1 has it, and will cut it off.
+      question: >-
+        b1's session expires before b2 fetches again. Which broker becomes leader, and what happens to the record?
+      answer: b2 becomes leader without the record. b1 will delete the only copy when it truncates to match b2.
       after: 12
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
-  - title: The loss
+  - title: The record is lost
     run: lesson-kip-903
     from: 11
     until: 12
-  - title: The fix on the same schedule
+  - title: The same steps with KIP-903
     text: >-
-      KIP-903: fetches carry the broker epoch, which is new with each registration; the proposal names it, and the controller
-      refuses one that is about an earlier life.
+      A broker gets a new broker epoch each time it registers. With KIP-903, the follower sends its broker epoch in each
+      fetch request, and the leader copies that epoch into AlterPartition. The controller rejects a request that
+      contains a stale broker epoch.
     run: lesson-kip-903
     against: {as: kip-903}
     from: 10
     until: 12
-  - title: Break the fix
+  - title: What KIP-903 does not fix
     text: >-
-      Who may join is right now. But the ISR may shrink to one, and the last one is a member for ever: what if it is the one
-      that loses its disk?
+      The controller never removes the last ISR member. In this new trace, the last ISR member loses power before it has
+      flushed a committed record.
     run: lesson-kip-966
     from: 8
     until: 12
     predict:
-      question: b1 was the last in the ISR and has lost the record; b2 and b3 have it. b1 comes back. Who may lead?
-      answer: Only b1, for the ISR is {b1}. That is the next lesson, KIP-966.
+      question: b1 has lost the record, but b2 and b3 still have it. Which broker can be elected after b1 restarts?
+      answer: Only b1 can be elected, because the ISR is {b1}. The KIP-966 lesson covers this bug.
       after: 13
       sees: leader = b1 and leo(b1) = 0 and leo(b2) = 1
 exercises:
-  - title: Have the controller refuse
+  - title: Make the controller reject the expansion
     kind: setting
     most: 2
     task: >-
-      Under this setting committed-on-leader breaks, as in the lesson. Change one constant or two, so that it holds in all
-      states.
+      This spec violates the invariant committed-on-leader through the bug shown in the lesson. Change one or two
+      constants so that the invariant holds in every state.
     start: |
       model: kafka
       generation: kip-497
@@ -75,14 +90,15 @@ exercises:
       - claim: committed-on-leader
         is: holds
         hint: >-
-          When the controller decides, what must it know of the newcomer, and of whether it is the one that fetched? Or what
-          keeps its record from being lost at all?
-  - title: Lose a record all the same
+          How can the controller detect that the joining replica is fenced or has restarted? Alternatively, what would
+          make the record survive a power failure?
+  - title: Lose a record despite KIP-903
     kind: schedule
     most: 8
     task: >-
-      With KIP-903 and min.insync.replicas=1: complete the steps so that committed-on-leader breaks, and nobody joins the ISR
-      on the way. At most 8 actions.
+      This script uses KIP-903 and min.insync.replicas=1. Add steps so that the leader lacks a committed record, without
+      adding a replica to the ISR. The script may have at most 8 steps in total.
+    commands: [learn, fence, unfence, crash, restart]
     start: |
       model: kafka
       generation: kip-903
@@ -93,10 +109,12 @@ exercises:
     musts:
       - ask: size(committed) > 0
         is: reachable
-        hint: The record is not committed. For whom does b1 still wait, and what has it not heard?
+        hint: The record is not committed yet. Does b1 know that b2 has left the ISR?
       - ask: size(committed) > 0 and leo(b1) = 0
         is: reachable
-        hint: b1 still has the record. What takes records from a log that was not flushed?
+        hint: b1 still has the record. Which fault destroys unflushed records?
       - claim: committed-on-leader
         is: violated
-        hint: The record is gone, and nobody leads yet who lacks it. Who may, and what has to happen first?
+        hint: >-
+          b1 has lost the record, but no broker has become leader since then. Which broker can be elected, and what must
+          happen first?

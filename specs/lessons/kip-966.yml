@@ -1,62 +1,99 @@
 name: kip-966
-place: 6
+place: 7
 title: The last replica standing (KIP-966)
 about: >-
-  Up to 3.x the last member of the ISR may lead whatever became of its log, and those who have the record may not.
+  Without eligible leader replicas (ELR), the controller re-elects the last ISR member even if that broker has lost
+  committed records. This affects Kafka 3.x and earlier, and also Kafka 4.0 and later unless ELR is enabled.
 words: [ISR, min.insync.replicas, ELR, acknowledged]
+legend: >-
+  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  the log end offset.
+show:
+  - {field: leader, lane: controller}
+  - {field: ISR, lane: controller}
+  - {field: ELR}
+  - {field: fenced}
 scenes:
-  - title: A record that everybody has
-    text: Three replicas, min.insync.replicas=2.
+  - title: All three replicas have a committed record
+    text: >-
+      The partition has three replicas and min.insync.replicas=2. ELR is disabled. Both followers have replicated record
+      a.
     run: lesson-kip-966
+    from: 6
     until: 7
-  - title: The ISR shrinks to one, and that one loses power
+  - title: The last ISR member loses power
     run: lesson-kip-966
     from: 8
     until: 12
     predict:
-      question: b1 comes back with an empty log. Then b3 is back as well, with the record. Who leads?
-      answer: b1. The ISR is {b1}, and nobody else may lead without an unclean election.
+      question: b1 restarts with an empty log. Then b3, which has the record, reconnects. Which broker becomes leader?
+      answer: b1 becomes leader. The ISR is {b1}, so electing any other broker would require an unclean leader election.
       after: 13
       sees: leader = b1 and leo(b1) = 0 and leo(b3) = 1
-  - title: It leads
+  - title: The record is lost
+    text: b2 and b3 will delete the acknowledged record when they truncate to match the new leader's empty log.
     run: lesson-kip-966
     from: 13
-    until: 14
-    predict:
-      question: b1 learns that it leads. What do b2 and b3 do with the record?
-      answer: They will cut it off, for it is not in the log of their leader. It was acknowledged.
-      after: 15
-      sees: role(b1) = leader and leo(b1) = 0 and leo(b2) = 1
-  - title: The loss
-    run: lesson-kip-966
-    from: 15
     until: 15
-  - title: The fix on the same schedule
+  - title: With KIP-966, b2 leaves the ISR but does not enter the ELR
     text: >-
-      KIP-966: nothing is committed while the ISR is below min ISR, so whoever left it there still has all that is; the
-      controller remembers them as eligible leader replicas (ELR). Who comes back after an unclean stop is taken out.
+      Return to step 8, this time with ELR enabled. After b2 leaves, the ISR still has two members, which satisfies
+      min.insync.replicas=2. The leader can commit new records without b2, so b2 would not be safe to elect.
+    run: lesson-kip-966-fixed
+    from: 8
+    until: 8
+    predict:
+      question: b3's session expires next. b3 has the same log as b2. Does b3 enter the ELR?
+      answer: >-
+        Yes. Without b3, the ISR is smaller than min.insync.replicas, so the high watermark cannot advance. b3 is
+        therefore guaranteed to have every committed record.
+      after: 9
+      sees: elr = {b3} and isr = {b1}
+  - title: b3 enters the ELR
+    text: >-
+      The controller does not compare logs. A replica that leaves the ISR enters the ELR only if the remaining ISR is
+      smaller than min.insync.replicas.
+    run: lesson-kip-966-fixed
+    from: 9
+    until: 9
+  - title: The ISR becomes empty
+    text: With KIP-966, the last ISR member also moves to the ELR when its session expires.
+    run: lesson-kip-966-fixed
+    from: 10
+    until: 12
+    predict:
+      question: b1 is in the ELR and restarts before b3 reconnects. Does the controller elect b1?
+      answer: >-
+        No. When b1 registers, the controller detects the unclean shutdown and removes b1 from the ELR. The partition
+        stays offline until b3 reconnects.
+      after: 13
+      sees: elr = {b3} and leader != b1
+  - title: The election without and with ELR
+    text: Protocol version kip-903 has no ELR and elects b1. Protocol version kip-966 elects b3, which has the record.
     run: lesson-kip-966
     against: {as: kip-966}
-    from: 12
+    from: 13
     until: 15
-  - title: Break the fix
+  - title: What KIP-966 does not fix
     text: >-
-      min.insync.replicas=2 asks for two copies. b3 is away when the record is written, and two machines lose power before
-      they have flushed it.
+      With min.insync.replicas=2, a committed record may have only two copies. In this new trace, b3 is fenced, and
+      neither b1 nor b2 has flushed the record.
     run: lesson-two-power-failures
+    from: 6
     until: 7
     predict:
-      question: b2 has lost power; now b1 does. Whom can any election choose?
-      answer: Nobody who has the record. No protocol brings back what two of two copies lost; only more copies, or flushing, would.
+      question: b2 has lost power, and b1 loses power next. Can any election recover the record?
+      answer: No, both copies are gone. Only a third copy or a flush to disk would have saved the record.
       after: 8
       sees: leo(b1) = 0 and leo(b2) = 0 and leo(b3) = 0
 exercises:
-  - title: Five more steps to the loss
+  - title: Lose a record with one power failure
     kind: schedule
     most: 13
     task: >-
-      Before KIP-966: the record is in all three logs and committed, and the ISR has all. Complete the steps so that
-      committed-on-leader breaks with one power failure, and not under KIP-966. At most 13 actions in all, 7 of them given.
+      ELR is disabled, and all three replicas have a committed record. Add steps so that the leader lacks that record
+      after one power failure. The same steps must be safe with KIP-966. You may add at most 6 steps.
+    commands: [fence, unfence, crash, restart, learn]
     start: |
       model: kafka
       generation: kip-903
@@ -69,23 +106,25 @@ exercises:
     musts:
       - ask: isr = {b1}
         is: reachable
-        hint: While others are in the ISR they may lead, and they have the record. How do they leave it?
+        hint: >-
+          While b2 or b3 is in the ISR, the controller can elect a broker that has the record. How does a broker leave
+          the ISR?
       - ask: leo(b1) = 0 and size(committed) > 0
         is: reachable
-        hint: b1 has the record to the end. What would take it?
+        hint: b1 still has the record. Which fault destroys unflushed records?
       - claim: committed-on-leader
         is: violated
-        hint: The record is gone from b1, and b1 does not know yet that it leads. What must happen to it?
+        hint: b1 has lost the record, but has not become leader again. What must happen to b1 first?
       - claim: committed-on-leader
         is: holds
         under: {as: kip-966}
-        hint: Use what KIP-966 keeps from leading.
+        hint: Make the controller elect a broker that KIP-966 would remove from the ELR.
   - title: Survive two power failures
     kind: setting
     most: 1
     task: >-
-      Under this setting committed-somewhere breaks: two power failures take all copies of a committed record. Change one
-      constant, so that it holds in all states; min_insync_replicas may be changed, too.
+      This spec violates the invariant committed-somewhere: two power failures destroy every copy of a committed record.
+      Change one constant so that the invariant holds in every state. You may change min_insync_replicas.
     start: |
       model: kafka
       generation: kip-966
@@ -99,4 +138,4 @@ exercises:
     musts:
       - claim: committed-somewhere
         is: holds
-        hint: How many copies has a record when it is committed, and how many of them does a power failure leave?
+        hint: How many copies of a record exist when it is committed, and how many survive two power failures?

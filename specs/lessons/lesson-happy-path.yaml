@@ -1,6 +1,6 @@
 name: lesson-happy-path
-title: A record is written, copied, committed and acknowledged; then a follower falls out of the ISR, and leadership moves
-about: The course of the lesson on words. Nothing goes wrong in it.
+title: "A committed record survives a leader failover"
+about: The introductory lesson uses this script.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

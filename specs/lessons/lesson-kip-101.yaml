@@ -1,6 +1,6 @@
 name: lesson-kip-101
-title: A follower comes back, cuts its log at its own high watermark, and leads without a committed record
-about: The course of the lesson on KIP-101.
+title: "KIP-101: a follower truncates to its high watermark, becomes leader and loses a committed record"
+about: The KIP-101 lesson uses this script.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}

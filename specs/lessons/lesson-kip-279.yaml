@@ -1,6 +1,6 @@
 name: lesson-kip-279
-title: Leadership goes there and back before the old leader hears of it, and the follower keeps a record that is not its leader's
-about: The course of the lesson on KIP-279.
+title: "KIP-279: logs diverge after two quick leader changes, and a committed record is lost"
+about: The KIP-279 lesson uses this script.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 2}
@@ -19,7 +19,7 @@ steps:
     expect: {role: {b2: leader}, epoch: {b1: 0, b2: 1}}
   - produce: {to: b2, values: x, acks: all}
   - elect: b1
-    note: b1 has heard nothing of epoch 1.
+    note: b1 never received the metadata update for epoch 1.
   - learn: b1
   - produce: {to: b1, values: c, acks: all}
     expect: {log: {b1: "a, b, c"}, epochs: {b1: "0,0,2"}}

@@ -1,6 +1,6 @@
 name: lesson-kip-966
-title: The last member of the ISR loses power, leads again without a committed record, and those who have it may not lead
-about: The course of the lesson on KIP-966.
+title: "KIP-966: the last ISR member loses power and is re-elected without a committed record"
+about: The KIP-966 lesson uses this script.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2}

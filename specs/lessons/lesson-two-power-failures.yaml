@@ -1,6 +1,6 @@
 name: lesson-two-power-failures
-title: Two power failures take both copies that min ISR 2 asks for, and the third replica never had one
-about: What breaks the fix of the lesson on KIP-966.
+title: "KIP-966: two power failures destroy both copies of a committed record, even with ELR"
+about: The KIP-966 lesson uses this script.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

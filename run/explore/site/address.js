@@ -6,7 +6,7 @@ export function emptyState(screen) {
   return { screen, place: {}, steps: [], at: 0, other: {}, cluster: { settings: {} } };
 }
 
-const screens = ['start', 'run', 'worlds', 'cluster'];
+const screens = ['start', 'run', 'worlds', 'cluster', 'lesson'];
 
 // addressOf is the hash of a screen.
 export function addressOf(state) {
@@ -28,6 +28,10 @@ export function addressOf(state) {
     put('file', state.cluster.file);
     for (const [key, value] of Object.entries(state.cluster.settings || {})) put(`with.${key}`, value);
   }
+  if (state.screen === 'lesson') {
+    put('lesson', state.lesson);
+    put('page', state.page);
+  }
   const text = q.toString();
   return `#${state.screen}${text ? `?${text}` : ''}`;
 }
@@ -48,6 +52,8 @@ export function stateOf(hash) {
   const set = {};
   for (const [key, value] of new URLSearchParams(query)) {
     if (key === 'spec' || key === 'model') state.place[key] = value;
+    else if (key === 'lesson') state.lesson = value;
+    else if (key === 'page') state.page = /^\d+$/.test(value) ? Number(value) : 0;
     else if (key === 'do') state.steps.push(value);
     else if (key === 'without') (state.place.without ||= []).push(value);
     else if (key === 'init') readInit(state.place, value);

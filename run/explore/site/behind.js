@@ -16,7 +16,7 @@ export function behindOf(s) {
       (b.parts ? 1 : 0) - (a.parts ? 1 : 0) || (a.idle ? 1 : 0) - (b.idle ? 1 : 0) || (a.name < b.name ? -1 : 1),
   );
   return [
-    el('h2', { id: 'heading-behind', tabindex: '-1' }, 'What stands behind it'),
+    el('h2', { id: 'heading-behind', tabindex: '-1' }, 'Constants that differ'),
     el(
       'div',
       { class: 'behind-heads' },
@@ -24,7 +24,7 @@ export function behindOf(s) {
         el(
           'label',
           { class: 'variant' },
-          el('span', {}, 'The other side is'),
+          el('span', {}, 'Compare with version'),
           el(
             'select',
             {
@@ -47,8 +47,8 @@ export function behindOf(s) {
     ),
     answer.parting >= 0 &&
       !list.some((d) => d.parts) &&
-      el('p', {}, 'No single one of them parts the two at this step; together they do.'),
-    list.length === 0 && el('p', { class: 'dim' }, 'Both sides have the same rules.'),
+      el('p', {}, 'The traces diverge at this step because of several constants combined.'),
+    list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
     switchList(
       list.filter((d) => !d.idle),
       state.other,
@@ -58,7 +58,7 @@ export function behindOf(s) {
       el(
         'details',
         {},
-        el('summary', {}, `Without effect here (${list.filter((d) => d.idle).length})`),
+        el('summary', {}, `Constants with no effect in this configuration (${list.filter((d) => d.idle).length})`),
         switchList(
           list.filter((d) => d.idle),
           state.other,
@@ -106,19 +106,19 @@ function switchOf(d, other, go) {
     el(
       'label',
       { for: id },
-      el('span', { class: 'name' }, d.name),
+      el('span', { class: 'name' }, d.label || d.name),
       ' ',
-      d.off ? `${d.value} on both sides` : `${d.value} → ${d.other}`,
+      d.off ? `${d.value} in both versions` : `${d.value} → ${d.other}`,
       ' ',
-      d.parts && chip('this alone parts them', 'here'),
-      d.idle && chip('without effect here', 'quiet'),
+      d.parts && chip('causes the divergence', 'here'),
+      d.idle && chip('no effect', 'quiet'),
     ),
     el(
       'p',
       { class: 'dim', id: `${id}-doc` },
       d.doc,
       d.ref && ` ${d.ref}.`,
-      d.prevents && ` With ${d.by}: ${d.prevents}`,
+      d.prevents && ` When set to ${d.by}: ${d.prevents}`,
     ),
   );
 }
@@ -132,7 +132,7 @@ function oneMore(setting, list, set) {
   return el(
     'label',
     { class: 'variant' },
-    el('span', {}, 'and there, otherwise'),
+    el('span', {}, 'Change a constant in that version'),
     el(
       'select',
       {
@@ -142,11 +142,11 @@ function oneMore(setting, list, set) {
           if (name) set(name, value);
         },
       },
-      el('option', { value: '' }, 'choose a switch'),
+      el('option', { value: '' }, 'Choose a constant'),
       choices.flatMap((c) =>
         c.choices
           .filter((v) => v !== c.value)
-          .map((v) => el('option', { value: `${c.name}=${v}` }, `${c.name}=${v}`)),
+          .map((v) => el('option', { value: `${c.name}=${v}` }, `${c.label || c.name}=${v}`)),
       ),
     ),
   );

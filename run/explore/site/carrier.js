@@ -14,7 +14,7 @@ export async function engineCode() {
   const answer = await fetch('mc.wasm');
   if (!answer.ok)
     throw new Error(
-      `the engine, mc.wasm, is not beside this page (${answer.status}); write the page again with mc explore -o`,
+      `cannot load mc.wasm (HTTP ${answer.status}); export the explorer again with mc explore -o`,
     );
   return WebAssembly.compile(await answer.arrayBuffer());
 }
@@ -50,7 +50,7 @@ function serverCarrier() {
       return await lastOf(answer.body.getReader(), onProgress);
     } catch (e) {
       if (signal.aborted) throw cancelledError();
-      if (e instanceof TypeError) throw new Error('mc explore does not answer; start it again and reload this page');
+      if (e instanceof TypeError) throw new Error('cannot reach mc explore; restart it and reload this page');
       throw e;
     }
   }
@@ -80,13 +80,13 @@ async function lastOf(reader, onProgress) {
     if (done) break;
   }
   if (rest) found = hear(rest, onProgress) ?? found;
-  if (found === undefined) throw new Error('the answer ended before it was whole; ask again');
+  if (found === undefined) throw new Error('the server response was incomplete; try again');
   return found;
 }
 
 // searches are the questions that keep an engine busy. They have a worker of their own, so
 // that a click is answered meanwhile.
-const searches = ['seek', 'check', 'assess', 'home'];
+const searches = ['seek', 'check', 'assess', 'home', 'grade'];
 
 // workerCarrier asks engines that run in workers of the page.
 function workerCarrier() {
@@ -123,10 +123,10 @@ function engineWorker(compiled) {
     waiting.clear();
   };
   worker.onerror = (e) =>
-    fail(new Error(`the engine stopped: ${e.message || 'its worker cannot be loaded'}; reload this page`));
+    fail(new Error(`the model checker stopped: ${e.message || 'its worker cannot be loaded'}; reload this page`));
   worker.onmessage = ({ data }) => {
     const one = waiting.get(data.id);
-    if (data.stopped) return fail(new Error(`the engine stopped: ${data.stopped}; reload this page`));
+    if (data.stopped) return fail(new Error(`the model checker stopped: ${data.stopped}; reload this page`));
     if (!one) return undefined;
     try {
       const answer = hear(data.line, one.onProgress);

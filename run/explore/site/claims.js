@@ -1,11 +1,12 @@
 // What the state says of the claims: those that are broken first, the worst of them on
 // top, each with its parts as they are here.
 import { action, card, chip, el, show, weight } from './dom.js';
+import { impactLabel } from './labels.js';
 
 // claimsOf is an empty panel: fill(claims, setting) shows what a state says.
 export function claimsOf(seek) {
   const list = el('div', { class: 'claim-list' });
-  const root = card('claims', 'Claims', {}, list);
+  const root = card('claims', 'Properties', {}, list);
   return {
     root,
     fill(claims, setting) {
@@ -13,18 +14,29 @@ export function claimsOf(seek) {
       const sorted = worstFirst(claims, setting);
       const open = new Set([...list.querySelectorAll('details[open]')].map((d) => d.dataset.claim));
       const more = setting.claims.filter((c) => !claims.some((h) => h.name === c.name));
+      const named = sorted.filter((c) => (setting.check || []).includes(c.name));
+      const main = named.length ? sorted.filter((c) => c.decided || named.includes(c)) : sorted;
+      const others = sorted.filter((c) => !main.includes(c));
+      const row = (c) => claimOf(c, known.get(c.name) || {}, setting, open, seek);
       show(
         list,
         [
-          ...sorted.map((c) => claimOf(c, known.get(c.name) || {}, setting, open, seek)),
+          ...main.map(row),
+          others.length &&
+            el(
+              'details',
+              { 'data-other-claims': true, open: Boolean(list.querySelector('[data-other-claims][open]')) },
+              el('summary', {}, `Other properties of the model (${others.length})`),
+              others.map(row),
+            ),
           more.length && moreOf(more, seek),
         ],
         '#heading-claims',
       );
       const broken = claims.filter((c) => c.decided && !(known.get(c.name) || {}).goal).length;
       root.querySelector('h2').textContent = broken
-        ? `Claims: ${broken} of ${claims.length} broken here`
-        : 'Claims: none is broken here';
+        ? `Properties: ${broken} violated in this state`
+        : 'Properties: none violated in this state';
     },
   };
 }
@@ -40,7 +52,7 @@ function worstFirst(claims, setting) {
 
 function claimOf(claim, about, setting, open, seek) {
   const parts = claim.parts || [];
-  const state = claim.decided ? (about.goal ? 'reached' : 'broken') : about.goal ? 'not reached' : 'holds';
+  const state = claim.decided ? (about.goal ? 'reached' : 'violated') : about.goal ? 'not reached' : 'holds';
   return el(
     'details',
     {
@@ -56,7 +68,7 @@ function claimOf(claim, about, setting, open, seek) {
       ' ',
       el('span', { class: 'name' }, claim.name),
       ' ',
-      claim.impact && chip(claim.impact, claim.decided ? weight(claim.impact, setting.lost) : 'quiet'),
+      claim.decided && claim.impact && chip(impactLabel(claim.impact), weight(claim.impact, setting.lost)),
     ),
     about.doc && el('p', {}, about.doc, about.ref && el('span', { class: 'dim' }, ` ${about.ref}`)),
     claim.witness && el('p', { class: 'witness' }, claim.witness),
@@ -68,7 +80,7 @@ function claimOf(claim, about, setting, open, seek) {
           el(
             'li',
             { 'data-part': String(p.holds), class: p.holds ? 'yes' : 'no' },
-            el('b', {}, p.holds ? 'yes' : 'no'),
+            el('b', {}, p.holds ? 'true:' : 'false:'),
             ' ',
             p.text,
           ),
@@ -78,7 +90,7 @@ function claimOf(claim, about, setting, open, seek) {
       action(
         'seek',
         { 'data-claim-name': claim.name, onclick: () => seek([claim.name]) },
-        about.goal ? 'Shortest way to it' : 'Shortest way to break it',
+        about.goal ? 'Find the shortest trace to this goal' : 'Find the shortest counterexample',
       ),
   );
 }
@@ -87,7 +99,7 @@ function moreOf(more, seek) {
   return el(
     'details',
     { class: 'more' },
-    el('summary', {}, `Claims that a step alone does not decide, or that nobody asked for (${more.length})`),
+    el('summary', {}, `Optional properties, checked only on request (${more.length})`),
     el(
       'ul',
       {},
@@ -103,7 +115,7 @@ function moreOf(more, seek) {
             action(
               'seek',
               { 'data-claim-name': c.name, onclick: () => seek([c.name]) },
-              `Shortest way to ${c.goal ? 'reach' : 'break'} ${c.name}`,
+              `Find a trace that ${c.goal ? 'reaches' : 'violates'} ${c.name}`,
             ),
         ),
       ),
@@ -132,11 +144,11 @@ export function alertsOf(claims, setting) {
   const [worst, ...rest] = broken;
   return el(
     'div',
-    { class: `alert ${weight(worst.impact, setting.lost)}`, role: 'group', 'aria-label': 'Broken here' },
+    { class: `alert ${weight(worst.impact, setting.lost)}`, role: 'group', 'aria-label': 'Violations in this state' },
     el(
       'p',
       { 'data-alert': worst.name },
-      el('strong', {}, worst.impact || (goals.has(worst.name) ? 'reached' : 'broken')),
+      el('strong', {}, impactLabel(worst.impact) || (goals.has(worst.name) ? 'reached' : 'violated')),
       ' ',
       el('span', { class: 'name' }, worst.name),
       worst.witness && `: ${worst.witness}`,
@@ -145,7 +157,7 @@ export function alertsOf(claims, setting) {
       el(
         'p',
         { class: 'also' },
-        'also ',
+        rest.some((c) => goals.has(c.name)) ? 'Also violated or reached: ' : 'Also violated: ',
         rest.map((c, i) => [
           i ? ', ' : '',
           el('span', { class: 'name', 'data-alert': c.name, title: c.witness }, c.name),

@@ -3,14 +3,15 @@
 import { announce, chip, counted, el, show, weight } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { progressOf } from './searches.js';
+import { impactLabel } from './labels.js';
 
 // clusterScreen is the screen of a cluster.
 export function clusterScreen(app) {
-  const s = { app, state: app.state, form: null, running: null, title: 'my cluster' };
+  const s = { app, state: app.state, form: null, running: null, title: 'My cluster' };
   s.fields = el('form', {
     class: 'card form',
     'data-form': 'cluster',
-    'aria-label': 'The cluster',
+    'aria-label': 'Cluster configuration',
     onsubmit: (e) => {
       e.preventDefault();
       assess(s);
@@ -23,11 +24,11 @@ export function clusterScreen(app) {
     el(
       'header',
       { class: 'head' },
-      el('h1', {}, 'What can happen to my cluster'),
+      el('h1', {}, 'Assess the risks of my cluster'),
       el(
         'p',
         { class: 'lead' },
-        'Say what it runs and what it is to survive. What can be lost is searched for, told, and opened step by step.',
+        'Enter your release, your settings and the faults to tolerate. mc searches for data loss and unavailability.',
       ),
     ),
     el('div', { class: 'cluster-columns' }, s.fields, s.found),
@@ -88,17 +89,17 @@ function fieldsOf(form, cluster) {
     form.settings.map((f) => labelled(`field-${f.name}`, f.name, fieldOf(f, settings[f.name] || ''), f.doc)),
     labelled(
       'field-survive',
-      'It is to survive',
+      'Faults to tolerate',
       el(
         'textarea',
         { id: 'field-survive', 'data-field': 'survive', name: 'survive', rows: '3', placeholder: form.survive },
         cluster.survive || '',
       ),
-      `Events with their numbers; what is not named is taken as usual, and "nothing else" ends the list. Usual is: ${form.survive}.`,
+      `List each fault with its maximum count. Unlisted faults keep their defaults unless the list ends with "nothing else". Defaults: ${form.survive}.`,
     ),
     labelled(
       'field-file',
-      'Or a properties file',
+      'Properties file (optional)',
       el(
         'textarea',
         {
@@ -107,16 +108,16 @@ function fieldsOf(form, cluster) {
           name: 'file',
           rows: '5',
           spellcheck: 'false',
-          placeholder: 'the text of the file',
+          placeholder: 'Paste the contents of server.properties',
         },
         cluster.file || '',
       ),
-      'Its settings count where the form says nothing.',
+      'Values in the form override values in the file.',
     ),
     el(
       'p',
       { class: 'buttons' },
-      el('button', { type: 'submit', class: 'primary', 'data-action': 'assess' }, 'What can happen?'),
+      el('button', { type: 'submit', class: 'primary', 'data-action': 'assess' }, 'Find risks'),
     ),
   ];
 }
@@ -128,7 +129,7 @@ function fieldOf(f, value) {
     name: f.name,
     'aria-describedby': f.doc ? `field-${f.name}-doc` : null,
   };
-  const usual = f.default ? `as usual: ${f.default}` : 'not given';
+  const usual = f.default ? `default: ${f.default}` : 'not set';
   if (!f.choices || !f.choices.length)
     return el('input', { ...common, type: 'text', value, placeholder: usual, autocomplete: 'off' });
   return el(
@@ -164,13 +165,17 @@ async function assess(s) {
     if (s.running !== promise) return;
     s.app.kept.assessed = { key: JSON.stringify(s.state.cluster), answer };
     show(s.found, findingsOf(s, answer));
-    announce(`${answer.answer.found.length} findings`);
+    announce(assessmentHeading(answer.answer));
   } catch (e) {
     if (s.running === promise)
-      show(s.found, [el('p', { class: 'card error', 'data-error': true }, e.cancelled ? 'Cancelled.' : e.message)]);
+      show(s.found, [el('p', { class: 'card error', 'data-error': true }, e.cancelled ? 'The assessment was canceled.' : e.message)]);
   } finally {
     if (s.running === promise) s.running = null;
   }
+}
+
+function assessmentHeading(answer) {
+  return `${answer.expired ? 'Incomplete: ' : ''}${counted(answer.found.length, 'risk')} found within the fault bounds`;
 }
 
 function findingsOf(s, { answer, opens }) {
@@ -180,13 +185,7 @@ function findingsOf(s, { answer, opens }) {
     el(
       'section',
       { class: 'card', 'aria-labelledby': 'heading-found' },
-      el(
-        'h2',
-        { id: 'heading-found' },
-        answer.found.length
-          ? `${counted(answer.found.length, 'thing')} can happen within what it is to survive`
-          : 'Nothing was found within what it is to survive',
-      ),
+      el('h2', { id: 'heading-found' }, assessmentHeading(answer)),
       el(
         'p',
         { class: 'meta' },
@@ -198,12 +197,14 @@ function findingsOf(s, { answer, opens }) {
       (cluster.no_part || []).map((n) => el('p', { class: 'dim' }, `${n.name}: ${n.why}`)),
     ),
     answer.found.map((f, i) => findingOf(f, opens[i], lost)),
-    listOf('It takes more than that', answer.beyond, (f) => findingOf(f, null, lost)),
-    listOf('Looked for, and not found', answer.absent, (f) => el('p', {}, chip(f.impact, 'quiet'), ' ', f.title)),
-    listOf('This configuration cannot have', answer.skipped, (n) =>
+    listOf('Risks that require more faults', answer.beyond, (f) => findingOf(f, null, lost)),
+    listOf(answer.expired ? 'Risks not found or not fully checked' : 'Risks not found', answer.absent, (f) =>
+      el('p', {}, f.title),
+    ),
+    listOf('Risks that do not apply to this configuration', answer.skipped, (n) =>
       el('p', {}, n.name, el('span', { class: 'dim' }, `: ${n.why}`)),
     ),
-    listOf('Losses on record for this release that were not looked for', answer.on_file, (name) =>
+    listOf('Known data-loss bugs in this release that were not checked', answer.on_file, (name) =>
       el('p', {}, el('a', { href: addressOf({ ...emptyState('run'), place: { spec: name } }) }, name)),
     ),
   ];
@@ -216,10 +217,10 @@ function listOf(title, all, entry) {
 
 // likely says how much has to come together.
 const likely = {
-  always: 'always: no race is needed',
-  often: 'often',
-  window: 'if a moment is met',
-  rare: 'if several moments are met',
+  always: 'needs no race condition',
+  often: 'likely after these faults',
+  window: 'needs one race condition',
+  rare: 'needs several race conditions',
 };
 
 function findingOf(f, open, lost) {
@@ -230,7 +231,7 @@ function findingOf(f, open, lost) {
     el(
       'p',
       {},
-      chip(f.impact, weight(f.impact, lost)),
+      chip(impactLabel(f.impact), weight(f.impact, lost)),
       ' ',
       chip(f.by_design ? 'by design' : likely[f.likely] || f.likely, 'quiet'),
       ' ',
@@ -238,11 +239,11 @@ function findingOf(f, open, lost) {
     ),
     el('h3', {}, f.title),
     el('p', {}, f.story),
-    f.shows && f.shows.length > 0 && rowOf('A cluster shows', f.shows),
-    f.closed && rowOf('Closed by', [closedBy(f.closed)]),
-    f.remedies && f.remedies.length > 0 && rowOf('What helps', f.remedies.map(remedyOf)),
-    f.refs && rowOf('See', [f.refs.join(', ')]),
-    f.command && rowOf('Run it', [el('code', {}, f.command)]),
+    f.shows && f.shows.length > 0 && rowOf('Symptoms', f.shows),
+    f.closed && rowOf('Fixed in', [closedBy(f.closed)]),
+    f.remedies && f.remedies.length > 0 && rowOf('Mitigations', f.remedies.map(remedyOf)),
+    f.refs && rowOf('References', [f.refs.join(', ')]),
+    f.command && rowOf('Reproduce with', [el('code', {}, f.command)]),
     has &&
       el(
         'p',
@@ -254,7 +255,7 @@ function findingOf(f, open, lost) {
             'data-action': 'open-story',
             href: addressOf({ ...emptyState('run'), place: open.place, steps: open.steps || [], at: open.at }),
           },
-          `Open it step by step: ${(open.steps || []).length} steps`,
+          `Open the trace (${counted((open.steps || []).length, 'step')})`,
         ),
       ),
   );
@@ -274,12 +275,12 @@ function closedBy(c) {
     return [c.variant, c.ported && ` (also in ${c.ported})`, c.says && `: ${c.says}`].filter(Boolean).join('');
   return (
     c.says ||
-    (c.cut ? 'not decided: a limit ended the search' : `none of the ${c.tried} later releases that were tried`)
+    (c.cut ? 'unknown: the search stopped at a limit' : `none of the ${c.tried} later releases that were checked`)
   );
 }
 
 function remedyOf(r) {
-  const state = r.open ? 'not decided' : r.helps ? 'helps' : 'does not help here';
+  const state = r.open ? 'inconclusive' : r.helps ? 'effective' : 'not effective';
   return el(
     'span',
     {},

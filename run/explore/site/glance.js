@@ -7,7 +7,7 @@ import { pathOf } from './course.js';
 // behind the present node where steps were undone.
 export function glanceOf(jump) {
   const body = el('div', { class: 'glance-scroll', tabindex: '0', role: 'group', 'aria-label': 'Logs, step by step' });
-  const root = card('glance', 'The course at a glance', {}, body);
+  const root = card('glance', 'Logs after each step', {}, body);
   return {
     root,
     fill(node, end) {
@@ -39,7 +39,7 @@ function glanceTable(path, rows, node, jump) {
 // stepAtAGlance leads to a step; those who hear the page are told what it does.
 function stepAtAGlance(node, present, jump) {
   const { title, broken } = node.event;
-  const words = ` ${title}${broken ? `, breaks ${broken[0].name}` : ''}`;
+  const words = ` ${title}${broken ? `, violates ${broken[0].name}` : ''}`;
   return el(
     'button',
     {
@@ -60,7 +60,7 @@ function logAtAGlance(event, name) {
   const lane = event.view.lanes.find((l) => l.name === name);
   if (!lane || !lane.log) return null;
   const cells = lane.log.cells || [];
-  const words = `${lane.badge ? lane.badge + '; ' : ''}${cells.length} in the log, high watermark ${lane.log.hw}`;
+  const words = `${lane.badge ? lane.badge + '; ' : ''}log end offset ${cells.length}, high watermark ${lane.log.hw}`;
   const acts = (event.changes || []).some((c) => c.lane === name);
   const sign = /^leader\b/.test(lane.badge || '') ? '★' : lane.off ? '✕' : '';
   return el(

@@ -20,7 +20,7 @@ export function lanesOf(event, before, options) {
     view.picture &&
     el(
       'pre',
-      { class: 'picture', tabindex: '0', role: 'img', 'aria-label': 'The state as a picture' },
+      { class: 'picture', tabindex: '0', role: 'img', 'aria-label': 'Diagram of the state' },
       view.picture.join('\n'),
     );
   return [picture, list];
@@ -60,7 +60,7 @@ function laneOf(lane, was, changes, sets) {
           { class: `badge${role ? ' changed' : ''}`, title: role && role.before ? `before: ${role.before}` : null },
           lane.badge,
         ),
-      sets.map((s) => el('span', { class: 'badge set', 'data-badge': s.name, title: `as ${s.by} has it` }, s.name)),
+      sets.map((s) => el('span', { class: 'badge set', 'data-badge': s.name, title: `according to the ${s.by}` }, s.name)),
     ),
     el('div', { class: 'what' }, lane.log && logOf(lane.log, was && was.log), factsOf(lane.fields || [], changes)),
   );
@@ -94,7 +94,7 @@ function cellOf(i, cell, had, known) {
     if (!had) return el('span', { class: 'cell free' });
     return el(
       'span',
-      { class: 'cell gone', 'data-gone': i, title: `offset ${i}: ${had.text} of epoch ${had.epoch} is gone` },
+      { class: 'cell gone', 'data-gone': i, title: `offset ${i}: ${had.text} of epoch ${had.epoch} was removed in this step` },
       had.text,
       el('small', {}, `e${had.epoch}`),
     );

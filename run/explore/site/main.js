@@ -6,8 +6,9 @@ import { startScreen } from './start.js';
 import { runScreen } from './run.js';
 import { worldsScreen } from './worlds.js';
 import { clusterScreen } from './cluster.js';
+import { lessonScreen } from './lesson.js';
 
-const makers = { start: startScreen, run: runScreen, worlds: worldsScreen, cluster: clusterScreen };
+const makers = { start: startScreen, run: runScreen, worlds: worldsScreen, cluster: clusterScreen, lesson: lessonScreen };
 
 // begin shows the first screen.
 export async function begin() {
@@ -112,6 +113,7 @@ function bar(app) {
   const here = (name) => (state.screen === name ? 'page' : null);
   const has = state.place.spec || state.place.model;
   if (has) app.kept.run = state;
+  if (state.screen === 'lesson') app.kept.lesson = state;
   const kept = app.kept.run;
   const link = (name, text, to) => to && el('a', { href: addressOf(to), 'aria-current': here(name) }, text);
   document
@@ -121,9 +123,10 @@ function bar(app) {
       el(
         'nav',
         { 'aria-label': 'Screens' },
-        link('start', 'Scenarios', emptyState('start')),
+        link('start', 'Home', emptyState('start')),
+        link('lesson', 'Lesson', app.kept.lesson),
         link('run', 'Step by step', kept && { ...kept, screen: 'run' }),
-        link('worlds', 'Two worlds', kept && hasRules(app, kept) && { ...kept, screen: 'worlds' }),
+        link('worlds', 'Compare versions', kept && hasRules(app, kept) && { ...kept, screen: 'worlds' }),
         link(
           'cluster',
           'My cluster',
@@ -132,7 +135,7 @@ function bar(app) {
       ),
       action(
         'theme',
-        { onclick: () => theme(next()), title: 'Light or dark' },
+        { onclick: () => theme(next()), title: 'Switch between the light and dark themes' },
         next() === 'light' ? 'Light' : 'Dark',
       ),
     );

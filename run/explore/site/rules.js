@@ -5,7 +5,7 @@ import { action, card, chip, el, show } from './dom.js';
 // rulesOf is an empty panel: fill(setting) shows the constants of a place.
 export function rulesOf(change, reset) {
   const body = el('div', { class: 'rules-body' });
-  const root = card('rules', 'Rules', {}, body);
+  const root = card('rules', 'Constants', {}, body);
   return {
     root,
     fill(setting, changed) {
@@ -15,7 +15,7 @@ export function rulesOf(change, reset) {
         body,
         [
           variantOf(setting, change),
-          changed && action('reset-rules', { onclick: reset }, 'Back to the rules it came with'),
+          changed && action('reset-rules', { onclick: reset }, 'Reset the constants'),
           ...groupsOfRules(setting).map(
             ([name, list, isOpen]) =>
               list.length > 0 &&
@@ -42,10 +42,10 @@ function groupsOfRules(setting) {
   const live = all.filter((c) => !c.idle);
   const ruled = live.filter((c) => c.kind !== 'number');
   return [
-    ['Bounds that are set', live.filter((c) => c.kind === 'number' && (c.given || c.value !== c.default)), true],
-    ['Switches', ruled, false],
+    ['Bounds set for this spec', live.filter((c) => c.kind === 'number' && (c.given || c.value !== c.default)), true],
+    ['Protocol options', ruled, false],
     ['Other bounds', live.filter((c) => c.kind === 'number' && !c.given && c.value === c.default), false],
-    ['Without effect here', all.filter((c) => c.idle), false],
+    ['No effect in this configuration', all.filter((c) => c.idle), false],
   ];
 }
 
@@ -69,14 +69,14 @@ function ruleOf(c, change) {
   return el(
     'div',
     { class: `rule${c.idle ? ' idle' : ''}` },
-    el('label', { for: id }, c.name, ' ', c.value !== c.default && chip(`usually ${c.default}`, 'quiet')),
+    el('label', { for: id }, c.label || c.name, ' ', c.value !== c.default && chip(`default: ${c.default}`, 'quiet')),
     inputOf(c, id, change),
     el(
       'p',
       { class: 'dim', id: `${id}-doc` },
-      c.idle ? `${c.doc} Here ${c.idle}.` : c.doc,
+      c.idle ? `${c.doc} This constant ${c.idle}.` : c.doc,
       c.ref && ` ${c.ref}.`,
-      c.prevents && !c.idle && ` With ${c.by}: ${c.prevents}`,
+      c.prevents && !c.idle && ` When set to ${c.by}: ${c.prevents}`,
     ),
   );
 }

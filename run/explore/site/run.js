@@ -23,7 +23,7 @@ export function runScreen(app) {
     at: 0,
     halt: null,
     turn: 0,
-    title: 'step by step',
+    title: 'Step by step',
   };
   app.kept.trees ||= new Map();
   app.kept.settings ||= new Map();
@@ -69,7 +69,7 @@ function parts(s) {
   s.seek = (properties) => seek(s, properties);
   s.head = el('header', { class: 'head' });
   s.alert = el('div', { class: 'alerts' });
-  s.tools = el('div', { class: 'tools', role: 'group', 'aria-label': 'The course' });
+  s.tools = el('div', { class: 'tools', role: 'group', 'aria-label': 'Trace controls' });
   s.told = el('div', { class: 'told' });
   s.stage = el('div', { class: 'stage' });
   s.tray = trayOf(s.take);
@@ -86,7 +86,7 @@ function parts(s) {
     goTo,
     () => s.state.steps.slice(0, s.at),
   );
-  s.scene = el('section', { class: 'card scene', 'aria-label': 'The state' }, s.told, s.stage);
+  s.scene = el('section', { class: 'card scene', 'aria-label': 'Current state' }, s.told, s.stage);
   s.right = el('div', { class: 'right' }, s.tray.root, s.rules.root);
   s.root = el(
     'div',
@@ -172,7 +172,7 @@ function refusedPlace(s, error) {
       'div',
       { class: 'alert bad', role: 'alert' },
       el('p', { 'data-error': true }, error.message),
-      el('p', {}, action('back', { onclick: () => history.back() }, 'Back to what was there before')),
+      el('p', {}, action('back', { onclick: () => history.back() }, 'Go back')),
     ),
   ]);
 }
@@ -198,7 +198,7 @@ function render(s) {
   if (s.ruled !== setting) s.rules.fill(setting, Boolean(state.place.set && Object.keys(state.place.set).length));
   s.ruled = setting;
   s.searches.follow();
-  announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : 'The start');
+  announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : 'Initial state');
 }
 
 function headOf(s) {
@@ -220,10 +220,10 @@ function headOf(s) {
       el(
         'p',
         { class: 'offer' },
-        `It comes with a schedule of ${counted(setting.steps.length, 'step')}. `,
-        action('schedule', { onclick: () => s.go(setting.steps, setting.steps.length) }, 'Take it all'),
+        `This spec has a script of ${counted(setting.steps.length, 'step')}. `,
+        action('schedule', { onclick: () => s.go(setting.steps, setting.steps.length) }, 'Run the whole script'),
         ' ',
-        action('schedule-first', { onclick: () => s.go(setting.steps, 1) }, 'Take its first step'),
+        action('schedule-first', { onclick: () => s.go(setting.steps, 1) }, 'Run the first step'),
       ),
   ];
 }
@@ -234,13 +234,13 @@ function toolsOf(s) {
   const lost = setting.lost || [];
   return [
     action('undo', { disabled: s.at === 0, title: 'Undo (Backspace)', onclick: () => undo(s) }, '← Undo'),
-    action('redo', { disabled: !more, title: 'Redo (Shift and Backspace)', onclick: () => redo(s) }, 'Redo →'),
-    action('restart', { disabled: s.at === 0, onclick: () => s.go(state.steps, 0) }, 'To the start'),
+    action('redo', { disabled: !more, title: 'Redo (Shift+Backspace)', onclick: () => redo(s) }, 'Redo →'),
+    action('restart', { disabled: s.at === 0, onclick: () => s.go(state.steps, 0) }, 'Go to the initial state'),
     lost.length > 0 &&
-      action('seek', { class: 'primary', onclick: () => seek(s, null) }, 'Shortest way to lost data from here'),
-    action('check', { onclick: () => check(s) }, 'Explore the whole space'),
+      action('seek', { class: 'primary', onclick: () => seek(s, null) }, 'Find data loss from this state'),
+    !setting.steps && action('check', { onclick: () => check(s) }, 'Check all states'),
     setting.constants.length > 0 &&
-      action('worlds', { onclick: () => s.app.go({ ...state, screen: 'worlds', at: s.at }) }, 'Two worlds'),
+      action('worlds', { onclick: () => s.app.go({ ...state, screen: 'worlds', at: s.at }) }, 'Compare versions'),
     saveMenu(s),
     action('copy', { onclick: (e) => copy(e.currentTarget) }, 'Copy link'),
   ];
@@ -249,7 +249,7 @@ function toolsOf(s) {
 function toldOf(node) {
   const e = node.event;
   return [
-    el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : 'The start'),
+    el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : 'Initial state'),
     e.words && el('p', { class: 'words' }, e.words, e.ref && el('span', { class: 'dim' }, ` ${e.ref}`)),
     marksOf(e),
     arrowList(e.arrows),
@@ -259,15 +259,15 @@ function toldOf(node) {
 function haltOf(s) {
   return el(
     'div',
-    { class: 'alert warn', 'data-halt': s.halt.step, role: 'group', 'aria-label': 'The course stops' },
+    { class: 'alert warn', 'data-halt': s.halt.step, role: 'group', 'aria-label': 'The trace stops' },
     el(
       'p',
       {},
-      el('strong', {}, `The course stops before step ${s.halt.step}. `),
-      'Under these rules ',
+      el('strong', {}, `The trace stops before step ${s.halt.step}. `),
+      'With these constants, the action ',
       el('span', { class: 'name' }, s.halt.name),
-      ' cannot be taken here',
-      s.halt.why ? `: ${s.halt.why}.` : ': they have no such step, or none in this state.',
+      ' is not enabled',
+      s.halt.why ? `: ${s.halt.why}.` : '.',
     ),
   );
 }
@@ -299,20 +299,20 @@ function seek(s, properties) {
   else question.impacts = s.setting.lost;
   s.searches.start(
     question,
-    properties ? `Shortest way to ${properties.join(', ')}` : 'Shortest way to lost data',
+    properties ? `Shortest trace for ${properties.join(', ')}` : 'Shortest trace to data loss',
     s.setting,
   );
 }
 
 function check(s) {
-  s.searches.start({ op: 'check', place: s.state.place }, 'The whole space', s.setting);
+  s.searches.start({ op: 'check', place: s.state.place }, 'Check of all reachable states', s.setting);
 }
 
 function saveMenu(s) {
   const menu = el(
     'details',
     { class: 'menu' },
-    el('summary', {}, 'Save as'),
+    el('summary', {}, 'Export trace'),
     el(
       'div',
       { class: 'menu-items' },
@@ -350,6 +350,6 @@ async function copy(button) {
     await navigator.clipboard.writeText(location.href);
     button.textContent = 'Copied';
   } catch {
-    button.textContent = 'Copy it from the address bar';
+    button.textContent = 'Copy the link from the address bar';
   }
 }

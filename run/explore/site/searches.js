@@ -1,6 +1,7 @@
 // Searches from where the course stands: the shortest way to trouble, and the whole space.
 // One at a time; what it finds is offered as steps.
 import { action, announce, card, chip, counted, el, number, show, weight } from './dom.js';
+import { impactLabel } from './labels.js';
 
 // searchesOf is an empty panel: start(question, title) asks, and offers what is found.
 // take(steps, at) goes to a course; here() is the course at which the page is.
@@ -46,7 +47,7 @@ export function searchesOf(ask, take, here) {
         if (one.running !== promise) return;
         show(
           body,
-          [el('p', { class: 'error', 'data-error': true }, e.cancelled ? 'Cancelled.' : e.message), dropButton(drop)],
+          [el('p', { class: 'error', 'data-error': true }, e.cancelled ? 'The search was canceled.' : e.message), dropButton(drop)],
           '#heading-search',
         );
       } finally {
@@ -64,7 +65,7 @@ function dropButton(drop) {
 
 // progressOf tells how far a search is, with the button that ends it.
 export function progressOf(cancel) {
-  const text = el('span', { 'data-progress': true, 'data-states': 0 }, 'Starting …');
+  const text = el('span', { 'data-progress': true, 'data-states': 0 }, 'Running …');
   const root = el(
     'p',
     { class: 'progress' },
@@ -105,7 +106,7 @@ function soughtOf({ answer, from, setting }, now, take, drop) {
     el(
       'div',
       { 'data-sought': 'found' },
-      el('p', {}, answer.impact && [chip(answer.impact, weight(answer.impact, setting.lost)), ' '], answer.says),
+      el('p', {}, answer.impact && [chip(impactLabel(answer.impact), weight(answer.impact, setting.lost)), ' '], answer.says),
       answer.witness && el('p', { class: 'witness' }, answer.witness),
       answer.steps.length > 0 && [
         el(
@@ -116,12 +117,12 @@ function soughtOf({ answer, from, setting }, now, take, drop) {
             { class: 'primary', disabled: along && left === 0, onclick: () => take(full, full.length) },
             left === answer.steps.length
               ? `Take all ${counted(left, 'step')}`
-              : `Take the ${counted(left, 'step')} left`,
+              : `Take the remaining ${counted(left, 'step')}`,
           ),
           action(
             'take-one',
             { disabled: along && left === 0, onclick: () => take(full, next) },
-            taken < 0 ? 'Go back and take the first' : 'Take one',
+            taken < 0 ? 'Go back and take the first step' : 'Take the next step',
           ),
           dropButton(drop),
         ),
@@ -159,8 +160,8 @@ function checkedOf(answer, setting, take, drop) {
         { class: 'figures' },
         [
           ['distinct states', answer.states],
-          ['generated', answer.generated],
-          ['depth', answer.depth],
+          ['states generated', answer.generated],
+          ['steps deep', answer.depth],
         ].map(([what, n]) => el('span', {}, el('b', {}, number(n)), ` ${what}`)),
         el('span', {}, el('b', {}, `${answer.seconds.toFixed(1)} s`)),
       ),
@@ -176,12 +177,12 @@ function checkedOf(answer, setting, take, drop) {
             ' ',
             el('span', { class: 'name' }, r.name),
             ' ',
-            bad.includes(r.verdict) && r.impact && chip(r.impact, weight(r.impact, setting.lost)),
+            bad.includes(r.verdict) && r.impact && chip(impactLabel(r.impact), weight(r.impact, setting.lost)),
             r.steps &&
               action(
                 'show-result',
                 { 'data-name': r.name, onclick: () => take(r.steps, r.steps.length) },
-                `Show ${counted(r.steps.length, 'step')} to ${r.name}`,
+                `Show the ${r.steps.length}-step trace`,
               ),
           ),
         ),

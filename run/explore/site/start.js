@@ -1,6 +1,8 @@
 // The start: what there is to explore.
-import { chip, counted, el, show } from './dom.js';
+import { chip, el, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
+import { byPurpose, matching } from './catalog.js';
+import { impactLabel } from './labels.js';
 
 // startScreen lists scenarios and models, and finds among them.
 export function startScreen(app) {
@@ -10,32 +12,30 @@ export function startScreen(app) {
     type: 'search',
     id: 'search',
     'data-field': 'search',
-    placeholder: 'a word, a ticket, a consequence',
+    placeholder: 'A topic, KIP or ticket, such as "data loss"',
     autocomplete: 'off',
   });
   const root = el(
     'div',
     { class: 'start' },
-    el('h1', {}, 'Choose what happens next'),
+    el('h1', {}, 'Explore a model step by step'),
     el(
       'p',
       { class: 'lead' },
-      'Open a scenario, take its steps yourself, and see what breaks. Or ask for the shortest way to trouble.',
+      'Take a lesson, or open a spec to choose each step, inject faults and search for counterexamples.',
     ),
     app.home.cluster &&
-      el('p', {}, el('a', { href: addressOf(emptyState('cluster')) }, 'What can happen to my cluster?')),
-    el('label', { class: 'search', for: 'search' }, el('span', {}, 'Find'), field),
+      el('p', {}, el('a', { href: addressOf(emptyState('cluster')) }, 'Assess the risks of my cluster')),
+    el('label', { class: 'search', for: 'search' }, el('span', {}, 'Search'), field),
     count,
     list,
   );
   const all = [
+    ...(app.home.lessons || []).map((s) => ({ ...s, kind: 'lesson' })),
     ...app.home.specs.map((s) => ({ ...s, kind: 'spec' })),
     ...app.home.models.map((s) => ({ ...s, kind: 'model', group: 'models' })),
-  ].map((s) => ({
-    ...s,
-    text: [s.name, s.title, s.group, s.model, s.impact, ...(s.refs || [])].join(' ').toLowerCase(),
-  }));
-  const usual = commonest(all.map((s) => s.model));
+  ];
+  const usual = commonest(all.map((s) => s.model).filter(Boolean));
   const fill = () => fillSubjects(list, count, all, usual, field.value);
   let later = 0;
   field.addEventListener('input', () => {
@@ -50,7 +50,7 @@ export function startScreen(app) {
     leave() {
       clearTimeout(later);
     },
-    title: 'what to explore',
+    title: 'Home',
   };
 }
 
@@ -64,36 +64,25 @@ function commonest(names) {
 const opened = 40; // so many subjects of a group are shown before somebody asks for more
 
 function fillSubjects(list, count, all, usual, text) {
-  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
-  const found = all.filter((s) => words.every((w) => s.text.includes(w)));
-  const groups = new Map();
-  for (const s of found) groups.set(s.group || '', [...(groups.get(s.group || '') || []), s]);
-  count.textContent = words.length
-    ? `${counted(found.length, 'match').replace('matchs', 'matches')}`
-    : `${counted(found.length, 'scenario')} and models`;
+  const searching = text.trim() !== '';
+  const found = searching ? matching(all, text) : all;
+  const groups = searching ? [{ title: 'Search results', open: true, entries: found }] : byPurpose(all);
+  count.textContent = `Showing ${found.length} of ${all.length} lessons, specs and models.`;
+  list.dataset.query = text;
   show(
     list,
-    [...groups]
-      .sort((a, b) => order(a[0]) - order(b[0]) || a[0].localeCompare(b[0]))
-      .map(([name, subjects]) => groupOfSubjects(name, subjects, usual, words.length > 0 || found.length < opened)),
+    groups.map((g) => groupOfSubjects(g.title, g.entries, usual, g.open || all.length < opened)),
   );
-}
-
-const first = ['lessons', 'ladder', 'examples', 'models'];
-
-function order(group) {
-  const i = first.indexOf(group);
-  return i < 0 ? first.length : i;
 }
 
 function groupOfSubjects(name, subjects, usual, open) {
   return el(
     'details',
-    { class: 'subject-group', 'data-group': name, open: open || first.includes(name) },
+    { class: 'subject-group', 'data-group': name, open },
     el(
       'summary',
       {},
-      el('h2', {}, name === '.' || !name ? 'others' : name),
+      el('h2', {}, name),
       ' ',
       el('span', { class: 'dim' }, subjects.length),
     ),
@@ -106,14 +95,17 @@ function groupOfSubjects(name, subjects, usual, open) {
 }
 
 function subjectOf(s, usual) {
-  const place = { [s.kind]: s.name };
+  const target =
+    s.kind === 'lesson'
+      ? { ...emptyState('lesson'), lesson: s.name }
+      : { ...emptyState('run'), place: { [s.kind]: s.name } };
   return el(
     'li',
     {},
     el(
       'a',
       {
-        href: addressOf({ ...emptyState('run'), place }),
+        href: addressOf(target),
         'data-action': 'open',
         'data-kind': s.kind,
         'data-name': s.name,
@@ -124,10 +116,11 @@ function subjectOf(s, usual) {
         { class: 'sub' },
         el('span', { class: 'name' }, s.name),
         (s.refs || []).map((r) => ` · ${r}`),
-        s.script && ' · a schedule',
+        s.script && ' · script',
+        s.kind === 'lesson' && ' · lesson',
         s.kind === 'spec' && s.model !== usual && ` · ${s.model}`,
       ),
     ),
-    s.impact && chip(s.impact, s.lost ? 'bad' : 'warn'),
+    s.impact && chip(impactLabel(s.impact), s.lost ? 'bad' : 'warn'),
   );
 }

@@ -1,6 +1,7 @@
 // The story so far in words, and all that was tried as a tree.
 import { action, card, chip, el, show } from './dom.js';
 import { branches, pathOf } from './course.js';
+import { turnLabel } from './labels.js';
 
 // storyOf is an empty story: fill(node, future) tells the course of a node; the names of
 // steps that were undone come after it.
@@ -8,7 +9,7 @@ export function storyOf(jump) {
   const list = el('ol', { class: 'story-list', 'data-story': true });
   const root = card(
     'story',
-    'The story so far',
+    'Trace',
     {},
     el('div', { class: 'scroller', tabindex: '0', role: 'group', 'aria-label': 'Steps' }, list),
   );
@@ -51,12 +52,12 @@ function stepOf(node, i, present, jump) {
         type: 'button',
         'data-action': 'jump',
         'data-step-to': i,
-        title: node.name || 'the start',
+        title: node.name || 'Initial state',
         onclick: () => jump(i),
       },
       el('span', { class: 'n' }, i || '·'),
       el('span', { class: 'title' }, event.title || node.name),
-      future && el('span', { class: 'dim' }, ' (undone)'),
+      future && el('span', { class: 'dim' }, ' (not taken yet)'),
     ),
     !future && event.words && el('p', {}, event.words),
     !future && marksOf(event),
@@ -66,7 +67,7 @@ function stepOf(node, i, present, jump) {
 // marksOf are the turns of a step, and the claims that are broken after it.
 export function marksOf(event) {
   const turns = (event.turns || []).map((t) =>
-    chip(`${t.kind}: ${t.words}`, `turn ${t.kind}`, { 'data-turn': t.kind }),
+    chip(`${turnLabel(t.kind)}: ${t.words}`, `turn ${t.kind}`, { 'data-turn': t.kind }),
   );
   return turns.length ? el('div', { class: 'marks' }, turns) : null;
 }
@@ -80,13 +81,13 @@ export function treeOf(go) {
     'aria-label': 'Branches',
     'data-tree': true,
   });
-  const root = card('tree', 'All that you tried', {}, body);
+  const root = card('tree', 'Branches you explored', {}, body);
   return {
     root,
     fill(tree, node) {
       const on = new Set(pathOf(node));
       const many = branches(tree);
-      root.querySelector('h2').textContent = `All that you tried: ${many} branches`;
+      root.querySelector('h2').textContent = `Branches you explored (${many})`;
       root.hidden = many < 2;
       show(body, [el('ul', {}, chainOf(tree, node, on, go))], '#heading-tree');
       intoView(body.querySelector('[aria-current]'));
@@ -113,8 +114,8 @@ function chainOf(node, present, on, go) {
             onclick: () => go(n),
           },
           el('span', { class: 'n' }, n.depth || '·'),
-          el('span', {}, n.event ? n.event.title : n.name || 'the start'),
-          n.event && n.event.broken && chip('broken', 'bad'),
+          el('span', {}, n.event ? n.event.title : n.name || 'Initial state'),
+          n.event && n.event.broken && chip('violation', 'bad'),
         ),
         branched &&
           n.children.map((c, i) =>

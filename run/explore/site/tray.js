@@ -12,28 +12,28 @@ export function trayOf(take) {
   const filter = el('input', {
     type: 'search',
     class: 'filter',
-    placeholder: 'Filter ( / ): a participant, a step, a reason',
-    'aria-label': 'Filter what cannot happen now',
+    placeholder: 'Filter by action or reason (shortcut: /)',
+    'aria-label': 'Filter the disabled actions',
     'data-field': 'refused',
     oninput: fill,
   });
   const more = el(
     'details',
     { class: 'not-now', ontoggle: fill },
-    el('summary', {}, 'Not now, and why'),
+    el('summary', {}, 'Disabled actions'),
     filter,
     cannot,
   );
-  const root = card('tray', 'What can happen next', {}, can, more);
+  const root = card('tray', 'Choose the next step', {}, can, more);
   return {
     root,
     fill(at, participants) {
       lanes = participants;
       refused = at.impossible || [];
-      show(can, groupsOf(at.possible, lanes, take), '#heading-tray');
+      show(can, groupsOf(distinguished(at.possible), lanes, take), '#heading-tray');
       numbered(can);
       more.hidden = refused.length === 0;
-      more.querySelector('summary').textContent = `Not now, and why (${refused.length})`;
+      more.querySelector('summary').textContent = `Disabled actions (${refused.length})`;
       fill();
     },
     press(digit) {
@@ -47,6 +47,12 @@ export function trayOf(take) {
       filter.focus();
     },
   };
+}
+
+// distinguished appends the action name to titles that several choices share.
+function distinguished(choices) {
+  const shared = (c) => choices.some((other) => other !== c && other.title === c.title);
+  return choices.map((c) => (shared(c) ? { ...c, title: `${c.title} [${c.name}]` } : c));
 }
 
 // numbered gives the first choices a digit each.
@@ -64,17 +70,17 @@ function byLane(all, lanes) {
 }
 
 function groupsOf(possible, lanes, take) {
-  if (!possible.length) return [el('p', { class: 'dim' }, 'Nothing: the course ends here.')];
+  if (!possible.length) return [el('p', { class: 'dim' }, 'No action is enabled in this state.')];
   const usual = possible.filter((c) => !c.fault);
   const faults = possible.filter((c) => c.fault);
   const single = byLane(usual, lanes).length === 1 && !usual.some((c) => c.lane);
   return [
-    ...byLane(usual, lanes).map(([lane, list]) => groupOf(lane || (single ? '' : 'all together'), list, take)),
+    ...byLane(usual, lanes).map(([lane, list]) => groupOf(lane || (single ? '' : 'other'), list, take)),
     faults.length &&
       el(
         'div',
         { class: 'faults' },
-        el('h3', {}, 'Faults: nobody asked for them'),
+        el('h3', {}, 'Inject a fault'),
         el(
           'div',
           { class: 'group wide' },
@@ -117,11 +123,11 @@ function fillRefused(root, refused, lanes, text) {
       el(
         'details',
         { 'data-lane-refused': lane || 'all', open: words.length > 0 || open.has(lane || 'all') },
-        el('summary', {}, `${lane || 'all together'} `, el('span', { class: 'dim' }, list.length)),
+        el('summary', {}, `${lane || 'other'} `, el('span', { class: 'dim' }, list.length)),
         el('ul', {}, list.map(refusalOf)),
       ),
     ),
-    found.length === 0 && el('p', { class: 'dim' }, 'None of them has these words.'),
+    found.length === 0 && el('p', { class: 'dim' }, 'No disabled action matches the filter.'),
   ]);
 }
 
@@ -130,6 +136,6 @@ function refusalOf(r) {
     'li',
     { 'data-refused': r.name },
     el('span', { class: 'name', title: r.doc }, r.name),
-    el('span', { class: 'why', 'data-why': true }, r.why || 'no step of the model does this here'),
+    el('span', { class: 'why', 'data-why': true }, r.why || 'this action is not enabled in this state'),
   );
 }

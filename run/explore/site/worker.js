@@ -16,7 +16,7 @@ self.mcReady = () => {
 async function run(module) {
   const go = new Go();
   go.argv = ['mc', 'explore', '--worker'];
-  go.exit = (code) => postMessage({ stopped: `it ended with code ${code}` });
+  go.exit = (code) => postMessage({ stopped: `exit code ${code}` });
   try {
     await go.run(await WebAssembly.instantiate(module, go.importObject));
   } catch (e) {

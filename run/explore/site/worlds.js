@@ -9,21 +9,25 @@ import { behindOf } from './behind.js';
 
 // worldsScreen is the screen of two worlds.
 export function worldsScreen(app) {
-  const s = { app, state: app.state, setting: null, answer: null, asked: '', turn: 0, title: 'two worlds' };
+  const s = { app, state: app.state, setting: null, answer: null, asked: '', turn: 0, title: 'Compare versions' };
   app.kept.settings ||= new Map();
   s.head = el('header', { class: 'head' });
   s.note = el('div', { class: 'alerts' });
   s.rules = el('section', { class: 'card behind', 'aria-labelledby': 'heading-behind' });
   s.strip = el('ol', { class: 'strip', 'aria-label': 'Steps' });
   s.sides = el('div', { class: 'sides' });
+  s.differ = el('section', { class: 'card differ', 'aria-labelledby': 'heading-differ' });
+  s.narration = el('div', { class: 'sides' });
   s.all = el('section', { class: 'card', 'aria-labelledby': 'heading-all' });
   s.root = el(
     'div',
     { class: 'two' },
     s.head,
     s.note,
-    el('nav', { class: 'card', 'aria-label': 'Steps of the course' }, s.strip),
+    el('nav', { 'aria-label': 'Steps of the trace' }, s.strip),
     s.sides,
+    s.differ,
+    s.narration,
     s.rules,
     s.all,
   );
@@ -90,7 +94,7 @@ async function updateWorlds(s, state) {
         'div',
         { class: 'alert bad', role: 'alert' },
         el('p', { 'data-error': true }, e.message),
-        action('back', { onclick: () => history.back() }, 'Back to what was there before'),
+        action('back', { onclick: () => history.back() }, 'Go back'),
       ),
     ]);
   } finally {
@@ -119,49 +123,39 @@ function drawWorlds(s) {
     null,
   );
   show(s.sides, [sideOf(s, 0, at), sideOf(s, 1, at)]);
+  show(s.differ, differencesOf(answer, at));
+  show(s.narration, [narrationOf(answer, 0, at), narrationOf(answer, 1, at)]);
   show(s.rules, behindOf(s), '#heading-behind');
   show(s.all, tableOf(answer, at));
-  announce(`Step ${at}. ${answer.parting === at ? 'Here the two part.' : ''} ${setting.title}`);
+  announce(`Step ${at}. ${answer.parting === at ? 'The versions diverge at this step.' : ''} ${setting.title}`);
 }
 
 function headOfWorlds(s) {
   const { answer, setting, state } = s;
-  const ended = (i) =>
-    answer.ends[i].broken
-      ? chip(`${answer.ends[i].claim} is broken`, 'bad')
-      : chip(answer.ends[i].claim ? `${answer.ends[i].claim} is not broken` : 'nothing is broken', 'good');
   return [
     el('h1', {}, setting.title),
     el(
-      'div',
-      { class: 'versus' },
-      el('p', {}, el('strong', {}, answer.names[0]), ' ', ended(0)),
-      el('p', {}, el('strong', {}, answer.names[1]), ' ', ended(1)),
-    ),
-    answer.sentence &&
-      el('p', { class: `sentence ${answer.parting >= 0 ? 'parts' : ''}`, 'data-sentence': true }, answer.sentence),
-    el(
       'p',
       { class: 'buttons' },
-      action('run', { onclick: () => s.app.go({ ...state, screen: 'run', other: {} }) }, 'Step by step from here'),
+      action('run', { onclick: () => s.app.go({ ...state, screen: 'run', other: {} }) }, 'Continue step by step'),
       answer.parting >= 0 &&
         action(
           'to-parting',
           { onclick: () => s.app.go({ ...state, at: answer.parting }) },
-          `To step ${answer.parting}, where they part`,
+          `Go to the first difference (step ${answer.parting})`,
         ),
     ),
     state.steps.length === 0 &&
       el(
         'p',
         { class: 'offer' },
-        'No step is taken yet: take some on the other screen',
+        'The trace is empty. Take some steps on the "Step by step" screen',
         setting.steps && [
           ', or ',
           action(
             'schedule',
             { onclick: () => s.app.go({ ...state, steps: setting.steps, at: setting.steps.length }) },
-            `the schedule of ${counted(setting.steps.length, 'step')} that it comes with`,
+            `run the spec's script (${counted(setting.steps.length, 'step')})`,
           ),
         ],
         '.',
@@ -187,8 +181,8 @@ function pillOf(s, event, i, at) {
         onclick: () => s.app.go({ ...s.state, at: i }),
       },
       el('span', { class: 'n' }, i ? String(i) : 'start'),
-      el('span', { class: 'pill-title' }, i ? event.title : ''),
-      parts && el('span', { class: 'flag' }, 'here they part'),
+      el('span', { class: 'unseen' }, i ? event.title : ''),
+      parts && el('span', { class: 'flag' }, 'first difference'),
     ),
   );
 }
@@ -198,60 +192,75 @@ function sideOf(s, world, at) {
   const list = world ? answer.right : answer.left;
   const event = list[at];
   const not = world === 1 && at > 0 && !event.title;
-  const title = at === 0 ? 'The start' : `Step ${at} · ${not ? 'it cannot be taken here' : event.title}`;
+  const title = at === 0 ? 'Initial state' : `Step ${at} · ${not ? 'not enabled in this version' : event.title}`;
   return el(
     'section',
     {
       class: `card world${world && at >= answer.parting && answer.parting >= 0 ? ' apart' : ''}`,
       'data-world': world,
       'data-kind': world ? event.kind : null,
-      'aria-label': `Under ${answer.names[world]}`,
+      'aria-label': `State with ${answer.names[world]}`,
     },
     el(
       'div',
       {},
-      el('h2', {}, 'under ', el('span', { class: 'name' }, answer.names[world])),
+      el('h2', {}, el('span', { class: 'name' }, answer.names[world]), ' ', outcomeOf(answer.ends[world])),
       el('p', { class: 'step-title' }, title),
-      event.extra && event.extra.map((x) => el('p', { class: 'dim' }, `Before it: ${x}`)),
-      event.words && el('p', { class: 'words' }, event.words),
-      marksOf(event),
-      arrowList(event.arrows),
     ),
     el(
       'div',
       { class: 'stage' },
-      lanesOf(event, at > 0 ? list[at - 1].view : null, { label: `Participants under ${answer.names[world]}` }),
+      lanesOf(event, at > 0 ? list[at - 1].view : null, { label: `Participants with ${answer.names[world]}` }),
     ),
-    world === 1 &&
-      event.differ &&
-      event.differ.length > 0 &&
-      el(
-        'div',
-        { class: 'differ' },
-        el('h3', {}, `Otherwise than under ${answer.names[0]}`),
-        el(
-          'ul',
-          {},
-          event.differ.map((c) =>
-            el(
-              'li',
-              {},
-              el('strong', {}, `${c.lane} ${c.field}`),
-              ': ',
-              c.after || 'nothing',
-              el('span', { class: 'dim' }, ` instead of ${c.before || 'nothing'}`),
-            ),
-          ),
-        ),
-      ),
   );
 }
 
-const kinds = { same: 'the same', differs: 'otherwise', 'not enabled': 'cannot be taken' };
+function outcomeOf(end) {
+  if (end.broken) return chip(`trace violates ${end.claim}`, 'bad');
+  return end.claim && chip(`${end.claim} holds at the end of the trace`, 'good');
+}
+
+function narrationOf(answer, world, at) {
+  const event = (world ? answer.right : answer.left)[at];
+  if (at === 0) return null;
+  return el(
+    'div',
+    { class: 'card' },
+    el('h2', {}, `Step ${at} with ${answer.names[world]}`),
+    (event.extra || []).map((x) => el('p', { class: 'dim' }, `Additional step taken first: ${x}`)),
+    el('p', { class: 'words' }, event.words || event.title || 'This step is not enabled.'),
+    marksOf(event),
+    arrowList(event.arrows),
+  );
+}
+
+// differencesOf tabulates the fields whose values differ between the versions after a step.
+function differencesOf(answer, at) {
+  const changes = answer.right[at].differ || [];
+  const when = at ? `after step ${at}` : 'in the initial state';
+  const heading = changes.length ? `Differences ${when}` : `The fields that both versions have are equal ${when}`;
+  const columns = ['Field', ...answer.names].map((name) => el('th', { scope: 'col' }, name));
+  const row = (c) =>
+    el(
+      'tr',
+      {},
+      el('th', { scope: 'row' }, `${c.lane}: ${c.field}`),
+      el('td', {}, c.before || 'none'),
+      el('td', {}, c.after || 'none'),
+    );
+  return [
+    el('h2', { id: 'heading-differ' }, heading),
+    changes.length > 0 &&
+      el('table', { 'data-differences': true }, el('thead', {}, el('tr', {}, columns)), el('tbody', {}, changes.map(row))),
+  ];
+}
+
+const kinds = { same: 'same step', differs: 'different result', 'not enabled': 'not enabled' };
 
 function tableOf(answer, at) {
   return [
-    el('h2', { id: 'heading-all' }, 'The whole course'),
+    el('h2', { id: 'heading-all' }, 'All steps'),
+    answer.sentence && el('p', { class: 'sentence', 'data-sentence': true }, answer.sentence),
     el(
       'table',
       {},
@@ -278,7 +287,7 @@ function tableOf(answer, at) {
             el(
               'td',
               { class: right.kind === 'same' ? 'dim' : '' },
-              right.kind === 'same' ? 'the same' : right.title || kinds[right.kind],
+              right.kind === 'same' ? kinds.same : right.title || kinds[right.kind],
               right.kind === 'differs' &&
                 right.title === e.title &&
                 el('span', { class: 'dim' }, ' (the state differs)'),

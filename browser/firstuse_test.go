@@ -1,0 +1,76 @@
+package browser
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestSearch checks that common Kafka phrases find the relevant specs and omit others.
+func TestSearch(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "start", nil)
+	p.picture("home")
+	for _, group := range p.names("[data-group]", "data-group") {
+		if group == strings.ToLower(group) {
+			t.Errorf("the directory %s has no section in catalog.js", group)
+		}
+	}
+	for _, c := range []struct {
+		query  string
+		least  int
+		want   []string
+		absent string
+	}{
+		{"data loss", 100, []string{lossSpec, "r24-last-replica-standing-broken", "r19-kafka-14139-broken"}, "lesson-happy-path"},
+		{"unclean leader election", 20, []string{"r40-unclean-by-default-broken", "r33-jepsen-2013-broken"}, "lesson-kip-101"},
+		{"unclean.leader.election.enable", 20, []string{"r40-unclean-by-default-broken"}, "lesson-kip-101"},
+		{"ISR expansion", 10, []string{"who-may-join-the-isr", "r05-kafka-7128-broken", "r19-kafka-14139-broken"}, lossSpec},
+		{"KIP-966 data loss", 2, []string{"lesson-kip-966"}, lossSpec},
+	} {
+		p.fill("search", c.query)
+		p.until("the results are shown", `(q) => document.querySelector("[data-query]").dataset.query === q`, c.query)
+		got := p.names(`[data-action="open"]`, "data-name")
+		t.Logf("%q: %d results", c.query, len(got))
+		if len(got) < c.least || slices.Contains(got, c.absent) {
+			t.Errorf("%q: got %v, want at least %d results without %s", c.query, got, c.least, c.absent)
+		}
+		for _, name := range c.want {
+			if !slices.Contains(got, name) {
+				t.Errorf("%q does not find %s", c.query, name)
+			}
+		}
+		p.picture("search-" + strings.ReplaceAll(c.query, " ", "-"))
+	}
+	p.quiet(h)
+}
+
+// TestFirstView checks what each screen shows before any click or scrolling.
+func TestFirstView(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "run", spec("lesson-kip-966"))
+	buttons := p.visible(`[data-action="take"]`)
+	if len(buttons) < 3 || len(slices.Compact(slices.Sorted(slices.Values(buttons)))) != len(buttons) {
+		t.Errorf("the step buttons are not distinct: %q", buttons)
+	}
+	p.picture("first-run")
+
+	p.to(h, "run", spec(lossSpec))
+	if got, want := p.visible("[data-claim] > summary"), 2; len(got) != want || len(p.names("[data-claim] .chip", "class")) > 0 {
+		t.Errorf("got the properties %q, want %d without an impact", got, want)
+	}
+
+	p.to(h, "worlds", course(spec(lossSpec), lossSteps))
+	bottoms := value[[]float64](p, `() => [...document.querySelectorAll("[data-log], [data-differences]")].map((e) => e.getBoundingClientRect().bottom)`)
+	if len(bottoms) != 5 || slices.Max(bottoms) > 768 {
+		t.Errorf("four logs and the difference table must fit in the window; they end at %v", bottoms)
+	}
+	p.picture("first-comparison")
+
+	p.to(h, "cluster", nil)
+	releases := strings.Join(p.names(`[data-field="release"] option`, "value"), " ")
+	if want := "4.4 4.3 4.2 4.1 4.0.1 4.0-elr 4.0 3.9 3.8 3.7"; !strings.Contains(releases, want) {
+		t.Errorf("got the releases %s, want them to include %s", releases, want)
+	}
+	p.quiet(h)
+}

@@ -1,0 +1,148 @@
+package browser
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// laptop opens a screen in a 1366x768 window.
+func laptop(t *testing.T, h *host, name string, query url.Values) *tab {
+	t.Helper()
+	p := blank(t)
+	p.size(1366, 768, "light")
+	p.to(h, name, query)
+	return p
+}
+
+// fill replaces the content of a form field.
+func (p *tab) fill(field, text string) {
+	p.t.Helper()
+	value[bool](p, `(name, text) => {
+		const field = document.querySelector('[data-field="' + name + '"]');
+		field.value = text;
+		return field.dispatchEvent(new Event("input"));
+	}`, field, text)
+}
+
+// visible returns the text of the matching elements that are not hidden or folded.
+func (p *tab) visible(selector string) []string {
+	p.t.Helper()
+	return value[[]string](p, `(s) => [...document.querySelectorAll(s)].filter((e) => e.checkVisibility())
+		.map((e) => e.innerText.replace(/\s+/g, " "))`, selector)
+}
+
+// submit grades an answer and checks the verdict.
+func (p *tab) submit(answer, want string) {
+	p.t.Helper()
+	p.fill("answer", answer)
+	p.click(`[data-action="grade"]`, "")
+	p.until("the answer is graded", `() => document.querySelector("[data-grade]")`)
+	if got := p.names("[data-grade]", "data-grade"); !slices.Equal(got, []string{want}) {
+		p.t.Errorf("got %q, want %s for\n%s", p.visible("[data-grade]"), want, answer)
+	}
+}
+
+// solution turns the starting text of an exercise into a correct answer.
+type solution func(start string) string
+
+func addSteps(steps ...string) solution {
+	return func(start string) string { return start + "  - " + strings.Join(steps, "\n  - ") + "\n" }
+}
+
+func replaceEach(old string, values ...string) solution {
+	return func(text string) string {
+		for _, v := range values {
+			text = strings.Replace(text, old, v, 1)
+		}
+		return text
+	}
+}
+
+// TestLessons completes lessons from the home page: every question and every exercise.
+func TestLessons(t *testing.T) {
+	each(t, func(t *testing.T, h *host) {
+		for _, c := range []struct {
+			name      string
+			questions int
+			diagrams  []string
+			solutions []solution
+		}{
+			{"kip-101", 3, []string{"epoch cache 0:0", "b2 → b1 OffsetsForLeaderEpoch"}, []solution{
+				replaceEach("__", "3", "2", "3", "2"),
+				addSteps("fetch: b2", "elect: b2", "elect: b1", "learn: b2", "elect: b2", "learn: b2")}},
+			{"kip-497", 3, []string{"maximal ISR {b1, b2}", "pending ISR change", "AlterPartition"}, []solution{
+				replaceEach("__", "1", "1", "3")}},
+			{"kip-966", 4, []string{"{b1, b3} ELR {}", "ELR {} → {b3}"}, []solution{
+				addSteps("fence: b2", "fence: b3", "crash: b1", "restart: b1", "learn: b1"),
+				replaceEach("min_insync_replicas: 2", "min_insync_replicas: 3")}},
+		} {
+			t.Run(c.name, func(t *testing.T) {
+				p := laptop(t, h, "start", nil)
+				p.click(`[data-kind="lesson"][data-name="`+c.name+`"]`, "")
+				p.settled("lesson")
+				questions, diagrams := p.takeLesson(c.name, c.solutions)
+				if questions != c.questions {
+					t.Errorf("got %d questions, want %d", questions, c.questions)
+				}
+				for _, want := range c.diagrams {
+					if !strings.Contains(diagrams, want) {
+						t.Errorf("no diagram shows %q:\n%s", want, diagrams)
+					}
+				}
+				if len(p.visible(`[data-complete="true"]`)) != 1 {
+					t.Errorf("the lesson is not complete: %q", p.visible("[data-page]"))
+				}
+				p.quiet(h)
+			})
+		}
+	})
+}
+
+// takeLesson pages to the summary. It returns the number of questions and the text of all diagrams.
+func (p *tab) takeLesson(name string, solutions []solution) (questions int, diagrams string) {
+	p.t.Helper()
+	for page := 0; len(p.visible("[data-complete]")) == 0; page++ {
+		diagrams += strings.Join(p.visible("[data-diagram]"), "\n") + "\n"
+		if len(p.visible("[data-question]")) > 0 {
+			questions++
+			before := p.visible("[data-answer]")
+			p.click("summary", "Show the answer")
+			if after := p.visible("[data-answer]"); len(before) != 0 || len(after) != 1 {
+				p.t.Errorf("page %d: the answer is %q before the click and %q after it", page, before, after)
+			}
+		}
+		if len(p.visible("textarea")) > 0 {
+			start := value[string](p, `() => document.querySelector("textarea").value`)
+			p.submit("[", "Not graded")
+			p.submit(start, "Incorrect")
+			p.submit(solutions[0](start), "Correct")
+			solutions = solutions[1:]
+		}
+		if errors := p.visible("[data-error]"); len(errors) > 0 {
+			p.t.Fatalf("page %d: %q", page, errors)
+		}
+		p.picture(fmt.Sprintf("lesson-%s-%02d", name, page))
+		p.click(`[data-action="next"]`, "")
+		p.until("the next page is shown", `(n) => document.querySelector('[data-page="' + n + '"]')`, page+1)
+		p.settled("lesson")
+	}
+	return questions, diagrams
+}
+
+// TestLessonAddress checks that skipping to the summary does not complete a lesson, and
+// that an unknown lesson is reported.
+func TestLessonAddress(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "lesson", url.Values{"lesson": {"kip-101"}, "page": {"99"}})
+	if len(p.visible(`[data-complete="false"]`)) != 1 {
+		t.Errorf("got %q, want an incomplete summary", p.visible("main"))
+	}
+	p.to(h, "lesson", url.Values{"lesson": {"kip-0"}})
+	if got := p.visible("[data-error]"); len(got) != 1 || !strings.Contains(got[0], "unknown lesson") {
+		t.Errorf("got %q, want an error", got)
+	}
+	p.quiet(h)
+}

@@ -1,0 +1,142 @@
+package explore
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"mc/run/lesson"
+	"mc/run/specfile"
+)
+
+// lessonPage is the response to [AskLesson].
+type lessonPage struct {
+	Title     string           `json:"title"`
+	About     string           `json:"about"`
+	Legend    string           `json:"legend,omitempty"`
+	Terms     []lessonTerm     `json:"terms,omitempty"`
+	Scenes    []lessonScene    `json:"scenes"`
+	Exercises []lessonExercise `json:"exercises,omitempty"`
+}
+
+type lessonTerm struct {
+	Name     string   `json:"name"`
+	Sentence string   `json:"definition"`
+	Says     string   `json:"caption,omitempty"`
+	Picture  []string `json:"picture,omitempty"`
+}
+
+type lessonStep struct {
+	Number int    `json:"number"`
+	Words  string `json:"text"`
+	Other  string `json:"other,omitempty"`
+}
+
+type lessonScene struct {
+	Title      string           `json:"title"`
+	Spec       string           `json:"spec,omitempty"`
+	Paragraphs []string         `json:"paragraphs,omitempty"`
+	Terms      []lessonTerm     `json:"terms,omitempty"`
+	Steps      []lessonStep     `json:"steps,omitempty"`
+	Other      string           `json:"other,omitempty"` // the second version of a comparison
+	Diagrams   []lesson.Diagram `json:"diagrams,omitempty"`
+	Ending     []string         `json:"ending,omitempty"`
+	Question   string           `json:"question,omitempty"`
+	Answer     string           `json:"answer,omitempty"`
+}
+
+type lessonExercise struct {
+	Title     string   `json:"title"`
+	Task      string   `json:"task"`
+	Start     string   `json:"start"` // the spec to complete
+	Reference []string `json:"reference"`
+	Constants *Place   `json:"constants,omitempty"` // the model whose constants the answer changes
+}
+
+// lessons lists the suite's lessons. An invalid lesson must not hide the specs, so its
+// error is reported only when a lesson is opened.
+func (e *Engine) lessons() (list []Subject) {
+	book, _ := lesson.Open(e.suite)
+	for _, l := range book.Lessons {
+		list = append(list, Subject{Name: l.Name, Title: l.Title, Keywords: l.About})
+	}
+	return list
+}
+
+// lesson runs the scripts of a lesson. Each request opens its own book, because a book
+// is not safe for concurrent use.
+func (e *Engine) lesson(name string) (*lessonPage, error) {
+	book, err := lesson.Open(e.suite)
+	if err != nil {
+		return nil, err
+	}
+	l, ok := book.Find(name)
+	if !ok {
+		return nil, fmt.Errorf("unknown lesson %q; choose a lesson on the home page", name)
+	}
+	told, err := book.Tell(l, 0)
+	if err != nil {
+		return nil, err
+	}
+	page := &lessonPage{Title: l.Title, About: l.About, Legend: l.Legend, Terms: lessonTerms(told.Words)}
+	for i := range told.Parts {
+		page.Scenes = append(page.Scenes, sceneOf(&told.Parts[i]))
+	}
+	for i, x := range l.Exercises {
+		one := lessonExercise{Title: x.Title, Task: x.Task, Reference: x.Reference(),
+			Start: fmt.Sprintf("name: %s\n%s\n", l.ExerciseName(i+1), strings.TrimSpace(x.Start))}
+		if x.Kind == lesson.Setting {
+			if one.Constants, err = e.placeOf(one.Start); err != nil {
+				return nil, err
+			}
+		}
+		page.Exercises = append(page.Exercises, one)
+	}
+	return page, nil
+}
+
+// placeOf returns the model and the constants of an exercise's spec.
+func (e *Engine) placeOf(text string) (*Place, error) {
+	spec, err := specfile.Parse("exercise.yaml", []byte(text))
+	if err != nil {
+		return nil, err
+	}
+	if _, err := e.suite.Resolve(spec); err != nil {
+		return nil, err
+	}
+	return &Place{Model: spec.Model, Set: spec.Constants(), Without: spec.Without}, nil
+}
+
+func sceneOf(p *lesson.Part) lessonScene {
+	s := lessonScene{Title: p.Title, Spec: p.Run, Paragraphs: p.Paragraphs, Terms: lessonTerms(p.Words), Diagrams: p.Diagrams, Ending: p.Ending}
+	for _, step := range p.Steps {
+		s.Steps = append(s.Steps, lessonStep(step))
+	}
+	if p.Comparison != nil {
+		s.Other = p.Comparison.Names[1]
+	}
+	if p.Predict != nil {
+		s.Question, s.Answer = p.Predict.Question, p.Predict.Answer
+	}
+	return s
+}
+
+func lessonTerms(words []lesson.Word) (terms []lessonTerm) {
+	for _, w := range words {
+		terms = append(terms, lessonTerm(w))
+	}
+	return terms
+}
+
+// grade runs the answer to an exercise.
+func (e *Engine) grade(ctx context.Context, text string) (*lesson.Grade, error) {
+	book, err := lesson.Open(e.suite)
+	if err != nil {
+		return nil, err
+	}
+	spec, err := specfile.Parse("answer.yaml", []byte(text))
+	if err != nil {
+		return nil, err
+	}
+	return book.GradeContext(ctx, spec)
+}

@@ -1,0 +1,52 @@
+package lesson
+
+import (
+	"fmt"
+	"slices"
+
+	"mc/model/schedule"
+)
+
+// describeCommands looks up the step commands that the lesson's exercises list.
+func (b *Book) describeCommands(l *Lesson) error {
+	for i := range l.Exercises {
+		e := &l.Exercises[i]
+		if len(e.Commands) == 0 {
+			continue
+		}
+		start, err := l.start(i + 1)
+		if err != nil {
+			return err
+		}
+		entry, ok := b.suite.Models.Find(start.Model)
+		if !ok {
+			return fmt.Errorf("exercise %d: unknown model %q", i+1, start.Model)
+		}
+		known, _, _ := entry.Language()
+		for _, name := range e.Commands {
+			j := slices.IndexFunc(known, func(w schedule.Word) bool { return w.Name == name })
+			if j < 0 {
+				return fmt.Errorf("exercise %d: model %s has no step command %q", i+1, start.Model, name)
+			}
+			e.commands = append(e.commands, known[j])
+		}
+	}
+	return nil
+}
+
+// Reference explains the notation of the exercise, one paragraph per element.
+func (e *Exercise) Reference() []string {
+	if e.Kind == Setting {
+		return []string{`Change or add constants under "set". "mc list constants" lists them, and "mc explain NAME" describes one.`}
+	}
+	out := []string{`Each step has the form "- COMMAND: ARGUMENT" or "- COMMAND: {NAME: VALUE, ...}". ` +
+		"docs/reference/scripts.md lists all step commands."}
+	for _, c := range e.commands {
+		name := c.Name
+		if c.Usage != "" {
+			name += " (" + c.Usage + ")"
+		}
+		out = append(out, name+": "+c.Doc)
+	}
+	return out
+}

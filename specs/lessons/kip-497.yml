@@ -1,0 +1,98 @@
+name: kip-497
+place: 5
+title: AlterPartition and the maximal ISR (KIP-497)
+about: >-
+  Since Kafka 2.7, a leader changes the ISR by sending an AlterPartition request (originally AlterIsr) to the
+  controller. Until the response arrives, the leader cannot know which ISR the controller would use for an election.
+words: [ISR, high watermark, AlterPartition, maximal ISR]
+legend: >-
+  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  the log end offset. The maximal ISR is shown only while an ISR change is pending. At all other times it equals the
+  ISR.
+show:
+  - {field: ISR}
+  - {field: maximal ISR}
+  - {field: pending, label: pending ISR change}
+  - {field: AlterPartition}
+scenes:
+  - title: The leader requests an ISR shrink
+    text: >-
+      The partition has two replicas and min.insync.replicas=1. b2 lags, so b1 asks the controller to remove b2 from the
+      ISR. The maximal ISR is the union of the current ISR and the requested ISR.
+    run: lesson-kip-497
+    until: 2
+    predict:
+      question: Only b1 has record a. When can b1 commit the record without b2?
+      answer: >-
+        b1 can commit the record once it learns that the controller accepted the shrink. Until then, the controller
+        might still elect b2.
+      after: 4
+      sees: hw(b1) = 1 and isr = {b1}
+  - title: The controller confirms the shrink
+    run: lesson-kip-497
+    from: 3
+    until: 4
+  - title: The leader requests an ISR expansion
+    text: b2 catches up, and b1 asks the controller to add b2 to the ISR. b2 enters the maximal ISR immediately.
+    run: lesson-kip-497
+    from: 5
+    until: 7
+    predict:
+      question: The ISR is still {b1}. If b1 appends record b now, does the high watermark advance?
+      answer: >-
+        No. The high watermark waits for every member of the maximal ISR, because the controller may already have added
+        b2.
+      after: 8
+      sees: leo(b1) = 2 and hw(b1) = 1 and isr = {b1}
+  - title: The controller and the leader have different ISRs
+    text: >-
+      The controller can now elect b2, although b1 has not received the response. That election would be safe, because
+      b2 has every committed record.
+    run: lesson-kip-497
+    from: 8
+    until: 9
+  - title: Without the maximal ISR, a record is lost
+    text: >-
+      The constant shrink_eagerly=on adds a deliberate bug to the model. The leader stops waiting for b2 as soon as it
+      requests the shrink. Compare the same steps with and without that bug.
+    run: lesson-kip-497-eager-shrink
+    against: {set: {shrink_eagerly: "off"}}
+    until: 5
+  - title: What KIP-497 does not fix
+    text: >-
+      In this new trace, b1 asks the controller to add b2 to the ISR. While the request is in flight, b2 loses power and
+      restarts with an empty log.
+    run: lesson-kip-903
+    from: 7
+    until: 9
+    predict:
+      question: Can the controller tell from the AlterPartition request that b2 has restarted?
+      answer: >-
+        No. The leader epoch has not changed, so the controller adds b2 to the ISR. The KIP-903 lesson covers this bug.
+      after: 10
+      sees: b2 in isr and leo(b2) = 0 and leader_epoch = 0
+exercises:
+  - title: Predict the high watermark during a shrink
+    kind: numbers
+    task: >-
+      b2 replicates one of three records, and b1 then removes b2 from the ISR. Replace each __ with b1's high watermark
+      (hw) after that step.
+    commands: [produce, replicate, shrink, alter-partition, answer]
+    start: |
+      model: kafka
+      generation: kip-497
+      set: {replicas: 2, min_insync_replicas: 1, shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}
+      steps:
+        - produce: {to: b1, values: a}
+        - replicate: {follower: b2, rounds: 2}
+        - produce: {to: b1, values: b..c}
+        - shrink: b2
+          expect: {hw: {b1: __}}
+        - alter-partition:
+          expect: {hw: {b1: __}}
+        - answer:
+          expect: {hw: {b1: __}}
+    hints:
+      4 hw b1: Which replicas are in the maximal ISR while the shrink is pending?
+      5 hw b1: The controller has accepted the shrink. Has b1 received the response?
+      6 hw b1: Which replicas must b1 wait for after the shrink is confirmed?

@@ -1,0 +1,18 @@
+name: lesson-kip-497-eager-shrink
+title: "KIP-497: a leader that applies an ISR shrink before the controller confirms it loses a committed record"
+about: The KIP-497 lesson uses this script. The constant shrink_eagerly adds a deliberate bug to the model.
+model: kafka
+generation: kip-497
+set: {replicas: 2, min_insync_replicas: 1, shrink_eagerly: on, shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}
+check: [committed-on-leader]
+expect:
+  committed-on-leader: violated
+refs: [KIP-497]
+steps:
+  - produce: {to: b1, values: a, acks: all}
+  - shrink: b2
+  - produce: {to: b1, values: b, acks: all}
+    expect: {isr: "1,2", hw: {b1: 2}}
+  - fence: b1
+  - learn: b2
+    expect: {role: {b2: leader}, log: {b2: none}}
