@@ -99,10 +99,10 @@ func (d *Diagram) text(width int) ([]string, error) {
 	return out, nil
 }
 
-// previous notes the old value of a field that the step changed.
+// previous notes the old value of a field that the step changed, if that value is short.
 func (d *Diagram) previous(lane, field string) string {
 	for _, c := range d.Changes {
-		if c.Lane == lane && c.Field == field && c.Before != "" {
+		if c.Lane == lane && c.Field == field && c.Before != "" && len(c.Before) <= 24 {
 			return " (was " + c.Before + ")"
 		}
 	}

@@ -57,7 +57,7 @@ scenes:
       requests the shrink. Compare the same steps with and without that bug.
     run: lesson-kip-497-eager-shrink
     against: {set: {shrink_eagerly: "off"}}
-    until: 5
+    until: 4
   - title: What KIP-497 does not fix
     text: >-
       In this new trace, b1 asks the controller to add b2 to the ISR. While the request is in flight, b2 loses power and

@@ -11,8 +11,7 @@ refs: [KIP-497]
 steps:
   - produce: {to: b1, values: a, acks: all}
   - shrink: b2
-  - produce: {to: b1, values: b, acks: all}
-    expect: {isr: "1,2", hw: {b1: 2}}
+    expect: {isr: "1,2", hw: {b1: 1}}
   - fence: b1
   - learn: b2
     expect: {role: {b2: leader}, log: {b2: none}}
