@@ -40,7 +40,7 @@ func Boxed[S comparable](t unsafe.Pointer) Template[Box] {
 // which starts adds in boxes, and the Widest, behind which there is no room of a box.
 func boxed(t Template[Box], layout reflect.Type, starts func(m *Model[Box], add func(Box))) Template[Box] {
 	if room := unsafe.Sizeof(Box{}); layout.Size() > room {
-		panic(fmt.Sprintf("model: a state of %s takes %d bytes, and a box has %d", t.Name, layout.Size(), room))
+		panic(fmt.Sprintf("model: a state of %s takes %d bytes, but a Box holds only %d", t.Name, layout.Size(), room))
 	}
 	build := t.New
 	t.New = func(v Values) (*Model[Box], error) {

@@ -32,7 +32,7 @@ const (
 	SeldomDemand
 )
 
-var demands = [...]string{"weak fairness of ", "strong fairness of ", "again and again ", "at last no more "}
+var demands = [...]string{"weak fairness of ", "strong fairness of ", "infinitely often: ", "only finitely often: "}
 
 // Condition is one of a Fairness. Weak, Strong, InfinitelyOften and FinitelyOften
 // make one.
@@ -113,7 +113,7 @@ func (m *Model[S]) FairnessNamed(name string) (*Fairness[S], bool) {
 			return f, true
 		}
 	}
-	return &Fairness[S]{Name: NoFairness, Doc: "A run may stop anywhere."}, name == NoFairness
+	return &Fairness[S]{Name: NoFairness, Doc: "No fairness: the system may stutter forever in any state."}, name == NoFairness
 }
 
 // Says reports whether two sets have the same name and the same conditions, as far
@@ -167,15 +167,14 @@ type pattern[S comparable] struct {
 // not have.
 func (m *Model[S]) Obligations(conditions []Condition[S]) (*Obligations[S], error) {
 	if len(conditions) > MostConditions {
-		return nil, fmt.Errorf("model: %d conditions of fairness, and %d at most can be told apart; let one speak of "+
-			"several steps where any of them will do", len(conditions), MostConditions)
+		return nil, fmt.Errorf("model: %d fairness conditions exceed the limit of %d; combine interchangeable actions in one condition", len(conditions), MostConditions)
 	}
 	o := &Obligations[S]{m: m, list: conditions, byRule: make([][]pattern[S], len(m.Rules))}
 	for i, c := range conditions {
 		o.masks[c.Demand] |= 1 << i
 		if c.Demand == OftenDemand {
 			if c.At == nil {
-				return nil, fmt.Errorf("model: the condition %q has no At; say which states it asks for", c)
+				return nil, fmt.Errorf("model: the condition %q has no At; set At to a state predicate", c)
 			}
 			o.at = append(o.at, i)
 			continue
@@ -205,7 +204,7 @@ func (o *Obligations[S]) add(c Condition[S], bit uint64) error {
 			continue // then it is never enabled
 		}
 		if i < 0 {
-			return fmt.Errorf("model: fairness of %q: %s has no rule %q%s", name, m.Name, rule, DidYouMean(rule, m.ruleNames()))
+			return fmt.Errorf("model: fairness of %q: %s has no action %q%s", name, m.Name, rule, DidYouMean(rule, m.ruleNames()))
 		}
 		p := pattern[S]{bit: bit, when: c.When}
 		if err := p.choose(&m.Rules[i].Params, arguments); err != nil {
@@ -223,7 +222,7 @@ func (p *pattern[S]) choose(params *[]Param, arguments string) error {
 	}
 	words := strings.Fields(arguments)
 	if len(words) != 0 && len(words) != len(*params) {
-		return fmt.Errorf("it has %d arguments, and the rule takes %d; give all of them, a star for any, or none",
+		return fmt.Errorf("%d arguments given, but the action takes %d; give all of them (* matches any value) or none",
 			len(words), len(*params))
 	}
 	for i, word := range words {
@@ -231,7 +230,7 @@ func (p *pattern[S]) choose(params *[]Param, arguments string) error {
 			continue
 		}
 		if p.args[i] = (*params)[i].value(word); p.args[i] < 0 {
-			return fmt.Errorf("%q is no %s", word, (*params)[i].Name)
+			return fmt.Errorf("%q is not a valid %s", word, (*params)[i].Name)
 		}
 	}
 	return nil

@@ -70,18 +70,18 @@ func TestAssess(t *testing.T) {
 		words  string // of the first evidence, or else of why
 	}{
 		"around":            {dropped, nil, lasso(t, 0, 0, 1, 2), true, "never"},
-		"drop is enabled":   {dropped, []model.Condition[uint8]{weak("Drop")}, lasso(t, 0, 0, 1, 2), false, "enabled at the start and taken nowhere"},
+		"drop is enabled":   {dropped, []model.Condition[uint8]{weak("Drop")}, lasso(t, 0, 0, 1, 2), false, "enabled at the start but never taken"},
 		"of one, weakly":    {dropped, []model.Condition[uint8]{weak("Drop n1")}, lasso(t, 0, 0, 1, 2), true, "not enabled at the start"},
 		"of one, strongly":  {dropped, []model.Condition[uint8]{strong("Drop n1")}, lasso(t, 0, 0, 1, 2), false, "enabled after step 1"},
 		"passing is taken":  {dropped, []model.Condition[uint8]{weak("Pass *", "Drop")}, lasso(t, 0, 0, 1, 2), true, "taken in step 1"},
 		"closing step":      {dropped, []model.Condition[uint8]{strong("Pass n2")}, lasso(t, 0, 0, 1, 2), true, "taken in step 3"},
 		"a step to itself":  {dropped, []model.Condition[uint8]{weak("Look")}, lasso(t, 0, 0), true, "not enabled here"},
-		"budget, one":       {again, []model.Condition[uint8]{weak("Pick n1")}, lasso(t, 1, 0, 3), false, "after step 1 it waits for the budget picks"},
+		"budget, one":       {again, []model.Condition[uint8]{weak("Pick n1")}, lasso(t, 1, 0, 3), false, "after step 1 the action is blocked by the bound picks"},
 		"budget, other one": {again, []model.Condition[uint8]{weak("Pick n2")}, lasso(t, 1, 0, 3), true, "not enabled here"},
 		"often":             {dropped, []model.Condition[uint8]{model.InfinitelyOften("at 2", at(2))}, lasso(t, 0, 0, 1, 2), true, "met after step 2"},
-		"not often":         {dropped, []model.Condition[uint8]{model.InfinitelyOften("at 2", at(2))}, lasso(t, 0, 0), false, "met in no state"},
+		"not often":         {dropped, []model.Condition[uint8]{model.InfinitelyOften("at 2", at(2))}, lasso(t, 0, 0), false, "never met"},
 		"seldom":            {dropped, []model.Condition[uint8]{model.FinitelyOften[uint8]("Pass")}, lasso(t, 0, 0, 1, 2), false, "taken in step 1"},
-		"step again":        {passing, nil, lasso(t, 0, 0, 1, 2), true, "step 1 is one"},
+		"step again":        {passing, nil, lasso(t, 0, 0, 1, 2), true, "step 1 matches"},
 	} {
 		p := c.p.If(c.given...)
 		got, err := ring().Assess(&p, nil, c.run)
@@ -105,7 +105,7 @@ func TestFairnessNamesSteps(t *testing.T) {
 	}
 	for step, wrong := range map[string]string{
 		"Pass": "", "Pass n2": "", "Pass *": "", "Drop n1": "", // which is left out: never enabled
-		"Pas": "did you mean", "Pass n7": `"n7" is no node`, "Pass n1 n2": "2 arguments",
+		"Pas": "did you mean", "Pass n7": `"n7" is not a valid node`, "Pass n1 n2": "2 arguments",
 	} {
 		_, err := m.Obligations([]model.Condition[uint8]{model.Weak[uint8](step)})
 		if (err == nil) != (wrong == "") || err != nil && !strings.Contains(err.Error(), wrong) {

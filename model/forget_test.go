@@ -50,7 +50,7 @@ func TestConformKnowsForgetting(t *testing.T) {
 	many := func(s *meter) bool { return s.Thrown > 3 }
 	for want, spoil := range map[string]func(m *model.Model[meter]){
 		"Forgets is not idempotent": func(m *model.Model[meter]) { m.Forgets.Apply = func(s *meter) { s.Thrown ^= 1 } },
-		"2 steps lead on from here, 1 from there": func(m *model.Model[meter]) {
+		"the original has 2 successors, the mapped state 1": func(m *model.Model[meter]) {
 			m.Rules[1].Expand = func(s *meter, out *model.Steps[meter]) {
 				if s.Thrown == 4 {
 					out.Step()
@@ -64,7 +64,7 @@ func TestConformKnowsForgetting(t *testing.T) {
 				}
 			}
 		},
-		"as another successor, or as the state itself": func(m *model.Model[meter]) {
+		"with another successor or with the state itself": func(m *model.Model[meter]) {
 			m.Rules[1].Expand = func(s *meter, out *model.Steps[meter]) {
 				if s.Thrown < 99 {
 					out.Step().Thrown += 2
@@ -72,10 +72,10 @@ func TestConformKnowsForgetting(t *testing.T) {
 			}
 		},
 		"property on tells the two apart": func(m *model.Model[meter]) { m.Properties[0].To = many },
-		"property thrown tells step \"Throw\"": func(m *model.Model[meter]) {
+		"property thrown evaluates step \"Throw\"": func(m *model.Model[meter]) {
 			m.Properties[1].Step = func(s *meter, _ model.Action, _ *meter) error { return odd(s.Thrown) }
 		},
-		"fairness throws tells step \"Throw\"": func(m *model.Model[meter]) {
+		"fairness throws evaluates step \"Throw\"": func(m *model.Model[meter]) {
 			c := &m.Fairness[0].Conditions[0]
 			*c = c.While("many", many)
 		},

@@ -32,8 +32,8 @@ func TestArguments(t *testing.T) {
 		args   []uint8
 		want   string
 	}{
-		{0, []uint8{1}, "a step with 1 arguments, and the rule's Params name 0"},
-		{1, nil, "a step with 0 arguments, and the rule's Params name 1"},
+		{0, []uint8{1}, "a step has 1 arguments, but the rule declares 0"},
+		{1, nil, "a step has 0 arguments, but the rule declares 1"},
 		{2, []uint8{0, 1}, ""},
 	} {
 		m.Rules[1].Params = make([]model.Param, r.params)
@@ -69,7 +69,7 @@ func TestSevenArguments(t *testing.T) {
 		g.WithArgs(named)
 		m.Expand(&counter{}, g)
 		rule, what := g.Overflowed()
-		if rule != 1 || !strings.Contains(what, "a step with 7 arguments, and an action has room for 6") {
+		if rule != 1 || !strings.Contains(what, "a step has 7 arguments, but the limit is 6") {
 			t.Errorf("with names %v: rule %d, %q", named, rule, what)
 		}
 		if n := g.Count(); n != 3 {

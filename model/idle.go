@@ -26,7 +26,7 @@ func Idle(constants []Constant, values Values, set map[string]string) error {
 		}
 		for _, need := range c.Needs {
 			if !met(constants, values, set, need) {
-				problems = append(problems, fmt.Errorf("%s=%s does nothing without %s", c.Name, set[c.Name], need))
+				problems = append(problems, fmt.Errorf("%s=%s has no effect without %s", c.Name, set[c.Name], need))
 				break
 			}
 		}

@@ -33,7 +33,7 @@ func (p *Property[S]) DecidedBy(before *S, a Action, after *S) (decided bool, wh
 // noSuccessor is the witness of a deadlock.
 type noSuccessor struct{}
 
-func (noSuccessor) Error() string { return "no rule is enabled" }
+func (noSuccessor) Error() string { return "no action is enabled" }
 
 // DecidedAt reports whether the end of path, a run of m, decides p, and why.
 func (m *Model[S]) DecidedAt(p *Property[S], path Path[S]) (decided bool, why error) {

@@ -63,7 +63,7 @@ func (m *Model[S]) assess(p *Property[S], f *Fairness[S], lasso *Lasso[S]) (*Ass
 		e := r.evidence(i)
 		out.Evidence, fair = append(out.Evidence, e), fair && e.Met
 		if !e.Met && out.Why == "" {
-			out.Why = "the run is not fair: " + e.Condition + ": " + e.Words
+			out.Why = "the trace violates the fairness assumption: " + e.Condition + ": " + e.Words
 		}
 	}
 	breaks, why := r.breaks(p)
@@ -160,24 +160,24 @@ func (r *round[S]) evidence(i int) Evidence {
 	case d == OftenDemand && met >= 0:
 		e.Words = "met " + r.place(met)
 	case d == OftenDemand:
-		e.Met, e.Words = false, "met in no state of the loop"
+		e.Met, e.Words = false, "never met in the cycle"
 	case d == SeldomDemand && taken >= 0:
-		e.Met, e.Words = false, "taken in step "+r.number(taken+1)+", and in every round again"
+		e.Met, e.Words = false, "taken in step "+r.number(taken+1)+", in every repetition of the cycle"
 	case d == SeldomDemand:
-		e.Words = "not taken in the loop"
+		e.Words = "not taken in the cycle"
 	case taken >= 0:
 		e.Words = "taken in step " + r.number(taken+1)
 	case on < 0 && stays:
 		e.Words = "not enabled here"
 	case on < 0:
-		e.Words = "enabled nowhere in the loop"
+		e.Words = "never enabled in the cycle"
 	case d == WeakDemand && off >= 0:
 		e.Words = "not enabled " + r.place(off)
 	case r.waiting(i) >= 0:
 		k := r.waiting(i)
-		e.Met, e.Words = false, r.place(k)+" it waits for the budget "+r.waits[k][i]
+		e.Met, e.Words = false, r.place(k)+" the action is blocked by the bound "+r.waits[k][i]
 	default:
-		e.Met, e.Words = false, "enabled "+r.place(on)+" and taken nowhere in the loop"
+		e.Met, e.Words = false, "enabled "+r.place(on)+" but never taken in the cycle"
 	}
 	return e
 }
@@ -225,28 +225,28 @@ func (r *round[S]) breaks(p *Property[S]) (bool, string) {
 	case Eventually:
 		return r.lacks(p.To, 0, "")
 	case AlwaysEventually:
-		return r.lacks(p.To, from, ", and in every round again")
+		return r.lacks(p.To, from, ", in every repetition of the cycle")
 	case EventuallyAlways:
 		for i := from; i <= last; i++ {
 			if s := r.lasso.state(i); !p.To(&s) {
-				return true, "it is not so " + AfterStep(i) + ", and in every round again"
+				return true, "the condition is false " + AfterStep(i) + ", in every repetition of the cycle"
 			}
 		}
-		return false, "it stays so"
+		return false, "the condition stays true"
 	case LeadsTo:
 		for i := 0; i <= last; i++ {
 			if s := r.lasso.state(i); p.From(&s) && r.meets(p.To, min(i, from)) < 0 {
-				return true, AfterStep(i) + " it begins to wait, and what it waits for never comes"
+				return true, AfterStep(i) + " the trigger condition holds, but the required outcome never follows"
 			}
 		}
-		return false, "what it waits for comes"
+		return false, "the required outcome follows"
 	case AlwaysEventuallyHas, EventuallyNeverHas:
 		if r.has < 0 {
-			return p.Kind == AlwaysEventuallyHas, "the loop has no such step"
+			return p.Kind == AlwaysEventuallyHas, "the cycle has no matching step"
 		}
-		return p.Kind == EventuallyNeverHas, fmt.Sprintf("step %d is one, and in every round again", r.has)
+		return p.Kind == EventuallyNeverHas, fmt.Sprintf("step %d matches, in every repetition of the cycle", r.has)
 	}
-	return false, "the claim is not about runs that go on for ever"
+	return false, "the property is not a liveness property"
 }
 
 // lacks reports whether no state of the run from the given one on is wanted; again
@@ -254,11 +254,11 @@ func (r *round[S]) breaks(p *Property[S]) (bool, string) {
 func (r *round[S]) lacks(wanted func(*S) bool, from int, again string) (bool, string) {
 	switch met := r.meets(wanted, from); {
 	case met >= 0:
-		return false, "it is so " + AfterStep(met) + again
+		return false, "the condition is true " + AfterStep(met) + again
 	case from == 0:
-		return true, "it is never so"
+		return true, "the condition is never true"
 	}
-	return true, AfterStep(from) + " it is never so"
+	return true, AfterStep(from) + " the condition is never true"
 }
 
 // meets is the first state of the run, from the given one on, that is wanted; -1 if

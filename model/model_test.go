@@ -60,19 +60,19 @@ func TestConformComplains(t *testing.T) {
 		"two different states": func(m *model.Model[counter]) {
 			m.Rules[1].Expand = func(s *counter, out *model.Steps[counter]) { out.Step().N = 1; out.Step().N = 2 }
 		},
-		"shown as none or as several words": func(m *model.Model[counter]) {
+		"does not print as exactly one word": func(m *model.Model[counter]) {
 			m.Rules[0].Params = []model.Param{{Name: "n", Show: func(uint8) string { return "one two" }}}
 			m.Rules[0].Expand = func(s *counter, out *model.Steps[counter]) { out.Step(1).N = 1 }
 		},
-		"not idempotent": func(m *model.Model[counter]) { m.Canonical = func(s *counter) { s.N ^= 1 } },
-		"used twice":     func(m *model.Model[counter]) { m.Rules[1].Name = "Add" },
-		"has no Doc":     func(m *model.Model[counter]) { m.Rules[1].Doc = "" },
-		"say otherwise":  func(m *model.Model[counter]) { m.Properties[0].Kind = model.Step },
-		"adds no state":  func(m *model.Model[counter]) { m.Init = func(func(counter)) {} },
+		"not idempotent":         func(m *model.Model[counter]) { m.Canonical = func(s *counter) { s.N ^= 1 } },
+		"used twice":             func(m *model.Model[counter]) { m.Rules[1].Name = "Add" },
+		"has no Doc":             func(m *model.Model[counter]) { m.Rules[1].Doc = "" },
+		"do not match that kind": func(m *model.Model[counter]) { m.Properties[0].Kind = model.Step },
+		"adds no state":          func(m *model.Model[counter]) { m.Init = func(func(counter)) {} },
 		"no state that Init adds is within the constraint": func(m *model.Model[counter]) {
 			m.Within = func(s *counter) bool { return s.N > 0 }
 		},
-		"it has no Init":              func(m *model.Model[counter]) { m.Init = nil },
+		"the model has no Init":       func(m *model.Model[counter]) { m.Init = nil },
 		"rule Reset has no Expand":    func(m *model.Model[counter]) { m.Rules[1].Expand = nil },
 		"has 7 Params":                func(m *model.Model[counter]) { m.Rules[1].Params = make([]model.Param, 7) },
 		`"deadlock" is empty or used`: func(m *model.Model[counter]) { m.Properties[0].Name = model.DeadlockName },
@@ -84,10 +84,10 @@ func TestConformComplains(t *testing.T) {
 			m.Properties[0].State = func(*counter) error { panic("there") }
 		},
 		"Within panics": func(m *model.Model[counter]) { m.Within = func(*counter) bool { panic("outside") } },
-		"rule Reset: N wraps": func(m *model.Model[counter]) {
+		"rule Reset: N overflows": func(m *model.Model[counter]) {
 			m.Rules[1].Expand = func(s *counter, out *model.Steps[counter]) { out.Step().N++ }
 		},
-		"rule Reset: Spare wraps": func(m *model.Model[counter]) {
+		"rule Reset: Spare overflows": func(m *model.Model[counter]) {
 			m.Rules[1].Expand = func(s *counter, out *model.Steps[counter]) { out.Step().Spare-- }
 		},
 		"and property small tells the two apart": func(m *model.Model[counter]) {

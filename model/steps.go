@@ -67,10 +67,10 @@ func (o *Steps[S]) name(a *Action, args []uint8) bool {
 	a.Args = Args{}
 	switch given := copy(a.Args[:], args); {
 	case given < len(args):
-		o.complain("a step with %d arguments, and an action has room for %d; let one say more", len(args), len(a.Args))
+		o.complain("a step has %d arguments, but the limit is %d; combine some arguments", len(args), len(a.Args))
 		return false
 	case given != o.arity:
-		o.complain("a step with %d arguments, and the rule's Params name %d; make them as many", given, o.arity)
+		o.complain("a step has %d arguments, but the rule declares %d Params; make them match", given, o.arity)
 		return false
 	}
 	return o.skip == nil || !o.skip(*a)

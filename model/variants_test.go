@@ -118,11 +118,11 @@ func TestFormerNames(t *testing.T) {
 // TestConformVariantsComplains spoils variants one way after another.
 func TestConformVariantsComplains(t *testing.T) {
 	for want, spoil := range map[string]func(v *model.Variants){
-		"is no constant":              func(v *model.Variants) { v.Families[0].List[0].Set["blue"] = "on" },
+		"sets the unknown constant":   func(v *model.Variants) { v.Families[0].List[0].Set["blue"] = "on" },
 		`must be on or off, got "up"`: func(v *model.Variants) { v.Families[1].List[1].Set["red"] = "up" },
 		"used twice":                  func(v *model.Variants) { v.Families[1].List[0].Name = "old" },
-		`is of "1999"`:                func(v *model.Variants) { v.Families[1].List[1].Of = "1999" },
-		"have one of them":            func(v *model.Variants) { v.Families[0].List[0].Model = "other" },
+		`has Of "1999"`:               func(v *model.Variants) { v.Families[1].List[1].Of = "1999" },
+		"set exactly one of them":     func(v *model.Variants) { v.Families[0].List[0].Model = "other" },
 	} {
 		v, said := lamps(), complaints{}
 		spoil(v)

@@ -24,7 +24,7 @@ func (v *Variants) Resolve(name string) (Meant, error) {
 		return Meant{Name: name}, nil
 	}
 	if v == nil {
-		return Meant{}, fmt.Errorf("there are no variants, and so no %q", name)
+		return Meant{}, fmt.Errorf("unknown version %q: the model has no protocol versions", name)
 	}
 	for i := range v.Families {
 		f := &v.Families[i]
@@ -59,7 +59,7 @@ func (f *Family) also(name string) (Meant, bool) {
 		return Meant{}, false
 	}
 	one := f.Also[i]
-	said := "as " + one.Of
+	said := "modeled as " + one.Of
 	for i, key := range slices.Sorted(maps.Keys(one.Set)) {
 		said += []string{" with ", ", "}[min(i, 1)] + key + "=" + one.Set[key]
 	}
@@ -88,21 +88,21 @@ func (f *Family) version(name string) (Meant, error) {
 		if !ok {
 			continue
 		}
-		m.Said = cmp.Or(m.Said, "as "+m.Name)
+		m.Said = cmp.Or(m.Said, "modeled as "+m.Name)
 		if strings.Trim(strings.TrimPrefix(name, branch), ".0") != "" {
-			m.Said += "; other back-ports are not known"
+			m.Said += "; other backports are not modeled"
 		}
 		return m, nil
 	}
 	one, _ := parts(last)
 	if slices.Compare(given, one) > 0 {
 		m, _ := f.known(last)
-		m.Said = strings.TrimSuffix("newer than the model, as "+last+", which is "+m.Said, ", which is ")
+		m.Said = strings.TrimSuffix("newer than any modeled release; treated as "+last+", which is "+m.Said, ", which is ")
 		return m, nil
 	}
 	one, _ = parts(first)
 	if slices.Compare(given, one) < 0 {
-		return Meant{}, fmt.Errorf("%s %s is older than the model, which begins with %s", f.One, name, first)
+		return Meant{}, fmt.Errorf("%s %s is not modeled; the oldest is %s", f.One, name, first)
 	}
 	i := slices.IndexFunc(all, func(v string) bool { one, _ := parts(v); return slices.Compare(one, given) > 0 })
 	return Meant{}, fmt.Errorf("there is no %s %s; the nearest are %s and %s", f.One, name, all[i-1], all[i])

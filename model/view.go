@@ -86,7 +86,7 @@ func (f *Field) UnmarshalJSON(text []byte) error {
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()
 	if err := d.Decode((*field)(f)); err != nil {
-		return fmt.Errorf("a field of a lane: %v", err)
+		return fmt.Errorf("invalid state field: %v", err)
 	}
 	switch {
 	case f.Kind == other:

@@ -17,7 +17,7 @@ func (m *Model[S]) Without(names ...string) (*Model[S], error) {
 		rule, instance, _ := strings.Cut(strings.Join(strings.Fields(name), " "), " ")
 		i := m.Rule(rule)
 		if i < 0 {
-			return nil, fmt.Errorf("model: %s has no rule %q%s", m.Name, rule, DidYouMean(rule, m.ruleNames()))
+			return nil, fmt.Errorf("model: %s has no action %q%s", m.Name, rule, DidYouMean(rule, m.ruleNames()))
 		}
 		if banned[rule] == nil {
 			banned[rule] = map[string]bool{}
@@ -31,7 +31,7 @@ func (m *Model[S]) Without(names ...string) (*Model[S], error) {
 		}
 		banned[rule][instance] = true
 		if instance != "" && out.Canonical != nil {
-			out.Canonical, out.Asymmetric = nil, fmt.Sprintf("%q is left out, which is not so of all that it is with other names", name)
+			out.Canonical, out.Asymmetric = nil, fmt.Sprintf("disabling only %q makes the model asymmetric", name)
 		}
 	}
 	kept := out.Rules[:0]
@@ -61,7 +61,7 @@ func (r *Rule[S]) instance(arguments string) error {
 			known[k] = p.Text(v)
 		}
 		if p.Values != nil && !slices.Contains(known, word) {
-			return fmt.Errorf("%s is one of %s", p.Name, strings.Join(known, ", "))
+			return fmt.Errorf("%s must be one of %s", p.Name, strings.Join(known, ", "))
 		}
 	}
 	return nil

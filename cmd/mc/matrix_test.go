@@ -21,9 +21,9 @@ import (
 	"mc/run/suite"
 )
 
-const matrixPage = "../../docs/matrix.md"
+const matrixPage = "../../docs/reference/matrix.md"
 
-// TestMatrixPage holds the tables in docs/matrix.md against the recorded
+// TestMatrixPage holds the tables in docs/reference/matrix.md against the recorded
 // ones. Run it with -update to write them into the page, and today's titles
 // into the recorded tables. That the recorded verdicts are right is for
 // TestMatrixIsFresh, behind the tag matrix.
@@ -32,29 +32,20 @@ func TestMatrixPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	old, err := os.ReadFile(matrixPage)
-	if err != nil {
-		t.Fatal(err)
-	}
-	page := string(old)
-	for _, columns := range []string{"generations", "releases"} {
+	page := matrixIntro
+	for _, columns := range []string{"releases", "generations"} {
 		table, err := recordedTable(columns)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if *update {
 			retitle(table, matrix.NewTable(rows, table.Columns))
+			refreshReasons(t, table, rows)
 			record(t, columns, table)
 		}
-		page = withTable(t, page, columns, table)
+		page += matrixSection(t, table)
 	}
-	if *update {
-		if err := os.WriteFile(matrixPage, []byte(page), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	} else if page != string(old) {
-		t.Errorf("%s is not what is recorded; run go test ./cmd/mc -run TestMatrixPage -update\n%s", matrixPage, cmp.Diff(string(old), page))
-	}
+	generated(t, matrixPage, page)
 }
 
 // recordedTable is the table of a set of columns that comes with mc.
@@ -91,22 +82,6 @@ func record(t *testing.T, columns string, table *matrix.Table) {
 	if err := os.WriteFile(file, out.Bytes(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-}
-
-// withTable puts the table between the marks that name its columns.
-func withTable(t *testing.T, page, columns string, table *matrix.Table) string {
-	t.Helper()
-	mark := "<!-- mc matrix --columns " + columns + " --format markdown -->\n"
-	before, rest, ok := strings.Cut(page, mark)
-	_, after, ended := strings.Cut(rest, "<!-- end -->\n")
-	if !ok || !ended {
-		t.Fatalf("the page lacks the marks %s and <!-- end -->", strings.TrimSpace(mark))
-	}
-	var out bytes.Buffer
-	if err := table.Markdown(&out); err != nil {
-		t.Fatal(err)
-	}
-	return before + mark + out.String() + "<!-- end -->\n" + after
 }
 
 // TestRecordedRows holds that the recorded tables are of today's rows and

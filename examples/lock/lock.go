@@ -26,9 +26,9 @@ type lock struct {
 var variants = model.Variants{
 	Subject: "Peterson's lock", Constant: "order",
 	Families: []model.Family{{Name: "orders", One: "order", List: []model.Variant{
-		{Name: "no-turn", Doc: "A process raises its flag, and does not give way."},
-		{Name: "turn-first", Doc: "A process gives way, then raises its flag."},
-		{Name: "flag-first", Doc: "A process raises its flag, then gives way: Peterson's order."},
+		{Name: "no-turn", Doc: "A process raises its flag but never yields the turn."},
+		{Name: "turn-first", Doc: "A process yields the turn, then raises its flag."},
+		{Name: "flag-first", Doc: "A process raises its flag, then yields the turn, as in Peterson's algorithm."},
 	}}},
 }
 
@@ -45,7 +45,7 @@ var Template = model.Template[lock]{
 	Doc:      "Two processes and a lock made of two flags and a turn.",
 	Variants: &variants,
 	Constants: variants.Over(
-		model.Constant{Name: "tries", Doc: "How often processes ask.", Default: "4", Min: 1, Max: 100}),
+		model.Constant{Name: "tries", Doc: "Maximum number of lock requests.", Default: "4", Min: 1, Max: 100}),
 	New: func(v model.Values) (*model.Model[lock], error) {
 		p := protocol{order: v["order"], tries: uint8(v["tries"])}
 		return p.model(), nil
@@ -64,14 +64,14 @@ func (p protocol) model() *model.Model[lock] {
 		Name: "lock",
 		Init: func(add func(lock)) { add(lock{}) },
 		Rules: []model.Rule[lock]{
-			{Name: "Ask", Doc: "A process begins to ask for the lock.", Params: who, Expand: each(p.ask)},
-			{Name: "GiveWay", Doc: "It does the other half of asking.", Params: who, Expand: each(p.giveWay)},
-			{Name: "Enter", Doc: "It enters when the other does not want in, or has the lower claim.", Params: who, Expand: each(p.enter)},
-			{Name: "Leave", Doc: "It leaves and lowers its flag.", Params: who, Expand: each(leave)},
+			{Name: "Ask", Doc: "A process takes the first step of requesting the lock.", Params: who, Expand: each(p.ask)},
+			{Name: "GiveWay", Doc: "A process takes the second step of requesting the lock.", Params: who, Expand: each(p.giveWay)},
+			{Name: "Enter", Doc: "A process enters the critical section if the other does not want the lock or has yielded.", Params: who, Expand: each(p.enter)},
+			{Name: "Leave", Doc: "A process leaves the critical section and lowers its flag.", Params: who, Expand: each(leave)},
 		},
 		Properties: []model.Property[lock]{
 			exclusive(),
-			model.Goal("both-inside", "Both are inside at once.", func(s *lock) bool { return s.At == [2]uint8{inside, inside} }),
+			model.Goal("both-inside", "Both processes are in the critical section.", func(s *lock) bool { return s.At == [2]uint8{inside, inside} }),
 		},
 	}
 }
@@ -136,7 +136,7 @@ func leave(s *lock, i int) bool {
 
 // exclusive is what a lock is for.
 func exclusive() model.Property[lock] {
-	p := model.Invariant("exclusive", "No two processes are inside at once.", func(s *lock) error {
+	p := model.Invariant("exclusive", "At most one process is in the critical section.", func(s *lock) error {
 		if s.At[0] == inside && s.At[1] == inside {
 			return fmt.Errorf("p1 and p2 are both inside")
 		}

@@ -37,7 +37,7 @@ func (c *compiler) sides(n *node) (a, b code) {
 	if wrong != nil {
 		panic(complaint{wrong})
 	}
-	c.fail(n, "%s is %s, and %s is %s; compare what is of one kind", c.tree.of(left), a.typ, c.tree.of(right), b.typ)
+	c.fail(n, "%s is %s, but %s is %s; compare values of the same type", c.tree.of(left), a.typ, c.tree.of(right), b.typ)
 	return a, b
 }
 
@@ -119,7 +119,7 @@ func (m code) has(one func(*frame) int, wanted bool) code {
 func (c *compiler) many(n *node, want *Type) code {
 	k := c.part(n, want)
 	if k.typ.Shape != Set && k.typ.Shape != List {
-		c.fail(n, "%s is %s, and here a set or a list is wanted", c.tree.of(n), k.typ)
+		c.fail(n, "%s is %s; expected a set or a list", c.tree.of(n), k.typ)
 	}
 	return k
 }
@@ -136,7 +136,7 @@ func (c *compiler) contained(n *node) code {
 		return m.has(k.num, true)
 	}
 	if k.typ.Shape == Thing || k.typ.Shape == Number || k.typ.Of != m.typ.Of || k.typ.Shape == Truth {
-		c.fail(n, "%s is %s, and %s is %s; what is contained is of the same kind",
+		c.fail(n, "%s is %s, but %s is %s; the element types must match",
 			c.tree.of(left), m.typ, c.tree.of(right), k.typ)
 	}
 	whole, part := m.bits(), k.bits()
@@ -175,7 +175,7 @@ func (l Items) has(v int) bool {
 // truth that becomes true or false.
 func (c *compiler) moved(n *node) code {
 	if c.primed {
-		c.fail(n, "is primed, and %s already compares with the state after the step", n.op)
+		c.fail(n, "cannot be primed: %s already compares with the next state", n.op)
 	}
 	before := c.part(n.kids[0], nil)
 	after := c.prime(n.kids[0], nil)
@@ -190,7 +190,7 @@ func (c *compiler) moved(n *node) code {
 	case before.yes != nil:
 		return code{yes: func(x *frame) bool { return before.yes(x) != rises && after.yes(x) == rises }}
 	case before.typ.Shape != Number:
-		c.fail(n, "%s is %s, and only numbers and what is true or false rise and fall; say changes",
+		c.fail(n, "%s is %s; rises and falls need a number or a boolean, so use changes",
 			c.tree.of(n.kids[0]), before.typ)
 	}
 	return code{yes: func(x *frame) bool {

@@ -72,7 +72,7 @@ func recovered(err **Problem) {
 func (c *compiler) truth(n *node) func(*frame) bool {
 	k := c.part(n, nil)
 	if k.typ.Shape != Truth {
-		c.fail(n, "%s is %s, and here something is asked that is true or false", c.tree.of(n), k.typ)
+		c.fail(n, "%s is %s; expected a boolean", c.tree.of(n), k.typ)
 	}
 	return k.yes
 }
@@ -110,7 +110,7 @@ func (c *compiler) part(n *node, want *Type) code {
 	case "set":
 		return c.set(n, want)
 	case "range":
-		c.fail(n, "a range is for any and all, as in any e in 0..3: epoch(b1) = e")
+		c.fail(n, "a range is only allowed with any or all, as in any e in 0..3: epoch(b1) = e")
 	}
 	return c.named(n, want)
 }
@@ -130,8 +130,7 @@ func (c *compiler) joined(n *node) code {
 func (c *compiler) prime(n *node, want *Type) code {
 	switch {
 	case c.inOnce > 0:
-		c.fail(n, "what was once so is asked of a state, and a prime, rises, falls and changes are about "+
-			"steps; say it without")
+		c.fail(n, "once takes a state predicate; remove any prime, rises, falls or changes from it")
 	case c.primed:
 		c.fail(n, "is primed twice; there is only one state after the step")
 	}
@@ -173,7 +172,7 @@ func (c *compiler) added(n *node) code {
 func (c *compiler) typed(n *node, want Type) code {
 	k := c.part(n, &want)
 	if k.typ != want {
-		c.fail(n, "%s is %s, and here %s is wanted", c.tree.of(n), k.typ, want)
+		c.fail(n, "%s is %s; expected %s", c.tree.of(n), k.typ, want)
 	}
 	return k
 }
@@ -187,12 +186,12 @@ func (c *compiler) set(n *node, want *Type) code {
 	} else if len(n.kids) > 0 {
 		first := c.part(n.kids[0], nil)
 		if first.typ.Shape != Thing {
-			c.fail(n.kids[0], "%s is %s, and a set is of things", c.tree.of(n.kids[0]), first.typ)
+			c.fail(n.kids[0], "%s is %s; a set can only contain named values, such as brokers", c.tree.of(n.kids[0]), first.typ)
 		}
 		typ, things = Type{Set, first.typ.Of}, append(things, first.num)
 	}
 	if typ.Of == nil {
-		c.fail(n, "of what this is a set cannot be seen; compare it with a set")
+		c.fail(n, "cannot infer the element type of this set; compare it with another set")
 	}
 	for _, kid := range n.kids[len(things):] {
 		things = append(things, c.typed(kid, Type{Thing, typ.Of}).num)
@@ -227,8 +226,7 @@ func (c *compiler) named(n *node, want *Type) code {
 		panic(complaint{err})
 	}
 	if t.Forgotten {
-		c.fail(n, "%s cannot be asked for here: this run tells states apart up to it; keep the numbers to ask "+
-			"about them", t.Name)
+		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
 	}
 	args := make([]func(*frame) int, len(n.kids))
 	things := make([]bool, len(n.kids))
@@ -298,7 +296,7 @@ func (c *compiler) size(n *node) code {
 	case List:
 		out.num = func(x *frame) int { return k.list(x).Len }
 	default:
-		c.fail(n.kids[0], "%s is %s, and size is of sets and lists", c.tree.of(n.kids[0]), k.typ)
+		c.fail(n.kids[0], "%s is %s; size needs a set or a list", c.tree.of(n.kids[0]), k.typ)
 	}
 	return out
 }

@@ -58,7 +58,7 @@ const mostText = 2000
 // lex divides a predicate into tokens; the last is theEnd.
 func lex(text string) (tokens []token, err *Problem) {
 	if len(text) > mostText {
-		return nil, &Problem{At: mostText, Message: fmt.Sprintf("a predicate has at most %d bytes; ask for less at once", mostText)}
+		return nil, &Problem{At: mostText, Message: fmt.Sprintf("the predicate is longer than %d bytes; shorten it", mostText)}
 	}
 	var s scanner.Scanner
 	s.Init(strings.NewReader(text))
@@ -98,8 +98,7 @@ func kindOf(kind rune, t token) (string, *Problem) {
 		return aNumber, nil
 	}
 	return "", &Problem{At: t.from, Message: fmt.Sprintf(
-		"%q means nothing here; predicates have names, whole numbers and = != < <= > >= in "+
-			"contains and or not", t.text)}
+		"unexpected %q; predicates consist of names, integers and = != < <= > >= in contains and or not", t.text)}
 }
 
 func contains(list []string, word string) bool {

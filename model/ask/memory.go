@@ -108,7 +108,7 @@ func (m *memory[S]) remembering(of *model.Model[S]) {
 	for i := range plain.Rules {
 		of.Rules = append(of.Rules, m.rule(plain.Rules[i]))
 	}
-	of.Canonical, of.Asymmetric = nil, "what was once so may be so of somebody, and symmetry takes away who is who"
+	of.Canonical, of.Asymmetric = nil, "a once predicate remembers identities, which symmetry reduction would discard"
 	if plain.Widest != nil {
 		widest := *plain.Widest
 		m.room(State(&widest)).remember(1<<m.bits() - 1)

@@ -91,7 +91,7 @@ func (p *parser) here() int { return p.tokens[p.at].from }
 // implication is the weakest: A implies B.
 func (p *parser) implication() *node {
 	if p.depth++; p.depth > deepest {
-		return p.fail("is nested more than %d deep; ask for less at once", deepest)
+		return p.fail("is nested more than %d levels deep; simplify the predicate", deepest)
 	}
 	defer func() { p.depth-- }()
 	from := p.here()
@@ -118,7 +118,7 @@ func (p *parser) negation() *node {
 	switch {
 	case p.next("not"):
 		if p.depth++; p.depth > deepest {
-			return p.fail("is nested more than %d deep; ask for less at once", deepest)
+			return p.fail("is nested more than %d levels deep; simplify the predicate", deepest)
 		}
 		kid := p.negation()
 		p.depth--
@@ -129,7 +129,7 @@ func (p *parser) negation() *node {
 		return p.quantifier("all", from)
 	case p.next("once"):
 		first := p.implication()
-		p.expect("later", "after what was once so")
+		p.expect("later", "after the condition of once")
 		then := p.implication()
 		return p.join("once", from, first, then)
 	}
@@ -151,7 +151,7 @@ func (p *parser) quantifier(op string, from int) *node {
 			among[0] = p.join("range", start, among[0], last)
 		}
 	}
-	p.expect(":", "after what "+op+" is about")
+	p.expect(":", "after the variable that "+op+" binds")
 	body := p.implication()
 	n := p.join(op, from, append([]*node{body}, among...)...)
 	n.name = name
@@ -180,7 +180,7 @@ func (p *parser) comparison() *node {
 	}
 	right := p.sum()
 	if contains(comparisons, p.kind()) {
-		return p.fail("compares three things; write %s and %s", "a < b", "b < c")
+		return p.fail("comparisons cannot be chained; write %s and %s", "a < b", "b < c")
 	}
 	return p.join(op, from, left, right)
 }
@@ -213,7 +213,7 @@ func (p *parser) primary() *node {
 		v, err := strconv.Atoi(t.text)
 		if err != nil || v > 1<<30 {
 			p.at--
-			return p.fail("%s is larger than any number of a model", t.text)
+			return p.fail("the number %s is too large", t.text)
 		}
 		n := p.join(aNumber, from)
 		n.n = v
@@ -222,7 +222,7 @@ func (p *parser) primary() *node {
 		return p.named(t, from)
 	case p.next("("):
 		n := p.implication()
-		p.expect(")", "at the end of what is in parentheses")
+		p.expect(")", "to close the parenthesis")
 		return n
 	case p.next("{"):
 		kids := p.list("}")

@@ -11,13 +11,13 @@ import (
 // range of numbers.
 func (c *compiler) quantified(n *node) code {
 	if len(c.names) == mostNames {
-		c.fail(n, "binds more than %d names around one part; ask for less at once", mostNames)
+		c.fail(n, "has more than %d nested variables; simplify the predicate", mostNames)
 	}
 	b, among := c.among(n)
 	b.name = n.name
 	before := c.choices
 	if c.choices *= max(b.most, b.size, 1); c.choices > mostChoices {
-		c.fail(n, "goes through more than %d choices in each state; ask for less at once", mostChoices)
+		c.fail(n, "needs more than %d combinations of values in each state; simplify the predicate", mostChoices)
 	}
 	defer func() { c.choices = before }()
 	at, any := len(c.names), n.op == "any"
@@ -45,7 +45,7 @@ type each func(x *frame, visit func(v int) bool)
 func (c *compiler) among(n *node) (b bound, among each) {
 	if len(n.kids) == 1 {
 		if c.v.Default == nil {
-			c.fail(n, "say over what, as in %s %s in 0..3: ...", n.op, n.name)
+			c.fail(n, "the quantifier needs a range, as in %s %s in 0..3: ...", n.op, n.name)
 		}
 		b = bound{typ: Type{Thing, c.v.Default}, size: len(c.v.Default.Names)}
 		return b, from(0, b.size)
@@ -97,12 +97,12 @@ func (c *compiler) ranged(n *node) (bound, each) {
 		case kid.op == aNumber:
 			v = kid.n
 		case kid.op != aName || !known:
-			c.fail(kid, "the ends of a range are whole numbers or constants of the model%s", model.Nearest(kid.name, c.numbers()))
+			c.fail(kid, "the limits of a range must be integers or model constants%s", model.Nearest(kid.name, c.numbers()))
 		}
 		ends[i] = v
 	}
 	if ends[1] < ends[0] || ends[1]-ends[0] > 255 {
-		c.fail(n, "a range goes up, and has at most 256 numbers")
+		c.fail(n, "a range must be ascending and have at most 256 numbers")
 	}
 	b := bound{typ: Type{Shape: Number}, least: ends[0], size: ends[1] - ends[0] + 1}
 	return b, from(b.least, b.size)
@@ -132,11 +132,11 @@ const mostBits = 8 * len(Memory{})
 // once is "once A later B": B, where A was so before or is.
 func (c *compiler) once(n *node) code {
 	if c.primed {
-		c.fail(n, "once cannot be primed; say what is so before the step")
+		c.fail(n, "once cannot be primed; remove the prime")
 	}
 	s := c.slot(n)
 	if c.v.Memory == nil {
-		c.fail(n, "the states of this model have no room to remember what was once so; ask of one state, or of one step")
+		c.fail(n, "this model does not support once; use a predicate on one state or one step")
 	}
 	then := c.truth(n.kids[1])
 	return code{yes: func(x *frame) bool { return x.seen>>s.bit(x)&1 != 0 && then(x) }}
@@ -156,15 +156,14 @@ func (c *compiler) slot(n *node) *slot {
 			continue
 		}
 		if b.size == 0 {
-			c.fail(n, "%s ranges over numbers that the state has, so that what was once so of it cannot be remembered; let it "+
-				"range over things, or as in any %[1]s in 0..3", b.name)
+			c.fail(n, "once cannot track %s, because its range depends on the state; use named values or a fixed range, as in any %[1]s in 0..3", b.name)
 		}
 		s.names, s.at = append(s.names, b), append(s.at, i)
 		size = min(size*b.size, mostBits+1)
 	}
 	s.first, s.size = c.bits, size
 	if c.bits += size; c.bits > mostBits {
-		c.fail(n, "remembers more than %d bits, one for each choice of %s; ask for less at once", mostBits, nameList(s.names))
+		c.fail(n, "needs more than %d bits of history, one for each value of %s; simplify the predicate", mostBits, nameList(s.names))
 	}
 	c.memory, c.slots[n] = append(c.memory, s), s
 	return s

@@ -28,9 +28,9 @@ func itoa(v int) string { return strconv.Itoa(v) }
 // doc is what is asked, as the sentence of a property.
 func (q Question) doc() string {
 	if q.Goal {
-		return fmt.Sprintf("Asked: is there a way to this: %s.", q.Text)
+		return fmt.Sprintf("This predicate can become true: %s.", q.Text)
 	}
-	return fmt.Sprintf("Asked: this is never so: %s.", q.Text)
+	return fmt.Sprintf("This predicate is never true: %s.", q.Text)
 }
 
 // property is a question as a property; seen is what a state has seen for it.
@@ -108,7 +108,7 @@ func answering[S comparable](m *model.Model[S], words *Vocabulary, questions []Q
 	}
 	switch n := all.bits(); {
 	case n > mostBits:
-		return nil, fmt.Errorf("the questions remember %d bits together, and %d is the most; ask for less at once", n, mostBits)
+		return nil, fmt.Errorf("the predicates need %d bits of history, and the limit is %d; check fewer at a time", n, mostBits)
 	case n > 0:
 		all.remembering(m)
 	}

@@ -70,7 +70,7 @@ func (t Type) String() string {
 	}
 	switch t.Shape {
 	case Truth:
-		return "true or false"
+		return "a boolean"
 	case Set:
 		return "a set of " + many
 	case List:
@@ -165,9 +165,9 @@ func (v *Vocabulary) term(name string, args int) (*Term, *Problem) {
 		}
 	}
 	if takes != nil {
-		return nil, &Problem{Message: fmt.Sprintf("%s is written %s", name, strings.Join(takes, " or "))}
+		return nil, &Problem{Message: fmt.Sprintf("wrong arguments for %s; write %s", name, strings.Join(takes, " or "))}
 	}
-	return nil, &Problem{Message: fmt.Sprintf("there is no %q to ask for%s", name, model.Nearest(name, v.words())), Unknown: true}
+	return nil, &Problem{Message: fmt.Sprintf("unknown name %q%s", name, model.Nearest(name, v.words())), Unknown: true}
 }
 
 // usage is the term as it is written: "hw(broker)".

@@ -12,10 +12,10 @@ import (
 func AsyncIsr() model.Template[AsyncState] {
 	return model.Template[AsyncState]{
 		Name: "kafkaspec/async-isr",
-		Doc:  "A fixed leader asks the controller for ISR changes and does not wait for the answer.",
+		Doc:  "A fixed leader requests ISR changes from the controller asynchronously.",
 		Constants: func(map[string]string) ([]model.Constant, error) {
 			return []model.Constant{
-				{Name: "replicas", Doc: "Brokers that hold the partition; b1 leads it.", Default: "3", Min: 2, Max: MaxReplicas},
+				{Name: "replicas", Doc: "Number of replicas. The leader is b1.", Default: "3", Min: 2, Max: MaxReplicas},
 				{Name: "max_offset", Doc: "States in which the leader's log is longer are not explored further.", Default: "2", Min: 1, Max: MaxAsyncOffset},
 				{Name: "max_version", Doc: "States in which the controller's ISR version is higher are not explored further.", Default: "2", Min: 1, Max: MaxVersion},
 			}, nil
@@ -58,14 +58,14 @@ func (p *asyncPartition) rules() []model.Rule[AsyncState] {
 	return []model.Rule[AsyncState]{
 		{Name: "ControllerShrinkIsr", Doc: "The controller removes a follower from the ISR and publishes the update.",
 			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.controllerShrink, Tell: tellAsyncShrink},
-		{Name: "ControllerHandleRequest", Doc: "The controller grants a request that was made in its present version.", Ref: "KIP-497",
+		{Name: "ControllerHandleRequest", Doc: "The controller accepts a request that carries the current ISR version.", Ref: "KIP-497",
 			Params: []model.Param{isr}, Expand: p.controllerHandle, Tell: tellHandleRequest},
-		{Name: "LeaderRequestShrinkIsr", Doc: "The leader asks for an ISR without a follower.", Ref: "KIP-497",
+		{Name: "LeaderRequestShrinkIsr", Doc: "The leader requests the removal of a follower from the ISR.", Ref: "KIP-497",
 			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.requestShrink, Tell: tellAsk},
-		{Name: "LeaderRequestExpandIsr", Doc: "The leader asks for an ISR with a follower that has reached the high watermark.", Ref: "KIP-497",
+		{Name: "LeaderRequestExpandIsr", Doc: "The leader requests that a follower at the high watermark join the ISR.", Ref: "KIP-497",
 			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.requestExpand, Tell: tellAsk},
 		{Name: "LeaderWrite", Doc: "The leader appends a record.", Expand: p.write, Tell: tellAsyncWrite},
-		{Name: "LeaderHandleUpdate", Doc: "The leader learns of a newer ISR and forgets what it has asked for.", Ref: "KIP-497",
+		{Name: "LeaderHandleUpdate", Doc: "The leader receives a newer ISR and clears its pending request.", Ref: "KIP-497",
 			Params: []model.Param{version}, Expand: p.handleUpdate, Tell: tellHandleUpdate},
 		{Name: "FollowerReplicate", Doc: "A follower copies the next record.",
 			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.replicate, Tell: tellReplicate},
@@ -78,7 +78,7 @@ func (p *asyncPartition) properties() []model.Property[AsyncState] {
 			Doc:   "Every broker in the controller's ISR has reached the leader's high watermark.",
 			State: p.validHighWatermark, Parts: p.highWatermarkParts},
 		{Name: "TypeOk", Family: "types", Kind: model.Always, OnRequest: true,
-			Doc: "Every variable stays in its domain. As published: false whenever no request is pending, since -1 is not a version.",
+			Doc: "Type invariant, as in the original TLA+ spec. It is false whenever no request is pending, because -1 is not a valid version.",
 			State: func(s *AsyncState) error {
 				if v := s.pendingVersion(); v < 0 {
 					return fmt.Errorf("the leader's pending version is %d, which is not a natural number", v)
@@ -86,7 +86,7 @@ func (p *asyncPartition) properties() []model.Property[AsyncState] {
 				return p.typeOk(s)
 			}},
 		{Name: "TypeOkIntended", Family: "types", Kind: model.Always,
-			Doc: "Every variable stays in its domain, the pending version being -1 if no request is pending.", State: p.typeOk},
+			Doc: "Type invariant that allows a pending version of -1 when no request is pending.", State: p.typeOk},
 	}
 }
 
@@ -122,7 +122,7 @@ func (p *asyncPartition) typeOk(s *AsyncState) error {
 		all, common = all|isr, common&isr
 	}
 	if all&^p.everybody != 0 || !common.Has(asyncLeader) || s.PendingISR != 0 && !s.PendingISR.Has(asyncLeader) {
-		return fmt.Errorf("the ISRs go beyond %v or lack the leader %v", p.everybody, asyncLeader)
+		return fmt.Errorf("an ISR has members outside %v or lacks the leader %v", p.everybody, asyncLeader)
 	}
 	if s.LeaderVersion > s.Version {
 		return fmt.Errorf("the leader's version %d is ahead of the controller's %d", s.LeaderVersion, s.Version)

@@ -14,14 +14,14 @@ func tellAsyncShrink(args model.Args, _, after *AsyncState) model.Story {
 
 func tellHandleRequest(_ model.Args, _, after *AsyncState) model.Story {
 	return tell(fmt.Sprintf("controller grants ISR %v", after.ISR),
-		fmt.Sprintf("The controller grants the request for ISR %v made in version %d: version %d has it.", after.ISR, after.Version-1, after.Version))
+		fmt.Sprintf("The controller accepts the request for ISR %v, made in version %d. The new version is %d.", after.ISR, after.Version-1, after.Version))
 }
 
 func tellAsk(args model.Args, before, after *AsyncState) model.Story {
 	b := Broker(args[0])
 	isr := before.LeaderISR ^ 1<<b
 	title := fmt.Sprintf("%v asks for ISR %v", asyncLeader, isr)
-	return tell(title, fmt.Sprintf("%s in version %d; until it hears more, its maximal ISR is %v and its high watermark %d.",
+	return tell(title, fmt.Sprintf("%s in version %d. Until the next update, its maximal ISR is %v and its high watermark is %d.",
 		title, after.LeaderVersion, after.maximalISR(), after.highWatermark()),
 		model.Arrow{From: asyncLeader.String(), To: controllerLane, Text: fmt.Sprintf("AlterIsr %v v%d", isr, after.LeaderVersion)})
 }

@@ -163,7 +163,7 @@ func TestMismatchReadsWell(t *testing.T) {
 	s := State{ISR: 3, Epoch: 1, Requests: Requests(0).with(1, newRequest(0, 3))}
 	s.Replicas[0] = Replica{Log: Log(newRecord(0, 1)), End: 1, HighWatermark: 1, Epoch: 1, ISR: 3}
 	s.Replicas[1] = Replica{Log: Log(newRecord(1, 2)), End: 1, Epoch: 1, ISR: 3}
-	judge(t, m, "WeakIsr", s, "b2 is in the ISR of leader b1 but has m1 of epoch 1 at offset 0, where b1, whose high watermark 1 covers it, has m0 of epoch 0")
+	judge(t, m, "WeakIsr", s, "b2 is in the ISR of leader b1 but has m1 of epoch 1 at committed offset 0, where b1 (high watermark 1) has m0 of epoch 0")
 	s.Replicas[0].Log, s.Replicas[0].End = 0, 0
-	judge(t, m, "WeakIsr", s, "leader b1 itself lacks offset 0, which its high watermark 1 covers")
+	judge(t, m, "WeakIsr", s, "leader b1 lacks offset 0, which is below its own high watermark 1")
 }

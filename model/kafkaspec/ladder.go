@@ -29,11 +29,11 @@ type protocol struct {
 
 // ladder lists the protocols, oldest first.
 var ladder = []protocol{
-	{name: "truncate-to-hw", doc: "A new follower cuts its log at its own high watermark, as Kafka did before KIP-101.",
+	{name: "truncate-to-hw", doc: "A new follower truncates to its own high watermark, as Kafka did before KIP-101.",
 		truncateTo: toHighWatermark,
 		fetchers:   (*partition).fromFollowers,
 		published:  map[string]string{"BecomeFollower": "BecomeFollowerTruncateToHighWatermark", "FollowerFetch": "FollowerReplicate"}},
-	{name: "kip-101", ref: "KIP-101", doc: "A new follower asks the leader where the epoch of its last record ends, and cuts its log there.",
+	{name: "kip-101", ref: "KIP-101", doc: "A new follower truncates to the leader's end offset for the epoch of its last record.",
 		truncateTo: toEndOfLastEpoch, truncationRef: "KIP-101",
 		fetchers:  (*partition).fromFollowers,
 		published: map[string]string{"BecomeFollower": "BecomeFollowerTruncateKip101", "FollowerFetch": "FollowerReplicate"}},
@@ -46,7 +46,7 @@ var ladder = []protocol{
 		fetchers: (*partition).fromFollowers, compareLast: true, fetchTruncate: true, expandInEpoch: true, fencingRef: "KIP-320",
 		published: map[string]string{"LeaderShrinkIsr": "LeaderShrinkIsrBetterFencing",
 			"LeaderExpandIsr": "LeaderExpandIsrBetterFencing", "LeaderIncHighWatermark": "ImprovedLeaderIncHighWatermark"}},
-	{name: "kip-320", ref: "KIP-320", doc: "Fetches and truncation carry the leader epoch, and a leader of another epoch refuses them.",
+	{name: "kip-320", ref: "KIP-320", doc: "Fetch and truncation requests carry the leader epoch. A leader in a different epoch rejects them.",
 		truncateTo: toLastMatch, awaitLeader: true, truncationRef: "KIP-320",
 		fetchers: (*partition).fromEpoch, expandInEpoch: true, fencingRef: "KIP-320",
 		published: map[string]string{"BecomeFollower": "FencedBecomeFollowerAndTruncate", "FollowerFetch": "FencedFollowerFetch",
@@ -105,10 +105,10 @@ func Templates() []model.Template[State] {
 
 func constants() []model.Constant {
 	return []model.Constant{
-		{Name: "replicas", Doc: "Brokers that hold the partition.", Default: "3", Min: 2, Max: MaxReplicas},
-		{Name: "log_size", Doc: "Records that fit into a log.", Default: "2", Min: 1, Max: MaxLogSize},
-		{Name: "max_records", Doc: "Records that are ever written.", Default: "2", Min: 1, Max: MaxRecords},
-		{Name: "max_leader_epoch", Doc: "The last leader epoch; epochs begin at 0, so the controller acts once more than this.",
+		{Name: "replicas", Doc: "Number of replicas.", Default: "3", Min: 2, Max: MaxReplicas},
+		{Name: "log_size", Doc: "Maximum number of records in a log.", Default: "2", Min: 1, Max: MaxLogSize},
+		{Name: "max_records", Doc: "Maximum number of records written.", Default: "2", Min: 1, Max: MaxRecords},
+		{Name: "max_leader_epoch", Doc: "Highest leader epoch. Epochs start at 0, and each controller action uses one.",
 			Default: "1", Min: 0, Max: MaxLeaderEpoch},
 	}
 }

@@ -11,15 +11,15 @@ import (
 func (p *partition) properties() []model.Property[State] {
 	return []model.Property[State]{
 		{Name: "WeakIsr", Family: "durability", Kind: model.Always,
-			Doc:     "Every broker in the ISR that a leader believes in has all that this leader's high watermark covers.",
+			Doc:     "Every broker in a leader's own ISR has all records below that leader's high watermark.",
 			State:   p.weakISR,
 			Premise: p.somethingCommitted, Parts: p.parts(localISR, "that leader's")},
 		{Name: "StrongIsr", Family: "durability", Kind: model.Always,
-			Doc:     "Every broker in the controller's ISR has all that the high watermark of any leader, deposed or not, covers.",
+			Doc:     "Every broker in the controller's ISR has all records below the high watermark of any leader, including a stale one.",
 			State:   p.strongISR,
-			Premise: p.somethingCommitted, Parts: p.parts(controllerISR, "the controller's")},
+			Premise: p.somethingCommitted, Parts: p.parts(controllerISR, "the controller's leader epoch")},
 		{Name: "LeaderInIsr", Family: "controller", Kind: model.Always, OnRequest: true,
-			Doc:   "The controller's leader is in the ISR. As published: false whenever there is no leader, at the start already.",
+			Doc:   "The controller's leader is in the ISR. As in the original TLA+ spec, this is false without a leader, including in the initial state.",
 			State: leaderInISR},
 		{Name: "LeaderInIsrIntended", Family: "controller", Kind: model.Always,
 			Doc: "The controller's leader, if there is one, is in the ISR.",
@@ -30,7 +30,7 @@ func (p *partition) properties() []model.Property[State] {
 				return leaderInISR(s)
 			}},
 		{Name: "TypeOk", Aliases: []string{"TypeOkIntended"}, Family: "types", Kind: model.Always,
-			Doc:   "Every variable stays in its domain. (The published form means the same, but TLC cannot evaluate it.)",
+			Doc:   "Type invariant: every variable stays in its domain. TLC cannot evaluate the equivalent invariant in the original spec.",
 			State: p.typeOk},
 	}
 }
@@ -106,12 +106,12 @@ func mismatch(s *State, l, f Broker, o Offset, in isrOf) error {
 	hw := leader.HighWatermark
 	switch {
 	case o >= leader.End:
-		return model.Wrong("leader %v itself lacks offset %d, which its high watermark %d covers", lane(l), model.Offset(o), hw)
+		return model.Wrong("leader %v lacks offset %d, which is below its own high watermark %d", lane(l), model.Offset(o), hw)
 	case o >= follower.End:
-		return model.Wrong("%v is in %s but lacks offset %d, which %v's high watermark %d covers", lane(f), in, model.Offset(o), lane(l), hw)
+		return model.Wrong("%v is in %s but lacks offset %d, which is below %v's high watermark %d", lane(f), in, model.Offset(o), lane(l), hw)
 	}
 	if x, y := follower.Log.At(o), leader.Log.At(o); x != y {
-		return model.Wrong("%v is in %s but has %v of epoch %v at offset %d, where %v, whose high watermark %d covers it, has %v of epoch %v",
+		return model.Wrong("%v is in %s but has %v of epoch %v at committed offset %d, where %v (high watermark %d) has %v of epoch %v",
 			lane(f), in, record(x), x.Epoch(), model.Offset(o), lane(l), hw, record(y), y.Epoch())
 	}
 	return nil
@@ -131,7 +131,7 @@ func (p *partition) parts(isrOf func(*State, Broker) ISR, whose string) func(s *
 			for others := p.everybody.Without(l); others != 0; {
 				f, others = others.Pop()
 				parts = append(parts, model.Part{
-					Text:  fmt.Sprintf("%v has what the high watermark %d of leader %v covers, or is not in %s ISR", f, s.Replicas[l].HighWatermark, l, whose),
+					Text:  fmt.Sprintf("%v has all records below the high watermark %d of leader %v, or is not in %s ISR", f, s.Replicas[l].HighWatermark, l, whose),
 					Holds: !isrOf(s, l).Has(f) || p.covered(s, l, ISR(0).With(f)),
 				})
 			}
@@ -143,7 +143,7 @@ func (p *partition) parts(isrOf func(*State, Broker) ISR, whose string) func(s *
 func leaderInISR(s *State) error {
 	switch l := s.Leader(); {
 	case l == Nobody:
-		return model.Wrong("the %s has no leader, and none is not a member of its ISR %v", model.LaneName(controllerLane), members{s.ISR})
+		return model.Wrong("the %s has no leader, so its ISR %v does not contain one", model.LaneName(controllerLane), members{s.ISR})
 	case !s.ISR.Has(l):
 		return model.Wrong("the %s's leader %v is not in its ISR %v", model.LaneName(controllerLane), lane(l), members{s.ISR})
 	}

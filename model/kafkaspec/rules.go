@@ -50,25 +50,25 @@ func (p *partition) rules() []model.Rule[State] {
 	rules := []model.Rule[State]{
 		{Name: "ControllerElectLeader", Doc: "The controller elects a member of the ISR in a new epoch.",
 			Params: []model.Param{broker("leader", p.replicas)}, Expand: p.electLeader, Tell: tellElect},
-		{Name: "ControllerShrinkIsr", Fault: true, Doc: "The controller takes a broker for dead: out of the leadership, out of the ISR unless it is the last there.",
+		{Name: "ControllerShrinkIsr", Fault: true, Doc: "The controller declares a broker dead. The broker loses leadership and leaves the ISR, unless it is the last member.",
 			Params: []model.Param{broker("broker", p.replicas)}, Expand: p.shrinkIsr, Tell: tellShrink},
-		{Name: "BecomeLeader", Doc: "A broker acts on a newer request that appoints it.",
+		{Name: "BecomeLeader", Doc: "A broker receives a newer LeaderAndIsr request that makes it leader.",
 			Params: []model.Param{broker("leader", p.replicas), epoch}, Expand: p.becomeLeader, Tell: tellBecomeLeader},
-		{Name: "LeaderWrite", Doc: "A leader, deposed or not, appends a record.",
+		{Name: "LeaderWrite", Doc: "A leader, possibly a stale one, appends a record.",
 			Params: []model.Param{broker("leader", p.replicas)}, Expand: p.write, Tell: tellWrite},
 		{Name: "LeaderShrinkIsr", Doc: "The leader removes a follower that has fallen behind from the ISR.", Ref: p.fencingRef,
 			Params: []model.Param{broker("leader", p.replicas), broker("follower", p.replicas)}, Expand: p.leaderShrinkIsr, Tell: tellLeaderISR},
 		{Name: "LeaderExpandIsr", Doc: "The leader adds a follower that has reached the high watermark to the ISR.", Ref: p.fencingRef,
 			Params: []model.Param{broker("leader", p.replicas), broker("follower", p.replicas)}, Expand: p.leaderExpandIsr, Tell: tellLeaderISR},
-		{Name: "LeaderIncHighWatermark", Doc: "A leader commits the next record: all of its ISR have it.", Ref: p.fencingRef,
+		{Name: "LeaderIncHighWatermark", Doc: "A leader commits the next record once all members of its ISR have it.", Ref: p.fencingRef,
 			Params: []model.Param{broker("leader", p.replicas)}, Expand: p.raiseHighWatermark, Tell: tellRaise},
-		{Name: "BecomeFollower", Doc: "A broker acts on a newer request that appoints another, and truncates its log as the protocol says.", Ref: p.truncationRef,
+		{Name: "BecomeFollower", Doc: "A broker receives a newer LeaderAndIsr request that makes it a follower, and truncates its log.", Ref: p.truncationRef,
 			Params: []model.Param{broker("follower", p.replicas), epoch}, Expand: p.becomeFollower, Tell: tellFollow},
 		{Name: "FollowerFetch", Doc: "A follower copies the next record from its leader and takes over its high watermark.", Ref: p.fencingRef,
 			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.fetch, Tell: tellFetch},
 	}
 	if p.fetchTruncate {
-		rules = append(rules, model.Rule[State]{Name: "FollowerTruncate", Doc: "A follower whose fetch shows that it has diverged cuts its log.", Ref: p.fencingRef,
+		rules = append(rules, model.Rule[State]{Name: "FollowerTruncate", Doc: "A follower truncates its log after a fetch shows that it has diverged.", Ref: p.fencingRef,
 			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.followerTruncate, Tell: tellTruncate})
 	}
 	for i := range rules {

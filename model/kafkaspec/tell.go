@@ -16,7 +16,7 @@ func tell(title, words string, arrows ...model.Arrow) model.Story {
 func tellElect(args model.Args, _, after *State) model.Story {
 	b := Broker(args[0])
 	return tell(fmt.Sprintf("controller elects %v in epoch %v", b, after.Epoch),
-		fmt.Sprintf("The controller elects %v in epoch %v, with ISR %v, and publishes the request.", b, after.Epoch, after.ISR))
+		fmt.Sprintf("The controller elects %v in epoch %v, with ISR %v, and sends LeaderAndIsr.", b, after.Epoch, after.ISR))
 }
 
 func tellShrink(args model.Args, before, after *State) model.Story {
@@ -24,14 +24,14 @@ func tellShrink(args model.Args, before, after *State) model.Story {
 	var did string
 	switch {
 	case after.ISR == before.ISR:
-		did = "the partition has no leader, and the ISR, where it is the last, stays " + after.ISR.String()
+		did = "the partition has no leader, and the ISR keeps its last member: " + after.ISR.String()
 	case before.Leader() == b:
 		did = "the partition has no leader, and the ISR becomes " + after.ISR.String()
 	default:
 		did = fmt.Sprintf("the ISR becomes %v under leader %v", after.ISR, after.Leader())
 	}
-	return tell(fmt.Sprintf("controller takes %v for dead in epoch %v", b, after.Epoch),
-		fmt.Sprintf("The controller takes %v for dead: in epoch %v %s.", b, after.Epoch, did))
+	return tell(fmt.Sprintf("controller declares %v dead in epoch %v", b, after.Epoch),
+		fmt.Sprintf("The controller declares %v dead: in epoch %v %s.", b, after.Epoch, did))
 }
 
 // request is the arrow of a LeaderAndIsr message that is acted on.
@@ -64,12 +64,12 @@ func tellWrite(args model.Args, before, after *State) model.Story {
 
 func tellLeaderISR(args model.Args, before, after *State) model.Story {
 	l, f := Broker(args[0]), Broker(args[1])
-	verb, why := "removes %v from", fmt.Sprintf("%v does not have its log up to offset %d", f, before.Replicas[l].End)
+	verb, why := "removes %v from", fmt.Sprintf("%v has not replicated up to offset %d", f, before.Replicas[l].End)
 	if after.ISR.Has(f) {
 		verb, why = "adds %v to", fmt.Sprintf("%v has reached its high watermark %d", f, before.Replicas[l].HighWatermark)
 	}
 	title := fmt.Sprintf("%v "+verb+" the ISR", l, f)
-	return tell(title, fmt.Sprintf("%s: for all it can tell, %s. The ISR is %v.", title, why, after.ISR),
+	return tell(title, fmt.Sprintf("%s: in the leader's view, %s. The ISR is %v.", title, why, after.ISR),
 		model.Arrow{From: l.String(), To: controllerLane, Text: "ISR " + after.ISR.String()})
 }
 
@@ -77,7 +77,7 @@ func tellRaise(args model.Args, _, after *State) model.Story {
 	l := Broker(args[0])
 	r := &after.Replicas[l]
 	title := fmt.Sprintf("%v raises its high watermark to %d", l, r.HighWatermark)
-	return tell(title, fmt.Sprintf("%s: for all it can tell, its ISR %v have %v at offset %d. It is committed.",
+	return tell(title, fmt.Sprintf("%s: in the leader's view, all members of the ISR %v have %v at offset %d. The record is committed.",
 		title, r.ISR, r.Log.At(r.HighWatermark-1), r.HighWatermark-1))
 }
 

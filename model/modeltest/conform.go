@@ -233,13 +233,13 @@ func (c *conformity[S]) step(s *S, step *model.Transition[S]) string {
 		}
 	}
 	if len(strings.Fields(text)) != 1+len(c.m.Rules[step.Action.Rule].Params) {
-		return fmt.Sprintf("action %q has an argument that is shown as none or as several words; who names it could not", text)
+		return fmt.Sprintf("action %q has an argument that does not print as exactly one word, so scripts cannot name it", text)
 	}
 	if got, enabled := c.m.Successor(s, step.Action); !enabled || got != step.After {
 		return fmt.Sprintf("action %q leads to two different states; give it another argument", text)
 	}
 	if story := c.m.Story(step.Action, s, &step.After); story.Title == "" || story.Words == "" {
-		return fmt.Sprintf("action %q has no story; give its rule a Doc or a Tell", text)
+		return fmt.Sprintf("action %q has no description; give its Rule a Doc or a Tell", text)
 	}
 	c.note(step, s)
 	return ""

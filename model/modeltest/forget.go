@@ -14,7 +14,7 @@ import (
 func (c *conformity[S]) forgetful(s S, steps []model.Transition[S]) string {
 	once := c.forgets(s)
 	complain := func(format string, args ...any) string {
-		return fmt.Sprintf("Forgets makes it %+v, ", once) + fmt.Sprintf(format, args...)
+		return fmt.Sprintf("Forgets maps the state to %+v, ", once) + fmt.Sprintf(format, args...)
 	}
 	switch {
 	case c.forgets(once) != once:
@@ -27,21 +27,21 @@ func (c *conformity[S]) forgetful(s S, steps []model.Transition[S]) string {
 	}
 	others, _ := c.steps(once)
 	if len(steps) != len(others) {
-		return complain("which behaves differently: %d steps lead on from here, %d from there", len(steps), len(others))
+		return complain("which behaves differently: the original has %d successors, the mapped state %d", len(steps), len(others))
 	}
 	seen := map[S]S{once: s}
 	for i, here := range steps {
 		there := others[i]
 		text, after := c.m.Text(here.Action), c.forgets(here.After)
 		if here.Action != there.Action || after != c.forgets(there.After) {
-			return complain("which behaves differently: step %q here and step %q there lead to different states", text, c.m.Text(there.Action))
+			return complain("which behaves differently: step %q from the original and step %q from the mapped state lead to different states", text, c.m.Text(there.Action))
 		}
 		if truth, known := seen[after]; known && truth != here.After {
-			return complain("and step %q leads to what becomes the same as another successor, or as the state itself", text)
+			return complain("and merges the result of step %q with another successor or with the state itself", text)
 		}
 		seen[after] = here.After
 		if what := c.stepsApart(&s, &here, &once, &there); what != "" {
-			return complain("and %s tells step %q here from that there", what, text)
+			return complain("and %s evaluates step %q differently in the two states", what, text)
 		}
 	}
 	return ""

@@ -140,7 +140,7 @@ func (c *conformity[S]) note(step *model.Transition[S], before *S) {
 func (c *conformity[S]) wrapped() (all []string) {
 	for at, m := range c.motions {
 		if m.over && m.ups > 8 || m.under && m.downs > 0 {
-			all = append(all, fmt.Sprintf("rule %s: %s wraps from one end of its range to the other; bound it by a guard, or let it stop there (model.Up, model.Down)",
+			all = append(all, fmt.Sprintf("rule %s: %s overflows or underflows; add a guard, or saturate it with model.Up or model.Down",
 				c.m.Rules[at.rule].Name, c.leaves[at.leaf].path))
 		}
 	}

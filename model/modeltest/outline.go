@@ -13,7 +13,7 @@ func (c *conformity[S]) outline() (complaints []string) {
 		complaints = append(complaints, err.Error())
 	}
 	if c.m.Init == nil {
-		complaints = append(complaints, "it has no Init")
+		complaints = append(complaints, "the model has no Init")
 	}
 	return append(append(complaints, c.rules()...), c.properties()...)
 }
@@ -51,7 +51,7 @@ func (c *conformity[S]) properties() (complaints []string) {
 		for _, is := range [][2]bool{{p.State != nil, state && !p.Kind.IsGoal()}, {p.Step != nil, step},
 			{p.Goal != nil, state && p.Kind.IsGoal()}} {
 			if is[0] != is[1] {
-				complaints = append(complaints, fmt.Sprintf("property %s is of kind %s, but its functions say otherwise", p.Name, p.Kind))
+				complaints = append(complaints, fmt.Sprintf("property %s is of kind %s, but its functions do not match that kind", p.Name, p.Kind))
 			}
 		}
 		if p.Doc == "" {

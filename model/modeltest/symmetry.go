@@ -30,13 +30,13 @@ func (c *conformity[S]) symmetric(s S, steps []model.Transition[S]) string {
 	here, there := c.orbits(&s, steps), c.orbits(&once, others)
 	for move, n := range here {
 		if there[move] != n {
-			return fmt.Sprintf("Canonical maps it to %+v, which behaves differently: %d steps of rule %s lead to the like of %+v from here, %d from there",
+			return fmt.Sprintf("Canonical maps it to %+v, which behaves differently: %d steps of rule %s reach a state equivalent to %+v from the original, %d from the canonical state",
 				once, n, c.m.Rules[move.rule].Name, move.after, there[move])
 		}
 	}
 	for move, n := range there {
 		if _, has := here[move]; !has {
-			return fmt.Sprintf("Canonical maps it to %+v, which behaves differently: %d steps of rule %s lead to the like of %+v from there, none from here",
+			return fmt.Sprintf("Canonical maps it to %+v, which behaves differently: %d steps of rule %s reach a state equivalent to %+v from the canonical state, none from the original",
 				once, n, c.m.Rules[move.rule].Name, move.after)
 		}
 	}

@@ -21,10 +21,10 @@ func ConformVariants[S comparable](t TB, template *model.Template[S]) {
 			}
 			seen[one.Name] = true
 			if base, in, _ := v.Find(one.Of); (i == 0) != (one.Of == "") || i > 0 && (base.Name == "" || in.Name != v.Families[0].Name) {
-				t.Errorf("%s: variant %s is of %q; the first family varies nothing, and the others vary a member of it", template.Name, one.Name, one.Of)
+				t.Errorf("%s: variant %s has Of %q; Of must be empty in the first family and must name a member of the first family elsewhere", template.Name, one.Name, one.Of)
 			}
 			if (one.Model == "") != (v.Constant != "") {
-				t.Errorf("%s: variant %s is the template %q, but the constant that names variants is %q; have one of them", template.Name, one.Name, one.Model, v.Constant)
+				t.Errorf("%s: variant %s has Model %q, and Variants.Constant is %q; set exactly one of them", template.Name, one.Name, one.Model, v.Constant)
 			}
 			if one.Model == "" {
 				conformVariant(t, template, one)
@@ -52,7 +52,7 @@ func conformVariant[S comparable](t TB, template *model.Template[S], one model.V
 	for name, value := range one.Set {
 		c, ok := known[name]
 		if !ok {
-			t.Errorf("%s: variant %s sets %s, which is no constant", template.Name, one.Name, name)
+			t.Errorf("%s: variant %s sets the unknown constant %s", template.Name, one.Name, name)
 			continue
 		}
 		if value == model.NotThere {

@@ -20,13 +20,13 @@ func Plain[S comparable]() Language[S] {
 		Defaults: func(Script) map[string]string { return nil },
 		Play:     playPlain[S],
 		Commands: []Word{
-			{"do", "action", "One action of the model by its own name, as in \"Fetch b2\"."},
-			{"look", "", "Nothing happens; there is only something to expect."},
+			{"do", "action", "Runs one model action by name, such as \"Fetch b2\"."},
+			{"look", "", "Checks expectations without taking an action."},
 		},
 		Sights: []Word{
-			{"FIELD", "of a lane", "A field of the model's view, as a story shows it."},
-			{"log", "of a lane", "The records in its log."},
-			{"role", "of a lane", "What it is, as in \"leader e1\"."},
+			{"FIELD", "per process", "Any state field that traces display."},
+			{"log", "per process", "The records in the process's log."},
+			{"role", "per process", "The role of the process, such as \"leader e1\"."},
 		},
 	}
 }
@@ -34,7 +34,7 @@ func Plain[S comparable]() Language[S] {
 func validatePlain(sc Script) (problems []Problem) {
 	for i, step := range sc.Steps {
 		if name := step.Command.Name; name != "do" && name != "look" {
-			problems = append(problems, Problem{Step: i + 1, Message: fmt.Sprintf("there is no command %q; this model has do: ACTION and look:", name)})
+			problems = append(problems, Problem{Step: i + 1, Message: fmt.Sprintf("unknown command %q; this model supports do: ACTION and look:", name)})
 		}
 	}
 	return problems
@@ -56,7 +56,7 @@ func fitsPlain[S comparable](m *model.Model[S], _ model.Values, sc Script) (prob
 func FitsAction[S comparable](m *model.Model[S], text string) error {
 	name, _, _ := strings.Cut(text, " ")
 	if name == "" {
-		return fmt.Errorf("do names no action")
+		return fmt.Errorf("do needs an action name")
 	}
 	if m.Rule(name) >= 0 {
 		return nil
@@ -65,7 +65,7 @@ func FitsAction[S comparable](m *model.Model[S], text string) error {
 	for i := range m.Rules {
 		names[i] = m.Rules[i].Name
 	}
-	return fmt.Errorf("there is no rule %q%s", name, model.DidYouMean(name, names))
+	return fmt.Errorf("unknown action %q%s", name, model.DidYouMean(name, names))
 }
 
 func playPlain[S comparable](m *model.Model[S], _ model.Values, sc Script) (*Run[S], error) {
@@ -120,7 +120,7 @@ func (c Command) words() string {
 func (s *Session[S]) Do(text string) (refusal string) {
 	a, ok := s.Named(text)
 	if !ok {
-		return fmt.Sprintf("%q is not enabled; enabled are %s", text, strings.Join(s.Enabled(), ", "))
+		return fmt.Sprintf("%q is not enabled; enabled actions: %s", text, strings.Join(s.Enabled(), ", "))
 	}
 	s.Take(a)
 	return ""
@@ -146,7 +146,7 @@ func (s *Session[S]) field(w Want) string {
 			}
 		}
 	}
-	return "nothing of that name"
+	return "no such field"
 }
 
 func records(l *model.Log) string {

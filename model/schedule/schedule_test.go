@@ -76,7 +76,7 @@ func TestSession(t *testing.T) {
 		t.Errorf("2 can be added once, and now it is %d", s.Now().N)
 	}
 	if got := s.Enabled(); !slices.Equal(got, []string{"Add 1"}) {
-		t.Errorf("enabled are %v", got)
+		t.Errorf("enabled actions: %v", got)
 	}
 	if s.Forget(0); s.Now().N != 0 || len(s.Taken) != 0 {
 		t.Errorf("after forgetting all it is %d, with %d steps", s.Now().N, len(s.Taken))
@@ -98,9 +98,9 @@ func TestPlain(t *testing.T) {
 	l := schedule.Plain[counter]()
 	for want, steps := range map[string][]schedule.Step{
 		"": {step("Add 1", "N", "1"), step("Add 2", "N", "3")},
-		"step 2 (do Add 3): \"Add 3\" is not enabled; enabled are Add 1, Add 2": {step("Add 1"), step("Add 3")},
-		"step 1 (do Add 1): N: want 2, seen 1":                                  {step("Add 1", "N", "2")},
-		"step 1 (do Add 1): M: want 2, seen nothing of that name":               {step("Add 1", "M", "2")},
+		"step 2 (do Add 3): \"Add 3\" is not enabled; enabled actions: Add 1, Add 2": {step("Add 1"), step("Add 3")},
+		"step 1 (do Add 1): N: want 2, seen 1":                                       {step("Add 1", "N", "2")},
+		"step 1 (do Add 1): M: want 2, seen no such field":                           {step("Add 1", "M", "2")},
 	} {
 		run, err := l.Play(count(0), nil, schedule.Script{Steps: steps})
 		if err != nil {

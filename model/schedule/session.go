@@ -21,7 +21,7 @@ func Begin[S comparable](m *model.Model[S]) (*Session[S], error) {
 	s, starts := &Session[S]{Model: m}, 0
 	m.Init(func(start S) { s.Start, s.now = start, start; starts++ })
 	if starts != 1 {
-		return nil, fmt.Errorf("schedule: %s has %d initial states; a script needs one to start from", m.Name, starts)
+		return nil, fmt.Errorf("schedule: %s has %d initial states; a script needs exactly one", m.Name, starts)
 	}
 	return s, nil
 }

@@ -10,7 +10,7 @@ type Option[E ~uint8] uint8
 // Some is the option that is e. It panics for 255, which has no room.
 func Some[E ~uint8](e E) Option[E] {
 	if uint8(e) == 255 {
-		panic(fmt.Sprintf("small: %v, which is 255, is no option", e))
+		panic(fmt.Sprintf("small: an Option cannot hold %v (255)", e))
 	}
 	return Option[E](e) + 1
 }
@@ -24,7 +24,7 @@ func (o Option[E]) Is(e E) bool { return o != 0 && E(o-1) == e }
 // Get is the number; it panics if there is none.
 func (o Option[E]) Get() E {
 	if o == 0 {
-		panic("small: an option that is none was asked for its value")
+		panic("small: Get called on an empty Option")
 	}
 	return E(o - 1)
 }

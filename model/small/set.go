@@ -39,7 +39,7 @@ func (s Set[E, W]) With(e E) Set[E, W] {
 	bit := W(1) << e
 	if bit == 0 {
 		most := bits.Len64(uint64(^W(0))) - 1
-		panic(fmt.Sprintf("small: %v, which is %d, is in no set with room for 0 to %d", e, uint8(e), most))
+		panic(fmt.Sprintf("small: %v (%d) is outside the set's range, 0 to %d", e, uint8(e), most))
 	}
 	return Set[E, W]{s.bits | bit}
 }

@@ -17,33 +17,34 @@ import (
 
 // explainCommand is mc explain.
 type explainCommand struct {
-	Topic string `arg:"" help:"A case (R05), a ticket (KAFKA-7128), a KIP, a variant (a generation, a release), a switch, a rule, a property or a spec; or what a cluster shows: a line of its log, a metric, an error, a setting, or words for it."`
+	Topic string `arg:"" help:"A KIP, ticket, release, protocol version, constant, action, property, spec or term. Log lines, metrics, errors and Kafka settings also work."`
+	Full  bool   `help:"Print all details, related specs and traces instead of a summary."`
 
 	article
 }
 
 // whyCommand is mc why.
 type whyCommand struct {
-	Words []string `arg:"" help:"A line of a log, a metric, an error, a setting, or a question in your own words."`
+	Words []string `arg:"" help:"A log line, metric, error, setting or question."`
 
 	article
 }
 
 // article is how the two tell what they find.
 type article struct {
-	JSON bool `name:"json" help:"Print one object (mc.explain/1) instead of text."`
+	JSON bool `name:"json" help:"Print the full explanation as JSON (mc.explain/1)."`
 
 	results
 }
 
 // Run gathers the article and prints it.
-func (c *explainCommand) Run(w *world) error { return c.tell(w, c.Topic) }
+func (c *explainCommand) Run(w *world) error { return c.tell(w, c.Topic, c.Full) }
 
 // Run does the same; the words need no quotation marks.
-func (c *whyCommand) Run(w *world) error { return c.tell(w, strings.Join(c.Words, " ")) }
+func (c *whyCommand) Run(w *world) error { return c.tell(w, strings.Join(c.Words, " "), true) }
 
 // tell prints what there is to say on a topic.
-func (c *article) tell(w *world, topic string) error {
+func (c *article) tell(w *world, topic string, full bool) error {
 	l, err := explain.Open(&w.Suite)
 	if err != nil {
 		return err
@@ -51,8 +52,7 @@ func (c *article) tell(w *world, topic string) error {
 	l.Commands = commandsFor
 	article, found := l.Find(topic)
 	if !found {
-		return usage("there is nothing to say on %q%s; mc list variants|axes|rules|properties|specs names what there is, and "+
-			"mc why takes a line of a log, a metric, an error or a setting as it stands", topic, l.Suggest(topic))
+		return usage("unknown topic %q%s; find topics with mc list specs|properties|actions|constants|glossary, or pass a log line, metric or error to mc why", topic, l.Suggest(topic))
 	}
 	for _, sense := range w.several(topic) {
 		article.Senses = append(article.Senses, explain.Sense{Is: sense.Is, Ask: commandFor(sense)})
@@ -61,6 +61,12 @@ func (c *article) tell(w *world, topic string) error {
 		if slices.Contains(told.Formerly, topic) {
 			w.Renamed(topic, told.Name)
 		}
+	}
+	if !full && !c.JSON {
+		if err := c.contradictions(); err != nil {
+			return err
+		}
+		return written(article.Summary(w.prose, bool(w.colors), w.columns))
 	}
 	kept, err := c.results.open(w)
 	if err != nil {
@@ -137,7 +143,7 @@ func (w *world) tellApart(names []string, plans []plan) {
 			}
 		}
 		if here != "" && len(others) > 0 {
-			fmt.Fprintf(w.err, "mc: %s is %s here; it is also %s\n", p.spec.Name, here, strings.Join(others, ", and "))
+			fmt.Fprintf(w.err, "mc: %s resolves to %s; the name can also mean %s\n", p.spec.Name, here, strings.Join(others, ", and "))
 		}
 	}
 }

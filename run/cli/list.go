@@ -17,14 +17,15 @@ import (
 // listCommand is mc list.
 type listCommand struct {
 	What  string `arg:"" optional:"" help:"One of ${lists}."`
-	Model string `placeholder:"NAME" help:"Only of this model."`
+	Model string `placeholder:"NAME" help:"List only entries for this model."`
 
-	Kip     string `placeholder:"N" help:"Only what goes back to this proposal: 966, or KIP-966."`
-	Ticket  string `placeholder:"TICKET" help:"Only what goes back to this ticket, or its number alone."`
-	Release string `placeholder:"VARIANT" help:"Only of this release, or another variant. Specs: that run under its very rules, or are violated there by the recorded table. Properties: that are violated there. Switches and axes: that are on, or mean something there."`
-	Impact  string `placeholder:"IMPACT" help:"Only what comes to this for users, or to one that has this in its name, as \"record lost\": of specs, by what they expect."`
-	Grep    string `placeholder:"REGEX" help:"Only what has this somewhere in its names or texts, in upper or lower case."`
+	Kip     string `placeholder:"N" help:"List only entries related to this KIP, such as 966 or KIP-966."`
+	Ticket  string `placeholder:"TICKET" help:"List only entries related to this ticket, such as 7128 or KAFKA-7128."`
+	Release string `placeholder:"VARIANT" help:"List only specs that use or affect this release, properties that it violates, or constants that are active in it."`
+	Impact  string `placeholder:"IMPACT" help:"List only entries whose impact contains this text, such as \"record lost\"."`
+	Grep    string `placeholder:"REGEX" help:"List only entries whose name or description matches, ignoring case."`
 
+	All  bool `help:"List every spec. Without this flag, a terminal shows only starter specs and groups."`
 	JSON bool `name:"json" help:"Print one JSON array instead of text."`
 }
 
@@ -37,7 +38,7 @@ func (c *listCommand) Run(w *world) error {
 	if c.Model != "" {
 		entry, ok := models.Find(c.Model)
 		if !ok {
-			return usage("--model %s: there is no such model%s; mc list models names all", c.Model, w.NoModel(c.Model))
+			return usage("--model %s: unknown model%s; see mc list models", c.Model, w.NoModel(c.Model))
 		}
 		models = registry.Models{entry}
 	}
@@ -45,9 +46,9 @@ func (c *listCommand) Run(w *world) error {
 	i := slices.IndexFunc(lists, func(l listing.List) bool { return l.Name == c.What })
 	switch {
 	case c.What == "":
-		return usage("list what? Name one of %s", strings.Join(w.listNames(), ", "))
+		return usage("list needs an argument: one of %s", strings.Join(w.listNames(), ", "))
 	case i < 0:
-		return usage("list %s: there is no such list%s; name one of %s", c.What, model.Nearest(c.What, w.listNames()), strings.Join(w.listNames(), ", "))
+		return usage("unknown list %q%s; choose one of %s", c.What, model.Nearest(c.What, w.listNames()), strings.Join(w.listNames(), ", "))
 	}
 	filter, err := c.filter(lists, lists[i])
 	if err != nil {
@@ -59,7 +60,7 @@ func (c *listCommand) Run(w *world) error {
 		return usage("--impact %s: %v", c.Impact, err)
 	}
 	if err != nil && c.Release != "" {
-		return usage("--release %s: %v; mc list variants names all", c.Release, err)
+		return usage("--release %s: %v; see mc list variants", c.Release, err)
 	}
 	if err != nil {
 		return err
@@ -68,12 +69,15 @@ func (c *listCommand) Run(w *world) error {
 		fmt.Fprintf(w.err, "mc: %s\n", l.Said)
 	}
 	if l.Left == 0 && *filter != (listing.Filter{}) {
-		fmt.Fprintf(w.err, "mc: of %s there is nothing like that; drop one of %s\n", c.What, strings.Join(c.given(), ", "))
+		fmt.Fprintf(w.err, "mc: no %s match; remove one of these filters: %s\n", c.What, strings.Join(c.given(), ", "))
 	}
 	if c.JSON {
 		e := json.NewEncoder(w.out)
 		e.SetIndent("", "  ")
 		return written(e.Encode(l.Rows))
+	}
+	if w.columns > 0 && !c.All && c.Model == "" && len(c.given()) == 0 {
+		l.Page = l.Overview()
 	}
 	return written(l.Page.Text(w.prose, w.columns))
 }
@@ -102,7 +106,7 @@ func (c *listCommand) given() (all []string) {
 func (c *listCommand) filter(lists []listing.List, one listing.List) (*listing.Filter, error) {
 	for _, n := range c.narrowings() {
 		if !slices.Contains(one.Takes, n.by) {
-			return nil, usage("%s %s: nothing of that is said of %s; it narrows %s", n.flag, n.value, one.Name,
+			return nil, usage("%s %s: this filter does not apply to %s; it applies to %s", n.flag, n.value, one.Name,
 				strings.Join(listing.Taking(lists, n.by), ", "))
 		}
 	}
@@ -113,7 +117,7 @@ func (c *listCommand) filter(lists []listing.List, one listing.List) (*listing.F
 			number = c.Kip
 		}
 		if !proposal.MatchString(c.Kip) {
-			return nil, usage("--kip %s: give the number of a proposal, as 966 or KIP-966", c.Kip)
+			return nil, usage("--kip %s: expected a KIP number, such as 966 or KIP-966", c.Kip)
 		}
 		f.Proposal = suite.Proposals + "-" + number
 	}

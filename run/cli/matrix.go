@@ -29,28 +29,28 @@ import (
 
 // matrixCommand is mc matrix.
 type matrixCommand struct {
-	Specs []string `arg:"" optional:"" name:"spec" help:"Scenarios: spec files, directories, or names of embedded specs. Default: a curated list."`
+	Specs []string `arg:"" optional:"" name:"spec" help:"Spec files, directories or built-in spec names to use as rows. Default: the known bugs."`
 
-	Columns   string `placeholder:"COLUMNS" help:"A family of variants (as generations, releases), or some variants separated by commas. Default: the first family of the scenarios' model."`
+	Columns   string `placeholder:"COLUMNS" help:"Versions to compare: releases, generations (protocol versions), or a list such as 3.9,4.1. Default for Kafka: generations."`
 	Format    string `default:"text" placeholder:"FORMAT" help:"One of text, markdown, json, html."`
 	JSON      bool   `name:"json" help:"Short for --format json."`
-	Output    string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output. With --format html a directory (DIR/) takes the page, and one of each violated cell."`
-	MaxStates uint64 `placeholder:"N" help:"Visit at most this many distinct states in a cell. Default: as the row says, or 2000000."`
-	Causes    bool   `help:"Find by trial which keys close each violated cell, and whose they are. Takes longer."`
-	Changed   bool   `help:"Only the rows that the columns differ in, and how many others there are."`
-	Recorded  bool   `help:"Take what is recorded of the very same scenarios and variants, and explore only the rest."`
-	Strict    bool   `help:"Fail if a cell differs from the recorded table."`
+	Output    string `short:"o" placeholder:"FILE" help:"Write to FILE. With --format html, DIR/ gets the table and a report for each counterexample."`
+	MaxStates uint64 `placeholder:"N" help:"Maximum distinct states per cell. Default: the row's own limit, or 2000000."`
+	Causes    bool   `help:"Find the constants that fix each violation, and their tickets. This takes longer."`
+	Changed   bool   `help:"Show only rows whose results differ between columns."`
+	Recorded  bool   `help:"Use the precomputed results shipped with mc, and check only the remaining cells."`
+	Strict    bool   `help:"Fail if a result differs from the precomputed results shipped with mc."`
 
 	results
 
-	Workers int  `placeholder:"N" help:"Cells explored at a time. Default: one per processor."`
-	Quiet   bool `short:"q" help:"No progress on standard error."`
+	Workers int  `placeholder:"N" help:"Number of cells to check in parallel. Default: one per CPU."`
+	Quiet   bool `short:"q" help:"Do not print progress."`
 }
 
 // results are the flags about what was computed before.
 type results struct {
-	Cache   string `placeholder:"DIR" help:"Keep results in this directory, and take from it what is known. Default: what MC_CACHE says, or one for mc among the user's caches; off is none."`
-	NoCache bool   `help:"Compute everything anew, and keep nothing."`
+	Cache   string `placeholder:"DIR" help:"Directory for cached results, or off. Default: MC_CACHE, or the user's cache directory."`
+	NoCache bool   `help:"Do not read or write cached results."`
 }
 
 // cacheDir names the variable with the directory where nothing else says it, or with
@@ -85,7 +85,7 @@ func (r *results) open(w *world) (*cache.Cache, error) {
 		kept, err = cache.Open(dir)
 	}
 	if err != nil && r.Cache == "" {
-		fmt.Fprintf(w.err, "mc: results are not kept: %v; name a place with --cache DIR, or use --no-cache\n", err)
+		fmt.Fprintf(w.err, "mc: cannot cache results: %v; use --cache DIR or --no-cache\n", err)
 		return nil, nil
 	}
 	return kept, written(err)
@@ -104,7 +104,7 @@ func (c *matrixCommand) Run(w *world) error {
 		return err
 	}
 	if len(rows) == 0 {
-		return usage("there is no list of scenarios here; name specs")
+		return usage("this program has no default matrix rows; name at least one spec")
 	}
 	columns, err := matrix.Columns(rows[0].Entry.Variants(), c.Columns)
 	if err != nil {
@@ -116,7 +116,7 @@ func (c *matrixCommand) Run(w *world) error {
 		}
 	}
 	if c.Changed && len(columns) < 2 {
-		return usage("--changed compares columns, and %s is one; name two with --columns A,B, or a family", c.Columns)
+		return usage("--changed needs at least two columns, but got only %s; use --columns A,B", c.Columns)
 	}
 	table, err := c.fill(w, rows, columns)
 	if err != nil {
@@ -139,13 +139,13 @@ func (c *matrixCommand) contradictions() error {
 		return err
 	}
 	if c.Strict && c.Recorded {
-		return usage("--strict compares what is explored with what is recorded; drop --recorded")
+		return usage("--strict must recompute the results to compare them; remove --recorded")
 	}
 	if c.Strict && c.MaxStates > 0 {
-		return usage("--strict compares with cells of the recorded limits; drop --max-states")
+		return usage("--strict must use the state limits of the precomputed results; remove --max-states")
 	}
 	if c.Format != htmlFormat && isDirectory(c.Output) {
-		return usage("-o %s: a directory takes pages; add --format html, or name a file in it", c.Output)
+		return usage("-o %s: only HTML output can go to a directory; add --format html, or name a file", c.Output)
 	}
 	return oneOf("--format", c.Format, "text", "markdown", "json", htmlFormat)
 }
@@ -161,7 +161,7 @@ func (c *matrixCommand) rows(w *world) (rows []matrix.Row, err error) {
 		var leftOut specfile.Problems
 		rows, leftOut, err = matrix.NamedRows(&w.Suite, c.Specs)
 		for _, problem := range leftOut {
-			fmt.Fprintf(w.err, "mc: left out: %v\n", problem)
+			fmt.Fprintf(w.err, "mc: skipped: %v\n", problem)
 		}
 		for _, row := range rows {
 			w.warnAbout(row.Spec)
@@ -210,7 +210,7 @@ func (c *matrixCommand) fill(w *world, rows []matrix.Row, columns []matrix.Colum
 	var lost *matrix.KeepError
 	switch {
 	case errors.Is(err, context.Canceled):
-		fmt.Fprintln(w.err, "mc: interrupted; the cells that were done are kept, and the next run goes on from there")
+		fmt.Fprintln(w.err, "mc: interrupted; if caching is on, the next run reuses the finished cells")
 		return nil, ended{verdict.Interrupted}
 	case errors.As(err, &lost), errors.As(err, new(*outputError)):
 		return nil, &outputError{err}
@@ -230,7 +230,7 @@ func (c *matrixCommand) tells(w *world, o *matrix.Options) error {
 		return nil
 	}
 	if err := os.MkdirAll(c.Output, 0o777); err != nil {
-		return &outputError{fmt.Errorf("%w; nothing was explored, give -o another directory", err)}
+		return &outputError{fmt.Errorf("%w; nothing was checked; pass another directory to -o", err)}
 	}
 	o.Tell = func(s matrix.Story) (string, error) {
 		page := s.Name + "." + htmlFormat
@@ -323,10 +323,10 @@ func (c *matrixCommand) compare(w *world, t *matrix.Table) error {
 	}
 	switch {
 	case len(differ) > 0:
-		fmt.Fprintf(w.err, "mc: %d cells are not as recorded\n", len(differ))
+		fmt.Fprintf(w.err, "mc: %d cells differ from the precomputed results\n", len(differ))
 		return ended{verdict.Unmet}
 	case len(missing) > 0:
-		return usage("--strict: no verdict is recorded for %s; leave out what is not in the recorded tables", strings.Join(missing, ", "))
+		return usage("--strict: there is no precomputed result for %s; remove those rows or columns", strings.Join(missing, ", "))
 	}
 	return nil
 }

@@ -32,6 +32,7 @@ type Article struct {
 	Terms      []Term     `json:"terms,omitempty"`
 
 	library *Library
+	name    string // the topic after resolving a ticket number or a search
 }
 
 // Sense is one of the things that a topic means, with the command that asks for it.
@@ -62,9 +63,9 @@ type Property struct {
 
 // meaning is what it means to users that the property is decided.
 func (p *Property) meaning() string {
-	event := "Where it is broken: "
+	event := "Impact if violated: "
 	if p.Kind == model.Reachable.String() || p.Kind == model.ReachableStep.String() {
-		event = "Where it is reached: "
+		event = "Impact if reached: "
 	}
 	return event + p.Impact + "."
 }
@@ -112,6 +113,7 @@ func (l *Library) gatherNamed(a *Article, topic string) {
 	if ticket.MatchString(topic) {
 		topic = "KAFKA-" + topic
 	}
+	a.name = topic
 	a.Protocols = l.protocols(topic)
 	a.Keys = l.keys(topic)
 	for _, e := range l.Models {

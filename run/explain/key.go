@@ -86,7 +86,7 @@ func (l *Library) key(e registry.Entry, c model.Constant) Key {
 		if l.decides(s, c.Name) {
 			m := s.mention()
 			_, values := s.resolved()
-			m.Expects += fmt.Sprintf(", with %s", values[c.Name])
+			m.Expects += fmt.Sprintf(" when set to %s", values[c.Name])
 			k.Decides = append(k.Decides, m)
 		} else if varies(s, c.Name) {
 			k.Varied = append(k.Varied, s.mention())

@@ -104,7 +104,7 @@ func (s *Scenario) broken() (string, bool) {
 // expects is what the spec expects, in one line.
 func (s *Scenario) expects() string {
 	if s.Spec.Script() != nil {
-		return "a script"
+		return "scripted trace"
 	}
 	var words []string
 	for _, name := range s.Spec.Check {
@@ -131,6 +131,9 @@ func constants(e registry.Entry) []model.Constant {
 
 // Names are the topics that have a name of their own.
 func (l *Library) Names() (names []string) {
+	for _, t := range concepts {
+		names = append(names, t.Names[0])
+	}
 	for _, e := range l.Models {
 		names = append(append(names, e.Name()), e.Variants().Names()...)
 		for _, c := range constants(e) {

@@ -125,7 +125,7 @@ func (l *Library) where(spec string) (lines []string) {
 			}
 			for _, verdict := range []string{matrix.Violated, matrix.Waits, matrix.Bound, matrix.Holds, matrix.NotApplicable} {
 				if names := columnsOf(t, r, verdict); len(names) > 0 {
-					lines = append(lines, fmt.Sprintf("%s is %s under %s.", r.Property, phrases[verdict], strings.Join(names, ", ")))
+					lines = append(lines, fmt.Sprintf("%s %s in %s.", r.Property, phrases[verdict], strings.Join(names, ", ")))
 				}
 			}
 		}
@@ -134,8 +134,8 @@ func (l *Library) where(spec string) (lines []string) {
 }
 
 var phrases = map[string]string{
-	matrix.Violated: "violated", matrix.Waits: "broken only by waiting for spent budgets",
-	matrix.Bound: "not seen to break within the bound", matrix.Holds: "safe", matrix.NotApplicable: "not to be asked",
+	matrix.Violated: "is violated", matrix.Waits: "is inconclusive (a fault bound blocks progress)",
+	matrix.Bound: "has no violation within the state limit", matrix.Holds: "holds", matrix.NotApplicable: "does not apply",
 }
 
 func columnsOf(t *matrix.Table, r matrix.Line, verdict string) (names []string) {
@@ -143,10 +143,13 @@ func columnsOf(t *matrix.Table, r matrix.Line, verdict string) (names []string) 
 		switch {
 		case c.Verdict != verdict:
 		case c.Length > 0:
-			words := fmt.Sprintf("%s (%d states", t.Columns[j].Name, c.Length)
+			words := fmt.Sprintf("%s (%d steps", t.Columns[j].Name, c.Length-1)
 			if blame := c.Blame(); c.Credit == matrix.Part {
-				words += "; it takes " + blame + " too"
+				words += "; the fix needs " + blame + " too"
 			} else if blame != "" {
+				if c.Credit != matrix.Open {
+					blame = "cause: " + blame
+				}
 				words += "; " + blame
 			}
 			names = append(names, words+")")

@@ -78,7 +78,7 @@ func tell(ctx context.Context, s *Scenario, property string, workers int) (*Stor
 	if f := out.Properties[0].Trace; f != nil {
 		return inProse(f, property), nil
 	}
-	return &Story{Property: property, None: fmt.Sprintf("no violation among the first %d states; mc check %s looks further", out.States.Distinct, s.Spec.Name)}, nil
+	return &Story{Property: property, None: fmt.Sprintf("none found in the first %d states; run mc check %s to search further", out.States.Distinct, s.Spec.Name)}, nil
 }
 
 // inProse leaves of a trace what its steps and its end tell.

@@ -43,8 +43,8 @@ const (
 )
 
 // natures in the words of an article.
-var natures = map[Nature]string{Harm: "This is harm.", Remedy: "This is the remedy at work.", Normal: "This is normal.",
-	Depends: "Whether it is harm depends.", Setting: "", Elsewhere: "The models leave this out: faults there cannot be seen."}
+var natures = map[Nature]string{Harm: "This indicates a problem.", Remedy: "Expected: a safeguard is working.", Normal: "This is normal.",
+	Depends: "This may or may not indicate a problem.", Setting: "", Elsewhere: "mc does not model this, so it cannot find related bugs."}
 
 // readSymptoms reads those of a suite, in the order of its files, which may be
 // packed. A suite without has none.
@@ -84,16 +84,16 @@ func parseSymptoms(data []byte) ([]Symptom, error) {
 	}
 	var problems []error
 	if file.Kind == "" {
-		problems = append(problems, errors.New("kind: is missing; say what the entries are, as in \"log line\""))
+		problems = append(problems, errors.New("the key kind is missing; set it to the type of the entries, such as \"log line\""))
 	}
 	for i := range file.Entries {
 		e := &file.Entries[i]
 		e.Kind = file.Kind
 		if e.Name == "" || len(e.Words) == 0 || e.By == "" || e.Means == "" {
-			problems = append(problems, fmt.Errorf("entry %d, %q: name, words, by and means are needed", i+1, e.Name))
+			problems = append(problems, fmt.Errorf("entry %d, %q: the keys name, words, by and means are required", i+1, e.Name))
 		}
 		if _, known := natures[e.Is]; !known {
-			problems = append(problems, fmt.Errorf("entry %d, %q: is: %q is none of harm, remedy, normal, depends, setting, left out", i+1, e.Name, e.Is))
+			problems = append(problems, fmt.Errorf("entry %d, %q: is: %q must be one of harm, remedy, normal, depends, setting, left out", i+1, e.Name, e.Is))
 		}
 	}
 	return file.Entries, errors.Join(problems...)
@@ -150,21 +150,24 @@ func (t *writer) symptom(s *Symptom) {
 	t.head(s.Words[0], article(s.Kind)+" of "+s.By)
 	t.para("", strings.TrimSpace(natures[s.Is]+" "+s.Means))
 	if s.LeftOut != "" {
-		t.para("", "Left out of the models: "+strings.TrimSuffix(s.LeftOut, ".")+".")
+		t.para("", "Not modeled: "+strings.TrimSuffix(s.LeftOut, ".")+".")
 	}
 	if s.Releases != "" {
 		t.para("", "Releases: "+strings.TrimSuffix(s.Releases, ".")+".")
 	}
 	if s.Next != "" {
-		t.para("", "What next: "+s.Next)
+		t.para("", "Next step: "+s.Next)
 	}
 	if len(s.See) > 0 {
-		t.para("", "More, by mc explain NAME: "+strings.Join(s.See, ", ")+".")
+		t.para("", "Related topics (mc explain NAME): "+strings.Join(s.See, ", ")+".")
 	}
 	if len(s.Commands) > 0 {
 		t.line("Run it:")
 		for _, c := range s.Commands {
 			t.line("  %s", c)
+			if t.short {
+				break
+			}
 		}
 	}
 }

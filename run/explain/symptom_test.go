@@ -80,9 +80,9 @@ func zipped(t *testing.T, text string) []byte {
 // their name and what is wrong.
 func TestSymptomsAreRefused(t *testing.T) {
 	for change, complaint := range map[[2]string]string{
-		{"kind: noise", ""}:                     "kind: is missing",
-		{"is: harm", "is: bad"}:                 `entry 1, "rattling": is: "bad" is none of harm,`,
-		{"    means: It runs.\n", ""}:           `entry 2, "humming": name, words, by and means are needed`,
+		{"kind: noise", ""}:                     "kind is missing",
+		{"is: harm", "is: bad"}:                 `entry 1, "rattling": is: "bad" must be one of harm,`,
+		{"    means: It runs.\n", ""}:           `entry 2, "humming": the keys name, words, by and means are required`,
 		{"next: Stop.", "after: Stop."}:         `unknown field "after"`,
 		{"words: [a low hum]", "words: {a: b}"}: "sequence is expected",
 		{"entries:", "entries: ["}:              "symptoms/noises.yml: ",

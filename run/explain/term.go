@@ -27,6 +27,13 @@ type Term struct {
 
 // terms adds the terms that the topic is a name of.
 func (l *Library) terms(a *Article, topic string) {
+	for _, t := range concepts {
+		if t.Named(topic) {
+			one := termOf("", t)
+			one.Also = nil
+			a.Terms = append(a.Terms, one)
+		}
+	}
 	for _, e := range l.Models {
 		for _, t := range e.Terms() {
 			if !t.Named(topic) {
@@ -78,24 +85,31 @@ func asWords(words []string) (patterns []*regexp.Regexp) {
 // term says what a word is, or that the model leaves it out.
 func (t *writer) term(one Term) {
 	if one.LeftOut {
-		t.head(one.Name, "left out of "+one.Model)
-		t.para("", one.Doc+" Faults there cannot be seen.")
+		t.head(one.Name, "not covered by the model "+one.Model)
+		t.para("", one.Doc+" mc cannot find bugs in this area.")
 		return
 	}
-	t.head(one.Name, "a word for something in "+one.Model)
+	if one.Model == "" {
+		t.head(one.Name, "a model checking term")
+	} else {
+		t.head(one.Name, "a term used in the model "+one.Model)
+	}
 	t.para("", one.Sentence)
 	if one.Sentence != "" && len(one.Also) > 0 {
-		t.para("", "Other words for it: "+strings.Join(one.Also, ", ")+".")
+		t.para("", "Also called: "+strings.Join(one.Also, ", ")+".")
 	}
 	t.scene(one.Scene)
 	t.para("", one.Doc)
 	if len(one.See) > 0 {
 		t.para("", "See mc explain "+strings.Join(one.See, ", mc explain ")+".")
 	}
+	if t.short {
+		return
+	}
 	some := one.Naming[:min(len(one.Naming), mentioned)]
-	t.mentions("In the text of:", some)
+	t.mentions("Specs that mention this term:", some)
 	if more := len(one.Naming) - len(some); more > 0 {
-		t.para("", fmt.Sprintf("And of %d more (mc list specs).", more))
+		t.para("", fmt.Sprintf("%d more specs mention it (mc list specs --grep TERM).", more))
 	}
 }
 
@@ -139,7 +153,7 @@ func (t *writer) scene(s *Scene) {
 		t.line("%s", line)
 	}
 	t.line("")
-	t.para("", s.Says+" (mc show "+s.Spec+" tells how it came to this.)")
+	t.para("", s.Says+" (mc show "+s.Spec+" prints the trace that leads to this state.)")
 }
 
 // reference is a ticket or a proposal: one is as good as no other.

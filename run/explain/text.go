@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/term"
 )
@@ -23,6 +24,12 @@ func (a *Article) JSON(w io.Writer) error {
 // Text writes the article for a terminal of so many columns; 0 is 96.
 func (a *Article) Text(w io.Writer, color bool, width int) error {
 	t := &writer{color: color, width: cmp.Or(width, 96)}
+	t.article(a)
+	_, err := io.WriteString(w, t.out.String())
+	return err
+}
+
+func (t *writer) article(a *Article) {
 	t.senses(a)
 	for i := range a.Symptoms {
 		t.symptom(&a.Symptoms[i])
@@ -39,28 +46,28 @@ func (a *Article) Text(w io.Writer, color bool, width int) error {
 		t.key(&a.Keys[i])
 	}
 	for _, r := range a.Rules {
-		t.head(strings.Join(append([]string{r.Name}, r.Params...), " "), "a rule of "+r.Model)
+		t.head(strings.Join(append([]string{r.Name}, r.Params...), " "), "an action of the model "+r.Model)
 		t.para("", withRef(r.Doc, r.Ref))
 	}
 	for _, p := range a.Properties {
-		t.head(strings.Join(append([]string{p.Name}, p.Aliases...), ", "), "a property of "+p.Model+" ("+p.Kind+")")
+		t.head(strings.Join(append([]string{p.Name}, p.Aliases...), ", "), "a property of the model "+p.Model+" ("+display.Kind(p.Kind)+")")
 		t.para("", withRef(p.Doc, p.Ref))
 		if p.Impact != "" {
 			t.para("", p.meaning())
 		}
-		t.mentions("Broken by:", p.Broken)
+		t.mentions("Specs that violate this property:", p.Broken)
 	}
 	for _, f := range a.Fairness {
-		t.head(f.Name, "a fairness of "+f.Model)
+		t.head(f.Name, "a fairness assumption of the model "+f.Model)
 		t.para("", f.Doc)
-		t.mentions("Broken under it:", f.Broken)
+		t.mentions("Specs with a violation under this assumption:", f.Broken)
 	}
 	for _, m := range a.Models {
 		t.head(m.Name, "a model")
 		t.para("", m.Doc)
-		t.para("", "Constants: "+strings.Join(m.Constants, ", ")+".")
-		t.para("", "Rules: "+strings.Join(m.Rules, ", ")+".")
-		t.para("", "Properties: "+strings.Join(m.Properties, ", ")+".")
+		t.names("Constants: ", m.Constants)
+		t.names("Actions: ", m.Rules)
+		t.names("Properties: ", m.Properties)
 	}
 	for _, one := range a.Terms {
 		if one.Sentence == "" {
@@ -75,8 +82,6 @@ func (a *Article) Text(w io.Writer, color bool, width int) error {
 		t.mentions("See also:", a.Related)
 	}
 	t.hits(a.Hits)
-	_, err := io.WriteString(w, t.out.String())
-	return err
 }
 
 // senses says what a topic means that is several things.
@@ -84,7 +89,7 @@ func (t *writer) senses(a *Article) {
 	if len(a.Senses) == 0 {
 		return
 	}
-	t.para("", a.Topic+" is the name of:")
+	t.para("", a.Topic+" can refer to:")
 	for _, s := range a.Senses {
 		t.para("  * ", s.Is+": "+s.Ask)
 	}
@@ -96,9 +101,9 @@ func (t *writer) hits(found []Found) {
 		return
 	}
 	t.line("")
-	t.line("Found, too, the best first (mc explain NAME):")
+	t.line("Other matches, best first (mc explain NAME):")
 	for _, f := range found[1:] {
-		t.para("  * ", fmt.Sprintf("%s (%s): %s", f.Topic, f.Kind, strings.TrimSuffix(f.Title, ".")))
+		t.para("  * ", fmt.Sprintf("%s (%s): %s", f.Topic, hitKinds.Replace(f.Kind), strings.TrimSuffix(f.Title, ".")))
 	}
 }
 
@@ -107,6 +112,7 @@ type writer struct {
 	out   strings.Builder
 	color bool
 	width int
+	short bool // abbreviate lists
 }
 
 func (t *writer) line(format string, args ...any) { fmt.Fprintf(&t.out, format+"\n", args...) }
@@ -145,15 +151,21 @@ func (t *writer) mentions(title string, list []Mention) {
 	if len(list) == 0 {
 		return
 	}
+	if t.short {
+		i := max(0, slices.IndexFunc(list, func(m Mention) bool { return strings.HasSuffix(m.Name, starterSuffix) }))
+		t.para("Example: ", list[i].Title)
+		t.line("Run it:  mc check %s", list[i].Name)
+		return
+	}
 	t.line("%s", title)
 	for _, m := range list {
-		t.para("  * ", fmt.Sprintf("%s: %s (%s)", m.Name, strings.TrimSuffix(m.Title, "."), m.Expects))
+		t.para("  * ", fmt.Sprintf("%s: %s (%s)", m.Name, strings.TrimSuffix(m.Title, "."), display.Steps(m.Expects)))
 	}
 }
 
 func (t *writer) values(list []Value) {
 	for _, v := range list {
-		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s there, %s here. %s", v.Key, v.Value, v.Was, withRef(v.Doc, v.Ref))))
+		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", v.Key, v.Value, v.Was, withRef(v.Doc, v.Ref))))
 	}
 }
 
@@ -165,27 +177,27 @@ func withRef(doc, ref string) string {
 }
 
 func (t *writer) protocol(p *Protocol) {
-	t.head(p.Name, article(p.Kind)+" of "+p.Subject)
+	t.head(p.Name, article(versionKind(p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
 		t.para("", p.Said+".")
 	}
 	t.para("", p.Doc)
 	switch {
 	case p.Of != "" && len(p.Changes) == 0:
-		t.para("", "It is "+p.OfKind+" "+p.Of+".")
+		t.para("", "This version is modeled as "+versionKind(p.OfKind)+" "+p.Of+".")
 	case p.Of != "":
-		t.para("", "It is "+p.OfKind+" "+p.Of+", but for:")
+		t.para("", "This version is modeled as "+versionKind(p.OfKind)+" "+p.Of+", with these changes:")
 	case p.Since != "" && len(p.Changes) > 0:
-		t.para("", "What it changed in "+p.Since+":")
+		t.para("", "Changes since "+p.Since+":")
 	}
 	for _, v := range p.Changes {
-		t.para("  * ", fmt.Sprintf("%s: %s, not %s. %s", v.Key, v.Value, v.Was, withRef(v.Doc, v.Ref)))
+		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", v.Key, v.Value, v.Was, withRef(v.Doc, v.Ref)))
 	}
 	if len(p.Hit) > 0 {
-		t.para("", fmt.Sprintf("Of the scenarios of mc matrix it withstands %d; these break their claim:", p.Spared))
+		t.para("", fmt.Sprintf("In this version, %d scenarios of mc matrix show no violation within their bounds. These scenarios violate a property:", p.Spared))
 	}
 	for _, h := range p.Hit {
-		words := fmt.Sprintf("%s, in %d states%s: %s.", h.Scenario, h.Length, h.supposing(), strings.TrimSuffix(h.Title, "."))
+		words := fmt.Sprintf("%s (%d-step counterexample%s): %s.", h.Scenario, h.Length-1, h.supposing(), strings.TrimSuffix(h.Title, "."))
 		t.para("  * ", strings.TrimSuffix(words+h.cause(), "."))
 	}
 }
@@ -195,7 +207,7 @@ func (h *Hit) supposing() string {
 	if h.Fairness == "" {
 		return ""
 	}
-	return " of a run that goes on for ever, fairness " + h.Fairness
+	return " to liveness, fairness " + h.Fairness
 }
 
 // cause says what breaks the claim that is not, or not only, what the scenario
@@ -203,11 +215,11 @@ func (h *Hit) supposing() string {
 func (h *Hit) cause() string {
 	switch h.Credit {
 	case matrix.Part:
-		return " Here it takes more to close it: " + h.Blame + h.whose() + "."
+		return " In this version, the fix also needs " + h.Blame + h.whose() + "."
 	case matrix.Other, matrix.Scenario:
-		return " Here it is not this that breaks it, but " + h.Blame + h.whose() + "."
+		return " In this version, the violation has a different cause: " + h.Blame + h.whose() + "."
 	case matrix.Open:
-		return " Here " + h.Blame + "."
+		return " In the model, " + h.Blame + "."
 	}
 	return ""
 }
@@ -229,23 +241,25 @@ func (h *Hit) whose() string {
 }
 
 func (t *writer) key(k *Key) {
-	t.head(k.Name, "a constant of "+k.Model+", "+k.Range)
+	t.head(k.Name, "a constant of the model "+k.Model+", "+k.Range)
 	t.para("", withRef(k.Doc, k.Ref))
 	if p := k.Prevents; p != nil {
-		t.para("", fmt.Sprintf("What %s=%s prevents: %s", k.Name, p.By, p.Words))
+		t.para("", fmt.Sprintf("With %s=%s: %s", k.Name, p.By, p.Words))
 	}
 	if k.Default != "" {
 		t.para("", "Default: "+k.Default+".")
 	}
 	for i, c := range k.Families {
-		title := "By " + c.Family.One + ": "
+		title := "Value in each " + versionKind(c.Family.One) + ": "
 		if i > 0 {
-			title = capital(c.Family.Name) + " that differ from their " + c.Of + ": "
+			title = capital(c.Family.Name) + " that differ from their base " + versionKind(c.Of) + ": "
 		}
 		t.para("", inEach(title, c.Values))
 	}
-	t.mentions("It decides:", k.Decides)
-	t.mentions("Set otherwise than usual in:", k.Varied)
+	t.mentions("Specs whose result depends on this constant:", k.Decides)
+	if !t.short || len(k.Decides) == 0 {
+		t.mentions("Other specs that override this constant:", k.Varied)
+	}
 }
 
 func capital(word string) string { return strings.ToUpper(word[:1]) + word[1:] }
@@ -267,27 +281,27 @@ func (t *writer) told(s *Told) {
 	if len(s.Formerly) > 0 {
 		t.para("", "Formerly called "+strings.Join(s.Formerly, ", ")+".")
 	}
-	refs := slices.DeleteFunc(slices.Clone(s.Refs), caseNumber.MatchString)
+	refs := display.Refs(s.Refs)
 	if len(refs) > 0 {
 		t.para("", "See "+strings.Join(refs, ", ")+".")
 	}
 	if s.Generation != "" {
-		t.para("", "Protocol: "+s.Generation+inEach(" with ", s.Varies)+map[bool]string{true: "."}[len(s.Varies) == 0])
+		t.para("", "Protocol version: "+s.Generation+inEach(" with ", s.Varies)+map[bool]string{true: "."}[len(s.Varies) == 0])
 	}
 	for _, c := range s.Claims {
-		t.para("", fmt.Sprintf("Claim %s, expected %s: %s", c.Property, c.Expects, c.Doc))
+		t.para("", fmt.Sprintf("Property %s (expected: %s): %s", c.Property, display.Steps(c.Expects), c.Doc))
 	}
 	if s.Impact != "" {
-		t.para("", "What it comes to: "+s.Impact+".")
+		t.para("", "Impact: "+s.Impact+".")
 	}
 	if s.Fairness != "" {
-		t.para("", "Fairness supposed: "+s.Fairness+".")
+		t.para("", "Fairness assumption: "+s.Fairness+".")
 	}
 	if len(s.Liveness) > 0 {
-		t.para("", "It is also about progress, which it does not check: "+strings.Join(s.Liveness, ", ")+".")
+		t.para("", "Related liveness properties that this spec does not check: "+strings.Join(s.Liveness, ", ")+".")
 	}
 	if s.Twin != nil {
-		t.para("", fmt.Sprintf("What makes the difference to %s (%s):", s.Twin.Name, s.Twin.Expects))
+		t.para("", fmt.Sprintf("Differences from the spec %s (%s):", s.Twin.Name, display.Steps(s.Twin.Expects)))
 		t.values(s.Twin.Differs)
 	}
 	for _, line := range s.Where {
@@ -305,10 +319,10 @@ func (t *writer) told(s *Told) {
 func (t *writer) story(s *Story) {
 	t.line("")
 	if s.None != "" {
-		t.para("", "Its story: "+s.None+".")
+		t.para("", "Counterexample: "+s.None+".")
 		return
 	}
-	t.para("", fmt.Sprintf("Its story, %d states:", s.Length))
+	t.para("", fmt.Sprintf("Trace (%d steps):", len(s.Steps)))
 	for i, words := range s.Steps {
 		t.para(fmt.Sprintf("%4d. ", i+1), words)
 	}
@@ -317,3 +331,6 @@ func (t *writer) story(s *Story) {
 	}
 	t.line("")
 }
+
+// hitKinds maps the kinds of search results to display text.
+var hitKinds = strings.NewReplacer("rule of", "action of", "word of", "term of")

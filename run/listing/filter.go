@@ -81,9 +81,9 @@ type NoImpact struct {
 
 func (e *NoImpact) Error() string {
 	if len(e.names) == 0 {
-		return "of none of these models it is said what a broken claim comes to"
+		return "these models do not define impacts"
 	}
-	return "there is no such impact" + e.near + "; name one, or a part of it: " + strings.Join(e.names, ", ")
+	return "unknown impact" + e.near + "; use all or part of one of these: " + strings.Join(e.names, ", ")
 }
 
 // variant is the variant that a filter names, of the models that have any.
@@ -115,7 +115,7 @@ func (f *Filter) variants(models registry.Models) (found []variant, said string,
 	}
 	switch {
 	case !known:
-		return nil, "", errors.New("the models that are listed have no variants")
+		return nil, "", errors.New("the selected models have no protocol versions")
 	case len(found) == 0:
 		return nil, "", wrong[0]
 	}

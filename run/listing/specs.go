@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/model"
+	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -39,9 +40,9 @@ type broken struct {
 // text is the cell in short; what is not the row's own failure is told as that.
 func (b broken) text() string {
 	if b.Credit == matrix.Other {
-		return b.Cell + " " + b.Property + ", by another cause"
+		return "violates " + b.Property + ", caused by a different bug"
 	}
-	return b.Cell + " " + b.Property
+	return "violates " + b.Property
 }
 
 // cells are those on record that a filter asks for; it fails if the filter names an
@@ -84,6 +85,15 @@ func onRecord(s *suite.Suite, named []variant) (all []broken, err error) {
 // listProperties groups them under their models and families. Those of a variant are
 // those that some scenario on record violates there.
 func listProperties(s *suite.Suite, models registry.Models, f *Filter) (Listing, error) {
+	return listKind(s, models, f, "")
+}
+
+func listInvariants(s *suite.Suite, models registry.Models, f *Filter) (Listing, error) {
+	return listKind(s, models, f, model.Always.String())
+}
+
+// listKind lists the properties of one kind, or all of them if kind is empty.
+func listKind(s *suite.Suite, models registry.Models, f *Filter, kind string) (Listing, error) {
 	named, said, err := f.variants(models)
 	if err != nil {
 		return Listing{}, err
@@ -98,6 +108,9 @@ func listProperties(s *suite.Suite, models registry.Models, f *Filter) (Listing,
 	})
 	out, err := perModel(models, func(of string, v *registry.Vocabulary) (rows []propertyRow) {
 		for _, p := range worstFirst(s, of, v.Properties) {
+			if kind != "" && p.Kind != kind {
+				continue
+			}
 			row := propertyRow{Model: of, Property: p}
 			for _, c := range cells {
 				if c.model == of && c.Property == p.Name {
@@ -139,12 +152,12 @@ func worstFirst(s *suite.Suite, of string, all []registry.Property) []registry.P
 
 // notes say what kind of property it is, and when it is asked.
 func (r *propertyRow) notes() string {
-	notes := r.Kind
+	notes := display.Kind(r.Kind)
 	if r.Fairness != "" {
 		notes += ", fairness " + r.Fairness
 	}
 	if r.OnRequest {
-		notes += ", on request"
+		notes += ", not checked by default"
 	}
 	if r.Impact != "" {
 		notes += ", " + r.Impact
@@ -161,7 +174,7 @@ func (r *propertyRow) where() string {
 	for _, c := range r.Violated {
 		words = append(words, c.Spec)
 	}
-	return fmt.Sprintf(" Violated under %s by %s.", r.Violated[0].Column, strings.Join(words, ", "))
+	return fmt.Sprintf(" Violated in %s by these specs: %s.", r.Violated[0].Column, strings.Join(words, ", "))
 }
 
 type specRow struct {
@@ -299,7 +312,7 @@ func rules(e registry.Entry, set map[string]string) (map[string]string, error) {
 func (r *specRow) there() string {
 	var words []string
 	if r.RunsUnder != "" {
-		words = append(words, "runs under "+r.RunsUnder)
+		words = append(words, "uses version "+r.RunsUnder)
 	}
 	for _, c := range r.Violated {
 		words = append(words, c.text())

@@ -94,7 +94,7 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 		if i > 0 && len(kept) > 0 {
 			name := strings.ToUpper(family.Name[:1]) + family.Name[1:]
 			p.heading("")
-			p.heading(name + ", as variations of a " + t.Families[0].One + ":")
+			p.heading(name + ", with their base version and changed constants:")
 		}
 		for _, row := range kept {
 			if i > 0 {
@@ -199,7 +199,7 @@ func (t table) showAxes(p *Page, rows []axisRow) {
 	if len(rows) == 0 {
 		return
 	}
-	grid := []([]string){{"axis or switch"}}
+	grid := []([]string){{"constant"}}
 	for _, one := range t.Families[0].List {
 		grid[0] = append(grid[0], one.Name)
 	}

@@ -26,7 +26,7 @@ func (c constantRow) cells() (values, doc string) {
 		return c.Range, c.Doc
 	}
 	names := strings.Split(c.Range, " | ")
-	return fmt.Sprintf("%d names", len(names)), c.Doc + " One of " + strings.Join(names, ", ") + "."
+	return fmt.Sprintf("%d choices", len(names)), c.Doc + " One of " + strings.Join(names, ", ") + "."
 }
 
 type modelRow struct {
@@ -123,9 +123,9 @@ func (r *ruleRow) names() string {
 	case r.Published == "":
 		return r.Ref
 	case r.Ref == "":
-		return "published as " + r.Published
+		return "TLA+ name: " + r.Published
 	}
-	return r.Ref + "; published as " + r.Published
+	return r.Ref + "; TLA+ name: " + r.Published
 }
 
 // withRef is a sentence with its reference, if it has one.
@@ -191,7 +191,7 @@ func listCommands(models registry.Models, f *Filter) (Listing, error) {
 		rows = append(rows, wordRows(f, e.Name(), "sight", sights)...)
 		rows = append(rows, wordRows(f, e.Name(), "start", starts)...)
 	}
-	headings := map[string]string{"command": "commands of scripts", "sight": "what a step may expect", "start": "what init may give"}
+	headings := map[string]string{"command": "script commands", "sight": "keys for expect", "start": "keys for init"}
 	return headed(rows, func(r *wordRow) (heading string, cells []string) {
 		return r.Model + ": " + headings[r.Kind], []string{"  " + r.Name, r.Usage, r.Doc}
 	}), nil
@@ -255,5 +255,30 @@ func listGlossary(models registry.Models, f *Filter) (Listing, error) {
 	}
 	return headed(rows, func(r *glossaryRow) (heading string, cells []string) {
 		return r.Model, []string{"  " + r.Name, r.Sentence}
+	}), nil
+}
+
+// modelConstant is a row of the list of constants.
+type modelConstant struct {
+	Model string `json:"model"`
+	constantRow
+}
+
+func listConstants(models registry.Models, f *Filter) (Listing, error) {
+	rows := []modelConstant{}
+	for _, e := range models {
+		constants, err := e.Constants(nil)
+		if err != nil {
+			return Listing{}, err
+		}
+		for _, c := range constants {
+			if f.keeps([]string{c.Ref}, c.Name, c.Range(), c.Doc) {
+				rows = append(rows, modelConstant{e.Name(), constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref, c.FormerName()}})
+			}
+		}
+	}
+	return headed(rows, func(r *modelConstant) (heading string, cells []string) {
+		values, doc := r.cells()
+		return r.Model, []string{"  " + r.Name, values, "default " + r.Default, withRef(doc, r.Ref)}
 	}), nil
 }

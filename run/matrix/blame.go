@@ -3,15 +3,23 @@ package matrix
 import (
 	"slices"
 	"strings"
+
+	"mc/run/internal/display"
 )
 
 // String is a key as it was turned, with what it goes back to and whose it is.
 func (k Turned) String() string {
 	words := k.Refs
 	if k.Own {
-		words = append([]string{"its own"}, words...)
+		words = append([]string{"this bug's fix"}, words...)
 	}
-	if about := slices.Concat(words, k.Whose); len(about) > 0 {
+	about := slices.Clone(words)
+	for _, spec := range k.Whose {
+		if name := display.Scenario(spec, nil); !slices.Contains(about, name) {
+			about = append(about, name)
+		}
+	}
+	if len(about) > 0 {
 		return k.Key + "=" + k.Value + " (" + strings.Join(about, ", ") + ")"
 	}
 	return k.Key + "=" + k.Value
@@ -19,13 +27,13 @@ func (k Turned) String() string {
 
 // String says what closes a violation.
 func (c *Closed) String() string {
-	text := "closed by " + listed(c.Keys, " and ")
+	text := "fixed by " + listed(c.Keys, " and ")
 	if len(c.Or) > 0 {
-		text += ", or alone by " + listed(c.Or, " or ")
+		text += ", or alternatively by " + listed(c.Or, " or ")
 	}
 	switch {
 	case c.Within:
-		text += ", within the row's limit of states"
+		text += " (checked up to the state limit)"
 	case len(c.Waits) > 0:
 		text += "; " + waiting(c.Waits)
 	}
@@ -34,7 +42,7 @@ func (c *Closed) String() string {
 
 // waiting says of the only runs that would break a claim what they wait for.
 func waiting(budgets []string) string {
-	return "only runs would break the claim that wait for what " + strings.Join(budgets, " and ") + " forbids"
+	return "progress stops only when the bound " + strings.Join(budgets, " or ") + " blocks an action"
 }
 
 func listed(keys []Turned, last string) string {
@@ -59,15 +67,15 @@ func (c Cell) note() string {
 	case len(c.Waits) > 0:
 		return waiting(c.Waits)
 	case c.Credit == Part:
-		return "the row's in part: " + c.Closed.String()
+		return "Needs an additional fix: " + c.Closed.String()
 	case c.Credit == Other:
-		return "not the row's: " + c.Closed.String()
+		return "Caused by a different bug: " + c.Closed.String()
 	case c.Credit == Unowned:
 		return c.Closed.String()
 	case c.Credit == Scenario:
-		return "the scenario's own: " + c.Closed.String() + "; no later variant closes it"
+		return "Caused by the scenario's configuration: " + c.Closed.String() + "; no later version fixes it"
 	case c.Credit == Open:
-		return "open: neither a later variant nor the row's own keys close it"
+		return "No known fix: the violation remains in later versions and with any fix that this scenario names"
 	}
 	return ""
 }
@@ -95,9 +103,9 @@ func (c Cell) Blame() string {
 	case Part, Other, Unowned:
 		return names
 	case Scenario:
-		return "the scenario's own " + c.Closed.Keys[0].Key
+		return "the scenario's setting of " + c.Closed.Keys[0].Key
 	case Open:
-		return "no later variant closes it"
+		return "no later version fixes it"
 	}
 	return ""
 }
@@ -110,7 +118,7 @@ func (c Cell) foreign() bool {
 // full is the cell with its note.
 func (c Cell) full() string {
 	if note := c.note(); note != "" {
-		return c.Text() + " (" + note + ")"
+		return c.shown() + " (" + note + ")"
 	}
-	return c.Text()
+	return c.shown()
 }

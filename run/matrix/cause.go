@@ -27,7 +27,7 @@ func (f *filling) credit(ctx context.Context, rows []Row, table *Table) error {
 		r, c := &rows[at.row], table.Columns[at.column]
 		cell := &table.Rows[at.row].Cells[at.column]
 		if err := f.cause(ctx, r, c, cell); err != nil {
-			return fmt.Errorf("what closes %s under %s: %w", r.Spec.Name, c.Name, err)
+			return fmt.Errorf("finding the fix for %s in %s: %w", r.Spec.Name, c.Name, err)
 		}
 		return nil
 	})

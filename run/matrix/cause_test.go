@@ -86,22 +86,22 @@ func TestCause(t *testing.T) {
 		credit Credit
 		closed string
 	}{
-		"own": {holes: []hole{{"a"}}, own: a, credit: Own, closed: "closed by a=on (its own, T-a)"},
+		"own": {holes: []hole{{"a"}}, own: a, credit: Own, closed: "fixed by a=on (this bug's fix, T-a)"},
 		"own of two": {holes: []hole{{"a"}, {"b"}}, own: keys{"a": "on", "b": "on", "c": "on"}, credit: Own,
-			closed: "closed by a=on (its own, T-a) and b=on (its own, T-b)"},
+			closed: "fixed by a=on (this bug's fix, T-a) and b=on (this bug's fix, T-b)"},
 		"in part": {holes: []hole{{"a"}, {"b"}}, own: a, credit: Part,
-			closed: "closed by a=on (its own, T-a) and b=on (T-b, other)"},
-		"another's": {holes: []hole{{"b"}}, own: a, credit: Other, closed: "closed by b=on (T-b, other)"},
+			closed: "fixed by a=on (this bug's fix, T-a) and b=on (T-b, other)"},
+		"another's": {holes: []hole{{"b"}}, own: a, credit: Other, closed: "fixed by b=on (T-b, other)"},
 		"either": {holes: []hole{{"c", "d"}}, own: a, credit: Other,
-			closed: "closed by c=on (T-c), or alone by d=on (T-d)"},
+			closed: "fixed by c=on (T-c), or alternatively by d=on (T-d)"},
 		"three": {holes: []hole{{"c"}, {"d"}, {"e"}}, own: keys{"d": "on"}, credit: Part,
-			closed: "closed by d=on (its own, T-d), c=on (T-c) and e=on (T-e)"},
+			closed: "fixed by d=on (this bug's fix, T-d), c=on (T-c) and e=on (T-e)"},
 		"first later variant": {holes: []hole{{"a", "c"}, {"b", "c"}, {"a", "d"}}, own: a, credit: Part,
-			closed: "closed by a=on (its own, T-a) and b=on (T-b, other)"},
+			closed: "fixed by a=on (this bug's fix, T-a) and b=on (T-b, other)"},
 		"without own": {holes: []hole{{"a", "c"}, {"d"}, {"e"}}, own: a, credit: Other,
-			closed: "closed by c=on (T-c), d=on (T-d) and e=on (T-e)"},
-		"scenario": {holes: []hole{{}}, own: a, set: keys{"storm": "on"}, credit: Scenario, closed: "closed by storm=off"},
-		"unowned":  {holes: []hole{{"a", "c"}}, credit: Unowned, closed: "closed by a=on (T-a)"},
+			closed: "fixed by c=on (T-c), d=on (T-d) and e=on (T-e)"},
+		"scenario": {holes: []hole{{}}, own: a, set: keys{"storm": "on"}, credit: Scenario, closed: "fixed by storm=off"},
+		"unowned":  {holes: []hole{{"a", "c"}}, credit: Unowned, closed: "fixed by a=on (T-a)"},
 		"open":     {holes: []hole{{"x"}}, own: a, credit: Open},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -52,7 +52,7 @@ type Cell struct {
 	Page  string `json:"-"`
 }
 
-// Text is the cell as tables have it.
+// Text is the cell with its length in states, as in JSON listings.
 func (c Cell) Text() string {
 	switch {
 	case c.Stem > 0:
@@ -75,7 +75,7 @@ func cellOfScript(out *report.Outcome) Cell {
 	case p.Trace != nil:
 		return Cell{Verdict: string(p.Verdict), Length: p.Trace.States()}
 	case script.Verdict == model.Violated:
-		return Cell{Verdict: NotApplicable, Reason: "the schedule cannot be followed: " + script.Witness}
+		return Cell{Verdict: NotApplicable, Reason: "the script cannot run in this version: " + script.Witness}
 	}
 	return Cell{Verdict: Bound, States: uint64(1 + out.Script.Actions)}
 }
@@ -91,7 +91,7 @@ func cellOf(out *report.Outcome) Cell {
 		c.Within = out.Binding()
 	}
 	if p.Verdict == model.Holds && len(p.Lacks) > 0 {
-		return Cell{Verdict: NotApplicable, Reason: "the claim is about nothing without " + strings.Join(p.Lacks, " and ")}
+		return Cell{Verdict: NotApplicable, Reason: "the property is vacuous without " + strings.Join(p.Lacks, " and ")}
 	}
 	switch p.Verdict {
 	case model.HoldsWithinBounds, model.Inconclusive:
@@ -100,9 +100,9 @@ func cellOf(out *report.Outcome) Cell {
 			c.unsettled(out, p)
 		}
 	case model.Vacuous:
-		c.Verdict, c.Reason = NotApplicable, "the claim's premise is never true there"
+		c.Verdict, c.Reason = NotApplicable, "the property's precondition is never true in this version"
 		if p.Witness != "" {
-			c.Reason = p.Witness + " there"
+			c.Reason = p.Witness + " in this version"
 		}
 	}
 	return c
@@ -129,4 +129,15 @@ func turns(f *traces.File) (stem, turn int) {
 	default:
 		return l.To + 1, f.States() - l.To
 	}
+}
+
+// shown is the cell as tables display it, with its length in steps.
+func (c Cell) shown() string {
+	switch {
+	case c.Stem > 0:
+		return fmt.Sprintf("%s in %d+%d", c.Verdict, c.Stem-1, c.Turn)
+	case c.Length > 0:
+		return fmt.Sprintf("%s in %d", c.Verdict, c.Length-1)
+	}
+	return c.Text()
 }

@@ -24,7 +24,7 @@ type Column struct {
 // variants separated by commas; the first family if it is empty.
 func Columns(v *model.Variants, text string) (out []Column, err error) {
 	if v == nil {
-		return nil, fmt.Errorf("there are no variants to compare")
+		return nil, fmt.Errorf("the model has no protocol versions to compare")
 	}
 	if text == "" {
 		text = v.Families[0].Name
@@ -38,7 +38,7 @@ func Columns(v *model.Variants, text string) (out []Column, err error) {
 	for name := range strings.SplitSeq(text, ",") {
 		meant, err := v.Resolve(name)
 		if err != nil {
-			return nil, fmt.Errorf("%s%s; mc list variants names all", strings.TrimSuffix(err.Error(), "?"), unknown(name, v))
+			return nil, fmt.Errorf("%s%s; see mc list variants", strings.TrimSuffix(err.Error(), "?"), unknown(name, v))
 		}
 		one, f, _ := v.Find(meant.Name)
 		if !slices.ContainsFunc(out, func(c Column) bool { return c.Name == name }) {

@@ -20,8 +20,8 @@ var credits = []Credit{Own, Part, Other, Unowned, Scenario, Open}
 // words are what is said of so many cells.
 func (c Credit) words() string {
 	return map[Credit]string{
-		Own: "are the row's own", Part: "are so in part", Other: "are not the row's", Scenario: "are the scenario's own",
-		Open: "are open", Unowned: "are told without own keys",
+		Own: "caused by the row's bug", Part: "needing an additional fix", Other: "caused by a different bug", Scenario: "caused by configuration",
+		Open: "with no known fix", Unowned: "in rows that name no fix of their own",
 	}[c]
 }
 

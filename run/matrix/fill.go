@@ -206,10 +206,10 @@ func inapplicable(r *Row, e registry.Entry, job registry.Job) (values map[string
 		return nil, worded(e, err)
 	}
 	if _, ok := v.Property(r.Property); !ok {
-		return nil, r.Property + " does not exist there"
+		return nil, r.Property + " does not exist in this version"
 	}
 	if f := r.Spec.Fairness; f != "" && !slices.Contains(v.FairnessNames(), f) {
-		return nil, "the fairness " + f + " does not exist there"
+		return nil, "the fairness assumption " + f + " does not exist in this version"
 	}
 	for _, need := range r.Needs {
 		key, _, _ := strings.Cut(need, "=")
@@ -229,7 +229,7 @@ func (r *Row) lacks(values map[string]string) string {
 	for _, need := range r.Needs {
 		key, value, some := strings.Cut(need, "=")
 		if some && values[key] != value {
-			return fmt.Sprintf("the row's bounds need %s, and %s is %s", need, key, values[key])
+			return fmt.Sprintf("this scenario requires %s, but %s is %s", need, key, values[key])
 		}
 	}
 	return ""

@@ -9,6 +9,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"mc/run/internal/display"
 )
 
 var (
@@ -93,30 +95,30 @@ func (t *Table) heading() string {
 	const few = 4
 	switch {
 	case t.Set != "":
-		return "Scenarios under the " + t.Set
+		return "Results for all " + t.Set
 	case len(t.Columns) > few:
-		return fmt.Sprintf("Scenarios under %d variants", len(t.Columns))
+		return fmt.Sprintf("Results for %d versions", len(t.Columns))
 	}
 	names := make([]string, len(t.Columns))
 	for j, c := range t.Columns {
 		names[j] = c.Name
 	}
-	return "Scenarios under " + strings.Join(names, ", ")
+	return "Results for " + strings.Join(names, ", ")
 }
 
 func (v *view) sheetRow(r Line, taken names) sheetRow {
 	label := v.Label(r)
-	out := sheetRow{ID: taken.free(label), Label: label, Title: r.Title, Claim: r.claim(), Impact: r.Impact,
-		Within: r.within(), Refs: r.Refs}
+	out := sheetRow{ID: taken.free(label), Label: v.shownLabel(r), Title: r.Title, Claim: r.claim(), Impact: r.Impact,
+		Within: r.within(), Refs: display.Refs(r.Refs)}
 	for _, j := range v.order {
 		c := r.Cells[j]
-		cell := sheetCell{Class: class(c), Hover: hover(r, v.Columns[j], c), Text: c.Text()}
+		cell := sheetCell{Class: class(c), Hover: hover(r, v.Columns[j], c), Text: c.shown()}
 		cell.Note = 1 + slices.Index(v.notes, c.note())
 		if v.Parted && r.changed(j) {
 			cell.Class, cell.Mark = cell.Class+" moved", mark
 		}
 		if c.Length > 0 {
-			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, c.Text(), c.why(), c.Page, c.Again}
+			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, c.shown(), c.why(), c.Page, c.Again}
 			if cell.Link = c.Page; cell.Link == "" {
 				cell.Link = "#" + told.ID
 			}
@@ -154,13 +156,13 @@ func class(c Cell) string {
 
 // hover is all that is known of a cell.
 func hover(r Line, c Column, cell Cell) string {
-	text := fmt.Sprintf("%s under %s: %s", r.claim(), c.Name, cell.Text())
+	text := fmt.Sprintf("%s under %s: %s", r.claim(), c.Name, cell.shown())
 	if cell.Reason != "" {
 		return text + ": " + cell.Reason
 	}
-	text = fmt.Sprintf("%s; %s states in %d levels", text, thousands(cell.States), cell.Depth)
+	text = fmt.Sprintf("%s; %s states, depth %d", text, thousands(cell.States), cell.Depth)
 	if len(cell.Within) > 0 {
-		text += "; within " + strings.Join(cell.Within, ", ")
+		text += "; bounds: " + strings.Join(cell.Within, ", ")
 	}
 	if len(cell.Waits) > 0 {
 		text += "; " + waiting(cell.Waits)

@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"mc/run/internal/display"
 )
 
 // Markdown writes the table for a page: cells, legend, notes, and what the
@@ -43,7 +45,7 @@ func (t *Table) Markdown(w io.Writer) error {
 
 // head writes the head of a table.
 func (v *view) head(out *strings.Builder) {
-	out.WriteString("| scenario | claim |")
+	out.WriteString("| scenario | property |")
 	for _, j := range v.order {
 		fmt.Fprintf(out, " %s |", v.Columns[j].Name)
 	}
@@ -52,7 +54,7 @@ func (v *view) head(out *strings.Builder) {
 
 // row writes a row of a table.
 func (v *view) row(out *strings.Builder, r Line) {
-	fmt.Fprintf(out, "| %s | %s |", r.Spec, r.claim())
+	fmt.Fprintf(out, "| %s | %s |", v.name(r), r.claim())
 	for _, j := range v.order {
 		c, text := r.Cells[j], strings.ReplaceAll(v.cell(r, j), "*", "\\*")
 		if c.Verdict == Violated && !c.foreign() {
@@ -71,7 +73,7 @@ func (v *view) scenarios(out *strings.Builder) {
 	out.WriteString("\nThe scenarios:\n\n")
 	rows := v.rows()
 	line := func(r Line) string {
-		return fmt.Sprintf("* `%s`: %s%s\n", r.Spec, strings.TrimSuffix(r.Title, "."), refs(r.Refs))
+		return fmt.Sprintf("* `%s`: %s%s\n", r.Spec, strings.TrimSuffix(r.Title, "."), refs(display.Refs(r.Refs)))
 	}
 	for i, r := range rows {
 		same := func(o Line) bool { return line(o) == line(r) }

@@ -60,7 +60,7 @@ func NamedRows(s *suite.Suite, names []string) (rows []Row, leftOut specfile.Pro
 		for _, spec := range found {
 			these, err := rowsOf(s, spec)
 			if err == nil && len(rows) > 0 && these[0].Entry.Variants() != rows[0].Entry.Variants() {
-				err = &unaskable{spec.Complain("model", "%s has other variants than %s; make a matrix of its own of it", spec.Model, rows[0].Spec.Model)}
+				err = &unaskable{spec.Complain("model", "the models %s and %s have different protocol versions; run a separate matrix for each", spec.Model, rows[0].Spec.Model)}
 				these = nil
 			}
 			var odd *unaskable
@@ -109,7 +109,7 @@ func rowsOf(suite *suite.Suite, s *specfile.Spec) (rows []Row, err error) {
 		properties = sorted(s.Expect)
 	}
 	if len(properties) == 0 {
-		return nil, &unaskable{s.Complain("check", "names no property, so there is nothing to ask in a matrix; add check: or expect:")}
+		return nil, &unaskable{s.Complain("check", "the spec names no property to check; add check: or expect:")}
 	}
 	for _, property := range properties {
 		row, err := RowOf(suite, s, property)
@@ -146,7 +146,7 @@ func RowOf(suite *suite.Suite, s *specfile.Spec, property string) (Row, error) {
 // rowIn makes a row of a spec whose names are resolved against its model.
 func rowIn(entry registry.Entry, suite *suite.Suite, s *specfile.Spec, property string) (Row, error) {
 	if entry.Variants() == nil {
-		return Row{}, &unaskable{s.Complain("model", "%s has no variants to compare; name a spec of a model that has (mc list variants)", s.Model)}
+		return Row{}, &unaskable{s.Complain("model", "%s has no protocol versions to compare; mc list variants shows the models that do", s.Model)}
 	}
 	v, err := entry.Vocabulary(s.Constants())
 	if err != nil {

@@ -93,13 +93,13 @@ func TestCauseOfRuns(t *testing.T) {
 		credit Credit
 		closed string
 	}{
-		"own": {holes: []hole{{"a"}}, own: a, text: "violated 2+2", credit: Own, closed: "closed by a=on (its own, T-a)"},
+		"own": {holes: []hole{{"a"}}, own: a, text: "violated 2+2", credit: Own, closed: "fixed by a=on (this bug's fix, T-a)"},
 		"in part": {holes: []hole{{"a"}, {"b"}}, own: a, text: "violated 2+2", credit: Part,
-			closed: "closed by a=on (its own, T-a) and b=on (T-b, other)"},
+			closed: "fixed by a=on (this bug's fix, T-a) and b=on (T-b, other)"},
 		"named by runs alone": {holes: []hole{{"c"}}, own: a, text: "violated 2+2", credit: Other,
-			closed: "closed by c=on (T-c, stops)"},
+			closed: "fixed by c=on (T-c, stops)"},
 		"the protocol of its spec": {holes: []hole{{"f"}}, own: a, set: keys{"f": "on"}, text: "violated 2+2", credit: Other,
-			closed: "closed by f=on (T-f); only runs would break the claim that wait for what ropes <= 1 forbids"},
+			closed: "fixed by f=on (T-f); progress stops only when the bound ropes <= 1 blocks an action"},
 		"open": {holes: []hole{{"x"}}, own: a, text: "violated 2+2", credit: Open},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -184,14 +184,14 @@ func TestCellsOfRuns(t *testing.T) {
 		"turns":  {p: report.Property{Verdict: model.Violated, Trace: lasso(10, 9, "Ask")}, text: "violated 10+1"},
 		"around": {p: report.Property{Verdict: model.Violated, Trace: lasso(13, 8, "Ask")}, text: "violated 9+5"},
 		"waits": {p: report.Property{Verdict: model.HoldsWithinBounds, Waits: []string{"fences <= 0", "kills <= 1"}},
-			text: "waits", note: "only runs would break the claim that wait for what fences <= 0 and kills <= 1 forbids"},
+			text: "waits", note: "progress stops only when the bound fences <= 0 or kills <= 1 blocks an action"},
 		"cut": {p: report.Property{Verdict: model.Inconclusive, Witness: "not all states were expanded"}, cut: cut, text: "bound 5"},
 		"no memory": {p: report.Property{Verdict: model.Inconclusive, Witness: "memory has no room"},
 			text: "bound 5", note: "memory has no room"},
 		"no fair run": {p: report.Property{Verdict: model.Vacuous, Witness: "no run is fair"},
-			text: "n/a", note: "no run is fair there"},
+			text: "n/a", note: "no run is fair in this version"},
 		"about nothing": {p: report.Property{Verdict: model.Holds, Lacks: []string{"reads"}},
-			text: "n/a", note: "the claim is about nothing without reads"},
+			text: "n/a", note: "the property is vacuous without reads"},
 	} {
 		test.p.Kind = model.AlwaysEventually
 		out := &report.Outcome{Properties: []report.Property{test.p}, Cut: test.cut, States: explorer.States{Depth: 5}}
@@ -281,8 +281,8 @@ func TestNeeds(t *testing.T) {
 	for _, c := range table.Rows[0].Cells {
 		got = append(got, c.full())
 	}
-	want := []string{"violated 2+2 (open: neither a later variant nor the row's own keys close it)",
-		"n/a (the row's bounds need a=off, and a is on)", "n/a (the row's bounds need a=off, and a is on)"}
+	want := []string{"violated in 1+2 (No known fix: the violation remains in later versions and with any fix that this scenario names)",
+		"n/a (this scenario requires a=off, but a is on)", "n/a (this scenario requires a=off, but a is on)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
@@ -294,7 +294,7 @@ func TestFairnessThere(t *testing.T) {
 	row := Row{Spec: &specfile.Spec{Name: "row", Model: "holed", Fairness: "all"}, Entry: entry,
 		Models: registry.Models{entry}, Property: "home", Fairness: "all", States: 100}
 	task, err := prepare(&row, Column{Name: "old"})
-	if err != nil || task.cell.full() != "n/a (the fairness all does not exist there)" {
+	if err != nil || task.cell.full() != "n/a (the fairness assumption all does not exist in this version)" {
 		t.Errorf("%v, %+v", err, task.cell)
 	}
 }

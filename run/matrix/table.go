@@ -10,6 +10,7 @@ import (
 	"mc/internal/bounded"
 	"mc/internal/jsonlimit"
 	"mc/model"
+	"mc/run/internal/display"
 )
 
 // Schema names the JSON form of a table.
@@ -163,7 +164,7 @@ func Read(data []byte) (*Table, error) {
 		}
 		for j, c := range r.Cells {
 			if closes := c.Closed != nil || c.Credit != "" && c.Credit != Open; closes && len(c.Closed.keys()) == 0 {
-				return nil, fmt.Errorf("matrix: %s under %s is closed by nothing", r.Spec, t.Columns[j].Name)
+				return nil, fmt.Errorf("matrix: the cell for %s in %s is marked as fixed but lists no fix", r.Spec, t.Columns[j].Name)
 			}
 		}
 	}
@@ -194,7 +195,7 @@ func (l Line) within() string {
 	if len(all) == 0 {
 		return ""
 	}
-	return "what holds does so within " + strings.Join(all, ", ")
+	return "passing results are limited to these bounds: " + strings.Join(all, ", ")
 }
 
 // claim is the property, with the fairness that it is asked under.
@@ -246,12 +247,11 @@ func (t *Table) legend() (lines []string) {
 	for _, l := range [][2]string{
 		{Holds, t.holdsLegend()},
 		{Violated, t.violatedLegend()},
-		{string(model.Reached), "reachable n: the goal is reached, at the earliest in the n-th state."},
-		{string(model.Unreachable), "unreachable: every state that the scenario can reach was visited, and none is the goal."},
-		{Waits, "waits: every state that the scenario can reach was visited, and the only runs that would break the claim " +
-			"wait for ever for what a spent budget forbids, which is held against the budget; the notes name it."},
+		{string(model.Reached), "reachable in n: the shortest trace to the goal has n steps."},
+		{string(model.Unreachable), "unreachable: an exhaustive search of the scenario did not reach the goal."},
+		{Waits, "waits: inconclusive. An exhaustive search found that progress stops only when a fault bound blocks an action. The note names the bound."},
 		{Bound, t.boundLegend()},
-		{NotApplicable, "n/a: the scenario cannot be asked there; the notes say why."},
+		{NotApplicable, "n/a: the scenario does not apply to this version. The note gives the reason."},
 	} {
 		if has[l[0]] {
 			lines = append(lines, l[1])
@@ -261,18 +261,17 @@ func (t *Table) legend() (lines []string) {
 }
 
 func (t *Table) holdsLegend() string {
-	text := "holds: every state that the scenario can reach was visited, and the claim holds in all of them."
+	text := "holds: an exhaustive search within the scenario's bounds found no violation."
 	if t.ofRuns() {
-		text += " One about runs that go on for ever holds of every run through them that has the fairness."
+		text += " Liveness properties are checked under the row's fairness assumption."
 	}
 	return text
 }
 
 func (t *Table) violatedLegend() string {
-	plain := "violated n: the shortest way to break the claim passes through n states, the start included."
+	plain := "violated in n: the shortest counterexample has n steps."
 	if t.ofRuns() {
-		plain += " n+m is a run that goes on for ever: n states of a shortest way to where it goes round, and m steps of " +
-			"a turn, 0 where nothing is taken any more; a run of fewer states in all may exist."
+		plain += " For liveness, n+m means a prefix of n steps and a cycle of m steps (0 for stuttering); a shorter counterexample may exist."
 	}
 	counts := t.Credits()
 	all, words := 0, []string{}
@@ -285,8 +284,7 @@ func (t *Table) violatedLegend() string {
 	if all == 0 {
 		return plain
 	}
-	return fmt.Sprintf("%s It is what the row is about that breaks it, unless a note says what does: the keys named "+
-		"there, turned together, close it, and none of them can be spared. Of %d such cells %s.",
+	return fmt.Sprintf("%s The cause is the bug named in the row, unless a note gives another cause. A fix needs all the constants that its note joins with \"and\". The table has %d violations: %s.",
 		plain, all, strings.Join(words, ", "))
 }
 
@@ -304,10 +302,10 @@ func (t *Table) Credits() map[Credit]int {
 }
 
 func (t *Table) boundLegend() string {
-	const schedules = "a schedule: its one course does not break the claim."
+	const schedules = "a script: its single trace does not violate the property."
 	words, limits := "", t.limits()
 	if len(limits) == 0 {
-		return "bound, of " + schedules
+		return "bound, for " + schedules
 	}
 	for i, n := range limits {
 		switch {
@@ -318,8 +316,7 @@ func (t *Table) boundLegend() string {
 		}
 		words += thousands(n)
 	}
-	text := fmt.Sprintf("bound n: nothing was found in the first %s states, breadth first, and there are more; "+
-		"all that can be reached by n states are among them.", words)
+	text := fmt.Sprintf("bound n: inconclusive. The search stopped at the limit of %s states without a violation. It covered every trace of fewer than n steps.", words)
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
 		text += " Of " + schedules
 	}
@@ -333,3 +330,15 @@ func thousands(n uint64) string {
 	}
 	return s
 }
+
+// name is the displayed name of a row's scenario. It is the spec name if the short form is ambiguous.
+func (t *Table) name(l Line) string {
+	name := display.Scenario(l.Spec, l.Refs)
+	if slices.ContainsFunc(t.Rows, func(o Line) bool { return o.Spec != l.Spec && display.Scenario(o.Spec, o.Refs) == name }) {
+		return l.Spec
+	}
+	return name
+}
+
+// shownLabel is Label with the displayed name of the scenario.
+func (t *Table) shownLabel(l Line) string { return t.name(l) + strings.TrimPrefix(t.Label(l), l.Spec) }

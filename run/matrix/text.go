@@ -62,7 +62,7 @@ func (x *text) measure() {
 		for j := range r.Cells {
 			x.widths[j] = max(x.widths[j], term.Width(x.cell(r, j)))
 		}
-		x.label = max(x.label, term.Width(x.Label(r)))
+		x.label = max(x.label, term.Width(x.shownLabel(r)))
 	}
 }
 
@@ -86,7 +86,7 @@ func (x *text) table() {
 	}
 	x.out.WriteString("\n")
 	x.each(func(r Line) {
-		x.out.WriteString(term.Pad(x.Label(r), x.label))
+		x.out.WriteString(term.Pad(x.shownLabel(r), x.label))
 		for _, j := range x.order {
 			x.out.WriteString(gap + term.Pad(x.paint.Text(r.Cells[j].color(), x.cell(r, j)), x.widths[j]))
 		}
@@ -100,9 +100,9 @@ func (x *text) listing() {
 	for _, j := range x.order {
 		names = append(names, x.Columns[j].Name)
 	}
-	fmt.Fprintf(&x.out, "Under %s:\n", strings.Join(names, ", "))
+	fmt.Fprintf(&x.out, "Results for %s:\n", strings.Join(names, ", "))
 	x.each(func(r Line) {
-		fmt.Fprintf(&x.out, "%s\n  ", x.paint.Text(term.Bold, x.Label(r)))
+		fmt.Fprintf(&x.out, "%s\n  ", x.paint.Text(term.Bold, x.shownLabel(r)))
 		for i, s := range x.said(r) {
 			if i > 0 {
 				x.out.WriteString("; ")
@@ -137,9 +137,9 @@ func (x *text) titles() {
 		beside = beside && (x.width == 0 || x.label+len(gap)+term.Width(x.title(r)) <= x.width)
 	}
 	for _, r := range x.rows() {
-		name, indent := term.Pad(x.Label(r), x.label)+gap, strings.Repeat(" ", x.label)+gap
+		name, indent := term.Pad(x.shownLabel(r), x.label)+gap, strings.Repeat(" ", x.label)+gap
 		if !beside {
-			name, indent = x.Label(r)+"\n"+gap, gap
+			name, indent = x.shownLabel(r)+"\n"+gap, gap
 		}
 		fmt.Fprintf(&x.out, "%s%s\n", name, x.title(r))
 		if within := r.within(); within != "" {
@@ -150,7 +150,11 @@ func (x *text) titles() {
 
 // title is that of a row, with its claim.
 func (x *text) title(r Line) string {
-	return fmt.Sprintf("%s (%s)", strings.TrimSuffix(r.Title, "."), r.claim())
+	about := r.claim()
+	if x.name(r) != r.Spec {
+		about += "; spec " + r.Spec
+	}
+	return fmt.Sprintf("%s (%s)", strings.TrimSuffix(r.Title, "."), about)
 }
 
 // stretch is a verdict with the columns that have it.
@@ -221,7 +225,7 @@ func trimmed(text string) string {
 // noted is a cell with the number of its note.
 func noted(c Cell, notes []string) string {
 	if c.note() == "" {
-		return c.Text()
+		return c.shown()
 	}
-	return fmt.Sprintf("%s [%d]", c.Text(), slices.Index(notes, c.note())+1)
+	return fmt.Sprintf("%s [%d]", c.shown(), slices.Index(notes, c.note())+1)
 }

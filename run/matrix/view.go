@@ -30,10 +30,10 @@ type group struct {
 }
 
 // sameEverywhere is the heading of the rows whose cells are all alike.
-const sameEverywhere = "the same everywhere"
+const sameEverywhere = "same result in every column"
 
 // forEver is the heading of the rows that ask about runs that go on for ever.
-const forEver = "what stops for ever, under the fairness of its spec"
+const forEver = "liveness properties"
 
 // view puts the table in the order in which it is read.
 func (t *Table) view() *view {
@@ -95,7 +95,7 @@ func (v *view) heading(l Line) string {
 	case v.rank(l) < len(v.Impacts):
 		words = append(words, l.Impact)
 	case len(v.Impacts) > 0:
-		words = append(words, "of no impact that is told")
+		words = append(words, "impact not specified")
 	}
 	if l.Fairness != "" {
 		words = append(words, forEver)
@@ -163,11 +163,11 @@ func (v *view) about() (lines []string) {
 	}
 	lines = append(lines, v.legend()...)
 	if v.Parted && slices.ContainsFunc(v.Rows, Line.differs) {
-		before := "the column before it"
+		before := "the column to its left"
 		if v.Set != "" {
-			before = "the column behind it, the next older"
+			before = "the next older version, to its right"
 		}
-		lines = append(lines, "*: the cell says something else than "+before+".")
+		lines = append(lines, "*: the result differs from "+before+".")
 	}
 	return lines
 }
@@ -182,7 +182,7 @@ func (v *view) differLegend() string {
 		where = "both columns"
 	}
 	if len(v.Rows) == 0 {
-		return fmt.Sprintf("No row differs; each of %d says the same under %s.", v.Alike, where)
+		return fmt.Sprintf("No row differs: all %d have the same result in %s.", v.Alike, where)
 	}
 	verb := " differ"
 	if differ == 1 {
@@ -193,7 +193,7 @@ func (v *view) differLegend() string {
 		text += ": " + v.ways()
 	}
 	if v.Alike > 0 {
-		text += fmt.Sprintf("; %d say the same under %s, and are left out", v.Alike, where)
+		text += fmt.Sprintf("; %d rows with the same result in %s are hidden", v.Alike, where)
 	}
 	return text + "."
 }
@@ -217,12 +217,12 @@ func (v *view) ways() string {
 		}
 	}
 	a, b := v.Columns[0].Name, v.Columns[1].Name
-	text := fmt.Sprintf("%d violated under %s alone, %d under %s alone", first, a, second, b)
+	text := fmt.Sprintf("%d violated only in %s, %d only in %s", first, a, second, b)
 	if both > 0 {
-		text += fmt.Sprintf(", %d under both after other numbers of states", both)
+		text += fmt.Sprintf(", %d in both with different counterexample lengths", both)
 	}
 	if other > 0 {
-		text += fmt.Sprintf(", %d under neither", other)
+		text += fmt.Sprintf(", %d in neither", other)
 	}
 	return text
 }
@@ -230,8 +230,8 @@ func (v *view) ways() string {
 func (v *view) recordedLegend() string {
 	total := (v.Alike + len(v.Rows)) * len(v.Columns)
 	if v.Recorded == total {
-		return fmt.Sprintf("All %d cells are as recorded; nothing was explored.", total)
+		return fmt.Sprintf("All %d results are precomputed; no search was run.", total)
 	}
-	const some = "%d of %d cells are as recorded; the others were explored now, or cannot be asked."
+	const some = "%d of %d results are precomputed; the others were checked now or do not apply."
 	return fmt.Sprintf(some, v.Recorded, total)
 }

@@ -1,5 +1,5 @@
 name: no-turn
-title: Two processes are inside at once where only the flags count
+title: Without yielding the turn, two processes enter the critical section
 model: lock
 order: no-turn
 check: [exclusive]

@@ -1,5 +1,5 @@
 name: turn-first
-title: Two processes are inside at once where each gives way before it raises its flag
+title: Yielding the turn before raising the flag violates mutual exclusion
 model: lock
 order: turn-first
 check: [exclusive]

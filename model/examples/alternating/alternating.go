@@ -49,7 +49,7 @@ type steps = model.Steps[State]
 func rules() []model.Rule[State] {
 	place := []model.Param{{Name: "place", Values: model.Range(0, bound)}}
 	return []model.Rule[State]{
-		{Name: "Send", Doc: "The sender, whose last value is acknowledged, sends a new one with the other bit.",
+		{Name: "Send", Doc: "After an acknowledgment, the sender flips its bit and sends a new value.",
 			Params: []model.Param{model.Each[Data]("value", data)}, Expand: func(s *State, out *steps) {
 				for d := range Data(data) {
 					if s.delivered() {
@@ -59,12 +59,12 @@ func rules() []model.Rule[State] {
 					}
 				}
 			}},
-		{Name: "SendAgain", Doc: "The sender repeats what is not acknowledged.", Expand: func(s *State, out *steps) {
+		{Name: "SendAgain", Doc: "The sender resends the unacknowledged value.", Expand: func(s *State, out *steps) {
 			if !s.delivered() {
 				out.Step().Line.Push(Packet{s.SentBit, s.Sent})
 			}
 		}},
-		{Name: "Receive", Doc: "The receiver takes a value off the line.", Expand: func(s *State, out *steps) {
+		{Name: "Receive", Doc: "The receiver reads a value from the channel.", Expand: func(s *State, out *steps) {
 			if !s.Line.Empty() {
 				n := out.Step()
 				p := n.Line.Pop()
@@ -73,7 +73,7 @@ func rules() []model.Rule[State] {
 		}},
 		{Name: "Acknowledge", Doc: "The receiver sends the bit of the last value that it has.",
 			Expand: func(s *State, out *steps) { out.Step().Acks.Push(s.GotBit) }},
-		{Name: "ReceiveAck", Doc: "The sender takes an acknowledgement off the line.", Expand: func(s *State, out *steps) {
+		{Name: "ReceiveAck", Doc: "The sender reads an acknowledgment from the channel.", Expand: func(s *State, out *steps) {
 			if !s.Acks.Empty() {
 				n := out.Step()
 				n.Acked = n.Acks.Pop()
@@ -84,7 +84,7 @@ func rules() []model.Rule[State] {
 				out.Step(uint8(i)).Line.Remove(i)
 			}
 		}},
-		{Name: "LoseAck", Doc: "An acknowledgement is lost.", Fault: true, Params: place, Expand: func(s *State, out *steps) {
+		{Name: "LoseAck", Doc: "An acknowledgment is lost.", Fault: true, Params: place, Expand: func(s *State, out *steps) {
 			for i := range s.Acks.Len() {
 				out.Step(uint8(i)).Acks.Remove(i)
 			}
@@ -93,7 +93,7 @@ func rules() []model.Rule[State] {
 }
 
 // fair lines let some of what is sent again and again through.
-var fair = &model.Fairness[State]{Name: "fair-lines", Doc: "What is sent again and again is received at last.",
+var fair = &model.Fairness[State]{Name: "fair-lines", Doc: "A message that is resent forever is eventually received.",
 	Conditions: []model.Condition[State]{model.Weak[State]("SendAgain"), model.Weak[State]("Acknowledge"),
 		model.Strong[State]("Receive"), model.Strong[State]("ReceiveAck")}}
 
@@ -107,19 +107,19 @@ func properties() []model.Property[State] {
 	return []model.Property[State]{
 		arrives(0).Under(fair),
 		arrives(1).Under(fair),
-		model.Invariant("received-is-sent", "What the receiver has with the bit that is under way is what was sent.",
+		model.Invariant("received-is-sent", "If the receiver's bit matches that of the unacknowledged value, the receiver has that value.",
 			func(s *State) error {
 				if !s.delivered() && s.GotBit == s.SentBit && s.Got != s.Sent {
 					return fmt.Errorf("%v was sent, and %v received", s.Sent, s.Got)
 				}
 				return nil
 			}),
-		model.Goal("received", "The receiver can have what was sent last.",
+		model.Goal("received", "The receiver can receive the latest value.",
 			func(s *State) bool { return !s.delivered() && s.GotBit == s.SentBit }),
 	}
 }
 
-const doc = "Values go over a line that loses messages, with one bit to tell them apart."
+const doc = "The alternating bit protocol: reliable delivery over a lossy channel."
 
 // Template is the model; it has no constants.
 var Template = model.Template[State]{Name: "alternating-bit", Doc: doc, Constants: model.Fixed(),

@@ -54,9 +54,9 @@ func Model(n int) *model.Model[Managers] {
 		Name: "transaction-commit", Doc: doc,
 		Init: func(add func(Managers)) { add(Managers{}) },
 		Rules: []model.Rule[Managers]{
-			{Name: "Prepare", Doc: "A manager has done its part.", Params: manager, Expand: to(Prepared)},
-			{Name: "DecideAbort", Doc: "A manager aborts; nobody has committed.", Params: manager, Expand: to(Aborted)},
-			{Name: "DecideCommit", Doc: "A manager commits; all have done their parts.", Params: manager,
+			{Name: "Prepare", Doc: "A resource manager prepares to commit.", Params: manager, Expand: to(Prepared)},
+			{Name: "DecideAbort", Doc: "A resource manager aborts, provided that none has committed.", Params: manager, Expand: to(Aborted)},
+			{Name: "DecideCommit", Doc: "A resource manager commits, provided that all have prepared.", Params: manager,
 				Expand: to(Committed)},
 		},
 		Canonical: func(m *Managers) { slices.Sort(m[:n]) },
@@ -110,12 +110,12 @@ func (m *Managers) All(n int, phase Phase) bool {
 	return !slices.ContainsFunc(m[:n], func(p Phase) bool { return p != phase })
 }
 
-const doc = "Managers of parts of a transaction commit together or not at all, in whatever way."
+const doc = "Abstract transaction commit: resource managers either all commit or all abort."
 
 // Template is the model before it is known how many managers there are.
 var Template = model.Template[Managers]{
 	Name: "transaction-commit", Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "managers", Doc: "Resource managers that take part.",
+	Constants: model.Fixed(model.Constant{Name: "managers", Doc: "Number of resource managers.",
 		Default: "3", Min: 1, Max: Most, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[Managers], error) { return Model(v["managers"]), nil },
 }

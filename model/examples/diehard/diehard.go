@@ -22,7 +22,7 @@ type Jugs struct{ Big, Small uint8 }
 // Template is the puzzle; it has no constants.
 var Template = model.Template[Jugs]{
 	Name:      "die-hard",
-	Doc:       "Two jugs and a tap: four gallons are wanted.",
+	Doc:       "The Die Hard puzzle: measure four gallons with two jugs.",
 	Constants: model.Fixed(),
 	New:       func(model.Values) (*model.Model[Jugs], error) { return puzzle(), nil },
 }
@@ -30,7 +30,7 @@ var Template = model.Template[Jugs]{
 func puzzle() *model.Model[Jugs] {
 	return &model.Model[Jugs]{
 		Name: "die-hard",
-		Doc:  "Two jugs and a tap: four gallons are wanted.",
+		Doc:  "The Die Hard puzzle: measure four gallons with two jugs.",
 		Init: func(add func(Jugs)) { add(Jugs{}) },
 		Rules: []model.Rule[Jugs]{
 			always("FillSmall", "Fill the small jug at the tap.", func(j *Jugs) { j.Small = smallHolds }),
@@ -43,8 +43,8 @@ func puzzle() *model.Model[Jugs] {
 				func(j *Jugs) { pour(&j.Big, &j.Small, smallHolds) }),
 		},
 		Properties: []model.Property[Jugs]{
-			model.Invariant("no-more-than-they-hold", "No jug has more in it than it holds.", fits),
-			model.Invariant("never-four", "There are never four gallons in the big jug; the way to break this is the answer.",
+			model.Invariant("no-more-than-they-hold", "No jug exceeds its capacity.", fits),
+			model.Invariant("never-four", "The big jug never holds four gallons. The counterexample solves the puzzle.",
 				func(j *Jugs) error {
 					if j.Big == wanted {
 						return errors.New("there are four gallons in the big jug")

@@ -55,11 +55,10 @@ func (r ring) rules() []model.Rule[State] {
 	to := node
 	to.Name = "to"
 	return []model.Rule[State]{
-		{Name: "InitiateProbe", Doc: "Node 0 sends the token round again, white, for the last round has shown nothing.",
+		{Name: "InitiateProbe", Doc: "After an inconclusive round, node 0 sends a new white token around the ring.",
 			Expand: r.initiate},
-		{Name: "PassToken", Doc: "A node that is passive passes the token on, black if it is black itself; " +
-			"where the round is lost anyway, an active one does, too.", Params: []model.Param{node}, Expand: r.pass},
-		{Name: "SendMsg", Doc: "An active node makes another active; one that sends upwards becomes black.",
+		{Name: "PassToken", Doc: "A passive node passes the token on; a black node turns it black. An active node also passes it if the round is already inconclusive.", Params: []model.Param{node}, Expand: r.pass},
+		{Name: "SendMsg", Doc: "An active node activates another node. The sender turns black if the receiver has a higher number.",
 			Params: []model.Param{node, to}, Expand: r.send},
 		{Name: "Deactivate", Doc: "An active node becomes passive.", Params: []model.Param{node}, Expand: deactivate},
 	}
@@ -102,23 +101,23 @@ func deactivate(s *State, out *steps) {
 }
 
 // tokenMoves is that the token is not left lying.
-var tokenMoves = &model.Fairness[State]{Name: "token-moves", Doc: "The token is sent on if it may be.",
+var tokenMoves = &model.Fairness[State]{Name: "token-moves", Doc: "A token that can be passed is eventually passed.",
 	Conditions: []model.Condition[State]{model.Weak[State]("InitiateProbe", "PassToken")}}
 
-var notices = model.Response("notices-termination", "Where all are passive, node 0 concludes so in the end.",
+var notices = model.Response("notices-termination", "If all nodes are passive, node 0 eventually detects termination.",
 	(*State).terminated, (*State).detected)
 
 func (r ring) properties() []model.Property[State] {
 	return []model.Property[State]{
-		model.Invariant("detects-termination", "Where node 0 concludes that all are passive, they are.",
+		model.Invariant("detects-termination", "Node 0 detects termination only if all nodes are passive.",
 			func(s *State) error {
 				if s.detected() && !s.terminated() {
-					return fmt.Errorf("node 0 concludes that all are passive, and %v are active", s.Active)
+					return fmt.Errorf("node 0 detects termination, but %v are active", s.Active)
 				}
 				return nil
 			}),
 		model.Invariant("dijkstra",
-			"The token is black, or a node that it has yet to pass is, or all that it has passed are passive.",
+			"The token is black, an unvisited node is black, or all visited nodes are passive.",
 			func(s *State) error {
 				ahead := small.Below[uint8, Node](int(s.Token) + 1)
 				if !s.TokenBlack && s.Black.And(ahead).Empty() && !s.Active.In(ahead) {
@@ -127,7 +126,7 @@ func (r ring) properties() []model.Property[State] {
 				return nil
 			}),
 		notices.Under(tokenMoves),
-		model.Goal("detected", "Node 0 can conclude that all are passive.", (*State).detected),
+		model.Goal("detected", "Node 0 can detect termination.", (*State).detected),
 	}
 }
 
@@ -154,13 +153,13 @@ func (r ring) view(s *State) model.View {
 
 const (
 	name = "ewd840"
-	doc  = "A token goes round a ring and finds out whether all nodes are passive."
+	doc  = "Dijkstra's EWD840: a token circles a ring to detect termination."
 )
 
 // Template is the ring before its size is known.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "nodes", Doc: "Nodes of the ring.",
+	Constants: model.Fixed(model.Constant{Name: "nodes", Doc: "Number of nodes in the ring.",
 		Default: "3", Min: 2, Max: 8, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return ring{Node(v["nodes"])}.model(), nil },
 }
@@ -170,5 +169,5 @@ func (r ring) model() *model.Model[State] {
 	return &model.Model[State]{Name: name, Doc: doc, Init: r.start, Rules: r.rules(), Properties: r.properties(),
 		Widest: &State{Active: all, Black: all, Token: 7, TokenBlack: true}, View: r.view,
 		Fairness:   []*model.Fairness[State]{tokenMoves},
-		Asymmetric: "the nodes have their places in the ring"}
+		Asymmetric: "nodes have fixed positions in the ring"}
 }

@@ -51,10 +51,9 @@ func (r ring) rules() []model.Rule[State] {
 	id := node
 	id.Name = "identity"
 	return []model.Rule[State]{
-		{Name: "Start", Doc: "A node begins; an initiator sends its identity on.", Params: []model.Param{node},
+		{Name: "Start", Doc: "A node starts. If it is an initiator, it sends its ID to the next node.", Params: []model.Param{node},
 			Expand: r.start},
-		{Name: "Read", Doc: "A node reads an identity: its own makes it the leader, a smaller one it passes on " +
-			"and has lost, a larger one it drops unless it has lost already.", Params: []model.Param{node, id}, Expand: r.read},
+		{Name: "Read", Doc: "A node receives an ID. It wins on its own ID. It forwards a smaller ID and loses. It drops a larger ID, unless it has already lost.", Params: []model.Param{node, id}, Expand: r.read},
 	}
 }
 
@@ -88,7 +87,7 @@ func (r ring) read(s *State, out *steps) {
 
 // live is that every node goes on as long as it can.
 func (r ring) live() *model.Fairness[State] {
-	f := &model.Fairness[State]{Name: "nodes-live", Doc: "Every node goes on as long as it can."}
+	f := &model.Fairness[State]{Name: "nodes-live", Doc: "Every node that can take a step eventually does."}
 	for i := range r.n {
 		f.Conditions = append(f.Conditions, model.Weak[State]("Start "+i.String(), "Read "+i.String()+" *"))
 	}
@@ -97,13 +96,13 @@ func (r ring) live() *model.Fairness[State] {
 
 func wins(s *State) bool { return !s.Won.Empty() }
 
-var elects = model.Response("elects", "Where there is a candidate, somebody wins.",
+var elects = model.Response("elects", "If there is a candidate, some node eventually wins.",
 	func(s *State) bool { return !s.candidates().Empty() }, wins)
 
 func (r ring) properties() []model.Property[State] {
 	return []model.Property[State]{
 		elects.Under(r.live()),
-		model.Invariant("one-leader", "Who has won is the least initiator, and all others have lost.", r.oneLeader),
+		model.Invariant("one-leader", "The winner is the initiator with the smallest ID, and all other nodes have lost.", r.oneLeader),
 		model.Goal("someone-wins", "A leader can be elected.", wins),
 	}
 }
@@ -113,7 +112,7 @@ func (r ring) oneLeader(s *State) error {
 		others := r.all().Without(i)
 		switch {
 		case !s.Initiators.Has(i):
-			return fmt.Errorf("%v has won and is no initiator", i)
+			return fmt.Errorf("%v has won but is not an initiator", i)
 		case !others.In(s.Lost):
 			return fmt.Errorf("%v has won, and %v have not lost", i, others.Minus(s.Lost))
 		}
@@ -128,13 +127,13 @@ func (r ring) oneLeader(s *State) error {
 
 const (
 	name = "leader-in-a-ring"
-	doc  = "Nodes in a ring elect the least of those that want to lead."
+	doc  = "Leader election in a ring: the candidate with the smallest ID wins."
 )
 
 // Template is the ring before its size is known.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "nodes", Doc: "Nodes of the ring.",
+	Constants: model.Fixed(model.Constant{Name: "nodes", Doc: "Number of nodes in the ring.",
 		Default: "3", Min: 2, Max: Most, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return ring{Node(v["nodes"])}.model(), nil },
 }

@@ -42,32 +42,32 @@ func (p pool) all() small.Set16[commit.Manager] { return small.Below[uint16, com
 func (p pool) rules() []model.Rule[State] {
 	manager := []model.Param{model.Each[commit.Manager]("manager", p.n)}
 	return []model.Rule[State]{
-		{Name: "ReceivePromise", Doc: "The transaction manager receives a promise, perhaps again.", Params: manager,
+		{Name: "ReceivePromise", Doc: "The transaction manager receives a Prepared message, possibly a duplicate.", Params: manager,
 			Expand: p.each(
 				func(s *State, m commit.Manager) bool { return s.Decision == Undecided && s.Promised.Has(m) },
 				func(s *State, m commit.Manager) { s.Heard = s.Heard.With(m) })},
-		{Name: "DecideCommit", Doc: "The transaction manager, which has every promise, orders all to commit.",
+		{Name: "DecideCommit", Doc: "After all resource managers have prepared, the transaction manager sends Commit.",
 			Expand: func(s *State, out *steps) {
 				if s.Decision == Undecided && s.Heard == p.all() {
 					out.Step().Decision = ToCommit
 				}
 			}},
-		{Name: "DecideAbort", Doc: "The transaction manager orders all to abort, whatever it has heard.",
+		{Name: "DecideAbort", Doc: "The transaction manager sends Abort, regardless of the votes.",
 			Expand: func(s *State, out *steps) {
 				if s.Decision == Undecided {
 					out.Step().Decision = ToAbort
 				}
 			}},
-		{Name: "Prepare", Doc: "A manager has done its part and promises to commit.", Params: manager,
+		{Name: "Prepare", Doc: "A resource manager prepares, which is a promise to commit.", Params: manager,
 			Expand: p.each(working, func(s *State, m commit.Manager) {
 				s.Managers[m], s.Promised = commit.Prepared, s.Promised.With(m)
 			})},
-		{Name: "ChooseAbort", Doc: "A manager aborts before it has promised anything, and tells nobody.", Params: manager,
+		{Name: "ChooseAbort", Doc: "A resource manager that has not prepared aborts without sending a message.", Params: manager,
 			Expand: p.each(working, func(s *State, m commit.Manager) { s.Managers[m] = commit.Aborted })},
-		{Name: "ReceiveCommit", Doc: "A manager receives the order to commit, and does.", Params: manager,
+		{Name: "ReceiveCommit", Doc: "A resource manager receives Commit and commits.", Params: manager,
 			Expand: p.each(func(s *State, _ commit.Manager) bool { return s.Decision == ToCommit },
 				func(s *State, m commit.Manager) { s.Managers[m] = commit.Committed })},
-		{Name: "ReceiveAbort", Doc: "A manager receives the order to abort, and does.", Params: manager,
+		{Name: "ReceiveAbort", Doc: "A resource manager receives Abort and aborts.", Params: manager,
 			Expand: p.each(func(s *State, _ commit.Manager) bool { return s.Decision == ToAbort },
 				func(s *State, m commit.Manager) { s.Managers[m] = commit.Aborted })},
 	}
@@ -92,10 +92,10 @@ func (p pool) properties() []model.Property[State] {
 	return []model.Property[State]{
 		model.Invariant("consistent", "No manager has committed while another has aborted.",
 			func(s *State) error { return s.Managers.Consistent() }),
-		model.ActionProperty("commits-a-transaction", "Every step is one of commit, or changes no manager.",
+		model.ActionProperty("commits-a-transaction", "Every step is a step of the transaction-commit model or leaves the resource managers unchanged.",
 			func(before *State, _ model.Action, after *State) error {
 				if !after.Managers.Follows(p.n, &before.Managers) {
-					return fmt.Errorf("from %v to %v", before.Managers[:p.n], after.Managers[:p.n])
+					return fmt.Errorf("the resource managers changed from %v to %v", before.Managers[:p.n], after.Managers[:p.n])
 				}
 				return nil
 			}),
@@ -147,13 +147,13 @@ func (s *State) swap(i, j commit.Manager) {
 
 const (
 	name = "two-phase-messages"
-	doc  = "Two-phase commit by messages that may be read late, again, or never."
+	doc  = "Two-phase commit with delayed, duplicated and lost messages."
 )
 
 // Template is the model before it is known how many managers there are.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "managers", Doc: "Resource managers that take part.",
+	Constants: model.Fixed(model.Constant{Name: "managers", Doc: "Number of resource managers.",
 		Default: "3", Min: 1, Max: commit.Most, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return pool{v["managers"]}.model(), nil },
 }

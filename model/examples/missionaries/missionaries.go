@@ -61,14 +61,14 @@ func puzzle() *model.Model[State] {
 	return &model.Model[State]{
 		Name: name, Doc: doc,
 		Init: func(add func(State)) { add(State{East: everybody}) },
-		Rules: []model.Rule[State]{{Name: "Move", Doc: "One or two cross in the boat, if both banks are safe then.",
+		Rules: []model.Rule[State]{{Name: "Move", Doc: "One or two people cross the river, provided that no missionaries end up outnumbered.",
 			Params: []model.Param{who}, Expand: move}},
 		Canonical: canonical,
 		Properties: []model.Property[State]{
-			model.Invariant("somebody-stays", "Somebody is on the east bank; the way to break this is the answer.",
+			model.Invariant("somebody-stays", "Someone is always on the east bank. The counterexample solves the puzzle.",
 				func(s *State) error {
 					if s.East.Empty() {
-						return errors.New("all are across")
+						return errors.New("everyone has crossed the river")
 					}
 					return nil
 				}),

@@ -66,20 +66,20 @@ func rules() []model.Rule[State] {
 	from := process
 	from.Name = "from"
 	return []model.Rule[State]{
-		{Name: "Request", Doc: "A process that has no request asks all others to be let in.", Params: []model.Param{process},
+		{Name: "Request", Doc: "A process with no pending request sends a lock request to all other processes.", Params: []model.Param{process},
 			Expand: request},
-		{Name: "ReceiveRequest", Doc: "A process notes a request, sets its clock after it, and acknowledges it.",
+		{Name: "ReceiveRequest", Doc: "A process records a request, advances its clock past it, and acknowledges it.",
 			Params: []model.Param{process, from}, Expand: receive(Request, func(s *State, p, q Process, m Message) {
 				s.Wanted[p][q], s.Clock[p] = m.Clock, max(m.Clock, s.Clock[p])+1
 				s.Net[p][q].Push(Message{Kind: Ack})
 			})},
-		{Name: "ReceiveAck", Doc: "A process notes who has acknowledged its request.", Params: []model.Param{process, from},
+		{Name: "ReceiveAck", Doc: "A process records an acknowledgment of its request.", Params: []model.Param{process, from},
 			Expand: receive(Ack, func(s *State, p, q Process, _ Message) { s.Acks[p] = s.Acks[p].With(q) })},
-		{Name: "ReceiveRelease", Doc: "A process notes that another has left.", Params: []model.Param{process, from},
+		{Name: "ReceiveRelease", Doc: "A process records that another process has released the lock.", Params: []model.Param{process, from},
 			Expand: receive(Release, func(s *State, p, q Process, _ Message) { s.Wanted[p][q] = 0 })},
-		{Name: "Enter", Doc: "A process whose request all have acknowledged, and that knows of none before it, is inside.",
+		{Name: "Enter", Doc: "A process enters the critical section when its request is the oldest and all others have acknowledged it.",
 			Params: []model.Param{process}, Expand: enter},
-		{Name: "Leave", Doc: "A process leaves, and tells all others.", Params: []model.Param{process}, Expand: leave},
+		{Name: "Leave", Doc: "A process leaves the critical section and notifies the others.", Params: []model.Param{process}, Expand: leave},
 	}
 }
 
@@ -139,9 +139,9 @@ func leave(s *State, out *steps) {
 
 func properties() []model.Property[State] {
 	return []model.Property[State]{
-		model.Invariant("one-inside", "No two processes are inside.", func(s *State) error {
+		model.Invariant("one-inside", "At most one process is in the critical section.", func(s *State) error {
 			if s.Inside.Len() > 1 {
-				return fmt.Errorf("%v are inside", s.Inside)
+				return fmt.Errorf("%v are in the critical section", s.Inside)
 			}
 			return nil
 		}),
@@ -150,14 +150,14 @@ func properties() []model.Property[State] {
 
 const (
 	name = "lamport-mutex"
-	doc  = "Three processes enter one at a time, by the age of their requests."
+	doc  = "Lamport's mutual exclusion: three processes take a lock in timestamp order."
 )
 
 // Template is the lock before it is known how far the clocks go.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
 	Constants: model.Fixed(model.Constant{Name: "max_clock",
-		Doc:     "The highest clock; a state with a higher one is not looked at.",
+		Doc:     "Maximum clock value. States with a higher clock are not explored.",
 		Default: "4", Min: 1, Max: 6, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return lock(uint8(v["max_clock"])), nil },
 }
@@ -182,5 +182,5 @@ func lock(highest uint8) *model.Model[State] {
 			}
 			return true
 		},
-		Asymmetric: "of two requests with the same clock, that of the process with the lower number is first"}
+		Asymmetric: "process numbers break ties between equal timestamps"}
 }

@@ -49,12 +49,12 @@ func rules() []model.Rule[State] {
 	ballot, acceptor := model.Each[Ballot]("ballot", ballots), model.Each[Acceptor]("acceptor", acceptors)
 	vote := model.Each[Vote]("vote", ballots*values)
 	return []model.Rule[State]{
-		{Name: "Open", Doc: "A ballot is begun, or begun again.", Params: []model.Param{ballot}, Expand: open},
-		{Name: "Promise", Doc: "An acceptor takes part in a ballot above all that it knows, and reports its last vote.",
+		{Name: "Open", Doc: "A proposer starts or restarts a ballot.", Params: []model.Param{ballot}, Expand: open},
+		{Name: "Promise", Doc: "An acceptor joins a ballot higher than any it has seen and reports its last vote.",
 			Params: []model.Param{acceptor, ballot}, Expand: promise},
 		{Name: "Ask", Params: []model.Param{vote}, Expand: ask,
-			Doc: "A majority takes part: its vote in the highest ballot is asked for, or any value if there is none."},
-		{Name: "Vote", Doc: "An acceptor votes as it is asked to, perhaps again.",
+			Doc: "Once a majority has joined, the proposer proposes the value of their highest vote, or any value if none has voted."},
+		{Name: "Vote", Doc: "An acceptor votes for the proposed value.",
 			Params: []model.Param{acceptor, vote}, Expand: cast},
 	}
 }
@@ -127,16 +127,16 @@ func (s *State) chosen() (all small.Set8[Vote]) {
 
 func properties() []model.Property[State] {
 	return []model.Property[State]{
-		model.Invariant("agreement", "No two values are chosen.", func(s *State) error {
+		model.Invariant("agreement", "At most one value is chosen.", func(s *State) error {
 			if all := s.chosen(); !all.And(votesFor(0)).Empty() && !all.And(votesFor(1)).Empty() {
-				return fmt.Errorf("chosen are %v", all)
+				return fmt.Errorf("different values are chosen: %v", all)
 			}
 			return nil
 		}),
-		model.Invariant("reports-are-true", "What an acceptor reports as its last vote was cast.", reportsAreTrue),
-		model.Invariant("one-value-a-ballot", "No more than one value is asked for in a ballot.", func(s *State) error {
+		model.Invariant("reports-are-true", "An acceptor only reports votes that it has cast.", reportsAreTrue),
+		model.Invariant("one-value-a-ballot", "At most one value is proposed in each ballot.", func(s *State) error {
 			if s.asked(0).Len() > 1 || s.asked(1).Len() > 1 {
-				return fmt.Errorf("asked for are %v", s.Asked)
+				return fmt.Errorf("one ballot has several proposals: %v", s.Asked)
 			}
 			return nil
 		}),

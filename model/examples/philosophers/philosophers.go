@@ -74,8 +74,7 @@ func (t table) neighbour(p Philosopher, f Fork) Philosopher {
 func (t table) rules() []model.Rule[State] {
 	who := []model.Param{model.Each[Philosopher]("philosopher", t.n)}
 	return []model.Rule[State]{
-		{Name: "Look", Doc: "A philosopher gives one dirty fork away, and goes on to eat if both were clean, " +
-			"or to think if not hungry.", Params: who, Expand: t.each(Loop, t.look)},
+		{Name: "Look", Doc: "A philosopher hands over one dirty fork. The philosopher then eats if both forks were clean, or thinks if not hungry.", Params: who, Expand: t.each(Loop, t.look)},
 		{Name: "Eat", Doc: "A philosopher eats, which makes both forks dirty.", Params: who, Expand: t.each(Eat, t.eat)},
 		{Name: "Think", Doc: "A philosopher thinks, and is hungry again.", Params: who, Expand: t.each(Think, think)},
 	}
@@ -119,7 +118,7 @@ func think(s *State, p Philosopher) { s.At[p], s.Hungry = Loop, s.Hungry.With(p)
 
 // polite is that nobody falls asleep.
 func (t table) polite() *model.Fairness[State] {
-	f := &model.Fairness[State]{Name: "nobody-sleeps", Doc: "Every philosopher goes on."}
+	f := &model.Fairness[State]{Name: "nobody-sleeps", Doc: "Every philosopher who can take a step eventually does."}
 	for p := range Philosopher(t.n) {
 		f.Conditions = append(f.Conditions, model.Weak[State]("Look "+p.String(), "Eat "+p.String(), "Think "+p.String()))
 	}
@@ -129,7 +128,7 @@ func (t table) polite() *model.Fairness[State] {
 // fed are the claims that a philosopher is not hungry, again and again.
 func (t table) fed() (all []model.Property[State]) {
 	for p := range Philosopher(t.n) {
-		all = append(all, model.Recurrence(p.String()+"-is-fed", p.String()+" is not hungry, again and again.",
+		all = append(all, model.Recurrence(p.String()+"-is-fed", p.String()+" never stays hungry forever.",
 			func(s *State) bool { return !s.Hungry.Has(p) }))
 	}
 	return all
@@ -137,10 +136,10 @@ func (t table) fed() (all []model.Property[State]) {
 
 func (t table) properties() []model.Property[State] {
 	all := []model.Property[State]{
-		model.Invariant("neighbours-do-not-eat", "No two neighbours are about to eat.", func(s *State) error {
+		model.Invariant("neighbours-do-not-eat", "No two neighbors eat at the same time.", func(s *State) error {
 			for p := range Philosopher(t.n) {
 				if next := Philosopher(t.right(p)); s.At[p] == Eat && s.At[next] == Eat {
-					return fmt.Errorf("%v and %v are", p, next)
+					return fmt.Errorf("neighbors %v and %v are both about to eat", p, next)
 				}
 			}
 			return nil
@@ -177,13 +176,13 @@ func (t table) view(s *State) model.View {
 
 const (
 	name = "dining-philosophers"
-	doc  = "Philosophers share forks as Chandy and Misra have them do it."
+	doc  = "The Chandy-Misra solution to the dining philosophers problem."
 )
 
 // Template is the table before it is known how many sit at it.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "philosophers", Doc: "Who sits at the table.",
+	Constants: model.Fixed(model.Constant{Name: "philosophers", Doc: "Number of philosophers.",
 		Default: "5", Min: 3, Max: Most, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return table{v["philosophers"]}.model(), nil },
 }

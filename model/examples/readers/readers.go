@@ -43,11 +43,11 @@ type lock struct{ n Actor }
 func (l lock) rules() []model.Rule[State] {
 	actor := []model.Param{model.Each[Actor]("actor", int(l.n))}
 	return []model.Rule[State]{
-		{Name: "TryRead", Doc: "An actor that does not wait for it yet asks to read.", Params: actor, Expand: l.try(false)},
-		{Name: "TryWrite", Doc: "An actor that does not wait for it yet asks to write.", Params: actor, Expand: l.try(true)},
+		{Name: "TryRead", Doc: "An actor requests read access, unless it is already waiting to read.", Params: actor, Expand: l.try(false)},
+		{Name: "TryWrite", Doc: "An actor requests write access, unless it is already waiting to write.", Params: actor, Expand: l.try(true)},
 		{Name: "Admit", Expand: admit,
-			Doc: "The first of the queue is let in: a reader where nobody writes, a writer where nobody does anything."},
-		{Name: "Stop", Doc: "An actor leaves.", Params: actor, Expand: stop},
+			Doc: "The first actor in the queue gets the lock: a reader if there is no writer, a writer if the lock is free."},
+		{Name: "Stop", Doc: "An actor releases the lock.", Params: actor, Expand: stop},
 	}
 }
 
@@ -90,7 +90,7 @@ func stop(s *State, out *steps) {
 
 // patient is that all ask again, the queue moves, and somebody leaves.
 func (l lock) patient() *model.Fairness[State] {
-	f := &model.Fairness[State]{Name: "all-go-on", Doc: "All ask again, the queue moves, and somebody leaves.",
+	f := &model.Fairness[State]{Name: "all-go-on", Doc: "Actors keep requesting the lock, the queue advances, and the lock is eventually released.",
 		Conditions: []model.Condition[State]{model.Weak[State]("Admit"), model.Weak[State]("Stop")}}
 	for a := range l.n {
 		f.Conditions = append(f.Conditions, model.Weak[State]("TryRead "+a.String()),
@@ -105,7 +105,7 @@ func (l lock) served() (all []model.Property[State]) {
 	for a := range l.n {
 		reads, writes := func(s *State) bool { return s.Readers.Has(a) }, func(s *State) bool { return s.Writers.Has(a) }
 		claim := func(what string, to func(*State) bool) {
-			all = append(all, model.Recurrence(a.String()+"-"+what, "An actor does so again and again.", to))
+			all = append(all, model.Recurrence(a.String()+"-"+what, "The actor reaches the named state infinitely often.", to))
 		}
 		claim("reads", reads)
 		claim("writes", writes)
@@ -121,21 +121,21 @@ func (l lock) properties() []model.Property[State] {
 		served = append(served, claim.Under(l.patient()))
 	}
 	return append(served,
-		model.Invariant("writers-are-alone", "Nobody reads while somebody writes.", func(s *State) error {
+		model.Invariant("writers-are-alone", "No actor reads while an actor writes.", func(s *State) error {
 			if !s.Readers.Empty() && !s.Writers.Empty() {
 				return fmt.Errorf("%v read while %v write", s.Readers, s.Writers)
 			}
 			return nil
 		}),
-		model.Invariant("one-writer", "No two write.", func(s *State) error {
+		model.Invariant("one-writer", "At most one actor writes at a time.", func(s *State) error {
 			if s.Writers.Len() > 1 {
 				return errors.New(s.Writers.String() + " write")
 			}
 			return nil
 		}),
 		model.Goal("somebody-writes", "An actor can write.", func(s *State) bool { return !s.Writers.Empty() }),
-		model.Goal("all-read", "All can read together.", func(s *State) bool { return s.Readers.Len() == int(l.n) }),
-		model.Goal("all-wait", "All can wait for both.", func(s *State) bool { return s.Waiting.Len() == 2*int(l.n) }),
+		model.Goal("all-read", "All actors can read at the same time.", func(s *State) bool { return s.Readers.Len() == int(l.n) }),
+		model.Goal("all-wait", "All actors can be waiting for both read and write access.", func(s *State) bool { return s.Waiting.Len() == 2*int(l.n) }),
 	)
 }
 
@@ -148,13 +148,13 @@ func rename(s *State, by small.Perm[Actor]) State {
 
 const (
 	name = "readers-and-writers"
-	doc  = "A lock for readers and writers that serves in the order of its queue."
+	doc  = "A first-come, first-served readers-writer lock."
 )
 
 // Template is the lock before it is known how many use it.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "actors", Doc: "Who reads and writes.",
+	Constants: model.Fixed(model.Constant{Name: "actors", Doc: "Number of actors that use the lock.",
 		Default: "3", Min: 1, Max: Most, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return lock{Actor(v["actors"])}.model(), nil },
 }

@@ -51,13 +51,13 @@ func (g group) rules() []model.Rule[State] {
 	detected := model.Param{Name: "detected", Values: model.Range(0, 1),
 		Show: func(v uint8) string { return [...]string{"unnoticed", "noticed"}[v] }}
 	return []model.Rule[State]{
-		{Name: "Terminate", Doc: "A node becomes passive; if it was the last, that may be detected at once.",
+		{Name: "Terminate", Doc: "A node becomes passive. If it was the last active node, termination may be detected in the same step.",
 			Params: []model.Param{node, detected}, Expand: terminate},
 		{Name: "Send", Doc: "An active node sends a message, perhaps to itself.", Params: []model.Param{node, to},
 			Expand: g.send},
 		{Name: "Receive", Doc: "A node receives a message, which makes it active.", Params: []model.Param{node},
 			Expand: g.receive},
-		{Name: "Detect", Doc: "It is detected that all has ended.", Expand: detect},
+		{Name: "Detect", Doc: "Termination is detected.", Expand: detect},
 	}
 }
 
@@ -105,22 +105,22 @@ func detect(s *State, out *steps) {
 }
 
 // looks is that somebody looks whether all has ended.
-var looks = &model.Fairness[State]{Name: "somebody-looks", Doc: "What has ended is detected if it may be.",
+var looks = &model.Fairness[State]{Name: "somebody-looks", Doc: "The Detect action is eventually taken if it stays enabled.",
 	Conditions: []model.Condition[State]{model.Weak[State]("Detect")}}
 
-var notices = model.Response("notices-termination", "What has ended is detected in the end.",
+var notices = model.Response("notices-termination", "Termination is eventually detected.",
 	(*State).terminated, func(s *State) bool { return s.Detected })
 
 func properties() []model.Property[State] {
 	return []model.Property[State]{
 		notices.Under(looks),
-		model.Invariant("detects-termination", "What is detected is so.", func(s *State) error {
+		model.Invariant("detects-termination", "Termination is detected only after it has happened.", func(s *State) error {
 			if s.Detected && !s.terminated() {
-				return fmt.Errorf("%v are active, and %d messages are under way", s.Active, s.Pending)
+				return fmt.Errorf("%v are active, and %d messages are in flight", s.Active, s.Pending)
 			}
 			return nil
 		}),
-		model.ActionProperty("stays-terminated", "What has ended does not begin again.",
+		model.ActionProperty("stays-terminated", "A terminated system stays terminated.",
 			func(before *State, a model.Action, after *State) error {
 				if before.terminated() && !after.terminated() {
 					return fmt.Errorf("%v are active again", after.Active)
@@ -132,13 +132,13 @@ func properties() []model.Property[State] {
 
 const (
 	name = "termination"
-	doc  = "Nodes that send each other work, and the detection that there is none left."
+	doc  = "Termination detection for nodes that send each other work."
 )
 
 // Template is the model before it is known how many nodes there are.
 var Template = model.Template[State]{
 	Name: name, Doc: doc,
-	Constants: model.Fixed(model.Constant{Name: "nodes", Doc: "Nodes that take part.",
+	Constants: model.Fixed(model.Constant{Name: "nodes", Doc: "Number of nodes.",
 		Default: "4", Min: 1, Max: Most, Role: model.OfBounds}),
 	New: func(v model.Values) (*model.Model[State], error) { return group{Node(v["nodes"])}.model(), nil },
 }

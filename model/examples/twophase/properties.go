@@ -12,14 +12,14 @@ func (p protocol) properties() []model.Property[State] {
 	consistent.Parts = p.parts
 	return []model.Property[State]{
 		consistent,
-		model.Invariant("commit-was-promised", "The transaction manager decides to commit only with the promises of all.",
+		model.Invariant("commit-was-promised", "The transaction manager commits only after every resource manager has promised to commit.",
 			func(s *State) error {
 				if missing := p.all() &^ s.Heard; s.Decision == Committed && missing != 0 {
 					return fmt.Errorf("the decision is to commit, without the promise of %s", missing)
 				}
 				return nil
 			}),
-		model.ActionProperty("final-is-final", "Who has committed or aborted, or decided so, stays with it.", p.final),
+		model.ActionProperty("final-is-final", "A decision to commit or abort never changes.", p.final),
 		model.Goal("all-commit", "All managers can commit.",
 			func(s *State) bool { return p.in(s, Committed) == p.all() }),
 	}
@@ -45,18 +45,18 @@ func (p protocol) consistent(s *State) error {
 // parts take consistent apart: it fails when both fail.
 func (p protocol) parts(s *State) []model.Part {
 	return []model.Part{
-		{Text: "nobody has committed", Holds: p.in(s, Committed) == 0},
-		{Text: "nobody has aborted", Holds: p.in(s, Aborted) == 0},
+		{Text: "no manager has committed", Holds: p.in(s, Committed) == 0},
+		{Text: "no manager has aborted", Holds: p.in(s, Aborted) == 0},
 	}
 }
 
 func (p protocol) final(before *State, _ model.Action, after *State) error {
 	if was := before.Decision; was.Final() && after.Decision != was {
-		return fmt.Errorf("the decision was %s and is %s", was, after.Decision)
+		return fmt.Errorf("the decision changed from %s to %s", was, after.Decision)
 	}
 	for i := range p.managers {
 		if was := before.Managers[i]; was.Final() && after.Managers[i] != was {
-			return fmt.Errorf("%s had %s and is %s", name(i), was, after.Managers[i])
+			return fmt.Errorf("%s changed from %s to %s", name(i), was, after.Managers[i])
 		}
 	}
 	return nil

@@ -13,18 +13,18 @@ type steps = model.Steps[State]
 func (p protocol) rules() []model.Rule[State] {
 	manager := []model.Param{{Name: "manager", Show: func(i uint8) string { return name(int(i)) }, Values: model.Range(0, p.managers-1)}}
 	return []model.Rule[State]{
-		{Name: "Prepare", Doc: "A manager has done its part and promises to commit.",
+		{Name: "Prepare", Doc: "A resource manager prepares, which is a promise to commit.",
 			Params: manager, Expand: p.prepare, Tell: tellPrepare},
-		{Name: "Abort", Doc: "A manager that has promised nothing aborts its part.",
+		{Name: "Abort", Doc: "A resource manager that has not prepared aborts.",
 			Params: manager, Expand: p.abort, Tell: tellAbort},
 		{Name: "ChangeMind", Doc: "A manager that has promised to commit aborts its part.",
 			Params: manager, Expand: p.changeMind, Tell: tellChangeMind, Fault: true, Absent: !p.changesMind},
-		{Name: "Hear", Doc: "The transaction manager hears the promise of a manager.",
+		{Name: "Hear", Doc: "The transaction manager receives a resource manager's promise to commit.",
 			Params: manager, Expand: p.hear, Tell: tellHear},
 		{Name: "DecideCommit", Doc: "The transaction manager, which has every promise, decides to commit.",
 			Expand: p.decideCommit},
 		{Name: "DecideAbort", Doc: "The transaction manager decides to abort.", Expand: p.decideAbort},
-		{Name: "Obey", Doc: "A manager learns the decision and does what it says.",
+		{Name: "Obey", Doc: "A resource manager receives the decision and applies it.",
 			Params: manager, Expand: p.obey, Tell: tellObey},
 	}
 }
@@ -95,28 +95,28 @@ const tm = "tm" // the transaction manager
 func tellPrepare(a model.Args, _, _ *State) model.Story {
 	rm := name(int(a[0]))
 	return model.Story{Title: rm + " promises to commit",
-		Words: fmt.Sprintf("%s has done its part and promises to commit it.", rm)}
+		Words: fmt.Sprintf("%s prepares and promises to commit.", rm)}
 }
 
 func tellAbort(a model.Args, _, _ *State) model.Story {
 	rm := name(int(a[0]))
 	return model.Story{Title: rm + " aborts",
-		Words: fmt.Sprintf("%s, which has promised nothing, aborts its part.", rm)}
+		Words: fmt.Sprintf("%s aborts before it has prepared.", rm)}
 }
 
 func tellChangeMind(a model.Args, before, _ *State) model.Story {
 	rm := name(int(a[0]))
 	words := fmt.Sprintf("%s aborts its part, although it has promised to commit.", rm)
 	if before.Heard.Has(int(a[0])) {
-		words += " The transaction manager has heard the promise."
+		words += " The transaction manager has already received the promise."
 	}
 	return model.Story{Title: rm + " breaks its promise", Words: words}
 }
 
 func tellHear(a model.Args, before, after *State) model.Story {
 	rm := name(int(a[0]))
-	return model.Story{Title: "tm hears " + rm,
-		Words: fmt.Sprintf("The promise of %s reaches the transaction manager, which has those of %s now.",
+	return model.Story{Title: "tm receives the vote of " + rm,
+		Words: fmt.Sprintf("The transaction manager receives %s's promise to commit. It now has promises from %s.",
 			rm, after.Heard),
 		Arrows: []model.Arrow{{From: rm, To: tm, Text: "prepared"}}}
 }
@@ -124,8 +124,8 @@ func tellHear(a model.Args, before, after *State) model.Story {
 func tellObey(a model.Args, before, _ *State) model.Story {
 	rm := name(int(a[0]))
 	what := map[Phase]string{Committed: "commit", Aborted: "abort"}[before.Decision]
-	return model.Story{Title: fmt.Sprintf("%s obeys: %s", rm, what),
-		Words: fmt.Sprintf("The decision reaches %s, which was %s: it is %s now.",
+	return model.Story{Title: fmt.Sprintf("%s applies the decision: %s", rm, what),
+		Words: fmt.Sprintf("%s receives the decision and changes from %s to %s.",
 			rm, before.Managers[a[0]], before.Decision),
 		Arrows: []model.Arrow{{From: tm, To: rm, Text: what}}}
 }

@@ -8,16 +8,16 @@ var Variants = &model.Variants{
 	Subject:  "two-phase commit",
 	Constant: "variant",
 	Families: []model.Family{{Name: "variants", One: "variant", List: []model.Variant{
-		{Name: "fickle", Doc: "A manager that has promised to commit may abort all the same.",
+		{Name: "fickle", Doc: "A resource manager may abort after promising to commit.",
 			Set: map[string]string{"changes_mind": "on"}},
-		{Name: "honest", Doc: "Managers keep their promises.", Ref: "Gray-1978",
+		{Name: "honest", Doc: "A resource manager that has promised to commit waits for the decision.", Ref: "Gray-1978",
 			Set: map[string]string{"changes_mind": "off"}},
 	}}},
 }
 
 const (
 	title = "two-phase-commit"
-	about = "Managers of parts of a transaction commit together or not at all."
+	about = "Two-phase commit: resource managers either all commit or all abort."
 )
 
 // Template is the model before its constants are known.
@@ -26,9 +26,9 @@ var Template = model.Template[State]{
 	Doc:      about,
 	Variants: Variants,
 	Constants: Variants.Over(
-		model.Constant{Name: "managers", Doc: "Resource managers that take part.",
+		model.Constant{Name: "managers", Doc: "Number of resource managers.",
 			Default: "3", Min: 2, Max: MaxManagers, Role: model.OfBounds},
-		model.Constant{Name: "changes_mind", Doc: "A manager that has promised to commit may abort all the same.",
+		model.Constant{Name: "changes_mind", Doc: "A resource manager may abort after promising to commit.",
 			Default: "off", Switch: true, Role: model.OfVariant},
 	),
 	New: func(v model.Values) (*model.Model[State], error) {

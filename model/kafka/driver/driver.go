@@ -32,18 +32,17 @@ func (p *plan) prepare(property string) error {
 	var known bool
 	switch p.property, known = p.model.Property(property); {
 	case !known:
-		return &schedule.Undriven{Why: "the trace shows no property, so there is nothing that a cluster would have to show; give the trace of one"}
+		return &schedule.Undriven{Why: "the trace has no property to check on a cluster; use a counterexample"}
 	case p.property.Kind.Subject() != model.OfStates:
-		return &schedule.Undriven{Why: fmt.Sprintf("%s is a claim about steps or whole runs, which a cluster cannot be seen to break at its end; "+
-			"give the trace of a claim about states", property)}
+		return &schedule.Undriven{Why: fmt.Sprintf("%s is an action or liveness property, which a cluster's final state cannot show; use a counterexample to an invariant", property)}
 	case p.model.Start != nil:
-		return &schedule.Undriven{Why: "the trace starts where a reader said, and a new cluster starts empty; give one from the model's own start"}
+		return &schedule.Undriven{Why: "the trace has a custom initial state, but a new cluster starts empty; use a trace without init"}
 	}
 	for i, t := range p.path.Steps {
 		name := p.name(t.Action)
 		switch r := rules[name]; {
 		case r.kind == impossible:
-			return p.undriven(i+1, fmt.Sprintf("nothing that is done to a cluster brings about %s; minimise the trace, or leave the rule out", name))
+			return p.undriven(i+1, fmt.Sprintf("no cluster operation can trigger %s; minimize the trace, or disable the action", name))
 		case r.kind == operation && r.client:
 			p.clients = append(p.clients, i+1)
 		case r.kind == operation:
@@ -71,30 +70,24 @@ func (p *plan) state(step int) *kafka.State {
 func (p *plan) why() error {
 	for i, t := range p.path.Steps {
 		if b, whom := p.onOneLink(i+1, t.Action); b >= 0 {
-			return p.undriven(i+1, fmt.Sprintf("%[1]s goes on with %[2]s here, and has not learned what the controller decided before: "+
-				"it would have to run on its link to %[2]s and be held on the one to the controller, and a driver holds whole processes. "+
-				"No other order of the operations shows the same either; try another trace of the property",
+			return p.undriven(i+1, fmt.Sprintf("%[1]s must communicate with %[2]s while its metadata updates are delayed, but the driver can only pause whole processes. Reordering the operations does not help; try another counterexample",
 				kafka.NodeOf(b), whom))
 		}
 	}
 	for i := range p.path.Steps {
 		if y, since := p.silentLonger(i + 1); y >= 0 {
 			x := kafka.NodeOf(int(p.path.Steps[i].Action.Args[0]))
-			return p.undriven(i+1, fmt.Sprintf("the session of %[1]s expires while %[2]s has been held since step %[3]d, so as not to learn, "+
-				"and %[1]s has gone on after that: the session of %[2]s would expire first. Try a trace without expired sessions, "+
-				"with a clean stop or an election in their place", x, kafka.NodeOf(y), since))
+			return p.undriven(i+1, fmt.Sprintf("%[1]s's session must expire, but %[2]s has been paused since step %[3]d, so %[2]s's session would expire first. Try a trace with a controlled shutdown or an election instead of a session expiry", x, kafka.NodeOf(y), since))
 		}
 	}
 	step := p.nextOf(p.furthest)
 	if p.cut {
-		return p.undriven(cmp.Or(step, len(p.path.Steps)), fmt.Sprintf("no plan is among the %d moments that were looked at, and there are more; minimise the trace, "+
-			"or give one with fewer operations", len(p.seen)))
+		return p.undriven(cmp.Or(step, len(p.path.Steps)), fmt.Sprintf("no driver plan was found within the limit of %d search states; minimize the trace, or use one with fewer operations", len(p.seen)))
 	}
 	if step == 0 {
-		return p.undriven(len(p.path.Steps), "all operations can be carried out, but what the trace shows is over as soon as everybody "+
-			"runs on, or is a race: no hold of whole processes keeps it; give the trace of a claim that stays broken")
+		return p.undriven(len(p.path.Steps), "all operations can run, but the violation is transient or a race, and pausing processes cannot preserve it; use a trace with a lasting violation")
 	}
-	return p.undriven(step, "no holds of whole processes bring a cluster here: what happens by itself comes first, or is a race")
+	return p.undriven(step, "pausing processes cannot reproduce this step: background activity on the brokers precedes it or races with it")
 }
 
 // onOneLink is the broker that a step takes part of while it has news, and who else does;

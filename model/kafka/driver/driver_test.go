@@ -115,11 +115,11 @@ func TestUndriven(t *testing.T) {
 		actions []string
 	}{
 		// The records have their order, so that b1 has to append behind b3's back after b3 has.
-		"step 4 (Produce b1 all): b1 goes on with its producers here, and has not learned what the controller decided": {
+		"step 4 (Produce b1 all): b1 must communicate with its producers while its metadata updates are delayed": {
 			quiet, all(ends(0, 1), ends(2, 1), unaware), []string{"Elect b3", "Learn b3", "Produce b3 all", "Produce b1 all"}},
-		"step 2 (Flush b1): nothing that is done to a cluster brings about Flush": {
+		"step 2 (Flush b1): no cluster operation can trigger Flush": {
 			map[string]string{"flushes": "1", "lossy_crashes": "1"}, ends(0, 1), []string{"Produce b1 all", "Flush b1"}},
-		"what the trace shows is over as soon as everybody runs on": {quiet, all(ends(0, 1), func(s *kafka.State) error {
+		"the violation is transient": {quiet, all(ends(0, 1), func(s *kafka.State) error {
 			if s.Brokers[1].Response.Kind == kafka.Fetched && s.Brokers[1].Response.Records[0] != 0 && s.Brokers[1].Log.End == 0 &&
 				s.Brokers[0].Role == kafka.Follower {
 				return errShown

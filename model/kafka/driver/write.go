@@ -33,7 +33,7 @@ func (w *writer) text(end *node) string {
 		w.awaits(n, last && !w.lost(n))
 	}
 	if w.lost(end) {
-		w.line("expect lost", "what was acknowledged or consumed is gone when everybody runs again")
+		w.line("expect lost", "acknowledged or consumed records are missing after all brokers resume")
 	} else {
 		w.line("expect seen", "")
 	}
@@ -58,10 +58,10 @@ func (w *writer) line(text, comment string) {
 
 // head says what it is, and what the cluster is to be.
 func (w *writer) head(end *node) {
-	w.line("# A driver for brokers/cluster: the course of a counterexample on a real cluster, with "+holds(end.holds)+".", "")
-	w.line("# The number in a comment is the step of the trace; what happens by itself is only waited for.", "")
-	w.line(fmt.Sprintf("# From %s; it breaks %s.", w.about.Of, w.about.Property), "")
-	w.line(fmt.Sprintf("# Its rules are those of generation %s: a release that has others need not follow.", w.protocol.Generation), "")
+	w.line("# Driver script for brokers/cluster: reproduces a counterexample on a real cluster, with "+holds(end.holds)+".", "")
+	w.line("# Numbers in comments are trace steps. The driver waits for steps that brokers take by themselves.", "")
+	w.line(fmt.Sprintf("# From %s, which violates %s.", w.about.Of, w.about.Property), "")
+	w.line(fmt.Sprintf("# The trace uses protocol version %s. Releases with another protocol may behave differently.", w.protocol.Generation), "")
 	if w.about.Title != "" {
 		w.line("title "+strings.ReplaceAll(w.about.Title, "#", ""), "")
 	}
@@ -77,9 +77,9 @@ func (w *writer) head(end *node) {
 
 func holds(n int) string {
 	if n == 1 {
-		return "1 hold"
+		return "1 process pause"
 	}
-	return fmt.Sprintf("%d holds", n)
+	return fmt.Sprintf("%d process pauses", n)
 }
 
 func onOff(on bool) string {
@@ -111,7 +111,7 @@ func (w *writer) deed(n *node) {
 	switch n.deed {
 	case freeze:
 		w.line("freeze "+b, w.until(n))
-		w.line("pause 1.2s", "a fetch that waits at a leader is over")
+		w.line("pause 1.2s", "let any fetch parked at the leader expire")
 	case thaw:
 		w.line("thaw "+b, w.taken(n))
 	case take:
@@ -126,13 +126,13 @@ func (w *writer) deed(n *node) {
 func (w *writer) until(n *node) string {
 	for i, t := range w.path.Steps {
 		if !w.told[i+1] && rules[w.name(t.Action)].kind == silent && int(t.Action.Args[0]) == n.broker {
-			return fmt.Sprintf("held, so as to come to step %d (%s) only then", i+1, w.about.Steps[i])
+			return fmt.Sprintf("paused to delay step %d (%s)", i+1, w.about.Steps[i])
 		}
 		if name := w.name(t.Action); !w.told[i+1] && (name == "Fence" || name == "ProposeShrink") && int(t.Action.Args[0]) == n.broker {
-			return fmt.Sprintf("held for step %d (%s)", i+1, w.about.Steps[i])
+			return fmt.Sprintf("paused to trigger step %d (%s)", i+1, w.about.Steps[i])
 		}
 	}
-	return "held to the end"
+	return "paused until the end"
 }
 
 // after names the silent steps that an operation brings with it.

@@ -12,7 +12,7 @@ var _ = explain(map[string]reason{
 	"Produce": noProduce,
 	"EndMoves": of(func(v *view, l int) string {
 		if v.broker(l).Half == 0 {
-			return name(l) + " is not in the midst of an append"
+			return name(l) + " has no append in progress"
 		}
 		return ""
 	}),
@@ -37,11 +37,11 @@ var _ = explain(map[string]reason{
 	"ReturnToLeader": of(func(v *view, b int) string {
 		switch from := v.s.Reader.From; from {
 		case kafka.Nobody:
-			return "the reader reads from the leader"
+			return "the consumer fetches from the leader"
 		case kafka.NodeOf(b):
 			return ""
 		default:
-			return fmt.Sprintf("the reader reads from %s", from)
+			return fmt.Sprintf("the consumer fetches from replica %s", from)
 		}
 	}),
 	"ListLatest": of(func(v *view, b int) string {
@@ -68,7 +68,7 @@ func outOfSequence(v *view, l int, n kafka.Value) string {
 	if v.p.Sequence(&v.broker(l).Log, n) != kafka.OutOfOrder {
 		return ""
 	}
-	return fmt.Sprintf("OUT_OF_ORDER_SEQUENCE_NUMBER: %s does not follow on the last record that %s has of the producer", n, name(l))
+	return fmt.Sprintf("OUT_OF_ORDER_SEQUENCE_NUMBER: %s does not follow the producer's last record on %s", n, name(l))
 }
 
 func acksNotSent(v *view, acks uint8) string {
@@ -109,7 +109,7 @@ func noRetry(v *view, a model.Args) string {
 	case uint8(n) > v.s.Used.Records:
 		return v.nobodyWould("%s was not sent yet", n)
 	case a[1] > kafka.AcksOne:
-		return v.nobodyWould("a producer with acks=0 hears of no failure, and does not send again")
+		return v.nobodyWould("a producer with acks=0 gets no response, so it does not retry")
 	}
 	if why := acksNotSent(v, a[1]); why != "" {
 		return why
@@ -166,7 +166,7 @@ func noAbort(v *view, l int) string {
 	}
 	return first(v, l, leadsNot, lacksReplicas, func(v *view, l int) string {
 		if v.p.LastStable(v.s, l) == v.broker(l).HW {
-			return name(l) + " shows no transaction as open"
+			return name(l) + " has no open transaction"
 		}
 		return ""
 	})
@@ -196,9 +196,9 @@ func noPoll(v *view, b int) string {
 	x, r := v.broker(b), &v.s.Reader
 	switch sent := r.From == kafka.NodeOf(b) && x.Role == kafka.Follower; {
 	case r.From != kafka.Nobody && r.From != kafka.NodeOf(b):
-		return fmt.Sprintf("the reader reads from %s", r.From)
+		return fmt.Sprintf("the consumer fetches from replica %s", r.From)
 	case !sent && leadsNot(v, b) != "":
 		return leadsNot(v, b)
 	}
-	return fmt.Sprintf("the reader is at offset %d, and %s has no more for it: the last stable offset is %d", r.Position, name(b), v.p.LastStable(v.s, b))
+	return fmt.Sprintf("the consumer is at offset %d, and %s has no more readable records: the last stable offset is %d", r.Position, name(b), v.p.LastStable(v.s, b))
 }

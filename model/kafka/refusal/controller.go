@@ -13,15 +13,15 @@ var _ = explain(map[string]reason{
 	"FenceTogether": func(v *view, a model.Args) string {
 		switch x, y := int(a[0]), int(a[1]); {
 		case x == y:
-			return v.nobodyWould("a broker has one session")
+			return v.nobodyWould("the two brokers must be different")
 		case v.p.FenceOneAtATime:
-			return "the controller handles one session after the other"
+			return "the controller handles one session expiry at a time"
 		case first(v, x, isFenced) != "":
 			return isFenced(v, x)
 		case first(v, y, isFenced) != "":
 			return isFenced(v, y)
 		case v.p.SessionsLeft(v.s) < 2:
-			return "fences does not allow two more expired sessions"
+			return "the fault bound fences does not allow two more session expiries"
 		}
 		return ""
 	},
@@ -29,13 +29,13 @@ var _ = explain(map[string]reason{
 	"Elect":   of(notElectable),
 	"Depose": of(func(v *view, b int) string {
 		if d := v.s.Controller.Decided; d.Leader != kafka.Nobody {
-			return fmt.Sprintf("a deposed controller is about to write already, with %s in mind", d.Leader)
+			return fmt.Sprintf("a deposed controller already has a pending write that elects %s", d.Leader)
 		}
 		return notElectable(v, b)
 	}),
 	"DeposedWrites": func(v *view, _ model.Args) string {
 		if v.s.Controller.Decided.Leader == kafka.Nobody {
-			return "no deposed controller is about to write anything"
+			return "no deposed controller has a pending write"
 		}
 		return ""
 	},
@@ -48,10 +48,10 @@ var _ = explain(map[string]reason{
 	},
 	"Reassign": func(v *view, a model.Args) string {
 		if underway(v) {
-			return "a reassignment is under way; cancel it first"
+			return "a reassignment is in progress; cancel it first"
 		}
 		if kafka.Set(a[0]) == v.p.Replicas(&v.s.Controller) {
-			return v.nobodyWould("those are the replicas already")
+			return v.nobodyWould("the partition already has these replicas")
 		}
 		return ""
 	},
@@ -59,7 +59,7 @@ var _ = explain(map[string]reason{
 	"CancelReassignment":   func(v *view, _ model.Args) string { return noCancellation(v) },
 	"StopReplica": of(func(v *view, b int) string {
 		if !v.broker(b).StopReplica.Known() {
-			return "no StopReplica request is on its way to it"
+			return "no StopReplica request to this broker is in flight"
 		}
 		return ""
 	}),
@@ -82,7 +82,7 @@ func noHeartbeat(v *view, b int) string {
 	case x.Boot == kafka.Starting:
 		return name(b) + " has not registered yet"
 	case v.p.ToldToStop(c, b):
-		return "it is stopping, and is told that it may"
+		return "the controller has approved the broker's controlled shutdown"
 	}
 	return ""
 }
@@ -93,7 +93,7 @@ func notElectable(v *view, b int) string {
 	case c.Leader == kafka.NodeOf(b):
 		return name(b) + " is the leader"
 	case c.Removed.Has(b):
-		return name(b) + " is no replica"
+		return name(b) + " is not a replica"
 	case c.Fenced.Has(b):
 		return name(b) + " is fenced"
 	case c.ShuttingDown.Has(b):
@@ -111,13 +111,13 @@ func noRemoval(v *view, b int) string {
 	stay := v.p.Replicas(c) &^ kafka.Of(b)
 	switch {
 	case v.p.Reassigns:
-		return "replicas leave with a reassignment"
+		return "in this configuration, only a reassignment removes replicas"
 	case c.Removed.Has(b):
-		return name(b) + " is no replica any more"
+		return name(b) + " has already been removed from the assignment"
 	case stay == 0:
 		return name(b) + " is the last replica"
 	case !stay.Subset(c.Isr):
-		return fmt.Sprintf("%s would stay, and the ISR is %s", stay, c.Isr)
+		return fmt.Sprintf("the remaining replicas %s are not all in the ISR %s", stay, c.Isr)
 	}
 	return ""
 }
@@ -128,11 +128,11 @@ func noCompletion(v *view) string {
 	c := &v.s.Controller
 	switch {
 	case !underway(v):
-		return "no reassignment is under way"
+		return "no reassignment is in progress"
 	case v.p.MovedBy == kafka.ByKRaft:
-		return "with KRaft it ends in the step that lets it"
+		return "KRaft completes a reassignment as soon as it can, without a separate step"
 	case !v.p.Staying(c).Subset(c.Isr):
-		return fmt.Sprintf("%s would stay, and the ISR is %s", v.p.Staying(c), c.Isr)
+		return fmt.Sprintf("the remaining replicas %s are not all in the ISR %s", v.p.Staying(c), c.Isr)
 	}
 	return ""
 }
@@ -140,9 +140,9 @@ func noCompletion(v *view) string {
 func noCancellation(v *view) string {
 	switch c := &v.s.Controller; {
 	case !underway(v):
-		return "no reassignment is under way"
+		return "no reassignment is in progress"
 	case c.Isr&^c.Adding == 0:
-		return "nobody would be left in the ISR"
+		return "the ISR would become empty"
 	}
 	return ""
 }

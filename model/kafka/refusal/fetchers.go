@@ -36,11 +36,11 @@ func followsNot(v *view, f int) string {
 	case b.Down():
 		return name(f) + " is down"
 	case b.Role == kafka.Idle:
-		return name(f) + " is no follower: it has not learned yet who leads"
+		return name(f) + " has not yet received metadata that makes it a follower"
 	case b.Role != kafka.Follower:
-		return name(f) + " is no follower"
+		return name(f) + " is not a follower"
 	case b.Leader == kafka.Nobody:
-		return "it knows no leader"
+		return "the follower does not know of a leader"
 	}
 	return ""
 }
@@ -51,7 +51,7 @@ func fetchesNot(v *view, f int) string {
 	case b.Failed.Has(b.Leader.Index()):
 		return fmt.Sprintf("its fetcher thread to %s has died", b.Leader)
 	case b.Failed.Has(f):
-		return "its partition has failed, until there is a new leader epoch"
+		return "the follower has marked the partition as failed until the next leader epoch"
 	}
 	return ""
 }
@@ -67,9 +67,9 @@ func reachesNot(v *view, f int) string {
 	case b.Response.Kind != kafka.NoResponse && !v.p.OfAnother(b):
 		return "its last request is still in flight"
 	case lead.Down():
-		return fmt.Sprintf("%s, whom it follows, is down", b.Leader)
+		return fmt.Sprintf("the follower's leader, %s, is down", b.Leader)
 	case lead.Role != kafka.Leader:
-		return fmt.Sprintf("NOT_LEADER_OR_FOLLOWER: %s does not take itself for the leader", b.Leader)
+		return fmt.Sprintf("NOT_LEADER_OR_FOLLOWER: %s is not acting as leader", b.Leader)
 	}
 	return ""
 }
@@ -78,9 +78,9 @@ func reachesNot(v *view, f int) string {
 func inOtherEpoch(b, lead *kafka.Broker) string {
 	switch {
 	case b.Epoch < lead.Epoch:
-		return fmt.Sprintf("FENCED_LEADER_EPOCH: it is in epoch %d, its leader in %d", b.Epoch, lead.Epoch)
+		return fmt.Sprintf("FENCED_LEADER_EPOCH: the follower is in epoch %d, the leader in epoch %d", b.Epoch, lead.Epoch)
 	case b.Epoch > lead.Epoch:
-		return fmt.Sprintf("UNKNOWN_LEADER_EPOCH: it is in epoch %d, its leader in %d", b.Epoch, lead.Epoch)
+		return fmt.Sprintf("UNKNOWN_LEADER_EPOCH: the follower is in epoch %d, the leader in epoch %d", b.Epoch, lead.Epoch)
 	}
 	return ""
 }
@@ -91,13 +91,13 @@ func fetchRefused(v *view, f int) string {
 	lead := v.broker(b.Leader.Index())
 	switch inIsr := c.Isr.Has(f); {
 	case b.Truncating:
-		return "it has to look up the end of its last epoch first"
+		return "the follower must send OffsetsForLeaderEpoch before fetching"
 	case v.p.FencesFetch(b, lead):
 		return inOtherEpoch(b, lead)
 	case !inIsr && c.ShuttingDown.Has(f):
-		return "it is stopping and has left the ISR: it has no fetcher any more"
+		return "the broker is shutting down, has left the ISR and has stopped fetching"
 	case !inIsr && !v.p.Reassigns && c.Removed.Has(f):
-		return "it is no replica any more"
+		return "the broker is no longer a replica"
 	case v.p.Reassigns && v.p.Strangers != kafka.StrangersAnswered:
 		return strangerRefused(v, f)
 	}
@@ -110,11 +110,11 @@ func strangerRefused(v *view, f int) string {
 	gone := v.broker(b.Leader.Index()).Gone.Has(f)
 	switch {
 	case b.Starved.Has(b.Leader.Index()):
-		return fmt.Sprintf("the whole request fails at %s, because of another partition that has left %s", b.Leader, name(f))
+		return fmt.Sprintf("the whole Fetch request fails at %s, because another partition was moved off %s", b.Leader, name(f))
 	case gone && v.p.Strangers == kafka.StrangersFail:
-		return fmt.Sprintf("the whole request fails: %s is no replica as far as %s knows", name(f), b.Leader)
+		return fmt.Sprintf("the whole Fetch request fails: %s is not a replica in %s's metadata", name(f), b.Leader)
 	case gone:
-		return fmt.Sprintf("UNKNOWN_LEADER_EPOCH: %s is no replica as far as %s knows", name(f), b.Leader)
+		return fmt.Sprintf("UNKNOWN_LEADER_EPOCH: %s is not a replica in %s's metadata", name(f), b.Leader)
 	}
 	return ""
 }
@@ -127,37 +127,37 @@ func noFetch(v *view, f int) string {
 	lead := v.broker(b.Leader.Index())
 	switch {
 	case v.p.HWOutOfSight(lead):
-		return fmt.Sprintf("the high watermark of %s, %d, is not on its own disks, which begin at %d: every fetch fails", b.Leader, lead.HW, lead.Local)
+		return fmt.Sprintf("every fetch fails: %s's high watermark %d is below its local log start offset %d", b.Leader, lead.HW, lead.Local)
 	case v.p.OutOfRange == kafka.RangeRetry && (b.Log.End > lead.Log.End || b.Log.End < lead.Start):
-		return fmt.Sprintf("OFFSET_OUT_OF_RANGE: it asks for offset %d, and the log of %s goes from %d to %d; it tries again in vain",
+		return fmt.Sprintf("OFFSET_OUT_OF_RANGE: the follower keeps retrying offset %d, but %s's log spans offsets %d to %d",
 			b.Log.End, b.Leader, lead.Start, lead.Log.End)
 	}
-	return "its request changes nothing"
+	return "the Fetch request would not change the state"
 }
 
 func noEarlyFetch(v *view, f int) string {
 	switch why := noFetch(v, f); {
 	case v.p.ReplyHW != kafka.ReplyEither:
-		return "an answer carries one high watermark only (reply_hw)"
-	case why != "its request changes nothing":
+		return "the constant reply_hw allows only one choice of high watermark in a Fetch response"
+	case why != "the Fetch request would not change the state":
 		return why
 	}
-	return "the answer would carry the same high watermark as that to any fetch"
+	return "the response would carry the same high watermark as a normal Fetch response"
 }
 
 func noFetchWaits(v *view, f int) string {
 	b := v.broker(f)
 	switch why := first(v, f, followsNot, fetchesNot); {
 	case !v.p.FetchWaits:
-		return "a fetch that finds nothing is answered at once (fetch_waits)"
+		return "empty fetches return immediately, because fetch_waits is off"
 	case why != "":
 		return why
 	case b.Response.Kind != kafka.Fetched || b.Response.Records[0] != 0:
-		return name(f) + " has no fetch under way that has found nothing"
+		return name(f) + " has no empty fetch waiting at the leader"
 	case !v.p.AtLeader(v.s, f):
-		return fmt.Sprintf("%s does not lead in the epoch in which it was asked", b.Leader)
+		return fmt.Sprintf("%s is not the leader in the request's epoch", b.Leader)
 	}
-	return "its answer would be what is on its way already"
+	return "an identical response is already in flight"
 }
 
 func noLookup(v *view, f int) string {
@@ -167,7 +167,7 @@ func noLookup(v *view, f int) string {
 	b := v.broker(f)
 	switch {
 	case !b.Truncating:
-		return "it need not look up where its last epoch ends"
+		return "the follower does not need an OffsetsForLeaderEpoch request"
 	case v.p.FenceLookup:
 		return inOtherEpoch(b, v.broker(b.Leader.Index()))
 	}
@@ -177,11 +177,11 @@ func noLookup(v *view, f int) string {
 func noAnswer(v *view, f int) string {
 	switch kind := v.broker(f).Response.Kind; {
 	case v.broker(f).Down():
-		return name(f) + " is down: nothing is on its way to " + name(f)
+		return name(f) + " is down: no response is in flight to " + name(f)
 	case kind == kafka.NoResponse:
-		return "nothing is on its way to " + name(f)
+		return "no response is in flight to " + name(f)
 	case v.p.AsksRange() && v.p.AsksOn(v.s, f):
-		return name(f) + " has to ask its leader for the range of its log first"
+		return name(f) + " must first request the leader's log start and end offsets"
 	case v.p.CutWaits(v.broker(f)):
 		return name(f) + " is appending, and its log is locked"
 	}
@@ -192,20 +192,20 @@ func noFailure(v *view, f int) string { return first(v, f, followsNot, fetchesNo
 
 func noFailureElsewhere(v *view, f int) string {
 	if !v.p.ThreadDiesWithPartition {
-		return "the error concerns that partition alone: the thread survives it"
+		return "the error affects only one partition, so the fetcher thread survives"
 	}
 	return noFailure(v, f)
 }
 
 func noOtherLeaves(v *view, f int) string {
 	if v.p.Strangers != kafka.StrangersFail {
-		return "that concerns the other partition alone: the rest of the request is answered"
+		return "the error affects only the other partition, so the rest of the request succeeds"
 	}
 	if why := noFailure(v, f); why != "" {
 		return why
 	}
 	if l := v.broker(f).Leader; v.broker(f).Starved.Has(l.Index()) {
-		return fmt.Sprintf("another partition has left it already, and its requests to %s fail", l)
+		return fmt.Sprintf("another partition was already moved off this broker, so its requests to %s fail", l)
 	}
 	return ""
 }
@@ -216,7 +216,7 @@ func noOtherStopped(v *view, a model.Args) string {
 	case f == l:
 		return v.nobodyWould("%s does not fetch from itself", name(f))
 	case !v.broker(f).Starved.Has(l):
-		return fmt.Sprintf("no partition that %s fetches from %s has left it", name(f), name(l))
+		return fmt.Sprintf("no partition that %s fetches from %s has been reassigned", name(f), name(l))
 	}
 	return ""
 }
@@ -227,13 +227,13 @@ func noQuestion(after kafka.ResponseKind) func(v *view, f int) string {
 		kind := v.broker(f).Response.Kind
 		switch {
 		case !v.p.AsksRange():
-			return "the answer itself says where the leader's log ends; set range_questions: in-steps"
+			return "the response already includes the leader's log end offset; set range_questions: in-steps"
 		case kind != kafka.OutOfRange && kind != kafka.AskedLatest:
-			return name(f) + " was not told to be out of range"
+			return name(f) + " has not received OFFSET_OUT_OF_RANGE"
 		case kind != after && kind == kafka.AskedLatest:
-			return "it has asked where the leader's log ends, and is to ask where it begins"
+			return "the follower has the leader's log end offset and must request the log start offset next"
 		case kind != after:
-			return "it asks first where the leader's log ends"
+			return "the follower must request the leader's log end offset first"
 		}
 		return unasked(v, f)
 	}
@@ -255,7 +255,7 @@ func unasked(v *view, f int) string {
 	case v.p.FenceFetch && lead.Epoch != b.Epoch:
 		return inOtherEpoch(b, lead)
 	}
-	return "the answer is to a question that it does not have any more"
+	return "the response belongs to an obsolete request"
 }
 
 func noNews(v *view, b int) string {
@@ -267,13 +267,13 @@ func noNews(v *view, b int) string {
 	case v.p.HasNews(v.s, b):
 		return ""
 	case x.Boot == kafka.Starting && c.Leader == kafka.NodeOf(b):
-		return "it is to lead, and leads nothing before it has registered"
+		return "the broker must register before it can become leader"
 	case v.p.DeafWhileStopping && c.ShuttingDown.Has(b) && x.Role != kafka.Idle:
-		return "it is stopping, and is told nothing more of the partition (deaf_while_stopping)"
+		return "the broker is shutting down and gets no metadata updates (deaf_while_stopping)"
 	case v.p.Reassigns && c.Removed.Has(b):
-		return "it is no replica: there is nothing to tell it"
+		return "the broker is outside the assignment and gets no metadata updates"
 	}
-	return name(b) + " knows everything already"
+	return name(b) + " already has the latest metadata"
 }
 
 func noOlderNews(v *view, a model.Args) string {
@@ -284,7 +284,7 @@ func noOlderNews(v *view, a model.Args) string {
 	x := v.broker(b)
 	switch {
 	case x.Role == kafka.Idle, x.Boot == kafka.Starting:
-		return "it has just started, and reads all the metadata there are"
+		return "the broker has just started and must load the latest metadata"
 	case version == v.s.Controller.Version:
 		return v.nobodyWould("partition epoch %d is the newest", a[1])
 	case version > v.s.Controller.Version:
@@ -296,5 +296,5 @@ func noOlderNews(v *view, a model.Args) string {
 			return ""
 		}
 	}
-	return "it knows everything older than the newest already"
+	return "the broker already has every metadata update before the latest"
 }

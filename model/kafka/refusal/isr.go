@@ -16,7 +16,7 @@ var _ = explain(map[string]reason{
 	"LagTimeout":    noLagTimeout,
 	"SendExpand": of(func(v *view, l int) string {
 		if v.broker(l).Change.Kind != kafka.ExpandDecided {
-			return name(l) + " has decided on no expansion that is not sent yet"
+			return name(l) + " has no unsent ISR expansion"
 		}
 		return asksAlready(v, l)
 	}),
@@ -25,19 +25,19 @@ var _ = explain(map[string]reason{
 	"AlterPartitionAnswer": of(noDecision),
 	"LoseAnswer": of(func(v *view, l int) string {
 		if noProposal(v, l) != "" && noDecision(v, l) != "" {
-			return fmt.Sprintf("no proposal of %s is on its way to the controller, and no answer to it is on its way back", name(l))
+			return fmt.Sprintf("%s has no AlterPartition request or response in flight", name(l))
 		}
 		return ""
 	}),
 	"Resend": of(func(v *view, l int) string {
 		if v.p.StageOf(v.s, l) != kafka.Lost {
-			return "no proposal of " + name(l) + " was lost"
+			return "no AlterPartition request from " + name(l) + " was lost"
 		}
 		return ""
 	}),
 	"RetriableError": of(func(v *view, l int) string {
 		if v.p.OnError == kafka.ErrorRetries {
-			return "it is tried again at once, and nothing changes"
+			return "the request is retried immediately, so the state does not change"
 		}
 		return noProposal(v, l)
 	}),
@@ -48,21 +48,21 @@ func noProposal(v *view, l int) string {
 	if v.p.StageOf(v.s, l) == kafka.Requested {
 		return ""
 	}
-	return "no proposal of " + name(l) + " is on its way to the controller"
+	return "no AlterPartition request from " + name(l) + " is on its way to the controller"
 }
 
 func noLateProposal(v *view, _ model.Args) string {
 	if !v.p.OneRequest && v.s.Alter.Progress == kafka.Requested {
 		return ""
 	}
-	return "no proposal of a broker that has stopped since is on its way to the controller"
+	return "no stopped broker has an AlterPartition request in flight"
 }
 
 func noDecision(v *view, l int) string {
 	if v.p.StageOf(v.s, l) == kafka.Answered {
 		return ""
 	}
-	return "no answer is on its way to " + name(l)
+	return "no AlterPartition response is in flight to " + name(l)
 }
 
 // asksAlready is why a leader may not send a request to the controller.
@@ -71,9 +71,9 @@ func asksAlready(v *view, l int) string {
 	case r.Progress == kafka.Nothing:
 		return ""
 	case v.p.StageOf(v.s, l) == kafka.Nothing:
-		return fmt.Sprintf("what %s has asked of the controller is still under way", r.From)
+		return fmt.Sprintf("%s's AlterPartition request is still in flight", r.From)
 	}
-	return "what it has asked of the controller is still under way"
+	return "the leader's previous request to the controller is still in flight"
 }
 
 // mayNotShrink is why a leader does not look at who lags.
@@ -81,7 +81,7 @@ func mayNotShrink(v *view, l int) string {
 	lead, c := v.broker(l), &v.s.Controller
 	switch {
 	case v.p.IsrUpdate == kafka.ZkCas && lead.Version != c.Version:
-		return fmt.Sprintf("%s goes by partition epoch %d, and ZooKeeper has %d", name(l), lead.Version.Int(), c.Version.Int())
+		return fmt.Sprintf("%s has partition epoch %d, but ZooKeeper has %d", name(l), lead.Version.Int(), c.Version.Int())
 	case v.p.IsrUpdate == kafka.ZkCas:
 		return ""
 	case lead.Change.Kind != kafka.NoChange:
@@ -113,7 +113,7 @@ func noShrink(v *view, a model.Args) string {
 		return why
 	}
 	v.absurd = lag.Len() > 1
-	return fmt.Sprintf("%s has everything, and is in sync however long it is silent", name(f))
+	return fmt.Sprintf("%s has the leader's whole log, so it stays in sync even without fetching", name(f))
 }
 
 func noLagTimeout(v *view, a model.Args) string {
@@ -125,9 +125,9 @@ func noLagTimeout(v *view, a model.Args) string {
 	case l == f:
 		return v.nobodyWould("%s does not lag behind itself", name(l))
 	case lead.Isr.Has(f):
-		return fmt.Sprintf("%s is in the ISR, and leaves that if it lags", name(f))
+		return fmt.Sprintf("%s is in the ISR, so lagging causes an ISR shrink instead", name(f))
 	case !lead.Remotes[f].CaughtUp:
-		return fmt.Sprintf("%s is outside the lag window already", name(f))
+		return fmt.Sprintf("%s has already exceeded replica.lag.time.max.ms", name(f))
 	}
 	return ""
 }

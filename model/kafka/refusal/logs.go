@@ -24,7 +24,7 @@ var _ = explain(map[string]reason{
 			return why
 		}
 		x := v.broker(int(a[0]))
-		end := bound{x.Log.End, "its log ends at %d"}
+		end := bound{x.Log.End, "the broker's log end offset is %d"}
 		if v.p.Retainable(x) < x.Log.End {
 			end = highWatermark(x)
 		}
@@ -43,7 +43,7 @@ type bound struct {
 
 func (b bound) String() string { return fmt.Sprintf(b.sentence, b.at) }
 
-func beginning(at kafka.Offset) bound            { return bound{at, "its log begins at %d already"} }
+func beginning(at kafka.Offset) bound            { return bound{at, "the log start offset is already %d"} }
 func highWatermark(x *kafka.Broker) bound        { return bound{x.HW, "its high watermark is %d"} }
 func diskStart(x *kafka.Broker, as string) bound { return bound{x.LocalStart(), as} }
 
@@ -78,9 +78,9 @@ func noCopy(v *view, a model.Args) string {
 		return why
 	}
 	x := v.broker(l)
-	above := bound{v.p.CopiedUpTo(v.s, l), "it takes its log for copied up to %d already"}
+	above := bound{v.p.CopiedUpTo(v.s, l), "the broker already considers its log uploaded up to offset %d"}
 	if x.LocalStart() > above.at {
-		above = diskStart(x, "its own disks begin at %d")
+		above = diskStart(x, "the local log starts at offset %d")
 	}
 	return between(v, a, above, highWatermark(x))
 }
@@ -94,8 +94,8 @@ func noLocalRetention(v *view, a model.Args) string {
 		return why
 	}
 	x := v.broker(b)
-	return between(v, a, diskStart(x, "its own disks begin at %d already"), highWatermark(x),
-		bound{v.p.CopiedUpTo(v.s, b), "it takes its log for copied up to %d"})
+	return between(v, a, diskStart(x, "the local log already starts at offset %d"), highWatermark(x),
+		bound{v.p.CopiedUpTo(v.s, b), "the broker considers its log uploaded only up to offset %d"})
 }
 
 func noRemoteRetention(v *view, a model.Args) string {
@@ -107,5 +107,5 @@ func noRemoteRetention(v *view, a model.Args) string {
 		return why
 	}
 	x := v.broker(l)
-	return between(v, a, beginning(x.Start), highWatermark(x), diskStart(x, "its own disks begin at %d"))
+	return between(v, a, beginning(x.Start), highWatermark(x), diskStart(x, "the local log starts at offset %d"))
 }

@@ -28,18 +28,18 @@ var _ = explain(map[string]reason{
 		case v.broker(b).Down():
 			return name(b) + " is down"
 		case !c.ShuttingDown.Has(b):
-			return "it has not asked the controller to let it go; shut it down first"
+			return "the broker has not requested a controlled shutdown; use shut-down first"
 		case c.Leader == kafka.NodeOf(b):
-			return name(b) + " still leads, as the controller has it"
+			return name(b) + " is still the leader in the controller's metadata"
 		}
 		return ""
 	}),
 	"Restart": of(func(v *view, b int) string {
 		switch {
 		case !v.broker(b).Down():
-			return name(b) + " runs"
+			return name(b) + " is still running"
 		case v.p.RestartInSteps:
-			return "it starts, registers and is unfenced in steps of their own"
+			return "in this configuration, starting, registering and unfencing are separate steps"
 		case !v.p.RestartBeforeFence && !v.s.Controller.Fenced.Has(b):
 			return "its session has not expired yet; fence it first, or set restart_before_fence"
 		}
@@ -73,7 +73,7 @@ var _ = explain(map[string]reason{
 	"CheckpointStart": of(func(v *view, b int) string {
 		return first(v, b, isDown, func(v *view, b int) string {
 			if x := v.broker(b); x.StartOnDisk == x.Start {
-				return fmt.Sprintf("that its log begins at %d is on disk already", x.Start)
+				return fmt.Sprintf("log start offset %d is already checkpointed", x.Start)
 			}
 			return ""
 		})
@@ -111,7 +111,7 @@ var _ = explain(map[string]reason{
 	"ReportDir": of(func(v *view, b int) string {
 		switch x := v.broker(b); {
 		case x.Dir != kafka.DirFailed:
-			return "the controller knows of its directories what there is to know"
+			return "the broker has no unreported log directory failure"
 		case x.Boot == kafka.Starting:
 			return name(b) + " has not registered yet"
 		}
@@ -127,9 +127,9 @@ func noPartialCrash(v *view, a model.Args) string {
 	x := v.broker(b)
 	switch least := max(x.Flushed, v.p.KeptStart(x)); {
 	case least+1 >= x.Log.End:
-		return fmt.Sprintf("up to %d of its log is safe, which ends at %d: there is nothing of which a part could be lost", least, x.Log.End)
+		return fmt.Sprintf("a partial loss needs two unflushed records, but the log is durable up to offset %d and ends at %d", least, x.Log.End)
 	case keeps <= least:
-		return v.nobodyWould("up to %d its log is flushed, and is not lost", least)
+		return v.nobodyWould("the log is flushed up to offset %d, and flushed records cannot be lost", least)
 	case keeps >= x.Log.End:
 		return v.nobodyWould("its log ends at %d: nothing would be lost", x.Log.End)
 	}
@@ -139,22 +139,22 @@ func noPartialCrash(v *view, a model.Args) string {
 func noEarlyCheckpoint(v *view, b int) string {
 	switch x := v.broker(b); {
 	case !v.p.CheckpointDropsUnhosted:
-		return "the entries of partitions that are not hosted stay in the file"
+		return "the checkpoint file keeps the entries of partitions that the broker does not host"
 	case x.Down():
 		return name(b) + " is down"
 	case x.Role != kafka.Idle:
-		return "it has been told what it hosts"
+		return "the broker has already received its partition assignment"
 	case x.Dir != kafka.DirWorks:
 		return "its log directory has failed"
 	case x.Checkpoint == 0:
-		return "its file has no entry of the partition"
+		return "the checkpoint file has no entry for the partition"
 	}
 	return ""
 }
 
 func hasLoaded(v *view, b int) string {
 	if !v.broker(b).Down() {
-		return name(b) + " runs, and has loaded its files"
+		return name(b) + " is running and has already loaded its logs"
 	}
 	return ""
 }

@@ -53,7 +53,7 @@ func electsOthers(p *kafka.Protocol, s *kafka.State, rule string, args model.Arg
 	if len(whom) == 0 {
 		return ""
 	}
-	return "it elects " + strings.Join(whom, " or ")
+	return "the controller would elect " + strings.Join(whom, " or ")
 }
 
 // Explains reports whether anything is said of the refusals of a rule.
@@ -116,7 +116,7 @@ func isDown(v *view, b int) string {
 
 func isRunning(v *view, b int) string {
 	if !v.broker(b).Down() {
-		return name(b) + " runs"
+		return name(b) + " is still running"
 	}
 	return ""
 }
@@ -126,14 +126,14 @@ func leadsNot(v *view, b int) string {
 	case x.Down():
 		return name(b) + " is down"
 	case x.Role != kafka.Leader:
-		return name(b) + " does not take itself for the leader"
+		return name(b) + " does not consider itself the leader"
 	}
 	return ""
 }
 
 func appends(v *view, b int) string {
 	if v.broker(b).Half != 0 {
-		return name(b) + " is in the midst of an append: the end of its log does not cover the record yet"
+		return name(b) + " has an unfinished append: its log end offset does not include the record yet"
 	}
 	return ""
 }

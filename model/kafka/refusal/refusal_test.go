@@ -192,12 +192,12 @@ var readings = []struct {
 	holds    func(v picture, found []string) bool
 }{
 	{regexp.MustCompile(`^(b\d) is down`), func(v picture, x []string) bool { return v.badge(x[1]) == "down" }},
-	{regexp.MustCompile(`^(b\d) runs`), func(v picture, x []string) bool { return v.badge(x[1]) != "down" }},
-	{regexp.MustCompile(`(b\d) does not take itself for the leader`), func(v picture, x []string) bool {
+	{regexp.MustCompile(`^(b\d) is (?:still )?running`), func(v picture, x []string) bool { return v.badge(x[1]) != "down" }},
+	{regexp.MustCompile(`(b\d) (?:does not consider itself the|is not acting as) leader`), func(v picture, x []string) bool {
 		return !strings.HasPrefix(v.badge(x[1]), "leader")
 	}},
-	{regexp.MustCompile(`^(b\d), whom it follows, is down`), func(v picture, x []string) bool { return v.badge(x[1]) == "down" }},
-	{regexp.MustCompile(`^(b\d) is no follower`), func(v picture, x []string) bool { return !strings.HasPrefix(v.badge(x[1]), "follower") }},
+	{regexp.MustCompile(`^the follower's leader, (b\d), is down`), func(v picture, x []string) bool { return v.badge(x[1]) == "down" }},
+	{regexp.MustCompile(`^(b\d) (?:is not a follower|has not yet received metadata)`), func(v picture, x []string) bool { return !strings.HasPrefix(v.badge(x[1]), "follower") }},
 	{regexp.MustCompile(`^(b\d) is the leader$`), func(v picture, x []string) bool { return v.field("controller", "leader") == x[1] }},
 	{regexp.MustCompile(`^(b\d) is fenced`), func(v picture, x []string) bool {
 		return strings.Contains(v.field("controller", "fenced"), x[1])

@@ -90,22 +90,22 @@ func roleOf(b *kafka.Broker) int {
 }
 
 func (a *asked) ofBrokers() {
-	a.of("log_start", aNumber, "Where its log begins.", func(b *kafka.Broker) int { return int(b.Start) })
-	a.of("local_start", aNumber, "Where its log begins on its own disks.", func(b *kafka.Broker) int { return int(b.LocalStart()) })
-	a.add("copied", a.brokers[:1], aNumber, "Up to where it takes its log to be in remote storage.",
+	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) })
+	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) })
+	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker considers its log copied to remote storage.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) })
-	a.of("leo", aNumber, "Where its log ends.", func(b *kafka.Broker) int { return int(b.Log.End) })
-	a.of("hw", aNumber, "Its high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
-	a.of("flushed", aNumber, "How much of its log survives a power failure.", func(b *kafka.Broker) int { return int(b.Flushed) })
-	a.of("checkpoint", aNumber, "The high watermark in its replication-offset-checkpoint file.",
+	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) })
+	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
+	a.of("flushed", aNumber, "The offset up to which the broker's log is flushed to disk.", func(b *kafka.Broker) int { return int(b.Flushed) })
+	a.of("checkpoint", aNumber, "The high watermark in the broker's replication-offset-checkpoint file.",
 		func(b *kafka.Broker) int { return int(b.Checkpoint) })
-	a.of("up", aTruth, "Whether its process runs.", func(b *kafka.Broker) int { return bit(!b.Down()) })
-	a.of("role", a.thing(a.role), "What it takes itself for: leader, follower, idle or down.", roleOf)
-	a.of("follows", a.thing(a.broker), "Whom it takes for the leader.", func(b *kafka.Broker) int { return b.Leader.Index() })
-	a.of("epoch", aNumber, "The leader epoch that it knows.", func(b *kafka.Broker) int { return int(b.Epoch) })
-	a.of("truncating", aTruth, "Whether it must look up where its last epoch ends before it fetches.",
+	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) })
+	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle or down.", roleOf)
+	a.of("follows", a.thing(a.broker), "The leader in the broker's metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
+	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) })
+	a.of("truncating", aTruth, "Whether the broker must send OffsetsForLeaderEpoch before fetching.",
 		func(b *kafka.Broker) int { return bit(b.Truncating) })
-	a.add("incarnation", a.brokers[:1], aNumber, "How often it has registered again.",
+	a.add("incarnation", a.brokers[:1], aNumber, "The number of times the broker has re-registered.",
 		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) })
 }
 
@@ -118,14 +118,14 @@ func (a *asked) ofLeaders() {
 			return int(see(b))
 		}
 	}
-	a.of("known_isr", a.set(a.broker), "The committed ISR as a leader knows it; unknown of who does not lead.",
+	a.of("known_isr", a.set(a.broker), "The committed ISR in a leader's metadata; unknown for other brokers.",
 		leading(func(b *kafka.Broker) kafka.Set { return b.Isr }))
-	a.of("maximal_isr", a.set(a.broker), "The ISR that a leader's high watermark waits for; unknown of who does not lead.",
+	a.of("maximal_isr", a.set(a.broker), "A leader's maximal ISR, which limits its high watermark; unknown for other brokers.",
 		leading(a.p.MaximalIsr))
 	a.of("pending", a.thing(a.pending), "A leader's ISR change that is not confirmed: none, expand, shrink, or decided (an expansion "+
 		"that is not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) })
-	a.of("epoch_start", aNumber, "Where a leader's epoch starts.", func(b *kafka.Broker) int { return int(b.EpochStart) })
-	a.add("waiting", a.brokers[:1], a.set(a.record), "The acks=all requests that wait at a leader, or since a broker led.",
+	a.of("epoch_start", aNumber, "The start offset of the leader's epoch.", func(b *kafka.Broker) int { return int(b.EpochStart) })
+	a.add("waiting", a.brokers[:1], a.set(a.record), "The records whose acks=all requests are waiting at a current or former leader.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) })
 	known := func(s *kafka.State, f, l int) int {
 		if end := s.Brokers[l].Remotes[f].End; end.Known() && f != l {
@@ -152,7 +152,7 @@ func (a *asked) ofLeaders() {
 // remote adds a term about a follower at a leader, by default the controller's.
 func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) {
 	a.add(name, a.brokers, typ, doc+".", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
-	a.add(name, a.brokers[:1], typ, doc+"; the leader is the controller's.", func(s *kafka.State, x ask.Args) int {
+	a.add(name, a.brokers[:1], typ, doc+". Uses the leader in the controller's metadata.", func(s *kafka.State, x ask.Args) int {
 		l := s.Controller.Leader.Index()
 		switch {
 		case l >= 0:
@@ -165,22 +165,22 @@ func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.
 }
 
 func (a *asked) ofLogs() {
-	a.list("log", a.brokers[:1], a.record, "The records in its log.",
+	a.list("log", a.brokers[:1], a.record, "The records in the process's log.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
 		})
-	a.list("sees", a.brokers[:1], a.record, "What a consumer is given that reads from the start now.",
+	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading from the beginning.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].HW))
 		})
-	a.list("epochs", a.brokers[:1], nil, "The leader epoch of each record in its log.", func(s *kafka.State, x ask.Args) (l ask.Items) {
+	a.list("epochs", a.brokers[:1], nil, "The leader epoch of each record in the broker's log.", func(s *kafka.State, x ask.Args) (l ask.Items) {
 		b := &s.Brokers[x[0]]
 		for _, r := range records(b, b.Log.End) {
 			l.Add(uint8(r.Epoch()))
 		}
 		return l
 	})
-	a.list("cache", a.brokers[:1], a.entry, "Its epoch cache.", func(s *kafka.State, x ask.Args) (l ask.Items) {
+	a.list("cache", a.brokers[:1], a.entry, "The broker's leader epoch cache.", func(s *kafka.State, x ask.Args) (l ask.Items) {
 		c := a.p.CacheOf(&s.Brokers[x[0]])
 		for e := range kafka.Epoch(kafka.MaxLeaderEpoch + 1) {
 			if start, there := c.Start(e); there {
@@ -189,7 +189,7 @@ func (a *asked) ofLogs() {
 		}
 		return l
 	})
-	a.add("cache", []ask.Type{a.brokers[0], aNumber}, aNumber, "Where an epoch starts by its epoch cache, or none.",
+	a.add("cache", []ask.Type{a.brokers[0], aNumber}, aNumber, "The start offset of an epoch in the broker's epoch cache, or none.",
 		func(s *kafka.State, x ask.Args) int {
 			c := a.p.CacheOf(&s.Brokers[x[0]])
 			if x[1] < 0 || x[1] > kafka.MaxLeaderEpoch {
@@ -214,23 +214,23 @@ func valuesOf(records []kafka.Record) (l ask.Items) {
 
 func (a *asked) ofController() {
 	brokers, one := a.set(a.broker), a.thing(a.broker)
-	a.at("leader", one, "The leader, at the controller.", func(c *kafka.Controller) int { return c.Leader.Index() })
-	a.at("leader_epoch", aNumber, "The leader epoch, at the controller.", func(c *kafka.Controller) int { return int(c.Epoch) })
-	a.at("partition_epoch", aNumber, "The partition epoch, at the controller.", func(c *kafka.Controller) int { return c.Version.Int() })
-	a.at("isr", brokers, "The ISR, at the controller.", func(c *kafka.Controller) int { return int(c.Isr) })
+	a.at("leader", one, "The leader in the controller's metadata.", func(c *kafka.Controller) int { return c.Leader.Index() })
+	a.at("leader_epoch", aNumber, "The leader epoch in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Epoch) })
+	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() })
+	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) })
 	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) })
 	a.at("last_known", brokers, "The last known ELR, or the last leader.", func(c *kafka.Controller) int { return int(c.LastKnown) })
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) })
-	a.at("min_isr", aNumber, "min.insync.replicas, at the controller.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })
-	a.at("under_replicated", aTruth, "Whether the ISR lacks replicas.",
+	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })
+	a.at("under_replicated", aTruth, "Whether the partition is under-replicated.",
 		func(c *kafka.Controller) int { return bit(a.p.UnderReplicated(c)) })
 	a.at("under_min_isr", aTruth, "Whether the ISR is below min ISR.",
 		func(c *kafka.Controller) int { return bit(c.Isr.Len() < a.p.ControllerMinIsr(c)) })
 	a.at("assigned", brokers, "The replicas in the assignment.",
 		func(c *kafka.Controller) int { return int(a.p.Replicas(c)) })
-	a.at("adding", brokers, "The replicas that a reassignment under way brings.", func(c *kafka.Controller) int { return int(c.Adding) })
-	a.at("removing", brokers, "The replicas that are to go when it ends.", func(c *kafka.Controller) int { return int(c.Removing) })
+	a.at("adding", brokers, "The replicas that the current reassignment adds.", func(c *kafka.Controller) int { return int(c.Adding) })
+	a.at("removing", brokers, "The replicas that the current reassignment removes.", func(c *kafka.Controller) int { return int(c.Removing) })
 	a.at("brokers", brokers, "All brokers.", func(*kafka.Controller) int { return 1<<a.p.Brokers - 1 })
 	inRole := func(role int) func(s *kafka.State, _ ask.Args) int {
 		return func(s *kafka.State, _ ask.Args) (set int) {
@@ -242,7 +242,7 @@ func (a *asked) ofController() {
 			return set
 		}
 	}
-	a.add("true_leader", nil, one, "The leader, at the controller, once it knows that it leads; until then none.",
+	a.add("true_leader", nil, one, "The elected leader, or none until that broker learns of its election.",
 		func(s *kafka.State, _ ask.Args) int {
 			l := s.Controller.Leader.Index()
 			if l < 0 || s.Brokers[l].Role != kafka.Leader || s.Brokers[l].Epoch != s.Controller.Epoch {
@@ -250,33 +250,33 @@ func (a *asked) ofController() {
 			}
 			return l
 		})
-	a.add("leaders", nil, brokers, "The brokers that take themselves for the leader.", inRole(2))
-	a.add("followers", nil, brokers, "The brokers that take themselves for followers.", inRole(1))
+	a.add("leaders", nil, brokers, "The brokers that are acting as leader.", inRole(2))
+	a.add("followers", nil, brokers, "The brokers that are acting as followers.", inRole(1))
 }
 
 func (a *asked) ofClients() {
 	ghosts := func(name string, doc string, see func(g *kafka.Ghosts) kafka.Values) {
 		a.add(name, nil, a.set(a.record), doc, func(s *kafka.State, _ ask.Args) int { return int(see(&s.Ghosts) >> 1) })
 	}
-	a.list("committed", nil, a.record, "The records that some leader has covered with its high watermark.",
+	a.list("committed", nil, a.record, "The records that have been below any leader's high watermark.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Committed.Records[:s.Ghosts.Committed.End])
 		})
-	a.list("consumed", nil, a.record, "What consumers were given so far.",
+	a.list("consumed", nil, a.record, "The records that consumers have received.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Consumed.Records[:s.Ghosts.Consumed.End])
 		})
-	a.add("lso", a.brokers[:1], aNumber, "Its last stable offset.",
+	a.add("lso", a.brokers[:1], aNumber, "The broker's last stable offset.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.LastStable(s, x[0])) })
-	a.add("position", nil, aNumber, "Where the reader reads on.",
+	a.add("position", nil, aNumber, "The consumer's next fetch offset.",
 		func(s *kafka.State, _ ask.Args) int { return int(s.Reader.Position) })
-	a.add("reads_from", nil, a.thing(a.broker), "The follower that the reader was sent to, or nobody: it reads from the leader.",
+	a.add("reads_from", nil, a.thing(a.broker), "The consumer's preferred read replica, or nobody if it fetches from the leader.",
 		func(s *kafka.State, _ ask.Args) int { return s.Reader.From.Index() })
 	a.add("conflict", nil, aTruth, "Whether two leaders have committed different records at one offset.",
 		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) })
 	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll })
 	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne })
-	ghosts("refused_after_append", "The records refused after they were written.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked })
+	ghosts("refused_after_append", "The records that were appended but whose Produce request failed.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked })
 	all := 1<<len(a.record.Names) - 1
 	a.add("all_records", nil, a.set(a.record), "All records that can be produced.", func(*kafka.State, ask.Args) int { return all })
 }

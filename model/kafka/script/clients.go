@@ -39,7 +39,7 @@ func produce(x *Player, a args) error {
 		return fmt.Errorf("acks must be all, 1 or 0, and count at least 1; got acks=%s count=%d", word, count)
 	}
 	if x.outcome.errored = x.refusesProduce(int(l), acks, x.Now().Used.Values()+1); x.outcome.errored != "" {
-		x.remark(fmt.Sprintf("Then a producer sends %s with acks=%s to %s and is refused: %s. Nothing is written.", or(strings.Join(given, ", "), "a record"), word, name(l), x.outcome.errored))
+		x.remark(fmt.Sprintf("A producer then sends %s with acks=%s to %s, which rejects the request with %s. Nothing is written.", or(strings.Join(given, ", "), "a record"), word, name(l), x.outcome.errored))
 		return nil
 	}
 	from := x.Now().Brokers[l].Log.End
@@ -71,7 +71,7 @@ func retry(x *Player, a args) error {
 			return fmt.Errorf("no record is called %q", label)
 		}
 		if x.outcome.errored = x.refusesProduce(int(l), acks, v); x.outcome.errored != "" {
-			x.remark(fmt.Sprintf("Then the producer of %s sends it again to %s and is refused: %s. Nothing is written.", label, name(l), x.outcome.errored))
+			x.remark(fmt.Sprintf("The producer then resends %s to %s, which rejects the request with %s. Nothing is written.", label, name(l), x.outcome.errored))
 			return nil
 		}
 		if err := x.must("Retry", l, acks, uint8(v)); err != nil {

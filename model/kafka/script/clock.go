@@ -64,7 +64,7 @@ func unknownTime(key string) string {
 	if slices.Contains(known, key) {
 		return ""
 	}
-	return fmt.Sprintf("there is no time %q%s; there are %s", key, model.Nearest(key, known), strings.Join(known, ", "))
+	return fmt.Sprintf("unknown timer %q%s; the timers are %s", key, model.Nearest(key, known), strings.Join(known, ", "))
 }
 
 // expires is when the session of a broker expires.

@@ -25,55 +25,55 @@ var commands []command
 
 func init() {
 	commands = []command{
-		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0; values names them.", produce},
-		{"half-append", "to values", "A record is in the leader's file when the append fails; values names it.", halfAppended},
-		{"fetch", "follower early parked", "A follower's fetch request and the leader's processing of it. early: the answer carries the high watermark from before. parked: the request waited at the leader while its sender was frozen.", fetch},
-		{"respond", "follower", "A follower processes the answer that it waits for.", each("Respond", running)},
-		{"replicate", "follower rounds", "Fetch and respond, for each follower in turn, so many times.", replicate},
-		{"lookup", "follower", "A follower asks where its last epoch ends and cuts its log.", each("Lookup", running)},
-		{"learn", "broker", "A broker learns the newest metadata.", each("Learn", running)},
-		{"settle", "", "Everything that runs goes on until nothing changes any more.", settle},
+		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The values argument names the records.", produce},
+		{"half-append", "to values", "An append fails after writing the record to the leader's log file. The values argument names the record.", halfAppended},
+		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. With early, the response carries the previous high watermark. With parked, the request waited at the leader while the follower was paused.", fetch},
+		{"respond", "follower", "A follower processes its pending response.", each("Respond", running)},
+		{"replicate", "follower rounds", "Each follower fetches and processes the response, for the given number of rounds.", replicate},
+		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
+		{"learn", "broker", "A broker receives the latest metadata.", each("Learn", running)},
+		{"settle", "", "All running brokers continue until the state stops changing.", settle},
 
-		{"shrink", "follower leader", "The leader finds a follower out of sync: it proposes a smaller ISR (or writes it, in ZooKeeper).", shrink},
-		{"lag-out", "follower leader", "A follower outside the ISR falls out of the lag window.", lagOut},
-		{"send-expand", "leader", "The leader sends an expansion that it has decided on.", each("SendExpand", running)},
-		{"alter-partition", "leader", "The controller decides on the proposed ISR (default: the only one).", ofRequest("AlterPartition", kafka.Requested)},
-		{"answer", "leader", "The leader hears what became of its proposal.", answer},
-		{"lose-answer", "leader", "The leader's request, or the controller's answer, does not arrive.", ofRequest("LoseAnswer", kafka.Requested, kafka.Answered)},
-		{"resend", "leader", "The leader sends its proposal again.", ofRequest("Resend", kafka.Lost)},
+		{"shrink", "follower leader", "The leader removes a lagging follower from the ISR, through AlterPartition or a ZooKeeper write.", shrink},
+		{"lag-out", "follower leader", "A follower outside the ISR exceeds replica.lag.time.max.ms.", lagOut},
+		{"send-expand", "leader", "The leader sends the AlterPartition request for a pending ISR expansion.", each("SendExpand", running)},
+		{"alter-partition", "leader", "The controller handles a leader's AlterPartition request (default: the only one in flight).", ofRequest("AlterPartition", kafka.Requested)},
+		{"answer", "leader", "The leader receives the AlterPartition response.", answer},
+		{"lose-answer", "leader", "The AlterPartition request or its response is lost.", ofRequest("LoseAnswer", kafka.Requested, kafka.Answered)},
+		{"resend", "leader", "The leader resends its AlterPartition request.", ofRequest("Resend", kafka.Lost)},
 
 		{"fence", "broker", "A broker's session expires.", fence},
 		{"fence-together", "broker other", "Two sessions expire at once.", pair("FenceTogether")},
-		{"unfence", "broker", "A fenced broker is heard from again.", each("Unfence", running)},
-		{"elect", "broker", "The controller moves leadership.", each("Elect", anyhow)},
-		{"shut-down", "broker", "A broker asks the controller to let it go.", each("ShutDown", running)},
-		{"reassign", "remove add to", "Replicas are taken out of the assignment, at once; or, where reassignments are a process (with add or to by default), one begins.", reassign},
+		{"unfence", "broker", "A fenced broker resumes heartbeats and is unfenced.", each("Unfence", running)},
+		{"elect", "broker", "The controller elects the broker as leader.", each("Elect", anyhow)},
+		{"shut-down", "broker", "A broker requests a controlled shutdown.", each("ShutDown", running)},
+		{"reassign", "remove add to", "Removes replicas immediately. With reassignment=process (the default if add or to is given), starts a multi-step reassignment instead.", reassign},
 		{"min-isr", "to", "An operator changes min.insync.replicas.", minIsr},
 
-		{"kill", "broker", "A process is killed; its files are whole.", each("Kill", anyhow)},
-		{"crash", "broker keeps", "A machine loses power and what it had not flushed; keeps: so many records survive.", crash},
-		{"stop", "broker", "A broker that was let go stops cleanly.", each("Stop", running)},
+		{"kill", "broker", "A broker process crashes without losing data.", each("Kill", anyhow)},
+		{"crash", "broker keeps", "A broker loses power and its unflushed records. The keeps argument is the number of records that survive.", crash},
+		{"stop", "broker", "A broker completes its controlled shutdown.", each("Stop", running)},
 		{"restart", "broker", "A broker starts and registers.", restart},
 		{"checkpoint", "broker", "A broker writes its high watermark to disk.", each("Checkpoint", running)},
 		{"flush", "broker", "A broker forces its log to disk.", each("Flush", running)},
-		{"freeze", "broker", "A process is stopped (SIGSTOP): it sends nothing, not even heartbeats; its sockets stay.", freeze},
-		{"thaw", "broker", "A frozen process goes on.", thaw},
-		{"hold", "follower", "A follower's fetches stand still, except where a step says so; its heartbeats go on.", hold},
-		{"release", "follower", "A held follower fetches on its own again.", release},
+		{"freeze", "broker", "A broker process is paused (SIGSTOP). It sends no requests or heartbeats, but its connections stay open.", freeze},
+		{"thaw", "broker", "A paused broker process resumes.", thaw},
+		{"hold", "follower", "A follower stops fetching automatically but keeps sending heartbeats.", hold},
+		{"release", "follower", "A follower resumes automatic fetching after a hold command.", release},
 
-		{"ack", "value leader", "A leader answers the produce request of a covered record, or of all of them.", ack},
-		{"end-transaction", "to value", "The coordinator ends the transaction: it sends its marker to a broker (default: the leader); value names it.", marker("WriteMarker", "marker")},
+		{"ack", "value leader", "A leader acknowledges one committed record, or all of them.", ack},
+		{"end-transaction", "to value", "The coordinator sends the transaction marker to a broker (default: the leader). The value argument names the marker.", marker("WriteMarker", "marker")},
 		{"abort-hanging", "to value", "An operator aborts a transaction that the coordinator does not know.", marker("AbortHanging", "abort")},
-		{"retry", "value to acks", "A producer sends a record again, to a broker (default: the leader), because it got an error or no answer.", retry},
+		{"retry", "value to acks", "A producer resends a record to a broker (default: the leader) after an error or a missing response.", retry},
 		{"timeout", "value leader", "A produce request times out.", timeout},
 		{"read", "broker", "A consumer reads up to the high watermark.", read},
-		{"poll", "broker", "The reader fetches, from the broker that it reads from (default: the leader, or whom it was sent to).", poll},
+		{"poll", "broker", "The consumer fetches from a broker (default: its preferred read replica or the leader).", poll},
 		{"latest", "broker", "A client asks for the latest offset.", latest},
 
-		{"advance", "time", "Time passes; timers fire, and what runs goes on.", advance},
-		{"await", "within ...", "Time passes until something is seen, at most so long; its other keys are those of expect.", await},
-		{"do", "action", "One action of the model by its own name, as in \"Fetch b2\".", do},
-		{"look", "", "Nothing happens; there is only something to expect.", func(*Player, args) error { return nil }},
+		{"advance", "time", "Advances the clock. Timers fire and running brokers continue.", advance},
+		{"await", "within ...", "Advances the clock until a condition holds, with within as the timeout. The condition uses the keys of expect.", await},
+		{"do", "action", "Runs one model action by name, such as \"Fetch b2\".", do},
+		{"look", "", "Checks expectations without taking an action.", func(*Player, args) error { return nil }},
 	}
 }
 
@@ -197,7 +197,7 @@ type unknownBroker struct {
 }
 
 func (u *unknownBroker) Error() string {
-	return fmt.Sprintf("%q is no broker; there are b1 to b%d", u.text, u.brokers)
+	return fmt.Sprintf("unknown broker %q; the brokers are b1 to b%d", u.text, u.brokers)
 }
 
 // leader is the broker that a key names, or the one that leads.
@@ -212,7 +212,7 @@ func (x *Player) leader(a args, key string) (uint8, error) {
 	if l, ok := x.leads(); ok {
 		return l, nil
 	}
-	return 0, fmt.Errorf("%s is missing, and nobody leads; name a broker, as in b1", key)
+	return 0, fmt.Errorf("%s is missing, and the partition has no leader; name a broker, as in b1", key)
 }
 
 // leads is the controller's leader if it knows that it leads, or else the

@@ -35,7 +35,7 @@ func shrink(x *Player, a args) error {
 	lag := kafka.Set(0)
 	for _, f := range list {
 		if x.time.runs && !x.lags(int(l), int(f)) {
-			return fmt.Errorf("%s was caught up %s ago, and the lag window is %s; let more time pass", name(f), x.time.now-x.time.caughtUp[f], x.time.lag)
+			return fmt.Errorf("%s was caught up %s ago, and replica.lag.time.max.ms is %s; advance the clock further", name(f), x.time.now-x.time.caughtUp[f], x.time.lag)
 		}
 		lag |= kafka.Of(int(f))
 	}
@@ -126,7 +126,7 @@ func fence(x *Player, a args) error {
 	}
 	for _, b := range list {
 		if x.time.runs && x.time.now < x.expires(int(b)) {
-			return fmt.Errorf("the session of %s has not expired; let more time pass without a sign of it", name(b))
+			return fmt.Errorf("%s's session has not expired; advance the clock while the broker sends no heartbeats", name(b))
 		}
 		if err := x.must("Fence", b); err != nil {
 			return err
@@ -171,7 +171,7 @@ func freeze(x *Player, a args) error {
 		}
 		x.frozen |= kafka.Of(int(b))
 		x.time.silent[b] = x.time.now
-		x.remark(fmt.Sprintf("Then %s is frozen.", name(b)))
+		x.remark(fmt.Sprintf("Then %s's process is paused.", name(b)))
 	}
 	return err
 }
@@ -183,7 +183,7 @@ func thaw(x *Player, a args) error {
 			return fmt.Errorf("%s is not frozen", name(b))
 		}
 		x.frozen &^= kafka.Of(int(b))
-		x.remark(fmt.Sprintf("Then %s goes on.", name(b)))
+		x.remark(fmt.Sprintf("Then %s's process resumes.", name(b)))
 	}
 	return err
 }
@@ -209,7 +209,7 @@ func release(x *Player, a args) error {
 func reassign(x *Player, a args) error {
 	if !x.p.Reassigns {
 		if len(a["add"])+len(a["to"]) > 0 {
-			return fmt.Errorf("that is a reassignment as a process; set reassignment: process")
+			return fmt.Errorf("add and to need a multi-step reassignment; set reassignment: process")
 		}
 		return each("RemoveReplica", anyhow)(x, a)
 	}

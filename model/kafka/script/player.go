@@ -122,7 +122,7 @@ func (x *Player) carryOut(step schedule.Step) (wrong string) {
 	case err != nil:
 		return err.Error()
 	case x.outcome.errored != "" && wanted(step.Expect, "error") == nil:
-		return "answered with " + x.outcome.errored + ", which the step does not expect"
+		return "the client received " + x.outcome.errored + ", which the step does not expect"
 	}
 	return ""
 }

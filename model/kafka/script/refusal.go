@@ -15,13 +15,13 @@ import (
 func (x *Player) refuse(rule string, args ...uint8) error {
 	a, ok := x.action(rule, args)
 	if !ok {
-		return fmt.Errorf("the model of this run has no rule %s", rule)
+		return fmt.Errorf("the model of this run has no action %s", rule)
 	}
 	why := ""
 	if r := refusal.Why(x.p, x.Now(), rule, a.Args); r.Why != "" {
 		why = ": " + r.Why
 	}
-	return fmt.Errorf("%s is not enabled%s; enabled are %s", x.Model.Text(a), why, few(x.Enabled(), 8))
+	return fmt.Errorf("%s is not enabled%s; enabled actions: %s", x.Model.Text(a), why, few(x.Enabled(), 8))
 }
 
 func few(list []string, n int) string {
@@ -40,8 +40,8 @@ func (x *Player) refusedAs(w *schedule.Want, err error) string {
 	want := strings.Join(w.Values, ", ")
 	switch {
 	case err == nil:
-		return "was carried out, but is expected to be refused: " + want
-	case !strings.Contains(err.Error(), want):
+		return "the command succeeded, but the step expects it to be refused: " + want
+	case !strings.Contains(err.Error(), want) && !strings.Contains(formerWording(err.Error()), want):
 		return fmt.Sprintf("refused with %q, which does not contain %q", err, want)
 	}
 	return ""

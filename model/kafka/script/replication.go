@@ -94,7 +94,7 @@ func (x *Player) mayFetch(f uint8, parked bool) error {
 		return running(x, f)
 	}
 	if since := x.time.now - x.time.silent[f]; x.time.runs && since > x.time.fetchWait {
-		return fmt.Errorf("%s was frozen %s ago, and requests wait for %s at most: nothing of it is parked any more", name(f), since, x.time.fetchWait)
+		return fmt.Errorf("%s was paused %s ago, and a fetch waits at most %s, so its fetch is no longer parked", name(f), since, x.time.fetchWait)
 	}
 	return nil
 }
@@ -131,7 +131,7 @@ func do(x *Player, a args) error {
 	}
 	action, ok := x.Named(text)
 	if !ok {
-		return fmt.Errorf("%q is not enabled; enabled are %s", text, few(x.Enabled(), 8))
+		return fmt.Errorf("%q is not enabled; enabled actions: %s", text, few(x.Enabled(), 8))
 	}
 	rule := &x.Model.Rules[action.Rule]
 	x.take(rule.Name, action.Args[:len(rule.Params)]...)

@@ -66,14 +66,14 @@ func TestFailures(t *testing.T) {
 	}{
 		{[]string{"produce b1", "replicate b2 => hw of b1 = 1"}, "step 2 (replicate b2): hw of b1: want 1, seen 0"},
 		{[]string{"settle => isr = 1"}, "step 1 (settle): isr: want {b1}, seen {b1, b2}"},
-		{[]string{"produce b2"}, "step 1 (produce b2): answered with NOT_LEADER_OR_FOLLOWER, which the step does not expect"},
+		{[]string{"produce b2"}, "step 1 (produce b2): the client received NOT_LEADER_OR_FOLLOWER, which the step does not expect"},
 		{[]string{"produce b1 => error = NOT_ENOUGH_REPLICAS"}, "step 1 (produce b1): error: want NOT_ENOUGH_REPLICAS, seen none"},
-		{[]string{"fetch b2 => refused = in flight"}, "step 1 (fetch b2): was carried out, but is expected to be refused: in flight"},
+		{[]string{"fetch b2 => refused = in flight"}, "step 1 (fetch b2): the command succeeded, but the step expects it to be refused: in flight"},
 		{[]string{"fetch b1 => refused = in flight"}, `which does not contain "in flight"`},
 		{[]string{"kill b1", "restart b1"}, "step 2 (restart b1): Restart b1 is not enabled: its session has not expired yet; fence it first, or set restart_before_fence"},
 		{[]string{"look => sees = nobody"}, "step 1 (look): sees: want nobody, seen none"},
 		{[]string{"look => cache of b1 = 0"}, "epochs are pairs"},
-		{[]string{"look => isr = 7"}, `isr: "7" is no broker`},
+		{[]string{"look => isr = 7"}, `isr: unknown broker "7"`},
 	} {
 		r := run(t, steps(tc.lines...), nil)
 		if r.Failure == nil || !strings.Contains(r.Failure.Error(), tc.want) {
@@ -93,11 +93,11 @@ func TestReassignments(t *testing.T) {
 	}{
 		{process, []string{"reassign to=b1,b3 => adding = b3", "look => removing = b2", "look => replicas = 1,2,3"}, ""},
 		{process, []string{"reassign add=b3 remove=b2 => adding = b3", "look => removing = b2", "settle => replicas = 1,3"}, ""},
-		{process, []string{"reassign add=b3", "reassign to=b1"}, "a reassignment is under way; cancel it first"},
-		{process, []string{"reassign add=b3", "complete-reassignment"}, "{b1, b2, b3} would stay, and the ISR is {b1, b2}"},
-		{process, []string{"complete-reassignment"}, "no reassignment is under way"},
-		{process, []string{"reassign to=b1,b2"}, "those are the replicas already"},
-		{process, []string{"stop-replica b2"}, "no StopReplica request is on its way to it"},
+		{process, []string{"reassign add=b3", "reassign to=b1"}, "a reassignment is in progress; cancel it first"},
+		{process, []string{"reassign add=b3", "complete-reassignment"}, "{b1, b2, b3} are not all in the ISR {b1, b2}"},
+		{process, []string{"complete-reassignment"}, "no reassignment is in progress"},
+		{process, []string{"reassign to=b1,b2"}, "already has these replicas"},
+		{process, []string{"stop-replica b2"}, "no StopReplica request to this broker is in flight"},
 		{process, []string{"reassign to=b2", "complete-reassignment => stop_replica of b1 = 2", "settle => role of b1 = idle", "look => leader = b2"}, ""},
 		{map[string]string{"reassignment": "at-once"}, []string{"reassign add=b2"}, "set reassignment: process"},
 	} {
@@ -128,9 +128,9 @@ func TestValidate(t *testing.T) {
 		got = append(got, p.Message)
 	}
 	want := []string{
-		`there is no command "fetsh", did you mean "fetch"?`,
+		`unknown command "fetsh", did you mean "fetch"?`,
 		`fetch has no argument "folower", did you mean "follower"?; it takes follower, early, parked`,
-		`expect: nothing is called "hv", did you mean "hw"?`,
+		`expect: unknown key "hv", did you mean "hw"?`,
 	}
 	if diff := cmp.Diff(want, got[:min(3, len(got))]); diff != "" || len(got) > 4 {
 		t.Errorf("-want +got\n%s%v", diff, got)
@@ -152,16 +152,16 @@ func TestFits(t *testing.T) {
 		got = append(got, fmt.Sprintf("%d %s", p.Step, p.Message))
 	}
 	want := []string{
-		`2 follower: "b9" is no broker; there are b1 to b3`,
+		`2 follower: unknown broker "b9"; the brokers are b1 to b3`,
 		`4 rounds must be a whole number, got "many"`,
-		`5 to: "b4" is no broker; there are b1 to b3`,
+		`5 to: unknown broker "b4"; the brokers are b1 to b3`,
 		`6 early must be yes or no, got "maybe"`,
-		`7 there is no rule "Fetsh", did you mean "Fetch"?`,
+		`7 unknown action "Fetsh", did you mean "Fetch"?`,
 		`8 to must be a whole number, got "two"`,
 		`9 time: "3" is not a duration; write a number and a unit, as in 12s or 500ms`,
-		`10 leader: "b7" is no broker; there are b1 to b3`,
-		`11 expect: "b7" is no broker; there are b1 to b3`,
-		`12 expect: isr: "b9" is no broker; there are b1 to b3`,
+		`10 leader: unknown broker "b7"; the brokers are b1 to b3`,
+		`11 expect: unknown broker "b7"; the brokers are b1 to b3`,
+		`12 expect: isr: unknown broker "b9"; the brokers are b1 to b3`,
 		`13 expect: leo needs a broker, as in leo: {b1: ...}`,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
@@ -206,7 +206,7 @@ func TestUnknownTimeOfTheClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Play(m, values, sc); err == nil || !strings.Contains(err.Error(), `there is no time "lagg", did you mean "lag"; there are check, checkpoint, fetch_wait`) {
+	if _, err := Play(m, values, sc); err == nil || !strings.Contains(err.Error(), `unknown timer "lagg", did you mean "lag"; there are check, checkpoint, fetch_wait`) {
 		t.Error(err)
 	}
 }

@@ -13,13 +13,13 @@ import (
 // allowances are what is no mistake where it is meant.
 var allowances = []schedule.Word{
 	{Name: "leader-fenced", Doc: "The leader is fenced."},
-	{Name: "leader-outside-isr", Doc: "The leader is no member of the ISR."},
-	{Name: "fenced-in-isr", Doc: "A fenced broker is in the ISR, beside others, and somebody leads."},
-	{Name: "cache-differs", Doc: "An epoch cache is not what its log amounts to."},
-	{Name: "checkpoint-beyond-log", Doc: "A high watermark on disk is beyond the end of the log."},
-	{Name: "hw-below-log-start", Doc: "A log begins above its high watermark."},
+	{Name: "leader-outside-isr", Doc: "The leader is not in the ISR."},
+	{Name: "fenced-in-isr", Doc: "A fenced broker is one of several ISR members while the partition has a leader."},
+	{Name: "cache-differs", Doc: "A broker's epoch cache does not match its log."},
+	{Name: "checkpoint-beyond-log", Doc: "A checkpointed high watermark is above the log end offset."},
+	{Name: "hw-below-log-start", Doc: "A log start offset is above the high watermark."},
 	{Name: "logs-differ", Doc: "Two logs differ below the high watermarks of both."},
-	{Name: "records-ahead", Doc: "A record is of a later epoch than the leader's."},
+	{Name: "records-ahead", Doc: "A record has a later epoch than the current leader epoch."},
 }
 
 func allowanceNames() (names []string) {
@@ -35,7 +35,7 @@ func (g *beginning) unless(allowance string, at model.Given, format string, args
 		g.although = append(g.although, allowance)
 		return
 	}
-	g.complain(at, "init: %s; if that is meant, add %s to although", fmt.Sprintf(format, args...), allowance)
+	g.complain(at, "init: %s; if this is intended, add %s to the although list", fmt.Sprintf(format, args...), allowance)
 }
 
 func (g *beginning) allowed() (list []string) {
@@ -49,7 +49,7 @@ func (g *beginning) allowed() (list []string) {
 // bounds complains of what the bounds of the run leave no room for.
 func (g *beginning) bounds(v model.Values) {
 	if n, most := int(g.s.Used.Records), v["records"]; n > most {
-		g.complain(model.Given{Key: "log"}, "init: the logs have %d records, and records: %d bounds those of the start too; give more", n, most)
+		g.complain(model.Given{Key: "log"}, "init: the logs have %d records, but the bound is records: %d; raise it", n, most)
 	}
 	for _, key := range []string{"checkpoint", "known_leo", "epoch_start"} { // they may be beyond a log that was longer
 		g.each(key, func(at model.Given, _ int) error {
@@ -76,7 +76,7 @@ func (g *beginning) bounds(v model.Values) {
 		}
 	}
 	if last > most {
-		g.complain(at, "init: it has leader epoch %d, and max_leader_epoch is %d; give more", last, most)
+		g.complain(at, "init: the state uses leader epoch %d, but max_leader_epoch is %d; raise it", last, most)
 	}
 }
 
@@ -96,7 +96,7 @@ func (g *beginning) spent(v model.Values) {
 	count := func(to *uint8, budget, key string, who kafka.Set, is string) {
 		*to = uint8(who.Len())
 		if who.Len() > v[budget] {
-			g.complain(model.Given{Key: key}, "init: %s %s at the start, and %s: %d counts that too; give at least %d", who, is, budget, v[budget], who.Len())
+			g.complain(model.Given{Key: key}, "init: %s %s in the initial state, which exceeds the fault bound %s: %d; raise it to at least %d", who, is, budget, v[budget], who.Len())
 		}
 	}
 	count(&u.Kills, "kills", "role", killed, "down")
@@ -116,10 +116,10 @@ func (g *beginning) sense() {
 	for _, word := range g.allowed() {
 		switch {
 		case !slices.Contains(allowanceNames(), word):
-			g.complain(model.Given{Key: "although"}, "init: nothing is called %q%s; the words here are %s", word,
+			g.complain(model.Given{Key: "although"}, "init: unknown although value %q%s; valid values: %s", word,
 				model.DidYouMean(word, allowanceNames()), strings.Join(allowanceNames(), ", "))
 		case !slices.Contains(g.although, word):
-			g.complain(model.Given{Key: "although"}, "init: although %s: that is not so; drop it", word)
+			g.complain(model.Given{Key: "although"}, "init: although %s does not apply to this state; remove it", word)
 		}
 	}
 }
@@ -129,9 +129,9 @@ func (g *beginning) ofController() {
 	isr := model.Given{Key: "isr"}
 	switch l := c.Leader.Index(); {
 	case c.Isr == 0 && !p.Elr:
-		g.complain(isr, "init: the ISR is empty, and without elr the last member stays; name one")
+		g.complain(isr, "init: the ISR can only be empty with elr on; add a member")
 	case c.Isr&c.Elr != 0:
-		g.complain(model.Given{Key: "elr"}, "init: %s is in the ISR and the ELR; it is in one of them", c.Isr&c.Elr)
+		g.complain(model.Given{Key: "elr"}, "init: %s cannot be in both the ISR and the ELR", c.Isr&c.Elr)
 	case l < 0:
 	default:
 		if !c.Isr.Has(l) {
@@ -152,12 +152,12 @@ func (g *beginning) ofBroker(b int) {
 	case x.Epoch > c.Epoch:
 		g.complain(of("epoch"), "init: %s knows leader epoch %d, and the controller's is %d", name(uint8(b)), x.Epoch, c.Epoch)
 	case running && x.Epoch == c.Epoch && x.Leader != c.Leader:
-		g.complain(of("role"), "init: %s knows leader epoch %d with leader %s, and the controller's has %s; give it an older epoch",
+		g.complain(of("role"), "init: %s has leader epoch %d with leader %s, but the controller's leader is %s; give the broker an older epoch",
 			name(uint8(b)), x.Epoch, x.Leader, c.Leader)
 	case x.Role == kafka.Follower && x.Leader == kafka.NodeOf(b):
 		g.complain(of("follows"), "init: %s follows itself", name(uint8(b)))
 	case x.Role == kafka.Leader && !x.Isr.Has(b) && x.Isr != c.Isr:
-		g.complain(of("known_isr"), "init: %s leads and is not in the ISR that it knows", name(uint8(b)))
+		g.complain(of("known_isr"), "init: leader %s is missing from its own ISR", name(uint8(b)))
 	}
 	if x.Checkpoint > x.Log.End {
 		g.unless("checkpoint-beyond-log", of("checkpoint"), "the high watermark of %s on disk is %d, and its log ends at %d", name(uint8(b)), x.Checkpoint, x.Log.End)
@@ -167,7 +167,7 @@ func (g *beginning) ofBroker(b int) {
 	}
 	for _, r := range x.Log.Records[:x.Log.End] {
 		if r.Epoch() > c.Epoch {
-			g.unless("records-ahead", of("epochs"), "%s of %s is of epoch %d, and the leader's is %d", g.x.labels.of(r.Value()), name(uint8(b)), r.Epoch(), c.Epoch)
+			g.unless("records-ahead", of("epochs"), "record %s on %s has epoch %d, but the leader epoch is %d", g.x.labels.of(r.Value()), name(uint8(b)), r.Epoch(), c.Epoch)
 		}
 	}
 	if own := p.Entries(x); x.Cache != (kafka.Cache{}) && !continues(x.Cache, own, x) || x.Cache == (kafka.Cache{}) && g.has("cache", b) && own != x.Cache {
@@ -228,7 +228,7 @@ func (g *beginning) seen(m *model.Model[kafka.State]) {
 		case err != nil:
 			g.complain(at, "init: %v", err)
 		case want != seen:
-			g.complain(at, "init: %s is %s, and would be %s: this run does not keep it, because no budget, switch or axis makes anything of it, or another word here says otherwise",
+			g.complain(at, "init: %s is set to %s but would be %s: either this configuration does not track the value, or another init key contradicts it",
 				at.Name(), want, seen)
 		}
 	}

@@ -37,7 +37,7 @@ func (x *Player) settle() error {
 			return nil
 		}
 	}
-	return fmt.Errorf("it does not settle: after %d rounds the system still changes; the last actions were %s", settled, x.lastActions(6))
+	return fmt.Errorf("the state is still changing after %d rounds; the last actions were %s", settled, x.lastActions(6))
 }
 
 func (x *Player) fetchesOnItsOwn(f int) bool {

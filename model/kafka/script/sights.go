@@ -22,7 +22,7 @@ const (
 )
 
 func (s subject) String() string {
-	return [...]string{"", "of a broker", "of a broker, or the leader", "of a follower, at its leader"}[s]
+	return [...]string{"", "per broker", "per broker (default: the leader)", "per follower, as seen by its leader"}[s]
 }
 
 // sight is something that can be seen, and how a wish for it is read.
@@ -48,84 +48,84 @@ func ofController(see func(c *kafka.Controller) string) func(*Player, int) strin
 var sights = slices.Concat(brokerSights, leaderSights, controllerSights, clientSights)
 
 var brokerSights = []sight{
-	{"leo", broker, "Where its log ends.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Log.End) })},
-	{"hw", broker, "Its high watermark.", asWord, ofBroker(highWatermark)},
-	{"log", broker, "The records in its log.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.Log.End))) })},
-	{"epochs", broker, "The leader epoch of each record in its log.", asRecords, ofBroker(recordEpochs)},
-	{"cache", broker, "Its epoch cache, which is its leader-epoch-checkpoint file: pairs of an epoch and its start.", asEpochs, ofBroker(func(_ *Player, b *state) string { return listed(epochs(b.Cache)) })},
-	{"log_start", broker, "Where its log begins.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Start) })},
-	{"local_start", broker, "Where its log begins on its own disks; what is below that is in remote storage only.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.LocalStart()) })},
-	{"copied", broker, "Up to where it takes its log to be in remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
-	{"reads_remote", broker, "What it reads from remote storage below where its own disks begin; what is not there is left out.", asRecords, readsRemote},
-	{"flushed", broker, "How much of its log survives a power failure.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Flushed) })},
-	{"recovery_point", broker, "Where log recovery begins, where that may be beyond what is flushed.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
-	{"marker", broker, "Whether its files say that it was stopped cleanly.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
-	{"index_torn", broker, "Whether its time index is longer than what was written of it, and nobody has looked.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
-	{"half_append", broker, "The record in its file of which it does not know, or none.", asRecords, ofBroker(halfAppend)},
-	{"directory", broker, "The log directory with its replica: works, failed, or told (the controller knows).", asWord, ofBroker(func(_ *Player, b *state) string { return [...]string{"works", "failed", "told"}[b.Dir] })},
-	{"checkpoint", broker, "The high watermark in its replication-offset-checkpoint file.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Checkpoint) })},
-	{"clean", broker, "Whether it has stopped cleanly.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
-	{"role", broker, "What it takes itself for: leader, follower, idle, or down.", asWord, ofBroker(role)},
-	{"follows", broker, "Whom it takes for the leader.", asBroker, ofBroker(func(_ *Player, b *state) string { return b.Leader.String() })},
-	{"epoch", broker, "The leader epoch that it knows.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Epoch) })},
-	{"in_flight", broker, "The answer on its way to it: none, or its records, or what else it says.", asAnswer, ofBroker(inFlight)},
-	{"answered_start", broker, "The log start in the answer on its way to it.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Response.Start) })},
-	{"answered_hw", broker, "The high watermark in the answer on its way to it.", asWord, ofBroker(answeredHW)},
-	{"truncating", broker, "Whether it must look up where its last epoch ends before it fetches.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Truncating) })},
-	{"fetcher", broker, "Its fetcher of the leader that it follows: running, failed (this partition), dead (the thread), starved (its requests fail for another partition) or none.", asWord, fetcher},
-	{"stop_replica", broker, "The leader epoch of the StopReplica request on its way to it, or none.", asWord, ofBroker(stopReplica)},
-	{"sessions", broker, "With whom it has a fetch session in which no epoch is looked at.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
-	{"incarnation", broker, "How often it has registered again.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.Now().Controller.Incarnations[b]) }},
+	{"leo", broker, "The broker's log end offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Log.End) })},
+	{"hw", broker, "The broker's high watermark.", asWord, ofBroker(highWatermark)},
+	{"log", broker, "The records in the process's log.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.Log.End))) })},
+	{"epochs", broker, "The leader epoch of each record in the broker's log.", asRecords, ofBroker(recordEpochs)},
+	{"cache", broker, "The broker's epoch cache (the leader-epoch-checkpoint file), as pairs of epoch and start offset.", asEpochs, ofBroker(func(_ *Player, b *state) string { return listed(epochs(b.Cache)) })},
+	{"log_start", broker, "The broker's log start offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Start) })},
+	{"local_start", broker, "The broker's local log start offset. Earlier records are only in remote storage.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.LocalStart()) })},
+	{"copied", broker, "The offset up to which the broker considers its log copied to remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
+	{"reads_remote", broker, "The records below the local log start offset that the broker can read from remote storage.", asRecords, readsRemote},
+	{"flushed", broker, "The offset up to which the broker's log is flushed to disk.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Flushed) })},
+	{"recovery_point", broker, "The offset at which log recovery starts, in configurations where it can exceed the flushed offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
+	{"marker", broker, "Whether the broker has a clean shutdown marker.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
+	{"index_torn", broker, "Whether the broker's time index has an unwritten tail that has not been detected.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
+	{"half_append", broker, "The record that a failed append left in the broker's log file, or none.", asRecords, ofBroker(halfAppend)},
+	{"directory", broker, "The state of the replica's log directory: works, failed, or told (failed and reported to the controller).", asWord, ofBroker(func(_ *Player, b *state) string { return [...]string{"works", "failed", "told"}[b.Dir] })},
+	{"checkpoint", broker, "The high watermark in the broker's replication-offset-checkpoint file.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Checkpoint) })},
+	{"clean", broker, "Whether the broker shut down cleanly.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
+	{"role", broker, "The broker's own view of its role: leader, follower, idle or down.", asWord, ofBroker(role)},
+	{"follows", broker, "The leader in the broker's metadata.", asBroker, ofBroker(func(_ *Player, b *state) string { return b.Leader.String() })},
+	{"epoch", broker, "The leader epoch in the broker's metadata.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Epoch) })},
+	{"in_flight", broker, "The contents of the response in flight to the broker, or none.", asAnswer, ofBroker(inFlight)},
+	{"answered_start", broker, "The log start offset in the response in flight to the broker.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Response.Start) })},
+	{"answered_hw", broker, "The high watermark in the response in flight to the broker.", asWord, ofBroker(answeredHW)},
+	{"truncating", broker, "Whether the broker must send OffsetsForLeaderEpoch before fetching.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Truncating) })},
+	{"fetcher", broker, "The state of the broker's replica fetcher: running, failed (this partition), dead (the thread), starved (another partition makes its requests fail) or none.", asWord, fetcher},
+	{"stop_replica", broker, "The leader epoch of the StopReplica request in flight to the broker, or none.", asWord, ofBroker(stopReplica)},
+	{"sessions", broker, "The brokers with which this broker has a fetch session that skips leader epoch validation.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
+	{"incarnation", broker, "The number of times the broker has re-registered.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.Now().Controller.Incarnations[b]) }},
 }
 
 var leaderSights = []sight{
 	{"known_isr", leading, "The committed ISR as the leader knows it.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Isr.String() })},
 	{"known_partition_epoch", leading, "The partition epoch that the leader knows.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Version.Int()) })},
 	{"known_replicas", leading, "The replicas as far as the leader knows.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.Assigned(b.Gone).String() })},
-	{"maximal_isr", leading, "The ISR that the leader's high watermark waits for.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.MaximalIsr(b).String() })},
+	{"maximal_isr", leading, "The leader's maximal ISR, which limits its high watermark.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.MaximalIsr(b).String() })},
 	{"pending", leading, "The leader's ISR change that is not confirmed: none, expand or shrink.", asWord, ofBroker(pending)},
-	{"epoch_start", leading, "Where the leader's epoch starts.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.EpochStart) })},
-	{"waiting", leading, "The acks=all requests that wait at the leader, or at a broker since it led.", asRecords, func(x *Player, b int) string { return listed(x.labels.ofSet(x.Now().WaitingAt(b))) }},
-	{"sees", leading, "What a consumer is given that reads from the start now.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.HW))) })},
+	{"epoch_start", leading, "The start offset of the leader's epoch.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.EpochStart) })},
+	{"waiting", leading, "The records whose acks=all requests are waiting at a current or former leader.", asRecords, func(x *Player, b int) string { return listed(x.labels.ofSet(x.Now().WaitingAt(b))) }},
+	{"sees", leading, "The records that a consumer would get by reading from the beginning.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.HW))) })},
 	{"known_leo", follower, "The follower's LEO as its leader knows it, or unknown.", asWord, knownLeo},
 	{"caught_up", follower, "Whether its leader counts the follower as caught up.", asWord, caughtUp},
 }
 
 var controllerSights = []sight{
-	{"leader", nobody, "The leader, at the controller.", asBroker, ofController(func(c *kafka.Controller) string { return c.Leader.String() })},
-	{"leader_epoch", nobody, "The leader epoch, at the controller.", asWord, ofController(func(c *kafka.Controller) string { return fmt.Sprint(c.Epoch) })},
-	{"partition_epoch", nobody, "The partition epoch, at the controller.", asWord, ofController(func(c *kafka.Controller) string { return fmt.Sprint(c.Version.Int()) })},
-	{"isr", nobody, "The ISR, at the controller.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Isr.String() })},
+	{"leader", nobody, "The leader in the controller's metadata.", asBroker, ofController(func(c *kafka.Controller) string { return c.Leader.String() })},
+	{"leader_epoch", nobody, "The leader epoch in the controller's metadata.", asWord, ofController(func(c *kafka.Controller) string { return fmt.Sprint(c.Epoch) })},
+	{"partition_epoch", nobody, "The partition epoch in the controller's metadata.", asWord, ofController(func(c *kafka.Controller) string { return fmt.Sprint(c.Version.Int()) })},
+	{"isr", nobody, "The ISR in the controller's metadata.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Isr.String() })},
 	{"elr", nobody, "The eligible leader replicas.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Elr.String() })},
 	{"last_known", nobody, "The last known ELR, or the last leader.", asBrokers, ofController(func(c *kafka.Controller) string { return c.LastKnown.String() })},
 	{"replicas", nobody, "The brokers in the assignment.", asBrokers, func(x *Player, _ int) string { return x.p.Replicas(&x.Now().Controller).String() }},
-	{"adding", nobody, "The replicas that a reassignment under way brings.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Adding.String() })},
-	{"removing", nobody, "The replicas that are to go when it ends.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Removing.String() })},
+	{"adding", nobody, "The replicas that the current reassignment adds.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Adding.String() })},
+	{"removing", nobody, "The replicas that the current reassignment removes.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Removing.String() })},
 	{"fenced", nobody, "The fenced brokers.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Fenced.String() })},
 	{"stopping", nobody, "The brokers in controlled shutdown.", asBrokers, ofController(func(c *kafka.Controller) string { return c.ShuttingDown.String() })},
 	{"offline", nobody, "The brokers whose replica is known to be in a directory that has failed.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Offline.String() })},
-	{"min_isr", nobody, "min.insync.replicas, at the controller.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.p.ControllerMinIsr(&x.Now().Controller)) }},
-	{"under_replicated", nobody, "Whether the ISR lacks replicas.", asWord, func(x *Player, _ int) string { return yes(x.p.UnderReplicated(&x.Now().Controller)) }},
+	{"min_isr", nobody, "The controller's value of min.insync.replicas.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.p.ControllerMinIsr(&x.Now().Controller)) }},
+	{"under_replicated", nobody, "Whether the partition is under-replicated.", asWord, func(x *Player, _ int) string { return yes(x.p.UnderReplicated(&x.Now().Controller)) }},
 	{"under_min_isr", nobody, "Whether the ISR is below min ISR.", asWord, func(x *Player, _ int) string {
 		c := &x.Now().Controller
 		return yes(c.Isr.Len() < x.p.ControllerMinIsr(c))
 	}},
-	{"proposal", nobody, "Where a proposed ISR is: none, requested, answered or lost.", asWord, func(x *Player, _ int) string {
+	{"proposal", nobody, "The status of the AlterPartition request: none, requested, answered or lost.", asWord, func(x *Player, _ int) string {
 		return [...]string{"none", "requested", "answered", "lost"}[x.request().Progress]
 	}},
-	{"verdict", nobody, "What the controller says of the proposal.", asWord, func(x *Player, _ int) string { return x.request().Answer.String() }},
+	{"verdict", nobody, "The controller's response to the AlterPartition request.", asWord, func(x *Player, _ int) string { return x.request().Answer.String() }},
 }
 
 var clientSights = []sight{
-	{"committed", nobody, "The records that some leader has covered with its high watermark.", asRecords, func(x *Player, _ int) string {
+	{"committed", nobody, "The records that have been below any leader's high watermark.", asRecords, func(x *Player, _ int) string {
 		c := &x.Now().Ghosts.Committed
 		return listed(x.labels.ofLog(c.Records[:c.End]))
 	}},
 	{"conflict", nobody, "Whether two leaders have committed different records at one offset.", asWord, func(x *Player, _ int) string { return yes(x.Now().Ghosts.Conflict) }},
 	{"acked", nobody, "The records acknowledged for acks=all.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedAll)) }},
 	{"acked_by_leader", nobody, "The records acknowledged for acks=1.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedOne)) }},
-	{"refused_after_append", nobody, "The records refused after they were written.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
-	{"consumed", nobody, "What consumers were given so far.", asRecords, func(x *Player, _ int) string {
+	{"refused_after_append", nobody, "The records that were appended but whose Produce request failed.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
+	{"consumed", nobody, "The records that consumers have received.", asRecords, func(x *Player, _ int) string {
 		c := &x.Now().Ghosts.Consumed
 		return listed(x.labels.ofLog(c.Records[:c.End]))
 	}},
@@ -133,10 +133,10 @@ var clientSights = []sight{
 	{"transaction", nobody, "The transaction at its coordinator: none, ongoing or completing.", asWord, func(x *Player, _ int) string {
 		return [...]string{"none", "ongoing", "completing"}[x.Now().Txn]
 	}},
-	{"position", nobody, "Where the reader reads on.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.Now().Reader.Position) }},
-	{"reads_from", nobody, "The follower that the reader was sent to, or nobody: it reads from the leader.", asBroker, func(x *Player, _ int) string { return x.Now().Reader.From.String() }},
-	{"error", nobody, "The error that the client of this step gets; none if it gets none.", asWord, func(x *Player, _ int) string { return or(x.outcome.errored, "none") }},
-	{"offsets", nobody, "The offsets that this step's client is told.", asRecords, func(x *Player, _ int) string { return listed(x.outcome.offsets) }},
+	{"position", nobody, "The consumer's next fetch offset.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.Now().Reader.Position) }},
+	{"reads_from", nobody, "The consumer's preferred read replica, or nobody if it fetches from the leader.", asBroker, func(x *Player, _ int) string { return x.Now().Reader.From.String() }},
+	{"error", nobody, "The error returned to the client in this step, or none.", asWord, func(x *Player, _ int) string { return or(x.outcome.errored, "none") }},
+	{"offsets", nobody, "The offsets returned to the client in this step.", asRecords, func(x *Player, _ int) string { return listed(x.outcome.offsets) }},
 	{"actions", nobody, "The actions of the model that this step took, in their order.", asActions, func(x *Player, _ int) string { return listed(x.texts(x.outcome.taken)) }},
 	{"now", nobody, "The time since the start.", asWord, func(x *Player, _ int) string { return x.time.now.String() }},
 	{"elapsed", nobody, "The time that this step took.", asWord, func(x *Player, _ int) string { return (x.time.now - x.outcome.began).String() }},
@@ -151,7 +151,7 @@ func (x *Player) Look(w schedule.Want) (want, seen string, err error) {
 	}
 	i := slices.IndexFunc(sights, func(s sight) bool { return s.name == w.Key })
 	if i < 0 {
-		return "", "", fmt.Errorf("script: nothing is called %q%s", w.Key, model.DidYouMean(w.Key, sightNames()))
+		return "", "", fmt.Errorf("script: unknown key %q%s", w.Key, model.DidYouMean(w.Key, sightNames()))
 	}
 	s := &sights[i]
 	b, err := x.subject(s, w)
@@ -184,11 +184,11 @@ func (x *Player) subject(s *sight, w schedule.Want) (int, error) {
 	case w.Of == "" && s.of == nobody:
 		return 0, nil
 	case w.Of != "" && s.of == nobody:
-		return 0, fmt.Errorf("%s is of nobody in particular; write %s: ... without %q", s.name, s.name, w.Of)
+		return 0, fmt.Errorf("%s is not a per-broker key; write %s: ... without %q", s.name, s.name, w.Of)
 	case w.Of == "" && s.of == leading:
 		l, ok := x.leads()
 		if !ok {
-			return 0, fmt.Errorf("%s: nobody leads; say whose, as in %s: {b1: ...}", s.name, s.name)
+			return 0, fmt.Errorf("%s: the partition has no leader; name a broker, as in %s: {b1: ...}", s.name, s.name)
 		}
 		return int(l), nil
 	case w.Of == "":

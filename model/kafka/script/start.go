@@ -60,33 +60,33 @@ var startWords = []startWord{
 	{"leader", nobody, "b1"},
 	{"leader_epoch", nobody, "0"},
 	{"partition_epoch", nobody, "the leader epoch"},
-	{"isr", nobody, "everybody who is neither fenced nor in the ELR"},
+	{"isr", nobody, "all brokers that are neither fenced nor in the ELR"},
 	{"elr", nobody, "nobody"},
 	{"last_known", nobody, "nobody"},
-	{"fenced", nobody, "nobody; each is one of fences, unless it has stopped cleanly"},
-	{"stopping", nobody, "nobody; each is one of clean_stops"},
-	{"min_isr", nobody, "as configured"},
-	{"role", broker, "leader, if the controller means it, else follower; who is down is one of kills, or of clean_stops"},
-	{"epoch", broker, "the controller's"},
+	{"fenced", nobody, "none. Each fenced broker counts against the bound fences, unless it shut down cleanly"},
+	{"stopping", nobody, "none. Each stopping broker counts against the bound clean_stops"},
+	{"min_isr", nobody, "the configured min.insync.replicas"},
+	{"role", broker, "leader for the elected broker, otherwise follower. A broker that is down counts against the bound kills or clean_stops"},
+	{"epoch", broker, "the controller's leader epoch"},
 	{"follows", broker, "the controller's leader"},
 	{"truncating", broker, "no"},
 	{"fetcher", broker, "running"},
-	{"sessions", broker, "with nobody"},
-	{"log", broker, "empty; a name is the same record wherever it is, and counts as one of records"},
+	{"sessions", broker, "no fetch sessions"},
+	{"log", broker, "an empty log. A name denotes the same record in every log and counts once against the bound records"},
 	{"epochs", broker, "0 for each record"},
-	{"cache", broker, "what the log amounts to, with the epoch of who leads"},
-	{"hw", broker, "where the log begins; of who is down, what is on disk"},
+	{"cache", broker, "the epochs in the log, plus the current epoch on a leader"},
+	{"hw", broker, "the log start offset, or the checkpointed high watermark if the broker is down"},
 	{"checkpoint", broker, "the high watermark"},
-	{"log_start", broker, "0; what is below was deleted, and counts as records"},
-	{"flushed", broker, "the end of the log"},
+	{"log_start", broker, "0. Deleted records below this offset count against the bound records"},
+	{"flushed", broker, "the log end offset"},
 	{"clean", broker, "no"},
-	{"known_isr", leading, "the controller's, or everybody in an older epoch"},
-	{"known_partition_epoch", leading, "the controller's, or as much less as the leader epoch is older"},
-	{"epoch_start", leading, "where the first record of the epoch is, or the end of the log"},
+	{"known_isr", leading, "the controller's ISR, or all brokers if the leader is in an older epoch"},
+	{"known_partition_epoch", leading, "the controller's partition epoch, minus the number of leader epochs that the broker is behind"},
+	{"epoch_start", leading, "the offset of the epoch's first record, or the log end offset"},
 	{"waiting", leading, "none"},
-	{"known_leo", follower, "unknown: the leader has heard from nobody"},
-	{"caught_up", follower, "whether it is in the ISR"},
-	{"committed", nobody, "what the high watermarks of leaders cover; of all, if nobody leads"},
+	{"known_leo", follower, "unknown, as if the follower had not fetched yet"},
+	{"caught_up", follower, "yes if the follower is in the ISR"},
+	{"committed", nobody, "the records below a leader's high watermark, or below any broker's if there is no leader"},
 	{"acked", nobody, "none"},
 	{"acked_by_leader", nobody, "none"},
 	{"refused_after_append", nobody, "none"},
@@ -97,7 +97,7 @@ var startWords = []startWord{
 // starts are the words for a state in which runs start.
 func starts() (list []schedule.Word) {
 	for _, w := range startWords {
-		list = append(list, schedule.Word{Name: w.name, Usage: w.of.String(), Doc: "If it is not given: " + w.otherwise + "."})
+		list = append(list, schedule.Word{Name: w.name, Usage: w.of.String(), Doc: "Default: " + w.otherwise + "."})
 	}
 	for _, a := range allowances {
 		list = append(list, schedule.Word{Name: "although " + a.Name, Doc: a.Doc})
@@ -122,12 +122,12 @@ func (g *beginning) words() {
 		i := slices.IndexFunc(startWords, func(w startWord) bool { return w.name == at.Key })
 		switch {
 		case i < 0 && slices.Contains(sightNames(), at.Key):
-			g.complain(at, "init: %s can be seen and not given: it follows from the rest, or is on its way somewhere; the words here are %s",
+			g.complain(at, "init: %s cannot be set, because it is derived or describes a message in flight; valid keys: %s",
 				at.Key, strings.Join(startNames(), ", "))
 		case i < 0:
-			g.complain(at, "init: nothing is called %q%s", at.Key, model.DidYouMean(at.Key, startNames()))
+			g.complain(at, "init: unknown key %q%s", at.Key, model.DidYouMean(at.Key, startNames()))
 		case startWords[i].of == nobody && at.Of != "":
-			g.complain(at, "init: %s is of nobody in particular; write %s: ... without %q", at.Key, at.Key, at.Of)
+			g.complain(at, "init: %s is not a per-broker key; write %s: ... without %q", at.Key, at.Key, at.Of)
 		case startWords[i].of != nobody && at.Of == "":
 			g.complain(at, "init: %s needs a broker, as in %s: {b1: ...}", at.Key, at.Key)
 		case at.Of != "":
@@ -172,7 +172,7 @@ func number8[T ~uint8](at model.Given, to *T, most int) error {
 	case len(at.Values) != 1:
 		return fmt.Errorf("must be a whole number, got %q", strings.Join(at.Values, ", "))
 	case n < 0 || n > most:
-		return fmt.Errorf("%d is not from 0 to %d", n, most)
+		return fmt.Errorf("%d is outside the range 0 to %d", n, most)
 	}
 	*to = T(n)
 	return nil
@@ -274,7 +274,7 @@ func (g *beginning) roles() {
 			x.Failed = kafka.Of(b)
 		case "dead":
 			if x.Leader == kafka.Nobody {
-				return fmt.Errorf("dead needs a leader that it follows")
+				return fmt.Errorf("a fetcher can only be dead if the broker follows a leader")
 			}
 			x.Failed = kafka.Of(x.Leader.Index())
 		default:
@@ -299,7 +299,7 @@ func (g *beginning) leaders() {
 	ofLeader := func(key string, read func(at model.Given, x *state) error) {
 		g.each(key, func(at model.Given, b int) error {
 			if g.s.Brokers[b].Role != kafka.Leader {
-				return fmt.Errorf("b%d does not lead", b+1)
+				return fmt.Errorf("b%d is not a leader", b+1)
 			}
 			return read(at, &g.s.Brokers[b])
 		})
@@ -328,7 +328,7 @@ func (g *beginning) remotes() {
 		g.each(key, func(at model.Given, f int) error {
 			l := g.s.Controller.Leader.Index()
 			if l < 0 || g.s.Brokers[l].Role != kafka.Leader || l == f {
-				return fmt.Errorf("there is no leader that knows of b%d", f+1)
+				return fmt.Errorf("b%d is not a follower of an active leader", f+1)
 			}
 			return read(at, &g.s.Brokers[l].Remotes[f])
 		})

@@ -168,7 +168,7 @@ func readsBack(t *rapid.T, p *kafka.Protocol, m *model.Model[kafka.State], value
 func allowing(t *rapid.T, given []model.Given, problems []schedule.Problem, tries int) []model.Given {
 	var allow []string
 	for _, p := range problems {
-		_, word, needed := strings.Cut(p.Message, "if that is meant, add ")
+		_, word, needed := strings.Cut(p.Message, "if this is intended, add ")
 		word, _, _ = strings.Cut(word, " ")
 		switch {
 		case needed && !slices.Contains(allow, word):
@@ -200,51 +200,51 @@ func given(text string) (list []model.Given) {
 // taken with the word for it.
 func TestStartMakesSense(t *testing.T) {
 	for _, test := range []struct{ given, at, says string }{
-		{"colour = red", "colour", `nothing is called "colour"`},
-		{"in_flight of b1 = none", "in_flight of b1", "can be seen and not given"},
-		{"isr of b1 = b1", "isr of b1", "of nobody in particular"},
+		{"colour = red", "colour", `unknown key "colour"`},
+		{"in_flight of b1 = none", "in_flight of b1", "cannot be set"},
+		{"isr of b1 = b1", "isr of b1", "not a per-broker key"},
 		{"hw = 1", "hw", "needs a broker"},
-		{"hw of b9 = 1", "hw of b9", `"b9" is no broker`},
-		{"leader = b7", "leader", `"b7" is no broker`},
-		{"leader_epoch = 9", "leader_epoch", "not from 0 to 7"},
+		{"hw of b9 = 1", "hw of b9", `unknown broker "b9"`},
+		{"leader = b7", "leader", `unknown broker "b7"`},
+		{"leader_epoch = 9", "leader_epoch", "outside the range 0 to 7"},
 		{"leader_epoch = 5", "leader_epoch", "max_leader_epoch is 4"},
-		{"hw of b1 = 1", "hw of b1", "1 is beyond the end of its log, which is 0"},
-		{"flushed of b1 = 1", "flushed of b1", "beyond the end"},
-		{"log of b1 = a, a", "log of b1", "a is in it twice"},
-		{"log of b1 = a..e", "log", "records: 4 bounds those of the start too"},
-		{"log of b1 = a, b; epochs of b1 = 0", "epochs of b1", "there are 1, and its log has 2 records"},
-		{"leader_epoch = 2; log of b1 = a, b; epochs of b1 = 1, 0", "epochs of b1", "never fall"},
-		{"leader_epoch = 1; log of b1 = a; log of b2 = a; epochs of b2 = 1", "log of b2", "a record has one epoch"},
+		{"hw of b1 = 1", "hw of b1", "1 is above the log end offset 0"},
+		{"flushed of b1 = 1", "flushed of b1", "above the log end offset"},
+		{"log of b1 = a, a", "log of b1", "a appears twice"},
+		{"log of b1 = a..e", "log", "the bound is records: 4"},
+		{"log of b1 = a, b; epochs of b1 = 0", "epochs of b1", "1 epochs given for 2 records"},
+		{"leader_epoch = 2; log of b1 = a, b; epochs of b1 = 1, 0", "epochs of b1", "must not decrease"},
+		{"leader_epoch = 1; log of b1 = a; log of b2 = a; epochs of b2 = 1", "log of b2", "rename one of them"},
 		{"cache of b1 = 0 0, 1", "cache of b1", "pairs of an epoch and its start"},
 		{"cache of b1 = 0 1", "cache of b1", "beyond the end of the log"},
-		{"leader_epoch = 2; cache of b1 = 1 0, 0 0", "cache of b1", "does not continue"},
+		{"leader_epoch = 2; cache of b1 = 1 0, 0 0", "cache of b1", "is out of order"},
 		{"isr = b2", "isr", "add leader-outside-isr"},
 		{"fenced = b1; isr = b1, b2", "fenced", "add leader-fenced"},
 		{"fenced = b2; isr = b1, b2", "isr", "add fenced-in-isr"},
-		{"isr = none", "isr", "the ISR is empty"},
+		{"isr = none", "isr", "the ISR can only be empty"},
 		{"log of b1 = a; cache of b1 = none", "cache of b1", "add cache-differs"},
 		{"checkpoint of b2 = 1", "checkpoint of b2", "add checkpoint-beyond-log"},
 		{"log of b1 = a; log of b2 = b; hw of b1 = 1; hw of b2 = 1", "log of b2", "add logs-differ"},
 		{"log of b1 = a; epochs of b1 = 1", "epochs of b1", "add records-ahead"},
-		{"although = logs-differ", "although", "that is not so"},
-		{"although = weather", "although", `nothing is called "weather"`},
+		{"although = logs-differ", "although", "does not apply to this state"},
+		{"although = weather", "although", `unknown although value "weather"`},
 		{"role of b2 = king", "role of b2", "must be leader, follower, idle or down"},
-		{"role of b2 = leader", "role of b2", "the controller's has b1"},
-		{"role of b1 = down; role of b2 = down", "role", "kills: 1 counts that too"},
+		{"role of b2 = leader", "role of b2", "the controller's leader is b1"},
+		{"role of b1 = down; role of b2 = down", "role", "exceeds the fault bound kills: 1"},
 		{"epoch of b2 = 1", "epoch of b2", "the controller's is 0"},
 		{"follows of b2 = b2", "role of b2", "leader b2"},
-		{"known_isr of b2 = b1", "known_isr of b2", "does not lead"},
-		{"known_leo of b1 = 0", "known_leo of b1", "no leader that knows of b1"},
-		{"clean of b1 = yes", "clean of b1", "b1 runs"},
+		{"known_isr of b2 = b1", "known_isr of b2", "is not a leader"},
+		{"known_leo of b1 = 0", "known_leo of b1", "b1 is not a follower of an active leader"},
+		{"clean of b1 = yes", "clean of b1", "b1 is running"},
 		{"truncating of b2 = perhaps", "truncating of b2", "must be yes or no"},
 		{"acked = z", "acked", `no log has a record "z"`},
 		{"committed = z", "committed", `no log has a record "z"`},
-		{"log_start of b1 = 2; log of b1 = c, d", "log_start of b1", "this run does not keep it"},
-		{"log_start of b1 = 21", "log_start of b1", "not from 0 to 20"},
-		{"hw of b1 = -1", "hw of b1", "-1 is not from 0 to 20"},
-		{"elr = b2; isr = b1", "elr", "this run does not keep it"},
-		{"min_isr = 1", "min_isr", "this run does not keep it"},
-		{"partition_epoch = 201", "partition_epoch", "not from 0 to 200"},
+		{"log_start of b1 = 2; log of b1 = c, d", "log_start of b1", "every log starts at offset 0"},
+		{"log_start of b1 = 21", "log_start of b1", "outside the range 0 to 20"},
+		{"hw of b1 = -1", "hw of b1", "-1 is outside the range 0 to 20"},
+		{"elr = b2; isr = b1", "elr", "does not track the value"},
+		{"min_isr = 1", "min_isr", "does not track the value"},
+		{"partition_epoch = 201", "partition_epoch", "outside the range 0 to 200"},
 	} {
 		set := map[string]string{"generation": "2.1", "records": "4", "max_leader_epoch": "4", "kills": "1", "fences": "2", "checkpoints": "1",
 			"track_acks": "with-hw", "clean_stops": "1", "lossy_crashes": "1", "flushes": "1"}
@@ -258,7 +258,7 @@ func TestStartMakesSense(t *testing.T) {
 			continue
 		}
 		_, word, _ := strings.Cut(problems[0].Message, "add ")
-		if word, _, meant := strings.Cut(word, " to although"); meant {
+		if word, _, meant := strings.Cut(word, " to the although list"); meant {
 			if _, problems := Start(m, values, given(test.given+"; although = "+word)); len(problems) > 0 {
 				t.Errorf("%s, although %s: %s", test.given, word, problems[0].Message)
 			}
@@ -293,11 +293,11 @@ func TestStartBeginsAnywhere(t *testing.T) {
 		t.Errorf("ghosts: %+v", g)
 	}
 	for says, words := range map[string]string{
-		"":                                       "log_start of b1 = 2; log of b1 = c, d",
-		"add hw-below-log-start":                 "log_start of b1 = 2; log of b1 = c, d; hw of b1 = 1",
-		"there are 1, and its log has 2 records": "log_start of b1 = 2; log of b1 = c, d; epochs of b1 = 0",
-		"records: 4 bounds those of the start too": "log_start of b1 = 2; log of b1 = c..e",
-		"add cache-differs":                        "log_start of b1 = 2; log of b1 = c, d; cache of b1 = 0 0",
+		"":                             "log_start of b1 = 2; log of b1 = c, d",
+		"add hw-below-log-start":       "log_start of b1 = 2; log of b1 = c, d; hw of b1 = 1",
+		"1 epochs given for 2 records": "log_start of b1 = 2; log of b1 = c, d; epochs of b1 = 0",
+		"the bound is records: 4":      "log_start of b1 = 2; log of b1 = c..e",
+		"add cache-differs":            "log_start of b1 = 2; log of b1 = c, d; cache of b1 = 0 0",
 	} {
 		switch _, problems := Start(m, values, given(words)); {
 		case says == "" && len(problems) > 0:

@@ -17,7 +17,7 @@ func (g *beginning) starts() {
 		x := &g.s.Brokers[b]
 		err := number8(at, &x.Start, kafka.Capacity)
 		if x.Start > 0 && !g.x.p.KeepsStarts {
-			return fmt.Errorf("this run does not keep it: every log begins at 0 without deletes and retentions; give one of them")
+			return fmt.Errorf("every log starts at offset 0 in this configuration; set deletes or retentions above 0")
 		}
 		x.StartOnDisk, x.Log.End = x.Start, x.Start
 		return err
@@ -82,7 +82,7 @@ func (g *beginning) records(at model.Given) []string { return spread(words(at.Va
 // logs reads the logs, record by record with its epoch.
 func (g *beginning) logs() {
 	if most := kafka.Capacity; int(g.s.Used.Records) > most {
-		g.complain(model.Given{}, "init: the logs have %d records, and a run has room for %d", g.s.Used.Records, most)
+		g.complain(model.Given{}, "init: the logs have %d records, but the model supports at most %d", g.s.Used.Records, most)
 		return
 	}
 	of := map[kafka.Value]kafka.Record{}
@@ -98,9 +98,9 @@ func (g *beginning) logs() {
 			r := kafka.NewRecord(epochs[i], value)
 			switch {
 			case slices.Contains(log.Records[:start+i], r):
-				return fmt.Errorf("%s is in it twice", name)
+				return fmt.Errorf("record %s appears twice", name)
 			case of[value] != 0 && of[value] != r:
-				return fmt.Errorf("%s is of epoch %d here and of epoch %d in another log; a record has one epoch, so give one of them another name",
+				return fmt.Errorf("record %s has epoch %d here but epoch %d in another log; rename one of them",
 					name, r.Epoch(), of[value].Epoch())
 			}
 			of[value], log.Records[start+i], log.End = r, r, kafka.Offset(start+i+1)
@@ -110,7 +110,7 @@ func (g *beginning) logs() {
 	g.each("epochs", func(at model.Given, b int) error {
 		x := &g.s.Brokers[b]
 		if n, has := len(words(at.Values)), int(x.Log.End-x.Start); n != has && len(g.problems) == 0 {
-			return fmt.Errorf("there are %d, and its log has %d records; give one for each", n, has)
+			return fmt.Errorf("%d epochs given for %d records; give one epoch per record", n, has)
 		}
 		return nil
 	})
@@ -129,7 +129,7 @@ func (g *beginning) epochsOf(b, n int) (list []kafka.Epoch, err error) {
 				return err
 			}
 			if i > 0 && list[i] < list[i-1] {
-				return fmt.Errorf("epoch %d comes after epoch %d; those of a log never fall", list[i], list[i-1])
+				return fmt.Errorf("epoch %d comes after epoch %d; epochs in a log must not decrease", list[i], list[i-1])
 			}
 		}
 		return nil
@@ -158,7 +158,7 @@ func (g *beginning) files() {
 	}
 	g.each("clean", func(at model.Given, b int) error {
 		if !g.s.Brokers[b].Down() {
-			return fmt.Errorf("b%d runs; it has stopped cleanly only if it is down", b+1)
+			return fmt.Errorf("b%d is running; clean applies only to a broker that is down", b+1)
 		}
 		return flag(at, &g.s.Brokers[b].Clean)
 	})
@@ -181,7 +181,7 @@ func (g *beginning) offset(at model.Given, b int, to *kafka.Offset) error {
 	end := g.s.Brokers[b].Log.End
 	err := number8(at, to, kafka.Capacity)
 	if err == nil && *to > end {
-		err = fmt.Errorf("%d is beyond the end of its log, which is %d", *to, end)
+		err = fmt.Errorf("%d is above the log end offset %d", *to, end)
 	}
 	return err
 }
@@ -207,7 +207,7 @@ func (g *beginning) cache(at model.Given, x *state) error {
 		case start > x.Log.End:
 			return fmt.Errorf("epoch %d starts at %d, beyond the end of the log, which is %d", e, start, x.Log.End)
 		case int(e) <= last || start < lastStart:
-			return fmt.Errorf("the entry of epoch %d does not continue the one before; epochs rise, and their starts do not fall", e)
+			return fmt.Errorf("the entry for epoch %d is out of order; epochs must increase and start offsets must not decrease", e)
 		}
 		x.Cache[e], last, lastStart = kafka.Know(start), int(e), start
 	}
@@ -236,7 +236,7 @@ func (g *beginning) prefix(at model.Given, to *kafka.Log) error {
 		case !known:
 			return fmt.Errorf("no log has a record %q", name)
 		case r != 0 && slices.Contains(to.Records[:i], r):
-			return fmt.Errorf("%s is in it twice", name)
+			return fmt.Errorf("record %s appears twice", name)
 		}
 		to.Records[i], to.End = r, kafka.Offset(i+1)
 	}

@@ -58,7 +58,7 @@ func await(x *Player, a args) error {
 		return err
 	}
 	m := misses[0]
-	return fmt.Errorf("it did not happen within %s: %s: want %s, seen %s", d, m.Name, m.Want, m.Seen)
+	return fmt.Errorf("the condition was not met within %s: %s: want %s, seen %s", d, m.Name, m.Want, m.Seen)
 }
 
 // wantsOf reads the keys of an await, "hw.b1" among them.

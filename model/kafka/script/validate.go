@@ -26,13 +26,13 @@ func Validate(sc schedule.Script) (problems []schedule.Problem) {
 	for i, step := range sc.Steps {
 		c, ok := find(step.Command.Name)
 		if !ok {
-			complain(i, "there is no command %q%s", step.Command.Name, model.DidYouMean(step.Command.Name, commandNames()))
+			complain(i, "unknown command %q%s", step.Command.Name, model.DidYouMean(step.Command.Name, commandNames()))
 		} else if _, err := c.read(step.Command); err != nil {
 			complain(i, "%v", err)
 		}
 		for _, w := range step.Expect {
 			if !slices.Contains(names, w.Key) {
-				complain(i, "expect: nothing is called %q%s", w.Key, model.DidYouMean(w.Key, names))
+				complain(i, "expect: unknown key %q%s", w.Key, model.DidYouMean(w.Key, names))
 			}
 		}
 	}

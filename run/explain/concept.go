@@ -1,0 +1,28 @@
+package explain
+
+import "mc/model"
+
+// concepts are model checking terms, which belong to no particular model.
+var concepts = []model.Term{
+	{Names: []string{"invariant", "invariants", "safety", "safety property"},
+		Sentence: "An invariant is a condition that must be true in every reachable state.",
+		Doc: "If a state violates an invariant, mc prints a trace that leads to that state. " +
+			"A passing result applies only within the spec's bounds. To list the invariants, run: mc list invariants",
+		See: []string{"counterexample", "liveness"}},
+	{Names: []string{"liveness", "liveness property"},
+		Sentence: "A liveness property requires something to happen eventually, such as a follower catching up.",
+		Doc: "A counterexample is an infinite trace: a prefix followed by a cycle or by stuttering. " +
+			"mc checks liveness under a fairness assumption. To list the properties, run: mc list properties",
+		See: []string{"fairness", "invariant"}},
+	{Names: []string{"counterexample", "counterexamples"},
+		Sentence: "A counterexample is a sequence of steps from an initial state that violates a property.",
+		Doc: "Breadth-first search finds a shortest counterexample to an invariant. " +
+			"Save one with mc check SPEC -o trace.json, then print it with mc show trace.json.",
+		See: []string{"invariant", "liveness"}},
+	{Names: []string{"fairness", "fairness assumption"},
+		Sentence: "A fairness assumption excludes infinite traces that ignore an enabled action forever.",
+		Doc: "Under weak fairness, an action that stays enabled is eventually taken. " +
+			"Under strong fairness, an action that is enabled infinitely often is eventually taken. " +
+			"To list the assumptions, run: mc list fairness",
+		See: []string{"liveness"}},
+}

@@ -1,0 +1,250 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mc/run/internal/display"
+	"mc/run/matrix"
+)
+
+// summaryLines is the height of a summary, including its footer.
+const summaryLines = 45
+
+// Summary writes the short form of the article. It needs no call to Tell and runs no search.
+// A width of 0 selects the default width.
+func (a *Article) Summary(w io.Writer, color bool, width int) error {
+	if err := a.draw(); err != nil {
+		return err
+	}
+	var sections []string
+	room := summaryLines - 1
+	// The first section is always printed, and later ones only if they fit.
+	add := func(write func(*writer)) {
+		t := &writer{color: color, width: cmp.Or(width, 96), short: true}
+		write(t)
+		text := t.out.String()
+		if n := strings.Count(text, "\n") + 1; text != "" && (n <= room || sections == nil) {
+			sections, room = append(sections, text), room-n
+		}
+	}
+	for i := range a.Symptoms {
+		add(func(t *writer) { t.symptom(&a.Symptoms[i]) })
+	}
+	for _, one := range a.Terms {
+		add(func(t *writer) { t.term(one) })
+	}
+	example := a.example()
+	if len(a.Protocols) > 0 {
+		add(func(t *writer) { t.version(&a.Protocols[0], example == nil) })
+	}
+	if example != nil {
+		add(func(t *writer) { t.example(a, example) })
+	}
+	for _, part := range a.definitions(example == nil) {
+		add(func(t *writer) { t.article(&part) })
+	}
+	add(func(t *writer) { t.hits(a.Hits) })
+	text := strings.Join(append(sections, "Add --full for all details, related specs and traces.\n"), "\n")
+	_, err := io.WriteString(w, strings.ReplaceAll(text, "\n\n\n", "\n\n"))
+	return err
+}
+
+// definitions returns one article for each definition that the topic names.
+// With all, it includes those that only refer to the topic.
+func (a *Article) definitions(all bool) (parts []Article) {
+	wanted := func(name string) bool { return all || strings.EqualFold(name, a.name) }
+	for _, k := range a.Keys {
+		if wanted(k.Name) {
+			parts = append(parts, Article{Keys: []Key{k}})
+		}
+	}
+	for _, r := range a.Rules {
+		if wanted(r.Name) {
+			parts = append(parts, Article{Rules: []Rule{r}})
+		}
+	}
+	for _, p := range a.Properties {
+		if wanted(p.Name) {
+			parts = append(parts, Article{Properties: []Property{p}})
+		}
+	}
+	return append(parts, Article{Fairness: a.Fairness}, Article{Models: a.Models})
+}
+
+// starterSuffix follows the KIP in the name of a starter spec.
+const starterSuffix = "-data-loss"
+
+// example selects the spec that best illustrates the topic, or nil.
+func (a *Article) example() *Scenario {
+	if a.library == nil || a.name == "" || len(a.Properties) > 0 && strings.EqualFold(a.Properties[0].Name, a.name) {
+		return nil
+	}
+	name := strings.ToLower(a.name)
+	if s := a.library.scenario(name + starterSuffix); s != nil {
+		return s
+	}
+	specs, related := a.library.about(a.name)
+	if len(specs) == 0 || reference.MatchString(name) && len(related) > 0 {
+		specs = related
+	}
+	if len(specs) == 0 {
+		return nil
+	}
+	rank := func(s *Scenario) (n int) {
+		_, violates := s.broken()
+		_, row := a.library.releaseRow(s)
+		for _, preferred := range []bool{violates, !isKIP(name) && s.mainlyAbout(name), row != nil, s.mainlyAbout(name), s.Spec.Fairness == ""} {
+			if n *= 2; preferred {
+				n++
+			}
+		}
+		return n
+	}
+	return slices.MaxFunc(specs, func(x, y *Scenario) int { return rank(x) - rank(y) })
+}
+
+// mainlyAbout reports whether a topic is in the spec's name or is its first reference.
+func (s *Scenario) mainlyAbout(topic string) bool {
+	refs := display.Refs(s.Spec.Refs)
+	return strings.Contains(s.Spec.Name+"-", strings.ToLower(topic)+"-") || len(refs) > 0 && covers(refs[0], topic)
+}
+
+// releaseRow finds the precomputed results for a spec. A starter spec uses the first row about its KIP.
+func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
+	kip, starter := strings.CutSuffix(s.Spec.Name, starterSuffix)
+	for _, t := range l.Matrix.Tables {
+		for i, r := range t.Rows {
+			if r.Spec == s.Spec.Name || starter && covers(strings.Join(r.Refs, ","), kip) {
+				return t, &t.Rows[i]
+			}
+		}
+	}
+	return nil, nil
+}
+
+func (t *writer) version(p *Protocol, withResults bool) {
+	t.head(p.Name, article(versionKind(p.Kind))+" of "+p.Subject)
+	if p.Said != "" {
+		t.para("", p.Said+".")
+	}
+	t.para("", p.Doc)
+	if p.Of != "" {
+		t.para("", fmt.Sprintf("%s is based on %s %s.", p.Name, versionKind(p.OfKind), p.Of))
+	}
+	if withResults && len(p.Hit) > 0 {
+		t.para("", fmt.Sprintf("In %s, %d of %d precomputed scenarios violate a property.", p.Name, len(p.Hit), len(p.Hit)+p.Spared))
+		asked, _, _ := strings.Cut(p.Said, ":")
+		t.line("Run it: mc matrix --recorded --columns %s", cmp.Or(asked, p.Name))
+	}
+}
+
+func versionKind(kind string) string {
+	if kind == "generation" {
+		return "version"
+	}
+	return kind
+}
+
+func (t *writer) example(a *Article, s *Scenario) {
+	told := a.library.told(s)
+	property, violates := s.broken()
+	table, row := a.library.releaseRow(s)
+	label := "Problem:  "
+	if !violates || isKIP(a.name) && row == nil || reference.MatchString(a.name) && !s.mainlyAbout(a.name) {
+		label = "Example:  "
+	}
+	t.para(label, told.Title)
+	t.para("          ", opening(told.About))
+	t.para("Impact:   ", told.Impact)
+	if s.Spec.Script() == nil {
+		t.para("Expected: ", display.Steps(s.expects()))
+	}
+	if violates {
+		t.para("Fix:      ", a.library.fix(s, property))
+	}
+	if row != nil {
+		t.para("Releases: ", releases(table, row))
+	}
+	t.para("See:      ", strings.Join(display.Refs(told.Refs), ", "))
+	if len(told.Commands) > 0 {
+		t.line("Run it:   %s", told.Commands[0])
+	}
+}
+
+// fix describes how the passing counterpart of a spec differs from it; "" if it has none.
+func (l *Library) fix(s *Scenario, property string) string {
+	other := l.scenario(strings.TrimSuffix(s.Spec.Name, starterSuffix) + "-fixed")
+	if twin := l.twin(s); other == nil && twin != nil {
+		other = l.scenario(twin.Name)
+	}
+	if other == nil || !matrix.Opposite(s.Spec.Expect[property].Verdict, other.Spec.Expect[property].Verdict) {
+		return ""
+	}
+	var settings, docs []string
+	for _, v := range difference(s, other) {
+		if v.Key == s.Entry.Variants().Key() {
+			settings = append(settings, "protocol version "+v.Value)
+			continue
+		}
+		settings, docs = append(settings, v.Key+"="+v.Value), append(docs, v.Key+": "+v.Doc)
+	}
+	if settings == nil {
+		return ""
+	}
+	return fmt.Sprintf("The violation disappears with %s (spec %s). %s",
+		strings.Join(settings, " and "), other.Spec.Name, opening(strings.Join(docs, " ")))
+}
+
+// releases summarizes a matrix row, separating violations that have another cause.
+func releases(t *matrix.Table, row *matrix.Line) string {
+	var affected, other, passing, undecided []string
+	for j, c := range row.Cells {
+		switch name := t.Columns[j].Name; {
+		case c.Credit == matrix.Other || c.Credit == matrix.Scenario:
+			other = append(other, name)
+		case c.Verdict == matrix.Violated:
+			affected = append(affected, name)
+		case c.Verdict == matrix.Holds:
+			passing = append(passing, name)
+		case c.Verdict != matrix.NotApplicable:
+			undecided = append(undecided, name)
+		}
+	}
+	sentence := func(start string, names []string) string {
+		if names == nil {
+			return ""
+		}
+		return start + " in " + strings.Join(names, ", ") + ". "
+	}
+	return sentence("The model shows this problem", affected) +
+		sentence("The property holds within the scenario's bounds", passing) +
+		sentence("The scenario fails for a different reason", other) +
+		sentence("The search was inconclusive", undecided)
+}
+
+// opening returns the first sentences of a text, about eight lines at most.
+func opening(text string) (out string) {
+	const limit = 680
+	for sentence := range strings.SplitAfterSeq(strings.Join(strings.Fields(text), " "), ". ") {
+		if out != "" && len(out)+len(sentence) > limit {
+			return out + "[...]"
+		}
+		out += sentence
+	}
+	return out
+}
+
+// names prints a list, which a summary abbreviates.
+func (t *writer) names(title string, all []string) {
+	const limit = 12
+	if t.short && len(all) > limit {
+		all = append(all[:limit:limit], fmt.Sprintf("and %d more", len(all)-limit))
+	}
+	t.para("", title+cmp.Or(strings.Join(all, ", "), "none")+".")
+}
+
+func isKIP(topic string) bool { return strings.HasPrefix(strings.ToLower(topic), "kip-") }

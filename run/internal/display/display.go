@@ -1,0 +1,64 @@
+// Package display maps stable identifiers to the text that explain, list and matrix print.
+package display
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/model"
+)
+
+// Kind is the display name of a property kind.
+func Kind(kind string) string {
+	switch kind {
+	case model.Always.String():
+		return "invariant"
+	case model.Step.String():
+		return "action property"
+	case model.Reachable.String(), model.ReachableStep.String():
+		return "reachability goal"
+	}
+	return "liveness"
+}
+
+var (
+	code       = regexp.MustCompile(`^[RVAK]\d+$`)
+	codePrefix = regexp.MustCompile(`^[rv]\d\d-`)
+	ticket     = regexp.MustCompile(`^kafka-(\d+)`)
+	length     = regexp.MustCompile(`\b(violated|reachable) (\d+)`)
+)
+
+// Refs returns references without catalog codes such as R07.
+func Refs(refs []string) []string { return slices.DeleteFunc(slices.Clone(refs), code.MatchString) }
+
+// Scenario names a spec by its ticket or KIP instead of its catalog code.
+func Scenario(spec string, refs []string) string {
+	name := codePrefix.ReplaceAllString(spec, "")
+	if ticket.MatchString(name) {
+		return ticket.ReplaceAllString(strings.TrimSuffix(strings.TrimSuffix(name, "-broken"), "-search"), "KAFKA-$1")
+	}
+	if name == spec {
+		return spec
+	}
+	name = strings.TrimSuffix(name, "-broken")
+	for _, ref := range refs {
+		if strings.HasPrefix(ref, "KAFKA-") || strings.HasPrefix(ref, "KIP-") {
+			return ref + "-" + name
+		}
+	}
+	return name
+}
+
+// Steps rewrites trace lengths from states ("violated 10") to steps ("violated after 9 steps").
+func Steps(text string) string {
+	return length.ReplaceAllStringFunc(text, func(match string) string {
+		verdict, number, _ := strings.Cut(match, " ")
+		states, _ := strconv.Atoi(number)
+		if states == 2 {
+			return verdict + " after 1 step"
+		}
+		return verdict + " after " + strconv.Itoa(states-1) + " steps"
+	})
+}
