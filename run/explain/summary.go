@@ -190,7 +190,11 @@ func (l *Library) fix(s *Scenario, property string) string {
 			settings = append(settings, "protocol version "+v.Value)
 			continue
 		}
-		settings, docs = append(settings, v.Key+"="+v.Value), append(docs, v.Key+": "+v.Doc)
+		label := v.Key
+		if v.Value == "on" || v.Value == "off" {
+			label = "When " + v.Key + " is on"
+		}
+		settings, docs = append(settings, v.Key+"="+v.Value), append(docs, label+": "+v.Doc)
 	}
 	if settings == nil {
 		return ""
@@ -204,7 +208,7 @@ func releases(t *matrix.Table, row *matrix.Line) string {
 	var affected, other, passing, undecided []string
 	for j, c := range row.Cells {
 		switch name := t.Columns[j].Name; {
-		case c.Credit == matrix.Other || c.Credit == matrix.Scenario:
+		case c.Credit == matrix.Other:
 			other = append(other, name)
 		case c.Verdict == matrix.Violated:
 			affected = append(affected, name)

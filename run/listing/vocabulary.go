@@ -262,6 +262,8 @@ func listGlossary(models registry.Models, f *Filter) (Listing, error) {
 type modelConstant struct {
 	Model string `json:"model"`
 	constantRow
+
+	shown string
 }
 
 func listConstants(models registry.Models, f *Filter) (Listing, error) {
@@ -272,13 +274,13 @@ func listConstants(models registry.Models, f *Filter) (Listing, error) {
 			return Listing{}, err
 		}
 		for _, c := range constants {
-			if f.keeps([]string{c.Ref}, c.Name, c.Range(), c.Doc) {
-				rows = append(rows, modelConstant{e.Name(), constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref, c.FormerName()}})
+			if f.keeps([]string{c.Ref}, c.Name, c.Display(), c.Range(), c.Doc) {
+				rows = append(rows, modelConstant{e.Name(), constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref, c.FormerName()}, c.Display()})
 			}
 		}
 	}
 	return headed(rows, func(r *modelConstant) (heading string, cells []string) {
 		values, doc := r.cells()
-		return r.Model, []string{"  " + r.Name, values, "default " + r.Default, withRef(doc, r.Ref)}
+		return r.Model, []string{"  " + r.shown, values, "default " + r.Default, withRef(doc, r.Ref)}
 	}), nil
 }

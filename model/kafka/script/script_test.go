@@ -206,7 +206,7 @@ func TestUnknownTimeOfTheClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Play(m, values, sc); err == nil || !strings.Contains(err.Error(), `unknown timer "lagg", did you mean "lag"; there are check, checkpoint, fetch_wait`) {
+	if _, err := Play(m, values, sc); err == nil || !strings.Contains(err.Error(), `unknown timer "lagg", did you mean "lag"; the timers are check, checkpoint, fetch_wait`) {
 		t.Error(err)
 	}
 }

@@ -174,7 +174,7 @@ func allowing(t *rapid.T, given []model.Given, problems []schedule.Problem, trie
 		case needed && !slices.Contains(allow, word):
 			allow = append(allow, word)
 		case needed:
-		case strings.Contains(p.Message, "no log has a record"), strings.Contains(p.Message, "counts that too"):
+		case strings.Contains(p.Message, "no log has a record"), strings.Contains(p.Message, "exceeds the fault bound"):
 			t.Skip("the state is none that can be said")
 		default:
 			t.Fatalf("%v\n%s", given, p.Message)
