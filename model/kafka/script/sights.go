@@ -113,7 +113,10 @@ var controllerSights = []sight{
 	{"proposal", nobody, "The status of the AlterPartition request: none, requested, answered or lost.", asWord, func(x *Player, _ int) string {
 		return [...]string{"none", "requested", "answered", "lost"}[x.request().Progress]
 	}},
-	{"verdict", nobody, "The controller's response to the AlterPartition request.", asWord, func(x *Player, _ int) string { return x.request().Answer.String() }},
+	{"verdict", nobody, "The controller's response to the AlterPartition request.", asWord, func(x *Player, _ int) string {
+		// Scripts match on this value, so it keeps its released wording.
+		return strings.Replace(x.request().Answer.String(), "rejected", "refused", 1)
+	}},
 }
 
 var clientSights = []sight{
