@@ -57,23 +57,23 @@ const (
 
 // stores has the default first.
 var stores = []Store{
-	{Name: StoreExact, Doc: "whole states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
+	{Name: StoreExact, Doc: "stores complete states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewExact(words, seed()) },
 		keep: store.NewSpilling},
-	{Name: StoreInterned, Doc: "whole states, their parts numbered: less memory, more work", Whole: true, inParts: true,
+	{Name: StoreInterned, Doc: "stores shared parts of states once: less memory, slower", Whole: true, inParts: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewInterned(words, seed()) }},
-	{Name: StoreFP64, Doc: "fingerprints of 64 bits, the states in files: one may be missed", Files: true,
+	{Name: StoreFP64, Doc: "keeps 64-bit fingerprints in memory and states on disk; a collision can hide a state", Files: true,
 		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 64, seed(), dir) }},
-	{Name: StoreFP128, Doc: "fingerprints of 128 bits, likewise", Files: true,
+	{Name: StoreFP128, Doc: "the same with 128-bit fingerprints", Files: true,
 		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 128, seed(), dir) }},
 }
 
 // searches has the default first.
 var searches = []Search{
-	{Name: BreadthFirst, Doc: "level by level, for shortest traces", Shortest: true, Workers: true, Stores: true,
+	{Name: BreadthFirst, Doc: "breadth-first; finds shortest traces", Shortest: true, Workers: true, Stores: true,
 		Spills: true, Resumes: true},
-	{Name: DepthFirst, Doc: "the newest state first", frontier: frontier.NewStack},
-	{Name: Guided, Doc: "the most promising state first", promising: true, frontier: frontier.NewPromising},
+	{Name: DepthFirst, Doc: "depth-first", frontier: frontier.NewStack},
+	{Name: Guided, Doc: "best heuristic score first", promising: true, frontier: frontier.NewPromising},
 }
 
 // seed is drawn for every set: no result depends on it, and nobody can choose

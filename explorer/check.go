@@ -105,8 +105,7 @@ func newSearch[S comparable](m *model.Model[S], opt Options) (*search[S], error)
 		return nil, fmt.Errorf("explorer: %s has no symmetry%s; run with symmetry off", m.Name, because(m.Asymmetric))
 	}
 	if opt.Symmetry && m.Forgets != nil {
-		return nil, fmt.Errorf("explorer: states of %s are counted %s, and whether symmetry goes with that is not "+
-			"established; run with symmetry off", m.Name, m.Forgets.Doc)
+		return nil, fmt.Errorf("explorer: %s counts states %s, which is not known to be sound with symmetry reduction; run with symmetry off", m.Name, m.Forgets.Doc)
 	}
 	props, err := chosen(m, opt.Check)
 	if err != nil {
@@ -181,10 +180,10 @@ func (s *search[S]) start(x *expand.Expander[S]) error {
 		x.Flush()
 	})
 	if err = errors.Join(err, x.Err()); err == nil && x.Tally.Generated == 0 {
-		return &ModelError{s.m.Name, "Init adds no state; there is nothing to explore"}
+		return &ModelError{s.m.Name, "Init produces no initial state, so there is nothing to explore"}
 	}
 	if err == nil && x.Tally.Outside == x.Tally.Generated {
-		return &ModelError{s.m.Name, "no state that Init adds is within the constraint; there is nothing to explore"}
+		return &ModelError{s.m.Name, "no initial state satisfies the state constraint, so there is nothing to explore"}
 	}
 	return err
 }

@@ -158,14 +158,14 @@ func TestModelFaults(t *testing.T) {
 		name, want string
 		err        error
 	}{
-		{"stray bits", "rule FillBig: a state does not fit the encoding: jugs.Big is 5 (bits 101)", fault(func(m *model.Model[jugs]) { m.Widest = &jugs{Small: 3, Big: 3} })},
-		{"overflow", "rule FillBig: the encoding is too small: a third jug", fault(func(m *model.Model[jugs]) {
+		{"stray bits", "action FillBig: a state does not fit the encoding: jugs.Big is 5 (bits 101)", fault(func(m *model.Model[jugs]) { m.Widest = &jugs{Small: 3, Big: 3} })},
+		{"overflow", "action FillBig: the encoding is too small: a third jug", fault(func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(s *jugs, out *model.Steps[jugs]) { out.Overflow("a third jug") }
 		})},
-		{"panic", "rule FillBig in state {Small:0 Big:0}: panic: broken jug", fault(func(m *model.Model[jugs]) {
+		{"panic", "action FillBig in state {Small:0 Big:0}: panic: broken jug", fault(func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(s *jugs, out *model.Steps[jugs]) { panic("broken jug") }
 		})},
-		{"fickle", "has no predecessor on a second look", fault(func(m *model.Model[jugs]) {
+		{"fickle", "cannot find the predecessor", fault(func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(s *jugs, out *model.Steps[jugs]) {
 				if calls++; calls == 1 {
 					out.Step().Big = 4

@@ -38,14 +38,14 @@ func (s *search[S]) counts() expand.Counts {
 // same.
 func counted(saved, asked expand.Counts) string {
 	for what, counts := range map[string][2]bool{
-		"all that breaks a property": {saved.Breaks, asked.Breaks},
-		"coverage":                   {saved.Coverage, asked.Coverage},
+		"all violations": {saved.Breaks, asked.Breaks},
+		"coverage":       {saved.Coverage, asked.Coverage},
 	} {
 		switch {
 		case counts[0] && !counts[1]:
-			return "it counts " + what + ", and this run is not to"
+			return "the saved run counts " + what + ", but this run does not"
 		case counts[1] && !counts[0]:
-			return "it does not count " + what + ", and this run is to"
+			return "the saved run does not count " + what + ", but this run does"
 		}
 	}
 	return ""

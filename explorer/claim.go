@@ -180,7 +180,7 @@ func (c *claim[S]) run(v graph.View[S], cores *fair.Cores, way *fair.Approach, b
 		return nil, graph.ErrStopped
 	}
 	if found == nil {
-		return nil, c.contrary("a run that breaks it cannot be reached")
+		return nil, c.contrary("the violating cycle is not reachable")
 	}
 	lasso, err := c.lasso(found)
 	if err != nil {
@@ -229,13 +229,12 @@ func (c *claim[S]) lacking(at *S) error {
 	steps := model.NewSteps(func(model.Action, *S) {})
 	c.s.m.Expand(at, steps)
 	if rule, complaint := steps.Overflowed(); complaint != "" {
-		return &ModelError{c.s.m.Name, fmt.Sprintf("%s is violated, and the run that shows it is too long for a state: "+
-			"rule %s: %s", c.fate.p.Name, c.s.m.Rules[rule].Name, complaint)}
+		return &ModelError{c.s.m.Name, fmt.Sprintf("%s is violated, but its counterexample overflows the state encoding: action %s: %s", c.fate.p.Name, c.s.m.Rules[rule].Name, complaint)}
 	}
-	return c.contrary("one of its steps cannot be taken")
+	return c.contrary("one of its steps is not enabled")
 }
 
 func (c *claim[S]) contrary(why string) error {
-	return &ModelError{c.s.m.Name, fmt.Sprintf("a run that breaks %s does not on a second look: %s; a rule, a claim or a "+
-		"condition depends on more than the state (a map's order, a clock, a variable outside)", c.fate.p.Name, why)}
+	return &ModelError{c.s.m.Name, fmt.Sprintf("the counterexample to %s cannot be reproduced: %s; an action, property or fairness condition "+
+		"is nondeterministic (check for map iteration, clocks and global variables)", c.fate.p.Name, why)}
 }

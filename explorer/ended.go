@@ -148,7 +148,7 @@ func (s *search[S]) atEnd() *checkpoint {
 func (s *search[S]) restoreEnd(c *checkpoint) (err error) {
 	e := c.Ended
 	if s.opt.KeepGoing && !e.KeepGoing && !e.Whole {
-		return &runs.Foreign{Path: s.manifest(), What: "its search ended when all was decided, and this one is to go on"}
+		return &runs.Foreign{Path: s.manifest(), What: "the saved run stopped once all properties were decided, but this run must search further"}
 	}
 	s.ended, s.whole, s.beyond = e, e.Whole, e.Beyond
 	s.cut.Frontier = e.Frontier
@@ -188,7 +188,7 @@ func (s *search[S]) restoreResult() error {
 		return &runs.Foreign{Path: s.opt.Result, What: differs}
 	}
 	if c.Ended == nil || !c.Ended.Rebuilt || !s.fits(&c) {
-		return &runs.Damaged{Path: s.opt.Result, What: "its parts do not fit together"}
+		return &runs.Damaged{Path: s.opt.Result, What: "its contents are inconsistent"}
 	}
 	return s.restoreEnd(&c)
 }

@@ -36,7 +36,7 @@ type NoDirectory struct {
 }
 
 func (e *NoDirectory) Error() string {
-	return fmt.Sprintf("explorer: %s cannot be the directory of a run: %v; name one that is empty or does not exist", e.Dir, e.Err)
+	return fmt.Sprintf("explorer: cannot use %s as a run directory: %v; choose a new or empty directory", e.Dir, e.Err)
 }
 
 func (e *NoDirectory) Unwrap() error { return e.Err }
@@ -45,7 +45,7 @@ func (e *NoDirectory) Unwrap() error { return e.Err }
 type NothingToResume struct{ Dir string }
 
 func (e *NothingToResume) Error() string {
-	return fmt.Sprintf("explorer: %s holds no run to resume; start one from the beginning", e.Dir)
+	return fmt.Sprintf("explorer: %s contains no run to resume; start a new run", e.Dir)
 }
 
 // Occupied says that a directory holds an unfinished run, or the result of one
@@ -57,9 +57,9 @@ type Occupied struct {
 
 func (e *Occupied) Error() string {
 	if e.Ended {
-		return fmt.Sprintf("explorer: %s holds the result of a run; resume that to have it, discard it, or give another directory", e.Dir)
+		return fmt.Sprintf("explorer: %s contains a finished run; resume it to get the result, discard it, or choose another directory", e.Dir)
 	}
-	return fmt.Sprintf("explorer: %s holds an unfinished run; resume it, discard it, or give another directory", e.Dir)
+	return fmt.Sprintf("explorer: %s contains an unfinished run; resume it, discard it, or choose another directory", e.Dir)
 }
 
 // Taken says that a directory holds what is not of a run. Nothing was written
@@ -70,7 +70,7 @@ type Taken struct {
 }
 
 func (e *Taken) Error() string {
-	return fmt.Sprintf("explorer: %s is no directory of a run: it holds %s; give one that is empty or does not exist",
+	return fmt.Sprintf("explorer: %s is not a run directory: it contains %s; choose a new or empty directory",
 		e.Dir, Named(e.Names))
 }
 
@@ -82,7 +82,7 @@ type Stray struct {
 }
 
 func (e *Stray) Error() string {
-	return fmt.Sprintf("explorer: %s holds run files without the manifest that names them: %s; discard them, or give another directory",
+	return fmt.Sprintf("explorer: %s contains run files but no manifest: %s; discard them, or choose another directory",
 		e.Dir, Named(e.Names))
 }
 
@@ -110,9 +110,9 @@ type DiskError struct {
 }
 
 func (e *DiskError) Error() string {
-	left := "nothing was saved before"
+	left := "no checkpoint has been saved"
 	if e.Saved {
-		left = "the checkpoint before is whole: make room and resume the run"
+		left = "the previous checkpoint is intact: free disk space and resume the run"
 	}
 	return fmt.Sprintf("explorer: %s: %v; %s", e.Doing, e.Err, left)
 }

@@ -99,7 +99,7 @@ func (s *search[S]) originMismatch(saved *origin) string {
 	}
 	for _, name := range slices.Concat(saved.Rules, now.Rules) {
 		if slices.Contains(saved.Rules, name) != slices.Contains(now.Rules, name) {
-			return fmt.Sprintf("only one of the two runs has rule %s", name)
+			return fmt.Sprintf("only one of the two runs has action %s", name)
 		}
 	}
 	missing := slices.ContainsFunc(saved.Properties, func(name string) bool { return s.decisionNamed(name) == nil })

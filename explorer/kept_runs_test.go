@@ -65,7 +65,7 @@ func TestRunsOfOlderForms(t *testing.T) {
 	}
 	for _, file := range files {
 		_, err := runs.Open(runs.OS{}, file, runs.Header{Words: 2})
-		if err == nil || !strings.Contains(err.Error(), "it has form 1, and this program reads form 2") {
+		if err == nil || !strings.Contains(err.Error(), "it has format version 1, but this program reads version 2") {
 			t.Errorf("%s: %v", file, err)
 		}
 		was, _ := os.ReadFile(filepath.Join(saved, filepath.Base(file)))

@@ -87,12 +87,11 @@ func (s *search[S]) suppose() error {
 		}
 		switch order := searchNamed(s.opt.Search); {
 		case s.opt.Symmetry:
-			return fmt.Errorf("explorer: %s is a claim about what goes on for ever, and with symmetry a loop would mix up "+
-				"who takes its steps: violations would be missed and invented; run with symmetry off, or leave the claim out",
+			return fmt.Errorf("explorer: %s is a liveness property, and symmetry reduction is unsound "+
+				"for liveness; run with symmetry off, or omit the property",
 				d.Property.Name)
 		case order.frontier != nil:
-			return fmt.Errorf("explorer: %s is a claim about what goes on for ever, which is decided on the levels of a "+
-				"search, and %s has none; take %s, or leave the claim out", d.Property.Name, order.Name, BreadthFirst)
+			return fmt.Errorf("explorer: %s is a liveness property, which %s search cannot check; use %s, or omit the property", d.Property.Name, order.Name, BreadthFirst)
 		}
 	}
 	return nil
@@ -114,13 +113,12 @@ func (s *search[S]) supposed(p *model.Property[S]) (*model.Fairness[S], error) {
 	f, known := s.m.FairnessNamed(name)
 	switch {
 	case own == nil && !known:
-		return nil, fmt.Errorf("explorer: %s has no fairness %q%s; it has %s", s.m.Name, name,
+		return nil, fmt.Errorf("explorer: %s has no fairness assumption %q%s; it has %s", s.m.Name, name,
 			model.DidYouMean(name, s.m.FairnessNames()), listed(s.m.FairnessNames()))
 	case !known:
 		return own, nil
 	case own != nil && !own.Says(f):
-		return nil, &ModelError{s.m.Name, fmt.Sprintf("%s supposes a fairness %q that has other conditions than the model's "+
-			"of that name; give it another name, or let the claim have the model's", p.Name, name)}
+		return nil, &ModelError{s.m.Name, fmt.Sprintf("%s defines fairness %q with different conditions than the model does; rename the assumption, or use the model's", p.Name, name)}
 	}
 	return f, nil
 }
@@ -145,9 +143,9 @@ func (s *search[S]) decideRuns(ctx context.Context) error {
 	why := ""
 	switch {
 	case errors.Is(err, graph.ErrStopped):
-		why = "the run was stopped before the graph of its states was searched"
+		why = "the search stopped before the liveness check"
 	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), refused(err):
-		why = "memory has no room for the graph of the states; with more it can be decided"
+		why = "not enough memory for the state graph; raise the memory limit to check this property"
 	default:
 		return err
 	}
@@ -353,13 +351,13 @@ func (f *fate[S]) tell(r *PropertyResult[S], exhaustive, whole bool) {
 	case f.open != "":
 		r.Verdict, r.Witness = model.Inconclusive, f.open
 	case !whole:
-		r.Verdict, r.Witness = model.Inconclusive, "not all states were expanded; those that were have no such run"
+		r.Verdict, r.Witness = model.Inconclusive, "the search is incomplete; the explored states contain no violation"
 	case f.excused != nil:
 		r.Verdict, r.Witness = model.HoldsWithinBounds, f.excused.String()
 	case f.noFair:
-		r.Verdict, r.Witness = model.Vacuous, "no run is fair"
+		r.Verdict, r.Witness = model.Vacuous, "no behavior satisfies the fairness assumption"
 	case f.vacuous:
-		r.Verdict, r.Witness = model.Vacuous, "what it is to answer never comes"
+		r.Verdict, r.Witness = model.Vacuous, "its triggering condition never occurs"
 	case exhaustive:
 		r.Verdict = model.Holds
 	default:
@@ -376,12 +374,12 @@ func (e *Excuse[S]) String() string {
 	switch len(e.Budgets) {
 	case 0:
 	case 1:
-		by = append(by, "the budget "+e.Budgets[0])
+		by = append(by, "the bound "+e.Budgets[0])
 	default:
-		by = append(by, "the budgets "+strings.Join(e.Budgets, ", "))
+		by = append(by, "the bounds "+strings.Join(e.Budgets, ", "))
 	}
 	if e.Constraint {
-		by = append(by, "what the constraint cuts off")
+		by = append(by, "the state constraint")
 	}
-	return fmt.Sprintf("runs that would break it wait for %s (%d sets of states)", strings.Join(by, " and "), e.Sets)
+	return fmt.Sprintf("progress stops only where it is blocked by %s (%d sets of states)", strings.Join(by, " and "), e.Sets)
 }

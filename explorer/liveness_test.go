@@ -197,7 +197,7 @@ func TestRunsAreRefused(t *testing.T) {
 		opt   explorer.Options
 		words string
 	}{
-		"symmetry": {explorer.Options{Symmetry: true}, "mended is a claim about what goes on for ever"},
+		"symmetry": {explorer.Options{Symmetry: true}, "mended is a liveness property"},
 		"depth":    {explorer.Options{Search: explorer.DepthFirst}, "take breadth-first"},
 		"fairness": {explorer.Options{Fairness: "mendin"}, "did you mean"},
 	} {
@@ -229,7 +229,7 @@ func TestOneFairnessOfAName(t *testing.T) {
 	}
 	m.Properties[0].Fair = anew("B")
 	_, err := explorer.Check(context.Background(), m, explorer.Options{})
-	if err == nil || !strings.Contains(err.Error(), `one supposes a fairness "fair" that has other conditions`) {
+	if err == nil || !strings.Contains(err.Error(), `one defines fairness "fair" with different conditions`) {
 		t.Errorf("got %v", err)
 	}
 	m.Properties[0].Fair.Name = "own"

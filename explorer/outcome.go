@@ -162,7 +162,7 @@ func (s *search[S]) addUp() (sums []string, err error) {
 		return s.ended.Sums, nil
 	}
 	if s.ordered != nil {
-		return nil, fmt.Errorf("explorer: a %s search has no levels to sum up; search %s", s.opt.Search, BreadthFirst)
+		return nil, fmt.Errorf("explorer: %s search cannot compute per-level digests; use %s", s.opt.Search, BreadthFirst)
 	}
 	for _, level := range s.levels {
 		s.work.fill(level, 0, len(s.workers))

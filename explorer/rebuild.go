@@ -128,7 +128,8 @@ func (s *search[S]) extend(level int, paths []*rebuilt[S], found [][][]uint64) e
 	for i, t := range paths {
 		best := least(found, i)
 		if best == nil {
-			return &ModelError{s.m.Name, fmt.Sprintf("a state of level %d has no predecessor on a second look; a rule depends on more than the state (a map's order, a clock, a variable outside)", level+1)}
+			return &ModelError{s.m.Name, fmt.Sprintf("cannot find the predecessor of a state at depth %d; an action is nondeterministic "+
+				"(check for map iteration, clocks and global variables)", level+1)}
 		}
 		t.back, t.next = append(t.back, best), level-1
 	}
@@ -219,15 +220,15 @@ func (s *search[S]) realise(d *decision[S]) error {
 }
 
 func (s *search[S]) unsymmetric(d *decision[S]) error {
-	return &ModelError{s.m.Name, fmt.Sprintf("property %s cannot be decided: %s", d.Property.Name, s.mistaken("that it tells apart"))}
+	return &ModelError{s.m.Name, fmt.Sprintf("property %s cannot be decided: %s", d.Property.Name, s.mistaken("that the property distinguishes"))}
 }
 
 // mistaken says of states that one stands for another, and which should not.
 func (s *search[S]) mistaken(which string) string {
 	if s.m.Forgets != nil {
-		return "Forgets makes states one " + which + "; set it right, or run without it"
+		return "Forgets merges states " + which + "; correct Forgets, or run without it"
 	}
-	return "Canonical maps states together " + which + "; run with symmetry off"
+	return "Canonical merges states " + which + "; run with symmetry off"
 }
 
 // beginning is the first of Init's states that is represented by the given one.

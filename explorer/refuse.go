@@ -30,12 +30,12 @@ func (p *Problem) Error() string {
 	option, with := inWords(p.Option), inWords(p.With)
 	switch {
 	case p.With != "":
-		return fmt.Sprintf("explorer: %s %s %s; leave out %s, or take %s %s", with, p.WithValue, p.Why, option, with,
+		return fmt.Sprintf("explorer: %s %s %s; omit %s, or use %s %s", with, p.WithValue, p.Why, option, with,
 			strings.Join(p.WithWorks, " or "))
 	case p.Needs != "":
-		return fmt.Sprintf("explorer: %s %s; give %s, too", option, p.Why, inWords(p.Needs))
+		return fmt.Sprintf("explorer: %s %s; also set %s", option, p.Why, inWords(p.Needs))
 	case p.Works != nil:
-		return fmt.Sprintf("explorer: no %s %q%s; there are %s", option, p.Value, model.DidYouMean(p.Value, p.Works),
+		return fmt.Sprintf("explorer: unknown %s %q%s; choose from %s", option, p.Value, model.DidYouMean(p.Value, p.Works),
 			listed(p.Works))
 	}
 	return fmt.Sprintf("explorer: %s %s, got %s", option, p.Why, p.Value)
@@ -86,11 +86,11 @@ func (o Options) beyondSearch(order *Search, kept *Store) (problems []*Problem) 
 				With: "Search", WithValue: order.Name, WithWorks: searchesThat(can)})
 		}
 	}
-	add(o.Workers > 1 && !order.Workers, "Workers", strconv.Itoa(o.Workers), "works with one worker",
+	add(o.Workers > 1 && !order.Workers, "Workers", strconv.Itoa(o.Workers), "supports only one worker",
 		func(s *Search) bool { return s.Workers })
 	if kept != nil && !order.Stores && !kept.Numbers {
 		works := storesThat(func(s *Store) bool { return s.Numbers })
-		add(true, "Store", o.Store, "works with "+listed(works)+" as the store", func(s *Search) bool { return s.Stores })
+		add(true, "Store", o.Store, "requires "+listed(works)+" as the store", func(s *Search) bool { return s.Stores })
 		problems[len(problems)-1].Works = works
 	}
 	inMemory := !order.Spills && !order.Resumes
@@ -109,7 +109,7 @@ func (o Options) beyondStore(kept *Store) (problems []*Problem) {
 				With: "Store", WithValue: kept.Name, WithWorks: storesThat(can)})
 		}
 	}
-	add(o.Dir != "" && !kept.Files, "Dir", o.Dir, "cannot be saved, nor moved to files",
+	add(o.Dir != "" && !kept.Files, "Dir", o.Dir, "cannot be saved or spilled to disk",
 		func(s *Store) bool { return s.Files })
 	resumes := func(s *Store) bool { return s.Resumes }
 	if o.Dir == "" || !kept.Files || kept.Resumes {

@@ -23,7 +23,7 @@ func (s *search[S]) openKeeper(kept *Store) (err error) {
 	if err := s.opt.disk.MkdirAll(s.opt.Dir); errors.Is(err, syscall.ENOTDIR) {
 		return &NoDirectory{s.opt.Dir, err}
 	} else if err != nil {
-		return fmt.Errorf("explorer: the run directory cannot be made: %w", err)
+		return fmt.Errorf("explorer: cannot create the run directory: %w", err)
 	}
 	if err := s.admit(); err != nil {
 		return err
@@ -131,7 +131,7 @@ func (s *search[S]) prepareDir() (*checkpoint, error) {
 	}
 	s.everSaved = true // also if what follows fails: it is not this run's to take away
 	if !s.fits(&c) {
-		return nil, &runs.Damaged{Path: s.manifest(), What: "its parts do not fit together"}
+		return nil, &runs.Damaged{Path: s.manifest(), What: "its contents are inconsistent"}
 	}
 	return &c, nil
 }
@@ -146,7 +146,7 @@ func (s *search[S]) beginDir() error {
 	}
 	s.owns = true
 	if err := s.writeBegun(); err != nil {
-		return s.unsaved("beginning the run", err)
+		return s.unsaved("starting the run", err)
 	}
 	return nil
 }

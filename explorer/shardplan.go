@@ -219,7 +219,7 @@ func (r *sharded[S]) follow(p *plan, done []*report) (*plan, error) {
 		at := passing(r.paths, p.Level)
 		for i, one := range done {
 			if found[i] = one.Search.Least; len(found[i]) != len(at) {
-				return nil, &runs.Damaged{Path: r.dir, What: "a report has other paths than its plan"}
+				return nil, &runs.Damaged{Path: r.dir, What: "the traces in a task report do not match the plan"}
 			}
 		}
 		if err := r.s.extend(p.Level, at, found); err != nil {
@@ -237,7 +237,7 @@ func (r *sharded[S]) expanded(p *plan, done []*report) (*plan, error) {
 	best := make([]expand.Find, len(s.decisions))
 	for _, one := range done {
 		if !s.total.Alike(&one.Search.Tally) || len(one.Search.Finds) != len(best) || len(one.Search.Premises) != len(best) {
-			return nil, &runs.Damaged{Path: r.dir, What: "a report has other rules or claims than the model"}
+			return nil, &runs.Damaged{Path: r.dir, What: "the actions or properties in a task report do not match the model"}
 		}
 		s.total.Add(&one.Search.Tally)
 		for i, f := range one.Search.Finds {
@@ -285,7 +285,7 @@ func (r *sharded[S]) merged(p *plan, done []*report) (*plan, error) {
 	s := r.s
 	for _, one := range done {
 		if len(one.Created) != len(s.total.Created) {
-			return nil, &runs.Damaged{Path: r.dir, What: "a report has other rules than the model"}
+			return nil, &runs.Damaged{Path: r.dir, What: "the actions in a task report do not match the model"}
 		}
 		for i, n := range one.Created {
 			s.total.Created[i] += n

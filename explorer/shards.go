@@ -71,7 +71,8 @@ type Stand struct {
 type TooEarly struct{ Dir, Task string }
 
 func (e *TooEarly) Error() string {
-	return fmt.Sprintf("explorer: the plan of task %s is not to be seen in %s; if it does not come to be, the storage is not the one of who made it", e.Task, e.Dir)
+	return fmt.Sprintf("explorer: the plan for task %s is not in %s; if it does not appear, "+
+		"check that this machine shares that directory with the planner", e.Task, e.Dir)
 }
 
 // Refused says that a task will never be done.
@@ -82,7 +83,7 @@ type Refused struct {
 }
 
 func (e *Refused) Error() string {
-	return fmt.Sprintf("task %s: %s; when that is mended, remove %s", e.Task, e.Text, e.File)
+	return fmt.Sprintf("task %s: %s; fix the problem, then remove %s", e.Task, e.Text, e.File)
 }
 
 // aboutFile says what is searched, for who has only the directory.
@@ -172,7 +173,7 @@ type sharded[S comparable] struct {
 // part in it; the store is the exact one.
 func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards, error) {
 	if opt.Dir != "" || cmp.Or(opt.Search, BreadthFirst) != BreadthFirst || cmp.Or(opt.Store, StoreExact) != StoreExact {
-		return nil, errors.New("explorer: a run in tasks is breadth first, with the exact store, in a directory of its own")
+		return nil, errors.New("explorer: a sharded run requires breadth-first search, the exact store and its own directory")
 	}
 	s, err := newSearch(m, opt)
 	if err != nil {
@@ -184,7 +185,8 @@ func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards
 	for _, d := range s.decisions {
 		if d.Property.Kind.Temporal() {
 			s.close()
-			return nil, fmt.Errorf("explorer: %s is a claim about runs that go on for ever, which needs the whole graph of states on one machine; check it without tasks, or choose other properties", d.Property.Name)
+			return nil, fmt.Errorf("explorer: %s is a liveness property, which needs the complete state graph "+
+				"on one machine; check it without sharding, or choose other properties", d.Property.Name)
 		}
 	}
 	return &sharded[S]{s: s, dir: dir, folder: shards.Folder{Disk: s.opt.disk, Dir: dir, Run: s.identity(), Words: s.packer.Words()}}, nil
@@ -305,7 +307,7 @@ func (r *sharded[S]) restore(p *plan) error {
 		return &runs.Foreign{Path: r.dir, What: differs}
 	}
 	if len(c.Claims) != len(s.decisions) || !s.total.Alike(&c.Total) || !s.total.Alike(&c.Sealed) || len(c.Sizes) == 0 {
-		return bad("its parts do not fit together")
+		return bad("its contents are inconsistent")
 	}
 	s.sizes, s.total, s.sealed, s.byDepth, s.whole = c.Sizes, c.Total, c.Sealed, c.ByDepth, c.Whole
 	s.levels = make([]store.Level, len(s.sizes))
@@ -331,7 +333,7 @@ func (r *sharded[S]) restore(p *plan) error {
 	}
 	r.paths, _ = s.traces()
 	if len(c.Backs) != len(r.paths) || len(c.Nexts) != len(r.paths) {
-		return bad("its paths are not those of its claims")
+		return bad("its traces do not match its properties")
 	}
 	for i, t := range r.paths {
 		t.back, t.next = c.Backs[i], c.Nexts[i]

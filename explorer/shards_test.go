@@ -340,7 +340,7 @@ func TestShardsHaveOneDriver(t *testing.T) {
 func TestShardsHaveNoLoops(t *testing.T) {
 	m := chain(3)
 	m.Properties = []model.Property[uint16]{{Name: "ends", Kind: model.Eventually, To: func(s *uint16) bool { return *s == 2 }}}
-	if _, err := explorer.NewShards(m, t.TempDir(), explorer.Options{}); err == nil || !strings.Contains(err.Error(), "for ever") {
+	if _, err := explorer.NewShards(m, t.TempDir(), explorer.Options{}); err == nil || !strings.Contains(err.Error(), "liveness property") {
 		t.Errorf("%v", err)
 	}
 }

@@ -18,21 +18,21 @@ func sound[S comparable](m *model.Model[S]) error {
 	case m.Init == nil:
 		return fault("it has no Init")
 	case len(m.Rules) == 0:
-		return fault("it has no rules")
+		return fault("it has no actions (Rules is empty)")
 	case len(m.Rules) > store.MaxRules:
-		return fault("it has %d rules, and %d at most can be told apart; merge some", len(m.Rules), store.MaxRules)
+		return fault("it has %d actions, but the limit is %d; merge some actions", len(m.Rules), store.MaxRules)
 	}
 	names := map[string]bool{}
 	for i := range m.Rules {
 		r := &m.Rules[i]
 		if names[r.Name] {
-			return fault("two rules are called %q; give each a name of its own", r.Name)
+			return fault("two actions are named %q; rename one", r.Name)
 		}
 		if r.Expand == nil {
-			return fault("rule %s has no Expand", r.Name)
+			return fault("action %s has no Expand function", r.Name)
 		}
 		if most := len(model.Args{}); len(r.Params) > most {
-			return fault("rule %s has %d Params, and an action has room for %d; let one say more", r.Name, len(r.Params), most)
+			return fault("action %s has %d Params, but the limit is %d; combine parameters", r.Name, len(r.Params), most)
 		}
 		names[r.Name] = true
 	}
@@ -41,15 +41,15 @@ func sound[S comparable](m *model.Model[S]) error {
 		p := &m.Properties[i]
 		for _, name := range append([]string{p.Name}, p.Aliases...) {
 			if name == model.DeadlockName || p.Kind.Subject() == model.OfSuccessors {
-				return fault("property %s: every model has %q; give the property another name and kind", p.Name, model.DeadlockName)
+				return fault("property %s: %q is built into every model; give the property another name and kind", p.Name, model.DeadlockName)
 			}
 			if names[name] {
-				return fault("two properties are called %q; give each a name of its own", name)
+				return fault("two properties are named %q; rename one", name)
 			}
 			names[name] = true
 		}
 		if what := missing(p); what != "" {
-			return fault("property %s is of kind %s and has no %s; set it, or another Kind", p.Name, p.Kind, what)
+			return fault("property %s is of kind %s and has no %s; set that field, or change Kind", p.Name, p.Kind, what)
 		}
 	}
 	return soundFairness(m, fault)
@@ -61,7 +61,7 @@ func soundFairness[S comparable](m *model.Model[S], fault func(string, ...any) e
 	names := map[string]bool{model.NoFairness: true}
 	for _, f := range m.Fairness {
 		if names[f.Name] {
-			return fault("two sets of fairness are called %q; give each a name of its own", f.Name)
+			return fault("two fairness assumptions are named %q; rename one", f.Name)
 		}
 		names[f.Name] = true
 		if _, err := m.Obligations(f.Conditions); err != nil {
@@ -76,7 +76,7 @@ func missing[S comparable](p *model.Property[S]) string {
 	for i := range p.Each {
 		switch part := &p.Each[i]; {
 		case !p.Kind.Temporal() || part.Kind != p.Kind || len(part.Each) > 0:
-			return "Each of claims about runs of that kind alone"
+			return "valid Each (unnested liveness properties of the same kind)"
 		case missing(part) != "":
 			return missing(part)
 		}

@@ -20,7 +20,7 @@ func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	names := c.asked()
 	for name := range o.expect {
 		if !slices.Contains(names, name) {
-			t.Fatalf("mctest: %q is expected to be something, and is no property of the model", name)
+			t.Fatalf("mctest: an expectation names %q, which is not a property of the model", name)
 		}
 	}
 	left := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.breaksAgain(t, name) })
@@ -37,7 +37,7 @@ func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			if f := c.known[name]; f != nil {
-				c.fail(t, f, "the steps that were saved in "+saved(c.dir, name)+" still do harm; nothing was searched")
+				c.fail(t, f, "the trace saved in "+saved(c.dir, name)+" still violates the property; the search was skipped")
 				return
 			}
 			i := slices.Index(left, name)
@@ -84,11 +84,11 @@ func (c *checking[S]) judge(t *testing.T, r *explorer.Result[S], p *explorer.Pro
 	case given && p.Verdict == want:
 	case !given && (p.Verdict == model.Holds || p.Verdict == model.Reached || !cut && p.Verdict == model.HoldsWithinBounds):
 	case !given && !cut && p.Verdict == model.Vacuous:
-		t.Log("holds of nothing: its premise was never true")
+		t.Log("holds vacuously: its premise was never true")
 	case cut && !found && testing.Short():
 		t.Logf("not decided within %v", r.Cut.Reasons)
 	case cut && !found:
-		t.Errorf("not decided: %s, cut by %v", p.Verdict, r.Cut.Reasons)
+		t.Errorf("not decided: %s, stopped by %v", p.Verdict, r.Cut.Reasons)
 	default:
 		c.wrong(t, r, p, given, want)
 	}
@@ -100,7 +100,7 @@ func (c *checking[S]) wrong(t *testing.T, r *explorer.Result[S], p *explorer.Pro
 	said := string(p.Verdict)
 	f, err := c.trace(r, p)
 	if f != nil {
-		said += " in " + length(f)
+		said += " after " + length(f)
 	}
 	if given {
 		said += fmt.Sprintf(", expected %s", want)
@@ -138,7 +138,7 @@ func (c *checking[S]) fail(t *testing.T, f *traces.File, said string) {
 	t.Helper()
 	var story strings.Builder
 	if err := tell.Text(&story, f, tell.Options{Width: 100, Unicode: true}); err != nil {
-		fmt.Fprintf(&story, "(it cannot be told: %v)", err)
+		fmt.Fprintf(&story, "(cannot print the trace: %v)", err)
 	}
 	t.Errorf("%s: %s\n\n%s", said, f.Property.Witness, story.String())
 	leave(t, f)
@@ -146,8 +146,8 @@ func (c *checking[S]) fail(t *testing.T, f *traces.File, said string) {
 
 // length is that of a trace in words.
 func length(f *traces.File) string {
-	if n := f.States(); n > 1 {
-		return fmt.Sprintf("%d states", n)
+	if n := len(f.Steps); n != 1 {
+		return fmt.Sprintf("%d steps", n)
 	}
-	return "1 state"
+	return "1 step"
 }

@@ -34,7 +34,7 @@ func golden[S comparable](t *testing.T, dir string, r *explorer.Result[S]) {
 	t.Helper()
 	file := filepath.Join(dir, "counts.txt")
 	if len(r.Cut.Reasons) > 0 {
-		t.Skipf("cut by %v", r.Cut.Reasons)
+		t.Skipf("the search was stopped by %v", r.Cut.Reasons)
 	}
 	now := counts(r)
 	if updating() {
@@ -46,11 +46,11 @@ func golden[S comparable](t *testing.T, dir string, r *explorer.Result[S]) {
 	was, err := os.ReadFile(file)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		t.Skipf("there is no %s; -mc.update writes it", file)
+		t.Skipf("golden file %s does not exist; create it with -mc.update", file)
 	case err != nil:
 		t.Error(err)
 	case normalizeCounts(string(was)) != normalizeCounts(now):
-		t.Errorf("not as in %s (- there, + now; -mc.update if that is meant):\n%s", file, differing(normalizeCounts(string(was)), normalizeCounts(now)))
+		t.Errorf("the counts differ from %s (-want +got; accept them with -mc.update):\n%s", file, differing(normalizeCounts(string(was)), normalizeCounts(now)))
 	}
 }
 

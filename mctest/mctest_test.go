@@ -106,26 +106,26 @@ func in(t *testing.T, dir, how string, pass bool, args []string, words ...string
 func TestFailure(t *testing.T) {
 	dir, left := t.TempDir(), t.TempDir()
 	in(t, dir, "broken", false, []string{"-mc.artifacts", left},
-		"--- FAIL: TestChild/within", "--- PASS: TestChild/there", "violated in 4 states: on step 9 of 8", "Nobody is above the top.",
-		"Climb", "saved in testdata/mc/TestChild/within.json; the next run takes these steps first", "trace.html")
+		"--- FAIL: TestChild/within", "--- PASS: TestChild/there", "violated after 3 steps: on step 9 of 8", "Nobody is above the top.",
+		"Climb", "saved in testdata/mc/TestChild/within.json; the next test run replays this trace first", "trace.html")
 	page, err := os.ReadFile(filepath.Join(left, "TestChild", "within", "trace.html"))
 	if err != nil || !strings.Contains(string(page), "<html") {
 		t.Errorf("there is no page: %v", err)
 	}
-	in(t, dir, "broken", false, nil, "the steps that were saved in testdata/mc/TestChild/within.json still do harm; nothing was searched",
+	in(t, dir, "broken", false, nil, "the trace saved in testdata/mc/TestChild/within.json still violates the property; the search was skipped",
 		"on step 9 of 8", "--- PASS: TestChild/there")
-	in(t, dir, "sound", true, nil, "the model does not take these steps any more", "--- PASS: TestChild/within")
-	in(t, dir, "allowed", true, nil, "within.json: these steps do no harm any more", "--- PASS: TestChild/within")
+	in(t, dir, "sound", true, nil, "the model no longer allows the saved trace", "--- PASS: TestChild/within")
+	in(t, dir, "allowed", true, nil, "within.json: the saved trace no longer violates the property", "--- PASS: TestChild/within")
 	if err := os.WriteFile(filepath.Join(dir, "testdata/mc/TestChild/within.json"), []byte("{"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	in(t, dir, "sound", false, nil, "is no trace", "--- PASS: TestChild/within")
+	in(t, dir, "sound", false, nil, "is not a trace file", "--- PASS: TestChild/within")
 }
 
 // TestCounts: counts are held to a file once there is one.
 func TestCounts(t *testing.T) {
 	dir := t.TempDir()
-	in(t, dir, "sound", true, nil, "there is no testdata/mc/TestChild/counts.txt; -mc.update writes it")
+	in(t, dir, "sound", true, nil, "testdata/mc/TestChild/counts.txt does not exist; create it with -mc.update")
 	in(t, dir, "sound", true, []string{"-mc.update"})
 	in(t, dir, "sound", true, nil, "--- PASS: TestChild/counts")
 	file := filepath.Join(dir, "testdata/mc/TestChild/counts.txt")
@@ -143,7 +143,7 @@ func TestCounts(t *testing.T) {
 // TestCut: what a limit left open fails, but with -short.
 func TestCut(t *testing.T) {
 	dir := t.TempDir()
-	in(t, dir, "cut", false, nil, "not decided: holds-within-bounds, cut by [max-states 9]")
+	in(t, dir, "cut", false, nil, "not decided: holds-within-bounds, stopped by [max-states 9]")
 	in(t, dir, "cut", true, []string{"-test.short"}, "not decided within [max-states 9]")
 	in(t, dir, "large", true, nil, "60001 states")
 	in(t, dir, "large", true, []string{"-test.short"}, "not decided within [max-states 20000]", "!60001")
@@ -153,8 +153,8 @@ func TestCut(t *testing.T) {
 // is a mistake.
 func TestWords(t *testing.T) {
 	dir := t.TempDir()
-	in(t, dir, "never", false, nil, "--- FAIL: TestChild/arrives", "After the last step nothing happens any more.")
-	in(t, dir, "never", false, nil, "still do harm; nothing was searched", "After the last step")
-	in(t, dir, "typo", false, nil, `"whithin" is expected to be something, and is no property of the model`)
+	in(t, dir, "never", false, nil, "--- FAIL: TestChild/arrives", "After the last step, the system stutters")
+	in(t, dir, "never", false, nil, "still violates the property; the search was skipped", "After the last step")
+	in(t, dir, "typo", false, nil, `names "whithin", which is not a property of the model`)
 	in(t, dir, "sound", true, []string{"-test.bench=Stairs", "-test.benchtime=1x"}, "states/s", "bytes/state")
 }

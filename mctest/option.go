@@ -10,8 +10,8 @@ import (
 )
 
 var (
-	artifacts = flag.String("mc.artifacts", os.Getenv("MC_ARTIFACTS"), "write pages and traces of failures of models below `DIR`")
-	update    = flag.Bool("mc.update", false, "write the counts that models are held to")
+	artifacts = flag.String("mc.artifacts", os.Getenv("MC_ARTIFACTS"), "write counterexample traces and HTML reports under `DIR`")
+	update    = flag.Bool("mc.update", false, "rewrite the golden files of state counts")
 )
 
 // updating reports whether counts are to be written.

@@ -50,7 +50,7 @@ func (c *checking[S]) breaksAgain(t *testing.T, property string) bool {
 		f, err = render.Read(bytes.NewReader(text))
 	}
 	if err != nil {
-		t.Errorf("%s is no trace: %v", file, err)
+		t.Errorf("%s is not a trace file: %v", file, err)
 		return false
 	}
 	if f.Property.Name != property {
@@ -61,11 +61,11 @@ func (c *checking[S]) breaksAgain(t *testing.T, property string) bool {
 	var parted *traces.Divergence
 	switch {
 	case errors.As(err, &parted) && parted.Kind == traces.NotBroken:
-		t.Logf("%s: these steps do no harm any more", file)
+		t.Logf("%s: the saved trace no longer violates the property", file)
 	case err != nil:
-		t.Logf("%s: the model does not take these steps any more: %v", file, err)
+		t.Logf("%s: the model no longer allows the saved trace: %v", file, err)
 	case !r.Broken:
-		t.Logf("%s: these steps do no harm", file)
+		t.Logf("%s: the trace violates no property", file)
 	default:
 		f.Property.Witness = r.Witness
 		c.known[property] = f
@@ -78,10 +78,10 @@ func save(t *testing.T, dir, property string, f *traces.File) {
 	t.Helper()
 	file := saved(dir, property)
 	if err := put(file, f, "json"); err != nil {
-		t.Logf("the trace is not saved: %v", err)
+		t.Logf("cannot save the trace: %v", err)
 		return
 	}
-	t.Logf("saved in %s; the next run takes these steps first", file)
+	t.Logf("saved in %s; the next test run replays this trace first", file)
 }
 
 // leave writes the page and the trace of a failure to where artifacts go.

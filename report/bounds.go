@@ -59,9 +59,9 @@ func (o *Outcome) bounds() string {
 		switch {
 		case b.Limit == 0:
 		case b.Stopped > 0:
-			text := fmt.Sprintf("%s in %d", limited(b), b.Stopped)
+			text := fmt.Sprintf("%s in %s", limited(b), plural(b.Stopped, "state"))
 			if len(binding) == 0 {
-				text = limited(b) + " stopped a step in " + plural(int(b.Stopped), "state")
+				text = limited(b) + " blocked an action in " + plural(int(b.Stopped), "state")
 			}
 			binding = append(binding, text)
 		case b.Jointly > 0:
@@ -71,7 +71,7 @@ func (o *Outcome) bounds() string {
 		}
 	}
 	if len(binding) == 0 {
-		binding = []string{"no budget stopped a step"}
+		binding = []string{"no bound blocked an action"}
 	}
 	text := strings.Join(binding, ", ")
 	if len(silent) > 0 {
@@ -83,9 +83,9 @@ func (o *Outcome) bounds() string {
 // never is as much of it as the run has seen.
 func (o *Outcome) never() string {
 	if len(o.Cut.Reasons) > 0 {
-		return "not so far"
+		return "bounds not hit so far"
 	}
-	return "never"
+	return "bounds never hit"
 }
 
 // leftOut names what budgets of 0 leave out.

@@ -21,7 +21,7 @@ func TestBounds(t *testing.T) {
 			use("crashes", 0, 0, 0)}}
 	for what, is := range map[string]struct{ got, want string }{
 		"headline": {o.within(), ", within kills <= 1 and epochs <= 2"},
-		"bounds":   {o.bounds(), "kills <= 1 stopped a step in 12 states, epochs <= 2 only together with kills; never: reads"},
+		"bounds":   {o.bounds(), "kills <= 1 blocked an action in 12 states, epochs <= 2 only together with kills; bounds never hit: reads"},
 		"left out": {o.leftOut(), "no crashes"},
 	} {
 		if is.got != is.want {
@@ -29,11 +29,11 @@ func TestBounds(t *testing.T) {
 		}
 	}
 	o.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxDepth, Limit: 3}}
-	if !strings.HasSuffix(o.bounds(), "; not so far: reads") {
+	if !strings.HasSuffix(o.bounds(), "; bounds not hit so far: reads") {
 		t.Errorf("a cut run: %q", o.bounds())
 	}
 	o.Cut.Reasons, o.Budgets = nil, o.Budgets[2:]
-	if got, want := o.bounds()+o.within(), "no budget stopped a step; never: reads"; got != want {
+	if got, want := o.bounds()+o.within(), "no bound blocked an action; bounds never hit: reads"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	if got := o.boundsByName()["crashes"]; got.LeftOut != "no crashes" || got.Limit != 0 {

@@ -38,15 +38,15 @@ func (p *Property) counted() string {
 		return ""
 	}
 	if b.Found+b.Astray == 0 {
-		return "not counted: it lies behind the complete levels"
+		return "not counted: found beyond the last completed depth"
 	}
-	word := "broken"
+	word := "violated"
 	if p.Kind.IsGoal() {
 		word = "reached"
 	}
 	text := fmt.Sprintf("%s %s", word, share(b))
 	if b.Astray > 0 {
-		text += fmt.Sprintf(", and by %s out of the constraint", plural(b.Astray, "step"))
+		text += fmt.Sprintf(", and by %s leaving the state constraint", plural(b.Astray, "step"))
 	}
 	return text
 }
@@ -55,11 +55,11 @@ func (p *Property) counted() string {
 func share(b *explorer.Breaks) string {
 	switch {
 	case b.Steps && b.Orbits:
-		return fmt.Sprintf("by %d of %s out of one state of each orbit", b.Found, plural(b.Of, "step"))
+		return fmt.Sprintf("by %d of %s (up to symmetry)", b.Found, plural(b.Of, "step"))
 	case b.Steps:
 		return fmt.Sprintf("by %d of %s", b.Found, plural(b.Of, "step"))
 	case b.Orbits:
-		return fmt.Sprintf("in %d of %s of states", b.Found, plural(b.Of, "orbit"))
+		return fmt.Sprintf("in %d of %s (sets of symmetric states)", b.Found, plural(b.Of, "orbit"))
 	}
 	return fmt.Sprintf("in %d of %s", b.Found, plural(b.Of, "state"))
 }

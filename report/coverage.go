@@ -19,7 +19,7 @@ func (t *writer) coverage() {
 	}
 	t.printf(": %s\n", t.extent())
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "rule\tfired\tnew\tenabled in\tstopped in\tdepths\t\n")
+	fmt.Fprintf(tab, "action\tfired\tnew states\tenabled in\tblocked in\tdepths\t\n")
 	for i, r := range o.Coverage.Rules {
 		if a := o.Actions[i]; !r.Absent {
 			fmt.Fprintf(tab, "%s\t%d\t%d\t%d\t%d\t%s\t\n", r.Rule, a.Fired, a.New, r.Enabled, r.Stopped, depths(r))
@@ -60,13 +60,13 @@ func (o *Outcome) covered() (lines []string) {
 		}
 	}
 	if len(held) > 0 {
-		lines = append(lines, "enabled nowhere, because of budgets alone: "+strings.Join(held, ", "))
+		lines = append(lines, "actions that only the bounds kept disabled: "+strings.Join(held, ", "))
 	}
 	if len(premises) > 0 {
 		lines = append(lines, fmt.Sprintf("states in which the premise is true: %s", strings.Join(premises, ", ")))
 	}
 	if len(silent) > 0 && o.bounds() == "" { // which would have said so
-		lines = append(lines, "budgets that stopped no step "+o.seen()+": "+strings.Join(silent, ", "))
+		lines = append(lines, "bounds that blocked no action "+o.seen()+": "+strings.Join(silent, ", "))
 	}
 	return lines
 }
@@ -74,9 +74,9 @@ func (o *Outcome) covered() (lines []string) {
 // seen is as much of the space as was looked at.
 func (o *Outcome) seen() string {
 	if o.Exhaustive {
-		return "in the whole space"
+		return "in the complete state space"
 	}
-	return "in what was explored"
+	return "in the explored states"
 }
 
 // coverage in a result.

@@ -30,11 +30,11 @@ func TestCoverageText(t *testing.T) {
 	w.coverage()
 	text := w.out.String()
 	for _, want := range []string{
-		"coverage of 9 states, of which 7 were expanded: as far as needed to decide every property",
+		"coverage of 9 states, of which 7 were expanded: stopped early: all properties decided",
 		"Go 7 5 4 0 1..3", "Wait 0 0 0 3 -", "Stop 1 0 1 0 2",
-		"enabled nowhere, because of budgets alone: Wait",
+		"actions that only the bounds kept disabled: Wait",
 		"states in which the premise is true: safe in 6",
-		"budgets that stopped no step in what was explored: kills <= 2",
+		"bounds that blocked no action in the explored states: kills <= 2",
 	} {
 		lines := strings.Split(text, "\n")
 		if !slices.ContainsFunc(lines, func(l string) bool { return strings.Join(strings.Fields(l), " ") == want }) {

@@ -77,11 +77,11 @@ func (o *Outcome) intact(impact string) (names []string) {
 func (o *Outcome) where() string {
 	switch {
 	case o.Script != nil:
-		return "in this course"
+		return "in this script"
 	case o.Exhaustive:
 		return "within these bounds"
 	}
-	return "in what was explored"
+	return "in the explored states"
 }
 
 func holding(names []string) string {

@@ -24,7 +24,7 @@ func TestUnharmed(t *testing.T) {
 	}{
 		"the whole space": {[]Property{held, inside, claim("c", model.Holds)}, true,
 			[]string{"no record lost within these bounds: a and c hold"}},
-		"a cut run": {[]Property{inside, bounded}, false, []string{"no record lost in what was explored: b holds"}},
+		"a cut run": {[]Property{inside, bounded}, false, []string{"no record lost in the explored states: b holds"}},
 		"a loss":    {[]Property{inside, held, late, claim("c", model.Violated)}, true, nil},
 		"two impacts": {[]Property{inside, held, late}, true,
 			[]string{"no record lost, no slow within these bounds: a and late hold"}},
@@ -48,8 +48,8 @@ func TestKnownWords(t *testing.T) {
 	other := []Known{{Specs: []string{"u"}, Keys: []Key{{"m", "on"}}}, {Specs: []string{"v"}, Keys: []Key{{"n", "on"}}}}
 	o := &Outcome{Properties: []Property{{Name: "a", Known: one}, {Name: "b"}, {Name: "c", Known: other},
 		{Name: "d", Known: one}}}
-	want := []string{"known: a and d go back to s (R1, T-1), closed by k=on and l=off",
-		"known: c goes back to u, closed by m=on; or to v, closed by n=on"}
+	want := []string{"known bug: a and d are violated as in s (T-1), fixed by k=on and l=off",
+		"known bug: c is violated as in u, fixed by m=on; or as in v, fixed by n=on"}
 	if got := o.known(); !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}

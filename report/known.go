@@ -2,6 +2,7 @@ package report
 
 import (
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -24,14 +25,17 @@ func (o *Outcome) known() (lines []string) {
 		for _, k := range p.Known {
 			words = append(words, k.String())
 		}
-		verb := " goes back to "
+		verb := " is violated as in "
 		if len(names) > 1 {
-			verb = " go back to "
+			verb = " are violated as in "
 		}
-		lines = append(lines, "known: "+listed(names)+verb+strings.Join(words, "; or to "))
+		lines = append(lines, "known bug: "+listed(names)+verb+strings.Join(words, "; or as in "))
 	}
 	return lines
 }
+
+// lookupCode matches references such as R07, which are aliases and are not displayed.
+var lookupCode = regexp.MustCompile(`^[RVAK]\d+[a-z]?$`)
 
 // String names the failure, and what closes it.
 func (k Known) String() string {
@@ -40,8 +44,8 @@ func (k Known) String() string {
 		keys = append(keys, key.Name+"="+key.Value)
 	}
 	text := listed(k.Specs)
-	if len(k.Refs) > 0 {
-		text += " (" + strings.Join(k.Refs, ", ") + ")"
+	if refs := slices.DeleteFunc(slices.Clone(k.Refs), lookupCode.MatchString); len(refs) > 0 {
+		text += " (" + strings.Join(refs, ", ") + ")"
 	}
-	return text + ", closed by " + listed(keys)
+	return text + ", fixed by " + listed(keys)
 }

@@ -16,14 +16,14 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	mark := style.paint(term.BoldGreen, "ok  ")
 	switch {
 	case r.open():
-		mark = style.paint(term.BoldAmber, "open")
+		mark = style.paint(term.BoldAmber, "??? ")
 	case !r.Met:
 		mark = style.paint(term.BoldRed, "FAIL")
 	}
 	o := r.Outcome
 	size := fmt.Sprintf("%d states, %.1fs", o.States.Distinct, o.Run.Seconds)
 	if sc := o.Script; sc != nil {
-		size = fmt.Sprintf("%d steps, %d actions", sc.Steps, sc.Actions)
+		size = fmt.Sprintf("%d script steps, %d model actions", sc.Steps, sc.Actions)
 	}
 	if r.Cached {
 		size += ", cached"
@@ -67,7 +67,7 @@ func (r *Report) verdictOf(i int) string {
 		word += ": " + p.Witness
 	}
 	if p.Trace != nil {
-		word += fmt.Sprintf(" %d", p.Trace.States())
+		word += after(p.Trace)
 	}
 	if f := r.Findings[i]; !f.Met {
 		word += p.impact()
@@ -102,10 +102,10 @@ func (t Totals) Summary(w io.Writer, style Style, advice Advice) error {
 		text = style.paint(term.BoldRed, fmt.Sprintf("%s, %d not as expected", specs, t.Failed))
 	}
 	if t.Unchecked > 0 {
-		text += fmt.Sprintf("; %d claims about progress not checked", t.Unchecked)
+		text += fmt.Sprintf("; %d liveness properties not checked", t.Unchecked)
 	}
 	if t.Broken > 0 {
-		text += style.paint(term.BoldRed, fmt.Sprintf("; %d of %s still does harm", t.Broken, plural(t.Saved, "saved trace")))
+		text += style.paint(term.BoldRed, fmt.Sprintf("; %d of %s still failing", t.Broken, plural(t.Saved, "saved trace")))
 	}
 	if t.Cached > 0 {
 		text += fmt.Sprintf("; %d from the cache", t.Cached)

@@ -98,7 +98,7 @@ func (p *Property) KindText() string {
 // goal that is not reached: " without reads".
 func (p *Property) without() string {
 	if p.Asked != "" && p.Verdict == model.Unreachable {
-		return " in these bounds"
+		return " within these bounds"
 	}
 	idle := p.Verdict == model.Vacuous || p.Verdict == model.Unreachable || p.Verdict == model.Inconclusive
 	if !idle || len(p.Lacks) == 0 {
@@ -155,11 +155,11 @@ type Run struct {
 func (r Run) allowance() string {
 	switch m := r.Memory; {
 	case m.Bytes == 0:
-		return "no limit of memory"
+		return "no memory limit"
 	case m.Of == "":
-		return fmt.Sprintf("states may take %s of memory", Size(m.Bytes))
+		return fmt.Sprintf("memory limit for states: %s", Size(m.Bytes))
 	default:
-		return fmt.Sprintf("states may take %s of memory: %s", Size(m.Bytes), r.shared())
+		return fmt.Sprintf("memory limit for states: %s; %s", Size(m.Bytes), r.shared())
 	}
 }
 
@@ -169,7 +169,7 @@ func (r Run) shared() string {
 	if r.Memory.Of == "" {
 		return ""
 	}
-	return fmt.Sprintf("no limit was given, and this is their share of the %s that %s", Size(r.Memory.Room), left(r.Memory.Of))
+	return fmt.Sprintf("the default memory limit is a share of the %s that %s", Size(r.Memory.Room), left(r.Memory.Of))
 }
 
 // left is that there is room in something: "the container leaves".
@@ -177,7 +177,7 @@ func left(of string) string {
 	if strings.HasPrefix(of, "what ") {
 		return strings.TrimPrefix(of, "what ")
 	}
-	return of + " leaves"
+	return of + " allows"
 }
 
 // BytesPerState is what the store took for each of the distinct states.

@@ -9,10 +9,10 @@ import (
 	"mc/traces"
 )
 
-// TestPage: docs/json.md names every field of the formats that others
+// TestPage: docs/reference/json.md names every field of the formats that others
 // read.
 func TestPage(t *testing.T) {
-	text, err := os.ReadFile("../docs/json.md")
+	text, err := os.ReadFile("../docs/reference/json.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -25,7 +25,7 @@ func TestPage(t *testing.T) {
 	}
 	for name := range seen {
 		if !strings.Contains(string(text), "`"+name+"`") {
-			t.Errorf("docs/json.md does not name the field `%s`", name)
+			t.Errorf("docs/reference/json.md does not name the field `%s`", name)
 		}
 	}
 }

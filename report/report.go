@@ -25,6 +25,7 @@ type Report struct {
 	Cached bool     // the outcome is that of an earlier run, and so are times and memory
 	Saved  string   // the file that the trace was written to; empty if it was not
 	Advice Advice
+	Exit   *int // the exit code to print in the headline; nil if this report does not determine it
 
 	Widened Widened // what more of the budgets led to; nil if there was none
 }
@@ -38,6 +39,7 @@ type Widened interface {
 // Subject is what was checked.
 type Subject struct {
 	Name, Title string
+	Setup       string   // a one-line summary of the main constants; may be empty
 	Without     []string // rules left out
 	Changed     string   // what was said over its inputs, as the user said it; empty if nothing was
 	Asked       string   // the name of a variant that was asked for and stands for another: "3.9"
@@ -77,6 +79,9 @@ type Advice struct {
 
 	// Whole is how to see all steps of a trace that is told in brief; nil: it is not said.
 	Whole func(r *Report, f *traces.File) string
+
+	// Compare returns the command that replays a trace with its fix. It may be nil.
+	Compare func(r *Report, f *traces.File) string
 }
 
 // mark is the finding in a word.
@@ -85,7 +90,7 @@ func (f Finding) mark() string {
 	case f.Met:
 		return "ok"
 	case f.Open:
-		return "open"
+		return "???"
 	}
 	return "FAIL"
 }
@@ -149,28 +154,28 @@ func (r *Report) Unfired() (names []string) {
 func (r *Report) Warnings() (lines []string) {
 	lines = r.cuts()
 	if names := r.Unfired(); len(names) > 0 {
-		lines = append(lines, "never fired: "+r.few(names))
+		lines = append(lines, "actions that were never enabled: "+r.few(names))
 	}
 	for _, p := range r.Outcome.Properties {
 		if p.Verdict == model.Vacuous && p.Witness != "" {
-			lines = append(lines, fmt.Sprintf("%s holds of nothing: %s%s", p.Name, p.Witness, premised(p.without())))
+			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, p.Witness, premised(p.without())))
 		} else if p.Verdict == model.Vacuous {
-			lines = append(lines, fmt.Sprintf("%s holds of nothing: its premise was never true%s", p.Name, premised(p.without())))
+			lines = append(lines, fmt.Sprintf("%s holds vacuously: its premise was never true%s", p.Name, premised(p.without())))
 		}
 	}
 	for _, p := range r.Outcome.Properties {
 		if p.Short != traces.Complete {
-			lines = append(lines, fmt.Sprintf("the trace of %s may not be the least: %v", p.Name, p.Short))
+			lines = append(lines, fmt.Sprintf("the trace of %s may not be minimal: %v", p.Name, p.Short))
 		}
 	}
 	if p := r.Outcome.Run.CollisionProbability; p > 0 {
-		lines = append(lines, with(fmt.Sprintf("store %s keeps hashes of the states: that any state was missed has probability %.2g", r.Outcome.Run.Store, p), r.Advice.Exact))
+		lines = append(lines, with(fmt.Sprintf("store %s compares states by hash: the probability that a collision hid a state is %.2g", r.Outcome.Run.Store, p), r.Advice.Exact))
 	}
 	if r.GoOn != "" {
 		lines = append(lines, r.GoOn)
 	}
 	for _, name := range r.Subject.Unchecked {
-		lines = append(lines, name+" is not checked here")
+		lines = append(lines, name+" was not checked in this run")
 	}
 	return append(lines, r.Notes...)
 }
@@ -180,13 +185,13 @@ func premised(without string) string {
 	if without == "" {
 		return ""
 	}
-	return ", and cannot be" + without
+	return ", and cannot be true" + without
 }
 
 // limit is the limit that cut the run, as the headline has it.
 func (r *Report) limit() string {
 	if reasons := r.Outcome.Cut.Reasons; len(reasons) > 0 {
-		return ", cut by " + cause(reasons[0])
+		return ", stopped by " + cause(reasons[0])
 	}
 	return ""
 }
@@ -195,9 +200,9 @@ func (r *Report) limit() string {
 func (r *Report) cuts() (lines []string) {
 	cut := r.Outcome.Cut
 	for _, reason := range cut.Reasons {
-		line := fmt.Sprintf("cut by %s: %d states were found and not expanded", cause(reason), cut.Frontier)
+		line := fmt.Sprintf("search stopped by %s: the successors of %d states were not explored", cause(reason), cut.Frontier)
 		if n := r.Outcome.Run.Beyond; n > 0 {
-			line += fmt.Sprintf(", and %d more seen in the level behind, which is not complete and not counted", n)
+			line += fmt.Sprintf("; the counts omit %d states found at the next, unfinished depth", n)
 		}
 		switch reason.Kind {
 		case explorer.Memory:
@@ -208,7 +213,7 @@ func (r *Report) cuts() (lines []string) {
 		lines = append(lines, line)
 	}
 	if cut.Constraint > 0 {
-		lines = append(lines, fmt.Sprintf("the model's constraint cut %d generated states; what lies behind them was not seen", cut.Constraint))
+		lines = append(lines, fmt.Sprintf("the state constraint excluded %d generated states; their successors were not explored", cut.Constraint))
 	}
 	return lines
 }
@@ -227,7 +232,7 @@ func (r *Report) few(names []string) string {
 	if len(names) <= most {
 		return strings.Join(names, ", ")
 	}
-	text := fmt.Sprintf("%s and %d more rules", strings.Join(names[:most], ", "), len(names)-most)
+	text := fmt.Sprintf("%s and %d more actions", strings.Join(names[:most], ", "), len(names)-most)
 	if r.Advice.Rules != "" {
 		text += " (" + r.Advice.Rules + ")"
 	}

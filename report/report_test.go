@@ -41,8 +41,8 @@ func TestLacks(t *testing.T) {
 	if err := r.Text(&out, Style{}); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"ok  e  vacuous without reads and acks=all|any, as expected\n",
-		"warning: e holds of nothing: its premise was never true, and cannot be without reads and acks=all|any\n"} {
+	for _, want := range []string{"  e  vacuous without reads and acks=all|any\n",
+		"warning: e holds vacuously: its premise was never true, and cannot be true without reads and acks=all|any\n"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("lacks %q:\n%s", want, &out)
 		}
@@ -55,14 +55,14 @@ func TestText(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"toy: holds-within-bounds, cut by max-depth 7\n",
+		"toy: 1 invariant holds vacuously, 4 invariants hold, stopped by max-depth 7\n",
 		"model toy: brokers=3\n",
-		"ok  e  vacuous, as expected\n",
-		"1200 distinct states, 5000 generated, depth 7: not the whole space\n",
+		"  e  vacuous\n",
+		"5,000 states generated, 1,200 distinct, depth 7; incomplete search\n",
 		"10.0 bytes per state in the store",
-		"warning: cut by max-depth 7: 300 states were found and not expanded\n",
-		"warning: the model's constraint cut 12 generated states; what lies behind them was not seen\n",
-		"warning: e holds of nothing: its premise was never true\n",
+		"warning: search stopped by max-depth 7: the successors of 300 states were not explored\n",
+		"warning: the state constraint excluded 12 generated states; their successors were not explored\n",
+		"warning: e holds vacuously: its premise was never true\n",
 	} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("lacks %q:\n%s", want, out.String())
@@ -88,7 +88,7 @@ func TestColor(t *testing.T) {
 	if err := cutRun().Text(&out, Style{Color: true}); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(out.String(), "\x1b[33mwarning:\x1b[0m cut by") {
+	if !strings.Contains(out.String(), "\x1b[33mwarning:\x1b[0m search stopped by") {
 		t.Errorf("no colours:\n%s", out.String())
 	}
 }
@@ -107,13 +107,13 @@ func TestLine(t *testing.T) {
 func TestUnfired(t *testing.T) {
 	r := cutRun()
 	r.Outcome.Exhaustive, r.Outcome.Cut = true, explorer.Cut{}
-	if got := strings.Join(r.Warnings(), "\n"); !strings.HasPrefix(got, "never fired: Read\n") {
+	if got := strings.Join(r.Warnings(), "\n"); !strings.HasPrefix(got, "actions that were never enabled: Read\n") {
 		t.Errorf("warnings: %s", got)
 	}
 	for _, name := range []string{"A", "B", "C", "D", "E", "F"} {
 		r.Outcome.Actions = append(r.Outcome.Actions, explorer.ActionCount{Rule: name})
 	}
-	if got := strings.Join(r.Warnings(), "\n"); !strings.Contains(got, "never fired: Read, A, B, C, D, E and 1 more rules (-v lists them)") {
+	if got := strings.Join(r.Warnings(), "\n"); !strings.Contains(got, "actions that were never enabled: Read, A, B, C, D, E and 1 more actions (-v lists them)") {
 		t.Errorf("warnings: %s", got)
 	}
 }
@@ -153,9 +153,9 @@ func TestJSON(t *testing.T) {
 // own.
 func TestMemoryAdvice(t *testing.T) {
 	for kind, want := range map[explorer.ReasonKind]string{
-		explorer.Memory: "cut by memory 512 bytes: 9 states were found and not expanded, " +
+		explorer.Memory: "search stopped by memory 512 bytes: the successors of 9 states were not explored, " +
 			"and 4 more seen in the level behind, which is not complete and not counted; spill",
-		explorer.SystemMemory: "cut by system memory at 512 bytes: 9 states were found and not expanded, " +
+		explorer.SystemMemory: "search stopped by system memory at 512 bytes: the successors of 9 states were not explored, " +
 			"and 4 more seen in the level behind, which is not complete and not counted; limit",
 	} {
 		r := &Report{Outcome: &Outcome{Cut: explorer.Cut{Frontier: 9, Reasons: []explorer.Reason{{Kind: kind, Limit: 512}}},

@@ -64,7 +64,7 @@ func (p *Walked) Undecided() bool { return p.Kind.Temporal() }
 func (p *Walked) Word() string {
 	switch {
 	case p.Undecided():
-		return "not decided by walks: it is about runs that go on for ever; mc check decides it"
+		return "not checked: simulation cannot decide liveness; use mc check"
 	case p.Found && p.Kind.IsGoal():
 		return string(model.Reached)
 	case p.Found:
@@ -74,7 +74,7 @@ func (p *Walked) Word() string {
 	case !p.Premise:
 		return "its premise was never true"
 	}
-	return "nothing found"
+	return "no violation found"
 }
 
 // Trace is the first that is there, violations first; nil if there is none.
@@ -124,7 +124,7 @@ type walks struct {
 func (t *walks) printf(format string, args ...any) { fmt.Fprintf(&t.out, format, args...) }
 
 func (t *walks) head() {
-	word := t.style.paint(term.BoldAmber, "nothing found, which proves nothing")
+	word := t.style.paint(term.BoldAmber, "nothing found (simulation is not exhaustive)")
 	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found }) {
 		word = t.style.paint(term.BoldGreen, "found")
 	}
@@ -156,8 +156,8 @@ func (t *walks) properties() {
 		p := &t.Properties[i]
 		said := p.Word()
 		if p.Found {
-			said += fmt.Sprintf(" in walk %d, step %d; %s when shortened, others may be shorter", p.Walk, p.Step,
-				plural(p.Trace.States(), "state"))
+			said += fmt.Sprintf(" in walk %d, step %d; shortened to %s (may not be the shortest)", p.Walk, p.Step,
+				plural(len(p.Trace.Steps), "step"))
 			if p.Expected {
 				said += "; as expected"
 			}
@@ -176,25 +176,25 @@ func (t *walks) properties() {
 func (t *walks) coverage() {
 	how := plural(t.Walks, "walk")
 	if t.Swarm {
-		how += " of a swarm"
+		how += " with randomized action weights"
 	}
-	t.printf("%s of at most %s, seed %d; %s in all, %s a second", how, plural(t.Depth, "step"), t.Seed, plural(t.Steps, "step"),
+	t.printf("%s of at most %s, seed %d; %s in total, %s per second", how, plural(t.Depth, "step"), t.Seed, plural(t.Steps, "step"),
 		rounded(float64(t.Steps)/max(t.Seconds, 1e-9)))
 	switch {
 	case t.Interrupted:
 		t.printf("; interrupted")
 	case t.Cut:
-		t.printf("; ended by the clock")
+		t.printf("; stopped by the timeout")
 	}
 	t.printf("\n")
 	if t.Ended > 0 {
-		t.printf("%s ended where no step was left\n", plural(t.Ended, "walk"))
+		t.printf("%s ended with no action enabled\n", plural(t.Ended, "walk"))
 	}
 	if never := t.never(); len(never) > 0 {
-		t.printf("never taken: %s\n", strings.Join(never, ", "))
+		t.printf("actions never taken: %s\n", strings.Join(never, ", "))
 	}
 	if p := t.Trace(); p != nil && t.Again != nil {
-		t.printf("again: %s\n", t.Again(p.Walk))
+		t.printf("reproduce: %s\n", t.Again(p.Walk))
 	}
 	if t.style.Verbose {
 		t.rules()
@@ -213,7 +213,7 @@ func (s *Simulation) never() (names []string) {
 
 func (t *walks) rules() {
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "rule\ttaken\tin walks\t\n")
+	fmt.Fprintf(tab, "action\ttaken\tin walks\t\n")
 	for _, r := range t.Rules {
 		if !r.Absent {
 			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", r.Name, r.Fired, r.Walks)

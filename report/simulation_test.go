@@ -20,10 +20,10 @@ func TestSimulation(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ in, want string }{
-		{text.String(), "safe   nothing found\n"},
-		{text.String(), "lives  not decided by walks: it is about runs that go on for ever; mc check decides it\n"},
-		{text.String(), "\n1 walk of at most 1 step, seed 0; 1 step in all, "},
-		{text.String(), " a second; interrupted\n1 walk ended where no step was left\n"},
+		{text.String(), "safe   no violation found\n"},
+		{text.String(), "lives  not checked: simulation cannot decide liveness; use mc check\n"},
+		{text.String(), "\n1 walk of at most 1 step, seed 0; 1 step in total, "},
+		{text.String(), " per second; interrupted\n1 walk ended with no action enabled\n"},
 		{object.String(), `"ended_by_clock":false,"interrupted":true,`},
 		{object.String(), `{"name":"safe","kind":"always","found":false,"expected":false}`},
 		{object.String(), `{"name":"lives","kind":"leads-to","undecided":true,"expected":false}`},

@@ -32,7 +32,7 @@ func (s *Size) UnmarshalText(text []byte) error {
 		}
 		n, err := strconv.ParseUint(strings.TrimSpace(number), 10, 64)
 		if err == nil && n > largest/u.bytes || errors.Is(err, strconv.ErrRange) {
-			return fmt.Errorf("%s is too large; no machine has so much memory", given)
+			return fmt.Errorf("%s is too large; the maximum is 1PiB", given)
 		}
 		if err != nil || n == 0 {
 			break

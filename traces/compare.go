@@ -148,7 +148,7 @@ func (c *companion[S]) judge() (broken bool, why string) {
 	}
 	lasso := &model.Lasso[S]{Path: c.path, Loop: c.after[c.f.Loop.To]}
 	if _, err := closing(c.b, lasso); err != nil {
-		return false, "no step leads from where it ends back to where it was " + model.AfterStep(c.f.Loop.To)
+		return false, "the cycle does not close: no step returns to the state " + model.AfterStep(c.f.Loop.To)
 	}
 	got, err := assess(c.b, c.property, c.f.Loop, lasso)
 	if err != nil {

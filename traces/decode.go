@@ -28,7 +28,7 @@ type Remedy string
 
 // The remedies that stand for themselves.
 const (
-	WriteAgain Remedy = "get the file again, or write a new one"
+	WriteAgain Remedy = "restore the file, or generate the trace again"
 	GiveTrace  Remedy = "give a trace file"
 )
 
@@ -52,7 +52,7 @@ func Read(r io.Reader) (*File, error) {
 func ReadText(r io.Reader) ([]byte, error) {
 	text, err := io.ReadAll(io.LimitReader(r, maxFile+1))
 	if err == nil && len(text) > maxFile {
-		return nil, &FileError{"the file", fmt.Sprintf("is larger than %d MiB; mc writes no such trace", maxFile>>20),
+		return nil, &FileError{"the file", fmt.Sprintf("exceeds the %d MiB limit for traces", maxFile>>20),
 			WriteAgain}
 	}
 	return plainUTF8(text), err
@@ -88,7 +88,7 @@ func checkSchema(text []byte) error {
 	case slices.Contains(Schemas, head.Schema):
 		return nil
 	case head.Schema == "":
-		return &FileError{"line 1", `there is no key "schema"; this is not a trace file of mc`, GiveTrace}
+		return &FileError{"line 1", "the key \"schema\" is missing, so this is not an mc trace file", GiveTrace}
 	}
 	by := ""
 	if head.MC != "" {
@@ -126,7 +126,7 @@ func Decode(text []byte, into any) error {
 		return strictError(text, d.InputOffset(), err)
 	}
 	if d.More() {
-		return &FileError{place(text, d.InputOffset()), "there is text after its end", WriteAgain}
+		return &FileError{place(text, d.InputOffset()), "unexpected text after the JSON object", WriteAgain}
 	}
 	return nil
 }
@@ -144,7 +144,7 @@ func checkSize(text []byte, into any) error {
 func strictError(text []byte, at int64, err error) error {
 	var typ *json.UnmarshalTypeError
 	if errors.As(err, &typ) {
-		return &FileError{place(text, typ.Offset), fmt.Sprintf("key %q holds a %s", typ.Field, typ.Value), WriteAgain}
+		return &FileError{place(text, typ.Offset), fmt.Sprintf("key %q has the wrong type (%s)", typ.Field, typ.Value), WriteAgain}
 	}
 	var bad *json.SyntaxError
 	if errors.As(err, &bad) {
@@ -159,7 +159,7 @@ func syntax(text []byte, err error) error {
 	var typ *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &typ):
-		return &FileError{place(text, typ.Offset), fmt.Sprintf("a %s where the format has none", typ.Value), WriteAgain}
+		return &FileError{place(text, typ.Offset), fmt.Sprintf("unexpected %s", typ.Value), WriteAgain}
 	case !errors.As(err, &bad):
 		return &FileError{"the file", trimPrefix(err), WriteAgain}
 	case bad.Offset >= int64(len(text)):
@@ -205,7 +205,7 @@ func (f *File) intact() error {
 		}
 	}
 	if f.Checksum != f.sum() {
-		return &FileError{"the head of the file", "the checksum does not match; it was changed or damaged", WriteAgain}
+		return &FileError{"the file header", "the checksum does not match; it was changed or damaged", WriteAgain}
 	}
 	return nil
 }
@@ -215,23 +215,23 @@ func (f *File) intact() error {
 func (f *File) complete() error {
 	switch {
 	case f.Model == "":
-		return Missing("the head of the file", "model")
+		return Missing("the file header", "model")
 	case f.MC == "":
-		return Missing("the head of the file", "mc")
+		return Missing("the file header", "mc")
 	case f.Constants == nil:
-		return Missing("the head of the file", "constants")
+		return Missing("the file header", "constants")
 	case f.Verdict == "":
-		return Missing("the head of the file", "verdict")
+		return Missing("the file header", "verdict")
 	case f.Steps == nil:
 		return Missing("the end of the file", "steps")
 	case len(f.Start.State) == 0:
-		return Missing("the start", "state")
+		return Missing("the initial state", "state")
 	case f.Schema == SchemaLoop && f.Loop == nil:
-		return Missing("the head of the file", "loop")
+		return Missing("the file header", "loop")
 	case f.Schema == SchemaAsked && len(f.Asked) == 0:
-		return Missing("the head of the file", "asked")
+		return Missing("the file header", "asked")
 	case f.Schema == SchemaInit && len(f.Init) == 0:
-		return Missing("the head of the file", "init")
+		return Missing("the file header", "init")
 	case f.Schema != SchemaInit && f.Init != nil:
 		return &FileError{`key "init"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema != SchemaAsked && f.Schema != SchemaInit && len(f.Asked) > 0:
@@ -260,5 +260,5 @@ func (f *File) complete() error {
 
 // Missing is the error of a part that is not there.
 func Missing(where, key string) error {
-	return &FileError{where, fmt.Sprintf("there is no %q", key), WriteAgain}
+	return &FileError{where, fmt.Sprintf("%q is missing", key), WriteAgain}
 }

@@ -33,7 +33,7 @@ func (f *File) Write(w io.Writer) error {
 func (f *File) Seal() error {
 	f.Schema = f.schema()
 	if err := f.complete(); err != nil {
-		return fmt.Errorf("traces: not written, for it would not be read again: %w", err)
+		return fmt.Errorf("traces: refusing to write a trace that could not be read back: %w", err)
 	}
 	for i := range f.Steps {
 		f.Steps[i].Sum = f.Steps[i].sum()

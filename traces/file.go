@@ -147,7 +147,7 @@ func (f *File) Last() *Frame { return f.Frame(len(f.Steps)) }
 // Title is what step i does, in a few words.
 func (f *File) Title(i int) string {
 	if i == 0 {
-		return "the start"
+		return "initial state"
 	}
 	return f.Steps[i-1].Title
 }

@@ -77,7 +77,7 @@ func validText(s string) bool { return strings.ToValidUTF8(s, "") == s }
 // What Read would refuse is not written.
 func TestIncompleteFilesAreNotWritten(t *testing.T) {
 	m := toy.Model(toy.Loss)
-	for want, meta := range map[string]Meta{`there is no "mc"`: {Verdict: "holds"}, `there is no "verdict"`: {MC: "test"}} {
+	for want, meta := range map[string]Meta{`"mc" is missing`: {Verdict: "holds"}, `"verdict" is missing`: {MC: "test"}} {
 		f, err := Record(m, toy.Run(t, m), meta)
 		if err != nil {
 			t.Fatal(err)
@@ -132,23 +132,23 @@ func TestForeignFilesAreRefusedWithThePlace(t *testing.T) {
 		{"empty", "", "empty"},
 		{"spaces", " \n\n", "empty"},
 		{"binary", "\x7fELF\x02\x01", "line 1, column 1"},
-		{"other JSON", `{"states":[]}`, "not a trace file"},
+		{"other JSON", `{"states":[]}`, "not an mc trace file"},
 		{"a list", `[]`, "line 1"},
 		{"later version", strings.Replace(text, Schema, "mc.trace/9", 1), `"mc.trace/9" is not a format that this mc reads (mc test wrote it)`},
-		{"start that is not there", strings.Replace(text, Schema, SchemaInit, 1), `there is no "init"`},
-		{"question that is not there", strings.Replace(text, Schema, SchemaAsked, 1), `there is no "asked"`},
-		{"loop that is not there", strings.Replace(text, Schema, SchemaLoop, 1), `there is no "loop"`},
+		{"start that is not there", strings.Replace(text, Schema, SchemaInit, 1), `"init" is missing`},
+		{"question that is not there", strings.Replace(text, Schema, SchemaAsked, 1), `"asked" is missing`},
+		{"loop that is not there", strings.Replace(text, Schema, SchemaLoop, 1), `"loop" is missing`},
 		{"loop in a file of the first version", strings.Replace(text, `"start":`, `"loop":{"to":7},`+"\n"+`"start":`, 1), `key "loop": mc.trace/1 has none`},
 		{"renamed key", strings.Replace(text, `"without"`, `"wanting"`, 1), `unknown field "wanting"`},
 		{"key of the future", strings.Replace(text, "{\n", "{\n\"colour\":1,\n", 1), `unknown field "colour"`},
 		{"repeated key", strings.Replace(text, "{\n", "{\n\"mc\":\"test\",\n", 1), `line 5, column 4: key "mc" occurs twice`},
-		{"wrong type", strings.Replace(text, `"verdict":"violated"`, `"verdict":7`, 1), `"verdict" holds a number`},
+		{"wrong type", strings.Replace(text, `"verdict":"violated"`, `"verdict":7`, 1), `"verdict" has the wrong type (number)`},
 		{"text after the end", text + "more", "line"},
 		{"second file after the end", text + text, "line"},
 		{"one step less", strings.Join(append(lines[:len(lines)-3:len(lines)-3], strings.TrimSuffix(lines[len(lines)-3], ",\n")+"]}\n"), ""), ""},
 		{"changed step", strings.Replace(text, `"args":["b1"]`, `"args":["b2"]`, 1), "step 4: its checksum does not match"},
-		{"changed head", strings.Replace(text, `"kills":"2"`, `"kills":"3"`, 1), "head of the file"},
-		{"no model", strings.Replace(text, `"model":"toy/replicated-log",`, "", 1), `there is no "model"`},
+		{"changed head", strings.Replace(text, `"kills":"2"`, `"kills":"3"`, 1), "file header"},
+		{"no model", strings.Replace(text, `"model":"toy/replicated-log",`, "", 1), `"model" is missing`},
 	} {
 		t.Run(strings.ReplaceAll(c.name, " ", "-"), func(t *testing.T) {
 			if c.text == text {

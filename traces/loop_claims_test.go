@@ -108,7 +108,7 @@ func TestLoopsThatDoNotClose(t *testing.T) {
 	b.Properties[0].To = m.Properties[0].To
 	b.Rules[1].Expand = func(*uint8, *model.Steps[uint8]) {} // a lamp that is never switched off
 	got, err := Compare(m, f, b, [2]string{"a", "b"})
-	if err != nil || !got.Broken[0] || got.Broken[1] || got.Witness[1] != "no step leads from where it ends back to where it was at the start" {
+	if err != nil || !got.Broken[0] || got.Broken[1] || got.Witness[1] != "the cycle does not close: no step returns to the state at the start" {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

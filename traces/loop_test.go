@@ -92,9 +92,9 @@ func TestDamagedLoopsAreRefused(t *testing.T) {
 		loop Loop
 		want string
 	}{
-		"beyond the end":   {Loop{To: 6, Action: "Again"}, `key "loop": it goes back to state 6, and the states are 0 to 5`},
-		"before the start": {Loop{To: -1, Action: "Again"}, `key "loop": it goes back to state -1`},
-		"without a step":   {Loop{To: 2}, `key "loop": it goes back to state 2, and there is no step that leads there`},
+		"beyond the end":   {Loop{To: 6, Action: "Again"}, `key "loop": the cycle returns to state 6, but the trace has states 0 to 5`},
+		"before the start": {Loop{To: -1, Action: "Again"}, `key "loop": the cycle returns to state -1`},
+		"without a step":   {Loop{To: 2}, `key "loop": the cycle returns to state 2, but names no step that leads there`},
 	} {
 		f := loopFile(t)
 		written(t, f) // for the sums of the steps

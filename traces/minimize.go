@@ -34,9 +34,9 @@ const (
 func (s Shortfall) String() string {
 	switch s {
 	case ShortOfStates:
-		return "more states lie within its length than are looked at"
+		return "minimization stopped at its state limit"
 	case ShortOfMemory:
-		return "more states lie within its length than there is memory for"
+		return "minimization ran out of memory"
 	}
 	return "every trace was considered"
 }
@@ -70,7 +70,7 @@ func Minimize[S comparable](m *model.Model[S], property string, path *model.Path
 	opt MinimizeOptions) (*Minimized[S], error) {
 	a := newAim(m, property)
 	if !a.met(path) {
-		return nil, fmt.Errorf("traces: the path does not end where %s is broken; there is nothing to minimise", property)
+		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}
 	w := &weigher[S]{m: m, lanes: map[string]int{}, records: map[string]int{}}
 	best := a.reorder(a.only(path, slice(a, path)))
@@ -90,13 +90,13 @@ func (a aim[S]) verify(path *model.Path[S]) error {
 	before := path.Start
 	for i := range path.Steps {
 		if !canStep(a.m, &before, &path.Steps[i]) {
-			return fmt.Errorf("traces: step %d of the minimised trace is not what %s does; the model is not deterministic",
+			return fmt.Errorf("traces: step %d of the minimized trace does not match %s; the model is not deterministic",
 				i+1, a.m.Name)
 		}
 		before = path.Steps[i].After
 	}
 	if !a.met(path) {
-		return fmt.Errorf("traces: the minimised trace does not break %s", a.p.Name)
+		return fmt.Errorf("traces: the minimized trace does not violate %s", a.p.Name)
 	}
 	return nil
 }

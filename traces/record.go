@@ -105,7 +105,7 @@ func frame[S comparable](m *model.Model[S], p *model.Property[S], s *S) (Frame, 
 // to say nothing of that.
 func event[S comparable](m *model.Model[S], p *model.Property[S], before *S, step *model.Transition[S], told news) (Event, error) {
 	if !canStep(m, before, step) {
-		return Event{}, fmt.Errorf("%s does not lead there; the path is not a run of %s", m.Text(step.Action), m.Name)
+		return Event{}, fmt.Errorf("%s does not produce the next state; the trace is not a behavior of %s", m.Text(step.Action), m.Name)
 	}
 	rule := &m.Rules[step.Action.Rule]
 	story := m.Story(step.Action, before, &step.After)

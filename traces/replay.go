@@ -36,9 +36,9 @@ type Divergence struct {
 func (d *Divergence) Error() string {
 	at := fmt.Sprintf("step %d (%s)", d.Step, d.Action)
 	if d.Step == 0 {
-		at = "the start"
+		at = "the initial state"
 	}
-	text := fmt.Sprintf("traces: %s: %s; %s", at, d.Kind, d.Detail)
+	text := fmt.Sprintf("traces: %s: %s", at, d.Detail)
 	if d.Correction != "" {
 		text += ". The model was corrected after this trace was recorded: " + d.Correction + " (see docs/upgrading.md)"
 	}
@@ -59,7 +59,7 @@ type Replayed[S comparable] struct {
 // mean for the run, which a file does not keep.
 func Replay[S comparable](m *model.Model[S], f *File) (*Replayed[S], error) {
 	if f.Model != m.Name {
-		return nil, &FileError{`key "model"`, fmt.Sprintf("the trace is of %s, not of %s", f.Model, m.Name),
+		return nil, &FileError{`key "model"`, fmt.Sprintf("the trace was recorded with model %s, not %s", f.Model, m.Name),
 			"replay it with the model that it names"}
 	}
 	out := &Replayed[S]{}
@@ -89,7 +89,7 @@ func Replay[S comparable](m *model.Model[S], f *File) (*Replayed[S], error) {
 func (r *Replayed[S]) judge(m *model.Model[S], f *File) error {
 	p, _, err := propertyOf(m, f.Property.Name)
 	if err != nil {
-		return &FileError{`key "property"`, fmt.Sprintf("%s has no property %q today", m.Name, f.Property.Name),
+		return &FileError{`key "property"`, fmt.Sprintf("the current %s model has no property %q", m.Name, f.Property.Name),
 			Remedy("replay it with the mc that wrote it (" + f.MC + ")")}
 	}
 	if p != nil && p.Kind.Temporal() && f.Loop != nil {
@@ -105,7 +105,7 @@ func (r *Replayed[S]) judge(m *model.Model[S], f *File) error {
 		return nil
 	}
 	d := &Divergence{Step: len(f.Steps), Action: f.lastAction(), Kind: NotBroken,
-		Detail: fmt.Sprintf("the trace says that %s is %s there, the model does not", f.Property.Name, f.Verdict)}
+		Detail: fmt.Sprintf("the trace records %s as %s in this state, but the model disagrees", f.Property.Name, f.Verdict)}
 	if _, ok := migrated(m, f.Last()); ok {
 		d.Correction = m.Migration.Properties[f.Property.Name]
 	}
@@ -123,7 +123,7 @@ func (r *Replayed[S]) judgeRun(m *model.Model[S], p *model.Property[S], f *File)
 		return nil
 	}
 	return &Divergence{Step: len(f.Steps), Action: f.lastAction(), Kind: NotBroken,
-		Detail: fmt.Sprintf("the trace says that %s is %s by it, and in the model it is not: %s", p.Name, f.Verdict, got.Why)}
+		Detail: fmt.Sprintf("the trace records %s as %s, but the model disagrees: %s", p.Name, f.Verdict, got.Why)}
 }
 
 func (f *File) lastAction() string {
@@ -142,7 +142,7 @@ func findStart[S comparable](m *model.Model[S], f *File) (start S, err error) {
 			return s, err
 		}
 	}
-	const detail = "none of the model's %d initial states is the one that the trace starts in"
+	const detail = "the trace's first state matches none of the model's %d initial states"
 	d := &Divergence{Kind: StartDiffers, Detail: fmt.Sprintf(detail, len(starts))}
 	if len(starts) == 1 {
 		d.tell(differences(m, f, &f.Start, &starts[0]))
@@ -162,7 +162,7 @@ func takeStep[S comparable](m *model.Model[S], s S, f *File, i int) (model.Trans
 	if len(moves) == 0 {
 		return model.Transition[S]{}, nameCorrection(notEnabled(m, &s, e, i), m, e, &s, nil)
 	}
-	d := &Divergence{Step: i, Action: e.Action, Kind: StateDiffers, Detail: "the model ends in another state"}
+	d := &Divergence{Step: i, Action: e.Action, Kind: StateDiffers, Detail: "the model reaches a different state"}
 	d.tell(differences(m, f, &e.Frame, &moves[0].After))
 	return model.Transition[S]{}, nameCorrection(d, m, e, &s, &moves[0].After)
 }
@@ -204,7 +204,7 @@ func movesOf[S comparable](m *model.Model[S], s *S, e *Event) (moves []model.Tra
 func notEnabled[S comparable](m *model.Model[S], s *S, e *Event, i int) *Divergence {
 	d := &Divergence{Step: i, Action: e.Action, Kind: NotEnabled}
 	if m.Rule(e.Rule) < 0 {
-		d.Detail = fmt.Sprintf("%s has no rule %s", m.Name, e.Rule)
+		d.Detail = fmt.Sprintf("%s has no action %s", m.Name, e.Rule)
 		return d
 	}
 	eachSuccessor(m, s, func(a model.Action, _ *S) {
@@ -212,9 +212,9 @@ func notEnabled[S comparable](m *model.Model[S], s *S, e *Event, i int) *Diverge
 			d.Enabled = append(d.Enabled, text)
 		}
 	})
-	d.Detail = "the model cannot take it there"
+	d.Detail = "the action is not enabled in this state"
 	if len(d.Enabled) > 0 {
-		d.Detail += "; it could do: " + strings.Join(d.Enabled[:min(len(d.Enabled), 6)], ", ")
+		d.Detail += "; enabled actions: " + strings.Join(d.Enabled[:min(len(d.Enabled), 6)], ", ")
 	}
 	return d
 }
@@ -224,7 +224,7 @@ func changesInWords(changes []Change) string {
 	const few = 4
 	told := make([]string, 0, few)
 	for _, c := range changes[:min(len(changes), few)] {
-		told = append(told, fmt.Sprintf("%s %s is %s, in the trace %s", c.Lane, c.Field, words.OrNothing(c.After),
+		told = append(told, fmt.Sprintf("%s %s is %s in the model but %s in the trace", c.Lane, c.Field, words.OrNothing(c.After),
 			words.OrNothing(c.Before)))
 	}
 	return ": " + strings.Join(told, "; ")

@@ -64,12 +64,12 @@ func TestReplayFindsTheFirstStepThatDiffers(t *testing.T) {
 		step       int
 		kind, want string
 	}{
-		{"no kills", noKills, 4, NotEnabled, "it could do: "},
-		{"rule is gone", renamed, 2, NotEnabled, "has no rule Fetch"},
-		{"start differs", three, 0, StartDiffers, "ISR is {b1, b2, b3}, in the trace {b1, b2}"},
-		{"start differs out of sight", hidden, 0, StartDiffers, "state Kills is 1, in the trace 0"},
-		{"kip-101", kip101, 6, StateDiffers, "offset 0 is m0@e0, in the trace nothing"},
-		{"cuts nothing", kept, 6, StateDiffers, "offset 0 is m0@e0, in the trace nothing"},
+		{"no kills", noKills, 4, NotEnabled, "enabled actions: "},
+		{"rule is gone", renamed, 2, NotEnabled, "has no action Fetch"},
+		{"start differs", three, 0, StartDiffers, "ISR is {b1, b2, b3} in the model but {b1, b2} in the trace"},
+		{"start differs out of sight", hidden, 0, StartDiffers, "state Kills is 1 in the model but 0 in the trace"},
+		{"kip-101", kip101, 6, StateDiffers, "offset 0 is m0@e0 in the model but nothing in the trace"},
+		{"cuts nothing", kept, 6, StateDiffers, "offset 0 is m0@e0 in the model but nothing in the trace"},
 		{"property holds now", harmless, 7, NotBroken, "committed-on-leader"},
 	} {
 		t.Run(strings.ReplaceAll(c.name, " ", "-"), func(t *testing.T) {

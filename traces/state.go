@@ -86,7 +86,7 @@ func appendValue(out []byte, v reflect.Value) ([]byte, error) {
 	case reflect.Struct:
 		return appendStruct(out, v)
 	}
-	return nil, fmt.Errorf("traces: a state holds a %s; states hold only booleans, integers, arrays and structs", v.Kind())
+	return nil, fmt.Errorf("traces: a state contains a %s; only booleans, integers, arrays and structs are supported", v.Kind())
 }
 
 func appendArray(out []byte, v reflect.Value) (_ []byte, err error) {

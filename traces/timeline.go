@@ -13,7 +13,7 @@ func (m Moment) Words() string {
 	}
 	switch m.What {
 	case MomentCut:
-		return fmt.Sprintf("%s cut from %s", records, m.Lane)
+		return fmt.Sprintf("%s removed from %s", records, m.Lane)
 	case MomentAcked:
 		return fmt.Sprintf("%s acknowledged to the producer", records)
 	}

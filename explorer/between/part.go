@@ -139,7 +139,7 @@ func (t *tree[S]) project(common []bool) {
 }
 
 // errFull says that a level is not whole, for want of room.
-var errFull = errors.New("between: no room")
+var errFull = errors.New("between: out of memory")
 
 // grow goes to the next level.
 func (t *tree[S]) grow(ctx context.Context, most int) error {

@@ -105,6 +105,6 @@ func (x *space[S]) each(s S, visit func(model.Action, *S)) {
 	steps := model.NewSteps(visit)
 	x.m.Expand(&s, steps)
 	if rule, complaint := steps.Overflowed(); complaint != "" && x.err == nil {
-		x.err = fmt.Errorf("between: model %s: rule %s: %s", x.m.Name, x.m.Rules[rule].Name, complaint)
+		x.err = fmt.Errorf("between: model %s: action %s: %s", x.m.Name, x.m.Rules[rule].Name, complaint)
 	}
 }

@@ -52,7 +52,7 @@ func Hold[S comparable](t TB, m *model.Model[S], want Figures) {
 	want.compare(t, m.Name, found(r, int(repeats.Swap(0))))
 	if r.States.Distinct <= twinLimit {
 		c := modeltest.Explore(m, false)
-		want.compare(t, m.Name+" by the twin", Figures{c.Distinct, c.Generated, c.Depth, c.Levels, c.Deadlocks,
+		want.compare(t, m.Name+" by the reference implementation", Figures{c.Distinct, c.Generated, c.Depth, c.Levels, c.Deadlocks,
 			int(repeats.Load()), c.Fired, want.Out, c.Violated})
 	}
 }

@@ -176,7 +176,7 @@ func (c *collector[S]) successors(n int, visit func(model.Action, *S)) error {
 	c.m.Expand(&from, steps)
 	c.out.States[n].Deadlock, c.out.States[n].Outside = !any, outside
 	if rule, complaint := steps.Overflowed(); complaint != "" {
-		return fmt.Errorf("region: model %s: rule %s: %s", c.m.Name, c.m.Rules[rule].Name, complaint)
+		return fmt.Errorf("region: model %s: action %s: %s", c.m.Name, c.m.Rules[rule].Name, complaint)
 	}
 	return nil
 }

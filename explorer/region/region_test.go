@@ -188,7 +188,7 @@ func TestOverflow(t *testing.T) {
 	m := maze(nil)
 	m.Rules[0].Expand = func(_ *place, out *model.Steps[place]) { out.Overflow("place 256") }
 	_, err := region.Explore(t.Context(), m, region.Options[place]{MaxStates: 9})
-	if err == nil || !strings.Contains(err.Error(), "rule Go: the encoding is too small: place 256") {
+	if err == nil || !strings.Contains(err.Error(), "action Go: the encoding is too small: place 256") {
 		t.Errorf("the error is %v", err)
 	}
 	ctx, stop := context.WithCancel(t.Context())

@@ -55,18 +55,17 @@ func refused[S comparable](m *model.Model[S], o *Options) error {
 		return fmt.Errorf("simulate: depth, workers and timeout cannot be negative")
 	}
 	if o.Only != nil && *o.Only > LastWalk {
-		return fmt.Errorf("simulate: walks are numbered from 0 to %d, and %d is asked for", uint64(LastWalk), *o.Only)
+		return fmt.Errorf("simulate: the walk number must be 0 to %d, got %d", uint64(LastWalk), *o.Only)
 	}
 	if m.Forgets != nil {
-		return fmt.Errorf("simulate: states of %s are told apart %s, which a walk has no use for and its numbers no room; "+
-			"walk where all is kept", m.Name, m.Forgets.Doc)
+		return fmt.Errorf("simulate: %s compares states %s, which simulation does not support; turn that reduction off", m.Name, m.Forgets.Doc)
 	}
 	for _, name := range slices.Sorted(maps.Keys(o.Weights)) {
 		switch w := o.Weights[name]; {
 		case m.Rule(name) < 0:
-			return fmt.Errorf("simulate: %s has no rule %q%s", m.Name, name, model.DidYouMean(name, ruleNames(m)))
+			return fmt.Errorf("simulate: %s has no action %q%s", m.Name, name, model.DidYouMean(name, ruleNames(m)))
 		case w < 0 || w > MaxWeight:
-			return fmt.Errorf("simulate: a weight is 0 to %d, and that of %s is %d", MaxWeight, name, w)
+			return fmt.Errorf("simulate: weights must be 0 to %d, but %s has weight %d", MaxWeight, name, w)
 		}
 	}
 	return nil

@@ -193,7 +193,7 @@ func (w *walker[S]) guard(do func()) (err error) {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("simulate: model %s: %s: panic: %v", w.m.Name, w.where(), p)
 		} else if rule, complaint := w.steps.Overflowed(); complaint != "" {
-			err = fmt.Errorf("simulate: model %s: rule %s: %s", w.m.Name, w.m.Rules[rule].Name, complaint)
+			err = fmt.Errorf("simulate: model %s: action %s: %s", w.m.Name, w.m.Rules[rule].Name, complaint)
 		}
 	}()
 	do()
@@ -242,7 +242,7 @@ func (s *simulation[S]) property(i int, f find) (Property[S], error) {
 	p.Path = again.record
 	decided, why := s.m.DecidedAt(c, *p.Path)
 	if !decided {
-		return p, fmt.Errorf("simulate: model %s: walk %d of seed %d goes elsewhere the second time: its rules are not functions of the state", s.m.Name, f.walk, s.o.Seed)
+		return p, fmt.Errorf("simulate: model %s: walk %d of seed %d cannot be reproduced: an action is nondeterministic", s.m.Name, f.walk, s.o.Seed)
 	}
 	p.Short = shorten(s.m, c, p.Path)
 	if _, short := s.m.DecidedAt(c, *p.Short); short != nil {

@@ -281,14 +281,14 @@ func TestWalkRefuses(t *testing.T) {
 		o    simulate.Options
 		want string
 	}{
-		{good, simulate.Options{Weights: map[string]int{"R9": 1}}, `has no rule "R9"`},
-		{good, simulate.Options{Weights: map[string]int{"R0": -1}}, "a weight is 0 to 1000000, and that of R0 is -1"},
+		{good, simulate.Options{Weights: map[string]int{"R9": 1}}, `has no action "R9"`},
+		{good, simulate.Options{Weights: map[string]int{"R0": -1}}, "weights must be 0 to 1000000, but R0 has weight -1"},
 		{good, simulate.Options{Check: []string{"bad"}}, `has no property "bad"`},
 		{good, simulate.Options{Depth: -1}, "cannot be negative"},
-		{good, simulate.Options{Only: &beyond}, "walks are numbered from 0 to 9223372036854775807"},
+		{good, simulate.Options{Only: &beyond}, "the walk number must be 0 to 9223372036854775807"},
 		{nowhere, simulate.Options{}, "no initial state within its constraint"},
-		{broken, simulate.Options{Seed: 3, Workers: 1}, "rule R0 in walk 0 of seed 3, step 1: panic: no luck"},
-		{moody, simulate.Options{Workers: 1, Walks: 1, Depth: 1}, "goes elsewhere the second time"},
+		{broken, simulate.Options{Seed: 3, Workers: 1}, "action R0 in walk 0 of seed 3, step 1: panic: no luck"},
+		{moody, simulate.Options{Workers: 1, Walks: 1, Depth: 1}, "cannot be reproduced"},
 	} {
 		if _, err := simulate.Walk(t.Context(), c.m, c.o); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v, want %q", err, c.want)

@@ -291,5 +291,5 @@ func (w *walker[S]) where() string {
 	if w.asking != "" {
 		return fmt.Sprintf("property %s in walk %d of seed %d, step %d", w.asking, w.walk, w.o.Seed, w.at)
 	}
-	return fmt.Sprintf("rule %s in walk %d of seed %d, step %d", w.m.Rules[w.steps.Rule()].Name, w.walk, w.o.Seed, w.at+1)
+	return fmt.Sprintf("action %s in walk %d of seed %d, step %d", w.m.Rules[w.steps.Rule()].Name, w.walk, w.o.Seed, w.at+1)
 }

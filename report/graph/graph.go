@@ -77,7 +77,7 @@ func Label(number int, v model.View, from *model.View) []string {
 		lines = append(lines, term.Clip(fmt.Sprintf("%s %s: %s", c.Lane, c.Field, orNothing(oneLine(c.After))), widest))
 	}
 	if over := len(lines) - mostLines; over > 0 {
-		lines = append(lines[:mostLines-1], fmt.Sprintf("and %d changes more", over+1))
+		lines = append(lines[:mostLines-1], fmt.Sprintf("and %d more changes", over+1))
 	}
 	return lines
 }
@@ -152,7 +152,7 @@ func (n *Node) marks() (marks []string) {
 		marks = append(marks, "initial")
 	}
 	for _, name := range n.Broken {
-		marks = append(marks, "breaks "+oneLine(name))
+		marks = append(marks, "violates "+oneLine(name))
 	}
 	for _, name := range n.Reached {
 		marks = append(marks, "reaches "+oneLine(name))
@@ -164,7 +164,7 @@ func (n *Node) marks() (marks []string) {
 		marks = append(marks, counted(n.Beyond, "step")+" to states not drawn")
 	}
 	if n.Outside > 0 {
-		marks = append(marks, counted(n.Outside, "step")+" out of the constraint")
+		marks = append(marks, counted(n.Outside, "step")+" leaving the state constraint")
 	}
 	return marks
 }
@@ -180,7 +180,7 @@ func counted(n int, what string) string {
 func (e *Edge) label() []string {
 	lines := oneLines(e.Actions)
 	for _, name := range e.Broken {
-		lines = append(lines, "breaks "+oneLine(name))
+		lines = append(lines, "violates "+oneLine(name))
 	}
 	return lines
 }
@@ -193,7 +193,7 @@ func (g *Graph) summary() string {
 	}
 	text := counted(len(g.Nodes), "state") + ", " + counted(steps, "step")
 	if g.Run != "" {
-		text += "; bold: the run of " + oneLine(g.Run)
+		text += "; bold: the trace of " + oneLine(g.Run)
 	}
 	return text
 }
@@ -205,7 +205,7 @@ func (g *Graph) notes() []string {
 		lines = append(lines, oneLine(g.Note))
 	}
 	if len(g.Unmarked) > 0 {
-		lines = append(lines, "not marked, because no state and no step decides it: "+strings.Join(oneLines(g.Unmarked), ", "))
+		lines = append(lines, "properties not marked, because no single state or step decides them: "+strings.Join(oneLines(g.Unmarked), ", "))
 	}
 	return lines
 }

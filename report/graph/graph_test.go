@@ -263,14 +263,14 @@ func TestLabel(t *testing.T) {
 	for i := range 20 {
 		wide.Lanes[0].Fields = append(wide.Lanes[0].Fields, model.Field{Name: fmt.Sprintf("field%d", i), Value: "value"})
 	}
-	if got := Label(7, wide, &model.View{Lanes: []model.Lane{{Name: "state"}}}); len(got) != mostLines || got[4] != "and 17 changes more" {
+	if got := Label(7, wide, &model.View{Lanes: []model.Lane{{Name: "state"}}}); len(got) != mostLines || got[4] != "and 17 more changes" {
 		t.Errorf("the label is %q", got)
 	}
 }
 
-// TestJSONPage: docs/json.md names every field.
+// TestJSONPage: docs/reference/json.md names every field.
 func TestJSONPage(t *testing.T) {
-	text, err := os.ReadFile("../../docs/json.md")
+	text, err := os.ReadFile("../../docs/reference/json.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -280,7 +280,7 @@ func TestJSONPage(t *testing.T) {
 		for f := range reflect.TypeOf(from).NumField() {
 			name, _, _ := strings.Cut(reflect.TypeOf(from).Field(f).Tag.Get("json"), ",")
 			if !strings.Contains(section, "`"+name+"`") {
-				t.Errorf("docs/json.md does not name the field `%s` of a graph", name)
+				t.Errorf("docs/reference/json.md does not name the field `%s` of a graph", name)
 			}
 		}
 	}

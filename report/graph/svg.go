@@ -81,7 +81,7 @@ func (g *Graph) SVG(w io.Writer) error {
 		`markerUnits="userSpaceOnUse" orient="auto"><path class="tip" d="M0 0L8 4L0 8z"/></marker></defs>
 <rect class="bg" width="100%%" height="100%%"/>
 %s</svg>
-`, width, height, width, height, escaped("The states of "+heading+": "+g.summary()), style, c.String())
+`, width, height, width, height, escaped("State graph of "+heading+": "+g.summary()), style, c.String())
 	return err
 }
 
@@ -140,7 +140,7 @@ func (l *layout) node(c *canvas, i int) {
 	for k, line := range b.lines {
 		class := ""
 		switch {
-		case k >= b.marks && strings.HasPrefix(line, "breaks "):
+		case k >= b.marks && strings.HasPrefix(line, "violates "):
 			class = "bm"
 		case k >= b.marks:
 			class = "dm"

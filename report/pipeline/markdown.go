@@ -12,8 +12,8 @@ import (
 // that, folded.
 func markdown(w io.Writer, s *Suite) error {
 	var out strings.Builder
-	fmt.Fprintf(&out, "## %s\n\n%s; %.1f s of runs.\n\n", cell(s.Program), s.Summary(), s.Took())
-	out.WriteString("| | spec | claim | found | states | s |\n|---|---|---|---|--:|--:|\n")
+	fmt.Fprintf(&out, "## %s\n\n%s; total checking time %.1f s.\n\n", cell(s.Program), s.Summary(), s.Took())
+	out.WriteString("| | spec | property | result | states | seconds |\n|---|---|---|---|--:|--:|\n")
 	all, _ := s.claims()
 	for _, c := range all {
 		states, took := "", ""

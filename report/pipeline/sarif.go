@@ -127,7 +127,7 @@ func (c claim) rule() (id, doc string) {
 	case c.state == failed:
 		return notChecked, "A spec could not be checked."
 	case c.name == "":
-		return "explored", "All states are visited."
+		return "explored", "The search visits every reachable state."
 	case c.trace != nil && c.trace.Property.Doc != "":
 		return c.name, c.trace.Property.Doc
 	}

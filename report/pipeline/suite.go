@@ -168,10 +168,10 @@ type Format struct {
 }
 
 var formats = []Format{
-	{"junit", "JUnit's XML: a suite for each spec, a case for each claim", true, junit},
-	{"sarif", "SARIF 2.1.0: a result for each claim that is not as expected, at its line, with the steps", true, sarif},
-	{"markdown", "a table, and the counterexamples folded", true, markdown},
-	{"github", "annotations for GitHub's runners; with GITHUB_STEP_SUMMARY the markdown goes to that file", false, annotations},
+	{"junit", "JUnit XML: one test suite per spec, one test case per property", true, junit},
+	{"sarif", "SARIF 2.1.0: each unexpected result with its spec line and trace", true, sarif},
+	{"markdown", "a table of results with collapsible counterexamples", true, markdown},
+	{"github", "GitHub Actions annotations, plus a job summary if GITHUB_STEP_SUMMARY is set", false, annotations},
 }
 
 // Formats lists what there is.
@@ -191,7 +191,7 @@ func Find(name string) (Format, bool) {
 func Write(w io.Writer, format string, s *Suite) error {
 	f, ok := Find(format)
 	if !ok {
-		return fmt.Errorf("pipeline: there is no format %q", format)
+		return fmt.Errorf("pipeline: unknown report format %q", format)
 	}
 	return f.write(w, s)
 }

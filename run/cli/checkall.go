@@ -82,7 +82,7 @@ func (c *checking) takeAgain() error {
 	for _, s := range c.saved {
 		out, err := c.w.Again(s)
 		if err != nil {
-			c.say("%s: nothing takes these steps any more: %s", s.File, worded(err))
+			c.say("%s: the saved trace can no longer be replayed: %s", s.File, worded(err))
 			continue
 		}
 		name, judged := s.Trace.Property.Name, verdict.Judge(out, nil, c.Strict)
@@ -210,10 +210,15 @@ func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdic
 		}
 		r.Widened, code = told, verdict.Worse(code, widened)
 	}
-	if c.Output == "" {
-		return r, code, nil
+	r.Subject.Setup, r.Advice.Compare = kafkaSetup(out), c.compareCommand(p)
+	if c.Output != "" {
+		err = c.save(c.w, r)
 	}
-	return r, code, c.save(c.w, r)
+	if len(c.plans) == 1 && len(c.saved) == 0 && err == nil && ctx.Err() == nil {
+		exit := int(code)
+		r.Exit = &exit
+	}
+	return r, code, err
 }
 
 // outcome is what comes of a spec, or came of it before.
@@ -233,14 +238,14 @@ func (c *checking) outcome(ctx context.Context, p plan) (out *report.Outcome, ca
 	case err == nil:
 		return out, true, nil
 	case errors.As(err, &damaged):
-		c.say("%s: a result in the cache is damaged and not used (%s)", p.spec.Name, damaged.File)
+		c.say("%s: ignoring a damaged result in the cache (%s)", p.spec.Name, damaged.File)
 	}
 	if out, err = c.explore(ctx, p); err != nil {
 		return nil, false, err
 	}
 	if c.kept != nil && ctx.Err() == nil && suite.Keepable(out) {
 		if err := suite.Put(c.kept, key, out); err != nil {
-			c.full.Do(func() { c.say("results are not kept: %v", err) })
+			c.full.Do(func() { c.say("cannot write to the result cache: %v", err) })
 		}
 	}
 	return out, false, nil

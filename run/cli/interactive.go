@@ -42,7 +42,7 @@ func (k *walk) stroll() error {
 		}
 		if !lines.Scan() {
 			if err := lines.Err(); err != nil {
-				return usage("cannot read a command of at most 64 KiB: %v", err)
+				return usage("cannot read the command (the limit is 64 KiB): %v", err)
 			}
 			return k.say("\n")
 		}
@@ -70,8 +70,8 @@ func (k *walk) greeting() string {
 	return tell.Wrap(about, k.text) + "\n" + strollHelp + "\n"
 }
 
-const strollHelp = `n or Enter: next    b: back    N or j N: jump to step N    e: what is enabled here
-w: where it goes wrong    s: the whole state    x: leave the trace here, and take other steps
+const strollHelp = `n or Enter: next    b: back    N or j N: jump to step N    e: list enabled actions
+w: go to the cause    s: print the full state    x: explore other actions from this state
 ?: this help    q: quit
 `
 
@@ -117,11 +117,11 @@ func (k *walk) obey(words []string) (left bool, err error) {
 // jumpTo goes to the step that the reader names.
 func (k *walk) jumpTo(words []string) error {
 	if len(words) != 1 {
-		return k.say("jump where? j 7 goes to step 7\n")
+		return k.say("j needs a step number, as in j 7\n")
 	}
 	n, err := strconv.Atoi(words[0])
 	if err != nil {
-		return k.say("%q is no command and no step; ? lists the commands\n", words[0])
+		return k.say("unknown command %q; type ? for help\n", words[0])
 	}
 	return k.jump(n)
 }
@@ -130,11 +130,11 @@ func (k *walk) jumpTo(words []string) error {
 func (k *walk) jump(to int) error {
 	switch {
 	case to < k.from:
-		return k.say("this is the first: steps %d to %d can be seen\n", k.from, k.until)
+		return k.say("already at the first step (the range is %d to %d)\n", k.from, k.until)
 	case to > k.until+1:
-		return k.say("there is no step %d: steps %d to %d can be seen\n", to, k.from, k.until)
+		return k.say("there is no step %d (the range is %d to %d)\n", to, k.from, k.until)
 	case to > k.until:
-		return k.say("this is the last: steps %d to %d can be seen\n", k.from, k.until)
+		return k.say("already at the last step (the range is %d to %d)\n", k.from, k.until)
 	}
 	k.now = to
 	if k.other != nil {
@@ -153,7 +153,7 @@ func (k *walk) wrong() int {
 func (k *walk) enabled() error {
 	choices := k.r.Choices(k.now)
 	if len(choices) == 0 {
-		return k.say("     nothing is enabled here\n")
+		return k.say("     no action is enabled in this state\n")
 	}
 	for _, c := range choices {
 		mark := "     "

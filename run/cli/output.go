@@ -22,7 +22,7 @@ import (
 // trace can be written.
 func writable(file string) error {
 	if err := outfile.Writable(file); err != nil {
-		return &outputError{fmt.Errorf("%w; nothing was run, give -o another file", err)}
+		return &outputError{fmt.Errorf("%w; nothing was checked: choose another file for -o", err)}
 	}
 	return nil
 }
@@ -36,12 +36,12 @@ func (c *checkCommand) outputsWritable(plans []plan) error {
 	switch {
 	case c.manyTraces():
 		if err := os.MkdirAll(c.Output, 0o777); err != nil {
-			return &outputError{fmt.Errorf("%w; nothing was run, give -o another directory", err)}
+			return &outputError{fmt.Errorf("%w; nothing was checked: choose another directory for -o", err)}
 		}
 		for i, p := range plans {
 			same := slices.IndexFunc(plans[:i], func(q plan) bool { return q.spec.Name == p.spec.Name })
 			if same >= 0 {
-				return usage("two specs are named %s (%s, %s), and their traces would have one file; give each a name of its own",
+				return usage("two specs are named %s (%s, %s), so their trace files would overwrite each other; rename one spec",
 					p.spec.Name, plans[same].spec.File(), p.spec.File())
 			}
 			files = append(files, c.traceFile(p.spec.Name, "json"))
@@ -155,9 +155,9 @@ func (c *checkCommand) noTrace(w *world) error {
 	case err != nil:
 		return &outputError{err}
 	case removed:
-		fmt.Fprintf(w.err, "mc: no property has a trace; %s, which was of an earlier run, is removed\n", c.Output)
+		fmt.Fprintf(w.err, "mc: the check produced no trace; removed %s, left by an earlier run\n", c.Output)
 	default:
-		fmt.Fprintf(w.err, "mc: no property has a trace, so %s was not written\n", c.Output)
+		fmt.Fprintf(w.err, "mc: the check produced no trace, so %s was not written\n", c.Output)
 	}
 	return nil
 }
@@ -187,9 +187,9 @@ func worded(err error) string {
 		none     *explorer.NoDirectory
 	)
 	if errors.As(err, &disk) {
-		left := "nothing was saved before"
+		left := "no checkpoint has been saved"
 		if disk.Saved {
-			left = "the checkpoint before is whole: make room and go on with --resume"
+			left = "the previous checkpoint is intact: free disk space and continue with --resume"
 		}
 		return fmt.Sprintf("%s: %s; %s", disk.Doing, worded(disk.Err), left)
 	}
@@ -197,25 +197,29 @@ func worded(err error) string {
 	var as error
 	switch {
 	case errors.As(err, &foreign):
-		as, said = foreign, fmt.Sprintf("%s is not of this run: %s; resume it with the program, spec and flags that wrote it, give a new run another --dir, or remove this one by mc run discard %s", foreign.Path, foreign.What, dirOf(foreign.Path))
+		as, said = foreign, fmt.Sprintf("%s belongs to a different run: %s; resume it with the program, spec and flags "+
+			"that wrote it, choose another --dir, or remove it with mc run discard %s", foreign.Path, foreign.What, dirOf(foreign.Path))
 	case errors.As(err, &nothing):
-		as, said = nothing, fmt.Sprintf("%s holds no run to resume; start one without --resume", nothing.Dir)
+		as, said = nothing, fmt.Sprintf("%s contains no run to resume; start one without --resume", nothing.Dir)
 	case errors.As(err, &occupied) && occupied.Ended:
-		as, said = occupied, fmt.Sprintf("%s holds a result that was not told to the end; --resume gives it without searching again, mc run discard %s removes it", occupied.Dir, quoted(occupied.Dir))
+		as, said = occupied, fmt.Sprintf("%s contains a finished run whose result was not fully reported; "+
+			"print it with --resume, or remove it with mc run discard %s", occupied.Dir, quoted(occupied.Dir))
 	case errors.As(err, &occupied):
-		as, said = occupied, fmt.Sprintf("%s holds an unfinished run; go on with it by --resume, remove it by mc run discard %s, or give another --dir", occupied.Dir, quoted(occupied.Dir))
+		as, said = occupied, fmt.Sprintf("%s contains an unfinished run; continue it with --resume, remove it with mc run discard %s, or choose another --dir", occupied.Dir, quoted(occupied.Dir))
 	case errors.As(err, &taken):
-		as, said = taken, fmt.Sprintf("%s is no directory of a run, it holds %s; nothing was written, give a --dir that is empty or does not exist", taken.Dir, explorer.Named(taken.Names))
+		as, said = taken, fmt.Sprintf("%s is not a run directory: it contains %s; nothing was written; choose a new or empty --dir", taken.Dir, explorer.Named(taken.Names))
 	case errors.As(err, &stray):
-		as, said = stray, fmt.Sprintf("%s holds run files without the run.json that names them: %s; they are of no use to resume, remove them by mc run discard %s, or give another --dir", stray.Dir, explorer.Named(stray.Names), quoted(stray.Dir))
+		as, said = stray, fmt.Sprintf("%s contains run files but no run.json: %s; the run cannot be resumed; "+
+			"remove the files with mc run discard %s, or choose another --dir", stray.Dir, explorer.Named(stray.Names), quoted(stray.Dir))
 	case errors.As(err, &busy):
 		as, said = busy, fmt.Sprintf("another process is using %s; wait for it or give another --dir", busy.Dir)
 	case errors.As(err, &damaged):
-		as, said = damaged, fmt.Sprintf("%s is damaged at byte %d: %s; check the disk, remove the run by mc run discard %s and start it again without --resume", damaged.Path, damaged.Offset, damaged.What, dirOf(damaged.Path))
+		as, said = damaged, fmt.Sprintf("%s is damaged at byte %d: %s; check the disk, remove the run "+
+			"with mc run discard %s and start it again without --resume", damaged.Path, damaged.Offset, damaged.What, dirOf(damaged.Path))
 	case errors.As(err, &none):
-		as, said = none, fmt.Sprintf("--dir %s is no directory (%v); name one that is empty or does not exist", quoted(none.Dir), none.Err)
+		as, said = none, fmt.Sprintf("--dir %s is not a directory (%v); choose a new or empty directory", quoted(none.Dir), none.Err)
 	case errors.As(err, &noPlace):
-		as, said = noPlace, fmt.Sprintf("no place for the levels of a fingerprint store: %v; name one with --dir",
+		as, said = noPlace, fmt.Sprintf("cannot create the fingerprint store's files: %v; choose a directory with --dir",
 			noPlace.Err)
 	default:
 		return strings.TrimPrefix(strings.TrimPrefix(err.Error(), "explorer: "), "runs: ")
@@ -241,7 +245,7 @@ func refusal(problems []*explorer.Problem) error {
 		return usage("%s %s %s; drop %s, or use %s %s", with, p.WithValue, p.Why, flag, with,
 			strings.Join(p.WithWorks, " or "))
 	case p.Needs != "":
-		return usage("%s %s; give that with %s", flag, p.Why, flags[p.Needs])
+		return usage("%s %s; specify it with %s", flag, p.Why, flags[p.Needs])
 	case p.Works != nil:
 		return usage("%s %s: it must be one of %s", flag, p.Value, strings.Join(p.Works, ", "))
 	}
@@ -275,5 +279,5 @@ func searchHelp(searches []explorer.Search) string {
 		}
 	}
 	return strings.Join(lines, ", ") + "; " + searches[0].Name +
-		" is the default, and only " + strings.Join(shortest, " and ") + " promises a shortest trace (of a claim about runs, a shortest way to a loop and the shortest loop from there)"
+		" is the default, and only " + strings.Join(shortest, " and ") + " guarantees a shortest trace"
 }

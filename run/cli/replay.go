@@ -22,14 +22,14 @@ import (
 
 // replayCommand is mc replay.
 type replayCommand struct {
-	Trace string `arg:"" help:"A trace file, as mc check -o writes it; - for standard input; or a spec, for what it breaks."`
+	Trace string `arg:"" help:"A trace file from mc check -o, the name of a built-in spec, or - for standard input."`
 
 	elsewhere
 
-	From  int `placeholder:"N" help:"Tell the story from this step."`
-	Until int `placeholder:"N" help:"Tell the story up to this step."`
+	From  int `placeholder:"N" help:"Print the trace from step N."`
+	Until int `placeholder:"N" help:"Print the trace up to step N."`
 
-	Interactive bool `short:"i" help:"Go through the steps one by one: next, back, jump, what else is enabled."`
+	Interactive bool `short:"i" help:"Step through the trace interactively."`
 }
 
 // Run replays the trace and tells its story; under other rules, where and why
@@ -106,14 +106,14 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 	if err := tell.Text(w.prose, f, c.text(w)); err != nil {
 		return written(err)
 	}
-	end := "no property was recorded"
+	end := "the trace names no property"
 	if f.Property.Name != "" {
-		end = fmt.Sprintf("%s is %s at its end, as recorded", f.Property.Name, f.Verdict)
+		end = fmt.Sprintf("%s is %s in the last state, as recorded", f.Property.Name, f.Verdict)
 		if f.Loop != nil && f.Loop.Fairness != "" {
-			end = fmt.Sprintf("%s is %s by it under fairness %s, as recorded", f.Property.Name, f.Verdict, f.Loop.Fairness)
+			end = fmt.Sprintf("%s is %s under fairness %s, as recorded", f.Property.Name, f.Verdict, f.Loop.Fairness)
 		}
 	}
-	_, err := fmt.Fprintf(w.prose, "\nreplayed: all %d states are those of %s today; %s\n", f.States(), f.Model, end)
+	_, err := fmt.Fprintf(w.prose, "\nreplayed: all %d states match the current %s model; %s\n", f.States(), f.Model, end)
 	return written(err)
 }
 
@@ -170,13 +170,13 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 	if out.Script != nil {
 		return out.Script.Trace, nil
 	}
-	return nil, usage("%s has no trace: nothing is broken or reached; mc check %[1]s says what was found", name)
+	return nil, usage("%s has no trace, because it violates no property and reaches no goal; see mc check %[1]s", name)
 }
 
 // elsewhere are the flags that take a trace's schedule to other rules.
 type elsewhere struct {
-	As  string   `placeholder:"VARIANT" help:"Take the same steps under another variant of the model (a generation, a release), or another model with the same kind of state."`
-	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Take the same steps with another value of a constant; repeatable."`
+	As  string   `placeholder:"VARIANT" help:"Run the same steps on another protocol version, Kafka release or compatible model, and compare the results."`
+	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
 }
 
 // asked reports whether there are other rules.

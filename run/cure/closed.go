@@ -85,7 +85,7 @@ func (r remedy) try(models registry.Models, own registry.Entry, f *traces.File) 
 		if plain == nil {
 			return nil, true, nil
 		}
-		plain.Words += fmt.Sprintf(" Another schedule, of %d states, breaks it there.", n)
+		plain.Words += fmt.Sprintf(" However, a different %d-step trace still violates the property there.", n-1)
 		return plain, true, nil
 	}
 	cure.Words += r.prevented(own, f, cure)

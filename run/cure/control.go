@@ -34,7 +34,8 @@ func controlled(models registry.Models, own registry.Entry, f *traces.File, foil
 		if cure == nil || broke(other, set, f, thorough(f)) > 0 {
 			continue
 		}
-		cure.Words = fmt.Sprintf("No %s closes it by itself. %s=%s does, as far as %d states show. %s Under it the same schedule %s",
+		cure.Words = fmt.Sprintf("No %s fixes this by itself. With %s=%s, a search of up to %d states "+
+			"finds no violation. %s With that setting, the same trace %s",
 			own.Variants().Families[0].One, c.Name, by, thorough(f), c.Prevents.Words, afterwards(cure.Words))
 		return cure, nil
 	}
@@ -43,7 +44,7 @@ func controlled(models registry.Models, own registry.Entry, f *traces.File, foil
 
 // afterwards is what becomes of a schedule, without under what.
 func afterwards(words string) string {
-	_, after, _ := strings.Cut(words, "the same schedule ")
+	_, after, _ := strings.Cut(words, "the same trace ")
 	return after
 }
 
@@ -83,7 +84,7 @@ func (r remedy) prevented(own registry.Entry, f *traces.File, cure *traces.Cure)
 	for i, c := range after {
 		now, was := cmp.Or(set[c.Name], c.Default), cmp.Or(f.Constants[c.Name], before[i].Default)
 		if p := c.Prevents; p.By != "" && now == p.By && was != now && slices.Contains(references(c.Ref), cure.Ref) {
-			return fmt.Sprintf(" With %s=%s %s%s", c.Name, now, strings.ToLower(p.Words[:1]), p.Words[1:])
+			return fmt.Sprintf(" With %s=%s, %s%s", c.Name, now, strings.ToLower(p.Words[:1]), p.Words[1:])
 		}
 	}
 	return ""

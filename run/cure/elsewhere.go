@@ -70,7 +70,7 @@ func (r Rules) remedy() string {
 	if r.As == "" {
 		return ""
 	}
-	return "; mc list variants names all"
+	return "; see mc list variants"
 }
 
 // Owner is the model that a trace is of. The constants of the trace have their
@@ -78,7 +78,7 @@ func (r Rules) remedy() string {
 func Owner(models registry.Models, f *traces.File) (registry.Entry, error) {
 	entry, ok := models.Find(f.Model)
 	if !ok {
-		return nil, fmt.Errorf("the trace is of model %q, which this mc does not have%s; replay it with mc %s",
+		return nil, fmt.Errorf("the trace needs model %q, which this build does not include%s; replay it with mc %s",
 			f.Model, model.Nearest(f.Model, models.Names()), f.MC)
 	}
 	constants, err := entry.Current(f.Constants)

@@ -29,16 +29,16 @@ var meanings = []struct {
 	Code
 	says string
 }{
-	{OK, "everything as expected"},
-	{Unmet, "an expectation was not met in another way than those below"},
-	{Usage, "a mistake in flags, spec or trace file; the message has the place and the remedy"},
-	{Inconclusive, "nothing can be said, or only of a part: a limit cut the search"},
-	{Deadlock, "a deadlock that was not expected"},
-	{Safety, "a violation of a safety property that was not expected"},
-	{Liveness, "a run that goes on for ever and breaks a claim, and was not expected"},
-	{IO, "the disk, a damaged run directory, or an output that could not be written"},
-	{Fault, "the model failed, or a trace's steps are not what it does"},
-	{Interrupted, "interrupted; what was found until then is printed"},
+	{OK, "every result was as expected"},
+	{Unmet, "a result differed from the expectation, and no more specific code applies"},
+	{Usage, "invalid flag, spec or trace file"},
+	{Inconclusive, "inconclusive: the search stopped at a limit"},
+	{Deadlock, "unexpected deadlock"},
+	{Safety, "unexpected violation of an invariant or action property"},
+	{Liveness, "unexpected violation of a liveness property"},
+	{IO, "disk error, damaged run directory, or output that could not be written"},
+	{Fault, "error in the model, or a trace that does not match the model"},
+	{Interrupted, "interrupted; partial results are printed"},
 }
 
 // Codes are all codes in ascending order.

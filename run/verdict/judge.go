@@ -101,13 +101,22 @@ func expected(p *report.Property, e specfile.Expectation, exhaustive, strict boo
 	case got == e.Verdict && (e.Length == 0 || e.Length == p.States()):
 		return Finding{OK, "as expected"}
 	case got == e.Verdict:
-		return Finding{Unmet, "expected " + e.String()}
+		return Finding{Unmet, expectedLength(e)}
 	case e.Verdict == model.HoldsWithinBounds && p.Verdict == model.Holds:
-		return Finding{OK, "as expected, and beyond the bounds"}
+		return Finding{OK, "as expected, and the search was exhaustive"}
 	case e.Verdict == model.Holds && p.Verdict == model.Vacuous && exhaustive:
 		return Finding{under(strict, Unmet), "expected holds"}
 	}
-	return Finding{mismatch(p, e, exhaustive), fmt.Sprintf("expected %s", e)}
+	return Finding{mismatch(p, e, exhaustive), expectedLength(e)}
+}
+
+// expectedLength describes an unmet expectation. Specs count states and results count
+// steps, so it gives both.
+func expectedLength(e specfile.Expectation) string {
+	if e.Length == 0 {
+		return "expected " + e.String()
+	}
+	return fmt.Sprintf("expected %s states (%d-step trace)", e, e.Length-1)
 }
 
 // mismatch is the code when another verdict than the announced one came out.

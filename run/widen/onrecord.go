@@ -142,7 +142,7 @@ func refusal(e registry.Entry, job registry.Job) (v *registry.Vocabulary, why st
 		return nil, err.Error()
 	}
 	if _, known := v.Property(job.Options.Check[0]); !known {
-		return nil, "it has no " + job.Options.Check[0]
+		return nil, "the model has no property " + job.Options.Check[0]
 	}
 	return v, ""
 }

@@ -23,7 +23,7 @@ type Told struct {
 // words are raised budgets as a table has them.
 func words(raised []Raise) string {
 	if len(raised) == 0 {
-		return "as given"
+		return "the original bounds"
 	}
 	text := make([]string, len(raised))
 	for i, r := range raised {
@@ -41,11 +41,11 @@ func (r Run) Words() string {
 func (r Run) found() string {
 	switch {
 	case len(r.Broken) > 0:
-		return "breaks " + strings.Join(r.Broken, ", ")
+		return "violates " + strings.Join(r.Broken, ", ")
 	case r.Whole:
-		return "nothing breaks"
+		return "no violation"
 	}
-	return "nothing breaks so far"
+	return "no violation so far"
 }
 
 // Words are what came of a failure on record, on a line.
@@ -57,28 +57,28 @@ func (t *Tried) Words() string {
 func (t *Tried) became() string {
 	switch {
 	case t.Found():
-		return fmt.Sprintf("breaks in %d states", t.Length())
+		return fmt.Sprintf("violated after %s", counted(t.Length()-1, "step", "steps"))
 	case t.Refused != "":
-		return "cannot be asked: " + t.Refused
+		return "cannot be checked: " + t.Refused
 	case t.Whole:
 		return fmt.Sprintf("holds in all %d states", t.Visited)
 	}
-	return "not reached"
+	return "inconclusive"
 }
 
 // Text writes what came of what is on record, the table of what was covered, then what
 // breaks with the least raised, and the command for each.
 func (t *Told) Text(w io.Writer) error {
 	var out strings.Builder
-	fmt.Fprintf(&out, "\nwidened in %d runs, %d states, %.0fs: %s\n", t.runs(), t.States, t.Took.Seconds(), t.end())
+	fmt.Fprintf(&out, "\nRaised the bounds in %d runs (%d states, %.0fs): %s\n", t.runs(), t.States, t.Took.Seconds(), t.end())
 	t.tried(&out)
 	t.covered(&out)
 	for _, b := range t.Breaks {
-		fmt.Fprintf(&out, "\n%s breaks in %d states with %s:\n  %s\n", b.Property, b.Length, words(b.Raised),
+		fmt.Fprintf(&out, "\n%s is violated after %s with %s:\n  %s\n", b.Property, counted(b.Length-1, "step", "steps"), words(b.Raised),
 			t.Command(b.Raised, b.Property))
 	}
 	if ended := t.ended(); len(ended) > 0 {
-		fmt.Fprintf(&out, "\nended with %s\n", words(ended))
+		fmt.Fprintf(&out, "\nfinal bounds: %s\n", words(ended))
 	}
 	_, err := io.WriteString(w, out.String())
 	return err
@@ -109,14 +109,14 @@ func (t *Told) tried(out io.Writer) {
 			missed++
 		}
 	}
-	fmt.Fprintf(out, "\n%s on record under these rules: %d found, %d not reached",
+	fmt.Fprintf(out, "\n%s known for this protocol version: %d reproduced, %d inconclusive",
 		counted(len(t.Tried), "failure", "failures"), found, missed)
 	if rest := len(t.Tried) - found - missed; rest > 0 {
-		fmt.Fprintf(out, ", %d do not break with what was given", rest)
+		fmt.Fprintf(out, ", %d not reproducible with these settings", rest)
 	}
-	fmt.Fprintf(out, "\n(run before anything was raised, cheapest first, each with what its scenario sets)\n\n")
+	fmt.Fprintf(out, "\n(each was checked first, with the constants of its own spec)\n\n")
 	tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(tab, "scenario\tclaim\tfound\tcommand\n")
+	fmt.Fprintf(tab, "spec\tproperty\tresult\tcommand\n")
 	rank := func(s *Tried) int { return slices.Index([]bool{s.Found(), !s.Reached(), true}, true) }
 	order := make([]*Tried, len(t.Tried))
 	for i := range t.Tried {
@@ -147,15 +147,15 @@ func (t *Told) covered(out io.Writer) {
 	if len(ended) > 0 {
 		fmt.Fprintln(out)
 		tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-		fmt.Fprintf(tab, "budgets\tstates\tfound\n")
+		fmt.Fprintf(tab, "bounds\tstates\tresult\n")
 		for _, r := range ended {
 			fmt.Fprintf(tab, "%s\t%d\t%s\n", words(r.Raised), r.States, r.found())
 		}
 		tab.Flush()
 	}
 	if cut := len(t.Runs) - len(ended); cut > 0 {
-		fmt.Fprintf(out, "\n%s too large to see the end of; nothing breaks in them so far\n",
-			counted(cut, "run with more was", "runs with more were"))
+		fmt.Fprintf(out, "\n%s too large to finish; the explored states contain no violation\n",
+			counted(cut, "run with higher bounds was", "runs with higher bounds were"))
 	}
 }
 
@@ -163,15 +163,15 @@ func (t *Told) covered(out io.Writer) {
 func (t *Told) end() string {
 	switch {
 	case len(t.Open) == 0:
-		return "every property breaks"
+		return "every property is violated"
 	case t.Spent && t.Left > 0:
-		return fmt.Sprintf("the time or the states for it are spent, with %d more runs waiting", t.Left)
+		return fmt.Sprintf("stopped at the time or state limit with %d runs remaining", t.Left)
 	case len(t.Open) == len(t.Idle):
-		return fmt.Sprintf("more of any budget leads no further for %s", strings.Join(t.Idle, ", "))
+		return fmt.Sprintf("higher bounds cannot change the result for %s", strings.Join(t.Idle, ", "))
 	case t.Left > 0:
-		return fmt.Sprintf("the memory is too small for %s", counted(t.Left, "run", "runs"))
+		return fmt.Sprintf("not enough memory for %s", counted(t.Left, "run", "runs"))
 	}
-	return "no more of any budget leads further"
+	return "no bound can be raised to reach more states"
 }
 
 // ended are the budgets of the largest run that saw its whole space and in which

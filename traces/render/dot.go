@@ -38,9 +38,9 @@ func renderDOT(w io.Writer, f *traces.File, o Options) error {
 		g.edge(state(i), state(i+1), f.Steps[i].Title)
 	}
 	if l := f.Loop; l != nil {
-		label := cmp.Or(l.Title, "for ever")
+		label := cmp.Or(l.Title, "stuttering")
 		if l.Adds != "" {
-			label += "\nbut for numbers: " + l.Adds
+			label += "\neach cycle adds: " + l.Adds
 		}
 		g.edge(state(len(f.Steps)), state(l.To), label)
 	}
@@ -86,7 +86,7 @@ func (g *dotGraph) others(i int, choices []traces.Choice, property string) {
 		case c.Leads >= 0:
 			g.edges = append(g.edges, dotEdge{state(i), state(c.Leads), c.Title, ", style=dashed, constraint=false"})
 		case c.Breaks:
-			aside(property+" is decided here, too", c.Title, "color=red")
+			aside(property+" is also decided in this state", c.Title, "color=red")
 		default:
 			rest = append(rest, c.Title)
 		}

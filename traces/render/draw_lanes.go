@@ -216,17 +216,17 @@ func (d *drawing) otherTag(c column) tag {
 	under := "under " + d.c.Names[1]
 	switch {
 	case d.last(c) && d.c.Broken[1]:
-		return tag{"bd", "broken here too"}
+		return tag{"bd", "also violated"}
 	case d.last(c) && d.c.Broken[0]:
-		return tag{"gd", "not broken"}
+		return tag{"gd", "not violated"}
 	case kind == traces.NotTaken:
 		return tag{"nt", "not enabled"}
 	case c.to == d.c.Parting:
-		return tag{"nt", "here the two part"}
+		return tag{"nt", "first difference"}
 	case d.timeline && kind == traces.Same && c.to == 0:
 		return tag{"no", d.alike()}
 	case d.timeline && kind == traces.Same:
-		return tag{"no", "the same"}
+		return tag{"no", "no difference"}
 	case d.timeline:
 		return tag{}
 	case kind == traces.Same:
@@ -244,9 +244,9 @@ func (d *drawing) alike() string {
 		}
 	}
 	if len(names) == 0 || len(names) == len(d.bands) {
-		return "the same"
+		return "no difference"
 	}
-	return "the same all along: " + strings.Join(names, ", ")
+	return "unchanged in all steps: " + strings.Join(names, ", ")
 }
 
 // under are the lines that name rules, beside a timeline, divided where their words

@@ -126,7 +126,7 @@ func (d *drawing) cells(p *pen, b band, log fold.Pair, slots []slot, i int) {
 	}
 	if len(log.Was.Cells) == 0 && len(log.Is.Cells) == 0 {
 		x, y := d.corner(b, slot{})
-		p.rect("room", x, y, d.cell-2, cellHeight-2, 3)
+		p.line("room", x+2, y+cellHeight-2, x+d.cell-2, y+cellHeight-2)
 	}
 }
 

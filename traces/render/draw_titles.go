@@ -46,7 +46,7 @@ func (d *drawing) titles(p *pen, c column) {
 	case c.from < c.to:
 		number = fmt.Sprintf("steps %d to %d", c.from, c.to)
 	case d.f.Steps[c.to-1].Aside:
-		number += " (aside)"
+		number += " (incidental)"
 	}
 	p.text("no", columnMargin, 15, number)
 	lines := d.titleLines(c)

@@ -60,9 +60,9 @@ func sides(c *traces.Comparison) (out []pageSide) {
 	}
 	for i, name := range c.Names {
 		if c.Broken[i] {
-			out = append(out, pageSide{"broken under " + name, ""})
+			out = append(out, pageSide{"violated under " + name, ""})
 		} else {
-			out = append(out, pageSide{"not broken under " + name, "good"})
+			out = append(out, pageSide{"not violated under " + name, "good"})
 		}
 	}
 	return out
@@ -73,7 +73,7 @@ func found(f *traces.File) string {
 	if f.Explored == nil {
 		return ""
 	}
-	return fmt.Sprintf(" Found among %d states, down to depth %d.", f.Explored.Distinct, f.Explored.Depth)
+	return fmt.Sprintf(" The search explored %d states to depth %d.", f.Explored.Distinct, f.Explored.Depth)
 }
 
 // pageChapter is a part of the timeline; a short trace is one without heading.
@@ -137,7 +137,7 @@ func newPageColumn(f *traces.File, d *drawing, i int) pageColumn {
 	}
 	c.Number, c.Changes = fmt.Sprintf("step %d", i), changesLabel(f, i)
 	if f.Steps[i-1].Aside {
-		c.Number += " (aside)"
+		c.Number += " (incidental)"
 	}
 	return c
 }
@@ -158,8 +158,8 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	p := page{
 		MC: f.MC, Name: f.Spec.Name, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: f.Property.Name,
 		Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
-		Refs: f.Spec.Refs, Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
-		WrongLabel: "Where it goes wrong", EndLabel: "The end", Replay: o.Replay,
+		Refs: displayedRefs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
+		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Last: len(f.Steps), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d.width),
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
 		CSS: template.CSS(pageStyle(d)), JS: template.JS(pageJS), Hatch: template.HTML(hatch),
@@ -289,9 +289,9 @@ func newPageOther(c *traces.Comparison, i int) *pageOther {
 	}
 	switch {
 	case p.Kind == traces.Same:
-		o.Words = "The same."
+		o.Words = "No difference."
 	case p.Kind == traces.NotTaken:
-		o.Words = "This step is not enabled there; it is left out."
+		o.Words = "This step is not enabled in this version and is skipped."
 	case p.Other != nil:
 		o.Words = tell.Account(p.Other)
 	}
@@ -319,7 +319,7 @@ func pageTimeline(f *traces.File, c *traces.Comparison) []pageMoment {
 			out = append(out, pageMoment{i, words, class})
 		}
 		if i == parting {
-			out = append(out, pageMoment{i, fmt.Sprintf("%s and %s part", c.Names[0], c.Names[1]), ""})
+			out = append(out, pageMoment{i, fmt.Sprintf("%s and %s diverge", c.Names[0], c.Names[1]), ""})
 		}
 	}
 	for _, sentence := range tell.Loop(f) {

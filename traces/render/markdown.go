@@ -82,7 +82,7 @@ func (m *markdown) steps() {
 
 func (m *markdown) step(i int) {
 	if i == 0 {
-		m.line("0. **The start**")
+		m.line("0. **Initial state**")
 	} else {
 		m.title(i)
 	}
@@ -136,7 +136,7 @@ func (m *markdown) comparison(c *traces.Comparison) {
 	if c == nil {
 		return
 	}
-	m.line("### The same schedule under %s", escapeMarkdown(c.Names[1]))
+	m.line("### The same steps under %s", escapeMarkdown(c.Names[1]))
 	m.line("")
 	m.line("%s", escapeMarkdown(tell.Lesson(c)))
 	m.line("")

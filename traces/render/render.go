@@ -52,23 +52,23 @@ type Format struct {
 // formats are the renderings in the order in which they are listed. One more is
 // a line here and a function.
 var formats = []Format{
-	{Name: "text", Doc: "the story, for a terminal", Extension: ".txt", Beside: true, render: renderText},
-	{Name: "markdown", Doc: "the story, for an issue or a pull request", Extension: ".md", Beside: true,
+	{Name: "text", Doc: "step-by-step text for a terminal", Extension: ".txt", Beside: true, render: renderText},
+	{Name: "markdown", Doc: "step-by-step Markdown for an issue or pull request", Extension: ".md", Beside: true,
 		render: renderMarkdown},
 	{Name: "json", Doc: traces.Schema + ", the trace file itself", Extension: ".json", ReadsBack: true,
 		render: renderJSON},
-	{Name: "script", Doc: "a spec with the same course as steps, to be checked again or changed", Extension: ".yaml",
+	{Name: "script", Doc: "a spec that runs the same steps as an editable script", Extension: ".yaml",
 		render: renderScript},
 	{Name: "itf", Doc: "Informal Trace Format (Apalache ADR 015)", Extension: ".itf.json", ReadsBack: true, Names: true,
 		render: renderITF},
-	{Name: "dot", Doc: "the run as a graph for Graphviz", Extension: ".dot", Branches: true, render: renderDOT},
+	{Name: "dot", Doc: "a Graphviz graph of the trace", Extension: ".dot", Branches: true, render: renderDOT},
 	{Name: "svg", Doc: "a picture: one lane per participant, one column per step", Extension: ".svg", Beside: true,
 		render: renderSVG},
-	{Name: "html", Doc: "a page of its own: picture, steps, differences; no network", Extension: ".html", Beside: true,
+	{Name: "html", Doc: "a self-contained interactive HTML report", Extension: ".html", Beside: true,
 		Compares: true, render: renderHTML},
 	{Name: "sequence", Doc: "a Mermaid sequence diagram", Extension: ".mermaid", render: renderMermaid},
 	{Name: "plantuml", Doc: "a PlantUML sequence diagram", Extension: ".puml", render: renderPlantUML},
-	{Name: "cluster", Doc: "a driver that takes the course on a real cluster; brokers/cluster carries it out", Extension: ".driver",
+	{Name: "cluster", Doc: "a script that brokers/cluster runs on a real Kafka cluster", Extension: ".driver",
 		Drives: true, render: renderDriver},
 }
 
@@ -108,7 +108,7 @@ func For(file string) (found Format, ok bool) {
 func Render(w io.Writer, f *traces.File, name string, o Options) error {
 	format, ok := Find(name)
 	if !ok {
-		return fmt.Errorf("traces: there is no format %q%s; one of %s", name, model.DidYouMean(name, Names()),
+		return fmt.Errorf("traces: unknown format %q%s; choose from %s", name, model.DidYouMean(name, Names()),
 			strings.Join(Names(), ", "))
 	}
 	if !format.ReadsBack { // for people, not for programs
@@ -148,7 +148,7 @@ func renderText(w io.Writer, f *traces.File, o Options) error {
 // renderDriver writes what the model has made.
 func renderDriver(w io.Writer, f *traces.File, o Options) error {
 	if o.Driver == "" {
-		return fmt.Errorf("traces: there is no driver for a trace of %s", f.Model)
+		return fmt.Errorf("traces: the cluster format does not support model %s", f.Model)
 	}
 	_, err := io.WriteString(w, o.Driver)
 	return err

@@ -46,7 +46,7 @@ func TestRenderGolden(t *testing.T) {
 
 func TestRenderOfAComparison(t *testing.T) {
 	c := lossComparison(t)
-	for format, want := range map[string]string{"markdown": "part in step 6", "text": "part in step 6", "dot": "style=dashed"} {
+	for format, want := range map[string]string{"markdown": "diverge at step 6", "text": "diverge at step 6", "dot": "style=dashed"} {
 		if got := string(rendered(t, c.File, format, Options{Comparison: c})); !strings.Contains(got, want) {
 			t.Errorf("%s does not say %q:\n%s", format, want, got)
 		}
@@ -59,7 +59,7 @@ func TestRenderOfADriver(t *testing.T) {
 	if got := string(rendered(t, f, "cluster", Options{Driver: "kill b1\n"})); got != "kill b1\n" {
 		t.Errorf("got %q", got)
 	}
-	if err := Render(&bytes.Buffer{}, f, "cluster", Options{}); err == nil || !strings.Contains(err.Error(), "there is no driver") {
+	if err := Render(&bytes.Buffer{}, f, "cluster", Options{}); err == nil || !strings.Contains(err.Error(), "does not support model") {
 		t.Errorf("got %v", err)
 	}
 }
@@ -67,7 +67,7 @@ func TestRenderOfADriver(t *testing.T) {
 func TestRenderNamesTheFormats(t *testing.T) {
 	_, f := lossFile(t)
 	err := Render(&bytes.Buffer{}, f, "markdwn", Options{})
-	if err == nil || !strings.Contains(err.Error(), `did you mean "markdown"`) || !strings.Contains(err.Error(), "one of text, markdown") {
+	if err == nil || !strings.Contains(err.Error(), `did you mean "markdown"`) || !strings.Contains(err.Error(), "choose from text, markdown") {
 		t.Errorf("got %v", err)
 	}
 	for _, format := range Formats() {

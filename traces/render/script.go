@@ -82,8 +82,8 @@ func expectation(f *traces.File) []string {
 		return nil
 	case temporal:
 		return []string{
-			"# Nothing is expected: " + p.Name + " is about runs that go on for ever, and a script ends.",
-			"# mc replay of the trace in JSON decides it, and mc check of its spec without steps.",
+			"# This script has no expectation: " + p.Name + " is a liveness property, which a finite script cannot check.",
+			"# To check it, run mc replay on the JSON trace or mc check on the original spec.",
 			"check: none",
 		}
 	}

@@ -76,7 +76,7 @@ func (d *diagram) draw() {
 	for i := range d.f.Steps {
 		if len(chapters) > 0 && chapters[0].From == i+1 {
 			c := chapters[0]
-			d.chapter(d.text(fmt.Sprintf("Steps %d to %d: %s", c.From, c.Until, cmp.Or(strings.Join(c.Turns, ", "), "no news"))))
+			d.chapter(d.text(fmt.Sprintf("Steps %d to %d: %s", c.From, c.Until, cmp.Or(strings.Join(c.Turns, ", "), "routine steps"))))
 		}
 		d.step(i + 1)
 		if len(chapters) > 0 && chapters[0].Until == i+1 {
@@ -203,7 +203,7 @@ func cutIn(changes []traces.Change) (cut []traces.Change) {
 func cutWords(changes []traces.Change) string {
 	words := ""
 	for _, c := range cutIn(changes) {
-		words += fmt.Sprintf("; %s at %s is cut", c.Before, c.Field)
+		words += fmt.Sprintf("; %s is removed from %s", c.Before, c.Field)
 	}
 	return words
 }

@@ -69,12 +69,12 @@ func (d *drawing) legend(p *pen, y int) {
 	c := d.c
 	text := "Faded: unchanged."
 	if d.logs {
-		text = "Record boxes: one colour per leader epoch, offsets from 0. Thick bar: high watermark. " +
-			"Outlined: written in this step. Struck through: cut in this step; hatched red: lost although committed. " + text
+		text = "Boxes are records, from offset 0, colored by leader epoch. Thick bar: high watermark. Outlined: " +
+			"appended in this step. Struck through: removed in this step. Hatched red: committed but lost. " + text
 	}
 	p.text("dm", 12, y, text)
 	if c != nil {
-		p.text("dm", 12, y+13, fmt.Sprintf("Upper lanes: %s. Below the line: the same schedule under %s.", c.Names[0],
+		p.text("dm", 12, y+13, fmt.Sprintf("Upper lanes: %s. Below the line: the same steps under %s.", c.Names[0],
 			c.Names[1]))
 	}
 }

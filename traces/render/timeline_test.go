@@ -121,7 +121,7 @@ func TestTimelineMarksAcknowledgements(t *testing.T) {
 			t.Errorf("step %d: an arrow to the producers is %v", i, got)
 		}
 	}
-	if page := string(rendered(t, f, "html", Options{})); !strings.Contains(page, "✓ a producer is told") {
+	if page := string(rendered(t, f, "html", Options{})); !strings.Contains(page, "✓ write acknowledged") {
 		t.Error("the page does not say what the mark means")
 	}
 }
@@ -153,7 +153,7 @@ func TestOtherRulesShowWhatDiffers(t *testing.T) {
 		drawn[b.name] = true
 	}
 	start := wordsOf(d.draw(0))
-	_, alike, _ := strings.Cut(start, "the same all along: ")
+	_, alike, _ := strings.Cut(start, "unchanged in all steps: ")
 	for _, b := range d.bands {
 		if drawn[b.name] == strings.Contains(alike, b.name) || drawn[b.name] != d.differs(b.name) {
 			t.Errorf("%s is drawn: %v, and is in %q", b.name, drawn[b.name], alike)

@@ -66,7 +66,7 @@ func TestScriptExpects(t *testing.T) {
 		}
 		f.Property.Kind = k.String()
 		text := rendered(t, f, "script", Options{})
-		if bytes.Contains(text, []byte("expect:")) || !bytes.Contains(text, []byte("# Nothing is expected: agreement is about runs")) {
+		if bytes.Contains(text, []byte("expect:")) || !bytes.Contains(text, []byte("# This script has no expectation: agreement is a liveness")) {
 			t.Errorf("%v:\n%s", k, text)
 		}
 	}
@@ -76,9 +76,9 @@ func TestScriptExpects(t *testing.T) {
 func TestLoopsAreTold(t *testing.T) {
 	f, _ := commits(t)
 	for format, want := range map[string]string{
-		"text": "leads back to the start, and so on for ever", "markdown": "and so on for ever", "html": "and so on for ever",
-		"svg":    "and so on for ever",
-		"script": "# One more step (Again) leads back to the start", "sequence": "and so on for ever", "plantuml": "and so on for ever",
+		"text": "returns to the initial state. This cycle repeats forever", "markdown": "repeats forever", "html": "repeats forever",
+		"svg":    "repeats forever",
+		"script": "# The next step (Again) returns to the initial state", "sequence": "repeats forever", "plantuml": "repeats forever",
 		"dot": `s4 -> s0 [label="Again"]`, "json": `"loop":{"to":0,"action":"Again","title":"Again"}`, "itf": "\n \"loop\": 0\n",
 	} {
 		if text := rendered(t, f, format, Options{}); !bytes.Contains(text, []byte(want)) {

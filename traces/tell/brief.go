@@ -1,45 +1,153 @@
 package tell
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
+	"mc/model"
+	"mc/term"
 	"mc/traces"
 	"mc/traces/internal/views"
 	"mc/traces/internal/words"
 )
 
-// Brief tells f in some twenty lines: what went wrong in a few sentences, and its
-// steps by their titles, those that decide it with a picture.
+// Brief prints a summary of f: the violation, the title of every step, diagrams of the
+// deciding steps, the cause and the fix. No step is omitted, so every fault is visible.
 func Brief(w io.Writer, f *traces.File, o Options) error {
 	t := newTeller(f, o)
-	t.heading()
-	for _, sentence := range t.story() {
+	t.wrap("", opening(f))
+	t.moments()
+	for _, sentence := range Loop(f) {
 		t.wrap("  ", sentence)
 	}
-	for _, c := range t.f.Chapters() {
-		t.wrap("  ", Chapter(c))
+	t.legend()
+	t.line("")
+	for _, sentence := range t.story() {
+		t.wrap("", sentence)
 	}
-	t.moments()
+	t.fix()
 	if o.Whole != "" {
-		t.wrap("  ", fmt.Sprintf("All %d states, step by step: %s", f.States(), o.Whole))
+		t.line("Full trace: %s", o.Whole)
 	}
 	_, err := w.Write(t.out.Bytes())
 	return err
 }
 
-// story are the sentences of a brief account: each loss, or else what was to hold
-// and how the run goes on; and what closes it. The property's witness is told where
-// its verdict is.
+// opening states what the trace demonstrates.
+func opening(f *traces.File) string {
+	label := "Trace"
+	switch f.Verdict {
+	case model.Violated:
+		label = "Counterexample"
+	case model.Reached:
+		label = "Trace to the goal"
+	}
+	if f.Property.Name != "" {
+		label += " (" + f.Property.Name + ")"
+	}
+	return label + ": " + words.Sentence(cmp.Or(f.Property.Witness, Heading(f)))
+}
+
+// story explains the steps: the lost records or else the property, then the causes.
 func (t *teller) story() (out []string) {
 	for _, l := range t.f.Analysis().Losses {
 		out = append(out, loss{l, t.f, true}.text())
 	}
 	if len(out) == 0 && t.f.Property.Doc != "" {
-		out = append(out, words.Sentence(t.f.Property.Doc))
+		out = append(out, "Property: "+words.Sentence(t.f.Property.Doc))
 	}
-	return slices.Concat(out, Loop(t.f), Why(t.f), Closed(t.f))
+	return append(out, Why(t.f)...)
+}
+
+// fix prints the known fix. Commands are never wrapped, so they can be copied.
+func (t *teller) fix() {
+	c := t.f.Closed
+	switch {
+	case c == nil:
+	case t.o.Compare == "":
+		t.wrap("", c.Words)
+	case c.Ref != "":
+		t.line("Fixed by %s: %s", c.Ref, t.o.Compare)
+		t.wrap("  ", strings.Replace(c.Words, "Fixed by "+c.Ref+": under", "Under", 1))
+	default:
+		t.wrap("", c.Words)
+		t.line("Compare: %s", t.o.Compare)
+	}
+}
+
+// legend explains the log diagrams, using the first record in the trace as its example.
+func (t *teller) legend() {
+	if !views.HasLogs(t.f.Last().View) {
+		return
+	}
+	t.wrap("  ", fmt.Sprintf("(%s%s and HW: high watermark; LEO: log end offset; %s: removed record; %s: no record; %s: changed replica)",
+		exampleRecord(t.f), t.sign.hw, t.sign.cut, t.sign.none, t.sign.changed))
+}
+
+func exampleRecord(f *traces.File) string {
+	for i := range f.States() {
+		for _, lane := range f.Frame(i).View.Lanes {
+			for offset, c := range views.Log(lane).Cells {
+				if !views.Deleted(*lane.Log, offset) {
+					return fmt.Sprintf("%s: record %s, leader epoch %d; ", views.Record(c), c.Text, c.Epoch)
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// causeStep returns the first step that the model names as a cause, or else the step
+// that removed a committed record. It returns 0 if no cause is known.
+func causeStep(f *traces.File) int {
+	for i := range f.Steps {
+		if !f.Steps[i].Aside && slices.ContainsFunc(f.Steps[i].Turns, func(t model.Turn) bool { return t.Cause != "" }) {
+			return i + 1
+		}
+	}
+	if losses := f.Analysis().Losses; len(losses) > 0 {
+		return cmp.Or(losses[0].Cut, losses[0].Early)
+	}
+	return 0
+}
+
+// marks returns the roles of step i in the trace.
+func marks(f *traces.File, i, cause int) (out []string) {
+	if f.Verdict == model.Violated && i > 0 && i == cause {
+		out = append(out, "cause")
+	}
+	switch {
+	case f.Loop != nil && !f.Loop.Stays():
+		if i == min(f.Loop.To+1, len(f.Steps)) {
+			out = append(out, "cycle starts")
+		}
+	case i < len(f.Steps):
+	case f.Property.Name == model.DeadlockName:
+		out = append(out, "deadlock")
+	case f.Loop != nil:
+		out = append(out, "stuttering from here")
+	case f.Verdict == model.Violated:
+		out = append(out, "violation")
+	case f.Verdict == model.Reached:
+		out = append(out, "goal")
+	}
+	return out
+}
+
+// titleLine prints a numbered step title, with its marks at the end of the last line.
+func (t *teller) titleLine(i int, marks []string) {
+	suffix := ""
+	if len(marks) > 0 {
+		suffix = "   <- " + strings.Join(marks, ", ")
+	}
+	lines := slices.Collect(term.Wrap("", t.f.Title(i), max(20, t.o.Width-5-len(suffix))))
+	if suffix != "" {
+		suffix = t.paint(term.Bold, suffix)
+	}
+	t.line("%3d  %s%s", i, strings.Join(lines, "\n     "), suffix)
 }
 
 // Deciding are at most three steps that decide a trace, in their order: in which a
@@ -66,8 +174,7 @@ func Deciding(f *traces.File) (steps []int) {
 const room = 13
 
 // moments are the steps by their titles, the deciding ones with a picture. Where there
-// is room, others have one, too, the last first; where there is not, titles between are
-// left out, the first first.
+// is room, others have one, too, the last first.
 func (t *teller) moments() {
 	pictured, room := map[int]bool{}, room
 	if len(Why(t.f)) > 0 {
@@ -84,46 +191,16 @@ func (t *teller) moments() {
 			lines += h
 		}
 	}
-	folded := t.folded(pictured, lines-room)
-	first := true
-	for i := range 1 + len(t.f.Steps) {
-		switch past := folded[i]; {
-		case i == 0 && !pictured[0] || past == inside:
-		case past > 0:
-			t.line("     ... steps %d to %d", i, past-1)
-		default:
-			t.line("%3d  %s", i, t.f.Title(i))
-			if pictured[i] {
-				t.moment(i, first)
-				first = false
-			}
+	first, cause := true, causeStep(t.f)
+	for i := range t.f.States() {
+		if i > 0 || pictured[0] {
+			t.titleLine(i, marks(t.f, i, cause))
+		}
+		if pictured[i] {
+			t.moment(i, first)
+			first = false
 		}
 	}
-}
-
-// inside marks a step that is left out together with one before it.
-const inside = -1
-
-// folded says which steps are left out to spare so many lines: by the first of a run
-// of them, where the run ends. A line takes the place of each run.
-func (t *teller) folded(pictured map[int]bool, spare int) map[int]int {
-	out := map[int]int{}
-	for i := 1; i <= len(t.f.Steps) && spare > 0; i++ {
-		past := i
-		for past < len(t.f.Steps) && !pictured[past] && past-i <= spare {
-			past++
-		}
-		if past-i < 2 {
-			continue
-		}
-		out[i] = past
-		for k := i + 1; k < past; k++ {
-			out[k] = inside
-		}
-		spare -= past - i - 1
-		i = past
-	}
-	return out
 }
 
 // height is how many lines the picture after a step takes.

@@ -33,13 +33,9 @@ func TestBrief(t *testing.T) {
 }
 
 // A step in a brief account, and several that are left out.
-var (
-	titled  = regexp.MustCompile(`^ {0,2}([0-9]+)  \S`)
-	leftOut = regexp.MustCompile(`^     \.\.\. steps ([0-9]+) to ([0-9]+)$`)
-)
+var titled = regexp.MustCompile(`^ {0,2}([0-9]+)  \S`)
 
-// TestBriefTakesAny: whatever is recorded, each step is named or counted once, in its
-// order.
+// TestBriefTakesAny checks that the summary of any trace lists every step in order.
 func TestBriefTakesAny(t *testing.T) {
 	m := toy.Model(toy.Loss)
 	proptest.Check(t, func(rt *rapid.T) {
@@ -56,9 +52,6 @@ func TestBriefTakesAny(t *testing.T) {
 			if got := titled.FindStringSubmatch(line); got != nil {
 				from, _ = strconv.Atoi(got[1])
 				to = from
-			} else if got := leftOut.FindStringSubmatch(line); got != nil {
-				from, _ = strconv.Atoi(got[1])
-				to, _ = strconv.Atoi(got[2])
 			}
 			if from >= 0 && (from != last+1 && !(last == -1 && from == 1) || to < from) {
 				rt.Fatalf("after step %d comes %q in\n%s", last, line, text)

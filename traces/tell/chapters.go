@@ -50,7 +50,7 @@ func titles(f *traces.File, from, until int) string {
 
 // Folding is the line that stands for a run of steps without news.
 func Folding(f *traces.File, from, until int) string {
-	return fmt.Sprintf("... steps %d to %d, without news: %s", from, until, titles(f, from, until))
+	return fmt.Sprintf("... routine steps %d to %d: %s", from, until, titles(f, from, until))
 }
 
 // someCauses is how many causes an account of a loss names, the last.

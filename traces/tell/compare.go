@@ -12,17 +12,20 @@ import (
 	"mc/traces/internal/words"
 )
 
-// Comparison tells a comparison: the lesson first, then the schedule with
-// the two logs side by side where they differ.
+// Comparison prints the answer, the final logs side by side, a table of differences and
+// the steps. Steps selected with From or Until are printed in detail.
 func Comparison(w io.Writer, c *traces.Comparison, o Options) error {
 	t := pairTeller(c, o)
-	t.line("%s", t.paint(term.Bold, fmt.Sprintf("The same schedule under %s and under %s", c.Names[0], c.Names[1])))
-	t.wrap("  ", Lesson(c))
+	t.overview(c)
 	t.line("")
+	t.line("Steps:")
 	for i := max(o.From, 0); i <= t.until(); i++ {
-		t.pair(c, &c.Pairs[i])
+		if o.From > 0 || o.Until > 0 {
+			t.pair(c, &c.Pairs[i])
+		} else if i > 0 {
+			t.briefPair(c, &c.Pairs[i])
+		}
 	}
-	t.verdicts(c)
 	_, err := w.Write(t.out.Bytes())
 	return err
 }
@@ -46,7 +49,7 @@ func (t *teller) pair(c *traces.Comparison, p *traces.Pair) {
 		mark = map[string]string{traces.Same: "  ", traces.Differs: "* ", traces.NotTaken: "- "}[p.Kind]
 	}
 	if p.Step == c.Parting {
-		t.line("%s", t.paint(term.BoldAmber, "---- here the two part "+strings.Repeat("-", 20)))
+		t.line("%s", t.paint(term.BoldAmber, "---- first difference "+strings.Repeat("-", 20)))
 	}
 	t.line("%s%2d  %s", mark, p.Step, t.paint(term.Bold, title))
 	if p.Step > 0 && p.Kind != traces.Same {
@@ -66,11 +69,11 @@ func (t *teller) sides(c *traces.Comparison, p *traces.Pair) {
 	}
 	t.wrap("      ", c.Names[0]+": "+here)
 	for i := range p.Extra {
-		t.wrap("      ", c.Names[1]+", before that: "+Account(&p.Extra[i]))
+		t.wrap("      ", c.Names[1]+", extra step first: "+Account(&p.Extra[i]))
 	}
 	switch {
 	case p.Kind == traces.NotTaken:
-		t.wrap("      ", c.Names[1]+": not enabled, left out.")
+		t.wrap("      ", c.Names[1]+": the step is not enabled and is skipped.")
 	case p.Other != nil:
 		t.wrap("      ", c.Names[1]+": "+Account(p.Other))
 	}
@@ -125,9 +128,9 @@ func (t *teller) verdicts(c *traces.Comparison) {
 	t.line("")
 	for i, rules := range c.Names {
 		if c.Broken[i] {
-			t.wrap("  ", t.paint(term.Red, fmt.Sprintf("%s: %s is broken: %s", rules, name, words.Sentence(c.Witness[i]))))
+			t.wrap("  ", t.paint(term.Red, fmt.Sprintf("%s: %s is violated: %s", rules, name, words.Sentence(c.Witness[i]))))
 			continue
 		}
-		t.wrap("  ", t.paint(term.Green, fmt.Sprintf("%s: %s is not broken%s.", rules, name, unharmed(c, i))))
+		t.wrap("  ", t.paint(term.Green, fmt.Sprintf("%s: %s is not violated%s.", rules, name, unharmed(c, i))))
 	}
 }

@@ -11,7 +11,7 @@ import (
 
 func TestLessonSaysWhereTheTwoPart(t *testing.T) {
 	c := lossComparison(t)
-	for _, want := range []string{"part in step 6 (b2 restarts)", "Under kip-101: b2 comes back and asks the leader", "offset 0 at b2 is m0@e0 (hw-truncation: nothing)", "is not broken under kip-101"} {
+	for _, want := range []string{"diverge at step 6 (b2 restarts)", "Under kip-101: b2 comes back and asks the leader", "offset 0 at b2 is m0@e0 (hw-truncation: nothing)", "is not violated under kip-101"} {
 		if !strings.Contains(Lesson(c), want) {
 			t.Errorf("the lesson does not say %q:\n%s", want, Lesson(c))
 		}
@@ -29,7 +29,7 @@ func TestLessonOfTheSameRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lesson := Lesson(c); !strings.Contains(lesson, "does the same") {
+	if lesson := Lesson(c); !strings.Contains(lesson, "have the same effect") {
 		t.Errorf("got %s", lesson)
 	}
 }
@@ -50,7 +50,7 @@ func TestLessonNamesTheStepsLeftOut(t *testing.T) {
 func TestLessonTellsStepsInBetween(t *testing.T) {
 	c := lossComparison(t)
 	c.Pairs[6].Extra = []traces.Event{{Title: "b2 asks", Words: "b2 asks where its epoch ended"}}
-	if lesson := Lesson(c); !strings.Contains(lesson, "before that: b2 asks where its epoch ended.") {
+	if lesson := Lesson(c); !strings.Contains(lesson, "an extra step comes first: b2 asks where its epoch ended.") {
 		t.Errorf("the lesson passes over the step in between: %s", lesson)
 	}
 }

@@ -22,7 +22,7 @@ func Cure(c *traces.Comparison, refs ...string) *traces.Cure {
 	for _, ref := range refs {
 		if slices.Contains(c.File.Spec.Refs, ref) {
 			out.Ref = ref
-			out.Words = fmt.Sprintf("Closed by %s: under %s the same schedule %s", ref, out.Rules, instead(c))
+			out.Words = fmt.Sprintf("Fixed by %s: under %s, the same trace %s", ref, out.Rules, instead(c))
 			return out
 		}
 	}
@@ -39,7 +39,7 @@ func Control(c *traces.Comparison) *traces.Cure {
 		return nil
 	}
 	return &traces.Cure{Rules: c.Names[1], Step: c.Pairs[c.Parting].Step,
-		Words: fmt.Sprintf("Under %s the same schedule %s", c.Names[1], instead(c))}
+		Words: fmt.Sprintf("Under %s, the same trace %s", c.Names[1], instead(c))}
 }
 
 // instead says what becomes of the schedule under the other rules: of the
@@ -51,14 +51,14 @@ func instead(c *traces.Comparison) string {
 			if n := len(l.Records); n > 1 {
 				what = fmt.Sprintf("offsets %d to %d (%s to %s)", l.Offset, l.Offset+n-1, l.Records[0], l.Records[n-1])
 			}
-			return fmt.Sprintf("keeps %s at %s in step %d.", what, l.From, l.Cut)
+			return fmt.Sprintf("keeps %s on %s in step %d.", what, l.From, l.Cut)
 		}
 	}
 	p := &c.Pairs[c.Parting]
 	if p.Kind == traces.NotTaken {
 		return fmt.Sprintf("cannot take step %d (%s).", p.Step, c.File.Title(p.Step))
 	}
-	return fmt.Sprintf("goes another way in step %d, and %s is not broken at its end. Step %d there: %s",
+	return fmt.Sprintf("diverges at step %d and ends without violating %s. Step %d becomes: %s",
 		p.Step, c.File.Property.Name, p.Step, Account(p.Other))
 }
 

@@ -14,7 +14,7 @@ func Supposed(f *traces.File) []string {
 	if f.Loop == nil || f.Loop.Fairness == "" {
 		return nil
 	}
-	return []string{"Fairness supposed: " + f.Loop.Fairness + "."}
+	return []string{"Fairness assumption: " + f.Loop.Fairness + "."}
 }
 
 // Evidence says of each condition of fairness how the run meets it, one sentence
@@ -35,7 +35,7 @@ func Evidence(f *traces.File) (out []string) {
 		out = append(out, words.Sentence(capital(reason)+": "+strings.Join(brief(Folded(of[reason])), "; ")))
 	}
 	if f.Loop.Longer {
-		out = append(out, "The stem is as short as any; that the loop is has not been proved.")
+		out = append(out, "The prefix is as short as possible, but a shorter cycle may exist.")
 	}
 	return out
 }

@@ -30,15 +30,15 @@ func ExampleText() {
 	//   The lamp is off.
 	//   the lamp is on.
 	//
-	//   model light. 2 states: the start and 1 step.
+	//   model light. The trace has 1 step.
 	//
-	// start
+	// initial state
 	//      lamp: is off
 	//
 	//   1  somebody switches   [Switch]
 	//      lamp: is off -> on
 	//
-	// Here dark is violated
+	// In this state, dark is violated
 	//      the lamp is on
 	//
 	// Replay: run it again

@@ -17,16 +17,16 @@ type lesson struct{ *traces.Comparison }
 
 func (c lesson) text() string {
 	if c.Parting < 0 {
-		return fmt.Sprintf("The schedule does the same under %s as under %s. %s", c.Names[1], c.Names[0], c.ending())
+		return fmt.Sprintf("The steps have the same effect under %s as under %s. %s", c.Names[1], c.Names[0], c.ending())
 	}
 	p := &c.Pairs[c.Parting]
-	told := []string{fmt.Sprintf("Up to step %d both do the same; they part in step %d (%s).", p.Step-1, p.Step,
+	told := []string{fmt.Sprintf("The two versions agree through step %d and diverge at step %d (%s).", p.Step-1, p.Step,
 		c.File.Title(p.Step))}
 	if p.Step == 0 {
-		told = []string{"The two differ from the start."}
+		told = []string{"The two versions have different initial states."}
 	}
 	if p.Step == 1 {
-		told = []string{fmt.Sprintf("The two part in the first step (%s).", c.File.Title(1))}
+		told = []string{fmt.Sprintf("The two versions diverge at step 1 (%s).", c.File.Title(1))}
 	}
 	if p.Step > 0 {
 		told = append(told, "Under "+c.Names[0]+": "+Account(&c.File.Steps[p.Step-1]))
@@ -58,14 +58,14 @@ func by(e *traces.Event, rules string) string {
 // otherWay tells what the other rules do where the two part.
 func (c lesson) otherWay(p *traces.Pair) (told []string) {
 	for i := range p.Extra {
-		told = append(told, fmt.Sprintf("Under %s, before that: %s", c.Names[1], Account(&p.Extra[i])))
+		told = append(told, fmt.Sprintf("Under %s, an extra step comes first: %s", c.Names[1], Account(&p.Extra[i])))
 	}
 	switch {
 	case p.Kind == traces.NotTaken && len(p.Enabled) > 0:
-		told = append(told, fmt.Sprintf("Under %s that step is not enabled; it could do: %s.",
+		told = append(told, fmt.Sprintf("Under %s, that step is not enabled. Enabled actions: %s.",
 			c.Names[1], strings.Join(p.Enabled[:min(len(p.Enabled), 6)], ", ")))
 	case p.Kind == traces.NotTaken:
-		told = append(told, fmt.Sprintf("Under %s that step is not enabled, nor any other.", c.Names[1]))
+		told = append(told, fmt.Sprintf("Under %s, no action is enabled at that point.", c.Names[1]))
 	case p.Other != nil:
 		told = append(told, fmt.Sprintf("Under %s%s: %s", c.Names[1], by(p.Other, c.Names[1]), Account(p.Other)))
 	}
@@ -93,9 +93,9 @@ func (c lesson) contrast(changes []traces.Change) string {
 			x.Field, x.Lane, words.OrNothing(x.After), c.Names[0], words.OrNothing(x.Before)))
 	}
 	if c.Pairs[c.Parting].Step == 0 {
-		return fmt.Sprintf("Under %s %s.", c.Names[1], strings.Join(told, "; "))
+		return fmt.Sprintf("Under %s, %s.", c.Names[1], strings.Join(told, "; "))
 	}
-	return fmt.Sprintf("So under %s, after it, %s.", c.Names[1], strings.Join(told, "; "))
+	return fmt.Sprintf("After that step under %s, %s.", c.Names[1], strings.Join(told, "; "))
 }
 
 // leftOut names the later steps that the other rules do not allow.
@@ -110,9 +110,9 @@ func (c lesson) leftOut(from int) string {
 	case 0:
 		return ""
 	case 1:
-		return fmt.Sprintf("Later, step %s is not enabled there and is left out.", steps[0])
+		return fmt.Sprintf("The second version skips step %s, which is not enabled.", steps[0])
 	}
-	return fmt.Sprintf("Later, the steps %s are not enabled there and are left out.", strings.Join(steps, ", "))
+	return fmt.Sprintf("The second version skips steps %s, which are not enabled.", strings.Join(steps, ", "))
 }
 
 // ending is the verdict on the property at the end of both.
@@ -123,9 +123,9 @@ func (c lesson) ending() string {
 	}
 	side := func(i int) string {
 		if c.Broken[i] {
-			return fmt.Sprintf("fails under %s (%s)", c.Names[i], c.Witness[i])
+			return fmt.Sprintf("is violated under %s (%s)", c.Names[i], c.Witness[i])
 		}
-		return "is not broken under " + c.Names[i] + unharmed(c.Comparison, i)
+		return "is not violated under " + c.Names[i] + unharmed(c.Comparison, i)
 	}
-	return fmt.Sprintf("At the end %s %s and %s.", name, side(0), side(1))
+	return fmt.Sprintf("At the end, %s %s and %s.", name, side(0), side(1))
 }

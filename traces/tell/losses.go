@@ -29,28 +29,28 @@ func (l loss) text() string {
 		what = fmt.Sprintf("Records %s to %s at offsets %d to %d were", l.Records[0], l.Records[n-1], l.Offset, l.Offset+n-1)
 		they, them = "they were", "them"
 	}
-	told := fmt.Sprintf("%s committed in step %d%s: below the high watermark of %s.", what, l.Committed,
+	told := fmt.Sprintf("%s committed in step %d%s, when %s's high watermark advanced.", what, l.Committed,
 		l.named(l.f.Title(l.Committed)), l.By)
 	told += l.whoWasTold(they)
 	end := len(l.f.Steps)
 	switch {
 	case l.Cut > 0:
-		told += fmt.Sprintf(" Step %d%s cut %s from %s.", l.Cut, l.titleAndRule(l.Cut), them, l.From)
+		told += fmt.Sprintf(" Step %d%s removed %s from %s.", l.Cut, l.titleAndRule(l.Cut), them, l.From)
 		if !l.brief || len(Why(l.f)) == 0 {
 			told += l.whatItKnew(they)
 		}
 	case l.Early > 0:
-		told += fmt.Sprintf(" %s had cut %s in step %d%s, before that, and step %d%s makes that matter.",
+		told += fmt.Sprintf(" %s had already removed %s in step %d%s. Step %d%s exposes the loss.",
 			l.From, them, l.Early, l.titleAndRule(l.Early), end, l.titleAndRule(end))
 	default:
-		told += fmt.Sprintf(" %s never had %s, and step %d%s makes that matter.", l.From, them, end, l.titleAndRule(end))
+		told += fmt.Sprintf(" %s never replicated %s. Step %d%s exposes the loss.", l.From, them, end, l.titleAndRule(end))
 	}
 	if len(l.Also) > 0 {
 		also := make([]string, len(l.Also))
 		for i, c := range l.Also {
 			also[i] = fmt.Sprintf("%s in step %d", c.From, c.Step)
 		}
-		told += fmt.Sprintf(" Later %s cut from %s.", they, words.List(also))
+		told += fmt.Sprintf(" Later %s removed from %s.", they, words.List(also))
 	}
 	return told + l.whoHas(them)
 }
@@ -95,10 +95,13 @@ func (l loss) whoHas(them string) string {
 
 // titleAndRule names the rule as well, if the title does not.
 func (l loss) titleAndRule(step int) string {
-	if step == 0 || l.brief {
+	if l.brief {
+		return ""
+	}
+	if step == 0 {
 		return " (" + l.f.Title(step) + ")"
 	}
-	return " (" + l.f.Title(step) + ", rule " + l.f.Steps[step-1].Rule + ")"
+	return " (" + l.f.Title(step) + ", action " + l.f.Steps[step-1].Rule + ")"
 }
 
 // named is the name of a step in brackets, unless steps have numbers only.

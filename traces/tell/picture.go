@@ -38,7 +38,7 @@ func (t *teller) changes(changes []traces.Change) {
 // beforeAfter is a change in short: of a long list only what came and went.
 func (t *teller) beforeAfter(c traces.Change) string {
 	if gone, come, kept := c.Items(); kept > 0 {
-		told := []string{fmt.Sprintf("(%d as before)", kept)}
+		told := []string{fmt.Sprintf("(%d unchanged)", kept)}
 		for _, item := range gone {
 			told = append(told, t.paint(term.Red, "-["+item+"]"))
 		}
@@ -152,7 +152,7 @@ func (t *teller) offsets(columns []textColumn) {
 	if t.cols == 0 {
 		return
 	}
-	line := strings.Repeat(" ", 10+t.name+t.role)
+	line := fmt.Sprintf("%*s", 10+t.name+t.role, "offset")
 	for _, c := range columns {
 		line += " " + term.Pad(offsetText(c.Fold), c.width)
 	}
@@ -245,7 +245,7 @@ func (t *teller) parts(x *Explanation) {
 func (t *teller) timeline(x *Explanation) {
 	for i, m := range x.Timeline {
 		if i == 0 {
-			t.line("     What happened when:")
+			t.line("     Timeline:")
 		}
 		color := term.Green
 		if m.What == traces.MomentCut {
@@ -268,17 +268,17 @@ func (t *teller) ending() string {
 	p := t.f.Property
 	ref := ""
 	if p.Ref != "" {
-		ref = " (a claim after " + p.Ref + ")"
+		ref = " (property source: " + p.Ref + ")"
 	}
 	switch t.f.Verdict {
 	case model.Violated:
-		here := "Here"
+		here := "In this state,"
 		if t.f.Loop != nil && t.f.Loop.Fairness != "" {
-			here = "By this" // it is the whole run, not its end
+			here = "In this infinite behavior," // it is the whole run, not its end
 		}
 		return fmt.Sprintf("%s %s is violated%s", here, p.Name, ref)
 	case model.Reached:
-		return fmt.Sprintf("Here %s is reached%s", p.Name, ref)
+		return fmt.Sprintf("In this state, goal %s is reached%s", p.Name, ref)
 	}
 	return fmt.Sprintf("%s: %s%s", p.Name, t.f.Verdict, ref)
 }

@@ -17,7 +17,7 @@ func Heading(f *traces.File) string {
 			return strings.TrimSuffix(text, ".")
 		}
 	}
-	return "A run of " + f.Model
+	return "A trace of " + f.Model
 }
 
 // Summary is what a reader who reads no further should know: the title, the
@@ -45,11 +45,11 @@ func Loop(f *traces.File) []string {
 	case l == nil:
 		return nil
 	case l.Stays():
-		return []string{"After the last step nothing happens any more."}
+		return []string{"After the last step, the system stutters: its state never changes again."}
 	case l.To == 0:
-		return []string{fmt.Sprintf("One more step (%s) leads back to the start%s, and so on for ever.", l.Title, but(l))}
+		return []string{fmt.Sprintf("The next step (%s) returns to the initial state%s. This cycle repeats forever.", l.Title, but(l))}
 	default:
-		return []string{fmt.Sprintf("One more step (%s) leads back to the state after step %d%s, and so on for ever.",
+		return []string{fmt.Sprintf("The next step (%s) returns to the state after step %d%s. This cycle repeats forever.",
 			l.Title, l.To, but(l))}
 	}
 }
@@ -59,7 +59,7 @@ func but(l *traces.Loop) string {
 	if l.Adds == "" {
 		return ""
 	}
-	return " but for numbers, to which one turn adds " + l.Adds
+	return ", except that each cycle adds " + l.Adds
 }
 
 // Closed says which other rules do without the harm, if that is known.
@@ -104,9 +104,9 @@ func settings(f *traces.File) (parts []string) {
 func length(f *traces.File) string {
 	switch len(f.Steps) {
 	case 0:
-		return "1 state: the start."
+		return "The trace has only the initial state."
 	case 1:
-		return "2 states: the start and 1 step."
+		return "The trace has 1 step."
 	}
-	return fmt.Sprintf("%d states: the start and %d steps.", f.States(), len(f.Steps))
+	return fmt.Sprintf("The trace has %d steps.", len(f.Steps))
 }

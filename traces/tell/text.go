@@ -29,6 +29,9 @@ type Options struct {
 
 	Replay string // how to take the steps again, in the words of the program; "" says nothing of it
 	Whole  string // to Brief: how to see all steps; "" says nothing of it
+
+	// Compare is the command that Brief prints for replaying the trace with its fix, or "".
+	Compare string
 }
 
 // Text tells f as a story: what went wrong, then each step in words with what
@@ -132,7 +135,7 @@ func (t *teller) until() int {
 func (t *teller) heading() {
 	f := t.f
 	if f.Property.Name == "" {
-		t.line("%s", t.paint(term.Bold, cmp.Or(strings.ToUpper(string(f.Verdict)), "RUN")))
+		t.line("%s", t.paint(term.Bold, cmp.Or(strings.ToUpper(string(f.Verdict)), "TRACE")))
 	} else {
 		t.line("%s", t.paint(t.verdictColor(f.Verdict), strings.ToUpper(string(f.Verdict))+"  "+f.Property.Name))
 	}
@@ -151,15 +154,14 @@ func (t *teller) head() {
 }
 
 func (t *teller) start() {
-	t.line("%s", t.paint(term.Bold, "start"))
+	t.line("%s", t.paint(term.Bold, "initial state"))
 	t.fields(t.f.Start.View)
 	t.scene(0)
 	t.picture(0)
 	if t.cols > 0 {
 		t.line("")
-		t.wrap("     ", "Pictures: a record is name@epoch under its offset; "+t.sign.hw+" is the high watermark, "+
-			"what is left of it is committed as far as that replica knows; "+
-			t.sign.cut+" was cut in this step; "+t.sign.changed+" changed in this step.")
+		t.wrap("     ", "Legend: each record appears as name@epoch under its offset; "+t.sign.hw+" is the replica's high watermark; "+
+			t.sign.cut+" marks a record removed in this step; "+t.sign.changed+" marks a replica that changed.")
 	}
 	t.line("")
 }
@@ -193,7 +195,7 @@ func (t *teller) step(i int) {
 		title += t.paint(term.Dim, "   ["+rule+"]")
 	}
 	if e.Aside {
-		title += t.paint(term.Dim, "   (the violation does not depend on it)")
+		title += t.paint(term.Dim, "   (not needed for the violation)")
 	}
 	t.line("%s", title)
 	t.wrap("     ", e.Words)

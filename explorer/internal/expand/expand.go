@@ -154,7 +154,7 @@ func (x *Expander[S]) Expand(again bool) {
 		x.judgeSuccessors()
 	}
 	if rule, complaint := x.steps.Overflowed(); complaint != "" {
-		x.fail("rule %s: %s", x.m.Rules[rule].Name, complaint)
+		x.fail("action %s: %s", x.m.Rules[rule].Name, complaint)
 	}
 }
 
@@ -243,7 +243,7 @@ func (x *Expander[S]) keep(rule uint16, n *S) {
 		x.asking = nobody
 	}
 	if stray := x.packer.Pack(x.batch.Slot(), unsafe.Pointer(n), 1); stray != 0 {
-		x.fail("%s: a state does not fit the encoding: %s; widen it or lower the bound", x.origin(rule),
+		x.fail("%s: a state does not fit the encoding: %s; widen the field or lower the bound", x.origin(rule),
 			pack.Stray(x.m.Value(n), x.m.Value(x.m.Widest)))
 		return
 	}
@@ -276,5 +276,5 @@ func (x *Expander[S]) origin(rule uint16) string {
 	if x.starting {
 		return "Init"
 	}
-	return "rule " + x.m.Rules[rule].Name
+	return "action " + x.m.Rules[rule].Name
 }

@@ -9,7 +9,7 @@ import (
 
 // ErrAbandoned says that a state was not expanded to its end, because it was
 // to be stopped. Others can be loaded all the same.
-var ErrAbandoned = errors.New("expand: a state was left in the middle")
+var ErrAbandoned = errors.New("expand: the expansion of a state was left unfinished")
 
 // Guard turns a panic of the model's code into an error that names the place.
 func (x *Expander[S]) Guard(do func()) (err error) {
@@ -52,7 +52,7 @@ func (x *Expander[S]) whereabouts() string {
 	case about != "":
 		return fmt.Sprintf("%sstate %+v", about, x.m.Value(&x.in.State))
 	}
-	return fmt.Sprintf("rule %s in state %+v", x.m.Rules[x.steps.Rule()].Name, x.m.Value(&x.in.State))
+	return fmt.Sprintf("action %s in state %+v", x.m.Rules[x.steps.Rule()].Name, x.m.Value(&x.in.State))
 }
 
 // panicSite is the innermost function below the panic that is not the

@@ -241,5 +241,5 @@ func (r *around) toward(from uint32, good func(t uint32, served uint64) uint64) 
 			return way, what
 		}
 	}
-	panic("fair: a core from one state of which another cannot be reached")
+	panic("fair: internal error: a component is not strongly connected")
 }

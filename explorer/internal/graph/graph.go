@@ -28,8 +28,8 @@ type Options[S comparable] struct {
 
 // What keeps a graph from being made.
 var (
-	ErrMemory  = errors.New("graph: there is no memory for the graph")
-	ErrStopped = errors.New("graph: the work was given up")
+	ErrMemory  = errors.New("graph: not enough memory for the state graph")
+	ErrStopped = errors.New("graph: construction of the state graph was canceled")
 )
 
 // Graph is the graph of a run, labelled for some claims.
@@ -204,8 +204,8 @@ func (g *Graph[S]) Label(q *Questions[S]) error {
 	case g.Stopped():
 		errs = append(errs, ErrStopped)
 	case g.tooMany:
-		errs = append(errs, g.Fault("the steps are of more than 65,535 different sets of conditions of fairness; "+
-			"check fewer claims at a time, or let a condition speak of several instances"))
+		errs = append(errs, g.Fault("the transitions have more than 65,535 distinct combinations of fairness conditions; "+
+			"check fewer liveness properties at a time, or merge conditions"))
 	}
 	return errors.Join(errs...)
 }

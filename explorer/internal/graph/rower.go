@@ -143,7 +143,7 @@ func (w *rower[S]) addAnew(packed []uint64, set uint64, after *S) {
 	w.g.Model.Forgets.Apply(after)
 	w.g.Packer.Pack(&packed[0], unsafe.Pointer(after), 1)
 	if slices.Equal(packed, w.self) {
-		w.err = w.g.Fault(fmt.Sprintf("Forgets makes a step to %+v none, out of %+v; claims about runs need to see it",
+		w.err = w.g.Fault(fmt.Sprintf("Forgets hides the step to %+v from %+v; liveness checking needs that step",
 			w.value(truth), w.value(w.in.State)))
 		return
 	}
@@ -152,8 +152,7 @@ func (w *rower[S]) addAnew(packed []uint64, set uint64, after *S) {
 	case fresh:
 		w.truths = append(w.truths[:i], truth)
 	case w.truths[i] != truth:
-		w.err = w.g.Fault(fmt.Sprintf("Forgets makes %+v and %+v one, both successors of %+v; claims about runs need "+
-			"to tell the steps apart", w.value(truth), w.value(w.truths[i]), w.value(w.in.State)))
+		w.err = w.g.Fault(fmt.Sprintf("Forgets merges %+v and %+v, both successors of %+v; liveness checking must distinguish the two steps", w.value(truth), w.value(w.truths[i]), w.value(w.in.State)))
 	}
 }
 
@@ -172,8 +171,8 @@ func (w *rower[S]) keep(s uint64) {
 	}
 	at := uint64(g.row[s])
 	if g.to[at-1] != uint32(n) {
-		w.err = g.Fault("a state has other steps on a second look; a rule depends on more than the state " +
-			"(a map's order, a clock, a variable outside)")
+		w.err = g.Fault("a state had different successors when expanded again; an action is nondeterministic " +
+			"(check for map iteration, clocks and global variables)")
 		return
 	}
 	for i, set := range w.sets {
@@ -239,7 +238,7 @@ func (w *rower[S]) label(set uint64) uint16 {
 func (w *rower[S]) guard(do func()) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			err = w.g.Fault(fmt.Sprintf("a claim, a condition of fairness or a rule panics in state %+v: %v", w.value(w.in.State), p))
+			err = w.g.Fault(fmt.Sprintf("a property, fairness condition or action panics in state %+v: %v", w.value(w.in.State), p))
 		}
 	}()
 	do()

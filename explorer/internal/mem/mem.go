@@ -14,7 +14,7 @@ type Refused struct {
 }
 
 func (e *Refused) Error() string {
-	return fmt.Sprintf("mem: cannot map %d bytes: %v; give the run less to do or more memory", e.Bytes, e.Err)
+	return fmt.Sprintf("mem: cannot map %d bytes: %v; lower the model's bounds or provide more memory", e.Bytes, e.Err)
 }
 
 func (e *Refused) Unwrap() error { return e.Err }
@@ -32,7 +32,7 @@ func Words(n int) ([]uint64, error) {
 
 var (
 	ration      atomic.Pointer[atomic.Int64] // bytes that are left; nil: no ration
-	errRationed = errors.New("the ration is used up")
+	errRationed = errors.New("the allocation limit is reached")
 )
 
 // Ration makes Words give so many bytes and no more until end is called: for

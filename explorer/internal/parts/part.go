@@ -71,7 +71,7 @@ func (f *Folder) Open(s Saved) (*Part, error) {
 	}
 	if r.Records() != s.Records || r.Seal() != s.Seal || !s.adds() {
 		r.Close()
-		return nil, &runs.Damaged{Path: path, What: "it is not the file that the checkpoint was made with"}
+		return nil, &runs.Damaged{Path: path, What: "the file differs from the one that the checkpoint recorded"}
 	}
 	return &Part{reader: r, path: path, Saved: s, words: f.Words, stride: f.stride(s)}, nil
 }

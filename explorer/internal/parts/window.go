@@ -84,7 +84,7 @@ func (w *Window) load(p *Part, level int) (err error) {
 
 // miscounted says that levels do not have as many states as was told.
 func (p *Part) miscounted() error {
-	return &runs.Damaged{Path: p.path, What: "its levels have other numbers of states than the checkpoint tells"}
+	return &runs.Damaged{Path: p.path, What: "its state counts per level differ from the checkpoint"}
 }
 
 // place chooses the levels: those after the given one, as many as there is room

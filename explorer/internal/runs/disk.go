@@ -190,15 +190,15 @@ func renameOnce(d Disk, temporary, path string) (first bool, err error) {
 // a full disk is to make room; nothing that was published is lost.
 func unwritten(path string, err error) error {
 	if tooMany(err) {
-		return fmt.Errorf("runs: %s is not written: %w; what was complete before is kept: let the process have more files open (ulimit -n) and resume", path, err)
+		return fmt.Errorf("runs: cannot write %s: %w; completed files are intact: raise the open-file limit (ulimit -n) and resume", path, err)
 	}
-	return fmt.Errorf("runs: %s is not written: %w; what was complete before is kept: make room or mend the disk and resume", path, err)
+	return fmt.Errorf("runs: cannot write %s: %w; completed files are intact: free disk space or repair the disk, then resume", path, err)
 }
 
 // unread is the error for a file that could not be read.
 func unread(path string, err error) error {
 	if tooMany(err) {
-		return fmt.Errorf("runs: cannot read %s: %w; let the process have more files open (ulimit -n)", path, err)
+		return fmt.Errorf("runs: cannot read %s: %w; raise the open-file limit (ulimit -n)", path, err)
 	}
 	return fmt.Errorf("runs: cannot read %s: %w", path, err)
 }

@@ -6,7 +6,7 @@ import (
 )
 
 // ErrBusy says that another process works in a run directory.
-var ErrBusy = errors.New("runs: another process works in the directory")
+var ErrBusy = errors.New("runs: another process is using the directory")
 
 // ErrNoLocks reports that a file system does not support locks.
 var ErrNoLocks = errors.New("runs: the file system does not support locks")
@@ -31,5 +31,6 @@ type Foreign struct {
 }
 
 func (e *Foreign) Error() string {
-	return fmt.Sprintf("runs: %s is not of this run: %s; resume it with the program and spec that wrote it, or give a new run another directory", e.Path, e.What)
+	return fmt.Sprintf("runs: %s belongs to a different run: %s; resume it with the program "+
+		"and spec that wrote it, or start a new run in another directory", e.Path, e.What)
 }

@@ -72,11 +72,11 @@ func (h Header) check(path string, head []byte) error {
 	case string(head) == string(want):
 		return nil
 	case string(head[:8]) != magic:
-		return &Damaged{path, 0, "it does not begin like a run file"}
+		return &Damaged{path, 0, "the run file header is missing"}
 	case u32(60) != headSum(head):
-		return &Damaged{path, 0, "the checksum of its head does not match"}
+		return &Damaged{path, 0, "the header checksum does not match"}
 	case u32(8) != version:
-		return &Foreign{path, fmt.Sprintf("it has form %d, and this program reads form %d", u32(8), version)}
+		return &Foreign{path, fmt.Sprintf("it has format version %d, but this program reads version %d", u32(8), version)}
 	case is.Run != h.Run:
 		return &Foreign{path, fmt.Sprintf("it belongs to run %x, and this is run %x", is.Run, h.Run)}
 	case is.Words != h.Words || is.Rules != h.Rules:
@@ -89,7 +89,7 @@ func (h Header) check(path string, head []byte) error {
 
 func (h Header) record() string {
 	if h.Rules {
-		return fmt.Sprintf("%d words and a rule", h.Words)
+		return fmt.Sprintf("%d words and an action", h.Words)
 	}
 	return fmt.Sprintf("%d words", h.Words)
 }

@@ -98,7 +98,7 @@ func (r *Reader) readIndex(size int64) error {
 	}
 	r.index = decodeIndex(r.head.Words, b)
 	if r.index.end() != from || r.index.seal() != r.foot.seal {
-		return wrong(from, "its index does not fit its blocks")
+		return wrong(from, "its index does not match its blocks")
 	}
 	return nil
 }

@@ -118,7 +118,7 @@ func ReadSummary(d Disk, path string, contents any) error {
 func encodeBody(contents any) ([]byte, error) {
 	body, err := json.MarshalIndent(contents, "", "  ")
 	if err != nil {
-		return nil, fmt.Errorf("runs: these contents are not for a manifest: %w", err)
+		return nil, fmt.Errorf("runs: cannot encode the manifest: %w", err)
 	}
 	return body, nil
 }
@@ -147,7 +147,7 @@ func openBody(path string, text []byte, older ...string) (body []byte, err error
 		return nil, &Damaged{path, 0, "the checksum of the manifest does not match"}
 	}
 	if m.Schema != manifestSchema && !slices.Contains(older, m.Schema) {
-		return nil, &Foreign{path, fmt.Sprintf("it has form %q, and this program reads %q", m.Schema, manifestSchema)}
+		return nil, &Foreign{path, fmt.Sprintf("it has format %q, but this program reads %q", m.Schema, manifestSchema)}
 	}
 	// Every object that mc writes has indented fields. Denser text would take far
 	// more memory to decode than its size suggests.

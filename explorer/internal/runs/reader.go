@@ -53,7 +53,7 @@ func (r *Reader) open() error {
 	}
 	r.size = size
 	if size < headBytes+footBytes {
-		return &Damaged{r.path, size, "it ends too early"}
+		return &Damaged{r.path, size, "the file is truncated"}
 	}
 	b := make([]byte, headBytes)
 	if err := r.read(b, 0); err != nil {
@@ -69,7 +69,7 @@ func (r *Reader) open() error {
 	}
 	var ok bool
 	if r.foot, ok = decodeFoot(end, r.headSum); !ok {
-		return &Damaged{r.path, size - footBytes, "it does not end like a run file of this run; it was cut short or changed"}
+		return &Damaged{r.path, size - footBytes, "the trailer is missing or belongs to another run; the file was truncated or modified"}
 	}
 	return r.readIndex(size)
 }
@@ -87,7 +87,7 @@ func (r *Reader) read(b []byte, at int64) error {
 	case n == len(b):
 		return nil
 	case err == nil || errors.Is(err, io.EOF):
-		return &Damaged{r.path, at + int64(n), "it ends too early"}
+		return &Damaged{r.path, at + int64(n), "the file is truncated"}
 	}
 	return unread(r.path, err)
 }
@@ -145,7 +145,7 @@ func (r *Reader) ReadBlock(i int, states []uint64, rules []byte) (n int, err err
 	n = int(min(BlockRecords, r.foot.records-uint64(i)*BlockRecords))
 	withRules := r.head.Rules && rules != nil
 	if len(states) < n*r.head.Words || withRules && len(rules) < n {
-		return 0, fmt.Errorf("runs: block %d of %s has %d records of %s, which do not fit into %d words and %d rules",
+		return 0, fmt.Errorf("runs: block %d of %s has %d records of %s, which do not fit a buffer of %d words and %d actions",
 			i, r.path, n, r.head.record(), len(states), len(rules))
 	}
 	if withRules {
@@ -164,7 +164,7 @@ func (r *Reader) readBody(i int, states []uint64, rules []byte) error {
 	defer codecs.Put(c)
 	from, to := r.index.span(i)
 	if to-from > int64(len(c.packed)) {
-		return &Damaged{r.path, from, fmt.Sprintf("block %d is longer than %d records can be", i, n)}
+		return &Damaged{r.path, from, fmt.Sprintf("block %d is too long for %d records", i, n)}
 	}
 	body := c.packed[:to-from]
 	if err := r.read(body, from); err != nil {
@@ -174,7 +174,7 @@ func (r *Reader) readBody(i int, states []uint64, rules []byte) error {
 		return &Damaged{r.path, from, fmt.Sprintf("the checksum of block %d does not match", i)}
 	}
 	if !c.unpack(r.head, body, states, rules) {
-		return &Damaged{r.path, from, fmt.Sprintf("block %d is not of %d records of %s", i, n, r.head.record())}
+		return &Damaged{r.path, from, fmt.Sprintf("block %d does not contain %d records of %s", i, n, r.head.record())}
 	}
 	return nil
 }

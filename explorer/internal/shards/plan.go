@@ -90,10 +90,10 @@ func Read[T any](f Folder, number int) (*Plan[T], error) {
 		return nil, err
 	}
 	if p.Run != fmt.Sprintf("%x", f.Run) {
-		return nil, &runs.Foreign{Path: path, What: "it was begun for another model, spec, set of properties or version"}
+		return nil, &runs.Foreign{Path: path, What: "it was created for another model, spec, set of properties or version"}
 	}
 	if p.Number != number || len(p.Segments) == 0 && p.Work != Ended {
-		return nil, &runs.Damaged{Path: path, What: "its parts do not fit together"}
+		return nil, &runs.Damaged{Path: path, What: "its contents are inconsistent"}
 	}
 	return &p, nil
 }

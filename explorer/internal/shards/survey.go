@@ -30,7 +30,7 @@ func LatestSummary[T any](f Folder) (*Summary[T], error) {
 		return nil, err
 	}
 	if s.Number != last {
-		return nil, &runs.Damaged{Path: path, What: "it holds a plan with another number"}
+		return nil, &runs.Damaged{Path: path, What: "the plan number in the file does not match the file name"}
 	}
 	return &s, nil
 }

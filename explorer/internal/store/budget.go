@@ -3,7 +3,7 @@ package store
 import "errors"
 
 // ErrFull says that a set has no room for more states within its limit.
-var ErrFull = errors.New("store: the states need more memory than they may take")
+var ErrFull = errors.New("store: the states exceed the memory limit")
 
 // budget is the memory that one or several tables share with what else is kept
 // of the states.

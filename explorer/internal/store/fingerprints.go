@@ -75,7 +75,7 @@ type NoPlace struct {
 }
 
 func (e *NoPlace) Error() string {
-	return fmt.Sprintf("store: no place for the levels of a fingerprint store: %v; name another directory", e.Err)
+	return fmt.Sprintf("store: cannot create the fingerprint store's files: %v; choose another directory", e.Err)
 }
 
 func (e *NoPlace) Unwrap() error { return e.Err }

@@ -57,7 +57,7 @@ func (n *Numbered) Number(state []uint64, parent, depth uint64) (number uint64, 
 		return number, false, n.w.err
 	}
 	if depth > maxDepth {
-		return 0, false, fmt.Errorf("store: a state is found after more than %d steps; bound the depth", uint64(maxDepth))
+		return 0, false, fmt.Errorf("store: the search is more than %d steps deep; set a depth limit", uint64(maxDepth))
 	}
 	*n.link(number) = (parent + 1) | depth<<depthShift
 	return number, true, nil

@@ -42,7 +42,7 @@ func fromBig(t jsontext.Tree) (jsontext.Tree, error) {
 		var digits string
 		err := json.Unmarshal(t.Object[0].Value.Text(nil), &digits)
 		if err != nil || !integer.MatchString(digits) {
-			return jsontext.Tree{}, fmt.Errorf("%s holds %.100s, which is no integer", bigint, t.Object[0].Value.Text(nil))
+			return jsontext.Tree{}, fmt.Errorf("%s contains %.100s, which is not an integer", bigint, t.Object[0].Value.Text(nil))
 		}
 		return jsontext.Tree{Literal: json.RawMessage(digits)}, nil
 	case t.Object != nil:

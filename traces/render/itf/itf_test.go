@@ -108,7 +108,7 @@ func TestITFIsReadStrictly(t *testing.T) {
 		{"the head", `"kills": "2"`, `"kills": "3"`, "checksum"},
 		{"a variable is missing", variable("Kills", 0) + ",", ``, "variables"},
 		{"unknown key", `"vars":`, `"lope": 0, "vars":`, `unknown field "lope"`},
-		{"loop that the head lacks", `"vars":`, `"loop": 0, "vars":`, `it is not the loop that "#meta" has`},
+		{"loop that the head lacks", `"vars":`, `"loop": 0, "vars":`, `does not match the loop in "#meta"`},
 		{"states out of order", `"index": 3`, `"index": 4`, "its index is 4"},
 		{"other tool", `"mc.trace"`, `"apalache"`, `unknown field "apalache"`},
 	} {
@@ -202,7 +202,7 @@ func TestITFLeavesOutZeros(t *testing.T) {
 		t.Fatalf("no state leaves anything out:\n%s", text)
 	}
 	broken := text[:i] + strings.Replace(text[i:], "0", "7", 1)
-	if _, err := Parse([]byte(broken)); err == nil || !strings.Contains(err.Error(), "leaves out more, which is 7") {
+	if _, err := Parse([]byte(broken)); err == nil || !strings.Contains(err.Error(), "omits more, whose value is 7") {
 		t.Errorf("a value that is left out and is not zero: %v", err)
 	}
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // WriteITF is what to do about an ITF file that does not read back.
-const WriteITF traces.Remedy = "only ITF files that mc wrote are read; write it again"
+const WriteITF traces.Remedy = "mc reads only its own ITF files; export the trace again"
 
 // Is reports that text is a JSON object in the Informal Trace Format.
 func Is(text []byte) bool {
@@ -33,7 +33,7 @@ func Parse(text []byte) (*traces.File, error) {
 	}
 	if d.Meta.Format != format || len(d.Meta.Trace) == 0 {
 		return nil, &traces.FileError{Where: `key "#meta"`,
-			Problem: "the ITF file was not written by mc: it does not name the rules that were taken", Remedy: WriteITF}
+			Problem: "the ITF file was not written by mc: it does not name the action of each step", Remedy: WriteITF}
 	}
 	f := new(traces.File)
 	if err := traces.Decode(d.Meta.Trace, f); err != nil {
@@ -53,7 +53,7 @@ func Parse(text []byte) (*traces.File, error) {
 		}
 	}
 	if d.Loop == nil != (f.Loop == nil) || d.Loop != nil && *d.Loop != f.Loop.To {
-		return nil, &traces.FileError{Where: `key "loop"`, Problem: `it is not the loop that "#meta" has`, Remedy: WriteITF}
+		return nil, &traces.FileError{Where: `key "loop"`, Problem: "the value does not match the loop in \"#meta\"", Remedy: WriteITF}
 	}
 	if err := f.Verify(); err != nil {
 		return nil, err
@@ -147,7 +147,7 @@ func fromVars(members []jsontext.Member, vars, absent []string) (json.RawMessage
 			continue
 		}
 		if text := m.Value.Text(nil); !slices.Equal(text, zero(m.Value).Text(nil)) {
-			return nil, &traces.FileError{Where: "the state", Problem: fmt.Sprintf("it leaves out %s, which is %s", m.Key, text), Remedy: WriteITF}
+			return nil, &traces.FileError{Where: "the state", Problem: fmt.Sprintf("it omits %s, whose value is %s", m.Key, text), Remedy: WriteITF}
 		}
 	}
 	members = left

@@ -56,9 +56,9 @@ function tell() {
   const rule = [s.action, s.ref, s.aside && 'the violation does not depend on this step'].filter(Boolean).join(' · ');
   $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + ' of ' + last + ': ' : 'Start: ') + s.title + '. '), s.words || '', ' ', el('span', { class: 'rule' }, rule && '[' + rule + ']'));
   const lanes = (s.lanes || []).filter(l => showAll || l.rows.some(r => r[1] !== r[2]));
-  $('changed').replaceChildren(el('h2', {}, showAll ? 'The whole state' : now ? 'What this step changed' : 'The state'),
+  $('changed').replaceChildren(el('h2', {}, showAll ? 'Full state' : now ? 'What this step changed' : 'Initial state'),
     s.scene ? el('pre', {}, s.scene.join('\n')) : '', ...lanes.map(card),
-    lanes.length ? '' : el('p', {}, 'Nothing that the picture shows.'));
+    lanes.length ? '' : el('p', {}, 'No displayed field changed.'));
   parts(s);
   elsewhere(s);
 }
@@ -85,15 +85,15 @@ function parts(s) {
   const word = p => p.holds ? 'yes' : 'no';
   const rows = (s.parts || []).map((p, i) => el('tr', {},
     el('td', { class: p.holds ? 'good' : 'bad' }, before[i] && before[i].holds !== p.holds ? el('s', {}, word(before[i])) : '', word(p)), el('td', {}, p.text)));
-  $('parts').replaceChildren(...rows.length ? [el('h2', {}, 'What the property asks, here'), el('div', { class: 'card parts' }, el('table', {}, el('tbody', {}, ...rows)))] : []);
+  $('parts').replaceChildren(...rows.length ? [el('h2', {}, 'Conditions of the property in this state'), el('div', { class: 'card parts' }, el('table', {}, el('tbody', {}, ...rows)))] : []);
 }
 
 function elsewhere(s) {
   const o = s.other;
   if (!o) return $('elsewhere').replaceChildren();
   const told = [el('h2', {}, 'Under ' + data.names[1])];
-  if (now === data.parting) told.push(el('p', { class: 'bad' }, 'Here the two part.'));
-  (o.extra || []).forEach(w => told.push(el('p', {}, 'Before that: ' + w)));
+  if (now === data.parting) told.push(el('p', { class: 'bad' }, 'The two versions diverge at this step.'));
+  (o.extra || []).forEach(w => told.push(el('p', {}, 'Extra step first: ' + w)));
   told.push(el('p', {}, o.words));
   if (o.changes && o.changes.length) {
     told.push(el('div', { class: 'card' }, el('table', {}, el('tbody', {},
@@ -149,7 +149,7 @@ document.querySelectorAll('.fold button').forEach(b => b.onclick = () => {
 // The steps in words, for paper.
 data.steps.forEach((s, i) => {
   if (s.begins) $('told').append(el('h3', {}, s.begins));
-  $('told').append(el('p', {}, el('b', {}, (i ? i + '. ' : '') + s.title + '. '), s.words || '', (s.other && s.other.words !== 'The same.') ? ' Under ' + data.names[1] + ': ' + [...(s.other.extra || []), s.other.words].join(' ') : ''));
+  $('told').append(el('p', {}, el('b', {}, (i ? i + '. ' : '') + s.title + '. '), s.words || '', (s.other && s.other.words !== 'No difference.') ? ' Under ' + data.names[1] + ': ' + [...(s.other.extra || []), s.other.words].join(' ') : ''));
 });
 
 // fit sets how large the picture is drawn: as it is, or larger where a short
@@ -180,7 +180,7 @@ function open() {
   const asked = new URLSearchParams(location.hash.slice(1)), on = id => asked.get(id) === 'on';
   for (const id of ['single', 'project', 'all', 'theme']) if (asked.has(id)) chosen[id] = asked.get(id);
   if (asked.has('theme')) theme(asked.get('theme'));
-  show(asked.has('step') ? +asked.get('step') || 0 : now < 0 ? data.wrong : now);
+  show(asked.has('step') ? +asked.get('step') || 0 : now < 0 ? last : now);
   single(on('single') || !asked.has('single') && innerWidth < 560);
   if (on('project') !== body.classList.contains('project')) project(on('project'));
   if (on('all') !== showAll) all(on('all'));
@@ -222,6 +222,7 @@ function drawn(check) {
 function selftest() {
   const check = (ok, what) => { if (!ok) errors.push(what); };
   const key = k => dispatchEvent(new KeyboardEvent('keydown', { key: k }));
+  check(asked.has('step') || now === last && inSight(steps[last]), 'the page does not open with the last step fully visible');
   key('Home');
   for (let i = 0; i <= last; i++) {
     check(now === i, 'at step ' + now + ', want ' + i);

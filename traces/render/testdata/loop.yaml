@@ -9,4 +9,4 @@ steps:
   - do: Decide   # Decide
   - do: Hear p1   # Hear p1
   - do: Refuse p2   # Refuse p2
-  # One more step (Again) leads back to the start, and so on for ever.
+  # The next step (Again) returns to the initial state. This cycle repeats forever.

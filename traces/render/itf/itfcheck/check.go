@@ -28,7 +28,7 @@ func Trace(text []byte) error {
 	}
 	states, ok := trace["states"].([]any)
 	if !ok || len(states) == 0 {
-		return fmt.Errorf(`itfcheck: "states" is no list of at least one state`)
+		return fmt.Errorf("itfcheck: \"states\" must be a list of at least one state")
 	}
 	for i, s := range states {
 		if err := state(s, vars); err != nil {
@@ -42,7 +42,7 @@ func Trace(text []byte) error {
 func heads(trace map[string]any) (vars []string, err error) {
 	for key := range trace {
 		if !slices.Contains([]string{"#meta", "params", "vars", "states", "loop"}, key) {
-			return nil, fmt.Errorf("itfcheck: the trace has a key %q", key)
+			return nil, fmt.Errorf("itfcheck: the trace has an unknown key %q", key)
 		}
 	}
 	if err := meta(trace); err != nil {
@@ -71,15 +71,15 @@ func meta(of map[string]any) error {
 func names(list any) (out []string, err error) {
 	items, ok := list.([]any)
 	if !ok {
-		return nil, fmt.Errorf("%T is no list", list)
+		return nil, fmt.Errorf("%T is not a list", list)
 	}
 	for _, item := range items {
 		name, ok := item.(string)
 		switch {
 		case !ok || name == "" || strings.HasPrefix(name, "#"):
-			return nil, fmt.Errorf("%v is no name", item)
+			return nil, fmt.Errorf("%v is not a name", item)
 		case slices.Contains(out, name):
-			return nil, fmt.Errorf("%q is there twice", name)
+			return nil, fmt.Errorf("%q appears twice", name)
 		}
 		out = append(out, name)
 	}
@@ -93,7 +93,7 @@ func loop(trace map[string]any, states int) error {
 	}
 	n, ok := at.(json.Number)
 	if i, err := n.Int64(); !ok || err != nil || i < 0 || i >= int64(states) {
-		return fmt.Errorf(`itfcheck: "loop" is %v, which is no index of a state`, at)
+		return fmt.Errorf("itfcheck: \"loop\" is %v, which is not a state index", at)
 	}
 	return nil
 }
@@ -102,7 +102,7 @@ func loop(trace map[string]any, states int) error {
 func state(s any, vars []string) error {
 	values, ok := s.(map[string]any)
 	if !ok {
-		return fmt.Errorf("%T is no object", s)
+		return fmt.Errorf("%T is not an object", s)
 	}
 	if err := meta(values); err != nil {
 		return err
@@ -138,7 +138,7 @@ func expression(e any) error {
 		return nil
 	case json.Number:
 		if n, err := e.Int64(); err != nil || n > exactly || n < -exactly {
-			return fmt.Errorf("%s is no integer that JSON carries exactly", e)
+			return fmt.Errorf("%s is not an integer that JSON represents exactly", e)
 		}
 		return nil
 	case []any:
@@ -151,7 +151,7 @@ func expression(e any) error {
 		}
 		return record(e)
 	}
-	return fmt.Errorf("%v (%T) is no expression", e, e)
+	return fmt.Errorf("%v (%T) is not an ITF expression", e, e)
 }
 
 func expressions(list []any) error {
@@ -175,7 +175,7 @@ func record(fields map[string]any) error {
 // form is one of the objects that stand for something else than a record.
 func form(e map[string]any) error {
 	if len(e) != 1 {
-		return fmt.Errorf("a special form has other keys beside its own: %v", e)
+		return fmt.Errorf("a tagged ITF value has extra keys: %v", e)
 	}
 	for key, content := range e {
 		list, isList := content.([]any)
@@ -188,7 +188,7 @@ func form(e map[string]any) error {
 		case key == "#map" && isList:
 			return pairs(list)
 		}
-		return fmt.Errorf("%q with %v is none of the format's forms", key, content)
+		return fmt.Errorf("%q with %v is not a valid ITF value", key, content)
 	}
 	return nil
 }
@@ -198,7 +198,7 @@ func pairs(list []any) error {
 	for i, entry := range list {
 		pair, ok := entry.([]any)
 		if !ok || len(pair) != 2 {
-			return fmt.Errorf("entry %d of a map is no pair of key and value", i)
+			return fmt.Errorf("entry %d of a map is not a key-value pair", i)
 		}
 		if err := expressions(pair); err != nil {
 			return err

@@ -1,0 +1,68 @@
+package main
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+	"testing"
+
+	"mc/run/verdict"
+	"mc/term"
+)
+
+// resultText runs a command and checks its exit code and that its output matches the patterns.
+func resultText(t *testing.T, command string, code verdict.Code, patterns ...string) string {
+	t.Helper()
+	var out, errs bytes.Buffer
+	if got := mc(strings.Fields(command)[1:], &out, &errs); got != code {
+		t.Fatalf("%s: exit code %d, want %d\n%s", command, got, code, &errs)
+	}
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).Match(out.Bytes()) {
+			t.Errorf("%s: no match for %s in\n%s", command, pattern, &out)
+		}
+	}
+	return out.String()
+}
+
+func TestResultTextFitsOneScreen(t *testing.T) {
+	t.Chdir(t.TempDir())
+	text := resultText(t, "mc check kip-101-data-loss", verdict.OK,
+		`^kip-101-data-loss: 2 invariants violated, as expected \(exit 0\)\n`, `violated after 9 steps`,
+		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
+		`r1@e0: record r1, leader epoch 0`, `Fixed by KIP-101: mc replay kip-101-data-loss --as kip-101\n`,
+		`22,108 states generated, 8,442 distinct`)
+	if n := strings.Count(text, "\n"); n > 45 {
+		t.Errorf("%d lines, want at most 45:\n%s", n, text)
+	}
+	for line := range strings.SplitSeq(text, "\n") {
+		if term.Width(line) > 100 {
+			t.Errorf("wider than 100 columns: %s", line)
+		}
+	}
+	const cached = "mc check kip-101-data-loss --cache results"
+	first := resultText(t, cached, verdict.OK, `<- cause`)
+	resultText(t, cached, verdict.OK, "^"+regexp.QuoteMeta(first)+"Cached result")
+}
+
+func TestResultTextFixCommandRuns(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, args := range []string{"kip-101-data-loss", "kip-101-data-loss -o saved.json", "kip-101-data-loss --set kills=1", "kip-279"} {
+		var out bytes.Buffer
+		code := mc(strings.Fields("check "+args), &out, &bytes.Buffer{})
+		fix := regexp.MustCompile(`Fixed by \S+: (?:(mc check .*); )?(mc replay .*)`).FindStringSubmatch(out.String())
+		if fix == nil {
+			t.Fatalf("%s: no fix command in\n%s", args, &out)
+		}
+		if fix[1] != "" {
+			resultText(t, fix[1], code)
+		}
+		resultText(t, fix[2], verdict.OK, `(?s)^The same steps violate .*but\snot\sunder.*Final logs.*Final differences.*Steps:`)
+	}
+}
+
+func TestResultTextStatesLimits(t *testing.T) {
+	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
+		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: records <= 1`, `not explored: `,
+		`disabled actions: Elect`, `incomplete search`)
+}

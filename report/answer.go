@@ -1,0 +1,184 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/model"
+	"mc/term"
+	"mc/traces"
+)
+
+// answer counts the properties by verdict and kind, violations first.
+func (o *Outcome) answer() string {
+	var parts []string
+	for _, verdict := range []model.Verdict{model.Violated, model.Inconclusive, model.Unreachable,
+		model.HoldsWithinBounds, model.Vacuous, model.Holds, model.Reached} {
+		var kinds []string
+		count := map[string]int{}
+		for _, p := range o.Properties {
+			if p.Verdict != verdict {
+				continue
+			}
+			kind := p.noun()
+			if count[kind]++; count[kind] == 1 {
+				kinds = append(kinds, kind)
+			}
+		}
+		for _, kind := range kinds {
+			parts = append(parts, clause(count[kind], kind, verdict))
+		}
+	}
+	return cmp.Or(strings.Join(parts, ", "), "no property checked")
+}
+
+// noun is the displayed name of the property's kind.
+func (p *Property) noun() string {
+	switch {
+	case p.Script:
+		return "script"
+	case p.Kind == model.Deadlock:
+		return "deadlock check"
+	case p.Kind.IsGoal():
+		return "goal"
+	case p.Kind.Temporal():
+		return "liveness property"
+	case p.Kind == model.Step:
+		return "action property"
+	}
+	return "invariant"
+}
+
+// clause states the verdict of n properties of one kind.
+func clause(n int, kind string, verdict model.Verdict) string {
+	if text := specialVerdicts[kind][verdict]; text != "" {
+		return text
+	}
+	text := verdictText(verdict)
+	if n != 1 {
+		kind = strings.Replace(kind+"s", "propertys", "properties", 1)
+		text = strings.Replace(text, "holds", "hold", 1)
+	}
+	return fmt.Sprintf("%d %s %s", n, kind, text)
+}
+
+var specialVerdicts = map[string]map[model.Verdict]string{
+	"script": {model.Holds: "script passed", model.Violated: "script failed"},
+	"deadlock check": {model.Holds: "no deadlock", model.Violated: "deadlock found",
+		model.HoldsWithinBounds: "no deadlock in the explored states"},
+}
+
+func verdictText(v model.Verdict) string {
+	switch v {
+	case model.HoldsWithinBounds:
+		return "holds in the explored states"
+	case model.Vacuous:
+		return "holds vacuously"
+	}
+	return string(v)
+}
+
+// after gives the length of a trace in steps.
+func after(f *traces.File) string {
+	if len(f.Steps) == 0 {
+		return " in the initial state"
+	}
+	return " after " + plural(len(f.Steps), "step")
+}
+
+// grouped formats n with thousands separators.
+func grouped(n uint64) string {
+	text := strconv.FormatUint(n, 10)
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+func (r *Report) printsTrace(style Style) bool {
+	return r.Trace() != nil && (r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated || !r.Met || style.Verbose || style.Whole)
+}
+
+func (t *writer) wrap(indent, text string) {
+	if text == "" {
+		return
+	}
+	for line := range term.Wrap(indent, text, cmp.Or(t.style.Width, 96)) {
+		t.printf("%s\n", line)
+	}
+}
+
+// labeled wraps a "label: value" line with a hanging indent.
+func (t *writer) labeled(text string) {
+	lines := slices.Collect(term.Wrap("", text, cmp.Or(t.style.Width, 96)-2))
+	t.printf("%s\n", strings.Join(lines, "\n  "))
+}
+
+// setup prints the configuration. A verdict without a trace depends on every constant
+// and bound, so the short form is used only when all properties have traces.
+func (t *writer) setup() {
+	o := t.Outcome
+	if t.Subject.Setup != "" && !o.bounded() && !t.style.Verbose {
+		t.wrap("", t.Subject.Setup+" (other constants: -v)")
+		return
+	}
+	text, sep := "model "+o.Model, ": "
+	for _, c := range o.Constants {
+		if c.Notable {
+			text += sep + c.Name + "=" + c.Text
+			sep = " "
+		}
+	}
+	t.labeled(text)
+	for _, line := range [][2]string{
+		{"disabled actions", strings.Join(t.Subject.Without, ", ")}, {"bounds", o.bounds()}, {"not explored", o.leftOut()},
+	} {
+		if line[1] != "" {
+			t.labeled(line[0] + ": " + line[1])
+		}
+	}
+}
+
+// propertyRows prints one row per property, with any detail below it.
+func (t *writer) propertyRows() {
+	width := 0
+	for _, p := range t.Outcome.Properties {
+		width = max(width, term.Width(p.Name))
+	}
+	unmet := slices.ContainsFunc(t.Findings, func(f Finding) bool { return !f.Met })
+	for i, p := range t.Outcome.Properties {
+		f, mark := t.Findings[i], ""
+		if unmet {
+			mark = term.Pad(f.mark(), 4)
+		} else if f.Note == "as expected" {
+			f.Note = "" // the headline already says so
+		}
+		t.printf("%s  %s  %s%s\n", mark, term.Pad(p.Name, width), p.result(f.Note), p.asked())
+		if !t.printsTrace(t.style) || p.Trace != t.Trace() || p.Trace.Property.Witness != p.Witness {
+			t.wrap(strings.Repeat(" ", len(mark)+4), p.Witness)
+		}
+	}
+}
+
+// result describes the verdict with its qualifications.
+func (p *Property) result(note string) string {
+	text := cmp.Or(strings.TrimPrefix(specialVerdicts[p.noun()][p.Verdict], "script "), string(p.Verdict))
+	if p.Trace != nil {
+		text += after(p.Trace) + forEver(p.Trace.Loop)
+	}
+	text += p.impact()
+	if counted := p.counted(); counted != "" {
+		text += "; " + counted
+	}
+	if p.Fairness != "" {
+		text += ", fairness " + p.Fairness
+	}
+	text += p.without()
+	if note != "" {
+		text += ", " + note
+	}
+	return text
+}

@@ -1,0 +1,144 @@
+package tell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/model"
+	"mc/term"
+	"mc/traces"
+	"mc/traces/internal/views"
+	"mc/traces/internal/words"
+)
+
+// overview prints the answer of a comparison, the final logs and the differences.
+func (t *teller) overview(c *traces.Comparison) {
+	t.wrap("", comparisonAnswer(c))
+	for i, witness := range c.Witness {
+		if witness != "" && (c.Broken[i] || c.File.Loop != nil) {
+			t.wrap("  ", c.Names[i]+": "+words.Sentence(witness))
+		}
+	}
+	var skipped []string
+	for _, p := range c.Pairs {
+		if p.Kind == traces.NotTaken {
+			skipped = append(skipped, fmt.Sprint(p.Step))
+		}
+	}
+	if len(skipped) > 0 {
+		t.wrap("", fmt.Sprintf("Steps skipped because %s does not enable them: %s.", c.Names[1], words.List(skipped)))
+	}
+	switch {
+	case c.Parting < 0:
+		t.line("Every step has the same effect in both versions.")
+	case c.Parting == 0:
+		t.line("The two versions have different initial states.")
+	default:
+		t.line("The two versions diverge at step %d.", c.Parting)
+	}
+	last := &c.Pairs[len(c.Pairs)-1]
+	t.finalLogs(c, last.Frame.View)
+	if len(last.Changes) == 0 {
+		return
+	}
+	rows := [][]string{{"Final differences", c.Names[0], c.Names[1]}}
+	for _, x := range last.Changes {
+		rows = append(rows, []string{"  " + x.Lane + " " + x.Field, words.OrNothing(x.Before), words.OrNothing(x.After)})
+	}
+	t.table(rows)
+}
+
+func comparisonAnswer(c *traces.Comparison) string {
+	name, a, b, verb := c.File.Property.Name, c.Names[0], c.Names[1], "violate"
+	if c.File.Verdict == model.Reached {
+		verb = "reach"
+	}
+	switch {
+	case name == "":
+		return fmt.Sprintf("The same steps under %s and under %s.", a, b)
+	case c.Broken[0] && c.Broken[1]:
+		return fmt.Sprintf("The same steps %s %s under both %s and %s.", verb, name, a, b)
+	case c.Broken[1]:
+		a, b = b, a
+	case !c.Broken[0]:
+		return fmt.Sprintf("These steps do not %s %s under either %s or %s.", verb, name, a, b)
+	}
+	return fmt.Sprintf("The same steps %s %s under %s, but not under %s.", verb, name, a, b)
+}
+
+// finalLogs prints each replica's last log under both versions.
+func (t *teller) finalLogs(c *traces.Comparison, other model.View) {
+	own := c.File.Last().View
+	rows := [][]string{{"Final logs", c.Names[0], c.Names[1]}}
+	seen := map[string]bool{}
+	for _, lane := range slices.Concat(own.Lanes, other.Lanes) {
+		if lane.Log != nil && !seen[lane.Name] {
+			seen[lane.Name] = true
+			rows = append(rows, []string{"  " + lane.Name, t.logLine(views.Lane(own, lane.Name)), t.logLine(views.Lane(other, lane.Name))})
+		}
+	}
+	if len(seen) > 0 {
+		t.table(rows)
+		t.wrap("  ", "("+exampleRecord(c.File)+t.sign.hw+": high watermark)")
+	}
+}
+
+func (t *teller) logLine(lane model.Lane) string {
+	if lane.Log == nil {
+		return "no replica"
+	}
+	var cells []string
+	for _, c := range lane.Log.Cells {
+		cells = append(cells, views.Record(c))
+	}
+	if hw := lane.Log.HighWatermark; hw >= 0 && hw <= len(cells) {
+		cells = slices.Insert(cells, hw, t.sign.hw)
+	} else {
+		cells = append(cells, fmt.Sprintf("(HW %d)", hw))
+	}
+	if len(lane.Log.Cells) == 0 {
+		cells = append(cells, "(empty)")
+	}
+	return strings.TrimPrefix(views.Role(lane)+": ", ": ") + strings.Join(cells, " ")
+}
+
+// table prints rows of a label and two values. Long values wrap within their column.
+func (t *teller) table(rows [][]string) {
+	label, left := 0, 0
+	for _, row := range rows {
+		label, left = max(label, term.Width(row[0])), max(left, term.Width(row[1]))
+	}
+	limit := max(16, (t.o.Width-label-6)/2)
+	t.line("")
+	for _, row := range rows {
+		columns := [3][]string{{row[0]}, slices.Collect(term.Wrap("", row[1], limit)), slices.Collect(term.Wrap("", row[2], limit))}
+		for i := range max(len(columns[1]), len(columns[2])) {
+			var cells [3]string
+			for k, column := range columns {
+				if i < len(column) {
+					cells[k] = column[i]
+				}
+			}
+			t.line("%s   %s   %s", term.Pad(cells[0], label), term.Pad(cells[1], min(left, limit)), cells[2])
+		}
+	}
+}
+
+// briefPair prints a step's title, and details where the two versions act differently.
+func (t *teller) briefPair(c *traces.Comparison, p *traces.Pair) {
+	var notes []string
+	if p.Step == c.Parting {
+		notes = append(notes, "first difference")
+	}
+	if p.Kind == traces.NotTaken {
+		notes = append(notes, "not enabled under "+c.Names[1])
+	}
+	t.titleLine(p.Step, notes)
+	switch {
+	case p.Step == c.Parting || len(p.Extra) > 0:
+		t.sides(c, p)
+	case p.Other != nil && p.Other.Title != c.File.Title(p.Step):
+		t.wrap("      ", c.Names[1]+": "+p.Other.Title)
+	}
+}
