@@ -62,10 +62,10 @@ func ExampleStores() {
 		fmt.Printf("%s: %s; whole %v, spills %v\n", s.Name, s.Doc, s.Whole, s.Spills)
 	}
 	// Output:
-	// exact: whole states; whole true, spills true
-	// interned: whole states, their parts numbered: less memory, more work; whole true, spills false
-	// fp64: fingerprints of 64 bits, the states in files: one may be missed; whole false, spills false
-	// fp128: fingerprints of 128 bits, likewise; whole false, spills false
+	// exact: stores complete states; whole true, spills true
+	// interned: stores shared parts of states once: less memory, slower; whole true, spills false
+	// fp64: keeps 64-bit fingerprints in memory and states on disk; a collision can hide a state; whole false, spills false
+	// fp128: the same with 128-bit fingerprints; whole false, spills false
 }
 
 // What does not go together is refused, in parts: which option, and what
@@ -76,6 +76,6 @@ func ExampleOptions_Validate() {
 		fmt.Println(p.Option, p.With, p.WithWorks)
 	}
 	// Output:
-	// explorer: search guided keeps its states in memory and cannot be saved; leave out the directory, or take search breadth-first
+	// explorer: search guided keeps its states in memory and cannot be saved; omit the directory, or use search breadth-first
 	// Dir Search [breadth-first]
 }

@@ -132,7 +132,7 @@ func TestForgettingTooMuch(t *testing.T) {
 	one := byHand(arrow{"A", 0, 1}, arrow{"B", 1, 0})
 	one.Properties = []model.Property[uint8]{model.Recurrence("claim", "", at(1)).Under(&model.Fairness[uint8]{Name: "f"})}
 	for want, spoil := range map[string]func(m *model.Model[mile]){
-		"a step to {At:0 Gone:9} none": func(m *model.Model[mile]) {
+		"hides the step to {At:0 Gone:9}": func(m *model.Model[mile]) {
 			m.Rules[2].Expand = func(s *mile, o *model.Steps[mile]) { o.Step().Gone = 9 }
 		},
 		"both successors of": func(m *model.Model[mile]) {
@@ -142,7 +142,7 @@ func TestForgettingTooMuch(t *testing.T) {
 				}
 			}
 		},
-		"whether symmetry goes with that": func(m *model.Model[mile]) { m.Canonical = func(*mile) {} },
+		"not known to be sound with symmetry": func(m *model.Model[mile]) { m.Canonical = func(*mile) {} },
 	} {
 		m := counted(one)
 		spoil(m)

@@ -125,7 +125,7 @@ func spending(starts uint8) *model.Model[uint8] {
 // The claim then holds within bounds, and says by which.
 func TestSpentBudgetIsNoStarvation(t *testing.T) {
 	p := check(t, spending(3), explorer.Options{}).Properties[0]
-	if p.Verdict != model.HoldsWithinBounds || p.Excuse == nil || !strings.Contains(p.Witness, "wait for the budget starts (1 sets") {
+	if p.Verdict != model.HoldsWithinBounds || p.Excuse == nil || !strings.Contains(p.Witness, "blocked by the bound starts (1 sets") {
 		t.Errorf("%+v", p)
 	}
 	if e := p.Excuse.Evidence; len(e) != 1 || e[0].Met || e[0].Words != "after step 7 it waits for the budget starts" {
@@ -198,7 +198,7 @@ func TestRunsAreRefused(t *testing.T) {
 		words string
 	}{
 		"symmetry": {explorer.Options{Symmetry: true}, "mended is a liveness property"},
-		"depth":    {explorer.Options{Search: explorer.DepthFirst}, "take breadth-first"},
+		"depth":    {explorer.Options{Search: explorer.DepthFirst}, "use breadth-first"},
 		"fairness": {explorer.Options{Fairness: "mendin"}, "did you mean"},
 	} {
 		m := spending(2)

@@ -18,15 +18,15 @@ func TestUnsoundModels(t *testing.T) {
 		"property big-seven is of kind always and has no State": func(m *model.Model[jugs]) { m.Properties[3].Kind = model.Always },
 		"property fits is of kind reachable and has no Goal":    func(m *model.Model[jugs]) { m.Properties[1].Kind = model.Reachable },
 		"property fits is of kind step and has no Step":         func(m *model.Model[jugs]) { m.Properties[1].Kind = model.Step },
-		`two rules are called "FillBig"`:                        func(m *model.Model[jugs]) { m.Rules[0].Name = "FillBig" },
-		"rule FillBig has no Expand":                            func(m *model.Model[jugs]) { m.Rules[1].Expand = nil },
-		`two properties are called "fits"`:                      func(m *model.Model[jugs]) { m.Properties[0].Aliases = []string{"fits"} },
-		`every model has "deadlock"`:                            func(m *model.Model[jugs]) { m.Properties[0].Name = "deadlock" },
-		"property mine: every model has":                        func(m *model.Model[jugs]) { m.Properties[0] = model.Property[jugs]{Name: "mine", Kind: model.Deadlock} },
-		"Init adds no state":                                    func(m *model.Model[jugs]) { m.Init = func(func(jugs)) {} },
+		`two actions are named "FillBig"`:                       func(m *model.Model[jugs]) { m.Rules[0].Name = "FillBig" },
+		"action FillBig has no Expand":                          func(m *model.Model[jugs]) { m.Rules[1].Expand = nil },
+		`two properties are named "fits"`:                       func(m *model.Model[jugs]) { m.Properties[0].Aliases = []string{"fits"} },
+		`"deadlock" is built into every model`:                  func(m *model.Model[jugs]) { m.Properties[0].Name = "deadlock" },
+		`property mine: "deadlock" is built into`:               func(m *model.Model[jugs]) { m.Properties[0] = model.Property[jugs]{Name: "mine", Kind: model.Deadlock} },
+		"Init produces no initial state":                        func(m *model.Model[jugs]) { m.Init = func(func(jugs)) {} },
 		"it has no Init":                                        func(m *model.Model[jugs]) { m.Init = nil },
-		"it has no rules":                                       func(m *model.Model[jugs]) { m.Rules = nil },
-		"it has 129 rules":                                      func(m *model.Model[jugs]) { m.Rules = make([]model.Rule[jugs], 129) },
+		"it has no actions":                                     func(m *model.Model[jugs]) { m.Rules = nil },
+		"it has 129 actions":                                    func(m *model.Model[jugs]) { m.Rules = make([]model.Rule[jugs], 129) },
 		"property fits in state {Small:0 Big:5}: panic: broken": func(m *model.Model[jugs]) {
 			m.Properties[1].State = func(s *jugs) error {
 				if s.Big == 5 {
@@ -41,14 +41,14 @@ func TestUnsoundModels(t *testing.T) {
 		"property step in a step to state {Small:3 Big:0}: panic: broken": func(m *model.Model[jugs]) {
 			m.Properties[0] = model.Property[jugs]{Name: "step", Kind: model.Step, Step: func(*jugs, model.Action, *jugs) error { panic("broken") }}
 		},
-		"no state that Init adds is within the constraint": func(m *model.Model[jugs]) { m.Within = func(s *jugs) bool { return s.Big > 7 } },
-		"rule FillBig: a step with 1 arguments, and the rule's Params name 0": func(m *model.Model[jugs]) {
+		"no initial state satisfies the state constraint": func(m *model.Model[jugs]) { m.Within = func(s *jugs) bool { return s.Big > 7 } },
+		"action FillBig: a step with 1 arguments, and the rule's Params name 0": func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(_ *jugs, out *model.Steps[jugs]) { out.Step(1).Big = 5 }
 		},
-		"rule FillBig: a step with 0 arguments, and the rule's Params name 1": func(m *model.Model[jugs]) {
+		"action FillBig: a step with 0 arguments, and the rule's Params name 1": func(m *model.Model[jugs]) {
 			m.Rules[1].Params = []model.Param{{Name: "jug"}}
 		},
-		"rule FillBig has 7 Params": func(m *model.Model[jugs]) { m.Rules[1].Params = make([]model.Param, 7) },
+		"action FillBig has 7 Params": func(m *model.Model[jugs]) { m.Rules[1].Params = make([]model.Param, 7) },
 		"Within in the initial state {Small:0 Big:0}: panic: out of bounds": func(m *model.Model[jugs]) {
 			m.Within = func(s *jugs) bool { panic("out of bounds") }
 		},
@@ -56,7 +56,7 @@ func TestUnsoundModels(t *testing.T) {
 		"Init: a state does not fit the encoding: jugs.Small is 1": func(m *model.Model[jugs]) {
 			m.Widest, m.Init = &jugs{Big: 7}, func(add func(jugs)) { add(jugs{Small: 1}) }
 		},
-		"rule FillBig: a step with 7 arguments, and an action has room for 6": func(m *model.Model[jugs]) {
+		"action FillBig: a step with 7 arguments, and an action has room for 6": func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(_ *jugs, out *model.Steps[jugs]) { out.Step(1, 2, 3, 4, 5, 6, 7).Big = 5 }
 		},
 	} {

@@ -153,10 +153,10 @@ func TestJSON(t *testing.T) {
 // own.
 func TestMemoryAdvice(t *testing.T) {
 	for kind, want := range map[explorer.ReasonKind]string{
-		explorer.Memory: "search stopped by memory 512 bytes: the successors of 9 states were not explored, " +
-			"and 4 more seen in the level behind, which is not complete and not counted; spill",
-		explorer.SystemMemory: "search stopped by system memory at 512 bytes: the successors of 9 states were not explored, " +
-			"and 4 more seen in the level behind, which is not complete and not counted; limit",
+		explorer.Memory: "search stopped by memory 512 bytes: the successors of 9 states were not explored; " +
+			"the counts omit 4 states found at the next, unfinished depth; spill",
+		explorer.SystemMemory: "search stopped by system memory at 512 bytes: the successors of 9 states were not explored; " +
+			"the counts omit 4 states found at the next, unfinished depth; limit",
 	} {
 		r := &Report{Outcome: &Outcome{Cut: explorer.Cut{Frontier: 9, Reasons: []explorer.Reason{{Kind: kind, Limit: 512}}},
 			Run: Run{Beyond: 4}}, Advice: Advice{Spill: "spill", Limit: "limit"}}

@@ -224,7 +224,7 @@ func sarifOf(t *testing.T, s *Suite) string {
 // TestAnnotations: a line for each, in which nothing ends early.
 func TestAnnotations(t *testing.T) {
 	lines := strings.Split(strings.TrimSuffix(written(t, "github"), "\n"), "\n")
-	want := []string{"::error file=specs/all of it.yaml,line=7,title=all/safe::violated in ", "::warning file=specs/all of it.yaml,line=9,",
+	want := []string{"::error file=specs/all of it.yaml,line=7,title=all/safe::violated after ", "::warning file=specs/all of it.yaml,line=9,",
 		"::error file=/abs/x.yaml,title=broken::the disk is full", "::error file=half.yaml,title=half::", "::notice::"}
 	if len(lines) != len(want) {
 		t.Fatalf("%d lines: %q", len(lines), lines)
