@@ -9,7 +9,7 @@ import (
 	"mc/traces"
 )
 
-// Resource managers, as far as one of them knows, and the transaction manager.
+// Phases of a resource manager or of the transaction manager.
 const (
 	working = iota
 	prepared
@@ -19,12 +19,11 @@ const (
 
 const managers = 3
 
-// commit is a state of two-phase commit: a plain struct, whose bytes are its
-// identity. Messages are never lost, so that what was sent is what was done.
+// commit is the state of the model. Messages are never lost.
 type commit struct {
 	Manager  [managers]uint8 // working, prepared, committed or aborted
-	Heard    [managers]bool  // whose Prepared the transaction manager has
-	Decision uint8           // of the transaction manager: none (working), committed or aborted
+	Heard    [managers]bool  // Prepared messages received
+	Decision uint8           // working (undecided), committed or aborted
 }
 
 // Example checks two-phase commit, with a resource manager that may change its
@@ -67,7 +66,7 @@ func Example() {
 	// holds 197 states
 }
 
-// twoPhase is the protocol; fickle managers abort also when they are prepared.
+// twoPhase builds the model. If fickle is true, a prepared manager can abort.
 func twoPhase(fickle bool) *model.Model[commit] {
 	rm := []model.Param{{Name: "manager", Show: func(i uint8) string { return fmt.Sprintf("rm%d", i+1) }}}
 	return &model.Model[commit]{
@@ -82,24 +81,24 @@ func twoPhase(fickle bool) *model.Model[commit] {
 					return s.Manager[i] == working || fickle && s.Manager[i] == prepared
 				},
 					func(s *commit, i int) { s.Manager[i] = aborted })},
-			{Name: "Hear", Doc: "The transaction manager hears of a manager's promise.", Params: rm,
+			{Name: "Hear", Doc: "The transaction manager receives a Prepared message.", Params: rm,
 				Expand: each(func(s *commit, i int) bool {
 					return s.Decision == working && s.Manager[i] == prepared && !s.Heard[i]
 				},
 					func(s *commit, i int) { s.Heard[i] = true })},
-			{Name: "DecideCommit", Doc: "Having all promises, the transaction manager decides to commit.",
+			{Name: "DecideCommit", Doc: "The transaction manager commits once all managers are prepared.",
 				Expand: func(s *commit, out *model.Steps[commit]) {
 					if s.Decision == working && s.Heard == [managers]bool{true, true, true} {
 						out.Step().Decision = committed
 					}
 				}},
-			{Name: "DecideAbort", Doc: "The transaction manager gives up, whatever it has heard.",
+			{Name: "DecideAbort", Doc: "The transaction manager decides to abort.",
 				Expand: func(s *commit, out *model.Steps[commit]) {
 					if s.Decision == working {
 						out.Step().Decision = aborted
 					}
 				}},
-			{Name: "Obey", Doc: "A manager hears of the decision and does as it says.", Params: rm,
+			{Name: "Obey", Doc: "A manager applies the decision.", Params: rm,
 				Expand: each(func(s *commit, i int) bool { return s.Decision != working && s.Manager[i] != s.Decision },
 					func(s *commit, i int) { s.Manager[i] = s.Decision })},
 		},
@@ -109,7 +108,7 @@ func twoPhase(fickle bool) *model.Model[commit] {
 	}
 }
 
-// each is a rule with one instance for every manager for which it is enabled.
+// each builds an action from a guard and an effect, applied to each manager.
 func each(enabled func(s *commit, i int) bool, effect func(s *commit, i int)) func(*commit, *model.Steps[commit]) {
 	return func(s *commit, out *model.Steps[commit]) {
 		for i := range managers {
@@ -120,7 +119,7 @@ func each(enabled func(s *commit, i int) bool, effect func(s *commit, i int)) fu
 	}
 }
 
-// consistent returns what is wrong, or nil.
+// consistent returns an error if the state violates the invariant.
 func consistent(s *commit) error {
 	for i, a := range s.Manager {
 		for j, b := range s.Manager {

@@ -3,5 +3,5 @@
 //
 //	go test ./brokers/recorded -v
 //
-// testdata has them packed, a folder each; docs/validate.md says what they are.
+// testdata has them packed, a folder each; docs/operations.md says what they are.
 package recorded

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,13 +29,19 @@ const (
 // A block that opens with slowFence runs only in the full tier and with -update,
 // so other blocks must not depend on the files that it writes.
 func TestDocs(t *testing.T) {
-	pages, err := filepath.Glob("../../docs/*.md")
+	var pages []string
+	err := filepath.WalkDir("../../docs", func(path string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(path) == ".md" {
+			pages = append(pages, filepath.ToSlash(path))
+		}
+		return err
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	ran := 0
 	for _, page := range append(pages, "../../README.md") {
-		t.Run(filepath.Base(page), func(t *testing.T) {
+		t.Run(strings.TrimPrefix(page, "../../"), func(t *testing.T) {
 			old, err := os.ReadFile(page)
 			if err != nil {
 				t.Fatal(err)
@@ -63,6 +70,19 @@ func TestFirstExampleIsQuick(t *testing.T) {
 	_, rest, _ := strings.Cut(contents("../../README.md"), consoleFence)
 	if !strings.HasPrefix(rest, "\n$ ") {
 		t.Errorf("the first console block of README.md must open with %q and a command", consoleFence)
+	}
+}
+
+// TestDocsFirstSpec runs the spec that the guide asks the reader to save.
+func TestDocsFirstSpec(t *testing.T) {
+	_, rest, _ := strings.Cut(contents("../../docs/getting-started.md"), "```yaml\n")
+	spec, _, _ := strings.Cut(rest, "```")
+	file := filepath.Join(t.TempDir(), "one-crash.yaml")
+	if err := os.WriteFile(file, []byte(spec), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.Command("mc", "check", file).CombinedOutput(); err != nil {
+		t.Errorf("mc check: %v\n%s", err, out)
 	}
 }
 
@@ -136,7 +156,7 @@ func same(a, b string) bool {
 // of the examples: first the one that the tests of the engine run, which
 // -update copies, then parts of others.
 func TestOwnModelPage(t *testing.T) {
-	const page = "../../docs/05-own-models.md"
+	const page = "../../docs/writing-models.md"
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
@@ -152,7 +172,7 @@ func TestOwnModelPage(t *testing.T) {
 	}
 	generated(t, page, before+"```go\n"+string(example)+"```\n"+after)
 
-	for _, file := range []string{"examples/lock/main.go", "model/examples/twophase/twophase.go"} {
+	for _, file := range []string{"model/examples/twophase/twophase.go", "examples/lock/main.go"} {
 		source, err := os.ReadFile("../../" + file)
 		if err != nil {
 			t.Fatal(err)

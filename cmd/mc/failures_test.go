@@ -165,17 +165,6 @@ func TestFailuresAreAsExpected(t *testing.T) {
 	}
 }
 
-// between puts a text between two marks of the chapter.
-func between(t *testing.T, page, begin, end, text string) string {
-	t.Helper()
-	head, rest, begun := strings.Cut(page, begin)
-	_, tail, ended := strings.Cut(rest, end)
-	if !begun || !ended {
-		t.Fatalf("the page lacks the markers of the generated part %s", strings.TrimSpace(begin))
-	}
-	return head + begin + text + end + tail
-}
-
 // differences are the constants in which two specs differ.
 func differences(t *testing.T, a, b *specfile.Spec) (out []string) {
 	x, y := effective(t, a), effective(t, b)

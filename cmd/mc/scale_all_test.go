@@ -118,3 +118,14 @@ func sorted[V any](m map[string]V) (keys []string) {
 	slices.Sort(keys)
 	return keys
 }
+
+// between puts a text between two marks of the chapter.
+func between(t *testing.T, page, begin, end, text string) string {
+	t.Helper()
+	head, rest, begun := strings.Cut(page, begin)
+	_, tail, ended := strings.Cut(rest, end)
+	if !begun || !ended {
+		t.Fatalf("the page lacks the markers of the generated part %s", strings.TrimSpace(begin))
+	}
+	return head + begin + text + end + tail
+}
