@@ -229,7 +229,7 @@ func (r *round[S]) breaks(p *Property[S]) (bool, string) {
 	case EventuallyAlways:
 		for i := from; i <= last; i++ {
 			if s := r.lasso.state(i); !p.To(&s) {
-				return true, "the condition is false " + AfterStep(i) + ", in every repetition of the cycle"
+				return true, "the property's required condition is false " + AfterStep(i) + ", in every repetition of the cycle"
 			}
 		}
 		return false, "the condition stays true"
@@ -256,9 +256,9 @@ func (r *round[S]) lacks(wanted func(*S) bool, from int, again string) (bool, st
 	case met >= 0:
 		return false, "the condition is true " + AfterStep(met) + again
 	case from == 0:
-		return true, "the condition is never true"
+		return true, "the property's required outcome never occurs"
 	}
-	return true, AfterStep(from) + " the condition is never true"
+	return true, "the property's required outcome never occurs " + AfterStep(from)
 }
 
 // meets is the first state of the run, from the given one on, that is wanted; -1 if

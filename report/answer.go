@@ -125,14 +125,7 @@ func (t *writer) setup() {
 		t.wrap("", t.Subject.Setup+" (other constants: -v)")
 		return
 	}
-	text, sep := "model "+o.Model, ": "
-	for _, c := range o.Constants {
-		if c.Notable {
-			text += sep + c.Name + "=" + c.Text
-			sep = " "
-		}
-	}
-	t.labeled(text)
+	t.labeled("model " + o.Model + under(o.Model, o.Constants))
 	for _, line := range [][2]string{
 		{"disabled actions", strings.Join(t.Subject.Without, ", ")}, {"bounds", o.bounds()}, {"not explored", o.leftOut()},
 	} {
@@ -156,7 +149,7 @@ func (t *writer) propertyRows() {
 		} else if f.Note == "as expected" {
 			f.Note = "" // the headline already says so
 		}
-		t.printf("%s  %s  %s%s\n", mark, term.Pad(p.Name, width), p.result(f.Note), p.asked())
+		t.row(mark+"  "+term.Pad(p.Name, width)+"  ", p.result(t.Outcome.Model, f.Note)+p.asked())
 		if !t.printsTrace(t.style) || p.Trace != t.Trace() || p.Trace.Property.Witness != p.Witness {
 			t.wrap(strings.Repeat(" ", len(mark)+4), p.Witness)
 		}
@@ -164,21 +157,28 @@ func (t *writer) propertyRows() {
 }
 
 // result describes the verdict with its qualifications.
-func (p *Property) result(note string) string {
+func (p *Property) result(modelName, note string) string {
 	text := cmp.Or(strings.TrimPrefix(specialVerdicts[p.noun()][p.Verdict], "script "), string(p.Verdict))
 	if p.Trace != nil {
 		text += after(p.Trace) + forEver(p.Trace.Loop)
 	}
-	text += p.impact()
+	text += p.impact(modelName)
 	if counted := p.counted(); counted != "" {
 		text += "; " + counted
 	}
 	if p.Fairness != "" {
-		text += ", fairness " + p.Fairness
+		text += fmt.Sprintf(", under fairness assumption %q", p.Fairness)
 	}
-	text += p.without()
+	text += p.without(modelName)
 	if note != "" {
 		text += ", " + note
 	}
 	return text
+}
+
+// row wraps text in the column to the right of label.
+func (t *writer) row(label, text string) {
+	indent := term.Width(label)
+	lines := slices.Collect(term.Wrap("", text, max(cmp.Or(t.style.Width, 96)-indent, 40)))
+	t.printf("%s%s\n", label, strings.Join(lines, "\n"+strings.Repeat(" ", indent)))
 }

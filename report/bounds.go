@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -43,7 +44,7 @@ func (o *Outcome) Limits(constants []string) (words []string) {
 // within is what the headline says of the bounds of a verdict.
 func (o *Outcome) within() string {
 	if words := o.Binding(); o.Verdict == model.Holds && len(o.Properties)*len(words) > 0 {
-		return ", within " + listed(words)
+		return " within the bounds below"
 	}
 	return ""
 }
@@ -56,24 +57,22 @@ func (o *Outcome) bounds() string {
 	}
 	var binding, silent []string
 	for _, b := range o.Budgets {
+		limit := wording.Text(o.Model, limited(b))
 		switch {
 		case b.Limit == 0:
 		case b.Stopped > 0:
-			text := fmt.Sprintf("%s in %s", limited(b), plural(b.Stopped, "state"))
-			if len(binding) == 0 {
-				text = limited(b) + " blocked an action in " + plural(int(b.Stopped), "state")
-			}
-			binding = append(binding, text)
+			binding = append(binding, limit+" blocked an action in "+plural(b.Stopped, "state"))
 		case b.Jointly > 0:
-			binding = append(binding, fmt.Sprintf("%s only together with %s", limited(b), listed(b.With)))
+			binding = append(binding, fmt.Sprintf("%s blocked only actions that %s also blocked", limit,
+				wording.Condition(o.Model, strings.Join(b.With, " or "))))
 		default:
-			silent = append(silent, b.Constant)
+			silent = append(silent, wording.Constant(o.Model, b.Constant))
 		}
 	}
 	if len(binding) == 0 {
 		binding = []string{"no bound blocked an action"}
 	}
-	text := strings.Join(binding, ", ")
+	text := strings.Join(binding, "; ")
 	if len(silent) > 0 {
 		text += "; " + o.never() + ": " + strings.Join(silent, ", ")
 	}

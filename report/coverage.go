@@ -6,6 +6,7 @@ import (
 	"text/tabwriter"
 
 	"mc/explorer"
+	"mc/internal/wording"
 )
 
 // coverage is the table of rules with what each came to, and what else a run
@@ -52,18 +53,18 @@ func (o *Outcome) covered() (lines []string) {
 		}
 	}
 	for _, p := range o.Coverage.Premises {
-		premises = append(premises, fmt.Sprintf("%s in %d", p.Property, p.True))
+		premises = append(premises, fmt.Sprintf("%s in %s", p.Property, plural(p.True, "state")))
 	}
 	for _, b := range o.Budgets {
 		if b.Limit > 0 && b.Stopped+b.Jointly == 0 {
-			silent = append(silent, limited(b))
+			silent = append(silent, wording.Text(o.Model, limited(b)))
 		}
 	}
 	if len(held) > 0 {
 		lines = append(lines, "actions that only the bounds kept disabled: "+strings.Join(held, ", "))
 	}
 	if len(premises) > 0 {
-		lines = append(lines, fmt.Sprintf("states in which the premise is true: %s", strings.Join(premises, ", ")))
+		lines = append(lines, fmt.Sprintf("each property's precondition was true: %s", strings.Join(premises, ", ")))
 	}
 	if len(silent) > 0 && o.bounds() == "" { // which would have said so
 		lines = append(lines, "bounds that blocked no action "+o.seen()+": "+strings.Join(silent, ", "))

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -28,11 +29,11 @@ func (o *Outcome) Impact() string {
 }
 
 // impact is what is said of a property that is broken or reached.
-func (p *Property) impact() string {
+func (p *Property) impact(modelName string) string {
 	if p.Impact == "" || !p.Verdict.HasTrace() {
 		return ""
 	}
-	return " (" + p.Impact + ")"
+	return " (impact: " + wording.Impact(modelName, p.Impact) + ")"
 }
 
 // unharmed says, where something is broken, what worse did not come of it: the
@@ -49,13 +50,13 @@ func (o *Outcome) unharmed() (lines []string) {
 			break
 		}
 		if holding := o.intact(impact.Name); len(holding) > 0 {
-			none, names = append(none, "no "+impact.Name), append(names, holding...)
+			none, names = append(none, wording.Impact(o.Model, impact.Name)), append(names, holding...)
 		}
 	}
 	if none == nil {
 		return nil
 	}
-	return []string{strings.Join(none, ", ") + " " + o.where() + ": " + holding(names)}
+	return []string{"Worse impacts not found " + o.where() + ": " + strings.Join(none, "; ") + " (" + holding(names) + ")"}
 }
 
 // intact are the claims of an impact that hold, if that can be said of all claims

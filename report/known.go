@@ -2,9 +2,10 @@ package report
 
 import (
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
+
+	"mc/internal/wording"
 )
 
 // known says which failures on record the violations are, those that are the
@@ -23,7 +24,7 @@ func (o *Outcome) known() (lines []string) {
 		}
 		var words []string
 		for _, k := range p.Known {
-			words = append(words, k.String())
+			words = append(words, wording.Text(o.Model, k.String()))
 		}
 		verb := " is violated as in "
 		if len(names) > 1 {
@@ -34,9 +35,6 @@ func (o *Outcome) known() (lines []string) {
 	return lines
 }
 
-// lookupCode matches references such as R07, which are aliases and are not displayed.
-var lookupCode = regexp.MustCompile(`^[RVAK]\d+[a-z]?$`)
-
 // String names the failure, and what closes it.
 func (k Known) String() string {
 	var keys []string
@@ -44,7 +42,7 @@ func (k Known) String() string {
 		keys = append(keys, key.Name+"="+key.Value)
 	}
 	text := listed(k.Specs)
-	if refs := slices.DeleteFunc(slices.Clone(k.Refs), lookupCode.MatchString); len(refs) > 0 {
+	if refs := wording.Refs(k.Refs); len(refs) > 0 {
 		text += " (" + strings.Join(refs, ", ") + ")"
 	}
 	return text + ", fixed by " + listed(keys)

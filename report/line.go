@@ -49,7 +49,7 @@ func (r *Report) verdicts() string {
 		words = append(words, r.verdictOf(i))
 	}
 	if holding > 0 {
-		words = append(words, fmt.Sprintf("%d hold", holding))
+		words = append(words, clause(holding, "property", model.Holds))
 	}
 	if len(words) == 0 && len(r.Subject.Unchecked) == 0 {
 		return string(r.Outcome.Verdict)
@@ -70,7 +70,7 @@ func (r *Report) verdictOf(i int) string {
 		word += after(p.Trace)
 	}
 	if f := r.Findings[i]; !f.Met {
-		word += p.impact()
+		word += p.impact(r.Outcome.Model)
 	}
 	if counted := p.counted(); counted != "" {
 		word += " (" + counted + ")"

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 )
@@ -96,7 +97,7 @@ func (p *Property) KindText() string {
 
 // without names what a claim lacks that holds of nothing for want of it, or a
 // goal that is not reached: " without reads".
-func (p *Property) without() string {
+func (p *Property) without(modelName string) string {
 	if p.Asked != "" && p.Verdict == model.Unreachable {
 		return " within these bounds"
 	}
@@ -104,7 +105,7 @@ func (p *Property) without() string {
 	if !idle || len(p.Lacks) == 0 {
 		return ""
 	}
-	return " without " + strings.Join(p.Lacks, " and ")
+	return " without " + wording.Condition(modelName, strings.Join(p.Lacks, " and "))
 }
 
 // asked says what was asked for, where no trace does.

@@ -158,9 +158,9 @@ func (r *Report) Warnings() (lines []string) {
 	}
 	for _, p := range r.Outcome.Properties {
 		if p.Verdict == model.Vacuous && p.Witness != "" {
-			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, p.Witness, premised(p.without())))
+			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, p.Witness, premised(p.without(r.Outcome.Model))))
 		} else if p.Verdict == model.Vacuous {
-			lines = append(lines, fmt.Sprintf("%s holds vacuously: its premise was never true%s", p.Name, premised(p.without())))
+			lines = append(lines, fmt.Sprintf("%s holds vacuously: its premise was never true%s", p.Name, premised(p.without(r.Outcome.Model))))
 		}
 	}
 	for _, p := range r.Outcome.Properties {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"text/tabwriter"
 
 	"mc/explorer/simulate"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -126,7 +128,7 @@ func (t *walks) printf(format string, args ...any) { fmt.Fprintf(&t.out, format,
 func (t *walks) head() {
 	word := t.style.paint(term.BoldAmber, "nothing found (simulation is not exhaustive)")
 	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found }) {
-		word = t.style.paint(term.BoldGreen, "found")
+		word = t.style.paint(term.BoldGreen, "found an expected violation or goal")
 	}
 	if t.Broken() {
 		word = t.style.paint(term.BoldRed, string(model.Violated))
@@ -135,15 +137,16 @@ func (t *walks) head() {
 	if taken := t.Subject.taken(); taken != "" {
 		t.printf("%s\n", taken)
 	}
-	t.printf("\nmodel %s%s\n\n", t.Model, under(t.Constants))
+	setup := term.Wrap("", "model "+t.Model+under(t.Model, t.Constants), cmp.Or(t.style.Width, 96)-2)
+	t.printf("\n%s\n\n", strings.Join(slices.Collect(setup), "\n  "))
 }
 
 // under says with which constants a model was run, as far as that need be said.
-func under(constants []Setting) string {
+func under(modelName string, constants []Setting) string {
 	text, sep := "", ": "
 	for _, c := range constants {
 		if c.Notable {
-			text += sep + c.Name + "=" + c.Text
+			text += sep + wording.Constant(modelName, c.Name) + "=" + c.Text
 			sep = " "
 		}
 	}

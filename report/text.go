@@ -140,14 +140,14 @@ func (t *writer) properties() {
 		t.printf("no property was checked\n")
 	}
 	for _, line := range append(t.Outcome.known(), t.Outcome.unharmed()...) {
-		t.printf("%s\n", line)
+		t.labeled(line)
 	}
 }
 
 // Said is what was found of property i, in a line without its name.
 func (r *Report) Said(i int) string {
 	p := r.Outcome.Properties[i]
-	said := p.result(r.Findings[i].Note)
+	said := p.result(r.Outcome.Model, r.Findings[i].Note)
 	if p.Witness != "" {
 		said += ": " + p.Witness
 	}
@@ -166,11 +166,11 @@ func (t *writer) counts() {
 		t.printf("states are counted %s\n", o.Forgets)
 	}
 	if t.style.Verbose || o.Exhaustive && o.Deadlocks > 0 {
-		t.printf("%d to %d successors per state, mean %.2f; %d states without a successor\n",
-			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, o.Deadlocks)
+		t.printf("Each state has %d to %d successor states (%.2f on average); %s without a successor\n",
+			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, plural(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
-		t.printf("%s store, probability of a missed state %.2g; %s, %.2fs\n",
+		t.printf("%s state store (probability of missing a state: %.2g); %s, %.2fs\n",
 			o.Run.Store, o.Run.CollisionProbability, plural(o.Run.Workers, "worker"), o.Run.Seconds)
 	}
 	if g := o.Graph; g != nil && t.style.Verbose {
@@ -178,7 +178,7 @@ func (t *writer) counts() {
 		t.printf("liveness graph: %d edges, %s, %.1f bytes each, %.2fs\n", g.Edges, kept, g.PerEdge(), g.Elapsed.Seconds())
 	}
 	if t.style.Verbose {
-		t.printf("%d bits in %d bytes per packed state, %.1f bytes per state in the store, peak memory %s\n",
+		t.printf("A packed state has %d bits (%d bytes); the store uses %.1f bytes per state; peak memory %s\n",
 			o.Run.PackedBits, o.Run.PackedBytes, o.Run.BytesPerState(o.States.Distinct), Size(o.Run.PeakMemory))
 		t.printf("%s\n", o.Run.allowance())
 		if f := o.Run.Files; f != nil && f.States > 0 {

@@ -112,7 +112,7 @@ func (t *validated) head() {
 		colour = term.BoldAmber
 	}
 	t.printf("%s: %s\n", t.style.paint(term.Bold, t.Recording), t.style.paint(colour, t.Word()))
-	t.printf("\nmodel %s%s\n", t.Model, under(t.Constants))
+	t.printf("\nmodel %s%s\n", t.Model, under(t.Model, t.Constants))
 	for _, why := range t.Because {
 		t.printf("%s\n", why)
 	}

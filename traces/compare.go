@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -247,3 +248,6 @@ func (c *companion[S]) best(moves []model.Transition[S], e *Event) model.Transit
 			c.f.describe(c.b.Describe(&y.After))))
 	})
 }
+
+// Label returns Names[side] for display, with constants under their aliases.
+func (c *Comparison) Label(side int) string { return wording.Text(c.File.Model, c.Names[side]) }

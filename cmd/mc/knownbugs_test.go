@@ -148,6 +148,9 @@ func protocolChanges(t *testing.T, a, b *specfile.Spec) []string {
 		if c.Choices == nil && !c.Switch && !slices.Contains(policies, c.Name) {
 			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, "`"+c.Name+"`") })
 		}
+		for i := range changes {
+			changes[i] = strings.Replace(changes[i], "`"+c.Name+"`", "`"+c.Display()+"`", 1)
+		}
 	}
 	return changes
 }

@@ -9,7 +9,7 @@ import (
 
 // clientFamily is what producers and consumers see.
 func (c *catalogue) clientFamily() {
-	c.family = "client guarantees"
+	c.family = "what clients see"
 	reads := c.p.TracksReads()
 	consumed := func(s *State) bool { return s.Ghosts.Consumed.End > 0 }
 	c.always("consumer-repeatable", []string{"K12"}, "",

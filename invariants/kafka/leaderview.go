@@ -7,7 +7,7 @@ import (
 
 // leaderViewFamily is what a leader believes against what is so.
 func (c *catalogue) leaderViewFamily() {
-	c.family = "the leader's state"
+	c.family = "what a leader believes"
 	c.always("remote-leo-sound", []string{"K05"}, "KAFKA-13141",
 		"The LEO that a leader records for a follower in the same leader epoch never exceeds that follower's actual "+
 			"LEO. Not enforced after a power failure.", c.remoteSound)

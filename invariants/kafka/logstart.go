@@ -7,7 +7,7 @@ import (
 
 // logStartFamily is where logs begin. What is not deleted begins at offset 0 everywhere.
 func (c *catalogue) logStartFamily() {
-	c.family = "log start offsets"
+	c.family = "where logs begin"
 	c.step("log-start-within-hw", nil, "KAFKA-5634",
 		"A broker never advances its log start offset past its high watermark, unless it discards its whole log to "+
 			"follow the leader. Requires deletes or retentions above 0.", c.startWithinHW)

@@ -9,7 +9,7 @@ import (
 // step after which something that should go on cannot. They are checked where
 // a spec names them.
 func (c *catalogue) progressFamily() {
-	c.family = "stalled replication"
+	c.family = "where progress ends"
 	c.request(c.always("pending-change-under-way", nil, "KAFKA-14154, KAFKA-15353",
 		"Every pending ISR change can still complete: a request, response or metadata update is in flight, or the "+
 			"leader will retry. Related liveness property: pending-resolves.",

@@ -7,7 +7,7 @@ import (
 
 // readerFamily is what a consumer sees that keeps its position.
 func (c *catalogue) readerFamily() {
-	c.family = "client guarantees"
+	c.family = "what clients see"
 	has := func() {
 		c.needs("reader=on")
 		c.promisedIf(c.p.HasReader)
@@ -29,7 +29,7 @@ func (c *catalogue) readerFamily() {
 
 // transactionFamily is what readers of committed transactions wait for.
 func (c *catalogue) transactionFamily() {
-	c.family = "client guarantees"
+	c.family = "what clients see"
 	c.always("open-has-owner", nil, "KAFKA-20716",
 		"No transaction hangs: the last stable offset trails the high watermark only while a transaction is ongoing or "+
 			"its marker is pending. Requires transaction_markers > 0.", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }

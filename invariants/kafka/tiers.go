@@ -7,7 +7,7 @@ import (
 
 // tierFamily is remote storage. It needs leaders that copy to there.
 func (c *catalogue) tierFamily() {
-	c.family = "log start offsets"
+	c.family = "where logs begin"
 	c.always("remote-matches-committed", nil, "KIP-405",
 		"The records that the current leader reads from remote storage are the committed records. Not enforced after an"+
 			" unclean election. Requires remote_segment_copies > 0.", c.remoteMatches)

@@ -70,7 +70,7 @@ func (t Type) String() string {
 	}
 	switch t.Shape {
 	case Truth:
-		return "a boolean"
+		return "true or false"
 	case Set:
 		return "a set of " + many
 	case List:

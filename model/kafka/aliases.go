@@ -1,5 +1,7 @@
 package kafka
 
+import "mc/internal/wording"
+
 // constantAliases maps released constant names to the clearer names that users see.
 var constantAliases = map[string]string{
 	"reader":                         "consumer",
@@ -53,3 +55,5 @@ var constantAliases = map[string]string{
 	"range_questions":                "out_of_range_list_offsets",
 	"copied_ignores_lineage":         "remote_offset_ignores_epoch_end",
 }
+
+func init() { wording.Constants["kafka"] = constantAliases }

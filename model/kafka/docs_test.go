@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/wording"
 	invariants "mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka"
@@ -138,6 +139,7 @@ func propertiesPage(m *model.Model[kafka.State]) string {
 	var families []string
 	rows := map[string]string{}
 	for _, p := range m.Properties {
+		p.Family = wording.Family("kafka", p.Family)
 		if rows[p.Family] == "" {
 			families = append(families, p.Family)
 		}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"mc/internal/wording"
 )
 
 // Compare says in what a run differs from its certificate, each in a sentence; the
@@ -19,7 +21,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 	value("model", f.Model.Name, again.Model.Name)
 	for _, name := range names(f.Constants, again.Constants) {
 		if !addedOrRemoved(f, again, name) {
-			value("constant "+name, either(f.Constants[name]), either(again.Constants[name]))
+			value("constant "+wording.Constant(f.Model.Name, name), either(f.Constants[name]), either(again.Constants[name]))
 		}
 	}
 	if (f.Forgets == "") != (again.Forgets == "") {

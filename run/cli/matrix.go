@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/cache"
@@ -254,7 +255,7 @@ func (w *world) againIn(s matrix.Story) string {
 	words := []string{"mc check --model", quoted(s.Entry.Name())}
 	set := acting(s.Entry, s.Job.Set)
 	for _, name := range slices.Sorted(maps.Keys(set)) {
-		words = append(words, "--set", quoted(name+"="+set[name]))
+		words = append(words, "--set", quoted(wording.Constant(s.Entry.Name(), name)+"="+set[name]))
 	}
 	for _, rule := range s.Job.Without {
 		words = append(words, "--without", quoted(rule))

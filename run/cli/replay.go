@@ -110,7 +110,7 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 	if f.Property.Name != "" {
 		end = fmt.Sprintf("%s is %s in the last state, as recorded", f.Property.Name, f.Verdict)
 		if f.Loop != nil && f.Loop.Fairness != "" {
-			end = fmt.Sprintf("%s is %s under fairness %s, as recorded", f.Property.Name, f.Verdict, f.Loop.Fairness)
+			end = fmt.Sprintf("%s is %s under fairness assumption %q, as recorded", f.Property.Name, f.Verdict, f.Loop.Fairness)
 		}
 	}
 	_, err := fmt.Fprintf(w.prose, "\nreplayed: all %d states match the current %s model; %s\n", f.States(), f.Model, end)

@@ -4,15 +4,18 @@ import (
 	"cmp"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"unicode"
 
+	"mc/internal/wording"
+	"mc/model"
 	"mc/report"
 	"mc/traces"
 )
 
 // kafkaSetup summarizes the main constants of the kafka model. It returns "" for other models.
-func kafkaSetup(out *report.Outcome) string {
+func kafkaSetup(out *report.Outcome, variants *model.Variants) string {
 	values := map[string]string{}
 	for _, c := range out.Constants {
 		values[c.Name] = c.Text
@@ -22,7 +25,11 @@ func kafkaSetup(out *report.Outcome) string {
 		return ""
 	}
 	if !unicode.IsDigit(rune(version[0])) {
-		version = "protocol " + version
+		if i := slices.IndexFunc(variants.All(), func(v model.Variant) bool { return v.Of == version && len(v.Set) == 0 }); i >= 0 {
+			version = variants.All()[i].Name + " (" + version + ")"
+		} else {
+			version = "protocol " + version
+		}
 	}
 	return fmt.Sprintf("Kafka %s, replication.factor=%s, min.insync.replicas=%s", version, values["replicas"], values["min_insync_replicas"])
 }
@@ -34,7 +41,7 @@ func (c *checking) compareCommand(p plan) func(*report.Report, *traces.File) str
 		fix := ""
 		for _, word := range strings.Fields(f.Closed.Rules) {
 			if strings.Contains(word, "=") {
-				fix += " --set " + quoted(word)
+				fix += " --set " + quoted(wording.Text(f.Model, word))
 			} else {
 				fix += " --as " + quoted(word)
 			}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/run/assess"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -59,6 +60,7 @@ func (v *variation) applyConstants(w *world, s *specfile.Spec, set map[string]st
 	if err := w.Override(s, constants, setFlag(set)); err != nil {
 		return usage("--set %v", err)
 	}
+	constants, _ = entry.Current(constants) // Override has reported any error.
 	for _, name := range settings {
 		if err := w.applySetting(s, entry, name, set[name], constants); err != nil {
 			return usage("--set %s=%s: %v", name, set[name], err)
@@ -123,10 +125,13 @@ func (w *world) applySetting(s *specfile.Spec, entry registry.Entry, name, value
 	}
 	values = maps.Clone(values)
 	// A value lists only what differs from the defaults, so first undo the spec's choice.
-	// An explicit constant is more precise than a setting and takes precedence.
+	// An explicit constant may refine a setting, but must not contradict it.
 	for _, affected := range setting.Values {
-		for constant := range affected {
-			if _, ok := explicit[constant]; ok {
+		for _, constant := range slices.Sorted(maps.Keys(affected)) {
+			if given, ok := explicit[constant]; ok {
+				if contradicts(entry, constant, given, setting.Values[value][constant], affected[constant]) {
+					return usage("this setting contradicts --set %s=%s; remove one of them", wording.Constant(entry.Name(), constant), given)
+				}
 				delete(values, constant)
 			} else {
 				resetConstant(s, entry, constant)
@@ -167,4 +172,24 @@ func protocolVersion(s specfile.Spec, entry registry.Entry) string {
 		return ""
 	}
 	return meant.Name
+}
+
+// contradicts reports whether the given value of a constant conflicts with a setting.
+// wanted is the value that the setting assigns. If it assigns none, opposite is the
+// value that another choice of the setting assigns. All positive bounds mean "enabled".
+func contradicts(entry registry.Entry, name, given, wanted, opposite string) bool {
+	constants, _ := entry.Constants(nil) // Resolve reports the error.
+	for _, c := range constants {
+		if c.Name != name {
+			continue
+		}
+		a, err := c.Parse(given)
+		if err != nil {
+			return false // Resolve reports the invalid value.
+		}
+		b, _ := c.Parse(cmp.Or(wanted, opposite))
+		same := a == b || c.Choices == nil && a > 0 && b > 0
+		return same == (wanted == "")
+	}
+	return false
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/cli/progress"
@@ -62,7 +63,7 @@ func (c *checkCommand) widen(ctx context.Context, w *world, p plan, out *report.
 	plan := widen.Plan{Entry: p.entry, Job: job, Fixed: fixed}
 	if !c.Quiet {
 		line := &progress.Line{Out: w.err, Terminal: w.errTTY}
-		plan.Ran = func(r widen.Run) { line.Step("mc: " + r.Words()) }
+		plan.Ran = func(r widen.Run) { line.Step("mc: " + wording.Text(p.entry.Name(), r.Words())) }
 		plan.TriedOut = func(t widen.Tried) { line.Step("mc: " + t.Words()) }
 	}
 	if p.bare() {
@@ -76,7 +77,7 @@ func (c *checkCommand) widen(ctx context.Context, w *world, p plan, out *report.
 	if err != nil {
 		return nil, 0, failed(p.spec.Name, err)
 	}
-	told := &widen.Told{Result: r, Took: time.Since(began), Command: func(raised []widen.Raise, property string) string {
+	told := &widen.Told{Result: r, Model: p.entry.Name(), Took: time.Since(began), Command: func(raised []widen.Raise, property string) string {
 		return c.raisedCommand(p, raised, property)
 	}}
 	told.TriedCommand = func(t *widen.Tried) string { return c.triedCommand(w, p, out, t) }
@@ -137,7 +138,7 @@ func (c *checkCommand) command(p plan, subject string, names []string, set map[s
 		}
 	}
 	for _, name := range names {
-		words = append(words, "--set", quoted(name+"="+set[name]))
+		words = append(words, "--set", quoted(wording.Constant(p.entry.Name(), name)+"="+set[name]))
 	}
 	for _, rule := range without {
 		words = append(words, "--without", quoted(rule))

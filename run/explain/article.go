@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/registry"
 )
@@ -67,7 +68,7 @@ func (p *Property) meaning() string {
 	if p.Kind == model.Reachable.String() || p.Kind == model.ReachableStep.String() {
 		event = "Impact if reached: "
 	}
-	return event + p.Impact + "."
+	return event + wording.Impact(p.Model, p.Impact) + "."
 }
 
 // Fairness is a set of conditions of a model, with the scenarios that break a

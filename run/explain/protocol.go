@@ -23,6 +23,8 @@ type Protocol struct {
 	Changes []Value `json:"changes"`          // against Since, or Of
 	Hit     []Hit   `json:"hit,omitempty"`    // scenarios of the matrix that break their claim here
 	Spared  int     `json:"spared,omitempty"` // scenarios of the matrix that do not
+
+	model string
 }
 
 // Value is what a key is set to, and what it was or is elsewhere.
@@ -76,7 +78,7 @@ func (l *Library) protocol(e registry.Entry, one model.Variant) Protocol {
 	v := e.Variants()
 	_, family, _ := v.Find(one.Name)
 	set := family.Name
-	p := Protocol{Name: one.Name, Kind: family.One, Subject: v.Subject, Doc: one.Doc, Changes: []Value{}}
+	p := Protocol{model: e.Name(), Name: one.Name, Kind: family.One, Subject: v.Subject, Doc: one.Doc, Changes: []Value{}}
 	if before, ok := v.Before(one.Name); ok && one.Of == "" {
 		p.Since = before
 	} else if ok {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 )
@@ -58,7 +59,7 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 func (a *Article) definitions(all bool) (parts []Article) {
 	wanted := func(name string) bool { return all || strings.EqualFold(name, a.name) }
 	for _, k := range a.Keys {
-		if wanted(k.Name) {
+		if wanted(k.Name) || wanted(wording.Constant(k.Model, k.Name)) {
 			parts = append(parts, Article{Keys: []Key{k}})
 		}
 	}
@@ -127,7 +128,7 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 }
 
 func (t *writer) version(p *Protocol, withResults bool) {
-	t.head(p.Name, article(versionKind(p.Kind))+" of "+p.Subject)
+	t.head(p.title(), article(versionKind(p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
 		t.para("", p.Said+".")
 	}
@@ -159,7 +160,7 @@ func (t *writer) example(a *Article, s *Scenario) {
 	}
 	t.para(label, told.Title)
 	t.para("          ", opening(told.About))
-	t.para("Impact:   ", told.Impact)
+	t.para("Impact:   ", wording.Impact(s.Entry.Name(), told.Impact))
 	if s.Spec.Script() == nil {
 		t.para("Expected: ", display.Steps(s.expects()))
 	}
@@ -190,6 +191,7 @@ func (l *Library) fix(s *Scenario, property string) string {
 			settings = append(settings, "protocol version "+v.Value)
 			continue
 		}
+		v.Key = wording.Constant(s.Entry.Name(), v.Key)
 		label := v.Key
 		if v.Value == "on" || v.Value == "off" {
 			label = "When " + v.Key + " is on"

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/term"
@@ -50,7 +51,7 @@ func (t *writer) article(a *Article) {
 		t.para("", withRef(r.Doc, r.Ref))
 	}
 	for _, p := range a.Properties {
-		t.head(strings.Join(append([]string{p.Name}, p.Aliases...), ", "), "a property of the model "+p.Model+" ("+display.Kind(p.Kind)+")")
+		t.head(strings.Join(append([]string{p.Name}, wording.Refs(p.Aliases)...), ", "), "a property of the model "+p.Model+" ("+display.Kind(p.Kind)+")")
 		t.para("", withRef(p.Doc, p.Ref))
 		if p.Impact != "" {
 			t.para("", p.meaning())
@@ -65,7 +66,7 @@ func (t *writer) article(a *Article) {
 	for _, m := range a.Models {
 		t.head(m.Name, "a model")
 		t.para("", m.Doc)
-		t.names("Constants: ", m.Constants)
+		t.names("Constants: ", strings.Fields(wording.Condition(m.Name, strings.Join(m.Constants, " "))))
 		t.names("Actions: ", m.Rules)
 		t.names("Properties: ", m.Properties)
 	}
@@ -163,21 +164,21 @@ func (t *writer) mentions(title string, list []Mention) {
 	}
 }
 
-func (t *writer) values(list []Value) {
+func (t *writer) values(modelName string, list []Value) {
 	for _, v := range list {
-		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", v.Key, v.Value, v.Was, withRef(v.Doc, v.Ref))))
+		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", wording.Constant(modelName, v.Key), v.Value, v.Was, withRef(v.Doc, v.Ref))))
 	}
 }
 
 func withRef(doc, ref string) string {
-	if ref == "" {
+	if ref = wording.Ref(ref); ref == "" {
 		return doc
 	}
 	return doc + " (" + ref + ")"
 }
 
 func (t *writer) protocol(p *Protocol) {
-	t.head(p.Name, article(versionKind(p.Kind))+" of "+p.Subject)
+	t.head(p.title(), article(versionKind(p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
 		t.para("", p.Said+".")
 	}
@@ -191,14 +192,14 @@ func (t *writer) protocol(p *Protocol) {
 		t.para("", "Changes since "+p.Since+":")
 	}
 	for _, v := range p.Changes {
-		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", v.Key, v.Value, v.Was, withRef(v.Doc, v.Ref)))
+		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, withRef(v.Doc, v.Ref)))
 	}
 	if len(p.Hit) > 0 {
 		t.para("", fmt.Sprintf("In this version, %d scenarios of mc matrix show no violation within their bounds. These scenarios violate a property:", p.Spared))
 	}
 	for _, h := range p.Hit {
 		words := fmt.Sprintf("%s (%d-step counterexample%s): %s.", h.Scenario, h.Length-1, h.supposing(), strings.TrimSuffix(h.Title, "."))
-		t.para("  * ", strings.TrimSuffix(words+h.cause(), "."))
+		t.para("  * ", strings.TrimSuffix(words+wording.Text(p.model, h.cause()), "."))
 	}
 }
 
@@ -207,7 +208,7 @@ func (h *Hit) supposing() string {
 	if h.Fairness == "" {
 		return ""
 	}
-	return " to liveness, fairness " + h.Fairness
+	return fmt.Sprintf(" to liveness, under fairness assumption %q", h.Fairness)
 }
 
 // cause says what breaks the claim that is not, or not only, what the scenario
@@ -241,10 +242,14 @@ func (h *Hit) whose() string {
 }
 
 func (t *writer) key(k *Key) {
-	t.head(k.Name, "a constant of the model "+k.Model+", "+k.Range)
+	name := wording.Constant(k.Model, k.Name)
+	t.head(name, "a constant of the model "+k.Model+", "+k.Range)
 	t.para("", withRef(k.Doc, k.Ref))
+	if name != k.Name {
+		t.para("", "JSON output calls this constant "+k.Name+". Specs and --set accept both names.")
+	}
 	if p := k.Prevents; p != nil {
-		t.para("", fmt.Sprintf("With %s=%s: %s", k.Name, p.By, p.Words))
+		t.para("", fmt.Sprintf("With %s=%s: %s", name, p.By, p.Words))
 	}
 	if k.Default != "" {
 		t.para("", "Default: "+k.Default+".")
@@ -286,13 +291,13 @@ func (t *writer) told(s *Told) {
 		t.para("", "See "+strings.Join(refs, ", ")+".")
 	}
 	if s.Generation != "" {
-		t.para("", "Protocol version: "+s.Generation+inEach(" with ", s.Varies)+map[bool]string{true: "."}[len(s.Varies) == 0])
+		t.para("", "Protocol version: "+s.Generation+wording.Condition(s.modelName(), inEach(" with ", s.Varies))+map[bool]string{true: "."}[len(s.Varies) == 0])
 	}
 	for _, c := range s.Claims {
 		t.para("", fmt.Sprintf("Property %s (expected: %s): %s", c.Property, display.Steps(c.Expects), c.Doc))
 	}
 	if s.Impact != "" {
-		t.para("", "Impact: "+s.Impact+".")
+		t.para("", "Impact: "+wording.Impact(s.modelName(), s.Impact)+".")
 	}
 	if s.Fairness != "" {
 		t.para("", "Fairness assumption: "+s.Fairness+".")
@@ -302,10 +307,10 @@ func (t *writer) told(s *Told) {
 	}
 	if s.Twin != nil {
 		t.para("", fmt.Sprintf("Differences from the spec %s (%s):", s.Twin.Name, display.Steps(s.Twin.Expects)))
-		t.values(s.Twin.Differs)
+		t.values(s.modelName(), s.Twin.Differs)
 	}
 	for _, line := range s.Where {
-		t.para("", line)
+		t.para("", wording.Text(s.modelName(), line))
 	}
 	if s.Story != nil {
 		t.story(s.Story)
@@ -334,3 +339,11 @@ func (t *writer) story(s *Story) {
 
 // hitKinds maps the kinds of search results to display text.
 var hitKinds = strings.NewReplacer("rule of", "action of", "word of", "term of")
+
+// title spells a version that is named after a KIP as Kafka does.
+func (p *Protocol) title() string {
+	if isKIP(p.Name) {
+		return strings.ToUpper(p.Name)
+	}
+	return p.Name
+}

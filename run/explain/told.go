@@ -119,3 +119,11 @@ func difference(a, b *Scenario) (out []Value) {
 	}
 	return out
 }
+
+// modelName returns the name of the spec's model, if it is known.
+func (t *Told) modelName() string {
+	if t.scenario == nil {
+		return ""
+	}
+	return t.scenario.Entry.Name()
+}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -53,8 +54,8 @@ func (f *Filter) ticket(ref string) bool {
 }
 
 // hurts reports whether a row that comes to an impact stays.
-func (f *Filter) hurts(impact string) bool {
-	return f.Impact == "" || impact != "" && strings.Contains(strings.ToLower(impact), strings.ToLower(f.Impact))
+func (f *Filter) hurts(modelName, impact string) bool {
+	return f.Impact == "" || impact != "" && strings.Contains(strings.ToLower(impact+"\n"+wording.Impact(modelName, impact)), strings.ToLower(f.Impact))
 }
 
 // impacts makes sure that some model has such an impact.
@@ -62,7 +63,7 @@ func (f *Filter) impacts(models registry.Models) error {
 	var names []string
 	for _, e := range models {
 		for _, name := range e.Impacts().Names() {
-			if f.hurts(name) {
+			if f.hurts(e.Name(), name) {
 				return nil
 			}
 			if !slices.Contains(names, name) {

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/display"
 	"mc/run/matrix"
@@ -117,7 +118,7 @@ func listKind(s *suite.Suite, models registry.Models, f *Filter, kind string) (L
 					row.Violated = append(row.Violated, c)
 				}
 			}
-			if (f.Variant == "" || len(row.Violated) > 0) && f.hurts(p.Impact) && f.keeps([]string{p.Ref}, slices.Concat(p.Aliases, []string{p.Name, p.Family, p.Doc})...) {
+			if (f.Variant == "" || len(row.Violated) > 0) && f.hurts(of, p.Impact) && f.keeps([]string{p.Ref}, slices.Concat(p.Aliases, []string{p.Name, p.Family, wording.Family(of, p.Family), p.Doc})...) {
 				rows = append(rows, row)
 			}
 		}
@@ -125,9 +126,9 @@ func listKind(s *suite.Suite, models registry.Models, f *Filter, kind string) (L
 	}, func(r *propertyRow) (heading string, cells []string) {
 		heading = r.Model
 		if r.Family != "" {
-			heading += ": " + r.Family
+			heading += ": " + wording.Family(r.Model, r.Family)
 		}
-		names := strings.Join(append([]string{r.Name}, r.Aliases...), ", ")
+		names := strings.Join(append([]string{r.Name}, wording.Refs(r.Aliases)...), ", ")
 		return heading, []string{"  " + names, r.notes(), withRef(r.Doc, r.Ref) + r.where()}
 	})
 	out.Said = said
@@ -154,13 +155,13 @@ func worstFirst(s *suite.Suite, of string, all []registry.Property) []registry.P
 func (r *propertyRow) notes() string {
 	notes := display.Kind(r.Kind)
 	if r.Fairness != "" {
-		notes += ", fairness " + r.Fairness
+		notes += fmt.Sprintf(", fairness assumption %q", r.Fairness)
 	}
 	if r.OnRequest {
 		notes += ", not checked by default"
 	}
 	if r.Impact != "" {
-		notes += ", " + r.Impact
+		notes += ", impact: " + wording.Impact(r.Model, r.Impact)
 	}
 	return notes
 }
@@ -220,7 +221,7 @@ func listSpecs(s *suite.Suite, models registry.Models, f *Filter) (out Listing, 
 				return Listing{}, err
 			}
 		}
-		if row.Impact = suite.Impact(entry, words[spec.Model], spec); !f.hurts(row.Impact) {
+		if row.Impact = suite.Impact(entry, words[spec.Model], spec); !f.hurts(row.Model, row.Impact) {
 			continue
 		}
 		if f.Variant != "" {
@@ -235,9 +236,9 @@ func listSpecs(s *suite.Suite, models registry.Models, f *Filter) (out Listing, 
 	}
 	slices.SortStableFunc(rows, func(a, b specRow) int { return rank(models, a) - rank(models, b) })
 	for _, r := range rows {
-		cells := []string{r.Name, r.Model, r.Impact, r.Title}
+		cells := []string{r.Name, r.Model, wording.Impact(r.Model, r.Impact), r.Title}
 		if f.Variant != "" {
-			cells = []string{r.Name, r.Impact, r.there(), r.Title}
+			cells = []string{r.Name, wording.Impact(r.Model, r.Impact), r.there(), r.Title}
 		}
 		out.Page.row(cells...)
 	}

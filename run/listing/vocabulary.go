@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model/schedule"
 	"mc/run/registry"
 	"mc/traces/tell"
@@ -62,7 +63,7 @@ func listModels(models registry.Models, f *Filter) (out Listing, err error) {
 		out.Page.row("  " + r.Doc)
 		for _, c := range r.Constants {
 			values, doc := c.cells()
-			out.Page.row("    "+c.Name, values, "default "+c.Default, doc)
+			out.Page.row("    "+wording.Constant(r.Name, c.Name), values, "default "+c.Default, doc)
 		}
 	}
 	out.Rows, out.Left = rows, len(rows)
@@ -130,7 +131,7 @@ func (r *ruleRow) names() string {
 
 // withRef is a sentence with its reference, if it has one.
 func withRef(doc, ref string) string {
-	if ref == "" {
+	if ref = wording.Ref(ref); ref == "" {
 		return doc
 	}
 	return doc + " (" + ref + ")"

@@ -9,7 +9,7 @@ import (
 
 // String is a key as it was turned, with what it goes back to and whose it is.
 func (k Turned) String() string {
-	words := k.Refs
+	words := display.Refs(k.Refs)
 	if k.Own {
 		words = append([]string{"this bug's fix"}, words...)
 	}
@@ -88,7 +88,7 @@ func (c Cell) Blame() string {
 		if k.Own {
 			continue
 		}
-		names := k.Refs
+		names := display.Refs(k.Refs)
 		if len(names) == 0 {
 			names = []string{k.Key}
 		}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/run/internal/display"
 )
 
@@ -69,7 +70,7 @@ func (t *Table) HTML(w io.Writer) error {
 	for i := range v.notes {
 		taken[fmt.Sprint("note-", i+1)] = true
 	}
-	s := sheet{Title: t.heading(), Newest: t.Set != "", About: v.about(), Notes: v.notes, Span: 1 + len(v.Columns),
+	s := sheet{Title: t.heading(), Newest: t.Set != "", About: v.about(), Notes: v.shownNotes(), Span: 1 + len(v.Columns),
 		CSS: template.CSS(pageCSS), Style: digest(pageCSS)}
 	for _, j := range v.order {
 		s.Columns = append(s.Columns, v.Columns[j])
@@ -108,17 +109,17 @@ func (t *Table) heading() string {
 
 func (v *view) sheetRow(r Line, taken names) sheetRow {
 	label := v.Label(r)
-	out := sheetRow{ID: taken.free(label), Label: v.shownLabel(r), Title: r.Title, Claim: r.claim(), Impact: r.Impact,
-		Within: r.within(), Refs: display.Refs(r.Refs)}
+	out := sheetRow{ID: taken.free(label), Label: v.shownLabel(r), Title: r.Title, Claim: r.claim(), Impact: wording.Impact(wording.ModelOf(v.Impacts), r.Impact),
+		Within: v.aliased(r.within()), Refs: display.Refs(r.Refs)}
 	for _, j := range v.order {
 		c := r.Cells[j]
-		cell := sheetCell{Class: class(c), Hover: hover(r, v.Columns[j], c), Text: c.shown()}
+		cell := sheetCell{Class: class(c), Hover: v.aliased(hover(r, v.Columns[j], c)), Text: c.shown()}
 		cell.Note = 1 + slices.Index(v.notes, c.note())
 		if v.Parted && r.changed(j) {
 			cell.Class, cell.Mark = cell.Class+" moved", mark
 		}
 		if c.Length > 0 {
-			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, c.shown(), c.why(), c.Page, c.Again}
+			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, c.shown(), v.aliased(c.why()), c.Page, c.Again}
 			if cell.Link = c.Page; cell.Link == "" {
 				cell.Link = "#" + told.ID
 			}

@@ -34,7 +34,7 @@ func (t *Table) Markdown(w io.Writer) error {
 		}
 		fmt.Fprintf(out, "* %s\n", line)
 	}
-	for i, reason := range v.notes {
+	for i, reason := range v.shownNotes() {
 		fmt.Fprintf(out, "* [%d] %s\n", i+1, reason)
 	}
 	v.scenarios(out)
@@ -82,7 +82,7 @@ func (v *view) scenarios(out *strings.Builder) {
 		}
 		out.WriteString(line(r))
 		for _, o := range rows[i:] {
-			if within := o.within(); same(o) && within != "" {
+			if within := v.aliased(o.within()); same(o) && within != "" {
 				fmt.Fprintf(out, "  * `%s`: %s\n", o.Property, within)
 			}
 		}

@@ -203,7 +203,7 @@ func (l Line) claim() string {
 	if l.Fairness == "" {
 		return l.Property
 	}
-	return l.Property + ", fairness " + l.Fairness
+	return fmt.Sprintf("%s, under fairness assumption %q", l.Property, l.Fairness)
 }
 
 // ofRuns reports whether a row asks about runs that go on for ever.

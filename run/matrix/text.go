@@ -29,7 +29,7 @@ func (t *Table) Text(w io.Writer, style report.Style) error {
 	for _, line := range x.about() {
 		fmt.Fprintf(&x.out, "%s\n", line)
 	}
-	for i, reason := range x.notes {
+	for i, reason := range x.shownNotes() {
 		fmt.Fprintf(&x.out, "[%d] %s\n", i+1, reason)
 	}
 	if len(x.Rows) > 0 {
@@ -142,7 +142,7 @@ func (x *text) titles() {
 			name, indent = x.shownLabel(r)+"\n"+gap, gap
 		}
 		fmt.Fprintf(&x.out, "%s%s\n", name, x.title(r))
-		if within := r.within(); within != "" {
+		if within := x.aliased(r.within()); within != "" {
 			fmt.Fprintf(&x.out, "%s%s\n", indent, within)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"mc/internal/wording"
 )
 
 // view is a table as people read it: a family of variants from the newest on, and
@@ -93,7 +95,7 @@ func (v *view) heading(l Line) string {
 	var words []string
 	switch {
 	case v.rank(l) < len(v.Impacts):
-		words = append(words, l.Impact)
+		words = append(words, wording.Impact(wording.ModelOf(v.Impacts), l.Impact))
 	case len(v.Impacts) > 0:
 		words = append(words, "impact not specified")
 	}
@@ -234,4 +236,15 @@ func (v *view) recordedLegend() string {
 	}
 	const some = "%d of %d results are precomputed; the others were checked now or do not apply."
 	return fmt.Sprintf(some, v.Recorded, total)
+}
+
+// aliased renames the constants in generated text for display.
+func (t *Table) aliased(text string) string { return wording.Text(wording.ModelOf(t.Impacts), text) }
+
+// shownNotes returns the numbered notes for display.
+func (v *view) shownNotes() (notes []string) {
+	for _, note := range v.notes {
+		notes = append(notes, v.aliased(note))
+	}
+	return notes
 }

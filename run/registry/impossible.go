@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/schedule"
 )
@@ -190,7 +191,7 @@ func (c *course[S]) usedUp(spent model.Budgets) string {
 	var words []string
 	for i, b := range c.m.Budgets {
 		if spent.Has(i) {
-			words = append(words, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
+			words = append(words, fmt.Sprintf("%s <= %d", wording.Constant(c.m.Name, b.Constant), b.Limit))
 		}
 	}
 	switch n := len(words) - 1; {

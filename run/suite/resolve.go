@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/run/registry"
@@ -240,8 +241,10 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 		return
 	}
 	names := make([]string, len(constants))
+	var shown []string
 	for i := range constants {
 		names[i] = constants[i].Name
+		shown = append(shown, constants[i].Display())
 	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		i := slices.Index(names, name)
@@ -252,8 +255,9 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 		} else if len(names) == 0 {
 			r.complain(r.spec.ConstantPath(name), "%s has no constants; remove %q", entry.Name(), name)
 		} else if i < 0 {
-			r.complain(r.spec.ConstantPath(name), "%s has no constant %q%s; %s", entry.Name(), name, model.Nearest(name, names),
-				r.suite.listing(names, "constants", entry.Name()))
+			r.complain(r.spec.ConstantPath(name), "%s has no constant %q%s; %s", entry.Name(), name,
+				wording.Condition(entry.Name(), model.Nearest(name, slices.Concat(names, shown))),
+				r.suite.listing(shown, "constants", entry.Name()))
 		} else if _, err := constants[i].Parse(set[name]); err != nil {
 			r.complain(r.spec.ConstantPath(name), "%v", err)
 		}
@@ -293,7 +297,10 @@ func (r *resolver) place(entry registry.Entry, err error, report func(path, form
 		if _, given := r.spec.Set[name]; !given {
 			name = entry.Variants().Key()
 		}
-		report(r.spec.ConstantPath(name), "%s", line)
+		if before, need, idle := strings.Cut(line, " has no effect without "); idle {
+			line = before + " has no effect without " + wording.Condition(entry.Name(), need)
+		}
+		report(r.spec.ConstantPath(name), "%s", wording.Text(entry.Name(), line))
 	}
 }
 

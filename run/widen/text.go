@@ -7,12 +7,15 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
+
+	"mc/internal/wording"
 )
 
 // Told is a result for its readers.
 type Told struct {
 	*Result
-	Took time.Duration
+	Took  time.Duration
+	Model string // selects the displayed names of constants
 
 	// Command explores with these budgets, checking a property if one is named.
 	// TriedCommand shows what a failure on record does.
@@ -74,11 +77,11 @@ func (t *Told) Text(w io.Writer) error {
 	t.tried(&out)
 	t.covered(&out)
 	for _, b := range t.Breaks {
-		fmt.Fprintf(&out, "\n%s is violated after %s with %s:\n  %s\n", b.Property, counted(b.Length-1, "step", "steps"), words(b.Raised),
+		fmt.Fprintf(&out, "\n%s is violated after %s with %s:\n  %s\n", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised),
 			t.Command(b.Raised, b.Property))
 	}
 	if ended := t.ended(); len(ended) > 0 {
-		fmt.Fprintf(&out, "\nfinal bounds: %s\n", words(ended))
+		fmt.Fprintf(&out, "\nfinal bounds: %s\n", t.bounds(ended))
 	}
 	_, err := io.WriteString(w, out.String())
 	return err
@@ -124,7 +127,7 @@ func (t *Told) tried(out io.Writer) {
 	}
 	slices.SortStableFunc(order, func(a, b *Tried) int { return rank(a) - rank(b) })
 	for _, s := range order {
-		fmt.Fprintf(tab, "%s\t%s\t%s\t%s\n", s.Name, s.Property, s.became(), t.TriedCommand(s))
+		fmt.Fprintf(tab, "%s\t%s\t%s\t%s\n", s.Name, s.Property, wording.Text(t.Model, s.became()), t.TriedCommand(s))
 	}
 	tab.Flush()
 }
@@ -149,7 +152,7 @@ func (t *Told) covered(out io.Writer) {
 		tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 		fmt.Fprintf(tab, "bounds\tstates\tresult\n")
 		for _, r := range ended {
-			fmt.Fprintf(tab, "%s\t%d\t%s\n", words(r.Raised), r.States, r.found())
+			fmt.Fprintf(tab, "%s\t%d\t%s\n", t.bounds(r.Raised), r.States, r.found())
 		}
 		tab.Flush()
 	}
@@ -195,3 +198,6 @@ func (t *Told) ended() (budgets []Raise) {
 	}
 	return budgets
 }
+
+// bounds lists raised bounds under their displayed names.
+func (t *Told) bounds(raised []Raise) string { return wording.Text(t.Model, words(raised)) }

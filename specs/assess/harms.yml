@@ -220,7 +220,7 @@
     - "broker N logs 'starts at leader epoch E ... Previous leader Some(N) and previous leader epoch was E-2'"
     - "a follower then logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
   remedies:
-    - {set: {reelection_resets_remotes: "on"}, name: resetting follower state on re-election, says: "a proposed fix that is in no release; avoid moving leadership back to an unresponsive broker"}
+    - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, says: "resets follower state on re-election, a proposed fix that is in no release; avoid moving leadership back to an unresponsive broker"}
 
 - name: recovery-forgets-an-epoch
   title: Log recovery drops leader epoch 0, and a follower truncates acknowledged records

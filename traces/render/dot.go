@@ -120,7 +120,7 @@ func (g *dotGraph) branch(c *traces.Comparison) {
 			continue
 		}
 		to := state(c.File.States() + p.Step)
-		g.node(to, fmt.Sprintf("%s %d\n%s", c.Names[1], p.Step, changeLines(p.Other.Changes)), "style=dashed")
+		g.node(to, fmt.Sprintf("%s %d\n%s", c.Label(1), p.Step, changeLines(p.Other.Changes)), "style=dashed")
 		g.edge(from, to, p.Other.Title)
 		from = to
 	}

@@ -307,7 +307,7 @@ func (d *drawing) differs(lane string) bool {
 func (d *drawing) otherHead(columns []column) int {
 	lines := 1
 	if d.timeline {
-		lines = len(d.under(d.c.Names[1]))
+		lines = len(d.under(d.c.Label(1)))
 		for _, c := range columns {
 			lines = max(lines, len(d.fitted(d.otherTag(c).text, 2)))
 		}

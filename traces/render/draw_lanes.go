@@ -213,7 +213,7 @@ func (d *drawing) edge() int {
 // otherTag is the line above the other rules' replicas.
 func (d *drawing) otherTag(c column) tag {
 	kind := d.c.Pairs[c.to].Kind
-	under := "under " + d.c.Names[1]
+	under := "under " + d.c.Label(1)
 	switch {
 	case d.last(c) && d.c.Broken[1]:
 		return tag{"bd", "also violated"}
@@ -267,7 +267,7 @@ func (d *drawing) drawNames() []byte {
 		p.text("ln", columnMargin, b.y+15, term.Clip(b.name, int(float64(d.names-columnMargin)/(letter+0.8))))
 	}
 	if d.c != nil {
-		for n, line := range d.under(d.c.Names[1]) {
+		for n, line := range d.under(d.c.Label(1)) {
 			p.text("nt", columnMargin, d.otherAt+15+n*textHeight, line)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/views"
@@ -158,7 +159,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	p := page{
 		MC: f.MC, Name: f.Spec.Name, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: f.Property.Name,
 		Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
-		Refs: displayedRefs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
+		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Last: len(f.Steps), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d.width),
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
@@ -173,7 +174,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		p.Good = "good"
 	}
 	if c := o.Comparison; c != nil {
-		p.Under, p.Other, p.Lesson, p.Sides = d.under(c.Names[0]), c.Names[1], tell.Lesson(c), sides(c)
+		p.Under, p.Other, p.Lesson, p.Sides = d.under(c.Label(0)), c.Label(1), tell.Lesson(c), sides(c)
 	}
 	p.Chapters = chapters(f, d)
 	p.Script, p.Style = digest(string(p.JS)), digest(string(p.CSS))
@@ -254,7 +255,7 @@ func newPageData(f *traces.File, c *traces.Comparison, width int) pageData {
 		d.Steps = append(d.Steps, s)
 	}
 	if c != nil {
-		d.Parting, d.Names = c.Parting, c.Names
+		d.Parting, d.Names = c.Parting, [2]string{c.Label(0), c.Label(1)}
 	}
 	for _, chapter := range f.Chapters() {
 		d.Steps[begin(chapter)].Begins = tell.Chapter(chapter)
@@ -319,7 +320,7 @@ func pageTimeline(f *traces.File, c *traces.Comparison) []pageMoment {
 			out = append(out, pageMoment{i, words, class})
 		}
 		if i == parting {
-			out = append(out, pageMoment{i, fmt.Sprintf("%s and %s diverge", c.Names[0], c.Names[1]), ""})
+			out = append(out, pageMoment{i, fmt.Sprintf("%s and %s diverge", c.Label(0), c.Label(1)), ""})
 		}
 	}
 	for _, sentence := range tell.Loop(f) {

@@ -136,11 +136,11 @@ func (m *markdown) comparison(c *traces.Comparison) {
 	if c == nil {
 		return
 	}
-	m.line("### The same steps under %s", escapeMarkdown(c.Names[1]))
+	m.line("### The same steps under %s", escapeMarkdown(c.Label(1)))
 	m.line("")
 	m.line("%s", escapeMarkdown(tell.Lesson(c)))
 	m.line("")
-	m.line("| step | %s | %s |", escapeMarkdown(c.Names[0]), escapeMarkdown(c.Names[1]))
+	m.line("| step | %s | %s |", escapeMarkdown(c.Label(0)), escapeMarkdown(c.Label(1)))
 	m.line("|---|---|---|")
 	for _, p := range c.Pairs[1:] {
 		other := p.Kind

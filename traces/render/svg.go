@@ -74,8 +74,8 @@ func (d *drawing) legend(p *pen, y int) {
 	}
 	p.text("dm", 12, y, text)
 	if c != nil {
-		p.text("dm", 12, y+13, fmt.Sprintf("Upper lanes: %s. Below the line: the same steps under %s.", c.Names[0],
-			c.Names[1]))
+		p.text("dm", 12, y+13, fmt.Sprintf("Upper lanes: %s. Below the line: the same steps under %s.", c.Label(0),
+			c.Label(1)))
 	}
 }
 

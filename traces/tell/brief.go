@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -19,6 +20,9 @@ import (
 func Brief(w io.Writer, f *traces.File, o Options) error {
 	t := newTeller(f, o)
 	t.wrap("", opening(f))
+	if f.Loop != nil && f.Property.Doc != "" {
+		t.wrap("", "Required: "+words.Sentence(f.Property.Doc))
+	}
 	t.moments()
 	for _, sentence := range Loop(f) {
 		t.wrap("  ", sentence)
@@ -56,7 +60,7 @@ func (t *teller) story() (out []string) {
 	for _, l := range t.f.Analysis().Losses {
 		out = append(out, loss{l, t.f, true}.text())
 	}
-	if len(out) == 0 && t.f.Property.Doc != "" {
+	if len(out) == 0 && t.f.Property.Doc != "" && t.f.Loop == nil {
 		out = append(out, "Property: "+words.Sentence(t.f.Property.Doc))
 	}
 	return append(out, Why(t.f)...)
@@ -68,12 +72,12 @@ func (t *teller) fix() {
 	switch {
 	case c == nil:
 	case t.o.Compare == "":
-		t.wrap("", c.Words)
+		t.wrap("", wording.Text(t.f.Model, c.Words))
 	case c.Ref != "":
 		t.line("Fixed by %s: %s", c.Ref, t.o.Compare)
-		t.wrap("  ", strings.Replace(c.Words, "Fixed by "+c.Ref+": under", "Under", 1))
+		t.wrap("  ", strings.Replace(wording.Text(t.f.Model, c.Words), "Fixed by "+c.Ref+": under", "Under", 1))
 	default:
-		t.wrap("", c.Words)
+		t.wrap("", wording.Text(t.f.Model, c.Words))
 		t.line("Compare: %s", t.o.Compare)
 	}
 }

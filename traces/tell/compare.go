@@ -67,15 +67,15 @@ func (t *teller) sides(c *traces.Comparison, p *traces.Pair) {
 		t.wrap("      ", "both: "+here)
 		return
 	}
-	t.wrap("      ", c.Names[0]+": "+here)
+	t.wrap("      ", c.Label(0)+": "+here)
 	for i := range p.Extra {
-		t.wrap("      ", c.Names[1]+", extra step first: "+Account(&p.Extra[i]))
+		t.wrap("      ", c.Label(1)+", extra step first: "+Account(&p.Extra[i]))
 	}
 	switch {
 	case p.Kind == traces.NotTaken:
-		t.wrap("      ", c.Names[1]+": the step is not enabled and is skipped.")
+		t.wrap("      ", c.Label(1)+": the step is not enabled and is skipped.")
 	case p.Other != nil:
-		t.wrap("      ", c.Names[1]+": "+Account(p.Other))
+		t.wrap("      ", c.Label(1)+": "+Account(p.Other))
 	}
 }
 
@@ -89,7 +89,7 @@ func (t *teller) twoPictures(c *traces.Comparison, p *traces.Pair) {
 	both := p.Step == 0 && p.Kind == traces.Same
 	for side, v := range []model.View{here, p.Frame.View} {
 		if !both {
-			t.line("      under %s", t.paint(term.Dim, c.Names[side]))
+			t.line("      under %s", t.paint(term.Dim, c.Label(side)))
 		}
 		other := []model.View{p.Frame.View, here}[side]
 		t.replicas(v, v, func(lane string) bool {
@@ -107,7 +107,7 @@ func onlyLane(l model.Lane) model.View { return model.View{Lanes: []model.Lane{l
 func (t *teller) contrasts(c *traces.Comparison, p *traces.Pair) {
 	for _, x := range p.Changes {
 		t.wrap("      ", fmt.Sprintf("%s %s: %s under %s, %s under %s", x.Lane, x.Field, words.OrNothing(x.Before),
-			c.Names[0], words.OrNothing(x.After), c.Names[1]))
+			c.Label(0), words.OrNothing(x.After), c.Label(1)))
 	}
 }
 

@@ -17,7 +17,7 @@ type lesson struct{ *traces.Comparison }
 
 func (c lesson) text() string {
 	if c.Parting < 0 {
-		return fmt.Sprintf("The steps have the same effect under %s as under %s. %s", c.Names[1], c.Names[0], c.ending())
+		return fmt.Sprintf("The steps have the same effect under %s as under %s. %s", c.Label(1), c.Label(0), c.ending())
 	}
 	p := &c.Pairs[c.Parting]
 	told := []string{fmt.Sprintf("The two versions agree through step %d and diverge at step %d (%s).", p.Step-1, p.Step,
@@ -29,7 +29,7 @@ func (c lesson) text() string {
 		told = []string{fmt.Sprintf("The two versions diverge at step 1 (%s).", c.File.Title(1))}
 	}
 	if p.Step > 0 {
-		told = append(told, "Under "+c.Names[0]+": "+Account(&c.File.Steps[p.Step-1]))
+		told = append(told, "Under "+c.Label(0)+": "+Account(&c.File.Steps[p.Step-1]))
 	}
 	told = append(told, c.otherWay(p)...)
 	if left := c.leftOut(c.Parting + 1); left != "" {
@@ -58,16 +58,16 @@ func by(e *traces.Event, rules string) string {
 // otherWay tells what the other rules do where the two part.
 func (c lesson) otherWay(p *traces.Pair) (told []string) {
 	for i := range p.Extra {
-		told = append(told, fmt.Sprintf("Under %s, an extra step comes first: %s", c.Names[1], Account(&p.Extra[i])))
+		told = append(told, fmt.Sprintf("Under %s, an extra step comes first: %s", c.Label(1), Account(&p.Extra[i])))
 	}
 	switch {
 	case p.Kind == traces.NotTaken && len(p.Enabled) > 0:
 		told = append(told, fmt.Sprintf("Under %s, that step is not enabled. Enabled actions: %s.",
-			c.Names[1], strings.Join(p.Enabled[:min(len(p.Enabled), 6)], ", ")))
+			c.Label(1), strings.Join(p.Enabled[:min(len(p.Enabled), 6)], ", ")))
 	case p.Kind == traces.NotTaken:
-		told = append(told, fmt.Sprintf("Under %s, no action is enabled at that point.", c.Names[1]))
+		told = append(told, fmt.Sprintf("Under %s, no action is enabled at that point.", c.Label(1)))
 	case p.Other != nil:
-		told = append(told, fmt.Sprintf("Under %s%s: %s", c.Names[1], by(p.Other, c.Names[1]), Account(p.Other)))
+		told = append(told, fmt.Sprintf("Under %s%s: %s", c.Label(1), by(p.Other, c.Label(1)), Account(p.Other)))
 	}
 	if p.Kind == traces.Differs {
 		told = append(told, c.contrast(p.Changes))
@@ -90,12 +90,12 @@ func (c lesson) contrast(changes []traces.Change) string {
 	told := make([]string, 0, few)
 	for _, x := range ordered[:min(len(ordered), few)] {
 		told = append(told, fmt.Sprintf("%s at %s is %s (%s: %s)",
-			x.Field, x.Lane, words.OrNothing(x.After), c.Names[0], words.OrNothing(x.Before)))
+			x.Field, x.Lane, words.OrNothing(x.After), c.Label(0), words.OrNothing(x.Before)))
 	}
 	if c.Pairs[c.Parting].Step == 0 {
-		return fmt.Sprintf("Under %s, %s.", c.Names[1], strings.Join(told, "; "))
+		return fmt.Sprintf("Under %s, %s.", c.Label(1), strings.Join(told, "; "))
 	}
-	return fmt.Sprintf("After that step under %s, %s.", c.Names[1], strings.Join(told, "; "))
+	return fmt.Sprintf("After that step under %s, %s.", c.Label(1), strings.Join(told, "; "))
 }
 
 // leftOut names the later steps that the other rules do not allow.
@@ -123,9 +123,9 @@ func (c lesson) ending() string {
 	}
 	side := func(i int) string {
 		if c.Broken[i] {
-			return fmt.Sprintf("is violated under %s (%s)", c.Names[i], c.Witness[i])
+			return fmt.Sprintf("is violated under %s (%s)", c.Label(i), c.Witness[i])
 		}
-		return "is not violated under " + c.Names[i] + unharmed(c.Comparison, i)
+		return "is not violated under " + c.Label(i) + unharmed(c.Comparison, i)
 	}
 	return fmt.Sprintf("At the end, %s %s and %s.", name, side(0), side(1))
 }

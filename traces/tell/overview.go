@@ -17,7 +17,7 @@ func (t *teller) overview(c *traces.Comparison) {
 	t.wrap("", comparisonAnswer(c))
 	for i, witness := range c.Witness {
 		if witness != "" && (c.Broken[i] || c.File.Loop != nil) {
-			t.wrap("  ", c.Names[i]+": "+words.Sentence(witness))
+			t.wrap("  ", c.Label(i)+": "+words.Sentence(witness))
 		}
 	}
 	var skipped []string
@@ -27,7 +27,7 @@ func (t *teller) overview(c *traces.Comparison) {
 		}
 	}
 	if len(skipped) > 0 {
-		t.wrap("", fmt.Sprintf("Steps skipped because %s does not enable them: %s.", c.Names[1], words.List(skipped)))
+		t.wrap("", fmt.Sprintf("Steps skipped because %s does not enable them: %s.", c.Label(1), words.List(skipped)))
 	}
 	switch {
 	case c.Parting < 0:
@@ -42,7 +42,7 @@ func (t *teller) overview(c *traces.Comparison) {
 	if len(last.Changes) == 0 {
 		return
 	}
-	rows := [][]string{{"Final differences", c.Names[0], c.Names[1]}}
+	rows := [][]string{{"Final differences", c.Label(0), c.Label(1)}}
 	for _, x := range last.Changes {
 		rows = append(rows, []string{"  " + x.Lane + " " + x.Field, words.OrNothing(x.Before), words.OrNothing(x.After)})
 	}
@@ -50,7 +50,7 @@ func (t *teller) overview(c *traces.Comparison) {
 }
 
 func comparisonAnswer(c *traces.Comparison) string {
-	name, a, b, verb := c.File.Property.Name, c.Names[0], c.Names[1], "violate"
+	name, a, b, verb := c.File.Property.Name, c.Label(0), c.Label(1), "violate"
 	if c.File.Verdict == model.Reached {
 		verb = "reach"
 	}
@@ -70,7 +70,7 @@ func comparisonAnswer(c *traces.Comparison) string {
 // finalLogs prints each replica's last log under both versions.
 func (t *teller) finalLogs(c *traces.Comparison, other model.View) {
 	own := c.File.Last().View
-	rows := [][]string{{"Final logs", c.Names[0], c.Names[1]}}
+	rows := [][]string{{"Final logs", c.Label(0), c.Label(1)}}
 	seen := map[string]bool{}
 	for _, lane := range slices.Concat(own.Lanes, other.Lanes) {
 		if lane.Log != nil && !seen[lane.Name] {
@@ -132,13 +132,13 @@ func (t *teller) briefPair(c *traces.Comparison, p *traces.Pair) {
 		notes = append(notes, "first difference")
 	}
 	if p.Kind == traces.NotTaken {
-		notes = append(notes, "not enabled under "+c.Names[1])
+		notes = append(notes, "not enabled under "+c.Label(1))
 	}
 	t.titleLine(p.Step, notes)
 	switch {
 	case p.Step == c.Parting || len(p.Extra) > 0:
 		t.sides(c, p)
 	case p.Other != nil && p.Other.Title != c.File.Title(p.Step):
-		t.wrap("      ", c.Names[1]+": "+p.Other.Title)
+		t.wrap("      ", c.Label(1)+": "+p.Other.Title)
 	}
 }

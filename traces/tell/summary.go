@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/traces"
 	"mc/traces/internal/words"
 )
@@ -65,7 +66,7 @@ func but(l *traces.Loop) string {
 // Closed says which other rules do without the harm, if that is known.
 func Closed(f *traces.File) (out []string) {
 	if f.Closed != nil {
-		out = append(out, f.Closed.Words)
+		out = append(out, wording.Text(f.Model, f.Closed.Words))
 	}
 	return out
 }
@@ -93,7 +94,7 @@ func source(f *traces.File) (parts []string) {
 
 func settings(f *traces.File) (parts []string) {
 	for _, name := range slices.Sorted(maps.Keys(f.Constants)) {
-		parts = append(parts, name+" "+f.Constants[name])
+		parts = append(parts, wording.Constant(f.Model, name)+" "+f.Constants[name])
 	}
 	for _, rule := range f.Without {
 		parts = append(parts, "without "+rule)

@@ -3,10 +3,10 @@ package display
 
 import (
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -24,14 +24,13 @@ func Kind(kind string) string {
 }
 
 var (
-	code       = regexp.MustCompile(`^[RVAK]\d+$`)
 	codePrefix = regexp.MustCompile(`^[rv]\d\d-`)
 	ticket     = regexp.MustCompile(`^kafka-(\d+)`)
 	length     = regexp.MustCompile(`\b(violated|reachable) (\d+)`)
 )
 
 // Refs returns references without catalog codes such as R07.
-func Refs(refs []string) []string { return slices.DeleteFunc(slices.Clone(refs), code.MatchString) }
+func Refs(refs []string) []string { return wording.Refs(refs) }
 
 // Scenario names a spec by its ticket or KIP instead of its catalog code.
 func Scenario(spec string, refs []string) string {
