@@ -129,8 +129,11 @@ func (t *writer) setup() {
 	for _, line := range [][2]string{
 		{"disabled actions", strings.Join(t.Subject.Without, ", ")}, {"bounds", o.bounds()}, {"not explored", o.leftOut()},
 	} {
-		if line[1] != "" {
-			t.labeled(line[0] + ": " + line[1])
+		if label := line[0] + ": "; line[1] != "" {
+			for part := range strings.SplitSeq(line[1], "; ") {
+				t.row(label, part)
+				label = strings.Repeat(" ", len(label))
+			}
 		}
 	}
 }

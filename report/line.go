@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 )
@@ -29,7 +30,7 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 		size += ", cached"
 	}
 	if taken := r.Subject.taken(); taken != "" {
-		size = taken + "; " + size
+		size = wording.Text(o.Model, taken) + "; " + size
 	}
 	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (%s)\n", mark, width, r.Subject.Name, r.verdicts(), size)
 	return err

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -111,7 +112,7 @@ func (t *writer) head() {
 		t.wrap("", t.Subject.Title)
 	}
 	if taken := t.Subject.taken(); taken != "" {
-		t.printf("%s\n", taken)
+		t.labeled(wording.Text(t.Outcome.Model, taken))
 	}
 	t.setup()
 	t.printf("\n")
@@ -157,7 +158,7 @@ func (r *Report) Said(i int) string {
 func (t *writer) counts() {
 	o := t.Outcome
 	if sc := o.Script; sc != nil {
-		t.printf("%s\n", with(fmt.Sprintf("Script: ran %s (%s in the model); other interleavings were not checked",
+		t.labeled(with(fmt.Sprintf("Script: ran %s (%s in the model); other interleavings were not checked",
 			plural(sc.Steps, "step"), plural(sc.Actions, "action")), t.Advice.Script))
 		return
 	}

@@ -11,6 +11,7 @@ import (
 	"os/signal"
 	"slices"
 
+	"mc/internal/wording"
 	"mc/run/cure"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -209,7 +210,7 @@ func (e *elsewhere) rules(w *world, own registry.Entry) (r cure.Rules, err error
 	}
 	r.As = e.As
 	if meant, err := own.Variants().Resolve(e.As); err == nil && meant.Said != "" {
-		fmt.Fprintf(w.err, "mc: %s: %s\n", e.As, meant.Said)
+		fmt.Fprintf(w.err, "mc: %s: %s\n", e.As, wording.Text(own.Name(), meant.Said))
 	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		if e.As != "" && name == own.Variants().Key() && set[name] != e.As {

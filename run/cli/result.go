@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -25,11 +24,7 @@ func kafkaSetup(out *report.Outcome, variants *model.Variants) string {
 		return ""
 	}
 	if !unicode.IsDigit(rune(version[0])) {
-		if i := slices.IndexFunc(variants.All(), func(v model.Variant) bool { return v.Of == version && len(v.Set) == 0 }); i >= 0 {
-			version = variants.All()[i].Name + " (" + version + ")"
-		} else {
-			version = "protocol " + version
-		}
+		version = withRelease(version, variants)
 	}
 	return fmt.Sprintf("Kafka %s, replication.factor=%s, min.insync.replicas=%s", version, values["replicas"], values["min_insync_replicas"])
 }
@@ -59,4 +54,20 @@ func (c *checking) compareCommand(p plan) func(*report.Report, *traces.File) str
 		check := cmp.Or(r.Again, strings.TrimSpace("mc check "+quoted(name)+" "+changed))
 		return check + " -o trace.json; mc replay trace.json" + fix
 	}
+}
+
+// withRelease names a protocol version with the release that matches it, or else
+// with the first release that is based on it.
+func withRelease(version string, variants *model.Variants) string {
+	near := ""
+	for _, v := range variants.All() {
+		if v.Of != version {
+			continue
+		}
+		if len(v.Set) == 0 {
+			return v.Name + " (" + version + ")"
+		}
+		near = cmp.Or(near, " (close to release "+v.Name+")")
+	}
+	return "protocol " + version + near
 }

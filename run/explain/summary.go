@@ -130,7 +130,7 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 func (t *writer) version(p *Protocol, withResults bool) {
 	t.head(p.title(), article(versionKind(p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
-		t.para("", p.Said+".")
+		t.para("", wording.Text(p.model, p.Said)+".")
 	}
 	t.para("", p.Doc)
 	if p.Of != "" {

@@ -180,7 +180,7 @@ func withRef(doc, ref string) string {
 func (t *writer) protocol(p *Protocol) {
 	t.head(p.title(), article(versionKind(p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
-		t.para("", p.Said+".")
+		t.para("", wording.Text(p.model, p.Said)+".")
 	}
 	t.para("", p.Doc)
 	switch {

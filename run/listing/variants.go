@@ -108,6 +108,9 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 		}
 		for _, one := range family.Also {
 			if meant, err := t.Resolve(one.Name); err == nil && *f == (Filter{}) {
+				for name := range one.Set {
+					meant.Said = strings.Replace(meant.Said, " "+name+"=", " "+t.display(name)+"=", 1)
+				}
 				p.row(one.Name, meant.Said)
 			}
 		}
