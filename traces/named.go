@@ -36,10 +36,11 @@ func (r *Replayed[S]) Named(m *model.Model[S], f *File, i int) (*Named, error) {
 	if err != nil || i == 0 {
 		return &Named{State: text}, err
 	}
-	e, rule := &f.Steps[i-1], m.Rule(f.Steps[i-1].Rule)
-	out := &Named{State: text, Rule: e.Rule}
-	for k, p := range m.Rules[rule].Params {
-		out.Picks = append(out.Picks, Pick{p.Name, e.Args[k]})
+	action := r.Path.Steps[i-1].Action // The file may have the action's former name and arguments.
+	rule := &m.Rules[action.Rule]
+	out := &Named{State: text, Rule: rule.Name}
+	for k, p := range rule.Params {
+		out.Picks = append(out.Picks, Pick{p.Name, p.Text(action.Args[k])})
 	}
 	return out, nil
 }

@@ -72,6 +72,7 @@ func TestReleasedTracesReplay(t *testing.T) {
 	const first = "../../testdata/released/c89cdd8/"
 	traceCommand(t, 0, "replay", first+"traces/kafka-search.json", "--as", "kip-101")
 	traceCommand(t, 0, "replay", first+"traces/kafka-alter-partition.json", "--as", "kip-966")
+	traceCommand(t, 0, "show", first+"traces/kafka-alter-partition.json", "--format", "itf")
 	traceCommand(t, 0, "check", "-q", first+"specs/exported-script.yaml")
 	traceCommand(t, 0, "check", "-q", first+"specs/lag-shrink-by-the-leader.yaml")
 }
@@ -109,6 +110,7 @@ func TestFirstReleaseTraces(t *testing.T) {
 			}
 		} else if testtier.Full() || i%20 == 0 {
 			traceCommand(t, 0, "replay", file)
+			traceCommand(t, 0, "show", file, "--format", "itf")
 			traceCommand(t, 0, "check", "-q", base+".yaml")
 		}
 	}
