@@ -113,6 +113,11 @@ func (m *Mistake) Error() string { return m.text }
 
 // settle gives the constants behind a setting their values.
 func (s *Setup) settle(one *Setting, g Given, spoken bool) error {
+	// Kafka trims values and parses booleans without regard to case.
+	g.Value = strings.TrimSpace(g.Value)
+	if lower := strings.ToLower(g.Value); lower == "true" || lower == "false" {
+		g.Value = lower
+	}
 	here := one.Variants == nil || slices.Contains(one.Variants, s.Variant)
 	switch {
 	case !here && spoken:

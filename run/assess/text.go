@@ -24,7 +24,10 @@ func (k *Know) Text(w io.Writer, a *Answer, paint term.Paint, width int) error {
 	for i := range a.Found {
 		t.finding(i+1, &a.Found[i])
 	}
-	if len(a.Found) == 0 {
+	if len(a.Found) == 0 && a.Expired {
+		t.line("INCOMPLETE: the assessment stopped at a limit before it found a risk.")
+		t.line("")
+	} else if len(a.Found) == 0 {
 		t.line("Nothing was found.")
 		t.line("")
 	}

@@ -137,9 +137,14 @@ func (c *assessCommand) assess(ctx context.Context, w *world, know *assess.Know,
 		return err
 	}
 	if c.JSON {
-		return written(answer.JSON(w.out))
+		err = answer.JSON(w.out)
+	} else {
+		err = know.Text(w.prose, answer, w.colors, w.columns)
 	}
-	return written(know.Text(w.prose, answer, w.colors, w.columns))
+	if err == nil && answer.Expired && len(answer.Found) == 0 {
+		return ended{verdict.Inconclusive}
+	}
+	return written(err)
 }
 
 // compare says what an upgrade changes.
