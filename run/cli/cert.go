@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"mc/explorer"
 	"mc/model"
 	"mc/report"
 	"mc/run/cert"
@@ -35,7 +36,7 @@ type certRun struct {
 	Workers int         `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB."`
 	Timeout form.Span   `placeholder:"D" help:"Time limit, such as 60s."`
-	Dir     string      `placeholder:"DIR" help:"Spill states to this directory when they exceed --memory."`
+	Dir     string      `placeholder:"DIR" help:"Spill states to this directory when they exceed --memory. If the search stops early, repeat the command to continue it."`
 	Quiet   bool        `short:"q" help:"Do not print progress on standard error."`
 }
 
@@ -53,6 +54,12 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 	override(&dir, c.Dir)
 	asked := *o
 	asked.Dir = dir
+	if dir != "" {
+		// The note distinguishes this command's unfinished search from any other run.
+		asked.Note = fmt.Sprintf(`{"certificate_depth":%d}`, asked.MaxDepth)
+		saved, err := explorer.ReadRun(dir)
+		asked.Resume = err == nil && saved.Note == asked.Note
+	}
 	if err := refusal(asked.Validate()); err != nil {
 		return nil, err
 	}
@@ -74,6 +81,9 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 	if errors.As(err, &unfit) {
 		fmt.Fprintf(w.err, "mc: %s: %v; use --max-depth N to certify the states up to depth N\n", p.spec.Name, unfit)
 		return nil, ended{verdict.Inconclusive}
+	}
+	if err == nil && out.Run.Checkpoint != "" {
+		_, err = explorer.Discard(dir) // The search has reached the depth to certify.
 	}
 	return f, err
 }

@@ -226,7 +226,7 @@ func (c *checkCommand) print(w *world, r *report.Report, plans []plan) error {
 	case c.JSON:
 		return r.JSON(w.out)
 	case len(plans) == 1:
-		r.Again = c.again(w)
+		r.Again = c.again(w, r.Outcome.Run.Checkpoint != "")
 		return r.Text(w.prose, style)
 	case c.Verbose:
 		return r.Text(w.prose, style)

@@ -220,14 +220,19 @@ func (w *world) resumeCommand() string {
 }
 
 // again is the command that finds the trace of this run again.
-func (c *checkCommand) again(w *world) string {
+func (c *checkCommand) again(w *world, saved bool) string {
 	switch {
 	case c.result != "":
 		return "mc shard show --run " + quoted(filepath.Dir(c.result))
 	case c.looking != nil:
 		return "mc run show " + quoted(c.Dir)
 	}
-	return w.again()
+	// A finished run deletes its files, so only a saved run can be resumed.
+	command := strings.Replace(w.again()+" ", " --resume ", " ", 1)
+	if saved {
+		command += "--resume"
+	}
+	return strings.TrimSpace(command)
 }
 
 // again is the command line of this run, but for what only says how much is

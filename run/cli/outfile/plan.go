@@ -31,11 +31,14 @@ type Plan struct {
 func (p Plan) Check() error {
 	outputs := identify(p.Outputs)
 	all := slices.Concat(outputs, identify(p.Possible))
-	if len(all) == 0 {
-		return nil
-	}
 	inputs, streams := p.inputs(), p.streams()
 	runFiles := identify(filesIn(p.RunDir, hasRunFileName))
+	for _, kept := range slices.Concat(identify(p.Inputs), runFiles) {
+		// An empty file has nothing to lose: the shell may just have created it.
+		if kept.info != nil && kept.info.Size() > 0 && slices.ContainsFunc(streams, kept.same) {
+			return fmt.Errorf("output is redirected to %s, which this command reads; choose another output path", kept.name)
+		}
+	}
 	for _, out := range all {
 		if i := slices.IndexFunc(inputs, out.same); i >= 0 {
 			return fmt.Errorf("output %s would replace the input %s; choose another output path", out.name, inputs[i].name)
