@@ -44,7 +44,7 @@ func inChild(t *testing.T) (peak uint64, measured bool) {
 		return 0, false
 	}
 	cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v")
-	cmd.Env = append(os.Environ(), variable+"="+t.Name(), "GOMAXPROCS=2") // Each processor adds memory overhead.
+	cmd.Env = append(os.Environ(), "GOGC=100", variable+"="+t.Name(), "GOMAXPROCS=2") // Each processor adds memory overhead.
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v:\n%s", err, out)
