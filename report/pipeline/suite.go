@@ -148,11 +148,11 @@ func plural(n int, noun string) string {
 // Summary is the suite in a sentence.
 func (s *Suite) Summary() string {
 	_, count := s.claims()
-	text := fmt.Sprintf("%s, %s as expected", plural(len(s.Results), "spec"), plural(count[met], "claim"))
+	text := fmt.Sprintf("%s, %s as expected", plural(len(s.Results), "spec"), plural(count[met], "result"))
 	for _, other := range [...]struct {
 		state state
 		words string
-	}{{unmet, "not as expected"}, {open, "open"}, {failed, "not checked"}} {
+	}{{unmet, "not as expected"}, {open, "inconclusive"}, {failed, "not checked"}} {
 		if n := count[other.state]; n > 0 {
 			text += fmt.Sprintf(", %d %s", n, other.words)
 		}

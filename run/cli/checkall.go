@@ -214,7 +214,7 @@ func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdic
 	if c.Output != "" {
 		err = c.save(c.w, r)
 	}
-	if len(c.plans) == 1 && len(c.saved) == 0 && err == nil && ctx.Err() == nil {
+	if len(c.plans) == 1 && len(c.saved) == 0 && len(c.Report) == 0 && err == nil && ctx.Err() == nil {
 		exit := int(code)
 		r.Exit = &exit
 	}

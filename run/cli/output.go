@@ -22,7 +22,7 @@ import (
 // trace can be written.
 func writable(file string) error {
 	if err := outfile.Writable(file); err != nil {
-		return &outputError{fmt.Errorf("%w; nothing was checked: choose another file for -o", err)}
+		return &outputError{fmt.Errorf("%w; nothing was checked: choose another output file", err)}
 	}
 	return nil
 }

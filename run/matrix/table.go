@@ -284,8 +284,12 @@ func (t *Table) violatedLegend() string {
 	if all == 0 {
 		return plain
 	}
-	return fmt.Sprintf("%s The cause is the bug named in the row, unless a note gives another cause. A fix needs all the constants that its note joins with \"and\". The table has %d violations: %s.",
-		plain, all, strings.Join(words, ", "))
+	noun := "violations"
+	if all == 1 {
+		noun = "violation"
+	}
+	return fmt.Sprintf("%s The cause is the bug named in the row, unless a note gives another cause. A fix needs all the constants that its note joins with \"and\". The table has %d %s: %s.",
+		plain, all, noun, strings.Join(words, ", "))
 }
 
 // Credits counts the violated cells by whose they are.

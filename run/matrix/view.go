@@ -194,7 +194,9 @@ func (v *view) differLegend() string {
 	if len(v.Columns) == 2 && differ > 0 {
 		text += ": " + v.ways()
 	}
-	if v.Alike > 0 {
+	if v.Alike == 1 {
+		text += fmt.Sprintf("; 1 row with the same result in %s is hidden", where)
+	} else if v.Alike > 1 {
 		text += fmt.Sprintf("; %d rows with the same result in %s are hidden", v.Alike, where)
 	}
 	return text + "."

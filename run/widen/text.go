@@ -165,6 +165,8 @@ func (t *Told) covered(out io.Writer) {
 // end is why it ended.
 func (t *Told) end() string {
 	switch {
+	case len(t.Open) == 0 && t.runs() == 0:
+		return "every property was already decided"
 	case len(t.Open) == 0:
 		return "every property is violated"
 	case t.Spent && t.Left > 0:
