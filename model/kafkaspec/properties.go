@@ -17,7 +17,7 @@ func (p *partition) properties() []model.Property[State] {
 		{Name: "StrongIsr", Family: "durability", Kind: model.Always,
 			Doc:     "Every broker in the controller's ISR has all records below the high watermark of any leader, including a stale one.",
 			State:   p.strongISR,
-			Premise: p.somethingCommitted, Parts: p.parts(controllerISR, "the controller's leader epoch")},
+			Premise: p.somethingCommitted, Parts: p.parts(controllerISR, "the controller's")},
 		{Name: "LeaderInIsr", Family: "controller", Kind: model.Always, OnRequest: true,
 			Doc:   "The controller's leader is in the ISR. As in the original TLA+ spec, this is false without a leader, including in the initial state.",
 			State: leaderInISR},

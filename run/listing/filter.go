@@ -66,8 +66,8 @@ func (f *Filter) impacts(models registry.Models) error {
 			if f.hurts(e.Name(), name) {
 				return nil
 			}
-			if !slices.Contains(names, name) {
-				names = append(names, name)
+			if shown := wording.Impact(e.Name(), name); !slices.Contains(names, shown) {
+				names = append(names, shown)
 			}
 		}
 	}
@@ -112,7 +112,7 @@ func (f *Filter) variants(models registry.Models) (found []variant, said string,
 			continue
 		}
 		found = append(found, variant{meant, v})
-		said = cmp.Or(said, meant.Said)
+		said = cmp.Or(said, wording.Text(e.Name(), meant.Said))
 	}
 	switch {
 	case !known:

@@ -31,6 +31,9 @@ func (l loss) text() string {
 	}
 	told := fmt.Sprintf("%s committed in step %d%s, when %s's high watermark advanced.", what, l.Committed,
 		l.named(l.f.Title(l.Committed)), l.By)
+	if l.Committed == 0 {
+		told = fmt.Sprintf("%s committed in the initial state, below %s's high watermark.", what, l.By)
+	}
 	told += l.whoWasTold(they)
 	end := len(l.f.Steps)
 	switch {
@@ -42,6 +45,8 @@ func (l loss) text() string {
 	case l.Early > 0:
 		told += fmt.Sprintf(" %s had already removed %s in step %d%s. Step %d%s exposes the loss.",
 			l.From, them, l.Early, l.titleAndRule(l.Early), end, l.titleAndRule(end))
+	case end == 0:
+		told += fmt.Sprintf(" %s does not have %s.", l.From, them)
 	default:
 		told += fmt.Sprintf(" %s never replicated %s. Step %d%s exposes the loss.", l.From, them, end, l.titleAndRule(end))
 	}
