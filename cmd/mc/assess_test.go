@@ -145,7 +145,7 @@ func TestAssessCommands(t *testing.T) {
 				continue
 			}
 			text, _ := exec.Command("sh", "-c", f.Command+" -q").CombinedOutput()
-			if want := fmt.Sprintf(" in %d states", f.Length); !strings.Contains(string(text), want) {
+			if want := fmt.Sprintf(" after %d steps", f.Length-1); !strings.Contains(string(text), want) {
 				t.Errorf("%s: %s does not print%q:\n%s", flags, f.Command, want, text)
 			}
 		}
@@ -166,7 +166,7 @@ func TestSettings(t *testing.T) {
 		"2.8.1":                                   "diverge_skips_state_update=on",
 		"3.9 unclean.leader.election.enable=true": "unclean_elections=1",
 		"3.9 acks=2":                              "acks=2: it takes -1 or 1 or all",
-		"3.9 acks=0":                              "acks=0: nothing is acknowledged",
+		"3.9 acks=0":                              "acks=0: no record is acknowledged",
 		"3.9 eligible.leader.replicas.version=1":  "3.9 has no eligible.leader.replicas.version",
 		"3.9 min.insync.replica=2":                `did you mean "min.insync.replicas"?`,
 		"3.9 min.insync.replicas=two":             "it takes a number",

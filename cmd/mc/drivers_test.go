@@ -41,10 +41,10 @@ func TestDrivers(t *testing.T) {
 // TestNoDriver holds that what no driver can do is refused, with the reason.
 func TestNoDriver(t *testing.T) {
 	for name, want := range map[string]string{
-		"reelected-leader-after-a-fence": "step 10 (Fence b2): the session of b2 expires while b1 has been held since step 5, so as not to learn",
-		"kip-101":                        "nothing is known of how to bring about the steps of kafkaspec/kip-101",
-		"r05-kafka-7128-broken":          "step 5 (Shrink b1 b2): nothing that is done to a cluster brings about Shrink",
-		"r16-kafka-13091-broken":         "hw-raised-when-possible is a claim about steps or whole runs",
+		"reelected-leader-after-a-fence": "step 10 (Fence b2): b2's session must expire, but b1 has been paused since step 5, so b1's session would expire first",
+		"kip-101":                        "model kafkaspec/kip-101 does not map its actions to a real system",
+		"r05-kafka-7128-broken":          "step 5 (Shrink b1 b2): no cluster operation can trigger Shrink",
+		"r16-kafka-13091-broken":         "hw-raised-when-possible is an action or liveness property",
 	} {
 		if name == "reelected-leader-after-a-fence" && !testtier.Full() {
 			continue

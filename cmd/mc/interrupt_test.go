@@ -74,7 +74,7 @@ func interruptCheck(t *testing.T, searches int, args ...string) (stdout, last st
 // TestInterrupt checks that an interrupted search prints its partial result.
 func TestInterrupt(t *testing.T) {
 	out, _ := interruptCheck(t, 1, "--model", "kafkaspec/kip-320")
-	for _, want := range []string{"holds-within-bounds", "distinct states", "cut by an interrupt"} {
+	for _, want := range []string{": inconclusive, stopped by an interrupt", " distinct, depth ", "; incomplete search"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the output lacks %q:\n%s", want, out)
 		}
@@ -85,10 +85,10 @@ func TestInterrupt(t *testing.T) {
 // running and starts no others.
 func TestInterruptSuite(t *testing.T) {
 	out, last := interruptCheck(t, 2, "kip-101", "kip-279", "kip-320", "kip-320", "--jobs", "2")
-	if !strings.HasPrefix(last, "mc: interrupted, nothing saved") || !strings.HasSuffix(last, "; 2 more specs were not run") {
+	if !strings.HasPrefix(last, "mc: interrupted, progress not saved") || !strings.HasSuffix(last, "; 2 more specs were not run") {
 		t.Errorf("the last line on standard error is %q", last)
 	}
-	if strings.Count(out, "\n") != 3 || !strings.Contains(out, "open  kip-") || !strings.Contains(out, "\n2 specs, ") {
+	if strings.Count(out, "\n") != 3 || !strings.Contains(out, "???   kip-") || !strings.Contains(out, "\n2 specs, ") {
 		t.Errorf("want a report of 2 specs, got:\n%s", out)
 	}
 }
@@ -102,7 +102,7 @@ func terminateAfterCheckpoint(t *testing.T, dir string, args []string) string {
 		var stdout, stderr bytes.Buffer
 		cmd.Stdout, cmd.Stderr = &stdout, &stderr
 		signalWhen(t, cmd, syscall.SIGTERM, func() bool { return contents(filepath.Join(dir, "run.json")) != "" })
-		if !strings.Contains(stdout.String(), ": the whole space") {
+		if !strings.Contains(stdout.String(), "; exhaustive search") {
 			if cmd.ProcessState.ExitCode() != 130 {
 				t.Fatalf("ended with %v, want exit code 130", cmd.ProcessState)
 			}
@@ -121,14 +121,14 @@ func terminateAfterCheckpoint(t *testing.T, dir string, args []string) string {
 func TestInterruptSaves(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	bound := testtier.Pick("max_leader_epoch=1", "max_leader_epoch=2")
-	counts := testtier.Pick("39619 distinct states, 102220 generated, depth 22", "737794 distinct states, 1929154 generated, depth 26")
+	counts := testtier.Pick("102,220 states generated, 39,619 distinct, depth 22", "1,929,154 states generated, 737,794 distinct, depth 26")
 	args := []string{"check", "-q", "--model", "kafkaspec/kip-320", "--set", bound, "--check", "none", "--dir", dir, "--checkpoint", "1ms"}
 	want := "mc: interrupted, progress saved in " + dir + ": resume with mc " + strings.Join(args, " ") + " --resume\n"
 	if got := terminateAfterCheckpoint(t, dir, args); got != want {
 		t.Errorf("said %q, want %q", got, want)
 	}
 	out, err := exec.Command("mc", append(args, "--resume", "--checkpoint", "1m")...).CombinedOutput()
-	if err != nil || !strings.Contains(string(out), counts+": the whole space") {
+	if err != nil || !strings.Contains(string(out), counts+"; exhaustive search") {
 		t.Errorf("resumed: %v\n%s", err, out)
 	}
 }

@@ -151,7 +151,7 @@ func TestPagesOfCells(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cells := regexp.MustCompile(`<td class="violated[^>]*><a href="([^"]*)">violated (\d+)</a>`).FindAllStringSubmatch(string(index), -1)
+	cells := regexp.MustCompile(`<td class="violated[^>]*><a href="([^"]*)">violated in (\d+)</a>`).FindAllStringSubmatch(string(index), -1)
 	if len(cells) != 4 {
 		t.Errorf("%d violated cells lead somewhere, want 4", len(cells))
 	}
@@ -161,8 +161,8 @@ func TestPagesOfCells(t *testing.T) {
 			t.Error(err)
 			continue
 		}
-		if states := strings.Count(string(page), ` data-step="`); c[2] != map[int]string{3: "3", 8: "8", 10: "10"}[states] {
-			t.Errorf("%s tells %d states, and its cell says %s", c[1], states, c[2])
+		if states := strings.Count(string(page), ` data-step="`); c[2] != map[int]string{3: "2", 8: "7", 10: "9"}[states] {
+			t.Errorf("%s shows %d states, but its cell says %s steps", c[1], states, c[2])
 		}
 	}
 	all, err := filepath.Glob(filepath.Join(dir, "*"))

@@ -60,8 +60,8 @@ func checkDefaultMemory(t *testing.T, room uint64, depth string) {
 	environment := []string{fmt.Sprintf("GOMEMLIMIT=%dMiB", room)}
 	args := []string{"check", "-q", "kip-320", "--set", "max_leader_epoch=4", "--set", "max_records=3"}
 	code, out, peak := peakOf(t, environment, args...)
-	want := fmt.Sprintf("no limit was given, and this is their share of the %dMiB that GOMEMLIMIT leaves; with --dir DIR they go to disk instead", room)
-	if code != 3 || !strings.Contains(out, "cut by memory") || !strings.Contains(out, want) {
+	want := fmt.Sprintf("the default memory limit is a share of the %dMiB that GOMEMLIMIT allows; use --dir DIR to spill states to disk", room)
+	if code != 3 || !strings.Contains(out, "stopped by memory") || !strings.Contains(out, want) {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
 	t.Logf("peak %d MiB of %d", peak>>20, room)
@@ -69,7 +69,7 @@ func checkDefaultMemory(t *testing.T, room uint64, depth string) {
 		t.Errorf("%d MiB of memory where there are %d", peak>>20, room)
 	}
 	code, out, peak = peakOf(t, environment, append(args, "--dir", filepath.Join(t.TempDir(), "run"), "--max-depth", depth)...)
-	if code != 3 || !strings.Contains(out, "cut by max-depth "+depth) {
+	if code != 3 || !strings.Contains(out, "stopped by max-depth "+depth) {
 		t.Errorf("in a directory: exit code %d:\n%s", code, out)
 	}
 	t.Logf("in a directory: peak %d MiB of %d", peak>>20, room)
@@ -88,7 +88,7 @@ func TestMinimizeMemory(t *testing.T) {
 	}
 	const limit = 32
 	code, out, peak := peakOf(t, nil, "show", trace, "--minimize", "--memory", fmt.Sprintf("%dMiB", limit))
-	if code != 0 || !strings.Contains(out, "it may not be the least: more states lie within its length than there is memory for") {
+	if code != 0 || !strings.Contains(out, "a simpler trace may exist: minimization ran out of memory") {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
 	t.Logf("peak %.1f MiB", float64(peak)/(1<<20))
@@ -105,10 +105,10 @@ func TestMemoryLimit(t *testing.T) {
 		"--search guided", "--dir run"}, 1) {
 		args := append([]string{"check", "-q", "kip-320", "--set", "max_leader_epoch=3", "--set", "max_records=3",
 			"--memory", fmt.Sprintf("%dMiB", limit)}, strings.Fields(how)...)
-		cut := "cut by memory"
+		cut := "stopped by memory"
 		if how == "--dir run" {
 			args[len(args)-1] = filepath.Join(t.TempDir(), "run")
-			args, cut = append(args, "--max-states", "1500000"), "cut by max-states"
+			args, cut = append(args, "--max-states", "1500000"), "stopped by max-states"
 		}
 		code, out, peak := peakOf(t, nil, args...)
 		if code != 3 || !strings.Contains(out, cut) {
@@ -127,7 +127,7 @@ func TestFewFiles(t *testing.T) {
 	testtier.FullOnly(t)
 	const script = `ulimit -n 40 && exec mc check -q kip-320 --set max_leader_epoch=2 --dir "$1" --memory 4MiB`
 	out, err := exec.Command("sh", "-c", script, "sh", filepath.Join(t.TempDir(), "run")).CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "737794 distinct states") {
+	if err != nil || !strings.Contains(string(out), " 737,794 distinct,") {
 		t.Errorf("%v:\n%s", err, out)
 	}
 }

@@ -33,8 +33,8 @@ func TestReplayOfAnotherRun(t *testing.T) {
 	}{
 		"another state": {func(f *traces.File) { f.Steps[3].State, f.Steps[4].State = f.Steps[4].State, f.Steps[3].State }, "step 4 "},
 		"another order": {func(f *traces.File) { f.Steps[1], f.Steps[8] = f.Steps[8], f.Steps[1] }, "step 2 "},
-		"another start": {func(f *traces.File) { f.Start.State = f.Steps[0].State }, "the start"},
-		"no violation":  {func(f *traces.File) { f.Steps = f.Steps[:5] }, "not broken"},
+		"another start": {func(f *traces.File) { f.Start.State = f.Steps[0].State }, "the initial state"},
+		"no violation":  {func(f *traces.File) { f.Steps = f.Steps[:5] }, "as violated in this state, but the model disagrees"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := lossTrace(t)
@@ -57,10 +57,10 @@ func TestReplayOfAForeignTrace(t *testing.T) {
 		change func(*traces.File)
 		want   string
 	}{
-		"model":    {func(f *traces.File) { f.Model = "raft" }, `of model "raft", which this mc does not have`},
+		"model":    {func(f *traces.File) { f.Model = "raft" }, `needs model "raft", which this build does not include`},
 		"constant": {func(f *traces.File) { f.Constants["racks"] = "2" }, "racks: no such constant"},
-		"rule":     {func(f *traces.File) { f.Without = []string{"Vote"} }, `no rule "Vote"`},
-		"property": {func(f *traces.File) { f.Property.Name = "no-such-claim" }, `no property "no-such-claim" today`},
+		"rule":     {func(f *traces.File) { f.Without = []string{"Vote"} }, `no action "Vote"`},
+		"property": {func(f *traces.File) { f.Property.Name = "no-such-claim" }, `the current kafkaspec/kip-279 model has no property "no-such-claim"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := lossTrace(t)

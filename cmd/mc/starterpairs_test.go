@@ -45,7 +45,7 @@ func TestStarterPairs(t *testing.T) {
 			}
 			run("check", "-q", loss.Name, fixed.Name)
 			out := strings.Join(strings.Fields(run("replay", loss.Name, "--as", kip)), " ")
-			for _, want := range []string{mechanism, kip + ": committed-on-leader is not "} {
+			for _, want := range []string{mechanism, "The same steps violate committed-on-leader under ", ", but not under " + kip + "."} {
 				if !strings.Contains(out, want) {
 					t.Errorf("the replay lacks %q:\n%s", want, out)
 				}

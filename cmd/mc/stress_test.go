@@ -263,7 +263,7 @@ func TestStressMemory(t *testing.T) {
 	for _, limit := range []int64{32 << 20, 64 << 20} {
 		cmd := exec.Command("mc", "check", "-q", "--model", "kafkaspec/kip-320", "--set", "max_leader_epoch=3",
 			"--check", "none", "--dir", filepath.Join(t.TempDir(), "run"), "--memory", fmt.Sprint(limit, "B"))
-		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "9985570 distinct states") {
+		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), " 9,985,570 distinct,") {
 			t.Fatalf("%v: %s", err, out)
 		}
 		peak := cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss << 10

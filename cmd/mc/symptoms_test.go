@@ -216,7 +216,7 @@ func TestLeftOutIsSaid(t *testing.T) {
 		"MirrorMaker", "schema registry", "Kafka Streams", "producer epoch", "PRODUCER_FENCED", "exactly once", "GROUP_COORDINATOR_NOT_AVAILABLE"} {
 		a, found := l.Find(topic)
 		var text bytes.Buffer
-		if !found || a.Text(&text, false, 0) != nil || !strings.Contains(text.String(), "leave this out") && !strings.Contains(text.String(), "left out of") {
+		if !found || a.Text(&text, false, 0) != nil || !strings.Contains(text.String(), "mc does not model this") && !strings.Contains(text.String(), "not covered by the model") {
 			t.Errorf("%q is not said to be left out:\n%s", topic, text.String())
 		}
 	}

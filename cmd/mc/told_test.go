@@ -92,11 +92,11 @@ func TestToldCourses(t *testing.T) {
 }
 
 var (
-	whatAndWhen = regexp.MustCompile(`Record (\S+) at offset (\d+) was committed in step (\d+)( \(.*?\))?: below the high watermark of (b\d)\.`)
-	cutNow      = regexp.MustCompile(`\. Step (\d+) \((.*?)\) cut it from (b\d)\.`)
-	cutBefore   = regexp.MustCompile(`(b\d) had cut it in step (\d+) \((.*?)\), before that, and step (\d+) \((.*?)\) makes`)
-	neverThere  = regexp.MustCompile(`(b\d) never had it, and step (\d+) \((.*?)\) makes`)
-	closing     = regexp.MustCompile(`^(Closed by (\S+): |No generation closes it by itself\. (\S+)=(\S+) does)`)
+	whatAndWhen = regexp.MustCompile(`Record (\S+) at offset (\d+) was committed in step (\d+)( \(.*?\))?, when (b\d)'s high watermark advanced\.`)
+	cutNow      = regexp.MustCompile(`\. Step (\d+) \((.*?)\) removed it from (b\d)\.`)
+	cutBefore   = regexp.MustCompile(`(b\d) had already removed it in step (\d+) \((.*?)\)\. Step (\d+) \((.*?)\) exposes the loss`)
+	neverThere  = regexp.MustCompile(`(b\d) never replicated it\. Step (\d+) \((.*?)\) exposes the loss`)
+	closing     = regexp.MustCompile(`^(Fixed by (\S+): |No generation fixes this by itself\. With (\S+)=(\S+), a search of up to \d+ states finds no violation)`)
 )
 
 // TestSummaryHasTheFour reads the summaries alone, as somebody does who has no more time:
@@ -121,7 +121,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 			end := summary[len(summary)-1]
 			if m := closing.FindStringSubmatch(end); m == nil {
 				t.Errorf("nothing says what closes it: %s", end)
-			} else if m[3] != "" && !strings.HasPrefix(f.Closed.Rules, m[3]+"="+m[4]) {
+			} else if m[3] != "" && !strings.HasPrefix(f.Closed.Rules, constantDisplayedAs(t, f, m[3])+"="+m[4]) {
 				t.Errorf("closed by %s, and the summary says %s", f.Closed.Rules, m[1])
 			}
 		})
@@ -130,7 +130,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 		return
 	}
 	end := tell.Closed(shippedTrace(t, "reelected-leader-keeps-remotes"))
-	if len(end) != 1 || !strings.Contains(end[0], "reelection_resets_remotes=on does") {
+	if len(end) != 1 || !strings.Contains(end[0], "With reelection_resets_follower_state=on, a search") {
 		t.Errorf("what no release closes is closed by: %q", end)
 	}
 }
@@ -177,4 +177,21 @@ func holdLoss(t *testing.T, f *traces.File, sentence string) {
 func number(text string) int {
 	n, _ := strconv.Atoi(text)
 	return n
+}
+
+// constantDisplayedAs returns the name that trace files use for a displayed constant.
+func constantDisplayedAs(t *testing.T, f *traces.File, display string) string {
+	t.Helper()
+	entry, _ := shipped.Models.Find(f.Model)
+	constants, err := entry.Constants(f.Constants)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range constants {
+		if c.Display() == display {
+			return c.Name
+		}
+	}
+	t.Fatalf("no constant is displayed as %q", display)
+	return ""
 }

@@ -342,7 +342,7 @@ var hitKinds = strings.NewReplacer("rule of", "action of", "word of", "term of")
 
 // title spells a version that is named after a KIP as Kafka does.
 func (p *Protocol) title() string {
-	if isKIP(p.Name) {
+	if isKIP(p.Name) && strings.Count(p.Name, "-") == 1 {
 		return strings.ToUpper(p.Name)
 	}
 	return p.Name

@@ -2,7 +2,7 @@ name: r08-kafka-7897-half
 title: "KAFKA-7897: with the epoch cache disabled, old formats still truncate committed records"
 about: >-
   The released fix disables the epoch cache for old message formats, so followers truncate to their high
-  watermark. This avoids the large truncation but brings back KAFKA-1211: a follower deletes a committed record
+  watermark. This avoids the excess truncation but brings back KAFKA-1211: a follower deletes a committed record
   above its stale high watermark. In a cluster: as in KAFKA-1211, a follower logs a truncation below the
   leader's high watermark.
 model: kafka
