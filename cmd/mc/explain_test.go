@@ -92,7 +92,7 @@ func TestArticlesAreReadable(t *testing.T) {
 func TestWordsLead(t *testing.T) {
 	l := library(t)
 	for topic, says := range map[string]string{
-		"KAFKA-14704":                      `^Value in each version: .* kip-497 off, (.*\n)*r15-kafka-14704-broken: `,
+		"KAFKA-14704":                      `^Value in each version: .* kip-497 off,\s(.*\n)*r15-kafka-14704-broken: `,
 		"14704":                            `^r15-kafka-14704-broken: `,
 		"diverge_skips_hw":                 `^Specs whose result depends on this constant:\n(.*\n)*  \* r15-kafka-14704-broken: `,
 		"2.8":                              `^This version is modeled as version kip-497, with these changes:\n(.*\n)*In this version, \d+ scenarios of mc matrix show no violation `,
