@@ -38,6 +38,7 @@ var answers = []answer{
 	{exercise: "kip-101-exercise-2", steps: "elect b2; learn b2; elect b1; learn b2; elect b2; learn b2", says: "not committed yet"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2", says: "When does a replica truncate its log"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "The script stopped early: step 5 (kill b2)"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "fetch_response_hw=before", says: "Remove the constant fetch_response_hw"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "generation=kip-101", says: "The exercise requires generation=hw-truncation"},
 
 	{exercise: "kip-279-exercise-1", set: "truncation=epoch-pair"},
@@ -61,7 +62,7 @@ var answers = []answer{
 	{exercise: "kip-320-exercise-2", set: "fence_fetch=on"},
 	{exercise: "kip-320-exercise-2", set: "generation=kip-320"},
 	{exercise: "kip-320-exercise-2", set: "fence_lookup=on", says: "Which request from b2"},
-	{exercise: "kip-320-exercise-2", set: "elections=1", says: "defines the scenario"},
+	{exercise: "kip-320-exercise-2", set: "planned_elections=1", says: "defines the scenario"},
 	{exercise: "kip-320-exercise-2", set: "fence_fetch=on fence_lookup=on", says: "You changed 2 constants"},
 
 	{exercise: "kip-497-exercise-1", numbers: "1 1 3"},
@@ -71,10 +72,11 @@ var answers = []answer{
 
 	{exercise: "kip-903-exercise-1", set: "generation=kip-903"},
 	{exercise: "kip-903-exercise-1", set: "eligible_broker_epoch=on eligible_not_fenced=on"},
+	{exercise: "kip-903-exercise-1", set: "isr_join_checks_broker_epoch=on isr_join_needs_unfenced_broker=on"},
 	{exercise: "kip-903-exercise-1", set: "fsync_each_write=on"},
 	{exercise: "kip-903-exercise-1", set: "eligible_not_fenced=on", says: "blocks the original counterexample"},
 	{exercise: "kip-903-exercise-1", set: "min_insync_replicas=2", says: "has no effect on the shortest counterexample"},
-	{exercise: "kip-903-exercise-1", set: "lossy_crashes=0", says: "defines the scenario"},
+	{exercise: "kip-903-exercise-1", set: "power_failures=0", says: "defines the scenario"},
 
 	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1; fence b1; restart b1; learn b1"},
 	{exercise: "kip-903-exercise-2", steps: "do: Learn b1; do: LossyCrash b1; do: Fence b1; do: Restart b1; do: Learn b1"},
@@ -93,7 +95,7 @@ var answers = []answer{
 	{exercise: "kip-966-exercise-2", set: "min_insync_replicas=1", says: "How many copies"},
 	{exercise: "kip-966-exercise-2", set: "strict_min_isr_hw=off", says: "has no effect on the shortest counterexample"},
 	{exercise: "kip-966-exercise-2", set: "replicas=2", says: "defines the scenario"},
-	{exercise: "kip-966-exercise-2", set: "lossy_crashes=1", says: "Do not change lossy_crashes"},
+	{exercise: "kip-966-exercise-2", set: "power_failures=1", says: "Do not change power_failures"},
 }
 
 // text is the file that is handed in.

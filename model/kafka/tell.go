@@ -297,9 +297,12 @@ func (p *Protocol) tellShrink(args model.Args, before, after *State) story {
 		s.Arrows = []arrow{send(name(l), controllerLane, "ISR := "+after.Controller.Isr.String())}
 		return s
 	}
-	s.Words = fmt.Sprintf("%s finds %s lagging and sends AlterPartition with ISR %s. Until the controller confirms, the high "+
-		"watermark still waits for %s.",
-		name(l), who, p.Request(after, l).Isr, who) + lag + hwWords(before, after, l)
+	waits := "Until the controller confirms, the high watermark still waits for "
+	if p.ShrinkEagerly {
+		waits = "Without the controller's confirmation, the leader stops waiting for "
+	}
+	s.Words = fmt.Sprintf("%s finds %s lagging and sends AlterPartition with ISR %s. %s%s.",
+		name(l), who, p.Request(after, l).Isr, waits, who) + lag + hwWords(before, after, l)
 	s.Arrows = []arrow{send(name(l), controllerLane, "AlterPartition "+p.Request(after, l).Isr.String())}
 	return s
 }

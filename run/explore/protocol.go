@@ -139,6 +139,7 @@ type Impact struct {
 // Constant is a constant of a model with its value.
 type Constant struct {
 	Name     string   `json:"name"`
+	Label    string   `json:"label,omitempty"` // the alias to display instead of Name
 	Value    string   `json:"value"`
 	Doc      string   `json:"doc"`
 	Default  string   `json:"default"` // in this variant

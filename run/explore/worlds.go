@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -73,9 +74,14 @@ func called(e registry.Entry, set map[string]string, other registry.Entry, their
 		name, against = e.Name(), other.Name()
 	}
 	var apart []string
+	aliases := map[string]string{}
+	constants, _ := e.Constants(set) // the place was built with these values
+	for _, c := range constants {
+		aliases[c.Name] = c.Alias
+	}
 	for _, key := range slices.Sorted(maps.Keys(set)) {
 		if theirs[key] != set[key] && key != e.Variants().Key() {
-			apart = append(apart, key+"="+set[key])
+			apart = append(apart, cmp.Or(aliases[key], key)+"="+set[key])
 		}
 	}
 	if name != against || len(apart) == 0 {

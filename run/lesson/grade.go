@@ -41,14 +41,15 @@ func (g *Grade) Text(w io.Writer) error {
 
 // grader looks at one file.
 type grader struct {
-	book     *Book
-	lesson   *Lesson
-	exercise *Exercise
-	start    *specfile.Spec
-	spec     *specfile.Spec
-	given    map[string]string // constants that the reader's file itself has
-	entry    registry.Entry
-	out      Grade
+	book      *Book
+	lesson    *Lesson
+	exercise  *Exercise
+	start     *specfile.Spec
+	spec      *specfile.Spec
+	given     map[string]string // constants that the reader's file itself has
+	constants []model.Constant
+	entry     registry.Entry
+	out       Grade
 }
 
 // Grade runs the spec of a reader. The error is of a file that cannot be run at all.
@@ -89,8 +90,31 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 	return &g.out, err
 }
 
-// adopt gives the start the model's own key for variants.
-func (g *grader) adopt() error { return g.start.Adopt(g.entry.Variants().Key()).Err() }
+// adopt gives the start the model's own key for variants. It also replaces aliases, so
+// that the start and the answer use the same name for each constant.
+func (g *grader) adopt() (err error) {
+	if err := g.start.Adopt(g.entry.Variants().Key()).Err(); err != nil {
+		return err
+	}
+	if g.constants, err = g.entry.Constants(g.spec.Constants()); err != nil {
+		return err
+	}
+	if g.start.Set, err = model.Current(g.constants, g.start.Set); err != nil {
+		return err
+	}
+	g.given, err = model.Current(g.constants, g.given)
+	return err
+}
+
+// display returns the name of a constant that users see.
+func (g *grader) display(name string) string {
+	for _, c := range g.constants {
+		if c.Name == name {
+			return c.Display()
+		}
+	}
+	return name
+}
 
 func (g *grader) say(format string, args ...any) {
 	g.out.Says = append(g.out.Says, fmt.Sprintf(format, args...))
@@ -133,13 +157,13 @@ func (g *grader) otherSystem() bool {
 	was, is := g.start.Constants(), g.given
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if was[name] != is[name] {
-			g.say("The exercise requires %s=%s. Restore that value.", name, was[name])
+			g.say("The exercise requires %s=%s. Restore that value.", g.display(name), was[name])
 		}
 	}
 	policies := g.policies()
 	for _, name := range slices.Sorted(maps.Keys(is)) {
 		if _, given := was[name]; !given && policies[name] {
-			g.say("Remove the constant %s. This exercise does not allow changes to the protocol.", name)
+			g.say("Remove the constant %s. This exercise does not allow changes to the protocol.", g.display(name))
 		}
 	}
 	if !slices.Equal(g.start.Without, g.spec.Without) || (g.start.Init == nil) != (g.spec.Init == nil) {
@@ -152,11 +176,7 @@ func (g *grader) otherSystem() bool {
 // happens.
 func (g *grader) policies() map[string]bool {
 	out := map[string]bool{}
-	list, err := g.entry.Constants(g.start.Constants())
-	if err != nil {
-		return out // the spec was resolved with them
-	}
-	for _, c := range list {
+	for _, c := range g.constants {
 		out[c.Name] = c.Switch || c.Choices != nil
 	}
 	return out

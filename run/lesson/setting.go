@@ -49,14 +49,14 @@ func (g *grader) changed() (names string, ok bool) {
 		case given && old == is[name]:
 			continue
 		case slices.Contains(g.exercise.Keep, name) || !policies[name] && !slices.Contains(g.exercise.Free, name):
-			g.say("Do not change %s, which defines the scenario. Change a constant that controls the protocol instead.", name)
+			g.say("Do not change %s, which defines the scenario. Change a constant that controls the protocol instead.", g.display(name))
 		default:
-			list = append(list, name+"="+is[name])
+			list = append(list, g.display(name)+"="+is[name])
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if _, there := is[name]; !there {
-			g.say("The exercise requires %s=%s. Restore that value.", name, was[name])
+			g.say("The exercise requires %s=%s. Restore that value.", g.display(name), was[name])
 		}
 	}
 	switch {

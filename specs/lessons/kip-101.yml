@@ -122,7 +122,8 @@ exercises:
     start: |
       model: kafka
       generation: hw-truncation
-      set: {replicas: 2, min_insync_replicas: 2, kills: 0, fences: 0, lossy_crashes: 0}
+      set: {replicas: 2, min_insync_replicas: 2, process_crashes: 0,
+            session_expirations: 0, power_failures: 0}
       steps:
         - produce: {to: b1, values: a, acks: all}
         - fetch: b2

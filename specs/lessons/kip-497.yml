@@ -53,7 +53,7 @@ scenes:
     until: 9
   - title: Without the maximal ISR, a record is lost
     text: >-
-      The constant shrink_eagerly=on adds a deliberate bug to the model. The leader stops waiting for b2 as soon as it
+      This scene adds a deliberate bug to the model. The leader stops waiting for b2 as soon as it
       requests the shrink. Compare the same steps with and without that bug.
     run: lesson-kip-497-eager-shrink
     against: {set: {shrink_eagerly: "off"}}
@@ -81,7 +81,8 @@ exercises:
     start: |
       model: kafka
       generation: kip-497
-      set: {replicas: 2, min_insync_replicas: 1, shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}
+      set: {replicas: 2, min_insync_replicas: 1,
+            shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}
       steps:
         - produce: {to: b1, values: a}
         - replicate: {follower: b2, rounds: 2}

@@ -78,9 +78,12 @@ exercises:
     start: |
       model: kafka
       generation: kip-497
-      set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 2, unfences: 2, lag_timeouts: 1,
-            max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-            diverge_skips_hw: on, equal_epoch_news: off}
+      set: {replicas: 2, min_insync_replicas: 1, records: 1,
+            power_failures: 1, session_expirations: 2,
+            session_recoveries: 2, lag_timeouts: 1, max_leader_epoch: 1,
+            fetch_response_hw: after, hw_waits_for_caught_up: off,
+            shrink_bumps_leader_epoch: off, ignore_hw_on_divergence: on,
+            reapply_same_partition_epoch: off}
       without: [Elect, "LossyCrash b1"]
       check: [committed-on-leader]
       limits: {states: 3000000}
@@ -102,7 +105,8 @@ exercises:
     start: |
       model: kafka
       generation: kip-903
-      set: {replicas: 2, min_insync_replicas: 1, kills: 0, elections: 0}
+      set: {replicas: 2, min_insync_replicas: 1, process_crashes: 0,
+            planned_elections: 0}
       steps:
         - produce: {to: b1, values: a}
         - fence: b2

@@ -69,7 +69,9 @@ scenes:
       after: 13
       sees: elr = {b3} and leader != b1
   - title: The election without and with ELR
-    text: Protocol version kip-903 has no ELR and elects b1. Protocol version kip-966 elects b3, which has the record.
+    text: >-
+      Protocol version kip-903 has no ELR and elects b1. Protocol version kip-966 elects b3, which has the record. b3 takes
+      over when it receives the metadata update.
     run: lesson-kip-966
     against: {as: kip-966}
     from: 13
@@ -97,7 +99,8 @@ exercises:
     start: |
       model: kafka
       generation: kip-903
-      set: {replicas: 3, min_insync_replicas: 2, lossy_crashes: 1, kills: 0, restart_before_fence: on}
+      set: {replicas: 3, min_insync_replicas: 2, power_failures: 1,
+            process_crashes: 0, restart_before_fence: on}
       steps:
         - produce: {to: b1, values: a}
         - fetch: [b2, b3]
@@ -128,8 +131,11 @@ exercises:
     start: |
       model: kafka
       generation: kip-966
-      set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 2, fences: 1, unfences: 0, lag_timeouts: 0,
-            max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off}
+      set: {replicas: 3, min_insync_replicas: 2, records: 1,
+            power_failures: 2, session_expirations: 1,
+            session_recoveries: 0, lag_timeouts: 0, max_leader_epoch: 1,
+            fetch_response_hw: after, hw_waits_for_caught_up: off,
+            shrink_bumps_leader_epoch: off}
       without: [Elect, ProposeShrink, Unfence]
       check: [committed-somewhere]
       limits: {states: 3000000}

@@ -3,7 +3,7 @@
 import { announce, chip, counted, el, show, weight } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { progressOf } from './searches.js';
-import { impactLabel } from './labels.js';
+import { impactLabel, publicRefs } from './labels.js';
 
 // clusterScreen is the screen of a cluster.
 export function clusterScreen(app) {
@@ -242,7 +242,7 @@ function findingOf(f, open, lost) {
     f.shows && f.shows.length > 0 && rowOf('Symptoms', f.shows),
     f.closed && rowOf('Fixed in', [closedBy(f.closed)]),
     f.remedies && f.remedies.length > 0 && rowOf('Mitigations', f.remedies.map(remedyOf)),
-    f.refs && rowOf('References', [f.refs.join(', ')]),
+    publicRefs(f.refs).length > 0 && rowOf('References', [publicRefs(f.refs).join(', ')]),
     f.command && rowOf('Reproduce with', [el('code', {}, f.command)]),
     has &&
       el(

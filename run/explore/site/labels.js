@@ -21,6 +21,11 @@ export function impactLabel(impact) {
   return impactLabels.get(impact) || impact;
 }
 
+// publicRefs omits internal codes such as R07, which only serve as search aliases.
+export function publicRefs(refs) {
+  return (refs || []).filter((ref) => !/^[RVAK]\d+[a-z]?$/.test(ref));
+}
+
 // turnLabel names the kind of a key event in a trace.
 export function turnLabel(kind) {
   return turnLabels.get(kind) || kind;

@@ -11,6 +11,7 @@ import { alertsOf, claimsOf, strickenOf } from './claims.js';
 import { rulesOf } from './rules.js';
 import { searchesOf } from './searches.js';
 import { glanceOf } from './glance.js';
+import { publicRefs } from './labels.js';
 
 // runScreen is the screen of one course.
 export function runScreen(app) {
@@ -204,6 +205,7 @@ function render(s) {
 function headOf(s) {
   const { setting, state } = s;
   const variant = setting.constants.find((c) => c.name === setting.variant);
+  const label = (name) => setting.constants.find((c) => c.name === name)?.label || name;
   return [
     el('h1', {}, setting.title),
     el(
@@ -211,8 +213,8 @@ function headOf(s) {
       { class: 'meta' },
       el('span', { class: 'name' }, state.place.spec || setting.model),
       variant && el('span', {}, variant.value),
-      ...(setting.refs || []).map((r) => el('span', {}, r)),
-      ...Object.entries(state.place.set || {}).map(([k, v]) => chip(`${k}=${v}`, 'quiet')),
+      ...publicRefs(setting.refs).map((r) => el('span', {}, r)),
+      ...Object.entries(state.place.set || {}).map(([k, v]) => chip(`${label(k)}=${v}`, 'quiet')),
     ),
     setting.about && el('details', { class: 'about' }, el('summary', {}, 'About'), el('p', {}, setting.about)),
     setting.steps &&

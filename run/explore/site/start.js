@@ -2,7 +2,7 @@
 import { chip, el, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { byPurpose, matching } from './catalog.js';
-import { impactLabel } from './labels.js';
+import { impactLabel, publicRefs } from './labels.js';
 
 // startScreen lists scenarios and models, and finds among them.
 export function startScreen(app) {
@@ -115,7 +115,7 @@ function subjectOf(s, usual) {
         'span',
         { class: 'sub' },
         el('span', { class: 'name' }, s.name),
-        (s.refs || []).map((r) => ` · ${r}`),
+        publicRefs(s.refs).map((r) => ` · ${r}`),
         s.script && ' · script',
         s.kind === 'lesson' && ' · lesson',
         s.kind === 'spec' && s.model !== usual && ` · ${s.model}`,

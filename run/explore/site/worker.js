@@ -1,4 +1,5 @@
 // One engine: it gets the compiled program, runs it, and hands it the questions of the page.
+/* global importScripts, Go */
 importScripts('wasm_exec.js');
 
 const early = []; // questions that came before the engine could be asked

@@ -204,7 +204,7 @@ function sideOf(s, world, at) {
     el(
       'div',
       {},
-      el('h2', {}, el('span', { class: 'name' }, answer.names[world]), ' ', outcomeOf(answer.ends[world])),
+      el('h2', {}, el('span', { class: 'name' }, answer.names[world]), ' ', outcomeOf(answer.ends[world], s.setting)),
       el('p', { class: 'step-title' }, title),
     ),
     el(
@@ -215,7 +215,9 @@ function sideOf(s, world, at) {
   );
 }
 
-function outcomeOf(end) {
+function outcomeOf(end, setting) {
+  if (setting.claims.some((c) => c.goal && c.name === end.claim))
+    return chip(`trace ${end.broken ? 'reaches' : 'does not reach'} ${end.claim}`, 'quiet');
   if (end.broken) return chip(`trace violates ${end.claim}`, 'bad');
   return end.claim && chip(`${end.claim} holds at the end of the trace`, 'good');
 }
