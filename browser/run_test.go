@@ -53,7 +53,7 @@ func TestLossByHand(t *testing.T) {
 		p.stands(0)
 		p.click("summary", "Disabled actions")
 		p.until("it is told what cannot happen", `() => document.querySelector("[data-refused]")`)
-		if why := value[string](p, `() => document.querySelector('[data-refused="Restart b1"] [data-why]').textContent`); why != "b1 runs" {
+		if why := value[string](p, `() => document.querySelector('[data-refused="Restart b1"] [data-why]').textContent`); why != "b1 is still running" {
 			t.Errorf("b1 cannot restart because %s", why)
 		}
 		p.whole("loss-by-hand")

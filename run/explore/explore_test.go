@@ -204,7 +204,7 @@ func TestRefusals(t *testing.T) {
 		`{"op":"dig","place":{"model":"die-hard"}}`:                                                 "unknown operation",
 		`{"op":"at","place":{"model":"die-hard","set":{"jugs":"3"}}}`:                               "jugs",
 		`{"op":"at","place":{"model":"die-harder"}}`:                                                "there is no model",
-		`{"op":"at","place":{"spec":"nothing"}}`:                                                    "there is no embedded spec",
+		`{"op":"at","place":{"spec":"nothing"}}`:                                                    "there is no built-in spec",
 		`{"op":"at","place":{"model":"die-hard","start":9}}`:                                        "no initial state",
 		`{"op":"seek","place":{"model":"die-hard"},"properties":["five-gallons"]}`:                  "no property",
 		`{"op":"seek","place":{"model":"die-hard"},"impacts":["flood"]}`:                            "choose a property",

@@ -3,6 +3,7 @@ package lesson
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mc/model/schedule"
 )
@@ -44,7 +45,7 @@ func (e *Exercise) Reference() []string {
 	for _, c := range e.commands {
 		name := c.Name
 		if c.Usage != "" {
-			name += " (" + c.Usage + ")"
+			name += " (" + strings.Join(strings.Fields(c.Usage), ", ") + ")"
 		}
 		out = append(out, name+": "+c.Doc)
 	}

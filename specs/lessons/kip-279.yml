@@ -8,6 +8,7 @@ words: [leader epoch, epoch cache, truncation, divergence]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
   the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
+  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
 show:
   - {field: epochs, label: epoch cache}
   - {field: ISR, lane: controller}

@@ -9,6 +9,7 @@ legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
   the log end offset. The maximal ISR is shown only while an ISR change is pending. At all other times it equals the
   ISR.
+  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
 show:
   - {field: ISR}
   - {field: maximal ISR}

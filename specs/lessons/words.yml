@@ -7,6 +7,7 @@ about: >-
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
   the log end offset.
+  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
 show:
   - {field: ISR, lane: controller}
 scenes:
