@@ -53,6 +53,9 @@ func TestFirstView(t *testing.T) {
 	if len(buttons) < 3 || len(slices.Compact(slices.Sorted(slices.Values(buttons)))) != len(buttons) {
 		t.Errorf("the step buttons are not distinct: %q", buttons)
 	}
+	if got := p.visible(`[data-action="take"][data-name="Produce b1 1"]`); len(got) != 1 || !strings.Contains(got[0], "acks=1") {
+		t.Errorf("got the button %q, want it to name acks=1", got)
+	}
 	p.picture("first-run")
 
 	p.to(h, "run", spec(lossSpec))

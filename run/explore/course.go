@@ -89,10 +89,37 @@ func (p *place) worstFirst(claims []ClaimHere) {
 // possible are the steps that can be taken now.
 func (p *place) possible(now model.View) []Choice {
 	all := []Choice{}
-	for _, e := range p.session.Enabled() {
-		all = append(all, Choice{Name: e.Name, Title: e.Title, Rule: e.Rule, Fault: e.Fault, Lane: laneOf(now, e.Args)})
+	enabled := p.session.Enabled()
+	for _, e := range enabled {
+		all = append(all, Choice{Name: e.Name, Title: p.distinctTitle(e, enabled), Rule: e.Rule, Fault: e.Fault, Lane: laneOf(now, e.Args)})
 	}
 	return all
+}
+
+// distinctTitle returns the title of a step. If other steps have the same title, it adds
+// the arguments that differ, as in "(acks=1)", or else the name of the action.
+func (p *place) distinctTitle(e registry.Enabled, all []registry.Enabled) string {
+	var params, differing []string
+	if i := slices.IndexFunc(p.words.Rules, func(r registry.Rule) bool { return r.Name == e.Rule }); i >= 0 {
+		params = p.words.Rules[i].Params
+	}
+	for _, other := range all {
+		if other.Title != e.Title || other.Name == e.Name {
+			continue
+		}
+		if other.Rule != e.Rule || len(e.Args) != len(params) || len(other.Args) != len(params) || slices.Equal(other.Args, e.Args) {
+			return e.Title + " (" + e.Name + ")"
+		}
+		for i, arg := range e.Args {
+			if text := params[i] + "=" + arg; arg != other.Args[i] && !slices.Contains(differing, text) {
+				differing = append(differing, text)
+			}
+		}
+	}
+	if differing == nil {
+		return e.Title
+	}
+	return e.Title + " (" + strings.Join(differing, ", ") + ")"
 }
 
 // laneOf is the first of some arguments that is a participant.

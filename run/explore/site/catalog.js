@@ -13,7 +13,8 @@ const sections = [
   { title: 'Other known bugs', has: (s) => aboutBug(s) && !aboutFix(s) },
   { title: 'Fixes for known bugs', has: aboutFix },
   { title: 'Problems found with this model', has: inDirectory(['findings']) },
-  { title: 'How replication works', has: inDirectory(['seeds', 'glossary', 'lessons', 'brokers']) },
+  { title: 'How replication works', has: inDirectory(['seeds', 'glossary', 'lessons']) },
+  { title: 'Behavior of real brokers and its consequences', has: inDirectory(['brokers']) },
   { title: 'Safety checks of protocol versions', has: inDirectory(['reference', 'scale']) },
   { title: 'Liveness checks', has: inDirectory(['progress']) },
   { title: "Ports of Kafka's TLA+ specs", has: inDirectory(['ladder']) },
@@ -69,10 +70,10 @@ export function matching(entries, query) {
     const heading = normalized(s.name, s.title, ...(s.refs || []), s.lost ? 'data loss' : '');
     const body = normalized(s.kind, s.group, s.model, s.impact, s.keywords);
     if (!terms.every((has) => has(heading) || has(body))) return 0;
-    const introductory = s.kind === 'lesson' || s.group === '.';
-    return 2 * terms.filter((has) => has(heading)).length + (introductory ? 2 : 1);
+    return 1 + terms.filter((has) => has(heading)).length;
   };
-  return entries
+  return byPurpose(entries) // ties keep the order of the sections
+    .flatMap((group) => group.entries)
     .map((entry) => ({ entry, score: score(entry) }))
     .filter((hit) => hit.score > 0)
     .sort((a, b) => b.score - a.score)

@@ -129,7 +129,7 @@ function fieldOf(f, value) {
     name: f.name,
     'aria-describedby': f.doc ? `field-${f.name}-doc` : null,
   };
-  const usual = f.default ? `default: ${f.default}` : 'not set';
+  const usual = f.default ? `assumed: ${f.default}` : 'not set';
   if (!f.choices || !f.choices.length)
     return el('input', { ...common, type: 'text', value, placeholder: usual, autocomplete: 'off' });
   return el(

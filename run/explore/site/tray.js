@@ -30,7 +30,7 @@ export function trayOf(take) {
     fill(at, participants) {
       lanes = participants;
       refused = at.impossible || [];
-      show(can, groupsOf(distinguished(at.possible), lanes, take), '#heading-tray');
+      show(can, groupsOf(at.possible, lanes, take), '#heading-tray');
       numbered(can);
       more.hidden = refused.length === 0;
       more.querySelector('summary').textContent = `Disabled actions (${refused.length})`;
@@ -47,12 +47,6 @@ export function trayOf(take) {
       filter.focus();
     },
   };
-}
-
-// distinguished appends the action name to titles that several choices share.
-function distinguished(choices) {
-  const shared = (c) => choices.some((other) => other !== c && other.title === c.title);
-  return choices.map((c) => (shared(c) ? { ...c, title: `${c.title} [${c.name}]` } : c));
 }
 
 // numbered gives the first choices a digit each.
