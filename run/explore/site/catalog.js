@@ -1,4 +1,5 @@
 // Groups and searches the lessons, specs and models of the home page.
+import { impactLabel } from './labels.js';
 
 const bugDirectories = ['bugs', 'clients', 'fetchers', 'files', 'init', 'logstart', 'news', 'reassign', 'tiers'];
 const inDirectory = (names) => (s) => names.includes(s.group);
@@ -68,7 +69,7 @@ export function matching(entries, query) {
   for (const word of rest.split(' ').filter(Boolean)) terms.push((text) => text.includes(word));
   const score = (s) => {
     const heading = normalized(s.name, s.title, ...(s.refs || []), s.lost ? 'data loss' : '');
-    const body = normalized(s.kind, s.group, s.model, s.impact, s.keywords);
+    const body = normalized(s.kind, s.group, s.model, s.impact, impactLabel(s.impact), s.keywords);
     if (!terms.every((has) => has(heading) || has(body))) return 0;
     return 1 + terms.filter((has) => has(heading)).length;
   };

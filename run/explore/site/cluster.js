@@ -218,7 +218,7 @@ function listOf(title, all, entry) {
 // likely says how much has to come together.
 const likely = {
   always: 'needs no race condition',
-  often: 'likely after these faults',
+  often: 'possible with normal timing',
   window: 'needs one race condition',
   rare: 'needs several race conditions',
 };

@@ -1,12 +1,16 @@
 // Display text for the enumerated values of the protocol. Unknown values appear unchanged.
 
+// These labels match those of invariants/kafka/wording.go.
 const impactLabels = new Map([
-  ['committed record lost or diverging', 'committed record lost, or logs diverge'],
-  ['read and later gone', 'consumed record lost'],
-  ['read twice or out of order', 'duplicate or reordered records'],
-  ['refused', 'write rejected'],
-  ['slow', 'delay, no data loss'],
-  ['internal only', 'not visible to clients'],
+  ['acknowledged record lost', 'acknowledged data loss'],
+  ['committed record lost or diverging', 'data loss or log divergence'],
+  ['read and later gone', 'consumed records disappear'],
+  ['read twice or out of order', 'duplicate or reordered reads'],
+  ['acks=1 record lost', 'data loss with acks=1'],
+  ['unavailable', 'unavailability'],
+  ['refused', 'rejected writes'],
+  ['slow', 'delays or stale offsets'],
+  ['internal only', 'inconsistent internal state'],
 ]);
 
 const turnLabels = new Map([
