@@ -26,6 +26,8 @@ func TestSummaryCommands(t *testing.T) {
 	for command, wants := range map[string][]string{
 		"explain KIP-966":                          {"Problem:", "Fix:", "bounds in 4.0-elr, 4.1", "Run it:   mc check kip-966-data-loss", "--full"},
 		"explain kip-101":                          {"mc check kip-101-data-loss"},
+		"explain counterexample":                   {"trace.json"},
+		"explain 3.9":                              {"based on version"},
 		"explain invariant":                        {"every reachable state"},
 		"list invariants --model two-phase-commit": {"consistent", "!all-commit", "!final-is-final"},
 		"list actions --model die-hard":            {"FillSmall"},
@@ -54,7 +56,7 @@ func TestSummaryFitsOneScreen(t *testing.T) {
 		if err := a.Summary(&out, false, 0); err != nil {
 			t.Fatal(err)
 		}
-		requireOneScreen(t, name, out.String())
+		requireOneScreen(t, name, out.String()+"\nThe command line adds a footer.\n")
 	}
 }
 
@@ -65,7 +67,7 @@ func TestSummaryOfSpecs(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out bytes.Buffer
-	page := l.Overview()
+	page := l.Overview("mc list specs --grep '^GROUP$'", "--all", "--kip, --ticket or --grep")
 	if err := page.Text(&out, 100); err != nil {
 		t.Fatal(err)
 	}

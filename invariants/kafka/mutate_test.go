@@ -155,7 +155,7 @@ func mutate(t *testing.T, dir string) (overlay string, all []mutant) {
 		t.Fatal(err)
 	}
 	for _, name := range names {
-		if strings.HasSuffix(name, "_test.go") || name == "witness.go" {
+		if strings.HasSuffix(name, "_test.go") || name == "witness.go" || name == "wording.go" {
 			continue
 		}
 		put(name, m.file(t, name))

@@ -1,8 +1,18 @@
 package kafka
 
-import "mc/internal/wording"
+import (
+	"cmp"
+	"fmt"
+	"unicode"
+
+	"mc/internal/wording"
+	"mc/internal/wording/versions"
+	"mc/model"
+)
 
 func init() {
+	versions.Kinds["kafka"] = map[string]string{"generation": "version"}
+	versions.Setups["kafka"] = describeSetup
 	wording.Impacts["kafka"] = map[string]string{
 		ackedLost:     "acknowledged data loss",
 		committedLost: "data loss or log divergence",
@@ -20,4 +30,32 @@ func init() {
 		"where logs begin":       "log start offsets",
 		"where progress ends":    "stalled replication",
 	}
+}
+
+// describeSetup summarizes the main constants as Kafka settings.
+func describeSetup(values map[string]string, variants *model.Variants) string {
+	version := values["generation"]
+	if version == "" {
+		return ""
+	}
+	if !unicode.IsDigit(rune(version[0])) {
+		version = withRelease(version, variants)
+	}
+	return fmt.Sprintf("Kafka %s, replication.factor=%s, min.insync.replicas=%s", version, values["replicas"], values["min_insync_replicas"])
+}
+
+// withRelease names a protocol version with the release that matches it, or else
+// with the first release that is based on it.
+func withRelease(version string, variants *model.Variants) string {
+	near := ""
+	for _, v := range variants.All() {
+		if v.Of != version {
+			continue
+		}
+		if len(v.Set) == 0 {
+			return v.Name + " (" + version + ")"
+		}
+		near = cmp.Or(near, " (close to release "+v.Name+")")
+	}
+	return "protocol " + version + near
 }

@@ -49,7 +49,7 @@ func (c *article) tell(w *world, topic string, full bool) error {
 	if err != nil {
 		return err
 	}
-	l.Commands = commandsFor
+	l.Commands, l.Hints = commandsFor, explainHints
 	article, found := l.Find(topic)
 	if !found {
 		return usage("unknown topic %q%s; find topics with mc list specs|properties|actions|constants|glossary, or pass a log line, metric or error to mc why", topic, l.Suggest(topic))
@@ -85,6 +85,16 @@ func (c *article) tell(w *world, topic string, full bool) error {
 		return written(article.JSON(w.out))
 	}
 	return written(article.Text(w.prose, bool(w.colors), w.columns))
+}
+
+var explainHints = explain.Hints{
+	Footer:    "Add --full for all details, related specs and traces.",
+	Matrix:    "mc matrix --recorded --columns",
+	FindSpecs: "mc list specs --grep TERM",
+	Aliases:   "Specs and --set accept both names.",
+	Concepts: map[string]string{
+		"counterexample": "Save one with mc check SPEC -o trace.json, then print it with mc show trace.json.",
+	},
 }
 
 // commandsFor are what a reader may type to go on with a scenario; a model with

@@ -51,7 +51,12 @@ func (c *exploreCommand) Run(w *world) error {
 	case err != nil:
 		return err
 	case c.Worker:
-		return e.Work()
+		if err := e.Work(); err != nil {
+			return fmt.Errorf("--worker %w", err)
+		}
+		return nil
+	case c.Text && e.Opening == nil:
+		return errors.New("--text requires a spec, a trace file or a model")
 	case c.Text:
 		return e.Prompt(bufio.NewScanner(os.Stdin), w.terminal())
 	}

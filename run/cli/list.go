@@ -77,7 +77,7 @@ func (c *listCommand) Run(w *world) error {
 		return written(e.Encode(l.Rows))
 	}
 	if w.columns > 0 && !c.All && c.Model == "" && len(c.given()) == 0 {
-		l.Page = l.Overview()
+		l.Page = l.Overview("mc list specs --grep '^GROUP$'", "--all", "--kip, --ticket or --grep")
 	}
 	return written(l.Page.Text(w.prose, w.columns))
 }

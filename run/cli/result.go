@@ -2,31 +2,27 @@ package cli
 
 import (
 	"cmp"
-	"fmt"
 	"os"
 	"strings"
-	"unicode"
 
 	"mc/internal/wording"
+	"mc/internal/wording/versions"
 	"mc/model"
 	"mc/report"
 	"mc/traces"
 )
 
-// kafkaSetup summarizes the main constants of the kafka model. It returns "" for other models.
-func kafkaSetup(out *report.Outcome, variants *model.Variants) string {
+// setupOf summarizes the main constants of a run. It returns "" if the model has no summary.
+func setupOf(out *report.Outcome, variants *model.Variants) string {
+	summarize := versions.Setups[out.Model]
+	if summarize == nil {
+		return ""
+	}
 	values := map[string]string{}
 	for _, c := range out.Constants {
 		values[c.Name] = c.Text
 	}
-	version := values["generation"]
-	if out.Model != "kafka" || version == "" {
-		return ""
-	}
-	if !unicode.IsDigit(rune(version[0])) {
-		version = withRelease(version, variants)
-	}
-	return fmt.Sprintf("Kafka %s, replication.factor=%s, min.insync.replicas=%s", version, values["replicas"], values["min_insync_replicas"])
+	return summarize(values, variants)
 }
 
 // compareCommand builds the command that replays a counterexample of p with its fix.
@@ -54,20 +50,4 @@ func (c *checking) compareCommand(p plan) func(*report.Report, *traces.File) str
 		check := cmp.Or(r.Again, strings.TrimSpace("mc check "+quoted(name)+" "+changed))
 		return check + " -o trace.json; mc replay trace.json" + fix
 	}
-}
-
-// withRelease names a protocol version with the release that matches it, or else
-// with the first release that is based on it.
-func withRelease(version string, variants *model.Variants) string {
-	near := ""
-	for _, v := range variants.All() {
-		if v.Of != version {
-			continue
-		}
-		if len(v.Set) == 0 {
-			return v.Name + " (" + version + ")"
-		}
-		near = cmp.Or(near, " (close to release "+v.Name+")")
-	}
-	return "protocol " + version + near
 }

@@ -16,9 +16,8 @@ var concepts = []model.Term{
 		See: []string{"fairness", "invariant"}},
 	{Names: []string{"counterexample", "counterexamples"},
 		Sentence: "A counterexample is a sequence of steps from an initial state that violates a property.",
-		Doc: "Breadth-first search finds a shortest counterexample to an invariant. " +
-			"Save one with mc check SPEC -o trace.json, then print it with mc show trace.json.",
-		See: []string{"invariant", "liveness"}},
+		Doc:      "Breadth-first search finds a shortest counterexample to an invariant.",
+		See:      []string{"invariant", "liveness"}},
 	{Names: []string{"fairness", "fairness assumption"},
 		Sentence: "A fairness assumption excludes infinite traces that ignore an enabled action forever.",
 		Doc: "Under weak fairness, an action that stays enabled is eventually taken. " +

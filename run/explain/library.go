@@ -22,6 +22,7 @@ type Library struct {
 
 	// Commands are what a reader may type to go on with a scenario; nil: none.
 	Commands func(s *Scenario, breaks bool) []string
+	Hints    Hints
 
 	once     sync.Once // for what is searched
 	subjects []subject

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/wording"
+	"mc/internal/wording/versions"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 )
@@ -25,7 +26,7 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 	room := summaryLines - 1
 	// The first section is always printed, and later ones only if they fit.
 	add := func(write func(*writer)) {
-		t := &writer{color: color, width: cmp.Or(width, 96), short: true}
+		t := &writer{color: color, width: cmp.Or(width, 96), short: true, hints: a.hints()}
 		write(t)
 		text := t.out.String()
 		if n := strings.Count(text, "\n") + 1; text != "" && (n <= room || sections == nil) {
@@ -49,7 +50,10 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 		add(func(t *writer) { t.article(&part) })
 	}
 	add(func(t *writer) { t.hits(a.Hits) })
-	text := strings.Join(append(sections, "Add --full for all details, related specs and traces.\n"), "\n")
+	if footer := a.hints().Footer; footer != "" {
+		sections = append(sections, footer+"\n")
+	}
+	text := strings.Join(sections, "\n")
 	_, err := io.WriteString(w, strings.ReplaceAll(text, "\n\n\n", "\n\n"))
 	return err
 }
@@ -128,26 +132,21 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 }
 
 func (t *writer) version(p *Protocol, withResults bool) {
-	t.head(p.title(), article(versionKind(p.Kind))+" of "+p.Subject)
+	t.head(p.title(), article(versions.Kind(p.model, p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
 		t.para("", wording.Text(p.model, p.Said)+".")
 	}
 	t.para("", p.Doc)
 	if p.Of != "" {
-		t.para("", fmt.Sprintf("%s is based on %s %s.", p.Name, versionKind(p.OfKind), p.Of))
+		t.para("", fmt.Sprintf("%s is based on %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
 		t.para("", fmt.Sprintf("In %s, %d of %d precomputed scenarios violate a property.", p.Name, len(p.Hit), len(p.Hit)+p.Spared))
 		asked, _, _ := strings.Cut(p.Said, ":")
-		t.line("Run it: mc matrix --recorded --columns %s", cmp.Or(asked, p.Name))
+		if t.hints.Matrix != "" {
+			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(asked, p.Name))
+		}
 	}
-}
-
-func versionKind(kind string) string {
-	if kind == "generation" {
-		return "version"
-	}
-	return kind
 }
 
 func (t *writer) example(a *Article, s *Scenario) {

@@ -31,6 +31,7 @@ func (l *Library) terms(a *Article, topic string) {
 		if t.Named(topic) {
 			one := termOf("", t)
 			one.Also = nil
+			one.Doc = strings.TrimSpace(one.Doc + " " + l.Hints.Concepts[one.Name])
 			a.Terms = append(a.Terms, one)
 		}
 	}
@@ -109,7 +110,11 @@ func (t *writer) term(one Term) {
 	some := one.Naming[:min(len(one.Naming), mentioned)]
 	t.mentions("Specs that mention this term:", some)
 	if more := len(one.Naming) - len(some); more > 0 {
-		t.para("", fmt.Sprintf("%d more specs mention it (mc list specs --grep TERM).", more))
+		text := fmt.Sprintf("%d more specs mention it", more)
+		if t.hints.FindSpecs != "" {
+			text += " (" + t.hints.FindSpecs + ")"
+		}
+		t.para("", text+".")
 	}
 }
 

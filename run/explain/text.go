@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/internal/wording"
+	"mc/internal/wording/versions"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/term"
@@ -24,7 +25,7 @@ func (a *Article) JSON(w io.Writer) error {
 
 // Text writes the article for a terminal of so many columns; 0 is 96.
 func (a *Article) Text(w io.Writer, color bool, width int) error {
-	t := &writer{color: color, width: cmp.Or(width, 96)}
+	t := &writer{color: color, width: cmp.Or(width, 96), hints: a.hints()}
 	t.article(a)
 	_, err := io.WriteString(w, t.out.String())
 	return err
@@ -114,6 +115,7 @@ type writer struct {
 	color bool
 	width int
 	short bool // abbreviate lists
+	hints Hints
 }
 
 func (t *writer) line(format string, args ...any) { fmt.Fprintf(&t.out, format+"\n", args...) }
@@ -178,16 +180,16 @@ func withRef(doc, ref string) string {
 }
 
 func (t *writer) protocol(p *Protocol) {
-	t.head(p.title(), article(versionKind(p.Kind))+" of "+p.Subject)
+	t.head(p.title(), article(versions.Kind(p.model, p.Kind))+" of "+p.Subject)
 	if p.Said != "" {
 		t.para("", wording.Text(p.model, p.Said)+".")
 	}
 	t.para("", p.Doc)
 	switch {
 	case p.Of != "" && len(p.Changes) == 0:
-		t.para("", "This version is modeled as "+versionKind(p.OfKind)+" "+p.Of+".")
+		t.para("", "This version is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+".")
 	case p.Of != "":
-		t.para("", "This version is modeled as "+versionKind(p.OfKind)+" "+p.Of+", with these changes:")
+		t.para("", "This version is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+", with these changes:")
 	case p.Since != "" && len(p.Changes) > 0:
 		t.para("", "Changes since "+p.Since+":")
 	}
@@ -246,7 +248,7 @@ func (t *writer) key(k *Key) {
 	t.head(name, "a constant of the model "+k.Model+", "+k.Range)
 	t.para("", withRef(k.Doc, k.Ref))
 	if name != k.Name {
-		t.para("", "JSON output calls this constant "+k.Name+". Specs and --set accept both names.")
+		t.para("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
 	}
 	if p := k.Prevents; p != nil {
 		t.para("", fmt.Sprintf("With %s=%s: %s", name, p.By, p.Words))
@@ -255,9 +257,9 @@ func (t *writer) key(k *Key) {
 		t.para("", "Default: "+k.Default+".")
 	}
 	for i, c := range k.Families {
-		title := "Value in each " + versionKind(c.Family.One) + ": "
+		title := "Value in each " + versions.Kind(k.Model, c.Family.One) + ": "
 		if i > 0 {
-			title = capital(c.Family.Name) + " that differ from their base " + versionKind(c.Of) + ": "
+			title = capital(c.Family.Name) + " that differ from their base " + versions.Kind(k.Model, c.Of) + ": "
 		}
 		t.para("", inEach(title, c.Values))
 	}

@@ -26,7 +26,7 @@ type Terminal struct {
 // and what can be done, and does what the lines it reads say.
 func (e *Engine) Prompt(lines *bufio.Scanner, t Terminal) error {
 	if e.Opening == nil {
-		return fmt.Errorf("--text requires a spec, a trace file or a model")
+		return fmt.Errorf("text mode requires a spec, a trace file or a model")
 	}
 	p, err := e.at(e.Opening.Place)
 	if err != nil {

@@ -109,5 +109,5 @@ func (s *Server) Serve(ctx context.Context) error {
 
 // Work is for programs in a browser.
 func (e *Engine) Work() error {
-	return errors.New("--worker requires a WebAssembly build; build with GOOS=js GOARCH=wasm")
+	return errors.New("requires a WebAssembly build; build with GOOS=js GOARCH=wasm")
 }

@@ -33,7 +33,8 @@ var groups = []struct{ dir, purpose string }{
 
 // Overview shortens a list of specs to starters and groups.
 // For other lists, and for suites without starter specs, it returns the full page.
-func (l Listing) Overview() Page {
+// The caller supplies the command that lists a group, and the options that list all specs or filter them.
+func (l Listing) Overview(group, all, filters string) Page {
 	rows, _ := l.Rows.([]specRow)
 	if !slices.ContainsFunc(rows, func(r specRow) bool { return r.Name == starters[0] }) {
 		return l.Page
@@ -51,13 +52,13 @@ func (l Listing) Overview() Page {
 		}
 	}
 	p.heading("")
-	p.heading("Main groups (mc list specs --grep '^GROUP$'):")
+	p.heading("Main groups (" + group + "):")
 	for _, g := range groups {
 		if n := counts[g.dir]; n > 0 {
 			p.row("  "+g.dir, fmt.Sprintf("%3d specs", n), g.purpose)
 		}
 	}
 	p.heading("")
-	p.heading(fmt.Sprintf("List all %d specs with --all, or filter with --kip, --ticket or --grep.", len(rows)))
+	p.heading(fmt.Sprintf("List all %d specs with %s, or filter with %s.", len(rows), all, filters))
 	return p
 }
