@@ -42,10 +42,10 @@ func TestUnsoundModels(t *testing.T) {
 			m.Properties[0] = model.Property[jugs]{Name: "step", Kind: model.Step, Step: func(*jugs, model.Action, *jugs) error { panic("broken") }}
 		},
 		"no initial state satisfies the state constraint": func(m *model.Model[jugs]) { m.Within = func(s *jugs) bool { return s.Big > 7 } },
-		"action FillBig: a step with 1 arguments, and the rule's Params name 0": func(m *model.Model[jugs]) {
+		"action FillBig: a step has 1 arguments, but the rule declares 0 Params": func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(_ *jugs, out *model.Steps[jugs]) { out.Step(1).Big = 5 }
 		},
-		"action FillBig: a step with 0 arguments, and the rule's Params name 1": func(m *model.Model[jugs]) {
+		"action FillBig: a step has 0 arguments, but the rule declares 1 Params": func(m *model.Model[jugs]) {
 			m.Rules[1].Params = []model.Param{{Name: "jug"}}
 		},
 		"action FillBig has 7 Params": func(m *model.Model[jugs]) { m.Rules[1].Params = make([]model.Param, 7) },
@@ -56,7 +56,7 @@ func TestUnsoundModels(t *testing.T) {
 		"Init: a state does not fit the encoding: jugs.Small is 1": func(m *model.Model[jugs]) {
 			m.Widest, m.Init = &jugs{Big: 7}, func(add func(jugs)) { add(jugs{Small: 1}) }
 		},
-		"action FillBig: a step with 7 arguments, and an action has room for 6": func(m *model.Model[jugs]) {
+		"action FillBig: a step has 7 arguments, but the limit is 6": func(m *model.Model[jugs]) {
 			m.Rules[1].Expand = func(_ *jugs, out *model.Steps[jugs]) { out.Step(1, 2, 3, 4, 5, 6, 7).Big = 5 }
 		},
 	} {

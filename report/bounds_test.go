@@ -20,8 +20,9 @@ func TestBounds(t *testing.T) {
 		Budgets: []explorer.BudgetUse{use("kills", 1, 12, 3, "epochs"), use("epochs", 2, 0, 3, "kills"), use("reads", 1, 0, 0),
 			use("crashes", 0, 0, 0)}}
 	for what, is := range map[string]struct{ got, want string }{
-		"headline": {o.within(), ", within kills <= 1 and epochs <= 2"},
-		"bounds":   {o.bounds(), "kills <= 1 blocked an action in 12 states, epochs <= 2 only together with kills; bounds never hit: reads"},
+		"headline": {o.within(), " within the bounds below"},
+		"binding":  {strings.Join(o.Binding(), " and "), "kills <= 1 and epochs <= 2"},
+		"bounds":   {o.bounds(), "kills <= 1 blocked an action in 12 states; epochs <= 2 blocked only actions that kills also blocked; bounds never hit: reads"},
 		"left out": {o.leftOut(), "no crashes"},
 	} {
 		if is.got != is.want {

@@ -33,7 +33,7 @@ func TestCoverageText(t *testing.T) {
 		"coverage of 9 states, of which 7 were expanded: stopped early: all properties decided",
 		"Go 7 5 4 0 1..3", "Wait 0 0 0 3 -", "Stop 1 0 1 0 2",
 		"actions that only the bounds kept disabled: Wait",
-		"states in which the premise is true: safe in 6",
+		"each property's precondition was true: safe in 6 states",
 		"bounds that blocked no action in the explored states: kills <= 2",
 	} {
 		lines := strings.Split(text, "\n")

@@ -23,13 +23,13 @@ func TestUnharmed(t *testing.T) {
 		want       []string
 	}{
 		"the whole space": {[]Property{held, inside, claim("c", model.Holds)}, true,
-			[]string{"no record lost within these bounds: a and c hold"}},
-		"a cut run": {[]Property{inside, bounded}, false, []string{"no record lost in the explored states: b holds"}},
+			[]string{"Worse impacts not found within these bounds: record lost (a and c hold)"}},
+		"a cut run": {[]Property{inside, bounded}, false, []string{"Worse impacts not found in the explored states: record lost (b holds)"}},
 		"a loss":    {[]Property{inside, held, late, claim("c", model.Violated)}, true, nil},
 		"two impacts": {[]Property{inside, held, late}, true,
-			[]string{"no record lost, no slow within these bounds: a and late hold"}},
+			[]string{"Worse impacts not found within these bounds: record lost; slow (a and late hold)"}},
 		"the worst of two": {[]Property{inside, held, {Name: "late", Verdict: model.Violated, Impact: "slow"}}, true,
-			[]string{"no record lost within these bounds: a holds"}},
+			[]string{"Worse impacts not found within these bounds: record lost (a holds)"}},
 		"cut before":      {[]Property{inside, held, claim("c", model.Inconclusive)}, false, nil},
 		"nothing broken":  {[]Property{held}, true, nil},
 		"nothing decided": {[]Property{inside, claim("c", model.Vacuous)}, true, nil},

@@ -59,7 +59,7 @@ func TestText(t *testing.T) {
 		"model toy: brokers=3\n",
 		"  e  vacuous\n",
 		"5,000 states generated, 1,200 distinct, depth 7; incomplete search\n",
-		"10.0 bytes per state in the store",
+		"the store uses 10.0 bytes per state",
 		"warning: search stopped by max-depth 7: the successors of 300 states were not explored\n",
 		"warning: the state constraint excluded 12 generated states; their successors were not explored\n",
 		"warning: e holds vacuously: its premise was never true\n",
@@ -77,7 +77,7 @@ func TestText(t *testing.T) {
 	if strings.Contains(out.String(), "Erase") {
 		t.Error("shows a rule that the constants rule out")
 	}
-	if strings.Contains(out.String(), "never fired") {
+	if strings.Contains(out.String(), "never enabled") {
 		t.Error("a cut run cannot tell which rules never fire")
 	}
 }
@@ -98,7 +98,7 @@ func TestLine(t *testing.T) {
 	if err := cutRun().Line(&out, Style{}, 5); err != nil {
 		t.Fatal(err)
 	}
-	if want := "ok    toy    e vacuous, 4 hold  (1200 states, 0.5s)\n"; out.String() != want {
+	if want := "ok    toy    e vacuous, 4 properties hold  (1200 states, 0.5s)\n"; out.String() != want {
 		t.Errorf("got  %q\nwant %q", out.String(), want)
 	}
 }

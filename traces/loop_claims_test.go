@@ -57,7 +57,7 @@ func TestLassoOfAClaim(t *testing.T) {
 	}
 	// Where the lamp can be mended, the same run is not fair.
 	var d *Divergence
-	if _, err = Replay(lamp(true), again); !errors.As(err, &d) || d.Kind != NotBroken || !strings.Contains(d.Detail, "not fair") {
+	if _, err = Replay(lamp(true), again); !errors.As(err, &d) || d.Kind != NotBroken || !strings.Contains(d.Detail, "violates the fairness assumption") {
 		t.Errorf("%v", err)
 	}
 	again.Loop.Fairness = "repairs"
@@ -81,9 +81,9 @@ func TestLassosAreCompared(t *testing.T) {
 		broken bool
 		why    string
 	}{
-		{"the same", lamp(false), true, "after step 2 it is never so"},
-		{"mended", lamp(true), false, "the run is not fair: weak fairness of Mend: enabled after step 2 and taken nowhere in the loop"},
-		{"never broken", stuck, false, "it is so after step 1, and in every round again"},
+		{"the same", lamp(false), true, "the property's required outcome never occurs after step 2"},
+		{"mended", lamp(true), false, "the trace violates the fairness assumption: weak fairness of Mend: enabled after step 2 but never taken in the cycle"},
+		{"never broken", stuck, false, "the condition is true after step 1, in every repetition of the cycle"},
 	} {
 		got, err := Compare(lamp(false), f, c.b, [2]string{"a", "b"})
 		if err != nil {

@@ -76,11 +76,11 @@ func TestBroken(t *testing.T) {
 			t.Fatalf("%s", out)
 		}
 	}
-	fails("--- FAIL: TestPeterson/exclusive", "violated in 7 states: p1 and p2 are both inside",
-		"No two processes are inside at once.", "order turn-first", "6  Enter p1",
-		"--- FAIL: TestPeterson/both-inside", "reachable in 7 states, expected unreachable",
-		"saved in testdata/mc/TestPeterson/exclusive.json; the next run takes these steps first", "artifact: left/TestPeterson/exclusive/trace.html")
-	fails("the steps that were saved in testdata/mc/TestPeterson/exclusive.json still do harm; nothing was searched")
+	fails("--- FAIL: TestPeterson/exclusive", "violated after 6 steps: p1 and p2 are both inside",
+		"At most one process is in the critical section.", "order turn-first", "6  Enter p1",
+		"--- FAIL: TestPeterson/both-inside", "reachable after 6 steps, expected unreachable",
+		"saved in testdata/mc/TestPeterson/exclusive.json; the next test run replays this trace first", "artifact: left/TestPeterson/exclusive/trace.html")
+	fails("the trace saved in testdata/mc/TestPeterson/exclusive.json still violates the property; the search was skipped")
 	page, err := os.ReadFile(filepath.Join(dir, "left", "TestPeterson", "exclusive", "trace.html"))
 	if err != nil || !strings.Contains(string(page), "<html") {
 		t.Errorf("there is no page: %v", err)
@@ -100,8 +100,8 @@ func TestCommands(t *testing.T) {
 		code int
 		want []string
 	}{
-		{"check -q peterson", 0, []string{"peterson: holds, as expected", "ok  exclusive  holds", "the whole space"}},
-		{"check -q turn-first -o " + trace, 0, []string{"VIOLATED  exclusive", "6  Enter p1"}},
+		{"check -q peterson", 0, []string{"peterson: 1 invariant holds, as expected", "  exclusive  holds\n", "; exhaustive search"}},
+		{"check -q turn-first -o " + trace, 0, []string{"exclusive  violated after 6 steps", "6  Enter p1"}},
 		{"check -q peterson --set order=no-turn", 12, []string{"FAIL  exclusive"}},
 		{"check -q peterson --set order=no-trun", 2, []string{`did you mean "no-turn"`}},
 		{"check -q specs", 0, []string{"3 specs, all as expected"}},
@@ -110,15 +110,15 @@ func TestCommands(t *testing.T) {
 		{"list rules", 0, []string{"GiveWay process"}},
 		{"list properties", 0, []string{"exclusive", "both-inside"}},
 		{"list specs", 0, []string{"peterson", "turn-first"}},
-		{"list variants", 0, []string{"flag-first", "Peterson's order"}},
+		{"list variants", 0, []string{"flag-first", "Peterson's algorithm"}},
 		{"explain exclusive --full", 0, []string{"At most one process is in the critical section.", "turn-first"}},
-		{"explain turn-first", 0, []string{"Two processes are inside at once"}},
+		{"explain turn-first", 0, []string{"Yielding the turn before raising the flag violates mutual exclusion"}},
 		{"why counter is 41 and should be 42", 0, []string{"an observation of the application", "This indicates a problem.", "check turn-first"}},
 		{"why one process in the critical section", 0, []string{"exclusive"}},
 		{"explore --text peterson", 0, []string{"step 0>"}},
 		{"why bread", 2, []string{"unknown topic"}},
-		{"matrix specs --no-cache -q", 0, []string{"scenario    flag-first  turn-first  no-turn", "peterson    holds       violated 7  violated 7"}},
-		{"replay " + trace, 0, []string{"replayed: all 7 states are those of lock today"}},
+		{"matrix specs --no-cache -q", 0, []string{"scenario    flag-first  turn-first     no-turn", "peterson    holds       violated in 6  violated in 6"}},
+		{"replay " + trace, 0, []string{"replayed: all 7 states match the current lock model"}},
 		{"replay " + trace + " --as flag-first", 0, []string{"flag-first"}},
 		{"show " + trace + " --format markdown", 0, []string{"exclusive"}},
 		{"show " + trace + " --format html", 0, []string{"<html"}},

@@ -68,7 +68,7 @@ func TestDOTShowsWhatElse(t *testing.T) {
 		}))
 		before = step.After
 	}
-	if n := strings.Count(text, "is decided here, too"); n != broken || others < 5 {
+	if n := strings.Count(text, "is also decided in this state"); n != broken || others < 5 {
 		t.Errorf("%d other steps break it, want %d of %d", n, broken, others)
 	}
 }

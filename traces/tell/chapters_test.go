@@ -50,7 +50,7 @@ func TestQuiet(t *testing.T) {
 					t.Fatalf("unfolded %v: step %d is not told", unfolded, i+1)
 				}
 			}
-			if unfolded && strings.Contains(out.String(), "without news") {
+			if unfolded && strings.Contains(out.String(), "routine steps") {
 				t.Fatal("what is to be unfolded is folded")
 			}
 			for _, c := range f.Chapters() {

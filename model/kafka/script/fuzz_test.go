@@ -85,7 +85,7 @@ func FuzzScript(f *testing.F) {
 		switch f := played.Failure; {
 		case f == nil && len(told) > 0:
 			t.Fatalf("%s plays, and is called a mistake: %v", last.Command, told)
-		case f != nil && strings.Contains(f.Reason, "is no broker") && len(told) == 0 && sight != "refused":
+		case f != nil && strings.Contains(f.Reason, "unknown broker") && len(told) == 0 && sight != "refused":
 			t.Fatalf("%s fails (%s), and was not told before", last.Command, f.Reason)
 		}
 	})
