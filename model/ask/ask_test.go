@@ -24,7 +24,7 @@ func TestComplaints(t *testing.T) {
 		{"n > 1", 1, "write n(house)"},
 		{"n(h1, h2) > 1", 1, "write n(house)"},
 		{"n(1) > 1", 3, "1 is a number; expected a house"},
-		{"lit(h1) > 1", 1, "lit(h1) is a boolean; expected a number"},
+		{"lit(h1) > 1", 1, "lit(h1) is true or false; expected a number"},
 		{"n(h1)", 1, "n(h1) is a number; expected a boolean"},
 		{"mayor = 3", 1, "mayor is a house, but 3 is a number"},
 		{"lit(h1) and n(h4) = 1", 15, `unknown name "h4"`},
