@@ -31,13 +31,13 @@ var answers = []answer{
 	{exercise: "kip-101-exercise-1", numbers: "3 3 3 2", says: "hw of b2 after step 5 is wrong"},
 	{exercise: "kip-101-exercise-1", numbers: "3 2 2 2", says: "leo of b2 after step 7 is wrong"},
 	{exercise: "kip-101-exercise-1", numbers: "3 2 3 3", says: "leo of b2 after step 8 is wrong"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 3 __", says: "Fill in the value for leo of b2 after step 8"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 3 __", says: "Replace the blank (__) for leo of b2 after step 8"},
 
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b2; elect b2; learn b2"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b1; learn b2; elect b2; learn b2", says: "the limit is 10 steps"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b1; learn b2; elect b2; learn b2", says: "allows at most 10 steps"},
 	{exercise: "kip-101-exercise-2", steps: "elect b2; learn b2; elect b1; learn b2; elect b2; learn b2", says: "not committed yet"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2", says: "When does a replica truncate its log"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "The script stopped early: step 5 (kill b2)"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "Your steps could not all be run: step 5 (kill b2)"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "fetch_response_hw=before", says: "Remove the constant fetch_response_hw"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "generation=kip-101", says: "The exercise requires generation=hw-truncation"},
 
@@ -302,8 +302,8 @@ func lessonsIndex(book *lesson.Book) string {
 	for i, l := range book.Lessons {
 		fmt.Fprintf(&out, "| %d | [%s](%s.md) | %s |\n", i+1, l.Title, l.Name, strings.Join(strings.Fields(l.About), " "))
 	}
-	out.WriteString("\n## Exercises\n\n`mc learn NAME --exercise N -o FILE` writes a spec for you to complete. Its comments describe the task.\n" +
-		"`mc learn check FILE` runs your spec and accepts any answer that meets the task. An incorrect answer gets a hint.\n" +
+	out.WriteString("\n## Exercises\n\n`mc learn NAME --exercise N -o FILE` writes an exercise file for you to complete. The comments in the file describe the task.\n" +
+		"`mc learn check FILE` grades the completed file by running it, so any answer that solves the task is accepted. An incorrect answer gets a hint.\n" +
 		"The exit code is 0 for a correct answer, 1 for an incorrect answer, and 2 for an invalid file.\n")
 	return out.String()
 }

@@ -160,7 +160,7 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 	x, acks := &before.Brokers[l], acksParam.Show(args[1])
 	if p.ReadsBeyondEnd {
 		return story{Title: fmt.Sprintf("%s writes %s", name(l), v),
-			Words: fmt.Sprintf("A producer sends %s with acks=%s to %s. The broker writes the record but has not advanced "+
+			Words: fmt.Sprintf("A producer sends record %s with acks=%s to %s. The broker writes the record but has not advanced "+
 				"its log end offset yet.", v, acks, name(l)),
 			Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acks))}}
 	}
@@ -170,7 +170,7 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 	}
 	return story{
 		Title:  fmt.Sprintf("%s appends %s", name(l), v),
-		Words:  fmt.Sprintf("A producer sends %s with acks=%s to %s, %s it at offset %d.", v, acks, name(l), who, x.Log.End) + hwWords(before, after, l),
+		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s it at offset %d.", v, acks, name(l), who, x.Log.End) + hwWords(before, after, l),
 		Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acks))},
 	}
 }
@@ -187,7 +187,7 @@ func (p *Protocol) tellFetch(args model.Args, before, after *State) story {
 	}
 	return story{
 		Title: grownTitle(fmt.Sprintf("%s fetches from offset %d", name(f), b.Log.End), before, after, l),
-		Words: fmt.Sprintf("%s fetches from %s at offset %d. The response (%s) is in flight.", name(f), name(l), b.Log.End, p.responseWords(r)) +
+		Words: fmt.Sprintf("%s fetches from %s at offset %d. The response (%s) is in flight.", name(f), name(l), b.Log.End, p.responseProse(r)) +
 			isrWords(before, after, l) + hwWords(before, after, l),
 		Arrows: []arrow{send(name(f), name(l), fmt.Sprintf("Fetch offset %d", b.Log.End))},
 	}
@@ -199,7 +199,7 @@ func (p *Protocol) tellFetchWaits(args model.Args, before, after *State) story {
 	return story{
 		Title: fmt.Sprintf("%s's waiting fetch completes", name(f)),
 		Words: fmt.Sprintf("%s's fetch was waiting at %s, which now sends the response (%s).",
-			name(f), l, p.responseWords(&after.Brokers[f].Response)),
+			name(f), l, p.responseProse(&after.Brokers[f].Response)),
 	}
 }
 
@@ -208,13 +208,13 @@ func (p *Protocol) tellRespond(args model.Args, before, after *State) story {
 	b, r := &before.Brokers[f], &before.Brokers[f].Response
 	if p.stale(b, r) {
 		return story{Title: fmt.Sprintf("%s discards a stale response", name(f)),
-			Words: fmt.Sprintf("%s receives a stale response (%s) and discards it.", name(f), p.responseWords(r))}
+			Words: fmt.Sprintf("%s receives a stale response (%s) and discards it.", name(f), p.responseProse(r))}
 	}
 	title, from := fmt.Sprintf("%s receives the leader's response", name(f)), b.Leader
 	if p.cutsUnasked(b, r) {
 		from = r.From
 	}
-	words := fmt.Sprintf("%s processes the response from %s (%s).", name(f), from, p.responseWords(r))
+	words := fmt.Sprintf("%s processes the response from %s (%s).", name(f), from, p.responseProse(r))
 	if b.Role != Follower {
 		words += " The fetcher truncates the log even though it no longer owns the partition."
 	}
@@ -369,4 +369,16 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 	}
 	s.Words += hwWords(before, after, b)
 	return s
+}
+
+// responseProse describes a response inside a sentence, where record names need a noun.
+func (p *Protocol) responseProse(r *Response) string {
+	switch words := p.responseWords(r); len(r.Carried()) {
+	case 0:
+		return words
+	case 1:
+		return "record " + words
+	default:
+		return "records " + words
+	}
 }

@@ -193,7 +193,7 @@ func (p *Protocol) tellCrash(args model.Args, before, after *State) story {
 	if p.TornWrites {
 		return story{Title: name(b) + " loses power", Words: fmt.Sprintf("%s loses power.", name(b)) + tornWords(before, after, b)}
 	}
-	words := fmt.Sprintf("%s loses power. Its log survives up to offset %d:", name(b), is)
+	words := fmt.Sprintf("%s loses power. Its log now ends at offset %d:", name(b), is)
 	if was == is {
 		words += " no records are lost."
 	} else {

@@ -207,7 +207,7 @@ func TestRefusals(t *testing.T) {
 		`{"op":"at","place":{"spec":"nothing"}}`:                                                    "there is no built-in spec",
 		`{"op":"at","place":{"model":"die-hard","start":9}}`:                                        "no initial state",
 		`{"op":"seek","place":{"model":"die-hard"},"properties":["five-gallons"]}`:                  "no property",
-		`{"op":"seek","place":{"model":"die-hard"},"impacts":["flood"]}`:                            "choose a property",
+		`{"op":"seek","place":{"model":"die-hard"},"impacts":["flood"]}`:                            "choose a specific property",
 		`{"op":"seek","place":{"model":"die-hard"},"steps":["Juggle"],"properties":["never-four"]}`: "step 1",
 		`{"op":"save","place":{"model":"die-hard"},"format":"wax"}`:                                 "unknown export format",
 		`{"op":"form"}`:                                    "does not support cluster assessment",

@@ -70,15 +70,15 @@ type prompt struct {
 
 const promptHelp = `NUMBER        take the step with that number
 b             undo the last step
-f or Enter    take the next undone, scripted or counterexample step
-w             take all of those remaining steps
-x             list the disabled actions and the reasons
+f or Enter    redo a step, or take the next step of the loaded trace
+w             take all remaining steps of the loaded trace
+x             list the disabled actions and why each is disabled
 c             check the properties in this state
 s             print the full state
 h             print the trace so far
 l [PROPERTY]  find the shortest counterexample from this state
-v VERSION     compare this trace with another protocol version
-v NAME=VALUE  compare this trace with another value of a constant
+v VERSION     replay this trace in another protocol version and compare
+v NAME=VALUE  replay this trace with a changed constant and compare
 ?             print this help
 q             quit
 `
@@ -293,7 +293,7 @@ func (x *prompt) seek(claims []string) error {
 	if found.Found && len(found.Steps) > 0 {
 		x.undone = slices.Clone(found.Steps)
 		slices.Reverse(x.undone)
-		found.Says += " Type f to take the next step, or w to take all steps."
+		found.Says += " Type f to take the next step of this trace, or w to take all its steps."
 	}
 	return x.say("     %s\n", found.Says)
 }

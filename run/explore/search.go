@@ -62,7 +62,7 @@ func (p *place) prepare(steps, names []string) (func(context.Context, explorer.O
 		}
 		if judged.Decided {
 			return nil, &Sought{Found: true, Claim: name, Impact: p.impact(name), Witness: judged.Witness, Steps: []string{},
-				Says: fmt.Sprintf("%s is already %s in this state.", name, p.outcome(name))}, nil
+				Says: fmt.Sprintf("The property %s is already %s in this state.", name, p.outcome(name))}, nil
 		}
 	}
 	search, err := p.session.Seek(names)
@@ -90,7 +90,7 @@ func (p *place) sought(q Question) (names []string, err error) {
 		}
 	}
 	if len(names) == 0 {
-		return nil, fmt.Errorf("model %s has no property with the impact %q; choose a property", p.entry.Name(), strings.Join(q.Impacts, " or "))
+		return nil, fmt.Errorf("model %s has no property that detects %q; choose a specific property to search for", p.entry.Name(), strings.Join(q.Impacts, " or "))
 	}
 	return names, nil
 }
@@ -116,21 +116,21 @@ func (p *place) outcome(name string) string {
 func (s *Sought) sentence(names []string, outcome string) string {
 	claims := strings.Join(names, " or ")
 	if len(names) > 4 {
-		claims = fmt.Sprintf("any of the %d properties", len(names))
+		claims = fmt.Sprintf("any of the %d checked properties", len(names))
 	}
 	switch {
 	case s.Found:
-		return fmt.Sprintf("%s is %s after %s. No shorter trace exists. The search explored %d states.", s.Claim, outcome, counted(len(s.Steps), "step"), s.States)
+		return fmt.Sprintf("The property %s is %s after %s. No shorter trace exists. The search explored %d states.", s.Claim, outcome, counted(len(s.Steps), "step"), s.States)
 	case s.Whole:
-		return fmt.Sprintf("No trace exists in which %s is %s. The search explored all %d states reachable from here within the bounds.", claims, outcome, s.States)
+		return fmt.Sprintf("No trace exists in which %s is %s. The search explored all %d states that are reachable from the current state within the model's bounds.", claims, outcome, s.States)
 	}
-	return fmt.Sprintf("Inconclusive: the search stopped at a limit. It found no trace in %d states, up to %d steps from here.", s.States, s.Depth)
+	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %d states, up to %d steps from the current state, without finding the requested trace.", s.States, s.Depth)
 }
 
 // check explores the whole space of a place.
 func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(Progress)) (*Checked, error) {
 	if p.spec.Script() != nil {
-		return nil, fmt.Errorf("%s is a script with fixed steps; to check all states, open its model from the home page", p.spec.Name)
+		return nil, fmt.Errorf("the spec %s only runs a fixed list of steps; to check all states, open its model from the home page", p.spec.Name)
 	}
 	o := suite.Options(p.spec)
 	own := e.options(q.Limits, progress)
@@ -170,11 +170,11 @@ func (c *Checked) sentence() string {
 			broken++
 		}
 	}
-	space := "The search was exhaustive within the bounds"
+	space := "The search explored every reachable state within the model's bounds"
 	if !c.Whole {
 		space = "The search stopped at a limit and is incomplete"
 	}
-	return fmt.Sprintf("Properties violated: %d of %d. %s (%d states generated, %d distinct, depth %d).",
+	return fmt.Sprintf("Properties violated: %d of %d. %s. It generated %d states, of which %d were distinct, and reached search depth %d.",
 		broken, len(c.Properties), space, c.Generated, c.States, c.Depth)
 }
 

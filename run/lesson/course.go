@@ -159,7 +159,7 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 // elsewhere is what other rules made of a step, if that is not the same.
 func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
-		return "This step is not enabled."
+		return "This step cannot happen in this version of the protocol."
 	}
 	if p.Other == nil || tell.Account(p.Other) == tell.Account(own) {
 		return ""

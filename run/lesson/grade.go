@@ -139,7 +139,7 @@ func (g *grader) unfilled() bool {
 	for i, s := range g.spec.Steps {
 		for _, w := range s.Expect {
 			if slices.Contains(w.Values, blank) {
-				g.say("Fill in the value for %s.", seen(i+1, w))
+				g.say("Replace the blank (__) for %s with a number.", seen(i+1, w))
 			}
 		}
 	}
@@ -157,17 +157,17 @@ func (g *grader) otherSystem() bool {
 	was, is := g.start.Constants(), g.given
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if was[name] != is[name] {
-			g.say("The exercise requires %s=%s. Restore that value.", g.display(name), was[name])
+			g.say("The exercise requires %s=%s. Restore that value in your answer file.", g.display(name), was[name])
 		}
 	}
 	policies := g.policies()
 	for _, name := range slices.Sorted(maps.Keys(is)) {
 		if _, given := was[name]; !given && policies[name] {
-			g.say("Remove the constant %s. This exercise does not allow changes to the protocol.", g.display(name))
+			g.say("Remove the constant %s from your answer file. This exercise does not allow changes to the protocol.", g.display(name))
 		}
 	}
 	if !slices.Equal(g.start.Without, g.spec.Without) || (g.start.Init == nil) != (g.spec.Init == nil) {
-		g.say(`This exercise does not allow changes to the keys "without" and "init".`)
+		g.say(`This exercise does not allow changes to the disabled actions (key "without") or the initial state (key "init").`)
 	}
 	return len(g.out.Says) > 0
 }
@@ -186,7 +186,7 @@ func (g *grader) policies() map[string]bool {
 func (g *grader) otherSteps() bool {
 	for i, s := range g.start.Steps {
 		if i >= len(g.spec.Steps) || g.spec.Steps[i].Command.String() != s.Command.String() {
-			g.say("Step %d must be %s. Do not change the given steps.", i+1, s.Command)
+			g.say("Step %d must be \"%s\". Do not change the steps that came with the exercise.", i+1, s.Command)
 			return true
 		}
 	}
@@ -217,7 +217,7 @@ func (g *grader) numbers() error {
 		}
 	}
 	if g.out.Right = len(g.out.Says) == 0; g.out.Right {
-		g.say("All %d values match the trace.", right)
+		g.say("All %d values that you filled in are correct.", right)
 	}
 	return nil
 }
@@ -252,7 +252,7 @@ func (g *grader) schedule() error {
 		return err
 	}
 	if script := out.Properties[0]; script.Verdict != model.Holds {
-		g.say("The script stopped early: %s.", strings.TrimSuffix(script.Witness, "."))
+		g.say("Your steps could not all be run: %s.", strings.TrimSuffix(script.Witness, "."))
 		return nil
 	}
 	for i := range g.exercise.Musts {
@@ -262,11 +262,11 @@ func (g *grader) schedule() error {
 		}
 	}
 	if n := out.Script.Actions; g.exercise.Most > 0 && n > g.exercise.Most {
-		g.say("The script reaches the goal in %d steps, but the limit is %d steps.%s", n, g.exercise.Most, aside(out))
+		g.say("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.%s", n, g.exercise.Most, aside(out))
 		return nil
 	}
 	g.out.Right = true
-	g.say("The script reaches the goal in %d steps.%s", out.Script.Actions, witnesses(out))
+	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, witnesses(out))
 	return nil
 }
 
@@ -282,7 +282,7 @@ func (g *grader) must(out *report.Outcome, i int) (bool, error) {
 		if err != nil || !c.Broken[1] {
 			return err == nil, err
 		}
-		g.say("The script also violates the property with %s, where it must be safe. %s", c.Names[1], m.Hint)
+		g.say("Your steps still violate the property %s when they are replayed with %s. The exercise requires a violation that this protocol version prevents. %s", p.Name, c.Names[1], m.Hint)
 		return false, nil
 	}
 	if p.Verdict == m.Is {
@@ -290,15 +290,15 @@ func (g *grader) must(out *report.Outcome, i int) (bool, error) {
 	}
 	said := mismatch(p, m.Is)
 	if m.Ask != "" {
-		said = "it does not reach the goal"
+		said = "they do not reach the goal of the exercise"
 	}
-	g.say("The script runs, but %s. %s", said, m.Hint)
+	g.say("Your steps are valid, but %s. %s", said, m.Hint)
 	return false, nil
 }
 
 // mismatch describes a verdict that differs from the required one.
 func mismatch(p *report.Property, want model.Verdict) string {
-	return fmt.Sprintf("the result for %s is %q instead of %q", p.Name, p.Verdict, want)
+	return fmt.Sprintf("the property %s has the result %q, and the exercise requires %q", p.Name, p.Verdict, want)
 }
 
 // property is the outcome of what one of the conditions is about.
@@ -332,7 +332,7 @@ func aside(out *report.Outcome) string {
 		}
 	}
 	if names == nil {
-		return " No single step can be removed, so look for a different approach."
+		return " No single step can be removed, so look for a different, shorter sequence of steps."
 	}
 	return " These steps are unnecessary: " + strings.Join(names, ", ") + "."
 }
@@ -341,7 +341,7 @@ func aside(out *report.Outcome) string {
 func witnesses(out *report.Outcome) (text string) {
 	for _, p := range out.Properties {
 		if p.Verdict == model.Violated && p.Witness != "" {
-			text += fmt.Sprintf(" %s is violated: %s.", p.Name, p.Witness)
+			text += fmt.Sprintf(" The property %s is violated: %s.", p.Name, p.Witness)
 		}
 	}
 	return text

@@ -53,7 +53,7 @@ func TestOthersLesson(t *testing.T) {
 	for steps, want := range map[string]string{
 		"FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall":                  ": correct",
 		"FillBig EmptyBig FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall": "6",
-		"FillSmall": "Do not change the given steps",
+		"FillSmall": "Do not change the steps that came with the exercise",
 		"FillBig":   "never has four gallons",
 		"FillBig FillSmall FillBig FillSmall FillBig FillSmall": "never has four gallons",
 	} {

@@ -49,23 +49,23 @@ func (g *grader) changed() (names string, ok bool) {
 		case given && old == is[name]:
 			continue
 		case slices.Contains(g.exercise.Keep, name) || !policies[name] && !slices.Contains(g.exercise.Free, name):
-			g.say("Do not change %s, which defines the scenario. Change a constant that controls the protocol instead.", g.display(name))
+			g.say("Do not change %s, which defines the scenario that the protocol must survive. Instead, change a constant that controls how the brokers or the controller behave.", g.display(name))
 		default:
 			list = append(list, g.display(name)+"="+is[name])
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if _, there := is[name]; !there {
-			g.say("The exercise requires %s=%s. Restore that value.", g.display(name), was[name])
+			g.say("The exercise requires %s=%s. Restore that value in your answer file.", g.display(name), was[name])
 		}
 	}
 	switch {
 	case !slices.Equal(g.start.Without, g.spec.Without) || g.spec.Steps != nil || g.spec.Init != nil:
-		g.say(`Change only constants. Do not change the keys "without", "steps" and "init".`)
+		g.say(`Change only constants. Do not add or edit the keys "without", "steps" and "init" in your answer file.`)
 	case len(g.out.Says) == 0 && len(list) == 0:
-		g.say(`No constant has changed yet. Change or add a constant under "set".`)
+		g.say(`No constant has changed yet. Change or add a constant under the key "set" in your answer file.`)
 	case g.exercise.Most > 0 && len(list) > g.exercise.Most:
-		g.say("You changed %d constants (%s), but may change at most %d.", len(list), strings.Join(list, ", "), g.exercise.Most)
+		g.say("You changed %d constants (%s), but the exercise allows you to change at most %d.", len(list), strings.Join(list, ", "), g.exercise.Most)
 	}
 	return strings.Join(list, ", "), len(g.out.Says) == 0
 }
@@ -93,11 +93,11 @@ func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint strin
 	case err != nil:
 		return err
 	case c.Parting < 0:
-		g.say("With %s, %s is still violated. The change has no effect on the shortest counterexample. %s", c.Names[1], p.Name, hint)
+		g.say("With %s, the property %s is still violated. The change has no effect on the shortest counterexample. %s", c.Names[1], p.Name, hint)
 	case c.Broken[1]:
-		g.say("With %s, %s is still violated, although the counterexample changes from step %d onward. %s", c.Names[1], p.Name, c.Parting, hint)
+		g.say("With %s, the property %s is still violated, although the counterexample changes from step %d onward. %s", c.Names[1], p.Name, c.Parting, hint)
 	default:
-		g.say("With %s, %s is still violated. The change blocks the original counterexample at step %d, but another counterexample of %d steps exists. %s",
+		g.say("With %s, the property %s is still violated. The change blocks the original counterexample at step %d, but another counterexample of %d steps exists. %s",
 			c.Names[1], p.Name, c.Parting, len(p.Trace.Steps), hint)
 	}
 	return nil

@@ -7,8 +7,9 @@ about: >-
 words: [high watermark, ISR, leader epoch, epoch cache, truncation]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5. A record marked with × was
+  deleted in the step shown. Each broker is labeled leader or follower according to its own metadata, which can be
+  stale.
 show:
   - {field: epochs, label: epoch cache}
   - {field: ISR, lane: controller}
@@ -49,16 +50,17 @@ scenes:
   - title: The same steps with KIP-101
     text: >-
       With KIP-101, each replica keeps an epoch cache, which stores the start offset of each leader epoch. A follower
-      truncates only after the leader has answered its OffsetsForLeaderEpoch request. Here b1's session expires first,
-      so b2 keeps the record.
+      truncates only after the leader has answered its OffsetsForLeaderEpoch request. In this trace, b1's session
+      expires before b2 sends that request, so b2 never truncates and keeps the record.
     run: lesson-kip-101
     against: {as: kip-101}
     from: 7
     until: 9
   - title: The OffsetsForLeaderEpoch exchange
     text: >-
-      Now suppose that b1 stays available after step 7. b2 requests the end offset of epoch 0, the latest epoch in b2's
-      cache. Epoch 0 is still the current epoch, so b1 returns its log end offset, 1. b2 has no records to truncate.
+      Now suppose that leader b1 stays available after b2 restarts. b2 asks b1 for the end offset of epoch 0, the latest
+      epoch in b2's leader epoch cache. Epoch 0 is still the current epoch, so b1 returns its log end offset, 1. b2 has
+      no records to truncate.
     run: lesson-kip-101-fixed
     from: 7
     until: 8
@@ -79,8 +81,8 @@ scenes:
       sees: leo(b1) = 1 and leo(b2) = 2
   - title: The old leader truncates only the uncommitted record
     text: >-
-      One weakness remains. The response contains an offset, but not the epoch that ends at that offset. The KIP-279
-      lesson shows how logs can still diverge as a result.
+      KIP-101 leaves one weakness. The OffsetsForLeaderEpoch response contains an end offset, but does not say which
+      leader epoch ends there. The KIP-279 lesson shows how the missing epoch lets two logs diverge.
     run: lesson-kip-101-fixed
     from: 15
     until: 15
@@ -88,8 +90,9 @@ exercises:
   - title: Predict the follower's offsets
     kind: numbers
     task: >-
-      This script writes three records and restarts b2, using high-watermark truncation. Replace each __ with the value
-      after that step. leo is the log end offset, and hw is the high watermark.
+      The steps in the exercise file write three records and restart follower b2. The brokers use the protocol from
+      before KIP-101. Replace each blank (__) in the file with the offset that you expect at that point. In the file,
+      leo is the log end offset, and hw is the high watermark.
     commands: [produce, fetch, replicate, kill, restart, learn]
     start: |
       model: kafka
@@ -116,9 +119,9 @@ exercises:
     kind: schedule
     most: 10
     task: >-
-      Add steps so that the leader lacks a committed record, which violates the invariant committed-on-leader. Use
-      leader elections (elect), but no crashes, power failures or session expiries. The script may have at most 10 steps
-      in total.
+      Add steps to the exercise file so that the leader lacks a committed record, which violates the invariant
+      committed-on-leader. Use leader elections (elect), but no crashes, power failures or session expiries. The file
+      may have at most 10 steps, including the given steps.
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka

@@ -3,12 +3,13 @@ place: 3
 title: Log divergence after quick leader changes (KIP-279)
 about: >-
   In Kafka 0.11 and 1.x, the OffsetsForLeaderEpoch response contains an offset but no epoch. After two quick leader
-  changes, the follower can truncate too little.
+  changes, a follower can therefore keep records that the leader does not have.
 words: [leader epoch, epoch cache, truncation, divergence]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5. A record marked with × was
+  deleted in the step shown. Each broker is labeled leader or follower according to its own metadata, which can be
+  stale.
 show:
   - {field: epochs, label: epoch cache}
   - {field: ISR, lane: controller}
@@ -25,11 +26,11 @@ scenes:
     until: 11
     predict:
       question: >-
-        b2 requests the end offset of epoch 1. b1's epoch cache has only epochs 0 and 2, so b1 returns the start offset
-        of epoch 2. Which records does b2 keep?
+        b2 asks leader b1 for the end offset of epoch 1. b1's epoch cache has only epochs 0 and 2, so b1 returns the
+        start offset of epoch 2. Which records does b2 keep?
       answer: >-
-        b2 keeps both records, because b1 returns offset 2. The logs still differ at offset 1, where b2 has record x and
-        b1 has record b.
+        b2 keeps records a and x, because b1 returns offset 2 and b2's log already ends there. The logs still differ at
+        offset 1, where b2 has record x and b1 has record b.
       after: 12
       sees: leo(b2) = 2 and leo(b1) = 3 and not truncating(b2)
   - title: The divergence goes undetected
@@ -50,8 +51,9 @@ scenes:
   - title: The same steps with KIP-279
     text: >-
       With KIP-279, the leader finds its largest epoch that does not exceed the requested epoch. The response contains
-      that epoch and its end offset. The follower truncates to the end of that epoch in its own log or in the leader's
-      log, whichever is lower. If the follower's cache lacks that epoch, the follower sends another request.
+      that epoch and its end offset. The follower also looks up where the returned epoch ends in its own log. The
+      follower then truncates to the lower of the two end offsets. If the returned epoch is not in the follower's epoch
+      cache, the follower repeats the request with an earlier epoch.
     run: lesson-kip-279
     against: {as: kip-279}
     from: 12
@@ -59,7 +61,8 @@ scenes:
   - title: What KIP-279 does not fix
     text: >-
       A follower checks for divergence only when it learns of a leader change. In this new trace, b2 misses two leader
-      changes and keeps fetching in epoch 0. Its fetch requests do not contain the leader epoch.
+      changes and keeps fetching in epoch 0. Before KIP-320, fetch requests do not contain the leader epoch, so the
+      leader cannot tell that b2 is out of date.
     run: lesson-kip-320
     from: 11
     until: 15
@@ -76,8 +79,9 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      This spec violates the invariant remote-prefix-matches: the leader counts a follower as having records that the
-      follower lacks. Change one constant so that the invariant holds in every state.
+      With the constants in the exercise file, the leader can wrongly believe that a follower has the leader's records.
+      That belief violates the invariant remote-prefix-matches. Change one constant so that the invariant holds in every
+      state.
     start: |
       model: kafka
       generation: kip-320
@@ -94,13 +98,13 @@ exercises:
       - claim: remote-prefix-matches
         is: holds
         hint: >-
-          What does a follower learn about the leader's log before truncating? Is that enough to find the offset where
-          the logs diverge?
+          What does a follower learn about the leader's log before truncating? Is that information enough to find the
+          offset where the logs diverge?
   - title: Predict the truncation offset
     kind: numbers
     task: >-
-      This script repeats the lesson's leader changes with KIP-279 and more records. Replace each __ with the value
-      after that step. leo is the log end offset.
+      In the exercise file, leadership moves from b1 to b2 and back to b1, with the KIP-279 fix enabled. Replace each
+      blank (__) in the file with the offset that you expect at that point. In the file, leo is the log end offset.
     commands: [produce, replicate, elect, learn, lookup]
     start: |
       model: kafka
@@ -126,4 +130,5 @@ exercises:
       6 leo b2: Count the records that b2 replicated and the records that b2 appended as leader.
       10 leo b2: With KIP-279, does a follower truncate before it sends OffsetsForLeaderEpoch?
       11 leo b2: >-
-        The response contains an epoch and that epoch's end offset on b1. Where does the same epoch end in b2's log?
+        The OffsetsForLeaderEpoch response contains an epoch and the offset where that epoch ends in b1's log. Where
+        does the same epoch end in b2's log?

@@ -7,8 +7,9 @@ about: >-
 words: [log, high watermark, leader epoch, fencing]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5. A record marked with × was
+  deleted in the step shown. Each broker is labeled leader or follower according to its own metadata, which can be
+  stale.
 show:
   - {field: epochs, label: epoch cache}
   - {field: ISR, lane: controller}
@@ -51,8 +52,9 @@ scenes:
     until: 19
   - title: The same steps with KIP-320
     text: >-
-      With KIP-320, each fetch request contains the follower's current leader epoch. The leader rejects a fetch from any
-      other epoch. The follower must first learn the new epoch and check its log for divergence.
+      With KIP-320, each fetch request contains the follower's current leader epoch. The leader rejects a fetch whose
+      epoch differs from the leader's own epoch. Before it can fetch again, the follower must learn the new epoch and
+      check its log for divergence.
     run: lesson-kip-320
     against: {as: kip-320}
     from: 16
@@ -62,8 +64,9 @@ exercises:
     kind: schedule
     most: 17
     task: >-
-      Add steps so that two replicas have different records at an offset below both high watermarks. This violates the
-      invariant log-matching-below-hw. b2 must stay in leader epoch 0. The script may have at most 17 steps in total.
+      Add steps to the exercise file so that two replicas have different records at an offset below both high
+      watermarks. Such a difference violates the invariant log-matching-below-hw. b2 must stay in leader epoch 0. The
+      file may have at most 17 steps, including the given steps.
     commands: [produce, fetch, respond, elect, learn, lookup]
     start: |
       model: kafka
@@ -95,8 +98,9 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      This spec violates the invariant log-matching-below-hw through the bug shown in the lesson. Change one constant so
-      that the invariant holds in every state.
+      With the constants in the exercise file, two replicas can have different records below their high watermarks. That
+      difference violates the invariant log-matching-below-hw. Change one constant so that the invariant holds in every
+      state.
     start: |
       model: kafka
       generation: kip-279

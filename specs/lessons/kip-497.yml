@@ -3,13 +3,13 @@ place: 5
 title: AlterPartition and the maximal ISR (KIP-497)
 about: >-
   Since Kafka 2.7, a leader changes the ISR by sending an AlterPartition request (originally AlterIsr) to the
-  controller. Until the response arrives, the leader cannot know which ISR the controller would use for an election.
+  controller. Until the response arrives, the leader cannot know whether the controller has the old ISR or the new ISR.
 words: [ISR, high watermark, AlterPartition, maximal ISR]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The maximal ISR is shown only while an ISR change is pending. At all other times it equals the
-  ISR.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
+  maximal ISR equals the ISR. A record marked with × was deleted in the step shown. Each broker is labeled leader or
+  follower according to its own metadata, which can be stale.
 show:
   - {field: ISR}
   - {field: maximal ISR}
@@ -47,17 +47,18 @@ scenes:
       sees: leo(b1) = 2 and hw(b1) = 1 and isr = {b1}
   - title: The controller and the leader have different ISRs
     text: >-
-      The controller can now elect b2, although b1 has not received the response. That election would be safe, because
-      b2 has every committed record.
+      The controller can now elect b2, although b1 has not received the AlterPartition response. Electing b2 would be
+      safe, because b2 has every committed record.
     run: lesson-kip-497
     from: 8
     until: 9
   - title: Without the maximal ISR, a record is lost
     text: >-
-      This scene adds a deliberate bug to the model. The leader stops waiting for b2 as soon as it
-      requests the shrink. Compare the same steps with and without that bug.
+      This section adds a deliberate bug to the model (shrink_isr_before_confirmation). The leader commits records
+      without b2 as soon as it asks the controller to remove b2 from the ISR. Steps that behave differently without the
+      bug are described both ways.
     run: lesson-kip-497-eager-shrink
-    against: {set: {shrink_eagerly: "off"}}
+    against: {set: {shrink_isr_before_confirmation: "off"}}
     until: 4
   - title: What KIP-497 does not fix
     text: >-
@@ -76,8 +77,8 @@ exercises:
   - title: Predict the high watermark during a shrink
     kind: numbers
     task: >-
-      b2 replicates one of three records, and b1 then removes b2 from the ISR. Replace each __ with b1's high watermark
-      (hw) after that step.
+      b2 replicates one of three records, and b1 then removes b2 from the ISR. Replace each blank (__) in the exercise
+      file with the high watermark (hw) that you expect b1 to have at that point.
     commands: [produce, replicate, shrink, alter-partition, answer]
     start: |
       model: kafka

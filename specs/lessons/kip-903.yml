@@ -3,13 +3,13 @@ place: 6
 title: Broker epochs in ISR expansion (KIP-903)
 about: >-
   Before Kafka 3.5, a follower can restart with an empty log while the request to add it to the ISR is in flight. The
-  controller still accepts the request.
+  controller accepts the request, so a replica without the committed records joins the ISR.
 words: [ISR, high watermark, AlterPartition, broker epoch]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The maximal ISR is shown only while an ISR change is pending. At all other times it equals the
-  ISR.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
+  maximal ISR equals the ISR. A record marked with × was deleted in the step shown. Each broker is labeled leader or
+  follower according to its own metadata, which can be stale.
 show:
   - {field: ISR}
   - {field: maximal ISR}
@@ -41,7 +41,7 @@ scenes:
     predict:
       question: >-
         b1's session expires before b2 fetches again. Which broker becomes leader, and what happens to the record?
-      answer: b2 becomes leader without the record. b1 will delete the only copy when it truncates to match b2.
+      answer: b2 becomes leader without the record. b1 will delete the only copy when b1 truncates to match b2's log.
       after: 12
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
   - title: The record is lost
@@ -59,8 +59,8 @@ scenes:
     until: 12
   - title: What KIP-903 does not fix
     text: >-
-      The controller never removes the last ISR member. In this new trace, the last ISR member loses power before it has
-      flushed a committed record.
+      Before KIP-966, the last ISR member stays in the ISR even if it fails. In this new trace, the last ISR member
+      loses power before it has flushed a committed record.
     run: lesson-kip-966
     from: 8
     until: 12
@@ -74,7 +74,8 @@ exercises:
     kind: setting
     most: 2
     task: >-
-      This spec violates the invariant committed-on-leader through the bug shown in the lesson. Change one or two
+      With the constants in the exercise file, a follower can join the ISR with an empty log and become leader. The new
+      leader then lacks a committed record, which violates the invariant committed-on-leader. Change one or two
       constants so that the invariant holds in every state.
     start: |
       model: kafka
@@ -100,8 +101,9 @@ exercises:
     kind: schedule
     most: 8
     task: >-
-      This script uses KIP-903 and min.insync.replicas=1. Add steps so that the leader lacks a committed record, without
-      adding a replica to the ISR. The script may have at most 8 steps in total.
+      This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps to the exercise file so that the
+      leader lacks a committed record. Do not add a replica to the ISR. The file may have at most 8 steps, including the
+      given steps.
     commands: [learn, fence, unfence, crash, restart]
     start: |
       model: kafka

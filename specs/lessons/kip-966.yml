@@ -3,12 +3,13 @@ place: 7
 title: The last replica standing (KIP-966)
 about: >-
   Without eligible leader replicas (ELR), the controller re-elects the last ISR member even if that broker has lost
-  committed records. This affects Kafka 3.x and earlier, and also Kafka 4.0 and later unless ELR is enabled.
+  committed records. This data loss is possible in Kafka 3.x and earlier. Kafka 4.0 and later are also affected unless
+  ELR is enabled.
 words: [ISR, min.insync.replicas, ELR, acknowledged]
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. A record marked with × was deleted in the step shown. Each broker is labeled leader or follower
+  according to its own metadata, which can be stale.
 show:
   - {field: leader, lane: controller}
   - {field: ISR, lane: controller}
@@ -38,8 +39,9 @@ scenes:
     until: 15
   - title: With KIP-966, b2 leaves the ISR but does not enter the ELR
     text: >-
-      Return to step 8, this time with ELR enabled. After b2 leaves, the ISR still has two members, which satisfies
-      min.insync.replicas=2. The leader can commit new records without b2, so b2 would not be safe to elect.
+      The lesson now repeats the same failures with ELR enabled, starting when b2's session expires (step 8). Without
+      b2, the ISR still has two members, which satisfies min.insync.replicas=2. The leader can commit new records
+      without b2, so b2 would not be safe to elect.
     run: lesson-kip-966-fixed
     from: 8
     until: 8
@@ -52,8 +54,8 @@ scenes:
       sees: elr = {b3} and isr = {b1}
   - title: b3 enters the ELR
     text: >-
-      The controller does not compare logs. A replica that leaves the ISR enters the ELR only if the remaining ISR is
-      smaller than min.insync.replicas.
+      The controller chooses ELR members without looking at their logs. A replica that leaves the ISR enters the ELR
+      only if the remaining ISR is smaller than min.insync.replicas.
     run: lesson-kip-966-fixed
     from: 9
     until: 9
@@ -71,8 +73,8 @@ scenes:
       sees: elr = {b3} and leader != b1
   - title: The election without and with ELR
     text: >-
-      Protocol version kip-903 has no ELR and elects b1. Protocol version kip-966 elects b3, which has the record. b3 takes
-      over when it receives the metadata update.
+      Without ELR (protocol version kip-903), the controller elects b1, whose log is empty. With ELR (protocol version
+      kip-966), the controller elects b3, which has the record. b3 takes over when it receives the metadata update.
     run: lesson-kip-966
     against: {as: kip-966}
     from: 13
@@ -94,8 +96,9 @@ exercises:
     kind: schedule
     most: 13
     task: >-
-      ELR is disabled, and all three replicas have a committed record. Add steps so that the leader lacks that record
-      after one power failure. The same steps must be safe with KIP-966. You may add at most 6 steps.
+      ELR is disabled, and all three replicas have a committed record. Add steps to the exercise file so that the leader
+      lacks that record after one power failure. The grader also replays your steps with ELR enabled (KIP-966), and the
+      leader must then keep the record. You may add at most 6 steps.
     commands: [fence, unfence, crash, restart, learn]
     start: |
       model: kafka
@@ -127,8 +130,9 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      This spec violates the invariant committed-somewhere: two power failures destroy every copy of a committed record.
-      Change one constant so that the invariant holds in every state. You may change min_insync_replicas.
+      With the constants in the exercise file, two power failures can destroy every copy of a committed record. That
+      loss violates the invariant committed-somewhere. Change one constant so that the invariant holds in every state.
+      You may change min_insync_replicas.
     start: |
       model: kafka
       generation: kip-966

@@ -2,12 +2,12 @@ name: words
 place: 1
 title: Replication basics
 about: >-
-  This lesson defines five terms that the other lessons use. It then follows one record through replication and a leader
-  failover.
+  This lesson defines five terms that the other lessons use. The lesson then follows one record through replication and
+  a leader failover.
 legend: >-
   In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset.
-  A crossed-out record (×) was just deleted. Each broker shows the role that it last learned, which can be stale.
+  the log end offset. A record marked with × was deleted in the step shown. Each broker is labeled leader or follower
+  according to its own metadata, which can be stale.
 show:
   - {field: ISR, lane: controller}
 scenes:

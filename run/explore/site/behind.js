@@ -47,7 +47,7 @@ export function behindOf(s) {
     ),
     answer.parting >= 0 &&
       !list.some((d) => d.parts) &&
-      el('p', {}, 'The traces diverge at this step because of several constants combined.'),
+      el('p', {}, 'No single constant explains why the two versions behave differently. The difference comes from several constants together.'),
     list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
     switchList(
       list.filter((d) => !d.idle),
@@ -132,7 +132,7 @@ function oneMore(setting, list, set) {
   return el(
     'label',
     { class: 'variant' },
-    el('span', {}, 'Change a constant in that version'),
+    el('span', {}, 'Change a constant in the second version'),
     el(
       'select',
       {

@@ -15,7 +15,7 @@ const sections = [
   { title: 'Fixes for known bugs', has: aboutFix },
   { title: 'Problems found with this model', has: inDirectory(['findings']) },
   { title: 'How replication works', has: inDirectory(['seeds', 'glossary', 'lessons']) },
-  { title: 'Behavior of real brokers and its consequences', has: inDirectory(['brokers']) },
+  { title: 'Scenarios based on the behavior of real Kafka brokers', has: inDirectory(['brokers']) },
   { title: 'Safety checks of protocol versions', has: inDirectory(['reference', 'scale']) },
   { title: 'Liveness checks', has: inDirectory(['progress']) },
   { title: "Ports of Kafka's TLA+ specs", has: inDirectory(['ladder']) },

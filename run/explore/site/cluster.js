@@ -28,7 +28,7 @@ export function clusterScreen(app) {
       el(
         'p',
         { class: 'lead' },
-        'Enter your release, your settings and the faults to tolerate. mc searches for data loss and unavailability.',
+        'Enter your Kafka release, your settings and the faults that the cluster must tolerate. mc searches for ways in which those faults cause data loss or unavailability.',
       ),
     ),
     el('div', { class: 'cluster-columns' }, s.fields, s.found),
@@ -95,7 +95,7 @@ function fieldsOf(form, cluster) {
         { id: 'field-survive', 'data-field': 'survive', name: 'survive', rows: '3', placeholder: form.survive },
         cluster.survive || '',
       ),
-      `List each fault with its maximum count. Unlisted faults keep their defaults unless the list ends with "nothing else". Defaults: ${form.survive}.`,
+      `List each kind of fault and how many times it may occur. Faults that you omit keep their default counts. To rule out all omitted faults, end the list with "nothing else". The default faults are: ${form.survive}.`,
     ),
     labelled(
       'field-file',
@@ -112,7 +112,7 @@ function fieldsOf(form, cluster) {
         },
         cluster.file || '',
       ),
-      'Values in the form override values in the file.',
+      'Settings that you enter in the form override those from server.properties.',
     ),
     el(
       'p',
@@ -175,7 +175,7 @@ async function assess(s) {
 }
 
 function assessmentHeading(answer) {
-  return `${answer.expired ? 'Incomplete: ' : ''}${counted(answer.found.length, 'risk')} found within the fault bounds`;
+  return `${answer.expired ? 'Incomplete: ' : ''}${counted(answer.found.length, 'risk')} found with the faults that the cluster must tolerate`;
 }
 
 function findingsOf(s, { answer, opens }) {
@@ -193,12 +193,12 @@ function findingsOf(s, { answer, opens }) {
         (cluster.settings || []).map((g) => el('span', { class: 'name' }, `${g.name}=${g.value}`)),
         el('span', {}, `${answer.seconds.toFixed(1)} s`),
       ),
-      answer.expired && el('p', { class: 'error' }, 'The assessment is incomplete: it stopped at a limit.'),
+      answer.expired && el('p', { class: 'error' }, 'The assessment is incomplete: a search stopped at a limit, so other risks may exist.'),
       (cluster.no_part || []).map((n) => el('p', { class: 'dim' }, `${n.name}: ${n.why}`)),
     ),
     answer.found.map((f, i) => findingOf(f, opens[i], lost)),
-    listOf('Risks that require more faults', answer.beyond, (f) => findingOf(f, null, lost)),
-    listOf(answer.expired ? 'Risks not found or not fully checked' : 'Risks not found', answer.absent, (f) =>
+    listOf('Risks that require more faults than you allowed', answer.beyond, (f) => findingOf(f, null, lost)),
+    listOf(answer.expired ? 'Risks not found (some searches did not finish)' : 'Risks not found', answer.absent, (f) =>
       el('p', {}, f.title),
     ),
     listOf('Risks that do not apply to this configuration', answer.skipped, (n) =>

@@ -23,7 +23,7 @@ export function exercisePage(app, exercise) {
     show(result, [progressOf(() => request.cancel()).root]);
     try {
       const answer = await request;
-      if (answer.title !== exercise.title) throw new Error('This spec belongs to another exercise. Restore its name.');
+      if (answer.title !== exercise.title) throw new Error('The "name" line of your answer refers to another exercise. Restore the original "name" line.');
       exercise.solved ||= answer.right;
       show(result, [gradeOf(answer.right ? 'Correct' : 'Incorrect', answer.says)]);
     } catch (e) {
@@ -81,5 +81,5 @@ function constantFinder(app, place) {
     (setting) => show(list, setting.constants.map(row)),
     (e) => show(list, [el('p', { class: 'error', 'data-error': true }, e.message)]),
   );
-  return [el('p', {}, 'Change or add constants under "set". The list shows their starting values.'), filter, list];
+  return [el('p', {}, 'Change or add constants under the key "set" in your answer. The list below shows the value of each constant at the start of the exercise.'), filter, list];
 }

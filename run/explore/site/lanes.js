@@ -94,7 +94,7 @@ function cellOf(i, cell, had, known) {
     if (!had) return el('span', { class: 'cell free' });
     return el(
       'span',
-      { class: 'cell gone', 'data-gone': i, title: `offset ${i}: ${had.text} of epoch ${had.epoch} was removed in this step` },
+      { class: 'cell gone', 'data-gone': i, title: `offset ${i}: record ${had.text}, written in epoch ${had.epoch}, was removed in this step` },
       had.text,
       el('small', {}, `e${had.epoch}`),
     );
@@ -106,7 +106,7 @@ function cellOf(i, cell, had, known) {
       class: `cell e${cell.epoch % 8}${known && !same ? ' new' : ''}`,
       'data-cell': i,
       'data-epoch': cell.epoch,
-      title: `offset ${i}: ${cell.text} of epoch ${cell.epoch}`,
+      title: `offset ${i}: record ${cell.text}, written in epoch ${cell.epoch}`,
     },
     cell.text,
     el('small', {}, `e${cell.epoch}`),

@@ -102,7 +102,7 @@ function scenePage(scene) {
         el('p', {}, el('strong', {}, 'Question: '), scene.question),
         el('details', {}, el('summary', {}, 'Show the answer'), el('p', { 'data-answer': true }, scene.answer)),
       ),
-    scene.spec && el('p', {}, el('a', { href: script }, 'Step through this script yourself')),
+    scene.spec && el('p', {}, el('a', { href: script }, 'Step through this trace yourself')),
   ];
 }
 

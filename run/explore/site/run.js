@@ -222,7 +222,7 @@ function headOf(s) {
       el(
         'p',
         { class: 'offer' },
-        `This spec has a script of ${counted(setting.steps.length, 'step')}. `,
+        `This spec includes a script, a predefined sequence of ${counted(setting.steps.length, 'step')}. `,
         action('schedule', { onclick: () => s.go(setting.steps, setting.steps.length) }, 'Run the whole script'),
         ' ',
         action('schedule-first', { onclick: () => s.go(setting.steps, 1) }, 'Run the first step'),

@@ -122,7 +122,7 @@ function soughtOf({ answer, from, setting }, now, take, drop) {
           action(
             'take-one',
             { disabled: along && left === 0, onclick: () => take(full, next) },
-            taken < 0 ? 'Go back and take the first step' : 'Take the next step',
+            taken < 0 ? 'Return to where the search began and take the first step' : 'Take the next step',
           ),
           dropButton(drop),
         ),

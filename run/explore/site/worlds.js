@@ -127,7 +127,7 @@ function drawWorlds(s) {
   show(s.narration, [narrationOf(answer, 0, at), narrationOf(answer, 1, at)]);
   show(s.rules, behindOf(s), '#heading-behind');
   show(s.all, tableOf(answer, at));
-  announce(`Step ${at}. ${answer.parting === at ? 'The versions diverge at this step.' : ''} ${setting.title}`);
+  announce(`Step ${at}. ${answer.parting === at ? 'The two versions first behave differently at this step.' : ''} ${setting.title}`);
 }
 
 function headOfWorlds(s) {
@@ -229,7 +229,7 @@ function narrationOf(answer, world, at) {
     'div',
     { class: 'card' },
     el('h2', {}, `Step ${at} with ${answer.names[world]}`),
-    (event.extra || []).map((x) => el('p', { class: 'dim' }, `Additional step taken first: ${x}`)),
+    (event.extra || []).map((x) => el('p', { class: 'dim' }, `This version needs an extra step before this one: ${x}`)),
     el('p', { class: 'words' }, event.words || event.title || 'This step is not enabled.'),
     marksOf(event),
     arrowList(event.arrows),
@@ -240,7 +240,7 @@ function narrationOf(answer, world, at) {
 function differencesOf(answer, at) {
   const changes = answer.right[at].differ || [];
   const when = at ? `after step ${at}` : 'in the initial state';
-  const heading = changes.length ? `Differences ${when}` : `The fields that both versions have are equal ${when}`;
+  const heading = changes.length ? `Differences ${when}` : `The two versions agree on all shared state variables ${when}`;
   const columns = ['Field', ...answer.names].map((name) => el('th', { scope: 'col' }, name));
   const row = (c) =>
     el(
