@@ -54,7 +54,7 @@ scenes:
     until: 9
   - title: Without the maximal ISR, a record is lost
     text: >-
-      This section adds a deliberate bug to the model (shrink_isr_before_confirmation). The leader commits records
+      This section adds a deliberate bug to the model (shrink_eagerly=on). The leader commits records
       without b2 as soon as it asks the controller to remove b2 from the ISR. Steps that behave differently without the
       bug are described both ways.
     run: lesson-kip-497-eager-shrink
