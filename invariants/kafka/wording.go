@@ -7,7 +7,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/internal/wording/versions"
-	"mc/model"
+	"mc/model/kafka"
 )
 
 func init() {
@@ -33,22 +33,22 @@ func init() {
 }
 
 // describeSetup summarizes the main constants as Kafka settings.
-func describeSetup(values map[string]string, variants *model.Variants) string {
+func describeSetup(values map[string]string) string {
 	version := values["generation"]
 	if version == "" {
 		return ""
 	}
 	if !unicode.IsDigit(rune(version[0])) {
-		version = withRelease(version, variants)
+		version = withRelease(version)
 	}
 	return fmt.Sprintf("Kafka %s, replication.factor=%s, min.insync.replicas=%s", version, values["replicas"], values["min_insync_replicas"])
 }
 
 // withRelease names a protocol version with the release that matches it, or else
 // with the first release that is based on it.
-func withRelease(version string, variants *model.Variants) string {
+func withRelease(version string) string {
 	near := ""
-	for _, v := range variants.All() {
+	for _, v := range kafka.Variants.All() {
 		if v.Of != version {
 			continue
 		}

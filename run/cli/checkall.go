@@ -210,7 +210,7 @@ func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdic
 		}
 		r.Widened, code = told, verdict.Worse(code, widened)
 	}
-	r.Subject.Setup, r.Advice.Compare = setupOf(out, p.entry.Variants()), c.compareCommand(p)
+	r.Subject.Setup, r.Advice.Compare = setupOf(out), c.compareCommand(p)
 	if c.Output != "" {
 		err = c.save(c.w, r)
 	}

@@ -7,13 +7,12 @@ import (
 
 	"mc/internal/wording"
 	"mc/internal/wording/versions"
-	"mc/model"
 	"mc/report"
 	"mc/traces"
 )
 
 // setupOf summarizes the main constants of a run. It returns "" if the model has no summary.
-func setupOf(out *report.Outcome, variants *model.Variants) string {
+func setupOf(out *report.Outcome) string {
 	summarize := versions.Setups[out.Model]
 	if summarize == nil {
 		return ""
@@ -22,7 +21,7 @@ func setupOf(out *report.Outcome, variants *model.Variants) string {
 	for _, c := range out.Constants {
 		values[c.Name] = c.Text
 	}
-	return summarize(values, variants)
+	return summarize(values)
 }
 
 // compareCommand builds the command that replays a counterexample of p with its fix.

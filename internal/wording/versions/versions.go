@@ -6,7 +6,6 @@ import (
 	"cmp"
 
 	"mc/internal/wording"
-	"mc/model"
 )
 
 // Kinds holds display text for the values of model.Family.One.
@@ -16,4 +15,4 @@ var Kinds = wording.Table{}
 func Kind(modelName, kind string) string { return cmp.Or(Kinds[modelName][kind], kind) }
 
 // Setups holds functions that summarize a run's version and main constants in one line.
-var Setups = map[string]func(values map[string]string, variants *model.Variants) string{}
+var Setups = map[string]func(values map[string]string) string{}
