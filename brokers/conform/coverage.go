@@ -22,9 +22,9 @@ type cover struct {
 // coverage has every rule of the model once.
 var coverage = []cover{
 	{"Produce", compared, "Calls `Partition.appendRecordsToLeader` with each acks setting."},
-	{"Fetch", compared, "Runs the fetcher's `doWork` until the leader responds. The leader reads its log twice, as for a delayed " +
-		"fetch."},
-	{"FetchEarly", compared, "Runs a fetch in which the leader reads its log once."},
+	{"Fetch", compared, "Runs the fetcher's `doWork` until the leader responds. The leader reads its log twice, as " +
+		"it does when a fetch waits in purgatory."},
+	{"FetchEarly", compared, "Runs a fetch that the leader answers immediately, without reading its log a second time."},
 	{"FetchWaits", compared, "Calls `readFromLog` again for the same request, as the fetch purgatory does."},
 	{"Respond", compared, "Lets the fetcher's `doWork` process the response."},
 	{"Learn", compared, "Replays all metadata records, calls `ReplicaManager.applyDelta`, then applies the topic configuration."},
@@ -61,8 +61,8 @@ var coverage = []cover{
 	{"AckCheck", compared, "Calls `checkEnoughReplicasReachOffset` for a waiting produce request."},
 	{"ProduceTimeout", compared, "Discards the waiting produce request."},
 	{"Read", compared, "Calls `UnifiedLog.read` up to the high watermark."},
-	{"FinishRead", apart, "Requires `consumer_read_atomic=off`. As expected, the model then differs from Kafka 4 when the high " +
-		"watermark was at the log end."},
+	{"FinishRead", apart, "Requires `consumer_read_atomic=off`. That setting models an old bug, so the model is " +
+		"expected to differ from Kafka 4 for reads that start when the whole log is committed."},
 	{"ListLatest", compared, "Calls `Partition.fetchOffsetForTimestamp`."},
 	{"SwapLog", missing, "The harness cannot move replicas between directories. The model needs this action only for a bug fixed " +
 		"before Kafka 4."},
@@ -80,8 +80,8 @@ var coverage = []cover{
 	{"Retry", missing, "The harness does not retry produce requests."},
 	{"OtherLeaves", none, "In Kafka 4, one reassigned partition does not fail the whole fetch request."},
 	{"OtherStopped", none, "In Kafka 4, one reassigned partition does not fail the whole fetch request."},
-	{"DeleteRecords", compared, "Calls `Partition.deleteRecordsOnLeader`. Deletion also moves the recovery point, so it is not tested with " +
-		"power failures."},
+	{"DeleteRecords", compared, "Calls `Partition.deleteRecordsOnLeader`. The harness does not combine this action " +
+		"with power failures, because Kafka also moves the recovery point when it deletes records."},
 	{"Retain", missing, "The harness does not run log retention."},
 	{"AskLatest", compared, "Delivers an out-of-range response, after which the fetcher requests the leader's log end offset."},
 	{"AskEarliest", compared, "Returns the leader's log start offset to the waiting fetcher."},

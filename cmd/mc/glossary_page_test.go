@@ -169,7 +169,7 @@ func TestGlossaryPage(t *testing.T) {
 		fmt.Fprintf(&page, "### %s\n\n%s\n\n```\n%s\n```\n\n%s", strings.Join(append([]string{one.Name}, one.Also...), ", "), one.Sentence,
 			strings.Join(one.Scene.Lines, "\n"), one.Scene.Says)
 		file, _ := shippedSpecs.Path(one.Scene.Spec)
-		fmt.Fprintf(&page, " ([script](../../specs/%s))\n\n", file)
+		fmt.Fprintf(&page, " ([Diagram source](../../specs/%s))\n\n", file)
 		if one.Doc != "" {
 			fmt.Fprintf(&page, "In the model: %s\n\n", one.Doc)
 		}

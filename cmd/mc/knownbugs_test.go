@@ -27,14 +27,14 @@ var bugGroups = []struct {
 		{"kafka-13207", "2.7 and 2.8.0"}, {"kafka-14010", "2.7 to 3.0"}}},
 	{"Stale Fetch responses", "brokers", [][2]string{{"stale-answer", "2.7 to 4.0.0"}}},
 	{"Controllers and ZooKeeper", "news", [][2]string{
-		{"kafka-1382", "releases before 0.8.2"}, {"kafka-6082", "releases before 2.1"}, {"kafka-15109", "no release"}}},
+		{"kafka-1382", "before 0.8.2"}, {"kafka-6082", "before 2.1"}, {"kafka-15109", "none"}}},
 	{"Producers and consumers", "clients", [][2]string{
-		{"retry", "all releases, unless the producer is idempotent"}, {"kafka-725", "releases before 0.10.0"},
-		{"kafka-1148", "releases before 0.10.0"}, {"kafka-2960", "releases before 0.10.0"},
+		{"retry", "all, unless the producer is idempotent"}, {"kafka-725", "before 0.10.0"},
+		{"kafka-1148", "before 0.10.0"}, {"kafka-2960", "before 0.10.0"},
 		{"kafka-14372", "2.4 to 3.3.1"}, {"kafka-20716", "0.11 and later"}}},
 	{"Reassignments", "reassign", [][2]string{
-		{"kafka-1097", "releases before 0.8.1"}, {"kafka-5758", "0.11 and earlier"}, {"kafka-9539", "2.5 and earlier"},
-		{"kafka-15665", "3.7 and earlier, with KRaft"}, {"kafka-16121", "clusters migrating to KRaft"}}},
+		{"kafka-1097", "before 0.8.1"}, {"kafka-5758", "0.11 and earlier"}, {"kafka-9539", "2.5 and earlier"},
+		{"kafka-15665", "3.7 and earlier, with KRaft"}, {"kafka-16121", "those that migrate from ZooKeeper to KRaft"}}},
 	{"Log recovery and checkpoint files", "files", [][2]string{
 		{"kafka-851", "0.8"}, {"kafka-6604", "2.8 and earlier, with ZooKeeper; KIP-207 hides the effect since 2.2"},
 		{"kafka-10101", "2.7 and earlier"}, {"kafka-10471", "2.7 and earlier"}, {"kafka-10778", "1.0 to 2.7"},
@@ -52,8 +52,7 @@ type bugGroup struct {
 }
 
 type bugEntry struct {
-	Spec                                                 *specfile.Spec
-	About, Fix, Affected, Violated, Changes, Specs, Refs string
+	Title, About, Fix, Affected, Violated, Changes, Specs, Refs string
 }
 
 // TestKnownBugsPage compares the page with the specs. With -update, it writes the page.
@@ -110,7 +109,7 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 		t.Fatalf("%s has no specs", f.id)
 	}
 	s := f.specs[0]
-	e := bugEntry{Spec: s, About: strings.TrimSpace(s.Doc + " " + s.About), Affected: affected}
+	e := bugEntry{Title: strings.TrimSuffix(s.Title, " (script)"), About: strings.TrimSpace(s.Doc + " " + s.About), Affected: affected}
 	if fixed := f.sibling(s, "fixed"); fixed != nil {
 		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " In a cluster")
 		e.Fix = strings.NewReplacer("This spec", "The fixed spec", "This script", "The fixed script").Replace(e.Fix)

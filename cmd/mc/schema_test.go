@@ -90,7 +90,7 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 	all := models()
 	for _, entry := range all {
 		if key := entry.Variants().Key(); key != "" {
-			properties[key] = text("The protocol version of " + entry.Variants().Subject + ". Equivalent to setting this constant under set.")
+			properties[key] = text("The protocol version of " + entry.Variants().Subject + ". You can also set this constant in the `set` section.")
 		}
 	}
 	s := &jsonschema.Schema{
@@ -133,10 +133,11 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"without":  texts("Actions to disable. An entry with arguments, such as Elect b1, disables only that instance of the action."),
 		"init": {Type: "object", Description: "A custom initial state, written with the same fields as the expect key of a script step.", AdditionalProperties: &jsonschema.Schema{
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},
-		"check":    check,
-		"expect":   {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as holds or {violated: 10}."},
-		"never":    predicates("A predicate that must never be true, or a map from names to such predicates."),
-		"goal":     predicates("A predicate to find a shortest trace to, or a map from names to such predicates."),
+		"check":  check,
+		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as holds or {violated: 10}."},
+		"never":  predicates("A predicate that must never be true, or a map from names to such predicates."),
+		"goal": predicates("A predicate that describes a state to reach; mc finds a shortest trace to that state. " +
+			"For several goals, use a map from names to predicates."),
 		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Turns symmetry reduction on or off."},
 		"limits": {Type: "object", AdditionalProperties: nothing(), Description: "Limits that stop the search early.", Properties: map[string]*jsonschema.Schema{
 			"time":   text("Time limit, such as 60s."),
@@ -148,7 +149,8 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"fairness": text("The fairness assumption for liveness properties, or none."),
 		"refs":     texts("Related KIPs and tickets."),
 		"steps":    {Type: "array", Description: "A script to run instead of a search. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
-		"clock":    {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Timeouts and intervals for a script's simulated clock: lag, check, session, fetch_wait, checkpoint, request."},
+		"clock": {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Timeouts and intervals for a script's " +
+			"simulated clock. The keys are lag, check, session, fetch_wait, checkpoint, request."},
 	}
 }
 

@@ -38,7 +38,7 @@ func pageOfScripts(commands, sights, starts []schedule.Word) string {
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, s.Doc)
 	}
 	out.WriteString("| `waited` | per record | How long the record's Produce request waited, if it completed in this step: `{ok-1: 5s..7500ms}`. |\n")
-	out.WriteString("| `refused` |  | The command must be refused, for a reason that contains this text. |\n")
+	out.WriteString("| `refused` |  | Expects mc to reject the step's command with a message that contains the given text. |\n")
 	out.WriteString(startIntro)
 	for _, s := range starts {
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, s.Doc)
@@ -64,11 +64,11 @@ init:
 ` + "```" + `
 
 By default, no messages are in flight and every broker has the latest metadata.
-The initial state counts against the bounds ` + "`records`" + `, ` + "`kills`" + `, ` + "`fences`" + `, ` + "`clean_stops`" + ` and ` + "`max_leader_epoch`" + `.
+Records, failures and elections that the initial state implies count toward the limits set by ` + "`records`" + `, ` + "`kills`" + `, ` + "`fences`" + `, ` + "`clean_stops`" + ` and ` + "`max_leader_epoch`" + `.
 
 mc rejects impossible states, such as decreasing epochs in a log or two leaders in one epoch.
-It also rejects values that the configuration does not track.
-To allow an unusual state, list the matching exception under ` + "`although`" + `. An unnecessary exception is an error.
+It also rejects values for state that the model does not track with the spec's constants.
+To allow an unusual state, list the matching exception under ` + "`although`" + `. mc reports an error if you list an exception that the state does not need.
 
 A property that is false in the initial state has a counterexample of 0 steps (` + "`violated: 1`" + ` in a spec).
 Saved traces include the initial state and its record names.
@@ -106,16 +106,16 @@ Write a command as a YAML mapping or on one line (` + "`produce b1 acks=all`" + 
 - If a command is not enabled, the script fails and mc lists the enabled actions.
 - A client error fails the script unless the step expects it (` + "`error: NOT_ENOUGH_REPLICAS`" + `).
 - A command without arguments needs a colon (` + "`- settle:`" + `) if ` + "`expect:`" + ` follows it.
-- Bounds that the spec omits, such as ` + "`records`" + `, are as large as the script needs.
-- Expectations still apply with ` + "`--set generation=kip-101`" + `. The first failed expectation shows where the versions diverge.
+- mc raises any bound that the spec does not set, such as ` + "`records`" + `, as far as the script needs.
+- mc also checks the expectations when you run a script on another protocol version, as with ` + "`--set generation=kip-101`" + `. The first failed expectation shows where that version behaves differently.
 
-Brokers act on their own only during ` + "`settle`" + `, ` + "`advance`" + ` and ` + "`await`" + `.
-In each round, they process metadata updates, then responses, then fetches.
+Brokers fetch and apply metadata automatically only during the commands ` + "`settle`" + `, ` + "`advance`" + ` and ` + "`await`" + `.
+During these commands, the brokers repeatedly apply metadata updates, process responses and send fetches, in that order.
 
 Write lists as ` + "`\"1,2\"`" + ` or ` + "`[b1, b2]`" + `, record ranges as ` + "`ok-1..ok-10`" + ` or ` + "`a..d`" + `, and time ranges as ` + "`5s..7500ms`" + `.
 Write an epoch cache as pairs of epoch and start offset: ` + "`\"0 0, 1 10\"`" + `.
 
-Every model supports the commands ` + "`do:`" + ` and ` + "`look:`" + `, with expectations on the state fields that its traces display.
+Every model supports the commands ` + "`do:`" + ` and ` + "`look:`" + `. An expectation can test any state field that appears in the model's traces.
 To convert a trace to a script, run ` + "`mc show TRACE --format script`" + `.
 
 ## Time
@@ -125,5 +125,5 @@ The defaults are ` + "`clock: {lag: 30s, check: 15s, session: 9s, fetch_wait: 50
 Periodic high watermark checkpoints are off unless you set an interval, such as ` + "`checkpoint: 5s`" + `.
 
 Leaders look for lagging followers once per ` + "`check`" + ` interval. Sessions expire and requests time out as the clock advances.
-The commands ` + "`fence`" + ` and ` + "`shrink`" + ` fail if the corresponding timeout has not elapsed.
+The commands ` + "`fence`" + ` and ` + "`shrink`" + ` fail if the session timeout or the lag timeout, respectively, has not elapsed.
 `

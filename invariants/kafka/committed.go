@@ -23,8 +23,8 @@ func (c *catalogue) committedFamily() {
 	c.always("committed-stable", []string{"K01d", "K02"}, "KAFKA-13141",
 		"No two leaders commit different records at one offset.", c.committedStable)
 	c.step("never-truncates-committed", []string{"K27"}, "KIP-101",
-		"A running ISR or ELR member whose log matches the committed records never truncates any of them. Not enforced "+
-			"after an unclean election.",
+		"A running ISR or ELR member never truncates committed records. Replicas that have already diverged from the "+
+			"committed log are exempt. The property does not apply after an unclean election.",
 		c.keepsCommitted)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0)
 }

@@ -14,23 +14,23 @@ func (c *catalogue) hwFamily() {
 	c.family = "the high watermark never exceeds an ISR member's LEO"
 	c.always("hw-within-maximal-isr", []string{"hw-within-isr", "K03b"}, "KIP-497",
 		"The current leader's high watermark never exceeds the LEO of a running member of its maximal ISR (the ISR plus"+
-			" pending additions). Not enforced after a power failure.",
+			" pending additions). The property does not apply after a power failure.",
 		func(s *State) error { return c.excuseLossy(s, c.hwWithin(s, "its maximal ISR", c.maximalIsr)) }).Parts = c.hwParts
 	c.always("hw-within-controller-isr", []string{"K03c"}, "KIP-497",
 		"The current leader's high watermark never exceeds the LEO of a running member of the controller's ISR.",
 		func(s *State) error { return c.hwWithin(s, phrase{"the %s's ISR", controller}, controllerIsr) })
 	c.always("hw-within-eligible", []string{"K03d"}, "KIP-966",
 		"While the partition has a leader, the log of every running ISR or ELR member extends to the last committed "+
-			"record. Not enforced after an unclean election.", c.hwWithinEligible)
+			"record. The property does not apply after an unclean election.", c.hwWithinEligible)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("hw-within-local-isr", []string{"K03e", "weak-isr"}, "KIP-320",
-		"No leader, even a deposed one, has a high watermark above the LEO of a member of its own ISR. Not enforced for"+
-			" removed replicas, or after a power failure or an unclean election.",
+		"No leader, even a deposed one, has a high watermark above the LEO of a member of its own ISR. Replicas that a "+
+			"reassignment removed are exempt. The property does not apply after a power failure or an unclean election.",
 		c.hwWithinLocal)
 	c.promisedIf(c.fenced())
 	c.always("strong-isr", []string{"K03f"}, "KIP-320",
-		"Every running member of the controller's ISR matches the log of every leader, even a deposed one, below that "+
-			"leader's high watermark.", c.strongIsr)
+		"Every running member of the controller's ISR has all the records below a leader's high watermark. This must "+
+			"hold even for a replaced leader that still acts as leader.", c.strongIsr)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0 && !c.p.UncleanAllowed())
 }
 

@@ -9,12 +9,13 @@ import (
 func (c *catalogue) hwStepFamily() {
 	c.family = "how the high watermark moves"
 	c.step("hw-within-recorded", []string{"K03a"}, "KIP-497",
-		"A leader advances its high watermark only to an offset that every member of its maximal ISR has reached in a fetch.", c.raisedWithinRecorded)
+		"A leader advances its high watermark only to an offset that every ISR member, including pending additions, has"+
+			" reached in a fetch.", c.raisedWithinRecorded)
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark never decreases within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"No leader's high watermark passes the committed records. Once the current leader's high watermark reaches its "+
-			"epoch start offset, it covers all committed records, unless an election was unclean.", c.hwBehindCommitted)
+		"Every offset below a leader's high watermark is committed. Once the current leader's high watermark reaches "+
+			"the start of its epoch, every committed record is below that high watermark (unless an election was unclean).", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0 && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
 		"A replica's high watermark never exceeds its log end offset.", c.hwWithinLog)

@@ -9,20 +9,21 @@ import (
 func (c *catalogue) leaderViewFamily() {
 	c.family = "what a leader believes"
 	c.always("remote-leo-sound", []string{"K05"}, "KAFKA-13141",
-		"The LEO that a leader records for a follower in the same leader epoch never exceeds that follower's actual "+
-			"LEO. Not enforced after a power failure.", c.remoteSound)
+		"A leader never overestimates the log end offset of a follower that is in the same leader epoch. The property "+
+			"does not apply after a power failure.", c.remoteSound)
 	c.promisedIf(c.fenced())
 	c.always("isr-recorded-sound", nil, "KAFKA-13141",
-		"The LEO that the current leader records for a maximal ISR member never exceeds that member's actual LEO, in "+
-			"any epoch. Not enforced after a power failure.", c.isrRecordedSound)
+		"The current leader never overestimates the log end offset of a replica that is in the ISR or joining it. This "+
+			"must hold even if the replica is in a different leader epoch. The property does not apply after a power failure.", c.isrRecordedSound)
 	c.promisedIf(c.fenced())
 	c.always("remote-prefix-matches", []string{"K05b"}, "KIP-279, KIP-320",
 		"A follower in the leader's epoch has the same records as the leader, up to the LEO that the leader recorded "+
-			"for it. Not enforced after a power failure.", c.remotePrefix)
+			"for it. The property does not apply after a power failure.", c.remotePrefix)
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
-		"The current leader's maximal ISR includes the controller's ISR. It also includes the ELR while the leader's "+
-			"ISR meets min.insync.replicas.", c.isrWithinMaximal)
+		"The current leader's maximal ISR (its ISR plus pending additions) includes every member of the controller's "+
+			"ISR. While the leader's ISR has at least min.insync.replicas members, the maximal ISR also includes every "+
+			"eligible leader replica.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
 		"A leader has at most one pending ISR change.", c.singlePending)
 	c.always("one-leader-per-epoch", []string{"K16"}, "",

@@ -19,23 +19,24 @@ var liveness = []string{
 func (c *catalogue) livenessFamily() {
 	c.family = "progress"
 	c.again("offline-heals", "L1", "KAFKA-13173",
-		"The partition always eventually has a running, unfenced leader in the current epoch, unless the ISR and ELR "+
-			"contain no running, unfenced broker.", c.led)
+		"The partition always regains a working leader, provided that some ISR or ELR member is running and unfenced. A"+
+			" working leader is running, is unfenced and knows the current leader epoch.", c.led)
 	c.eachAgain("follower-catches-up", "L2", "KAFKA-9030",
-		"Every running follower always eventually has the leader's epoch and log, unless the partition has no leader.", c.caughtUp)
+		"As long as the partition has a leader, every running follower eventually learns the leader's epoch and catches up with its log.", c.caughtUp)
 	c.eachAgain("joins-isr", "L3", "KAFKA-13858",
 		"Every caught-up broker eventually joins the ISR, unless it is down, fenced or shutting down.", c.joined)
 	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "No leader waits forever for an ISR change.", nonePending)
 	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "No leader keeps Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"Leaders eventually stop adding lagging followers to the ISR, except those level with a replica that the high "+
-			"watermark already waits for. Requires hw_waits_for_caught_up.",
+		"Leaders eventually stop adding lagging followers to the ISR. A follower is exempt if the high watermark "+
+			"already waits for another replica that lags as much. The property applies only if the high watermark waits for "+
+			"caught-up followers outside the ISR (hw_waits_for_caught_up).",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
 	c.request(c.add(model.CeasingStep("isr-settles", "The ISR eventually stops changing.", isrChanges), nil, "KAFKA-7152"))
 	c.each(whileInTime, "fetcher-joins-isr", "", "KAFKA-4485, KAFKA-13790",
-		"A follower that stops exceeding replica.lag.time.max.ms eventually joins the ISR, even under continuous "+
-			"writes, unless it is down, fenced or shutting down.", c.fetches)
+		"A follower that keeps up within replica.lag.time.max.ms eventually joins the ISR, even under continuous "+
+			"writes. Brokers that are down, fenced or shutting down are exempt.", c.fetches)
 	c.again("hw-advances", "L7", "KAFKA-13091",
 		"The current leader's high watermark always eventually reaches the lowest LEO in the ISR, unless the ISR is "+
 			"below min.insync.replicas.", c.hwThere)
@@ -45,13 +46,15 @@ func (c *catalogue) livenessFamily() {
 		"Every follower's high watermark always eventually equals the leader's.", c.sameHW)
 	c.eachAgain("shutdown-completes", "L10", "", "Every controlled shutdown eventually completes.", stopped)
 	c.again("reader-advances", "", "KAFKA-14372",
-		"The consumer always eventually reads up to the current leader's high watermark. Requires consumer=on.", c.read)
+		"The consumer always eventually reads up to the current leader's high watermark. To check this property, add a "+
+			"consumer to the model (consumer=on).", c.read)
 	c.needs("reader=on")
 	c.again("lso-advances", "", "KAFKA-20716",
-		"The current leader's last stable offset always eventually reaches its high watermark. Requires transaction_markers > 0.", c.stable)
+		"The current leader's last stable offset always eventually reaches its high watermark. To check this property, "+
+			"enable transactions (transaction_markers > 0).", c.stable)
 	c.needs("markers")
 	c.again("elr-recovers", "L12", "KIP-966",
-		"The partition always eventually has a leader, unless the ELR contains no running, unfenced broker.", c.elrBack)
+		"An offline partition eventually gets a leader, provided that some eligible leader replica (ELR) is running and unfenced.", c.elrBack)
 }
 
 // again adds the claim that it is so again and again.

@@ -9,11 +9,13 @@ func (c *catalogue) logFamily() {
 	c.always("log-matching-below-hw", []string{"K04"}, "KAFKA-6880",
 		"Any two replicas agree on every record below both high watermarks.", c.logMatching)
 	c.always("no-uncommitted-exposure", []string{"K13"}, "KAFKA-14704",
-		"Every record that is below a replica's high watermark or was read by a consumer is the committed record for its offset.", c.noExposure)
+		"Only committed records are visible to consumers. The check covers records that a consumer has read and records"+
+			" below any replica's high watermark.", c.noExposure)
 	c.promisedIf(c.fenced() && c.p.DivergeSkipsHW && c.p.LossyCrashes() == 0)
 	c.always("epoch-cache-matches-log", []string{"K14"}, "KAFKA-7415, KAFKA-10706",
 		"Every epoch cache is sorted by epoch and start offset. Each entry points to its epoch's first record, or to "+
-			"the log end if there is none. The cache includes the last record's epoch and a leader's current epoch.",
+			"the log end offset if the epoch has no records. The cache has an entry for the epoch of the log's last record. A"+
+			" leader's cache also has an entry for its current epoch.",
 		c.cacheMatches)
 	c.promisedIf(c.fenced())
 	c.always("log-epochs-monotone", []string{"K15"}, "KIP-101",

@@ -10,13 +10,15 @@ func (c *catalogue) logStartFamily() {
 	c.family = "where logs begin"
 	c.step("log-start-within-hw", nil, "KAFKA-5634",
 		"A broker never advances its log start offset past its high watermark, unless it discards its whole log to "+
-			"follow the leader. Requires deletes or retentions above 0.", c.startWithinHW)
+			"follow the leader. To check this property, enable record deletion (set `deletes` or `retentions` above 0).", c.startWithinHW)
 	c.ofStarts(c.p.RetentionStopsAtHW)
 	c.always("hw-not-below-log-start", nil, "KAFKA-3978",
-		"A replica's high watermark is never below its log start offset. Requires deletes or retentions above 0.", c.hwNotBelowStart)
+		"A replica's high watermark is never below its log start offset. To check this property, enable record deletion"+
+			" (set `deletes` or `retentions` above 0).", c.hwNotBelowStart)
 	c.ofStarts(c.p.RetentionStopsAtHW && c.p.HWStaysAboveStart)
 	c.always("log-start-within-log", nil, "KAFKA-7104",
-		"The log start offset never exceeds the log end offset. Requires deletes or retentions above 0.", c.startWithinLog)
+		"The log start offset never exceeds the log end offset. To check this property, enable record deletion (set "+
+			"`deletes` or `retentions` above 0).", c.startWithinLog)
 	c.ofStarts(true)
 	c.step("full-truncation-needed", nil, "KAFKA-2143, KAFKA-2477",
 		"An out-of-range follower deletes its whole log only if the leader's log start offset is above the follower's LEO.", c.emptiedOnlyIfNeeded)

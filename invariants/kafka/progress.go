@@ -17,29 +17,33 @@ func (c *catalogue) progressFamily() {
 	c.request(c.always("stale-leader-has-news", nil, "KAFKA-2729, KAFKA-13858",
 		"A leader with stale metadata always has a metadata update on the way.", c.staleLeaderHasNews))
 	c.request(c.step("hw-raised-when-possible", nil, "KAFKA-13091",
-		"A leader advances its high watermark as far as possible whenever its ISR, log or follower offsets change. Lag "+
-			"timeouts, fencing, rejected ISR changes and min.insync.replicas changes need not trigger an update. Related "+
+		"A leader advances its high watermark as far as possible whenever its ISR, log or follower offsets change. The "+
+			"leader need not recompute its high watermark after a lag timeout, a broker fencing, a rejected ISR change or a "+
+			"change to min.insync.replicas. Related "+
 			"liveness property: hw-advances.",
 		c.raisedWhenPossible))
 	c.request(c.always("hw-waits-only-for-eligible", nil, "KAFKA-15021",
-		"The current leader's high watermark never waits for a broker outside the maximal ISR that is fenced or "+
-			"shutting down. Requires hw_waits_for_caught_up. Related liveness property: produce-answered.", c.waitsForEligible))
+		"The current leader's high watermark waits for a fenced or stopping broker only if that broker is in the ISR or"+
+			" joining it. The property applies only if the high watermark waits for caught-up followers outside the ISR "+
+			"(hw_waits_for_caught_up). Related liveness property: produce-answered.", c.waitsForEligible))
 	c.request(c.step("epoch-start-fixed", nil, "KAFKA-13790",
 		"A leader's epoch start offset never changes within one leader epoch. Related liveness property: joins-isr.", c.epochStartFixed))
 	c.request(c.step("newcomer-caught-up", nil, "KAFKA-4313",
-		"A follower joins the maximal ISR only if it caught up within replica.lag.time.max.ms. A violation is expected "+
-			"with three replicas, where a slow ISR member can keep the high watermark low. Requires hw_waits_for_caught_up.", c.newcomerCaughtUp))
+		"A leader starts adding a follower to the ISR only if the follower has caught up within replica.lag.time.max.ms. A violation is expected "+
+			"with three replicas, where a slow ISR member can keep the high watermark low. The property applies only if "+
+			"the high watermark waits for caught-up followers outside the ISR (hw_waits_for_caught_up).", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"A follower that joins the maximal ISR is caught up, or no further behind than a replica that the high "+
-			"watermark already waits for. Not enforced while a high watermark update is overdue. Requires "+
-			"hw_waits_for_caught_up. Related liveness property: isr-stabilises.", c.newcomerNotAlone))
+		"A leader starts adding a lagging follower to the ISR only if the high watermark already waits for another "+
+			"replica that lags at least as much. The property does not apply while the leader could advance its high "+
+			"watermark but has not yet done so. The property applies only if the high watermark waits for caught-up followers"+
+			" outside the ISR (hw_waits_for_caught_up). Related liveness property: isr-stabilises.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",
 		"A leader never removes a follower from the ISR if it knows that the follower has its whole log.", c.removesLaggards))
 	c.request(c.step("divergence-shrinks", nil, "KAFKA-10706",
-		"Every diverging fetch response or OffsetsForLeaderEpoch response changes the follower's state, so the follower"+
-			" does not repeat the same request forever. Related liveness property: follower-catches-up.", c.divergenceShrinks))
+		"A follower makes progress each time the leader tells it where to truncate, so it never repeats the same Fetch "+
+			"or OffsetsForLeaderEpoch request forever. Related liveness property: follower-catches-up.", c.divergenceShrinks))
 	c.request(c.always("fetcher-alive", nil, "KAFKA-8346, KAFKA-8012, KAFKA-5758",
-		"A follower's fetcher keeps working while its leader is running in the same epoch. Not enforced while newer "+
+		"A follower's fetcher keeps working while its leader is running in the same epoch. The property does not apply while newer "+
 			"metadata is on its way to the follower. Related liveness property: follower-catches-up.", c.fetcherAlive))
 	c.request(c.step("nobody-halts", nil, "KAFKA-7414, KAFKA-3410",
 		"A broker never halts itself; it stops only through a process crash, a power failure or a shutdown. Related "+

@@ -14,15 +14,17 @@ func (c *catalogue) readerFamily() {
 	}
 	moved := func(s *State) bool { return s.Reader.Position > 0 }
 	c.step("reader-not-reset", nil, "KAFKA-725, KIP-207",
-		"The consumer's position never moves backward. Not enforced after an unclean election. Requires consumer=on.",
+		"The consumer's position never moves backward. The property does not apply after an unclean election. To check "+
+			"this property, add a consumer to the model (consumer=on).",
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"Up to its position, the consumer has read the same committed records that the current leader has. Not enforced"+
-			" after an unclean election. Requires consumer=on.", c.readerMissesNothing).Premise = moved
+		"Up to its position, the consumer has read the same committed records that the current leader has. The property"+
+			" does not apply after an unclean election. To check this property, add a consumer to the model (consumer=on).", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",
-		"A leader redirects the consumer only to an ISR member that is known to have the consumer's offset. Requires consumer=on.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
+		"A leader redirects the consumer only to an ISR member that is known to have the consumer's offset. To check "+
+			"this property, add a consumer to the model (consumer=on).", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
 	c.needs("reader=on", "fetch_from_follower=on")
 	c.promisedIf(c.p.HasReader && c.p.FetchFromFollower)
 }
@@ -32,7 +34,7 @@ func (c *catalogue) transactionFamily() {
 	c.family = "what clients see"
 	c.always("open-has-owner", nil, "KAFKA-20716",
 		"No transaction hangs: the last stable offset trails the high watermark only while a transaction is ongoing or "+
-			"its marker is pending. Requires transaction_markers > 0.", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
+			"waiting for its commit or abort marker. To check this property, enable transactions (transaction_markers > 0).", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
 	c.needs("markers", acksKept)
 	c.promisedIf(c.p.Transactional())
 }

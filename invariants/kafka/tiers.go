@@ -9,21 +9,21 @@ import (
 func (c *catalogue) tierFamily() {
 	c.family = "where logs begin"
 	c.always("remote-matches-committed", nil, "KIP-405",
-		"The records that the current leader reads from remote storage are the committed records. Not enforced after an"+
-			" unclean election. Requires remote_segment_copies > 0.", c.remoteMatches)
+		"The records that the current leader reads from remote storage are the committed records. The property does not apply after an"+
+			" unclean election. To check this property, enable uploads to remote storage (remote_segment_copies > 0).", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",
-		"Every record that a leader no longer stores locally is in remote storage, with the same leader epoch. Requires"+
-			" remote_segment_copies > 0.",
+		"Every record that a leader no longer stores locally is in remote storage, with the same leader epoch. To check"+
+			" this property, enable uploads to remote storage (remote_segment_copies > 0).",
 		c.noHole)
 	c.ofTiers()
 	c.always("hw-position-known", nil, "KAFKA-16452",
-		"A leader serves fetches even if its high watermark is below its local log start offset. Requires "+
-			"remote_segment_copies, retentions and checkpoints above 0.", c.hwPosition)
+		"A leader serves fetches even if its high watermark is below its local log start offset. To check this "+
+			"property, set the constants `remote_segment_copies`, `retentions` and `checkpoints` above 0.", c.hwPosition)
 	c.ofTiers()
 	c.step("log-start-monotone", nil, "KAFKA-16146",
-		"A broker keeps its log start offset across a clean restart. Requires checkpoints above 0, together with "+
-			"deletes, retentions or remote_segment_copies.",
+		"A broker keeps its log start offset across a clean restart. To check this property, set the constant "+
+			"`checkpoints` above 0. Also set one of the constants `deletes`, `retentions` or `remote_segment_copies` above 0.",
 		c.startSurvives)
 	c.ofStarts(true)
 }

@@ -16,7 +16,7 @@ var sizes = []setting{
 	bound("min_insync_replicas", func(p *Protocol) *int { return &p.MinIsr }, 2, 1, MaxBrokers,
 		"Minimum ISR size at which the leader accepts acks=all writes."),
 	bound("broker_min_insync_replicas", func(p *Protocol) *int { return &p.BrokerMinIsr }, 0, 0, MaxBrokers,
-		"The brokers' min.insync.replicas, if it differs from the controller's; 0 means the same value (KAFKA-16540)."),
+		"Gives the brokers a different min.insync.replicas from the controller (KAFKA-16540). With 0, the brokers use the controller's value."),
 	bound("records", func(p *Protocol) *uint8 { return &p.records }, 1, 0, Capacity,
 		"Maximum number of records that producers send."),
 	bound("fetch_records", func(p *Protocol) *Offset { return &p.fetchRecords }, 1, 1, Capacity,
@@ -30,14 +30,16 @@ var options = []setting{
 	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks setting of Produce requests.").
 		spelled("-1", "all"),
 	choice("track_acks", "off", "off | with-hw | separate", func(p *Protocol, v int) { p.TrackAcks = TrackAcks(v) },
-		"How acks=all acknowledgments are modeled. off: not tracked. with-hw: sent in the step that advances the high "+
-			"watermark. separate: sent in a later step."),
+		"Selects when the leader acknowledges acks=all writes. With `off`, the model does not track acknowledgments. "+
+			"With `with-hw`, the leader acknowledges a write in the step that commits it. With `separate`, the leader "+
+			"acknowledges it in a later step."),
 	choice("numbers", "kept", "kept | renumbered | sliding", func(p *Protocol, v int) { p.Numbers = Numbers(v) },
-		"Normalizes growing counters so that liveness checks can cover endless writes or ISR changes. kept: exact "+
-			"values. renumbered: only the order of partition epochs is kept. sliding: also drops records that all replicas "+
-			"have and know are committed; `records` then limits the remaining records."),
+		"Keeps the state space finite when a liveness check allows endless writes or ISR changes. With `kept`, epochs "+
+			"and offsets keep their exact values. With `renumbered`, states record only which partition epochs are newer than"+
+			" others. With `sliding`, states also omit records that every replica has and knows to be committed. Omitted "+
+			"records do not count toward the `records` limit."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
-		"Adds a consumer that tracks its position. The consumer is in the same rack as the last broker."),
+		"Adds a consumer that tracks its position. The consumer is in the same rack as the highest-numbered broker."),
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
 		"The offset that the consumer resets to when its position is out of range.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
@@ -256,7 +258,7 @@ var budgets = []allowance{
 		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of changes to min.insync.replicas."),
 	limited("reassignments", "reassignments", func(p *Protocol) *budget { return &p.reassignBudget },
 		func(u *Used) *uint8 { return &u.Reassignments }, 0, MaxBrokers,
-		"Maximum number of replica removals or, with reassignment=process, of reassignments started."),
+		"Maximum number of partition reassignments. By default, each reassignment removes one replica; set reassignment=process to add replicas too."),
 	limited("cancels", "canceled reassignments", func(p *Protocol) *budget { return &p.cancelBudget },
 		func(u *Used) *uint8 { return &u.Cancels }, 0, MaxBrokers,
 		"Maximum number of reassignments canceled while in progress.").needing(asProcess),
@@ -271,7 +273,7 @@ var budgets = []allowance{
 			"checkpointed high watermark."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of high watermark checkpoints that a restarted broker writes before it hosts this partition.").
+		"Maximum number of times that a restarted broker writes its high watermark checkpoint file before it learns of this partition.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of log flushes.").
@@ -288,8 +290,8 @@ var budgets = []allowance{
 		"Maximum number of appends that fail after the record is written to the segment file."),
 	limited("lost_answers", "lost AlterPartition responses", func(p *Protocol) *budget { return &p.lostBudget },
 		func(u *Used) *uint8 { return &u.LostAnswers }, 0, 15,
-		"Maximum number of lost AlterPartition requests or responses. With zk_retry_conflicts_with_own_write=on, lost "+
-			"ZooKeeper responses count too.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
+		"Maximum number of lost AlterPartition requests or responses. Lost ZooKeeper responses also count when the "+
+			"ZooKeeper retry bug is enabled (zk_retry_conflicts_with_own_write=on).").needing(needsAlter + " or cas_retry_sees_own_write=on"),
 	limited("controller_failovers", "controller failovers", func(p *Protocol) *budget { return &p.failoverBudget },
 		func(u *Used) *uint8 { return &u.Failovers }, 0, 15,
 		"Maximum number of controller failovers between choosing a leader and writing that choice to ZooKeeper.").needing(needsZk),

@@ -71,7 +71,7 @@ func constantsPage(list []model.Constant) string {
 			bounds += row(name, values, c.Default, c.Doc)
 		}
 	}
-	return out + "\n## Sizes, fault bounds and clients\n\nEach maximum applies to a single trace.\n\n" +
+	return out + "\n## Sizes, fault bounds and clients\n\nEach maximum below limits how often something can happen in one trace.\n\n" +
 		header("Constant", "Values", "Default", "Description") + bounds +
 		"\n## Protocol behavior\n\nThe [defaults](releases.md#defaults) depend on the protocol version.\n" +
 		"For an on/off constant, the description gives the behavior when it is on.\n\n" +
@@ -90,7 +90,7 @@ func releasesPage(list []model.Constant) string {
 		out += row(code(g.Name), g.Doc)
 		head = append(head, g.Name)
 	}
-	out += "\n## Releases\n\nEach release is modeled as a protocol version or another release, with some [constants](constants.md) changed.\n\n" +
+	out += "\n## Releases\n\nTo model a release, mc starts from the version in the second column and applies the [constants](constants.md) in the third column.\n\n" +
 		header("Release", "Based on", "Changed constants")
 	releases := slices.Clone(kafka.Releases)
 	for _, f := range kafka.Variants.Families {
@@ -130,7 +130,7 @@ func actionsPage(m *model.Model[kafka.State]) string {
 	head := header("Action", "Arguments", "Description", "Reference")
 	return "# Actions\n\nEach step in a trace of the `kafka` model is one of these actions (`Rule` in Go).\n\n" +
 		"## Default actions\n\n" + head + standard +
-		"\n## Other actions\n\nThese actions need another protocol version or other [constants](constants.md).\n\n" + head + optional
+		"\n## Other actions\n\nThe following actions are disabled by default. To enable them, select another protocol version or change the [constants](constants.md).\n\n" + head + optional
 }
 
 func propertiesPage(m *model.Model[kafka.State]) string {

@@ -6,8 +6,8 @@ type steps = model.Steps[State]
 
 var fetchWaits = flag("fetch_waits", func(p *Protocol) *bool { return &p.FetchWaits },
 	"off", "",
-	"A fetch that finds no records may wait at the leader and return records that arrive later. When off, the model"+
-		" represents this as a later fetch.").
+	"A fetch that finds no records may wait at the leader and return records that arrive later. When off, the leader"+
+		" responds immediately, and the follower gets new records with its next fetch.").
 	ofScenario()
 
 // fetch is one fetch request and the leader's whole processing of it; the

@@ -17,15 +17,15 @@ var Generations = withKips([]model.Variant{
 		"0.10.2 and earlier)."},
 	{Name: "kip-101", Ref: "KIP-101", Doc: "A follower sends OffsetsForLeaderEpoch and truncates to the end offset that the " +
 		"leader returns (Kafka 0.11 to 1.x)."},
-	{Name: "kip-279", Ref: "KIP-279", Doc: "The OffsetsForLeaderEpoch response also names the epoch, so the follower can " +
-		"repeat the request for an earlier one (Kafka 2.0)."},
+	{Name: "kip-279", Ref: "KIP-279", Doc: "The OffsetsForLeaderEpoch response includes a leader epoch, so the " +
+		"follower can step back to the last epoch that both logs share (Kafka 2.0)."},
 	{Name: "kip-320", Ref: "KIP-320", Doc: "Leaders reject follower requests from another leader epoch. A follower must reach" +
 		" the epoch start offset to join the ISR (Kafka 2.1)."},
 	{Name: "kip-497", Ref: "KIP-497", Doc: "Fetch responses report log divergence (KIP-595), and leaders change the ISR " +
 		"through AlterPartition requests (Kafka 3.1)."},
 	{Name: "kip-903", Ref: "KIP-903", Doc: "A broker that is fenced or has a stale broker epoch cannot join the ISR (KIP-841," +
 		" KIP-903; Kafka 3.6)."},
-	{Name: "kip-966", Ref: "KIP-966", Doc: "The high watermark stops below min.insync.replicas, and eligible leader replicas " +
+	{Name: "kip-966", Ref: "KIP-966", Doc: "The high watermark does not advance while the ISR is smaller than min.insync.replicas. Eligible leader replicas " +
 		"(ELR) can be elected when the ISR is empty (Kafka 4.1)."},
 })
 

@@ -6,7 +6,7 @@ import (
 	"mc/model"
 )
 
-const doc = "Replication of one Kafka partition, from high-watermark truncation to eligible leader replicas."
+const doc = "Models how Kafka replicates one partition, in each protocol version from Kafka 0.10.2 to 4.x."
 
 // Template is the model before its constants are known. It has no
 // properties; package invariants/kafka has the catalogue.

@@ -121,13 +121,14 @@ var glossary = []model.Term{
 		See:      []string{"replicas"},
 		Sentence: "A replica is one broker's copy of a partition, and the replication factor is the number of replicas.",
 		Picture:  picture("logs", "The replication factor is 3: brokers b1, b2 and b3 each have a replica."),
-		Doc:      "The constant `replicas` sets the replication factor. Every broker has a replica unless reassignment=process.",
+		Doc: "The constant `replicas` sets the replication factor. Every broker has a replica, unless multi-step " +
+			"reassignments are enabled (reassignment=process).",
 	},
 	{Names: []string{"leader", "follower", "leader and follower"},
 		See:      []string{"one-leader-per-epoch", "Learn"},
 		Sentence: "The leader is the replica that accepts writes and serves fetches, and the followers copy its log.",
-		Picture: picture("logs", "The label next to each broker shows the role that it believes it has. The controller's line"+
-			" shows the elected leader.", "leader"),
+		Picture: picture("logs", "The label next to each broker shows the role that it believes it has. The diagram's "+
+			"controller line shows the elected leader.", "leader"),
 	},
 	{Names: []string{"LEO", "log end offset"}, See: []string{"remote-leo-sound"},
 		Sentence: "The offset that the next record appended to a replica's log will get.",
@@ -148,15 +149,15 @@ var glossary = []model.Term{
 		Picture:  picture("the-high-watermark", "This fetch commits record a. Record b is not committed yet, although b2 has it too.", "committed"),
 	},
 	{Names: []string{"ISR", "in-sync replicas"}, See: []string{"isr_update", "KIP-497"},
-		Sentence: "The leader and its caught-up followers, which must all have a record before it is committed and from which" +
-			" new leaders are elected.",
+		Sentence: "The leader and its caught-up followers, all of which must have a record before it is committed; new " +
+			"leaders are normally elected from this set.",
 		Picture: picture("the-isr", "b3 never fetched and is removed from the ISR. The high watermark then advances over the "+
 			"records that b1 and b2 have.", "ISR", "partition epoch", "LEO of"),
 		Doc: "The controller and the leader each keep a copy of the ISR, and the copies can differ temporarily.",
 	},
 	{Names: []string{"maximal ISR", "maximalIsr"}, See: []string{"hw-within-maximal-isr"},
-		Sentence: "The ISR plus any followers that a pending AlterPartition request would add, which the leader uses to " +
-			"compute the high watermark.",
+		Sentence: "The ISR plus any followers that a pending AlterPartition request would add; the leader uses this " +
+			"larger set to compute the high watermark.",
 		Picture: picture("the-maximal-isr", "b1 and b2 have record b, but the high watermark stays at 1 because the "+
 			"controller may already have added b3 to the ISR.", "ISR", "pending", "maximal ISR", "LEO of", "AlterPartition"),
 	},
@@ -193,10 +194,10 @@ var glossary = []model.Term{
 			"on stale state.",
 		Picture: picture("the-isr", "The ISR shrink raised the partition epoch from 0 to 1 and left the leader epoch unchanged.",
 			"partition epoch", "leader epoch"),
-		Doc: "The partition epoch is the Go field `Version`.",
+		Doc: "The Go source code stores the partition epoch in the field `Version`.",
 	},
 	{Names: []string{"broker epoch", "incarnation"}, See: []string{"eligible_broker_epoch", "KIP-903"},
-		Sentence: "A number that a broker receives each time it registers, which identifies requests sent before a restart as stale.",
+		Sentence: "A number that a broker receives each time it registers, so that the controller can recognize requests sent before the broker restarted.",
 		Picture:  picture("broker-epochs", "b3 has registered with a new broker epoch and stays out of the ISR until it catches up.", "broker epoch of", "ISR"),
 		Doc:      "The Go code calls the broker epoch `Incarnation`.",
 	},
@@ -215,15 +216,15 @@ var glossary = []model.Term{
 	},
 	{Names: []string{"divergence", "diverging logs", "log divergence"},
 		See: []string{"log-matching-below-hw", "different-records-at-one-offset"},
-		Sentence: "Two logs diverge when they hold different records at the same offset, which is harmless above the high " +
-			"watermark and is data loss below it.",
+		Sentence: "Two logs diverge when they hold different records at the same offset; divergence is harmless above " +
+			"the high watermark but means data loss below it.",
 		Picture: picture("divergence", "At offset 1, b1 has record b and b2 has record c. Neither record is committed, and "+
 			"the broker that ends up as follower truncates.", "committed"),
 	},
 	{Names: []string{"controller"}, See: []string{"single_controller", "AlterPartition"},
 		Sentence: "The node that elects leaders and manages the ISR: a broker in ZooKeeper mode, or a separate quorum in " +
 			"KRaft mode (the only mode since Kafka 4.0).",
-		Picture: picture("the-elr", "The controller's line shows the current partition state. The brokers' copies of that "+
+		Picture: picture("the-elr", "The diagram's controller line shows the current partition state. The brokers' copies of that "+
 			"state can be older.", "leader", "leader epoch", "partition epoch", "ISR", "ELR", "last known", "fenced"),
 	},
 	{Names: []string{"AlterPartition", "AlterIsr", "AlterPartition request"},
@@ -244,8 +245,8 @@ var glossary = []model.Term{
 		See:      []string{"fences", "session-fence-by-the-controller"},
 		Sentence: "A broker's lease with the controller, which expires if the broker stops sending heartbeats.",
 		Picture:  picture("fencing", "b3 sent its last heartbeat nine seconds before this step.", "fenced"),
-		Doc: "A model check has no clock: any session may expire at any step, up to the bound session_expirations. Scripts " +
-			"use their `session` timeout.",
+		Doc: "A model check has no clock: any session may expire at any step, and the constant session_expirations " +
+			"limits how often. In a script with a clock, sessions expire after the `session` timeout.",
 	},
 	{Names: []string{"clean leader election", "clean election"},
 		See:      []string{"elected-in-this-order", "unclean_elections"},
@@ -288,8 +289,8 @@ var glossary = []model.Term{
 		Sentence: "The time that a follower may lag behind before the leader removes it from the ISR.",
 		Picture: picture("the-lag-window", "b3 last fetched at 1 second. The leader checks for lag every 15 seconds and "+
 			"removed b3 at 45 seconds.", "ISR"),
-		Doc: "A model check has no clock: any follower may time out at any step, up to the bound lag_timeouts. Scripts use " +
-			"their `lag` timeout.",
+		Doc: "A model check has no clock: any follower may time out at any step, and the constant lag_timeouts limits " +
+			"how often. In a script with a clock, followers time out after the `lag` interval.",
 	},
 	{Names: []string{"reassignment", "partition reassignment"}, See: []string{"reassignments", "KAFKA-15665"},
 		Sentence: "Moving a partition to a different set of brokers, where the new replicas catch up before the old ones are removed.",

@@ -114,7 +114,7 @@ func (p *Protocol) replicationRules() []draft {
 			p.endMoves, p.tellEndMoves, leader).needs(p.records > 0 && p.ReadsBeyondEnd),
 		r("Fetch", "", "A follower sends a Fetch request, and the leader records the follower's fetch offset.",
 			p.fetch, p.tellFetch, follower),
-		r("FetchEarly", "KAFKA-7104", "Like Fetch, but the response carries the high watermark from before the leader "+
+		r("FetchEarly", "KAFKA-7104", "A follower sends a Fetch request, and the response carries the high watermark from before the leader "+
 			"processed the request.",
 			p.fetchEarly, p.tellFetch, follower).needs(p.ReplyHW == ReplyEither),
 		r("FetchWaits", "", "The leader responds to a fetch that was waiting for new records.",
@@ -127,21 +127,21 @@ func (p *Protocol) replicationRules() []draft {
 			p.partitionFails, p.tellFailure, follower).fault().needs(p.failureBudget.some()),
 		r("OtherFails", "KAFKA-8346", "A follower's fetcher thread dies from an error on another partition.",
 			p.otherFails, p.tellFailure, follower).fault().needs(p.failureBudget.some() && p.ThreadDiesWithPartition),
-		r("OtherLeaves", "KAFKA-5758", "Another partition is reassigned away from a follower. The follower's Fetch requests "+
+		r("OtherLeaves", "KAFKA-5758", "A reassignment removes an unrelated partition from a follower's broker. The follower's Fetch requests "+
 			"fail until it learns of the change.",
 			p.otherLeaves, p.tellOther("another partition is moved off %s", "%s does not know that it no longer hosts "+
 				"another partition. Its Fetch requests to %s still include that partition and fail."), follower).fault().needs(p.starves()),
-		r("OtherStopped", "KAFKA-5758", "A follower learns that it no longer hosts another partition and stops fetching it.",
+		r("OtherStopped", "KAFKA-5758", "A follower learns that an unrelated partition was reassigned to another broker, and stops fetching that partition.",
 			p.otherStopped, p.tellOther("%s stops fetching another partition", "%s learns that it no longer hosts another partition "+
 				"and drops it from Fetch requests to %s."), follower, leader).needs(p.starves()),
-		r("AskLatest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log end offset and truncates if its "+
-			"own log is longer.",
+		r("AskLatest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log end offset and truncates to"+
+			" that offset if its own log extends past it.",
 			p.askLatest, p.tellAskLatest, follower).needs(p.asksRange),
-		r("AskEarliest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log start offset and restarts its "+
-			"log there if it has fallen behind that offset.",
+		r("AskEarliest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log start offset. If the "+
+			"follower's log ends before that offset, the follower deletes its log and fetches from that offset.",
 			p.askEarliest, p.tellAskEarliest, follower).needs(p.asksRange),
-		r("AskEarliestLocal", "KIP-405", "A follower whose fetch offset has moved to remote storage restarts its log at the "+
-			"leader's local log start offset.",
+		r("AskEarliestLocal", "KIP-405", "A follower needs records that the leader has moved to remote storage. The "+
+			"follower deletes its log and fetches from the leader's first local offset.",
 			p.askEarliestLocal, p.tellAskEarliestLocal, follower).needs(p.Tiered),
 		r("DeleteRecords", "KIP-107", "A client deletes the beginning of a leader's log, up to the high watermark.",
 			p.deleteRecords, p.tellStart, leader, number("to", 1, int(p.records))).needs(p.deleteBudget.some() && p.LogStartReplicated),
@@ -272,8 +272,8 @@ func (p *Protocol) fileRules() []draft {
 	b := p.broker("broker")
 	ends := p.stops() || p.halts()
 	return []draft{
-		r("CheckpointEarly", "KAFKA-6604", "A restarted broker rewrites the high watermark checkpoint before it hosts the "+
-			"partition, which drops the partition's entry.",
+		r("CheckpointEarly", "KAFKA-6604", "A restarted broker rewrites its high watermark checkpoint file before it "+
+			"learns of this partition. The partition's saved high watermark is lost.",
 			p.checkpointEarly, event("%s drops the partition from its HW checkpoint",
 				"%s rewrites its high watermark checkpoint after a restart. It does not host this partition yet, so the "+
 					"partition's entry is lost."), b).

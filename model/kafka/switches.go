@@ -47,9 +47,10 @@ var Columns = []Column{
 		"high-watermark | epoch-offset | epoch-pair | on-fetch",
 		"high-watermark epoch-offset epoch-pair epoch-pair on-fetch on-fetch on-fetch",
 		"KIP-101, KIP-279, KIP-595",
-		"How a follower finds its truncation offset. high-watermark: it uses its own HW. epoch-offset: "+
-			"OffsetsForLeaderEpoch returns an offset. epoch-pair: that response also names the epoch. on-fetch: the Fetch "+
-			"response reports divergence."),
+		"Selects how a follower decides where to truncate its log. With `high-watermark`, the follower truncates to its"+
+			" own high watermark. With `epoch-offset`, the follower truncates to the end offset in the OffsetsForLeaderEpoch "+
+			"response. With `epoch-pair`, the response also names the leader epoch that ends at that offset. With `on-fetch`,"+
+			" the Fetch response tells the follower where the logs diverge."),
 	flag("fence_fetch", func(p *Protocol) *bool { return &p.FenceFetch },
 		"--  off off on  on  on  on", "KIP-320",
 		"The leader rejects Fetch requests whose leader epoch differs from its own.").when(needsEpochs),
@@ -58,7 +59,8 @@ var Columns = []Column{
 		"The leader rejects OffsetsForLeaderEpoch requests whose current leader epoch differs from its own.").when(needsLookup),
 	flag("register_epoch_on_election", func(p *Protocol) *bool { return &p.RegisterEpochOnElection },
 		"--  off off on  on  on  on", "KAFKA-7415",
-		"A new leader adds its epoch to the epoch cache as soon as it is elected. A new cache entry replaces conflicting entries.").when(needsEpochs),
+		"A new leader adds its epoch to the epoch cache as soon as it is elected. Adding an epoch to the cache removes "+
+			"existing entries that conflict with it.").when(needsEpochs),
 	flag("truncate_every_epoch_bump", func(p *Protocol) *bool { return &p.TruncateEveryEpochBump },
 		"--  off off on  on  on  on", "KAFKA-7164",
 		"A follower checks for truncation in every new leader epoch, even if the same broker is still leader.").when(needsEpochs),
@@ -74,8 +76,8 @@ var Columns = []Column{
 	axis("isr_update", func(p *Protocol) *IsrUpdate { return &p.IsrUpdate },
 		"zk-cas | alter-partition", "zk-cas zk-cas zk-cas zk-cas alter-partition alter-partition alter-partition",
 		"KIP-497",
-		"How the leader changes the ISR. zk-cas: with a conditional write to ZooKeeper. alter-partition: with a request"+
-			" to the controller."),
+		"Selects how the leader changes the ISR. With `zk-cas`, the leader makes a conditional write to ZooKeeper. With"+
+			" `alter-partition`, the leader sends an AlterPartition request to the controller."),
 	flag("hw_after_alter_commit", func(p *Protocol) *bool { return &p.HWAfterAlterCommit },
 		"--  --  --  --  on  on  on", "KAFKA-13091",
 		"The leader recomputes the high watermark when the controller confirms an ISR change.").when(needsAlter),
@@ -112,16 +114,17 @@ var Columns = []Column{
 		"The high watermark does not advance while the ISR is smaller than min.insync.replicas."),
 	flag("elr", func(p *Protocol) *bool { return &p.Elr },
 		"off off off off off off on", "KIP-966",
-		"Enables eligible leader replicas: a replica stays electable if its removal leaves the ISR below "+
-			"min.insync.replicas. The ISR may become empty."),
+		"Enables eligible leader replicas: a replica that leaves the ISR can still be elected if fewer than "+
+			"min.insync.replicas members remain. The ISR may become empty."),
 	flag("clean_shutdown_detection", func(p *Protocol) *bool { return &p.CleanShutdownDetection },
 		"--  --  --  --  off off on", "KAFKA-18635",
-		"A broker stays eligible when it re-registers after a clean shutdown. When off, every restart counts as unclean.").when("rereg_removes_isr=on").needing("clean_stops"),
+		"A broker stays eligible for leader election when it re-registers after a clean shutdown. When off, every "+
+			"restart counts as unclean.").when("rereg_removes_isr=on").needing("clean_stops"),
 	axis("recovery", func(p *Protocol) *Recovery { return &p.Recovery },
 		"none | last-leader | balanced | aggressive", "none none none none none none last-leader",
 		"KIP-966",
-		"How the controller chooses a leader when the ISR and ELR are both empty. The balanced and aggressive "+
-			"strategies follow KIP-966, not released code."),
+		"How the controller chooses a leader when the ISR and ELR are both empty. The `balanced` and `aggressive` "+
+			"strategies are modeled on the KIP-966 proposal, not on a Kafka release."),
 	flag("last_known_leader_must_be_alive", func(p *Protocol) *bool { return &p.LastKnownLeaderMustBeAlive },
 		"--  --  --  --  --  --  on", "KAFKA-19522",
 		"The controller elects the last known leader only if that broker is active.").when("recovery=last-leader").needing(restarts),
@@ -136,7 +139,7 @@ var Columns = []Column{
 		"The OffsetsForLeaderEpoch response arrives in a separate step, so other events can happen first.").when(needsLookup).ofScenario(),
 	flag("caught_up_by_previous_fetch", func(p *Protocol) *bool { return &p.CaughtUpByPreviousFetch },
 		"on", "KAFKA-4485",
-		"A follower also counts as caught up if it reaches the log end offset that the leader had at the follower's previous fetch."),
+		"A follower counts as caught up once it has every record that the leader had at the follower's previous fetch."),
 	flag("hw_waits_for_caught_up", func(p *Protocol) *bool { return &p.HWWaitsForCaughtUp },
 		"on", "KAFKA-4485",
 		"The high watermark waits for caught-up followers outside the ISR."),
@@ -155,7 +158,7 @@ var Columns = []Column{
 		"The controller rejects an ISR that does not include the leader.").when(needsAlter).needing("retry_empties_isr"),
 	flag("retry_empties_isr", func(p *Protocol) *bool { return &p.RetryEmptiesIsr },
 		"--  --  --  --  off off off", "KAFKA-15353",
-		"A repeated AlterPartition request carries an empty ISR.").when(needsAlter).needing("lost_answers"),
+		"Enables a bug in which a retried AlterPartition request carries an empty ISR.").when(needsAlter).needing("lost_answers"),
 	flag("cache_repaired_on_load", func(p *Protocol) *bool { return &p.CacheRepairedOnLoad },
 		"on", "KAFKA-16541",
 		"At startup, a broker removes epoch cache entries that have no records in its log.").
@@ -205,24 +208,25 @@ var Columns = []Column{
 		"A new leader does not return the latest offset until its high watermark reaches its epoch start offset.").needing("reads"),
 	flag("read_above_hw_is_error", func(p *Protocol) *bool { return &p.ReadAboveHWIsError },
 		"off", "KAFKA-725",
-		"A consumer fetch above the high watermark fails as out of range. When off, the fetch returns no records, and "+
-			"fails only beyond the log end offset.").needing("reader=on"),
+		"A consumer fetch above the high watermark fails as out of range. When off, a fetch between the high watermark "+
+			"and the log end offset returns an empty response.").needing("reader=on"),
 	flag("consumer_read_atomic", func(p *Protocol) *bool { return &p.ConsumerReadAtomic },
 		"on", "KAFKA-9807, KAFKA-9835",
-		"A consumer fetch reads the high watermark and the records atomically. When off, the records are read later; if"+
-			" the high watermark was at the log end, the read runs to the end of the file.").needing("reads"),
+		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the records "+
+			"in a later step. If the whole log was committed when the fetch began, that read also returns uncommitted records"+
+			" appended since.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
-		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, it "+
-			"applies the response if the leader and offset still match.").when(needsLookup).needing("split_lookup").
+		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the "+
+			"follower applies the stale response if its leader and its fetch offset have not changed since the request.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
-		"A follower discards a fetch response from another leader epoch. When off, it applies the response if the "+
-			"leader and offset still match.").splitFrom("drop_stale_responses"),
+		"A follower discards a fetch response from another leader epoch. When off, the follower applies the stale "+
+			"response if its leader and its fetch offset are the same as when it sent the request.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
-		"A fetcher applies a pending truncation even after the partition was removed from it and the broker became leader.").when(needsOnFetch),
+		"A replica fetcher thread carries out a pending truncation even though its broker has since become the partition's leader.").when(needsOnFetch),
 	flag("append_checks_leader_epoch", func(p *Protocol) *bool { return &p.AppendChecksLeaderEpoch },
 		"--  off off off off off on", "KAFKA-18723",
 		"A follower stops appending at the first record whose epoch is newer than the leader epoch that it knows.").when(needsEpochs),
@@ -247,8 +251,9 @@ var Columns = []Column{
 		"A broker raises its high watermark to the log start offset if it would otherwise be lower.").needing(starts),
 	axis("reply_start", func(p *Protocol) *ReplyStart { return &p.ReplyStart },
 		"with-records | after", "with-records", "KAFKA-7104",
-		"When the leader reads the log start offset for a fetch response: together with the records, or later when it "+
-			"sends the response.").
+		"Selects when the leader reads the log start offset that it puts in a Fetch response. With `with-records`, the "+
+			"leader reads the offset and the records together. With `after`, the leader reads the offset later, when it sends"+
+			" the response.").
 		needing(starts),
 	flag("divergence_before_range", func(p *Protocol) *bool { return &p.DivergenceBeforeRange },
 		"--  --  --  --  off off off", "KAFKA-12996",
@@ -256,7 +261,7 @@ var Columns = []Column{
 		when(needsOnFetch).needing(starts),
 	flag("out_of_range_empties_log", func(p *Protocol) *bool { return &p.OutOfRangeEmptiesLog },
 		"off", "KAFKA-2143",
-		"After OFFSET_OUT_OF_RANGE, a follower whose log is not longer than the leader's always deletes its entire log.").needing("range_questions=in-steps or " + starts),
+		"After OFFSET_OUT_OF_RANGE, a follower deletes its entire log unless that log is longer than the leader's.").needing("range_questions=in-steps or " + starts),
 	remoteStorage, copiedIgnoresLineage, hwPositionMustBeLocal, startCheckpointSkipsAligned,
 	flag("reads_beyond_end", func(p *Protocol) *bool { return &p.ReadsBeyondEnd },
 		"off", "KAFKA-2477",
@@ -266,16 +271,16 @@ var Columns = []Column{
 		"A leader keeps its epoch start offset and follower state when it receives metadata for the same leader epoch."),
 	flag("equal_epoch_news", func(p *Protocol) *bool { return &p.EqualEpochNews },
 		"-- -- -- -- on on on", "KAFKA-13790",
-		"A leader reapplies a metadata update whose partition epoch it already has from an AlterPartition response. "+
-			"This discards any newer pending ISR change.").when(needsAlter),
+		"A leader applies a metadata update even if an AlterPartition response already gave it the same partition "+
+			"state. Applying the update makes the leader forget any ISR change that it has requested since.").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
-		"Proposed fix, not in any release: a re-elected leader that missed an epoch resets its follower state, because "+
-			"followers may have truncated."),
+		"A re-elected leader that missed a leader epoch discards the follower offsets that it recorded, because the "+
+			"followers may have truncated. No Kafka release has this proposed fix."),
 	flag("isr_news_lost", func(p *Protocol) *bool { return &p.IsrNewsLost },
 		"off off off off --  --  --", "KAFKA-2729",
-		"The leader never learns of ISR changes that the ZooKeeper-mode controller makes within a leader epoch, even "+
-			"after a failed conditional write.").when(needsZk).ofScenario(),
+		"In ZooKeeper mode, the leader is not notified when the controller changes the ISR without raising the leader "+
+			"epoch. The leader keeps its stale ISR even after ZooKeeper rejects one of its writes.").when(needsZk).ofScenario(),
 	flag("deposed_controller_writes", func(p *Protocol) *bool { return &p.DeposedControllerWrites },
 		"on  on  on  off --  --  --", "KAFKA-6082",
 		"A deposed controller can overwrite its successor's election result. When off, ZooKeeper rejects the write.").when(needsZk).needing("controller_failovers"),
@@ -299,8 +304,9 @@ var Columns = []Column{
 	axis("proposal_after_error", func(p *Protocol) *AfterError { return &p.OnError },
 		"again | dropped | stuck", "--  --  --  --  dropped again again",
 		"KAFKA-14010",
-		"How a leader handles a retriable AlterPartition error. again: it retries. dropped: it abandons the ISR change."+
-			" stuck: it keeps waiting without retrying.").
+		"Selects how a leader handles a retriable AlterPartition error. With `again`, the leader resends the request. "+
+			"With `dropped`, the leader abandons the ISR change. With `stuck`, the leader keeps waiting and never resends the"+
+			" request.").
 		when(needsAlter).needing("controller_errors"),
 	flag("swap_keeps_epoch", func(p *Protocol) *bool { return &p.SwapKeepsEpoch },
 		"on", "KAFKA-15608",
@@ -308,38 +314,43 @@ var Columns = []Column{
 	either("alter_requests", func(p *Protocol) *bool { return &p.OneRequest },
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
-		"Limits in-flight AlterPartition requests. per-leader: one per broker, plus one from a stopped broker. one: one"+
-			" in the whole cluster.").when(needsAlter).ofScenario(),
+		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each broker can have one request "+
+			"in flight, and one more can be left over from a stopped broker. With `one`, the whole cluster can have only one "+
+			"request in flight.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
 		"KIP-455",
-		"How reassignment is modeled. at-once: a replica is removed in one step, once all others are in the ISR. "+
-			"process: a reassignment starts, new replicas catch up, and it completes or is canceled.").
+		"Selects how partition reassignment is modeled. With `at-once`, the controller removes a replica in one step, "+
+			"once all other replicas are in the ISR. With `process`, a reassignment takes several steps: it starts, new "+
+			"replicas catch up, and it completes or is canceled.").
 		ofScenario().needing("reassignments or fetcher_failures"),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
-		"The controller type that runs reassignments. zookeeper: completes them in a later step and sends StopReplica. "+
-			"kraft: completes them together with the ISR change and notifies brokers through metadata.").needing(asProcess),
+		"Selects which type of controller runs reassignments. With `zookeeper`, the controller completes a reassignment"+
+			" in a separate step and sends StopReplica to the removed replicas. With `kraft`, the controller completes a "+
+			"reassignment as part of an ISR change, and brokers learn of it from the metadata log.").needing(asProcess),
 	axis("reassignment_raises_epoch", func(p *Protocol) *EpochRises { return &p.EpochRises },
 		"always | removals | never", "always always always always removals removals removals", "KAFKA-15324",
-		"When a reassignment raises the leader epoch. always: at its start and end. removals: only when a replica is "+
-			"removed. never: a proposed change.").needing(asProcess),
+		"Selects when a reassignment raises the leader epoch. With `always`, the epoch increases when the reassignment "+
+			"starts and when it ends. With `removals`, the epoch increases only when a replica is removed. The value `never` "+
+			"models a proposal to leave the leader epoch unchanged.").needing(asProcess),
 	flag("completes_when_added_joined", func(p *Protocol) *bool { return &p.CompletesWhenAddedJoined },
 		"--  --  --  --  on  on  off", "KAFKA-15665",
 		"A reassignment completes as soon as the added replicas are in the ISR. When off, all target replicas must be in the ISR.").
 		when("reassigned_by=kraft").needing(asProcess),
 	axis("unassigned_fetch", func(p *Protocol) *StrangerFetch { return &p.Strangers },
 		"fails | answered | refused", "fails fails answered answered answered refused refused", "KAFKA-5758",
-		"How a leader handles a fetch from a broker outside the assignment. fails: the whole request fails. answered: "+
-			"the leader responds but ignores the fetch offset. refused: it returns UNKNOWN_LEADER_EPOCH.").
+		"Selects how a leader handles a fetch from a broker that is not an assigned replica. With `fails`, the Fetch "+
+			"request fails for all its partitions. With `answered`, the leader responds but does not record the fetch offset."+
+			" With `refused`, the leader returns UNKNOWN_LEADER_EPOCH.").
 		needing(asProcess),
 	flag("leader_keeps_old_assignment", func(p *Protocol) *bool { return &p.LeaderKeepsOldAssignment },
 		"off", "KAFKA-1097, KAFKA-1170",
 		"A broker that remains leader does not learn that replicas were removed from the assignment.").needing(asProcess),
 	flag("controller_checks_replicas", func(p *Protocol) *bool { return &p.ControllerChecksReplicas },
 		"--  --  --  --  on  on  on", "KAFKA-15324",
-		"The controller rejects an ISR that includes a broker outside the assignment. When off, only the leader epoch "+
-			"check prevents this.").
+		"The controller rejects an ISR that includes a broker outside the assignment. When off, the controller can "+
+			"accept an ISR with an unassigned broker, unless the request has a stale epoch.").
 		when(needsAlter).needing(asProcess),
 	flag("stop_replica_without_epoch", func(p *Protocol) *bool { return &p.StopReplicaWithoutEpoch },
 		"on  on  on  on  --  --  --", "KAFKA-9539, KIP-570",
@@ -348,11 +359,13 @@ var Columns = []Column{
 	either("restart", func(p *Protocol) *bool { return &p.RestartInSteps },
 		"at-once | in-steps", "-- -- -- -- at-once at-once at-once",
 		"",
-		"How a restart is modeled. at-once: the broker starts, registers and is unfenced in one step. in-steps: these "+
-			"are three steps, and the broker can fetch before it registers.").when(needsAlter).ofScenario().needing(restarts),
+		"Selects how a broker restart is modeled. With `at-once`, the broker starts, registers and is unfenced in one "+
+			"step. With `in-steps`, starting, registering and unfencing are separate steps, so the broker can fetch before it"+
+			" registers.").when(needsAlter).ofScenario().needing(restarts),
 	either("metadata", func(p *Protocol) *bool { return &p.AnyNewer },
 		"newest | any-newer", "newest", "",
-		"Which metadata version a broker applies: always the latest, or any version newer than its own.").ofScenario(),
+		"Selects which metadata update a broker applies next. With `newest`, the broker skips to the controller's "+
+			"latest state. With `any-newer`, the broker may also apply an intermediate update.").ofScenario(),
 	flag("fetch_from_follower", func(p *Protocol) *bool { return &p.FetchFromFollower },
 		"off", "KIP-392",
 		"Consumers may read from followers.").ofScenario().needing("reads or reader=on"),
@@ -363,26 +376,29 @@ var Columns = []Column{
 	axis("commit_by", func(p *Protocol) *CommitBy { return &p.CommitBy },
 		"any-leader | true-leader", "any-leader",
 		"",
-		"Which high watermarks mark records as committed. any-leader: those of all brokers that act as leader. "+
-			"true-leader: only the current leader's.").ofScenario(),
+		"Selects when the model counts a record as committed. With `any-leader`, a record is committed once any "+
+			"leader's high watermark passes it, even if that leader has been replaced. With `true-leader`, only the current "+
+			"leader's high watermark commits records.").ofScenario(),
 	axis("reply_hw", func(p *Protocol) *ReplyHW { return &p.ReplyHW },
 		"after | before | either", "either",
 		"KAFKA-7104",
-		"Whether a fetch response carries the high watermark from before or after the leader processed the fetch. The "+
-			"value `either` checks both.").ofScenario(),
+		"Whether a fetch response carries the high watermark from before or after the leader processed the fetch. With "+
+			"`either`, mc explores both possibilities for every fetch.").ofScenario(),
 	axis("out_of_range", func(p *Protocol) *RangeAnswer { return &p.OutOfRange },
 		"truncate | retry | halt", "halt halt halt truncate truncate truncate truncate",
 		"KAFKA-7414",
-		"How a follower reacts when its log is longer than the leader's: truncate, retry, or halt the broker (unless "+
-			"unclean election is enabled)."),
+		"How a follower reacts when its log is longer than the leader's: it truncates, retries the fetch, or halts its "+
+			"broker. The broker halts only if unclean leader election is disabled."),
 	either("range_questions", func(p *Protocol) *bool { return &p.RangeInSteps },
 		"at-once | in-steps", "at-once",
 		"KAFKA-2143",
-		"How an out-of-range follower learns the leader's offsets. at-once: from the fetch response. in-steps: from "+
-			"separate ListOffsets requests, which are always used with DeleteRecords or retention.").ofScenario(),
+		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With "+
+			"`at-once`, the Fetch response carries the offsets. With `in-steps`, the follower sends separate ListOffsets "+
+			"requests. The model always uses separate requests when DeleteRecords or retention is enabled.").ofScenario(),
 	either("epoch_cache", func(p *Protocol) *bool { return &p.DerivedCache },
 		"explicit | derived", "explicit", "",
-		"Whether the model stores the epoch cache explicitly or derives it from the log.").ofScenario(),
+		"Selects whether the model stores each broker's leader epoch cache (`explicit`) or computes it from the records"+
+			" in the log (`derived`).").ofScenario(),
 	flag("single_controller", func(p *Protocol) *bool { return &p.SingleController },
 		"on", "KAFKA-14154",
 		"Only the active controller responds to AlterPartition. When off, a deposed controller may respond instead.").needing(needsAlter),

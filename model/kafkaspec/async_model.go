@@ -12,12 +12,12 @@ import (
 func AsyncIsr() model.Template[AsyncState] {
 	return model.Template[AsyncState]{
 		Name: "kafkaspec/async-isr",
-		Doc:  "A fixed leader requests ISR changes from the controller asynchronously.",
+		Doc:  "The leader asks the controller for ISR changes asynchronously, and leadership never moves.",
 		Constants: func(map[string]string) ([]model.Constant, error) {
 			return []model.Constant{
 				{Name: "replicas", Doc: "Number of replicas. The leader is b1.", Default: "3", Min: 2, Max: MaxReplicas},
-				{Name: "max_offset", Doc: "States in which the leader's log is longer are not explored further.", Default: "2", Min: 1, Max: MaxAsyncOffset},
-				{Name: "max_version", Doc: "States in which the controller's ISR version is higher are not explored further.", Default: "2", Min: 1, Max: MaxVersion},
+				{Name: "max_offset", Doc: "Maximum length of the leader's log. The search does not continue from states that exceed this length.", Default: "2", Min: 1, Max: MaxAsyncOffset},
+				{Name: "max_version", Doc: "Maximum ISR version on the controller. The search does not continue from states that exceed this version.", Default: "2", Min: 1, Max: MaxVersion},
 			}, nil
 		},
 		New: newAsync,

@@ -33,11 +33,12 @@ var ladder = []protocol{
 		truncateTo: toHighWatermark,
 		fetchers:   (*partition).fromFollowers,
 		published:  map[string]string{"BecomeFollower": "BecomeFollowerTruncateToHighWatermark", "FollowerFetch": "FollowerReplicate"}},
-	{name: "kip-101", ref: "KIP-101", doc: "A new follower truncates to the leader's end offset for the epoch of its last record.",
+	{name: "kip-101", ref: "KIP-101", doc: "A new follower asks the leader where the epoch of its last record ends, and truncates to that offset.",
 		truncateTo: toEndOfLastEpoch, truncationRef: "KIP-101",
 		fetchers:  (*partition).fromFollowers,
 		published: map[string]string{"BecomeFollower": "BecomeFollowerTruncateKip101", "FollowerFetch": "FollowerReplicate"}},
-	{name: "kip-279", ref: "KIP-279", doc: "A new follower steps back through the epochs until it agrees with the leader.",
+	{name: "kip-279", ref: "KIP-279", doc: "A new follower finds the last leader epoch that its log shares with the " +
+		"leader's log, and truncates where the logs diverge.",
 		truncateTo: toLastMatch, truncationRef: "KIP-279",
 		fetchers:  (*partition).fromFollowers,
 		published: map[string]string{"BecomeFollower": "BecomeFollowerTruncateKip279", "FollowerFetch": "FollowerReplicate"}},
@@ -108,7 +109,7 @@ func constants() []model.Constant {
 		{Name: "replicas", Doc: "Number of replicas.", Default: "3", Min: 2, Max: MaxReplicas},
 		{Name: "log_size", Doc: "Maximum number of records in a log.", Default: "2", Min: 1, Max: MaxLogSize},
 		{Name: "max_records", Doc: "Maximum number of records written.", Default: "2", Min: 1, Max: MaxRecords},
-		{Name: "max_leader_epoch", Doc: "Highest leader epoch. Epochs start at 0, and each controller action uses one.",
+		{Name: "max_leader_epoch", Doc: "Highest leader epoch. Leader epochs start at 0, and each controller action raises the epoch by one.",
 			Default: "1", Min: 0, Max: MaxLeaderEpoch},
 	}
 }

@@ -1,9 +1,9 @@
 name: r05-kafka-7128-proposed-broken-with-equal-epoch-news
 title: Data loss from a dropped ISR expansion, without the KAFKA-7128 fix (small bounds)
 about: >-
-  This spec repeats r05-kafka-7128-proposed-broken with a behavior of real brokers that the original disables.
-  The leader reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR
-  expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
+  This spec runs the same scenario as r05-kafka-7128-proposed-broken with a behavior of real brokers that the original
+  disables. The leader reapplies a metadata update for a partition epoch that it already has, and drops its pending
+  ISR expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
   docs/findings.md.
 model: kafka
 generation: kip-497

@@ -4,7 +4,7 @@
 name: r01-kafka-1211-broken
 title: "KAFKA-1211: data loss when a follower truncates to a stale high watermark and is elected"
 about: >-
-  A follower has a committed record, but its own high watermark does not cover the record yet. On restart, the
+  A follower has a committed record, but its own high watermark has not passed the record yet. On restart, the
   follower truncates its log to that stale high watermark. If the leader fails before the next fetch, the
   follower becomes leader without the record. In a cluster: right after a restart, a broker logs a truncation
   below the leader's high watermark. Consumers then report offsets out of range, or read different records at

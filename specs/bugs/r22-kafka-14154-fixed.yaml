@@ -1,8 +1,8 @@
 name: r22-kafka-14154-fixed
 title: "KAFKA-14154: the leader retries an ISR change after a stale controller's NOT_CONTROLLER"
 about: >-
-  With the fix, a controller returns NOT_CONTROLLER if a request has newer epochs than it knows. The leader
-  retries with the active controller. The model represents this as a single controller. In a cluster: the leader
+  With the fix, a controller returns NOT_CONTROLLER if a request has newer epochs than it knows. The leader retries
+  with the active controller. To model the fix, mc lets only the active controller respond. In a cluster: the leader
   logs NOT_CONTROLLER and a retry.
 model: kafka
 generation: kip-497

@@ -1,8 +1,8 @@
 name: r23-kafka-13790-fixed
 title: "KAFKA-13790: the epoch start offset changes only with a new leader epoch"
 about: >-
-  With the fix, a metadata update within a leader epoch changes the ISR, but not the follower state or the epoch
-  start offset. This also applies when the update has the same partition epoch as an AlterPartition response. In
+  With the fix, a metadata update within a leader epoch changes the ISR, but not the follower state or the epoch start
+  offset. The leader also keeps both when the update only repeats what an AlterPartition response already reported. In
   a cluster: no sign of this appears in logs or metrics.
 model: kafka
 generation: kip-497

@@ -1,9 +1,9 @@
 name: r26-kafka-19522-broken
 title: "KAFKA-19522: the controller elects the last known leader while that broker is fenced"
 about: >-
-  The ISR and the eligible leader replicas (ELR) are both empty, because every replica had an unclean shutdown.
-  The controller elects the last known leader without checking that it is running. In a cluster: a partition's
-  leader is a fenced broker, which LastKnownElr also names, until that broker returns.
+  The ISR and the eligible leader replicas (ELR) are both empty, because every replica had an unclean shutdown. The
+  controller elects the last known leader without checking that it is running. In a cluster: a fenced broker is listed
+  as the partition's leader, and under LastKnownElr, until it returns.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 3, fences: 3, unfences: 0, lag_timeouts: 0,

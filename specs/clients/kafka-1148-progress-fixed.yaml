@@ -1,6 +1,6 @@
 name: kafka-1148-progress-fixed
 title: "KAFKA-1148: with the fix, every Produce request gets a response after a leader change"
-about: This spec repeats kafka-1148-progress-broken with the fix from Kafka 0.10.0.
+about: This spec runs the same scenario as kafka-1148-progress-broken with the fix from Kafka 0.10.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

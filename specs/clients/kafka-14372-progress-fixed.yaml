@@ -1,6 +1,6 @@
 name: kafka-14372-progress-fixed
 title: "KAFKA-14372: with the fix, a consumer that fetches from followers keeps making progress"
-about: This spec repeats kafka-14372-progress-broken with the fix from Kafka 3.3.2 and 3.4.0.
+about: This spec runs the same scenario as kafka-14372-progress-broken with the fix from Kafka 3.3.2 and 3.4.0.
 model: kafka
 generation: "3.5"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 0, lag_timeouts: 1,

@@ -1,6 +1,6 @@
 name: kafka-20716-progress-fixed
 title: "KAFKA-20716: without unclean leader election, the last stable offset keeps advancing"
-about: This spec repeats kafka-20716-progress-broken with unclean leader election disabled.
+about: This spec runs the same scenario as kafka-20716-progress-broken with unclean leader election disabled.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, elections: 0, unclean_elections: 0,

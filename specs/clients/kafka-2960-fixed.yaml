@@ -1,8 +1,8 @@
 name: kafka-2960-fixed
 title: "KAFKA-2960: with the fix, a former leader fails waiting Produce requests, avoiding data loss"
 about: >-
-  This spec repeats kafka-2960-broken with the fix from Kafka 0.10.0. b1 returns NOT_LEADER_OR_FOLLOWER when it becomes
-  a follower, and the producer resends record v to b2.
+  This spec runs the same scenario as kafka-2960-broken with the fix from Kafka 0.10.0. b1 returns
+  NOT_LEADER_OR_FOLLOWER when it becomes a follower, and the producer resends record v to b2.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1}

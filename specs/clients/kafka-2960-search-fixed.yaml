@@ -1,6 +1,6 @@
 name: kafka-2960-search-fixed
 title: "KAFKA-2960: with the fix, a leader acknowledges only records that are in its log"
-about: This spec repeats kafka-2960-search-broken with the fix from Kafka 0.10.0.
+about: This spec runs the same scenario as kafka-2960-search-broken with the fix from Kafka 0.10.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,

@@ -1,6 +1,6 @@
 name: kafka-725-search-fixed
 title: "KAFKA-725: with the fix, a clean leader change does not reset a consumer's offset"
-about: This spec repeats kafka-725-search-broken with the fix from Kafka 0.10.0.0.
+about: This spec runs the same scenario as kafka-725-search-broken with the fix from Kafka 0.10.0.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 2, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,

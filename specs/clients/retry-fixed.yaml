@@ -1,8 +1,9 @@
 name: retry-fixed
 title: "KIP-98: the new leader recognizes an idempotent producer's retry and appends no duplicate"
 about: >-
-  This script repeats retry-broken with enable.idempotence=true, available since Kafka 0.11. The new leader finds the
-  record among the producer's last five batches in its log. The leader returns the original offset without appending.
+  This script runs the same scenario as retry-broken with enable.idempotence=true, available since Kafka 0.11. The new
+  leader finds the record among the producer's last five batches in its log. The leader returns the original offset
+  without appending.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1, idempotence: on}

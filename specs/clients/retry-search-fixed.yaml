@@ -1,6 +1,6 @@
 name: retry-search-fixed
 title: "KIP-98: with idempotence, a producer retry never duplicates a record"
-about: This spec repeats retry-search-broken with enable.idempotence=true, available since Kafka 0.11.
+about: This spec runs the same scenario as retry-search-broken with enable.idempotence=true, available since Kafka 0.11.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

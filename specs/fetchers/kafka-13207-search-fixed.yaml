@@ -1,6 +1,6 @@
 name: kafka-13207-search-fixed
 title: "KAFKA-13207: with the fix, a delayed truncation causes no data loss"
-about: This spec repeats kafka-13207-search-broken with the fix from Kafka 2.8.1 and 3.0.
+about: This spec runs the same scenario as kafka-13207-search-broken with the fix from Kafka 2.8.1 and 3.0.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 3, lag_timeouts: 0,

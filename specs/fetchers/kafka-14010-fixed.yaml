@@ -1,9 +1,9 @@
 name: kafka-14010-fixed
 title: "KAFKA-14010: with the fix, the leader resends AlterPartition after a retriable error"
 about: >-
-  This spec repeats kafka-14010-broken with the fix from Kafka 3.2.1 and 3.3. The leader removes the first request from
-  its queue before handling the response, so the retry is sent. In a cluster: the leader logs "Retrying", and the ISR
-  changes.
+  This spec runs the same scenario as kafka-14010-broken with the fix from Kafka 3.2.1 and 3.3. The leader removes the
+  first request from its queue before handling the response, so the retry is sent. In a cluster: the leader logs
+  "Retrying", and the ISR changes.
 model: kafka
 generation: "3.3"
 set: {replicas: 2, min_insync_replicas: 1}

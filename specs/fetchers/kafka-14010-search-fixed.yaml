@@ -1,8 +1,8 @@
 name: kafka-14010-search-fixed
 title: "KAFKA-14010: with the fix, the leader drops an ISR change that it cannot retry"
 about: >-
-  This spec repeats kafka-14010-search-broken with the fix from Kafka 3.1. Since Kafka 3.2.1, the leader resends the
-  request instead.
+  This spec runs the same scenario as kafka-14010-search-broken with the fix from Kafka 3.1. Since Kafka 3.2.1, the
+  leader resends the request instead.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

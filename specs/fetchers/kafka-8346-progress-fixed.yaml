@@ -1,6 +1,6 @@
 name: kafka-8346-progress-fixed
 title: "KAFKA-8346: with the fix, a follower catches up despite an error in another partition"
-about: This spec repeats kafka-8346-progress-broken with the fix from Kafka 2.3.
+about: This spec runs the same scenario as kafka-8346-progress-broken with the fix from Kafka 2.3.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

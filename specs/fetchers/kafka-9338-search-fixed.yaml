@@ -1,6 +1,6 @@
 name: kafka-9338-search-fixed
 title: "KAFKA-9338: with the fix, fetch sessions cause no log divergence below the high watermark"
-about: This spec repeats kafka-9338-search-broken with the fix from Kafka 2.5.
+about: This spec runs the same scenario as kafka-9338-search-broken with the fix from Kafka 2.5.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,6 +1,6 @@
 name: kafka-10101-search-fixed
 title: "KAFKA-10101: with the fix, log recovery detects every corrupt record"
-about: This spec repeats kafka-10101-search-broken with the fix from Kafka 2.8.
+about: This spec runs the same scenario as kafka-10101-search-broken with the fix from Kafka 2.8.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_crashes: 1, kills: 1, fences: 0, unfences: 0,

@@ -1,6 +1,6 @@
 name: kafka-10471-search-fixed
 title: "KAFKA-10471: with the fix, a crash during log loading leaves no undetected corruption"
-about: This spec repeats kafka-10471-search-broken with the fix from Kafka 2.8.
+about: This spec runs the same scenario as kafka-10471-search-broken with the fix from Kafka 2.8.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, loading_crashes: 1, fences: 0, unfences: 0,

@@ -1,9 +1,9 @@
 name: kafka-10778-fixed
 title: "KAFKA-10778: with the fix, the leader accepts no writes after a failed append"
 about: >-
-  This spec repeats kafka-10778-broken with the fix from Kafka 2.8. Kafka 0.11 is also safe because the broker halts
-  immediately. Record y is never acknowledged. Record x is in the log after the restart, which Kafka allows for a failed
-  Produce request.
+  This spec runs the same scenario as kafka-10778-broken with the fix from Kafka 2.8. Kafka 0.11 is also safe because
+  the broker halts immediately. Record y is never acknowledged. Record x is in the log after the restart, which Kafka
+  allows for a failed Produce request.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on, append_after_failed_append: off}

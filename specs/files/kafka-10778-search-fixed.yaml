@@ -1,6 +1,6 @@
 name: kafka-10778-search-fixed
 title: "KAFKA-10778: with the fix, a failed append causes no data loss"
-about: This spec repeats kafka-10778-search-broken with the fix from Kafka 2.8.
+about: This spec runs the same scenario as kafka-10778-search-broken with the fix from Kafka 2.8.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, half_appends: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 0,

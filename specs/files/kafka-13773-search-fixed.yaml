@@ -1,6 +1,6 @@
 name: kafka-13773-search-fixed
 title: "KAFKA-13773: with the fix, an error during log loading hides no corrupt records"
-about: This spec repeats kafka-13773-search-broken with the fix from Kafka 3.3.
+about: This spec runs the same scenario as kafka-13773-search-broken with the fix from Kafka 3.3.
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_crashes: 1, dir_failures: 1, fences: 0, unfences: 0,

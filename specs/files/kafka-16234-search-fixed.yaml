@@ -1,6 +1,6 @@
 name: kafka-16234-search-fixed
 title: "KAFKA-16234: with the fix, a log directory failure causes no data loss"
-about: This spec repeats kafka-16234-search-broken with the fix from Kafka 3.7.1.
+about: This spec runs the same scenario as kafka-16234-search-broken with the fix from Kafka 3.7.1.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, dir_failures: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: kafka-851-broken
 title: "KAFKA-851: data loss when a follower loses its high watermark checkpoint and truncates to 0"
 about: >-
-  After a restart, b2 rewrites its high watermark checkpoint file before it learns of this partition, which drops the
-  entry. b2 then truncates to high watermark 0 while still in the ISR. When b1 is fenced, b2 becomes leader without the
-  committed record. In a cluster (prerelease 0.8, on every restart): the file replication-offset-checkpoint shrinks, and
-  followers copy their logs again from offset 0.
+  After a restart, b2 rewrites its high watermark checkpoint file before it learns of this partition, so the
+  partition's saved high watermark is lost. b2 then truncates to high watermark 0 while still in the ISR. When b1 is
+  fenced, b2 becomes leader without the committed record. In a cluster (prerelease 0.8, on every restart): the file
+  replication-offset-checkpoint shrinks, and followers copy their logs again from offset 0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}

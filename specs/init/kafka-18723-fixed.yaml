@@ -1,8 +1,8 @@
 name: kafka-18723-fixed
 title: "KAFKA-18723: with the fix, a follower does not append a record from a future leader epoch"
 about: >-
-  This spec repeats kafka-18723-broken with the fix from Kafka 4.1. b2 skips the invalid record and later copies the
-  record that b3 appends in epoch 2.
+  This spec runs the same scenario as kafka-18723-broken with the fix from Kafka 4.1. b2 skips the invalid record and
+  later copies the record that b3 appends in epoch 2.
 model: kafka
 generation: "4.1"
 set: {replicas: 3, min_insync_replicas: 1, reply_hw: after}

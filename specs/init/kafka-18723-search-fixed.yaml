@@ -1,6 +1,6 @@
 name: kafka-18723-search-fixed
 title: "KAFKA-18723: with the fix, a record from a future leader epoch causes no log divergence"
-about: This spec repeats kafka-18723-search-broken with the fix from Kafka 4.1.
+about: This spec runs the same scenario as kafka-18723-search-broken with the fix from Kafka 4.1.
 model: kafka
 generation: "4.1"
 set: {replicas: 3, min_insync_replicas: 1, records: 3, fetch_records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: kubernetes-kafka-98-fixed
 title: "KAFKA-7414: with the fix, the follower truncates instead of exiting; the data loss remains"
 about: >-
-  This spec repeats kubernetes-kafka-98-broken with the fix from Kafka 2.1. The follower truncates to the start offset
-  of the new leader's epoch. The committed record is lost, but both brokers keep running.
+  This spec runs the same scenario as kubernetes-kafka-98-broken with the fix from Kafka 2.1. The follower truncates
+  to the start offset of the new leader's epoch. The committed record is lost, but both brokers keep running.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1}

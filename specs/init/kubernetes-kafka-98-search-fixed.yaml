@@ -1,6 +1,6 @@
 name: kubernetes-kafka-98-search-fixed
 title: "KAFKA-7414: with the fix, no broker exits after a cluster-wide power failure"
-about: This spec repeats kubernetes-kafka-98-search-broken with the fix from Kafka 2.1.
+about: This spec runs the same scenario as kubernetes-kafka-98-search-broken with the fix from Kafka 2.1.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 2, fences: 3, unfences: 0, lag_timeouts: 0,

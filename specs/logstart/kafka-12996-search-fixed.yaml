@@ -1,6 +1,6 @@
 name: kafka-12996-search-fixed
 title: "KAFKA-12996: with the fix, a fetch below the log start offset never stops replication"
-about: This spec repeats kafka-12996-search-broken with the fix from Kafka 2.7.2, 2.8.1 and 3.0.
+about: This spec runs the same scenario as kafka-12996-search-broken with the fix from Kafka 2.7.2, 2.8.1 and 3.0.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 4, acks: "1", fences: 1, unfences: 1, elections: 1, lag_timeouts: 0,

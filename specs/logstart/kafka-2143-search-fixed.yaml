@@ -1,6 +1,6 @@
 name: kafka-2143-search-fixed
 title: "KAFKA-2143: with the fix, a follower never deletes its entire log unnecessarily"
-about: This spec repeats kafka-2143-search-broken with the fix from Kafka 0.9.0.1.
+about: This spec runs the same scenario as kafka-2143-search-broken with the fix from Kafka 0.9.0.1.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, unclean_elections: 1, elections: 0,

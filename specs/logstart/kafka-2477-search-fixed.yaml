@@ -1,6 +1,6 @@
 name: kafka-2477-search-fixed
 title: "KAFKA-2477: with the fix, a race between append and fetch never empties a follower's log"
-about: This spec repeats kafka-2477-search-broken with the fix from Kafka 0.9.0.0.
+about: This spec runs the same scenario as kafka-2477-search-broken with the fix from Kafka 0.9.0.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,

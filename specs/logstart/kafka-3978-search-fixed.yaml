@@ -1,6 +1,6 @@
 name: kafka-3978-search-fixed
 title: "KAFKA-3978: with the fix, the high watermark is never below the log start offset"
-about: This spec repeats kafka-3978-search-broken with the fix from Kafka 1.0.2, 1.1 and 2.0.
+about: This spec runs the same scenario as kafka-3978-search-broken with the fix from Kafka 1.0.2, 1.1 and 2.0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 0, unfences: 0, elections: 3, lag_timeouts: 0,

@@ -1,6 +1,6 @@
 name: kafka-5634-search-fixed
 title: "KAFKA-5634: with the fix, retention deletes only committed records"
-about: This spec repeats kafka-5634-search-broken with the fix from Kafka 0.11.0.1 and 1.0.
+about: This spec runs the same scenario as kafka-5634-search-broken with the fix from Kafka 0.11.0.1 and 1.0.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,

@@ -1,6 +1,6 @@
 name: kafka-7104-search-fixed
 title: "KAFKA-7104: with the fix, DeleteRecords during a fetch never kills the fetcher thread"
-about: This spec repeats kafka-7104-search-broken with the fix from Kafka 1.0.2, 1.1.1 and 2.0.
+about: This spec runs the same scenario as kafka-7104-search-broken with the fix from Kafka 1.0.2, 1.1.1 and 2.0.
 model: kafka
 generation: "1.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, elections: 0, lag_timeouts: 0,

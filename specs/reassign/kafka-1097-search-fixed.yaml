@@ -1,8 +1,8 @@
 name: kafka-1097-search-fixed
 title: "KAFKA-1097: with the fix, only assigned replicas join the ISR"
 about: >-
-  This spec repeats kafka-1097-search-broken with the fix from Kafka 0.8.1. Incrementing the leader epoch would not be
-  enough, because Fetch requests did not yet carry the epoch.
+  This spec runs the same scenario as kafka-1097-search-broken with the fix from Kafka 0.8.1. Incrementing the leader
+  epoch would not be enough, because Fetch requests did not yet carry the epoch.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,6 +1,6 @@
 name: kafka-15665-search-fixed
 title: "KAFKA-15665: with the fix, a reassignment never completes with a target replica out of sync"
-about: This spec repeats kafka-15665-search-broken with the fix from Kafka 3.8.
+about: This spec runs the same scenario as kafka-15665-search-broken with the fix from Kafka 3.8.
 model: kafka
 generation: "3.7"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, records: 0, fences: 0, unfences: 0, lag_timeouts: 1,

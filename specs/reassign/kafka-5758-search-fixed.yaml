@@ -1,6 +1,6 @@
 name: kafka-5758-search-fixed
 title: "KAFKA-5758: with the fix, reassigning another partition never blocks replication"
-about: This spec repeats kafka-5758-search-broken with the fix from Kafka 1.0.
+about: This spec runs the same scenario as kafka-5758-search-broken with the fix from Kafka 1.0.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -6,7 +6,7 @@ entries:
     is: setting
     means: >-
       This setting is the smallest ISR, including the leader, at which the leader accepts acks=all writes. Since Kafka
-      3.7, the high watermark also stops while the ISR is smaller. With a value of 1, one power failure can lose
+      3.7, the high watermark also stops advancing while the ISR is smaller than this value. With a value of 1, one power failure can lose
       acknowledged records, even with eligible leader replicas (ELR). If the value equals the replication factor,
       stopping any replica blocks acks=all writes.
     releases: all; with ELR enabled, Kafka rejects per-broker values because the brokers and the controller must agree
@@ -31,8 +31,7 @@ entries:
     is: setting
     means: >-
       The leader removes a follower from the ISR when the follower has not caught up for this long. Model checking has
-      no clock, so the constant lag_timeouts limits how often followers time out. Scripts set the duration with the lag
-      key under clock.
+      no clock, so the constant lag_timeouts limits how often followers time out. In a scripted spec, set this timeout with the `lag` key in the `clock` section.
     releases: the default is 30 seconds since 2.5 and 10 seconds before
     next: >-
       A low value makes followers leave and rejoin the ISR repeatedly. A high value makes acks=all requests wait longer
@@ -47,7 +46,7 @@ entries:
       records, but every write costs an fsync. Flushing does not protect against a replaced disk, an unclean leader
       election, or stale follower state on a re-elected leader.
     releases: >-
-      effective since 2.7; earlier releases can still lose records through KAFKA-10432 and, up to 0.10.2, KAFKA-1211
+      flushing protects acknowledged records since 2.7; earlier releases can still lose records through KAFKA-10432 and, up to 0.10.2, KAFKA-1211
     next: >-
       To reduce the risk without flushing every write, spread replicas across racks and enable eligible leader replicas.
     see: [fsync_each_write, R34, R13, flushes]
@@ -58,7 +57,7 @@ entries:
     means: >-
       Version 1 of this cluster feature enables eligible leader replicas (ELR). A replica stays eligible to lead if its
       removal leaves the ISR below min.insync.replicas. The controller waits for an eligible replica instead of electing
-      a broker that may have lost records. ELR tolerates min.insync.replicas - 1 power failures.
+      a broker that may have lost records. With ELR, committed records survive as long as fewer than min.insync.replicas brokers lose power.
     releases: >-
       enabled by default in clusters created with 4.1 or later; disabled in 4.0 and in upgraded clusters until an
       operator enables it
@@ -93,7 +92,7 @@ entries:
     is: setting
     means: >-
       The controller fences a broker that sends no heartbeat for this long. The broker leaves the ISR, and its
-      partitions get new leaders. In the model, the constant fences limits the number of session expiries. The constant
+      partitions get new leaders. In the model, the constant session_expirations limits the number of session expiries. The constant
       restart_before_fence lets a broker restart before it is fenced.
     releases: the default is 9 seconds with KRaft and 18 seconds with ZooKeeper (6 seconds before 2.5)
     next: >-
@@ -116,8 +115,7 @@ entries:
     is: depends
     means: >-
       The controller moves leadership back to the preferred replica automatically. A single move loses no committed
-      records. A broker that loses and regains leadership within one metadata update keeps stale follower offsets, which
-      can lose an acknowledged record.
+      records. If leadership moves away and back before the original leader notices, that leader keeps stale follower offsets and can lose an acknowledged record.
     releases: all
     next: Let each leader change reach all replicas before you move leadership again.
     see: [elections, Elect, reelected-leader-keeps-remotes, reelection_resets_remotes]
@@ -158,8 +156,7 @@ entries:
     is: setting
     means: >-
       An idempotent producer adds sequence numbers to records, so the leader can detect retries. Without idempotence, a
-      retry after a lost response duplicates the record. The model has one idempotent producer and derives its state
-      from the log.
+      retry after a lost response duplicates the record. The model has one idempotent producer and computes the leader's sequence numbers from the records in the log.
     releases: since 0.11, on by default since 3.0
     next: The model does not cover producer epochs, producer state snapshots or retries within transactions.
     see: [idempotence, retries, no-duplicate-committed, sequence-in-order, retry-broken]

@@ -123,8 +123,7 @@ entries:
     by: machines
     is: left out
     means: >-
-      Model checking allows any delay but measures none. A pause appears as a broker that takes no steps. A network
-      partition appears as followers that stop fetching and sessions that expire.
+      The model lets any step be delayed, but it does not measure time. A process pause is modeled as a broker that takes no steps. A network partition is modeled as followers that stop fetching and sessions that expire.
     releases: all
     left_out: the duration of operations
     next: For the effects of a pause or a network partition, run mc why session timeout.

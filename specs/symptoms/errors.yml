@@ -66,7 +66,7 @@ entries:
     means: >-
       The sender or the receiver of the request has not learned the latest leader epoch. The broker rejects the request
       to prevent reads from a diverging log. This error is expected briefly after a leader change.
-    releases: since 2.1 (KIP-320); within fetch sessions since 2.5
+    releases: brokers return this error since 2.1 (KIP-320); incremental fetch requests can get it since 2.5
     next: >-
       If the error persists, check that the broker with the older epoch receives metadata updates from the controller.
     see: [fence_fetch, fence_lookup, r04-kafka-6880-fixed, KIP-320, KAFKA-6880]
@@ -86,7 +86,7 @@ entries:
     is: remedy
     means: >-
       The broker is no longer the leader, so the client refreshes its metadata. This error is expected after every
-      leader change. A former leader that fails to return it during shutdown keeps accepting writes that will be
+      leader change. A former leader that fails to return this error during shutdown keeps accepting writes that will be
       truncated.
     releases: all; before 3.4, a broker could fail to return this error during controlled shutdown (KAFKA-14296)
     next: With acks=1, expect to lose records that no follower had fetched from the former leader.
@@ -132,8 +132,7 @@ entries:
       and does not cover snapshots or producer fencing.
     releases: since 0.11
     next: >-
-      Check whether a broker logged "Truncating to offset N" with N below the high watermark in its preceding "Follower
-      ... starts at" line. Some releases log no warning for this loss (KAFKA-19474). If you find no such truncation,
+      Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474). If you find no such truncation,
       inspect producer state and retention.
     see: [idempotence, sequence-in-order, no-duplicate-committed, retries, R35]
   - name: CONCURRENT_TRANSACTIONS

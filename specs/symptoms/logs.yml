@@ -38,7 +38,7 @@ entries:
     means: >-
       The follower is deleting records that it considered committed. If the new leader lacks them, records acknowledged
       with acks=all are lost. The absence of this warning proves nothing, because a regression suppressed it until
-      KAFKA-19474. In recorded losses, Kafka 3.9.1, 4.0.0 and 4.1.1 did not log it; 4.3.1 and 4.4.0 did.
+      KAFKA-19474. In tests that lost records on real brokers, Kafka 3.9.1, 4.0.0 and 4.1.1 did not log the warning; 4.3.1 and 4.4.0 did.
     releases: >-
       the loss is possible in all releases after a power failure, an unclean election or two rapid leader changes; up to
       0.10.2, a restart can be enough
@@ -85,7 +85,7 @@ entries:
     is: depends
     means: >-
       The follower's fetch offset is outside the leader's log. A follower that is ahead of the leader truncates its log.
-      A follower that fell behind retention or DeleteRecords restarts its log at the leader's log start offset.
+      A follower that fell behind retention or DeleteRecords deletes its log and resumes fetching at the leader's log start offset.
     releases: all
     next: >-
       Compare the fetch offset with the leader's log start and end offsets. A leader with a shorter log has lost
@@ -123,8 +123,7 @@ entries:
       committed records, was fenced or shutting down, or had an empty disk. Electing such a follower can lose committed
       records. An empty list after "ISR updated to" indicates KAFKA-15353.
     releases: >-
-      followers could join without committed records up to 2.0, while fenced or shutting down before 3.3, and with an
-      empty disk before 3.5
+      up to 2.0, a follower could join the ISR without all committed records. Before 3.3, a fenced or stopping broker could join. Before 3.5, a broker with an empty disk could join
     next: Check that the joining follower's log end offset has reached the leader epoch start offset.
     see: [R05, KAFKA-7128, R18, R19, R29, expand_needs_leso, who-may-join-the-isr]
   - name: isr-updated-to-nothing
@@ -166,8 +165,7 @@ entries:
       stale. The decrease is harmless unless the follower also truncates committed records.
     releases: all
     next: >-
-      Check whether a broker logged "Truncating to offset N" with N below the high watermark in its preceding "Follower
-      ... starts at" line. Some releases log no warning for this loss (KAFKA-19474).
+      Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474).
     see: [follower-hw-monotone, follower-high-watermark-may-fall, leader-hw-monotone]
   - name: no-clean-shutdown-file
     words:
@@ -256,8 +254,7 @@ entries:
     by: a broker
     is: depends
     means: >-
-      The high watermark checkpoint file has no entry for this partition, which is normal for a new replica. For an
-      existing replica, the entry was dropped. As leader, that replica reports latest offset 0 to clients. As a follower
+      The high watermark checkpoint file has no entry for this partition, which is normal for a new replica. For an existing replica, this line means that the broker lost its saved high watermark. As leader, that replica reports latest offset 0 to clients. As a follower
       up to Kafka 0.10.2, the replica truncates its whole log.
     releases: entries can be dropped up to 2.8, with ZooKeeper
     next: Compare replication-offset-checkpoint before and after a restart.

@@ -65,8 +65,7 @@ entries:
       running, a follower cannot rejoin. Known causes are a stale zkVersion on the leader, a follower that is always one
       record behind, a dead fetcher thread, and a moving leader epoch start offset.
     releases: >-
-      all; a stale zkVersion blocks ISR expansion up to 2.6, continuous writes up to 0.10.1, and a dead fetcher thread
-      up to 2.2
+      all; a follower can be kept out of the ISR by a stale zkVersion (up to 2.6), by continuous writes (up to 0.10.1) or by a dead fetcher thread (up to 2.2)
     next: Check the leader's log for rejected ISR changes and the follower's log for fetcher errors.
     see: [R09, R10, KAFKA-4485, R23, R28, KAFKA-8346]
   - name: isr-shrinks-and-expands
@@ -81,10 +80,9 @@ entries:
     is: depends
     means: >-
       Followers repeatedly leave and rejoin the ISR. A slow or throttled follower causes this in any release. Up to
-      Kafka 2.0, a bug also causes it on idle partitions. Since 3.7, the high watermark stops below min.insync.replicas,
-      so a follower can reach it and join while still lagging behind acks=1 writes. No records are lost, but the ISR may
+      Kafka 2.0, a bug also causes it on idle partitions. Since 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. A follower can then reach the high watermark and join the ISR while it still lags behind acks=1 writes. No records are lost, but the ISR may
       meet min.insync.replicas only briefly.
-    releases: all; on idle partitions up to 2.0; below min.insync.replicas since 3.7
+    releases: all; up to 2.0, the ISR can also flap on idle partitions; since 3.7, it can flap while it is smaller than min.insync.replicas
     next: >-
       Check whether the partition has traffic, whether its ISR is below min.insync.replicas, and how far the follower
       lags.

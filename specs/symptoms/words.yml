@@ -5,15 +5,12 @@ entries:
     by: producers and consumers
     is: harm
     means: >-
-      With acks=1, a leader change loses records that only the former leader had. With acks=all, a power failure can
-      lose records if it hits the last ISR member without eligible leader replicas (KIP-966), if the broker re-registers
-      before it is fenced (KAFKA-18106), or if min.insync.replicas is 1. Other causes are unclean leader election, a
+      With acks=1, a leader change loses records that only the former leader had. With acks=all, a power failure on the last ISR member can lose records unless eligible leader replicas (KIP-966) are enabled. A power failure can also lose records if min.insync.replicas is 1, or if the broker re-registers before it is fenced (KAFKA-18106). Other causes are unclean leader election, a
       replaced disk (KAFKA-14139), older bugs (KAFKA-7128, KAFKA-1211, KAFKA-13141), and stale follower state on a
       re-elected leader.
     releases: all; the possible causes depend on the release, acks, min.insync.replicas and eligible leader replicas
     next: >-
-      Back up the logs of all replicas. Check whether a broker logged "Truncating to offset N" with N below the high
-      watermark in its preceding "Follower ... starts at" line. Some releases log no warning for this loss
+      Back up the logs of all replicas. Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss
       (KAFKA-19474). Also check UncleanLeaderElectionsPerSec and whether the current leader had an unclean shutdown.
     see: [R24, R25, R34, R40, R33, R19, R05, R01, R14, reelected-leader-keeps-remotes, acked-one-lost, committed-on-leader]
   - name: two leaders
@@ -33,7 +30,7 @@ entries:
     is: depends
     means: >-
       Up to Kafka 2.1, a new leader can report a stale high watermark as the latest offset. In later releases, only a
-      former leader that has not learned of the election can do so. Neither case loses records. If a record that was
+      former leader that has not learned of the election can report a stale offset. Neither case loses records. If a record that was
       read is gone, either a committed record was lost or a follower returned an uncommitted record (KAFKA-14704, before
       3.5).
     releases: fixed in 2.2 (KIP-207), except for responses from a former leader
@@ -70,7 +67,7 @@ entries:
     is: normal
     means: >-
       A rolling restart with controlled shutdowns normally loses no acks=all records. The exception is a rare race in
-      which a broker loses and regains leadership within one metadata update. With acks=1, records that only the former
+      which leadership moves away from a broker and back before that broker notices. With acks=1, records that only the former
       leader had are lost. If min.insync.replicas equals the replication factor, acks=all writes are rejected while each
       broker is down.
     releases: all; before 3.6, acks=all requests can time out during the restart (KAFKA-15021)
@@ -81,9 +78,9 @@ entries:
     by: operators
     is: depends
     means: >-
-      A broker that loses and regains leadership within one metadata update keeps stale follower offsets. The broker can
+      If leadership moves away from a broker and back before the broker notices, it keeps stale follower offsets. The broker can
       then acknowledge a record that no follower has. The race is rare, but no setting or release prevents it.
-    releases: 2.1 to 4.4; earlier releases also lose records through simpler bugs
+    releases: this race affects 2.1 to 4.4; earlier releases also lose records through simpler bugs
     next: Let each leader change reach all replicas before you move leadership again.
     see: [reelected-leader-keeps-remotes, elections, isr-recorded-sound, reelection_resets_remotes]
   - name: follower ahead of its leader
@@ -97,8 +94,7 @@ entries:
       uncommitted records after an election.
     releases: all
     next: >-
-      Check whether a broker logged "Truncating to offset N" with N below the high watermark in its preceding "Follower
-      ... starts at" line. Some releases log no warning for this loss (KAFKA-19474).
+      Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474).
     see: [committed-on-leader, R40, R01, R05, R24, R25, reelected-leader-keeps-remotes]
   - name: replicas differ
     words: [replicas differ, logs diverge, divergent logs, replica verification fails, different records at one offset, same offset twice]
@@ -123,7 +119,7 @@ entries:
       ineligible to join the ISR. Since 3.7, the high watermark stops while the ISR is below min.insync.replicas. The
       stall loses no records.
     releases: >-
-      all, until the lagging follower leaves the ISR; longer stalls come from KAFKA-2729 (up to 2.6), KAFKA-13091 (2.7
+      in all releases, requests wait until the lagging follower leaves the ISR. Longer stalls come from KAFKA-2729 (up to 2.6), KAFKA-13091 (2.7
       to 3.0), KAFKA-14154 (before 3.3) and KAFKA-15021 (before 3.6)
     next: Compare the log end offsets of the ISR members, and look for rejected ISR changes in the leader's log.
     see: [hw-advances, produce-answered, R16, R21, R09, R22, strict_min_isr_hw]
@@ -133,9 +129,9 @@ entries:
     is: depends
     means: >-
       KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged.
-      Set reassignment_raises_epoch=never to model it. Within small bounds, no record is lost if the controller checks
+      Set reassignment_raises_epoch=never to model it. In the small configurations that mc checked, no record is lost if the controller checks
       that ISR members are assigned replicas. Without that check, which the ZooKeeper controller in 2.8 lacks, a removed
-      replica can rejoin the ISR. Larger bounds have not been checked.
+      replica can rejoin the ISR. Larger configurations have not been checked.
     releases: only before 0.8.1 (KAFKA-1097)
     next: Run mc explain KAFKA-15324, and compare the specs kafka-15324-search and kafka-15324-unchecked.
     see: [KAFKA-15324, reassignment_raises_epoch, controller_checks_replicas, KAFKA-1097, KAFKA-1170]

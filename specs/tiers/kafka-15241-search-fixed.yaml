@@ -1,6 +1,6 @@
 name: kafka-15241-search-fixed
 title: "KAFKA-15241: with the fix, unclean leader election leaves no gap in tiered storage"
-about: This spec repeats kafka-15241-search-broken with the fix from Kafka 3.7.
+about: This spec runs the same scenario as kafka-15241-search-broken with the fix from Kafka 3.7.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, records: 4, fences: 2, unfences: 1, unclean_elections: 1, elections: 0, lag_timeouts: 0,

@@ -1,6 +1,6 @@
 name: kafka-16146-search-fixed
 title: "KAFKA-16146: with the fix, a clean restart never moves the log start offset backward"
-about: This spec repeats kafka-16146-search-broken with the fix from Kafka 3.8.
+about: This spec runs the same scenario as kafka-16146-search-broken with the fix from Kafka 3.8.
 model: kafka
 generation: "3.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0, max_leader_epoch: 2,

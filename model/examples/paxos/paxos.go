@@ -195,7 +195,7 @@ func canonical(n int) func(*State) {
 }
 
 // Template is the model; it has no constants.
-var Template = model.Template[State]{Name: "paxos", Doc: "Three acceptors choose one of two values in two ballots.",
+var Template = model.Template[State]{Name: "paxos", Doc: "The Paxos consensus algorithm, with three acceptors, two possible values and two ballots.",
 	Constants: model.Fixed(), New: func(model.Values) (*model.Model[State], error) { return synod(), nil }}
 
 func synod() *model.Model[State] {

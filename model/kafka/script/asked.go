@@ -165,7 +165,7 @@ func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.
 }
 
 func (a *asked) ofLogs() {
-	a.list("log", a.brokers[:1], a.record, "The records in the process's log.",
+	a.list("log", a.brokers[:1], a.record, "The records in the broker's log, including unflushed records.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
 		})
@@ -219,7 +219,7 @@ func (a *asked) ofController() {
 	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() })
 	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) })
 	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) })
-	a.at("last_known", brokers, "The last known ELR, or the last leader.", func(c *kafka.Controller) int { return int(c.LastKnown) })
+	a.at("last_known", brokers, "The brokers in the controller's LastKnownElr field: former eligible leader replicas, or the last leader.", func(c *kafka.Controller) int { return int(c.LastKnown) })
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) })
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })

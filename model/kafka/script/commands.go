@@ -25,14 +25,17 @@ var commands []command
 
 func init() {
 	commands = []command{
-		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The values argument names the records.", produce},
-		{"half-append", "to values", "An append fails after writing the record to the leader's log file. The values argument names the record.", halfAppended},
-		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. With early, the response carries the previous high watermark. With parked, the request waited at the leader while the follower was paused.", fetch},
+		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, " +
+			"1 or 0. The `values` argument names the records.", produce},
+		{"half-append", "to values", "An append fails after writing the record to the leader's log file. The `values` argument names the record.", halfAppended},
+		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. With the " +
+			"`early` argument, the response carries the high watermark from before this fetch. The `parked` argument " +
+			"completes a fetch that was waiting at the leader while the follower was paused.", fetch},
 		{"respond", "follower", "A follower processes its pending response.", each("Respond", running)},
 		{"replicate", "follower rounds", "Each follower fetches and processes the response, for the given number of rounds.", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
 		{"learn", "broker", "A broker receives the latest metadata.", each("Learn", running)},
-		{"settle", "", "All running brokers continue until the state stops changing.", settle},
+		{"settle", "", "All running brokers keep fetching and applying metadata until the state stops changing.", settle},
 
 		{"shrink", "follower leader", "The leader removes a lagging follower from the ISR, through AlterPartition or a ZooKeeper write.", shrink},
 		{"lag-out", "follower leader", "A follower outside the ISR exceeds replica.lag.time.max.ms.", lagOut},
@@ -47,11 +50,12 @@ func init() {
 		{"unfence", "broker", "A fenced broker resumes heartbeats and is unfenced.", each("Unfence", running)},
 		{"elect", "broker", "The controller elects the broker as leader.", each("Elect", anyhow)},
 		{"shut-down", "broker", "A broker requests a controlled shutdown.", each("ShutDown", running)},
-		{"reassign", "remove add to", "Removes replicas immediately. With reassignment=process (the default if add or to is given), starts a multi-step reassignment instead.", reassign},
+		{"reassign", "remove add to", "Reassigns the partition. By default, the command removes replicas in one step. " +
+			"If you pass `add` or `to`, or set reassignment=process, it starts a multi-step reassignment instead.", reassign},
 		{"min-isr", "to", "An operator changes min.insync.replicas.", minIsr},
 
 		{"kill", "broker", "A broker process crashes without losing data.", each("Kill", anyhow)},
-		{"crash", "broker keeps", "A broker loses power and its unflushed records. The keeps argument is the number of records that survive.", crash},
+		{"crash", "broker keeps", "A broker loses power and its unflushed records. The `keeps` argument is the number of records that survive.", crash},
 		{"stop", "broker", "A broker completes its controlled shutdown.", each("Stop", running)},
 		{"restart", "broker", "A broker starts and registers.", restart},
 		{"checkpoint", "broker", "A broker writes its high watermark to disk.", each("Checkpoint", running)},
@@ -62,7 +66,7 @@ func init() {
 		{"release", "follower", "A follower resumes automatic fetching after a hold command.", release},
 
 		{"ack", "value leader", "A leader acknowledges one committed record, or all of them.", ack},
-		{"end-transaction", "to value", "The coordinator sends the transaction marker to a broker (default: the leader). The value argument names the marker.", marker("WriteMarker", "marker")},
+		{"end-transaction", "to value", "The coordinator sends the transaction marker to a broker (default: the leader). The `value` argument names the marker.", marker("WriteMarker", "marker")},
 		{"abort-hanging", "to value", "An operator aborts a transaction that the coordinator does not know.", marker("AbortHanging", "abort")},
 		{"retry", "value to acks", "A producer resends a record to a broker (default: the leader) after an error or a missing response.", retry},
 		{"timeout", "value leader", "A produce request times out.", timeout},
@@ -70,8 +74,9 @@ func init() {
 		{"poll", "broker", "The consumer fetches from a broker (default: its preferred read replica or the leader).", poll},
 		{"latest", "broker", "A client asks for the latest offset.", latest},
 
-		{"advance", "time", "Advances the clock. Timers fire and running brokers continue.", advance},
-		{"await", "within ...", "Advances the clock until a condition holds, with within as the timeout. The condition uses the keys of expect.", await},
+		{"advance", "time", "Advances the clock. Meanwhile, timeouts expire and running brokers keep replicating.", advance},
+		{"await", "within ...", "Advances the clock until a condition holds. The `within` argument sets the longest " +
+			"time to wait. Write the condition with the same keys as an `expect:` block.", await},
 		{"do", "action", "Runs one model action by name, such as \"Fetch b2\".", do},
 		{"look", "", "Checks expectations without taking an action.", func(*Player, args) error { return nil }},
 	}

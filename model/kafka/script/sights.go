@@ -50,7 +50,7 @@ var sights = slices.Concat(brokerSights, leaderSights, controllerSights, clientS
 var brokerSights = []sight{
 	{"leo", broker, "The broker's log end offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Log.End) })},
 	{"hw", broker, "The broker's high watermark.", asWord, ofBroker(highWatermark)},
-	{"log", broker, "The records in the process's log.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.Log.End))) })},
+	{"log", broker, "The records in the broker's log, including unflushed records.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.Log.End))) })},
 	{"epochs", broker, "The leader epoch of each record in the broker's log.", asRecords, ofBroker(recordEpochs)},
 	{"cache", broker, "The broker's epoch cache (the leader-epoch-checkpoint file), as pairs of epoch and start offset.", asEpochs, ofBroker(func(_ *Player, b *state) string { return listed(epochs(b.Cache)) })},
 	{"log_start", broker, "The broker's log start offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Start) })},
@@ -58,9 +58,10 @@ var brokerSights = []sight{
 	{"copied", broker, "The offset up to which the broker considers its log copied to remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
 	{"reads_remote", broker, "The records below the local log start offset that the broker can read from remote storage.", asRecords, readsRemote},
 	{"flushed", broker, "The offset up to which the broker's log is flushed to disk.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Flushed) })},
-	{"recovery_point", broker, "The offset at which log recovery starts, in configurations where it can exceed the flushed offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
+	{"recovery_point", broker, "The offset at which log recovery starts. The model tracks this offset only when a " +
+		"bug can move it past the flushed offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
 	{"marker", broker, "Whether the broker has a clean shutdown marker.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
-	{"index_torn", broker, "Whether the broker's time index has an unwritten tail that has not been detected.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
+	{"index_torn", broker, "Whether the broker's time index is corrupt without the broker having noticed.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
 	{"half_append", broker, "The record that a failed append left in the broker's log file, or none.", asRecords, ofBroker(halfAppend)},
 	{"directory", broker, "The state of the replica's log directory: works, failed, or told (failed and reported to the controller).", asWord, ofBroker(func(_ *Player, b *state) string { return [...]string{"works", "failed", "told"}[b.Dir] })},
 	{"checkpoint", broker, "The high watermark in the broker's replication-offset-checkpoint file.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Checkpoint) })},
@@ -72,7 +73,8 @@ var brokerSights = []sight{
 	{"answered_start", broker, "The log start offset in the response in flight to the broker.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Response.Start) })},
 	{"answered_hw", broker, "The high watermark in the response in flight to the broker.", asWord, ofBroker(answeredHW)},
 	{"truncating", broker, "Whether the broker must send OffsetsForLeaderEpoch before fetching.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Truncating) })},
-	{"fetcher", broker, "The state of the broker's replica fetcher: running, failed (this partition), dead (the thread), starved (another partition makes its requests fail) or none.", asWord, fetcher},
+	{"fetcher", broker, "The state of the broker's replica fetcher: running, failed (stopped for this partition), " +
+		"dead (the thread has exited), starved (another partition makes its requests fail) or none.", asWord, fetcher},
 	{"stop_replica", broker, "The leader epoch of the StopReplica request in flight to the broker, or none.", asWord, ofBroker(stopReplica)},
 	{"sessions", broker, "The brokers with which this broker has a fetch session that skips leader epoch validation.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
 	{"incarnation", broker, "The number of times the broker has re-registered.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.Now().Controller.Incarnations[b]) }},
@@ -83,7 +85,7 @@ var leaderSights = []sight{
 	{"known_partition_epoch", leading, "The partition epoch that the leader knows.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Version.Int()) })},
 	{"known_replicas", leading, "The replicas as far as the leader knows.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.Assigned(b.Gone).String() })},
 	{"maximal_isr", leading, "The leader's maximal ISR, which limits its high watermark.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.MaximalIsr(b).String() })},
-	{"pending", leading, "The leader's ISR change that is not confirmed: none, expand or shrink.", asWord, ofBroker(pending)},
+	{"pending", leading, "The ISR change that the leader is waiting for the controller to confirm: none, expand or shrink.", asWord, ofBroker(pending)},
 	{"epoch_start", leading, "The start offset of the leader's epoch.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.EpochStart) })},
 	{"waiting", leading, "The records whose acks=all requests are waiting at a current or former leader.", asRecords, func(x *Player, b int) string { return listed(x.labels.ofSet(x.Now().WaitingAt(b))) }},
 	{"sees", leading, "The records that a consumer would get by reading from the beginning.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.HW))) })},
@@ -97,7 +99,7 @@ var controllerSights = []sight{
 	{"partition_epoch", nobody, "The partition epoch in the controller's metadata.", asWord, ofController(func(c *kafka.Controller) string { return fmt.Sprint(c.Version.Int()) })},
 	{"isr", nobody, "The ISR in the controller's metadata.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Isr.String() })},
 	{"elr", nobody, "The eligible leader replicas.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Elr.String() })},
-	{"last_known", nobody, "The last known ELR, or the last leader.", asBrokers, ofController(func(c *kafka.Controller) string { return c.LastKnown.String() })},
+	{"last_known", nobody, "The brokers in the controller's LastKnownElr field: former eligible leader replicas, or the last leader.", asBrokers, ofController(func(c *kafka.Controller) string { return c.LastKnown.String() })},
 	{"replicas", nobody, "The brokers in the assignment.", asBrokers, func(x *Player, _ int) string { return x.p.Replicas(&x.Now().Controller).String() }},
 	{"adding", nobody, "The replicas that the current reassignment adds.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Adding.String() })},
 	{"removing", nobody, "The replicas that the current reassignment removes.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Removing.String() })},
@@ -133,7 +135,7 @@ var clientSights = []sight{
 		return listed(x.labels.ofLog(c.Records[:c.End]))
 	}},
 	{"lso", leading, "The last stable offset.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.LastStable(x.Now(), b)) }},
-	{"transaction", nobody, "The transaction at its coordinator: none, ongoing or completing.", asWord, func(x *Player, _ int) string {
+	{"transaction", nobody, "The coordinator's state for the transaction: none, ongoing or completing.", asWord, func(x *Player, _ int) string {
 		return [...]string{"none", "ongoing", "completing"}[x.Now().Txn]
 	}},
 	{"position", nobody, "The consumer's next fetch offset.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.Now().Reader.Position) }},
@@ -141,7 +143,7 @@ var clientSights = []sight{
 	{"error", nobody, "The error returned to the client in this step, or none.", asWord, func(x *Player, _ int) string { return or(x.outcome.errored, "none") }},
 	{"offsets", nobody, "The offsets returned to the client in this step.", asRecords, func(x *Player, _ int) string { return listed(x.outcome.offsets) }},
 	{"actions", nobody, "The actions of the model that this step took, in their order.", asActions, func(x *Player, _ int) string { return listed(x.texts(x.outcome.taken)) }},
-	{"now", nobody, "The time since the start.", asWord, func(x *Player, _ int) string { return x.time.now.String() }},
+	{"now", nobody, "The simulated time since the script started.", asWord, func(x *Player, _ int) string { return x.time.now.String() }},
 	{"elapsed", nobody, "The time that this step took.", asWord, func(x *Player, _ int) string { return (x.time.now - x.outcome.began).String() }},
 }
 
