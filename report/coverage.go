@@ -16,11 +16,11 @@ func (t *writer) coverage() {
 	o := t.Outcome
 	t.printf("\ncoverage of %s", plural(o.States.Distinct, "state"))
 	if n := o.Cut.Frontier; n > 0 {
-		t.printf(", of which %d were expanded", o.States.Distinct-min(n, o.States.Distinct))
+		t.printf(", of which %d had their successors explored", o.States.Distinct-min(n, o.States.Distinct))
 	}
 	t.printf(": %s\n", t.extent())
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\tfired\tnew states\tenabled in\tblocked in\tdepths\t\n")
+	fmt.Fprintf(tab, "action\ttimes taken\tnew states\tstates where enabled\tstates where a bound blocked it\ttaken at depths\t\n")
 	for i, r := range o.Coverage.Rules {
 		if a := o.Actions[i]; !r.Absent {
 			fmt.Fprintf(tab, "%s\t%d\t%d\t%d\t%d\t%s\t\n", r.Rule, a.Fired, a.New, r.Enabled, r.Stopped, depths(r))
@@ -61,13 +61,13 @@ func (o *Outcome) covered() (lines []string) {
 		}
 	}
 	if len(held) > 0 {
-		lines = append(lines, "actions that only the bounds kept disabled: "+strings.Join(held, ", "))
+		lines = append(lines, "actions that were never taken because a bound blocked them: "+strings.Join(held, ", "))
 	}
 	if len(premises) > 0 {
-		lines = append(lines, fmt.Sprintf("each property's precondition was true: %s", strings.Join(premises, ", ")))
+		lines = append(lines, fmt.Sprintf("how often each property's precondition was true: %s", strings.Join(premises, ", ")))
 	}
 	if len(silent) > 0 && o.bounds() == "" { // which would have said so
-		lines = append(lines, "bounds that blocked no action "+o.seen()+": "+strings.Join(silent, ", "))
+		lines = append(lines, "bounds that were never hit "+o.seen()+": "+strings.Join(silent, ", "))
 	}
 	return lines
 }

@@ -74,7 +74,7 @@ func (p *Walked) Word() string {
 	case p.Kind.IsGoal():
 		return "not reached"
 	case !p.Premise:
-		return "its premise was never true"
+		return "its precondition was never true"
 	}
 	return "no violation found"
 }
@@ -159,7 +159,7 @@ func (t *walks) properties() {
 		p := &t.Properties[i]
 		said := p.Word()
 		if p.Found {
-			said += fmt.Sprintf(" in walk %d, step %d; shortened to %s (may not be the shortest)", p.Walk, p.Step,
+			said += fmt.Sprintf(" in random walk %d at step %d; trace shortened to %s (a shorter one may exist)", p.Walk, p.Step,
 				plural(len(p.Trace.Steps), "step"))
 			if p.Expected {
 				said += "; as expected"
@@ -181,7 +181,7 @@ func (t *walks) coverage() {
 	if t.Swarm {
 		how += " with randomized action weights"
 	}
-	t.printf("%s of at most %s, seed %d; %s in total, %s per second", how, plural(t.Depth, "step"), t.Seed, plural(t.Steps, "step"),
+	t.printf("%s of at most %s, seed %d; %s in total, %s steps per second", how, plural(t.Depth, "step"), t.Seed, plural(t.Steps, "step"),
 		rounded(float64(t.Steps)/max(t.Seconds, 1e-9)))
 	switch {
 	case t.Interrupted:
@@ -191,7 +191,7 @@ func (t *walks) coverage() {
 	}
 	t.printf("\n")
 	if t.Ended > 0 {
-		t.printf("%s ended with no action enabled\n", plural(t.Ended, "walk"))
+		t.printf("%s ended in a state with no enabled action\n", plural(t.Ended, "walk"))
 	}
 	if never := t.never(); len(never) > 0 {
 		t.printf("actions never taken: %s\n", strings.Join(never, ", "))
@@ -216,7 +216,7 @@ func (s *Simulation) never() (names []string) {
 
 func (t *walks) rules() {
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\ttaken\tin walks\t\n")
+	fmt.Fprintf(tab, "action\ttimes taken\twalks that took it\t\n")
 	for _, r := range t.Rules {
 		if !r.Absent {
 			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", r.Name, r.Fired, r.Walks)

@@ -171,7 +171,7 @@ func (t *writer) counts() {
 			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, plural(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
-		t.printf("%s state store (probability of missing a state: %.2g); %s, %.2fs\n",
+		t.printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs\n",
 			o.Run.Store, o.Run.CollisionProbability, plural(o.Run.Workers, "worker"), o.Run.Seconds)
 	}
 	if g := o.Graph; g != nil && t.style.Verbose {
@@ -179,7 +179,7 @@ func (t *writer) counts() {
 		t.printf("liveness graph: %d edges, %s, %.1f bytes each, %.2fs\n", g.Edges, kept, g.PerEdge(), g.Elapsed.Seconds())
 	}
 	if t.style.Verbose {
-		t.printf("A packed state has %d bits (%d bytes); the store uses %.1f bytes per state; peak memory %s\n",
+		t.printf("Each state is encoded in %d bits (%d bytes) and takes %.1f bytes with storage overhead; peak memory %s\n",
 			o.Run.PackedBits, o.Run.PackedBytes, o.Run.BytesPerState(o.States.Distinct), Size(o.Run.PeakMemory))
 		t.printf("%s\n", o.Run.allowance())
 		if f := o.Run.Files; f != nil && f.States > 0 {
@@ -224,7 +224,7 @@ func (t *writer) extent() string {
 func (t *writer) rules() {
 	t.printf("\n")
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\tfired\tnew states\t\n")
+	fmt.Fprintf(tab, "action\ttimes taken\tnew states\t\n")
 	for _, a := range t.Outcome.Actions {
 		if !a.Absent {
 			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", a.Rule, a.Fired, a.New)

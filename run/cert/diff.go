@@ -180,26 +180,26 @@ func (d *Diff) JSON(out io.Writer) error {
 	return e.Encode(d)
 }
 
-// words is a rule in a sentence: "fires 12 times as often: 100 to 1,200 steps (+1,100)".
+// words is a rule in a sentence: "occurs 12 times as often: taken 100 → 1,200 times (+1,100)".
 func (f Fired) words() string {
-	steps := fmt.Sprintf("%s to %s steps (%s), %s to %s new states", thousands(f.Fired[0]), thousands(f.Fired[1]),
+	steps := fmt.Sprintf("taken %s → %s times (%s), finding %s → %s new states", thousands(f.Fired[0]), thousands(f.Fired[1]),
 		change(f.Fired[0], f.Fired[1]), thousands(f.New[0]), thousands(f.New[1]))
 	switch often := times(f.Fired[0], f.Fired[1]); {
 	case !f.Has[0]:
-		return fmt.Sprintf("exists only in the second model: %s, %s", counted(f.Fired[1], "step"), counted(f.New[1], "new state"))
+		return fmt.Sprintf("exists only in the second model: taken %s, finding %s", counted(f.Fired[1], "time"), counted(f.New[1], "new state"))
 	case !f.Has[1]:
-		return fmt.Sprintf("exists only in the first model: %s, %s", counted(f.Fired[0], "step"), counted(f.New[0], "new state"))
+		return fmt.Sprintf("exists only in the first model: taken %s, finding %s", counted(f.Fired[0], "time"), counted(f.New[0], "new state"))
 	case f.Fired[0] == 0:
-		return "is taken only in the second model: " + steps
+		return "occurs only in the second model: " + steps
 	case f.Fired[1] == 0:
-		return "is taken only in the first model: " + steps
+		return "occurs only in the first model: " + steps
 	case often != "":
-		return "is taken " + often + ": " + steps
+		return "occurs " + often + ": " + steps
 	}
 	return steps
 }
 
-// words is a change of verdict: "violated in 9 states, now holds"; "trace 9 to 7 states".
+// words is a change of verdict: "violated after 8 steps → holds".
 func (v Verdicts) words() string {
 	word := func(i int) string {
 		switch {
@@ -213,7 +213,7 @@ func (v Verdicts) words() string {
 	if v.Verdicts[0] == v.Verdicts[1] {
 		return fmt.Sprintf("%s; the trace length changed from %d to %d steps", v.Verdicts[0], max(v.Lengths[0]-1, 0), max(v.Lengths[1]-1, 0))
 	}
-	return word(0) + ", now " + word(1)
+	return word(0) + " → " + word(1)
 }
 
 // words is a number in both.
@@ -221,5 +221,5 @@ func (c Count) words() string {
 	if c.Values[0] == c.Values[1] {
 		return thousands(c.Values[0]) + " in both"
 	}
-	return fmt.Sprintf("%s to %s (%s)", thousands(c.Values[0]), thousands(c.Values[1]), change(c.Values[0], c.Values[1]))
+	return fmt.Sprintf("%s → %s (%s)", thousands(c.Values[0]), thousands(c.Values[1]), change(c.Values[0], c.Values[1]))
 }

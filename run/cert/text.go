@@ -29,7 +29,7 @@ func (d *Diff) Text(out io.Writer, style report.Style) error {
 	lines("", fmt.Sprintf("%s → %s", d.Names[0], d.Names[1]))
 	for i, c := range d.Certifies {
 		if i == 0 || c != d.Certifies[0] {
-			lines("  ", d.Names[i]+": "+c)
+			lines("  ", "The results for "+d.Names[i]+" cover "+extent(c)+".")
 		}
 	}
 	for _, s := range d.sections() {
@@ -54,6 +54,11 @@ func (d *Diff) Text(out io.Writer, style report.Style) error {
 		}
 	}
 	return w.Flush()
+}
+
+// extent is the display text for the stored field File.Certifies.
+func extent(certifies string) string {
+	return strings.Replace(certifies, "the whole space", "all reachable states", 1)
 }
 
 // numbered are steps in one paragraph.
@@ -125,8 +130,8 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 	if width <= 0 {
 		width = narrow
 	}
-	text := fmt.Sprintf("%s: %s in %s, %s; %s certifies %s", f.Spec.Name, counted(f.States.Distinct, "state"),
-		counted(uint64(f.States.Depth), "level"), f.Verdict, file, f.Certifies)
+	text := fmt.Sprintf("%s: %s in %s, result: %s; the certificate %s covers %s", f.Spec.Name, counted(f.States.Distinct, "state"),
+		counted(uint64(f.States.Depth), "search level"), f.Verdict, file, extent(f.Certifies))
 	for line := range term.Wrap("", text, width) {
 		if _, err := fmt.Fprintln(out, line); err != nil {
 			return err
@@ -141,10 +146,10 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 		width = narrow
 	}
 	var lines []string
-	compared := fmt.Sprintf("%s states in %s, their checksums, %s, %s", thousands(again.States.Distinct),
+	compared := fmt.Sprintf("compared %s states in %s, their checksums, the counts of %s, and %s", thousands(again.States.Distinct),
 		counted(uint64(again.States.Depth), "level"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "verdict"))
 	if depth > 0 {
-		compared = fmt.Sprintf("the first %s of %d (%s states and their checksums); deeper levels were not verified", counted(uint64(depth), "level"),
+		compared = fmt.Sprintf("compared the first %s of %d (%s states and their checksums); deeper levels were not verified", counted(uint64(depth), "level"),
 			f.States.Depth, thousands(again.States.Distinct))
 	}
 	switch {

@@ -24,11 +24,21 @@ type row struct {
 	below       []string // about its end
 }
 
+// countLabels maps the JSON names of counts to display text.
+var countLabels = map[string]string{
+	"states": "distinct states", "generated": "generated states", "depth": "search depth", "deadlocks": "states without a successor",
+}
+
+// firstDifference describes the first depth at which two searches differ.
+func firstDifference(depth int, sizes [2]uint64) string {
+	return fmt.Sprintf("the models first differ at depth %d (number of states at that depth: %s)", depth, Count{Values: sizes}.words())
+}
+
 // sections are all that is to be said.
 func (d *Diff) sections() (all []section) {
 	var counts section
 	for _, c := range d.Counts {
-		counts.rows = append(counts.rows, row{name: c.What, words: c.words()})
+		counts.rows = append(counts.rows, row{name: cmp.Or(countLabels[c.What], c.What), words: c.words()})
 	}
 	all = append(all, counts)
 	add := func(s section) {
@@ -38,7 +48,7 @@ func (d *Diff) sections() (all []section) {
 	}
 	s := section{title: "Constants that differ"}
 	for _, c := range d.Constants {
-		s.rows = append(s.rows, row{name: wording.Constant(d.Models[0], c.Name), words: cmp.Or(c.Values[0], "undefined") + " to " + cmp.Or(c.Values[1], "undefined")})
+		s.rows = append(s.rows, row{name: wording.Constant(d.Models[0], c.Name), words: cmp.Or(c.Values[0], "undefined") + " → " + cmp.Or(c.Values[1], "undefined")})
 	}
 	add(s)
 	s = section{title: "Verdicts that differ"}
@@ -76,8 +86,8 @@ func (d *Diff) levels() section {
 	if d.Equal {
 		return section{note: "Both models reach the same states at every depth."}
 	}
-	sums := fmt.Sprintf("depth %d (%s)", d.Differs, Count{Values: d.Sizes}.words())
-	s := section{title: "First depth at which the states differ", rows: []row{{name: "by checksum", words: sums}}}
+	sums := firstDifference(d.Differs, d.Sizes)
+	s := section{title: "First depth at which the states differ", rows: []row{{name: "comparing complete states", words: sums}}}
 	if d.Apart == nil || d.Apart.Levels == nil {
 		return s
 	}
@@ -93,8 +103,8 @@ func (d *Diff) levels() section {
 		s.note = "The differing states cannot be shown because the models have changed since the certificates were written."
 		return s
 	case l.Differs > d.Differs:
-		size := Count{Values: [2]uint64{uint64(l.States[0]), uint64(l.States[1])}}
-		s.rows = append(s.rows, row{name: "by common variables", words: fmt.Sprintf("depth %d (%s)", l.Differs, size.words())})
+		sizes := [2]uint64{uint64(l.States[0]), uint64(l.States[1])}
+		s.rows = append(s.rows, row{name: "comparing only the variables that both models have", words: firstDifference(l.Differs, sizes)})
 	}
 	for i, c := range l.First {
 		if c == nil {
@@ -118,17 +128,17 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 	slices.SortStableFunc(all, func(a, b registry.Course) int { return len(a.Steps) - len(b.Steps) })
 	for _, c := range all {
 		last := c.Steps[len(c.Steps)-1]
-		one := row{name: last.Action, words: fmt.Sprintf("%s in step %d; %s", last.Title, len(c.Steps), d.refused(other, &c))}
+		one := row{name: last.Action, words: fmt.Sprintf("in step %d of the trace below, %s; %s", len(c.Steps), last.Title, d.refused(other, &c))}
 		for _, step := range c.Steps {
 			one.steps = append(one.steps, step.Title)
 		}
 		if len(c.Apart) > 0 {
-			one.below = append(one.below, fmt.Sprintf("state before this step, in %s versus the other model: %s", whose, strings.Join(c.Apart, "; ")))
+			one.below = append(one.below, fmt.Sprintf("differences before the last step (%s versus %s): %s", whose, other, strings.Join(c.Apart, "; ")))
 		}
 		s.rows = append(s.rows, one)
 	}
 	a := d.Apart
-	looked := fmt.Sprintf("common traces of up to %s (%s)", counted(uint64(a.Deepest), "step"), counted(uint64(a.Pairs), "pair")+" of states")
+	looked := fmt.Sprintf("the traces of up to %s that both models allow (%s)", counted(uint64(a.Deepest), "step"), counted(uint64(a.Pairs), "pair")+" of states")
 	whole := "the comparison is exhaustive"
 	if a.Cut {
 		whole = "the comparison stopped at its limit, so more actions may differ" + d.more()
@@ -136,7 +146,7 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 	if len(all) == 0 {
 		s.note = fmt.Sprintf("None found in %s; %s.", looked, whole)
 	} else {
-		s.note = fmt.Sprintf("Each entry is a shortest trace whose last step only one model allows. Compared %s; %s.", looked, whole)
+		s.note = fmt.Sprintf("Each entry is a shortest trace whose last step only one model allows. mc compared %s; %s.", looked, whole)
 	}
 	return s
 }
@@ -147,7 +157,7 @@ func (d *Diff) refused(other string, c *registry.Course) string {
 	case c.Lacks:
 		return other + " has no action " + c.Rule
 	case len(c.Apart) == 0:
-		return other + " does not allow this step, although its visible state is the same"
+		return other + " does not allow this step, although both models display the same state before it"
 	}
 	return other + " does not allow this step"
 }

@@ -27,13 +27,13 @@ import (
 // certCommand is mc cert.
 type certCommand struct {
 	New    certNewCommand    `cmd:"" help:"Check a model and write a certificate: a JSON record of state counts, checksums and verdicts."`
-	Verify certVerifyCommand `cmd:"" help:"Repeat the check recorded in a certificate and compare the results."`
+	Verify certVerifyCommand `cmd:"" help:"Repeat a check that mc cert new recorded, and report whether the results changed."`
 	Diff   certDiffCommand   `cmd:"" help:"Compare the state counts, actions, verdicts and behaviors of two models or certificates."`
 }
 
 // certRun is how a run for a certificate is made.
 type certRun struct {
-	Workers int         `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
+	Workers int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB."`
 	Timeout form.Span   `placeholder:"D" help:"Time limit, such as 60s."`
 	Dir     string      `placeholder:"DIR" help:"Spill states to this directory when they exceed --memory. If the search stops early, repeat the command to continue it."`
@@ -79,7 +79,7 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 	f, err := cert.Of(p.entry, p.spec, p.job, out)
 	var unfit *cert.Unfit
 	if errors.As(err, &unfit) {
-		fmt.Fprintf(w.err, "mc: %s: %v; use --max-depth N to certify the states up to depth N\n", p.spec.Name, unfit)
+		fmt.Fprintf(w.err, "mc: %s: %v; use --max-depth N to record the states up to depth N\n", p.spec.Name, unfit)
 		return nil, ended{verdict.Inconclusive}
 	}
 	if err == nil && out.Run.Checkpoint != "" {
@@ -91,14 +91,14 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 // certNewCommand is mc cert new.
 type certNewCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Certify a model without a spec (see mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. \"none\" records only state counts and checksums."`
+	Model string   `placeholder:"NAME" help:"Record the results of a model without using a spec (see mc list models)."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. With \"none\", the certificate records only state counts and checksums."`
 	variation
 	asking
 	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
 	Symmetry string `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
 	Store    string `placeholder:"NAME" help:"How to store visited states: ${stores}."`
-	MaxDepth int    `placeholder:"N" help:"Certify only the states up to depth N."`
+	MaxDepth int    `placeholder:"N" help:"Search only to depth N, and record that partial result."`
 	certRun
 	Output string `short:"o" placeholder:"FILE" help:"Write the certificate to this file instead of standard output."`
 }
@@ -234,12 +234,12 @@ func certified(w *world, file string, f *cert.File) (plan, error) {
 
 // certDiffCommand is mc cert diff.
 type certDiffCommand struct {
-	A string `arg:"" help:"The baseline: a certificate, spec, model or protocol version. To set constants, quote them with the name: \"MODEL NAME=VALUE\"."`
+	A string `arg:"" help:"The baseline: a certificate, spec, model or protocol version. To set constants for the baseline only, put them in the same quoted argument: \"MODEL NAME=VALUE\"."`
 	B string `arg:"" help:"The certificate, spec, model or protocol version to compare with the baseline."`
 
 	Set       []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant in both models. Repeatable."`
-	Check     []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check in both models. \"none\" compares only states and actions."`
-	MaxStates *int     `placeholder:"N" help:"Maximum number of states per model, and of state pairs, when comparing behaviors. 0 skips that comparison. Default: 200000."`
+	Check     []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check in both models. With \"none\", mc compares only states and actions."`
+	MaxStates *int     `placeholder:"N" help:"State limit of the search for traces that only one model allows. Use 0 to skip that search. Default: 200000."`
 	certRun
 
 	Format string `placeholder:"FORMAT" help:"Output format: text, markdown or json. Default: text."`

@@ -25,24 +25,24 @@ type checkCommand struct {
 
 	overrides
 
-	Workers   int         `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
-	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: a fraction of the available memory."`
+	Workers   int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
+	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
 	MaxDepth  int         `placeholder:"N" help:"Stop the search at depth N."`
-	MaxStates uint64      `placeholder:"N" help:"Stop after more than N distinct states. The result covers only fully explored depths."`
-	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. Replaces the default state limit of a built-in spec."`
+	MaxStates uint64      `placeholder:"N" help:"Stop after more than N distinct states. The result covers the states up to the last search depth that was completed."`
+	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. With a time limit, a built-in spec is no longer stopped by its default limit on states."`
 	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool        `help:"Report how often each action was enabled, taken or blocked by a fault bound, and how often each property's precondition held."`
-	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Shown with -v or --json."`
-	Minimize  bool        `help:"Among the shortest counterexamples, show the one with the fewest participants and faults."`
+	Coverage  bool        `help:"Report how often each action was enabled, taken, or blocked by a limit on faults. Also report how often each property's precondition was true."`
+	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
+	Minimize  bool        `help:"Among the shortest counterexamples, show the one that involves the fewest nodes (such as brokers) and faults."`
 	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
 	Store     string      `placeholder:"NAME" help:"How to store visited states: ${stores}."`
-	Dir       string      `placeholder:"DIR" help:"Write checkpoints to DIR, and spill states there when they exceed --memory. --store fp64 and fp128 write no checkpoints."`
+	Dir       string      `placeholder:"DIR" help:"Write checkpoints to DIR, and spill states there when they exceed --memory. Checkpoints are not available with --store fp64 or fp128."`
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
-	Widen     bool        `help:"Try known bug scenarios, then raise the fault bounds until every property is violated or --timeout or --max-states is reached. Default limit: 30,000,000 states."`
-	Strict    bool        `help:"Treat the verdicts holds-within-bounds and vacuous as failures."`
+	Widen     bool        `help:"Look for more violations: check known bug scenarios, then repeat the search with more and more faults. Stop when every property is violated, at --timeout, or at --max-states (default: 30,000,000)."`
+	Strict    bool        `help:"Fail if a property held only in a partial search (holds-within-bounds), or only because its precondition was never true (vacuous)."`
 
-	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. They share CPUs and --memory; a spec that exceeds its share is retried alone. Default: one per CPU."`
+	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is checked again by itself. Default: one per CPU."`
 	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
 	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. If Go sources changed too, check all specs."`
 
@@ -50,7 +50,7 @@ type checkCommand struct {
 
 	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. Formats: ${reports}."`
 	JSON    bool     `name:"json" help:"Print one JSON object per spec (schema mc.result/1)."`
-	Output  string   `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. With DIR/, write a trace and an HTML report for each failing spec."`
+	Output  string   `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. If FILE ends in /, write to that directory a trace and an HTML report for each failing spec."`
 	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
 	Full    bool     `help:"Print every step of the counterexample in detail."`
 	Verbose bool     `short:"v" help:"Also print action statistics, states per depth, memory use and the full counterexample."`

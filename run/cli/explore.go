@@ -26,7 +26,7 @@ type exploreCommand struct {
 	Port    int         `placeholder:"N" help:"Port to listen on at 127.0.0.1. Default: any free port."`
 	Open    bool        `default:"true" negatable:"" help:"Open the explorer in a browser. With --no-open, only print its URL."`
 	Output  string      `short:"o" placeholder:"PATH" help:"Export the explorer as a static site (a directory) or as one self-contained .html file."`
-	Engine  string      `placeholder:"FILE" help:"WebAssembly build of mc for -o, with wasm_exec.js in the same directory. Default: mc.wasm next to the executable."`
+	Engine  string      `placeholder:"FILE" help:"WebAssembly build of mc to include in the site that -o exports. Go's wasm_exec.js must be in the same directory as this file. Default: mc.wasm next to the executable."`
 	Workers int         `placeholder:"N" help:"Number of parallel search workers. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit for each search, such as 4GiB."`
 	Worker  bool        `hidden:"" help:"Run as the explorer's web worker."`

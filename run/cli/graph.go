@@ -21,13 +21,13 @@ import (
 type graphCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Draw a model without a spec (see mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations or goal states are highlighted, or \"none\"."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Highlight the states that violate these properties or reach these goals (comma-separated, or \"none\")."`
 	variation
 	asking
 
 	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, - for standard input, or a built-in spec with a counterexample."`
 	Steps     *int   `placeholder:"K" help:"With --around, include states up to K steps from the trace. Default: 1."`
-	MaxStates *int   `placeholder:"N" help:"Draw at most N states, in breadth-first order. A trace is always drawn in full. Default: 200."`
+	MaxStates *int   `placeholder:"N" help:"Draw at most N states, in breadth-first order. The trace given with --around is drawn in full even if it has more states. Default: 200."`
 	Strict    bool   `help:"Exit with code 3 if --max-states leaves the graph incomplete."`
 
 	Format string `placeholder:"FORMAT" help:"Output format: dot, svg or json (schema mc.graph/1). Default: from the -o extension, otherwise dot."`

@@ -16,16 +16,16 @@ import (
 
 // listCommand is mc list.
 type listCommand struct {
-	What  string `arg:"" optional:"" help:"One of ${lists}."`
+	What  string `arg:"" optional:"" help:"What to list: ${lists}."`
 	Model string `placeholder:"NAME" help:"List only entries for this model."`
 
 	Kip     string `placeholder:"N" help:"List only entries related to this KIP, such as 966 or KIP-966."`
 	Ticket  string `placeholder:"TICKET" help:"List only entries related to this ticket, such as 7128 or KAFKA-7128."`
-	Release string `placeholder:"VARIANT" help:"List only specs that use or affect this release, properties that it violates, or constants that are active in it."`
+	Release string `placeholder:"VARIANT" help:"List only entries for this release. A spec matches if it models the release or finds a violation in it. A property matches if the release violates it. A constant matches if it is active in the release."`
 	Impact  string `placeholder:"IMPACT" help:"List only entries whose impact contains this text, such as \"record lost\"."`
 	Grep    string `placeholder:"REGEX" help:"List only entries whose name or description matches, ignoring case."`
 
-	All  bool `help:"List every spec. Without this flag, a terminal shows only starter specs and groups."`
+	All  bool `help:"List every spec. By default, output to a terminal has only a few introductory specs and a list of topics."`
 	JSON bool `name:"json" help:"Print one JSON array instead of text."`
 }
 

@@ -32,25 +32,25 @@ import (
 type matrixCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"Spec files, directories or built-in spec names to use as rows. Default: the known bugs."`
 
-	Columns   string `placeholder:"COLUMNS" help:"Versions to compare: releases, generations (protocol versions), or a list such as 3.9,4.1. Default for Kafka: generations."`
-	Format    string `default:"text" placeholder:"FORMAT" help:"One of text, markdown, json, html."`
+	Columns   string `placeholder:"COLUMNS" help:"Versions to compare: releases, generations (protocol versions), or a list such as 3.9,4.1. By default, the columns are Kafka's protocol versions."`
+	Format    string `default:"text" placeholder:"FORMAT" help:"Output format: text, markdown, json or html."`
 	JSON      bool   `name:"json" help:"Short for --format json."`
-	Output    string `short:"o" placeholder:"FILE" help:"Write to FILE. With --format html, DIR/ gets the table and a report for each counterexample."`
-	MaxStates uint64 `placeholder:"N" help:"Maximum distinct states per cell. Default: the row's own limit, or 2000000."`
-	Causes    bool   `help:"Find the constants that fix each violation, and their tickets. This takes longer."`
+	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. With --format html, name a directory (DIR/) to also get an HTML report for each counterexample."`
+	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2000000, unless the scenario has its own limit."`
+	Causes    bool   `help:"Identify the bug behind each violation by trying fixes until the violation disappears. The extra searches take time."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
-	Recorded  bool   `help:"Use the precomputed results shipped with mc, and check only the remaining cells."`
+	Recorded  bool   `help:"Use the precomputed results shipped with mc. Search only for table cells that have no precomputed result."`
 	Strict    bool   `help:"Fail if a result differs from the precomputed results shipped with mc."`
 
 	results
 
-	Workers int  `placeholder:"N" help:"Number of cells to check in parallel. Default: one per CPU."`
+	Workers int  `placeholder:"N" help:"Number of table cells to check in parallel. Default: one per CPU."`
 	Quiet   bool `short:"q" help:"Do not print progress."`
 }
 
 // results are the flags about what was computed before.
 type results struct {
-	Cache   string `placeholder:"DIR" help:"Directory for cached results, or off. Default: MC_CACHE, or the user's cache directory."`
+	Cache   string `placeholder:"DIR" help:"Directory for cached results; \"off\" disables caching. Default: the environment variable MC_CACHE, or the user's cache directory."`
 	NoCache bool   `help:"Do not read or write cached results."`
 }
 

@@ -267,17 +267,21 @@ func storeHelp(stores []explorer.Store) string {
 	for i, s := range stores {
 		lines[i] = s.Name + " (" + s.Doc + ")"
 	}
-	return strings.Join(lines, ", ") + "; " + stores[0].Name + " is the default"
+	return strings.Join(lines, ", ") + ". Default: " + stores[0].Name
 }
 
 func searchHelp(searches []explorer.Search) string {
 	var lines, shortest []string
 	for _, s := range searches {
-		lines = append(lines, s.Name+" ("+s.Doc+")")
+		line := s.Name
+		if !strings.HasPrefix(s.Doc, s.Name) {
+			line += " (" + s.Doc + ")"
+		}
+		lines = append(lines, line)
 		if s.Shortest {
 			shortest = append(shortest, s.Name)
 		}
 	}
-	return strings.Join(lines, ", ") + "; " + searches[0].Name +
-		" is the default, and only " + strings.Join(shortest, " and ") + " guarantees a shortest trace"
+	return strings.Join(lines, ", ") + ". Default: " + searches[0].Name +
+		". Only " + strings.Join(shortest, " and ") + " guarantees a shortest trace"
 }

@@ -10,14 +10,14 @@ import (
 
 // variation are the flags that make another run of the same model.
 type variation struct {
-	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant, or a configuration setting that the model supports. Repeatable."`
-	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action, or one instance of it (\"ACTION ARGUMENT\"). Repeatable."`
-	Release string   `placeholder:"RELEASE" help:"Use the protocol of this release (see mc list variants)."`
+	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant (see mc list constants) or a supported setting, such as min.insync.replicas=2. Repeatable."`
+	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. Add arguments, as in \"Fetch b2\", to disable it only for those arguments. Repeatable."`
+	Release string   `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)."`
 }
 
 // asking are the flags that ask for what the model has no property for.
 type asking struct {
-	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. Write 'NAME: PREDICATE' to name the check. mc list terms shows the available variables. Repeatable."`
+	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. Write 'NAME: PREDICATE' to report the result under NAME. To see the variables that a predicate can use, run mc list terms. Repeatable."`
 	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Repeatable."`
 }
 
@@ -60,8 +60,8 @@ type overrides struct {
 	variation
 	asking
 	Check    []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
-	Deadlock bool     `help:"Also check for deadlock: a state with no enabled action. Exhausted bounds can cause one."`
-	Expect   []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Expect this verdict for a property. N is the number of states in the trace, including the initial state. Repeatable."`
+	Deadlock bool     `help:"Also check for deadlock: a state with no enabled action. A state also counts as a deadlock if the model's bounds block all remaining actions."`
+	Expect   []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. N is the expected number of states in the counterexample, including the initial state. Repeatable."`
 	Fairness string   `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
 	Symmetry string   `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
 }

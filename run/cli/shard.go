@@ -25,7 +25,7 @@ import (
 // shardCommand is mc shard.
 type shardCommand struct {
 	Init shardInitCommand `cmd:"" help:"Create a distributed run in a directory that all machines can access."`
-	Next shardNextCommand `cmd:"" help:"Collect finished tasks, run small ones locally, and print one command per remaining task."`
+	Next shardNextCommand `cmd:"" help:"Advance a distributed run: collect the results of finished tasks, run small tasks locally, and print a command for each remaining task."`
 	Do   shardDoCommand   `cmd:"" help:"Run one task. Repeating a task, even concurrently, is safe."`
 	Show shardShowCommand `cmd:"" help:"Print the progress of a distributed run, or its result if it has finished."`
 
@@ -41,11 +41,11 @@ type shardInitCommand struct {
 	overrides
 
 	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
-	MaxStates uint64    `placeholder:"N" help:"Stop after more than N distinct states. The result covers only fully explored depths."`
-	Timeout   form.Span `placeholder:"D" help:"Limit on total working time, such as 3h, checked before each new search depth. Idle time does not count."`
+	MaxStates uint64    `placeholder:"N" help:"Stop after more than N distinct states. The result covers the states up to the last search depth that was completed."`
+	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks the limit before it starts each search depth."`
 	Continue  bool      `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool      `help:"Report how often each action was enabled, taken or blocked by a fault bound, and how often each property's precondition held."`
-	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Shown with -v or --json."`
+	Coverage  bool      `help:"Report how often each action was enabled, taken, or blocked by a limit on faults. Also report how often each property's precondition was true."`
+	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
 }
 
 // check is the check that is carried out in tasks.
@@ -143,16 +143,16 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 // shardNextCommand is mc shard next.
 type shardNextCommand struct {
 	Dir         string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
-	Inline      uint64      `default:"2000000" placeholder:"N" help:"Explore a search depth locally, without creating tasks, if it has at most N states."`
+	Inline      uint64      `default:"2000000" placeholder:"N" help:"If a level of the breadth-first search has at most N states, explore it in this process instead of creating tasks."`
 	Target      form.Span   `default:"30s" placeholder:"D" help:"Target duration of each task."`
-	Workers     int         `placeholder:"N" help:"Number of worker threads for local work. Default: one per CPU."`
-	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for local work, such as 4GiB. Default: a fraction of the available memory."`
+	Workers     int         `placeholder:"N" help:"Number of worker threads for the work that this command does itself. Default: one per CPU."`
+	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for the work that this command does itself, such as 4GiB. Default: up to 75% of the available memory."`
 	Program     string      `default:"mc" placeholder:"NAME" help:"Name or path of this program on the machines that run the tasks."`
 	TaskMemory  report.Size `placeholder:"SIZE" help:"Memory limit for each task."`
 	TaskWorkers int         `placeholder:"N" help:"Number of worker threads for each task."`
-	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. A run that stopped at a lower limit continues."`
-	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. A run that stopped at a lower limit continues."`
-	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total working time. A run that stopped at a lower limit continues."`
+	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. Raising the limit resumes a run that had stopped at it."`
+	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. Raising the limit resumes a run that had stopped at it."`
+	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total working time. Raising the limit resumes a run that had stopped at it."`
 	Quiet       bool        `short:"q" help:"Do not print progress on standard error."`
 }
 
@@ -278,7 +278,7 @@ func howFar(s *explorer.Stand) string {
 		return fmt.Sprintf("the run has finished with %d distinct states at depth %d; mc shard show prints the result", s.States, s.Depth)
 	}
 	what := map[string]string{"expand": "expand", "judge": "check", "merge": "merge", "seek": "find the predecessors of a counterexample among"}[s.Work]
-	return fmt.Sprintf("%d tasks remain to %s the states at depth %d; so far %d distinct states, depth %d", len(s.Tasks), what, s.Level, s.States, s.Depth)
+	return fmt.Sprintf("%d tasks remain to %s the states at depth %d; the search has found %d distinct states up to depth %d", len(s.Tasks), what, s.Level, s.States, s.Depth)
 }
 
 // shardDoCommand is mc shard do.
@@ -287,7 +287,7 @@ type shardDoCommand struct {
 	Dir     string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
 	Workers int         `default:"1" placeholder:"N" help:"Number of worker threads. Use one per CPU available to the task."`
 	Memory  report.Size `default:"2GiB" placeholder:"SIZE" help:"Memory limit for the task."`
-	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait for the task's plan file to appear on shared storage."`
+	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait for the file that describes the task to appear on shared storage."`
 }
 
 // Run does the task. What no retry cures is written down for mc shard next.

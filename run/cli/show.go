@@ -26,9 +26,9 @@ type showCommand struct {
 	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. Default: from the -o extension, otherwise text."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 
-	Minimize bool        `help:"Search for a counterexample to the same property with fewer steps, participants and faults."`
-	Memory   report.Size `placeholder:"SIZE" help:"Memory limit for --minimize, such as 512MiB. Default: a fraction of the available memory."`
-	Alone    bool        `help:"Omit the side-by-side comparison with the fixed protocol from the HTML report."`
+	Minimize bool        `help:"Search for a counterexample to the same property with fewer steps, nodes (such as brokers) and faults."`
+	Memory   report.Size `placeholder:"SIZE" help:"Memory limit for --minimize, such as 512MiB. Default: up to 75% of the available memory."`
+	Alone    bool        `help:"In the HTML report, show only this trace. By default, the report also shows the same steps with the bug fixed."`
 
 	elsewhere
 }

@@ -37,9 +37,9 @@ type simulateCommand struct {
 	Timeout   form.Span `placeholder:"D" help:"Time limit, such as 60s."`
 	Walk      *uint64   `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight    []string  `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
-	Swarm     bool      `help:"Use swarm testing: each random walk disables some actions, weights the rest randomly and caps some faults."`
-	KeepGoing bool      `help:"Keep simulating after every property has a verdict, to collect statistics."`
-	Workers   int       `placeholder:"N" help:"Number of worker threads. Does not affect the result. Default: one per CPU."`
+	Swarm     bool      `help:"Vary the random walks (swarm testing). Each walk disables a random set of actions, gives the others random probabilities, and limits some faults."`
+	KeepGoing bool      `help:"Keep simulating even after all properties are violated and all goals are reached, to collect statistics."`
+	Workers   int       `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`

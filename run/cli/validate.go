@@ -21,7 +21,7 @@ import (
 
 // validateCommand is mc validate.
 type validateCommand struct {
-	Dir string `arg:"" name:"dir" help:"Directory with the cluster's logs: metadata.dump.txt, and nN.log for each broker N."`
+	Dir string `arg:"" name:"dir" help:"Directory with the cluster's logs: a dump of the metadata log (metadata.dump.txt) and one log per broker (n1.log, n2.log, ...)."`
 
 	Release   string      `placeholder:"R" help:"Release that wrote the logs. Default: detected from the logs."`
 	Topic     string      `placeholder:"NAME" help:"Topic to validate. Default: the first topic in the logs."`
@@ -29,8 +29,8 @@ type validateCommand struct {
 	Set       []string    `sep:"none" placeholder:"K=V" help:"Override a model constant that was inferred from the logs. Repeatable."`
 	Model     string      `placeholder:"NAME" help:"Model to check the logs against. Default: the first model that supports log validation."`
 	Until     string      `placeholder:"TIME" help:"Ignore log lines after this time of day, such as 22:12:30."`
-	Places    int         `placeholder:"N" help:"Maximum number of search states (a model state plus a position in the logs). Default: 2,000,000."`
-	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: a fraction of the available memory."`
+	Places    int         `placeholder:"N" help:"Maximum number of states to visit while searching for a trace that matches the logs. Default: 2,000,000."`
+	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
 
 	Steps  bool   `help:"Print each step of the reconstructed trace with the log lines that match it."`
 	Output string `short:"o" placeholder:"FILE" help:"Write the reconstructed trace to this file, for mc show and mc replay."`

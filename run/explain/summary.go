@@ -141,7 +141,7 @@ func (t *writer) version(p *Protocol, withResults bool) {
 		t.para("", fmt.Sprintf("%s is based on %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
-		t.para("", fmt.Sprintf("In %s, %d of %d precomputed scenarios violate a property.", p.Name, len(p.Hit), len(p.Hit)+p.Spared))
+		t.para("", fmt.Sprintf("In %s, %d of the %d bug scenarios of mc matrix violate a property.", p.Name, len(p.Hit), len(p.Hit)+p.Spared))
 		asked, _, _ := strings.Cut(p.Said, ":")
 		if t.hints.Matrix != "" {
 			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(asked, p.Name))
@@ -200,7 +200,7 @@ func (l *Library) fix(s *Scenario, property string) string {
 	if settings == nil {
 		return ""
 	}
-	return fmt.Sprintf("The violation disappears with %s (spec %s). %s",
+	return fmt.Sprintf("The violation disappears with %s, as the spec %s shows. %s",
 		strings.Join(settings, " and "), other.Spec.Name, opening(strings.Join(docs, " ")))
 }
 
@@ -226,8 +226,8 @@ func releases(t *matrix.Table, row *matrix.Line) string {
 		return start + " in " + strings.Join(names, ", ") + ". "
 	}
 	return sentence("The model shows this problem", affected) +
-		sentence("The property holds within the scenario's bounds", passing) +
-		sentence("The scenario fails for a different reason", other) +
+		sentence("An exhaustive search of this scenario finds no violation", passing) +
+		sentence("A different bug violates the same property", other) +
 		sentence("The search was inconclusive", undecided)
 }
 

@@ -57,7 +57,7 @@ func (t *writer) article(a *Article) {
 		if p.Impact != "" {
 			t.para("", p.meaning())
 		}
-		t.mentions("Specs that violate this property:", p.Broken)
+		t.mentions("Specs that show a violation of this property:", p.Broken)
 	}
 	for _, f := range a.Fairness {
 		t.head(f.Name, "a fairness assumption of the model "+f.Model)

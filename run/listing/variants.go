@@ -94,7 +94,7 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 		if i > 0 && len(kept) > 0 {
 			name := strings.ToUpper(family.Name[:1]) + family.Name[1:]
 			p.heading("")
-			p.heading(name + ", with their base version and changed constants:")
+			p.heading(name + ", each with the protocol version that it is based on and the constants that differ:")
 		}
 		for _, row := range kept {
 			if i > 0 {
@@ -103,7 +103,7 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 			}
 			p.row(row.Name, row.Doc)
 			for _, line := range t.changes(row) {
-				p.row("", "  "+line)
+				p.row("", "  sets "+line)
 			}
 		}
 		for _, one := range family.Also {

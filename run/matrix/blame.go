@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,12 +12,12 @@ import (
 func (k Turned) String() string {
 	words := display.Refs(k.Refs)
 	if k.Own {
-		words = append([]string{"this bug's fix"}, words...)
+		words = append([]string{"the fix for this row's bug"}, words...)
 	}
 	about := slices.Clone(words)
 	for _, spec := range k.Whose {
-		if name := display.Scenario(spec, nil); !slices.Contains(about, name) {
-			about = append(about, name)
+		if name := display.Scenario(spec, nil); !slices.Contains(about, name) && !slices.Contains(about, "scenario "+name) {
+			about = append(about, "scenario "+name)
 		}
 	}
 	if len(about) > 0 {
@@ -27,13 +28,13 @@ func (k Turned) String() string {
 
 // String says what closes a violation.
 func (c *Closed) String() string {
-	text := "fixed by " + listed(c.Keys, " and ")
+	text := "the violation disappears if you set " + listed(c.Keys, " together with ")
 	if len(c.Or) > 0 {
-		text += ", or alternatively by " + listed(c.Or, " or ")
+		text += ", or if you instead set " + listed(c.Or, " or ")
 	}
 	switch {
 	case c.Within:
-		text += " (checked up to the state limit)"
+		text += "; the search with this fix stopped at its state limit"
 	case len(c.Waits) > 0:
 		text += "; " + waiting(c.Waits)
 	}
@@ -42,7 +43,7 @@ func (c *Closed) String() string {
 
 // waiting says of the only runs that would break a claim what they wait for.
 func waiting(budgets []string) string {
-	return "progress stops only when the bound " + strings.Join(budgets, " or ") + " blocks an action"
+	return "progress stops only because the model reaches its bound " + strings.Join(budgets, " or ")
 }
 
 func listed(keys []Turned, last string) string {
@@ -57,17 +58,20 @@ func listed(keys []Turned, last string) string {
 	return strings.Join(words[:n], ", ") + last + words[n]
 }
 
+// unmetRequirement matches the reason stored for a constant that a version does not support.
+var unmetRequirement = regexp.MustCompile(`^(\S+) does not apply: it requires (\S+), but (\S+) is (\S+)$`)
+
 // note is what has to be said of a cell: why nothing can be asked there, what
 // keeps a claim that does not hold by itself, or whose a violation is that is not
 // wholly the row's.
 func (c Cell) note() string {
 	switch {
 	case c.Reason != "":
-		return c.Reason
+		return unmetRequirement.ReplaceAllString(c.Reason, "This version lacks the mechanism that the scenario tests: the constant $1 requires $2, but this version has $3=$4")
 	case len(c.Waits) > 0:
 		return waiting(c.Waits)
 	case c.Credit == Part:
-		return "Needs an additional fix: " + c.Closed.String()
+		return "More than one fix is needed: " + c.Closed.String()
 	case c.Credit == Other:
 		return "Caused by a different bug: " + c.Closed.String()
 	case c.Credit == Unowned:
@@ -75,7 +79,7 @@ func (c Cell) note() string {
 	case c.Credit == Scenario:
 		return "Caused by the scenario's configuration: " + c.Closed.String() + "; no later version fixes it"
 	case c.Credit == Open:
-		return "No known fix: the violation remains in later versions and with any fix that this scenario names"
+		return "No known fix: neither a later version nor the fix for this row's bug removes the violation"
 	}
 	return ""
 }

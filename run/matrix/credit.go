@@ -20,8 +20,8 @@ var credits = []Credit{Own, Part, Other, Unowned, Scenario, Open}
 // words are what is said of so many cells.
 func (c Credit) words() string {
 	return map[Credit]string{
-		Own: "caused by the row's bug", Part: "needing an additional fix", Other: "caused by a different bug", Scenario: "caused by configuration",
-		Open: "with no known fix", Unowned: "in rows that name no fix of their own",
+		Own: "caused by the row's bug", Part: "needing more than one fix", Other: "caused by a different bug", Scenario: "caused by configuration",
+		Open: "with no known fix", Unowned: "in scenarios that are not tied to a specific fix",
 	}[c]
 }
 

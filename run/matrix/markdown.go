@@ -70,22 +70,11 @@ func (v *view) scenarios(out *strings.Builder) {
 	if len(v.Rows) == 0 {
 		return
 	}
-	out.WriteString("\nThe scenarios:\n\n")
-	rows := v.rows()
-	line := func(r Line) string {
-		return fmt.Sprintf("* `%s`: %s%s\n", r.Spec, strings.TrimSuffix(r.Title, "."), refs(display.Refs(r.Refs)))
-	}
-	for i, r := range rows {
-		same := func(o Line) bool { return line(o) == line(r) }
-		if slices.ContainsFunc(rows[:i], same) {
-			continue // a scenario with several claims has several rows
-		}
-		out.WriteString(line(r))
-		for _, o := range rows[i:] {
-			if within := v.aliased(o.within()); same(o) && within != "" {
-				fmt.Fprintf(out, "  * `%s`: %s\n", o.Property, within)
-			}
-		}
+	out.WriteString("\nThe scenarios:\n\n| spec | description | property checked | search bounds |\n|---|---|---|---|\n")
+	for _, r := range v.rows() {
+		others := slices.DeleteFunc(slices.Clone(display.Refs(r.Refs)), func(ref string) bool { return strings.HasPrefix(r.Title, ref+":") })
+		title := strings.ReplaceAll(strings.TrimSuffix(r.Title, ".")+refs(others), "|", "\\|")
+		fmt.Fprintf(out, "| `%s` | %s | `%s` | %s |\n", r.Spec, title, r.Property, v.aliased(r.within()))
 	}
 }
 

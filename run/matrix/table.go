@@ -195,7 +195,7 @@ func (l Line) within() string {
 	if len(all) == 0 {
 		return ""
 	}
-	return "passing results are limited to these bounds: " + strings.Join(all, ", ")
+	return strings.Join(all, ", ")
 }
 
 // claim is the property, with the fairness that it is asked under.
@@ -249,9 +249,9 @@ func (t *Table) legend() (lines []string) {
 		{Violated, t.violatedLegend()},
 		{string(model.Reached), "reachable in n: the shortest trace to the goal has n steps."},
 		{string(model.Unreachable), "unreachable: an exhaustive search of the scenario did not reach the goal."},
-		{Waits, "waits: inconclusive. An exhaustive search found that progress stops only when a fault bound blocks an action. The note names the bound."},
+		{Waits, "waits: inconclusive. Progress stops only in traces that reach one of the model's bounds, so a real cluster might continue. The cell's footnote names the bound."},
 		{Bound, t.boundLegend()},
-		{NotApplicable, "n/a: the scenario does not apply to this version. The note gives the reason."},
+		{NotApplicable, "n/a: the scenario does not apply to this version. The cell's footnote gives the reason."},
 	} {
 		if has[l[0]] {
 			lines = append(lines, l[1])
@@ -271,7 +271,7 @@ func (t *Table) holdsLegend() string {
 func (t *Table) violatedLegend() string {
 	plain := "violated in n: the shortest counterexample has n steps."
 	if t.ofRuns() {
-		plain += " For liveness, n+m means a prefix of n steps and a cycle of m steps (0 for stuttering); a shorter counterexample may exist."
+		plain += " For a liveness property, n+m means n steps followed by a cycle of m steps that repeats forever. If m is 0, the state never changes again. Liveness counterexamples are not always the shortest."
 	}
 	counts := t.Credits()
 	all, words := 0, []string{}
@@ -288,7 +288,7 @@ func (t *Table) violatedLegend() string {
 	if all == 1 {
 		noun = "violation"
 	}
-	return fmt.Sprintf("%s The cause is the bug named in the row, unless a note gives another cause. A fix needs all the constants that its note joins with \"and\". The table has %d %s: %s.",
+	return fmt.Sprintf("%s The cause is the bug named in the row, unless a footnote such as [1] gives another cause. The table has %d %s: %s.",
 		plain, all, noun, strings.Join(words, ", "))
 }
 
@@ -306,7 +306,7 @@ func (t *Table) Credits() map[Credit]int {
 }
 
 func (t *Table) boundLegend() string {
-	const schedules = "a script: its single trace does not violate the property."
+	const schedules = "a scenario with a fixed sequence of steps: those steps do not violate the property; no other trace was checked."
 	words, limits := "", t.limits()
 	if len(limits) == 0 {
 		return "bound, for " + schedules
@@ -320,9 +320,9 @@ func (t *Table) boundLegend() string {
 		}
 		words += thousands(n)
 	}
-	text := fmt.Sprintf("bound n: inconclusive. The search stopped at the limit of %s states without a violation. It covered every trace of fewer than n steps.", words)
+	text := fmt.Sprintf("bound n: inconclusive. The search stopped at the limit of %s states without a violation. No counterexample has fewer than n steps.", words)
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
-		text += " Of " + schedules
+		text += " For " + schedules
 	}
 	return text
 }

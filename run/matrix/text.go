@@ -143,14 +143,14 @@ func (x *text) titles() {
 		}
 		fmt.Fprintf(&x.out, "%s%s\n", name, x.title(r))
 		if within := x.aliased(r.within()); within != "" {
-			fmt.Fprintf(&x.out, "%s%s\n", indent, within)
+			fmt.Fprintf(&x.out, "%ssearch bounds: %s\n", indent, within)
 		}
 	}
 }
 
 // title is that of a row, with its claim.
 func (x *text) title(r Line) string {
-	about := r.claim()
+	about := "checks the property " + r.claim()
 	if x.name(r) != r.Spec {
 		about += "; spec " + r.Spec
 	}

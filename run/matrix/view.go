@@ -221,12 +221,12 @@ func (v *view) ways() string {
 		}
 	}
 	a, b := v.Columns[0].Name, v.Columns[1].Name
-	text := fmt.Sprintf("%d violated only in %s, %d only in %s", first, a, second, b)
+	text := fmt.Sprintf("%d violated only in %s, %d violated only in %s", first, a, second, b)
 	if both > 0 {
-		text += fmt.Sprintf(", %d in both with different counterexample lengths", both)
+		text += fmt.Sprintf(", %d violated in both with different counterexample lengths", both)
 	}
 	if other > 0 {
-		text += fmt.Sprintf(", %d in neither", other)
+		text += fmt.Sprintf(", %d with no violation found in either", other)
 	}
 	return text
 }
@@ -236,7 +236,7 @@ func (v *view) recordedLegend() string {
 	if v.Recorded == total {
 		return fmt.Sprintf("All %d results are precomputed; no search was run.", total)
 	}
-	const some = "%d of %d results are precomputed; the others were checked now or do not apply."
+	const some = "%d of %d results are precomputed; mc computed the rest in this run."
 	return fmt.Sprintf(some, v.Recorded, total)
 }
 

@@ -64,7 +64,7 @@ func (t *Tried) became() string {
 	case t.Refused != "":
 		return "cannot be checked: " + t.Refused
 	case t.Whole:
-		return fmt.Sprintf("holds in all %d states", t.Visited)
+		return fmt.Sprintf("not reproduced (all %d states checked)", t.Visited)
 	}
 	return "inconclusive"
 }
@@ -73,7 +73,7 @@ func (t *Tried) became() string {
 // breaks with the least raised, and the command for each.
 func (t *Told) Text(w io.Writer) error {
 	var out strings.Builder
-	fmt.Fprintf(&out, "\nRaised the bounds in %d runs (%d states, %.0fs): %s\n", t.runs(), t.States, t.Took.Seconds(), t.end())
+	fmt.Fprintf(&out, "\n--widen ran %d searches for more violations (%d states, %.0fs). It stopped because %s.\n", t.runs(), t.States, t.Took.Seconds(), t.end())
 	t.tried(&out)
 	t.covered(&out)
 	for _, b := range t.Breaks {
@@ -117,9 +117,9 @@ func (t *Told) tried(out io.Writer) {
 	if rest := len(t.Tried) - found - missed; rest > 0 {
 		fmt.Fprintf(out, ", %d not reproducible with these settings", rest)
 	}
-	fmt.Fprintf(out, "\n(each was checked first, with the constants of its own spec)\n\n")
+	fmt.Fprintf(out, "\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.\n\n")
 	tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(tab, "spec\tproperty\tresult\tcommand\n")
+	fmt.Fprintf(tab, "known failure (spec)\tproperty\tresult\tcommand to repeat the search\n")
 	rank := func(s *Tried) int { return slices.Index([]bool{s.Found(), !s.Reached(), true}, true) }
 	order := make([]*Tried, len(t.Tried))
 	for i := range t.Tried {
@@ -158,7 +158,7 @@ func (t *Told) covered(out io.Writer) {
 	}
 	if cut := len(t.Runs) - len(ended); cut > 0 {
 		fmt.Fprintf(out, "\n%s too large to finish; the explored states contain no violation\n",
-			counted(cut, "run with higher bounds was", "runs with higher bounds were"))
+			counted(cut, "search with higher bounds was", "searches with higher bounds were"))
 	}
 }
 
@@ -170,11 +170,11 @@ func (t *Told) end() string {
 	case len(t.Open) == 0:
 		return "every property is violated"
 	case t.Spent && t.Left > 0:
-		return fmt.Sprintf("stopped at the time or state limit with %d runs remaining", t.Left)
+		return fmt.Sprintf("it reached the time or state limit, leaving %s unfinished", counted(t.Left, "search", "searches"))
 	case len(t.Open) == len(t.Idle):
 		return fmt.Sprintf("higher bounds cannot change the result for %s", strings.Join(t.Idle, ", "))
 	case t.Left > 0:
-		return fmt.Sprintf("not enough memory for %s", counted(t.Left, "run", "runs"))
+		return fmt.Sprintf("there was not enough memory for %s", counted(t.Left, "search", "searches"))
 	}
 	return "no bound can be raised to reach more states"
 }
