@@ -20,7 +20,7 @@ func (t *writer) coverage() {
 	}
 	t.printf(": %s\n", t.extent())
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\ttimes taken\tnew states\tstates where enabled\tstates where a bound blocked it\ttaken at depths\t\n")
+	fmt.Fprintf(tab, "action\ttimes taken\tnew states\tenabled (states)\thit a bound (states)\tat depths\t\n")
 	for i, r := range o.Coverage.Rules {
 		if a := o.Actions[i]; !r.Absent {
 			fmt.Fprintf(tab, "%s\t%d\t%d\t%d\t%d\t%s\t\n", r.Rule, a.Fired, a.New, r.Enabled, r.Stopped, depths(r))

@@ -59,7 +59,7 @@ func TestText(t *testing.T) {
 		"model toy: brokers=3\n",
 		"  e  vacuous\n",
 		"5,000 states generated, 1,200 distinct, depth 7; incomplete search\n",
-		"the store uses 10.0 bytes per state",
+		"takes 10.0 bytes with storage overhead",
 		"warning: search stopped by max-depth 7: the successors of 300 states were not explored\n",
 		"warning: the state constraint excluded 12 generated states; their successors were not explored\n",
 		"warning: e holds vacuously: its premise was never true\n",

@@ -179,7 +179,7 @@ func (t *walks) properties() {
 func (t *walks) coverage() {
 	how := plural(t.Walks, "walk")
 	if t.Swarm {
-		how += " with randomized action weights"
+		how += " (with random action probabilities)"
 	}
 	t.printf("%s of at most %s, seed %d; %s in total, %s steps per second", how, plural(t.Depth, "step"), t.Seed, plural(t.Steps, "step"),
 		rounded(float64(t.Steps)/max(t.Seconds, 1e-9)))

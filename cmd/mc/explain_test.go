@@ -98,7 +98,7 @@ func TestWordsLead(t *testing.T) {
 		"2.8":                              `^This version is modeled as version kip-497, with these changes:\n(.*\n)*In this version, \d+ scenarios of mc matrix show no violation `,
 		"on-fetch":                         `^truncation: a constant of the model kafka`,
 		"alterpartition":                   `^AlterPartition leader: an action of the model kafka$`,
-		"K13":                              `^no-uncommitted-exposure: a property of the model kafka \(invariant\)\n(.*\n)*Specs that violate this property:$`,
+		"K13":                              `^no-uncommitted-exposure: a property of the model kafka \(invariant\)\n(.*\n)*Specs that show a violation of this property:$`,
 		"kafkaspec/kip-279":                `^kafkaspec/kip-279: a model$`,
 		"fickle":                           `^fickle: a variant of two-phase commit$`,
 		"honest":                           `^Changes since fickle:\n(.*\n)*  \* changes_mind: off \(was on\)\. `,

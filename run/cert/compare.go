@@ -15,7 +15,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 	differ := func(format string, args ...any) { differences = append(differences, fmt.Sprintf(format, args...)) }
 	value := func(what string, a, b any) {
 		if a != b {
-			differ("%s: the certificate has %v, now %v", what, a, b)
+			differ("%s: recorded as %v, now %v", what, a, b)
 		}
 	}
 	value("model", f.Model.Name, again.Model.Name)
@@ -85,7 +85,7 @@ func levels(f, again *File, depth int, differ func(string, ...any)) {
 	for i := range n {
 		switch a, b := f.Levels[i], again.Levels[i]; {
 		case a.States != b.States:
-			differ("depth %d: the certificate has %s, now %s; greater depths were not compared", i+1, counted(a.States, "state"), thousands(b.States))
+			differ("depth %d: recorded as %s, now %s; greater depths were not compared", i+1, counted(a.States, "state"), thousands(b.States))
 			return
 		case a.Sum != b.Sum:
 			differ("depth %d: the state count matches but the states differ (checksum %s, now %s); greater depths were not compared", i+1, a.Sum, b.Sum)
@@ -107,7 +107,7 @@ func mapped[T any](differ func(string, ...any), what string, a, b []T, of func(T
 	}
 	for _, name := range names(was, is) {
 		if was[name] != is[name] {
-			differ("%s %s: the certificate has %s, now %s", what, name, either(was[name]), either(is[name]))
+			differ("%s %s: recorded as %s, now %s", what, name, either(was[name]), either(is[name]))
 		}
 	}
 }

@@ -93,13 +93,13 @@ func TestCauseOfRuns(t *testing.T) {
 		credit Credit
 		closed string
 	}{
-		"own": {holes: []hole{{"a"}}, own: a, text: "violated 2+2", credit: Own, closed: "fixed by a=on (this bug's fix, T-a)"},
+		"own": {holes: []hole{{"a"}}, own: a, text: "violated 2+2", credit: Own, closed: "the violation disappears if you set a=on (the fix for this row's bug, T-a)"},
 		"in part": {holes: []hole{{"a"}, {"b"}}, own: a, text: "violated 2+2", credit: Part,
-			closed: "fixed by a=on (this bug's fix, T-a) and b=on (T-b, other)"},
+			closed: "the violation disappears if you set a=on (the fix for this row's bug, T-a) together with b=on (T-b, scenario other)"},
 		"named by runs alone": {holes: []hole{{"c"}}, own: a, text: "violated 2+2", credit: Other,
-			closed: "fixed by c=on (T-c, stops)"},
+			closed: "the violation disappears if you set c=on (T-c, scenario stops)"},
 		"the protocol of its spec": {holes: []hole{{"f"}}, own: a, set: keys{"f": "on"}, text: "violated 2+2", credit: Other,
-			closed: "fixed by f=on (T-f); progress stops only when the bound ropes <= 1 blocks an action"},
+			closed: "the violation disappears if you set f=on (T-f); progress stops only because the model reaches its bound ropes <= 1"},
 		"open": {holes: []hole{{"x"}}, own: a, text: "violated 2+2", credit: Open},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -184,7 +184,7 @@ func TestCellsOfRuns(t *testing.T) {
 		"turns":  {p: report.Property{Verdict: model.Violated, Trace: lasso(10, 9, "Ask")}, text: "violated 10+1"},
 		"around": {p: report.Property{Verdict: model.Violated, Trace: lasso(13, 8, "Ask")}, text: "violated 9+5"},
 		"waits": {p: report.Property{Verdict: model.HoldsWithinBounds, Waits: []string{"fences <= 0", "kills <= 1"}},
-			text: "waits", note: "progress stops only when the bound fences <= 0 or kills <= 1 blocks an action"},
+			text: "waits", note: "progress stops only because the model reaches its bound fences <= 0 or kills <= 1"},
 		"cut": {p: report.Property{Verdict: model.Inconclusive, Witness: "not all states were expanded"}, cut: cut, text: "bound 5"},
 		"no memory": {p: report.Property{Verdict: model.Inconclusive, Witness: "memory has no room"},
 			text: "bound 5", note: "memory has no room"},
@@ -281,7 +281,7 @@ func TestNeeds(t *testing.T) {
 	for _, c := range table.Rows[0].Cells {
 		got = append(got, c.full())
 	}
-	want := []string{"violated in 1+2 (No known fix: the violation remains in later versions and with any fix that this scenario names)",
+	want := []string{"violated in 1+2 (No known fix: neither a later version nor the fix for this row's bug removes the violation)",
 		"n/a (this scenario requires a=off, but a is on)", "n/a (this scenario requires a=off, but a is on)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)

@@ -73,7 +73,8 @@ func (t *Tried) became() string {
 // breaks with the least raised, and the command for each.
 func (t *Told) Text(w io.Writer) error {
 	var out strings.Builder
-	fmt.Fprintf(&out, "\n--widen ran %d searches for more violations (%d states, %.0fs). It stopped because %s.\n", t.runs(), t.States, t.Took.Seconds(), t.end())
+	fmt.Fprintf(&out, "\n--widen ran %s for more violations (%d states, %.0fs). It stopped because %s.\n",
+		counted(t.runs(), "search", "searches"), t.States, t.Took.Seconds(), t.end())
 	t.tried(&out)
 	t.covered(&out)
 	for _, b := range t.Breaks {
