@@ -24,7 +24,7 @@ func requireOneScreen(t *testing.T, name, text string) {
 
 func TestSummaryCommands(t *testing.T) {
 	for command, wants := range map[string][]string{
-		"explain KIP-966":                          {"Problem:", "Fix:", "bounds in 4.0-elr, 4.1", "Run it:   mc check kip-966-data-loss", "--full"},
+		"explain KIP-966":                          {"Problem:", "Fix:", "no violation in 4.0-elr, 4.1", "Run it:   mc check kip-966-data-loss", "--full"},
 		"explain kip-101":                          {"mc check kip-101-data-loss"},
 		"explain counterexample":                   {"trace.json"},
 		"explain 3.9":                              {"based on version"},

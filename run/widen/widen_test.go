@@ -192,7 +192,7 @@ func TestTold(t *testing.T) {
 	}
 	for _, want := range []string{"no bound can be raised to reach more states", "dry is violated after 3 steps with pails=2 cups=1:\n  look at dry\n",
 		"2 failures known for this protocol version: 1 reproduced, 1 inconclusive\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.",
-		"flood  dry       violated after 3 steps  look at flood\n", "far    sound     inconclusive            look at far\n"} {
+		"flood                 dry       violated after 3 steps  look at flood\n", "far                   sound     inconclusive            look at far\n"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("lacks %q:\n%s", want, &text)
 		}
