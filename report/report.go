@@ -28,6 +28,9 @@ type Report struct {
 	Exit   *int // the exit code to print in the headline; nil if this report does not determine it
 
 	Widened Widened // what more of the budgets led to; nil if there was none
+
+	// ViolatedBeyond reports that widening found a violation that changes the exit code.
+	ViolatedBeyond bool
 }
 
 // Widened is what came of raising the budgets of the run.

@@ -103,6 +103,9 @@ func (t *writer) head() {
 		name += " " + t.Subject.Changed
 	}
 	t.printf("%s: %s", t.style.paint(term.Bold, name), t.summary())
+	if t.ViolatedBeyond {
+		t.printf("; %s", t.style.paint(term.Bold, "a search with wider bounds found a VIOLATION"))
+	}
 	if t.Exit != nil {
 		t.printf(" (exit %d)", *t.Exit)
 	}

@@ -96,7 +96,7 @@ var (
 	cutNow      = regexp.MustCompile(`\. Step (\d+) \((.*?)\) removed it from (b\d)\.`)
 	cutBefore   = regexp.MustCompile(`(b\d) had already removed it in step (\d+) \((.*?)\)\. Step (\d+) \((.*?)\) exposes the loss`)
 	neverThere  = regexp.MustCompile(`(b\d) never replicated it\. Step (\d+) \((.*?)\) exposes the loss`)
-	closing     = regexp.MustCompile(`^(Fixed by (\S+): |No generation fixes this by itself\. With (\S+)=(\S+), a search of up to \d+ states finds no violation)`)
+	closing     = regexp.MustCompile(`^(Fixed by (\S+): |No version fixes this by itself\. With (\S+)=(\S+), a search of up to \d+ states finds no violation)`)
 )
 
 // TestSummaryHasTheFour reads the summaries alone, as somebody does who has no more time:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 	"time"
 
@@ -229,6 +230,11 @@ func (c *checkCommand) print(w *world, r *report.Report, plans []plan) error {
 		r.Again = c.again(w, r.Outcome.Run.Checkpoint != "")
 		return r.Text(w.prose, style)
 	case c.Verbose:
+		for _, p := range plans {
+			if _, err := os.Stat(p.spec.File()); err == nil && p.spec.Name == r.Subject.Name {
+				r.Again = strings.TrimSpace("mc check " + quoted(p.spec.File()) + " " + c.overrides.words())
+			}
+		}
 		return r.Text(w.prose, style)
 	}
 	width := 0

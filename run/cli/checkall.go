@@ -208,6 +208,7 @@ func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdic
 		if err != nil {
 			return nil, 0, err
 		}
+		r.ViolatedBeyond = verdict.Worse(code, widened) != code
 		r.Widened, code = told, verdict.Worse(code, widened)
 	}
 	r.Subject.Setup, r.Advice.Compare = setupOf(out), c.compareCommand(p)

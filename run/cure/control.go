@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording/versions"
 	"mc/model"
 	"mc/run/registry"
 	"mc/traces"
@@ -36,7 +37,7 @@ func controlled(models registry.Models, own registry.Entry, f *traces.File, foil
 		}
 		cure.Words = fmt.Sprintf("No %s fixes this by itself. With %s=%s, a search of up to %d states "+
 			"finds no violation. %s With that setting, the same trace %s",
-			own.Variants().Families[0].One, c.Name, by, thorough(f), c.Prevents.Words, afterwards(cure.Words))
+			versions.Kind(own.Name(), own.Variants().Families[0].One), c.Name, by, thorough(f), c.Prevents.Words, afterwards(cure.Words))
 		return cure, nil
 	}
 	return foiled, nil
