@@ -37,7 +37,7 @@ var answers = []answer{
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b1; learn b2; elect b2; learn b2", says: "allows at most 10 steps"},
 	{exercise: "kip-101-exercise-2", steps: "elect b2; learn b2; elect b1; learn b2; elect b2; learn b2", says: "not committed yet"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2", says: "When does a replica truncate its log"},
-	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "Your steps could not all be run: step 5 (kill b2)"},
+	{exercise: "kip-101-exercise-2", steps: "fetch b2; kill b2; restart b2; learn b2", says: "Your answer contains a step that is impossible at that point in the trace. See step 5 (kill b2)"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "fetch_response_hw=before", says: "Remove the constant fetch_response_hw"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2", set: "generation=kip-101", says: "The exercise requires generation=hw-truncation"},
 
@@ -88,7 +88,7 @@ var answers = []answer{
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; restart b1; learn b1"},
 	{exercise: "kip-966-exercise-1", steps: "fence b2; crash b1; fence b1; restart b1; learn b1", says: "While b2 or b3 is in the ISR"},
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3", says: "Which fault destroys"},
-	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1", says: "has not become leader again"},
+	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1", says: "make b1 the leader again"},
 
 	{exercise: "kip-966-exercise-2", set: "min_insync_replicas=3"},
 	{exercise: "kip-966-exercise-2", set: "fsync_each_write=on"},

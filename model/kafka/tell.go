@@ -100,7 +100,11 @@ func cutWords(before, after *State, b int) string {
 	for _, r := range before.Brokers[b].Log.Records[is:was] {
 		lost = append(lost, r.String())
 	}
-	return fmt.Sprintf(" %s truncates its log to offset %d, deleting %s.", name(b), is, strings.Join(lost, ", "))
+	noun := "records"
+	if len(lost) == 1 {
+		noun = "record"
+	}
+	return fmt.Sprintf(" %s truncates its log to offset %d, deleting %s %s.", name(b), is, noun, strings.Join(lost, ", "))
 }
 
 // grownTitle adds to a step's title that a leader's high watermark rises.
@@ -143,7 +147,7 @@ func leaderWords(before, after *State) string {
 	b, a := &before.Controller, &after.Controller
 	words := ""
 	if a.Leader != b.Leader || a.Epoch != b.Epoch {
-		words += fmt.Sprintf(" Now %s leads the partition, in leader epoch %d.", a.Leader, a.Epoch)
+		words += fmt.Sprintf(" Now %s leads the partition in leader epoch %d.", a.Leader, a.Epoch)
 	}
 	if a.Isr != b.Isr {
 		words += fmt.Sprintf(" The ISR is %s.", a.Isr)
@@ -299,7 +303,7 @@ func (p *Protocol) tellShrink(args model.Args, before, after *State) story {
 	}
 	waits := "Until the controller confirms, the high watermark still waits for "
 	if p.ShrinkEagerly {
-		waits = "Without the controller's confirmation, the leader stops waiting for "
+		waits = "Before the controller confirms the shrink, the leader already commits records without "
 	}
 	s.Words = fmt.Sprintf("%s finds %s lagging and sends AlterPartition with ISR %s. %s%s.",
 		name(l), who, p.Request(after, l).Isr, waits, who) + lag + hwWords(before, after, l)

@@ -252,7 +252,7 @@ func (g *grader) schedule() error {
 		return err
 	}
 	if script := out.Properties[0]; script.Verdict != model.Holds {
-		g.say("Your steps could not all be run: %s.", strings.TrimSuffix(script.Witness, "."))
+		g.say("Your answer contains a step that is impossible at that point in the trace. See %s.", strings.TrimSuffix(script.Witness, "."))
 		return nil
 	}
 	for i := range g.exercise.Musts {

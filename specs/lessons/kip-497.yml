@@ -55,8 +55,7 @@ scenes:
   - title: Without the maximal ISR, a record is lost
     text: >-
       This section adds a deliberate bug to the model (shrink_eagerly=on). The leader commits records
-      without b2 as soon as it asks the controller to remove b2 from the ISR. Steps that behave differently without the
-      bug are described both ways.
+      without b2 as soon as it asks the controller to remove b2 from the ISR. If the bug changes a step, the lesson also shows that step without the bug.
     run: lesson-kip-497-eager-shrink
     against: {set: {shrink_isr_before_confirmation: "off"}}
     until: 4

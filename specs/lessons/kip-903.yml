@@ -123,5 +123,5 @@ exercises:
       - claim: committed-on-leader
         is: violated
         hint: >-
-          b1 has lost the record, but no broker has become leader since then. Which broker can be elected, and what must
-          happen first?
+          b1's log is now empty. To finish the exercise, make b1 the leader again. What must happen before the controller
+          can elect b1?

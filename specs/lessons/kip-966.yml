@@ -121,7 +121,7 @@ exercises:
         hint: b1 still has the record. Which fault destroys unflushed records?
       - claim: committed-on-leader
         is: violated
-        hint: b1 has lost the record, but has not become leader again. What must happen to b1 first?
+        hint: b1's log is now empty. To finish the exercise, make b1 the leader again. What must happen to b1 first?
       - claim: committed-on-leader
         is: holds
         under: {as: kip-966}

@@ -47,7 +47,7 @@ export function behindOf(s) {
     ),
     answer.parting >= 0 &&
       !list.some((d) => d.parts) &&
-      el('p', {}, 'No single constant explains why the two versions behave differently. The difference comes from several constants together.'),
+      el('p', {}, 'The two protocol versions behave differently because of several constants in combination.'),
     list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
     switchList(
       list.filter((d) => !d.idle),

@@ -157,7 +157,7 @@ export function alertsOf(claims, setting) {
       el(
         'p',
         { class: 'also' },
-        rest.some((c) => goals.has(c.name)) ? 'Also violated or reached: ' : 'Also violated: ',
+        rest.some((c) => goals.has(c.name)) ? 'Other violated properties or reached goals: ' : 'Also violated: ',
         rest.map((c, i) => [
           i ? ', ' : '',
           el('span', { class: 'name', 'data-alert': c.name, title: c.witness }, c.name),

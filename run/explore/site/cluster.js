@@ -175,7 +175,7 @@ async function assess(s) {
 }
 
 function assessmentHeading(answer) {
-  return `${answer.expired ? 'Incomplete: ' : ''}${counted(answer.found.length, 'risk')} found with the faults that the cluster must tolerate`;
+  return `${answer.expired ? 'Incomplete: ' : ''}${counted(answer.found.length, 'risk')} found within the fault limits that you entered`;
 }
 
 function findingsOf(s, { answer, opens }) {

@@ -22,7 +22,7 @@ export function startScreen(app) {
     el(
       'p',
       { class: 'lead' },
-      'Take a lesson, or open a spec (a model with chosen constants). In a spec, you can choose each step, inject faults and search for counterexamples.',
+      'Take a lesson, or open a spec, which is a model with preset constants. In a spec, you can choose each step, inject faults and search for counterexamples.',
     ),
     app.home.cluster &&
       el('p', {}, el('a', { href: addressOf(emptyState('cluster')) }, 'Assess the risks of my cluster')),
