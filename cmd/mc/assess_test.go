@@ -241,7 +241,7 @@ func TestAssessPage(t *testing.T) {
 			values = "`" + strings.Join(slices.Sorted(maps.Keys(s.Values)), "`, `") + "`"
 		}
 		if s.Either != nil {
-			s.Usual = "both values, if the release supports the setting"
+			s.Usual = "mc checks both 0 and 1 if the Kafka release supports the setting"
 		}
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", strings.Join(s.Names, "`, `"), usually(s.Usual), values)
 	}

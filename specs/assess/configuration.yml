@@ -51,18 +51,18 @@ settings:
 
 idle:
   - names: [replica.lag.time.max.ms, broker.session.timeout.ms, zookeeper.session.timeout.ms, broker.heartbeat.interval.ms]
-    why: the model has no clock; --survive sets the number of lag timeouts and session expiries
+    why: the model has no clock; use --survive to choose how many follower lag timeouts and broker session expiries to check
   - names: [num.replica.fetchers, replica.fetch.max.bytes, replica.fetch.wait.max.ms, replica.fetch.min.bytes,
             replica.fetch.backoff.ms, num.io.threads, num.network.threads, log.flush.interval.ms,
             log.flush.scheduler.interval.ms, replica.high.watermark.checkpoint.interval.ms]
-    why: this setting affects only timing, and the search covers every order of steps
+    why: this setting affects only timing, and mc already checks events in every possible order
   - names: [enable.idempotence, transactional.id, retries, delivery.timeout.ms, request.timeout.ms]
     why: the assessment models a producer that sends one record at a time; see mc explain idempotence and mc explain transactions
   - names: [log.retention.ms, log.retention.hours, log.retention.bytes, retention.ms, retention.bytes, cleanup.policy,
             log.cleanup.policy, remote.storage.enable, remote.log.storage.system.enable]
     why: the assessment covers data loss in replication, not record deletion; see mc explain retention
   - names: [controlled.shutdown.enable, auto.leader.rebalance.enable, leader.imbalance.check.interval.seconds]
-    why: --survive sets the number of controlled shutdowns and leader moves
+    why: use --survive to choose how many controlled shutdowns and leader changes to check
 
 events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}

@@ -5,14 +5,13 @@ entries:
     by: brokers and topics
     is: setting
     means: >-
-      This setting is the smallest ISR, including the leader, at which the leader accepts acks=all writes. Since Kafka
+      The leader accepts acks=all writes only if the ISR has at least this many members, counting the leader. Since Kafka
       3.7, the high watermark also stops advancing while the ISR is smaller than this value. With a value of 1, one power failure can lose
       acknowledged records, even with eligible leader replicas (ELR). If the value equals the replication factor,
       stopping any replica blocks acks=all writes.
     releases: all; with ELR enabled, Kafka rejects per-broker values because the brokers and the controller must agree
     next: >-
-      Use replication factor 3 with min.insync.replicas=2. Lowering the value unblocks producers immediately, but an
-      idle partition's high watermark advances only after the next write.
+      Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas unblocks producers immediately. On an idle partition, the high watermark advances only after the next write.
     see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, R24, R32, R34]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]
@@ -20,8 +19,7 @@ entries:
     is: setting
     means: >-
       If true, the controller elects an out-of-sync replica when no safe candidate is available. Acknowledged records
-      can then be lost and their offsets reused, even without a power failure. min.insync.replicas does not prevent this
-      loss, and eligible leader replicas only delay it. If false, the partition stays offline instead.
+      can then be lost and their offsets reused, even without a power failure. Neither min.insync.replicas nor eligible leader replicas (ELR) can prevent this loss. If false, the partition stays offline instead.
     releases: true by default up to 0.10.2, false since 0.11 (KIP-106)
     next: Keep this setting false. If you must force an election, first find the replica with the most records.
     see: [unclean_elections, recovery, R33, R40, unclean-election-takes-the-consumer-back]
@@ -30,8 +28,7 @@ entries:
     by: brokers
     is: setting
     means: >-
-      The leader removes a follower from the ISR when the follower has not caught up for this long. Model checking has
-      no clock, so the constant lag_timeouts limits how often followers time out. In a scripted spec, set this timeout with the `lag` key in the `clock` section.
+      The leader removes a follower from the ISR when the follower has not caught up for this long. Model checking does not measure time. Instead, you set the maximum number of follower timeouts with the constant lag_timeouts. If a spec runs a fixed script of steps, set this timeout with the `lag` key in the `clock` section.
     releases: the default is 30 seconds since 2.5 and 10 seconds before
     next: >-
       A low value makes followers leave and rejoin the ISR repeatedly. A high value makes acks=all requests wait longer
@@ -44,7 +41,7 @@ entries:
     means: >-
       The broker flushes a log to disk after this many records. With a value of 1, power failures lose no acknowledged
       records, but every write costs an fsync. Flushing does not protect against a replaced disk, an unclean leader
-      election, or stale follower state on a re-elected leader.
+      election, or a re-elected leader that relies on outdated follower offsets.
     releases: >-
       flushing protects acknowledged records since 2.7; earlier releases can still lose records through KAFKA-10432 and, up to 0.10.2, KAFKA-1211
     next: >-
@@ -55,8 +52,7 @@ entries:
     by: the cluster (feature level)
     is: setting
     means: >-
-      Version 1 of this cluster feature enables eligible leader replicas (ELR). A replica stays eligible to lead if its
-      removal leaves the ISR below min.insync.replicas. The controller waits for an eligible replica instead of electing
+      Version 1 of this cluster feature enables eligible leader replicas (ELR). A replica that leaves the ISR can still be elected leader if fewer than min.insync.replicas members remain in the ISR. The controller waits for an eligible replica instead of electing
       a broker that may have lost records. With ELR, committed records survive as long as fewer than min.insync.replicas brokers lose power.
     releases: >-
       enabled by default in clusters created with 4.1 or later; disabled in 4.0 and in upgraded clusters until an
@@ -104,8 +100,7 @@ entries:
     by: topics
     is: setting
     means: >-
-      The replication factor is the number of brokers that store a partition. The model's replicas constant accepts 2 to
-      5.
+      The replication factor is the number of brokers that store a partition. The model supports 2 to 5 replicas; set the number with the constant named replicas.
     releases: all
     next: Use three replicas in three racks.
     see: [replicas, min_insync_replicas]
@@ -115,7 +110,7 @@ entries:
     is: depends
     means: >-
       The controller moves leadership back to the preferred replica automatically. A single move loses no committed
-      records. If leadership moves away and back before the original leader notices, that leader keeps stale follower offsets and can lose an acknowledged record.
+      records. However, a broker can lose and regain leadership before it learns of either change. That broker then relies on outdated follower offsets, so a record that it acknowledges can be lost.
     releases: all
     next: Let each leader change reach all replicas before you move leadership again.
     see: [elections, Elect, reelected-leader-keeps-remotes, reelection_resets_remotes]
@@ -145,9 +140,8 @@ entries:
     by: brokers and topics
     is: harm
     means: >-
-      In message formats older than 0.11, records carry no leader epoch, so only elections add entries to the epoch
-      cache. With that incomplete cache, a follower can truncate many committed records after a leader change.
-    releases: 2.0.1 to 2.1; since 3.0, brokers write only the current format
+      In message formats older than 0.11, records carry no leader epoch, so a broker's leader epoch cache lists only the epochs in which that broker was elected. With that incomplete cache, a follower can truncate many committed records after a leader change.
+    releases: this truncation bug affects 2.0.1 to 2.1; since 3.0, brokers write only the current message format
     next: Upgrade the message format to 0.11 or later.
     see: [R08, KAFKA-7897, cache_without_batch_epochs]
   - name: enable.idempotence
@@ -156,7 +150,7 @@ entries:
     is: setting
     means: >-
       An idempotent producer adds sequence numbers to records, so the leader can detect retries. Without idempotence, a
-      retry after a lost response duplicates the record. The model has one idempotent producer and computes the leader's sequence numbers from the records in the log.
+      retry after a lost response duplicates the record. The model has one idempotent producer. The modeled leader finds that producer's latest sequence number by reading its own log.
     releases: since 0.11, on by default since 3.0
     next: The model does not cover producer epochs, producer state snapshots or retries within transactions.
     see: [idempotence, retries, no-duplicate-committed, sequence-in-order, retry-broken]
@@ -167,7 +161,7 @@ entries:
     means: >-
       The broker writes its high watermarks to replication-offset-checkpoint at this interval. After a crash, the broker
       restarts with the checkpointed value, which is normally harmless. Up to Kafka 0.10.2, a follower truncates its log
-      to that stale value. If the entry is missing from the file, the broker uses high watermark 0.
+      to that stale value. If the checkpoint file has no entry for a partition, that partition's high watermark starts at 0.
     releases: all; the default is 5 seconds
     next: Compare replication-offset-checkpoint before and after a restart.
     see: [checkpoints, Checkpoint, R01, KAFKA-851, KAFKA-6604]

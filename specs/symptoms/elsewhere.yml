@@ -6,7 +6,7 @@ entries:
     by: producers and consumers
     is: depends
     means: >-
-      The model covers one producer's transaction markers and the last stable offset for read_committed consumers. An
+      The model includes one transactional producer and the markers that end its transactions. It also tracks the last stable offset, which limits what read_committed consumers can read. An
       unclean leader election can leave a transaction open forever. The model does not distinguish commit markers from
       abort markers.
     releases: since 0.11
@@ -62,8 +62,7 @@ entries:
     is: setting
     means: >-
       Leaders upload closed segments to remote storage, after which brokers can delete their local copies. The model
-      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. KAFKA-15241 loses records because a new leader
-      mistakes the previous leader's uploads for its own.
+      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. In KAFKA-15241, a new leader does not upload some records because the previous leader uploaded different records at the same offsets. The skipped records are lost when the local copies are deleted.
     releases: since 3.6
     left_out: consumers that read from remote storage, and initial states with records in remote storage
     next: Run mc explain with KAFKA-15241, KAFKA-16452 or KAFKA-16146.
@@ -105,7 +104,7 @@ entries:
     means: The model covers one partition in one cluster, with its brokers, producers and consumers.
     releases: all
     left_out: applications outside the cluster
-    next: These applications store their data in ordinary partitions, so the same replication guarantees apply.
+    next: Applications such as MirrorMaker, Kafka Connect and Kafka Streams store their data in ordinary partitions, so the same replication guarantees apply.
     see: []
   - name: KRaft
     words: [KRaft quorum, raft metadata log, metadata quorum, __cluster_metadata, voters, KIP-595, controller quorum]

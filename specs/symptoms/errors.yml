@@ -6,7 +6,7 @@ entries:
     is: remedy
     means: >-
       The session of the broker's previous process has not expired, so the broker retries its registration. No records
-      are lost. This check stops a broker that lost unflushed records from keeping its place in the ISR.
+      are lost. The controller rejects the registration so that a restarted broker, which may have lost unflushed records, does not stay in the ISR.
     releases: all with KRaft; before 4.0, a broker could re-register between session expiry and fencing (KAFKA-18106)
     next: Wait for broker.session.timeout.ms. If the error persists, check whether two brokers have the same ID.
     see: [R25, KAFKA-18106, restart_before_fence, rereg_removes_isr]
@@ -66,7 +66,7 @@ entries:
     means: >-
       The sender or the receiver of the request has not learned the latest leader epoch. The broker rejects the request
       to prevent reads from a diverging log. This error is expected briefly after a leader change.
-    releases: brokers return this error since 2.1 (KIP-320); incremental fetch requests can get it since 2.5
+    releases: brokers return this error since 2.1 (KIP-320); before 2.5, brokers skipped the leader epoch check for incremental fetch requests
     next: >-
       If the error persists, check that the broker with the older epoch receives metadata updates from the controller.
     see: [fence_fetch, fence_lookup, r04-kafka-6880-fixed, KIP-320, KAFKA-6880]
@@ -86,8 +86,7 @@ entries:
     is: remedy
     means: >-
       The broker is no longer the leader, so the client refreshes its metadata. This error is expected after every
-      leader change. A former leader that fails to return this error during shutdown keeps accepting writes that will be
-      truncated.
+      leader change. If a bug makes a former leader keep accepting writes while it shuts down, those writes are later truncated.
     releases: all; before 3.4, a broker could fail to return this error during controlled shutdown (KAFKA-14296)
     next: With acks=1, expect to lose records that no follower had fetched from the former leader.
     see: [r37-kafka-14296-fixed, Learn, acked-one-lost, wait_checked_on_demotion]
@@ -132,7 +131,7 @@ entries:
       and does not cover snapshots or producer fencing.
     releases: since 0.11
     next: >-
-      Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474). If you find no such truncation,
+      Search the broker logs for "Truncating to offset N". The same broker logs its high watermark in the preceding "Follower ... starts at" line. If N is below the high watermark, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474). If you find no such truncation,
       inspect producer state and retention.
     see: [idempotence, sequence-in-order, no-duplicate-committed, retries, R35]
   - name: CONCURRENT_TRANSACTIONS
@@ -160,8 +159,7 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A record on the leader's disk is corrupt. In the modeled bugs, log recovery skipped the record after a power
-      failure. Electing that broker loses a committed record.
+      A record on the leader's disk is corrupt. Two known bugs let a broker restart after a power failure without detecting a corrupt record. If that broker becomes leader, a committed record is lost.
     releases: up to 2.7 (KAFKA-10101); 1.0 to 3.2.0 (KAFKA-13773)
     next: Check whether the broker had two unclean shutdowns in a row, or a failed startup after a power failure.
     see: [KAFKA-10101, KAFKA-13773, torn_writes, recovered-is-durable]

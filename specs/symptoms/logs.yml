@@ -37,8 +37,7 @@ entries:
     is: harm
     means: >-
       The follower is deleting records that it considered committed. If the new leader lacks them, records acknowledged
-      with acks=all are lost. The absence of this warning proves nothing, because a regression suppressed it until
-      KAFKA-19474. In tests that lost records on real brokers, Kafka 3.9.1, 4.0.0 and 4.1.1 did not log the warning; 4.3.1 and 4.4.0 did.
+      with acks=all are lost. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). In tests that lost records on real brokers, Kafka 3.9.1, 4.0.0 and 4.1.1 did not log the warning; 4.3.1 and 4.4.0 did.
     releases: >-
       the loss is possible in all releases after a power failure, an unclean election or two rapid leader changes; up to
       0.10.2, a restart can be enough
@@ -59,8 +58,7 @@ entries:
       watermark" warning, which some releases omit (KAFKA-19474).
     releases: all; followers truncate to the high watermark up to 0.10.2 and by leader epoch since 0.11
     next: >-
-      Compare the truncation offset with the high watermark in the broker's preceding "Follower ... starts at" line in
-      state-change.log. A lower truncation offset means that committed records were deleted. This check can miss a loss,
+      In the broker's state-change.log, find the last "Follower ... starts at" line before the truncation. If the truncation offset is below the high watermark in that line, committed records were deleted. This check can miss a loss,
       because a restarted broker's high watermark may be stale.
     see: [truncation, KIP-101, KIP-279, KIP-320, where-a-follower-cuts]
   - name: truncation-has-no-effect
@@ -70,7 +68,7 @@ entries:
     by: a follower (INFO), many times a second
     is: harm
     means: >-
-      This line is normal once after a leader change. If it repeats, the follower and the leader disagree about where an
+      It is normal for a follower to log this line once after a leader change. If it repeats, the follower and the leader disagree about where an
       epoch ends, and truncation does not resolve the disagreement. No records are lost, but the follower stops
       replicating and stays out of the ISR.
     releases: the endless truncation loop affects releases up to 2.6
@@ -124,7 +122,7 @@ entries:
       records. An empty list after "ISR updated to" indicates KAFKA-15353.
     releases: >-
       up to 2.0, a follower could join the ISR without all committed records. Before 3.3, a fenced or stopping broker could join. Before 3.5, a broker with an empty disk could join
-    next: Check that the joining follower's log end offset has reached the leader epoch start offset.
+    next: Check that the joining follower's log end offset has reached the offset at which the current leader epoch began.
     see: [R05, KAFKA-7128, R18, R19, R29, expand_needs_leso, who-may-join-the-isr]
   - name: isr-updated-to-nothing
     words:
@@ -165,7 +163,7 @@ entries:
       stale. The decrease is harmless unless the follower also truncates committed records.
     releases: all
     next: >-
-      Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474).
+      Search the broker logs for "Truncating to offset N". The same broker logs its high watermark in the preceding "Follower ... starts at" line. If N is below the high watermark, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474).
     see: [follower-hw-monotone, follower-high-watermark-may-fall, leader-hw-monotone]
   - name: no-clean-shutdown-file
     words:
@@ -244,8 +242,7 @@ entries:
     by: a broker
     is: depends
     means: >-
-      A log directory has failed. Its replicas are offline, but the broker keeps running. Kafka 3.7.0 could recreate
-      such a replica empty in another directory and elect it while it was still in the ISR.
+      A log directory has failed. Its replicas are offline, but the broker keeps running. In Kafka 3.7.0, the broker could replace an offline replica with an empty one in another directory. The empty replica stayed in the ISR and could be elected leader.
     releases: since 1.0; earlier releases stop the whole broker
     next: Check whether the partition appears in another directory with a log that starts at offset 0.
     see: [KAFKA-16234, dir_failures, directory_fails_alone, KAFKA-10778, KAFKA-13773]
@@ -256,7 +253,7 @@ entries:
     means: >-
       The high watermark checkpoint file has no entry for this partition, which is normal for a new replica. For an existing replica, this line means that the broker lost its saved high watermark. As leader, that replica reports latest offset 0 to clients. As a follower
       up to Kafka 0.10.2, the replica truncates its whole log.
-    releases: entries can be dropped up to 2.8, with ZooKeeper
+    releases: up to 2.8 with ZooKeeper, a broker can drop partitions from the checkpoint file
     next: Compare replication-offset-checkpoint before and after a restart.
     see: [KAFKA-6604, KAFKA-851, checkpoint_drops_unhosted, checkpoints]
   - name: leader-failed-to-record-follower

@@ -6,7 +6,7 @@ entries:
     is: harm
     means: >-
       The controller elected a replica that may lack committed records. Acknowledged records may be lost and their
-      offsets reused. With eligible leader replicas (ELR), the metric also counts elections of the last known leader.
+      offsets reused. With eligible leader replicas (ELR), the metric also counts elections in which the controller falls back to the partition's last known leader.
       Those elections occur when the ISR and the ELR are empty, even with unclean.leader.election.enable=false.
     releases: all; unclean leader election is enabled by default up to 0.10.2
     next: >-
@@ -32,7 +32,7 @@ entries:
       every committed record. Waiting does not lose records.
     releases: all, with unclean leader election disabled
     next: >-
-      Run kafka-topics --describe and restore a broker listed under Isr or Elr, or otherwise under LastKnownElr. An
+      Run kafka-topics --describe and restore a broker listed under Isr or Elr. If both lists are empty, restore a broker listed under LastKnownElr. An
       unclean election restores the partition immediately but loses any records that the new leader lacks.
     see: [lose-the-data-or-wait-for-it, last-leader-returns, r33-jepsen-2013-fixed, r40-unclean-by-default-fixed, r26-kafka-19522-fixed]
   - name: UnderMinIsrPartitionCount
@@ -62,8 +62,7 @@ entries:
     is: depends
     means: >-
       A replica is not in the ISR, which is normal while its broker is down. If the metric stays up with all brokers
-      running, a follower cannot rejoin. Known causes are a stale zkVersion on the leader, a follower that is always one
-      record behind, a dead fetcher thread, and a moving leader epoch start offset.
+      running, a follower cannot rejoin. The follower's fetcher thread may have died, or continuous writes may keep the follower one record behind. ZooKeeper may be rejecting ISR changes because the leader has a stale zkVersion. The leader may also be wrongly advancing the start offset of its epoch, which a follower must reach to rejoin.
     releases: >-
       all; a follower can be kept out of the ISR by a stale zkVersion (up to 2.6), by continuous writes (up to 0.10.1) or by a dead fetcher thread (up to 2.2)
     next: Check the leader's log for rejected ISR changes and the follower's log for fetcher errors.
@@ -80,8 +79,7 @@ entries:
     is: depends
     means: >-
       Followers repeatedly leave and rejoin the ISR. A slow or throttled follower causes this in any release. Up to
-      Kafka 2.0, a bug also causes it on idle partitions. Since 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. A follower can then reach the high watermark and join the ISR while it still lags behind acks=1 writes. No records are lost, but the ISR may
-      meet min.insync.replicas only briefly.
+      Kafka 2.0, a bug also causes it on idle partitions. Since 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. Writes with acks=1 still extend the leader's log. A follower can therefore reach the high watermark and join the ISR while it is far behind the leader. No records are lost, but the lagging follower may soon be removed from the ISR again.
     releases: all; up to 2.0, the ISR can also flap on idle partitions; since 3.7, it can flap while it is smaller than min.insync.replicas
     next: >-
       Check whether the partition has traffic, whether its ISR is below min.insync.replicas, and how far the follower
@@ -103,7 +101,7 @@ entries:
     by: the controllers
     is: harm
     means: >-
-      A total above 1 means that more than one controller considers itself active. With ZooKeeper up to Kafka 2.0, the
+      If the sum of this metric across the cluster is above 1, more than one controller considers itself active. With ZooKeeper up to Kafka 2.0, the
       former controller can overwrite the new controller's decisions. Two brokers can then lead the same epoch and lose
       committed records.
     releases: up to 2.0; later releases check the controller epoch on each write

@@ -6,11 +6,10 @@ entries:
     is: harm
     means: >-
       With acks=1, a leader change loses records that only the former leader had. With acks=all, a power failure on the last ISR member can lose records unless eligible leader replicas (KIP-966) are enabled. A power failure can also lose records if min.insync.replicas is 1, or if the broker re-registers before it is fenced (KAFKA-18106). Other causes are unclean leader election, a
-      replaced disk (KAFKA-14139), older bugs (KAFKA-7128, KAFKA-1211, KAFKA-13141), and stale follower state on a
-      re-elected leader.
+      replaced disk (KAFKA-14139), older bugs (KAFKA-7128, KAFKA-1211, KAFKA-13141), and a re-elected leader that relies on outdated follower offsets.
     releases: all; the possible causes depend on the release, acks, min.insync.replicas and eligible leader replicas
     next: >-
-      Back up the logs of all replicas. Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss
+      Back up the logs of all replicas. Search the broker logs for "Truncating to offset N". The same broker logs its high watermark in the preceding "Follower ... starts at" line. If N is below the high watermark, the broker deleted committed records. Some releases log no warning for this loss
       (KAFKA-19474). Also check UncleanLeaderElectionsPerSec and whether the current leader had an unclean shutdown.
     see: [R24, R25, R34, R40, R33, R19, R05, R01, R14, reelected-leader-keeps-remotes, acked-one-lost, committed-on-leader]
   - name: two leaders
@@ -19,7 +18,7 @@ entries:
     is: depends
     means: >-
       Two brokers can briefly act as leader until the former leader learns of the election. The former leader normally
-      cannot commit records. It can commit alone if it was the only ISR member and an unclean election replaced it. Two
+      cannot commit records. The exception is an unclean election that replaces the only ISR member. That former leader needs no follower to commit records, so it can keep committing them. Two
       leaders in the same leader epoch indicate a bug.
     releases: all; up to 2.0, a former controller could create two leaders in one epoch (KAFKA-6082)
     next: Compare the leader epochs of the two brokers.
@@ -33,7 +32,7 @@ entries:
       former leader that has not learned of the election can report a stale offset. Neither case loses records. If a record that was
       read is gone, either a committed record was lost or a follower returned an uncommitted record (KAFKA-14704, before
       3.5).
-    releases: fixed in 2.2 (KIP-207), except for responses from a former leader
+    releases: since 2.2 (KIP-207), a new leader no longer reports a stale latest offset, but a former leader still can
     next: Check whether records are also missing. If they are, look for an unclean leader election or a power failure.
     see: [R38, KIP-207, latest-offset-monotone, consumer-repeatable, R15, R39]
   - name: lost broker
@@ -78,9 +77,9 @@ entries:
     by: operators
     is: depends
     means: >-
-      If leadership moves away from a broker and back before the broker notices, it keeps stale follower offsets. The broker can
+      A broker can lose and regain leadership before it learns of either change. It keeps the follower offsets that it recorded earlier, although the followers may have truncated their logs since. The broker can
       then acknowledge a record that no follower has. The race is rare, but no setting or release prevents it.
-    releases: this race affects 2.1 to 4.4; earlier releases also lose records through simpler bugs
+    releases: this race affects 2.1 to 4.4; in earlier releases, leader changes can also lose records because of other bugs
     next: Let each leader change reach all replicas before you move leadership again.
     see: [reelected-leader-keeps-remotes, elections, isr-recorded-sound, reelection_resets_remotes]
   - name: follower ahead of its leader
@@ -90,11 +89,11 @@ entries:
     means: >-
       If a follower's high watermark is above the new leader's log end offset, the leader is missing a committed record.
       Possible causes are an unclean election, power failures (KIP-966, KAFKA-18106), bugs up to Kafka 2.0 (KAFKA-1211,
-      KAFKA-7128), and stale follower state on a re-elected leader. It is normal for a follower to have extra
+      KAFKA-7128), and a re-elected leader that relies on outdated follower offsets. It is normal for a follower to have extra
       uncommitted records after an election.
     releases: all
     next: >-
-      Search the broker logs for "Truncating to offset N". If N is below the high watermark in that broker's preceding "Follower ... starts at" line, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474).
+      Search the broker logs for "Truncating to offset N". The same broker logs its high watermark in the preceding "Follower ... starts at" line. If N is below the high watermark, the broker deleted committed records. Some releases log no warning for this loss (KAFKA-19474).
     see: [committed-on-leader, R40, R01, R05, R24, R25, reelected-leader-keeps-remotes]
   - name: replicas differ
     words: [replicas differ, logs diverge, divergent logs, replica verification fails, different records at one offset, same offset twice]
@@ -129,9 +128,7 @@ entries:
     is: depends
     means: >-
       KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged.
-      Set reassignment_raises_epoch=never to model it. In the small configurations that mc checked, no record is lost if the controller checks
-      that ISR members are assigned replicas. Without that check, which the ZooKeeper controller in 2.8 lacks, a removed
-      replica can rejoin the ISR. Larger configurations have not been checked.
+      Set reassignment_raises_epoch=never to model it. The proposal relies on the controller to reject an ISR that contains a broker no longer assigned to the partition. With that check, mc found no data loss in small configurations. Larger configurations have not been checked. The ZooKeeper controller in Kafka 2.8 accepts such an ISR, so the proposal would let a removed replica rejoin.
     releases: only before 0.8.1 (KAFKA-1097)
     next: Run mc explain KAFKA-15324, and compare the specs kafka-15324-search and kafka-15324-unchecked.
     see: [KAFKA-15324, reassignment_raises_epoch, controller_checks_replicas, KAFKA-1097, KAFKA-1170]
@@ -141,7 +138,7 @@ entries:
     is: depends
     means: >-
       A reassignment adds the new replicas, waits for them to join the ISR, and then removes the old replicas. With
-      KRaft up to 3.7, it can complete while a remaining replica lags, leaving the ISR below min.insync.replicas. With
+      KRaft up to 3.7, a reassignment can complete while one of the replicas that it keeps is out of sync. The ISR can then be smaller than min.insync.replicas. With
       ZooKeeper up to 2.5, a delayed StopReplica request can delete a replica that was added back.
     releases: all
     next: Check that all target replicas are in the ISR before you treat a reassignment as complete.
@@ -154,7 +151,7 @@ entries:
       In a failover, another controller becomes active. With ZooKeeper up to Kafka 2.0, the former controller can
       overwrite the new controller's decisions. Before 3.3, a response from the former controller can stop a leader from
       changing its ISR. With KRaft, only changes committed to the metadata log take effect.
-    releases: up to 2.0 (KAFKA-6082); before 3.3 (KAFKA-14154)
+    releases: a former controller can overwrite partition state up to 2.0 (KAFKA-6082) and can block ISR changes before 3.3 (KAFKA-14154)
     next: Look for partitions whose ISR has stopped changing since the failover.
     see: [controller_failovers, KAFKA-6082, R22, single_controller]
   - name: upgrade
@@ -163,7 +160,7 @@ entries:
     is: depends
     means: >-
       During a migration to KRaft, brokers in ZooKeeper mode ignore LeaderAndIsr requests that do not increase the
-      leader epoch. In development builds before 3.6.0, a leader could therefore miss an ISR change permanently. A
+      leader epoch. In development builds before 3.6.0, a leader might therefore never learn that the controller had changed the ISR. A
       reassignment that starts during the migration may make no progress.
     releases: 3.4 to 3.9
     next: Finish all reassignments before you start the migration.
