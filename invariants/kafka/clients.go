@@ -40,7 +40,7 @@ func (c *catalogue) clientFamily() {
 		return slices.ContainsFunc(s.Brokers[:c.p.Brokers], func(b kafka.Broker) bool { return b.Waiting != 0 })
 	}
 	c.always("wait-belongs-to-leader", nil, "KAFKA-1148",
-		"Produce requests wait only on a broker that is still leader in the epoch in which it accepted them. To check "+
+		"A broker keeps a Produce request waiting only while the broker remains leader and its leader epoch is unchanged. To check "+
 			"this property, enable acknowledgment tracking (track_acks).", c.waitsLead).Premise = waits
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())

@@ -11,7 +11,8 @@ import (
 func (c *catalogue) committedFamily() {
 	c.family = "committed offsets are never lost"
 	c.always("committed-on-leader", []string{"committed-never-lost", "K01a"}, "KIP-101, KIP-966",
-		"The current leader has every committed record. A record is committed once any leader's high watermark has passed it.",
+		"The current leader has every committed record. A record is committed once the high watermark of a current or "+
+			"deposed leader has passed it.",
 		c.committedOnLeader).Parts = c.committedParts
 	c.always("acked-all-never-lost", []string{"K01c"}, "",
 		"The current leader has every record that was acknowledged with acks=all. Records sent with acks=1 are not checked.", c.ackedNeverLost)

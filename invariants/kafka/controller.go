@@ -24,7 +24,7 @@ func (c *catalogue) controllerFamily() {
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",
 		"The controller accepts an ISR change only from the current leader and with the current partition epoch. The "+
-			"leader and all added replicas must have current broker epochs.", c.staleRejected)
+			"request must not carry a stale broker epoch for the leader or for a replica that it adds to the ISR.", c.staleRejected)
 	c.promisedIf(c.p.EligibleBrokerEpoch && c.p.ApCarriesSenderBrokerEpoch)
 	ends := c.step("reassignment-ends-in-sync", nil, "KAFKA-15665",
 		"When a reassignment completes, all remaining replicas are in the ISR.", c.endsInSync)

@@ -9,13 +9,14 @@ import (
 func (c *catalogue) hwStepFamily() {
 	c.family = "how the high watermark moves"
 	c.step("hw-within-recorded", []string{"K03a"}, "KIP-497",
-		"A leader advances its high watermark only to an offset that every ISR member, including pending additions, has"+
-			" reached in a fetch.", c.raisedWithinRecorded)
+		"A leader advances its high watermark no further than the lowest fetch offset among the followers that are in "+
+			"the ISR or joining it.", c.raisedWithinRecorded)
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark never decreases within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
 		"Every offset below a leader's high watermark is committed. Once the current leader's high watermark reaches "+
-			"the start of its epoch, every committed record is below that high watermark (unless an election was unclean).", c.hwBehindCommitted)
+			"its epoch start offset, every committed record is below that high watermark. This second condition is not checked after "+
+			"an unclean election.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && c.p.LossyCrashes() == 0 && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
 		"A replica's high watermark never exceeds its log end offset.", c.hwWithinLog)

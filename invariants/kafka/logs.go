@@ -7,7 +7,7 @@ import (
 func (c *catalogue) logFamily() {
 	c.family = "logs agree"
 	c.always("log-matching-below-hw", []string{"K04"}, "KAFKA-6880",
-		"Any two replicas agree on every record below both high watermarks.", c.logMatching)
+		"Every pair of replicas has identical records below the lower of their two high watermarks.", c.logMatching)
 	c.always("no-uncommitted-exposure", []string{"K13"}, "KAFKA-14704",
 		"Only committed records are visible to consumers. The check covers records that a consumer has read and records"+
 			" below any replica's high watermark.", c.noExposure)

@@ -30,11 +30,12 @@ func (c *catalogue) progressFamily() {
 		"A leader's epoch start offset never changes within one leader epoch. Related liveness property: joins-isr.", c.epochStartFixed))
 	c.request(c.step("newcomer-caught-up", nil, "KAFKA-4313",
 		"A leader starts adding a follower to the ISR only if the follower has caught up within replica.lag.time.max.ms. A violation is expected "+
-			"with three replicas, where a slow ISR member can keep the high watermark low. The property applies only if "+
+			"with three replicas, because a slow ISR member can keep the high watermark low enough for a lagging follower "+
+			"to reach it. The property applies only if "+
 			"the high watermark waits for caught-up followers outside the ISR (hw_waits_for_caught_up).", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"A leader starts adding a lagging follower to the ISR only if the high watermark already waits for another "+
-			"replica that lags at least as much. The property does not apply while the leader could advance its high "+
+		"A leader starts adding a lagging follower to the ISR only if another replica is at least as far behind and "+
+			"already holds back the high watermark. The property does not apply while the leader could advance its high "+
 			"watermark but has not yet done so. The property applies only if the high watermark waits for caught-up followers"+
 			" outside the ISR (hw_waits_for_caught_up). Related liveness property: isr-stabilises.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",

@@ -19,11 +19,12 @@ func (c *catalogue) readerFamily() {
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"Up to its position, the consumer has read the same committed records that the current leader has. The property"+
+		"The consumer has read every record in the current leader's log that is below both the consumer's position and "+
+			"the high watermark. The property"+
 			" does not apply after an unclean election. To check this property, add a consumer to the model (consumer=on).", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",
-		"A leader redirects the consumer only to an ISR member that is known to have the consumer's offset. To check "+
+		"A leader redirects the consumer only to an ISR member that is known to have reached the consumer's fetch offset. To check "+
 			"this property, add a consumer to the model (consumer=on).", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
 	c.needs("reader=on", "fetch_from_follower=on")
 	c.promisedIf(c.p.HasReader && c.p.FetchFromFollower)

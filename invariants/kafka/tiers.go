@@ -9,7 +9,8 @@ import (
 func (c *catalogue) tierFamily() {
 	c.family = "where logs begin"
 	c.always("remote-matches-committed", nil, "KIP-405",
-		"The records that the current leader reads from remote storage are the committed records. The property does not apply after an"+
+		"Each record that the current leader reads from remote storage matches the record that was committed at the same "+
+			"offset. The property does not apply after an"+
 			" unclean election. To check this property, enable uploads to remote storage (remote_segment_copies > 0).", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",

@@ -118,7 +118,7 @@ var prevents = map[string]model.Prevention{
 	"eligible_broker_epoch": {By: "on", Words: "A broker that restarted with an empty disk cannot join the ISR based on a " +
 		"fetch from before the restart."},
 	"hw_ignores_ineligible": {By: "on", Words: "A broker that is fenced or shutting down cannot block commits forever."},
-	"shrink_bumps_leader_epoch": {By: "on", Words: "A leader that missed an ISR shrink cannot commit with the old ISR, " +
+	"shrink_bumps_leader_epoch": {By: "on", Words: "A leader that has not learned of an ISR shrink cannot commit with the old ISR, " +
 		"because its epoch is fenced."},
 	"rereg_removes_isr": {By: "on", Words: "A broker that lost records and restarted before its session expired cannot be " +
 		"elected as an ISR member."},

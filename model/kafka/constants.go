@@ -35,8 +35,9 @@ var options = []setting{
 			"acknowledges it in a later step."),
 	choice("numbers", "kept", "kept | renumbered | sliding", func(p *Protocol, v int) { p.Numbers = Numbers(v) },
 		"Keeps the state space finite when a liveness check allows endless writes or ISR changes. With `kept`, epochs "+
-			"and offsets keep their exact values. With `renumbered`, states record only which partition epochs are newer than"+
-			" others. With `sliding`, states also omit records that every replica has and knows to be committed. Omitted "+
+			"and offsets keep their exact values. With `renumbered`, the model keeps the order of partition epochs but not "+
+			"their exact values. With `sliding`, the model also omits a record from the state once every replica has it and "+
+			"knows that it is committed. Omitted "+
 			"records do not count toward the `records` limit."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
 		"Adds a consumer that tracks its position. The consumer is in the same rack as the highest-numbered broker."),
@@ -273,7 +274,7 @@ var budgets = []allowance{
 			"checkpointed high watermark."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of times that a restarted broker writes its high watermark checkpoint file before it learns of this partition.").
+		"Maximum number of times that a restarted broker writes its high watermark checkpoint file before it receives the partition's metadata.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of log flushes.").

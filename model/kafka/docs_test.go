@@ -134,7 +134,8 @@ func actionsPage(m *model.Model[kafka.State]) string {
 }
 
 func propertiesPage(m *model.Model[kafka.State]) string {
-	out := "# Properties\n\nThe `kafka` model defines these properties. The [glossary](glossary.md) explains the kinds.\n" +
+	out := "# Properties\n\nThe `kafka` model defines these properties. The [glossary](glossary.md) explains each kind " +
+		"of property, such as invariant and liveness.\n" +
 		"The *current leader* is the broker that the controller elected, once that broker has learned of its election.\n"
 	var families []string
 	rows := map[string]string{}

@@ -145,7 +145,7 @@ var glossary = []model.Term{
 	},
 	{Names: []string{"committed", "committed record"},
 		See:      []string{"committed-on-leader", "committed-somewhere"},
-		Sentence: "A record is committed once the leader's high watermark passes it, and should then survive the loss of any replica.",
+		Sentence: "A record is committed once the leader's high watermark passes it, and should then survive the loss of any one replica.",
 		Picture:  picture("the-high-watermark", "This fetch commits record a. Record b is not committed yet, although b2 has it too.", "committed"),
 	},
 	{Names: []string{"ISR", "in-sync replicas"}, See: []string{"isr_update", "KIP-497"},
@@ -165,7 +165,7 @@ var glossary = []model.Term{
 		See: []string{"min_insync_replicas", "strict_min_isr_hw", "append-needs-min-isr"},
 		Sentence: "The ISR size below which the leader rejects acks=all writes and, since Kafka 3.7, stops advancing the high" +
 			" watermark.",
-		Picture: picture("min-insync-replicas", "The ISR has 1 of 2 required members. Record b was rejected. Record c, "+
+		Picture: picture("min-insync-replicas", "The ISR has 1 member, but min.insync.replicas is 2. Record b was rejected. Record c, "+
 			"written with acks=1, is not visible to consumers.", "ISR", "ELR"),
 		Doc: "Set the constant min_insync_replicas. To give brokers a different value from the controller, also set " +
 			"broker_min_insync_replicas.",
@@ -287,8 +287,8 @@ var glossary = []model.Term{
 	{Names: []string{"replica.lag.time.max.ms", "lag window", "replica lag time"},
 		See:      []string{"lag_timeouts", "idle_stuck_stays"},
 		Sentence: "The time that a follower may lag behind before the leader removes it from the ISR.",
-		Picture: picture("the-lag-window", "b3 last fetched at 1 second. The leader checks for lag every 15 seconds and "+
-			"removed b3 at 45 seconds.", "ISR"),
+		Picture: picture("the-lag-window", "b3 stopped fetching 1 second into the example, and replica.lag.time.max.ms "+
+			"is 30 seconds. The leader checks for lag every 15 seconds, so it removed b3 from the ISR 45 seconds into the example.", "ISR"),
 		Doc: "A model check has no clock: any follower may time out at any step, and the constant lag_timeouts limits " +
 			"how often. In a script with a clock, followers time out after the `lag` interval.",
 	},
@@ -298,11 +298,11 @@ var glossary = []model.Term{
 			"are replicas and b2 stays in the ISR.", "replicas", "adding", "removing", "ISR"),
 	},
 	{Names: []string{"preferred leader", "preferred leader election"},
-		See: []string{"elections", "reelected-leader-keeps-remotes"},
-		Sentence: "The first broker in the list of replicas, to which leadership is moved back when it is in " +
-			"the ISR again.",
-		Picture: picture("a-preferred-leader", "b1 is first in the replica list and leads again two epochs later. b2 and b3 "+
-			"have not received that update yet.", "leader", "leader epoch", "ISR"),
+		See:      []string{"elections", "reelected-leader-keeps-remotes"},
+		Sentence: "The first broker in a partition's replica list; Kafka moves leadership back to this broker after it rejoins the ISR.",
+		Picture: picture("a-preferred-leader", "b1 is first in the replica list. Leadership moved to b2 in epoch 1 and "+
+			"returned to b1 in epoch 2. b2 and b3 "+
+			"have not learned of epoch 2 yet.", "leader", "leader epoch", "ISR"),
 	},
 	{Names: []string{"zombie leader", "zombie", "deposed leader"},
 		See:      []string{"one-leader-per-epoch", "deposed-leader-is-not-listened-to"},

@@ -218,8 +218,8 @@ func (p *Protocol) controllerRules() []draft {
 			fault().needs(p.IsrUpdate == ZkCas && p.failoverBudget.some() && p.maxLeaderEpoch > 0),
 		r("DeposedWrites", "KAFKA-6082", "A deposed controller tries to write its outdated election result to ZooKeeper.",
 			p.deposedWrites, p.tellDeposedWrites).needs(p.IsrUpdate == ZkCas && p.failoverBudget.some() && p.maxLeaderEpoch > 0),
-		r("ShutDown", "", "A broker starts a controlled shutdown. The controller moves leadership away from it and removes it"+
-			" from the ISR.",
+		r("ShutDown", "", "A broker starts a controlled shutdown. The controller moves leadership away from the broker "+
+			"and removes the broker from the ISR.",
 			p.shutDown, decision("%s starts a controlled shutdown", "%s asks the controller for a controlled shutdown."), b).elects(p).
 			needs(p.cleanBudget.some()),
 		r("RemoveReplica", "", "The controller removes a replica from the assignment and increments the leader epoch.",
@@ -254,7 +254,7 @@ func (p *Protocol) machineRules() []draft {
 		r("Register", "", "A restarted broker registers with a new broker epoch after its old session has ended.",
 			p.registration, decision("%s registers", "The controller accepts the registration of %s."), b).elects(p).
 			needs(p.RestartInSteps && (p.stops() || p.halts())),
-		r("SwapLog", "KAFKA-15608", "A replica is moved to another directory.",
+		r("SwapLog", "KAFKA-15608", "A replica is moved to another log directory on the same broker.",
 			p.swapLog, event("%s moves its replica to another directory", "%s moves its replica to another directory."), b).
 			needs(p.swapBudget.some() && !p.SwapKeepsEpoch),
 		r("Checkpoint", "", "A broker writes its high watermark to disk.",
@@ -273,7 +273,7 @@ func (p *Protocol) fileRules() []draft {
 	ends := p.stops() || p.halts()
 	return []draft{
 		r("CheckpointEarly", "KAFKA-6604", "A restarted broker rewrites its high watermark checkpoint file before it "+
-			"learns of this partition. The partition's saved high watermark is lost.",
+			"receives the partition's metadata. The partition's saved high watermark is lost.",
 			p.checkpointEarly, event("%s drops the partition from its HW checkpoint",
 				"%s rewrites its high watermark checkpoint after a restart. It does not host this partition yet, so the "+
 					"partition's entry is lost."), b).

@@ -49,7 +49,8 @@ var Columns = []Column{
 		"KIP-101, KIP-279, KIP-595",
 		"Selects how a follower decides where to truncate its log. With `high-watermark`, the follower truncates to its"+
 			" own high watermark. With `epoch-offset`, the follower truncates to the end offset in the OffsetsForLeaderEpoch "+
-			"response. With `epoch-pair`, the response also names the leader epoch that ends at that offset. With `on-fetch`,"+
+			"response. With `epoch-pair`, the OffsetsForLeaderEpoch response carries both an end offset and the leader "+
+			"epoch that ends there. With `on-fetch`,"+
 			" the Fetch response tells the follower where the logs diverge."),
 	flag("fence_fetch", func(p *Protocol) *bool { return &p.FenceFetch },
 		"--  off off on  on  on  on", "KIP-320",
@@ -72,7 +73,7 @@ var Columns = []Column{
 		"A follower that has the leader's whole log stays in the ISR even if it stops fetching."),
 	flag("cache_trunc_on_noop", func(p *Protocol) *bool { return &p.CacheTruncOnNoop },
 		"off off off off on  on  on", "KAFKA-10706",
-		"A truncation that deletes no records still truncates the epoch cache.").needing(needsEpochs),
+		"A follower truncates its epoch cache even when truncating its log deletes no records.").needing(needsEpochs),
 	axis("isr_update", func(p *Protocol) *IsrUpdate { return &p.IsrUpdate },
 		"zk-cas | alter-partition", "zk-cas zk-cas zk-cas zk-cas alter-partition alter-partition alter-partition",
 		"KIP-497",
@@ -114,8 +115,8 @@ var Columns = []Column{
 		"The high watermark does not advance while the ISR is smaller than min.insync.replicas."),
 	flag("elr", func(p *Protocol) *bool { return &p.Elr },
 		"off off off off off off on", "KIP-966",
-		"Enables eligible leader replicas: a replica that leaves the ISR can still be elected if fewer than "+
-			"min.insync.replicas members remain. The ISR may become empty."),
+		"Enables eligible leader replicas (ELR). If removing a replica leaves the ISR smaller than min.insync.replicas, "+
+			"that replica can still be elected leader. The ISR may become empty."),
 	flag("clean_shutdown_detection", func(p *Protocol) *bool { return &p.CleanShutdownDetection },
 		"--  --  --  --  off off on", "KAFKA-18635",
 		"A broker stays eligible for leader election when it re-registers after a clean shutdown. When off, every "+
@@ -145,7 +146,8 @@ var Columns = []Column{
 		"The high watermark waits for caught-up followers outside the ISR."),
 	flag("lag_clock_of_isr_only", func(p *Protocol) *bool { return &p.LagClockOfIsrOnly },
 		"off off off off off on on", "KAFKA-13790",
-		"A re-elected leader resets the last-fetch time of ISR members only. When off, it resets that time for every follower.").
+		"A re-elected leader resets its record of a follower's last fetch time only if the follower is in the ISR. When "+
+			"off, it resets that time for every follower.").
 		needing("hw_waits_for_caught_up", "caught_up_by_previous_fetch", "max_leader_epoch>1"),
 	flag("recovery_keeps_epoch_zero", func(p *Protocol) *bool { return &p.RecoveryKeepsEpochZero },
 		"--  off off off on  on  on", "KAFKA-10432",
@@ -168,8 +170,8 @@ var Columns = []Column{
 		"Records carry no leader epoch, so only elections add entries to the epoch cache.").when(needsEpochs),
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
-		"A broker rewrites the high watermark checkpoint from the partitions that it currently hosts. Partitions that "+
-			"it has not learned about yet lose their entries.").needing("early_checkpoints"),
+		"When a broker rewrites its high watermark checkpoint file, it includes only the partitions that it currently "+
+			"hosts. A partition loses its saved high watermark if the broker has not received its metadata yet.").needing("early_checkpoints"),
 	flag("marker_removed_after_loading", func(p *Protocol) *bool { return &p.MarkerRemovedAfterLoading },
 		"on  on  on  on  off off off", "KAFKA-10471",
 		"A broker deletes the clean-shutdown file after loading its logs. When off, it deletes the file before loading.").
@@ -213,12 +215,13 @@ var Columns = []Column{
 	flag("consumer_read_atomic", func(p *Protocol) *bool { return &p.ConsumerReadAtomic },
 		"on", "KAFKA-9807, KAFKA-9835",
 		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the records "+
-			"in a later step. If the whole log was committed when the fetch began, that read also returns uncommitted records"+
-			" appended since.").needing("reads"),
+			"in a later step. The consumer can then receive uncommitted records that were appended between the two steps, "+
+			"but only if the whole log was committed at the first step.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
 		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the "+
-			"follower applies the stale response if its leader and its fetch offset have not changed since the request.").when(needsLookup).needing("split_lookup").
+			"follower applies the stale response if it still has the same leader and fetch offset as when it sent the "+
+			"request.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
@@ -239,7 +242,8 @@ var Columns = []Column{
 			"the next leader epoch.").needing("fetcher_failures"),
 	flag("truncation_of_removed_kills_thread", func(p *Protocol) *bool { return &p.TruncationOfRemovedKillsThread },
 		"--  off off off off off off", "KAFKA-8012",
-		"A fetcher thread dies if a partition is removed just before the thread truncates it to the high watermark.").when(needsEpochs),
+		"A fetcher thread dies if a partition is removed from the thread just before the thread truncates that "+
+			"partition's log to the high watermark.").when(needsEpochs),
 	flag("log_start_replicated", func(p *Protocol) *bool { return &p.LogStartReplicated },
 		"off on  on  on  on  on  on", "KIP-107",
 		"Enables DeleteRecords. Fetch responses carry the leader's log start offset, and followers delete the records below it.").needing(starts),
@@ -268,15 +272,16 @@ var Columns = []Column{
 		"A follower can fetch a newly written record before the leader updates its log end offset.").needing("records"),
 	flag("same_epoch_keeps_state", func(p *Protocol) *bool { return &p.SameEpochKeepsState },
 		"on", "KAFKA-13790",
-		"A leader keeps its epoch start offset and follower state when it receives metadata for the same leader epoch."),
+		"A leader keeps its epoch start offset and follower state when a metadata update leaves the leader epoch unchanged."),
 	flag("equal_epoch_news", func(p *Protocol) *bool { return &p.EqualEpochNews },
 		"-- -- -- -- on on on", "KAFKA-13790",
 		"A leader applies a metadata update even if an AlterPartition response already gave it the same partition "+
-			"state. Applying the update makes the leader forget any ISR change that it has requested since.").when(needsAlter),
+			"state. Applying the update makes the leader forget a pending ISR change that it requested after the "+
+			"AlterPartition response.").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
-		"A re-elected leader that missed a leader epoch discards the follower offsets that it recorded, because the "+
-			"followers may have truncated. No Kafka release has this proposed fix."),
+		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The "+
+			"followers may have truncated in an intermediate epoch that this broker never learned of. No Kafka release has this proposed fix."),
 	flag("isr_news_lost", func(p *Protocol) *bool { return &p.IsrNewsLost },
 		"off off off off --  --  --", "KAFKA-2729",
 		"In ZooKeeper mode, the leader is not notified when the controller changes the ISR without raising the leader "+
@@ -315,7 +320,7 @@ var Columns = []Column{
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
 		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each broker can have one request "+
-			"in flight, and one more can be left over from a stopped broker. With `one`, the whole cluster can have only one "+
+			"in flight. The network can also hold one request whose sender has since stopped. With `one`, the whole cluster can have only one "+
 			"request in flight.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
@@ -376,8 +381,8 @@ var Columns = []Column{
 	axis("commit_by", func(p *Protocol) *CommitBy { return &p.CommitBy },
 		"any-leader | true-leader", "any-leader",
 		"",
-		"Selects when the model counts a record as committed. With `any-leader`, a record is committed once any "+
-			"leader's high watermark passes it, even if that leader has been replaced. With `true-leader`, only the current "+
+		"Selects when the model counts a record as committed. With `any-leader`, a record is committed once it is below "+
+			"the high watermark of a broker that acts as leader, even a deposed one. With `true-leader`, only the current "+
 			"leader's high watermark commits records.").ofScenario(),
 	axis("reply_hw", func(p *Protocol) *ReplyHW { return &p.ReplyHW },
 		"after | before | either", "either",
@@ -394,7 +399,8 @@ var Columns = []Column{
 		"KAFKA-2143",
 		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With "+
 			"`at-once`, the Fetch response carries the offsets. With `in-steps`, the follower sends separate ListOffsets "+
-			"requests. The model always uses separate requests when DeleteRecords or retention is enabled.").ofScenario(),
+			"requests. When DeleteRecords or retention is enabled, the follower sends ListOffsets requests regardless of "+
+			"this constant.").ofScenario(),
 	either("epoch_cache", func(p *Protocol) *bool { return &p.DerivedCache },
 		"explicit | derived", "explicit", "",
 		"Selects whether the model stores each broker's leader epoch cache (`explicit`) or computes it from the records"+
