@@ -2,10 +2,10 @@ name: r02-fork-after-power-failure-fixed
 formerly: [r02-kip-101-fork-fixed]
 title: "KIP-101: logs converge after a power failure, although the unflushed record is lost"
 about: >-
-  With KIP-101, the two records have different leader epochs, so the returning replica truncates its record and
-  the logs match. The original record is still lost: min.insync.replicas=1 gives no protection when an ISR
-  member loses power and is elected again. In a cluster: the broker that restarted last logs a truncation below
-  its high watermark.
+  With KIP-101, the two records have different leader epochs, so the replica that restarts second truncates the
+  original record and the logs match. The original record is still lost: min.insync.replicas=1 gives no protection
+  when an ISR member loses power and is elected again. In a cluster: the broker that restarted last logs a truncation
+  below its high watermark.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1}

@@ -2,8 +2,8 @@ name: r05-kafka-7128-fixed
 title: "KAFKA-7128: ISR expansion is safe when it requires the leader epoch start offset"
 about: >-
   With the fix, a follower must also reach the start offset of the leader's epoch to join the ISR. All records
-  committed by earlier leaders are below that offset. In a cluster: after a leader change, a follower rejoins
-  the ISR only when it has every record that the leader had when elected.
+  committed by earlier leaders are below the epoch's start offset. In a cluster: after a leader change, a follower
+  rejoins the ISR only when it has every record that the leader had when elected.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: r07-kafka-7415-broken
 title: "KAFKA-7415: a follower truncates committed records when the new leader has written nothing"
 about: >-
-  Only appended records add entries to the leader epoch cache, so a new leader has no entry for its epoch until
-  it writes. The leader cannot answer OffsetsForLeaderEpoch for an epoch newer than its last record. The
+  Only appended records add entries to the leader epoch cache, so a new leader has no entry for its epoch until it
+  writes. The leader cannot answer OffsetsForLeaderEpoch for an epoch newer than the epoch of its last record. The
   follower falls back to truncating to its high watermark, as in KAFKA-1211. In a cluster: after back-to-back
   elections on an idle partition, a broker that supports leader epochs truncates to its high watermark.
 model: kafka

@@ -3,9 +3,9 @@
 name: r13-kafka-10432-broken
 title: "KAFKA-10432: data loss because log recovery omits epoch 0 from the leader epoch cache"
 about: >-
-  After an unclean shutdown, the broker rebuilds its epoch cache from the log but skips epoch 0. A log with no
-  later epoch gets an empty cache. As leader, the broker reports epoch 0 as unknown. As follower, it truncates
-  to its high watermark as in KAFKA-1211, even if every record was flushed. In a cluster: the
+  After an unclean shutdown, the broker rebuilds its epoch cache from the log but skips epoch 0. If all records in the
+  log are from epoch 0, the rebuilt cache is empty. As leader, the broker reports epoch 0 as unknown. As follower, it
+  truncates to its high watermark as in KAFKA-1211, even if every record was flushed. In a cluster: the
   leader-epoch-checkpoint file of a recovered partition lacks the line for epoch 0.
 model: kafka
 generation: kip-320

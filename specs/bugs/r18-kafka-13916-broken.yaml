@@ -1,9 +1,10 @@
 name: r18-kafka-13916-broken
 title: "KAFKA-13916: a late fetch triggers an ISR expansion that adds a fenced broker"
 about: >-
-  The leader does not know that the controller has fenced a follower. One late fetch makes the leader request an
-  ISR expansion, which the controller accepts. If the leader then fails, an unavailable broker can be elected.
-  In a cluster: "ISR updated" adds a broker during its controlled shutdown, or after its session has expired.
+  The leader does not know that the controller has fenced a follower. One late fetch from the fenced follower makes
+  the leader request an ISR expansion, which the controller accepts. If the leader then fails, an unavailable broker
+  can be elected. In a cluster: "ISR updated" adds a broker during its controlled shutdown, or after its session has
+  expired.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,9 +1,9 @@
 name: r22-kafka-14154-broken
 title: "KAFKA-14154: an ISR change is stuck after a stale controller returns FENCED_LEADER_EPOCH"
 about: >-
-  The leader sends AlterPartition to a controller that has been replaced or is lagging, and gets
-  FENCED_LEADER_EPOCH. The leader waits for newer metadata, but already has the latest. Its ISR change stays
-  pending and blocks all later ones. In a cluster: the leader logs FENCED_LEADER_EPOCH around a controller
+  The leader sends AlterPartition to a controller that has been replaced or is lagging, and gets FENCED_LEADER_EPOCH.
+  The leader waits for a metadata update that does not come, because its metadata is already current. Its ISR change
+  stays pending and blocks all later ones. In a cluster: the leader logs FENCED_LEADER_EPOCH around a controller
   failover, and that partition's ISR never changes again.
 model: kafka
 generation: kip-497

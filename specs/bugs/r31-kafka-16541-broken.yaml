@@ -1,9 +1,9 @@
 name: r31-kafka-16541-broken
 title: "KAFKA-16541: after a power failure, the epoch cache has entries beyond the end of the log"
 about: >-
-  A power failure loses unflushed records, but the separately written epoch checkpoint file keeps their entries.
-  The broker loads these entries unchanged and uses them to answer OffsetsForLeaderEpoch requests. In a cluster:
-  leader-epoch-checkpoint has a start offset above the end of the recovered log.
+  A power failure loses unflushed records, but the leader epoch checkpoint file is written separately and still has
+  entries for the lost records. The broker loads these entries unchanged and uses them to answer OffsetsForLeaderEpoch
+  requests. In a cluster: leader-epoch-checkpoint has a start offset above the end of the recovered log.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

@@ -3,9 +3,9 @@
 name: r40-unclean-by-default-broken
 title: "KIP-106: data loss from unclean leader election, despite min.insync.replicas=2"
 about: >-
-  Both in-sync brokers become unreachable. Unclean leader election, the default before 0.11, makes the
-  out-of-sync third broker leader. The other two truncate to match its log when they return. min.insync.replicas
-  does not help, because it was met when the records were acknowledged. In a cluster:
+  Both in-sync brokers become unreachable. Unclean leader election, the default before 0.11, makes the out-of-sync
+  third broker leader. When the other two brokers return, they truncate to match the new leader's log. The
+  min.insync.replicas setting does not help, because it was met when the records were acknowledged. In a cluster:
   UncleanLeaderElectionsPerSec is above zero, and returning brokers truncate thousands of records.
 model: kafka
 generation: kip-497

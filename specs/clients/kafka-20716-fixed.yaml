@@ -2,7 +2,7 @@ name: kafka-20716-fixed
 title: "KAFKA-20716: without unclean leader election, the transaction marker survives a leader crash"
 about: >-
   This spec runs the same scenario as kafka-20716-broken with unclean leader election disabled. The partition is
-  offline until b1 restarts with the transaction marker.
+  offline until b1, which has the transaction marker, restarts.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,9 +1,10 @@
 name: retry-broken
 title: "KIP-98: without idempotence, a retry after a lost response duplicates a record"
 about: >-
-  The record is committed, but the Produce response does not reach the producer. After a leader change, the producer
+  A record is committed, but the Produce response does not reach the producer. After a leader change, the producer
   retries and the new leader appends the record again. No acknowledged record is lost. In a cluster: with
-  enable.idempotence=false, consumers read duplicate records at two offsets after a leader change or a lost connection.
+  enable.idempotence=false, consumers read duplicate records at two offsets after a leader change or a lost
+  connection.
 model: kafka
 generation: "4.1"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -2,8 +2,8 @@ name: kafka-16234-fixed
 title: "KAFKA-16234: with the fix, a replica in a failed log directory stays offline"
 about: >-
   This spec runs the same scenario as kafka-16234-broken with the fix from Kafka 3.7.1. The controller can still elect
-  b2 before it learns of the failure, but b2 does not act as leader. The partition is then offline until b1 returns
-  with the record.
+  b2 before it learns of the failure, but b2 does not act as leader. The partition is then offline until b1, which has
+  the committed record, returns.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, replica_recreated_in_other_dir: off}
