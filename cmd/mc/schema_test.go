@@ -90,7 +90,7 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 	all := models()
 	for _, entry := range all {
 		if key := entry.Variants().Key(); key != "" {
-			properties[key] = text("The protocol version of " + entry.Variants().Subject + ". You can also set this constant in the `set` section.")
+			properties[key] = text("The version of " + entry.Variants().Subject + " to model. You can also set this constant in the `set` section.")
 		}
 	}
 	s := &jsonschema.Schema{
@@ -120,14 +120,14 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 	positive := func(doc string) *jsonschema.Schema {
 		return &jsonschema.Schema{Type: "integer", Minimum: jsonschema.Ptr(1.0), Description: doc}
 	}
-	check := texts("The properties to check, or none to only explore the states. Default: the model's default properties.")
+	check := texts("The properties to check. The value none explores the states without checking a property. Default: the model's default properties.")
 	check.Type, check.Types = "", []string{"array", "string"}
 	return map[string]*jsonschema.Schema{
 		"name":     {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The spec's name: its file name without .yaml. Use lower-case letters, digits and hyphens."},
 		"formerly": texts("Former names of the spec, which still work on the command line."),
 		"title":    text("One sentence that states the expected result."),
 		"doc":      text("A longer description of the spec."),
-		"about":    text("How the problem appears in a real cluster, and how to diagnose it."),
+		"about":    text("How the problem that the spec describes appears in a real cluster, and how to diagnose it."),
 		"model":    text("The model to check (see mc list models)."),
 		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}."},
 		"without":  texts("Actions to disable. An entry with arguments, such as Elect b1, disables only that instance of the action."),
@@ -145,7 +145,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 			"states": positive("Maximum number of distinct states. Unlike a time limit, it gives the same result on every machine."),
 			"depth":  positive("Maximum search depth."),
 		}},
-		"liveness": {Type: "array", Description: "Liveness properties that are relevant to the spec but that it does not check. The result lists them in a warning.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
+		"liveness": {Type: "array", Description: "Related liveness properties to suggest to the user. mc lists them in a warning and does not check them.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
 		"fairness": text("The fairness assumption for liveness properties, or none."),
 		"refs":     texts("Related KIPs and tickets."),
 		"steps":    {Type: "array", Description: "A script to run instead of a search. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},

@@ -32,7 +32,7 @@ func pageOfScripts(commands, sights, starts []schedule.Word) string {
 	for _, c := range commands {
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", c.Name, c.Usage, c.Doc)
 	}
-	out.WriteString("\nEvery model action is also a command, in lower case and with hyphens (`propose-shrink b1 b3`).\nThese commands ignore timers and paused processes.\n")
+	out.WriteString("\nEvery model action is also a command, in lower case and with hyphens (`propose-shrink b1 b3`).\nSuch a command runs the action without waiting for a timeout, even if the broker is paused.\n")
 	out.WriteString("\n## Expectations\n\n| Key | Scope | Meaning |\n|---|---|---|\n")
 	for _, s := range sights {
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, s.Doc)
@@ -64,11 +64,11 @@ init:
 ` + "```" + `
 
 By default, no messages are in flight and every broker has the latest metadata.
-Records, failures and elections that the initial state implies count toward the limits set by ` + "`records`" + `, ` + "`kills`" + `, ` + "`fences`" + `, ` + "`clean_stops`" + ` and ` + "`max_leader_epoch`" + `.
+The writes, failures and elections needed to reach the initial state count toward the spec's bounds. These bounds are the constants ` + "`records`" + `, ` + "`kills`" + `, ` + "`fences`" + `, ` + "`clean_stops`" + ` and ` + "`max_leader_epoch`" + `.
 
 mc rejects impossible states, such as decreasing epochs in a log or two leaders in one epoch.
-It also rejects values for state that the model does not track with the spec's constants.
-To allow an unusual state, list the matching exception under ` + "`although`" + `. mc reports an error if you list an exception that the state does not need.
+mc also rejects a value for a state variable that the spec's constants turn off.
+To allow an unusual state, such as a fenced leader, pick an exception from the table below and list it under the key ` + "`although`" + `. mc reports an error if you list an exception that the state does not need.
 
 A property that is false in the initial state has a counterexample of 0 steps (` + "`violated: 1`" + ` in a spec).
 Saved traces include the initial state and its record names.
@@ -106,7 +106,7 @@ Write a command as a YAML mapping or on one line (` + "`produce b1 acks=all`" + 
 - If a command is not enabled, the script fails and mc lists the enabled actions.
 - A client error fails the script unless the step expects it (` + "`error: NOT_ENOUGH_REPLICAS`" + `).
 - A command without arguments needs a colon (` + "`- settle:`" + `) if ` + "`expect:`" + ` follows it.
-- mc raises any bound that the spec does not set, such as ` + "`records`" + `, as far as the script needs.
+- If the spec leaves a bound unset, such as ` + "`records`" + `, mc sets that bound high enough for the script to run.
 - mc also checks the expectations when you run a script on another protocol version, as with ` + "`--set generation=kip-101`" + `. The first failed expectation shows where that version behaves differently.
 
 Brokers fetch and apply metadata automatically only during the commands ` + "`settle`" + `, ` + "`advance`" + ` and ` + "`await`" + `.
@@ -125,5 +125,5 @@ The defaults are ` + "`clock: {lag: 30s, check: 15s, session: 9s, fetch_wait: 50
 Periodic high watermark checkpoints are off unless you set an interval, such as ` + "`checkpoint: 5s`" + `.
 
 Leaders look for lagging followers once per ` + "`check`" + ` interval. Sessions expire and requests time out as the clock advances.
-The commands ` + "`fence`" + ` and ` + "`shrink`" + ` fail if the session timeout or the lag timeout, respectively, has not elapsed.
+The commands ` + "`fence`" + ` and ` + "`shrink`" + ` fail if you run them too early. Fencing a broker requires an expired session, and shrinking the ISR requires an expired lag timeout.
 `

@@ -50,7 +50,7 @@ func (w *world) printExitCodes() error {
 		p.row(code.Word, 3, code.Means)
 	}
 	p.paragraph("A violation that the spec expects is a success and exits with 0. " +
-		"If several codes apply, mc returns the first of 2, 74, 75, 12, 13, 11, 1, 3.")
+		"If several codes apply, mc returns the one that comes first in this list: 2, 74, 75, 12, 13, 11, 1, 3.")
 	p.paragraph("A failure to write standard output exits with 74. A failure to write standard error is ignored. " +
 		"A run with --dir also exits with 74 if the operating system cannot provide more memory. " +
 		"If that run already has a result, mc run show DIR prints it.")

@@ -38,7 +38,7 @@ func init() {
 		{"settle", "", "All running brokers keep fetching and applying metadata until the state stops changing.", settle},
 
 		{"shrink", "follower leader", "The leader removes a lagging follower from the ISR, through AlterPartition or a ZooKeeper write.", shrink},
-		{"lag-out", "follower leader", "A follower outside the ISR exceeds replica.lag.time.max.ms.", lagOut},
+		{"lag-out", "follower leader", "A follower that is already outside the ISR lags for longer than replica.lag.time.max.ms.", lagOut},
 		{"send-expand", "leader", "The leader sends the AlterPartition request for a pending ISR expansion.", each("SendExpand", running)},
 		{"alter-partition", "leader", "The controller handles a leader's AlterPartition request (default: the only one in flight).", ofRequest("AlterPartition", kafka.Requested)},
 		{"answer", "leader", "The leader receives the AlterPartition response.", answer},
@@ -46,7 +46,7 @@ func init() {
 		{"resend", "leader", "The leader resends its AlterPartition request.", ofRequest("Resend", kafka.Lost)},
 
 		{"fence", "broker", "A broker's session expires.", fence},
-		{"fence-together", "broker other", "Two sessions expire at once.", pair("FenceTogether")},
+		{"fence-together", "broker other", "The sessions of two brokers expire at the same time.", pair("FenceTogether")},
 		{"unfence", "broker", "A fenced broker resumes heartbeats and is unfenced.", each("Unfence", running)},
 		{"elect", "broker", "The controller elects the broker as leader.", each("Elect", anyhow)},
 		{"shut-down", "broker", "A broker requests a controlled shutdown.", each("ShutDown", running)},
@@ -67,7 +67,7 @@ func init() {
 
 		{"ack", "value leader", "A leader acknowledges one committed record, or all of them.", ack},
 		{"end-transaction", "to value", "The coordinator sends the transaction marker to a broker (default: the leader). The `value` argument names the marker.", marker("WriteMarker", "marker")},
-		{"abort-hanging", "to value", "An operator aborts a transaction that the coordinator does not know.", marker("AbortHanging", "abort")},
+		{"abort-hanging", "to value", "An operator aborts a hanging transaction, which is open on the partition but unknown to the coordinator.", marker("AbortHanging", "abort")},
 		{"retry", "value to acks", "A producer resends a record to a broker (default: the leader) after an error or a missing response.", retry},
 		{"timeout", "value leader", "A produce request times out.", timeout},
 		{"read", "broker", "A consumer reads up to the high watermark.", read},

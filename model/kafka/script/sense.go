@@ -14,11 +14,11 @@ import (
 var allowances = []schedule.Word{
 	{Name: "leader-fenced", Doc: "The leader is fenced."},
 	{Name: "leader-outside-isr", Doc: "The leader is not in the ISR."},
-	{Name: "fenced-in-isr", Doc: "A fenced broker is one of several ISR members while the partition has a leader."},
+	{Name: "fenced-in-isr", Doc: "A fenced broker is still in the ISR, although the ISR has other members and the partition has a leader."},
 	{Name: "cache-differs", Doc: "A broker's epoch cache does not match its log."},
 	{Name: "checkpoint-beyond-log", Doc: "A checkpointed high watermark is above the log end offset."},
 	{Name: "hw-below-log-start", Doc: "A log start offset is above the high watermark."},
-	{Name: "logs-differ", Doc: "Two logs differ below the high watermarks of both."},
+	{Name: "logs-differ", Doc: "Two brokers have different records at an offset that is below both of their high watermarks."},
 	{Name: "records-ahead", Doc: "A record has a later epoch than the current leader epoch."},
 }
 

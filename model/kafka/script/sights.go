@@ -58,8 +58,7 @@ var brokerSights = []sight{
 	{"copied", broker, "The offset up to which the broker considers its log copied to remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
 	{"reads_remote", broker, "The records below the local log start offset that the broker can read from remote storage.", asRecords, readsRemote},
 	{"flushed", broker, "The offset up to which the broker's log is flushed to disk.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Flushed) })},
-	{"recovery_point", broker, "The offset at which log recovery starts. The model tracks this offset only when a " +
-		"bug can move it past the flushed offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
+	{"recovery_point", broker, "The offset at which log recovery starts. The model tracks this recovery point only if the spec enables a bug that can move it past unflushed records.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
 	{"marker", broker, "Whether the broker has a clean shutdown marker.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
 	{"index_torn", broker, "Whether the broker's time index is corrupt without the broker having noticed.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
 	{"half_append", broker, "The record that a failed append left in the broker's log file, or none.", asRecords, ofBroker(halfAppend)},
@@ -76,14 +75,14 @@ var brokerSights = []sight{
 	{"fetcher", broker, "The state of the broker's replica fetcher: running, failed (stopped for this partition), " +
 		"dead (the thread has exited), starved (another partition makes its requests fail) or none.", asWord, fetcher},
 	{"stop_replica", broker, "The leader epoch of the StopReplica request in flight to the broker, or none.", asWord, ofBroker(stopReplica)},
-	{"sessions", broker, "The brokers with which this broker has a fetch session that skips leader epoch validation.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
+	{"sessions", broker, "The brokers with which this broker has a faulty fetch session. Fetches in such a session skip leader epoch validation.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
 	{"incarnation", broker, "The number of times the broker has re-registered.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.Now().Controller.Incarnations[b]) }},
 }
 
 var leaderSights = []sight{
 	{"known_isr", leading, "The committed ISR as the leader knows it.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Isr.String() })},
 	{"known_partition_epoch", leading, "The partition epoch that the leader knows.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Version.Int()) })},
-	{"known_replicas", leading, "The replicas as far as the leader knows.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.Assigned(b.Gone).String() })},
+	{"known_replicas", leading, "The partition's replica assignment in the leader's metadata.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.Assigned(b.Gone).String() })},
 	{"maximal_isr", leading, "The leader's maximal ISR, which limits its high watermark.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.MaximalIsr(b).String() })},
 	{"pending", leading, "The ISR change that the leader is waiting for the controller to confirm: none, expand or shrink.", asWord, ofBroker(pending)},
 	{"epoch_start", leading, "The start offset of the leader's epoch.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.EpochStart) })},
@@ -105,7 +104,7 @@ var controllerSights = []sight{
 	{"removing", nobody, "The replicas that the current reassignment removes.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Removing.String() })},
 	{"fenced", nobody, "The fenced brokers.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Fenced.String() })},
 	{"stopping", nobody, "The brokers in controlled shutdown.", asBrokers, ofController(func(c *kafka.Controller) string { return c.ShuttingDown.String() })},
-	{"offline", nobody, "The brokers whose replica is known to be in a directory that has failed.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Offline.String() })},
+	{"offline", nobody, "The brokers that have reported a failure of the log directory that holds their replica.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Offline.String() })},
 	{"min_isr", nobody, "The controller's value of min.insync.replicas.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.p.ControllerMinIsr(&x.Now().Controller)) }},
 	{"under_replicated", nobody, "Whether the partition is under-replicated.", asWord, func(x *Player, _ int) string { return yes(x.p.UnderReplicated(&x.Now().Controller)) }},
 	{"under_min_isr", nobody, "Whether the ISR is below min ISR.", asWord, func(x *Player, _ int) string {
@@ -122,7 +121,7 @@ var controllerSights = []sight{
 }
 
 var clientSights = []sight{
-	{"committed", nobody, "The records that have been below any leader's high watermark.", asRecords, func(x *Player, _ int) string {
+	{"committed", nobody, "The records that were ever committed, meaning that some leader's high watermark advanced past them.", asRecords, func(x *Player, _ int) string {
 		c := &x.Now().Ghosts.Committed
 		return listed(x.labels.ofLog(c.Records[:c.End]))
 	}},
@@ -142,7 +141,7 @@ var clientSights = []sight{
 	{"reads_from", nobody, "The consumer's preferred read replica, or nobody if it fetches from the leader.", asBroker, func(x *Player, _ int) string { return x.Now().Reader.From.String() }},
 	{"error", nobody, "The error returned to the client in this step, or none.", asWord, func(x *Player, _ int) string { return or(x.outcome.errored, "none") }},
 	{"offsets", nobody, "The offsets returned to the client in this step.", asRecords, func(x *Player, _ int) string { return listed(x.outcome.offsets) }},
-	{"actions", nobody, "The actions of the model that this step took, in their order.", asActions, func(x *Player, _ int) string { return listed(x.texts(x.outcome.taken)) }},
+	{"actions", nobody, "The model actions that this script step ran, in order.", asActions, func(x *Player, _ int) string { return listed(x.texts(x.outcome.taken)) }},
 	{"now", nobody, "The simulated time since the script started.", asWord, func(x *Player, _ int) string { return x.time.now.String() }},
 	{"elapsed", nobody, "The time that this step took.", asWord, func(x *Player, _ int) string { return (x.time.now - x.outcome.began).String() }},
 }
