@@ -26,11 +26,11 @@ func (o *Outcome) known() (lines []string) {
 		for _, k := range p.Known {
 			words = append(words, wording.Text(o.Model, k.String()))
 		}
-		verb := " is violated as in "
+		subject, more := "the violation of "+listed(names)+" matches ", ". It also matches "
 		if len(names) > 1 {
-			verb = " are violated as in "
+			subject, more = "the violations of "+listed(names)+" match ", ". They also match "
 		}
-		lines = append(lines, "known bug: "+listed(names)+verb+strings.Join(words, "; or as in "))
+		lines = append(lines, "known bug: "+subject+strings.Join(words, more))
 	}
 	return lines
 }
@@ -41,9 +41,9 @@ func (k Known) String() string {
 	for _, key := range k.Keys {
 		keys = append(keys, key.Name+"="+key.Value)
 	}
-	text := listed(k.Specs)
+	text := "the bug in " + listed(k.Specs)
 	if refs := wording.Refs(k.Refs); len(refs) > 0 {
 		text += " (" + strings.Join(refs, ", ") + ")"
 	}
-	return text + ", fixed by " + listed(keys)
+	return text + ", which is fixed by " + listed(keys)
 }

@@ -133,7 +133,7 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 			one.steps = append(one.steps, step.Title)
 		}
 		if len(c.Apart) > 0 {
-			one.below = append(one.below, fmt.Sprintf("differences before the last step (%s versus %s): %s", whose, other, strings.Join(c.Apart, "; ")))
+			one.below = append(one.below, fmt.Sprintf("before the last step, the states differ (%s versus %s): %s", whose, other, strings.Join(c.Apart, "; ")))
 		}
 		s.rows = append(s.rows, one)
 	}
@@ -146,7 +146,7 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 	if len(all) == 0 {
 		s.note = fmt.Sprintf("None found in %s; %s.", looked, whole)
 	} else {
-		s.note = fmt.Sprintf("Each entry is a shortest trace whose last step only one model allows. mc compared %s; %s.", looked, whole)
+		s.note = fmt.Sprintf("Each entry is a shortest trace that ends in a step allowed by only one of the models. mc compared %s; %s.", looked, whole)
 	}
 	return s
 }

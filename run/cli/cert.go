@@ -249,7 +249,7 @@ type certDiffCommand struct {
 
 // Help is what the command says of itself beyond a sentence.
 func (c *certDiffCommand) Help() string {
-	return "Each difference in behavior is shown as a trace whose last step only one of the models allows. The exit code is 0 even if the models differ."
+	return "Each difference in behavior is shown as a trace. Only one of the two models allows the last step of that trace. The exit code is 0 even if the models differ."
 }
 
 // defaultPairs are followed where nothing else is said.

@@ -30,7 +30,7 @@ type checkCommand struct {
 	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
 	MaxDepth  int         `placeholder:"N" help:"Stop the search at depth N."`
 	MaxStates uint64      `placeholder:"N" help:"Stop after more than N distinct states. The result covers the states up to the last search depth that was completed."`
-	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. With a time limit, a built-in spec is no longer stopped by its default limit on states."`
+	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. For a built-in spec, the time limit replaces the default limit on the number of states."`
 	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
 	Coverage  bool        `help:"Report how often each action was enabled, taken, or blocked by a limit on faults. Also report how often each property's precondition was true."`
 	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
@@ -41,9 +41,9 @@ type checkCommand struct {
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
 	Widen     bool        `help:"Look for more violations: check known bug scenarios, then repeat the search with more and more faults. Stop when every property is violated, at --timeout, or at --max-states (default: 30,000,000)."`
-	Strict    bool        `help:"Fail if a property held only in a partial search (holds-within-bounds), or only because its precondition was never true (vacuous)."`
+	Strict    bool        `help:"Treat the verdicts holds-within-bounds (the search was partial) and vacuous (the property's precondition was never true) as failures."`
 
-	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is checked again by itself. Default: one per CPU."`
+	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
 	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
 	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. If Go sources changed too, check all specs."`
 

@@ -39,7 +39,7 @@ type matrixCommand struct {
 	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2000000, unless the scenario has its own limit."`
 	Causes    bool   `help:"Identify the bug behind each violation by trying fixes until the violation disappears. The extra searches take time."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
-	Recorded  bool   `help:"Use the precomputed results shipped with mc. Search only for table cells that have no precomputed result."`
+	Recorded  bool   `help:"Use the precomputed results shipped with mc. If a table cell has no precomputed result, mc computes it."`
 	Strict    bool   `help:"Fail if a result differs from the precomputed results shipped with mc."`
 
 	results

@@ -42,7 +42,7 @@ type shardInitCommand struct {
 
 	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
 	MaxStates uint64    `placeholder:"N" help:"Stop after more than N distinct states. The result covers the states up to the last search depth that was completed."`
-	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks the limit before it starts each search depth."`
+	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks the limit before each level of the breadth-first search."`
 	Continue  bool      `help:"Keep searching after a violation, and count all states or steps that violate each property."`
 	Coverage  bool      `help:"Report how often each action was enabled, taken, or blocked by a limit on faults. Also report how often each property's precondition was true."`
 	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
@@ -150,9 +150,9 @@ type shardNextCommand struct {
 	Program     string      `default:"mc" placeholder:"NAME" help:"Name or path of this program on the machines that run the tasks."`
 	TaskMemory  report.Size `placeholder:"SIZE" help:"Memory limit for each task."`
 	TaskWorkers int         `placeholder:"N" help:"Number of worker threads for each task."`
-	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. Raising the limit resumes a run that had stopped at it."`
-	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. Raising the limit resumes a run that had stopped at it."`
-	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total working time. Raising the limit resumes a run that had stopped at it."`
+	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. If the run stopped at the old limit, a higher limit resumes it."`
+	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. If the run stopped at the old limit, a higher limit resumes it."`
+	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total search time. If the run stopped at the old limit, a higher limit resumes it."`
 	Quiet       bool        `short:"q" help:"Do not print progress on standard error."`
 }
 

@@ -1,7 +1,6 @@
 package matrix
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -51,37 +50,7 @@ func listed(keys []Turned, last string) string {
 	for i, k := range keys {
 		words[i] = k.String()
 	}
-	n := len(words) - 1
-	if n == 0 {
-		return words[0]
-	}
-	return strings.Join(words[:n], ", ") + last + words[n]
-}
-
-// unmetRequirement matches the reason stored for a constant that a version does not support.
-var unmetRequirement = regexp.MustCompile(`^(\S+) does not apply: it requires (\S+), but (\S+) is (\S+)$`)
-
-// note is what has to be said of a cell: why nothing can be asked there, what
-// keeps a claim that does not hold by itself, or whose a violation is that is not
-// wholly the row's.
-func (c Cell) note() string {
-	switch {
-	case c.Reason != "":
-		return unmetRequirement.ReplaceAllString(c.Reason, "This version lacks the mechanism that the scenario tests: the constant $1 requires $2, but this version has $3=$4")
-	case len(c.Waits) > 0:
-		return waiting(c.Waits)
-	case c.Credit == Part:
-		return "More than one fix is needed: " + c.Closed.String()
-	case c.Credit == Other:
-		return "Caused by a different bug: " + c.Closed.String()
-	case c.Credit == Unowned:
-		return c.Closed.String()
-	case c.Credit == Scenario:
-		return "Caused by the scenario's configuration: " + c.Closed.String() + "; no later version fixes it"
-	case c.Credit == Open:
-		return "No known fix: neither a later version nor the fix for this row's bug removes the violation"
-	}
-	return ""
+	return series(words, last)
 }
 
 // Blame names, in a few words, whose a violation is that is not wholly the

@@ -21,7 +21,7 @@ var credits = []Credit{Own, Part, Other, Unowned, Scenario, Open}
 func (c Credit) words() string {
 	return map[Credit]string{
 		Own: "caused by the row's bug", Part: "needing more than one fix", Other: "caused by a different bug", Scenario: "caused by configuration",
-		Open: "with no known fix", Unowned: "in scenarios that are not tied to a specific fix",
+		Open: "with no known fix", Unowned: "in scenarios that name no fix of their own",
 	}[c]
 }
 

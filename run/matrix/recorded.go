@@ -35,7 +35,8 @@ func ReadRecorded(specs suite.Specs, sets ...string) (*Recorded, error) {
 // same reports whether two cells say the same. How many states a verdict took
 // is for the curious: it moves whenever the model's state does.
 func (c Cell) same(d Cell) bool {
-	credits := c.Credit == "" || d.Credit == "" || c.Credit == d.Credit && c.note() == d.note()
+	credits := c.Credit == "" || d.Credit == "" || c.Credit == d.Credit && c.note() == d.note() &&
+		(c.note() == "" || fmt.Sprint(c.Closed.keys()) == fmt.Sprint(d.Closed.keys()))
 	runs := c.Stem == d.Stem && c.Turn == d.Turn && slices.Equal(c.Waits, d.Waits)
 	return c.Verdict == d.Verdict && c.Length == d.Length && c.Reason == d.Reason && runs && credits
 }

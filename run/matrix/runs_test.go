@@ -184,7 +184,7 @@ func TestCellsOfRuns(t *testing.T) {
 		"turns":  {p: report.Property{Verdict: model.Violated, Trace: lasso(10, 9, "Ask")}, text: "violated 10+1"},
 		"around": {p: report.Property{Verdict: model.Violated, Trace: lasso(13, 8, "Ask")}, text: "violated 9+5"},
 		"waits": {p: report.Property{Verdict: model.HoldsWithinBounds, Waits: []string{"fences <= 0", "kills <= 1"}},
-			text: "waits", note: "progress stops only because the model reaches its bound fences <= 0 or kills <= 1"},
+			text: "waits", note: "In this scenario, progress stops only because the model reaches its bound fences <= 0 or kills <= 1."},
 		"cut": {p: report.Property{Verdict: model.Inconclusive, Witness: "not all states were expanded"}, cut: cut, text: "bound 5"},
 		"no memory": {p: report.Property{Verdict: model.Inconclusive, Witness: "memory has no room"},
 			text: "bound 5", note: "memory has no room"},
@@ -281,8 +281,8 @@ func TestNeeds(t *testing.T) {
 	for _, c := range table.Rows[0].Cells {
 		got = append(got, c.full())
 	}
-	want := []string{"violated in 1+2 (No known fix: neither a later version nor the fix for this row's bug removes the violation)",
-		"n/a (this scenario requires a=off, but a is on)", "n/a (this scenario requires a=off, but a is on)"}
+	want := []string{"violated in 1+2 (No fix is known. The violation remains in later versions, and fixing this row's bug does not remove it.)",
+		"n/a (The scenario requires a=off, but this version is modeled with a=on.)", "n/a (The scenario requires a=off, but this version is modeled with a=on.)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
