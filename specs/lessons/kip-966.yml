@@ -48,8 +48,8 @@ scenes:
     predict:
       question: b3's session expires next. b3 has the same log as b2. Does b3 enter the ELR?
       answer: >-
-        Yes. Without b3, the ISR is smaller than min.insync.replicas, so the high watermark cannot advance. b3 is
-        therefore guaranteed to have every committed record.
+        Yes. Without b3, the ISR is smaller than min.insync.replicas, so the high watermark cannot advance. b3 had
+        every committed record when it left the ISR, and no more records can be committed.
       after: 9
       sees: elr = {b3} and isr = {b1}
   - title: b3 enters the ELR
