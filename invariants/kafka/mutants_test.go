@@ -28,7 +28,10 @@ func TestMutants(t *testing.T) {
 	overlay, tried := mutate(t, dir)
 	survivors := unnoticed(t, compile(t, dir, overlay, "test", "-c", "."), tried)
 	t.Logf("%d mutants, %d caught by the tests of this package", len(tried), len(tried)-len(survivors))
-	if len(survivors) > 0 {
+	// The specs can only raise the score, and they are slow. They run if the score
+	// is too low without them, or if -v asks for the exact list of survivors.
+	enough := 100*(len(tried)-len(survivors)) >= caughtAtLeast*len(tried)
+	if !enough || testing.Verbose() && len(survivors) > 0 {
 		survivors = unspecified(t, compile(t, dir, overlay, "build", "mc/cmd/mc"), survivors)
 		t.Logf("%d left by the shipped specs", len(survivors))
 	}
@@ -60,7 +63,7 @@ const others = "Mutants|Forgetting"
 // with runs a program in which a mutant lives, or none.
 func with(id int, program string, args ...string) *exec.Cmd {
 	cmd := exec.Command(program, args...)
-	cmd.Env = append(os.Environ(), fmt.Sprint("MC_MUTANT=", id))
+	cmd.Env = append(os.Environ(), fmt.Sprint("MC_MUTANT=", id), "MC_CACHE=off") // The cache cannot tell mutants apart.
 	return cmd
 }
 
@@ -117,7 +120,7 @@ func quick(t *testing.T, program string) (specs []shippedSpec) {
 		t.Fatal(err)
 	}
 	for _, file := range files {
-		if strings.Contains(file, "ladder") || strings.Contains(file, "examples") {
+		if strings.Contains(file, "ladder") || strings.Contains(file, "examples") || strings.Contains(file, "five-brokers") {
 			continue
 		}
 		out, err := with(0, program, "check", "-q", "--json", file).Output()
