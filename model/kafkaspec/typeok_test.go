@@ -47,10 +47,10 @@ func TestAsyncPropertiesSee(t *testing.T) {
 	judge(t, m, "TypeOkIntended", good, "")
 	judge(t, m, "ValidHighWatermark", good, "")
 	for want, spoil := range map[string]func(*AsyncState){
-		"has members outside":          func(s *AsyncState) { s.PendingISR = 9 },
+		"has members outside": func(s *AsyncState) { s.PendingISR = 9 },
 		"lacks the leader":    func(s *AsyncState) { s.LeaderISR = 6 },
-		"version 2 is ahead": func(s *AsyncState) { s.LeaderVersion = 2 },
-		"in version 1":       func(s *AsyncState) { s.Requests[1] = 1 },
+		"version 2 is ahead":  func(s *AsyncState) { s.LeaderVersion = 2 },
+		"in version 1":        func(s *AsyncState) { s.Requests[1] = 1 },
 	} {
 		bad := good
 		spoil(&bad)
