@@ -28,7 +28,7 @@ type Remedy string
 
 // The remedies that stand for themselves.
 const (
-	WriteAgain Remedy = "restore the file, or generate the trace again"
+	WriteAgain Remedy = "get the file again, or write a new one"
 	GiveTrace  Remedy = "give a trace file"
 )
 

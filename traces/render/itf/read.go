@@ -12,7 +12,7 @@ import (
 )
 
 // WriteITF is what to do about an ITF file that does not read back.
-const WriteITF traces.Remedy = "mc reads only its own ITF files; export the trace again"
+const WriteITF traces.Remedy = "only ITF files that mc wrote are read; write it again"
 
 // Is reports that text is a JSON object in the Informal Trace Format.
 func Is(text []byte) bool {
