@@ -28,7 +28,7 @@ var coverage = []cover{
 	{"FetchWaits", compared, "Calls `readFromLog` again for the same request, as the fetch purgatory does."},
 	{"Respond", compared, "Lets the fetcher's `doWork` process the response."},
 	{"Learn", compared, "Replays all metadata records, calls `ReplicaManager.applyDelta`, then applies the topic configuration."},
-	{"LearnOlder", compared, "Applies the metadata records up to a given partition epoch."},
+	{"LearnOlder", compared, "The broker applies the metadata records up to a given partition epoch."},
 	{"ProposeShrink", compared, "Marks the followers as lagging, then calls `Partition.maybeShrinkIsr`."},
 	{"LagTimeout", compared, "Marks the follower as lagging."},
 	{"AlterPartition", compared, "Calls `ReplicationControlManager.alterPartition` and replays the resulting records."},

@@ -119,7 +119,7 @@ func (c *Changes) look(ctx context.Context, dir string) (top string, err error) 
 	}
 	revision, err := git(ctx, top, "rev-parse", "--verify", "--quiet", "--end-of-options", c.Since+"^{commit}")
 	if err != nil {
-		return "", fmt.Errorf("Git revision %s was not found in %s; if the clone is shallow, fetch more history", c.Since, top)
+		return "", fmt.Errorf("the Git revision %s was not found in %s; if the clone is shallow, fetch more history", c.Since, top)
 	}
 	differ, err := git(ctx, top, "diff", "--name-only", "--no-renames", "-z", strings.TrimSpace(revision), "--")
 	if err != nil {
