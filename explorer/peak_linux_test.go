@@ -54,8 +54,12 @@ func inChild(t *testing.T) (peak uint64, measured bool) {
 			if _, err := fmt.Sscanf(line, "%d kB", &peak); err != nil {
 				t.Fatal(err)
 			}
-			t.Logf("peak %d KiB", peak)
-			return peak << 10, true
+		}
+		// RssFile follows VmHWM. It counts the test binary, which grows with every test.
+		var executable uint64
+		if _, err := fmt.Sscanf(scan.Text(), "RssFile: %d kB", &executable); err == nil && peak > executable {
+			t.Logf("peak %d KiB, of which the executable takes %d KiB", peak, executable)
+			return (peak - executable) << 10, true
 		}
 	}
 	t.Fatalf("the process did not say how much memory it had:\n%s", out)
@@ -63,7 +67,8 @@ func inChild(t *testing.T) (peak uint64, measured bool) {
 }
 
 // allowed is what a process may have whose states may take so many bytes.
-func allowed(memory uint64) uint64 { return memory + memory/10 + 20<<20 }
+// It excludes the pages of the executable.
+func allowed(memory uint64) uint64 { return memory + memory/10 + 11<<20 }
 
 // wide is a state of which nearly all is the same in all states.
 type wide struct{ A [4096]byte }
