@@ -184,7 +184,7 @@ func TestSARIF(t *testing.T) {
 func TestSchema(t *testing.T) {
 	file := os.Getenv("SARIF_SCHEMA")
 	if file == "" {
-		t.Skip("SARIF_SCHEMA names no file with the schema; .ci/run has one")
+		t.Skip("SARIF_SCHEMA names no file with the schema; .ci/full reports sets it")
 	}
 	text, err := os.ReadFile(file)
 	if err != nil {
