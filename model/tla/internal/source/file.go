@@ -1,0 +1,121 @@
+// Package source holds the text of TLA+ modules and configurations, positions
+// in that text, and the diagnostics that refer to them.
+//
+// A File is immutable, so files and spans may be shared between goroutines.
+package source
+
+import (
+	"fmt"
+	"sort"
+	"strings"
+	"unicode/utf8"
+)
+
+// A File is a decoded source file.
+type File struct {
+	Name string // the path that diagnostics show
+	Text string // valid UTF-8 without a byte order mark; lines end in "\n"
+
+	lineStarts []Pos
+}
+
+// NewFile decodes data, which may be UTF-8, UTF-16 or Latin-1 with any
+// convention for line ends.
+func NewFile(name string, data []byte) *File {
+	f := &File{Name: name, Text: decode(data), lineStarts: []Pos{0}}
+	for offset := 0; ; {
+		i := strings.IndexByte(f.Text[offset:], '\n')
+		if i < 0 {
+			return f
+		}
+		offset += i + 1
+		f.lineStarts = append(f.lineStarts, Pos(offset))
+	}
+}
+
+// Line returns line n without its line end, or "" if there is no such line.
+// The first line is line 1.
+func (f *File) Line(n int) string {
+	if n < 1 || n > len(f.lineStarts) {
+		return ""
+	}
+	line, _, _ := strings.Cut(f.Text[f.lineStarts[n-1]:], "\n")
+	return line
+}
+
+// Position converts an offset to a line and column. A nil File gives the zero
+// Position.
+func (f *File) Position(p Pos) Position {
+	if f == nil {
+		return Position{}
+	}
+	line := sort.Search(len(f.lineStarts), func(i int) bool { return f.lineStarts[i] > p })
+	return Position{f.Name, line, 1 + utf8.RuneCountInString(f.Text[f.lineStarts[line-1]:p])}
+}
+
+// A Pos is a byte offset into the Text of a File.
+type Pos int32
+
+// A Position is a location as editors show it. Line and Column start at 1.
+// Column counts code points, so a tab counts as one.
+type Position struct {
+	File         string
+	Line, Column int
+}
+
+// String returns "file:line:column", or "" for the zero Position.
+func (p Position) String() string {
+	if p.Line == 0 {
+		return Escape(p.File)
+	}
+	return fmt.Sprintf("%s:%d:%d", Escape(p.File), p.Line, p.Column)
+}
+
+// A Span is the text from Start up to, but not including, End. The zero Span
+// means that there is no location, and every method accepts it.
+type Span struct {
+	File       *File
+	Start, End Pos
+}
+
+// IsValid reports whether s has a location.
+func (s Span) IsValid() bool { return s.File != nil }
+
+// Where returns s. Nodes that embed a Span use it to satisfy interfaces.
+func (s Span) Where() Span { return s }
+
+// Position returns the position of the first character.
+func (s Span) Position() Position { return s.File.Position(s.Start) }
+
+// EndPosition returns the position just after the last character.
+func (s Span) EndPosition() Position { return s.File.Position(s.End) }
+
+// String returns "file:line:column".
+func (s Span) String() string { return s.Position().String() }
+
+// To returns the smallest span that covers s and t, or s if they lie in
+// different files.
+func (s Span) To(t Span) Span {
+	if s.File != t.File {
+		return s
+	}
+	return Span{s.File, min(s.Start, t.Start), max(s.End, t.End)}
+}
+
+// Text returns the source text, unescaped.
+func (s Span) Text() string {
+	if s.File == nil {
+		return ""
+	}
+	return s.File.Text[s.Start:s.End]
+}
+
+// Summary returns the source text on one line, escaped, and truncated after
+// limit characters.
+func (s Span) Summary(limit int) string {
+	text := []rune(strings.Join(strings.Fields(s.Text()), " "))
+	if len(text) > limit {
+		return Escape(string(text[:limit])) + "..."
+	}
+	return Escape(string(text))
+}
