@@ -101,7 +101,7 @@ func (s *search) settled() bool {
 // best is the find, of all workers, that decides property i in this level.
 func (s *search) best(i int) (best expand.Find) {
 	for _, w := range s.workers {
-		if f := &w.x.Finds[i]; f.At != expand.Nowhere && best.Yields(s.m, f.At, f.State) {
+		if f := &w.x.Finds[i]; f.At != expand.Nowhere && best.Yields(f.At, f.State) {
 			best.Set(f.At, f.State)
 		}
 		w.x.Finds[i].At = expand.Nowhere

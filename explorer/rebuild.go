@@ -115,7 +115,7 @@ func (s *search) seekAll(paths []*rebuilt) ([][][]uint64, error) {
 // has.
 func (s *search) least(found [][][]uint64, i int) (best []uint64) {
 	for _, f := range found {
-		if f[i] != nil && (best == nil || s.m.CompareWords(f[i], best) < 0) {
+		if f[i] != nil && (best == nil || slices.Compare(f[i], best) < 0) {
 			best = f[i]
 		}
 	}
@@ -147,7 +147,7 @@ func (s *search) seek(paths []*rebuilt) (least [][]uint64, err error) {
 		g.Normalize(st.State)
 		for i, t := range paths {
 			if slices.Equal(m.WordsOf(st.State), t.back[len(t.back)-1]) &&
-				(least[i] == nil || m.CompareWords(m.WordsOf(in), least[i]) < 0) {
+				(least[i] == nil || slices.Compare(m.WordsOf(in), least[i]) < 0) {
 				least[i] = slices.Clone(m.WordsOf(in))
 			}
 		}

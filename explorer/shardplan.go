@@ -241,7 +241,7 @@ func (r *sharded) expanded(p *plan, done []*report) (*plan, error) {
 		}
 		s.total.Add(&one.Search.Tally)
 		for i, f := range one.Search.Finds {
-			if at := f.restored(); at.At != expand.Nowhere && best[i].Yields(s.m, at.At, at.State) {
+			if at := f.restored(); at.At != expand.Nowhere && best[i].Yields(at.At, at.State) {
 				best[i].Set(at.At, at.State)
 			}
 			if one.Search.Premises[i] {

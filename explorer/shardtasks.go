@@ -220,7 +220,7 @@ func (r *sharded) found(a shards.Attempt, task *shards.Task, workers []*taskWork
 		made.Parts = append(made.Parts, list...)
 		made.Search.Tally.Add(&w.x.Tally)
 		for i := range best {
-			if f := &w.x.Finds[i]; f.At != expand.Nowhere && best[i].Yields(s.m, f.At, f.State) {
+			if f := &w.x.Finds[i]; f.At != expand.Nowhere && best[i].Yields(f.At, f.State) {
 				best[i].Set(f.At, f.State)
 			}
 		}

@@ -72,15 +72,12 @@ func (g digraph) trace(levels [][]uint32, goal func(uint32) bool, order func(a, 
 	return nodes
 }
 
-func TestKeyAndOrderAgainstSequentialSearch(t *testing.T) {
+func TestKeyAgainstSequentialSearch(t *testing.T) {
 	for seed := range uint64(8) {
-		g, keyed, ordered := randomDigraph(seed, 20_000), seed&1 != 0, seed&2 != 0
+		g, keyed := randomDigraph(seed, 20_000), seed&1 != 0
 		key, order := func(n uint32) uint32 { return n }, cmp.Compare[uint32]
 		if keyed {
 			key = func(n uint32) uint32 { return n / 2 }
-		}
-		if ordered {
-			order = func(a, b uint32) int { return cmp.Compare(b, a) }
 		}
 		levels := g.levels(key)
 		var sizes []uint64
@@ -100,9 +97,6 @@ func TestKeyAndOrderAgainstSequentialSearch(t *testing.T) {
 		}, goal)
 		if keyed {
 			sys.KeyWords, sys.Key = 2, func(s core.Ptr, k []uint64) { k[1] |= uint64(key(nodeOf(s))) }
-		}
-		if ordered {
-			sys.Order = func(a, b core.Ptr) int { return order(nodeOf(a), nodeOf(b)) }
 		}
 		for _, workers := range []int{1, 4} {
 			r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: workers, KeepGoing: true, Check: []string{"goal"}})
@@ -156,7 +150,6 @@ func TestWorkersHavePrivateContexts(t *testing.T) {
 		build := func(read func(core.Ptr) uint32) *core.System {
 			sys := g.system(read, goal)
 			sys.Within = func(s core.Ptr) bool { return read(s) != 7 }
-			sys.Order = func(a, b core.Ptr) int { return cmp.Compare(read(b), read(a)) }
 			if len(check) == 1 {
 				sys.KeyWords, sys.Key = 1, func(s core.Ptr, k []uint64) { k[0] = uint64(read(s)) }
 			}

@@ -53,6 +53,19 @@ func (untypedAPI) NewGatherer(size uintptr, batch int, sink func([]Action)) *Gat
 
 func (untypedAPI) Reset(g *Gatherer[raw]) { g.buffer.reset() }
 
+// Emit adds a complete successor, which may belong to any rule.
+func (untypedAPI) Emit(out *Steps[raw], a Action, after *raw) {
+	o := &out.buffer
+	if o.n == len(o.actions) {
+		o.flush()
+	}
+	o.actions[o.n] = a
+	copy(bytesAt(o.next, o.size), bytesOf(after, o.size))
+	o.n, o.next = o.n+1, unsafe.Add(o.next, o.stride)
+}
+
+func (untypedAPI) StepsOf(g *Gatherer[raw]) *Steps[raw] { return (*Steps[raw])(g) }
+
 func (untypedAPI) Assess(m *untypedModel, size uintptr, p *Property[raw], f *Fairness[raw], states []unsafe.Pointer, loop int) (*Assessment, error) {
 	return assess(unsafe.Pointer(m), size, unsafe.Pointer(p), unsafe.Pointer(f), states, loop)
 }

@@ -57,6 +57,9 @@ type FieldKind string
 // are written: "{r1, r2}", or "none".
 const Acknowledged FieldKind = "acknowledged"
 
+// TLAValue is a value in TLA+ syntax.
+const TLAValue FieldKind = "tla"
+
 // acked is the name by which files that are older than kinds know a field of
 // acknowledged records. Such a field is still written without its kind, so
 // that the same trace stays the same bytes; another of that name says so.

@@ -20,6 +20,10 @@ func (sys *System) NewBatchStepper(r Reduction, size int, sink func([]model.Acti
 	g := new(BatchStepper)
 	g.init(sys, r, size, sink)
 	g.Narrow()
+	if sys.next != nil {
+		out := untyped.StepsOf(g.gatherer)
+		g.receiveWith(func(a model.Action, s Ptr) { untyped.Emit(out, a, s) })
+	}
 	return g
 }
 
@@ -40,6 +44,11 @@ func (g *BatchStepper) Gather() int {
 // GatherFair is Gather followed by Flush. It also records the blocked steps of
 // the rules that a bound of zero disables, if a condition of o names them.
 func (g *BatchStepper) GatherFair(o *Obligations) {
+	if g.sys.next != nil { // Such a model has no bounds.
+		g.Gather()
+		g.Flush()
+		return
+	}
 	g.phase = expanding
 	o.Expand(g.current, g.gatherer)
 	g.phase = idle

@@ -175,16 +175,6 @@ func TestSetAgainstMap(t *testing.T) {
 	}
 }
 
-func TestCompareOrdersByWords(t *testing.T) {
-	sys, r := core.Of(newModel()), rand.New(rand.NewPCG(3, 3))
-	for range 5000 {
-		a, b := random(r), random(r)
-		if got, want := sys.Compare(core.PtrOf(&a), core.PtrOf(&b)), slices.Compare(core.StateOf(&a).Words(), core.StateOf(&b).Words()); got != want {
-			t.Fatalf("Compare(%v, %v) = %d, want %d", a, b, got, want)
-		}
-	}
-}
-
 func TestWorkersInheritChanges(t *testing.T) {
 	sys := core.Of(newModel())
 	sys.NewWorker = func() *core.System { return core.Of(newModel()) }

@@ -59,15 +59,19 @@ const (
 // Abandon stops the expansion in progress. It does not return.
 func (g *Stepper) Abandon() { panic(ErrAbandoned) }
 
-// Guard runs do and returns a panic as an [Error], or as [ErrAbandoned].
+// Guard runs do and returns a panic as an [Error], a [Failure] or [ErrAbandoned].
 func (g *Stepper) Guard(do func()) (err error) {
 	outer := g.activity
 	defer func() {
-		switch p := recover(); p {
-		case nil:
+		p := recover()
+		switch failure, failed := p.(*Failure); {
+		case p == nil:
 			return
-		case ErrAbandoned:
+		case p == ErrAbandoned:
 			err = ErrAbandoned
+		case failed:
+			g.locate(failure)
+			err = failure
 		default:
 			err = &Error{Model: g.sys.Name, Detail: fmt.Sprintf("%spanic: %v (%s)", g.location(), p, panicSite())}
 		}
@@ -128,6 +132,8 @@ func (g *Stepper) location() string {
 	case visited:
 		name += "a step to "
 	case name != "":
+	case g.phase == expanding && g.sys.next != nil:
+		name, state = "the next-state relation in ", g.current
 	case g.phase == expanding:
 		name, state = "action "+g.sys.Rules[g.gatherer.Rule()].Name+" in ", g.current
 	case g.phase == initializing:

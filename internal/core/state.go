@@ -1,8 +1,6 @@
 package core
 
 import (
-	"cmp"
-	"encoding/binary"
 	"fmt"
 	"reflect"
 	"slices"
@@ -88,32 +86,6 @@ func (sys *System) Copy(dst, src Ptr) { copy(sys.Bytes(dst), sys.Bytes(src)) }
 
 // Equal reports whether two states have the same bytes.
 func (sys *System) Equal(a, b Ptr) bool { return string(sys.Bytes(a)) == string(sys.Bytes(b)) }
-
-// Compare orders states by Order if it is set, and otherwise by their words.
-func (sys *System) Compare(a, b Ptr) int {
-	if sys.Order != nil {
-		return sys.Order(a, b)
-	}
-	x, y := sys.Bytes(a), sys.Bytes(b)
-	for ; len(x) >= 8; x, y = x[8:], y[8:] {
-		if c := cmp.Compare(binary.NativeEndian.Uint64(x), binary.NativeEndian.Uint64(y)); c != 0 {
-			return c
-		}
-	}
-	var lastX, lastY [8]byte
-	copy(lastX[:], x)
-	copy(lastY[:], y)
-	return cmp.Compare(binary.NativeEndian.Uint64(lastX[:]), binary.NativeEndian.Uint64(lastY[:]))
-}
-
-// CompareWords is Compare for the results of WordsOf. It tolerates slices of the
-// wrong length, which a damaged file can contain.
-func (sys *System) CompareWords(a, b []uint64) int {
-	if sys.Order == nil || len(a) != sys.Words() || len(b) != len(a) {
-		return slices.Compare(a, b)
-	}
-	return sys.Order(PtrOf(&a[0]), PtrOf(&b[0]))
-}
 
 // Format returns s as text for an error message. It prints the fields of s if
 // Render is nil or panics.

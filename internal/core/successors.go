@@ -4,7 +4,7 @@ package core
 //
 // Invariants:
 //   - Successors arrive in the order of the rules, and within a rule in the order
-//     of its calls to Step.
+//     of its calls to Step. A [NextFunc] chooses its own order.
 //   - Rules read the Stepper's own copy of a state, never the caller's.
 //   - The state constraint applies to the normal form of a successor.
 //   - An overflow or a panic in model code becomes an [Error]. No successor is
@@ -43,6 +43,8 @@ type Stepper struct {
 	normal    Ptr       // the buffer of Step.Normal
 	step      Step
 	visit     func(*Step)
+	emit      func(model.Action, Ptr) // the argument of the model's NextFunc
+	rule      int                     // the rule whose successors emit accepts, or allRules
 	activity
 	_ [16]uint64
 }
@@ -70,8 +72,13 @@ func (st *Step) Normal() Ptr {
 	return g.normal
 }
 
-// Within reports whether the state satisfies the state constraint.
-func (st *Step) Within() bool { return st.stepper.sys.Within == nil || st.stepper.Within(st.Normal()) }
+// Within reports whether the state satisfies the state constraint, and the step
+// satisfies the action constraint.
+func (st *Step) Within() bool {
+	g := st.stepper
+	initial := st.State == g.current
+	return (g.sys.Within == nil || g.Within(st.Normal())) && (initial || g.Allows(st.State))
+}
 
 // NewStepper returns a Stepper that delivers one successor at a time.
 func (sys *System) NewStepper(r Reduction) *Stepper {
@@ -83,6 +90,13 @@ func (sys *System) NewStepper(r Reduction) *Stepper {
 		}
 	})
 	g.gatherer.WithArgs(true)
+	if sys.next != nil {
+		padded := g.gatherer.At(batch / 2) // The gatherer is idle, and this slot avoids false sharing.
+		g.receiveWith(func(a model.Action, s Ptr) {
+			sys.Copy(padded, s)
+			g.deliver(a, padded)
+		})
+	}
 	return g
 }
 
@@ -120,7 +134,7 @@ func (g *Stepper) Initial(visit func(*Step)) error {
 }
 
 // Successors visits the successors of a state, including those that violate the
-// state constraint. The error is an [Error] or [ErrAbandoned].
+// state constraint. The error is an [Error], a [Failure] or [ErrAbandoned].
 func (g *Stepper) Successors(from Ptr, visit func(*Step)) error {
 	return g.RuleSuccessors(allRules, from, visit)
 }
@@ -147,9 +161,12 @@ func (g *Stepper) RuleSuccessors(rule int, from Ptr, visit func(*Step)) error {
 // gather applies rules to the current state.
 func (g *Stepper) gather(rule int) {
 	g.phase = expanding
-	if rule == allRules {
+	switch {
+	case g.sys.next != nil:
+		g.callNext(rule)
+	case rule == allRules:
 		asModel(g.sys).Gather(g.current, g.gatherer)
-	} else {
+	default:
 		asModel(g.sys).GatherRule(rule, g.current, g.gatherer)
 	}
 	g.phase = idle
@@ -185,6 +202,12 @@ func (g *Stepper) Within(s Ptr) bool {
 	within := g.sys.Within(s)
 	g.function = noFunction
 	return within
+}
+
+// Allows reports whether the step from the state being expanded to after satisfies
+// the action constraint.
+func (g *Stepper) Allows(after Ptr) bool {
+	return g.sys.ActionConstraint == nil || g.sys.ActionConstraint(g.current, after)
 }
 
 // Key writes the deduplication key of s to key. The model must have a Key function.

@@ -14,6 +14,7 @@
 package core
 
 import (
+	"io"
 	"reflect"
 	"unsafe"
 
@@ -55,22 +56,53 @@ type System struct {
 	Key      func(s Ptr, key []uint64)
 	KeyWords int
 
-	// Order, if set, is a total order on states that selects among equally short
-	// counterexamples. A model needs it if the bytes of a state vary between runs.
-	Order func(a, b Ptr) int
+	// ActionConstraint, if set, excludes steps as Within excludes states. The
+	// properties are still checked on an excluded step and in its successor.
+	ActionConstraint func(before, after Ptr) bool
+
+	// SideData, if set, holds the values that states refer to. All workers share it.
+	SideData SideData
+
+	// Digest, if set, appends bytes to buf that identify s in every process. A model
+	// needs it if the bytes of a state vary between runs.
+	Digest func(s Ptr, buf []byte) []byte
+
+	// SetInterrupt, if set, gives the worker a function to poll during long
+	// evaluations. When stop returns true, the evaluation ends in a Failure.
+	SetInterrupt func(stop func() bool)
+
+	// Source is set if the model was loaded from source files.
+	Source *Source
 
 	// Render, if set, formats a state for error messages, and for traces if the
 	// model has no View.
 	Render func(s Ptr) string
 
+	next   NextFunc
 	layout reflect.Type
 	size   uintptr // exceeds the size of layout only for a model.Box
+}
+
+// SideData is an append-only table outside the states, such as interned values.
+// It counts against the memory limit and is part of every checkpoint.
+type SideData interface {
+	// Bytes returns the memory in use. It may be called at any time.
+	Bytes() int64
+
+	// Save writes the entries from the given position on, and returns the position
+	// after them. No worker runs during Save.
+	Save(w io.Writer, from int) (to int, err error)
+
+	// Load restores the concatenated output of Save, and returns the position after it.
+	Load(r io.Reader) (to int, err error)
 }
 
 // untyped holds the functions of package model that need a state size or type.
 var untyped = opaque.Model.(interface {
 	NewGatherer(size uintptr, batch int, sink func([]model.Action)) *model.Gatherer[Raw]
 	Reset(*model.Gatherer[Raw])
+	Emit(out *Steps, a model.Action, after Ptr)
+	StepsOf(*model.Gatherer[Raw]) *Steps
 	Assess(m *model.Model[Raw], size uintptr, p *Property, f *Fairness, states []unsafe.Pointer, loop int) (*model.Assessment, error)
 	Alike(m *model.Model[Raw], size uintptr, a, b Ptr) bool
 	DecidedAt(m *model.Model[Raw], size uintptr, p *Property, before Ptr, a model.Action, last Ptr) (bool, error)
@@ -113,7 +145,11 @@ func (sys *System) Without(names ...string) (*System, error) {
 		return nil, err
 	}
 	reduced := *sys
-	reduced.definition = definition(*m)
+	if sys.next != nil {
+		reduced.disableRulesExcept(m)
+	} else {
+		reduced.definition = definition(*m)
+	}
 	if sys.NewWorker != nil {
 		reduced.NewWorker = func() *System {
 			worker, _ := sys.NewWorker().Without(names...) // a worker has the same rules
@@ -124,7 +160,12 @@ func (sys *System) Without(names ...string) (*System, error) {
 }
 
 // Text is [model.Model.Text].
-func (sys *System) Text(a model.Action) string { return asModel(sys).Text(a) }
+func (sys *System) Text(a model.Action) string {
+	if sys.Source != nil {
+		return sys.Source.Label(a).Text
+	}
+	return asModel(sys).Text(a)
+}
 
 // Story is [model.Model.Story].
 func (sys *System) Story(a model.Action, before, after Ptr) model.Story {

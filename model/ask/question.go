@@ -118,6 +118,8 @@ func AnswerSystem(sys *core.System, words *Vocabulary, questions []Question) (*c
 		return nil, fmt.Errorf("the predicates need %d bits of history, and the limit is %d; check fewer at a time", n, mostBits)
 	case n > 0 && sys.Key != nil:
 		return nil, fmt.Errorf("%s does not support once, because its deduplication key omits the history", sys.Name)
+	case n > 0 && sys.HasNext():
+		return nil, fmt.Errorf("%s does not support once; add a history variable to the model", sys.Name)
 	case n > 0:
 		sys = sys.Edit(all.remembering)
 	}

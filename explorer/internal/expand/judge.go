@@ -33,7 +33,7 @@ func (x *Expander) newStateCheck(decision int) stateCheck {
 
 // wants tells whether a state would be a better find than f.
 func (x *Expander) wants(f *Find, at Where, state core.Ptr) bool {
-	return f.At == Nowhere || !x.first && f.Yields(x.m, at, x.m.WordsOf(state))
+	return f.At == Nowhere || !x.first && f.Yields(at, x.m.WordsOf(state))
 }
 
 func (x *Expander) found(i int, at Where, state core.Ptr) {

@@ -1,6 +1,7 @@
 package expand
 
 import (
+	"slices"
 	"sync/atomic"
 
 	"mc/internal/core"
@@ -81,11 +82,11 @@ type Find struct {
 }
 
 // Yields tells whether f gives way to the given state.
-func (f *Find) Yields(sys *core.System, at Where, state []uint64) bool {
+func (f *Find) Yields(at Where, state []uint64) bool {
 	if f.At != at {
 		return f.At == Nowhere || at < f.At
 	}
-	return sys.CompareWords(state, f.State) < 0
+	return slices.Compare(state, f.State) < 0
 }
 
 // Set makes a copy of the state the find.
