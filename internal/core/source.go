@@ -5,10 +5,11 @@ import "mc/model"
 // Source describes a model that was loaded from source files. The bytes of its
 // states are valid only in one process, so traces store the values of variables.
 type Source struct {
-	Module  string       // the path of the root module, as the user gave it
-	Config  string       // the path of the configuration file
-	Library []string     // the module search path
-	Files   []SourceFile // every file that was read
+	Module  string            // the path of the root module, as the user gave it
+	Config  string            // the path of the configuration file
+	Library []string          // the module search path
+	Files   []SourceFile      // every file that was read
+	Set     map[string]string // the constants that override the configuration
 
 	// Variables returns the variables of s in declaration order, in TLA+ syntax.
 	Variables func(s Ptr) []model.Field
@@ -16,8 +17,9 @@ type Source struct {
 	// Alias, if set, returns what a trace shows for s when next follows it.
 	Alias func(s, next Ptr) model.View
 
-	// Explain returns the reason why s violates the named invariant, or "".
-	Explain func(property string, s Ptr) string
+	// Explain returns the reason why s violates the named invariant and the
+	// location of the conjunct that is false. The reason is empty if it is not known.
+	Explain func(property string, s Ptr) (reason, location string)
 
 	// Label returns the name and the arguments of an action of a labelled System.
 	Label func(a model.Action) Label
