@@ -1,0 +1,69 @@
+package ir
+
+import "mc/model/tla/internal/source"
+
+// Spec is a model: a root module with its configuration applied. Its formulas
+// have no free Param.
+type Spec struct {
+	Name      string      // of the root module
+	Variables []*Variable // in the order in which TLC compares states
+	Declared  []*Variable // the same variables in the order of declaration
+	Constants []Constant  // in the order of the configuration
+
+	// Names lists identifiers and strings in the order in which TLC interns
+	// them, without duplicates. It has every string, field name and model value
+	// of the formulas. The index of a name is its rank.
+	Names       []string
+	ModelValues []string // in order of first appearance
+
+	Assumptions []Formula // in the order in which TLC checks them
+
+	// Init and Next are both nil if the model has only assumptions.
+	Init, Next *Formula
+	// Subscript is the v of the [][Next]_v of a SPECIFICATION, or nil.
+	Subscript *Expr
+	// Temporal has the other temporal conjuncts of the SPECIFICATION.
+	Temporal []Formula
+
+	Invariants            []Formula
+	Properties            []Formula // whole, as the configuration names them
+	Constraints           []Formula
+	ActionConstraints     []Formula
+	Symmetry, View, Alias *Formula // nil if absent
+	CheckDeadlock         bool
+
+	// Sources has the root module, the other modules in the order of reading,
+	// and then the configuration. It omits built-in modules.
+	Sources  []Source
+	Warnings []Warning
+}
+
+// Formula is an expression with a role in the model. The Expr of a formula that
+// the configuration names is normally a Call of its definition.
+type Formula struct {
+	Name string      // empty for an unnamed assumption or temporal conjunct
+	Span source.Span // in the module
+	Use  source.Span // in the configuration; zero for an assumption
+	Expr *Expr
+}
+
+// Constant is a constant or definition that the configuration sets.
+type Constant struct {
+	Name string      // "N", "F(1)" for one row of an operator, or "N[M]" within module M
+	Text string      // the value in TLA+ syntax, or "<- Name"
+	Span source.Span // of the declaration
+}
+
+// Source is a file that was read.
+type Source struct {
+	Module string // empty for the configuration
+	Path   string
+	Digest string // hexadecimal SHA-256 of the decoded text with LF line ends
+	File   *source.File
+}
+
+// Warning reports input that TLC accepts but that is probably a mistake.
+type Warning struct {
+	Span    source.Span
+	Message string
+}
