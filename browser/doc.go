@@ -5,4 +5,35 @@
 //
 // It is a module of its own, so that the driver is no dependency of the product. The tests
 // build what they open: the program, the same program for browsers, and the folder of the page.
+//
+// # Test hooks
+//
+// The tests select elements by data attributes, because classes are reserved for styling.
+// These are the main attributes and what they identify:
+//
+//   - data-engine, data-theme, data-screen: the current engine, theme and screen
+//   - data-busy: a screen waiting for a response, excluding searches
+//   - data-error: a rejected request
+//   - data-action, data-name: a control and its target, such as take and Fetch b2
+//   - data-field, data-constant: a form input or model constant
+//   - data-lane, data-off, data-hit, data-stricken: a node, and whether it is down, just
+//     changed or involved in a violation
+//   - data-log, data-cell, data-epoch, data-mark: a log, its records, their epochs and the
+//     high watermark
+//   - data-badge, data-arrow: membership of a set such as the ISR, and a message
+//   - data-fault: an action that injects a fault
+//   - data-refused, data-why: a disabled action and the reason
+//   - data-story, data-step, data-future: the trace, its steps and undone steps
+//   - data-glance, data-tree: the trace overview and the tree of explored traces
+//   - data-claim, data-decided, data-alert: a property, whether it is violated or reached,
+//     and its alert
+//   - data-progress, data-states: a running search and its state count
+//   - data-sought, data-way-step: a search outcome (found, none or limit) and its steps
+//   - data-checked, data-result, data-verdict: the results of a full check
+//   - data-halt: the first step that the current constants disable
+//   - data-world, data-parting, data-switch: a compared version, the diverging step and a
+//     differing constant
+//   - data-page, data-diagram, data-question, data-grade: a lesson page, its diagram, its
+//     question and an exercise result
+//   - data-finding, data-impact: an assessed risk and its impact
 package browser

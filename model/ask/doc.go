@@ -18,4 +18,8 @@
 //
 // What is not there (the log end of nobody) is unknown: it equals only what is
 // unknown, is neither less nor more than anything, and contains nothing.
+//
+// A predicate can ask whether a condition held earlier in the trace, so the model's state
+// reserves a field to remember the answer. Adding that field through a wrapper struct would
+// create a second state type for Go to compile.
 package ask
