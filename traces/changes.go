@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mc/model"
+	"mc/traces/internal/tlatext"
 	"mc/traces/internal/views"
 )
 
@@ -35,6 +36,7 @@ const (
 	WatermarkChanged               // the high watermark of its log
 	RecordChanged                  // a cell of its log
 	LaneChanged                    // whether it is there at all
+	ValueChanged                   // a TLA+ variable, or the part of it that Field selects
 )
 
 // OfReplica reports a change of what makes a lane a replica: its role, its
@@ -70,6 +72,10 @@ func DiffLane(was, is model.Lane) []Change {
 	d.note(RoleChanged, wordRole, views.Role(was), views.Role(is))
 	d.logs(views.Log(was), views.Log(is))
 	for _, f := range is.Fields {
+		if f.Kind == model.TLAValue {
+			d.changes = append(d.changes, diffValues(is.Name, f.Name, views.Field(was, f.Name), f.Value)...)
+			continue
+		}
 		d.note(FieldChanged, f.Name, views.Field(was, f.Name), f.Value)
 	}
 	for _, f := range was.Fields {
@@ -78,6 +84,22 @@ func DiffLane(was, is model.Lane) []Change {
 		}
 	}
 	return d.changes
+}
+
+// diffValues lists the parts in which two values of a TLA+ variable differ.
+func diffValues(lane, variable, before, after string) (changes []Change) {
+	for _, c := range tlatext.Diff(variable, before, after) {
+		changes = append(changes, Change{Lane: lane, Field: c.Path, Before: c.Before, After: c.After, What: ValueChanged})
+	}
+	return changes
+}
+
+// Formula returns a change of kind ValueChanged in TLA+ syntax, such as pc[p1]' = "done".
+func (c Change) Formula() string {
+	if c.Before == "" {
+		return c.Field + " = " + c.After
+	}
+	return tlatext.Change{Path: c.Field, Before: c.Before, After: c.After}.Formula()
 }
 
 // laneDiff gathers the changes of one lane.
@@ -118,6 +140,9 @@ func DiffShared(before, after model.View) []Change {
 		if was.Name == "" || is.Name == "" || c.OfReplica() {
 			return false
 		}
+		if c.What == ValueChanged {
+			return c.Before == ""
+		}
 		return !views.HasField(was, c.Field) || !views.HasField(is, c.Field)
 	})
 }
@@ -127,7 +152,9 @@ func DiffShared(before, after model.View) []Change {
 func recognise(changes []Change, before, after model.View) {
 	told := Diff(before, after)
 	for i := range changes {
-		if n := slices.IndexFunc(told, changes[i].saysTheSame); n >= 0 {
+		if i < len(told) && told[i].What == ValueChanged && changes[i].saysTheSame(told[i]) {
+			changes[i].What = ValueChanged // One value can have thousands of changes.
+		} else if n := slices.IndexFunc(told, changes[i].saysTheSame); n >= 0 {
 			changes[i].What, changes[i].Offset = told[n].What, told[n].Offset
 		}
 	}
@@ -142,7 +169,7 @@ func (c Change) Items() (gone, come []string, kept int) {
 	if len(was)+len(is) < 3 {
 		was, is, least = commaItems(c.Before), commaItems(c.After), 3
 	}
-	if c.Before == "" || c.After == "" {
+	if c.Before == "" || c.After == "" || c.What == ValueChanged {
 		return nil, nil, 0
 	}
 	for _, item := range was {

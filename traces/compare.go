@@ -195,7 +195,7 @@ func (c *companion) add(p Pair) {
 // does for ever: goes back to where it went back, or stays.
 func (c *companion) judge() (broken bool, why string) {
 	if c.property == nil || !c.property.Kind.Temporal() || c.f.Loop == nil {
-		broken, why := decided(c.b, c.property, &c.path)
+		broken, why, _ := explained(c.b, c.property, &c.path)
 		return broken, why.Text
 	}
 	lasso := &core.Lasso{Path: c.path, Loop: c.after[c.f.Loop.To]}

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"mc/internal/jsonlimit"
+	"mc/traces/internal/words"
 )
 
 // maxFile bounds what Read takes in: far above any trace, far below memory.
@@ -95,7 +96,7 @@ func checkSchema(text []byte) error {
 		by = " (mc " + head.MC + " wrote it)"
 	}
 	return &FileError{`key "schema"`, fmt.Sprintf("%q is not a format that this mc reads%s", head.Schema, by),
-		"read it with the mc that wrote it; this one reads " + Schema + ", " + SchemaLoop + ", " + SchemaAsked + " and " + SchemaInit}
+		"read it with the mc that wrote it; this one reads " + Remedy(words.List(Schemas))}
 }
 
 func decodeStrict(text []byte) (*File, error) {
@@ -232,6 +233,10 @@ func (f *File) complete() error {
 		return Missing("the file header", "asked")
 	case f.Schema == SchemaInit && len(f.Init) == 0:
 		return Missing("the file header", "init")
+	case f.Schema == SchemaSource && f.Source == nil:
+		return Missing("the file header", "source")
+	case f.Schema != SchemaSource && f.Source != nil:
+		return &FileError{`key "source"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema != SchemaInit && f.Init != nil:
 		return &FileError{`key "init"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema != SchemaAsked && f.Schema != SchemaInit && len(f.Asked) > 0:

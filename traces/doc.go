@@ -26,7 +26,8 @@
 // fields and logs). Files are the same byte for byte whenever they say the
 // same, and Read takes no other bytes: each step and the whole carry a
 // checksum. mc.trace/2 is the same with a loop, for a run that goes on for ever;
-// a run that ends is never written so.
+// a run that ends is never written so. mc.trace/5 is a trace of a TLA+
+// specification. It names the source files and stores values in TLA+ syntax.
 //
 // Reading fails with a FileError where the file is at fault, and replaying
 // with a Divergence where the file is sound and the model does something else.

@@ -27,7 +27,7 @@ type executor struct {
 }
 
 func newExecutor(sys *core.System) *executor {
-	sys = sys.ForWorker()
+	sys = sys.ForWorker().Labelled()
 	return &executor{System: sys, rules: sys.NewStepper(core.Exact), guard: sys.NewStepper(core.Exact)}
 }
 

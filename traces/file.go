@@ -15,14 +15,17 @@ const (
 	SchemaLoop  = "mc.trace/2"
 	SchemaAsked = "mc.trace/3"
 	SchemaInit  = "mc.trace/4"
+
+	// SchemaSource is the format of a trace of a TLA+ specification.
+	SchemaSource = "mc.trace/5"
 )
 
 // Schemas are the formats that Read takes.
-var Schemas = []string{Schema, SchemaLoop, SchemaAsked, SchemaInit}
+var Schemas = []string{Schema, SchemaLoop, SchemaAsked, SchemaInit, SchemaSource}
 
 // File is one run of one model with its types erased: all that is needed to
 // show the run, and to take it again step by step years later. Its JSON form
-// is mc.trace/4 if a reader said where it starts, else mc.trace/3 if one asked for
+// is mc.trace/5 if it has a Source, else mc.trace/4 if a reader said where it starts, else mc.trace/3 if one asked for
 // something, else mc.trace/2 if it has a loop, else mc.trace/1; the same File is always the same bytes.
 type File struct {
 	Schema    string            `json:"schema"`
@@ -30,6 +33,7 @@ type File struct {
 	MC        string            `json:"mc"`       // the version that wrote the file
 	Spec      Spec              `json:"spec"`
 	Model     string            `json:"model"`
+	Source    *Source           `json:"source,omitempty"` // set only for a TLA+ specification
 	Constants map[string]string `json:"constants"`
 	Without   []string          `json:"without,omitempty"` // rules taken out of the model
 	Symmetry  bool              `json:"symmetry,omitempty"`
@@ -99,7 +103,8 @@ type Event struct {
 	Rule    string        `json:"rule"`
 	Ref     string        `json:"ref,omitempty"`
 	Args    []string      `json:"args,omitempty"`
-	Action  string        `json:"action"` // rule and arguments: "Fetch b2"
+	Params  []string      `json:"params,omitempty"` // the names of Args, in a TLA+ trace
+	Action  string        `json:"action"`           // rule and arguments: "Fetch b2"
 	Title   string        `json:"title"`
 	Words   string        `json:"words,omitempty"`
 	Arrows  []model.Arrow `json:"arrows,omitempty"`
@@ -120,6 +125,8 @@ type Event struct {
 // schema is the format that f is written in.
 func (f *File) schema() string {
 	switch {
+	case f.Source != nil:
+		return SchemaSource
 	case f.Init != nil:
 		return SchemaInit
 	case len(f.Asked) > 0:

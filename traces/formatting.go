@@ -30,6 +30,12 @@ func plainUTF8(text []byte) []byte {
 
 // verifyContent checks the checksums of f regardless of white space and key order.
 func (f *File) verifyContent() error {
+	if f.Source != nil {
+		if err := f.normalizeVariables(); err != nil {
+			return err
+		}
+		return f.intact()
+	}
 	for i := range f.States() {
 		var compact bytes.Buffer
 		if frame := f.Frame(i); json.Compact(&compact, frame.State) == nil {

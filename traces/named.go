@@ -30,6 +30,9 @@ func (r *Replayed[S]) Named(m *model.Model[S], f *File, i int) (*Named, error) {
 
 // NamedSystem is Replayed.Named for an untyped model. It is for mc's own packages.
 func NamedSystem(m *core.System, r *Replayed[core.State], f *File, i int) (*Named, error) {
+	if f.Source != nil {
+		return f.NamedVariables(i)
+	}
 	s := stateAt(&r.Path, i)
 	n := naming{}
 	for _, lane := range f.Frame(i).View.Lanes {

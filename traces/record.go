@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -60,6 +61,7 @@ func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
 	if f.Start, err = frame(m, p, path.Start.Ptr()); err != nil {
 		return nil, err
 	}
+	path = withArguments(m, path)
 	before, told := path.Start.Ptr(), news{}
 	for i := range path.Steps {
 		step := &path.Steps[i]
@@ -79,9 +81,13 @@ func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
 	if m.Start != nil {
 		f.Init = m.Start.Given
 	}
+	if m.Source != nil {
+		f.Source = sourceOf(m.Source)
+		applyAlias(m, f, path)
+	}
 	f.Schema = f.schema()
-	_, why := decided(m, p, path)
-	f.Property.Witness, f.Property.About = why.Text, why
+	_, why, location := explained(m, p, path)
+	f.Property.Witness, f.Property.About, f.Property.Ref = why.Text, why, cmp.Or(location, f.Property.Ref)
 	return f, nil
 }
 
@@ -126,17 +132,26 @@ func event(m *executor, p *core.Property, before core.Ptr, step *core.Transition
 	for i, param := range rule.Params {
 		e.Args = append(e.Args, param.Text(step.Action.Args[i]))
 	}
+	if m.Source != nil {
+		e.setLabel(m.Source.Label(step.Action))
+	}
 	var err error
 	e.Frame, err = frame(m, p, step.After.Ptr())
 	return e, err
 }
 
 func canStep(m *executor, before core.Ptr, step *core.Transition) bool {
-	steps, overflow := m.ruleSuccessors(int(step.Action.Rule), before)
+	var steps []core.Transition
+	var err error
+	if m.Source != nil {
+		steps, err = m.successorsUntilError(before)
+	} else {
+		steps, err = m.ruleSuccessors(int(step.Action.Rule), before)
+	}
 	if slices.Contains(steps, *step) {
 		return true
 	}
-	m.fail(overflow)
+	m.fail(err)
 	return false
 }
 

@@ -70,11 +70,14 @@ func Replay[S comparable](m *model.Model[S], f *File) (*Replayed[S], error) {
 // If no initial state matches, the path has no start.
 func ReplaySystem(sys *core.System, f *File) (*Replayed[core.State], error) {
 	m := newExecutor(sys)
-	if f.Model != m.Name {
+	out := &Replayed[core.State]{}
+	if f.Source != nil && m.Source != nil { // An edited copy of a module may have another name.
+		return out, m.run(func() error { return replayVariables(m, f, out) })
+	}
+	if f.Model != m.Name || f.Source != nil || m.Source != nil {
 		return nil, &FileError{`key "model"`, fmt.Sprintf("the trace was recorded with model %s, not %s", f.Model, m.Name),
 			"replay it with the model that it names"}
 	}
-	out := &Replayed[core.State]{}
 	return out, m.run(func() error { return replay(m, f, out) })
 }
 
@@ -105,6 +108,10 @@ func replay(m *executor, f *File, out *Replayed[core.State]) error {
 // says. What a run that goes on for ever breaks is not decided at its end.
 func judge(m *executor, r *Replayed[core.State], f *File) error {
 	p, _, err := propertyOf(m, f.Property.Name)
+	if err != nil && m.Source != nil {
+		return &FileError{`key "property"`, fmt.Sprintf("the configuration does not check %q", f.Property.Name),
+			"add it to the configuration"}
+	}
 	if err != nil {
 		return &FileError{`key "property"`, fmt.Sprintf("the current %s model has no property %q", m.Name, f.Property.Name),
 			Remedy("replay it with the mc that wrote it (" + f.MC + ")")}
@@ -112,7 +119,7 @@ func judge(m *executor, r *Replayed[core.State], f *File) error {
 	if p != nil && p.Kind.Temporal() && f.Loop != nil {
 		return judgeRun(m, r, p, f)
 	}
-	broken, why := decided(m, p, &r.Path)
+	broken, why, _ := explained(m, p, &r.Path)
 	r.Broken, r.Witness = broken, why.Text
 	if broken {
 		f.speakOf(why)
@@ -210,7 +217,7 @@ func differences(m *executor, f *File, was *Frame, is core.Ptr) []Change {
 func movesOf(m *executor, s core.Ptr, e *Event) (moves []core.Transition) {
 	m.visitSuccessors(s, func(step *core.Step) {
 		a := step.Action
-		current := m.Rules[a.Rule].Name == e.Rule && m.Text(a) == e.Action
+		current := m.Rules[a.Rule].Name == e.Rule && m.Text(a) == e.Action || m.Source != nil && sameLabel(m, a, e)
 		if current || m.Migration != nil && m.Migration.FormerAction(m.Text(a)) == e.Action {
 			moves = append(moves, m.transition(step))
 		}

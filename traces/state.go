@@ -17,6 +17,9 @@ import (
 // itself because encoding/json passes over unexported fields, which a state
 // may have.
 func stateJSON(m *core.System, s core.Ptr) (json.RawMessage, error) {
+	if m.Source != nil {
+		return encodeVariables(m.Source.Variables(s))
+	}
 	text, err := appendValue(nil, m.Value(s))
 	return json.RawMessage(text), err
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/traces"
+	"mc/traces/internal/tlatext"
 	"mc/traces/internal/words"
 )
 
@@ -150,6 +151,9 @@ func changeLines(changes []traces.Change) string {
 	lines := make([]string, len(changes))
 	for i, c := range changes {
 		lines[i] = fmt.Sprintf("%s %s: %s → %s", c.Lane, c.Field, words.OrNothing(c.Before), words.OrNothing(c.After))
+		if c.What == traces.ValueChanged {
+			lines[i] = strings.Join(tlatext.Lines(c.Formula(), 80), "\n")
+		}
 	}
 	return strings.Join(lines, "\n")
 }

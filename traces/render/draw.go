@@ -191,6 +191,9 @@ func (d *drawing) widen(letters int) {
 	if d.timeline {
 		least, most, d.names = 130, 240, 64
 	}
+	if d.f.Source != nil {
+		least = 260 // TLA+ formulas are longer than fields.
+	}
 	for _, name := range participants(d.f) {
 		d.names = max(d.names, min(int(float64(term.Width(name))*(letter+0.8))+2*columnMargin, 160))
 	}

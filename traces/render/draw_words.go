@@ -183,9 +183,15 @@ func speaksOf(text, name string) bool {
 	return err == nil && found && name != ""
 }
 
+// maxFormula is the number of characters that a column shows of a TLA+ formula.
+const maxFormula = 200
+
 // fieldLine is a field as it is now; of a long list what came and went. A set is
 // short enough to be shown whole.
 func fieldLine(c traces.Change) string {
+	if c.What == traces.ValueChanged {
+		return term.Clip(c.Formula(), maxFormula)
+	}
 	if gone, come, kept := c.Items(); kept > 0 && !strings.HasPrefix(c.After, "{") {
 		line := c.Field
 		for _, item := range come {

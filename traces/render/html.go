@@ -221,6 +221,14 @@ type pageStep struct {
 	Scene  []string     `json:"scene,omitempty"` // the model's own picture
 	Parts  []model.Part `json:"parts,omitempty"`
 	Other  *pageOther   `json:"other,omitempty"`
+
+	// Formulas replaces Lanes in a TLA+ trace. It holds the changes and the full state.
+	Formulas []string `json:"formulas,omitempty"`
+}
+
+func formulas(f *traces.File, i int) []string {
+	alone := &traces.File{Source: f.Source, Start: *f.Frame(i)}
+	return []string{tell.Details(f, i, tell.Options{Width: 72}), tell.Details(alone, 0, tell.Options{Width: 72})}
 }
 
 // pageLane is one participant: name, value before and value after of
@@ -250,6 +258,12 @@ func newPageData(f *traces.File, c *traces.Comparison, width int) pageData {
 		if i > 0 {
 			e := &f.Steps[i-1]
 			s.Words, s.Action, s.Ref, s.Aside = e.Words, e.Action, e.Ref, e.Aside
+			if f.Source != nil {
+				s.Action = "" // The title is the action.
+			}
+		}
+		if f.Source != nil {
+			s.Lanes, s.Formulas = nil, formulas(f, i)
 		}
 		if c != nil {
 			s.Other = newPageOther(c, i)

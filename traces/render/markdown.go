@@ -106,6 +106,10 @@ func (m *markdown) title(i int) {
 	if e.Ref != "" {
 		ref = " · " + escapeMarkdown(e.Ref)
 	}
+	if m.f.Source != nil {
+		m.line("%d. **%s**%s", i, code(e.Action), ref)
+		return
+	}
 	m.line("%d. **%s** %s%s", i, escapeMarkdown(e.Title), code(e.Action), ref)
 	if e.Words != "" {
 		m.line("   %s", escapeMarkdown(e.Words))

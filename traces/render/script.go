@@ -1,6 +1,7 @@
 package render
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -16,6 +17,9 @@ import (
 // renderScript writes f as a spec with steps: the same course, to be checked
 // again, or to be changed by hand.
 func renderScript(w io.Writer, f *traces.File, _ Options) error {
+	if f.Source != nil {
+		return errors.New("traces: the script format does not support TLA+ specifications; use the json format, which can be replayed")
+	}
 	var out strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&out, format+"\n", args...) }
 	name := "run"

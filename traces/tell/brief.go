@@ -23,7 +23,11 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 	if f.Loop != nil && f.Property.Doc != "" {
 		t.wrap("", "Required: "+words.Sentence(f.Property.Doc))
 	}
-	t.moments()
+	if f.Source != nil {
+		t.behavior()
+	} else {
+		t.moments()
+	}
 	for _, sentence := range Loop(f) {
 		t.wrap("  ", sentence)
 	}
@@ -60,7 +64,7 @@ func (t *teller) story() (out []string) {
 	for _, l := range t.f.Analysis().Losses {
 		out = append(out, loss{l, t.f, true}.text())
 	}
-	if len(out) == 0 && t.f.Property.Doc != "" && t.f.Loop == nil {
+	if len(out) == 0 && t.f.Property.Doc != "" && t.f.Loop == nil && t.f.Source == nil {
 		out = append(out, "Property: "+words.Sentence(t.f.Property.Doc))
 	}
 	return append(out, Why(t.f)...)

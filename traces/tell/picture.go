@@ -26,6 +26,10 @@ func (t *teller) changes(changes []traces.Change) {
 		if c.What == traces.RecordChanged {
 			continue
 		}
+		if c.What == traces.ValueChanged {
+			t.conjunct(c.Formula())
+			continue
+		}
 		if c.Lane != lane {
 			flush()
 			lane = c.Lane
@@ -267,7 +271,7 @@ func (t *teller) yes(holds bool) string {
 func (t *teller) ending() string {
 	p := t.f.Property
 	ref := ""
-	if p.Ref != "" {
+	if p.Ref != "" && t.f.Source == nil { // The witness of a TLA+ invariant includes its location.
 		ref = " (property source: " + p.Ref + ")"
 	}
 	switch t.f.Verdict {

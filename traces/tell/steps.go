@@ -34,6 +34,10 @@ func Pair(c *traces.Comparison, i int, o Options) string {
 // State lists everything that the view shows after step i.
 func State(f *traces.File, i int, o Options) string {
 	t := newTeller(f, o)
+	if f.Source != nil {
+		t.variables(f.Frame(i).View)
+		return t.out.String()
+	}
 	for _, lane := range f.Frame(i).View.Lanes {
 		for _, row := range Rows(lane, lane) {
 			t.wrap("     ", lane.Name+": "+row.Name+" "+t.value(row.Is))

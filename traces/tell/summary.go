@@ -7,12 +7,19 @@ import (
 	"strings"
 
 	"mc/internal/wording"
+	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/words"
 )
 
 // Heading is the line that names a trace.
 func Heading(f *traces.File) string {
+	if f.Source != nil && f.Spec.Title == "" && f.Verdict == model.Violated && f.Property.Name != "" {
+		if f.Property.Name == model.DeadlockName {
+			return f.Model + " reaches a deadlock"
+		}
+		return f.Model + " violates " + f.Property.Name
+	}
 	for _, text := range []string{f.Spec.Title, f.Property.Doc, f.Spec.Name} {
 		if text != "" {
 			return strings.TrimSuffix(text, ".")
@@ -32,7 +39,11 @@ func Summary(f *traces.File) []string {
 // Finding is the property in words, unless those are the heading, what breaks
 // it, how the run goes on if it does not end, and what is supposed of such runs.
 func Finding(f *traces.File) (out []string) {
-	for _, text := range []string{f.Property.Doc, f.Property.Witness} {
+	texts := []string{f.Property.Doc, f.Property.Witness}
+	if f.Source != nil {
+		texts = texts[1:] // A TLA+ property has no description of its own.
+	}
+	for _, text := range texts {
 		if text != "" && words.Sentence(text) != words.Sentence(Heading(f)) {
 			out = append(out, words.Sentence(text))
 		}
@@ -94,7 +105,14 @@ func source(f *traces.File) (parts []string) {
 
 func settings(f *traces.File) (parts []string) {
 	for _, name := range slices.Sorted(maps.Keys(f.Constants)) {
-		parts = append(parts, wording.Constant(f.Model, name)+" "+f.Constants[name])
+		switch value := f.Constants[name]; {
+		case f.Source == nil:
+			parts = append(parts, wording.Constant(f.Model, name)+" "+value)
+		case strings.HasPrefix(value, "<-"):
+			parts = append(parts, name+" "+value)
+		case value != name: // A model value that stands for itself needs no mention.
+			parts = append(parts, name+" = "+value)
+		}
 	}
 	for _, rule := range f.Without {
 		parts = append(parts, "without "+rule)

@@ -44,6 +44,7 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 	}
 	t.steps()
 	if t.until() == len(f.Steps) {
+		t.lastState()
 		t.end()
 	}
 	t.replay()
@@ -169,6 +170,10 @@ func (t *teller) start() {
 // fields shows the state that a story starts in: the lanes that keep no log,
 // on one line each.
 func (t *teller) fields(v model.View) {
+	if t.f.Source != nil {
+		t.variables(v)
+		return
+	}
 	for _, lane := range v.Lanes {
 		if lane.Log != nil || len(lane.Fields) == 0 {
 			continue
@@ -185,6 +190,11 @@ func (t *teller) fields(v model.View) {
 
 // step tells step i: title, words, changes, picture.
 func (t *teller) step(i int) {
+	if t.f.Source != nil {
+		t.action(i, nil)
+		t.line("")
+		return
+	}
 	e := &t.f.Steps[i-1]
 	rule := e.Action
 	if e.Ref != "" {

@@ -50,8 +50,14 @@ type stateHead struct {
 	keysSorted bool // A formatter has sorted the keys of the file.
 }
 
-// Write writes f in the Informal Trace Format. States are their numbers.
-func Write(w io.Writer, f *traces.File) error { return write(w, f, encodeStates) }
+// Write writes f in the Informal Trace Format. States are their numbers, except in a
+// TLA+ trace, which has sets, maps and records.
+func Write(w io.Writer, f *traces.File) error {
+	if f.Source != nil {
+		return WriteNamed(w, f, f.NamedVariables)
+	}
+	return write(w, f, encodeStates)
+}
 
 // WriteNamed is Write with sets, maps, lists and names in the states, as named gives them
 // for each step, and with the action that led to a state where Quint has it.

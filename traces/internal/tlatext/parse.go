@@ -1,0 +1,168 @@
+// Package tlatext works on TLA+ values as a trace stores them: printed on one line,
+// with TLC's spacing. It compares, lays out and converts them without the specification.
+//
+// No function fails. Text that is not a set, sequence, record or function is treated
+// as one indivisible value, and so is text beyond the size and nesting limits.
+package tlatext
+
+import (
+	"slices"
+	"strings"
+)
+
+const (
+	maxDepth = 48      // levels of nesting that are taken apart
+	maxBytes = 4 << 20 // the length of the longest value that is taken apart
+)
+
+type kind uint8
+
+const (
+	atom kind = iota
+	set
+	sequence
+	record
+	function
+)
+
+// notation is the syntax of a compound value.
+type notation struct{ open, separator, arrow, close string }
+
+var notations = [...]notation{
+	set:      {"{", ", ", "", "}"},
+	sequence: {"<<", ", ", "", ">>"},
+	record:   {"[", ", ", " |-> ", "]"},
+	function: {"(", " @@ ", " :> ", ")"},
+}
+
+// node is the outermost level of a value. Only records and functions have keys.
+type node struct {
+	kind        kind
+	keys, items []string
+}
+
+// token returns the length of the first token of text and its effect on the nesting depth.
+// A token is a bracket, a string literal or any other byte.
+func token(text string) (length, nesting int) {
+	switch text[0] {
+	case '{', '[', '(':
+		return 1, 1
+	case '}', ']', ')':
+		return 1, -1
+	case '<':
+		if strings.HasPrefix(text, "<<") {
+			return 2, 1
+		}
+	case '>':
+		if strings.HasPrefix(text, ">>") {
+			return 2, -1
+		}
+	case '"':
+		for i := 1; i < len(text); i++ {
+			if text[i] == '"' {
+				return i + 1, 0
+			} else if text[i] == '\\' {
+				i++
+			}
+		}
+		return len(text), 0
+	}
+	return 1, 0
+}
+
+// split divides text at the separators outside brackets and strings. It reports
+// whether the brackets are balanced.
+func split(text, separator string) (parts []string, balanced bool) {
+	start, depth := 0, 0
+	for i := 0; i < len(text) && depth >= 0; {
+		if depth == 0 && strings.HasPrefix(text[i:], separator) {
+			parts = append(parts, text[start:i])
+			i += len(separator)
+			start = i
+			continue
+		}
+		length, nesting := token(text[i:])
+		i, depth = i+length, depth+nesting
+	}
+	if text != "" {
+		parts = append(parts, text[start:])
+	}
+	return parts, depth == 0
+}
+
+// parse takes apart the outermost level of a value that is nested depth levels deep.
+func parse(text string, depth int) node {
+	if depth > maxDepth || len(text) > maxBytes {
+		return node{}
+	}
+	for k := set; k <= function; k++ {
+		if n := notations[k]; strings.HasPrefix(text, n.open) && strings.HasSuffix(text, n.close) {
+			return parseItems(k, text[len(n.open):len(text)-len(n.close)])
+		}
+	}
+	return node{}
+}
+
+func parseItems(k kind, text string) node {
+	items, balanced := split(text, notations[k].separator)
+	if !balanced {
+		return node{}
+	}
+	n := node{kind: k, items: items}
+	if notations[k].arrow == "" {
+		return n
+	}
+	for i, item := range items {
+		pair, _ := split(item, notations[k].arrow)
+		if len(pair) != 2 {
+			return node{}
+		}
+		n.keys, n.items[i] = append(n.keys, pair[0]), pair[1]
+	}
+	return n
+}
+
+// entries returns the items of n, each with its key if it has one.
+func (n node) entries() []string {
+	entries := slices.Clone(n.items)
+	for i, key := range n.keys {
+		entries[i] = key + notations[n.kind].arrow + entries[i]
+	}
+	return entries
+}
+
+func (k kind) join(entries []string) string {
+	return notations[k].open + strings.Join(entries, notations[k].separator) + notations[k].close
+}
+
+// Equal reports whether two texts are the same value. The order of elements and fields
+// may differ, because it depends on where strings first appear in a specification.
+func Equal(a, b string) bool {
+	return a == b || len(a) == len(b) && byteSum(a) == byteSum(b) && canonical(a, 0) == canonical(b, 0)
+}
+
+// byteSum is a cheap hash that does not change when text is reordered.
+func byteSum(text string) (sum uint32) {
+	for i := range len(text) {
+		sum += uint32(text[i]) * uint32(text[i])
+	}
+	return sum
+}
+
+// canonical returns text with its elements and fields in alphabetical order.
+func canonical(text string, depth int) string {
+	n := parse(text, depth)
+	if n.kind == atom {
+		return text
+	}
+	for _, list := range [][]string{n.keys, n.items} {
+		for i := range list {
+			list[i] = canonical(list[i], depth+1)
+		}
+	}
+	entries := n.entries()
+	if n.kind != sequence {
+		slices.Sort(entries)
+	}
+	return n.kind.join(entries)
+}

@@ -1,0 +1,93 @@
+package tlatext
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+)
+
+func TestEqual(t *testing.T) {
+	for _, c := range []struct {
+		a, b string
+		want bool
+	}{
+		{`{"b", "a"}`, `{"a", "b"}`, true},
+		{`[a |-> {1, 2}, b |-> 2]`, `[b |-> 2, a |-> {2, 1}]`, true},
+		{`({p, q} :> <<>> @@ {} :> <<1>>)`, `({} :> <<1>> @@ {q, p} :> <<>>)`, true},
+		{`<<1, 2>>`, `<<2, 1>>`, false},
+		{`[a |-> 1, b |-> 2]`, `[a |-> 2, b |-> 1]`, false},
+		{`{"x, a, b, y"}`, `{"x, b, a, y"}`, false},
+		{`{"\", a, b, y"}`, `{"\", b, a, y"}`, false},
+		{`{{1}, {2, 3}}`, `{{1, 2}, {3}}`, false},
+		{`a`, `"a"`, false},
+	} {
+		if got := Equal(c.a, c.b); got != c.want {
+			t.Errorf("Equal(%s, %s) = %v", c.a, c.b, got)
+		}
+	}
+}
+
+func TestFormulas(t *testing.T) {
+	long := strings.NewReplacer("$", `"`+strings.Repeat("x", short)+`"`)
+	for _, c := range [][3]string{
+		{`1`, `1`, ``},
+		{`{1}`, `{1, 2}`, `v' = {1, 2}`},
+		{`<<1, 2>>`, `<<2, 1>>`, `v' = <<2, 1>>`},
+		{`(a :> [n |-> 1] @@ b :> 0)`, `(b :> 0 @@ a :> [n |-> 2])`, `v[a].n' = 2`},
+		{`<<$, 1, 2>>`, `<<$, 3, 4>>`, `v[2]' = 3;v[3]' = 4`},
+		{`{$}`, `{$, "a"}`, `v' = v \cup {"a"}`},
+		{`{$, "a"}`, `{$}`, `v' = v \ {"a"}`},
+		{`{$, "a"}`, `{$, "b"}`, `v' = (v \ {"a"}) \cup {"b"}`},
+		{`<<$>>`, `<<$, 1>>`, `v' = Append(v, 1)`},
+		{`<<$>>`, `<<$, 1, 2>>`, `v' = v \o <<1, 2>>`},
+		{`<<1, $>>`, `<<$>>`, `v' = Tail(v)`},
+		{`<<$, 1>>`, `<<$>>`, `v' = SubSeq(v, 1, 1)`},
+		{`(a :> $ @@ b :> 1)`, `(a :> $ @@ b :> 0 @@ c :> 1)`, `v' = (b :> 0 @@ c :> 1) @@ v`},
+		{`(a :> $ @@ b :> 1)`, `(a :> $)`, `v' = [k_ \in (DOMAIN v) \ {b} |-> v[k_]]`},
+	} {
+		var formulas []string
+		for _, change := range Diff("v", long.Replace(c[0]), long.Replace(c[1])) {
+			formulas = append(formulas, change.Formula())
+		}
+		if got := strings.Join(formulas, ";"); got != c[2] {
+			t.Errorf("%s to %s: got %s, want %s", c[0], c[1], got, c[2])
+		}
+	}
+}
+
+func TestITF(t *testing.T) {
+	got := ITF(`[a |-> {-1}, b |-> (m :> <<TRUE, "x\"}">>), c |-> <<>>, d |-> [Nat -> {1}]]`).Text(nil)
+	want := `{"a":{"#set":[-1]},"b":{"#map":[["m",[true,"x\"}"]]]},"c":[],"d":{"#unserializable":"[Nat -> {1}]"}}`
+	if string(got) != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+func TestLines(t *testing.T) {
+	got := strings.Join(Lines(`v = (a :> [name |-> "x,  y", log |-> <<1, 2, 3>>] @@ b :> 0 @@ c :> 1)`, 40), "\n")
+	want := `v = (a :> [name |-> "x,  y",
+           log |-> <<1, 2, 3>>] @@
+     b :> 0 @@ c :> 1)`
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}
+
+func FuzzValueText(f *testing.F) {
+	f.Add(`(a :> [b |-> {1, "}"}] @@ c :> <<>>)`, `(a :> [b |-> {}] @@ c :> <<1>>)`)
+	f.Add(`}{"\`, `[]`)
+	f.Add(strings.Repeat("<<", 500)+strings.Repeat(">>", 500), `<<<<>>>>`)
+	f.Fuzz(func(t *testing.T, a, b string) {
+		if got := strings.Join(Lines(a, 20), ""); strings.ReplaceAll(got, " ", "") != strings.ReplaceAll(a, " ", "") {
+			t.Errorf("Lines changed %q to %q", a, got)
+		}
+		if text := ITF(a).Text(nil); !json.Valid(text) {
+			t.Errorf("ITF(%q) = %s", a, text)
+		}
+		for _, c := range Diff("v", a, b) {
+			if Equal(c.Before, c.After) || !strings.HasPrefix(c.Formula(), "v") {
+				t.Errorf("Diff(%q, %q) contains %+v", a, b, c)
+			}
+		}
+	})
+}

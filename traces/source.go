@@ -1,0 +1,128 @@
+package traces
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/internal/core"
+)
+
+// Source identifies the TLA+ specification of a trace. Paths are stored as the user
+// gave them, with forward slashes.
+type Source struct {
+	Module  string            `json:"module"`
+	Config  string            `json:"config,omitempty"`
+	Library []string          `json:"library,omitempty"` // the module search path
+	Set     map[string]string `json:"set,omitempty"`     // constants that override the configuration
+	Dir     string            `json:"dir,omitempty"`     // the working directory of the check
+	Files   []SourceFile      `json:"files"`
+}
+
+// SourceFile is a module or configuration with the SHA-256 digest of its text.
+type SourceFile struct {
+	Path   string `json:"path"`
+	Digest string `json:"digest"`
+}
+
+func sourceOf(from *core.Source) *Source {
+	dir, _ := os.Getwd() // Without it, Locate has one directory fewer to try.
+	s := Source{Module: from.Module, Config: from.Config, Library: from.Library, Set: maps.Clone(from.Set), Dir: filepath.ToSlash(dir)}
+	for _, f := range from.Files {
+		s.Files = append(s.Files, SourceFile(f))
+	}
+	return s.withPaths(filepath.ToSlash)
+}
+
+// withPaths returns a copy of s in which every path except Dir is converted.
+func (s *Source) withPaths(convert func(string) string) *Source {
+	out := &Source{Module: convert(s.Module), Set: s.Set, Dir: s.Dir}
+	if s.Config != "" {
+		out.Config = convert(s.Config)
+	}
+	for _, dir := range s.Library {
+		out.Library = append(out.Library, convert(dir))
+	}
+	for _, f := range s.Files {
+		out.Files = append(out.Files, SourceFile{convert(f.Path), f.Digest})
+	}
+	return out
+}
+
+// Locate finds the specification of the trace that was read from traceFile. It returns
+// a copy of s whose paths are valid in the current directory. If the trace was copied
+// together with its specification, Locate prefers that copy to the original.
+func (s *Source) Locate(traceFile string) (*Source, error) {
+	cwd, _ := os.Getwd()
+	besideTrace, original := filepath.Dir(traceFile), filepath.FromSlash(s.Dir)
+	var candidates []*Source
+	if cwd == original {
+		candidates = append(candidates, s.under("."))
+	}
+	candidates = append(candidates, s.under(besideTrace), s.movedTo(besideTrace))
+	if filepath.IsLocal(traceFile) {
+		candidates = append(candidates, s.under("."))
+	}
+	for _, c := range append(candidates, s.under(original), s.under("."), s.movedTo(".")) {
+		if info, err := os.Stat(c.Module); err == nil && info.Mode().IsRegular() {
+			return c, nil
+		}
+	}
+	return nil, &FileError{`key "source"`,
+		fmt.Sprintf("the module %q is not in the current directory, beside the trace or in %q", s.Module, s.Dir),
+		"copy the specification and its configuration to the directory of the trace"}
+}
+
+// under resolves the relative paths of s against dir.
+func (s *Source) under(dir string) *Source {
+	return s.withPaths(func(p string) string {
+		if filepath.IsAbs(p) {
+			return filepath.FromSlash(p)
+		}
+		return filepath.Join(dir, p)
+	})
+}
+
+// movedTo returns s with the root module in dir. The other files keep their place
+// relative to the module if they exist there, and otherwise their original path.
+func (s *Source) movedTo(dir string) *Source {
+	original := s.under(s.Dir)
+	return original.withPaths(func(p string) string {
+		relative, err := filepath.Rel(filepath.Dir(original.Module), p)
+		if err != nil {
+			return p
+		}
+		moved := filepath.Join(dir, relative)
+		if _, err := os.Stat(moved); err != nil && p != original.Module {
+			return p
+		}
+		return moved
+	})
+}
+
+// Changed returns the paths of the files of sys that were edited or added after the
+// trace was recorded. It is for mc's own packages.
+func (s *Source) Changed(sys *core.System) (paths []string) {
+	for _, now := range sys.Source.Files {
+		if !slices.ContainsFunc(s.Files, func(f SourceFile) bool { return f.Digest == now.Digest }) {
+			paths = append(paths, now.Path)
+		}
+	}
+	return paths
+}
+
+// Position returns the path and line that the Ref of a step or property names.
+func (s *Source) Position(ref string) (file string, line int, ok bool) {
+	for _, f := range s.Files {
+		if number, found := strings.CutPrefix(ref, path.Base(f.Path)+":"); found {
+			line, err := strconv.Atoi(number)
+			return f.Path, line, err == nil
+		}
+	}
+	return "", 0, false
+}

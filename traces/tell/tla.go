@@ -1,0 +1,60 @@
+package tell
+
+import (
+	"strings"
+
+	"mc/model"
+	"mc/term"
+	"mc/traces/internal/tlatext"
+)
+
+// conjunct prints one formula of a bulleted TLA+ list.
+func (t *teller) conjunct(formula string) {
+	prefix := `     /\ `
+	for _, line := range tlatext.Lines(term.Visible(formula), t.o.Width-len(prefix)) {
+		t.line("%s%s", prefix, line)
+		prefix = strings.Repeat(" ", len(prefix))
+	}
+}
+
+// variables prints a state of a TLA+ trace as a conjunction.
+func (t *teller) variables(v model.View) {
+	for _, lane := range v.Lanes {
+		for _, f := range lane.Fields {
+			t.conjunct(f.Name + " = " + f.Value)
+		}
+	}
+}
+
+// action prints step i of a TLA+ trace: the action, its source line and what it changed.
+func (t *teller) action(i int, marks []string) {
+	e := &t.f.Steps[i-1]
+	title := strings.Join(tlatext.Lines(term.Visible(e.Title), t.o.Width-5), "\n     ")
+	suffix := t.paint(term.Dim, "   at "+term.Visible(e.Ref))
+	if e.Aside {
+		suffix += t.paint(term.Dim, "   (not needed for the violation)")
+	}
+	if len(marks) > 0 {
+		suffix += t.paint(term.Bold, "   <- "+strings.Join(marks, ", "))
+	}
+	t.line("%3d  %s%s", i, t.paint(term.Bold, title), suffix)
+	t.changes(e.Changes)
+}
+
+// behavior prints the initial state and every step of a TLA+ trace.
+func (t *teller) behavior() {
+	t.titleLine(0, marks(t.f, 0, 0))
+	t.variables(t.f.Start.View)
+	for i := 1; i < t.f.States(); i++ {
+		t.action(i, marks(t.f, i, 0))
+	}
+}
+
+// lastState prints all variables at the end of a TLA+ trace, whose steps show only changes.
+func (t *teller) lastState() {
+	if t.f.Source != nil && len(t.f.Steps) > 0 {
+		t.line("%s", t.paint(term.Bold, "last state"))
+		t.variables(t.f.Last().View)
+		t.line("")
+	}
+}

@@ -1,0 +1,127 @@
+package traces
+
+// This file records what is specific to a TLA+ model.
+//
+// Invariant: the state of a frame is a JSON object with sorted keys. It maps each
+// variable to its value in TLA+ syntax, whatever an ALIAS puts in the view.
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/traces/internal/jsontext"
+	"mc/traces/internal/tlatext"
+)
+
+func encodeVariables(variables []model.Field) (json.RawMessage, error) {
+	values := make(map[string]string, len(variables))
+	for _, v := range variables {
+		values[v.Name] = v.Value
+	}
+	return jsontext.Compact(values)
+}
+
+// Variables returns the value of each variable after step i of a TLA+ trace, in TLA+ syntax.
+func (f *File) Variables(i int) (values map[string]string, err error) {
+	if Decode(f.Frame(i).State, &values) != nil || values == nil {
+		return nil, &FileError{fmt.Sprintf("state %d", i), `the key "state" does not map variables to TLA+ values`, WriteAgain}
+	}
+	return values, nil
+}
+
+// normalizeVariables restores the key order and escapes that a JSON formatter may have changed.
+func (f *File) normalizeVariables() error {
+	for i := range f.States() {
+		values, err := f.Variables(i)
+		if err != nil {
+			return err
+		}
+		if f.Frame(i).State, err = jsontext.Compact(values); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// NamedVariables returns the state after step i of a TLA+ trace in the notation of ITF.
+// It does not need the model. The values of the picks are in TLA+ syntax.
+func (f *File) NamedVariables(i int) (*Named, error) {
+	values, err := f.Variables(i)
+	if err != nil {
+		return nil, err
+	}
+	state := jsontext.Tree{Object: []jsontext.Member{}}
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		state.Object = append(state.Object, jsontext.Member{Key: name, Value: tlatext.ITF(values[name])})
+	}
+	out := &Named{State: state.Text(nil)}
+	if i > 0 {
+		e := &f.Steps[i-1]
+		out.Rule = e.Rule
+		for k := range min(len(e.Params), len(e.Args)) {
+			out.Picks = append(out.Picks, Pick{e.Params[k], e.Args[k]})
+		}
+	}
+	return out, nil
+}
+
+// successorsUntilError returns the steps from s that precede an evaluation error, and that
+// error. A search reports a violation among these steps, so they are valid in a trace.
+func (m *executor) successorsUntilError(s core.Ptr) (steps []core.Transition, err error) {
+	err = m.rules.Successors(s, func(step *core.Step) { steps = append(steps, m.transition(step)) })
+	return steps, err
+}
+
+// withArguments returns path with the arguments of its actions, which a search of a
+// TLA+ model omits. It leaves steps unchanged that the model cannot take.
+func withArguments(m *executor, path *core.Path) *core.Path {
+	if m.Source == nil {
+		return path
+	}
+	out := &core.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
+	for i, step := range path.Steps {
+		steps, _ := m.successorsUntilError(stateAt(path, i).Ptr()) // canStep reports an error that matters.
+		k := slices.IndexFunc(steps, func(t core.Transition) bool { return t.Action.Rule == step.Action.Rule && t.After == step.After })
+		if k >= 0 && !slices.Contains(steps, step) {
+			out.Steps[i] = steps[k]
+		}
+	}
+	return out
+}
+
+// setLabel describes a step by its action in the specification.
+func (e *Event) setLabel(label core.Label) {
+	e.Action, e.Title, e.Words, e.Ref = label.Text, label.Text, "", label.Location
+	for _, arg := range label.Args {
+		e.Params, e.Args = append(e.Params, arg.Name), append(e.Args, arg.Value)
+	}
+}
+
+// applyAlias replaces the views of f by the model's ALIAS. As in TLC, primed variables
+// refer to the next state, and the last state is its own successor.
+func applyAlias(m *executor, f *File, path *core.Path) {
+	if m.Source.Alias == nil {
+		return
+	}
+	for i := range f.States() {
+		f.Frame(i).View = m.Source.Alias(stateAt(path, i).Ptr(), stateAt(path, min(i+1, len(path.Steps))).Ptr())
+		if i > 0 {
+			f.Steps[i-1].Changes = Diff(f.Frame(i-1).View, f.Frame(i).View)
+		}
+	}
+}
+
+// explained is decided, but the witness of a TLA+ invariant names the conjunct that is
+// false. The location is that of the conjunct, or empty.
+func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why model.Witness, location string) {
+	if broken, why = decided(m, p, path); broken && m.Source != nil {
+		if reason, location := m.Source.Explain(p.Name, path.Last().Ptr()); reason != "" {
+			return true, model.Witness{Text: reason}, location
+		}
+	}
+	return broken, why, ""
+}
