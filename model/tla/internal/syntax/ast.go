@@ -50,10 +50,11 @@ type (
 		Extends []Ident
 		Units   []Unit
 
-		// Words lists the distinct identifiers, keywords, numerals, symbols
-		// and string values of a top-level module by first appearance. TLC
-		// orders strings and record fields that way.
-		Words []string
+		// Words lists the distinct identifiers, keywords, numerals and symbols
+		// of a top-level module by first appearance, and Strings lists the
+		// values of its string literals. Both include proofs. TLC's order of
+		// strings and record fields derives from these two lists.
+		Words, Strings []string
 
 		// PlusCal locates the "--algorithm" or "--fair algorithm" of a
 		// top-level module, if any. Translated reports whether code follows a
