@@ -55,7 +55,7 @@ var coverage = []cover{
 	{"CompleteReassignment", none, "KRaft completes a reassignment as part of an ISR change."},
 	{"StopReplica", none, "KRaft removes replicas through metadata updates."},
 	{"ChangeMinIsr", compared, "The harness calls `incrementalAlterConfigs` on the controller. Brokers later call `updateTopicConfig`."},
-	{"Kill", compared, "The harness simulates the crash by stopping the broker. To simulate a crash, the harness then deletes the " +
+	{"Kill", compared, "The harness stops the broker. To make the stop look like a crash, it deletes the " +
 		"clean-shutdown file and restores the earlier checkpoint files."},
 	{"LossyCrash", compared, "The harness crashes the broker and truncates its log file to the flushed offset."},
 	{"PartialCrash", compared, "The harness crashes the broker and removes some of its unflushed records."},
@@ -90,8 +90,7 @@ var coverage = []cover{
 	{"OtherLeaves", none, "In Kafka 4, reassigning one partition does not cause errors for the other partitions in the same Fetch request."},
 	{"OtherStopped", none, "In Kafka 4, reassigning one partition does not cause errors for the other partitions in the same Fetch request."},
 	{"DeleteRecords", compared, "The harness calls `Partition.deleteRecordsOnLeader`. In Kafka, deleting records also " +
-		"moves the recovery point, which marks how much of the log is flushed. The model does not move the recovery point, so the harness never tests " +
-		"record deletion and power failures in the same run."},
+		"moves the recovery point, which marks how much of the log is flushed. The model omits that side effect, so Kafka and the model would lose different records in a later power failure. The harness therefore never tests both events in one run."},
 	{"Retain", missing, "The harness does not run log retention."},
 	{"AskLatest", compared, "The harness delivers an out-of-range response, after which the fetcher requests the leader's log end " +
 		"offset."},

@@ -104,6 +104,12 @@ func knownBugs(t *testing.T) []bugGroup {
 	return groups
 }
 
+// These patterns match sentences about a spec, which the page restates as facts about the fix.
+var (
+	sameScenario = regexp.MustCompile(`This (?:spec|script) runs the same scenario as \S+ with the fix from Kafka`)
+	twoReplicas  = regexp.MustCompile(`This spec uses two replicas\. With three replicas, a different bug appears`)
+)
+
 // describeBug builds an entry from the bug's first spec and its fixed counterpart.
 func describeBug(t *testing.T, f failure, affected string) bugEntry {
 	if len(f.specs) == 0 {
@@ -113,7 +119,9 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 	e := bugEntry{Title: strings.TrimSuffix(s.Title, " (script)"), About: strings.TrimSpace(s.Doc + " " + s.About), Affected: affected}
 	if fixed := f.sibling(s, "fixed"); fixed != nil {
 		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " In a cluster")
-		e.Fix = strings.NewReplacer("This spec", "The `-fixed` spec", "This script", "The `-fixed` spec").Replace(e.Fix)
+		e.Fix = sameScenario.ReplaceAllString(e.Fix, "The fix was released in Kafka")
+		e.Fix = twoReplicas.ReplaceAllString(e.Fix, "mc checks this fix with two replicas, because a third replica exposes a different bug")
+		e.Fix = strings.NewReplacer("This spec", "The spec "+fixed.Name, "This script", "The spec "+fixed.Name).Replace(e.Fix)
 		from, to := writtenVersion(t, s), writtenVersion(t, fixed)
 		for _, spec := range []*specfile.Spec{s, fixed} { // expands release aliases such as 1.1
 			if _, err := shipped.Resolve(spec); err != nil {
@@ -125,7 +133,7 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 		e.Changes = describeChanges(changes)
 		if from != to && (len(changes) > 1 || len(changes) == 1 && strings.HasPrefix(changes[0], "`generation`")) {
 			e.Changes = ""
-			e.Versions = fmt.Sprintf("The `-broken` spec models %s, and the `-fixed` spec models %s.", describeVersion(from), describeVersion(to))
+			e.Versions = fmt.Sprintf("mc reproduces the bug in a model of %s. It checks the fix in a model of %s.", describeVersion(from), describeVersion(to))
 		}
 	}
 	e.About, e.Fix = bugMarkdown(e.About), bugMarkdown(e.Fix)
@@ -167,9 +175,9 @@ func describeChanges(changes []string) string {
 	for _, change := range changes {
 		name, values, _ := strings.Cut(change, " ")
 		from, to, _ := strings.Cut(values, " → ")
-		phrases = append(phrases, fmt.Sprintf("changes the [constant](constants.md) %s from `%s` to `%s`%s", name, from, to, map[string]string{"`broker_min_insync_replicas`=0": ", which makes brokers use the controller's value"}[name+"="+to]))
+		phrases = append(phrases, fmt.Sprintf("change the [constant](constants.md) %s from `%s` to `%s`%s", name, from, to, map[string]string{"`broker_min_insync_replicas`=0": ", which makes brokers use the controller's value"}[name+"="+to]))
 	}
-	return strings.Join(phrases, ". The spec also ")
+	return strings.Join(phrases, ". Also ")
 }
 
 // describeVersion names a protocol version in Kafka's terms.

@@ -308,6 +308,9 @@ func lessonsIndex(book *lesson.Book) string {
 	return out.String()
 }
 
+// stepTitle matches a step number and its title. The page omits the title, because it lists all steps.
+var stepTitle = regexp.MustCompile(`([Ss]tep \d+) \([^()]*\)`)
+
 // lessonPage is the page of a lesson; its pictures are added to the pages.
 func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 	t.Helper()
@@ -340,7 +343,7 @@ func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 			fmt.Fprintf(&out, "\n```text\n%s\n```\n", strings.Join(p.Picture, "\n"))
 		}
 		for _, text := range p.Ending {
-			fmt.Fprintf(&out, "\n%s\n", text)
+			fmt.Fprintf(&out, "\n%s\n", stepTitle.ReplaceAllString(text, "$1"))
 		}
 		out.WriteString(pictureOf(t, l, p, pages))
 		if p.Predict != nil {

@@ -64,7 +64,7 @@ The results come from the model. A property that holds here might fail with more
 "Violated in 6" means that the counterexample has 6 steps. A number in brackets refers to a footnote.
 The full legend, the footnotes and a description of each scenario follow the release tables.
 
-Most scenarios test for one specific bug. A violation is bold if the scenario's bug is one of its causes.
+Most rows test for one specific bug, which the row's title names. Other bugs can violate the same property. A cell is bold if the bug in the title contributes to the violation.
 mc identifies the cause by enabling fixes in the model until the violation disappears (` + "`mc matrix --causes`" + `).
 
 - To compare two releases, run ` + "`mc matrix --recorded --columns 3.9,4.1 --changed`" + `.

@@ -35,10 +35,11 @@ func pageOfScripts(commands, sights, starts []schedule.Word) string {
 	out.WriteString("\nEvery model action is also a command, in lower case and with hyphens (`propose-shrink b1 b3`).\nSuch a command runs the action immediately, without waiting for any timeout. The action runs even if the broker is paused.\n")
 	out.WriteString("\n## Expectations\n\n| Key | Scope | Meaning |\n|---|---|---|\n")
 	for _, s := range sights {
-		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, s.Doc)
+		meaning := "This key checks " + strings.ToLower(s.Doc[:1]) + s.Doc[1:]
+		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, meaning)
 	}
-	out.WriteString("| `waited` | per record | The wait time of each Produce request that completed in this step. Give a record name and a time range, as in `{ok-1: 5s..7500ms}`. |\n")
-	out.WriteString("| `refused` |  | Expects the command to fail. The error message must contain the given text. |\n")
+	out.WriteString("| `waited` | per record | This key checks how long a Produce request waited before it completed in this step. Give a record name and a time range, as in `{ok-1: 5s..7500ms}`. |\n")
+	out.WriteString("| `refused` |  | This key checks that the command fails. The error message must contain the given text. |\n")
 	out.WriteString(startIntro)
 	for _, s := range starts {
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, s.Doc)
@@ -70,7 +71,7 @@ mc rejects impossible states, such as decreasing epochs in a log or two leaders 
 If the spec disables a feature, such as ELR, mc also rejects initial values for that feature's variables.
 To allow an unusual state, such as a fenced leader, pick an exception from the table below and list it under the key ` + "`although`" + `. mc reports an error if you list an exception that the initial state does not need.
 
-If a property is false in the initial state, that state alone is the counterexample (` + "`violated: 1`" + ` in a spec).
+If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`violated: 1`" + `.
 A saved trace includes the custom initial state and the names that you gave its records.
 
 | Key | Scope | Default or meaning |
@@ -107,7 +108,7 @@ Write a command as a YAML mapping or on one line (` + "`produce b1 acks=all`" + 
 - A client error fails the script unless the step expects it (` + "`error: NOT_ENOUGH_REPLICAS`" + `).
 - A command without arguments needs a colon (` + "`- settle:`" + `) if ` + "`expect:`" + ` follows it.
 - If the spec leaves a bound unset, such as ` + "`records`" + `, mc sets that bound high enough for the script to run.
-- mc also checks the expectations when you run a script on another protocol version, as with ` + "`--set generation=kip-101`" + `. The script then fails at the first step where that version does not behave as expected.
+- To run a script on another version of Kafka's protocol, pass a flag such as ` + "`--set generation=kip-101`" + `. The script fails at the first step where that version does not behave as expected.
 
 Brokers fetch and apply metadata automatically only during the commands ` + "`settle`" + `, ` + "`advance`" + ` and ` + "`await`" + `.
 During these commands, the brokers repeatedly apply metadata updates, process responses and send fetches, in that order.
@@ -115,7 +116,7 @@ During these commands, the brokers repeatedly apply metadata updates, process re
 Write lists as ` + "`\"1,2\"`" + ` or ` + "`[b1, b2]`" + `, record ranges as ` + "`ok-1..ok-10`" + ` or ` + "`a..d`" + `, and time ranges as ` + "`5s..7500ms`" + `.
 Write an epoch cache as pairs of epoch and start offset: ` + "`\"0 0, 1 10\"`" + `.
 
-Every model supports the commands ` + "`do:`" + ` and ` + "`look:`" + `. An expectation can test any state field that appears in the model's traces.
+Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` + "`look:`" + ` (check the state) work with any model. An expectation can test any state field that appears in the model's traces.
 To convert a trace to a script, run ` + "`mc show TRACE --format script`" + `.
 
 ## Time

@@ -35,11 +35,11 @@ mc opens only the files that you name, so also name any ~.env~ file or mounted c
 
 If several sources define a setting, mc prefers them in this order: argument, topic, dynamic broker, dynamic cluster-wide, static, default. If brokers disagree, mc uses the least safe value and prints a warning.
 
-~process.roles~ selects KRaft and ~zookeeper.connect~ selects ZooKeeper. If neither the arguments nor the files specify the Kafka release, mc infers it from ~metadata.version~ or ~inter.broker.protocol.version~. If the metadata or inter-broker protocol version is older than the release, mc prints a warning but does not model the older version.
+~process.roles~ selects KRaft and ~zookeeper.connect~ selects ZooKeeper. If neither the arguments nor the files specify the Kafka release, mc infers it from ~metadata.version~ or ~inter.broker.protocol.version~. A cluster can run a new release with an older metadata or inter-broker protocol version. mc warns about such a cluster, and assesses it as if it were fully upgraded.
 
 ## Defaults
 
-If you pass mc assess a configuration file, omitted settings take these defaults. If the files show no replication factor and no broker configuration, mc assumes 3 replicas. Without a file, mc uses [its own assumptions](assess.md#settings), not this table. Only the unclean election setting still takes the Kafka release's default.
+If you pass mc assess a configuration file, omitted settings take these defaults. Files that configure only topics or clients may not reveal the replication factor. mc then assumes 3 replicas. Without a file, mc uses [its own assumptions](assess.md#settings), not this table. Unclean leader election is an exception: with or without a file, its default depends on the Kafka release.
 
 | Setting | Kafka 0.10.2 | 0.11 to 2.8 | 3.0 and later | Amazon MSK, if the input names it |
 |---|---|---|---|---|

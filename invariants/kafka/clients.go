@@ -32,7 +32,7 @@ func (c *catalogue) clientFamily() {
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff && c.p.StrictMinIsrHW)
 	c.step("ack-is-own-record", nil, "KAFKA-2960",
-		"An acks=all write is acknowledged only if some leader's log holds the written record below the high watermark. "+
+		"An acks=all write is acknowledged only if its own record is committed in a leader's log. A different committed record at the same offset is not enough. "+
 			"To check this property, enable acknowledgment tracking with the `track_acks` constant.",
 		c.ackOfRecord).Premise = acked
 	c.needs(acksKept, acksAllSent)

@@ -13,7 +13,7 @@ func (c *catalogue) hwStepFamily() {
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark never decreases within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"Every offset below a leader's high watermark is committed. Once the current leader's high watermark reaches the start of the leader's epoch, every committed record must be below that high watermark. After an unclean "+
+		"Every offset below a leader's high watermark is committed. A new leader's high watermark may lag behind at first, until it reaches the offset where the leader's epoch starts. From then on, the high watermark must cover every committed record. After an unclean "+
 			"election, the high watermark does not have to cover every committed record.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",

@@ -18,13 +18,12 @@ func (c *catalogue) leaderViewFamily() {
 			"apply after a power failure.", c.isrRecordedSound)
 	c.promisedIf(c.fenced())
 	c.always("remote-prefix-matches", []string{"K05b"}, "KIP-279, KIP-320",
-		"The leader's and follower's logs are identical below the last fetch offset that the leader recorded for the "+
-			"follower. Only followers in the same epoch as the leader are checked. The property does not apply after a "+
+		"A leader assumes that a follower has copied every record below the follower's last fetch offset. The two logs must really be identical below that offset. Only followers in the same epoch as the leader are checked. The property does not apply after a "+
 			"power failure.", c.remotePrefix)
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
 		"The current leader's maximal ISR (its ISR plus pending additions) includes every member of the controller's "+
-			"ISR. If an ELR member is outside the maximal ISR, the leader's ISR must be smaller than min.insync.replicas. The high watermark then cannot advance without that member.", c.isrWithinMaximal)
+			"ISR. The leader must also be unable to commit records that an ELR member lacks. This requirement is met if the ELR member is in the maximal ISR. It is also met if the leader's ISR is below min.insync.replicas, because the high watermark then stops.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
 		"A leader has at most one pending ISR change.", c.singlePending)
 	c.always("one-leader-per-epoch", []string{"K16"}, "",

@@ -28,8 +28,7 @@ func (c *catalogue) livenessFamily() {
 	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "No leader waits forever for an ISR change.", nonePending)
 	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "No leader keeps Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"Leaders eventually stop adding lagging followers to the ISR. A lagging follower may still join if an equally slow or slower replica already holds back the high watermark. The property requires "+
-			"`hw_waits_for_caught_up=on`, which makes the high watermark also wait for caught-up followers outside the ISR.",
+		"Leaders eventually stop adding lagging followers to the ISR. There is one exception: a lagging follower may join if the leader already waits for a replica that is at least as far behind. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`).",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
 	c.request(c.add(model.CeasingStep("isr-settles", "The ISR eventually stops changing.", isrChanges), nil, "KAFKA-7152"))

@@ -14,7 +14,7 @@ func (c *catalogue) logFamily() {
 	c.promisedIf(c.fenced() && c.p.DivergeSkipsHW && !c.p.LosesStoredRecords())
 	c.always("epoch-cache-matches-log", []string{"K14"}, "KAFKA-7415, KAFKA-10706",
 		"Every epoch cache is sorted by epoch and start offset. Each cache entry holds the offset of the first record in "+
-			"its epoch. For an epoch with no records, the entry holds the log end offset at the time that the epoch began. The cache has an entry for the "+
+			"its epoch. If an epoch has no records, its entry holds the offset that its first record would have had. The cache has an entry for the "+
 			"epoch of the log's last record. A leader's cache also has an entry for its current epoch.",
 		c.cacheMatches)
 	c.promisedIf(c.fenced())

@@ -21,7 +21,7 @@ func (c *catalogue) logStartFamily() {
 			"`deletes` or `retentions` above 0).", c.startWithinLog)
 	c.ofStarts(true)
 	c.step("full-truncation-needed", nil, "KAFKA-2143, KAFKA-2477",
-		"An out-of-range follower deletes its whole log only if the leader's log start offset is above the follower's LEO.", c.emptiedOnlyIfNeeded)
+		"After an out-of-range error, a follower deletes its whole log only when necessary. Deletion is necessary if the follower's log ends before the leader's log starts.", c.emptiedOnlyIfNeeded)
 	c.promisedIf(c.p.AsksRange() && !c.p.OutOfRangeEmptiesLog)
 }
 

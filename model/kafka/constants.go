@@ -17,7 +17,7 @@ var sizes = []setting{
 	bound("min_insync_replicas", func(p *Protocol) *int { return &p.MinIsr }, 2, 1, MaxBrokers,
 		"Minimum ISR size at which the leader accepts acks=all writes."),
 	bound("broker_min_insync_replicas", func(p *Protocol) *int { return &p.BrokerMinIsr }, 0, 0, MaxBrokers,
-		"The brokers' value of min.insync.replicas, if it differs from the controller's value (KAFKA-16540). With "+
+		"Gives the brokers a different min.insync.replicas than the controller uses (KAFKA-16540). With "+
 			"0, the brokers use the controller's value."),
 	bound("records", func(p *Protocol) *uint8 { return &p.records }, 1, 0, Capacity,
 		"Maximum number of records that producers send."),
@@ -43,8 +43,7 @@ var options = []setting{
 			"high watermark has passed it. Discarded records no longer count toward the `records` limit, so producers "+
 			"can keep writing."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
-		"Adds a consumer that polls the partition and remembers the next offset to read. For follower fetching, the "+
-			"consumer shares a rack with the last broker (b3 in a three-broker cluster)."),
+		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same rack as the highest-numbered broker. If fetching from followers is enabled, the consumer prefers that broker."),
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
 		"Selects where the consumer resumes reading after an out-of-range error.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
@@ -294,7 +293,7 @@ var budgets = []allowance{
 			"checkpointed high watermark."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of high watermark checkpoints that restarted brokers write before they receive the partition's metadata.").
+		"Maximum number of early high watermark checkpoints. A checkpoint is early if a restarted broker writes it before learning that it hosts the partition.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of log flushes.").
@@ -311,8 +310,7 @@ var budgets = []allowance{
 		"Maximum number of appends that fail after the record is written to the segment file."),
 	limited("lost_answers", "lost AlterPartition responses", func(p *Protocol) *budget { return &p.lostBudget },
 		func(u *Used) *uint8 { return &u.LostAnswers }, 0, 15,
-		"Maximum number of lost AlterPartition requests or responses. If a retried ZooKeeper write can conflict with its own first attempt "+
-			"(`zk_retry_conflicts_with_own_write=on`), this limit also covers lost ZooKeeper responses.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
+		"Maximum number of lost AlterPartition requests or responses. The model can also lose ZooKeeper's responses to ISR writes (`zk_retry_conflicts_with_own_write=on`). Those losses count toward the same limit.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
 	limited("controller_failovers", "controller failovers", func(p *Protocol) *budget { return &p.failoverBudget },
 		func(u *Used) *uint8 { return &u.Failovers }, 0, 15,
 		"Maximum number of controller failovers that interrupt a leader election. The failover happens before the old controller "+
@@ -355,8 +353,7 @@ var budgets = []allowance{
 			"depend on unclean.leader.election.enable."),
 	limited("disk_replacements", "disk replacements", func(p *Protocol) *budget { return &p.diskBudget },
 		func(u *Used) *uint8 { return &u.DiskReplacements }, 0, 15,
-		"Maximum number of times that a broker gets an empty disk. The broker loses flushed records too. Properties "+
-			"treat a disk replacement like a power failure."),
+		"Maximum number of times that a broker gets an empty disk. The broker loses flushed records too. Some properties are no longer checked after a power failure, and a disk replacement has the same effect."),
 }
 
 // The budgets of the model: two bounds, then the rows of budgets.

@@ -36,7 +36,7 @@ func (d *divergentStep) extraRequest() bool {
 }
 
 // corrections lists the changes in behaviour since release c89cdd8. The first
-// entry that explains a step applies. docs/upgrading.md has the same list.
+// entry that explains a step applies.
 var corrections = []struct {
 	text     string
 	explains func(d *divergentStep) bool

@@ -54,11 +54,32 @@ func header(cells ...string) string {
 
 func code(name string) string { return "`" + name + "`" }
 
+// describeConstant returns a constant's description with the subject or condition that help text omits.
+func describeConstant(c model.Constant) string {
+	first, rest, _ := strings.Cut(c.Doc, " ")
+	lower := strings.ToLower(first) + " " + rest
+	switch first {
+	case "Selects", "Enables", "Models", "Injects", "Adds", "Tracks", "Limits", "Gives":
+		return "This constant " + lower
+	case "Maximum":
+		return "This constant limits the " + rest
+	case "A", "An", "The", "Every", "Brokers", "Records", "Retention", "Consumers", "Only", "Some", "Moving":
+		if c.Switch {
+			return "When this constant is on, " + lower
+		}
+	case "After", "Before", "During", "If", "When", "At", "To", "In", "With":
+		if c.Switch {
+			return "This constant turns on the following behavior. " + c.Doc
+		}
+	}
+	return c.Doc
+}
+
 func constantsPage(list []model.Constant) string {
 	out := "# Constants\n\nConstants configure the `kafka` model. Set one with `--set NAME=VALUE` or under `set:` in a " +
 		"spec.\nSome constants have a second name, shown in parentheses. Both names work as input. JSON output uses " +
 		"the second name.\nRun `mc explain NAME` to see the bugs and specs that involve a constant.\n\nThe constant " +
-		"`generation` selects a [protocol version or Kafka release](releases.md).\n"
+		"named `generation` chooses which version of Kafka to model. Its value is a [protocol version or Kafka release](releases.md).\n"
 	var bounds, protocol string
 	for _, c := range list[1:] {
 		name, values := code(c.Display()), strings.ReplaceAll(c.Range(), " |", ",")
@@ -69,9 +90,9 @@ func constantsPage(list []model.Constant) string {
 			values = "a [release](releases.md#releases)"
 		}
 		if kafka.Variants.Selects(c.Name) || slices.ContainsFunc(kafka.Columns, func(col kafka.Column) bool { return col.Name == c.Name }) {
-			protocol += row(name, values, c.Doc, c.Ref)
+			protocol += row(name, values, describeConstant(c), c.Ref)
 		} else {
-			bounds += row(name, values, c.Default, c.Doc)
+			bounds += row(name, values, c.Default, describeConstant(c))
 		}
 	}
 	return out + "\n## Sizes, fault bounds and clients\n\nLimits on events, such as the maximum number of crashes, apply " +
@@ -97,8 +118,8 @@ func releasesPage(list []model.Constant) string {
 	out += "\n## Releases\n\nmc models each Kafka release by changing some constants of a base version. The base is a protocol version or another release. " +
 		"The values of those constants come from the [release history](#release-history). A name such as 3.4 means 3.4.0. " +
 		"For an unlisted version, mc uses the closest earlier listed version and reports this choice.\n\n" +
-		"Select a controller mode with `--set controller=MODE`. For each release, the table lists the default controller mode first and shows the constants for that mode. mc assumes that each release uses the newest `metadata.version` or `inter.broker.protocol.version` that it supports.\n\n" +
-		"In some releases, an ISR expansion or a consumer read takes two steps. In a script, the second step (`send-expand` or `finish-read`) runs immediately, unless the script uses that command itself.\n\n" +
+		"Select a controller mode with `--set controller=MODE`. The table lists each release's default mode first. The last column describes that default mode. mc assumes that each release uses the newest `metadata.version` or `inter.broker.protocol.version` that it supports.\n\n" +
+		"For some releases, the model splits an ISR expansion or a consumer read into two steps, so that it can reproduce a race. In a handwritten trace ([script](scripts.md)), mc normally runs the second step immediately after the first. To delay the second step, write its command (`send-expand` or `finish-read`) where you want it to run.\n\n" +
 		header("Release", "Controller modes", "Based on", "Changed constants")
 	releases := slices.Clone(kafka.Releases)
 	for _, f := range kafka.Variants.Families {
@@ -130,7 +151,7 @@ func historySection(names map[string]string) string {
 		}
 		return text
 	}
-	out := "\n## Release history\n\nEach row describes a bug or an older design. *Changed in* lists the release that removed this behavior from each branch. Branches newer than those listed also have the change. If several rows set the same constant for a release, mc uses the first row. Releases up to 3.8 were checked against the git tags of apache/kafka. Source jars were used for 3.7.2, and for 3.9.0 through 4.3.1. The source of 4.4.0 was not read. The parentheses after a commit hash give the first release with that commit.\n\n" +
+	out := "\n## Release history\n\nEach row describes a bug or an older design. The column *Changed in* names the release that removed the behavior. If the fix was backported, the column names one release per branch. All newer branches have the fix too. If two rows disagree about a release, mc follows the earlier row. Releases up to 3.8 were checked against the git tags of apache/kafka. Source jars were used for 3.7.2, and for 3.9.0 through 4.3.1. The source of 4.4.0 was not read. The parentheses after a commit hash give the first release with that commit.\n\n" +
 		header("Behavior", "Reference", "Controller", "Introduced in", "Changed in", "Source", "Notes")
 	for _, b := range kafka.History {
 		since, until, notes := or(b.Since, "0.10.2 or earlier"), or(strings.Join(b.Until, ", "), "no release"), b.Note

@@ -139,8 +139,7 @@ func (p *Protocol) replicationRules() []draft {
 			"longer than the leader's, the follower truncates to that offset.",
 			p.askLatest, p.tellAskLatest, follower).needs(p.asksRange),
 		r("AskEarliest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log start offset. If the "+
-			"follower's log ends before the leader's log starts, the follower deletes its log and fetches from the "+
-			"leader's log start offset.",
+			"follower's whole log is below that offset, the follower deletes its log and resumes fetching there.",
 			p.askEarliest, p.tellAskEarliest, follower).needs(p.asksRange),
 		r("AskEarliestLocal", "KIP-405", "A follower asks for the leader's first local offset, because the records that it needs have moved to remote storage. The "+
 			"follower deletes its log and fetches from the leader's first local offset.",
@@ -151,7 +150,7 @@ func (p *Protocol) replicationRules() []draft {
 			p.retain, p.tellStart, p.broker("broker"), number("to", 1, int(p.records))).needs(!p.Tiered && p.retentionBudget.some()),
 		r("Copy", "KIP-405", "A leader copies a segment to remote storage, up to its high watermark.",
 			p.copySegment, p.tellCopy, leader, number("to", 1, int(p.records))).needs(p.Tiered),
-		r("RetainLocal", "KIP-405", "A broker deletes its local copy of records that it considers uploaded to remote "+
+		r("RetainLocal", "KIP-405", "A broker deletes old records from its disk, because it believes that they are in remote "+
 			"storage.",
 			p.retainLocal, p.tellRetainLocal, p.broker("broker"), number("to", 1, int(p.records))).needs(p.Tiered && p.retentionBudget.some()),
 		r("RetainRemote", "KIP-405", "A leader deletes the oldest records from remote storage and advances its log start offset.",
@@ -175,7 +174,7 @@ func (p *Protocol) isrRules() []draft {
 			p.shrinkUnheard, p.tellShrinkUnheard, leader, lagging).fault().needs(byLeader && p.CasRetrySeesOwnWrite && p.lostBudget.some()).of(lags),
 		r("ProposeShrink", "KIP-497", "A leader sends AlterPartition to remove lagging followers from the ISR.",
 			p.proposeShrink, p.tellShrink, leader, lagging).counterpart("Shrink").needs(byController).of(lags),
-		r("LagTimeout", "KAFKA-4485", "The high watermark also waits for caught-up followers that have not rejoined the ISR yet. This action ends that wait when such a follower falls behind again.",
+		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR exceeds the lag timeout. The leader stops waiting for that follower before it advances the high watermark.",
 			p.lagQuietly, p.tellLagTimeout, leader, follower).fault().needs(p.HWWaitsForCaughtUp).of(lags),
 		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition for an ISR expansion that it decided on earlier.",
 			p.sendExpand, p.tellSendExpand, leader).needs(byController && p.SplitExpand),

@@ -52,7 +52,7 @@ var Columns = []Column{
 		"Selects how a follower decides where to truncate its log. With `high-watermark`, the follower truncates to its "+
 			"own high watermark. With `epoch-offset`, the follower truncates to the end offset in the "+
 			"OffsetsForLeaderEpoch response. With `epoch-pair`, the follower uses OffsetsForLeaderEpoch to find the last "+
-			"epoch that both logs share, and truncates to the lower of the two logs' end offsets for that epoch. With `on-fetch`, the Fetch response tells "+
+			"epoch that both logs share. That epoch may end at different offsets in the two logs, and the follower truncates to the lower offset. With `on-fetch`, the Fetch response tells "+
 			"the follower where the logs diverge."),
 	flag("fence_fetch", func(p *Protocol) *bool { return &p.FenceFetch },
 		"--  off off on  on  on  on", "KIP-320",
@@ -143,7 +143,7 @@ var Columns = []Column{
 		"The OffsetsForLeaderEpoch response arrives in a separate step, so other events can happen first.").when(needsLookup).ofScenario(),
 	flag("caught_up_by_previous_fetch", func(p *Protocol) *bool { return &p.CaughtUpByPreviousFetch },
 		"on", "KAFKA-4485",
-		"A follower counts as caught up once it reaches the offset where the leader's log ended at the previous fetch."),
+		"The leader remembers its log end offset at each fetch. A follower counts as caught up if its next fetch reaches that offset."),
 	flag("hw_waits_for_caught_up", func(p *Protocol) *bool { return &p.HWWaitsForCaughtUp },
 		"on", "KAFKA-4485",
 		"Before advancing the high watermark, the leader also waits for followers that are outside the ISR but were recently caught up."),
@@ -175,8 +175,7 @@ var Columns = []Column{
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
 		"When a broker rewrites its high watermark checkpoint file, it includes only the partitions that it currently "+
-			"hosts. A partition therefore loses its saved high watermark if the broker rewrites the file before "+
-			"receiving the partition's metadata.").needing("early_checkpoints"),
+			"hosts. A restarted broker hosts a partition only after receiving its metadata. A rewrite before that moment erases the partition's saved high watermark.").needing("early_checkpoints"),
 	flag("marker_removed_after_loading", func(p *Protocol) *bool { return &p.MarkerRemovedAfterLoading },
 		"on  on  on  on  off off off", "KAFKA-10471",
 		"A broker deletes the clean-shutdown file after loading its logs. When off, the broker deletes the "+
@@ -228,12 +227,11 @@ var Columns = []Column{
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
 		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, "+
-			"the follower applies the stale response as long as its leader and fetch offset are unchanged.").when(needsLookup).needing("split_lookup").
+			"the follower ignores the epoch. It discards the response only if its leader or fetch offset has changed.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
-		"A follower discards a fetch response from another leader epoch. When off, the follower applies the stale "+
-			"response as long as its leader and fetch offset are unchanged.").splitFrom("drop_stale_responses"),
+		"A follower discards a fetch response from another leader epoch. When off, the follower ignores the epoch. It discards the response only if its leader or fetch offset has changed.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
 		"A replica fetcher thread can still truncate the log after its broker becomes the partition's leader.").when(needsOnFetch),
@@ -288,8 +286,7 @@ var Columns = []Column{
 			"lose records (found by mc, no upstream ticket).").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
-		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. If "+
-			"the leader missed an epoch, followers may have truncated their logs since it recorded their offsets. "+
+		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The offsets can be wrong, because another broker may have led in between and made the followers truncate. "+
 			"Discarding the offsets is a proposed fix that is not in any Kafka release."),
 	flag("fence_min_isr_change", func(p *Protocol) *bool { return &p.FenceMinIsrChange },
 		"off", "",
@@ -346,7 +343,7 @@ var Columns = []Column{
 	either("reassignment_requests", func(p *Protocol) *bool { return &p.AnyReassignment },
 		"simple | any", "simple", "KIP-455",
 		"Selects which reassignments an operator can request. With `simple`, reassignments do not overlap and the "+
-			"assignment stays sorted by broker number. With `any`, the operator can list the replicas in any order, which sets their priority in elections. A new reassignment can also replace one in progress. The default is `any` in a script that adds replicas or specifies a target assignment.").
+			"assignment stays sorted by broker number. With `any`, the operator can list the replicas in any order, which sets their priority in elections. A new reassignment can also replace one in progress. mc selects `any` automatically if a spec's handwritten steps add replicas or give a target assignment.").
 		ofScenario().needing(asProcess),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
@@ -364,7 +361,7 @@ var Columns = []Column{
 		when("reassigned_by=kraft").needing(asProcess),
 	flag("completes_with_lagging_replica", func(p *Protocol) *bool { return &p.CompletesWithLaggingReplica },
 		"--  --  --  --  off off off", "KAFKA-19975",
-		"A reassignment completes as soon as the added replicas are in the ISR, unless it lowers the replication factor.").
+		"A reassignment completes as soon as the added replicas are in the ISR. A reassignment that lowers the replication factor still waits for all target replicas.").
 		when("reassigned_by=kraft").needing(asProcess),
 	flag("unclean_setting_ignored", func(p *Protocol) *bool { return &p.UncleanSettingIgnored },
 		"off", "KAFKA-12670",
@@ -394,7 +391,7 @@ var Columns = []Column{
 		"",
 		"Selects how a broker restart is modeled. With `at-once`, the broker starts, registers and is unfenced in one "+
 			"step. With `in-steps`, starting, registering and unfencing are separate steps, so the broker can fetch before it"+
-			" registers. Versions without AlterPartition also accept `in-steps`.").when(needsAlter).ofScenario().needing(restarts),
+			" registers. You can use `in-steps` with every Kafka version.").when(needsAlter).ofScenario().needing(restarts),
 	either("metadata", func(p *Protocol) *bool { return &p.AnyNewer },
 		"newest | any-newer", "newest", "",
 		"Selects how a broker catches up when it is several metadata updates behind. With `newest`, the broker skips to "+

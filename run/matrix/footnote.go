@@ -62,11 +62,11 @@ func notApplicable(model, reason string) string {
 func (c Cell) causeSentence() string {
 	switch c.Credit {
 	case Scenario:
-		return "The scenario's configuration causes this violation."
+		return "This violation is caused by the settings that this row uses."
 	case Other:
-		return "The scenario tests for one bug, but this violation has a different cause."
+		return "This violation is not caused by the bug in the row's title."
 	case Part:
-		return "Fixing the scenario's bug is not enough to prevent this violation."
+		return "The violation remains if only the bug in the row's title is fixed."
 	}
 	return ""
 }
@@ -113,7 +113,7 @@ func changes(model string, keys []Turned) string {
 	for i, fix := range fixes {
 		fixes[i] = capital(fix) + seeTickets(keys[i]) + ". Set " + keys[i].Key + "=" + keys[i].Value + " to model this change"
 	}
-	return fmt.Sprintf("The following %d changes together prevent the violation. %s.", len(fixes), strings.Join(fixes, ". "))
+	return fmt.Sprintf("Preventing the violation takes the following %d changes. %s.", len(fixes), strings.Join(fixes, ". "))
 }
 
 // fixSentences gives the changes that remove a violation, any caveat, and related scenarios.
@@ -134,7 +134,7 @@ func (c *Closed) fixSentences(model string) string {
 	}
 	for _, k := range c.Keys {
 		if f, ok := k.finding(); ok {
-			text += fmt.Sprintf(" The setting %s is the proposed fix for a bug described in %s (%s).", f.Fix(), f.Page, wording.FoundByMC)
+			text += fmt.Sprintf(" The setting %s is a proposed fix for a new Kafka bug (%s). For details, see %s.", f.Fix(), wording.FoundByMC, f.Page)
 		}
 	}
 	for _, k := range c.Or {
@@ -153,7 +153,7 @@ func (c *Closed) fixSentences(model string) string {
 		text += " With the fix, " + waiting(c.Waits) + "."
 	}
 	if len(scenarios) > 0 {
-		text += " See also the " + nounSeries("scenario", scenarios) + "."
+		text += " For related failures, see the " + nounSeries("test scenario", scenarios) + "."
 	}
 	return text
 }

@@ -298,7 +298,7 @@ func (t *Table) violatedLegend() string {
 	if all == 1 {
 		noun = "violation"
 	}
-	return fmt.Sprintf("%s A violation without a footnote is caused by the scenario's bug. The table has %d %s: %s.",
+	return fmt.Sprintf("%s A violation without a footnote is caused by the bug in the row's title. The table has %d %s: %s.",
 		plain, all, noun, strings.Join(words, ", "))
 }
 

@@ -3,7 +3,7 @@ name: r03-kafka-6361-broken
 title: "KAFKA-6361: log divergence after fast leader failovers, because truncation stops too early"
 about: >-
   A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader returns the start offset
-  of the next higher epoch in its own log. The returned offset is past the point where the logs diverge. The follower
+  of the next higher epoch in its own log. The two logs can diverge before that offset, so the follower truncates too little. The follower
   keeps records that the leader never had, and resumes fetching. In a cluster: after several unclean leader elections
   on 0.11 or 1.x, followers catch up without logging a truncation, although the replicas' epoch files disagree.
 model: kafka

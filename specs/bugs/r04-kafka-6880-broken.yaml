@@ -4,7 +4,7 @@ title: "KAFKA-6880: log divergence when a zombie follower misses two leader chan
 about: >-
   A broker loses leadership, truncates its uncommitted records, and becomes leader again. A follower that missed both
   changes still has those records. The follower's Fetch request carries no leader epoch, so the leader cannot tell
-  that the follower is stale and accepts the request. The follower then treats its divergent records as committed. In
+  that the follower is stale and accepts the request. The response carries the leader's high watermark, so the follower treats its divergent records as committed. In
   a cluster: a broker has a long GC or network pause, and its metadata lags. Releases before 2.1 log nothing.
 model: kafka
 generation: kip-279

@@ -1,8 +1,7 @@
 name: r07-kafka-7415-broken
 title: "KAFKA-7415: a follower truncates committed records when the new leader has written nothing"
 about: >-
-  A new leader does not add its epoch to the leader epoch cache until it appends a record. If a follower sends
-  OffsetsForLeaderEpoch for an epoch newer than any in the leader's cache, the leader cannot return an end offset. The
+  A new leader does not add its epoch to the leader epoch cache until it appends a record. Until then, a follower's last epoch can be newer than every epoch in the leader's cache. When the follower asks where that epoch ends (OffsetsForLeaderEpoch), the leader cannot answer. The
   follower falls back to truncating to its high watermark, as in KAFKA-1211. In a cluster: after back-to-back
   elections on an idle partition, a broker that supports leader epochs truncates to its high watermark.
 model: kafka

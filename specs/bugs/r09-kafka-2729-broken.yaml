@@ -4,7 +4,7 @@ title: "KAFKA-2729: a leader with a stale zkVersion can never change the ISR aga
 about: >-
   A broker briefly loses its ZooKeeper session. The controller updates the partition state in ZooKeeper, but the
   leader is never notified. ZooKeeper rejects all of the leader's later ISR updates, because the leader never
-  refreshes its cached version. The high watermark keeps waiting for a follower that is gone. In a cluster: the leader
+  refreshes its cached version. The leader therefore cannot remove a failed follower from the ISR, and the high watermark stops advancing. In a cluster: the leader
   repeatedly logs "Cached zkVersion ... not equal to that in zookeeper, skip updating ISR". UnderReplicatedPartitions
   stays above zero until the broker restarts.
 model: kafka

@@ -3,8 +3,7 @@ name: r14-kafka-13141-broken
 title: "KAFKA-13141: data loss when the leader counts a diverging fetch as replication progress"
 about: >-
   The leader tells a follower with a divergent log to truncate. However, the leader also counts all records below that
-  follower's fetch offset as replicated. The leader can then commit records that the follower does not have. Two
-  leaders can commit different records at one offset. In a cluster (2.8.0 only): the leader's high watermark
+  follower's fetch offset as replicated. The leader can then commit records that the follower does not have. If that follower is elected later, it can commit different records at the same offsets. In a cluster (2.8.0 only): the leader's high watermark
   advances at the moment a follower logs a truncation.
 model: kafka
 generation: kip-497

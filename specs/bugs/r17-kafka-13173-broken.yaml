@@ -1,8 +1,7 @@
 name: r17-kafka-13173-broken
 title: "KAFKA-13173: a fenced broker stays in the ISR when two sessions expire together"
 about: >-
-  The controller fences two brokers at once, and computes both ISR changes from the same old state. The ISR change
-  that removes the second broker still lists the first broker. The first broker thus returns to the ISR, and can even
+  The controller fences two brokers at once, and computes both ISR changes from the same old state. The first change removes one broker from the ISR. The second change starts from the old ISR, which still contains that first broker. The first broker thus returns to the ISR, and can even
   become leader. In a cluster: after a rack or network failure, a partition's leader or ISR member is a broker that
   the controller has fenced.
 model: kafka

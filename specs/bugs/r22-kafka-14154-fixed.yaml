@@ -1,8 +1,7 @@
 name: r22-kafka-14154-fixed
 title: "KAFKA-14154: the leader retries an ISR change after a stale controller's NOT_CONTROLLER"
 about: >-
-  With the fix, a controller returns NOT_CONTROLLER if the epochs in a request are newer than those in the
-  controller's own metadata. The leader retries with the active controller. The model omits this retry: only the
+  With the fix, a controller recognizes that it is out of date when a request carries newer epochs than it knows. The controller then returns NOT_CONTROLLER. The leader retries with the active controller. The model omits this retry: only the
   active controller responds to requests. In a cluster: the leader logs NOT_CONTROLLER and a retry.
 model: kafka
 generation: kip-497

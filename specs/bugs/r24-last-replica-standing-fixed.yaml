@@ -2,8 +2,7 @@ name: r24-last-replica-standing-fixed
 formerly: [r24-kip-966-fixed]
 title: "KIP-966: eligible leader replicas keep records safe when the last ISR member loses power"
 about: >-
-  With KIP-966, the high watermark stops while the ISR is smaller than min.insync.replicas. If removing a replica
-  takes the ISR below this minimum, no more records are committed. The removed replica therefore has every committed
+  With KIP-966, the high watermark stops while the ISR is smaller than min.insync.replicas. Suppose that a replica leaves the ISR, and the remaining ISR is below this minimum. Nothing more is committed from then on, so the replica that left still has every committed
   record. The controller tracks such replicas as eligible leader replicas (ELR). After a broker's unclean shutdown,
   the controller removes that broker from both the ISR and the ELR. In a cluster: kafka-topics --describe shows Elr
   and LastKnownElr. The partition waits for an eligible replica instead of electing the one that lost its log.

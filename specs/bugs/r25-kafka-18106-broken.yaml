@@ -1,7 +1,7 @@
 name: r25-kafka-18106-broken
 title: "KAFKA-18106: data loss when a broker loses its log and re-registers before it is fenced"
 about: >-
-  A broker loses its log and registers again after its session has expired, but before the controller has fenced it.
+  A broker crashes and loses its log. Its session expires, but the controller takes a moment to fence it. In that moment, the restarted broker registers again.
   The controller records the new broker epoch and leaves the partition unchanged. The broker stays in the ISR despite
   its empty log, and can even remain leader. In a cluster: a broker restarts abruptly before the controller fences it, and
   the ISR never shrinks.

@@ -4,8 +4,7 @@ title: "KAFKA-19996: below min ISR, a lagging follower joins the ISR at a frozen
 about: >-
   Since 3.7, the high watermark stops while the ISR is smaller than min.insync.replicas. A follower that reaches this
   frozen high watermark joins the ISR, however far it is behind the log end offset. The leader then removes the
-  follower from the ISR for lagging, and the cycle repeats. No committed record is lost, but min.insync.replicas is
-  met only briefly. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with acks=1
+  follower from the ISR for lagging, and the cycle repeats. No committed record is lost, but the ISR keeps falling back below min.insync.replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with acks=1
   traffic and a slow follower.
 model: kafka
 generation: kip-966

@@ -2,8 +2,7 @@ name: r27-kafka-19996-fixed
 title: "KAFKA-19996: before 3.7, a follower joins the ISR far behind only if another lags as much"
 about: >-
   Before 3.7, a small ISR does not stop the high watermark. The leader waits only for ISR members and for followers
-  that were recently caught up. In those releases, a lagging follower can join the ISR only if a second slow replica keeps the high watermark low. Letting the high watermark advance below min ISR would be an unsafe fix: committed records could again be lost when the last ISR member
-  loses power (KIP-966). In a cluster: as in releases before 3.7, the high watermark advances below
+  that were recently caught up. The high watermark therefore moves ahead of a lagging follower, which keeps that follower out of the ISR. The exception is a partition whose high watermark is held back by another slow replica. Returning to the old behavior would not be a safe fix. A lone leader could again commit records and then lose them in a power failure (KIP-966). In a cluster: as in releases before 3.7, the high watermark advances below
   min.insync.replicas.
 model: kafka
 generation: kip-966

@@ -2,8 +2,7 @@ name: r28-kafka-15608-broken
 title: "KAFKA-15608: a move between log directories drops the current epoch from the epoch cache"
 about: >-
   A leader's log moves to another directory before any record is written in the current epoch. The new epoch
-  cache lacks that epoch. Followers get an out-of-range error, and repeat the same fetch until a producer
-  writes. In a cluster: after an intra-broker move (alterReplicaLogDirs), a follower gets OFFSET_OUT_OF_RANGE or
+  cache lacks that epoch. Without that entry, the leader may be unable to look up a follower's last epoch, and returns an out-of-range error. The follower repeats the same fetch until a new record restores the cache entry. In a cluster: after an intra-broker move (alterReplicaLogDirs), a follower gets OFFSET_OUT_OF_RANGE or
   unknown-epoch errors on an idle partition.
 model: kafka
 generation: kip-497

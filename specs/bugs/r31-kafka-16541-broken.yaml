@@ -1,8 +1,7 @@
 name: r31-kafka-16541-broken
 title: "KAFKA-16541: after a power failure, the epoch cache has entries beyond the end of the log"
 about: >-
-  A power failure loses unflushed records, but the leader epoch checkpoint file is written separately and still has
-  entries for the lost records. The broker loads these entries unchanged and uses them to answer OffsetsForLeaderEpoch
+  A broker writes its log and its leader epoch checkpoint file separately. After a power failure, the file can therefore list epochs whose records were lost. The broker loads these entries unchanged and uses them to answer OffsetsForLeaderEpoch
   requests. In a cluster: leader-epoch-checkpoint has a start offset above the end of the recovered log.
 model: kafka
 generation: kip-320

@@ -3,7 +3,7 @@ name: r38-latest-offset-goes-back-broken
 formerly: [r38-kip-207-broken]
 title: "KIP-207: without the fix, the latest offset goes backward after a leader change"
 about: >-
-  A new leader starts with the high watermark from its last fetch as a follower. The new leader reports this high
+  A follower's high watermark lags behind the leader's, so a newly elected leader can start with an outdated value. The new leader reports this high
   watermark to clients as the latest offset, although the previous leader may have reported a higher one. In a
   cluster: right after a leader change, consumer lag turns negative, or offset lookups (GetOffsetShell, seekToEnd) go
   back.

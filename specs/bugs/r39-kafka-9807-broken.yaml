@@ -1,8 +1,7 @@
 name: r39-kafka-9807-broken
 title: "KAFKA-9807: a consumer reads an uncommitted record when a fetch races with an append"
 about: >-
-  If the high watermark equals the log end offset at the start of a consumer fetch, the broker reads to the end of the segment file. A record
-  is appended during the read, and the consumer receives it uncommitted. A leader change can then remove that record.
+  A consumer fetches while every record in the log is committed, so the broker decides to read to the end of the segment file. A producer appends a record during the read. The consumer receives that record although it is not committed. A leader change can then remove that record.
   In a cluster: after a leader change, consumed offsets are beyond the end of the log.
 model: kafka
 generation: kip-966

@@ -2,7 +2,7 @@ name: kafka-725-broken
 title: "KAFKA-725: a new leader's stale high watermark resets a consumer's offset"
 about: >-
   The consumer has read every committed record from b1. b2 has the same records but becomes leader with a lower high
-  watermark. b2 rejects the consumer's offset as out of range, although no record was lost. In a cluster (development builds before
+  watermark. The consumer's offset is above that high watermark, so b2 rejects the offset as out of range. No record was lost. In a cluster (development builds before
   0.10.0): after a leader change, consumers reset their offsets. The consumers reread records if
   auto.offset.reset=earliest, and skip records if auto.offset.reset=latest.
 model: kafka

@@ -1,7 +1,7 @@
 name: kafka-10101-broken
 title: "KAFKA-10101: data loss when log recovery advances the recovery point without flushing"
 about: >-
-  After a process crash, b2 moves its recovery point past an unflushed record. A power failure then corrupts that
+  The recovery point is the offset below which a broker assumes that its log is safely on disk. After a process crash, b2 moves its recovery point past a record that it has not flushed. A power failure then corrupts that
   record. The next log recovery does not check the record because it is below the recovery point. b2 appears caught
   up, joins the ISR and becomes leader with the corrupt record. In a cluster (up to 2.7): after two failures in a row,
   an in-sync follower returns CORRUPT_MESSAGE once it becomes leader.

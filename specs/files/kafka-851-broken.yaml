@@ -2,7 +2,7 @@ name: kafka-851-broken
 title: "KAFKA-851: data loss when a follower loses its high watermark checkpoint and truncates to 0"
 about: >-
   After a restart, b2 rewrites its high watermark checkpoint file before it knows all its partitions. The new file
-  omits one partition's high watermark. b2 then truncates to high watermark 0 while still in the ISR. When b1 is
+  omits one partition's high watermark. The missing high watermark defaults to 0, so b2 truncates its whole log while still in the ISR. When b1 is
   fenced, b2 becomes leader without the committed record. In a cluster (prerelease 0.8, on every restart): the file
   replication-offset-checkpoint shrinks, and followers copy their logs again from offset 0.
 model: kafka

@@ -50,7 +50,7 @@ scenes:
     until: 17
   - title: The same steps with KIP-279
     text: >-
-      With KIP-279, the leader finds its largest epoch that does not exceed the requested epoch. The response contains
+      With KIP-279, the leader looks for the requested epoch in its cache. If that epoch is missing, the leader uses the closest earlier epoch. The response contains
       that epoch and its end offset. The follower also looks up where the returned epoch ends in its own log. The
       follower then truncates to the lower of the two end offsets. If the returned epoch is not in the follower's epoch
       cache, the follower repeats the request with an earlier epoch.

@@ -55,7 +55,7 @@ scenes:
   - title: Without the maximal ISR, a record is lost
     text: >-
       This section adds a deliberate bug to the model (shrink_eagerly=on). The leader commits records
-      without b2 as soon as it asks the controller to remove b2 from the ISR. If the bug changes a step, the lesson also shows that step without the bug.
+      without b2 as soon as it asks the controller to remove b2 from the ISR. For comparison, each affected step is also shown as it would run without the bug.
     run: lesson-kip-497-eager-shrink
     against: {set: {shrink_isr_before_confirmation: "off"}}
     until: 4
@@ -69,7 +69,7 @@ scenes:
     predict:
       question: Can the controller tell from the AlterPartition request that b2 has restarted?
       answer: >-
-        No. The leader epoch has not changed, so the controller adds b2 to the ISR. The KIP-903 lesson covers this bug.
+        No. The request's epochs are still current and say nothing about restarts, so the controller adds b2 to the ISR. The KIP-903 lesson covers this bug.
       after: 10
       sees: b2 in isr and leo(b2) = 0 and leader_epoch = 0
 exercises:

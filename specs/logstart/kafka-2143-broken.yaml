@@ -3,7 +3,7 @@ title: "KAFKA-2143: a follower that was briefly ahead of the leader deletes its 
 about: >-
   After an unclean leader election, leader b2 has one record and follower b1 has three. b1's fetch is out of range, so
   b1 asks b2 for the log end offset. Before b2 handles that request, b2 appends three more records. b2's log is now
-  the longer one. b1's fetch offset no longer looks too high, so b1 wrongly concludes that the offset was too low. b1 deletes its entire log. In a cluster
+  the longer one. b1 sees that it is not ahead of the leader. It wrongly concludes that it must have fallen behind the start of the leader's log. b1 therefore deletes its entire log and starts over. In a cluster
   (0.8.2 and 0.9.0.0): the follower logs "Replica ... is out of range ... reset to offset 0" and copies the whole
   partition again.
 model: kafka

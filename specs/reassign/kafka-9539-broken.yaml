@@ -3,7 +3,7 @@ title: "KAFKA-9539: data loss when a delayed StopReplica request deletes an in-s
 about: >-
   A reassignment removes b3, but the StopReplica request is delayed. A second reassignment adds b3 back, and b3
   rejoins the ISR. The delayed StopReplica request then reaches b3. The request carries no leader epoch, so b3 cannot
-  tell that the request is stale. b3 deletes its log. In a cluster (up to 2.5): after quick reassignments away from a
+  tell that the request is stale. b3 deletes its log while it is in the ISR. If b3 is then elected, committed records are lost. In a cluster (up to 2.5): after quick reassignments away from a
   broker and back, a replica in the ISR has no log.
 model: kafka
 generation: "2.1"

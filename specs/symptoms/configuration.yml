@@ -11,7 +11,7 @@ entries:
       stopping even one replica blocks acks=all writes.
     releases: all; with ELR enabled, Kafka rejects per-broker values because the brokers and the controller must use the same value
     next: >-
-      Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas unblocks producers immediately. After you lower the setting on an idle partition, the high watermark does not advance until the next write.
+      Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas unblocks producers immediately. The change itself does not advance the high watermark, so an idle partition stays stalled until the next write.
     see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, R24, R32, R34]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]
@@ -27,7 +27,7 @@ entries:
     by: brokers
     is: setting
     means: >-
-      The leader removes a follower from the ISR when the follower has not caught up for this long. The model does not measure time, so any follower can time out at any step. The model constant lag_timeouts sets the maximum number of follower timeouts. Handwritten scenarios (scripts) can simulate time. In a script, set this timeout with the `lag` key of the `clock` section.
+      The leader removes a follower from the ISR when the follower has not caught up for this long. The model does not measure time, so any follower can time out at any step. The model constant lag_timeouts sets the maximum number of follower timeouts. Handwritten scenarios (scripts) can simulate time. To set this timeout in such a scenario, use the key "lag" in its "clock" section.
     releases: the default is 30 seconds since 2.5 and 10 seconds before
     next: >-
       A low value makes followers leave and rejoin the ISR repeatedly. A high value makes acks=all requests wait longer
@@ -39,7 +39,7 @@ entries:
     is: setting
     means: >-
       The broker flushes a log to disk after this many records. With a value of 1, power failures lose no acknowledged
-      records, but every write costs an fsync. Flushing does not protect against a replaced disk or an unclean leader election. Records can also still be lost when leadership moves away from a broker and quickly back.
+      records, but every write costs an fsync. Flushing does not protect against a replaced disk or an unclean leader election. Flushing also does not prevent a rare bug that loses records when a broker loses leadership and quickly regains it.
     releases: >-
       flushing protects acknowledged records since 2.7; earlier releases can lose even flushed records because of a log recovery bug (KAFKA-10432) or a truncation bug (KAFKA-1211, up to 0.10.2)
     next: >-
@@ -87,7 +87,7 @@ entries:
       restart_before_fence lets a broker restart before it is fenced.
     releases: the default is 9 seconds with KRaft and 18 seconds with ZooKeeper (6 seconds before 2.5)
     next: >-
-      Upgrade to Kafka 4.0 or later to avoid KAFKA-18106. With that bug, a broker that lost records in a power failure can register again before it is fenced, and so stay in the ISR.
+      Upgrade to Kafka 4.0 or later to avoid KAFKA-18106. With that bug, a broker stays in the ISR if it restarts before the controller fences it. The broker can then be elected even if a power failure destroyed some of its records.
     see: [fences, Fence, restart_before_fence, R25, session-fence-by-the-controller]
   - name: replication.factor
     words: [replication.factor, default.replication.factor, RF]
@@ -142,7 +142,7 @@ entries:
     is: setting
     means: >-
       An idempotent producer adds sequence numbers to records, so the leader can detect retries. Without idempotence, a
-      retry after a lost response duplicates the record. The model has one idempotent producer. To detect a retry in the model, the leader looks up the producer's latest sequence number in the partition log.
+      retry after a lost response duplicates the record. The model has one idempotent producer. The model's leader detects retries by reading the sequence numbers in its log.
     releases: since 0.11, on by default since 3.0
     next: Do not rely on mc for problems with producer epochs, producer state snapshots or retries within transactions.
     see: [idempotence, retries, no-duplicate-committed, sequence-in-order, retry-broken]

@@ -62,7 +62,7 @@ entries:
     is: setting
     means: >-
       Leaders upload closed segments to remote storage, after which brokers can delete their local copies. The model
-      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. In KAFKA-15241, a new leader skips offsets that the previous leader already uploaded, even if its own records at those offsets differ. The skipped records never reach remote storage, so deleting the local segments loses them.
+      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. In KAFKA-15241, a new leader does not upload offsets that the previous leader already uploaded. After an unclean election, however, the new leader can have different records at those offsets. The skipped records never reach remote storage, so deleting the local segments loses them.
     releases: since 3.6
     left_out: consumers that read from remote storage, and partitions that already have records in remote storage when a check starts
     next: For details on a tiered storage bug, pass its ticket (KAFKA-15241, KAFKA-16452 or KAFKA-16146) to `mc explain`.

@@ -5,7 +5,7 @@ entries:
     by: the controller, to a starting broker
     is: remedy
     means: >-
-      A broker restarted and tried to register while its old session was still active. The broker retries until that session expires, and no records are lost. The wait gives the controller time to remove the broker from the ISR, in case the restart lost unflushed records.
+      A broker restarted and tried to register while its old session was still active. The broker retries until that session expires, and no records are lost. This wait is a safeguard, because a crashed broker may have lost unflushed records. When the old session expires, the controller removes the broker from the ISR.
     releases: all with KRaft; before 4.0, a broker could re-register between session expiry and fencing (KAFKA-18106)
     next: Wait for broker.session.timeout.ms. If the error persists, check whether two brokers have the same ID.
     see: [R25, KAFKA-18106, restart_before_fence, rereg_removes_isr]

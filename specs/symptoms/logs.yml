@@ -39,7 +39,7 @@ entries:
     is: harm
     means: >-
       The follower is deleting records that it considered committed. If the new leader lacks them, records acknowledged
-      with acks=all are lost. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). In data loss tests on real brokers, the warning appeared in Kafka 4.3.1 and 4.4.0 but not in 3.9.1, 4.0.0 or 4.1.1.
+      with acks=all are lost. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). In tests that lost data on real brokers, Kafka 4.3.1 and 4.4.0 logged the warning. Kafka 3.9.1, 4.0.0 and 4.1.1 did not.
       Before 3.3.3 and 3.4.1, the warning can also appear without a loss (KAFKA-14704).
     releases: >-
       the loss is possible in all releases after a power failure, an unclean election or two rapid leader changes; up to
@@ -66,8 +66,7 @@ entries:
     releases: all; followers truncate to the high watermark up to 0.10.2 and by leader epoch since 0.11
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand,
-      find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker deleted committed records. A
-      follower's high watermark can be stale, especially after a restart, so this comparison can miss a loss.
+      find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker deleted committed records. This check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart.
     see: [R40, truncation, KIP-101, KIP-279, KIP-320, where-a-follower-cuts]
   - name: truncation-has-no-effect
     words:
@@ -130,8 +129,7 @@ entries:
     by: a leader
     is: depends
     means: >-
-      A follower has rejoined the ISR. This line rarely indicates a problem. Older releases could admit a follower that lacked
-      committed records, was fenced or shutting down, or had an empty disk. Electing such a follower can lose committed
+      A follower has rejoined the ISR. This line rarely indicates a problem. However, bugs in older releases let unsafe followers join the ISR. Examples are a fenced broker and a broker that lacks committed records. Electing such a follower can lose committed
       records. An empty broker list after "ISR updated to" indicates the bug KAFKA-15353, in which the leader requests an empty ISR.
     releases: >-
       up to 2.0.0, a follower could join the ISR without all committed records. Before 3.3, a broker could join the ISR while fenced or shutting down. Before 3.5, a broker could join the ISR with an empty disk
@@ -147,7 +145,7 @@ entries:
     is: harm
     means: >-
       A retried AlterPartition request contained an empty ISR. If the controller accepts the request, the leader rejects
-      acks=all writes although all brokers are up. If the controller rejects the request, the ISR stops changing.
+      acks=all writes although all brokers are up. If the controller rejects the request, the leader's ISR change stays pending and blocks later changes.
     releases: 3.5.0 and 3.5.1
     next: Move leadership to another broker, or restart the leader.
     see: [R29, KAFKA-15353, controller_checks_leader_in_isr, retry_empties_isr]
@@ -177,8 +175,7 @@ entries:
     releases: all
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand,
-      find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker deleted committed records. A
-      follower's high watermark can be stale, especially after a restart, so this comparison can miss a loss. Some
+      find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker deleted committed records. This check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart. Some
       releases log no warning when they truncate committed records (KAFKA-19474).
     see: [follower-hw-monotone, follower-high-watermark-may-fall, leader-hw-monotone]
   - name: no-clean-shutdown-file
@@ -289,8 +286,7 @@ entries:
     is: depends
     means: >-
       The requested offset is outside the leader's local log. Without tiered storage, this error means that a follower or consumer is ahead of
-      the leader's log end offset. With tiered storage in Kafka 3.6 and 3.7, every fetch fails if the leader's high
-      watermark is below its local log start offset.
+      the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 also causes this error. The leader fails every fetch while its high watermark points to a record that is only in remote storage.
     releases: all; the tiered storage bug affects 3.6 and 3.7 (KAFKA-16452)
     next: Check the requested offset and whether the topic sets remote.storage.enable.
     see: [KAFKA-16452, hw_position_must_be_local, out_of_range]
@@ -307,8 +303,8 @@ entries:
       The controller chose an unclean election, so acknowledged records may be lost. The new leader is not known to have
       every committed record. When the other replicas return, they delete the records that the new leader lacks. An
       administrator can request this election even if unclean.leader.election.enable is false. A restarted controller
-      can log an old election again.
-      With ELR enabled, Kafka also counts the re-election of a crashed last leader (lastKnownElr) as unclean. That
+      replays its metadata log, so the line may describe an old election.
+      With ELR enabled, the controller re-elects the previous leader (lastKnownElr) if no safe replica remains. Kafka logs that election as unclean too. That
       election loses records only if the broker lost unflushed data.
     next: >-
       Back up the partition's directory on the other replicas before you restart them. To check for lost records, pass
@@ -321,8 +317,7 @@ entries:
     by: the controller
     is: depends
     means: >-
-      Kafka labelled this change UNCLEAN, but the details in the log line do not indicate an unclean election. Kafka 4.0 and earlier can wrongly label a completed reassignment UNCLEAN. Since 4.1, Kafka applies it to every change while the partition recovers from
-      an earlier unclean election.
+      Kafka labelled this change UNCLEAN, but the details in the log line do not indicate an unclean election. Kafka 4.0 and earlier can wrongly label a completed reassignment UNCLEAN. Since 4.1, the label can refer to an earlier unclean election. Kafka repeats the label on every change until the partition has recovered from that election.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [unclean_elections]
   - name: leader-recovering
@@ -348,7 +343,7 @@ entries:
       The broker starts to lead the partition in a new leader epoch. Leader changes are routine during topic creation,
       restarts and reassignments. The line looks the same after a clean and an unclean election.
     next: >-
-      If the starting offset is below an earlier high watermark of the partition, the leader lacks committed records. To
+      Compare the offset in this line with the high watermarks that brokers logged earlier. If the offset is lower, the new leader lacks committed records. To
       check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Elect, Learn]
   - name: become-follower
@@ -491,7 +486,7 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The follower stops fetching this partition until it learns a new leader epoch. This pause is routine during a leader change, when the broker first logs "has an older epoch". If an exception caused the failure, the follower can stay out of the ISR until the next leader epoch.
+      The follower stops fetching this partition until it learns a new leader epoch. If the preceding line says "has an older epoch", the pause is a routine part of a leader change. If an exception caused the failure, the follower can stay out of the ISR until the next leader epoch.
     releases: since 2.3 (KIP-461)
     next: Read the preceding line. If FailedPartitionsCount stays above 0, fix the cause and restart the follower.
     see: [KIP-461]
@@ -559,8 +554,7 @@ entries:
     by: a broker during startup
     is: harm
     means: >-
-      Log recovery found invalid or missing data and discards part of the log. Committed records survive only if a
-      replica that still has them leads the partition.
+      Log recovery found invalid or missing data and discards part of the log. If the discarded part held committed records, they survive only if the leader has an intact copy.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [torn_writes, LossyCrash]
   - name: replica-deleted
@@ -581,8 +575,7 @@ entries:
     by: a broker
     is: normal
     means: >-
-      The broker is moving a replica between its log directories. The line concerns the new copy, which replaces the
-      original once it has caught up.
+      The broker is moving a replica between its log directories. The "future replica" is the copy in the new directory. That copy replaces the original after catching up.
     see: [KAFKA-15608]
   - name: log-start-advanced
     words:

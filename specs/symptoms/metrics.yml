@@ -61,7 +61,7 @@ entries:
     by: a leader
     is: depends
     means: >-
-      This metric counts partitions that have a replica outside the ISR. A nonzero value is normal while a broker is down. If the value stays above 0 with all brokers running, a follower is failing to rejoin the ISR. The follower's fetcher thread may have died. Under continuous writes, the follower may never quite catch up with the leader. In ZooKeeper mode, the leader's ISR updates may be failing because its cached zkVersion is stale. Finally, the leader may be raising its epoch start offset by mistake (KAFKA-13790). A follower cannot rejoin the ISR until it reaches that offset.
+      This metric counts partitions that have a replica outside the ISR. A nonzero value is normal while a broker is down. If the value stays above 0 with all brokers running, a follower is failing to rejoin the ISR. The follower's fetcher thread may have died. Under continuous writes, the follower may never quite catch up with the leader. In ZooKeeper mode, the leader's ISR updates may be failing because its cached zkVersion is stale. Finally, a follower can rejoin only after reaching the offset at which the leader's epoch began. With the bug KAFKA-13790, the leader keeps moving that offset forward.
     releases: >-
       all; a follower can be kept out of the ISR by a stale zkVersion (up to 2.6), by continuous writes (up to 0.10.1) or by a dead fetcher thread (up to 2.2)
     next: Check the leader's log for rejected ISR changes and the follower's log for fetcher errors.
@@ -77,7 +77,7 @@ entries:
     by: a leader
     is: depends
     means: >-
-      Followers repeatedly leave and rejoin the ISR. A slow or throttled follower can make the ISR flap in any release. Up to Kafka 2.0, a bug also makes the ISR flap on idle partitions. Since 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. Meanwhile, acks=1 writes keep extending the leader's log. A follower needs only to reach the stalled high watermark, so it can rejoin the ISR while far behind the leader. No records are lost, but the lagging follower may soon be removed from the ISR again.
+      Followers repeatedly leave and rejoin the ISR. A slow or throttled follower can make the ISR flap in any release. Up to Kafka 2.0, a bug also makes the ISR flap on idle partitions. Since 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. Meanwhile, acks=1 writes keep extending the leader's log. A follower rejoins the ISR as soon as it reaches the high watermark. Because the high watermark is stalled, that follower may still be far behind the leader. No records are lost, but the lagging follower may soon be removed from the ISR again.
     releases: all; up to 2.0, the ISR can also flap on idle partitions; since 3.7, it can flap while it is smaller than min.insync.replicas
     next: >-
       Check whether the partition has traffic, whether its ISR is below min.insync.replicas, and how far the follower

@@ -10,8 +10,7 @@ entries:
     next: >-
       Back up the data of all replicas. To check for lost records, pass the logs of all brokers and controllers to `mc
       validate`. To check by hand, find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker
-      deleted committed records. A follower's high watermark can be stale, especially after a restart, so this
-      comparison can miss a loss. Some releases log no warning when they truncate committed records (KAFKA-19474).
+      deleted committed records. This check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart. Some releases log no warning when they truncate committed records (KAFKA-19474).
     see: [R24, R25, R34, R40, R33, R19, R05, R01, R14, reelected-leader-keeps-remotes, acked-one-lost, committed-on-leader]
   - name: two leaders
     words: [two leaders, split brain, zombie, zombie leader, two brokers lead, two brokers think that they are the leader, stale leader]
@@ -29,8 +28,7 @@ entries:
     by: consumers
     is: depends
     means: >-
-      Up to Kafka 2.1, a new leader can report a stale high watermark as the latest offset. In later releases, only a
-      former leader that has not learned of the election can report a stale offset. A stale latest offset does not mean that records are lost. If a record disappears after a consumer read it from the leader, a committed record was lost. Before Kafka 3.5, a consumer could also read an uncommitted record from a follower (KAFKA-14704).
+      Up to Kafka 2.1, a new leader can report a stale high watermark as the latest offset. Later releases fix that problem. However, a former leader can still report a stale offset until it learns that it was replaced. A stale latest offset does not mean that records are lost. If a record disappears after a consumer read it from the leader, a committed record was lost. Before Kafka 3.5, a consumer could also read an uncommitted record from a follower (KAFKA-14704).
     releases: since 2.2 (KIP-207), a new leader no longer reports a stale latest offset, but a former leader still can
     next: If records are missing from the log, look for an unclean leader election or a power failure.
     see: [R38, KIP-207, latest-offset-monotone, consumer-repeatable, R15, R39]
@@ -109,7 +107,7 @@ entries:
     is: depends
     means: >-
       acks=all requests wait because the high watermark is not advancing. A follower in the ISR may have stopped
-      fetching, or an ISR change may be stuck. Before Kafka 3.6, the high watermark could also be held back by a follower that was not allowed to join the ISR. Since 3.7, the high watermark does not advance while the ISR is below min.insync.replicas. The
+      fetching, or an ISR change may be stuck. Before Kafka 3.6, the leader could also keep waiting for a follower that was fenced or shutting down, even outside the ISR. Since 3.7, the high watermark does not advance while the ISR is below min.insync.replicas. The
       stall loses no records.
     releases: >-
       all releases can stall until the leader removes the slow follower from the ISR. Longer stalls are caused by KAFKA-2729 (up to 2.6), KAFKA-13091 (2.7
@@ -121,7 +119,7 @@ entries:
     by: developers of Kafka
     is: depends
     means: >-
-      Kafka raises the leader epoch when a reassignment removes a replica. KAFKA-15324 proposed leaving the epoch unchanged, but was never merged. Set reassignment_raises_epoch=never to model KAFKA-15324. If the epoch stays the same, an outdated request to add the removed replica to the ISR still looks valid. The controller must then reject ISR members that are no longer assigned to the partition. With that safeguard, mc finds no data loss, although only small configurations have been checked. The ZooKeeper controller in Kafka 2.8 lacks the safeguard, so KAFKA-15324 would let a removed replica rejoin the ISR.
+      Kafka raises the leader epoch when a reassignment removes a replica. KAFKA-15324 proposed leaving the epoch unchanged, but was never merged. Set reassignment_raises_epoch=never to model KAFKA-15324. The risk is that a leader with outdated metadata asks to add the removed replica to the ISR. Without a new leader epoch, that request can look valid. The controller must therefore check that every ISR member is still assigned to the partition. With that safeguard, mc finds no data loss, although only small configurations have been checked. The ZooKeeper controller in Kafka 2.8 lacks the safeguard, so KAFKA-15324 would let a removed replica rejoin the ISR.
     releases: only releases before 0.8.1 remove a replica without raising the leader epoch (KAFKA-1097)
     next: Run mc explain KAFKA-15324, and compare the specs kafka-15324-search and kafka-15324-unchecked.
     see: [KAFKA-15324, reassignment_raises_epoch, controller_checks_replicas, KAFKA-1097, KAFKA-1170]
@@ -131,7 +129,7 @@ entries:
     by: operators
     is: depends
     means: >-
-      A reassignment adds the new replicas, waits for them to join the ISR, and then removes the old replicas. In KRaft mode up to Kafka 3.7, the controller can remove the old replicas while a replica that belongs to both the old and the new assignment is out of sync. The ISR can then be smaller than min.insync.replicas. In ZooKeeper mode up to Kafka 2.5, removing a replica and then adding it back is unsafe. The StopReplica request for the removal can arrive late and delete the new copy.
+      A reassignment adds the new replicas, waits for them to join the ISR, and then removes the old replicas. In KRaft mode up to Kafka 3.7, the controller waits only for the newly added replicas. It does not check that the replicas that it keeps are in sync. Removing the old replicas can therefore leave the ISR smaller than min.insync.replicas. In ZooKeeper mode up to Kafka 2.5, removing a replica and then adding it back is unsafe. The StopReplica request for the removal can arrive late and delete the new copy.
     releases: all
     next: Check that all target replicas are in the ISR before you treat a reassignment as complete.
     see: [reassignment, KAFKA-15665, KAFKA-9539, KAFKA-5758, KAFKA-1097, reassignment-ends-in-sync]

@@ -1,8 +1,7 @@
 name: kafka-16452-broken
 title: "KAFKA-16452: a leader whose high watermark is in tiered storage fails every fetch"
 about: >-
-  All records are in remote storage, and b2's local log starts at offset 3. b2 crashes before checkpointing its high
-  watermark, restarts with high watermark 0 and becomes leader. To advance the high watermark, a Kafka 3.6 or 3.7
+  All records are in remote storage, and b2's local log starts at offset 3. b2 crashes before it checkpoints its high watermark, so it restarts with a high watermark of 0. b2 then becomes leader. To advance the high watermark, a Kafka 3.6 or 3.7
   leader must first find the old high watermark in a local segment. Offset 0 is only in remote storage, so every fetch
   fails. In a cluster: the leader logs "OffsetOutOfRangeException: Received request for offset 0 ... but we only have
   log segments upto", followers never catch up, and acks=all requests time out.

@@ -92,7 +92,7 @@ func roleOf(b *kafka.Broker) int {
 func (a *asked) ofBrokers() {
 	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) })
 	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) })
-	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the log has been copied to remote storage, as far as this broker knows.",
+	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log is in remote storage.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) })
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) })
 	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
@@ -125,7 +125,7 @@ func (a *asked) ofLeaders() {
 	a.of("pending", a.thing(a.pending), "A leader's ISR change that is not confirmed: none, expand, shrink, or decided (an expansion "+
 		"that is not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) })
 	a.of("epoch_start", aNumber, "The start offset of the leader's epoch.", func(b *kafka.Broker) int { return int(b.EpochStart) })
-	a.add("waiting", a.brokers[:1], a.set(a.record), "The records whose acks=all requests are waiting at a current or former leader.",
+	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) })
 	known := func(s *kafka.State, f, l int) int {
 		if end := s.Brokers[l].Remotes[f].End; end.Known() && f != l {

@@ -29,7 +29,7 @@ func init() {
 			"1 or 0. The `values` argument names the records.", produce},
 		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. The `values` argument names the record.", halfAppended},
 		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. With the " +
-			"`early` argument, the response carries the high watermark that the leader had before it handled the request. If the script has paused the follower, the follower sends nothing, and the leader handles the request that is already in flight. Use the `parked` argument to make the leader respond to that request.", fetch},
+			"`early` argument, the response carries the high watermark that the leader had before it handled the request. A paused follower cannot send a new request, but its last request may still be waiting at the leader. Pass the `parked` argument to make the leader respond to the waiting request.", fetch},
 		{"respond", "follower", "A follower processes the response that the leader sent to it.", each("Respond", running)},
 		{"replicate", "follower rounds", "Each follower fetches and processes the response, for the given number of rounds.", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
@@ -54,7 +54,7 @@ func init() {
 		{"min-isr", "to", "An operator changes min.insync.replicas.", minIsr},
 
 		{"kill", "broker", "A broker process crashes without losing data.", each("Kill", anyhow)},
-		{"crash", "broker keeps", "A broker suffers a power failure and loses unflushed records. The `keeps` argument is the total number of records left in the log.", crash},
+		{"crash", "broker keeps", "A broker suffers a power failure and loses unflushed records. The `keeps` argument says how many records survive in the broker's log.", crash},
 		{"stop", "broker", "A broker completes its controlled shutdown.", each("Stop", running)},
 		{"replace-disk", "broker", "A broker gets an empty disk. A running broker crashes first.", each("ReplaceDisk", anyhow)},
 		{"restart", "broker", "A broker starts and registers.", restart},
