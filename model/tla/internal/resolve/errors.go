@@ -1,0 +1,94 @@
+package resolve
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/model"
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/syntax"
+)
+
+// catch, when deferred, stores a Diagnostic from a panic in *err.
+func catch(err *error) {
+	switch r := recover().(type) {
+	case nil:
+	case *source.Diagnostic:
+		*err = r
+	default:
+		panic(r)
+	}
+}
+
+// must passes the Diagnostic of a parser on to catch.
+func must[T any](result T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return result
+}
+
+func semanticError(at source.Span, format string, args ...any) *source.Diagnostic {
+	return source.Errorf(source.Semantic, at, format, args...)
+}
+
+func configError(at source.Span, format string, args ...any) *source.Diagnostic {
+	return source.Errorf(source.Configuration, at, format, args...)
+}
+
+func arguments(n int) string {
+	switch n {
+	case 0:
+		return "no arguments"
+	case 1:
+		return "1 argument"
+	}
+	return fmt.Sprintf("%d arguments", n)
+}
+
+// suggestion returns a remedy for a misspelled name, or "".
+func suggestion(name string, known []string) string {
+	const longest = 100 // the comparison takes quadratic time
+	if len(name) > longest {
+		return ""
+	}
+	if i := slices.IndexFunc(known, func(k string) bool { return k != name && strings.EqualFold(k, name) }); i >= 0 {
+		return fmt.Sprintf("did you mean %q?", known[i])
+	}
+	return strings.TrimPrefix(model.DidYouMean(name, known), ", ")
+}
+
+// undefined explains why a name is not in scope.
+func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
+	d := semanticError(name.Span, "%s is not defined", name.Name)
+	if name.Name == "-." {
+		d.Message = "unary minus is not defined"
+	}
+	if slices.Contains(b.defining, name.Name) {
+		return d.WithRemedy("to use %s in its own definition, declare it with RECURSIVE first", name.Name)
+	}
+	if later := findOperator(b.module.tree, name.Name); later != nil {
+		return d.WithNote(later.Name.Span, "the definition comes later").WithRemedy("move the definition before its first use")
+	}
+	for _, m := range b.loader.bound {
+		if s := m.scope.symbols[name.Name]; s != nil && s.local && s.target == nil {
+			return d.WithNote(s.span, "the definition in module %s is LOCAL", m.name)
+		}
+	}
+	for _, library := range slices.Concat(standardModules, []string{"Functions", "FiniteSetsExt", "SequencesExt"}) {
+		if def := findOperator(parseLibrary(library), name.Name); def != nil && !def.Local {
+			return d.WithRemedy("add %s to EXTENDS", library)
+		}
+	}
+	return d.WithRemedy("%s", suggestion(name.Name, b.scope.names()))
+}
+
+func findOperator(tree *syntax.Module, name string) *syntax.OperatorDef {
+	for _, unit := range tree.Units {
+		if def, ok := unit.(*syntax.OperatorDef); ok && def.Name.Name == name {
+			return def
+		}
+	}
+	return nil
+}

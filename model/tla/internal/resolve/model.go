@@ -1,0 +1,152 @@
+package resolve
+
+import (
+	"slices"
+
+	"mc/model/tla/internal/config"
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/syntax"
+)
+
+// A modelBuilder lowers the formulas that a configuration names.
+type modelBuilder struct {
+	*lowerer
+	loader  *loader
+	module  *module
+	cfg     *config.Config
+	spec    *ir.Spec
+	ignored []syntax.Ident // names that are assigned but not declared
+}
+
+func buildModel(root *module, cfg *config.Config, l *loader) *ir.Spec {
+	spec := &ir.Spec{Name: root.name, CheckDeadlock: cfg.CheckDeadlock}
+	b := &modelBuilder{lowerer: newLowerer(&overrides{}), loader: l, module: root, cfg: cfg, spec: spec}
+	b.declareVariables()
+	b.assign()
+	// TLC checks the assumptions of extended modules, but not those of instances.
+	for _, s := range root.assumptions {
+		spec.Assumptions = append(spec.Assumptions, ir.Formula{Name: s.name, Span: s.extent, Expr: b.formula(s.body, b.root)})
+	}
+	spec.Invariants = b.section("INVARIANT", ir.StateLevel, cfg.Invariants...)
+	spec.Properties = b.section("PROPERTY", ir.TemporalLevel, cfg.Properties...)
+	// In the other sections, TLC fails only when it evaluates a misplaced prime.
+	spec.Constraints = b.section("CONSTRAINT", ir.ActionLevel, cfg.Constraints...)
+	spec.ActionConstraints = b.section("ACTION_CONSTRAINT", ir.ActionLevel, cfg.ActionConstraints...)
+	spec.Symmetry = b.optional("SYMMETRY", ir.ConstantLevel, cfg.Symmetry)
+	spec.View = b.optional("VIEW", ir.ActionLevel, cfg.View)
+	spec.Alias = b.optional("ALIAS", ir.ActionLevel, cfg.Alias)
+	b.behavior()
+	b.refuseSections()
+	b.refuseOperators()
+	spec.ModelValues = distinct(spec.ModelValues)
+	spec.Names = distinct(slices.Concat(cfg.Words(), internedNames(root.name, l.modules), b.texts))
+	return spec
+}
+
+func (b *modelBuilder) declareVariables() {
+	for i, s := range variableOrder(b.module) {
+		b.variables[s.name] = &ir.Variable{Name: s.name, Index: i, Span: s.span}
+		b.spec.Variables = append(b.spec.Variables, b.variables[s.name])
+	}
+	for s := range b.module.scope.all() {
+		if s.kind == variableSymbol {
+			b.spec.Declared = append(b.spec.Declared, b.variables[s.name])
+		}
+	}
+}
+
+// named returns the use of a definition that the configuration names.
+func (b *modelBuilder) named(keyword string, name syntax.Ident) *term {
+	s := b.module.lookup(name)
+	if len(s.params) > 0 {
+		panic(configError(name.Span, "%s needs a definition without parameters, but %s takes %s", keyword, s.name, arguments(len(s.params))))
+	}
+	if at := b.meaning(s, b.root).symbol.extent; at.IsValid() {
+		return call(at, s)
+	}
+	return call(name.Span, s)
+}
+
+func (b *modelBuilder) section(keyword string, limit ir.Level, names ...syntax.Ident) []ir.Formula {
+	var formulas []ir.Formula
+	seen := map[string]bool{}
+	for _, name := range names {
+		if seen[name.Name] {
+			continue
+		}
+		seen[name.Name] = true
+		e := b.formula(b.named(keyword, name), b.root)
+		if e.Level > limit {
+			d := withCause(configError(name.Span, "%s is %s, which %s does not accept", name.Name, levelPhrases[e.Level], keyword), e)
+			switch {
+			case keyword == "INIT" || keyword == "NEXT":
+				d.WithRemedy("use SPECIFICATION for a formula such as Init /\\ [][Next]_vars")
+			case keyword == "INVARIANT" && e.Level == ir.ActionLevel:
+				d.WithRemedy("remove the primes, or check [][%s]_vars as a PROPERTY", name.Name)
+			case keyword == "INVARIANT":
+				d.WithRemedy("list it under PROPERTY")
+			}
+			panic(d)
+		}
+		formulas = append(formulas, ir.Formula{Name: name.Name, Span: e.Span, Use: name.Span, Expr: e})
+	}
+	return formulas
+}
+
+func (b *modelBuilder) optional(keyword string, limit ir.Level, name syntax.Ident) *ir.Formula {
+	if name.Name == "" {
+		return nil
+	}
+	return &b.section(keyword, limit, name)[0]
+}
+
+func (b *modelBuilder) refuseSections() {
+	refuse := func(keyword string, names ...syntax.Ident) {
+		if len(names) > 0 && names[0].Name != "" {
+			panic(source.Errorf(source.Unsupported, names[0].Span, "%s is not supported", keyword).
+				WithRemedy("remove it from the configuration to check the rest of the model"))
+		}
+	}
+	refuse("POSTCONDITION", b.cfg.Postconditions...)
+	refuse("_POSSIBLE", b.cfg.Possible...)
+	refuse("_PERIODIC", b.cfg.Periodic)
+	refuse("_RL_REWARD", b.cfg.Reward)
+}
+
+// refuseOperators fails if a safety check could evaluate an unsupported
+// construct. An ALIAS cannot change the verdict, so it is dropped instead.
+func (b *modelBuilder) refuseOperators() {
+	spec := b.spec
+	formulas := slices.Concat(spec.Assumptions, spec.Invariants, spec.Constraints, spec.ActionConstraints)
+	for _, f := range []*ir.Formula{spec.Init, spec.Next, spec.Symmetry, spec.View} {
+		if f != nil {
+			formulas = append(formulas, *f)
+		}
+	}
+	for _, f := range formulas {
+		if e := findUnsupported(f.Expr); e != nil {
+			d := source.Errorf(source.Unsupported, e.Span, "%s is not supported", e.Text)
+			if f.Name != "" {
+				d.WithNote(f.Span, "%s depends on it", f.Name)
+			}
+			panic(d.WithRemedy("remove this use, or replace its definition in the configuration with <-"))
+		}
+	}
+	if spec.Alias != nil {
+		if e := findUnsupported(spec.Alias.Expr); e != nil {
+			b.loader.warn(e.Span, "ALIAS %s is ignored, because %s is not supported", spec.Alias.Name, e.Text)
+			spec.Alias = nil
+		}
+	}
+}
+
+func findUnsupported(formula *ir.Expr) (found *ir.Expr) {
+	ir.Walk(formula, func(e *ir.Expr) bool {
+		if found == nil && e.Op == ir.Unsupported {
+			found = e
+		}
+		return found == nil
+	})
+	return found
+}

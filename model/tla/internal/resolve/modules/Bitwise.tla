@@ -1,0 +1,7 @@
+---- MODULE Bitwise ----
+a & b == NATIVE
+a | b == NATIVE
+a ^^ b == NATIVE
+Not(a) == NATIVE
+shiftR(a, bits) == NATIVE
+====

@@ -1,0 +1,3 @@
+---- MODULE DifferentialEquations ----
+Integrate(equation, from, to, initial) == UNSUPPORTED
+====

@@ -1,0 +1,3 @@
+---- MODULE GraphViz ----
+DotDiGraph(g, NodeLabel(_), EdgeLabel(_)) == UNSUPPORTED
+====

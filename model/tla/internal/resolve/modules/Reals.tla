@@ -1,0 +1,7 @@
+---- MODULE Reals ----
+EXTENDS Integers
+
+Real == UNSUPPORTED
+a / b == UNSUPPORTED
+Infinity == UNSUPPORTED
+====

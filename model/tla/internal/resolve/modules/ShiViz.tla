@@ -1,0 +1,6 @@
+---- MODULE ShiViz ----
+INSTANCE Toolbox
+
+Host == UNSUPPORTED
+Clock == UNSUPPORTED
+====

@@ -1,0 +1,87 @@
+// Package resolve turns a TLA+ module and its TLC configuration into an ir.Spec.
+//
+// It works in four steps.
+//
+//  1. The loader finds and parses modules. The binder turns each module into
+//     symbols and terms, and reports undefined names and wrong arities.
+//  2. checkLevels reports level errors in every definition, used or not.
+//  3. The configuration becomes a set of overrides.
+//  4. The lowerer copies the terms that the model uses into the IR, once for
+//     each instance, and applies substitutions and overrides on the way.
+//
+// Proofs are not resolved. Resolution stops at the first error: the steps panic
+// with a *source.Diagnostic, which Load recovers and returns.
+package resolve
+
+import (
+	"io/fs"
+	"regexp"
+
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+)
+
+// Nested instances can grow exponentially, so their expansion has limits.
+const (
+	maxImportedNames = 500_000
+	maxExpressions   = 1_000_000
+	maxNesting       = 200 // of instances, and of definitions in a SPECIFICATION
+)
+
+// Options selects a model.
+type Options struct {
+	// Module is the path of the root module.
+	Module string
+	// Config is the path of the configuration. The default is Module with the
+	// extension .cfg or, if that file is absent, a CONFIG section of Module.
+	Config string
+	// Library lists the directories that are searched for a module after the
+	// directory of Module and before the built-in modules.
+	Library []string
+	// Set overrides the configuration. It maps the name of a constant or
+	// definition to a value in configuration syntax, or to "<- Name".
+	Set map[string]string
+	// ReadFile defaults to source.ReadFile.
+	ReadFile func(path string) (*source.File, error)
+}
+
+// Load reads and resolves a model. The error is a *source.Diagnostic.
+func Load(options Options) (spec *ir.Spec, err error) {
+	defer catch(&err)
+	l := newLoader(options)
+	root := l.loadRoot()
+	checkLevels(l.bound)
+	cfg := l.loadConfig(root)
+	applySettings(cfg, root, options.Set)
+	spec = buildModel(root, cfg, l)
+	spec.Sources, spec.Warnings = l.sources, l.warnings
+	return spec, nil
+}
+
+var moduleHeader = regexp.MustCompile(`----\s*MODULE\s+(\w+)`)
+
+// Text resolves a model whose root module, configuration and other modules are
+// given as text. Each file takes the name of its module.
+func Text(root, cfg string, others ...string) (*ir.Spec, error) {
+	return Load(inMemory(root, cfg, others...))
+}
+
+func inMemory(root, cfg string, others ...string) Options {
+	name := func(text string) string {
+		if match := moduleHeader.FindStringSubmatch(text); match != nil {
+			return match[1]
+		}
+		return "Spec"
+	}
+	files := map[string]string{name(root) + ".tla": root, name(root) + ".cfg": cfg}
+	for _, text := range others {
+		files[name(text)+".tla"] = text
+	}
+	return Options{Module: name(root) + ".tla", ReadFile: func(path string) (*source.File, error) {
+		text, ok := files[path]
+		if !ok {
+			return nil, fs.ErrNotExist
+		}
+		return source.NewFile(path, []byte(text)), nil
+	}}
+}

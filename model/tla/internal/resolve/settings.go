@@ -1,0 +1,88 @@
+package resolve
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/model/tla/internal/config"
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/syntax"
+)
+
+// settingKey returns the name of an assignment in Options.Set and ir.Constant.
+func settingKey(a config.Assignment) string {
+	key := a.Name.Name
+	if len(a.Args) > 0 {
+		var args []string
+		for _, arg := range a.Args {
+			args = append(args, arg.String())
+		}
+		key += "(" + strings.Join(args, ", ") + ")"
+	}
+	return qualifiedKey(key, a.Module)
+}
+
+func qualifiedKey(key string, module syntax.Ident) string {
+	if module.Name == "" {
+		return key
+	}
+	return key + "[" + module.Name + "]"
+}
+
+func settingText(a config.Assignment) string {
+	if a.Value == nil {
+		return "<- " + a.Replacement.Name
+	}
+	return a.Value.String()
+}
+
+// applySettings edits cfg as a user would edit the file. A setting takes the
+// place of its assignment, because the order decides the ranks of model values.
+func applySettings(cfg *config.Config, root *module, settings map[string]string) {
+	for _, key := range slices.Sorted(maps.Keys(settings)) {
+		i := effectiveAssignment(cfg, key)
+		name := key
+		if i >= 0 {
+			name = cfg.Constants[i].Name.Name
+		}
+		if (i < 0 || cfg.Constants[i].Module.Name == "") && !root.scope.symbols[syntax.Canonical(name)].assignable() {
+			known := slices.DeleteFunc(slices.Collect(root.scope.all()), func(s *symbol) bool { return !s.assignable() })
+			panic(configError(source.Span{}, "cannot set %s: module %s has no such constant or definition", key, root.name).
+				WithRemedy("%s", suggestion(key, namesOf(known))))
+		}
+		text := strings.TrimSpace(settings[key])
+		if i < 0 {
+			cfg.Constants = append(cfg.Constants, config.Assignment{Name: syntax.Ident{Name: key}})
+		} else if settingText(cfg.Constants[i]) == text {
+			continue
+		}
+		for j, a := range cfg.Constants {
+			if settingKey(a) == key {
+				cfg.Constants[j] = withText(a, text)
+			}
+		}
+	}
+}
+
+// effectiveAssignment returns the index of the assignment that decides key, or -1.
+func effectiveAssignment(cfg *config.Config, key string) int {
+	found := -1
+	for i, a := range cfg.Constants {
+		if settingKey(a) == key && (found < 0 || a.Value == nil || len(a.Args) == 0 && cfg.Constants[found].Value != nil) {
+			found = i
+		}
+	}
+	return found
+}
+
+func withText(a config.Assignment, text string) config.Assignment {
+	file := source.NewFile("<value of "+a.Name.Name+">", []byte(text))
+	a.Span = source.Span{File: file, End: source.Pos(len(file.Text))}
+	if name, ok := strings.CutPrefix(text, "<-"); ok && name != "" && len(a.Args) == 0 {
+		a.Value, a.Replacement = nil, syntax.Ident{Span: a.Span, Name: strings.TrimSpace(name)}
+	} else {
+		a.Value, a.Replacement = must(config.ParseValue(file)), syntax.Ident{}
+	}
+	return a
+}
