@@ -25,9 +25,11 @@ func (p *parser) selectors() []Selector {
 	return parts
 }
 
-// atBangEquals reports whether the cursor is at "!=". The pair is never part of
-// a name, because no module can define =.
-func (p *parser) atBangEquals() bool { return p.at("!") && p.ahead(1).Text == "=" }
+// atBangEquals reports whether the cursor is at a "!=" that was meant as an
+// inequality, unlike the one in I!=(a, b).
+func (p *parser) atBangEquals() bool {
+	return p.at("!") && p.ahead(1).Text == "=" && p.ahead(2).Text != "("
+}
 
 func (p *parser) selector() Selector {
 	t := p.peek()
