@@ -78,10 +78,12 @@ func (b *binder) expr(expr syntax.Expr) *term {
 		defer b.pop()
 		return b.node(sequentOp, at, append(slices.Clip(e.Assumptions), e.Goal)...)
 	case *syntax.New:
+		t := b.node(sequentOp, at)
 		if e.Set != nil {
-			b.expr(e.Set)
+			t.args = b.exprs(e.Set)
 		}
-		return call(at, b.parameters(e.Param)[0])
+		b.parameters(e.Param)
+		return t
 	}
 	panic(semanticError(at, "expected an expression, found an operator").
 		WithRemedy("pass a LAMBDA only for a parameter that is declared like F(_)"))

@@ -108,7 +108,7 @@ type term struct {
 const (
 	labelOp    = ir.Unsupported + 1 + iota // text(bounds[0].names) :: args[0]
 	instanceOp                             // symbol.target applied to args within symbol.via
-	sequentOp                              // ASSUME args[:n-1] PROVE args[n-1]
+	sequentOp                              // ASSUME args[:n-1] PROVE args[n-1], or a NEW with its set
 )
 
 type bound struct {
