@@ -1,0 +1,167 @@
+package value
+
+import (
+	"cmp"
+	"strings"
+)
+
+// ordering is the result of a comparison: -1, 0 or 1, or -2 or 2 if TLC
+// refuses to compare the parts that decide the order.
+type ordering int
+
+func (o ordering) incomparable() bool { return uint(o+1) > 2 }
+
+func orderOf[T int | int64 | Value | Kind](a, b T) ordering {
+	if a < b {
+		return -1
+	}
+	if a > b {
+		return 1
+	}
+	return 0
+}
+
+// Equal reports whether a = b. It fails if Compare does.
+func (h *Heap) Equal(a, b Value) bool { return a == b || h.equal(a, b) }
+
+func (h *Heap) equal(a, b Value) bool {
+	if likeImmediates(a, b) || a.isImmediateModel() || b.isImmediateModel() {
+		return false
+	}
+	o := h.compare(a, b, 0)
+	if o.incomparable() {
+		h.failComparison(a, b)
+	}
+	return o == 0
+}
+
+// Compare returns -1, 0 or 1 according to TLC's order. Sets are ordered by
+// size and then by elements. Functions are ordered by size, domain and values.
+// Untyped model values precede all values of other kinds. Compare fails if the
+// first difference is between other values of different kinds.
+func (h *Heap) Compare(a, b Value) int {
+	o := h.compare(a, b, 0)
+	if o.incomparable() {
+		h.failComparison(a, b)
+	}
+	return int(o)
+}
+
+// Order extends Compare to a total order on canonical values.
+func (h *Heap) Order(a, b Value) int { return cmp.Compare(h.compare(a, b, 0), 0) }
+
+func (h *Heap) failComparison(a, b Value) {
+	x, y := h.clash[0], h.clash[1]
+	if x == a && y == b {
+		Fail("cannot compare %s with %s", h.describe(x), h.describe(y))
+	}
+	Fail("cannot compare %s with %s, in the comparison of %s with %s", h.describe(x), h.describe(y), h.Brief(a), h.Brief(b))
+}
+
+// refuse records that a and b are incomparable, and keeps the direction of o.
+func (h *Heap) refuse(a, b Value, o ordering) ordering {
+	h.clash = [2]Value{a, b}
+	if o < 0 {
+		return -2
+	}
+	return 2
+}
+
+func (h *Heap) compare(a, b Value, depth int) ordering {
+	if a == b || likeImmediates(a, b) {
+		return orderOf(a, b)
+	}
+	if !(a & b).isNode() {
+		return h.compareKinds(a, b, depth)
+	}
+	p, q := h.node(a), h.node(b)
+	if kind := p.kind(); kind != q.kind() || kind < KindTuple || kind > KindSet {
+		return h.compareKinds(a, b, depth)
+	}
+	return h.compareNodes(p, q, depth)
+}
+
+// compareNodes compares two nodes of the same kind.
+func (h *Heap) compareNodes(p, q *node, depth int) ordering {
+	n := p.len()
+	if n != q.len() {
+		return orderOf(n, q.len())
+	}
+	checkDepth(depth)
+	if p.domain != q.domain {
+		if o := h.compare(p.domain, q.domain, depth+1); o != 0 {
+			return o
+		}
+	}
+	for i := range n {
+		x, y := p.item(i), q.item(i)
+		if x == y {
+			continue
+		}
+		if likeImmediates(x, y) {
+			return orderOf(x, y)
+		}
+		if o := h.compare(x, y, depth+1); o != 0 {
+			return o
+		}
+	}
+	return 0
+}
+
+// compareKinds handles the pairs that need more than a comparison of items.
+func (h *Heap) compareKinds(a, b Value, depth int) ordering {
+	ka, kb := h.form(a), h.form(b)
+	switch {
+	case ka >= KindSet && kb >= KindSet:
+		return h.compareSymbolic(a, b, depth)
+	case h.IsFunc(a) && h.IsFunc(b):
+		// Exactly one is a tuple, so the domains differ.
+		if o := orderOf(h.node(a).len(), h.node(b).len()); o != 0 {
+			return o
+		}
+		o := h.compare(h.Domain(a), h.Domain(b), depth+1)
+		if o.incomparable() {
+			return h.refuse(a, b, o)
+		}
+		return o
+	case ka != kb:
+		if h.IsUntypedModel(a) || h.IsUntypedModel(b) {
+			return orderOf(ka, kb)
+		}
+		return h.refuse(a, b, orderOf(ka, kb))
+	case ka == KindInt:
+		return orderOf(h.AsInt(a), h.AsInt(b))
+	}
+	o := orderOf(h.rank(a), h.rank(b))
+	if o == 0 {
+		o = ordering(strings.Compare(h.Text(a), h.Text(b)))
+	}
+	if s, t := h.modelType(a), h.modelType(b); s != t && s != 0 && t != 0 {
+		return h.refuse(a, b, o)
+	}
+	return o
+}
+
+// compareSymbolic compares two sets, at least one of which is symbolic.
+func (h *Heap) compareSymbolic(a, b Value, depth int) ordering {
+	p, q := h.node(a), h.node(b)
+	kind := p.kind()
+	enumerable := h.Enumerable(a) && h.Enumerable(b)
+	if enumerable {
+		m, n := h.count(a), h.count(b)
+		if m != n || m == 0 {
+			return orderOf(m, n)
+		}
+	}
+	// Two nonempty sets of these forms are equal only if their operands are.
+	sameForm := kind == q.kind() && kind >= kindSeqSet && kind <= kindProduct && (p.domain == None) == (q.domain == None)
+	switch {
+	case sameForm && (!enumerable || kind == kindRange || kind == kindPowerSet || h.count(a) > MaxElements):
+		return h.compareNodes(p, q, depth)
+	case enumerable:
+		return h.compare(h.Expand(a), h.Expand(b), depth)
+	case min(a, b) == Nat && max(a, b) == Ints:
+		return orderOf(a, b)
+	}
+	return h.refuse(a, b, orderOf(kind, q.kind()))
+}

@@ -1,0 +1,124 @@
+package value
+
+import (
+	"encoding/binary"
+	"slices"
+)
+
+// MaxPermutations limits the size of a symmetry group.
+const MaxPermutations = 1 << 19
+
+// Group is a group of permutations of model values. It is immutable.
+type Group struct {
+	points []Value          // the model values that occur in the generators
+	index  map[Value]uint32 // the inverse of points
+	byRank []uint32         // index plus one for immediates; zero if absent
+	perms  [][]uint32       // permutations of indexes; the identity is first
+}
+
+// NewGroup returns the group that a set of permutations generates.
+func (h *Heap) NewGroup(permutations Value) *Group {
+	g := &Group{index: map[Value]uint32{}, byRank: make([]uint32, len(h.table.names))}
+	// Permutations of model values of different types cannot be sorted.
+	list := permutations
+	if !h.is(list, kindMixed) {
+		list = h.list(list, structural)
+	}
+	for _, f := range h.Items(list) {
+		for _, point := range h.permutedPoints(f) {
+			g.addPoint(point)
+		}
+	}
+	identity := identityOf(len(g.points))
+	g.perms = [][]uint32{identity}
+	seen := map[string]bool{string(appendWords(nil, identity)): true}
+	var generators [][]uint32
+	for _, f := range h.Items(list) {
+		perm := slices.Clone(identity)
+		for i, point := range h.Elements(h.Domain(f)) {
+			perm[g.index[point]] = g.index[h.Items(f)[i]]
+		}
+		// Each generator that is kept at least doubles the group.
+		if !seen[string(appendWords(nil, perm))] {
+			generators = append(generators, perm)
+			g.closeUnder(generators, seen)
+		}
+	}
+	return g
+}
+
+// Len returns the number of permutations, including the identity.
+func (g *Group) Len() int { return len(g.perms) }
+
+// permutedPoints returns the domain of f, which must permute model values.
+func (h *Heap) permutedPoints(f Value) []Value {
+	const expected = "a permutation of model values in the symmetry set"
+	if !h.IsFunc(f) {
+		h.Mismatch(expected, f)
+	}
+	points := h.Elements(h.Domain(f))
+	for _, point := range points {
+		if h.form(point) != KindModel || !slices.Contains(h.Items(f), point) {
+			h.Mismatch(expected, f)
+		}
+	}
+	return points
+}
+
+func (g *Group) addPoint(point Value) {
+	if _, ok := g.index[point]; ok {
+		return
+	}
+	g.index[point] = uint32(len(g.points))
+	g.points = append(g.points, point)
+	if !point.isNode() {
+		g.byRank[point-modelBase] = uint32(len(g.points))
+	}
+}
+
+func (g *Group) closeUnder(generators [][]uint32, seen map[string]bool) {
+	product := make([]uint32, len(g.points))
+	var key []byte
+	for i := 0; i < len(g.perms); i++ {
+		for _, generator := range generators {
+			for from, to := range g.perms[i] {
+				product[from] = generator[to]
+			}
+			if key = appendWords(key[:0], product); seen[string(key)] {
+				continue
+			}
+			if len(g.perms) == MaxPermutations {
+				FailAs(Limit, "the symmetry set generates more than %d permutations", MaxPermutations)
+			}
+			seen[string(key)] = true
+			g.perms = append(g.perms, slices.Clone(product))
+		}
+	}
+}
+
+// apply returns the image of a model value under a permutation.
+func (g *Group) apply(perm uint32, model Value) Value {
+	if model.isNode() {
+		if i, ok := g.index[model]; ok {
+			return g.points[g.perms[perm][i]]
+		}
+	} else if i := g.byRank[model-modelBase]; i != 0 {
+		return g.points[g.perms[perm][i-1]]
+	}
+	return model
+}
+
+func identityOf(n int) []uint32 {
+	perm := make([]uint32, n)
+	for i := range perm {
+		perm[i] = uint32(i)
+	}
+	return perm
+}
+
+func appendWords[W ~uint32](data []byte, words []W) []byte {
+	for _, word := range words {
+		data = binary.LittleEndian.AppendUint32(data, uint32(word))
+	}
+	return data
+}

@@ -1,0 +1,81 @@
+package value
+
+// arenaBytes limits the temporaries of one Heap.
+const arenaBytes = 1 << 30
+
+// Heap is one goroutine's access to a Table. It owns an arena for temporary
+// values and several caches. A Heap is not safe for concurrent use.
+type Heap struct {
+	// Output receives the lines of TLC!Print. It may be nil.
+	Output func(string)
+
+	dirs  [2]*directory // of the table and of the arena
+	arena region
+	table *Table
+	stack []Value  // the items of unfinished values; see Begin
+	clash [2]Value // the last pair that compare found incomparable
+
+	lists     map[listKey]Value // the elements of stable symbolic sets
+	ranges    [smallRange][smallRange]Value
+	positions [1 << positionBits]position
+}
+
+// NewHeap returns a Heap with an empty arena.
+func (t *Table) NewHeap() *Heap {
+	dir := new(directory)
+	return &Heap{
+		dirs:  [2]*directory{t.dir, dir},
+		arena: newRegion(dir, temporaryBase, temporaryBase+arenaBytes/unitBytes),
+		table: t,
+		stack: make([]Value, 0, 256),
+		lists: map[listKey]Value{},
+	}
+}
+
+// Table returns the table that h belongs to.
+func (h *Heap) Table() *Table { return h.table }
+
+// Mark is a position in an arena.
+type Mark uint32
+
+// Mark returns the current position of the arena.
+func (h *Heap) Mark() Mark { return Mark(h.arena.top) }
+
+// Release frees the temporaries that were created since m was taken.
+func (h *Heap) Release(m Mark) { h.arena.top = Value(m) }
+
+// Reset frees all temporaries and discards unfinished values.
+func (h *Heap) Reset() {
+	h.arena.top = temporaryBase
+	h.stack = h.stack[:0]
+}
+
+func (h *Heap) node(v Value) *node { return h.dirs[v>>addressBits&1].node(v) }
+
+// Items returns the elements of a KindSet, or the values of a function in the
+// order of its domain. It does not check the kind of v. The caller must not
+// modify the result, which is valid as long as v is.
+func (h *Heap) Items(v Value) []Value { return h.node(v).items() }
+
+// allocate returns a temporary node with n uninitialized items.
+func (h *Heap) allocate(kind Kind, domain Value, n int) (Value, []Value) {
+	if uint(n) > MaxElements {
+		failTooManyElements()
+	}
+	units := unitsFor(n)
+	if !h.arena.fits(units) && !h.arena.advance(units) {
+		FailAs(Limit, "the intermediate values of one evaluation need more than %d MiB", arenaBytes>>20)
+	}
+	v := h.arena.top
+	h.arena.top += units
+	p := h.arena.dir.node(v)
+	*p = node{head: makeHead(kind, n), domain: domain}
+	return v, p.items()
+}
+
+// build returns a temporary node with a copy of items.
+func (h *Heap) build(kind Kind, domain Value, items ...Value) Value {
+	v, dst := h.allocate(kind, domain, len(items))
+	copy(dst, items)
+	return v
+}

@@ -1,0 +1,185 @@
+package value
+
+// As in TLC, the constructors of symbolic sets do not check that their operands
+// are sets. The operations that use the operands do.
+
+const (
+	// smallRange bounds the start and size of the intervals that are explicit.
+	smallRange = 32
+	// eagerRange is the size up to which set operations expand an interval.
+	eagerRange = 1 << 12
+)
+
+// Range returns low..high.
+func (h *Heap) Range(low, high int) Value {
+	if high < low {
+		return EmptySet
+	}
+	// The cache starts at -1, which is a common lower bound.
+	if uint(low+1) >= smallRange || uint(high-low) >= smallRange {
+		return h.build(kindRange, None, h.Int(low), h.Int(high))
+	}
+	cached := &h.ranges[low+1][high-low]
+	if *cached == None {
+		*cached = h.Intern(h.build(kindRange, None, smallInt(low), smallInt(high)))
+	}
+	return *cached
+}
+
+// bounds returns the least and greatest element of a kindRange.
+func (h *Heap) bounds(s Value) (low, high int) {
+	items := h.Items(s)
+	return h.AsInt(items[0]), h.AsInt(items[1])
+}
+
+// PowerSet returns SUBSET s.
+func (h *Heap) PowerSet(s Value) Value { return h.build(kindPowerSet, None, s) }
+
+// KSubsets returns the set of the subsets of s that have k elements.
+func (h *Heap) KSubsets(k int, s Value) Value {
+	s = h.Expand(s)
+	if k < 0 || k > h.node(s).len() {
+		return EmptySet
+	}
+	return h.build(kindKSubsets, None, s, smallInt(k))
+}
+
+// FuncSet returns [s -> t].
+func (h *Heap) FuncSet(s, t Value) Value { return h.build(kindFuncSet, None, s, t) }
+
+// SeqSet returns Seq(s).
+func (h *Heap) SeqSet(s Value) Value { return h.build(kindSeqSet, None, s) }
+
+// Product returns the Cartesian product of the sets.
+func (h *Heap) Product(sets ...Value) Value { return h.build(kindProduct, None, sets...) }
+
+// RecordSet returns [a: S, b: T] for the record [a |-> S, b |-> T].
+func (h *Heap) RecordSet(record Value) Value {
+	n := h.function(record)
+	return h.build(kindProduct, n.domain, n.items()...)
+}
+
+// eager reports whether operations on s compute explicit results.
+func (h *Heap) eager(s Value) bool {
+	return h.is(s, KindSet) || h.is(s, kindRange) && h.count(s) <= eagerRange
+}
+
+// Union returns a \cup b.
+func (h *Heap) Union(a, b Value) Value {
+	switch {
+	case a == EmptySet:
+		return b
+	case b == EmptySet:
+		return a
+	case !h.eager(b):
+		return h.lazyUnion(a, b)
+	case !h.eager(a):
+		return h.lazyUnion(b, a) // TLC enumerates the explicit operand first.
+	}
+	a, b = h.Expand(a), h.Expand(b)
+	large, small := h.Items(a), h.Items(b)
+	if len(large) < len(small) {
+		a, large, small = b, small, large
+	}
+	mark := h.Mark()
+	s, items := h.allocate(KindSet, None, len(large)+len(small))
+	n, rest := 0, large
+	for _, x := range small {
+		if len(rest) > 0 && rest[0] == x {
+			rest = rest[1:]
+		} else {
+			at, found := h.search(rest, x)
+			n += copy(items[n:], rest[:at])
+			if rest = rest[at:]; found {
+				x, rest = rest[0], rest[1:]
+			}
+		}
+		items[n] = x
+		n++
+	}
+	if n+len(rest) == len(large) {
+		h.Release(mark)
+		return a
+	}
+	n += copy(items[n:], rest)
+	h.node(s).head = makeHead(KindSet, n)
+	return s
+}
+
+// lazyUnion returns a symbolic union. It flattens the operands, so that a
+// repeated union does not become deeply nested.
+func (h *Heap) lazyUnion(a, b Value) Value {
+	base := h.Begin()
+	for _, s := range [...]Value{a, b} {
+		if h.is(s, kindUnion) {
+			h.PushAll(h.Items(s))
+		} else {
+			h.Push(s)
+		}
+	}
+	s := h.build(kindUnion, None, h.stack[base:]...)
+	h.Drop(base)
+	return s
+}
+
+// Intersect returns a \cap b.
+func (h *Heap) Intersect(a, b Value) Value {
+	switch {
+	case h.eager(a):
+		return h.filter(h.Expand(a), b, true)
+	case h.eager(b):
+		return h.filter(h.Expand(b), a, true)
+	}
+	return h.build(kindIntersection, None, a, b)
+}
+
+// Difference returns a \ b.
+func (h *Heap) Difference(a, b Value) Value {
+	if h.eager(a) {
+		return h.filter(h.Expand(a), b, false)
+	}
+	return h.build(kindDifference, None, a, b)
+}
+
+// filter returns the items of a set or tuple whose membership in s is as wanted.
+func (h *Heap) filter(list, s Value, wanted bool) Value {
+	mark := h.Mark()
+	p := h.node(list)
+	result, items := h.allocate(p.kind(), None, p.len())
+	n := 0
+	for _, x := range p.items() {
+		if h.Member(x, s) == wanted {
+			items[n] = x
+			n++
+		}
+	}
+	switch n {
+	case 0:
+		h.Release(mark)
+		return EmptySet
+	case len(items):
+		h.Release(mark)
+		return list
+	}
+	h.node(result).head = makeHead(p.kind(), n)
+	return result
+}
+
+// BigUnion returns UNION s.
+func (h *Heap) BigUnion(s Value) Value {
+	var sets []Value
+	if h.is(s, kindMixed) {
+		sets = h.Items(s)
+	} else {
+		sets = h.Elements(s)
+	}
+	base := h.Begin()
+	for _, set := range sets {
+		if !h.is(set, KindSet) {
+			h.Drop(base)
+			return h.build(kindUnion, None, sets...)
+		}
+		h.PushAll(h.Items(set))
+	}
+	return h.Expand(h.EndSet(base))
+}

@@ -1,0 +1,167 @@
+package value
+
+import "slices"
+
+const (
+	symmetryCacheBits = 16
+	// internAfter is the number of requests after which an image is interned.
+	// Interning every image would multiply the table by the size of the group.
+	internAfter = 3
+	// maxCosetWords bounds the total size of Permuter.cosets.
+	maxCosetWords = 1 << 21
+)
+
+// Permuter applies a Group to canonical values. It belongs to one Heap.
+type Permuter struct {
+	heap  *Heap
+	group *Group
+
+	// cosets numbers the sets of permutations that have tied for the least
+	// image of a prefix of a state. Number 0 is the whole group.
+	cosets     [][]uint32
+	cosetIDs   map[string]uint32
+	cosetWords int
+	ties       []uint32 // scratch space
+	key        []byte   // scratch space
+
+	images *[1 << symmetryCacheBits]cachedImage
+	minima *[1 << symmetryCacheBits]minimum
+}
+
+type cachedImage struct {
+	value, image   Value // image is None until it is interned
+	perm, requests uint32
+}
+
+// minimum is the least image of a value under a coset. The permutations that
+// produce this image form the coset ties.
+type minimum struct {
+	value, image Value
+	coset, ties  uint32
+}
+
+func symmetrySlot(v Value, n uint32) uint32 {
+	return (uint32(v)*(golden>>32)>>(32-symmetryCacheBits) + n) % (1 << symmetryCacheBits)
+}
+
+// NewPermuter returns a Permuter that uses the arena of h.
+func (h *Heap) NewPermuter(g *Group) *Permuter {
+	p := &Permuter{heap: h, group: g, images: new([1 << symmetryCacheBits]cachedImage)}
+	p.resetCosets()
+	return p
+}
+
+func (p *Permuter) resetCosets() {
+	p.cosets = [][]uint32{identityOf(p.group.Len())}
+	p.cosetIDs, p.cosetWords = map[string]uint32{}, 0
+	p.minima = new([1 << symmetryCacheBits]minimum)
+}
+
+// Least sets dst to the lexicographically least image of state under the
+// group, which is the representative that TLC uses. dst may be state.
+func (p *Permuter) Least(dst, state []Value) {
+	if p.cosetWords > maxCosetWords {
+		p.resetCosets()
+	}
+	var coset uint32
+	for i, v := range state {
+		if p.heap.table.containsModels(v) {
+			m := &p.minima[symmetrySlot(v, coset)]
+			if m.value != v || m.coset != coset {
+				*m = p.minimize(v, coset)
+			}
+			v, coset = m.image, m.ties
+		}
+		dst[i] = v
+	}
+}
+
+func (p *Permuter) minimize(v Value, coset uint32) minimum {
+	h := p.heap
+	defer h.Release(h.Mark())
+	perms := p.cosets[coset]
+	least := p.image(perms[0], v, 0)
+	p.ties = append(p.ties[:0], perms[0])
+	for _, perm := range perms[1:] {
+		mark := h.Mark()
+		image := p.image(perm, v, 0)
+		o := h.compare(image, least, 0)
+		if o < 0 {
+			least, p.ties = image, p.ties[:0]
+		} else {
+			h.Release(mark)
+		}
+		if o <= 0 {
+			p.ties = append(p.ties, perm)
+		}
+	}
+	m := minimum{value: v, image: h.Intern(least), coset: coset, ties: coset}
+	if len(p.ties) < len(perms) {
+		m.ties = p.cosetID(p.ties)
+	}
+	return m
+}
+
+func (p *Permuter) cosetID(perms []uint32) uint32 {
+	p.key = appendWords(p.key[:0], perms)
+	id, ok := p.cosetIDs[string(p.key)]
+	if !ok {
+		id = uint32(len(p.cosets))
+		p.cosetIDs[string(p.key)] = id
+		p.cosets = append(p.cosets, slices.Clone(perms))
+		p.cosetWords += len(perms)
+	}
+	return id
+}
+
+// Image returns the canonical image of v under permutation i of the group.
+// Permutation 0 is the identity.
+func (p *Permuter) Image(i int, v Value) Value {
+	h := p.heap
+	defer h.Release(h.Mark())
+	return h.Intern(p.image(uint32(i), h.Intern(v), 0))
+}
+
+// image returns the image of a canonical value. The result may be a temporary.
+func (p *Permuter) image(perm uint32, v Value, depth int) Value {
+	h := p.heap
+	if perm == 0 || !h.table.containsModels(v) {
+		return v
+	}
+	if !v.isNode() || h.is(v, KindModel) {
+		return p.group.apply(perm, v)
+	}
+	slot := &p.images[symmetrySlot(v, perm)]
+	entry := *slot
+	if entry.value != v || entry.perm != perm {
+		entry = cachedImage{value: v, perm: perm}
+	} else if entry.image != None {
+		return entry.image
+	}
+	image := p.rebuild(perm, h.node(v), depth+1)
+	if entry.requests++; entry.requests == internAfter {
+		image = h.Intern(image)
+		entry.image = image
+	}
+	*slot = entry
+	return image
+}
+
+// rebuild returns the image of a set or function.
+func (p *Permuter) rebuild(perm uint32, n *node, depth int) Value {
+	checkDepth(depth)
+	h := p.heap
+	domain := p.image(perm, n.domain, depth)
+	keysMove := h.table.containsModels(n.domain)
+	result, items := h.allocate(n.kind(), domain, n.len())
+	for i, item := range n.items() {
+		if keysMove {
+			i = h.locate(domain, p.image(perm, h.Items(n.domain)[i], depth))
+		}
+		items[i] = p.image(perm, item, depth)
+	}
+	if n.kind() == KindSet {
+		return h.sortedSet(items)
+	}
+	return result
+}

@@ -1,0 +1,205 @@
+package value
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+)
+
+const (
+	shardBits    = 6
+	initialSlots = 64
+	slotBytes    = 8
+)
+
+// Table stores each stable value once. It only grows, and it is safe for
+// concurrent use. Finding a stored value takes no lock and writes nothing.
+type Table struct {
+	names []string
+	ranks map[string]Value
+	dir   *directory
+	// indexes finds nodes by content. A shard's index is replaced when it grows.
+	indexes [1 << shardBits]atomic.Pointer[index]
+
+	// The fields below change with each insertion.
+	shards       [1 << shardBits]shard
+	bytes, limit atomic.Int64
+
+	mu              sync.Mutex // guards the following; taken after a shard's lock
+	canonical, kept region
+	count           int // of canonical nodes
+}
+
+// shard serializes the insertions into one index.
+type shard struct {
+	_     [64]byte // keeps the lock on its own cache line
+	mu    sync.Mutex
+	count int
+}
+
+// index is a hash table with linear probing. A slot is zero, or it holds
+// 32 bits of a node's lookup hash above the node's handle.
+type index []atomic.Uint64
+
+// NewTable returns a table for a specification. The names are its strings and
+// model values in ascending order. Repeated names are ignored.
+func NewTable(names []string) *Table {
+	t := &Table{ranks: make(map[string]Value, len(names)), dir: new(directory)}
+	for _, name := range names {
+		if _, ok := t.ranks[name]; !ok {
+			t.ranks[name] = Value(len(t.names))
+			t.names = append(t.names, name)
+		}
+	}
+	t.canonical = newRegion(t.dir, nodeBase, keptBase)
+	t.kept = newRegion(t.dir, keptBase, temporaryBase)
+	for i := range t.indexes {
+		slots := make(index, initialSlots)
+		t.indexes[i].Store(&slots)
+		t.charge(initialSlots * slotBytes)
+	}
+	// This order gives the predeclared values their handles.
+	t.intern(KindSet, None, nil)
+	t.intern(KindTuple, None, nil)
+	t.intern(KindSet, None, []Value{False, True})
+	for kind := kindNat; kind <= kindAny; kind++ {
+		t.intern(kind, None, nil)
+	}
+	return t
+}
+
+// Len returns the number of canonical values that are not immediates.
+func (t *Table) Len() int {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.count
+}
+
+// Bytes returns the memory that the values and their index occupy.
+func (t *Table) Bytes() int64 { return t.bytes.Load() }
+
+// SetLimit makes an insertion fail with a Memory error if Bytes would exceed
+// the limit. Zero removes the limit.
+func (t *Table) SetLimit(bytes int64) { t.limit.Store(bytes) }
+
+func (t *Table) charge(bytes int64) {
+	if limit := t.limit.Load(); t.bytes.Add(bytes) > limit && limit > 0 {
+		t.bytes.Add(-bytes)
+		FailAs(Memory, "the table of values reached its memory limit of %d bytes", limit)
+	}
+}
+
+// intern returns the node with the given content, which must be stable.
+func (t *Table) intern(kind Kind, domain Value, items []Value) Value {
+	hash := lookupHash(kind, domain, items)
+	if v := t.find(hash, kind, domain, items); v != None {
+		return v
+	}
+	return t.insert(hash, kind, domain, items)
+}
+
+func (t *Table) find(hash uint64, kind Kind, domain Value, items []Value) Value {
+	slots := *t.indexes[hash%(1<<shardBits)].Load()
+	for i := hash >> 32; ; i++ {
+		slot := slots[i&uint64(len(slots)-1)].Load()
+		if slot == 0 {
+			return None
+		}
+		if slot>>32 == hash>>32 {
+			n := t.dir.node(Value(slot))
+			if n.kind() == kind && n.domain == domain && slices.Equal(n.items(), items) {
+				return Value(slot)
+			}
+		}
+	}
+}
+
+func (t *Table) insert(hash uint64, kind Kind, domain Value, items []Value) Value {
+	header, canonical := t.summarize(kind, domain, items)
+	s, current := &t.shards[hash%(1<<shardBits)], &t.indexes[hash%(1<<shardBits)]
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if v := t.find(hash, kind, domain, items); v != None {
+		return v
+	}
+	if old := *current.Load(); s.count >= len(old)/4*3 {
+		t.charge(int64(len(old)) * slotBytes)
+		current.Store(old.doubled())
+	}
+	v := t.store(header, items, canonical)
+	current.Load().add(hash>>32<<32 | uint64(v))
+	s.count++
+	return v
+}
+
+// summarize returns the header of a new node and whether the node is canonical.
+func (t *Table) summarize(kind Kind, domain Value, items []Value) (header node, canonical bool) {
+	header = node{head: makeHead(kind, len(items)), domain: domain, memo: t.contentHash(kind, domain, items)}
+	canonical = kind < KindSymbolic && domain.Canonical()
+	models := kind == KindModel || t.containsModels(domain)
+	if kind >= KindTuple {
+		for _, item := range items {
+			canonical = canonical && item.Canonical()
+			models = models || t.containsModels(item)
+		}
+	}
+	if models {
+		header.head |= hasModels
+	}
+	return header, canonical
+}
+
+// containsModels reports whether the stable value v is or contains a model value.
+func (t *Table) containsModels(v Value) bool {
+	if v.isNode() {
+		return t.dir.node(v).head&hasModels != 0
+	}
+	return v.isImmediateModel()
+}
+
+// store appends a node to its region.
+func (t *Table) store(header node, items []Value, canonical bool) Value {
+	r := &t.kept
+	if canonical {
+		r = &t.canonical
+	}
+	units := unitsFor(len(items))
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if r.fits(units) {
+		t.charge(int64(units) * unitBytes)
+	} else {
+		t.charge(int64(nextChunk(r.top)-r.top+units) * unitBytes)
+		if !r.advance(units) {
+			FailAs(Memory, "the table of values reached its maximum size of %d MiB", int64(r.end-r.base)*unitBytes>>20)
+		}
+	}
+	v := r.top
+	r.top += units
+	n := t.dir.node(v)
+	*n = header
+	copy(n.items(), items)
+	if canonical {
+		t.count++
+	}
+	return v
+}
+
+func (x index) add(slot uint64) {
+	mask := uint64(len(x) - 1)
+	i := slot >> 32
+	for x[i&mask].Load() != 0 {
+		i++
+	}
+	x[i&mask].Store(slot)
+}
+
+func (x index) doubled() *index {
+	larger := make(index, 2*len(x))
+	for i := range x {
+		if slot := x[i].Load(); slot != 0 {
+			larger.add(slot)
+		}
+	}
+	return &larger
+}
