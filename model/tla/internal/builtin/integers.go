@@ -78,17 +78,6 @@ func complement(a int) int {
 // shiftRight is an unsigned shift. Like TLC, it takes the distance modulo 32.
 func shiftRight(a, distance int) int { return int(int32(uint32(a) >> (distance & 31))) }
 
-func factorial(n int) int {
-	if n < 0 {
-		value.Fail("the factorial of %d is undefined", n)
-	}
-	result := 1
-	for i := range n {
-		result = Mul(result, i+1)
-	}
-	return result
-}
-
 func binomial(n, k int) int {
 	if n < 0 || k < 0 {
 		value.Fail("choose(%d, %d) is undefined, because an argument is negative", n, k)

@@ -116,8 +116,7 @@ var modules = sync.OnceValue(func() map[string]map[string]Op {
 			"shiftR": arithmetic(shiftRight),
 		},
 		"Combinatorics": {
-			"factorial": unaryArithmetic(factorial),
-			"choose":    arithmetic(binomial),
+			"choose": arithmetic(binomial),
 		},
 		"DyadicRationals": {
 			"Reduce": unary(reduceFraction),

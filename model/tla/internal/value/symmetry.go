@@ -114,14 +114,6 @@ func (p *Permuter) cosetID(perms []uint32) uint32 {
 	return id
 }
 
-// Image returns the canonical image of v under permutation i of the group.
-// Permutation 0 is the identity.
-func (p *Permuter) Image(i int, v Value) Value {
-	h := p.heap
-	defer h.Release(h.Mark())
-	return h.Intern(p.image(uint32(i), h.Intern(v), 0))
-}
-
 // image returns the image of a canonical value. The result may be a temporary.
 func (p *Permuter) image(perm uint32, v Value, depth int) Value {
 	h := p.heap
