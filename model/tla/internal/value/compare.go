@@ -25,7 +25,7 @@ func orderOf[T int | int64 | Value | Kind](a, b T) ordering {
 func (h *Heap) Equal(a, b Value) bool { return a == b || h.equal(a, b) }
 
 func (h *Heap) equal(a, b Value) bool {
-	if likeImmediates(a, b) || a.isImmediateModel() || b.isImmediateModel() {
+	if Distinct(a, b) {
 		return false
 	}
 	o := h.compare(a, b, 0)

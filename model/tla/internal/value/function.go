@@ -72,22 +72,9 @@ func (h *Heap) DomainID(f Value) Value {
 
 // Apply returns f[x].
 func (h *Heap) Apply(f, x Value) Value {
-	if f.isNode() {
-		switch n := h.node(f); n.kind() {
-		case KindFunc:
-			if p := h.position(n.domain, x); p.set == n.domain && p.element == x && p.index >= 0 {
-				return n.item(int(p.index))
-			}
-		case KindTuple:
-			if i := x - smallInt(1); i < Value(n.len()) {
-				return n.item(int(i))
-			}
-		}
+	if v := h.Find(f, x); v != None {
+		return v
 	}
-	return h.applyUncached(f, x)
-}
-
-func (h *Heap) applyUncached(f, x Value) Value {
 	i := h.Index(f, x)
 	switch {
 	case i >= 0:

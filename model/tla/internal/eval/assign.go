@@ -1,0 +1,104 @@
+package eval
+
+import (
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/value"
+)
+
+// assigns reports whether the left operand of n is a variable of the target.
+func (t target) assigns(n *node) bool { return n.args[0].op == ir.Var && n.args[0].usesBank(t.bank) }
+
+// copies reports whether n is x' = x for a variable that certainly has no value yet.
+func (p position) copies(n *node) bool {
+	if n.op != ir.Eq || p.bank != 1 || !p.assigns(n) {
+		return false
+	}
+	from := n.args[1]
+	return from.op == ir.Var && from.index+len(p.touched) == n.args[0].index && !p.touched[from.index]
+}
+
+func copyVariables(equations []*node, width int, next testCode) testCode {
+	variables := transform(equations, func(n *node) int { return n.args[1].index })
+	return func(m *Machine) bool {
+		from, to := m.vars[:width], m.next[:width]
+		for _, i := range variables {
+			to[i] = from[i]
+		}
+		more := next(m)
+		for _, i := range variables {
+			to[i] = value.None
+		}
+		m.retract()
+		return more
+	}
+}
+
+// assignment generates x' = e, x' \in S or x' \subseteq S. Each is a test if x' has a value.
+func (g *generator) assignment(n *node, p position, next testCode) testCode {
+	index := n.args[0].index
+	if n.op == ir.Eq && !p.enabled {
+		g.of(n.args[1]).assigned = true
+	}
+	right := g.value(n.args[1])
+	var test testCode
+	if p.touched[index%len(p.touched)] {
+		test = g.test(n)
+	}
+	if n.op == ir.Eq {
+		return func(m *Machine) bool {
+			variable := &m.vars[index]
+			if *variable != value.None {
+				return !test(m) || next(m)
+			}
+			*variable = right(m)
+			more := next(m)
+			*variable = value.None
+			m.retract()
+			return more
+		}
+	}
+	return func(m *Machine) bool {
+		variable := &m.vars[index]
+		if *variable != value.None {
+			return !test(m) || next(m)
+		}
+		set := right(m)
+		if n.op == ir.SubsetEq {
+			set = m.heap.PowerSet(set)
+		}
+		it := m.at(n).Iter(set)
+		r := m.beginRegion()
+		for *variable = it.Next(); *variable != value.None && next(m); *variable = it.Next() {
+			m.retract()
+			m.spend(constructionCost)
+			r.collect(m)
+		}
+		more := *variable == value.None
+		*variable = value.None
+		m.retract()
+		r.end(m)
+		return more
+	}
+}
+
+// emit is the final continuation of the initial predicate and the next-state relation.
+func emit(m *Machine) bool {
+	for i, v := range m.next {
+		if v == value.None {
+			m.failIncomplete()
+		}
+		if !v.Canonical() {
+			m.next[i] = m.at(m.step.node).Intern(v)
+		}
+	}
+	copy(m.successor, m.next)
+	return m.deliver(m.step.action)
+}
+
+// deliver passes m.successor to the caller of the enumeration.
+func (m *Machine) deliver(action int) bool {
+	m.inCallback = true
+	more := m.yield(action, m.successor)
+	m.inCallback = false
+	return more
+}

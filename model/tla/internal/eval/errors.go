@@ -1,0 +1,170 @@
+package eval
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/value"
+)
+
+// ErrCancelled is the error of an evaluation that was interrupted.
+var ErrCancelled = errors.New("the evaluation was cancelled")
+
+// errGaveUp ends an attempt that takes too long or would issue a warning.
+var errGaveUp = errors.New("the attempt was abandoned")
+
+// Generated code reports errors by panicking with a *value.Error or one of these types.
+type (
+	// fault is an error at Machine.current.
+	fault struct{ diagnostic *source.Diagnostic }
+	// abort is an error that needs no further context.
+	abort struct{ err error }
+)
+
+// maxCallNotes limits the callers that an error lists.
+const maxCallNotes = 8
+
+func (m *Machine) errorAt(n *node, class source.Class, format string, args ...any) fault {
+	m.current = n
+	return fault{source.Errorf(class, source.Span{}, format, args...)}
+}
+
+func (m *Machine) failDomain(n *node, key value.Value) {
+	panic(m.errorAt(n, source.Evaluation, "%s is outside the domain of the function", m.heap.Brief(key)))
+}
+
+// variableName returns a variable as the formula that is running would write it.
+func (m *Machine) variableName(index int) string {
+	name := m.program.spec.Variables[index%m.program.width].Name
+	if index/m.program.width > m.unit.role.bank() {
+		name += "'"
+	}
+	return name
+}
+
+func (m *Machine) failUnassigned(n *node) {
+	name := m.variableName(n.index)
+	failure := m.errorAt(n, source.Evaluation, "%s is used before it has a value", name)
+	failure.diagnostic.Remedy = fmt.Sprintf(`put a conjunct of the form %s = e or %[1]s \in S before this expression`, name)
+	panic(failure)
+}
+
+func (m *Machine) failIncomplete() {
+	var missing []string
+	for i, v := range m.next {
+		if v == value.None {
+			missing = append(missing, m.variableName(m.program.width+i))
+		}
+	}
+	subject, remedy := "the initial predicate", `add a conjunct of the form x = e or x \in S for each variable`
+	if m.step.node.op == opStep {
+		subject, remedy = "the action "+m.program.actions[m.step.action].Name, "assign each variable, or list it in UNCHANGED"
+	}
+	failure := m.errorAt(m.step.node, source.Evaluation, "%s gives no value to %s", subject, strings.Join(missing, ", "))
+	failure.diagnostic.Remedy = remedy
+	panic(failure)
+}
+
+// warn reports a warning once for each place in the source.
+func (m *Machine) warn(n *node, message string) {
+	p := m.program
+	if m == p.folder { // The expression may never be evaluated.
+		panic(abort{errGaveUp})
+	}
+	if _, seen := p.warned.LoadOrStore(n.scope.expr, true); !seen && p.options.Warn != nil {
+		p.options.Warn(n.scope.expr.Span, message)
+	}
+}
+
+// memoryError is a diagnostic that also unwraps to the *value.Error of a full table.
+type memoryError struct {
+	*source.Diagnostic
+	cause *value.Error
+}
+
+func (e memoryError) Unwrap() []error { return []error{e.Diagnostic, e.cause} }
+
+// asError converts a recovered panic of the evaluator. It repeats any other panic.
+func asError(recovered any) error {
+	switch r := recovered.(type) {
+	case abort:
+		return r.err
+	case fault:
+		return r.diagnostic
+	case *value.Error:
+		d := &source.Diagnostic{Class: source.Limit, Message: r.Message}
+		switch r.Class {
+		case value.Evaluation:
+			d.Class = source.Evaluation
+		case value.Assertion:
+			d.Class = source.Assertion
+		case value.Memory:
+			return memoryError{d, r}
+		}
+		return d
+	}
+	panic(recovered)
+}
+
+// locate adds the position of m.current to d, and in plain code the bound values and callers.
+func (m *Machine) locate(d *source.Diagnostic) {
+	s := m.current.scope
+	d.Span = s.expr.Span
+	if m.unit.generator != nil && d.Class != source.Limit {
+		for _, b := range m.boundValues(m.unit, s) {
+			d.WithNote(source.Span{}, "%s = %s", b.Name, m.heap.Brief(b.Value))
+		}
+	}
+	for ; s.inLibrary(); s.calls = s.calls.caller { // The user cannot open a built-in module.
+		d.Span = s.calls.call.Span
+	}
+	for c, count := s.calls, 0; m.unit.generator != nil && c != nil && count < maxCallNotes; c, count = c.caller, count+1 {
+		d.WithNote(c.call.Span, "in %s", c.call.Def.Name)
+	}
+}
+
+// diagnose repeats a failed evaluation with plain code, to get a precise error.
+func (m *Machine) diagnose(err error, f *Formula, entry func(*unit) testCode, s, t State) error {
+	if d, ok := err.(*source.Diagnostic); !ok || d.Class == source.Limit || m.unit.generator != nil {
+		return err
+	}
+	u, compileErr := f.plain()
+	if compileErr != nil {
+		return err
+	}
+	defer m.mute()()
+	m.yield = func(int, State) bool { return true }
+	_, precise := m.execute(u, entry(u), s, t)
+	return cmp.Or(precise, err)
+}
+
+// mute turns Print off until the result is called.
+func (m *Machine) mute() (restore func()) {
+	output := m.heap.Output
+	m.heap.Output = nil
+	return func() { m.heap.Output = output }
+}
+
+// attempt returns the stable result of code, or None if code fails or exceeds the
+// given work. It can be called in the middle of another evaluation.
+func (m *Machine) attempt(code valueCode, work int64) (v value.Value) {
+	defer m.mute()()
+	saved, vars, base := m.registers, slices.Clone(m.vars), m.heap.Begin()
+	m.giveUpAt = m.work + work
+	m.pollAt = min(m.pollAt, m.giveUpAt)
+	defer func() {
+		m.giveUpAt = math.MaxInt64
+		if r := recover(); r != nil && asError(r) != nil {
+			m.registers, m.pinned = saved, 0
+			copy(m.vars, vars)
+			m.heap.Drop(base)
+			m.retract()
+		}
+	}()
+	return m.heap.Keep(code(m))
+}

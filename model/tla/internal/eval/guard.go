@@ -1,0 +1,72 @@
+package eval
+
+import (
+	"slices"
+
+	"mc/model/tla/internal/ir"
+)
+
+// guard generates a conjunct of an action that has no primes.
+func (g *generator) guard(n *node, p position) testCode {
+	if p.enabled {
+		return g.test(n)
+	}
+	strict := g.lowerer.guard(n)
+	if strict == n || !p.mayBeComplete() {
+		return g.test(strict)
+	}
+	ordinary, asAction := g.test(n), g.test(strict)
+	return func(m *Machine) bool {
+		if m.isComplete() {
+			return ordinary(m)
+		}
+		return asAction(m)
+	}
+}
+
+// guard returns a predicate that has the value of n and raises the errors that
+// TLC raises for n in an action. There, TLC evaluates every disjunct and every
+// instance of \E, even after a true one.
+func (l *lowerer) guard(n *node) *node {
+	if known := l.guards[n]; known != nil {
+		return known
+	}
+	strict := node{op: n.op, args: slices.Clone(n.args), slots: n.slots}
+	var operands []*node
+	switch n.op {
+	case ir.And:
+		strict.args = n.conjuncts()
+		operands = strict.args
+	case ir.Or:
+		operands, strict.asAction = strict.args, true
+	case ir.Exists, ir.Forall:
+		operands, strict.asAction = strict.args[1:2], true
+	case ir.If:
+		operands = strict.args[1:]
+	}
+	result := n
+	if n.shared == nil { // TLC evaluates a constant definition in advance.
+		for i, a := range operands {
+			operands[i] = l.guard(a)
+		}
+		if strict.asAction || !slices.Equal(strict.args, n.args) {
+			strict.uses, strict.hoisted = n.uses, n.hoisted
+			result = l.substitute(n.scope, strict)
+		}
+	}
+	l.guards[n] = result
+	return result
+}
+
+// regroup returns the conjunction of some operands of an existing conjunction.
+func (l *lowerer) regroup(s scope, operands []*node) *node {
+	return l.substitute(s, node{op: ir.And, args: operands})
+}
+
+// substitute creates a node that replaces a user of its operands.
+func (l *lowerer) substitute(s scope, n node) *node {
+	for _, a := range n.args {
+		a.uses--
+	}
+	return l.create(s, n)
+}

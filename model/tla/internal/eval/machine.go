@@ -1,0 +1,224 @@
+package eval
+
+import (
+	"math"
+	"slices"
+
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/value"
+)
+
+// State has one canonical value for each variable, in the order of ir.Spec.Variables.
+type State = []value.Value
+
+const (
+	// pollInterval is the work between two checks for cancellation.
+	pollInterval  = 1 << 18
+	unlimitedWork = 1 << 60
+)
+
+// A cell holds a bound identifier or a cached result.
+type cell struct {
+	val   value.Value
+	stamp uint64
+}
+
+// registers is the part of a Machine that a failed evaluation leaves inconsistent.
+type registers struct {
+	cells      []cell // of activation
+	activation *activation
+	depth      int // the number of activations in use
+	instances  int // see maxInstances
+	pending    []continuation
+	savedVars  []value.Value // the banks that ENABLED has set aside
+}
+
+// Machine evaluates the formulas of a Program. It is not safe for concurrent use,
+// and a callback must not start another evaluation on the same Machine.
+//
+// An error is ErrCancelled or unwraps to a *source.Diagnostic. The Machine stays
+// usable after an error. A panic in a callback passes through.
+type Machine struct {
+	heap *value.Heap
+	vars []value.Value // all banks; None marks a variable without a value
+	registers
+	current *node // the node whose operation is in progress
+
+	clock     uint64 // the latest stamp
+	retracted uint64 // when an assignment was last undone
+	pinned    uint64 // the earliest stamp for which the innermost region pinned a value
+	work      int64
+	pollAt    int64
+	giveUpAt  int64
+
+	memos     []memoTable
+	memoBytes int
+	keptBytes int64
+	points    *[1 << pointBits]point
+
+	program    *Program
+	unit       *unit
+	stack      []*activation
+	lambda     *lambda
+	step       *stepCode
+	next       State // bank 1
+	successor  State // the copy of next that yield receives
+	result     value.Value
+	yield      func(action int, successor State) bool
+	inCallback bool
+	cancelled  func() bool
+}
+
+// NewMachine returns a Machine with empty caches.
+func (p *Program) NewMachine() *Machine {
+	// The spare capacity keeps the variables of two machines out of one cache line.
+	const padding = 32
+	size := bankCount * p.width
+	storage := make([]value.Value, size+p.width+padding)
+	m := &Machine{
+		program:   p,
+		heap:      p.table.NewHeap(),
+		vars:      storage[:size],
+		next:      storage[p.width : 2*p.width],
+		successor: slices.Clip(storage[size : size+p.width]),
+		cancelled: p.options.Cancelled,
+		giveUpAt:  math.MaxInt64,
+		pollAt:    pollInterval,
+	}
+	m.heap.Output = p.options.Print
+	return m
+}
+
+// Heap returns the heap of m. Each evaluation frees its temporary values.
+func (m *Machine) Heap() *value.Heap { return m.heap }
+
+// Interrupt replaces Options.Cancelled for this Machine.
+func (m *Machine) Interrupt(cancelled func() bool) { m.cancelled = cancelled }
+
+// Init calls yield for each initial state, as Next does for successors.
+func (m *Machine) Init(yield func(State) bool) error {
+	return m.enumerate(m.program.init, nil, func(_ int, s State) bool { return yield(s) })
+}
+
+// Next calls yield for each successor of s in TLC's order, until yield returns
+// false. A successor may occur more than once, and is valid only during the call.
+// The action is an index in Program.Actions.
+func (m *Machine) Next(s State, yield func(action int, successor State) bool) error {
+	return m.enumerate(m.program.next, s, yield)
+}
+
+func (m *Machine) enumerate(f *Formula, s State, yield func(int, State) bool) error {
+	if f == nil {
+		return nil
+	}
+	m.yield = yield
+	_, err := m.Holds(f, s, nil)
+	return err
+}
+
+// Holds evaluates a Boolean formula on the step from s to t.
+// A state that the formula does not use may be nil.
+func (m *Machine) Holds(f *Formula, s, t State) (bool, error) {
+	holds, err := m.execute(f.fast, f.fast.test, s, t)
+	if err != nil {
+		err = m.diagnose(err, f, func(u *unit) testCode { return u.test }, s, t)
+	}
+	return holds, err
+}
+
+// Value is like Holds for a formula of any type. The result is canonical.
+func (m *Machine) Value(f *Formula, s, t State) (value.Value, error) {
+	if _, err := m.execute(f.fast, f.fast.evaluate, s, t); err != nil {
+		return value.None, m.diagnose(err, f, func(u *unit) testCode { return u.evaluate }, s, t)
+	}
+	return m.result, nil
+}
+
+func (m *Machine) reset() {
+	m.heap.Reset()
+	m.depth, m.instances, m.inCallback = 0, 0, false
+	m.pending, m.savedVars = m.pending[:0], m.savedVars[:0]
+}
+
+// execute runs code, which belongs to u, on the step from s to t.
+func (m *Machine) execute(u *unit, code testCode, s, t State) (result bool, err error) {
+	finished := false
+	defer func() {
+		if finished || m.inCallback {
+			return
+		}
+		err = asError(recover())
+		if d, ok := err.(*source.Diagnostic); ok {
+			m.locate(d)
+		}
+	}()
+	if missing := u.memoCount - len(m.memos); missing > 0 {
+		m.memos = append(m.memos, make([]memoTable, missing)...)
+	}
+	m.reset()
+	load(m.vars[:len(m.next)], s)
+	if u.root.isVolatile() || u.role != expressionRole {
+		load(m.next, t)
+	}
+	m.unit, m.current, m.step = u, u.root, &u.whole
+	m.activate(u.frame, nil, nil)
+	result = code(m)
+	finished = true
+	return result, nil
+}
+
+func load(bank, s State) {
+	if s == nil {
+		clear(bank)
+	} else {
+		copy(bank, s)
+	}
+}
+
+// at returns the heap for an operation whose errors belong to n.
+// The operands must be evaluated first.
+func (m *Machine) at(n *node) *value.Heap {
+	m.current = n
+	return m.heap
+}
+
+func (m *Machine) bind(slot int, v value.Value) {
+	m.clock++
+	m.cells[slot] = cell{v, m.clock}
+}
+
+// retract expires the cached results that depend on primed variables.
+func (m *Machine) retract() {
+	m.clock++
+	m.retracted = m.clock
+}
+
+// stamp returns the stamp of a valid result that belongs to the given cell.
+func (m *Machine) stamp(owner int, volatile bool) uint64 {
+	if volatile {
+		return max(m.cells[owner].stamp, m.retracted)
+	}
+	return m.cells[owner].stamp
+}
+
+func (m *Machine) store(c *cell, v value.Value, stamp uint64) {
+	*c = cell{v, stamp}
+	m.pin(v, stamp)
+}
+
+// spend accounts for work, and periodically checks whether to stop.
+func (m *Machine) spend(work int64) {
+	if m.work += work; m.work > m.pollAt {
+		m.poll()
+	}
+}
+
+func (m *Machine) poll() {
+	m.pollAt = min(m.work+pollInterval, m.giveUpAt)
+	if m.work > m.giveUpAt {
+		panic(abort{errGaveUp})
+	}
+	if m.cancelled != nil && m.cancelled() {
+		panic(abort{ErrCancelled})
+	}
+}

@@ -1,0 +1,143 @@
+package eval
+
+import (
+	"slices"
+	"sync/atomic"
+
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/value"
+)
+
+// A node has an ir.Op or one of these operations.
+const (
+	opConst   ir.Op = 128 + iota // val
+	opSlot                       // the bound identifier in cell index
+	opParam                      // argument index of the current procedure
+	opOuter                      // args[0], which belongs to an enclosing frame
+	opCall                       // proc applied to args
+	opOnce                       // the constant args[0], which prints only once
+	opStep                       // the action args[0], which is Program.actions[index]
+	opIsTuple                    // TRUE if args[0] is a tuple of length index, and otherwise an error
+	opFail                       // the error text, of class index
+)
+
+const (
+	// bankCount allows for a primed ENABLED within the action of another ENABLED.
+	bankCount = 4
+	// unknownBank marks a procedure argument that may read primed variables.
+	unknownBank = 1 << bankCount
+)
+
+// A node is a lowered expression. Its operands differ from the IR as follows.
+//
+//   - Var: index is the position in Machine.vars.
+//   - Exists, Forall, Choose, SetFilter, SetMap and Function bind one slot, and
+//     args has the set and the body. Any further args are the sets of the same
+//     binder's other bounds, whose nodes are nested in the body.
+//   - Record and RecordSet: val is the set of fields, and args is in its order.
+//   - Except: args has the function, the new value and then the path.
+//   - Builtin: an operator argument is the last of args, with slots as parameters.
+//   - Enabled: index is the bank that the action assigns.
+type node struct {
+	op    ir.Op
+	args  []*node
+	slots []*node
+	val   value.Value
+	index int
+	text  string
+	proc  *procedure
+	// unrolled marks an And that stands for \A.
+	unrolled bool
+	// asAction marks an Or, Exists or Forall without primes that is evaluated
+	// in the order of an action; see lowerer.guard.
+	asAction bool
+	// stepArgs has the arguments of an opStep.
+	stepArgs []*environment
+
+	id    int
+	scope scope
+	dependencies
+	pathLength int  // 1 for a variable, 2 for v[k], and so on; 0 if the node is not a path
+	unfoldable bool // a part of the node cannot be evaluated during compilation
+	cost       int  // the estimated work that every evaluation does
+	fullCost   int  // the estimated work including loops and conditional operands
+	uses       int
+	hoisted    bool           // a user of the node changes more often than the node
+	shared     *atomic.Uint32 // the value of a constant definition, once it is known
+}
+
+// A frame is the layout of the cells of a formula or procedure.
+// Cell 0 has the stamp of the activation, and the arguments follow it.
+type frame struct {
+	parent *frame // the lexically enclosing frame
+	depth  int
+	size   int
+}
+
+func (f *frame) reserve(cells int) int {
+	f.size += cells
+	return f.size - cells
+}
+
+func (n *node) is(v value.Value) bool { return n.op == opConst && n.val == v }
+
+// owner returns the cell whose stamp changes whenever an identifier that n uses changes.
+func (n *node) owner() int {
+	for _, s := range slices.Backward(n.free) {
+		if s.op == opSlot && s.scope.frame == n.scope.frame {
+			return s.index
+		}
+	}
+	return 0
+}
+
+// isBoolean reports whether the operation of n always has a Boolean result.
+func (n *node) isBoolean() bool {
+	switch n.op {
+	case ir.Not, ir.And, ir.Or, ir.Equiv, ir.Eq, ir.In, ir.SubsetEq, ir.Forall, ir.Exists, ir.Enabled, opIsTuple:
+		return true
+	case ir.Builtin:
+		return isComparison(n.text)
+	}
+	return false
+}
+
+// The unit of work is about one closure call.
+const (
+	constructionCost = 8
+	internCost       = 20
+	callCost         = 12
+	typicalLoop      = 6 // iterations
+	maxCost          = 1 << 20
+)
+
+// estimate sets the costs of n from those of its operands.
+func (n *node) estimate() {
+	own, certain, repeats := constructionCost, len(n.args), 1
+	switch {
+	case n.op == opCall:
+		own, repeats = callCost, typicalLoop
+	case len(n.slots) > 0:
+		certain, repeats = 1, typicalLoop
+	case len(n.args) == 0:
+		own = 0
+	case n.op == ir.And || n.op == ir.Or || n.op == ir.If:
+		own, certain = 1, 1
+	case n.op == ir.In:
+		own = 4
+	case n.op == ir.SubsetEq:
+		own = 4 * typicalLoop
+	case n.isBoolean() || n.op == opOuter || arithmetic(n.text) != nil:
+		own = 1
+	case n.op == ir.Apply || n.op == ir.Domain || n.text == nativeLen || n.text == nativeRange || n.text == nativeCardinality:
+		own = 2
+	}
+	n.cost, n.fullCost = own, own
+	for i, a := range n.args {
+		if i < certain {
+			n.cost = min(n.cost+a.cost, maxCost)
+		}
+		n.fullCost = min(n.fullCost+a.fullCost, maxCost)
+	}
+	n.fullCost = min(n.fullCost*repeats, maxCost)
+}

@@ -1,0 +1,193 @@
+package eval
+
+import (
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/value"
+)
+
+// Options configures a Program. Its functions may be nil, and must be safe for concurrent use.
+type Options struct {
+	// Print receives the output of TLC!Print and TLC!PrintT.
+	Print func(string)
+	// Warn receives each warning once.
+	Warn func(span source.Span, message string)
+	// Cancelled is polled during long evaluations, which then end with ErrCancelled.
+	Cancelled func() bool
+	// Unoptimized selects the plain compilation for every evaluation.
+	Unoptimized bool
+}
+
+// Program is a compiled model.
+type Program struct {
+	spec        *ir.Spec
+	options     Options
+	table       *value.Table
+	width       int // the number of variables
+	init, next  *Formula
+	actions     []Action
+	actionIndex map[string]int
+	warned      sync.Map // of *ir.Expr
+
+	mu         sync.Mutex // guards compilation and the fields below
+	folder     *Machine   // evaluates constants
+	memoCount  int
+	constants  map[*ir.Def]*atomic.Uint32
+	recursions map[*ir.Def]recursion
+}
+
+// Binding gives a stable value to a parameter that is free in a formula.
+type Binding struct {
+	Param *ir.Param
+	Value value.Value
+}
+
+// Formula is a compiled expression.
+type Formula struct {
+	fast  *unit
+	plain func() (*unit, error)
+}
+
+// A role is the way in which a formula is evaluated.
+type role int
+
+const (
+	expressionRole role = iota
+	initRole
+	nextRole
+)
+
+// bank returns the bank of the unprimed variables.
+func (r role) bank() int {
+	if r == initRole {
+		return 1
+	}
+	return 0
+}
+
+// A unit is one compilation of a formula.
+type unit struct {
+	role      role
+	root      *node
+	frame     *frame
+	test      testCode   // tests the formula, or enumerates the states that satisfy it
+	evaluate  testCode   // sets Machine.result
+	whole     stepCode   // the step outside every opStep
+	memoCount int        // the number of memo tables that a Machine needs
+	generator *generator // nil if the unit is optimized
+}
+
+// Compile compiles the initial predicate and the next-state relation of spec.
+// The values that it adds to the new table depend only on spec.
+func Compile(spec *ir.Spec, options Options) (*Program, error) {
+	p := &Program{
+		spec:       spec,
+		options:    options,
+		table:      value.NewTable(spec.Names),
+		width:      len(spec.Variables),
+		constants:  map[*ir.Def]*atomic.Uint32{},
+		recursions: map[*ir.Def]recursion{},
+	}
+	p.folder = p.NewMachine()
+	p.folder.unit = new(unit)
+	if spec.Init == nil {
+		return p, nil
+	}
+	p.listActions()
+	var err error
+	if p.init, err = p.formula(spec.Init.Expr, initRole, nil); err != nil {
+		return nil, err
+	}
+	if p.next, err = p.formula(spec.Next.Expr, nextRole, nil); err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// Table returns the table that holds the values of all states.
+func (p *Program) Table() *value.Table { return p.table }
+
+// Actions returns the actions of the next-state relation, which have distinct names.
+func (p *Program) Actions() []Action { return p.actions }
+
+// Formula compiles an expression of at most action level.
+// Existing machines can evaluate the result.
+func (p *Program) Formula(e *ir.Expr, bound ...Binding) (*Formula, error) {
+	return p.formula(e, expressionRole, slices.Clone(bound))
+}
+
+func (p *Program) formula(e *ir.Expr, r role, bound []Binding) (*Formula, error) {
+	fast, err := p.compile(e, r, bound, !p.options.Unoptimized)
+	if err != nil {
+		return nil, err
+	}
+	return &Formula{fast, sync.OnceValues(func() (*unit, error) { return p.compile(e, r, bound, false) })}, nil
+}
+
+func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (u *unit, err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	defer func() {
+		if recovered := recover(); recovered != nil {
+			u, err = nil, asError(recovered)
+		}
+	}()
+	l := p.newLowerer(optimize)
+	s := scope{expr: e, frame: l.root, bank: r.bank(), copies: 1}
+	for _, b := range bound {
+		s = s.with(b.Param, l.valueArgument(s, l.constant(s, b.Value)))
+	}
+	s.env = &environment{parent: s.env, frame: l.root, outermost: true}
+	u = &unit{role: r, frame: l.root}
+	if r == nextRole {
+		u.root = l.relation(e, s, p.wholeRelation(), nil, nil)
+	} else {
+		u.root = l.lower(e, s)
+	}
+	if optimize {
+		u.generate(l.newGenerator(cacheAcrossStates))
+	} else {
+		u.generator = l.newGenerator(cacheInCells)
+		u.generate(u.generator)
+		u.generator.caching = cacheNothing // The frames must not grow once they are in use.
+	}
+	u.whole.node, u.memoCount = u.root, p.memoCount
+	return u, nil
+}
+
+func (u *unit) generate(g *generator) {
+	if u.role != expressionRole {
+		u.test = g.action(u.root, g.start(target{bank: 1}), emit)
+		return
+	}
+	u.root.hoisted = u.root.isConstant()
+	code := g.value(u.root)
+	u.test = g.test(u.root)
+	u.evaluate = func(m *Machine) bool {
+		v := code(m)
+		m.result = m.at(u.root).Intern(v)
+		return true
+	}
+}
+
+// Variables reports whether f is a variable or consists of nested tuples of
+// variables. If so, it returns their indexes from left to right.
+func (f *Formula) Variables() ([]int, bool) {
+	var indexes []int
+	var isOther func(*node) bool
+	isOther = func(n *node) bool {
+		if n.op == ir.Var && n.usesBank(0) {
+			indexes = append(indexes, n.index)
+			return len(indexes) > maxLowered
+		}
+		return n.op != ir.Tuple || slices.ContainsFunc(n.args, isOther)
+	}
+	if isOther(f.fast.root) {
+		return nil, false
+	}
+	return indexes, true
+}

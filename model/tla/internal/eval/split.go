@@ -1,0 +1,131 @@
+package eval
+
+import (
+	"cmp"
+	"slices"
+
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/value"
+)
+
+// Action is a named part of the next-state relation: the innermost definition
+// that is reached through disjunctions, existential quantifiers and calls.
+type Action struct {
+	Name string
+	Span source.Span
+}
+
+// naming is the name that applies to a part of the next-state relation.
+type naming struct {
+	Action
+	nested bool // the name is not that of the whole relation
+	final  bool // further calls are helpers of the action and do not rename it
+}
+
+// split returns the parts of e that may be different actions, and their naming.
+func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
+	variable := func(e *ir.Expr) bool { return e != nil && e.Level > ir.ConstantLevel }
+	switch e.Op {
+	case ir.Or, ir.Let:
+		return e.Args, name
+	case ir.Exists:
+		for _, b := range e.Bounds {
+			name.final = name.final || name.nested && variable(b.Set)
+		}
+		return e.Args, name
+	case ir.And:
+		actions := slices.DeleteFunc(slices.Clone(e.Args), func(a *ir.Expr) bool { return a.Level < ir.ActionLevel })
+		if !name.nested && len(actions) == 1 {
+			return actions, name
+		}
+	case ir.Call:
+		if def := e.Def; !name.final && !def.Recursive && !def.Library {
+			return []*ir.Expr{def.Body}, naming{
+				Action: Action{def.Name, def.Span},
+				nested: e != p.spec.Next.Expr,
+				final:  slices.ContainsFunc(e.Args, variable),
+			}
+		}
+	}
+	return nil, name
+}
+
+func (p *Program) wholeRelation() naming {
+	return naming{Action: Action{cmp.Or(p.spec.Next.Name, "Next"), p.spec.Next.Span}}
+}
+
+// listActions finds the actions in the IR, so that the list includes those that
+// the values of the constants disable.
+func (p *Program) listActions() {
+	type part struct {
+		expr *ir.Expr
+		name naming
+	}
+	seen := map[part]bool{}
+	p.actionIndex = map[string]int{}
+	var visit func(*ir.Expr, naming)
+	visit = func(e *ir.Expr, name naming) {
+		if seen[part{e, name}] {
+			return
+		}
+		seen[part{e, name}] = true
+		parts, name := p.split(e, name)
+		for _, e := range parts {
+			visit(e, name)
+		}
+		if _, listed := p.actionIndex[name.Name]; parts == nil && !listed {
+			p.actionIndex[name.Name] = len(p.actions)
+			p.actions = append(p.actions, name.Action)
+		}
+	}
+	visit(p.spec.Next.Expr, p.wholeRelation())
+}
+
+// relation lowers a part of the next-state relation and wraps each action in an
+// opStep. The arguments of a step are the parameters of the action, or the
+// identifiers that its leading quantifiers bind if it has no parameters.
+func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*environment) *node {
+	l.descend(e)
+	defer func() { l.nesting-- }()
+	s.expr = e
+	parts, name := l.program.split(e, name)
+	switch {
+	case parts == nil && params == nil:
+		return l.step(e, s, name, bound)
+	case parts == nil:
+		return l.step(e, s, name, params)
+	case e.Op == ir.Let:
+		return l.relation(parts[0], s.withDefinitions(e.Defs), name, params, bound)
+	case e.Op == ir.Exists:
+		return l.binder(e, s, func(inner scope) *node {
+			return l.relation(parts[0], inner, name, params, slices.Concat(bound, inner.env.since(s.env)))
+		})
+	case e.Op == ir.Call:
+		outer := s.enter(e)
+		inner := outer.withArguments(e.Def, l.arguments(e, s))
+		return l.relation(parts[0], inner, name, inner.env.since(outer.env), nil)
+	}
+	return l.junction(s, node{op: e.Op, args: transform(e.Args, func(a *ir.Expr) *node {
+		if e.Op == ir.And && a != parts[0] {
+			return l.lower(a, s)
+		}
+		return l.relation(a, s, name, params, bound)
+	})})
+}
+
+func (l *lowerer) step(e *ir.Expr, s scope, name naming, args []*environment) *node {
+	body := l.lower(e, s)
+	if body.is(value.False) {
+		return body
+	}
+	n := node{op: opStep, index: l.program.actionIndex[name.Name], args: []*node{body}}
+	n.banks = 1 << 1 // A step is an action even if it has no primes.
+	if !l.optimize {
+		n.stepArgs = args
+		for _, entry := range args {
+			l.argumentNode(entry.arg, 0)
+		}
+	}
+	return l.create(s, n)
+}
