@@ -24,8 +24,8 @@ type Store struct {
 	open    func(words int, dir string) (store.Set, error)
 	keep    func(store.SpillOptions) (*store.Spilling, error) // with a directory, if the store spills
 
-	// keyed replaces open for a model with a deduplication key. It may be nil.
-	keyed func(words, keyWords int, seed uint64, newKeyFunc func() store.KeyFunc) (*store.Keyed, error)
+	// ranked replaces open and keep for a search in sequential order. It may be nil.
+	ranked func(store.RankedOptions) (*store.Ranked, error)
 }
 
 // Search describes an order in which states are visited. Searches lists them.
@@ -62,7 +62,7 @@ const (
 var stores = []Store{
 	{Name: StoreExact, Doc: "stores complete states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewExact(words, seed()) },
-		keep: store.NewSpilling, keyed: store.NewKeyed},
+		keep: store.NewSpilling, ranked: store.NewRanked},
 	{Name: StoreInterned, Doc: "stores shared parts of states once: less memory, slower", Whole: true, inParts: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewInterned(words, seed()) }},
 	{Name: StoreFP64, Doc: "keeps 64-bit fingerprints in memory and states on disk; a collision can hide a state", Files: true,

@@ -1,8 +1,8 @@
 package explorer
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -69,10 +69,12 @@ type search struct {
 	whole    bool   // the frontier ran empty
 	beyond   uint64 // states that were seen behind the last complete level
 
-	ordered *ordered // the search, if it is not level by level
+	ordered    *ordered    // the search, if it is not level by level
+	sequential *sequential // set if the levels are in sequential order
 
 	// What a search level by level works with.
-	set     store.Set
+	visited visited
+	set     store.Set // nil in sequential order
 	workers []*worker
 	levels  []store.Level
 	sizes   []uint64
@@ -87,17 +89,26 @@ type search struct {
 	copied   *store.Exact // the states once more, for a set that has no numbers
 	graphUse *GraphUse
 
-	keeper     *store.Spilling // the set, if the run has a directory
+	keeper     keeper          // the set, if the run has a directory
+	spilling   *store.Spilling // the keeper, unless the order is sequential
 	metered    *runs.Metered   // of which this is the disk
 	unlock     func()
 	owns       bool // the directory is this run's
 	naming     bool // the manifest in it names files
 	resumed    *resumption
-	ended      *ending   // with which the run began, if its search was over before
-	levelsLost error     // why a search that is over could not keep its levels
-	saved      time.Time // the last checkpoint
+	ended      *ending       // with which the run began, if its search was over before
+	levelsLost error         // why a search that is over could not keep its levels
+	saved      time.Time     // the last checkpoint
+	saveTime   time.Duration // how long that checkpoint took
 	everSaved  bool
 	superseded []string // see origin.Superseded
+}
+
+// visited is what all sets of states have in common.
+type visited interface {
+	Bytes() uint64
+	Omission() float64
+	Free()
 }
 
 func newSearch(m *core.System, opt Options) (*search, error) {
@@ -128,7 +139,7 @@ func newSearch(m *core.System, opt Options) (*search, error) {
 	if err := s.suppose(); err != nil {
 		return nil, err
 	}
-	if err := s.checkKeySupport(); err != nil {
+	if err := s.checkSequentialSupport(); err != nil {
 		return nil, err
 	}
 	s.memory = opt.Memory
@@ -142,9 +153,13 @@ func newSearch(m *core.System, opt Options) (*search, error) {
 		s.ordered, err = newOrdered(s, order)
 		return s, err
 	}
+	if m.Sequential() {
+		return s, s.openRanked()
+	}
 	if err := s.openStore(); err != nil {
 		return nil, err
 	}
+	s.visited = s.set
 	for range opt.Workers {
 		s.workers = append(s.workers, newWorker(s))
 	}
@@ -154,17 +169,17 @@ func newSearch(m *core.System, opt Options) (*search, error) {
 // openStore makes the set of seen states and chooses the packing that suits it.
 func (s *search) openStore() (err error) {
 	kept := storeNamed(s.opt.Store)
-	if s.m.Key != nil {
-		s.set, err = kept.keyed(s.packer.Words(), s.m.KeyWords, seed(), s.newKeyFunc)
-		return err
-	}
 	if kept.inParts && s.packer.Words() > 1 { // one word is its own number
 		s.packer = pack.ForMaskInParts(s.m.Mask())
 	} else if kept.inParts {
 		kept = storeNamed(StoreExact)
 	}
 	if kept.keep != nil && s.opt.Dir != "" {
-		return s.openKeeper(kept)
+		return s.openKeeper(func(o store.SpillOptions) (_ keeper, err error) {
+			s.spilling, err = kept.keep(o)
+			s.set = s.spilling
+			return s.spilling, err
+		})
 	}
 	s.set, err = kept.open(s.packer.Words(), s.opt.Dir)
 	return err
@@ -181,12 +196,23 @@ func (s *search) reduction() core.Reduction { return core.ReductionFor(s.opt.Sym
 
 // expander makes one whose successors go to sink, one at a time or many.
 func (s *search) expander(sink expand.Sink, each bool) *expand.Expander {
-	return expand.New(expand.Options{
-		Model: s.m.ForWorker(), Packer: s.packer, Reduction: s.reduction(), Decisions: s.shared(), Each: each,
+	o := s.expanderOptions()
+	o.Each = each
+	return expand.New(o, sink)
+}
+
+// expanderOptions returns the options of an expander with a new worker context.
+func (s *search) expanderOptions() expand.Options {
+	m := s.m.ForWorker()
+	if m.SetInterrupt != nil {
+		m.SetInterrupt(s.pass.aborted.Load)
+	}
+	return expand.Options{
+		Model: m, Packer: s.packer, Reduction: s.reduction(), Decisions: s.shared(),
 		Counts: s.counts(),
 		Stop:   &s.pass.checkOnly,
 		Fault:  func(detail string) error { return &ModelError{s.m.Name, detail} },
-	}, sink)
+	}
 }
 
 // start adds the initial states.
@@ -196,7 +222,10 @@ func (s *search) start(x *expand.Expander) error {
 		x.Start()
 		x.Flush()
 	})
-	if err = errors.Join(err, x.Err()); err == nil && x.Tally.Generated == 0 {
+	if err = cmp.Or(err, x.Err()); s.m.HasNext() {
+		return err // As in TLC, such a model may have no initial state.
+	}
+	if err == nil && x.Tally.Generated == 0 {
 		return &ModelError{s.m.Name, "Init produces no initial state, so there is nothing to explore"}
 	}
 	if err == nil && x.Tally.Outside == x.Tally.Generated {
@@ -210,15 +239,15 @@ func (s *search) used() uint64 {
 	if s.ordered != nil {
 		return s.progress.memory.Load()
 	}
-	return s.set.Bytes()
+	return s.visited.Bytes()
 }
 
 func (s *search) close() {
 	if s.ordered != nil {
 		s.ordered.free()
 	}
-	if s.set != nil {
-		s.set.Free()
+	if s.visited != nil {
+		s.visited.Free()
 	}
 	if s.copied != nil {
 		s.copied.Free()

@@ -60,23 +60,21 @@ type savedDecision struct {
 type savedFind struct {
 	At    uint8
 	State []uint64
+	Rank  uint64 `json:",omitempty"`
 }
 
-func savedOf(f expand.Find) savedFind { return savedFind{uint8(f.At), f.State} }
+func savedOf(f expand.Find) savedFind { return savedFind{uint8(f.At), f.State, f.Rank} }
 
-func (f savedFind) restored() expand.Find { return expand.Find{At: expand.Where(f.At), State: f.State} }
+func (f savedFind) restored() expand.Find {
+	return expand.Find{At: expand.Where(f.At), State: f.State, Rank: f.Rank}
+}
 
 // restore brings the search back to where c was made.
 func (s *search) restore(c *checkpoint) error {
-	writers := make([]store.Writer, len(s.workers))
-	for i, w := range s.workers {
-		writers[i] = w.out
-	}
-	levels, frontier, from, err := s.keeper.Restore(c.Store, writers)
+	frontier, from, err := s.restoreLevels(c.Store)
 	if err != nil {
 		return err
 	}
-	s.levels = levels
 	s.take(c)
 	for i := range s.decisions {
 		s.workers[0].x.Finds[i] = c.Finds[i].restored()
@@ -86,6 +84,20 @@ func (s *search) restore(c *checkpoint) error {
 	}
 	s.resumed = &resumption{frontier: frontier, from: from}
 	return nil
+}
+
+// restoreLevels sets s.levels, and returns the frontier with its first unexpanded portion.
+func (s *search) restoreLevels(saved store.Saved) (frontier store.Level, from int, err error) {
+	if s.sequential != nil {
+		s.levels, frontier, err = s.sequential.set.Restore(saved)
+		return frontier, 0, err
+	}
+	writers := make([]store.Writer, len(s.workers))
+	for i, w := range s.workers {
+		writers[i] = w.out
+	}
+	s.levels, frontier, from, err = s.spilling.Restore(saved, writers)
+	return frontier, from, err
 }
 
 // resumption is the level in the middle of which a restored search goes on.
@@ -99,6 +111,9 @@ func (s *search) due() bool {
 	interval := s.opt.Checkpoint
 	if interval == 0 {
 		interval = defaultCheckpoint
+		if s.sequential != nil { // Saving a spilled set reads all of its states.
+			interval = max(interval, 10*s.saveTime)
+		}
 	}
 	return s.keeper != nil && time.Since(s.saved) >= interval
 }
@@ -122,6 +137,7 @@ func (s *search) save(work *store.Work) error {
 		c.Finds = append(c.Finds, savedOf(best))
 	}
 	defer s.progress.does("saving")()
+	began := time.Now()
 	var err error
 	if c.Store, err = s.keeper.Save(work); err != nil {
 		return s.unsaved("saving the run", err)
@@ -130,6 +146,7 @@ func (s *search) save(work *store.Work) error {
 		return s.unsaved("saving the run", err)
 	}
 	s.keeper.Written(c.Store)
+	s.saveTime = time.Since(began)
 	s.saved, s.everSaved, s.naming = time.Now(), true, true
 	return nil
 }
@@ -137,7 +154,7 @@ func (s *search) save(work *store.Work) error {
 // saveSealed writes a checkpoint of the complete levels, if some of the next are
 // missing.
 func (s *search) saveSealed() (err error) {
-	if s.keeper == nil || !s.pass.missing.Load() {
+	if s.spilling == nil || !s.pass.missing.Load() {
 		return nil
 	}
 	// A resumed search checks the last level again, so nothing found in it is saved.

@@ -92,7 +92,7 @@ func (s *search) settled() bool {
 	}
 	for _, d := range s.decisions {
 		if d.Length == 0 {
-			return false
+			return s.stoppedAtFirst()
 		}
 	}
 	return true
@@ -101,9 +101,7 @@ func (s *search) settled() bool {
 // best is the find, of all workers, that decides property i in this level.
 func (s *search) best(i int) (best expand.Find) {
 	for _, w := range s.workers {
-		if f := &w.x.Finds[i]; f.At != expand.Nowhere && best.Yields(f.At, f.State) {
-			best.Set(f.At, f.State)
-		}
+		best.Merge(&w.x.Finds[i])
 		w.x.Finds[i].At = expand.Nowhere
 	}
 	return best

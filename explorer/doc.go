@@ -61,6 +61,9 @@
 // because budgets are spent says so (Excuse). A run that was cut never says that
 // such a claim holds.
 //
+// A TLA+ specification is searched in the order that TLC uses with one worker.
+// The first violation and the first predecessor then replace the least ones.
+//
 // # Inside
 //
 // All orders drive one expander (internal/expand), which unpacks, judges,

@@ -14,6 +14,7 @@ import (
 type ending struct {
 	Whole     bool
 	KeepGoing bool
+	AtFirst   bool `json:",omitempty"` // the search stopped at its first violation
 	Beyond    uint64
 	Frontier  uint64
 	Reasons   []savedReason
@@ -86,10 +87,13 @@ func (s *search) secure() {
 	if s.keeper == nil || s.ended != nil || !s.over() {
 		return
 	}
-	path := slices.ContainsFunc(s.decisions, func(d *decision) bool { return d.Length > 0 })
-	if len(s.temporal()) > 0 || s.opt.Keep && path {
+	if len(s.temporal()) > 0 || s.opt.Keep && s.hasTrace() {
 		s.levelsLost = s.keepLevels()
 	}
+}
+
+func (s *search) hasTrace() bool {
+	return slices.ContainsFunc(s.decisions, func(d *decision) bool { return d.Length > 0 })
 }
 
 // undecided tells whether a claim about runs is open though all levels are there,
@@ -113,9 +117,10 @@ func (s *search) keepLevels() (err error) {
 }
 
 // keepResult saves the result, without which the files of states can go. Claims
-// about runs are decided anew from the levels, which stay.
+// about runs are decided anew from the levels, which stay. They also stay if a trace
+// needs the side data that is saved with them.
 func (s *search) keepResult(sums []string) error {
-	if len(s.temporal()) > 0 {
+	if len(s.temporal()) > 0 || s.m.SideData != nil && s.hasTrace() {
 		return s.levelsLost
 	}
 	c := s.atEnd()
@@ -133,7 +138,7 @@ func (s *search) keepResult(sums []string) error {
 
 // atEnd is the checkpoint of a search that is over, but for its states.
 func (s *search) atEnd() *checkpoint {
-	e := &ending{Whole: s.whole, KeepGoing: s.opt.KeepGoing, Beyond: s.beyond, Frontier: s.cut.Frontier}
+	e := &ending{Whole: s.whole, KeepGoing: s.opt.KeepGoing, AtFirst: s.stoppedAtFirst(), Beyond: s.beyond, Frontier: s.cut.Frontier}
 	for _, r := range s.cut.Reasons {
 		e.Reasons = append(e.Reasons, savedReason(r))
 	}
@@ -148,6 +153,9 @@ func (s *search) atEnd() *checkpoint {
 // restoreEnd takes up a search that is over.
 func (s *search) restoreEnd(c *checkpoint) (err error) {
 	e := c.Ended
+	if e.AtFirst && !s.opt.StopAtFirst {
+		return &runs.Foreign{Path: s.manifest(), What: "the saved run stopped at its first violation, but this run must search further"}
+	}
 	if s.opt.KeepGoing && !e.KeepGoing && !e.Whole {
 		return &runs.Foreign{Path: s.manifest(), What: "the saved run stopped once all properties were decided, but this run must search further"}
 	}
@@ -205,7 +213,7 @@ func (s *search) take(c *checkpoint) {
 	s.progress.restored.Store(s.distinct())
 	s.progress.generated.Store(s.total.Generated)
 	s.started = s.started.Add(-c.Elapsed)
-	s.naming = len(c.Store.Segments) > 0
+	s.naming = len(c.Store.Segments) > 0 || c.Store.Ranked != nil
 }
 
 // compareSizes holds the levels that were read back against their sizes.

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/build"
+	"mc/internal/core"
 )
 
 // origin records what a saved run checks and which build computed it.
@@ -20,6 +21,9 @@ type origin struct {
 	Rules      []string // those that can fire, sorted
 	Properties []string // in the order of the saved decisions
 	Defaults   bool     // Properties is the model's default set
+
+	// Sources holds the digests of the model's source files.
+	Sources []string `json:",omitempty"`
 
 	// Superseded lists the digests of state files that a migration has replaced.
 	Superseded []string `json:",omitempty"`
@@ -34,10 +38,20 @@ func (s *search) origin() *origin {
 		}
 	}
 	slices.Sort(o.Rules)
+	for _, f := range s.sources() {
+		o.Sources = append(o.Sources, f.Digest)
+	}
 	for _, d := range s.decisions {
 		o.Properties = append(o.Properties, d.Property.Name)
 	}
 	return o
+}
+
+func (s *search) sources() []core.SourceFile {
+	if s.m.Source == nil {
+		return nil
+	}
+	return s.m.Source.Files
 }
 
 func (s *search) build() build.Info {
@@ -65,6 +79,9 @@ func (s *search) identity() (id [16]byte) {
 	for _, d := range s.decisions {
 		fmt.Fprintln(h, "claim", d.Property.Name)
 	}
+	for _, f := range s.sources() {
+		fmt.Fprintln(h, "source", f.Digest)
+	}
 	if s.m.Widest != nil {
 		h.Write(s.m.Bytes(s.m.Widest))
 	}
@@ -83,9 +100,12 @@ func (s *search) digest() string {
 // constants that only one side knows.
 func (s *search) originMismatch(saved *origin) string {
 	now := s.origin()
+	changed := slices.IndexFunc(now.Sources, func(digest string) bool { return !slices.Contains(saved.Sources, digest) })
 	switch {
 	case saved.Model != now.Model:
 		return fmt.Sprintf("the saved run checks model %s, not %s", saved.Model, now.Model)
+	case changed >= 0:
+		return fmt.Sprintf("%q has changed since the run was saved", s.sources()[changed].Path)
 	case saved.Symmetry != now.Symmetry:
 		return "the saved run has a different symmetry setting"
 	case saved.Identity != now.Identity:

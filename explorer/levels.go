@@ -11,7 +11,7 @@ func (s *search) run() error {
 	if err := s.begin(); err != nil || s.ended != nil {
 		return err
 	}
-	for s.sizes[len(s.sizes)-1] > 0 {
+	for s.sizes[len(s.sizes)-1] > 0 && !s.truncated() {
 		if err := s.verifyLevel(); err != nil {
 			return err
 		}
@@ -87,6 +87,9 @@ func (s *search) initial() error {
 	w := s.workers[0]
 	s.open = s.roster()
 	s.pass.begin(len(s.decisions), s.open.Open)
+	if s.sequential != nil {
+		return s.initialRanked()
+	}
 	w.begin(1)
 	if err := s.start(w.x); err != nil {
 		return err
@@ -109,6 +112,9 @@ func (s *search) expand(depth int) error {
 	s.pass.begin(len(s.decisions), s.open.Open)
 	s.progress.depth.Store(int64(depth))
 	s.progress.frontier.Store(frontier)
+	if s.sequential != nil {
+		return s.expandRanked()
+	}
 	if !s.pass.checkOnly.Load() {
 		if err := s.reserve(depth); err != nil && !refused(err) { // it is a guess; a writer will see
 			return err
@@ -170,12 +176,13 @@ func (s *search) paused() error {
 	if s.pass.checkOnly.Load() {
 		return nil
 	}
-	if s.keeper.Pressed() {
+	if s.spilling != nil && s.spilling.Pressed() {
 		if err := s.relieve(); err != nil {
 			return err
 		}
 	}
-	if s.due() || s.pass.halted() {
+	ending := s.sequential != nil && s.sequential.first.Load() != nil
+	if !ending && (s.due() || s.pass.halted()) {
 		work := s.work.stand()
 		if err := s.save(&work); err != nil {
 			return err
@@ -190,7 +197,7 @@ func (s *search) paused() error {
 // relieve moves states from memory to disk. No worker is inserting.
 func (s *search) relieve() error {
 	defer s.progress.does("writing to disk")()
-	work, err := s.keeper.Relieve(s.work.stand())
+	work, err := s.spilling.Relieve(s.work.stand())
 	if err != nil {
 		return s.unsaved("moving states to disk", err)
 	}
@@ -218,20 +225,14 @@ func (s *search) reserve(depth int) error {
 
 // collect makes a level of what the workers found.
 func (s *search) collect(workers []*worker) error {
-	writers := make([]store.Writer, len(workers))
-	for i, w := range workers {
-		w.end()
-		if w.failure != nil {
-			return w.failure
-		}
-		writers[i] = w.out
+	for _, w := range workers {
 		s.total.Add(&w.x.Tally)
 		w.x.Tally.Reset()
 	}
 	if s.keeper != nil && s.keeper.External() {
 		defer s.progress.does("merging")()
 	}
-	level, created, err := s.set.EndLevel(writers)
+	level, created, err := s.endLevel(workers)
 	if err != nil {
 		return err
 	}
@@ -241,4 +242,18 @@ func (s *search) collect(workers []*worker) error {
 	s.levels, s.sizes = append(s.levels, level), append(s.sizes, level.Size())
 	s.progress.states.Store(s.distinct())
 	return nil
+}
+
+func (s *search) endLevel(workers []*worker) (store.Level, []int64, error) {
+	if s.sequential != nil {
+		return s.sequential.set.EndLevel()
+	}
+	writers := make([]store.Writer, len(workers))
+	for i, w := range workers {
+		if w.end(); w.failure != nil {
+			return nil, nil, w.failure
+		}
+		writers[i] = w.out
+	}
+	return s.set.EndLevel(writers)
 }

@@ -127,7 +127,7 @@ func (s *search) supposed(p *core.Property) (*core.Fairness, error) {
 // decideRuns decides the claims about runs.
 func (s *search) decideRuns(ctx context.Context) error {
 	claims := s.temporal()
-	if len(claims) == 0 {
+	if len(claims) == 0 || len(s.levels) == 0 || s.stoppedAtFirst() {
 		return nil
 	}
 	started := time.Now()
@@ -166,7 +166,7 @@ func (s *search) graph(ctx context.Context) (*graph.Graph, error) {
 	}
 	left := uint64(0)
 	if s.opt.Memory > 0 {
-		left = max(1, s.opt.Memory-min(s.opt.Memory, s.set.Bytes()))
+		left = max(1, s.opt.Memory-min(s.opt.Memory, s.visited.Bytes()))
 	}
 	exact, own := s.set.(*store.Exact)
 	if !own {

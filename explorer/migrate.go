@@ -108,6 +108,9 @@ func (s *search) replaceLevels(ctx context.Context, old *manifestSummary) error 
 		_ = again.keeper.Clear() // The next attempt sweeps what remains.
 		return err
 	}
+	if s.sequential != nil {
+		s.sequential.set.AssumeSideLoaded()
+	}
 	opt.migration.staged.Elapsed = old.Elapsed
 	return s.writeCheckpoint(opt.migration.staged)
 }

@@ -28,6 +28,9 @@ type Options struct {
 	// KeepGoing explores the whole space even when every property is decided,
 	// for its counts. The traces are the same.
 	KeepGoing bool
+	// StopAtFirst ends the search when a safety property is violated. The properties
+	// that remain open are inconclusive. KeepGoing and Continue override it.
+	StopAtFirst bool
 	// Continue keeps going, and counts for each property all states or steps that
 	// decide it: PropertyResult.Breaks. The traces are the same.
 	Continue bool
@@ -142,6 +145,7 @@ func (o Options) normalise() (Options, error) {
 		}
 	}
 	o.KeepGoing = o.KeepGoing || o.Continue
+	o.StopAtFirst = o.StopAtFirst && !o.KeepGoing
 	o.limit = MemoryLimit{Bytes: o.Memory}
 	switch o.Memory {
 	case 0:

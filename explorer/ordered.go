@@ -66,7 +66,13 @@ func (d *ordered) room() uint64 {
 }
 
 // bytes is the memory for all that is kept of states.
-func (d *ordered) bytes() uint64 { return d.set.Bytes() + d.frontier.Bytes() }
+func (d *ordered) bytes() uint64 {
+	bytes := d.set.Bytes() + d.frontier.Bytes()
+	if side := d.s.m.SideData; side != nil {
+		bytes += uint64(side.Bytes())
+	}
+	return bytes
+}
 
 // run explores until all is decided, a limit is reached, or nothing is left.
 func (d *ordered) run() error {
@@ -80,7 +86,12 @@ func (d *ordered) run() error {
 			d.tear()
 		}
 	}
-	if err = errors.Join(err, d.x.Err(), d.err); err != nil {
+	if _, failed := err.(*core.Failure); failed {
+		if !s.pass.aborted.Load() && !s.settled() {
+			return s.traced(err, d.pathTo(d.at))
+		}
+		d.tear()
+	} else if err = errors.Join(err, d.x.Err(), d.err); err != nil {
 		return err
 	}
 	d.finish()
@@ -254,26 +265,30 @@ func (d *ordered) traces() error {
 		if c.Length == 0 {
 			continue
 		}
-		var back [][]uint64
+		c.states = d.pathTo(d.ends[i])
 		if c.Find.At == expand.Outside {
-			back = append(back, c.Find.State)
+			c.states = append(c.states, c.Find.State)
 		}
-		for number := d.ends[i]; number != store.Root; number = d.set.Parent(number) {
-			in := d.s.m.New()
-			d.s.packer.Unpack(unsafe.Pointer(in), &d.set.State(number)[0])
-			back = append(back, d.s.m.WordsOf(in))
-		}
-		c.Length = len(back) // it may have come nearer since
+		c.Length = len(c.states) // it may have come nearer since
 		if c.Find.At == expand.AtStep {
 			c.Length++
 		}
-		slices.Reverse(back)
-		c.states = back
 		if err := d.s.realise(c); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// pathTo returns the states from an initial state to the given one, or none for store.Root.
+func (d *ordered) pathTo(number uint64) (states [][]uint64) {
+	for ; number != store.Root; number = d.set.Parent(number) {
+		in := d.s.m.New()
+		d.s.packer.Unpack(unsafe.Pointer(in), &d.set.State(number)[0])
+		states = append(states, d.s.m.WordsOf(in))
+	}
+	slices.Reverse(states)
+	return states
 }
 
 // promise tells how much to expect of a state: what the model says, else the

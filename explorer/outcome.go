@@ -34,13 +34,15 @@ func (s *search) forget(depth int) {
 }
 
 func (s *search) finish() {
+	s.dropUnchecked()
 	last := len(s.levels) - 1
+	s.cut.Frontier = s.sizes[last]
 	if s.sizes[last] == 0 {
 		s.levels, s.sizes = s.levels[:last], s.sizes[:last]
-		s.whole = true
-		return
+		if s.whole = !s.truncated(); s.whole {
+			return
+		}
 	}
-	s.cut.Frontier = s.sizes[last]
 	if reason, halted := s.pass.reason(); halted {
 		s.cut.Reasons = append(s.cut.Reasons, reason)
 		if reason.Kind != MaxDepth && reason.Kind != MaxStates {
@@ -91,6 +93,9 @@ func (s *search) result() (*Result[core.State], error) {
 	}
 	for i, d := range s.decisions {
 		p := d.result(r.Exhaustive, s.whole)
+		if d.Length == 0 {
+			s.qualify(&p, r.States.Distinct)
+		}
 		p.Breaks = s.breaks(i)
 		r.Properties = append(r.Properties, p)
 	}
@@ -99,10 +104,30 @@ func (s *search) result() (*Result[core.State], error) {
 		verdicts[i] = p.Verdict
 	}
 	r.Verdict = model.Overall(verdicts, r.Exhaustive)
+	if violated := s.violated(); len(violated) > 0 {
+		r.FirstViolated = violated[0].Property.Name
+	}
 	r.Memory = s.opt.limit
 	r.Graph = s.graphUse
 	r.PeakMemory, r.Elapsed = mem.PeakRSS(), time.Since(s.started)
 	return r, nil
+}
+
+// qualify corrects the verdict of a property that the search had no chance to decide.
+func (s *search) qualify(p *PropertyResult[core.State], states uint64) {
+	switch {
+	case s.stoppedAtFirst():
+		p.Verdict, p.Witness = model.Inconclusive, "the search stopped at the first violation"
+	case s.ordered != nil && s.pass.aborted.Load():
+		p.Verdict, p.Witness = model.Inconclusive, "the search stopped during an evaluation"
+	case states > 0 || p.Kind.IsGoal():
+	case !s.whole:
+		p.Verdict, p.Witness = model.Inconclusive, "the search stopped before it had checked the initial states"
+	case s.total.Outside > 0:
+		p.Verdict, p.Witness = model.Vacuous, "no initial state satisfies the state constraint"
+	default:
+		p.Verdict, p.Witness = model.Vacuous, "the model has no initial state"
+	}
 }
 
 // budgets tells what each of them stopped.
@@ -128,8 +153,8 @@ func (s *search) budgets() (list []BudgetUse) {
 
 // describe says what a search by level has kept, and how.
 func (s *search) describe(r *Result[core.State]) {
-	r.Store, r.CollisionProbability, r.StoreBytes = s.opt.Store, s.set.Omission(), s.set.Bytes()
-	r.Workers, r.Beyond = len(s.workers), s.beyond
+	r.Store, r.CollisionProbability, r.StoreBytes = s.opt.Store, s.visited.Omission(), s.visited.Bytes()
+	r.Workers, r.Beyond = s.opt.Workers, s.beyond
 	if s.keeper != nil {
 		r.Files = &FileUse{Peak: s.metered.Peak()}
 		r.Files.Levels, r.Files.States = s.keeper.LevelBytes()
@@ -162,12 +187,16 @@ func (s *search) addUp() (sums []string, err error) {
 	if s.ordered != nil {
 		return nil, fmt.Errorf("explorer: %s search cannot compute per-level digests; use %s", s.opt.Search, BreadthFirst)
 	}
+	contexts := make([]*core.System, len(s.workers))
+	for i := range contexts {
+		contexts[i] = s.m.ForWorker()
+	}
 	for _, level := range s.levels {
 		s.work.fill(level, 0, len(s.workers))
 		parts, errs := make([]sum.Sum, len(s.workers)), make([]error, len(s.workers))
 		var wg sync.WaitGroup
 		for i := range s.workers {
-			wg.Go(func() { parts[i], errs[i] = s.addPart() })
+			wg.Go(func() { parts[i], errs[i] = s.addPart(contexts[i]) })
 		}
 		wg.Wait()
 		if err := errors.Join(errs...); err != nil {
@@ -183,12 +212,13 @@ func (s *search) addUp() (sums []string, err error) {
 }
 
 // addPart is one worker's part of a level.
-func (s *search) addPart() (sum.Sum, error) {
+func (s *search) addPart(m *core.System) (sum.Sum, error) {
 	add, err := sum.WithLayout(s.m.Layout(), s.opt.SumLayout)
 	if err != nil {
 		return sum.Sum{}, &ModelError{s.m.Name, err.Error()}
 	}
 	in := unsafe.Pointer(s.m.New())
+	var digest []byte
 	n := s.packer.Words()
 	buf := make([]uint64, maxPortion*n)
 	for portion, more := s.work.take(); more; portion, more = s.work.take() {
@@ -198,7 +228,12 @@ func (s *search) addPart() (sum.Sum, error) {
 		}
 		for ; len(states) > 0; states = states[n:] {
 			s.packer.Unpack(in, &states[0])
-			add.Add(in)
+			if m.Digest == nil {
+				add.Add(in)
+			} else {
+				digest = m.Digest(core.Ptr(in), digest[:0])
+				add.Sum.Add(sum.OfBytes(digest))
+			}
 		}
 	}
 	return add.Sum, nil

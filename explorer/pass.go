@@ -25,6 +25,9 @@ type pass struct {
 	// store to be relieved or the run to be saved.
 	pause atomic.Bool
 
+	// aborted ends the evaluations in progress. It implies checkOnly.
+	aborted atomic.Bool
+
 	missing atomic.Bool // states that there was no memory for
 
 	overfull bool // the level just found exceeds the limit of states
@@ -168,7 +171,7 @@ func (s *search) watch(ctx context.Context) (stop func()) {
 	done := make(chan struct{})
 	var wg sync.WaitGroup
 	wg.Go(func() {
-		var timeout <-chan time.Time
+		var timeout, abort <-chan time.Time
 		if s.opt.Timeout > 0 {
 			timeout = time.After(s.opt.Timeout)
 		}
@@ -183,15 +186,31 @@ func (s *search) watch(ctx context.Context) (stop func()) {
 				return
 			case <-interrupted:
 				s.halt(Reason{Kind: Interrupted})
-				interrupted = nil
+				interrupted, abort = nil, s.gracePeriod()
 			case <-timeout:
 				s.halt(Reason{Timeout, uint64(s.opt.Timeout)})
+				abort = s.gracePeriod()
+			case <-abort:
+				s.pass.checkOnly.Store(true)
+				s.pass.aborted.Store(true)
 			case now := <-tick.C:
 				before, last = s.report(before, now.Sub(last)), now
 			}
 		}
 	})
 	return func() { close(done); wg.Wait() }
+}
+
+// gracePeriod signals when a halted search stops waiting for the model. An
+// interpreted model can take arbitrarily long for one state.
+func (s *search) gracePeriod() <-chan time.Time {
+	switch {
+	case s.m.SetInterrupt == nil:
+		return nil
+	case s.keeper != nil:
+		return time.After(5 * time.Second) // An abort would prevent the last checkpoint.
+	}
+	return time.After(500 * time.Millisecond)
 }
 
 // report calls Progress and returns the number of states it showed.

@@ -40,6 +40,9 @@ func (s *search) rebuild() error {
 // walkBack finds the states of all paths, going through the levels backwards
 // once for all of them.
 func (s *search) walkBack() error {
+	if s.sequential != nil {
+		return s.followLinks()
+	}
 	paths, top := s.traces()
 	for level := top; level >= 1; level-- {
 		at := passing(paths, level)
@@ -230,13 +233,25 @@ func overflowed(err error) bool {
 // replay returns a path whose states have the given normal forms. It takes the
 // first matching initial state and the first matching action at each step.
 func (s *search) replay(states [][]uint64) (*core.Path, error) {
-	g, path, target := s.m.NewStepper(s.reduction()), new(core.Path), states[0]
+	reduction := s.reduction()
+	if s.sequential != nil {
+		reduction = core.Exact // The states are real.
+	}
+	g, path, target := s.m.NewStepper(reduction), new(core.Path), states[0]
 	matches := func(st *core.Step) bool { return slices.Equal(s.m.WordsOf(st.Normal()), target) }
-	err := g.Initial(func(st *core.Step) {
-		if path.Start.IsZero() && matches(st) {
-			path.Start = s.m.State(st.State)
-		}
-	})
+	var err error
+	if s.sequential != nil {
+		path.Start = s.m.State(core.PtrOf(&target[0]))
+	} else {
+		err = g.Initial(func(st *core.Step) {
+			if path.Start.IsZero() && matches(st) {
+				path.Start = s.m.State(st.State)
+			}
+		})
+	}
+	if _, failed := err.(*core.Failure); failed && !path.Start.IsZero() {
+		err = nil
+	}
 	if err == nil && path.Start.IsZero() {
 		err = errNoStep
 	}
@@ -254,10 +269,13 @@ func (s *search) appendStep(g *core.Stepper, path *core.Path, wanted func(*core.
 	err := g.Successors(path.Last().Ptr(), func(st *core.Step) {
 		if !found && wanted(st) {
 			path.Steps, found = append(path.Steps, core.Transition{Action: st.Action, After: s.m.State(st.State)}), true
+			if s.m.HasNext() {
+				g.Abandon() // A later successor may fail to evaluate.
+			}
 		}
 	})
 	switch {
-	case found && overflowed(err):
+	case found && (overflowed(err) || err == core.ErrAbandoned):
 		return nil
 	case !found && err == nil:
 		return errNoStep

@@ -15,6 +15,9 @@ type Result[S comparable] struct {
 	Exhaustive bool // every reachable state of the model was visited
 	Properties []PropertyResult[S]
 
+	// FirstViolated names the violated safety property with the shortest trace, if any.
+	FirstViolated string
+
 	States    States
 	Forgets   string        // what is left out where states are told apart: "up to ..."; empty if nothing is
 	Actions   []ActionCount // one per rule, in the model's order

@@ -14,9 +14,21 @@ import (
 	"mc/explorer/internal/store"
 )
 
+// keeper is a set of states that can be saved in a run directory.
+type keeper interface {
+	Save(*store.Work) (store.Saved, error)
+	SaveLevels(n int) (store.Saved, error)
+	Written(store.Saved)
+	Reopen(store.Saved) ([]store.Level, error)
+	External() bool
+	LevelBytes() (bytes, states uint64)
+	Sweep() error
+	Clear() error
+}
+
 // openKeeper makes a set with a directory behind it, which must be empty or a
 // run's own. Nothing is written into any other.
-func (s *search) openKeeper(kept *Store) (err error) {
+func (s *search) openKeeper(open func(store.SpillOptions) (keeper, error)) (err error) {
 	if s.opt.disk == nil {
 		s.opt.disk = runs.OS{}
 	}
@@ -33,12 +45,12 @@ func (s *search) openKeeper(kept *Store) (err error) {
 	}
 	s.metered = runs.NewMetered(s.opt.disk)
 	s.opt.disk = s.metered
-	s.keeper, err = kept.keep(store.SpillOptions{
+	s.keeper, err = open(store.SpillOptions{
 		Disk: s.opt.disk, Dir: s.opt.Dir, Run: s.identity(), Words: s.packer.Words(),
 		Memory: s.opt.Memory, Workers: s.opt.Workers, LeastBuffer: s.opt.leastBuffer, Seed: seed(),
 		MostSegments: s.opt.segments,
 	})
-	s.set, s.saved = s.keeper, time.Now()
+	s.saved = time.Now()
 	if err != nil && s.unlock != nil {
 		s.unlock()
 	}
@@ -158,7 +170,7 @@ func (s *search) fits(c *checkpoint) bool {
 		levels = 0
 	}
 	for i := range s.decisions {
-		if levels == 0 && (len(c.Ended.Paths) != len(c.Claims) || c.Claims[i].Length > 0 && len(c.Ended.Paths[i]) == 0) {
+		if levels == 0 && c.Store.Ranked == nil && (len(c.Ended.Paths) != len(c.Claims) || c.Claims[i].Length > 0 && len(c.Ended.Paths[i]) == 0) {
 			return false
 		}
 	}

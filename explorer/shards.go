@@ -178,8 +178,8 @@ func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards
 
 // NewShardsSystem is NewShards for an untyped model. It is for mc's own packages.
 func NewShardsSystem(m *core.System, dir string, opt Options) (Shards, error) {
-	if m.Key != nil {
-		return nil, keyUnsupported(m, "a sharded run")
+	if m.Sequential() {
+		return nil, unshardable(m)
 	}
 	if opt.Dir != "" || cmp.Or(opt.Search, BreadthFirst) != BreadthFirst || cmp.Or(opt.Store, StoreExact) != StoreExact {
 		return nil, errors.New("explorer: a sharded run requires breadth-first search, the exact store and its own directory")

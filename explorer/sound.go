@@ -15,15 +15,21 @@ func sound(m *core.System) error {
 	if err := m.CheckPlain(); err != nil {
 		return fault("%v", err)
 	}
+	maxRules := store.MaxRules
+	if m.Sequential() {
+		maxRules = store.MaxRankedRules
+	}
 	switch {
 	case m.Init == nil:
 		return fault("it has no Init")
 	case m.Key != nil && m.KeyWords < 1:
 		return fault("it has a Key function but no KeyWords")
-	case len(m.Rules) == 0:
+	case m.Sequential() && m.Widest != nil:
+		return fault("it has Widest, but a search in sequential order does not pack states")
+	case len(m.Rules) == 0 && !m.HasNext():
 		return fault("it has no actions (Rules is empty)")
-	case len(m.Rules) > store.MaxRules:
-		return fault("it has %d actions, but the limit is %d; merge some actions", len(m.Rules), store.MaxRules)
+	case len(m.Rules) > maxRules:
+		return fault("it has %d actions, but the limit is %d; merge some actions", len(m.Rules), maxRules)
 	}
 	names := map[string]bool{}
 	for i := range m.Rules {

@@ -1,13 +1,11 @@
 package explorer_test
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"reflect"
 	"runtime"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -44,79 +42,6 @@ func (g digraph) system(read func(core.Ptr) uint32, goal func(uint32) bool) *cor
 	return sys
 }
 
-// levels is a sequential breadth-first search that keeps the first node for each key.
-func (g digraph) levels(key func(uint32) uint32) (levels [][]uint32) {
-	seen := map[uint32]bool{key(0): true}
-	for next := []uint32{0}; len(next) > 0; {
-		levels, next = append(levels, next), nil
-		for _, from := range levels[len(levels)-1] {
-			for _, to := range g[from] {
-				if !seen[key(to)] {
-					seen[key(to)], next = true, append(next, to)
-				}
-			}
-		}
-	}
-	return levels
-}
-
-// trace returns the path from the first level to a goal in the last that takes the
-// least node at each step backward.
-func (g digraph) trace(levels [][]uint32, goal func(uint32) bool, order func(a, b uint32) int) (nodes []uint32) {
-	for _, level := range slices.Backward(levels) {
-		sorted := slices.SortedFunc(slices.Values(level), order)
-		node := sorted[slices.IndexFunc(sorted, goal)]
-		nodes = slices.Insert(nodes, 0, node)
-		goal = func(from uint32) bool { return slices.Contains(g[from][:], node) }
-	}
-	return nodes
-}
-
-func TestKeyAgainstSequentialSearch(t *testing.T) {
-	for seed := range uint64(8) {
-		g, keyed := randomDigraph(seed, 20_000), seed&1 != 0
-		key, order := func(n uint32) uint32 { return n }, cmp.Compare[uint32]
-		if keyed {
-			key = func(n uint32) uint32 { return n / 2 }
-		}
-		levels := g.levels(key)
-		var sizes []uint64
-		depth := make([]int, len(g))
-		for i, level := range levels {
-			sizes = append(sizes, uint64(len(level)))
-			for _, n := range level {
-				depth[n] = i + 1
-			}
-		}
-		goal := func(n uint32) bool { return depth[n] == 12 }
-		sys := g.system(func(s core.Ptr) uint32 {
-			if nodeOf(s)%64 == 0 {
-				runtime.Gosched() // lets later portions overtake this one
-			}
-			return nodeOf(s)
-		}, goal)
-		if keyed {
-			sys.KeyWords, sys.Key = 2, func(s core.Ptr, k []uint64) { k[1] |= uint64(key(nodeOf(s))) }
-		}
-		for _, workers := range []int{1, 4} {
-			r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: workers, KeepGoing: true, Check: []string{"goal"}})
-			if err != nil {
-				t.Fatal(err)
-			}
-			if !slices.Equal(r.States.Levels, sizes) || strings.Contains(r.Forgets, "can hide") != keyed {
-				t.Fatalf("seed %d, %d workers: levels %d counted %q, want %d", seed, workers, r.States.Levels, r.Forgets, sizes)
-			}
-			got := []uint32{0}
-			for _, step := range r.Properties[0].Path.Steps {
-				got = append(got, nodeOf(step.After.Ptr()))
-			}
-			if want := g.trace(levels[:12], goal, order); !slices.Equal(got, want) {
-				t.Errorf("seed %d, %d workers: trace %d, want %d", seed, workers, got, want)
-			}
-		}
-	}
-}
-
 func TestKeyRefusalsAndLimits(t *testing.T) {
 	sys := randomDigraph(1, 50_000).system(nodeOf, func(uint32) bool { return false })
 	sys.KeyWords, sys.Key = 1, func(s core.Ptr, k []uint64) { k[0] = uint64(nodeOf(s)) }
@@ -124,7 +49,6 @@ func TestKeyRefusalsAndLimits(t *testing.T) {
 	for want, opt := range map[string]explorer.Options{
 		"depth-first search": {Check: goal, Search: explorer.DepthFirst},
 		"the fp64 store":     {Check: goal, Store: explorer.StoreFP64},
-		"a run directory":    {Check: goal, Dir: t.TempDir()},
 		"liveness checking":  {},
 	} {
 		if _, err := explorer.CheckSystem(t.Context(), sys, opt); err == nil || !strings.Contains(err.Error(), want+" does not support") {
@@ -187,7 +111,7 @@ func TestPanicsShowRenderedStates(t *testing.T) {
 		"a liveness property or fairness condition in state node 0": func(sys *core.System) {
 			sys.Properties[1].To = func(core.Ptr) bool { panic("boom") }
 		},
-		"Key in state node 0": func(sys *core.System) {
+		"Key in the initial state node 0": func(sys *core.System) {
 			sys.Properties, sys.KeyWords, sys.Key = nil, 1, func(core.Ptr, []uint64) { panic("boom") }
 		},
 	} {

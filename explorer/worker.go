@@ -12,6 +12,7 @@ type worker struct {
 	_       [16]uint64 // no cache line in common with another worker
 	s       *search
 	out     store.Writer
+	ranked  *rankedWorker // replaces out in sequential order
 	x       *expand.Expander
 	buf     []uint64 // a portion of the frontier
 	left    []uint64 // of it: the states that have not been visited yet
@@ -38,7 +39,7 @@ func (w *worker) Add(b *store.Batch) {
 	if w.out.Err() != nil {
 		w.obeyStore()
 	}
-	if k := w.s.keeper; k != nil && k.Overfull() {
+	if k := w.s.spilling; k != nil && k.Overfull() {
 		w.makeRoom()
 	}
 	if most := w.s.opt.MaxStates; most > 0 && w.s.progress.states.Load()+w.out.Added()-w.before > most {
@@ -94,6 +95,10 @@ func (w *worker) end() {
 func (w *worker) run() {
 	defer w.s.meeting.leave()
 	w.x.Begin(w.s.open)
+	if w.ranked != nil {
+		w.ranked.visitPortions()
+		return
+	}
 	err := w.x.Guard(w.expandAll)
 	for err == core.ErrAbandoned { // the others are still to be judged
 		w.showAdded()
@@ -117,10 +122,6 @@ func (w *worker) expandAll() {
 		portion, more := w.s.work.take()
 		if !more {
 			break
-		}
-		if keyed, ok := w.out.(*store.KeyedWriter); ok {
-			w.x.Flush()
-			keyed.StartPortion(portion)
 		}
 		level, err := w.s.work.level.Read(portion, w.buf)
 		if err != nil {
@@ -160,7 +161,7 @@ func (w *worker) obeyLimits() {
 		s.halt(Reason{MaxStates, s.opt.MaxStates})
 	}
 	if s.keeper != nil {
-		if s.keeper.Pressed() || s.due() {
+		if s.spilling.Pressed() || s.due() {
 			s.pass.pause.Store(true)
 		}
 	} else if s.memory > 0 && s.set.Bytes() > s.memory {

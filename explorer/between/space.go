@@ -51,6 +51,9 @@ func spaces(a, b *core.System, o Options) (both [2]*space, err error) {
 		if m.Key != nil {
 			return both, fmt.Errorf("between: model %s has a deduplication key, which comparisons do not support", m.Name)
 		}
+		if m.SideData != nil {
+			return both, fmt.Errorf("between: model %s is interpreted, and comparisons support only compiled models", m.Name)
+		}
 		both[i] = &space{m: m, stepper: m.NewStepper(core.ReductionFor(o.Symmetry)), packer: packer,
 			set: core.NewSet(8 * packer.Words()), packed: make([]uint64, packer.Words()+1), loaded: m.New()}
 	}

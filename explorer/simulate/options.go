@@ -31,6 +31,9 @@ type Options struct {
 	Swarm bool
 	// KeepGoing walks on once every property is decided.
 	KeepGoing bool
+	// StopAtFirst ends a walk at its first violation, and reports only the violation
+	// of the first such walk. KeepGoing overrides it.
+	StopAtFirst bool
 
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)

@@ -16,6 +16,33 @@ type shortener struct {
 	err      error // the first panic of the model
 }
 
+// newShortener returns a shortener for a property of any worker of sys.
+func newShortener(sys *core.System, p *core.Property) *shortener {
+	if sys = sys.Labelled(); sys.NewWorker != nil {
+		p, _ = sys.Property(p.Name)
+	}
+	return &shortener{sys: sys, stepper: sys.NewStepper(core.Exact), property: p}
+}
+
+// labelled returns path with actions that identify their arguments, so that follow
+// can take the same actions in other states.
+func (s *shortener) labelled(path *core.Path) *core.Path {
+	if s.sys.Source == nil {
+		return path
+	}
+	out := &core.Path{Start: path.Start}
+	for _, step := range path.Steps {
+		s.note(s.stepper.RuleSuccessors(int(step.Action.Rule), out.Last().Ptr(), func(st *core.Step) {
+			if s.sys.Equal(st.State, step.After.Ptr()) {
+				step.Action = st.Action
+				s.stepper.Abandon()
+			}
+		}))
+		out.Steps = append(out.Steps, step)
+	}
+	return out
+}
+
 // shorten removes ever shorter ranges of steps, starting with halves and from the
 // end, until every step is needed. It also removes steps that become disabled.
 func (s *shortener) shorten(path *core.Path) *core.Path {
@@ -88,7 +115,7 @@ func (s *shortener) decidedAt(path *core.Path) (decided bool, why error) {
 	return decided, why
 }
 
-// note records a panic. An overflow only rules out one candidate path.
+// note records a panic. An overflow or a core.Failure only rules out one candidate path.
 func (s *shortener) note(err error) {
 	if fault, ok := errors.AsType[*core.Error](err); ok && !fault.Overflow && s.err == nil {
 		s.err = err

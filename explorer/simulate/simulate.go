@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"mc/explorer/internal/machine"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -58,6 +60,7 @@ type simulation struct {
 	began   time.Time
 	next    uint64 // the first walk that is not taken yet
 	over    atomic.Bool
+	memory  uint64 // the limit for the model's side data, or 0
 }
 
 // Walk takes random walks of m. An error is the model's or the options' fault.
@@ -76,10 +79,7 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 
 // WalkSystem is Walk for an untyped model. It is for mc's own packages.
 func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
-	s := &simulation{m: m, o: o, began: time.Now()}
-	if err := s.prepare(); err != nil {
-		return nil, err
-	}
+	s := &simulation{m: m.ForWorker(), o: o, began: time.Now()}
 	whole := ctx
 	if s.o.Timeout > 0 {
 		var cancel context.CancelFunc
@@ -88,6 +88,9 @@ func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.St
 	}
 	stop := context.AfterFunc(ctx, func() { s.over.Store(true) })
 	defer stop()
+	if err := s.prepare(); err != nil {
+		return nil, err
+	}
 	for s.more() {
 		if err := s.round(); err != nil {
 			return nil, err
@@ -113,20 +116,26 @@ func (s *simulation) prepare() error {
 	if s.o.Walks == 0 && s.o.Timeout == 0 {
 		s.o.Walks = Round
 	}
+	s.o.StopAtFirst = s.o.StopAtFirst && !s.o.KeepGoing
+	if s.m.SideData != nil {
+		if room, known := machine.Memory(os.DirFS("/")); known {
+			s.memory = room.Share()
+		}
+	}
 	var starts []core.State
-	err := s.m.NewStepper(core.Exact).Initial(func(st *core.Step) {
+	err := s.newWorker().NewStepper(core.Exact).Initial(func(st *core.Step) {
 		if st.Within() {
 			starts = append(starts, s.m.State(st.State))
 		}
 	})
-	if err != nil {
+	if err != nil && !s.interrupted(err) {
 		return fmt.Errorf("simulate: %w", err)
 	}
-	if len(starts) == 0 {
+	if err == nil && len(starts) == 0 {
 		return fmt.Errorf("simulate: %s has no initial state within its constraint", s.m.Name)
 	}
 	for range s.o.Workers {
-		worker := s.m.ForWorker()
+		worker := s.newWorker()
 		properties, err := chosen(worker, s.o.Check)
 		if err != nil {
 			return err
@@ -140,9 +149,34 @@ func (s *simulation) prepare() error {
 	return nil
 }
 
+// newWorker returns a worker context whose evaluations end when the simulation does.
+func (s *simulation) newWorker() *core.System {
+	worker := s.m.ForWorker()
+	if worker.SetInterrupt != nil {
+		worker.SetInterrupt(s.over.Load)
+	}
+	return worker
+}
+
+// interrupted reports whether the end of the simulation may have caused err.
+func (s *simulation) interrupted(err error) bool {
+	_, failed := err.(*core.Failure)
+	return failed && s.over.Load()
+}
+
+// firstViolation returns the earliest violation, if Options.StopAtFirst is set.
+func (s *simulation) firstViolation() (first find) {
+	for i, f := range s.finds {
+		if s.o.StopAtFirst && !s.walkers[0].claims[i].Kind.IsGoal() && f.before(first) {
+			first = f
+		}
+	}
+	return first
+}
+
 // more tells whether another round is to be begun.
 func (s *simulation) more() bool {
-	if s.over.Load() || s.o.Walks > 0 && s.next >= s.o.Walks {
+	if s.over.Load() || s.o.Walks > 0 && s.next >= s.o.Walks || s.firstViolation().met {
 		return false
 	}
 	asked, open := false, false
@@ -167,6 +201,9 @@ func (s *simulation) round() error {
 		all.Go(func() {
 			for n := number.Add(1) - 1; n < to && !s.over.Load(); n = number.Add(1) - 1 {
 				if w.run(n); w.err != nil {
+					if s.interrupted(w.err) {
+						w.err = nil
+					}
 					return
 				}
 			}
@@ -181,7 +218,30 @@ func (s *simulation) round() error {
 			first = w
 		}
 	}
+	if violation := s.firstViolation(); violation.met && (first.err == nil || violation.walk < first.walk) {
+		for i, f := range s.finds {
+			if violation.before(f) {
+				s.finds[i] = find{}
+			}
+		}
+		return nil
+	}
+	if failure, ok := first.err.(*core.Failure); ok {
+		again := s.repeat(first.walk, first.at) // A failure in an action ends this walk too.
+		failure.Path = again.record
+	}
+	if first.err == nil && s.memory > 0 && uint64(s.m.SideData.Bytes()) > s.memory && s.more() {
+		return fmt.Errorf("simulate: the values of %s fill the memory after %d walks; take fewer walks, and repeat with other seeds", s.m.Name, s.next)
+	}
 	return first.err
+}
+
+// repeat takes the first steps of a walk again and records them.
+func (s *simulation) repeat(walk uint64, steps int) *walker {
+	again := newWalker(s.m, &s.o, s.walkers[0].starts, nil)
+	again.record, again.until = &core.Path{}, steps
+	again.run(walk)
+	return again
 }
 
 // gather puts together what the walkers of a round have found.
@@ -233,8 +293,7 @@ func (s *simulation) result() (*Result[core.State], error) {
 }
 
 func (s *simulation) property(i int, f find) (Property[core.State], error) {
-	worker := s.walkers[0]
-	c := worker.claims[i].Property
+	c := s.walkers[0].claims[i].Property
 	p := Property[core.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Premise: c.Premise == nil}
 	for _, w := range s.walkers {
 		p.Premise = p.Premise || w.tally.premise[i]
@@ -242,18 +301,17 @@ func (s *simulation) property(i int, f find) (Property[core.State], error) {
 	if !f.met {
 		return p, nil
 	}
-	again := newWalker(worker.m, &s.o, worker.starts, nil)
-	again.record, again.until = &core.Path{}, f.step
-	if again.run(f.walk); again.err != nil {
+	again := s.repeat(f.walk, f.step)
+	if again.err != nil {
 		return p, again.err
 	}
 	p.Path = again.record
-	trim := &shortener{sys: worker.m, stepper: worker.single, property: c}
+	trim := newShortener(s.m, c)
 	decided, why := trim.decidedAt(p.Path)
 	if !decided && trim.err == nil {
 		return p, fmt.Errorf("simulate: model %s: walk %d of seed %d cannot be reproduced: an action is nondeterministic", s.m.Name, f.walk, s.o.Seed)
 	}
-	p.Short = trim.shorten(p.Path)
+	p.Short = trim.shorten(trim.labelled(p.Path))
 	if _, short := trim.decidedAt(p.Short); short != nil {
 		why = short
 	}

@@ -40,7 +40,7 @@ type walker struct {
 
 	source *rand.PCG
 	steps  *core.BatchStepper
-	single *core.Stepper // for deadlock checks
+	single *core.Stepper // for expanding all rules
 	walk   uint64        // its number
 	at     int           // the number of the current step; 0 in the initial state
 	state  core.Ptr
@@ -49,6 +49,7 @@ type walker struct {
 	seen   uint64       // steps of the rule so far
 	drawn  []draw       // the rules that are still to be tried in this state
 	own    []draw       // those of this walk
+	byRule []choice     // for a model that expands all rules at once
 	err    error        // the defect of the model that ended the walk
 
 	tally  tally
@@ -62,6 +63,13 @@ type draw struct {
 	rule   int
 	weight uint64
 	left   int // how often it may still be taken in this walk
+}
+
+// choice is the step drawn so far among those of one rule.
+type choice struct {
+	seen   uint64
+	action model.Action
+	state  core.Ptr
 }
 
 // tally counts what a walker has done.
@@ -96,6 +104,11 @@ func newWalker(m *core.System, o *Options, starts []core.State, properties []*co
 	w.steps, w.single = m.NewBatchStepper(core.Exact, batch, w.gathered), m.NewStepper(core.Exact)
 	w.state, w.chosen = w.steps.Current(), m.New()
 	w.steps.WithArgs(true)
+	if m.HasNext() {
+		for range m.Rules {
+			w.byRule = append(w.byRule, choice{state: m.New()})
+		}
+	}
 	return w
 }
 
@@ -112,6 +125,8 @@ func (w *walker) run(number uint64) {
 	if fault, ok := errors.AsType[*core.Error](cmp.Or(w.err, err)); ok {
 		fault.Detail += fmt.Sprintf(", in walk %d of seed %d, step %d", w.walk, w.o.Seed, w.at)
 		w.err = fmt.Errorf("simulate: %w", fault)
+	} else if failure, ok := err.(*core.Failure); ok {
+		w.err = failure
 	}
 }
 
@@ -197,6 +212,9 @@ func (w *walker) swarm(fault bool) uint64 {
 // step takes a random step; it reports false if there is none.
 func (w *walker) step() bool {
 	w.at++
+	if w.byRule != nil {
+		w.drawForAllRules()
+	}
 	w.drawn = append(w.drawn[:0], w.own...)
 	total := uint64(0)
 	for _, d := range w.drawn {
@@ -221,6 +239,12 @@ func (w *walker) step() bool {
 
 // draw draws a step of a rule; it reports false if the rule has none.
 func (w *walker) draw(rule int) bool {
+	if w.byRule != nil {
+		c := &w.byRule[rule]
+		w.m.Copy(w.chosen, c.state)
+		w.action = c.action
+		return c.seen > 0
+	}
 	w.seen = 0
 	w.steps.GatherRule(rule)
 	w.steps.Flush()
@@ -228,12 +252,27 @@ func (w *walker) draw(rule int) bool {
 	return w.seen > 0
 }
 
+// drawForAllRules expands the state once and draws one step of each rule.
+func (w *walker) drawForAllRules() {
+	for i := range w.byRule {
+		w.byRule[i].seen = 0
+	}
+	w.stopOn(w.single.Successors(w.state, func(st *core.Step) {
+		if c := &w.byRule[st.Action.Rule]; st.Within() {
+			if c.seen++; w.below(c.seen) == 0 {
+				w.m.Copy(c.state, st.State)
+				c.action = st.Action
+			}
+		}
+	}))
+}
+
 // gathered receives steps of the rule that is being drawn. Each of n steps is
 // kept with odds 1 to n, counting those received before.
 func (w *walker) gathered(actions []model.Action) {
-	if w.m.Within != nil {
+	if w.m.Within != nil || w.m.ActionConstraint != nil {
 		for i, a := range actions {
-			if after := w.steps.At(i); w.steps.Within(after) {
+			if after := w.steps.At(i); w.steps.Within(after) && w.steps.Allows(after) {
 				if w.seen++; w.below(w.seen) == 0 {
 					w.m.Copy(w.chosen, after)
 					w.action = a
@@ -270,7 +309,17 @@ func (w *walker) arrive() {
 }
 
 // open tells whether a property is still to be decided.
-func (w *walker) open(i int) bool { return !w.claims[i].found && !w.finds[i].met }
+func (w *walker) open(i int) bool { return !w.claims[i].found && (!w.finds[i].met || w.o.StopAtFirst) }
+
+// decide records that the given step of this walk decides property i.
+func (w *walker) decide(i, step int) {
+	if !w.finds[i].met {
+		w.finds[i] = find{w.walk, step, true}
+	}
+	if w.o.StopAtFirst && !w.claims[i].Kind.IsGoal() {
+		w.steps.Abandon()
+	}
+}
 
 func (w *walker) judgeState() {
 	for i := range w.claims {
@@ -280,7 +329,7 @@ func (w *walker) judgeState() {
 		}
 		if c.Kind.Subject() == model.OfStates && w.open(i) {
 			if decided, _ := w.steps.DecidedIn(c.Property, w.state); decided {
-				w.finds[i] = find{w.walk, w.at, true}
+				w.decide(i, w.at)
 			}
 		}
 	}
@@ -293,7 +342,7 @@ func (w *walker) judgeStep() {
 			continue
 		}
 		if decided, _ := w.steps.DecidedBy(c.Property, w.state, w.action, w.chosen); decided {
-			w.finds[i] = find{w.walk, w.at, true}
+			w.decide(i, w.at)
 		}
 	}
 }
@@ -308,7 +357,7 @@ func (w *walker) judgeEnd() {
 		}
 		stuck, err := deadlocked(w.single, w.state)
 		if w.stopOn(err); stuck {
-			w.finds[i] = find{w.walk, w.at - 1, true} // The current step was not taken.
+			w.decide(i, w.at-1) // The current step was not taken.
 		}
 	}
 }

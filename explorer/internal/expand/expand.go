@@ -34,6 +34,9 @@ type Options struct {
 	// find is taken.
 	Each bool
 
+	// Ranked, if set, receives the successors in place of the sink.
+	Ranked *store.RankedWriter
+
 	Counts Counts // what is counted beside what always is
 
 	// Fault makes an error of what is wrong with the model.
@@ -58,7 +61,6 @@ type Expander struct {
 	again    bool // the state was expanded before
 	between  bool // no rule is at work
 	size     int  // successors for the sink at a time
-	enabled  int  // rules of the state being expanded that were looked at for coverage
 
 	properties []*core.Property // of m, by decision
 	roster     *Roster
@@ -66,6 +68,10 @@ type Expander struct {
 	steps      *core.BatchStepper
 	batch      *store.Batch
 	in         core.Ptr // the state being expanded
+	rank       uint64   // its rank, in a search in sequential order
+	ranked     *rankedOutput
+	visits     uint64   // calls of Expand
+	enabledAt  []uint64 // by rule, the last of those calls in which it was enabled
 
 	Tally Tally
 	Finds []Find // by property
@@ -98,6 +104,10 @@ func New(o Options, sink Sink) *Expander {
 	x.in = x.steps.Current()
 	x.steps.NoteStops(o.Counts.Coverage)
 	x.Tally.Init(len(o.Model.Rules), len(o.Model.Budgets), len(o.Decisions), o.Counts)
+	x.enabledAt = apart(len(x.Tally.Enabled))
+	if o.Ranked != nil {
+		x.writeTo(o.Ranked)
+	}
 	return x
 }
 
@@ -109,8 +119,9 @@ func (x *Expander) Begin(open *Roster) {
 		x.checks[k] = x.newStateCheck(decision)
 	}
 	x.steps.WithArgs(len(open.steps) > 0)
-	x.apart = len(open.steps) > 0 || x.size == 1 || open.counts.Coverage || x.packer.Incremental()
-	x.bulk = x.size > 1 && x.m.Within == nil
+	x.apart = len(open.steps) > 0 || x.size == 1 || open.counts.Coverage || x.packer.Incremental() ||
+		x.ranked != nil || x.m.ActionConstraint != nil
+	x.bulk = x.size > 1 && x.m.Within == nil && x.m.ActionConstraint == nil && x.ranked == nil
 }
 
 // Err is the first failure.
@@ -162,7 +173,7 @@ func (x *Expander) Start() {
 // Of a state that is expanded again nothing is counted; only who passes one
 // successor at a time may ask for that.
 func (x *Expander) Expand(again bool) {
-	x.again, x.enabled = again, 0
+	x.again, x.visits = again, x.visits+1
 	successors := x.steps.Gather()
 	if x.apart {
 		x.passOn()
@@ -205,7 +216,9 @@ func (x *Expander) gathered(actions []model.Action) {
 			x.cover(actions)
 		}
 	}
-	if !x.bulk || len(x.roster.steps) > 0 || x.steps.Reduces() {
+	if x.ranked != nil {
+		x.offerEach(actions)
+	} else if !x.bulk || len(x.roster.steps) > 0 || x.steps.Reduces() {
 		x.visitEach(actions)
 	}
 	if x.bulk {
@@ -216,13 +229,12 @@ func (x *Expander) gathered(actions []model.Action) {
 	}
 }
 
-// cover notes the rules that are enabled in the state being expanded, whose
-// successors come in the order of the rules.
+// cover notes the rules that are enabled in the state being expanded.
 func (x *Expander) cover(actions []model.Action) {
 	for _, a := range actions {
-		if rule := int(a.Rule); rule >= x.enabled {
-			x.Tally.Enabled[rule]++
-			x.enabled = rule + 1
+		if x.enabledAt[a.Rule] != x.visits {
+			x.Tally.Enabled[a.Rule]++
+			x.enabledAt[a.Rule] = x.visits
 		}
 	}
 }
@@ -236,8 +248,11 @@ func (x *Expander) visitEach(actions []model.Action) {
 		if len(x.roster.steps) > 0 {
 			x.judgeStep(a, after)
 		}
+		allowed := x.steps.Allows(after)
 		x.steps.Normalize(after)
-		if !x.bulk {
+		if !allowed {
+			x.exclude(after)
+		} else if !x.bulk {
 			x.keep(a.Rule, after)
 		}
 	}
@@ -273,16 +288,21 @@ func (x *Expander) keep(rule uint16, n core.Ptr) {
 		return
 	}
 	if !x.steps.Within(n) {
-		if !x.again {
-			x.Tally.Outside++
-		}
-		x.judgeOutside(n)
+		x.exclude(n)
 		return
 	}
 	x.batch.Rules[x.batch.N] = uint8(rule)
 	if x.batch.N++; x.batch.N == x.size {
 		x.sink.Add(x.batch)
 	}
+}
+
+// exclude counts and checks a state that a constraint excludes.
+func (x *Expander) exclude(s core.Ptr) {
+	if !x.again {
+		x.Tally.Outside++
+	}
+	x.judgeOutside(s)
 }
 
 // origin is where a state comes from.

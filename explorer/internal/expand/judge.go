@@ -33,11 +33,15 @@ func (x *Expander) newStateCheck(decision int) stateCheck {
 
 // wants tells whether a state would be a better find than f.
 func (x *Expander) wants(f *Find, at Where, state core.Ptr) bool {
+	if x.ranked != nil {
+		return f.At == Nowhere || at < f.At
+	}
 	return f.At == Nowhere || !x.first && f.Yields(at, x.m.WordsOf(state))
 }
 
 func (x *Expander) found(i int, at Where, state core.Ptr) {
 	x.Finds[i].Set(at, x.m.WordsOf(state))
+	x.Finds[i].Rank = x.rank
 	x.sink.Decided(i, at)
 }
 
@@ -69,7 +73,7 @@ func (x *Expander) judgeStates(at Where, state core.Ptr) {
 	checks := x.checks
 	for k := range checks {
 		c := &checks[k]
-		if c.find.At != Nowhere && !x.roster.counts.Breaks && !x.wants(c.find, at, state) {
+		if c.find.At != Nowhere && !x.checksAll() && !x.wants(c.find, at, state) {
 			continue
 		}
 		x.steps.Evaluating(c.property, state)
@@ -80,15 +84,18 @@ func (x *Expander) judgeStates(at Where, state core.Ptr) {
 	x.steps.Evaluated()
 }
 
+// checksAll reports whether a property is evaluated even where it cannot give a better
+// find. In sequential order, evaluation errors would otherwise depend on the workers.
+func (x *Expander) checksAll() bool { return x.roster.counts.Breaks || x.ranked != nil }
+
 // decides notes what decides property i.
 func (x *Expander) decides(i int, at Where, state core.Ptr) {
 	if x.roster.counts.Breaks {
 		x.count(i, at)
-		if !x.roster.open(i) || !x.wants(&x.Finds[i], at, state) {
-			return
-		}
 	}
-	x.found(i, at, state)
+	if !x.checksAll() || x.roster.open(i) && x.wants(&x.Finds[i], at, state) {
+		x.found(i, at, state)
+	}
 }
 
 // count counts a state or a step that decides property i. What is found when a
@@ -113,7 +120,7 @@ func (x *Expander) judgeOutside(state core.Ptr) { x.judgeStates(Outside, state) 
 func (x *Expander) judgeStep(a model.Action, after core.Ptr) {
 	before := x.in
 	for _, i := range x.roster.steps {
-		if wanted := x.wants(&x.Finds[i], AtStep, before); !wanted && !x.roster.counts.Breaks {
+		if wanted := x.wants(&x.Finds[i], AtStep, before); !wanted && !x.checksAll() {
 			continue
 		}
 		if decided, _ := x.steps.DecidedBy(x.properties[i], before, a, after); decided {

@@ -79,6 +79,7 @@ const (
 type Find struct {
 	At    Where
 	State []uint64
+	Rank  uint64 // in sequential order, of the state that was checked or expanded
 }
 
 // Yields tells whether f gives way to the given state.
@@ -87,6 +88,21 @@ func (f *Find) Yields(at Where, state []uint64) bool {
 		return f.At == Nowhere || at < f.At
 	}
 	return slices.Compare(state, f.State) < 0
+}
+
+// Merge replaces f by a copy of other, if other is the better find.
+func (f *Find) Merge(other *Find) {
+	if other.At == Nowhere {
+		return
+	}
+	better := f.Yields(other.At, other.State)
+	if other.At == f.At && other.Rank != f.Rank {
+		better = other.Rank < f.Rank
+	}
+	if better {
+		f.Set(other.At, other.State)
+		f.Rank = other.Rank
+	}
 }
 
 // Set makes a copy of the state the find.

@@ -1,6 +1,7 @@
 package graph
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"unsafe"
@@ -116,7 +117,7 @@ func (w *rower) gathered(actions []model.Action) {
 			m.Copy(w.nextTruth(), after)
 			w.steps.Normalize(after)
 		}
-		if !w.steps.Within(after) {
+		if !w.steps.Within(after) || !w.steps.Allows(after) {
 			w.state.outside |= set
 			continue
 		}
@@ -244,8 +245,9 @@ func (w *rower) label(set uint64) uint16 {
 
 // guard turns a panic of the model's code into an error.
 func (w *rower) guard(do func()) error {
-	if defect, ok := w.steps.Guard(do).(*core.Error); ok {
+	err := w.steps.Guard(do)
+	if defect, ok := err.(*core.Error); ok {
 		return w.g.Fault(defect.Detail)
 	}
-	return w.err
+	return cmp.Or(err, w.err)
 }

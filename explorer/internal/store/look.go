@@ -87,7 +87,7 @@ func (e *Exact) Top() uint64 { return e.arena.next.Load() }
 func (e *Exact) State(number uint64) []uint64 { return e.state(number) }
 
 // Find appends to numbers that of each of some packed states, one behind the
-// other. It must not run beside inserts.
+// other. The table must not grow meanwhile.
 func (e *Exact) Find(states []uint64, numbers []uint64) []uint64 {
 	for len(states) > 0 {
 		n := min(len(states), BatchSize*e.words)
@@ -118,7 +118,9 @@ func (e *Exact) find(states []uint64, numbers []uint64) []uint64 {
 // ahead fetches the state that a hash's home line most likely points to.
 func (e *Exact) ahead(h uint64) {
 	tag := tagOf(h)
-	for _, slot := range e.line(e.home(h)) {
+	line := e.line(e.home(h))
+	for k := range line {
+		slot := atomic.LoadUint64(&line[k])
 		if slot == 0 {
 			return
 		}
@@ -133,7 +135,9 @@ func (e *Exact) ahead(h uint64) {
 func (e *Exact) number(state []uint64, h uint64) uint64 {
 	tag := tagOf(h)
 	for at := e.home(h); ; at = e.after(at) {
-		for _, slot := range e.line(at) {
+		line := e.line(at)
+		for k := range line {
+			slot := atomic.LoadUint64(&line[k])
 			if slot == 0 {
 				return Nobody
 			}

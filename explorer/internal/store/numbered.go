@@ -28,11 +28,8 @@ const (
 )
 
 // NewNumbered makes an empty set of states of so many words.
-func NewNumbered(words int, seed uint64) (*Numbered, error) { return newNumbered(words, 0, seed) }
-
-// newNumbered reserves extra words after the link of each state.
-func newNumbered(words, extra int, seed uint64) (*Numbered, error) {
-	e, err := newExact(words, 1+extra, seed)
+func NewNumbered(words int, seed uint64) (*Numbered, error) {
+	e, err := newExact(words, 1, seed)
 	if err != nil {
 		return nil, err
 	}

@@ -16,6 +16,8 @@ type Saved struct {
 	Partial  []parts.Saved // the states of the level that was being gathered
 	Rest     *parts.Saved  // what of the frontier was still to be expanded
 	RestFrom int           // the portion of the frontier to go on with
+
+	Ranked *SavedRanks `json:",omitempty"` // replaces the levels, for a Ranked set
 }
 
 // SavedSegment is a complete level, or several that share a part.
@@ -26,6 +28,9 @@ type SavedSegment struct {
 
 // Depth is the number of levels, or -1 if what is said of them is not so.
 func (s *Saved) Depth() (levels int) {
+	if s.Ranked != nil {
+		return len(s.Ranked.Ends)
+	}
 	for _, g := range s.Segments {
 		shared := g.Levels > 1
 		if g.Levels < 1 || shared && len(g.Parts) != 1 {

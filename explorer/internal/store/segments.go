@@ -49,8 +49,10 @@ func (s *Spilling) inSegments() (list []*parts.Part) {
 
 // LevelBytes is the size of the files of all levels on disk, and how many states are in
 // them.
-func (s *Spilling) LevelBytes() (bytes, states uint64) {
-	for _, p := range s.inSegments() {
+func (s *Spilling) LevelBytes() (bytes, states uint64) { return sizeOf(s.inSegments()) }
+
+func sizeOf(list []*parts.Part) (bytes, states uint64) {
+	for _, p := range list {
 		bytes, states = bytes+p.Bytes(), states+p.Records
 	}
 	return bytes, states

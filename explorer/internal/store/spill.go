@@ -317,27 +317,29 @@ func (s *Spilling) Overfull() bool {
 // run files that the set does not use, and files that were only begun, unless
 // something lies there that is not of the run. New files get numbers that no
 // file there has.
-func (s *Spilling) Sweep() error {
+func (s *Spilling) Sweep() error { return sweep(&s.files, s.allParts(), s.garbage) }
+
+func sweep(files *parts.Folder, open []*parts.Part, named []string) error {
 	used := map[string]bool{}
-	for _, name := range s.garbage {
+	for _, name := range named {
 		used[name] = true // by the checkpoint in place
 	}
-	for _, p := range s.allParts() {
+	for _, p := range open {
 		used[p.Name()] = true
 	}
-	there, err := runs.Look(s.files.Disk, s.files.Dir)
+	there, err := runs.Look(files.Disk, files.Dir)
 	if err != nil {
 		return err
 	}
-	s.files.Next = max(s.files.Next, there.Next)
+	files.Next = max(files.Next, there.Next)
 	for _, f := range there.Files {
-		if f.Run == s.files.Run && !used[f.Name] {
-			err = errors.Join(err, s.files.Remove(f.Name))
+		if f.Run == files.Run && !used[f.Name] {
+			err = errors.Join(err, files.Remove(f.Name))
 		}
 	}
 	for _, name := range there.Leftovers {
 		if len(there.Foreign) == 0 {
-			err = errors.Join(err, s.files.Remove(name))
+			err = errors.Join(err, files.Remove(name))
 		}
 	}
 	return err

@@ -93,7 +93,12 @@ func (s *Summer) Of(state unsafe.Pointer) Sum {
 			s.kept = append(s.kept, value[:]...)
 		}
 	}
-	h := sha256.Sum256(s.kept)
+	return OfBytes(s.kept)
+}
+
+// OfBytes returns the number that stands for an encoded state.
+func OfBytes(encoded []byte) Sum {
+	h := sha256.Sum256(encoded)
 	return Sum{binary.BigEndian.Uint64(h[:8]), binary.BigEndian.Uint64(h[8:16])}
 }
 

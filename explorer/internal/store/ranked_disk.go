@@ -1,0 +1,205 @@
+package store
+
+// This file spills and checkpoints a Ranked set.
+//
+// A spilled set finds duplicates by reading the whole log and looking up each key
+// among the candidates (Stern and Dill, 1998). Unlike a merge of sorted files, this
+// preserves the order of the states.
+//
+// Invariants:
+//   - A checkpoint only adds files, so the previous checkpoint stays intact.
+//   - The saved side data covers every saved state.
+
+import (
+	"errors"
+	"slices"
+
+	"mc/explorer/internal/parts"
+	"mc/explorer/internal/runs"
+)
+
+// duplicate replaces the link of a candidate that the log already holds.
+const duplicate = ^uint64(0)
+
+// SavedRanks is what a checkpoint holds of a Ranked set.
+type SavedRanks struct {
+	Ends     []uint64 // for each complete level, the rank after its last state
+	Expanded uint64   // the first rank that is still to be expanded
+	Created  []int64  // states of the open level, by rule
+	States   []parts.Saved
+	Side     SavedSide
+}
+
+// External reports whether the states have moved to files.
+func (r *Ranked) External() bool { return r.external.Load() }
+
+// spill moves the buffer's new states to the log.
+func (r *Ranked) spill() error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	first := r.log.len()
+	if r.External() {
+		first = 0
+		if err := r.markDuplicates(); err != nil {
+			return err
+		}
+	}
+	if err := r.appendToLog(first); err != nil {
+		return err
+	}
+	return r.dropBuffer()
+}
+
+// dropBuffer leaves the log as the only copy of the states.
+func (r *Ranked) dropBuffer() error {
+	r.external.Store(true)
+	defer r.account()
+	return r.resetBuffer()
+}
+
+func (r *Ranked) markDuplicates() error {
+	if r.inserter.added == 0 {
+		return nil
+	}
+	return r.log.scan(r.opt.Workers, func(records []uint64) error {
+		keys := records[:0]
+		for record := range slices.Chunk(records, r.stride) {
+			keys = append(keys, record[:r.keyWords]...)
+		}
+		var numbers [parts.BlockRecords]uint64
+		for _, number := range r.buffer.Find(keys, numbers[:0]) {
+			if number != Nobody {
+				r.buffered(number)[r.keyWords] = duplicate
+			}
+		}
+		return nil
+	})
+}
+
+// appendToLog writes the buffer's records from the given number on, except duplicates.
+func (r *Ranked) appendToLog(first uint64) error {
+	if first == r.inserter.added {
+		return nil
+	}
+	return r.log.append(func(write func([]uint64, uint64) error) error {
+		for number := first; number < r.inserter.added; number++ {
+			record := r.buffered(number)
+			if record[r.keyWords] == duplicate {
+				continue
+			}
+			if r.External() {
+				r.credit(record[r.keyWords])
+			}
+			if err := write(record, 0); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// Save writes what is not on disk yet. No writer may run. The set itself knows how
+// far the work has come.
+func (r *Ranked) Save(*Work) (Saved, error) { return r.SaveLevels(len(r.ends)) }
+
+// SaveLevels is Save for a finished search that reports its first n levels.
+func (r *Ranked) SaveLevels(n int) (_ Saved, err error) {
+	if r.External() {
+		err = r.spill()
+	} else {
+		err = r.appendToLog(r.log.len())
+	}
+	if err == nil {
+		err = r.side.save()
+	}
+	if err != nil {
+		return Saved{}, err
+	}
+	ranks := &SavedRanks{r.ends[:n], r.turns.next, slices.Clone(r.created), names(r.log.parts), r.side.saved}
+	return Saved{NextFile: r.files.Next, Ranked: ranks}, r.files.Settle(r.allParts())
+}
+
+// Written does nothing, because a checkpoint makes no file obsolete.
+func (r *Ranked) Written(Saved) {}
+
+// AssumeSideLoaded declares that this process wrote the checkpoint that will be
+// restored, so that the side data is already in memory.
+func (r *Ranked) AssumeSideLoaded() { r.side.loaded = true }
+
+// Reopen opens a checkpoint and leaves its states on disk.
+func (r *Ranked) Reopen(saved Saved) (levels []Level, err error) {
+	ranks := saved.Ranked
+	if ranks == nil || len(ranks.Created) != len(r.created) {
+		return nil, r.inconsistent()
+	}
+	if err := r.log.open(ranks.States); err != nil {
+		return nil, err
+	}
+	if !slices.IsSorted(slices.Concat(ranks.Ends, []uint64{r.log.len()})) {
+		return nil, r.inconsistent()
+	}
+	if err := r.side.load(ranks.Side); err != nil {
+		return nil, err
+	}
+	r.files.Next, r.ends, r.turns.next, r.created = saved.NextFile, ranks.Ends, ranks.Expanded, ranks.Created
+	for i := range r.ends {
+		levels = append(levels, r.level(i))
+	}
+	r.external.Store(true)
+	r.account()
+	return levels, r.Sweep()
+}
+
+// Restore opens a checkpoint and loads its states if they fit in memory. It also
+// returns the part of the last level that is still to be expanded.
+func (r *Ranked) Restore(saved Saved) (levels []Level, frontier Level, err error) {
+	if levels, err = r.Reopen(saved); err != nil {
+		return nil, nil, err
+	}
+	last := len(levels) - 1
+	if last < 0 || r.turns.next < r.level(last).from || r.turns.next > r.ends[last] {
+		return nil, nil, r.inconsistent()
+	}
+	switch err = r.log.scan(1, r.reload); {
+	case err == ErrFull:
+		err = r.dropBuffer()
+	case err == nil:
+		r.external.Store(false)
+	}
+	return levels, &rankRange{r, r.turns.next, r.ends[last]}, err
+}
+
+// reload inserts records of the log into the buffer.
+func (r *Ranked) reload(records []uint64) error {
+	for record := range slices.Chunk(records, r.stride) {
+		if r.makeRoom() != nil || !r.insert(record[:r.keyWords], record[r.keyWords:]) {
+			return ErrFull
+		}
+	}
+	if r.account(); r.overLimit() {
+		return ErrFull
+	}
+	return nil
+}
+
+func (r *Ranked) inconsistent() error {
+	return &runs.Damaged{Path: r.files.Dir, What: "its checkpoint does not match its state files"}
+}
+
+func (r *Ranked) allParts() []*parts.Part { return slices.Concat(r.log.parts, r.side.parts) }
+
+// LevelBytes returns the size of the state files and the number of states in them.
+func (r *Ranked) LevelBytes() (bytes, states uint64) { return sizeOf(r.log.parts) }
+
+// Sweep removes the files that an interrupted run wrote after its last checkpoint.
+func (r *Ranked) Sweep() error { return sweep(&r.files, r.allParts(), nil) }
+
+// Clear removes every file of the run.
+func (r *Ranked) Clear() (err error) {
+	for _, p := range r.allParts() {
+		p.Close()
+		err = errors.Join(err, r.files.Remove(p.Name()))
+	}
+	r.log.parts, r.side.parts = nil, nil
+	return errors.Join(err, r.Sweep())
+}

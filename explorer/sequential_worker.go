@@ -1,0 +1,101 @@
+package explorer
+
+import (
+	"mc/explorer/internal/expand"
+	"mc/explorer/internal/store"
+	"mc/internal/core"
+)
+
+// maxRankedPortion is the largest number of states that a rankedWorker takes at a time.
+const maxRankedPortion = 256
+
+// rankedWorker is the part of a worker that visits states in sequential order.
+type rankedWorker struct {
+	_ [16]uint64 // avoids false sharing between workers
+	*worker
+	writer *store.RankedWriter
+	at     event // the work in progress
+	_      [16]uint64
+}
+
+func newRankedWorker(s *search) *worker {
+	w := &worker{s: s, buf: make([]uint64, maxRankedPortion*s.packer.Words())}
+	w.ranked = &rankedWorker{worker: w, writer: s.sequential.set.Writer()}
+	o := s.expanderOptions()
+	o.Ranked = w.ranked.writer
+	w.x = expand.New(o, w.ranked)
+	return w
+}
+
+// start adds the initial states and reports whether it added all of them.
+func (w *rankedWorker) start() bool {
+	w.x.Begin(w.s.open)
+	w.at = event{expanding: true, rank: store.Root}
+	w.writer.Start(store.Portion{})
+	defer w.writer.Finish()
+	err := w.x.StartRanked()
+	w.noteError(err)
+	return err == nil
+}
+
+// visitPortions takes portions until none is left or the search pauses.
+func (w *rankedWorker) visitPortions() {
+	for w.failure == nil && !w.s.pass.pause.Load() {
+		portion, more := w.s.work.take()
+		if !more || !w.visitPortion(portion) {
+			return
+		}
+	}
+}
+
+// visitPortion checks and expands the states of p. It reports whether later states matter.
+func (w *rankedWorker) visitPortion(p store.Portion) bool {
+	w.writer.Start(p)
+	defer w.writer.Finish()
+	states, err := w.s.work.level.Read(p, w.buf)
+	q, n, generated := w.s.sequential, w.s.packer.Words(), w.x.Tally.Generated
+	for rank := p.From; rank < p.To && err == nil; rank, states = rank+1, states[n:] {
+		if w.at = (event{rank: rank}); q.endsBefore(w.at) {
+			return false
+		}
+		w.x.LoadRanked(states[:n], rank)
+		w.noteError(w.x.Guard(w.visitState))
+		if err = w.x.Err(); w.s.pass.aborted.Load() {
+			q.unchecked.Store(true)
+			return false
+		}
+	}
+	if err != nil {
+		w.fail(err)
+	}
+	w.s.progress.generated.Add(w.x.Tally.Generated - generated)
+	return true
+}
+
+func (w *rankedWorker) visitState() {
+	w.x.Judge()
+	if w.at.expanding = true; !w.s.pass.checkOnly.Load() && !w.s.sequential.endsBefore(w.at) {
+		w.x.Expand(false)
+	}
+}
+
+// Decided ends the search at a violation, if the options ask for that.
+func (w *rankedWorker) Decided(i int, at expand.Where) {
+	w.worker.Decided(i, at)
+	if w.s.opt.StopAtFirst && !w.s.decisions[i].Property.Kind.IsGoal() {
+		w.endSearch(nil)
+		w.x.Abandon()
+	}
+}
+
+// noteError ends the search at an error of the model, unless the search caused the error.
+func (w *rankedWorker) noteError(err error) {
+	if err != nil && err != core.ErrAbandoned && !w.s.pass.aborted.Load() {
+		w.endSearch(err)
+	}
+}
+
+func (w *rankedWorker) endSearch(err error) {
+	w.writer.Truncate()
+	w.s.sequential.record(&event{w.at.expanding, w.at.rank, err})
+}
