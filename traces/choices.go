@@ -37,10 +37,13 @@ func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
 	at := stateAt(path, i)
 	p, known := m.Property(f.Property.Name)
 	known = known && !p.Kind.Temporal()
-	for _, step := range m.successors(at.Ptr()) {
+	for _, step := range m.alternatives(at.Ptr()) {
 		title := m.Story(step.Action, at.Ptr(), step.After.Ptr()).Title
 		c := Choice{Action: m.Text(step.Action), Title: f.Labelled(title), Leads: stateIndex(path, step.After)}
-		if known {
+		if known && m.Source != nil {
+			// A step after which the property cannot be evaluated is listed as an ordinary step.
+			_ = m.guard.Guard(func() { c.Breaks, _ = m.decidedAt(p, &core.Path{Start: at, Steps: []core.Transition{step}}) })
+		} else if known {
 			c.Breaks, _ = m.decidedAt(p, &core.Path{Start: at, Steps: []core.Transition{step}})
 		}
 		c.Taken = i < len(f.Steps) && f.Steps[i].Action == c.Action
@@ -49,6 +52,15 @@ func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
 		}
 	}
 	return out
+}
+
+// alternatives is successors, but it tolerates the evaluation error in which a TLA+ trace may end.
+func (m *executor) alternatives(s core.Ptr) []core.Transition {
+	if m.Source == nil {
+		return m.successors(s)
+	}
+	steps, _ := m.successorsUntilError(s)
+	return steps
 }
 
 // stateIndex returns the number of steps after which path first reaches s, or -1.

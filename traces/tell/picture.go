@@ -26,8 +26,10 @@ func (t *teller) changes(changes []traces.Change) {
 		if c.What == traces.RecordChanged {
 			continue
 		}
-		if c.What == traces.ValueChanged {
-			t.conjunct(c.Formula())
+		if t.f.Source != nil {
+			if c.After != "" { // An ALIAS can have other fields in each state.
+				t.conjunct(c.Formula())
+			}
 			continue
 		}
 		if c.Lane != lane {

@@ -1,0 +1,86 @@
+package tla
+
+// This file explains why an invariant or an assumption is false.
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/value"
+)
+
+// explain returns the conjunct of an invariant that is false in s, and its location.
+func (w *worker) explain(invariant string, s core.Ptr) (reason, at string) {
+	f := w.spec.invariant(invariant)
+	if f == nil {
+		return "", ""
+	}
+	failure, err := w.machine(0).Explain(f.code, w.state(s), nil)
+	if err != nil || !failure.Span.IsValid() {
+		return "", "" // The violation stands without an explanation.
+	}
+	at = location(failure.Span)
+	where := at
+	if n := len(failure.Path); n > 0 && failure.Path[n-1] != invariant {
+		where += ", in " + failure.Path[n-1]
+	}
+	return fmt.Sprintf("%s (%s)", falseConjunct(w.heap(), failure), where), at
+}
+
+// falseAssumption returns the error for a false assumption, with the constants that it uses.
+func (s *Spec) falseAssumption(m *eval.Machine, f formula) error {
+	m.Heap().Output = nil // The assumption has already printed its output.
+	failure, err := m.Explain(f.code, nil, nil)
+	if err != nil || !failure.Span.IsValid() {
+		failure = eval.Failure{Span: f.Expr.Span}
+	}
+	d := source.Errorf(source.Assumption, failure.Span, "%s", falseConjunct(m.Heap(), failure))
+	if f.Name != "" {
+		d.WithNote(f.Span, "in the assumption %s", f.Name)
+	} else if location(f.Span) != location(failure.Span) {
+		d.WithNote(f.Span, "in this assumption")
+	}
+	var used []string
+	ir.Walk(f.Expr, func(e *ir.Expr) bool {
+		if e.Op == ir.Call {
+			used = append(used, e.Def.Name)
+		}
+		return true
+	})
+	for _, c := range s.resolved.Constants {
+		if slices.Contains(used, c.Name) && c.Text != c.Name && !strings.HasPrefix(c.Text, "<-") {
+			d.WithNote(source.Span{}, "%s = %s", c.Name, c.Text).WithRemedy("choose constants that satisfy the assumption")
+		}
+	}
+	return d
+}
+
+// falseConjunct returns a clause such as "n[p] < 3 is false for p = a".
+func falseConjunct(h *value.Heap, failure eval.Failure) string {
+	text, separator := quoteSource(failure.Span)+" is false", " for "
+	for _, bound := range failure.Bound {
+		text += separator + bound.Name + " = " + h.Brief(bound.Value)
+		separator = ", "
+	}
+	return text
+}
+
+var stringOrComment = regexp.MustCompile(`"(\\.|[^"\\])*"|\\\*.*|\(\*(?s:.*?)\*\)`)
+
+// quoteSource returns the start of an expression on one line, without its comments.
+func quoteSource(at source.Span) string {
+	const maxCharacters = 160
+	code := source.NewFile("", []byte(stringOrComment.ReplaceAllStringFunc(at.Text(), func(match string) string {
+		if match[0] == '"' {
+			return match
+		}
+		return " "
+	})))
+	return source.Span{File: code, End: source.Pos(len(code.Text))}.Summary(maxCharacters)
+}

@@ -1,0 +1,78 @@
+package tla
+
+import (
+	"crypto/sha256"
+	"strings"
+	"sync"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/value"
+)
+
+// labelTable fits the arguments of an action into the six bytes of a model.Action.
+// The bytes are a hash of the label, so they do not depend on the order of evaluation.
+type labelTable struct {
+	mutex  sync.Mutex
+	labels map[model.Action]core.Label
+}
+
+// add returns the action that stands for the label.
+func (t *labelTable) add(rule uint16, label core.Label) model.Action {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	if t.labels == nil {
+		t.labels = map[model.Action]core.Label{}
+	}
+	for sum := sha256.Sum256([]byte(label.Text + label.Location)); ; sum = sha256.Sum256(sum[:]) {
+		a := model.Action{Rule: rule, Args: model.Args(sum[:])}
+		a.Args[0] |= 1 // The actions of a search have zero Args.
+		if other, taken := t.labels[a]; !taken || other.Text == label.Text && other.Location == label.Location {
+			t.labels[a] = label
+			return a
+		}
+	}
+}
+
+// label describes an action. An action from a search has only the name of its rule.
+func (s *Spec) label(a model.Action) core.Label {
+	s.labels.mutex.Lock()
+	defer s.labels.mutex.Unlock()
+	if label, found := s.labels.labels[a]; found {
+		return label
+	}
+	return core.Label{Text: s.rules[a.Rule].Name, Location: s.rules[a.Rule].Ref}
+}
+
+// labelledNext is the successor function of traces. Its actions identify their arguments.
+func (w *worker) labelledNext(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	defer w.endExpansion()
+	return publicError(w.beginExpansion().Describe(w.state(s), func(step eval.Step, successor eval.State) bool {
+		emit(w.spec.labels.add(uint16(step.Action), w.labelOf(step)), pointerTo(successor))
+		return true
+	}))
+}
+
+func (w *worker) labelOf(step eval.Step) core.Label {
+	label := core.Label{Text: step.Name, Location: location(step.Span)}
+	var texts []string
+	for _, arg := range step.Args {
+		field := w.field(arg.Name, w.expandSmallSet(arg.Value))
+		label.Args, texts = append(label.Args, field), append(texts, field.Value)
+	}
+	if len(texts) > 0 {
+		label.Text += "(" + strings.Join(texts, ", ") + ")"
+	}
+	return label
+}
+
+// expandSmallSet lists the elements of an argument such as 1..3, as a state does. A replay
+// and the ITF export then treat it like any other set.
+func (w *worker) expandSmallSet(v value.Value) value.Value {
+	const maxElements = 64
+	if h := w.heap(); h.Kind(v) == value.KindSymbolic && h.Size(v) <= maxElements {
+		_ = value.Catch(func() { v = h.Intern(v) }) // A set that cannot be expanded stays symbolic.
+	}
+	return v
+}

@@ -1,0 +1,173 @@
+package tla
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"math"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/resolve"
+	"mc/model/tla/internal/source"
+)
+
+// Options control how a specification is loaded. The zero value loads Spec.tla with Spec.cfg.
+type Options struct {
+	// Config is the path of the configuration. The default is the path of the module
+	// with the extension .cfg.
+	Config string
+
+	// Library lists the directories to search for modules after that of the root module.
+	Library []string
+
+	// Set overrides constants of the configuration. A value has the syntax of a
+	// configuration, such as "3", "{a, b}" or "<- Definition".
+	Set map[string]string
+
+	// Print receives the output of Print and PrintT, and Warn receives warnings from
+	// evaluation. Their calls never overlap. A nil function discards the text.
+	Print, Warn func(string)
+
+	// Context, if set, cancels loading. It has no effect on a search.
+	Context context.Context
+
+	_ struct{}
+}
+
+// Load reads the module at path with its configuration, and checks its assumptions.
+// A problem in those files is reported as an [*Error].
+func Load(path string, o Options) (*Spec, error) {
+	o.Library, o.Set = slices.Clone(o.Library), maps.Clone(o.Set)
+	resolved, err := resolve.Load(resolve.Options{Module: path, Config: o.Config, Library: o.Library, Set: o.Set})
+	if err != nil {
+		return nil, publicError(err)
+	}
+	if len(resolved.Properties) > 0 {
+		p := resolved.Properties[0]
+		return nil, publicError(source.Errorf(source.Unsupported, p.Use, "mc cannot check PROPERTY %s", p.Name).
+			WithRemedy("remove the PROPERTY from the configuration to check only the invariants, or use TLC"))
+	}
+	var loaded atomic.Bool
+	defer loaded.Store(true)
+	s := &Spec{path: path, options: o, resolved: resolved}
+	err = s.compile(func() bool { return !loaded.Load() && o.Context != nil && o.Context.Err() != nil })
+	if o.Context != nil && o.Context.Err() != nil {
+		return nil, o.Context.Err()
+	}
+	if err != nil {
+		return nil, publicError(err)
+	}
+	return s, nil
+}
+
+// formula is a compiled formula of the configuration.
+type formula struct {
+	ir.Formula
+	code *eval.Formula
+}
+
+// compile prepares s for a search. It works in a fixed order, because a resumed run
+// must intern the same constants in the same order as the saved run.
+func (s *Spec) compile(cancelled func() bool) (err error) {
+	if s.program, err = eval.Compile(s.resolved, s.evalOptions(cancelled)); err != nil {
+		return err
+	}
+	m := s.program.NewMachine()
+	for _, assumption := range s.resolved.Assumptions {
+		if err := s.checkAssumption(m, assumption); err != nil {
+			return err
+		}
+	}
+	if s.invariants, err = s.compileAll(s.resolved.Invariants); err != nil {
+		return err
+	}
+	if s.constraints, err = s.compileAll(s.resolved.Constraints); err != nil {
+		return err
+	}
+	if s.actionConstraints, err = s.compileAll(s.resolved.ActionConstraints); err != nil {
+		return err
+	}
+	for i := range s.invariants {
+		if f := &s.invariants[i]; f.Name == model.DeadlockName { // The engine reserves this name.
+			f.Name = "invariant-" + f.Name
+		}
+	}
+	if alias := s.resolved.Alias; alias != nil {
+		if s.alias, err = s.program.Formula(alias.Expr); err != nil {
+			return err
+		}
+	}
+	return cmp.Or(s.listRules(), s.compileView(), s.compileSymmetry(m))
+}
+
+// evalOptions serializes the output of the workers.
+func (s *Spec) evalOptions(cancelled func() bool) eval.Options {
+	var mutex sync.Mutex
+	o := eval.Options{Cancelled: cancelled}
+	if s.options.Print != nil {
+		o.Print = func(text string) {
+			mutex.Lock()
+			defer mutex.Unlock()
+			s.options.Print(source.Escape(text))
+		}
+	}
+	if s.options.Warn != nil {
+		o.Warn = func(at source.Span, message string) {
+			mutex.Lock()
+			defer mutex.Unlock()
+			s.options.Warn(warning(at, message))
+		}
+	}
+	return o
+}
+
+func warning(at source.Span, message string) string {
+	if !at.IsValid() {
+		return source.Escape(message)
+	}
+	return at.String() + ": " + source.Escape(message)
+}
+
+// compileAll compiles the formulas of one section of the configuration, without repeats.
+func (s *Spec) compileAll(formulas []ir.Formula) (compiled []formula, err error) {
+	for _, f := range formulas {
+		if slices.ContainsFunc(compiled, func(g formula) bool { return g.Name == f.Name }) {
+			continue
+		}
+		code, err := s.program.Formula(f.Expr)
+		if err != nil {
+			return nil, err
+		}
+		compiled = append(compiled, formula{f, code})
+	}
+	return compiled, nil
+}
+
+func (s *Spec) checkAssumption(m *eval.Machine, assumption ir.Formula) error {
+	code, err := s.program.Formula(assumption.Expr)
+	if err != nil {
+		return err
+	}
+	holds, err := m.Holds(code, nil, nil)
+	if err != nil || holds {
+		return errorIn(assumptionRole, err)
+	}
+	return s.falseAssumption(m, formula{assumption, code})
+}
+
+// listRules gives the engine one rule for each action, with the same index.
+func (s *Spec) listRules() error {
+	for i, action := range s.program.Actions() {
+		if i == math.MaxUint16 {
+			return source.Errorf(source.Limit, action.Span, "the next-state relation has more than %d named actions", i)
+		}
+		s.rules = append(s.rules, core.Rule{Name: action.Name, Ref: location(action.Span)})
+	}
+	return nil
+}

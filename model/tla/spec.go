@@ -1,0 +1,150 @@
+package tla
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/value"
+)
+
+// Spec is a specification with its configuration applied. It is safe for concurrent
+// use. It keeps the values of all states that its searches have reached.
+type Spec struct {
+	path     string
+	options  Options
+	resolved *ir.Spec
+	program  *eval.Program
+
+	rules  []core.Rule
+	labels labelTable
+
+	invariants        []formula
+	constraints       []formula
+	actionConstraints []formula
+	view              []viewPart
+	symmetry          *value.Group  // nil without SYMMETRY
+	alias             *eval.Formula // nil without ALIAS
+}
+
+// Name returns the name of the root module.
+func (s *Spec) Name() string { return s.resolved.Name }
+
+// Constants returns the values that the configuration and [Options.Set] assign,
+// in the syntax of Options.Set.
+func (s *Spec) Constants() map[string]string {
+	constants := map[string]string{}
+	for _, c := range s.resolved.Constants {
+		constants[c.Name] = c.Text
+	}
+	return constants
+}
+
+// Checks returns the properties that the configuration asks for: the invariants, and
+// [model.DeadlockName] unless CHECK_DEADLOCK is FALSE. The result is never nil.
+func (s *Spec) Checks() []string {
+	checks := append([]string{}, s.Invariants()...)
+	if s.ChecksDeadlock() {
+		checks = append(checks, model.DeadlockName)
+	}
+	return checks
+}
+
+// Invariants returns the names of the invariants in the order of the configuration.
+func (s *Spec) Invariants() []string { return namesOf(s.invariants) }
+
+// ChecksDeadlock reports whether the configuration treats a deadlock as an error.
+func (s *Spec) ChecksDeadlock() bool { return s.resolved.CheckDeadlock && s.HasBehavior() }
+
+// Constraints returns the names of the state constraints.
+func (s *Spec) Constraints() []string { return namesOf(s.constraints) }
+
+// ActionConstraints returns the names of the action constraints.
+func (s *Spec) ActionConstraints() []string { return namesOf(s.actionConstraints) }
+
+// Symmetry returns the name of the SYMMETRY set, or "". A search applies the symmetry
+// only if its options ask for it.
+func (s *Spec) Symmetry() string { return nameOf(s.resolved.Symmetry) }
+
+// View returns the name of the VIEW, or "".
+func (s *Spec) View() string { return nameOf(s.resolved.View) }
+
+// HasBehavior reports whether the configuration names a SPECIFICATION, or INIT and NEXT.
+// If it does not, the model has no states.
+func (s *Spec) HasBehavior() bool { return s.resolved.Init != nil }
+
+// Assumptions returns the number of assumptions that [Load] checked.
+func (s *Spec) Assumptions() int { return len(s.resolved.Assumptions) }
+
+// Warnings describes input that is valid but probably a mistake.
+func (s *Spec) Warnings() (warnings []string) {
+	for _, w := range s.resolved.Warnings {
+		warnings = append(warnings, warning(w.Span, w.Message))
+	}
+	return warnings
+}
+
+// Files returns the paths of the files that were read, starting with the root module.
+func (s *Spec) Files() (paths []string) {
+	for _, f := range s.resolved.Sources {
+		paths = append(paths, f.Path)
+	}
+	return paths
+}
+
+// Digest returns a SHA-256 digest of the files and the constants, in hexadecimal.
+// Paths, encodings and line endings do not affect it.
+func (s *Spec) Digest() string {
+	sum := sha256.New()
+	for _, f := range s.resolved.Sources {
+		fmt.Fprintln(sum, f.Digest)
+	}
+	for _, c := range s.resolved.Constants {
+		fmt.Fprintf(sum, "%q %q\n", c.Name, c.Text)
+	}
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// Position returns where an invariant or action is defined. The position of
+// [model.DeadlockName] is that of the next-state relation.
+func (s *Spec) Position(name string) (Position, bool) {
+	if name == model.DeadlockName && s.resolved.Next != nil {
+		return Position(s.resolved.Next.Span.Position()), true
+	}
+	if f := s.invariant(name); f != nil {
+		return Position(f.Span.Position()), true
+	}
+	for _, action := range s.program.Actions() {
+		if action.Name == name {
+			return Position(action.Span.Position()), true
+		}
+	}
+	return Position{}, false
+}
+
+func (s *Spec) invariant(name string) *formula {
+	for i := range s.invariants {
+		if s.invariants[i].Name == name {
+			return &s.invariants[i]
+		}
+	}
+	return nil
+}
+
+func namesOf(formulas []formula) (names []string) {
+	for _, f := range formulas {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+func nameOf(f *ir.Formula) string {
+	if f == nil {
+		return ""
+	}
+	return f.Name
+}

@@ -1,0 +1,90 @@
+package tla
+
+import (
+	"errors"
+	"reflect"
+
+	"mc/internal/core"
+	"mc/model"
+)
+
+// System returns the model in the form that explorer.CheckSystem, traces.RecordSystem
+// and traces.ReplaySystem accept. The Systems of one Spec understand each other's states.
+func (s *Spec) System() *core.System {
+	w := &worker{spec: s, width: len(s.resolved.Variables)}
+	sys := core.NewSystem(s.layout())
+	sys.Name, sys.Doc, sys.Rules = s.Name(), s.doc(), s.rules
+	sys.NewWorker, sys.SetInterrupt = s.System, w.setInterrupt
+	sys.SideData, sys.Digest = s.program.Table(), w.digest
+	sys.View, sys.Render, sys.Source = w.describe, w.render, w.source()
+	sys.Init = w.initialStates
+	sys.SetNext(w.nextFunc())
+	for _, f := range s.invariants {
+		sys.Properties = append(sys.Properties, w.invariant(f))
+	}
+	if len(s.constraints) > 0 {
+		sys.Within = func(state core.Ptr) bool { return w.allHold(s.constraints, w.state(state), nil) }
+	}
+	if len(s.actionConstraints) > 0 {
+		sys.ActionConstraint = func(before, after core.Ptr) bool {
+			return w.allHold(s.actionConstraints, w.state(before), w.state(after))
+		}
+	}
+	if s.resolved.View != nil {
+		sys.Key, sys.KeyWords = w.viewKey, max(1, (len(s.view)+1)/2)
+	}
+	if s.symmetry != nil {
+		sys.Canonical = w.leastPermutation
+	} else {
+		sys.Asymmetric = "the configuration has no SYMMETRY"
+	}
+	return sys
+}
+
+func (s *Spec) layout() reflect.Type {
+	return reflect.ArrayOf(len(s.resolved.Variables), reflect.TypeFor[uint32]())
+}
+
+func (s *Spec) doc() string { return "The TLA+ module " + s.Name() + "." }
+
+// invariant returns f as a property. Its witness is constant, because a search can meet
+// millions of violations. A trace gets the details from worker.explain.
+func (w *worker) invariant(f formula) core.Property {
+	violated := errors.New(f.Name + " is false")
+	return core.Property{
+		Name: f.Name, Kind: model.Always, Doc: f.Name + " holds in every reachable state.", Ref: location(f.Span),
+		State: func(s core.Ptr) error {
+			holds, err := w.machine(0).Holds(f.code, w.state(s), nil)
+			if err != nil {
+				core.Fail(errorIn(invariantRole, err))
+			}
+			if holds {
+				return nil
+			}
+			return violated
+		},
+	}
+}
+
+// source returns what traces need from the model.
+func (w *worker) source() *core.Source {
+	s := w.spec
+	out := &core.Source{
+		Module: s.resolved.Sources[0].Path, Config: s.options.Config, Library: s.options.Library, Set: s.options.Set,
+		Variables: w.variables, Explain: w.explain, Label: s.label,
+		UseLabels: func(sys *core.System) {
+			w.mute()
+			sys.SetNext(w.labelledNext)
+		},
+	}
+	for _, f := range s.resolved.Sources {
+		out.Files = append(out.Files, core.SourceFile{Path: f.Path, Digest: f.Digest})
+		if f.Module == "" {
+			out.Config = f.Path
+		}
+	}
+	if s.alias != nil {
+		out.Alias = w.describeAlias
+	}
+	return out
+}

@@ -1,0 +1,89 @@
+package tla
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"mc/internal/core"
+	"mc/model"
+)
+
+// Template returns the model with constants that can be overridden. Other values than
+// those of s cause the files to be loaded again. It is for mc's own packages.
+func (s *Spec) Template() core.Template {
+	t := &template{base: s, defaults: s.Constants(), choices: map[string][]string{}}
+	return core.Template{Name: s.Name(), Doc: s.doc(), Constants: t.constants, New: t.build, Layout: s.layout()}
+}
+
+// template adapts constants of any type to model.Values, which holds integers. The
+// integer is an index into the list of the texts that the constant has been given.
+type template struct {
+	base     *Spec
+	defaults map[string]string
+
+	mutex     sync.Mutex
+	choices   map[string][]string // These lists only grow, so an index stays valid.
+	latest    *Spec               // the latest Spec that was loaded with overrides
+	overrides map[string]string   // those overrides
+}
+
+func (t *template) constants(set map[string]string) (list []model.Constant, err error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	listed := map[string]bool{}
+	add := func(name, defaultText, ref string) {
+		if listed[name] {
+			return
+		}
+		listed[name] = true
+		t.addChoice(name, defaultText)
+		if text, given := set[name]; given {
+			t.addChoice(name, text)
+		}
+		list = append(list, model.Constant{Name: name, Default: defaultText, Choices: slices.Clone(t.choices[name]), Ref: ref,
+			Doc: fmt.Sprintf("A constant of %s.", t.base.Name())})
+	}
+	for _, c := range t.base.resolved.Constants {
+		add(c.Name, t.defaults[c.Name], location(c.Span))
+	}
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		add(name, set[name], "") // Load decides whether the specification has this name.
+	}
+	return list, nil
+}
+
+func (t *template) addChoice(name, text string) {
+	if !slices.Contains(t.choices[name], text) {
+		t.choices[name] = append(t.choices[name], text)
+	}
+}
+
+func (t *template) build(values model.Values) (*core.System, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	overrides := map[string]string{}
+	for name, choice := range values {
+		text := t.choices[name][choice]
+		if strings.TrimSpace(text) == "" || text != t.defaults[name] && text != t.base.options.Set[name] {
+			overrides[name] = text
+		}
+	}
+	if len(overrides) == 0 {
+		return t.base.System(), nil
+	}
+	if !maps.Equal(overrides, t.overrides) {
+		o := t.base.options
+		o.Set = map[string]string{}
+		maps.Copy(o.Set, t.base.options.Set)
+		maps.Copy(o.Set, overrides)
+		s, err := Load(t.base.path, o)
+		if err != nil {
+			return nil, err
+		}
+		t.latest, t.overrides = s, overrides
+	}
+	return t.latest.System(), nil
+}

@@ -1,0 +1,135 @@
+package tla
+
+import (
+	"encoding/binary"
+	"unsafe"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/value"
+)
+
+// worker evaluates a Spec for one goroutine.
+//
+// The engine calls back into the model while it receives successors, and a Machine is
+// not reentrant. A worker therefore has one Machine for predicates and one for each
+// expansion in progress. It creates them on first use.
+type worker struct {
+	_        [16]uint64 // avoids false sharing between workers
+	spec     *Spec
+	width    int                          // the number of variables
+	machines []*eval.Machine              // for predicates at index 0, and for expansions by depth
+	depth    int                          // the number of expansions in progress
+	emit     func(model.Action, core.Ptr) // the receiver of the innermost expansion
+	permuter *value.Permuter
+	stop     func() bool // may be nil
+	muted    bool
+	_        [16]uint64
+}
+
+// state returns the variables at s without copying them.
+func (w *worker) state(s core.Ptr) eval.State {
+	if w.width == 0 {
+		return eval.State{}
+	}
+	return unsafe.Slice(core.As[value.Value](s), w.width)
+}
+
+// pointerTo is the inverse of worker.state.
+func pointerTo(s eval.State) core.Ptr {
+	if len(s) == 0 {
+		return core.PtrOf(new(uint64))
+	}
+	return core.PtrOf(&s[0])
+}
+
+func (w *worker) machine(i int) *eval.Machine {
+	for i >= len(w.machines) {
+		w.addMachine()
+	}
+	return w.machines[i]
+}
+
+func (w *worker) addMachine() {
+	m := w.spec.program.NewMachine()
+	m.Interrupt(func() bool { return w.stop != nil && w.stop() })
+	if w.machines = append(w.machines, m); w.muted {
+		w.mute()
+	}
+}
+
+func (w *worker) heap() *value.Heap { return w.machine(0).Heap() }
+
+func (w *worker) setInterrupt(stop func() bool) { w.stop = stop }
+
+// mute discards the output of Print, which recording a trace would repeat.
+func (w *worker) mute() {
+	w.muted = true
+	for _, m := range w.machines {
+		m.Heap().Output = nil
+	}
+}
+
+// beginExpansion reserves a Machine. The caller must defer endExpansion, because the
+// engine's callbacks can panic.
+func (w *worker) beginExpansion() *eval.Machine {
+	w.depth++
+	return w.machine(w.depth)
+}
+
+func (w *worker) endExpansion() { w.depth-- }
+
+func (w *worker) initialStates(add func(core.Ptr)) {
+	if !w.spec.HasBehavior() {
+		return
+	}
+	defer w.endExpansion()
+	failOn(w.beginExpansion().Init(func(s eval.State) bool {
+		add(pointerTo(s))
+		return true
+	}))
+}
+
+// nextFunc returns the successor function of a search. It allocates nothing per state.
+func (w *worker) nextFunc() core.NextFunc {
+	yield := func(action int, successor eval.State) bool {
+		w.emit(model.Action{Rule: uint16(action)}, pointerTo(successor))
+		return true
+	}
+	return func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+		outer := w.emit
+		w.emit = emit
+		defer func() {
+			w.emit = outer
+			w.endExpansion()
+		}()
+		return publicError(w.beginExpansion().Next(w.state(s), yield))
+	}
+}
+
+func (w *worker) allHold(formulas []formula, s, next eval.State) bool {
+	for i := range formulas {
+		holds, err := w.machine(0).Holds(formulas[i].code, s, next)
+		if failOn(err); !holds {
+			return false
+		}
+	}
+	return true
+}
+
+// digest appends the content hash of each variable.
+func (w *worker) digest(s core.Ptr, buf []byte) []byte {
+	h := w.heap()
+	for _, v := range w.state(s) {
+		buf = binary.LittleEndian.AppendUint64(buf, h.Hash(v))
+	}
+	return buf
+}
+
+// failOn reports an evaluation error to the engine. It returns only if err is nil.
+func failOn(err error) {
+	if err != nil {
+		core.Fail(publicError(err))
+	}
+}
