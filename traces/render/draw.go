@@ -191,9 +191,7 @@ func (d *drawing) widen(letters int) {
 	if d.timeline {
 		least, most, d.names = 130, 240, 64
 	}
-	if d.f.Source != nil {
-		least = 260 // TLA+ formulas are longer than fields.
-	}
+	least = max(least, d.formulaWidth())
 	for _, name := range participants(d.f) {
 		d.names = max(d.names, min(int(float64(term.Width(name))*(letter+0.8))+2*columnMargin, 160))
 	}
@@ -207,6 +205,19 @@ func (d *drawing) widen(letters int) {
 	if !d.beside {
 		d.width = max(d.width, roles+markWidth)
 	}
+}
+
+// formulaWidth returns the column width that the changes of a TLA+ trace need, or 0.
+func (d *drawing) formulaWidth() (width int) {
+	const maxLetters = 56
+	for i := range d.f.Steps {
+		for _, c := range d.f.Steps[i].Changes {
+			if c.What == traces.ValueChanged {
+				width = max(width, columnMargin+d.strip+int(float64(min(term.Width(c.Formula()), maxLetters)+1)*letter))
+			}
+		}
+	}
+	return width
 }
 
 func (d *drawing) allViews() (views []model.View) {
