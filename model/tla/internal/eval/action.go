@@ -52,7 +52,7 @@ func (g *generator) action(n *node, p position, next testCode) testCode {
 	g.lowerer.descend(n.scope.expr)
 	defer func() { g.lowerer.nesting-- }()
 	if !n.usesBank(p.bank) {
-		return guarded(g.guard(n, p), next)
+		return guarded(n, g.guard(n, p), next)
 	}
 	switch n.op {
 	case ir.And:
@@ -78,11 +78,28 @@ func (g *generator) action(n *node, p position, next testCode) testCode {
 	case opStep:
 		return g.step(n, p, next)
 	}
-	return guarded(g.test(n), next)
+	return guarded(n, g.test(n), next)
 }
 
-func guarded(condition, next testCode) testCode {
-	return func(m *Machine) bool { return !condition(m) || next(m) }
+func guarded(n *node, condition, next testCode) testCode {
+	cost := int64(n.cost) + 1
+	return func(m *Machine) bool {
+		m.work += cost
+		return !condition(m) || next(m)
+	}
+}
+
+//go:noinline
+func alternatives(branches []testCode) testCode {
+	return func(m *Machine) bool {
+		m.spend(int64(len(branches)))
+		for _, b := range branches {
+			if !b(m) {
+				return false
+			}
+		}
+		return true
+	}
 }
 
 // preserving restores a slot after body. A shared node can occur again in its
@@ -165,23 +182,14 @@ func (g *generator) branching(n *node, p position, next testCode) testCode {
 	var code testCode
 	switch n.op {
 	case ir.Or:
-		branches := transform(n.args, func(a *node) testCode { return g.action(a, p, next) })
-		code = func(m *Machine) bool {
-			m.spend(int64(len(branches)))
-			for _, b := range branches {
-				if !b(m) {
-					return false
-				}
-			}
-			return true
-		}
+		code = alternatives(transform(n.args, func(a *node) testCode { return g.action(a, p, next) }))
 	case ir.Exists:
 		l := g.loop(n, g.action(n.args[1], p, next), false)
 		code = preserving(l.slot, func(m *Machine) bool { return !l.run(m) })
 	default:
 		code = g.universal(n, p, next)
 	}
-	return g.unlessComplete(n, p, code, next)
+	return g.unlessComplete(n, p, g.precheck(n, p, code), next)
 }
 
 func (g *generator) unlessComplete(n *node, p position, code, next testCode) testCode {

@@ -10,11 +10,16 @@ func (t target) assigns(n *node) bool { return n.args[0].op == ir.Var && n.args[
 
 // copies reports whether n is x' = x for a variable that certainly has no value yet.
 func (p position) copies(n *node) bool {
-	if n.op != ir.Eq || p.bank != 1 || !p.assigns(n) {
+	return p.bank == 1 && n.isCopy(len(p.touched)) && !p.touched[n.args[1].index]
+}
+
+// isCopy reports whether n is x' = x for a variable of bank 0.
+func (n *node) isCopy(width int) bool {
+	if n.op != ir.Eq {
 		return false
 	}
-	from := n.args[1]
-	return from.op == ir.Var && from.index+len(p.touched) == n.args[0].index && !p.touched[from.index]
+	to, from := n.args[0], n.args[1]
+	return to.op == ir.Var && from.op == ir.Var && from.index < width && to.index == from.index+width
 }
 
 func copyVariables(equations []*node, width int, next testCode) testCode {
@@ -35,13 +40,16 @@ func copyVariables(equations []*node, width int, next testCode) testCode {
 
 // assignment generates x' = e, x' \in S or x' \subseteq S. Each is a test if x' has a value.
 func (g *generator) assignment(n *node, p position, next testCode) testCode {
-	index := n.args[0].index
+	index, width := n.args[0].index, len(p.touched)
+	if !p.enabled && !n.isCopy(width) {
+		next = writing(index%width, int64(n.cost), next)
+	}
 	if n.op == ir.Eq && !p.enabled {
 		g.of(n.args[1]).assigned = true
 	}
 	right := g.value(n.args[1])
 	var test testCode
-	if p.touched[index%len(p.touched)] {
+	if p.touched[index%width] {
 		test = g.test(n)
 	}
 	if n.op == ir.Eq {
@@ -81,6 +89,19 @@ func (g *generator) assignment(n *node, p position, next testCode) testCode {
 	}
 }
 
+// writing makes a variable part of the effects that next generates.
+func writing(variable int, cost int64, next testCode) testCode {
+	return func(m *Machine) bool {
+		m.work += cost
+		written := &m.effects.written[variable]
+		before := *written
+		*written = true
+		more := next(m)
+		*written = before
+		return more
+	}
+}
+
 // emit is the final continuation of the initial predicate and the next-state relation.
 func emit(m *Machine) bool {
 	for i, v := range m.next {
@@ -88,8 +109,12 @@ func emit(m *Machine) bool {
 			m.failIncomplete()
 		}
 		if !v.Canonical() {
+			m.work += internCost
 			m.next[i] = m.at(m.step.node).Intern(v)
 		}
+	}
+	if m.effects.isRecording() {
+		m.effects.add(m.step.action, m.next)
 	}
 	copy(m.successor, m.next)
 	return m.deliver(m.step.action)

@@ -30,7 +30,8 @@
 //
 // A costly node also has a memo table in each Machine, which outlives the state.
 // The key consists of the handles of all values that the node can read. Errors
-// are never cached.
+// are never cached. Similar tables hold the effects of actions, and the results
+// of the guards at their start.
 //
 // # Diagnostics
 //

@@ -80,7 +80,7 @@ func (g *generator) application(n *node) valueCode {
 		f, x := function(m), key(m)
 		return m.at(n).Apply(f, x)
 	}
-	if p, ok := pathOf(n); ok {
+	if p, ok := g.path(n, n.scope.frame); ok {
 		return p.code(general)
 	}
 	return general

@@ -9,7 +9,8 @@ import (
 	"mc/model/tla/internal/value"
 )
 
-// The kinds of generated code.
+// The kinds of generated code. Small functions that return code are marked
+// "noinline", so that the compiler inlines the calls within their closures.
 type (
 	valueCode func(*Machine) value.Value
 	// testCode is a predicate. It is also an action together with its
@@ -30,7 +31,7 @@ const (
 )
 
 // minCachedCost is the cost below which evaluating a node again is cheaper than a cell.
-const minCachedCost = 4
+const minCachedCost = 6
 
 // A generator turns nodes into closures. It generates each node once per kind of code.
 type generator struct {
@@ -46,6 +47,12 @@ type generated struct {
 	test   testCode
 	member memberCode
 	apply  applyCode
+	reads  *node
+
+	pathCell          int
+	precondition      *node
+	preconditionKnown bool
+	inAction          bool // the node is a precondition
 
 	lazy, lazyKnown bool // see isLazy
 	rule, ruleKnown bool // see isRule

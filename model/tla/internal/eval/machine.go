@@ -52,6 +52,7 @@ type Machine struct {
 	giveUpAt  int64
 
 	memos     []memoTable
+	effects   effectLog
 	memoBytes int
 	keptBytes int64
 	points    *[1 << pointBits]point
@@ -85,6 +86,7 @@ func (p *Program) NewMachine() *Machine {
 		giveUpAt:  math.MaxInt64,
 		pollAt:    pollInterval,
 	}
+	m.effects.written = make([]bool, p.width, p.width+4*padding)
 	m.heap.Output = p.options.Print
 	return m
 }
@@ -112,6 +114,7 @@ func (m *Machine) enumerate(f *Formula, s State, yield func(int, State) bool) er
 		return nil
 	}
 	m.yield = yield
+	m.resetEffects()
 	_, err := m.Holds(f, s, nil)
 	return err
 }

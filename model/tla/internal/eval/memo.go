@@ -7,7 +7,7 @@ import (
 )
 
 const (
-	maxKeyLength = 12
+	maxKeyLength = 16
 	minMemoBits  = 6
 	maxMemoBits  = 15
 	// memoBudget limits the growth of one Machine's memo tables, in bytes.
@@ -50,7 +50,7 @@ func mix(hash uint64, v value.Value) uint64 {
 func lookupCost(d dependencies) int {
 	cost := 4 + len(d.free)
 	for _, p := range d.paths {
-		cost += 2*p.pathLength - 1
+		cost += min(p.pathLength, 2)
 	}
 	return cost
 }
@@ -59,6 +59,10 @@ func lookupCost(d dependencies) int {
 func (d *dependencies) isKey(f *frame) bool {
 	foreign := func(s *node) bool { return s.op != opSlot || s.scope.frame != f }
 	return !d.prints && len(d.paths)+len(d.free) <= maxKeyLength && !slices.ContainsFunc(d.free, foreign)
+}
+
+func (d *dependencies) sameKey(other *dependencies) bool {
+	return slices.Equal(d.paths, other.paths) && slices.Equal(d.free, other.free)
 }
 
 // planMemo reports whether n gets a memo table. It must run before the operands are generated.
@@ -74,27 +78,27 @@ func (g *generator) planMemo(n *node) bool {
 		return false
 	}
 	for _, a := range n.args {
-		if a.uses == 1 && slices.Equal(a.paths, n.paths) && slices.Equal(a.free, n.free) {
+		if a.uses == 1 && a.sameKey(&n.dependencies) {
 			g.of(a).covered = true
 		}
 	}
 	return !c.covered
 }
 
-func (g *generator) newMemo(d dependencies) memo {
+func (g *generator) newMemo(d dependencies, f *frame) memo {
 	g.lowerer.program.memoCount++
 	return memo{
 		index:      g.lowerer.program.memoCount - 1,
 		lookupCost: int64(lookupCost(d)),
 		key: transform(slices.Concat(d.paths, d.free), func(n *node) path {
-			p, _ := pathOf(n)
+			p, _ := g.path(n, f)
 			return p
 		}),
 	}
 }
 
 func (g *generator) memoize(n *node, compute valueCode) valueCode {
-	s := g.newMemo(n.dependencies)
+	s := g.newMemo(n.dependencies, n.scope.frame)
 	s.compute, s.assigned, s.cost = compute, g.of(n).assigned, int64(n.cost)
 	if s.assigned {
 		s.cost += internCost
@@ -128,11 +132,14 @@ type memoKey [maxKeyLength]value.Value
 // has that key. The entry is nil if the key cannot be stored.
 func (s *memo) find(m *Machine, t *memoTable, key *memoKey) (entry []value.Value, found bool) {
 	var hash uint64
+	m.work += s.lookupCost
 	for i := range s.key {
 		p := &s.key[i]
-		v := p.root(m)
-		for _, k := range p.keys {
-			if v = m.heap.Find(v, k.get(m)); v == value.None {
+		var v value.Value
+		if len(p.keys) == 0 {
+			v = p.root(m)
+		} else if v = p.cached(m); v == value.None {
+			if v = p.read(m); v == value.None {
 				return nil, false
 			}
 		}

@@ -31,6 +31,7 @@ type Program struct {
 	init, next  *Formula
 	actions     []Action
 	actionIndex map[string]int
+	effectMemos []int    // the memo tables that refer to effectLog.pool
 	warned      sync.Map // of *ir.Expr
 
 	mu         sync.Mutex // guards compilation and the fields below
@@ -160,6 +161,10 @@ func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (u
 }
 
 func (u *unit) generate(g *generator) {
+	if u.role == nextRole && g.caching == cacheAcrossStates {
+		u.test = g.relation(u.root, nil)
+		return
+	}
 	if u.role != expressionRole {
 		u.test = g.action(u.root, g.start(target{bank: 1}), emit)
 		return
@@ -172,22 +177,4 @@ func (u *unit) generate(g *generator) {
 		m.result = m.at(u.root).Intern(v)
 		return true
 	}
-}
-
-// Variables reports whether f is a variable or consists of nested tuples of
-// variables. If so, it returns their indexes from left to right.
-func (f *Formula) Variables() ([]int, bool) {
-	var indexes []int
-	var isOther func(*node) bool
-	isOther = func(n *node) bool {
-		if n.op == ir.Var && n.usesBank(0) {
-			indexes = append(indexes, n.index)
-			return len(indexes) > maxLowered
-		}
-		return n.op != ir.Tuple || slices.ContainsFunc(n.args, isOther)
-	}
-	if isOther(f.fast.root) {
-		return nil, false
-	}
-	return indexes, true
 }

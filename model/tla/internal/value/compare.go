@@ -74,11 +74,20 @@ func (h *Heap) compare(a, b Value, depth int) ordering {
 	if !(a & b).isNode() {
 		return h.compareKinds(a, b, depth)
 	}
+	cached := &h.orders[pairIndex(a, b)]
+	stable := max(a, b).Stable()
+	if stable && cached.a == a && cached.b == b {
+		return ordering(cached.result)
+	}
 	p, q := h.node(a), h.node(b)
 	if kind := p.kind(); kind != q.kind() || kind < KindTuple || kind > KindSet {
 		return h.compareKinds(a, b, depth)
 	}
-	return h.compareNodes(p, q, depth)
+	o := h.compareNodes(p, q, depth)
+	if stable && !o.incomparable() {
+		*cached = pairResult[int8]{a, b, int8(o)}
+	}
+	return o
 }
 
 // compareNodes compares two nodes of the same kind.

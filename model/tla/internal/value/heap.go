@@ -17,8 +17,20 @@ type Heap struct {
 
 	lists     map[listKey]Value // the elements of stable symbolic sets
 	ranges    [smallRange][smallRange]Value
+	members   [1 << pairBits]pairResult[bool]
+	orders    [1 << pairBits]pairResult[int8]
 	positions [1 << positionBits]position
 }
+
+const pairBits = 13
+
+// pairResult is an entry of a direct-mapped cache for two stable values.
+type pairResult[T any] struct {
+	a, b   Value
+	result T
+}
+
+func pairIndex(a, b Value) uint64 { return (uint64(a)<<32 | uint64(b)) * golden >> (64 - pairBits) }
 
 // NewHeap returns a Heap with an empty arena.
 func (t *Table) NewHeap() *Heap {

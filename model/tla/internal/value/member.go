@@ -5,6 +5,9 @@ import "slices"
 // Member reports whether x \in s. It does not enumerate a symbolic set s.
 func (h *Heap) Member(x, s Value) bool {
 	if !h.is(s, KindSet) {
+		if x.isNode() && x.Stable() && s.Stable() {
+			return h.cachedMember(x, s)
+		}
 		return h.symbolicMember(x, s)
 	}
 	if n := h.node(s); n.len() <= scanLimit {
@@ -19,6 +22,16 @@ func (h *Heap) Member(x, s Value) bool {
 		}
 	}
 	return h.locate(s, x) >= 0
+}
+
+// cachedMember is symbolicMember for stable operands. A type invariant tests
+// the same parts of a state again and again.
+func (h *Heap) cachedMember(x, s Value) bool {
+	cached := &h.members[pairIndex(x, s)]
+	if cached.a != x || cached.b != s {
+		*cached = pairResult[bool]{x, s, h.symbolicMember(x, s)}
+	}
+	return cached.result
 }
 
 // set returns the node of s, and fails unless s is a set.

@@ -1,5 +1,7 @@
 package value
 
+import "slices"
+
 // As in TLC, the constructors of symbolic sets do not check that their operands
 // are sets. The operations that use the operands do.
 
@@ -135,6 +137,15 @@ func (h *Heap) Intersect(a, b Value) Value {
 
 // Difference returns a \ b.
 func (h *Heap) Difference(a, b Value) Value {
+	// An element of an explicit set is comparable with the other elements.
+	if removed, _ := h.Explicit(b); len(removed) == 1 {
+		items, _ := h.Explicit(a)
+		if at := slices.Index(items, removed[0]); at >= 0 && len(items) > 1 {
+			s, rest := h.allocate(KindSet, None, len(items)-1)
+			copy(rest[copy(rest, items[:at]):], items[at+1:])
+			return s
+		}
+	}
 	if h.eager(a) {
 		return h.filter(h.Expand(a), b, false)
 	}

@@ -1,6 +1,9 @@
 package value
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 const (
 	symmetryCacheBits = 16
@@ -84,6 +87,10 @@ func (p *Permuter) minimize(v Value, coset uint32) minimum {
 	p.ties = append(p.ties[:0], perms[0])
 	for _, perm := range perms[1:] {
 		mark := h.Mark()
+		if p.startsAfter(perm, v, least) {
+			h.Release(mark)
+			continue
+		}
 		image := p.image(perm, v, 0)
 		o := h.compare(image, least, 0)
 		if o < 0 {
@@ -102,6 +109,31 @@ func (p *Permuter) minimize(v Value, coset uint32) minimum {
 	return m
 }
 
+// startsAfter reports whether v is a set whose image is known to be greater than
+// least, which is another image of v. It avoids sorting the image.
+func (p *Permuter) startsAfter(perm uint32, v, least Value) bool {
+	h := p.heap
+	elements, _ := h.Explicit(v)
+	if len(elements) < 4 || len(elements) > 64 {
+		return false
+	}
+	// The least element that is in only one of the two sets decides their order.
+	rival, first := h.Items(least), None
+	var common uint64
+	for _, x := range elements {
+		y := p.image(perm, x, 1)
+		if !y.Canonical() {
+			return false
+		}
+		if i := slices.Index(rival, y); i >= 0 {
+			common |= 1 << i
+		} else if first == None || h.compare(y, first, 1) < 0 {
+			first = y
+		}
+	}
+	return first != None && h.compare(first, rival[bits.TrailingZeros64(^common)], 1) > 0
+}
+
 func (p *Permuter) cosetID(perms []uint32) uint32 {
 	p.key = appendWords(p.key[:0], perms)
 	id, ok := p.cosetIDs[string(p.key)]
@@ -117,18 +149,19 @@ func (p *Permuter) cosetID(perms []uint32) uint32 {
 // image returns the image of a canonical value. The result may be a temporary.
 func (p *Permuter) image(perm uint32, v Value, depth int) Value {
 	h := p.heap
+	slot := &p.images[symmetrySlot(v, perm)]
+	if v.isNode() && slot.value == v && slot.perm == perm && slot.image != None {
+		return slot.image
+	}
 	if perm == 0 || !h.table.containsModels(v) {
 		return v
 	}
 	if !v.isNode() || h.is(v, KindModel) {
 		return p.group.apply(perm, v)
 	}
-	slot := &p.images[symmetrySlot(v, perm)]
 	entry := *slot
 	if entry.value != v || entry.perm != perm {
 		entry = cachedImage{value: v, perm: perm}
-	} else if entry.image != None {
-		return entry.image
 	}
 	image := p.rebuild(perm, h.node(v), depth+1)
 	if entry.requests++; entry.requests == internAfter {
