@@ -30,6 +30,10 @@ type Options struct {
 	// configuration, such as "3", "{a, b}" or "<- Definition".
 	Set map[string]string
 
+	// Check, if not nil, lists the definitions to check instead of the INVARIANT and
+	// PROPERTY sections of the configuration. The name "deadlock" is ignored.
+	Check []string
+
 	// Print receives the output of Print and PrintT, and Warn receives warnings from
 	// evaluation. Their calls never overlap. A nil function discards the text.
 	Print, Warn func(string)
@@ -43,8 +47,8 @@ type Options struct {
 // Load reads the module at path with its configuration, and checks its assumptions.
 // A problem in those files is reported as an [*Error].
 func Load(path string, o Options) (*Spec, error) {
-	o.Library, o.Set = slices.Clone(o.Library), maps.Clone(o.Set)
-	resolved, err := resolve.Load(resolve.Options{Module: path, Config: o.Config, Library: o.Library, Set: o.Set})
+	o.Library, o.Set, o.Check = slices.Clone(o.Library), maps.Clone(o.Set), slices.Clone(o.Check)
+	resolved, err := resolve.Load(resolve.Options{Module: path, Config: o.Config, Library: o.Library, Set: o.Set, Check: definitionNames(o.Check)})
 	if err != nil {
 		return nil, publicError(err)
 	}
@@ -64,6 +68,18 @@ func Load(path string, o Options) (*Spec, error) {
 		return nil, publicError(err)
 	}
 	return s, nil
+}
+
+// renamedDeadlock stands for a definition named "deadlock", a name that the engine reserves.
+const renamedDeadlock = "invariant-" + model.DeadlockName
+
+// definitionNames converts the names of checks to the names of their definitions.
+func definitionNames(checks []string) []string {
+	names := slices.DeleteFunc(slices.Clone(checks), func(name string) bool { return name == model.DeadlockName })
+	if i := slices.Index(names, renamedDeadlock); i >= 0 {
+		names[i] = model.DeadlockName
+	}
+	return names
 }
 
 // formula is a compiled formula of the configuration.
@@ -94,8 +110,8 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 		return err
 	}
 	for i := range s.invariants {
-		if f := &s.invariants[i]; f.Name == model.DeadlockName { // The engine reserves this name.
-			f.Name = "invariant-" + f.Name
+		if f := &s.invariants[i]; f.Name == model.DeadlockName {
+			f.Name = renamedDeadlock
 		}
 	}
 	if alias := s.resolved.Alias; alias != nil {

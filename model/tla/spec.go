@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	"mc/internal/core"
 	"mc/model"
@@ -57,6 +58,9 @@ func (s *Spec) Checks() []string {
 // Invariants returns the names of the invariants in the order of the configuration.
 func (s *Spec) Invariants() []string { return namesOf(s.invariants) }
 
+// Skipped returns the invariants and properties of the configuration that [Options.Check] omits.
+func (s *Spec) Skipped() []string { return slices.Clone(s.resolved.Skipped) }
+
 // ChecksDeadlock reports whether the configuration treats a deadlock as an error.
 func (s *Spec) ChecksDeadlock() bool { return s.resolved.CheckDeadlock && s.HasBehavior() }
 
@@ -95,6 +99,9 @@ func (s *Spec) Files() (paths []string) {
 	}
 	return paths
 }
+
+// Config returns the path of the configuration.
+func (s *Spec) Config() string { return s.resolved.Sources[len(s.resolved.Sources)-1].Path }
 
 // Digest returns a SHA-256 digest of the files and the constants, in hexadecimal.
 // Paths, encodings and line endings do not affect it.

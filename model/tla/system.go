@@ -70,7 +70,7 @@ func (w *worker) invariant(f formula) core.Property {
 func (w *worker) source() *core.Source {
 	s := w.spec
 	out := &core.Source{
-		Module: s.resolved.Sources[0].Path, Config: s.options.Config, Library: s.options.Library, Set: s.options.Set,
+		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set,
 		Variables: w.variables, Explain: w.explain, Label: s.label,
 		UseLabels: func(sys *core.System) {
 			w.mute()
@@ -79,9 +79,6 @@ func (w *worker) source() *core.Source {
 	}
 	for _, f := range s.resolved.Sources {
 		out.Files = append(out.Files, core.SourceFile{Path: f.Path, Digest: f.Digest})
-		if f.Module == "" {
-			out.Config = f.Path
-		}
 	}
 	if s.alias != nil {
 		out.Alias = w.describeAlias

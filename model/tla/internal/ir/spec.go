@@ -31,6 +31,7 @@ type Spec struct {
 	ActionConstraints     []Formula
 	Symmetry, View, Alias *Formula // nil if absent
 	CheckDeadlock         bool
+	Skipped               []string // invariants and properties of the configuration that were deselected
 
 	// Sources has the root module, the other modules in the order of reading,
 	// and then the configuration. It omits built-in modules.

@@ -28,6 +28,7 @@ func buildModel(root *module, cfg *config.Config, l *loader) *ir.Spec {
 	for _, s := range root.assumptions {
 		spec.Assumptions = append(spec.Assumptions, ir.Formula{Name: s.name, Span: s.extent, Expr: b.formula(s.body, b.root)})
 	}
+	b.selectChecks(l.Check)
 	spec.Invariants = b.section("INVARIANT", ir.StateLevel, cfg.Invariants...)
 	spec.Properties = b.section("PROPERTY", ir.TemporalLevel, cfg.Properties...)
 	// In the other sections, TLC fails only when it evaluates a misplaced prime.

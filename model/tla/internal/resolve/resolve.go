@@ -41,6 +41,8 @@ type Options struct {
 	// Set overrides the configuration. It maps the name of a constant or
 	// definition to a value in configuration syntax, or to "<- Name".
 	Set map[string]string
+	// Check, if not nil, replaces the INVARIANT and PROPERTY sections by these definitions.
+	Check []string
 	// ReadFile defaults to source.ReadFile.
 	ReadFile func(path string) (*source.File, error)
 }

@@ -1,0 +1,37 @@
+package resolve
+
+import (
+	"slices"
+
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/syntax"
+)
+
+// selectChecks edits the INVARIANT and PROPERTY sections so that they list exactly the
+// given definitions. A name that is new to both sections is placed by its level.
+func (b *modelBuilder) selectChecks(names []string) {
+	if names == nil {
+		return
+	}
+	cfg := b.cfg
+	listed := map[string]bool{}
+	unwanted := func(id syntax.Ident) bool {
+		wanted := slices.Contains(names, id.Name)
+		if !wanted && !listed[id.Name] {
+			b.spec.Skipped = append(b.spec.Skipped, id.Name)
+		}
+		listed[id.Name] = true
+		return !wanted
+	}
+	cfg.Invariants = slices.DeleteFunc(cfg.Invariants, unwanted)
+	cfg.Properties = slices.DeleteFunc(cfg.Properties, unwanted)
+	for _, name := range names {
+		switch id := (syntax.Ident{Name: name}); {
+		case listed[name]:
+		case b.formula(b.named("a property", id), b.root).Level == ir.TemporalLevel:
+			cfg.Properties = append(cfg.Properties, id)
+		default:
+			cfg.Invariants = append(cfg.Invariants, id)
+		}
+	}
+}
