@@ -55,7 +55,7 @@ func optionsFor(spec *tla.Spec, workers int) explorer.Options {
 // record returns the counterexample of r after saving and reading it.
 func record(t *testing.T, spec *tla.Spec, r *explorer.Result[core.State]) *traces.File {
 	for _, p := range r.Properties {
-		if p.Path != nil {
+		if p.Path != nil && p.Name == r.FirstViolated {
 			f := must(traces.RecordSystem(spec.System(), p.Path, traces.Meta{MC: "test", Constants: spec.Constants(), Property: p.Name, Verdict: p.Verdict}))
 			return must(traces.Parse([]byte(rendered(t, f, "json"))))
 		}
