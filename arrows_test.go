@@ -93,7 +93,7 @@ var layers = [][]string{
 	{"mc/report"},
 	{"mc/traces", "mc/explorer"}, // beside each other: neither knows the other
 	{"mc/term"},
-	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small"},
+	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small", "mc/model/tla"},
 	{"mc/model/ask"},     // which scripts have words for
 	{"mc/internal/core"}, // the untyped form of a model
 	{"mc/model"},

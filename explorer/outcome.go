@@ -113,11 +113,14 @@ func (s *search) result() (*Result[core.State], error) {
 	return r, nil
 }
 
+// StoppedAtFirst is the witness of a property that is open because of Options.StopAtFirst.
+const StoppedAtFirst = "the search stopped at the first violation"
+
 // qualify corrects the verdict of a property that the search had no chance to decide.
 func (s *search) qualify(p *PropertyResult[core.State], states uint64) {
 	switch {
 	case s.stoppedAtFirst():
-		p.Verdict, p.Witness = model.Inconclusive, "the search stopped at the first violation"
+		p.Verdict, p.Witness = model.Inconclusive, StoppedAtFirst
 	case s.ordered != nil && s.pass.aborted.Load():
 		p.Verdict, p.Witness = model.Inconclusive, "the search stopped during an evaluation"
 	case states > 0 || p.Kind.IsGoal():

@@ -49,8 +49,13 @@ func (s *search) checkSequentialSupport() error {
 }
 
 func unsupported(m *core.System, feature, remedy string) error {
-	return fmt.Errorf("explorer: %s does not support %s; %s", feature, m.Name, remedy)
+	return &Unsupported{fmt.Sprintf("%s does not support %s; %s", feature, m.Name, remedy)}
 }
+
+// Unsupported reports an option that cannot be used with the model.
+type Unsupported struct{ Detail string }
+
+func (e *Unsupported) Error() string { return "explorer: " + e.Detail }
 
 func unshardable(m *core.System) error {
 	return unsupported(m, "a sharded run", "check the model in one process, with a run directory if memory is short")

@@ -14,13 +14,16 @@ import (
 
 // answer counts the properties by verdict and kind, violations first.
 func (o *Outcome) answer() string {
+	if o.onlyAssumptions() {
+		return o.Module.assumptions()
+	}
 	var parts []string
 	for _, verdict := range []model.Verdict{model.Violated, model.Inconclusive, model.Unreachable,
 		model.HoldsWithinBounds, model.Vacuous, model.Holds, model.Reached} {
 		var kinds []string
 		count := map[string]int{}
 		for _, p := range o.Properties {
-			if p.Verdict != verdict {
+			if p.Verdict != verdict || p.undecided() {
 				continue
 			}
 			kind := p.noun()
@@ -121,6 +124,10 @@ func (t *writer) labeled(text string) {
 // and bound, so the short form is used only when all properties have traces.
 func (t *writer) setup() {
 	o := t.Outcome
+	if o.Module != nil {
+		t.moduleSetup()
+		return
+	}
 	if t.Subject.Setup != "" && !o.bounded() && !t.style.Verbose {
 		t.wrap("", t.Subject.Setup+" (other constants: -v)")
 		return
@@ -142,10 +149,15 @@ func (t *writer) setup() {
 func (t *writer) propertyRows() {
 	width := 0
 	for _, p := range t.Outcome.Properties {
-		width = max(width, term.Width(p.Name))
+		if !p.undecided() {
+			width = max(width, term.Width(p.Name))
+		}
 	}
 	unmet := slices.ContainsFunc(t.Findings, func(f Finding) bool { return !f.Met })
 	for i, p := range t.Outcome.Properties {
+		if p.undecided() {
+			continue
+		}
 		f, mark := t.Findings[i], ""
 		if unmet {
 			mark = term.Pad(f.mark(), 4)

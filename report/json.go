@@ -19,6 +19,7 @@ type result struct {
 	Schema     string            `json:"schema"`
 	Spec       string            `json:"spec"`
 	Model      string            `json:"model"`
+	Module     *Module           `json:"module,omitempty"`
 	Asked      string            `json:"asked,omitempty"`
 	Taken      string            `json:"taken,omitempty"`
 	Constants  map[string]any    `json:"constants"`
@@ -147,7 +148,7 @@ func sealed(t *traces.File) (json.RawMessage, error) {
 func (r *Report) result() (out result, err error) {
 	o := r.Outcome
 	out = result{
-		Schema: Schema, Spec: r.Subject.Name, Model: o.Model, Constants: map[string]any{},
+		Schema: Schema, Spec: r.Subject.Name, Model: o.Model, Module: o.Module, Constants: map[string]any{},
 		Asked: r.Subject.Asked, Taken: r.Subject.Taken, Beyond: r.Beyond, Fixed: r.Fixed,
 		Verdict: o.Verdict, Impact: o.Impact(), Expected: r.Met, Exhaustive: o.Exhaustive,
 		Properties: []property{},

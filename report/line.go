@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -47,10 +48,21 @@ func (r *Report) verdicts() string {
 			holding++
 			continue
 		}
-		words = append(words, r.verdictOf(i))
+		if !p.undecided() {
+			words = append(words, r.verdictOf(i))
+		}
 	}
 	if holding > 0 {
 		words = append(words, clause(holding, "property", model.Holds))
+	}
+	if names := r.Outcome.undecidedNames(); names != nil {
+		words = append(words, "not decided: "+strings.Join(names, " "))
+	}
+	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
+		words = append(words, "not checked here: "+strings.Join(m.Skipped, " "))
+	}
+	if r.Outcome.onlyAssumptions() {
+		return r.Outcome.Module.assumptions()
 	}
 	if len(words) == 0 && len(r.Subject.Unchecked) == 0 {
 		return string(r.Outcome.Verdict)
@@ -64,6 +76,9 @@ func (r *Report) verdicts() string {
 func (r *Report) verdictOf(i int) string {
 	p := r.Outcome.Properties[i]
 	word := fmt.Sprintf("%s %s", p.Name, p.Verdict) + p.waiver()
+	if p.Kind == model.Deadlock && !p.Script {
+		word = cmp.Or(specialVerdicts[p.noun()][p.Verdict], word)
+	}
 	if p.Script && p.Witness != "" {
 		word += ": " + p.Witness
 	}

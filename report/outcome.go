@@ -32,6 +32,9 @@ type Outcome struct {
 	Graph     *explorer.GraphUse // for claims about runs that go on for ever; nil if there were none
 
 	Script *Script // what was played; nil if the model was explored
+
+	Module *Module // nil unless the model is a TLA+ specification
+	First  string  // the property that the search found violated first, if any
 }
 
 // Setting is a constant with its value.

@@ -83,6 +83,9 @@ type Advice struct {
 	Script string // how to see or keep the run of a script
 	Traces string // how to see the traces of many specs
 
+	// Continue says how to search beyond the first violation.
+	Continue string
+
 	// Replay is how to take the steps of a trace again; nil: it is not said.
 	Replay func(r *Report, f *traces.File) string
 
@@ -120,6 +123,11 @@ func (r *Report) open() bool {
 // Trace is the trace of the first property that has one, or the whole run of
 // a script, or nil.
 func (r *Report) Trace() *traces.File {
+	for _, p := range r.Outcome.Properties {
+		if r.Outcome.Module != nil && p.Name == r.Outcome.First && p.Trace != nil {
+			return p.Trace // TLC reports this one.
+		}
+	}
 	for i := range r.Outcome.Properties {
 		if t := r.Outcome.Properties[i].Trace; t != nil {
 			return t
@@ -188,6 +196,9 @@ func (r *Report) Warnings() (lines []string) {
 	}
 	for _, name := range r.Subject.Unchecked {
 		lines = append(lines, name+" was not checked in this run")
+	}
+	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
+		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(m.Skipped, ", "))
 	}
 	return append(lines, r.Notes...)
 }

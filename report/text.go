@@ -6,6 +6,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"mc/explorer"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
@@ -31,6 +32,10 @@ func (s Style) paint(color term.Color, text string) string {
 func (r *Report) Text(w io.Writer, style Style) error {
 	t := &writer{Report: r, style: style}
 	t.head()
+	if r.Outcome.onlyAssumptions() {
+		_, err := io.WriteString(w, strings.TrimSuffix(t.out.String(), "\n"))
+		return err
+	}
 	t.properties()
 	t.warnings()
 	if err := r.trace(&t.out, style); err != nil {
@@ -151,6 +156,9 @@ func (t *writer) properties() {
 	if len(t.Outcome.Properties) == 0 {
 		t.printf("no property was checked\n")
 	}
+	if names := t.Outcome.undecidedNames(); names != nil {
+		t.labeled(with("Not decided, because "+explorer.StoppedAtFirst+": "+strings.Join(names, ", "), t.Advice.Continue))
+	}
 	for _, line := range append(t.Outcome.known(), t.Outcome.unharmed()...) {
 		t.labeled(line)
 	}
@@ -227,6 +235,10 @@ func (t *writer) extent() string {
 	switch {
 	case t.Outcome.Exhaustive:
 		return "exhaustive search"
+	case t.Outcome.undecidedNames() != nil:
+		return "stopped at the first violation"
+	case t.Outcome.Module != nil && len(cut.Reasons) == 0 && cut.Frontier == 0:
+		return "exhaustive search within the constraints"
 	case len(cut.Reasons) > 0 || cut.Constraint > 0:
 		return "incomplete search"
 	}

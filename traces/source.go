@@ -22,7 +22,19 @@ type Source struct {
 	Set     map[string]string `json:"set,omitempty"`     // constants that override the configuration
 	Dir     string            `json:"dir,omitempty"`     // the working directory of the check
 	Files   []SourceFile      `json:"files"`
+
+	traceFile string
 }
+
+// SetPath notes the file that f was read from, beside which its specification may be.
+func (f *File) SetPath(path string) {
+	if f.Source != nil {
+		f.Source.traceFile = path
+	}
+}
+
+// Find is Locate for the file that was passed to [File.SetPath].
+func (s *Source) Find() (*Source, error) { return s.Locate(s.traceFile) }
 
 // SourceFile is a module or configuration with the SHA-256 digest of its text.
 type SourceFile struct {

@@ -51,6 +51,9 @@ var formats = []format{
 		"mc check -q die-hard --goal 'big = 4' --check none -o t.json >/dev/null; cat t.json"}},
 	{traces.SchemaInit, reflect.TypeFor[traces.File](), []string{
 		"mc check -q kubernetes-kafka-98-search-broken -o t.json >/dev/null; cat t.json"}},
+	{traces.SchemaSource, reflect.TypeFor[traces.File](), []string{
+		`printf -- '---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == \\E y \\in {1} : x = 0 /\\ x'"'"' = y\n====' >M.tla; echo INIT I NEXT N >M.cfg; ` +
+			"mc check -q M.tla -o t.json >/dev/null; cat t.json"}},
 	{report.ValidationSchema, report.Shapes()[report.ValidationSchema], []string{
 		"mc validate -q --json --topic orders.v1 --partition 1 brokers/recorded/testdata/stock/p01-unclean-election-stock-logs-4.1.1.tar.gz",
 		"mc validate -q --json brokers/recorded/testdata/d02-last-known-leader-fenced-4.0.0.tar.gz",

@@ -98,12 +98,14 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 		Title:  "mc spec", Type: "object", Required: []string{"name", "model"},
 		Properties: properties, AdditionalProperties: nothing(),
 	}
+	names := &jsonschema.Schema{}
+	properties["model"].AnyOf = []*jsonschema.Schema{names, {Pattern: `\.tla$`}}
 	for _, entry := range all {
 		constants, err := entry.Constants(nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		properties["model"].Enum = append(properties["model"].Enum, entry.Name())
+		names.Enum = append(names.Enum, entry.Name())
 		var name any = entry.Name()
 		s.AllOf = append(s.AllOf, &jsonschema.Schema{
 			If:   &jsonschema.Schema{Properties: map[string]*jsonschema.Schema{"model": {Const: &name}}},
@@ -128,8 +130,10 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"title":    text("One sentence that states the expected result."),
 		"doc":      text("A longer description of the spec."),
 		"about":    text("The symptoms of the modeled problem in a real cluster, and how to diagnose it."),
-		"model":    text("The model to check (see mc list models)."),
-		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}."},
+		"model":    text("The model to check: a name from mc list models, or the path of a TLA+ module. A path is relative to the spec file."),
+		"config":   text("The TLC configuration file of a TLA+ module. Default: Spec.cfg for the module Spec.tla."),
+		"library":  texts("More directories to search for the modules that a TLA+ module imports."),
+		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}. Put a TLA+ set in quotes, as in {Nodes: \"{a, b}\"}."},
 		"without":  texts("Actions to disable. An entry with arguments, such as `Elect b1`, disables the action only for those arguments."),
 		"init": {Type: "object", Description: "A custom initial state, written with the same keys that a script uses in its `expect:` blocks.", AdditionalProperties: &jsonschema.Schema{
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},

@@ -169,6 +169,9 @@ func (sys *System) Text(a model.Action) string {
 
 // Story is [model.Model.Story].
 func (sys *System) Story(a model.Action, before, after Ptr) model.Story {
+	if sys.Source != nil {
+		return model.Story{Title: sys.Text(a)}
+	}
 	return asModel(sys).Story(a, before, after)
 }
 

@@ -74,7 +74,11 @@ func Label(number int, v model.View, from *model.View) []string {
 	}
 	lines := []string{fmt.Sprintf("state %d", number)}
 	for _, c := range traces.Diff(*from, v) {
-		lines = append(lines, term.Clip(fmt.Sprintf("%s %s: %s", c.Lane, c.Field, orNothing(oneLine(c.After))), widest))
+		name := c.Lane + " " + c.Field
+		if len(v.Lanes) == 1 && c.Lane == "state" { // The variables belong to no participant.
+			name = c.Field
+		}
+		lines = append(lines, term.Clip(name+": "+orNothing(oneLine(c.After)), widest))
 	}
 	if over := len(lines) - mostLines; over > 0 {
 		lines = append(lines[:mostLines-1], fmt.Sprintf("and %d more changes", over+1))

@@ -18,8 +18,8 @@ func annotations(w io.Writer, s *Suite) error {
 		if c.state == open {
 			level = "warning"
 		}
-		if c.of.File != "" {
-			place = "file=" + property(c.of.File) + ","
+		if c.file != "" {
+			place = "file=" + property(c.file) + ","
 			if c.line > 0 {
 				place += fmt.Sprintf("line=%d,", c.line)
 			}

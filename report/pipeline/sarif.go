@@ -153,15 +153,21 @@ func (c claim) sarif(rule string, index int) sarifResult {
 func (c claim) place() sarifLocation {
 	at := sarifLocation{Logical: []sarifLogical{{c.title(), "object"}}}
 	// GitHub rejects the whole log if one result has no file.
-	file := cmp.Or(c.of.File, strings.TrimLeft(c.of.Name, "./"), "spec")
+	file := cmp.Or(c.file, strings.TrimLeft(c.of.Name, "./"), "spec")
 	at.Physical = &sarifPhysical{sarifArtifact{address(file)}, &sarifRegion{max(c.line, 1)}}
 	return at
 }
 
-// steps are those of a trace, all at the place of the claim: that of the spec.
+// steps places the steps of a trace at their TLA+ actions, or else at the claim.
 func (c claim) steps(f *traces.File) (steps []sarifStep) {
 	for _, step := range f.Steps {
-		at := c.place()
+		own := c
+		if f.Source != nil {
+			if file, line, ok := f.Source.Position(step.Ref); ok {
+				own.file, own.line = file, line
+			}
+		}
+		at := own.place()
 		text := step.Title
 		if step.Words != "" {
 			text += ": " + step.Words

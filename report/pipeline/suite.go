@@ -35,6 +35,9 @@ type Result struct {
 	Line   func(property string) int // of the file, from 1, where it is said what is expected; 0 is nowhere
 	Report *report.Report            // nil if there is none: then Failed says why
 	Failed string                    // what kept the spec from being checked, or from being told in full
+
+	// Definition, if set, returns where a TLA+ property is defined. The file is empty if that is not known.
+	Definition func(property string) (file string, line int)
 }
 
 // state is how a claim stands against what was expected of it.
@@ -54,6 +57,7 @@ func (s state) String() string { return [...]string{"ok", "open", "FAIL", "error
 type claim struct {
 	of    *Result
 	name  string
+	file  string // empty if the spec was not read from a file
 	line  int
 	state state
 	said  string
@@ -77,7 +81,7 @@ func (r *Result) claims() (all []claim) {
 		all[0].took = r.Report.Outcome.Run.Seconds
 	}
 	if r.Failed != "" {
-		all = append(all, claim{of: r, line: r.line(""), state: failed, said: r.Failed})
+		all = append(all, claim{of: r, file: r.File, line: r.line(""), state: failed, said: r.Failed})
 	}
 	for i := range all {
 		all[i].name, all[i].said = term.Visible(all[i].name), term.Visible(all[i].said)
@@ -88,7 +92,8 @@ func (r *Result) claims() (all []claim) {
 func (r *Result) checked() (all []claim) {
 	o := r.Report.Outcome
 	for i, p := range o.Properties {
-		c := claim{of: r, name: p.Name, line: r.line(p.Name), said: r.Report.Said(i), trace: p.Trace}
+		c := claim{of: r, name: p.Name, file: r.File, line: r.line(p.Name), said: r.Report.Said(i), trace: p.Trace}
+		c.moveToModule()
 		switch f := r.Report.Findings[i]; {
 		case f.Open:
 			c.state = open
@@ -98,12 +103,28 @@ func (r *Result) checked() (all []claim) {
 		all = append(all, c)
 	}
 	if len(all) == 0 {
-		all = []claim{{of: r, line: r.line(""), state: open, said: string(o.Verdict)}}
+		all = []claim{{of: r, file: r.File, line: r.line(""), state: open, said: string(o.Verdict)}}
 		if r.Report.Met {
 			all[0].state = met
 		}
 	}
 	return all
+}
+
+// moveToModule places a result of a TLA+ specification at the conjunct that is false,
+// or else at the definition of the property.
+func (c *claim) moveToModule() {
+	if c.trace != nil && c.trace.Source != nil {
+		if file, line, ok := c.trace.Source.Position(c.trace.Property.Ref); ok {
+			c.file, c.line = file, line
+			return
+		}
+	}
+	if c.of.Definition != nil {
+		if file, line := c.of.Definition(c.name); file != "" {
+			c.file, c.line = file, line
+		}
+	}
 }
 
 func (r *Result) line(property string) int {

@@ -117,6 +117,9 @@ func (c *certNewCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
+	if err := refuseModule(p.spec, "certificates", "write the expected verdicts in a spec file"); err != nil {
+		return err
+	}
 	p.job.Options.Store = c.Store
 	override(&p.job.Options.MaxDepth, c.MaxDepth)
 	if c.Output != "" {
@@ -328,7 +331,7 @@ func (c *certDiffCommand) contradictions() error {
 
 // side is one of the two: a certificate, or what is to be run.
 func (c *certDiffCommand) side(w *world, given string) (plan, *cert.File, error) {
-	if ext := filepath.Ext(given); ext != ".yaml" && ext != ".yml" {
+	if ext := filepath.Ext(given); ext != ".yaml" && ext != ".yml" && !specfile.IsModule(given) {
 		if info, err := os.Stat(given); err == nil && info.Mode().IsRegular() {
 			return c.kept(w, given)
 		}
@@ -344,6 +347,9 @@ func (c *certDiffCommand) side(w *world, given string) (plan, *cert.File, error)
 		}
 	}
 	p, err := one(w, "compare", spec, model, overrides{variation: variation{Set: append(words[1:], c.Set...)}, Check: c.Check})
+	if err == nil {
+		err = refuseModule(p.spec, "mc cert diff", "compare the output of mc check --json --digests")
+	}
 	return p, nil, err
 }
 

@@ -22,7 +22,7 @@ import (
 
 // checkCommand is mc check.
 type checkCommand struct {
-	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a directory of spec files, or the name of a built-in spec (see mc list specs)."`
+	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Check a model without a spec (see mc list models)."`
 
 	overrides
@@ -78,6 +78,9 @@ func (c *checkCommand) Run(w *world) error {
 	c.dropUnusedCheckpoint(w)
 	if err := c.contradictions(); err != nil {
 		return err
+	}
+	if !c.JSON {
+		w.connectModules(w.out)
 	}
 	plans, err := c.plans(w)
 	if err != nil {
@@ -177,12 +180,13 @@ func onDisk(search, store string) (flags string) {
 
 // advice is what a reader of a report may do next on this command line.
 var advice = report.Advice{
-	Exact:  "use --store exact to rule out hash collisions",
-	Rules:  "-v lists them",
-	Script: "use -v to print the trace or -o to save it",
-	Traces: "to see a counterexample, check one spec or add -v",
-	Replay: again,
-	Whole:  whole,
+	Exact:    "use --store exact to rule out hash collisions",
+	Rules:    "-v lists them",
+	Script:   "use -v to print the trace or -o to save it",
+	Traces:   "to see a counterexample, check one spec or add -v",
+	Replay:   again,
+	Continue: "use --continue to decide them",
+	Whole:    whole,
 }
 
 // whole shows all steps of a trace.
@@ -192,7 +196,7 @@ func whole(r *report.Report, f *traces.File) string {
 		return program.Hint("mc show ") + r.Saved
 	case r.Again != "":
 		return r.Again + " --full"
-	case f.Spec.Name != "":
+	case f.Spec.Name != "" && f.Source == nil:
 		return program.Hint("mc check ") + f.Spec.Name + " --full"
 	}
 	return "repeat the command with --full"
@@ -207,7 +211,7 @@ func again(r *report.Report, f *traces.File) string {
 		return program.Hint("mc replay ") + r.Saved
 	case r.Again != "":
 		return fmt.Sprintf(keep, r.Again)
-	case f.Spec.Name != "" && f.Spec.Name != f.Model:
+	case f.Spec.Name != "" && f.Spec.Name != f.Model && f.Source == nil:
 		return fmt.Sprintf(keep, program.Hint("mc check ")+f.Spec.Name)
 	}
 	return program.Hint("write the trace with -o trace.json, then mc replay trace.json")

@@ -202,7 +202,11 @@ func (c *checking) take(i int, one came) error {
 func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdict.Code, error) {
 	out, cached, err := c.outcome(ctx, p)
 	if err != nil {
-		return nil, 0, failed(p.spec.Name, err)
+		file := c.Output
+		if c.manyTraces() {
+			file = c.traceFile(p.spec.Name, "json")
+		}
+		return nil, 0, errors.Join(failed(p.spec.Name, err), saveErrorTrace(file, err))
 	}
 	judged := verdict.Judge(out, p.spec.Expect, c.Strict)
 	r, code := c.report(c.w, p, out, judged), judged.Code

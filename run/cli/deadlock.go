@@ -8,9 +8,15 @@ import (
 	"mc/run/specfile"
 )
 
-// resolve resolves a spec and applies --deadlock. The flag adds to the default
+// resolve resolves a spec and applies --deadlock or --no-deadlock. The first adds to the default
 // properties, which are known only once the spec is resolved.
 func (o *overrides) resolve(w *world, s *specfile.Spec) (registry.Entry, error) {
+	if o.NoDeadlock {
+		delete(s.Expect, model.DeadlockName)
+		entry, err := w.Resolve(s)
+		s.Check = slices.DeleteFunc(s.Check, func(name string) bool { return name == model.DeadlockName })
+		return entry, err
+	}
 	if !o.Deadlock {
 		return w.Resolve(s)
 	}

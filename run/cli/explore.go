@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,7 +21,9 @@ import (
 
 // exploreCommand is mc explore.
 type exploreCommand struct {
-	What string `arg:"" optional:"" help:"Spec, model or trace file (from mc check -o) to open. Omit it to choose in the browser."`
+	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. Omit it to choose in the browser."`
+
+	moduleFlags
 
 	Text    bool        `help:"Explore in the terminal instead of a browser."`
 	Port    int         `placeholder:"N" help:"Port to listen on at 127.0.0.1. Default: any free port."`
@@ -119,7 +122,8 @@ func (c *exploreCommand) spec(w *world, e *explore.Engine) error {
 	case len(specs) != 1:
 		return usage("%s contains %d specs; name the one to explore", c.What, len(specs))
 	}
-	if _, embedded := w.Path(specs[0].Name); !embedded {
+	c.moduleFlags.apply(specs[0])
+	if _, embedded := w.Path(specs[0].Name); !embedded || specfile.IsModule(specs[0].Model) || specs[0].Config != "" {
 		e.Own = specs[0]
 	}
 	e.Opening = &explore.Opening{Place: explore.Place{Spec: specs[0].Name}}
@@ -134,7 +138,7 @@ func usageOf(err error) error {
 	if problems := specfile.ProblemsOf(err); problems != nil {
 		return problems
 	}
-	return usage("%v", err)
+	return cmp.Or(asModuleError(err), usage("%v", err))
 }
 
 // serve answers the page until the process is interrupted.

@@ -19,7 +19,7 @@ import (
 
 // graphCommand is mc graph.
 type graphCommand struct {
-	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
+	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Draw a model without a spec (see mc list models)."`
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Highlight the states that violate these properties or reach these goals (comma-separated, or \"none\")."`
 	variation

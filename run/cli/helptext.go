@@ -112,8 +112,8 @@ var genericExamples = map[string][]example{
 // flagGroups sorts long lists of flags under headings. Unlisted flags go under "Other flags".
 var flagGroups = []struct{ heading, names string }{
 	{"Selection", "topic partition since until"},
-	{"Model", "model release controller as set without replication-factor survive compare columns"},
-	{"Properties", "check deadlock never goal expect fairness strict fail-on"},
+	{"Model", "model config library release controller as set without replication-factor survive compare columns"},
+	{"Properties", "check deadlock no-deadlock never goal expect fairness strict fail-on"},
 	{"Search", "search store symmetry continue widen workers seed walk weight swarm keep-going causes"},
 	{"Limits", "timeout memory max-states max-depth walks depth places"},
 	{"Tasks", "inline target program task-memory task-workers"},

@@ -12,13 +12,14 @@ import (
 	"mc/model"
 	"mc/run/listing"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/run/suite"
 )
 
 // listCommand is mc list.
 type listCommand struct {
 	What  string `arg:"" optional:"" help:"What to list: ${lists}."`
-	Model string `placeholder:"NAME" help:"List only entries for this model."`
+	Model string `placeholder:"NAME" help:"List only entries for this model or TLA+ module."`
 
 	Kip     string `placeholder:"N" help:"List only entries related to this KIP, such as 966 or KIP-966." generic:"-"`
 	Ticket  string `placeholder:"TICKET" help:"List only entries related to this ticket, such as 7128 or KAFKA-7128." generic:"List only entries related to this ticket."`
@@ -36,7 +37,13 @@ func (w *world) listNames() []string { return listing.Names(listing.Lists(w.Mode
 // Run prints the list.
 func (c *listCommand) Run(w *world) error {
 	models := w.Models
-	if c.Model != "" {
+	if specfile.IsModule(c.Model) {
+		entry, err := w.Resolve(specfile.ForModule(c.Model))
+		if err != nil {
+			return err
+		}
+		models = registry.Models{entry}
+	} else if c.Model != "" {
 		entry, ok := models.Find(c.Model)
 		if !ok {
 			return usage("--model %s: unknown model%s; see mc list models", c.Model, w.NoModel(c.Model))

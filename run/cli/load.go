@@ -14,8 +14,8 @@ import (
 // run. Nothing runs before all of them are in order.
 func (c *checkCommand) plans(w *world) ([]plan, error) {
 	loaded, err := c.load(w)
-	problems := specfile.ProblemsOf(err)
-	if err != nil && problems == nil {
+	failures := &loadErrors{problems: specfile.ProblemsOf(err)}
+	if err != nil && failures.problems == nil {
 		return nil, err
 	}
 	var plans []plan
@@ -24,15 +24,18 @@ func (c *checkCommand) plans(w *world) ([]plan, error) {
 			return nil, err
 		}
 		s.Uncorrected = c.predatesReleaseTable()
+		if err := refuseModule(s, "--widen", "raise their constants with --set"); err != nil && c.Widen {
+			return nil, err
+		}
 		entry, err := c.overrides.resolve(w, s)
 		if err != nil {
-			problems = append(problems, specfile.ProblemsOf(err)...)
+			failures.add(s, err)
 			continue
 		}
 		w.warnAbout(s)
 		plans = append(plans, plan{s, entry, c.job(w, s)})
 	}
-	if err := problems.Err(); err != nil {
+	if err := failures.orNil(); err != nil {
 		return nil, err
 	}
 	return plans, c.searchFlags(w, plans)
@@ -57,12 +60,15 @@ func (c *checkCommand) changed(w *world, plans []plan) (left []plan, err error) 
 		return plans, nil
 	}
 	for i, p := range plans {
-		differs, err := changes.Changed(context.Background(), files[i])
-		if err != nil {
-			return nil, usage("--changed-since: %v", err)
-		}
-		if differs {
-			left = append(left, p)
+		for _, file := range append([]string{files[i]}, p.spec.Sources...) {
+			differs, err := changes.Changed(context.Background(), file)
+			if err != nil {
+				return nil, usage("--changed-since: %v", err)
+			}
+			if differs {
+				left = append(left, p)
+				break
+			}
 		}
 	}
 	c.narrowed = true
@@ -105,6 +111,9 @@ func (c *checkCommand) job(w *world, s *specfile.Spec) registry.Job {
 // load reads the specs, collecting the complaints about all of them. Those that
 // are in order are there also if others are not.
 func (c *checkCommand) load(w *world) ([]*specfile.Spec, error) {
+	if specfile.IsModule(c.Model) {
+		return w.Find(c.Model)
+	}
 	if c.Model != "" {
 		return []*specfile.Spec{specfile.New(c.Model, specfile.Place{Flag: "--model " + c.Model})}, nil
 	}

@@ -70,6 +70,7 @@ func Main(s suite.Suite, args []string, out, err io.Writer) verdict.Code {
 		fmt.Fprintf(w.err, "mc: skipped %s: %s\n", kind, strings.Join(files, ", "))
 	}
 	w.Renamed = w.renamed()
+	w.connectModules(w.err)
 	code := w.carryOut(spelled(args))
 	if kept.err != nil && code != verdict.IO {
 		fmt.Fprintf(w.err, "mc: %v\n", kept.err)

@@ -10,7 +10,8 @@ import (
 
 // variation are the flags that make another run of the same model.
 type variation struct {
-	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant (see mc list constants) or a supported setting, such as min.insync.replicas=2. Repeatable." generic:"Set a model constant (see mc list constants). Repeatable."`
+	moduleFlags
+	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant (see mc list constants) or a supported setting, such as min.insync.replicas=2. For a TLA+ module, VALUE has the syntax of a configuration file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, VALUE has the syntax of a configuration file. Repeatable."`
 	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. Add arguments, as in \"Fetch b2\", to disable it only for those arguments. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
 	Release string   `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)." generic:"Model the behavior of this release (see mc list variants)."`
 }
@@ -59,16 +60,20 @@ func (a *asking) apply(s *specfile.Spec) {
 type overrides struct {
 	variation
 	asking
-	Check    []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
-	Deadlock bool     `help:"Also check for deadlock: a state with no enabled action. A state also counts as a deadlock if the model's bounds block all remaining actions."`
-	Expect   []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. N is the expected number of states in the counterexample, including the initial state. Repeatable."`
-	Fairness string   `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
-	Symmetry string   `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
+	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
+	Deadlock   bool     `help:"Also check for deadlock: a state with no enabled action. A state also counts as a deadlock if the model's bounds block all remaining actions."`
+	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. TLC calls this flag -deadlock."`
+	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. N is the expected number of states in the counterexample, including the initial state. Repeatable."`
+	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
+	Symmetry   string   `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
 }
 
 // words are the flags that change a run's inputs, as they were typed.
 func (o *overrides) words() string {
-	var words []string
+	words := o.moduleFlags.words()
+	if o.NoDeadlock {
+		words = append(words, "--no-deadlock")
+	}
 	if o.Release != "" {
 		words = append(words, "--release", quoted(o.Release))
 	}
@@ -91,6 +96,9 @@ func (o *overrides) words() string {
 func (o *overrides) contradictions() error {
 	if o.Symmetry != "" && o.Symmetry != "on" && o.Symmetry != "off" {
 		return usage("--symmetry must be on or off, got %q", o.Symmetry)
+	}
+	if o.Deadlock && o.NoDeadlock {
+		return usage("cannot use both --deadlock and --no-deadlock; remove one of them")
 	}
 	for _, rule := range o.Without {
 		if strings.TrimSpace(rule) == "" {
@@ -120,7 +128,8 @@ func (o *overrides) apply(w *world, s *specfile.Spec) error {
 	if err != nil {
 		return err
 	}
-	if len(set) > 0 || o.Release != "" || len(o.Without) > 0 || len(o.Check) > 0 || o.asked() || o.Fairness != "" {
+	o.moduleFlags.apply(s)
+	if len(set) > 0 || o.Config != "" || o.Release != "" || len(o.Without) > 0 || len(o.Check) > 0 || o.asked() || o.Fairness != "" {
 		s.Expect = map[string]specfile.Expectation{}
 	}
 	if err := o.applyConstants(w, s, set); err != nil {

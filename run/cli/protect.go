@@ -112,6 +112,9 @@ func (c *checkCommand) files() outfile.Plan {
 // the loaded specs. It omits a suite's saved traces, which -o DIR/ is meant to update.
 func (c *checkCommand) filesFor(plans []plan) outfile.Plan {
 	files := withRunDir(singleOutput(c.Output, c.Specs...), c.Dir)
+	for _, p := range plans {
+		files.Inputs = append(files.Inputs, p.spec.Sources...)
+	}
 	if c.manyTraces() {
 		files.Outputs, files.Dirs = nil, []string{c.Output}
 		seen := map[string]bool{} // outputsWritable reports duplicate spec names.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,6 +28,7 @@ type replayCommand struct {
 	Trace string `arg:"" help:"A trace file from mc check -o, the name of a built-in spec, or - for standard input."`
 
 	elsewhere
+	moduleFlags
 
 	From  int `placeholder:"N" help:"Print the trace from step N."`
 	Until int `placeholder:"N" help:"Print the trace up to step N."`
@@ -43,6 +45,12 @@ func (c *replayCommand) Run(w *world) error {
 	}
 	if err := c.window(f); err != nil {
 		return err
+	}
+	if f.Source != nil && (c.asked() || len(c.moduleFlags.words()) > 0) {
+		return c.replayChanged(w, f)
+	}
+	if words := c.moduleFlags.words(); len(words) > 0 {
+		return usage("%s applies only to the trace of a TLA+ specification; remove the flag", words[0])
 	}
 	if c.asked() {
 		comparison, err := c.compare(w, c.Trace, f)
@@ -61,6 +69,7 @@ func (c *replayCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
+	w.noteEdits(entry, f)
 	replayed, err := entry.Replay(f)
 	if err != nil {
 		return refused(c.Trace, err)
@@ -129,6 +138,9 @@ func (w *world) openTrace(name string) (*traces.File, error) {
 	if name == "-" {
 		return readTrace(name, os.Stdin)
 	}
+	if specfile.IsModule(name) {
+		return nil, usage("%s is a TLA+ module, not a trace; save its counterexample with mc check %s -o trace.json", name, quoted(name))
+	}
 	f, err := os.Open(name)
 	if err != nil {
 		if _, embedded := w.Path(name); embedded {
@@ -149,6 +161,7 @@ func readTrace(name string, in io.Reader) (*traces.File, error) {
 	if err != nil {
 		return nil, usage("%s: %s", name, ofTrace(err))
 	}
+	t.SetPath(name)
 	return t, nil
 }
 
@@ -181,7 +194,7 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 
 // elsewhere are the flags that take a trace's schedule to other rules.
 type elsewhere struct {
-	As  string   `placeholder:"VARIANT" help:"Run the same steps on another protocol version, Kafka release or compatible model, and compare the results." generic:"Run the same steps on another protocol version or compatible model, and compare the results."`
+	As  string   `placeholder:"VARIANT" help:"Run the same steps on another protocol version, Kafka release, compatible model or TLA+ module, and compare the results." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
 	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
 }
 
@@ -191,6 +204,9 @@ func (e *elsewhere) asked() bool { return e.As != "" || len(e.Set) > 0 }
 // compare takes the schedule of f, which was read from file, to the other
 // rules.
 func (e *elsewhere) compare(w *world, file string, f *traces.File) (*traces.Comparison, error) {
+	if f.Source != nil {
+		return nil, usage("%s: a side-by-side comparison is not available for TLA+ traces; use mc replay with the same flags", file)
+	}
 	own, err := owner(w, file, f)
 	if err != nil {
 		return nil, err
@@ -230,7 +246,7 @@ func (e *elsewhere) rules(w *world, own registry.Entry) (r cure.Rules, err error
 func owner(w *world, file string, f *traces.File) (registry.Entry, error) {
 	entry, err := cure.Owner(w.Models, f)
 	if err != nil {
-		return nil, usage("%s: %v", file, err)
+		return nil, cmp.Or(asModuleError(err), usage("%s: %s", file, ofTrace(err)))
 	}
 	return entry, nil
 }

@@ -14,6 +14,7 @@ import (
 	"mc/report"
 	"mc/report/pipeline"
 	"mc/run/cli/outfile"
+	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/term"
 )
@@ -77,6 +78,12 @@ func newTold(plans []plan) *told {
 			return p.spec.Line("expect."+property, "expect", "check", "steps", "model")
 		}}
 		r.File = onDiskOnly(p.spec.File())
+		if module := registry.Module(p.entry); module != nil {
+			r.Definition = func(property string) (string, int) {
+				at, _ := module.Position(property)
+				return at.File, at.Line
+			}
+		}
 		t.results = append(t.results, r)
 	}
 	return t
@@ -97,6 +104,9 @@ func (t *told) note(i int, r *report.Report, err error) {
 	one.Report, one.Failed = r, ""
 	if err != nil {
 		one.Failed = err.Error()
+	}
+	if placed, ok := moduleResult(one.Name, err); ok && placed.File != "" {
+		*one = placed
 	}
 }
 
@@ -129,6 +139,9 @@ func (c *checkCommand) tellMistakes(w *world, mistakes error) error {
 		name := strings.TrimSuffix(filepath.Base(p.Place.File), filepath.Ext(p.Place.File))
 		t.results = append(t.results, pipeline.Result{Name: cmp.Or(name, "command line"), File: onDiskOnly(p.Place.File),
 			Line: func(string) int { return line }, Failed: p.Error()})
+	}
+	if failures, ok := errors.AsType[*loadErrors](mistakes); ok {
+		t.results = append(t.results, failures.modules...)
 	}
 	if len(t.results) == 0 {
 		return mistakes

@@ -5,6 +5,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"mc/run/specfile"
 )
 
 // announceNames reports what each name on the command line selected, unless that is
@@ -28,7 +30,9 @@ func (w *world) announceTopic(name string) {
 	if _, renamed := w.Specs.Former(name); renamed {
 		return // Loading the spec reported its new name.
 	}
-	if found, _ := w.Find(name); len(found) == 1 {
+	if found, _ := w.Find(name); len(found) == 1 && specfile.IsModule(found[0].Model) {
+		return
+	} else if len(found) == 1 {
 		fmt.Fprintf(w.err, "mc: %s selects the built-in spec %s\n", name, found[0].Name)
 	} else if len(found) > 1 {
 		fmt.Fprintf(w.err, "mc: %s selects the %d built-in specs that refer to it\n", name, len(found))

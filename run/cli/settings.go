@@ -31,9 +31,12 @@ func (w *world) releaseModel(release string) (string, error) {
 // applyConstants applies --release and --set to a spec. A name in set is a constant
 // or a configuration setting that mc assess knows.
 func (v *variation) applyConstants(w *world, s *specfile.Spec, set map[string]string) error {
+	if specfile.IsModule(s.Model) && v.Release != "" {
+		return refuseModule(s, "--release", "remove the flag")
+	}
 	entry, ok := w.Models.Find(s.Model)
 	if !ok {
-		return nil // Resolve reports the unknown model.
+		return w.Override(s, set, setFlag(set)) // Resolve loads the module, or reports the unknown model.
 	}
 	if key := entry.Variants().Key(); v.Release != "" {
 		if key == "" {

@@ -95,7 +95,7 @@ func (c *checkCommand) sharded(w *world) (plan, error) {
 	case plans[0].spec.Script() != nil:
 		return plan{}, usage("%s is a script, which runs fixed steps instead of a search; run it with mc check", plans[0].spec.Name)
 	}
-	return plans[0], nil
+	return plans[0], refuseModule(plans[0].spec, "sharded runs", "use mc check, with --dir if the states do not fit in memory")
 }
 
 // share is what one process takes of a machine; nothing is the default.

@@ -93,6 +93,9 @@ func (c *showCommand) Run(w *world) error {
 // beside is f under the rules that close it; what a spec broke just now may not say of
 // which. If none are known, or this mc does not do what f says, f is shown alone.
 func beside(w *world, spec string, f *traces.File) *traces.Comparison {
+	if f.Source != nil {
+		return nil
+	}
 	own, err := cure.Owner(w.Models, f)
 	if err != nil {
 		return nil

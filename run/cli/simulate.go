@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -19,6 +20,7 @@ import (
 	"mc/report"
 	"mc/run/cli/form"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/traces/render"
 	"mc/traces/tell"
@@ -26,9 +28,10 @@ import (
 
 // simulateCommand is mc simulate.
 type simulateCommand struct {
-	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Simulate a model without a spec (see mc list models)."`
-	Check []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
+	Spec       string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
+	Model      string   `placeholder:"NAME" help:"Simulate a model without a spec (see mc list models)."`
+	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
+	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says."`
 	variation
 	asking
 
@@ -66,7 +69,7 @@ func (c *simulateCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
-	o.Check = p.job.Options.Check
+	o.Check, o.StopAtFirst = p.job.Options.Check, p.job.Options.StopAtFirst
 	maps.DeleteFunc(o.Weights, func(rule string, _ int) bool { return slices.Contains(p.job.Without, rule) })
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -79,7 +82,7 @@ func (c *simulateCommand) Run(w *world) error {
 	c.progress(w, &o)
 	s, err := p.entry.Walk(ctx, p.job, o)
 	if err != nil {
-		return failed(p.spec.Name, err)
+		return errors.Join(failed(p.spec.Name, err), saveErrorTrace(c.Output, err))
 	}
 	c.told(w, p, s)
 	if err := c.save(w, s); err != nil {
@@ -89,6 +92,8 @@ func (c *simulateCommand) Run(w *world) error {
 		return written(err)
 	}
 	switch {
+	case s.Broken() && specfile.IsModule(p.spec.Model):
+		return ended{verdict.OfSimulation(s)}
 	case s.Broken():
 		return ended{verdict.Safety}
 	case ctx.Err() != nil:
@@ -148,7 +153,7 @@ func weight(given string) (rule string, n int, err error) {
 
 // plan is the spec or the model that is to be walked.
 func (c *simulateCommand) plan(w *world) (plan, error) {
-	p, err := one(w, "simulate", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check})
+	p, err := one(w, "simulate", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check, NoDeadlock: c.NoDeadlock})
 	if err != nil {
 		return plan{}, err
 	}

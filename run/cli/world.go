@@ -18,6 +18,7 @@ import (
 	"mc/report"
 	"mc/run/assess"
 	"mc/run/cli/manual"
+	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
 	"mc/term"
@@ -77,6 +78,9 @@ func (e *faultError) Unwrap() error { return e.err }
 // failed words an error of the engine: a directory that is not this run's is
 // the user's to mend, the disk is the machine's, and all else is the model's.
 func failed(spec string, err error) error {
+	if own := asModuleError(err); own != nil {
+		return own
+	}
 	return coded(err, fmt.Errorf("%s: %s", spec, worded(err)))
 }
 
@@ -97,7 +101,7 @@ func coded(err, text error) error {
 	)
 	switch {
 	case errors.As(err, &foreign), errors.As(err, &nothing), errors.As(err, &occupied), errors.As(err, &busy),
-		errors.As(err, &taken), errors.As(err, &stray), errors.As(err, &none),
+		errors.As(err, &taken), errors.As(err, &stray), errors.As(err, &none), errors.As(err, new(*explorer.Unsupported)),
 		errors.As(err, &place) && errors.Is(err, syscall.ENOTDIR):
 		return text
 	case errors.Is(err, context.Canceled):
@@ -116,9 +120,11 @@ func codeOf(err error) verdict.Code {
 		diverge *traces.Divergence
 		given   *codedError
 	)
-	switch {
+	switch code, inModule := moduleCode(err); {
 	case errors.As(err, &given):
 		return given.code
+	case inModule && specfile.ProblemsOf(err) == nil:
+		return code
 	case errors.As(err, &output):
 		return verdict.IO
 	case errors.As(err, &fault), errors.As(err, &broken), errors.As(err, &diverge), errors.As(err, new(*core.Error)):

@@ -50,6 +50,9 @@ type remedy struct {
 // schedule does no harm under. Where no variant closes it, a control that none has
 // may. A bug found by mc takes precedence over all but the spec's references.
 func ClosedBy(models registry.Models, own registry.Entry, f *traces.File) (*traces.Cure, error) {
+	if f.Source != nil { // A TLA+ specification has no known fixes.
+		return nil, nil
+	}
 	candidates, err := switchesBack(own, f)
 	if err != nil {
 		return nil, err

@@ -77,6 +77,9 @@ func (r Rules) remedy() string {
 // Owner is the model that a trace is of. The constants of the trace have their
 // present names afterwards.
 func Owner(models registry.Models, f *traces.File) (registry.Entry, error) {
+	if f.Source != nil {
+		return moduleOf(f)
+	}
 	entry, ok := models.Find(f.Model)
 	if !ok {
 		return nil, fmt.Errorf("the trace needs model %q, which this build does not include%s; replay it with mc %s",

@@ -114,6 +114,9 @@ func (e *Engine) activeConstants(f *traces.File) map[string]string {
 
 // Trace is the place and the course of a trace.
 func (e *Engine) Trace(f *traces.File) (*Opening, error) {
+	if f.Source != nil {
+		return e.moduleTrace(f)
+	}
 	o := &Opening{Place: Place{Model: f.Model, Set: e.activeConstants(f), Without: f.Without, Init: f.Init}}
 	if f.Spec.Name != "" {
 		if spec, err := e.suite.Embedded(f.Spec.Name); err == nil && spec.Hash == f.Spec.Hash && spec.Model == f.Model && len(spec.Questions) == 0 {

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,7 +20,7 @@ func (p *place) where(steps []string, from int) (*At, error) {
 		return nil, err
 	}
 	f, err := p.session.File(traces.Meta{Constants: p.spec.Constants(), Without: p.spec.Without})
-	if err != nil {
+	if err = cmp.Or(err, p.session.Err()); err != nil {
 		return nil, err
 	}
 	at := &At{Halt: halt, Possible: p.possible(f.Last().View), Impossible: p.impossible(f.Last().View), Claims: []ClaimHere{}}

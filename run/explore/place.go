@@ -92,7 +92,7 @@ func (e *Engine) specOf(asked Place) (*specfile.Spec, error) {
 	switch {
 	case asked.Spec != "":
 		if e.Own != nil && e.Own.Name == asked.Spec {
-			return specfile.Parse(e.Own.File(), []byte(e.Own.Text))
+			return e.Own.Clone(), nil
 		}
 		return e.suite.Embedded(asked.Spec)
 	case asked.Model != "":

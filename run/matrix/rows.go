@@ -58,6 +58,10 @@ func NamedRows(s *suite.Suite, names []string) (rows []Row, leftOut specfile.Pro
 			return nil, nil, err
 		}
 		for _, spec := range found {
+			if specfile.IsModule(spec.Model) {
+				leftOut = append(leftOut, spec.Complain("model", "a TLA+ specification has no protocol versions to compare; check it with mc check"))
+				continue
+			}
 			these, err := rowsOf(s, spec)
 			if err == nil && len(rows) > 0 && these[0].Entry.Variants() != rows[0].Entry.Variants() {
 				err = &unaskable{spec.Complain("model", "the models %s and %s have different protocol versions; run a separate matrix for each", spec.Model, rows[0].Spec.Model)}

@@ -49,6 +49,25 @@ func (s *Session) Course(f *traces.File) (_ []string, err error) {
 	return s.c.ofTrace(f)
 }
 
+// StartOf returns the number of the initial state in which a trace of this model starts.
+func (s *Session) StartOf(f *traces.File) (_ int, err error) {
+	defer s.c.entry.guard(&err)
+	r, err := traces.ReplaySystem(s.c.m, f)
+	if err != nil {
+		return 0, err
+	}
+	return slices.Index(s.c.starts, r.Path.Start), nil
+}
+
+// Err returns the error, if any, of evaluating the actions in the present state.
+func (s *Session) Err() error {
+	err := s.c.m.NewStepper(core.Exact).Successors(s.c.path.Last().Ptr(), func(*core.Step) {})
+	if failure, ok := errors.AsType[*core.Failure](err); ok {
+		return failure
+	}
+	return nil
+}
+
 // Way is the shortest course on from a state to where some claim is broken, or a goal
 // reached.
 type Way struct {

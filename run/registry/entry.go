@@ -9,6 +9,7 @@ import (
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/schedule"
+	"mc/model/tla"
 	"mc/report"
 	"mc/traces"
 )
@@ -20,6 +21,7 @@ type entry struct {
 	read     recordingReader // may be nil
 
 	checkLogs LogChecker // may be nil
+	module    *tla.Spec  // nil for a model in Go
 
 	plain     Entry // the same without questions; nil if it has none
 	questions []ask.Question
@@ -55,6 +57,14 @@ func (e *entry) build(set map[string]string, without []string) (*core.System, mo
 	}
 	m, err = m.Without(without...)
 	return m, values, err
+}
+
+// buildFor makes the model of a trace. A TLA+ specification keeps the constants that it was loaded with.
+func (e *entry) buildFor(f *traces.File) (*core.System, model.Values, error) {
+	if e.module != nil {
+		return e.build(nil, f.Without)
+	}
+	return e.build(f.Constants, f.Without)
 }
 
 func (e *entry) Vocabulary(set map[string]string) (*Vocabulary, error) {
@@ -117,9 +127,10 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 	}
 	r, err := explorer.CheckSystem(ctx, m, withConstants(job.Options, settings))
 	if err != nil {
-		return nil, err
+		return nil, withTrace(m, job, notable(settings), err)
 	}
 	out := erase(r)
+	out.Module, out.First = e.describeModule(job), r.FirstViolated
 	out.Model, out.Impacts, out.Constants = e.template.Name, e.template.Impacts, settings
 	for _, p := range r.Properties {
 		v := report.Property{Name: p.Name, Kind: p.Kind, Verdict: p.Verdict, Witness: p.Witness, Breaks: p.Breaks,
@@ -148,8 +159,8 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 				return nil, err
 			}
 		}
-		if m.Start != nil && v.Trace != nil {
-			v.Witness = v.Trace.Property.Witness // in the names that the start gives
+		if (m.Start != nil || m.Source != nil) && v.Trace != nil {
+			v.Witness = v.Trace.Property.Witness // It has the names of a given start, or the false conjunct.
 		}
 		out.Properties = append(out.Properties, v)
 	}
@@ -308,7 +319,7 @@ func notable(settings []report.Setting) map[string]string {
 
 func (e *entry) Replay(f *traces.File) (_ *Replayed, err error) {
 	defer e.guard(&err)
-	m, values, err := e.build(f.Constants, f.Without)
+	m, values, err := e.buildFor(f)
 	if err != nil {
 		return nil, err
 	}
@@ -351,7 +362,7 @@ func (e *entry) Compare(f *traces.File, other Entry, set map[string]string, name
 	if !same || e.template.Layout != there.template.Layout {
 		return nil, fmt.Errorf("registry: %s and %s have different state types, so a trace of one cannot be replayed on the other", other.Name(), e.Name())
 	}
-	a, _, err := e.build(f.Constants, f.Without)
+	a, _, err := e.buildFor(f)
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,7 @@ func (e *entry) Graph(ctx context.Context, job Job, most int) (_ *graph.Graph, e
 	if err != nil {
 		return nil, err
 	}
+	m = m.Labelled()
 	check, unmarked := claims(m, job.Options.Check)
 	r, err := region.ExploreSystem(ctx, m, region.Options[core.Raw]{MaxStates: most, Check: check})
 	if err != nil {
@@ -33,10 +34,11 @@ func (e *entry) Graph(ctx context.Context, job Job, most int) (_ *graph.Graph, e
 // steps from one of them.
 func (e *entry) GraphAround(ctx context.Context, f *traces.File, steps, most int) (_ *graph.Graph, err error) {
 	defer e.guard(&err)
-	m, _, err := e.build(f.Constants, f.Without)
+	m, _, err := e.buildFor(f)
 	if err != nil {
 		return nil, err
 	}
+	m = m.Labelled()
 	run, err := traces.ReplaySystem(m, f)
 	if err != nil {
 		return nil, err
@@ -64,7 +66,7 @@ func (e *entry) fault(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	if errors.As(err, new(*core.Error)) {
+	if errors.As(err, new(*core.Error)) || errors.As(err, new(*core.Failure)) {
 		return publicError(err)
 	}
 	return &explorer.ModelError{Model: e.template.Name, Detail: err.Error()}

@@ -16,6 +16,8 @@ func (e *entry) guard(err *error) {
 		*err = publicError(*err)
 	case *explorer.ModelError:
 		*err = p
+	case *core.Failure:
+		*err = p
 	default:
 		*err = &explorer.ModelError{Model: e.template.Name, Detail: fmt.Sprintf("panic: %v", p)}
 	}

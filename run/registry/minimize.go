@@ -11,7 +11,7 @@ import (
 // others.
 func (e *entry) Minimize(f *traces.File, o traces.MinimizeOptions) (_ *traces.File, _ traces.Shortfall, err error) {
 	defer e.guard(&err)
-	m, _, err := e.build(f.Constants, f.Without)
+	m, _, err := e.buildFor(f)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -92,7 +92,7 @@ func (e *entry) Begin(set map[string]string, without []string) (_ *Session, err 
 	if err != nil {
 		return nil, err
 	}
-	c := &course{entry: e, without: without, m: m, set: current, can: map[model.Action]bool{}, more: map[model.Budgets]*core.System{}}
+	c := &course{entry: e, without: without, m: m.Labelled(), set: current, can: map[model.Action]bool{}, more: map[model.Budgets]*core.System{}}
 	if e.language.WhyNot != nil {
 		if c.whyNot, err = e.language.WhyNot(m, values); err != nil {
 			return nil, err

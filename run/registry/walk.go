@@ -23,7 +23,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	}
 	r, err := simulate.WalkSystem(ctx, m, o)
 	if err != nil {
-		return nil, err
+		return nil, withTrace(m, job, notable(settings), err)
 	}
 	out := &report.Simulation{Model: e.template.Name, Constants: settings, Seed: o.Seed, Swarm: o.Swarm, Rules: r.Rules,
 		Walks: r.Walks, Steps: r.Steps, Ended: r.Ended, Depth: o.Depth, Cut: r.Cut, Interrupted: r.Interrupted, Seconds: r.Elapsed.Seconds(), Workers: r.Workers}
@@ -54,6 +54,8 @@ func walked(m *core.System, p *simulate.Property[core.State], job Job, constants
 	}
 	f, err := traces.RecordSystem(m, p.Short, traces.Meta{MC: job.Version, Spec: job.Spec, Constants: constants, Without: job.Without,
 		Property: p.Name, Verdict: verdict})
-	out.Trace = f
+	if out.Trace = f; err == nil && m.Source != nil {
+		out.Witness = f.Property.Witness // It names the false conjunct.
+	}
 	return out, err
 }

@@ -44,6 +44,7 @@ func Parse(file string, data []byte) (*Spec, error) {
 	if err := d.problems.Err(); err != nil {
 		return nil, err
 	}
+	spec.resolveModulePaths()
 	return spec, nil
 }
 

@@ -21,6 +21,8 @@ func keys(s *Spec) map[string]reader {
 		"doc":      scalar(&s.Doc),
 		"about":    scalar(&s.About),
 		"model":    scalar(&s.Model),
+		"config":   scalar(&s.Config),
+		"library":  list(&s.Library),
 		"set":      constants(s.Set),
 		"without":  list(&s.Without),
 		"init":     given(&s.Init),
@@ -65,7 +67,7 @@ func scalar(to *string) reader {
 func constants(to map[string]string) reader {
 	return func(d *decoder, path string, n ast.Node) {
 		d.entries(path, n, func(path, key string, _, value ast.Node) {
-			if s, ok := d.want(path, value, "a number, a word, or on/off"); ok {
+			if s, ok := d.want(path, value, "a number, a word, on/off, or a TLA+ value in quotes"); ok {
 				to[key] = s
 			}
 		})

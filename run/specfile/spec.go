@@ -39,11 +39,18 @@ type Spec struct {
 
 	Formerly []string // names that it had before; they are still understood
 
-	Model   string
+	Model   string            // a name, or the path of a TLA+ module
 	Variant Variant           // given by a key of its own
 	Set     map[string]string // constants, as text
 	Without []string          // rules and actions to leave out
 	Init    []model.Given     // the state in which runs start; nil means the model's own
+
+	// Config and Library are the configuration and the search path of a TLA+ module.
+	Config  string
+	Library []string
+
+	// Sources lists the TLA+ files that were read. Resolving the spec sets it.
+	Sources []string
 
 	// Check names the properties to check; nil means the model's default
 	// set, empty means none.

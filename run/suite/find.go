@@ -3,6 +3,7 @@ package suite
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,6 +21,10 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	switch {
 	case err == nil && info.IsDir():
 		return s.readDirectory(name)
+	case err == nil && specfile.IsModule(name):
+		return one(specfile.ForModule(name), nil)
+	case err == nil && strings.EqualFold(filepath.Ext(name), ".cfg"):
+		return one(moduleOfConfig(name))
 	case err == nil:
 		return one(specfile.Read(name))
 	}
@@ -28,6 +33,9 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	}
 	if found, err := s.about(name); err != nil || len(found) > 0 {
 		return found, err
+	}
+	if isFile(name + ".tla") { // TLC accepts a module without its extension.
+		return one(specfile.ForModule(name+".tla"), nil)
 	}
 	if strings.ContainsAny(name, "/\\.") {
 		return nil, specfile.Unreadable(name, err)

@@ -38,7 +38,8 @@ func Run(ctx context.Context, entry registry.Entry, s *specfile.Spec, job regist
 func Options(s *specfile.Spec) explorer.Options {
 	return explorer.Options{
 		Check: s.Check, Fairness: s.Fairness, Symmetry: s.Symmetry == specfile.On,
-		MaxDepth: s.Limits.Depth, MaxStates: s.Limits.States, Timeout: s.Limits.Time, Memory: uint64(s.Limits.Memory),
+		StopAtFirst: specfile.IsModule(s.Model) && len(s.Expect) == 0, // as TLC does
+		MaxDepth:    s.Limits.Depth, MaxStates: s.Limits.States, Timeout: s.Limits.Time, Memory: uint64(s.Limits.Memory),
 	}
 }
 
@@ -62,6 +63,9 @@ func revision(s *specfile.Spec) string {
 	text := fmt.Sprintf("%q %q %q", s.Constants(), s.Without, s.Init)
 	for _, q := range s.Questions {
 		text += fmt.Sprintf(" %q", q.Text)
+	}
+	if specfile.IsModule(s.Model) {
+		text += " " + s.Hash
 	}
 	return text
 }

@@ -26,6 +26,9 @@ type resolver struct {
 // calls properties by their own names, not by aliases, and constants by those
 // that they have now. Settings without effect are listed in spec.Warnings.
 func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
+	if specfile.IsModule(spec.Model) {
+		return s.resolveModule(spec)
+	}
 	r := &resolver{suite: s, spec: spec}
 	entry, ok := s.Models.Find(spec.Model)
 	if !ok {
@@ -33,6 +36,7 @@ func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	}
 	spec.Warnings = nil
 	r.problems = spec.Adopt(entry.Variants().Key())
+	r.refuseModuleKeys()
 	r.current(entry)
 	given := maps.Clone(spec.Set)
 	r.variant(entry)
@@ -235,6 +239,10 @@ func currentName(entry registry.Entry, name string) string {
 // Override gives constants of a spec other values, by their present names or
 // former ones; place says where a value comes from.
 func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place func(name string) string) error {
+	if specfile.IsModule(spec.Model) { // Loading the module validates the values.
+		maps.Copy(spec.Set, values)
+		return nil
+	}
 	entry, ok := s.Models.Find(spec.Model)
 	if !ok {
 		return nil // Resolve complains of that
@@ -342,7 +350,11 @@ func (r *resolver) property(path, name string) (registry.Property, bool) {
 	p, ok := r.vocabulary.Property(name)
 	if !ok {
 		known := append(r.vocabulary.PropertyNames(), model.DeadlockName)
-		r.complain(path, "%s has no property %q%s; see mc list properties", r.spec.Model, name, model.Nearest(name, known))
+		if specfile.IsModule(r.spec.Model) {
+			r.complain(path, "%s is not checked%s; add it to the configuration as an INVARIANT or PROPERTY", name, model.Nearest(name, known))
+		} else {
+			r.complain(path, "%s has no property %q%s; see mc list properties", r.spec.Model, name, model.Nearest(name, known))
+		}
 	}
 	return p, ok
 }

@@ -60,6 +60,7 @@ func readTrace(file string) (*traces.File, error) {
 	if err != nil {
 		return nil, &specfile.Problem{Place: specfile.Place{File: file}, Message: "is not a valid trace: " + err.Error()}
 	}
+	f.SetPath(file)
 	return f, nil
 }
 

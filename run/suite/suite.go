@@ -31,6 +31,10 @@ type Suite struct {
 	// Skipped, if set, receives the entries of a directory that Find did not read
 	// although they could have been specs. kind describes them in the plural.
 	Skipped func(kind string, files []string)
+
+	// Print and Warn, if set, receive the output and the warnings of TLA+ specifications.
+	// Different specifications may call them concurrently.
+	Print, Warn func(text string)
 }
 
 // listing is where all names of a kind are, as the end of a sentence.

@@ -19,10 +19,20 @@ const (
 	IO           Code = 74 // the disk, or a checkpoint on it
 	Fault        Code = 75 // the model failed, or a trace's steps are not what it does
 	Interrupted  Code = 130
+
+	// The codes of errors in TLA+ specifications, which are those of TLC.
+	Assumption     Code = 10
+	Assertion      Code = 14
+	InvariantFault Code = 76
+	LivenessFault  Code = 77
+	BadModule      Code = 150
+	BadConfig      Code = 151
+	TooLarge       Code = 152
 )
 
 // precedence lists the codes from the one that wins when several things fail.
-var precedence = []Code{Usage, IO, Fault, Interrupted, Safety, Liveness, Deadlock, Unmet, Inconclusive, OK}
+var precedence = []Code{Usage, BadModule, BadConfig, IO, Fault, InvariantFault, LivenessFault, TooLarge, Interrupted,
+	Assumption, Assertion, Safety, Liveness, Deadlock, Unmet, Inconclusive, OK}
 
 // meanings are the codes in ascending order, each with what it says.
 var meanings = []struct {
@@ -33,12 +43,19 @@ var meanings = []struct {
 	{Unmet, "a result differed from the expectation, and no more specific code applies"},
 	{Usage, "invalid flag, spec or trace file"},
 	{Inconclusive, "inconclusive: the search stopped at a limit"},
+	{Assumption, "an ASSUME of a TLA+ specification is false or cannot be evaluated"},
 	{Deadlock, "unexpected deadlock"},
 	{Safety, "unexpected violation of an invariant or action property"},
-	{Liveness, "unexpected violation of a liveness property"},
+	{Liveness, "unexpected violation of a liveness property; in a TLA+ specification, also of an action property"},
+	{Assertion, "an Assert in a TLA+ specification failed"},
 	{IO, "disk error, damaged run directory, or output that could not be written"},
 	{Fault, "error in the model, or a trace that does not match the model"},
+	{InvariantFault, "an invariant of a TLA+ specification cannot be evaluated"},
+	{LivenessFault, "a PROPERTY or fairness condition of a TLA+ specification cannot be evaluated"},
 	{Interrupted, "interrupted; partial results are printed"},
+	{BadModule, "a TLA+ module has a syntax error or a semantic error"},
+	{BadConfig, "a TLC configuration is invalid, or the TLA+ specification uses an unsupported feature"},
+	{TooLarge, "a TLA+ specification exceeds a limit on size or nesting"},
 }
 
 // Codes are all codes in ascending order.

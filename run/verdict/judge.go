@@ -94,6 +94,17 @@ func violation(p *report.Property) Code {
 	return breaches[p.Kind]
 }
 
+// OfSimulation returns the code for the unexpected violations of a simulation, by their kinds.
+func OfSimulation(s *report.Simulation) Code {
+	code := OK
+	for _, p := range s.Properties {
+		if p.Found && !p.Expected {
+			code = Worse(code, violation(&report.Property{Kind: p.Kind}))
+		}
+	}
+	return code
+}
+
 // expected compares a verdict with the one that was announced.
 func expected(p *report.Property, e specfile.Expectation, exhaustive, strict bool) Finding {
 	got := p.Verdict

@@ -1,10 +1,12 @@
 package tell
 
 import (
+	"io"
 	"strings"
 
 	"mc/model"
 	"mc/term"
+	"mc/traces"
 	"mc/traces/internal/tlatext"
 )
 
@@ -57,4 +59,12 @@ func (t *teller) lastState() {
 		t.variables(t.f.Last().View)
 		t.line("")
 	}
+}
+
+// Behavior prints only the states and steps of a TLA+ trace.
+func Behavior(w io.Writer, f *traces.File, o Options) error {
+	t := newTeller(f, o)
+	t.behavior()
+	_, err := w.Write(t.out.Bytes())
+	return err
 }

@@ -1,0 +1,71 @@
+package report
+
+// This file words what is specific to a TLA+ specification.
+
+import (
+	"slices"
+	"strings"
+
+	"mc/explorer"
+	"mc/model"
+)
+
+// Module describes the TLA+ specification of a run.
+type Module struct {
+	Path        string   `json:"path"`
+	Config      string   `json:"config"`
+	Assumptions int      `json:"assumptions"`           // the number that were checked
+	NoBehavior  bool     `json:"no_behavior,omitempty"` // the configuration names no SPECIFICATION or INIT
+	Symmetry    string   `json:"symmetry,omitempty"`
+	View        string   `json:"view,omitempty"`
+	Constraints []string `json:"constraints,omitempty"`
+	Skipped     []string `json:"skipped,omitempty"` // properties of the configuration that were not checked
+}
+
+// onlyAssumptions reports whether the model has no states to search.
+func (o *Outcome) onlyAssumptions() bool { return o.Module != nil && o.Module.NoBehavior }
+
+// assumptions is the verdict of a model without states.
+func (m *Module) assumptions() string {
+	if m.Assumptions == 0 {
+		return "nothing to check: the configuration names no behavior, and the module has no assumptions"
+	}
+	return clause(m.Assumptions, "assumption", model.Holds)
+}
+
+// moduleSetup prints the files and the settings of a TLA+ specification.
+func (t *writer) moduleSetup() {
+	m := t.Outcome.Module
+	t.labeled("module " + m.Path + ", configuration " + m.Config)
+	var constants []string
+	for _, c := range t.Outcome.Constants {
+		if strings.HasPrefix(c.Text, "<-") {
+			constants = append(constants, c.Name+" "+c.Text)
+		} else if c.Text != c.Name { // A model value of the same name carries no information.
+			constants = append(constants, c.Name+" = "+c.Text)
+		}
+	}
+	for _, line := range [][2]string{
+		{"constants", strings.Join(constants, ", ")}, {"constraints", strings.Join(m.Constraints, ", ")},
+		{"symmetry", m.Symmetry}, {"view", m.View}, {"disabled actions", strings.Join(t.Subject.Without, ", ")},
+	} {
+		if line[1] != "" {
+			t.row(line[0]+": ", line[1])
+		}
+	}
+}
+
+// undecided reports whether p is open only because the search stopped at the first violation.
+func (p *Property) undecided() bool {
+	return p.Verdict == model.Inconclusive && p.Witness == explorer.StoppedAtFirst
+}
+
+// undecidedNames lists the properties that the first violation left open.
+func (o *Outcome) undecidedNames() (names []string) {
+	for p := range slices.Values(o.Properties) {
+		if p.undecided() {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,82 @@
+package cli
+
+// This file holds the flags of TLA+ specifications.
+
+import (
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"mc/run/specfile"
+)
+
+// moduleFlags select the files of a TLA+ specification.
+type moduleFlags struct {
+	Config  string   `placeholder:"FILE" help:"TLC configuration file for a TLA+ module. Default: Spec.cfg for the module Spec.tla."`
+	Library []string `sep:"none" placeholder:"DIR" help:"Also search this directory for the modules that a TLA+ module imports. Repeatable."`
+}
+
+// libraries returns the directories of --library, which may be lists as in PATH.
+func (f *moduleFlags) libraries() (dirs []string) {
+	for _, list := range f.Library {
+		dirs = append(dirs, filepath.SplitList(list)...)
+	}
+	return dirs
+}
+
+func (f *moduleFlags) apply(s *specfile.Spec) {
+	if f.Config != "" {
+		s.Config = configPath(f.Config, s.Model)
+		s.Override("config", "--config "+f.Config)
+	}
+	if len(f.Library) > 0 {
+		s.Library = slices.Concat(f.libraries(), s.Library)
+		s.Override("library", "--library "+f.Library[0])
+	}
+}
+
+// configPath finds a configuration as TLC does: the extension is optional, and the
+// path may be relative to the module.
+func configPath(given, module string) string {
+	for _, path := range []string{given, given + ".cfg"} {
+		for _, candidate := range []string{path, filepath.Join(filepath.Dir(module), path)} {
+			if onDiskOnly(candidate) != "" && !isDirectory(candidate) {
+				return candidate
+			}
+		}
+	}
+	return given
+}
+
+func (f *moduleFlags) words() (words []string) {
+	if f.Config != "" {
+		words = append(words, "--config", quoted(f.Config))
+	}
+	for _, dir := range f.Library {
+		words = append(words, "--library", quoted(dir))
+	}
+	return words
+}
+
+// connectModules sends the output of Print to out, and warnings to standard error.
+func (w *world) connectModules(out io.Writer) {
+	var mutex sync.Mutex
+	line := func(to io.Writer, prefix string) func(string) {
+		return func(text string) {
+			mutex.Lock()
+			defer mutex.Unlock()
+			fmt.Fprintln(to, prefix+text)
+		}
+	}
+	w.Print, w.Warn = line(out, ""), line(w.err, "mc: warning: ")
+}
+
+// refuseModule returns an error if a feature that needs a Go model is applied to a TLA+ specification.
+func refuseModule(s *specfile.Spec, feature, remedy string) error {
+	if !specfile.IsModule(s.Model) {
+		return nil
+	}
+	return usage("%s: TLA+ specifications do not support %s; %s", s.Model, feature, remedy)
+}

@@ -1,0 +1,30 @@
+package cure
+
+import (
+	"mc/model/tla"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+// moduleOf loads the TLA+ specification of a trace, in its current form.
+func moduleOf(f *traces.File) (registry.Entry, error) {
+	source, err := f.Source.Find()
+	if err != nil {
+		return nil, err
+	}
+	return LoadModule(source, f)
+}
+
+// LoadModule loads a TLA+ specification with the property of f, whether or not the
+// configuration lists that property.
+func LoadModule(source *traces.Source, f *traces.File) (registry.Entry, error) {
+	o := tla.Options{Config: source.Config, Library: source.Library, Set: source.Set}
+	if f.Property.Name != "" {
+		o.Check = []string{f.Property.Name}
+	}
+	module, err := tla.Load(source.Module, o)
+	if err != nil {
+		return nil, err
+	}
+	return registry.OfModule(module), nil
+}

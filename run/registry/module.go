@@ -1,0 +1,71 @@
+package registry
+
+import (
+	"errors"
+	"slices"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/schedule"
+	"mc/model/tla"
+	"mc/report"
+	"mc/traces"
+)
+
+// OfModule returns the entry for a loaded TLA+ specification.
+func OfModule(spec *tla.Spec) Entry {
+	return &entry{template: spec.Template(), language: schedule.PlainSystem(), module: spec}
+}
+
+// Module returns the TLA+ specification of an entry, or nil if the model is written in Go.
+func Module(e Entry) *tla.Spec {
+	if own, ok := e.(*entry); ok {
+		return own.module
+	}
+	return nil
+}
+
+// EvaluationError reports an expression of a TLA+ specification that has no value.
+type EvaluationError struct {
+	Err error
+
+	// Trace leads to the state in which the evaluation failed. It is nil for an error in Init.
+	Trace *traces.File
+
+	// Violated names the properties that were found violated before the error.
+	Violated []string
+}
+
+func (e *EvaluationError) Error() string { return e.Err.Error() }
+
+func (e *EvaluationError) Unwrap() error { return e.Err }
+
+// withTrace converts a failure of an interpreted model to an EvaluationError.
+// It returns other errors unchanged.
+func withTrace(m *core.System, job Job, constants map[string]string, err error) error {
+	failure, ok := errors.AsType[*core.Failure](err)
+	if !ok {
+		return err
+	}
+	out := &EvaluationError{Err: failure.Err, Violated: failure.Violated}
+	if failure.Path != nil {
+		// The error matters more than its trace, so a trace that cannot be recorded is omitted.
+		out.Trace, _ = traces.RecordSystem(m, failure.Path, traces.Meta{
+			MC: job.Version, Spec: job.Spec, Constants: constants, Without: job.Without, Verdict: model.Inconclusive})
+	}
+	return out
+}
+
+// describeModule returns what a report says about a TLA+ specification, or nil for another model.
+func (e *entry) describeModule(job Job) *report.Module {
+	s := e.module
+	if s == nil {
+		return nil
+	}
+	m := &report.Module{Path: s.Files()[0], Config: s.Config(), Assumptions: s.Assumptions(), NoBehavior: !s.HasBehavior(),
+		View: s.View(), Constraints: slices.Concat(s.Constraints(), s.ActionConstraints()), Skipped: s.Skipped()}
+	if job.Options.Symmetry {
+		m.Symmetry = s.Symmetry()
+	}
+	return m
+}

@@ -1,0 +1,110 @@
+package suite
+
+// This file finds and resolves the specs of TLA+ modules.
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/model"
+	"mc/model/tla"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+func isFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir()
+}
+
+// moduleOfConfig returns the spec for a TLC configuration, whose module has the same name.
+func moduleOfConfig(config string) (*specfile.Spec, error) {
+	module := strings.TrimSuffix(config, filepath.Ext(config)) + ".tla"
+	if !isFile(module) {
+		return nil, &specfile.Problem{Place: specfile.Place{File: config},
+			Message: fmt.Sprintf("is a TLC configuration, and %s does not exist; name the module, and this file as its configuration", module)}
+	}
+	spec := specfile.ForModule(module)
+	spec.Config = config
+	return spec, nil
+}
+
+// resolveModule is Resolve for a spec whose model is a TLA+ module. The configuration
+// supplies the properties and the symmetry, unless the spec names its own.
+func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
+	r := &resolver{suite: s, spec: spec, problems: spec.Adopt("")}
+	if r.refuseGoFeatures(); len(r.problems) > 0 {
+		return nil, r.problems.Err()
+	}
+	module, err := tla.Load(spec.Model, tla.Options{Config: spec.Config, Library: spec.Library, Set: spec.Set, Check: spec.Check,
+		Print: s.Print, Warn: s.Warn})
+	if err != nil {
+		return nil, err
+	}
+	for _, warning := range module.Warnings() {
+		if s.Warn != nil {
+			s.Warn(warning)
+		}
+	}
+	spec.Sources = module.Files()
+	spec.Hash = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(spec.Text+module.Digest())))
+	if spec.Check == nil {
+		spec.Check = module.Checks()
+		if _, expected := spec.Expect[model.DeadlockName]; expected && !slices.Contains(spec.Check, model.DeadlockName) {
+			spec.Check = append(spec.Check, model.DeadlockName)
+		}
+	}
+	switch symmetric := module.Symmetry() != ""; {
+	case spec.Symmetry == specfile.Unset && symmetric:
+		spec.Symmetry = specfile.On
+	case spec.Symmetry == specfile.On && !symmetric:
+		r.complain("symmetry", "%s has no SYMMETRY; add one to the configuration, or turn symmetry off", module.Config())
+	}
+	entry := registry.OfModule(module)
+	if r.vocabulary, err = entry.Vocabulary(spec.Constants()); err != nil {
+		return nil, err
+	}
+	r.check()
+	r.expect()
+	r.without()
+	return entry, r.problems.Err()
+}
+
+// refuseGoFeatures complains about a missing module, and about keys that need a model in Go.
+func (r *resolver) refuseGoFeatures() {
+	spec := r.spec
+	if _, err := os.Stat(spec.Model); errors.Is(err, os.ErrNotExist) {
+		r.complain("model", "the module %s does not exist; check the path", spec.Model)
+	}
+	for _, q := range spec.Questions {
+		r.complain(specfile.QuestionPath(q.Name), "a TLA+ specification does not support mc's predicates; define an invariant in the module")
+	}
+	for _, key := range []struct {
+		name, remedy string
+		given        bool
+	}{
+		{"steps", "replay a saved trace instead", spec.Steps != nil || spec.Clock != nil},
+		{"init", "edit the initial predicate instead", spec.Init != nil},
+		{"fairness", "put the fairness conditions in the SPECIFICATION", spec.Fairness != ""},
+		{"liveness", "list the property under PROPERTY in the configuration", spec.Liveness != nil},
+	} {
+		if key.given {
+			r.complain(key.name, "a TLA+ specification does not support %s; %s", key.name, key.remedy)
+		}
+	}
+}
+
+// refuseModuleKeys complains about keys that need a TLA+ module.
+func (r *resolver) refuseModuleKeys() {
+	if r.spec.Config != "" {
+		r.complain("config", "only a TLA+ module has a configuration, and %s is a model in Go; remove config", r.spec.Model)
+	}
+	if r.spec.Library != nil {
+		r.complain("library", "only a TLA+ module has a search path, and %s is a model in Go; remove library", r.spec.Model)
+	}
+}
