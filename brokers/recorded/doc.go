@@ -4,4 +4,8 @@
 //	go test ./brokers/recorded -v
 //
 // testdata has them packed, a folder each; docs/operations.md says what they are.
+//
+// mc must accept each recording and identify its lost records. The tests also corrupt
+// recordings in 15 ways to check that mc detects inconsistencies. mc can miss one such
+// corruption: a delayed timestamp that follows several seconds without log lines.
 package recorded

@@ -15,4 +15,10 @@
 //
 // What has no room is refused by a panic, which an engine reports with the rule
 // that caused it: nothing is cut silently.
+//
+// Set operations return a new set, whereas queue operations modify the queue in place.
+// An empty Option sorts before any other value.
+//
+// The engine checks a state constraint only after each step. A queue that the
+// constraint limits to N items therefore needs N+1 slots.
 package small

@@ -13,4 +13,9 @@
 // searches every combination of one fault, two faults, and so on (sweep.go). Each
 // counterexample is attributed to a risk whose fix removes it, and the search goes on
 // with that fix applied (cause.go).
+//
+// The search uses one record at first. If it finds no loss, it tries two records. The
+// report gives the source of each setting's value. If the settings do not say whether
+// an optional feature such as ELR is enabled, both cases are assessed, and a loss in
+// either case counts as a loss.
 package assess

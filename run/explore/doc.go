@@ -12,4 +12,9 @@
 // Questions and answers are values of JSON (protocol.go). Two carriers bring
 // them: a browser's worker that runs the engine as WebAssembly, and a server on
 // loopback, which answers only its own page. The pages are the same.
+//
+// In the page, a number key runs an action and the arrow keys move through the trace.
+// The page loads nothing from other servers. Its layout adapts to phones
+// (docs/explorer/step-by-step-narrow.png), and fits five brokers on wide and narrow
+// screens (docs/explorer/five-brokers.png, docs/explorer/five-brokers-narrow.png).
 package explore

@@ -14,4 +14,29 @@
 // is told in them, scale.go which offsets are told apart where there are more than the model
 // has, rescale.go the lines in these, files.go what files held, ways.go what each step shows,
 // stale.go which lines tell nothing new.
+//
+// # Assumptions
+//
+//   - All brokers share one clock. A broker logs events of the same type in the order
+//     in which they happened. Events of different types may be logged up to 250 ms out
+//     of order.
+//   - A broker may apply a metadata change up to one second after receiving it. A
+//     broker may take two seconds to learn that it is unfenced.
+//   - A broker that resumes after a pause may process requests that were sent during
+//     the pause.
+//   - A crash happens between the broker's last log line and its restart. If the broker
+//     restarts with fewer records, the crash was a power failure.
+//   - At most 16 model steps occur between two log lines. mc infers the unlogged steps
+//     and reports how many there are. The real cluster may have taken different steps.
+//   - After every metadata record, the cluster and the model must agree on the leader,
+//     leader epoch, ISR, ELR and last known leader.
+//   - The timestamps of the file snapshots in steps.jsonl may be off by 100 ms, or by
+//     more for stopped or paused brokers. mc checks at most 15 updates of high
+//     watermark checkpoints per recording.
+//
+// # Long logs
+//
+// If a log has more records than the model can hold, each group of consecutive records
+// is represented by its last record. A new group begins wherever a leader epoch starts
+// or a follower truncates. The output maps model offsets to real offsets.
 package recording

@@ -19,4 +19,11 @@
 //
 // The search is incomplete, and its failure proves nothing. Only the rules in
 // contradiction.go report that the logs contradict the protocol.
+//
+// # Limits
+//
+// A window can have at most 5 brokers, 7 leader epochs, 20 distinct offsets and 500
+// changes. A larger window is reported as "not modelled". By default, the search
+// explores at most 200,000 states across all windows; mc validate --places changes that
+// limit. These limits do not affect the data-loss verdict.
 package windows
