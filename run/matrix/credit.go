@@ -20,8 +20,8 @@ var credits = []Credit{Own, Part, Other, Unowned, Scenario, Open}
 // words are what is said of so many cells.
 func (c Credit) words() string {
 	return map[Credit]string{
-		Own: "caused by the tested bug", Part: "needing more than one fix", Other: "caused by a different bug", Scenario: "caused by configuration",
-		Open: "with no known fix", Unowned: "in scenarios that test no specific fix",
+		Own: "caused by the targeted bug", Part: "needing more than one fix", Other: "caused by a different bug", Scenario: "caused by a setting of the scenario",
+		Open: "with no known fix", Unowned: "in scenarios that specify no fix",
 	}[c]
 }
 

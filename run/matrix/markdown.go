@@ -39,8 +39,15 @@ func (t *Table) Markdown(w io.Writer) error {
 		}
 		fmt.Fprintf(out, "* %s\n", line)
 	}
-	for i, reason := range v.shownNotes() {
-		fmt.Fprintf(out, "* [%d] %s\n", i+1, assignment.ReplaceAllString(reason, "`$0`"))
+	for i, reason := range v.noteTexts() {
+		lines := strings.Split(assignment.ReplaceAllString(reason, "`$0`"), "\n")
+		fmt.Fprintf(out, "* [%d] %s\n", i+1, lines[0])
+		for _, line := range lines[1:] {
+			if !listItem.MatchString("\n" + line) {
+				out.WriteString("\n") // Without a blank line, the text would continue the last item.
+			}
+			fmt.Fprintf(out, "  %s\n", line)
+		}
 	}
 	v.scenarios(out)
 	text := strings.ReplaceAll(out.String(), "\n\n\n", "\n\n")
@@ -75,11 +82,11 @@ func (v *view) scenarios(out *strings.Builder) {
 	if len(v.Rows) == 0 {
 		return
 	}
-	out.WriteString("\nThe scenarios:\n\n| spec | description | property checked | search bounds |\n|---|---|---|---|\n")
+	out.WriteString("\nThe scenarios:\n\n| scenario | spec | description | property checked | bounds that limited the search |\n|---|---|---|---|---|\n")
 	for _, r := range v.rows() {
 		others := slices.DeleteFunc(slices.Clone(display.Refs(r.Refs)), func(ref string) bool { return strings.HasPrefix(r.Title, ref+":") })
 		title := strings.ReplaceAll(wording.Title(r.Spec, strings.TrimSuffix(r.Title, "."))+refs(others), "|", "\\|")
-		fmt.Fprintf(out, "| `%s` | %s | `%s` | %s |\n", r.Spec, title, r.Property, v.aliased(r.within()))
+		fmt.Fprintf(out, "| %s | `%s` | %s | `%s` | %s |\n", v.name(r), r.Spec, title, r.Property, v.aliased(r.within()))
 	}
 }
 

@@ -254,7 +254,7 @@ func (t *Table) legend() (lines []string) {
 		{Violated, t.violatedLegend()},
 		{string(model.Reached), "reachable in n: the shortest trace to the goal has n steps."},
 		{string(model.Unreachable), "unreachable: an exhaustive search of the scenario did not reach the goal."},
-		{Waits, "waits: inconclusive. Progress stops only in traces that reach one of the model's bounds, so a real cluster might continue. The cell's footnote names the bound."},
+		{Waits, "waits: inconclusive. Progress stops only in traces that reach one of the model's bounds. A real cluster has no such bound and might continue. The cell's footnote names the bound."},
 		{Bound, t.boundLegend()},
 		{NotApplicable, "n/a: the scenario does not apply to this version. The cell's footnote gives the reason."},
 	} {
@@ -276,7 +276,7 @@ func (t *Table) holdsLegend() string {
 func (t *Table) violatedLegend() string {
 	plain := "violated in n: the shortest counterexample has n steps."
 	if t.ofRuns() {
-		plain += " For a liveness property, n+m means n steps followed by a cycle of m steps that repeats forever. If m is 0, the system stays in its final state forever. For a liveness property, a shorter counterexample may exist."
+		plain += " For a liveness property, the cell shows n+m, which means n steps followed by a cycle of m steps that repeats forever. If m is 0, the system stays in its final state forever. A liveness counterexample is not always the shortest one."
 	}
 	counts := t.Credits()
 	all, words := 0, []string{}
@@ -298,7 +298,7 @@ func (t *Table) violatedLegend() string {
 	if all == 1 {
 		noun = "violation"
 	}
-	return fmt.Sprintf("%s A violation without a footnote is caused by the bug in the row's title. The table has %d %s: %s.",
+	return fmt.Sprintf("%s If a violation has no footnote, its cause is the bug that the scenario targets. The table has %d %s: %s.",
 		plain, all, noun, strings.Join(words, ", "))
 }
 

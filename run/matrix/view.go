@@ -243,16 +243,31 @@ func (v *view) recordedLegend() string {
 // aliased renames the constants in generated text for display.
 func (t *Table) aliased(text string) string { return wording.Text(wording.ModelOf(t.Impacts), text) }
 
-// shownNotes returns the numbered notes for display.
-func (v *view) shownNotes() (notes []string) {
-	model, cells := wording.ModelOf(v.Impacts), map[string]Cell{}
+// shownNotes returns the numbered notes for display, each on one line.
+func (v *view) shownNotes() []string {
+	notes := v.noteTexts()
+	for i, note := range notes {
+		notes[i] = oneLine(note)
+	}
+	return notes
+}
+
+// noteTexts returns the numbered notes, with a line for each item of a list.
+func (v *view) noteTexts() (notes []string) {
+	cells, rows := map[string]Cell{}, map[string][]string{}
 	for _, r := range v.Rows {
+		name := v.name(r)
 		for _, c := range r.Cells {
-			cells[c.note()] = c
+			note := c.note()
+			cells[note] = c
+			if !slices.Contains(rows[note], name) {
+				rows[note] = append(rows[note], name)
+			}
 		}
 	}
 	for _, note := range v.notes {
-		notes = append(notes, v.aliased(cells[note].noteFor(model)))
+		f := footnote{model: wording.ModelOf(v.Impacts), rows: rows[note], table: v.Table}
+		notes = append(notes, v.aliased(f.text(cells[note])))
 	}
 	return notes
 }

@@ -73,11 +73,29 @@ func meant(table *Table) shown {
 	for _, r := range table.Rows {
 		row := map[string]string{}
 		for j, c := range r.Cells {
-			row[table.Columns[j].Name] = c.full()
+			who := citing(table, c)
+			row[table.Columns[j].Name] = strings.NewReplacer("this scenario", who, "This scenario", capital(who)).Replace(c.full())
 		}
 		out[table.Label(r)] = row
 	}
 	return out
+}
+
+// citing is how a numbered footnote refers to the scenarios that have a cell with the same note as c.
+func citing(table *Table, c Cell) string {
+	specs := map[string]bool{}
+	for _, r := range table.Rows {
+		if slices.ContainsFunc(r.Cells, func(d Cell) bool { return d.note() == c.note() }) {
+			specs[r.Spec] = true
+		}
+	}
+	switch names := slices.Sorted(maps.Keys(specs)); len(names) {
+	case 1:
+		return "the scenario named " + names[0]
+	case 2, 3:
+		return "each of the scenarios " + series(names, " and ")
+	}
+	return "each scenario that cites this footnote"
 }
 
 // numbers of notes and marks behind a cell's text.
@@ -231,6 +249,9 @@ func TestRenderersSayTheCells(t *testing.T) {
 			}
 			table.OnlyDiffering()
 			maps.DeleteFunc(wantClaims, func(claim string, _ map[string]string) bool { return !slices.Contains(differ, labels[claim]) })
+			for claim := range wantClaims {
+				wantClaims[claim] = claims(table)[claim] // footnotes name only the remaining scenarios
+			}
 			want = meant(table) // a label is shorter where there is nothing to tell apart
 			if len(want) != len(differ) || table.Alike != all-len(differ) {
 				t.Fatalf("%d rows and %d alike; those that differ are %q", len(want), table.Alike, differ)
