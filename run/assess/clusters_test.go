@@ -127,8 +127,8 @@ func TestKnownScenarios(t *testing.T) {
 		{"3.7", "1 disk failure, 1 election", "recreated empty"},
 		{"2.8.0", "", "diverged follower's fetch; fetcher truncates the log; does not advance after an ISR shrink; gets an error although"},
 		{"2.1.1 flush.messages=1", "", "Log recovery drops leader epoch 0"},
-		{"2.0", "", "joins the ISR at a new leader's stale high watermark; last ISR member"},
-		{"4.3" + withELR, "2 power failures, 3 fences", "1. Power failures exceed"},
+		{"2.0", "", "joins the ISR by reaching a new leader's stale high watermark; last ISR member"},
+		{"4.3" + withELR, "2 power failures, 3 fences", "1. At least min.insync.replicas brokers lose power"},
 		{"4.0", "", "1. A power failure on the last ISR member; Assumed: eligible.leader.replicas.version=0"},
 		{"4.3", "", "with eligible.leader.replicas.version=0, an avoidable loss exists; Otherwise: A power failure on the last"},
 	} {

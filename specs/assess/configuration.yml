@@ -51,7 +51,7 @@ settings:
 
 idle:
   - names: [offsets.topic.replication.factor, transaction.state.log.replication.factor, transaction.state.log.min.isr]
-    why: this setting applies only to an internal topic; to assess that topic, set replication.factor and min.insync.replicas
+    why: this setting applies only to an internal topic; to assess that topic, pass its values as replication.factor and min.insync.replicas
   - names: [replica.lag.time.max.ms, broker.session.timeout.ms, zookeeper.session.timeout.ms, broker.heartbeat.interval.ms]
     why: the model has no clock; use --survive to set how many times followers can time out and broker sessions can expire
   - names: [num.replica.fetchers, replica.fetch.max.bytes, replica.fetch.wait.max.ms, replica.fetch.min.bytes,
@@ -59,12 +59,12 @@ idle:
             log.flush.scheduler.interval.ms, replica.high.watermark.checkpoint.interval.ms]
     why: this setting affects only timing, and mc already checks events in every possible order
   - names: [enable.idempotence, transactional.id, retries, delivery.timeout.ms, request.timeout.ms]
-    why: the assessment models a producer that sends one record at a time; see mc explain idempotence and mc explain transactions
+    why: the assessment models a simple producer that sends one record at a time, without retries or transactions; see mc explain idempotence and mc explain transactions
   - names: [log.retention.ms, log.retention.hours, log.retention.bytes, retention.ms, retention.bytes, cleanup.policy,
             log.cleanup.policy, remote.storage.enable, remote.log.storage.system.enable]
     why: the assessment covers data loss in replication, not record deletion; see mc explain retention
   - names: [controlled.shutdown.enable, auto.leader.rebalance.enable, leader.imbalance.check.interval.seconds]
-    why: use --survive to choose how many controlled shutdowns and leader changes to check
+    why: mc treats controlled shutdowns and leader changes as faults; use --survive to choose how many can occur
 
 events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}

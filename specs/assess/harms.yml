@@ -219,7 +219,7 @@
     - {set: {fence_min_isr_change: "on"}, name: fence the change, proposed: true, says: a change of min.insync.replicas raises the partition epoch}
 
 - name: expansion-on-stale-high-watermark
-  title: A follower joins the ISR at a new leader's stale high watermark
+  title: A follower joins the ISR by reaching a new leader's stale high watermark
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -268,7 +268,7 @@
     - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
 
 - name: expansion-with-new-broker-epoch
-  title: An ISR expansion names the broker epoch of a follower that has just restarted
+  title: A follower restarts during its ISR expansion and joins without its records
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -318,7 +318,7 @@
     keeps a diverged log.
 
 - name: missed-truncation
-  title: A follower does not truncate when the same leader returns
+  title: A follower skips truncation when its previous leader is re-elected
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -403,7 +403,7 @@
     A failed append leaves a record in the segment file. The next record gets the same offset.
 
 - name: zombie-controller
-  title: A deposed controller overwrites an election
+  title: A deposed controller overwrites the result of a leader election
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -448,7 +448,7 @@
     - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
 
 - name: min-isr-lowered
-  title: A change of min.insync.replicas leaves a record unprotected
+  title: After min.insync.replicas changes, one broker failure can lose a record
   property: acked-all-never-lost
   needs: [min_isr_changes, "min_insync_replicas>1", lossy_crashes or disk_replacements]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
@@ -513,7 +513,7 @@
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
 
 - name: crashes-leave-one-isr-member
-  title: Crashes shrink the ISR to a broker that loses power
+  title: Crashes leave one broker in the ISR, and that broker loses power
   property: acked-all-never-lost
   needs: [elr=off, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
@@ -525,7 +525,7 @@
     - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
 
 - name: more-power-failures-than-elr-carries
-  title: Power failures exceed min.insync.replicas - 1
+  title: At least min.insync.replicas brokers lose power
   property: acked-all-never-lost
   behind: [last-replica-loses-its-tail]
   spec: v17-two-lossy-crashes
