@@ -22,20 +22,21 @@ type cover struct {
 // coverage has every rule of the model once.
 var coverage = []cover{
 	{"Produce", compared, "The harness calls `Partition.appendRecordsToLeader` with each acks setting."},
-	{"Fetch", compared, "The harness runs the fetcher's `doWork` until the leader responds. To imitate a delayed fetch, " +
-		"the harness makes the leader read its log a second time before responding."},
+	{"Fetch", compared, "The harness runs the fetcher's `doWork` until the leader responds. Kafka reads the log again when it completes a fetch that was waiting, so the harness also makes the " +
+		"leader read twice before it responds."},
 	{"FetchEarly", compared, "The harness runs a fetch, and the leader responds immediately instead of waiting for more records."},
 	{"FetchWaits", compared, "The harness completes a delayed fetch by calling `readFromLog` a second time."},
 	{"Respond", compared, "The harness lets the fetcher's `doWork` process the response."},
 	{"Learn", compared, "The harness gives the broker the latest partition metadata (`ReplicaManager.applyDelta`) and topic " +
 		"configuration."},
-	{"LearnOlder", compared, "The harness gives the broker an older version of the partition metadata and withholds the newer versions."},
+	{"LearnOlder", compared, "The harness gives the broker an intermediate version of the partition metadata and withholds the latest " +
+		"version."},
 	{"ProposeShrink", compared, "The harness marks the followers as lagging, then calls `Partition.maybeShrinkIsr`."},
 	{"LagTimeout", compared, "The harness marks the follower as lagging."},
-	{"AlterPartition", compared, "The harness calls `ReplicationControlManager.alterPartition` and replays the resulting records."},
+	{"AlterPartition", compared, "The harness calls `ReplicationControlManager.alterPartition` and applies the resulting metadata records to the controller."},
 	{"LateAlterPartition", compared, "The harness delivers a stopped broker's AlterPartition request and discards the response."},
 	{"AlterPartitionAnswer", compared, "The harness calls the request's `onComplete` handler in `DefaultAlterPartitionManager`."},
-	{"LoseAnswer", compared, "The harness completes the AlterPartition request with an error, so the sender schedules a retry."},
+	{"LoseAnswer", compared, "The harness completes the AlterPartition request with an error, so the leader schedules a retry."},
 	{"Resend", compared, "The harness runs the scheduled `send-alter-partition` task."},
 	{"Fence", compared, "The harness calls `handleBrokerFenced`."},
 	{"Unfence", compared, "The harness calls `handleBrokerUnfenced`."},
@@ -47,14 +48,15 @@ var coverage = []cover{
 	{"Reassign", compared, "The harness calls `alterPartitionReassignments`, which starts or replaces a reassignment. " +
 		"The harness then runs the periodic task `maybeElectUncleanLeaders`."},
 	{"ReassignOrdered", compared, "The harness makes the same calls as for Reassign, with the replicas in the given order."},
-	{"CancelReassignment", compared, "The harness calls `alterPartitionReassignments` without a target. The model omits " +
-		"cancellations that need an unclean election."},
+	{"CancelReassignment", compared, "The harness cancels the reassignment by calling `alterPartitionReassignments` without target replicas. " +
+		"The model never cancels a reassignment if the cancellation would require an unclean leader election."},
 	{"ElectUnclean", compared, "The harness calls `electLeaders` with the election type UNCLEAN."},
-	{"ReplaceDisk", compared, "The harness stops the broker and empties its log directory. The directory keeps its ID, " +
-		"because the model omits directory assignments (KIP-858)."},
-	{"CompleteReassignment", none, "KRaft completes a reassignment as part of an ISR change."},
-	{"StopReplica", none, "KRaft removes replicas through metadata updates."},
-	{"ChangeMinIsr", compared, "The harness calls `incrementalAlterConfigs` on the controller. Brokers later call `updateTopicConfig`."},
+	{"ReplaceDisk", compared, "The harness stops the broker and empties its log directory. The emptied directory keeps its old directory ID, because the model does not track which directory holds " +
+		"a replica (KIP-858)."},
+	{"CompleteReassignment", none, "This action applies only to ZooKeeper mode. The KRaft controller completes a reassignment as part of an " +
+		"ISR change."},
+	{"StopReplica", none, "Kafka 4 has no StopReplica request. A KRaft broker learns from a metadata update that its replica was removed."},
+	{"ChangeMinIsr", compared, "The harness calls `incrementalAlterConfigs` on the controller. Each broker applies the new value in a later step, through `updateTopicConfig`."},
 	{"Kill", compared, "The harness stops the broker. To make the stop look like a crash, it deletes the " +
 		"clean-shutdown file and restores the earlier checkpoint files."},
 	{"LossyCrash", compared, "The harness crashes the broker and truncates its log file to the flushed offset."},
@@ -70,8 +72,8 @@ var coverage = []cover{
 	{"ProduceTimeout", compared, "The harness discards the waiting produce request."},
 	{"Read", compared, "The harness calls `UnifiedLog.read` up to the high watermark."},
 	{"FinishRead", apart, "This action models an old bug in which a consumer reads uncommitted records " +
-		"(`consumer_read_atomic=off`). Kafka 4 does not have the bug, so its reads can differ from the model's. The " +
-		"bug affects only reads that start when the high watermark equals the log end offset."},
+		"(`consumer_read_atomic=off`). Kafka 4 does not have the bug, so Kafka and the model can return different records for this action. They " +
+		"can differ only if the read starts when the high watermark equals the log end offset."},
 	{"ListLatest", compared, "The harness calls `Partition.fetchOffsetForTimestamp`."},
 	{"SwapLog", missing, "The harness cannot move replicas between directories."},
 	{"LoadingCrash", missing, "The harness cannot interrupt log loading."},
@@ -90,11 +92,12 @@ var coverage = []cover{
 	{"OtherLeaves", none, "In Kafka 4, reassigning one partition does not cause errors for the other partitions in the same Fetch request."},
 	{"OtherStopped", none, "In Kafka 4, reassigning one partition does not cause errors for the other partitions in the same Fetch request."},
 	{"DeleteRecords", compared, "The harness calls `Partition.deleteRecordsOnLeader`. In Kafka, deleting records also " +
-		"moves the recovery point, which marks how much of the log is flushed. The model omits that side effect, so Kafka and the model would lose different records in a later power failure. The harness therefore never tests both events in one run."},
+		"moves the recovery point, which marks how much of the log is flushed. The model omits that side effect, so Kafka and the model would lose different records in a later power failure. The harness therefore never combines DeleteRecords with a power failure in one trace."},
 	{"Retain", missing, "The harness does not run log retention."},
 	{"AskLatest", compared, "The harness delivers an out-of-range response, after which the fetcher requests the leader's log end " +
 		"offset."},
-	{"AskEarliest", compared, "The harness returns the leader's log start offset to the waiting fetcher."},
+	{"AskEarliest", compared, "After an out-of-range response, the fetcher asks for the leader's log start offset, and the harness " +
+		"delivers the answer."},
 	{"Copy", missing, "The harness has no remote storage."},
 	{"RetainLocal", missing, "The harness has no remote storage."},
 	{"RetainRemote", missing, "The harness has no remote storage."},

@@ -13,8 +13,7 @@ func (c *catalogue) clientFamily() {
 	reads := c.p.TracksReads()
 	consumed := func(s *State) bool { return s.Ghosts.Consumed.End > 0 }
 	c.always("consumer-repeatable", []string{"K12"}, "",
-		"Reading the same offset twice returns the same record. The current leader also keeps every consumed record at "+
-			"its original offset. To check this property, enable consumer reads (set `reads` above 0).", c.repeatable).Premise = consumed
+		"Reading the same offset twice returns the same record. Every record that a consumer has read must also still be at the same offset in the current leader's log. To check this property, enable consumer reads (set `reads` above 0).", c.repeatable).Premise = consumed
 	c.needs("reads")
 	c.promisedIf(reads)
 	c.always("latest-offset-monotone", []string{"K12b"}, "KIP-207",
@@ -25,14 +24,14 @@ func (c *catalogue) clientFamily() {
 	c.promisedIf(false)
 	acked := func(s *State) bool { return s.Ghosts.AckedAll != 0 }
 	c.step("ack-implies-copies", []string{"K25"}, "KAFKA-15583",
-		"When an acks=all record is acknowledged, at least min.insync.replicas brokers have it. Copies on stopped "+
-			"brokers count. The property does not apply after a power failure. To check this property, enable "+
+		"When an acks=all record is acknowledged, at least min.insync.replicas brokers have it. A broker counts toward this minimum even if it is stopped. The property does not apply after a power failure. To check this property, enable "+
 			"acknowledgment tracking with the `track_acks` constant.",
 		c.ackCopies).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff && c.p.StrictMinIsrHW)
 	c.step("ack-is-own-record", nil, "KAFKA-2960",
-		"An acks=all write is acknowledged only if its own record is committed in a leader's log. A different committed record at the same offset is not enough. "+
+		"A leader acknowledges an acks=all write only if the record from that write is committed. The property is "+
+			"violated if a different record was committed at that offset instead. "+
 			"To check this property, enable acknowledgment tracking with the `track_acks` constant.",
 		c.ackOfRecord).Premise = acked
 	c.needs(acksKept, acksAllSent)
@@ -58,12 +57,14 @@ func (c *catalogue) clientFamily() {
 	c.needs("retries")
 	c.promisedIf(c.p.Idempotence)
 	c.goal("after-append-reachable", []string{"K26"}, "",
-		"A Produce request can fail after its record was appended (NOT_ENOUGH_REPLICAS_AFTER_APPEND). To check "+
+		"mc searches for a state in which a Produce request fails after its record was appended "+
+			"(NOT_ENOUGH_REPLICAS_AFTER_APPEND). To check "+
 			"this property, enable acknowledgment tracking with the `track_acks` constant.",
 		func(s *State) bool { return s.Ghosts.AfterAppend })
 	c.needs(acksKept, acksAllSent)
 	c.goal("produce-refused", nil, "",
-		"A leader can reject an acks=all write because its ISR is below min.insync.replicas (NOT_ENOUGH_REPLICAS).", c.refuses)
+		"mc searches for a state in which a leader rejects acks=all writes because its ISR is below "+
+			"min.insync.replicas (NOT_ENOUGH_REPLICAS).", c.refuses)
 	c.needs(acksAllSent)
 	c.goal("acked-one-lost", nil, "KAFKA-14296",
 		"mc searches for a state in which the current leader lacks a record that was acknowledged with acks=1. Kafka does not guarantee durability for "+

@@ -24,7 +24,7 @@ func (c *catalogue) committedFamily() {
 	c.always("committed-stable", []string{"K01d", "K02"}, "KAFKA-13141",
 		"No two leaders commit different records at one offset.", c.committedStable)
 	c.step("never-truncates-committed", []string{"K27"}, "KIP-101",
-		"A running ISR or ELR member never truncates committed records. A replica is exempt if its log already holds the wrong record at a committed offset. The property does not apply after an unclean election.",
+		"A running ISR or ELR member never truncates committed records. The property exempts a replica whose log already differs from the committed records. The property does not apply after an unclean election.",
 		c.keepsCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords())
 }

@@ -20,7 +20,8 @@ func (c *catalogue) controllerFamily() {
 		"Leader epochs and partition epochs never decrease on the controller or on a running broker. Every new leader "+
 			"epoch also raises the partition epoch.", c.epochsMonotone)
 	c.step("epoch-bumped-only-when-needed", []string{"K29"}, "KAFKA-15021",
-		"The leader epoch never increases without a reason. Valid reasons are a leader change, a leaderless partition, the removal of a replica, and the start or end of a reassignment.", c.bumpNeeded)
+		"The leader epoch increases only when the partition changes or loses its leader, a replica is removed, or "+
+			"a reassignment starts or ends.", c.bumpNeeded)
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",
 		"The controller accepts an ISR change only from the current leader and with the current partition epoch. The "+

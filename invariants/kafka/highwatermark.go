@@ -24,8 +24,7 @@ func (c *catalogue) hwFamily() {
 			"record. The property does not apply after an unclean election.", c.hwWithinEligible)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("hw-within-local-isr", []string{"K03e", "weak-isr"}, "KIP-320",
-		"A leader's high watermark never exceeds the LEO of any replica that the leader considers in sync. Deposed "+
-			"leaders are checked too. Replicas that a reassignment removed are exempt. The property does not apply "+
+		"A leader's high watermark never exceeds the LEO of any replica that the leader considers in sync. mc checks this property for deposed leaders too, but ignores replicas that a reassignment has removed. The property does not apply "+
 			"after a power failure or an unclean election.",
 		c.hwWithinLocal)
 	c.promisedIf(c.fenced())

@@ -13,8 +13,8 @@ func (c *catalogue) hwStepFamily() {
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark never decreases within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"Every offset below a leader's high watermark is committed. A new leader's high watermark may lag behind at first, until it reaches the offset where the leader's epoch starts. From then on, the high watermark must cover every committed record. After an unclean "+
-			"election, the high watermark does not have to cover every committed record.", c.hwBehindCommitted)
+		"Every offset below a leader's high watermark is committed. Once a leader's high watermark reaches the offset where its epoch starts, the high watermark must also be "+
+			"past every committed record. After an unclean election, only the first of these two requirements applies.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
 		"A replica's high watermark never exceeds its log end offset.", c.hwWithinLog)

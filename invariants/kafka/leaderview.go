@@ -18,16 +18,19 @@ func (c *catalogue) leaderViewFamily() {
 			"apply after a power failure.", c.isrRecordedSound)
 	c.promisedIf(c.fenced())
 	c.always("remote-prefix-matches", []string{"K05b"}, "KIP-279, KIP-320",
-		"A leader assumes that a follower has copied every record below the follower's last fetch offset. The two logs must really be identical below that offset. Only followers in the same epoch as the leader are checked. The property does not apply after a "+
+		"A follower's log is identical to the leader's below the last fetch offset that the leader recorded for "+
+			"that follower. mc checks only followers that are in the same leader epoch as the leader. The property does not apply after a "+
 			"power failure.", c.remotePrefix)
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
 		"The current leader's maximal ISR (its ISR plus pending additions) includes every member of the controller's "+
-			"ISR. The leader must also be unable to commit records that an ELR member lacks. This requirement is met if the ELR member is in the maximal ISR. It is also met if the leader's ISR is below min.insync.replicas, because the high watermark then stops.", c.isrWithinMaximal)
+			"ISR. The maximal ISR must also include every ELR member, so that the leader cannot commit records that an ELR "+
+			"member lacks. The rule for ELR members does not apply while the leader's ISR is below "+
+			"min.insync.replicas, because the leader then commits nothing.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
 		"A leader has at most one pending ISR change.", c.singlePending)
 	c.always("one-leader-per-epoch", []string{"K16"}, "",
-		"No two brokers lead the same epoch.", c.oneLeaderPerEpoch)
+		"No two brokers act as leader in the same leader epoch.", c.oneLeaderPerEpoch)
 	c.step("append-needs-min-isr", []string{"K24"}, "",
 		"A leader appends an acks=all record only while its own ISR has at least min.insync.replicas members.", c.appendNeedsMinIsr)
 }

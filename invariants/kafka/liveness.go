@@ -28,7 +28,8 @@ func (c *catalogue) livenessFamily() {
 	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "No leader waits forever for an ISR change.", nonePending)
 	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "No leader keeps Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"Leaders eventually stop adding lagging followers to the ISR. There is one exception: a lagging follower may join if the leader already waits for a replica that is at least as far behind. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`).",
+		"Leaders eventually stop adding lagging followers to the ISR. The property ignores a lagging follower that joins while the high watermark already waits for another "+
+			"replica that is at least as far behind. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`).",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
 	c.request(c.add(model.CeasingStep("isr-settles", "The ISR eventually stops changing.", isrChanges), nil, "KAFKA-7152"))
@@ -49,8 +50,8 @@ func (c *catalogue) livenessFamily() {
 			"check this property, add a consumer to the model with `consumer=on`.", c.read)
 	c.needs("reader=on")
 	c.again("lso-advances", "", "KAFKA-20716",
-		"Whenever the current leader's last stable offset falls behind its high watermark, it eventually catches "+
-			"up. To check this property, enable transactions (set `transaction_markers` above 0).", c.stable)
+		"If the current leader's last stable offset falls behind its high watermark, the last stable offset "+
+			"eventually catches up. To check this property, enable transactions (set `transaction_markers` above 0).", c.stable)
 	c.needs("markers")
 	c.again("elr-recovers", "L12", "KIP-966",
 		"An offline partition eventually gets a leader, provided that some eligible leader replica (ELR) is running and unfenced.", c.elrBack)

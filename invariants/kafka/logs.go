@@ -9,12 +9,12 @@ func (c *catalogue) logFamily() {
 	c.always("log-matching-below-hw", []string{"K04"}, "KAFKA-6880",
 		"Every pair of replicas has identical records below the lower of their two high watermarks.", c.logMatching)
 	c.always("no-uncommitted-exposure", []string{"K13"}, "KAFKA-14704",
-		"Only committed records are visible to consumers. The check covers records that a consumer has read and records"+
-			" below any replica's high watermark.", c.noExposure)
+		"Only committed records are visible to consumers. A record counts as visible if a consumer has read it, or if it is below any replica's high watermark.", c.noExposure)
 	c.promisedIf(c.fenced() && c.p.DivergeSkipsHW && !c.p.LosesStoredRecords())
 	c.always("epoch-cache-matches-log", []string{"K14"}, "KAFKA-7415, KAFKA-10706",
-		"Every epoch cache is sorted by epoch and start offset. Each cache entry holds the offset of the first record in "+
-			"its epoch. If an epoch has no records, its entry holds the offset that its first record would have had. The cache has an entry for the "+
+		"Each replica's leader epoch cache agrees with its log. The cache entries are sorted by epoch and start "+
+			"offset. Each entry holds the offset of the first record in its epoch. For an epoch without records, the "+
+			"entry holds the offset at which the epoch began. The cache has an entry for the "+
 			"epoch of the log's last record. A leader's cache also has an entry for its current epoch.",
 		c.cacheMatches)
 	c.promisedIf(c.fenced())

@@ -11,27 +11,32 @@ import (
 func (c *catalogue) progressFamily() {
 	c.family = "where progress ends"
 	c.request(c.always("pending-change-under-way", nil, "KAFKA-14154, KAFKA-15353",
-		"A leader never waits for an ISR change that cannot complete. A change can complete if its request, its response or a metadata update is in flight. It can also complete if the leader is going to retry. The related liveness property `pending-resolves` checks that no ISR change stays "+
+		"A leader never waits for an ISR change that cannot complete. An ISR change can still complete if the AlterPartition request, its response or a metadata update is in "+
+			"flight, or if the leader will retry. The related liveness property `pending-resolves` checks that no ISR change stays "+
 			"pending forever.",
 		c.pendingUnderWay))
 	c.request(c.always("stale-leader-has-news", nil, "KAFKA-2729, KAFKA-13858",
 		"Whenever a leader's metadata is stale, an update from the controller is on its way to that leader.", c.staleLeaderHasNews))
 	c.request(c.step("hw-raised-when-possible", nil, "KAFKA-13091",
-		"A leader advances its high watermark as far as possible whenever its ISR, log or follower offsets change. The leader does not have to recompute the high watermark after these events: lag timeouts, broker fencing, rejected ISR changes and "+
-			"changes to min.insync.replicas. To check only that the high watermark never stalls forever, use the liveness property `hw-advances`.",
+		"A leader advances its high watermark as far as possible whenever its ISR, log or follower offsets change. The property does not require the leader to recompute the high watermark after a lag timeout, the fencing "+
+			"of a broker, a rejected ISR change or a change to min.insync.replicas. The related liveness property "+
+			"`hw-advances` checks only that the high watermark never stalls forever.",
 		c.raisedWhenPossible))
 	c.request(c.always("hw-waits-only-for-eligible", nil, "KAFKA-15021",
-		"A broker that is fenced or shutting down never holds back the current leader's high watermark. The check covers only brokers that are outside the ISR and are not joining it. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`). The related liveness property `produce-answered` "+
+		"A broker that is fenced or shutting down never holds back the current leader's high watermark. The property exempts brokers that are still in the ISR or are joining it. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`). The related liveness property `produce-answered` "+
 			"checks that Produce requests eventually get a response.", c.waitsForEligible))
 	c.request(c.step("epoch-start-fixed", nil, "KAFKA-13790",
-		"A leader's epoch start offset never changes within one leader epoch. Followers must reach that offset to join the ISR, so raising it can keep them out. The liveness property "+
+		"A leader's epoch start offset never changes within one leader epoch. Followers must reach that offset to join the ISR, so a leader that raised the offset could keep followers "+
+			"out of the ISR. The liveness property "+
 			"`joins-isr` checks that caught-up followers eventually join the ISR.", c.epochStartFixed))
 	c.request(c.step("newcomer-caught-up", nil, "KAFKA-4313",
 		"A leader starts adding a follower to the ISR only if the follower has caught up within replica.lag.time.max.ms. "+
 			"Kafka does not guarantee this property if the partition has more than one follower. One slow ISR member can keep the high watermark far behind the leader's log end offset. A lagging follower can then reach the high watermark and join the ISR. The property "+
 			"matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`).", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"Adding a follower to the ISR must not slow down commits. A lagging follower may therefore join only if the leader already waits for a replica that is at least as far behind. The check is skipped while the leader has a high watermark update outstanding. The "+
+		"A lagging follower joins the ISR only if the high watermark already waits for another replica that is at "+
+			"least as far behind. Otherwise, the new ISR member would slow down commits. mc skips the check if the "+
+			"leader could already advance its high watermark but has not yet done so. The "+
 			"property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`). The related liveness property `isr-stabilises` checks that leaders eventually stop adding "+
 			"lagging followers to the ISR.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",
@@ -41,7 +46,8 @@ func (c *catalogue) progressFamily() {
 			"The related liveness property `follower-catches-up` checks that followers eventually catch up with the "+
 			"leader.", c.divergenceShrinks))
 	c.request(c.always("fetcher-alive", nil, "KAFKA-8346, KAFKA-8012, KAFKA-5758",
-		"A follower's fetcher thread must keep running. The property applies while the leader is up and in the same leader epoch as the follower. The property does not apply while newer metadata is on its way to the follower. The related liveness "+
+		"A follower keeps fetching as long as its leader is running and both are in the same leader epoch. The "+
+			"property exempts a follower that is about to receive newer metadata. The related liveness "+
 			"property `follower-catches-up` checks that followers eventually catch up with the leader.", c.fetcherAlive))
 	c.request(c.step("nobody-halts", nil, "KAFKA-7414, KAFKA-3410",
 		"A broker never halts itself; it stops only through a process crash, a power failure or a shutdown. The "+

@@ -24,8 +24,7 @@ func (c *catalogue) readerFamily() {
 			"To check this property, add a consumer to the model with `consumer=on`.", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",
-		"A leader redirects the consumer only to an ISR member. The leader must know that this member's log has reached "+
-			"the consumer's fetch offset. To check this property, add a consumer to the model with `consumer=on`.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
+		"A leader redirects the consumer only to an ISR member. The leader must also know that the chosen replica has every record up to the consumer's fetch offset. To check this property, add a consumer to the model with `consumer=on`.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
 	c.needs("reader=on", "fetch_from_follower=on")
 	c.promisedIf(c.p.HasReader && c.p.FetchFromFollower)
 }

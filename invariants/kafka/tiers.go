@@ -14,7 +14,7 @@ func (c *catalogue) tierFamily() {
 			"uploads to remote storage (set `remote_segment_copies` above 0).", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",
-		"Every record that a leader no longer stores locally is in remote storage. The remote copy has the same leader epoch as the original. To "+
+		"If a record is still part of the log but is no longer on the leader's disk, it is in remote storage. The remote copy has the same leader epoch as the original. To "+
 			"check this property, enable uploads to remote storage (set `remote_segment_copies` above 0).",
 		c.noHole)
 	c.ofTiers()

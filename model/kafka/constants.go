@@ -12,13 +12,12 @@ var sizes = []setting{
 	bound("replicas", func(p *Protocol) *int { return &p.Brokers }, 3, 1, MaxBrokers,
 		"Number of brokers, each with one replica of the partition."),
 	bound("initial_replicas", func(p *Protocol) *int { return &p.firstBrokers }, 0, 0, MaxBrokers,
-		"Number of replicas in the initial assignment. For example, 2 assigns the partition to brokers b1 and b2. With "+
-			"0, every broker has a replica.").needing(asProcess),
+		"Number of replicas in the initial assignment. For example, 2 assigns the partition to brokers b1 and b2. With the value 0, every broker starts with a replica.").needing(asProcess),
 	bound("min_insync_replicas", func(p *Protocol) *int { return &p.MinIsr }, 2, 1, MaxBrokers,
 		"Minimum ISR size at which the leader accepts acks=all writes."),
 	bound("broker_min_insync_replicas", func(p *Protocol) *int { return &p.BrokerMinIsr }, 0, 0, MaxBrokers,
-		"Gives the brokers a different min.insync.replicas than the controller uses (KAFKA-16540). With "+
-			"0, the brokers use the controller's value."),
+		"Gives the brokers their own value of min.insync.replicas, so that they can disagree with the controller "+
+			"(KAFKA-16540). If this constant is 0, the brokers use the controller's value."),
 	bound("records", func(p *Protocol) *uint8 { return &p.records }, 1, 0, Capacity,
 		"Maximum number of records that producers send."),
 	bound("fetch_records", func(p *Protocol) *Offset { return &p.fetchRecords }, 1, 1, Capacity,
@@ -36,18 +35,20 @@ var options = []setting{
 			"acknowledgments. With `with-hw`, the leader commits and acknowledges a write in a single step. With "+
 			"`separate`, the leader commits a write in one step and acknowledges the write in a later step."),
 	choice("numbers", "kept", "kept | renumbered | sliding", func(p *Protocol, v int) { p.Numbers = Numbers(v) },
-		"Selects how the model normalizes counters that grow without limit. Normalization lets a liveness check finish "+
-			"even if writes or ISR changes never stop. With `kept`, the model does not normalize epochs or offsets. With "+
+		"Selects how the model handles partition epochs and offsets, which grow forever if ISR changes or writes "+
+			"never stop. Keeping these numbers small makes the state space finite, so that a liveness check can "+
+			"finish. With `kept`, the model keeps the exact values of epochs and offsets. With "+
 			"`renumbered`, the model maps partition epochs to small numbers and preserves their order. With `sliding`, the model "+
 			"renumbers partition epochs and also discards old records. The model discards a record once every replica's "+
 			"high watermark has passed it. Discarded records no longer count toward the `records` limit, so producers "+
 			"can keep writing."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
-		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same rack as the highest-numbered broker. If fetching from followers is enabled, the consumer prefers that broker."),
+		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same rack as the highest-numbered broker. If fetching from followers is enabled, the consumer prefers to read from the broker in its rack."),
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
 		"Selects where the consumer resumes reading after an out-of-range error.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
-		"Tracks which brokers restarted after a power failure and have not caught up yet.").needing("lossy_crashes or loading_crashes or disk_replacements"),
+		"Tracks which brokers restarted after a power failure and have not caught up yet. The property "+
+			"`unclean-restart-excluded` needs this information.").needing("lossy_crashes or loading_crashes or disk_replacements"),
 	toggle("restart_before_fence", func(p *Protocol) *bool { return &p.RestartBeforeFence },
 		"A broker may restart before its session expires.").needing(restarts + " or out_of_range=halt"),
 	toggle("torn_writes", func(p *Protocol) *bool { return &p.TornWrites },
@@ -254,7 +255,7 @@ const Unbounded = 15
 // broker is unfenced, so that these need no counting under some bounds.
 var budgets = []allowance{
 	limited("kills", "process crashes", func(p *Protocol) *budget { return &p.killBudget },
-		func(u *Used) *uint8 { return &u.Kills }, 0, 15, "Maximum number of process crashes. Written records survive in the page cache."),
+		func(u *Used) *uint8 { return &u.Kills }, 0, 15, "Maximum number of process crashes. A process crash loses no records, because unflushed records survive in the page cache."),
 	limited("lossy_crashes", "power failures", func(p *Protocol) *budget { return &p.lossyBudget },
 		func(u *Used) *uint8 { return &u.LossyCrashes }, 0, 15,
 		"Maximum number of power failures. A power failure loses unflushed records."),
@@ -278,13 +279,14 @@ var budgets = []allowance{
 		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of changes to min.insync.replicas."),
 	limited("reassignments", "reassignments", func(p *Protocol) *budget { return &p.reassignBudget },
 		func(u *Used) *uint8 { return &u.Reassignments }, 0, MaxBrokers,
-		"Maximum number of partition reassignments. A single-step reassignment (the default) removes one replica. Multi-step reassignments (`reassignment=process`) can also add replicas."),
+		"Maximum number of partition reassignments. By default, a reassignment only removes one replica. With `reassignment=process`, a reassignment can also "+
+			"add replicas."),
 	limited("cancels", "canceled reassignments", func(p *Protocol) *budget { return &p.cancelBudget },
 		func(u *Used) *uint8 { return &u.Cancels }, 0, MaxBrokers,
 		"Maximum number of reassignments canceled while in progress.").needing(asProcess),
 	limited("lag_timeouts", "lagging followers", func(p *Protocol) *budget { return &p.lagBudget },
 		func(u *Used) *uint8 { return &u.LagTimeouts }, 1, Unbounded,
-		"Maximum number of times that a follower exceeds replica.lag.time.max.ms. The highest allowed value, 15, removes the limit.").
+		"Maximum number of times that a follower exceeds replica.lag.time.max.ms. The value 15 means that there is no limit.").
 		unless(func(p *Protocol) bool { return p.lagBudget.limit == Unbounded }).
 		inComparisons(fmt.Sprint(Unbounded), "2"), // without idle_stuck_stays, uncounted ones never end
 	limited("checkpoints", "high watermark checkpoints", func(p *Protocol) *budget { return &p.checkpointBudget },
@@ -293,7 +295,8 @@ var budgets = []allowance{
 			"checkpointed high watermark."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of early high watermark checkpoints. A checkpoint is early if a restarted broker writes it before learning that it hosts the partition.").
+		"Maximum number of times that a restarted broker rewrites its high watermark checkpoint file before it learns that "+
+			"it hosts the partition.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of log flushes.").
@@ -310,7 +313,8 @@ var budgets = []allowance{
 		"Maximum number of appends that fail after the record is written to the segment file."),
 	limited("lost_answers", "lost AlterPartition responses", func(p *Protocol) *budget { return &p.lostBudget },
 		func(u *Used) *uint8 { return &u.LostAnswers }, 0, 15,
-		"Maximum number of lost AlterPartition requests or responses. The model can also lose ZooKeeper's responses to ISR writes (`zk_retry_conflicts_with_own_write=on`). Those losses count toward the same limit.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
+		"Maximum number of lost AlterPartition requests or responses. With `zk_retry_conflicts_with_own_write=on`, the limit also covers lost ZooKeeper responses to a leader's "+
+			"ISR writes.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
 	limited("controller_failovers", "controller failovers", func(p *Protocol) *budget { return &p.failoverBudget },
 		func(u *Used) *uint8 { return &u.Failovers }, 0, 15,
 		"Maximum number of controller failovers that interrupt a leader election. The failover happens before the old controller "+
@@ -331,7 +335,8 @@ var budgets = []allowance{
 		needing("track_acks=with-hw|separate"),
 	limited("fetcher_failures", "fetcher failures", func(p *Protocol) *budget { return &p.failureBudget },
 		func(u *Used) *uint8 { return &u.FetcherFailures }, 0, 15,
-		"Maximum number of replica fetcher errors, on this partition or another one."),
+		"Maximum number of errors in replica fetcher threads. An error can come from the modeled partition or from another "+
+			"partition that the same thread fetches."),
 	limited("deletes", "deleted records", func(p *Protocol) *budget { return &p.deleteBudget },
 		func(u *Used) *uint8 { return &u.Deletes }, 0, 15, "Maximum number of DeleteRecords requests. A request can "+
 			"delete only records below the high watermark.").
@@ -341,8 +346,7 @@ var budgets = []allowance{
 		"Maximum number of times that retention deletes a broker's oldest records."),
 	limited("copies", "copies to remote storage", func(p *Protocol) *budget { return &p.copyBudget },
 		func(u *Used) *uint8 { return &u.Copies }, 0, maxCopies,
-		"Maximum number of segments copied to remote storage. With a value above 0, local and remote records are "+
-			"deleted separately, as in tiered storage.").needing("remote_storage"),
+		"Maximum number of segments copied to remote storage. With a value above 0, retention deletes local copies and remote copies of records in separate steps.").needing("remote_storage"),
 	limited("controller_errors", "controller errors", func(p *Protocol) *budget { return &p.errorBudget },
 		func(u *Used) *uint8 { return &u.ControllerErrors }, 0, 15,
 		"Maximum number of AlterPartition requests that fail with a retriable error.").
@@ -353,7 +357,8 @@ var budgets = []allowance{
 			"depend on unclean.leader.election.enable."),
 	limited("disk_replacements", "disk replacements", func(p *Protocol) *budget { return &p.diskBudget },
 		func(u *Used) *uint8 { return &u.DiskReplacements }, 0, 15,
-		"Maximum number of times that a broker gets an empty disk. The broker loses flushed records too. Some properties are no longer checked after a power failure, and a disk replacement has the same effect."),
+		"Maximum number of times that a broker gets an empty disk. The broker loses all its records, including flushed ones. If a property does not apply after a power "+
+			"failure, it does not apply after a disk replacement either."),
 }
 
 // The budgets of the model: two bounds, then the rows of budgets.

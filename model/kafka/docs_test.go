@@ -67,18 +67,14 @@ func describeConstant(c model.Constant) string {
 		if c.Switch {
 			return "When this constant is on, " + lower
 		}
-	case "After", "Before", "During", "If", "When", "At", "To", "In", "With":
-		if c.Switch {
-			return "This constant turns on the following behavior. " + c.Doc
-		}
 	}
 	return c.Doc
 }
 
 func constantsPage(list []model.Constant) string {
 	out := "# Constants\n\nConstants configure the `kafka` model. Set one with `--set NAME=VALUE` or under `set:` in a " +
-		"spec.\nSome constants have a second name, shown in parentheses. Both names work as input. JSON output uses " +
-		"the second name.\nRun `mc explain NAME` to see the bugs and specs that involve a constant.\n\nThe constant " +
+		"spec.\nSome constants have an older name, shown in parentheses. mc accepts both names, but its JSON output uses " +
+		"the older one.\nRun `mc explain NAME` to see the bugs and specs that involve a constant.\n\nThe constant " +
 		"named `generation` chooses which version of Kafka to model. Its value is a [protocol version or Kafka release](releases.md).\n"
 	var bounds, protocol string
 	for _, c := range list[1:] {
@@ -95,8 +91,8 @@ func constantsPage(list []model.Constant) string {
 			bounds += row(name, values, c.Default, describeConstant(c))
 		}
 	}
-	return out + "\n## Sizes, fault bounds and clients\n\nLimits on events, such as the maximum number of crashes, apply " +
-		"to each trace separately.\n\n" +
+	return out + "\n## Sizes, fault bounds and clients\n\nA limit on events applies to each trace separately. For example, `process_crashes=1` allows at most one " +
+		"crash in a trace.\n\n" +
 		header("Constant", "Values", "Default", "Description") + bounds +
 		"\n## Protocol behavior\n\nThe [defaults](releases.md#defaults) depend on the protocol version.\n" +
 		"For an on/off constant, the description gives the behavior when it is on.\n\n" +
@@ -108,18 +104,25 @@ func releasesPage(list []model.Constant) string {
 	for _, c := range list {
 		names[c.Name] = c.Display()
 	}
-	out := "# Protocol versions and releases\n\nSelect a protocol version or a Kafka release with `--set generation=NAME`.\n\n" +
+	out := "# Protocol versions and releases\n\nmc can model either a Kafka release or a protocol version. A protocol version is a stage in the design of " +
+		"Kafka replication, usually named after the KIP that introduced it. Select either one with `--set " +
+		"generation=NAME`.\n\n" +
 		"## Protocol versions\n\n" + header("Version", "Description")
 	head := []string{"Constant"}
 	for _, g := range kafka.Generations {
 		out += row(code(g.Name), g.Doc)
 		head = append(head, g.Name)
 	}
-	out += "\n## Releases\n\nmc models each Kafka release by changing some constants of a base version. The base is a protocol version or another release. " +
-		"The values of those constants come from the [release history](#release-history). A name such as 3.4 means 3.4.0. " +
-		"For an unlisted version, mc uses the closest earlier listed version and reports this choice.\n\n" +
-		"Select a controller mode with `--set controller=MODE`. The table lists each release's default mode first. The last column describes that default mode. mc assumes that each release uses the newest `metadata.version` or `inter.broker.protocol.version` that it supports.\n\n" +
-		"For some releases, the model splits an ISR expansion or a consumer read into two steps, so that it can reproduce a race. In a handwritten trace ([script](scripts.md)), mc normally runs the second step immediately after the first. To delay the second step, write its command (`send-expand` or `finish-read`) where you want it to run.\n\n" +
+	out += "\n## Releases\n\nTo model a Kafka release, mc starts from a protocol version or another release and changes some " +
+		"[constants](constants.md). The [release history](#release-history) gives the evidence for each change. A " +
+		"name such as 3.4 means 3.4.0. If you select a release that is not listed, mc uses the closest earlier " +
+		"release in the table and prints which one it chose.\n\n" +
+		"Select a controller mode with `--set controller=MODE`. The column *Controller modes* lists each release's default mode first. The column *Changed constants* " +
+		"applies to that default mode. mc assumes that each release uses the newest `metadata.version` or `inter.broker.protocol.version` that it supports.\n\n" +
+		"Some releases have a race in ISR expansion or in consumer reads. To reproduce the race, the model splits " +
+		"the operation into two steps. When mc replays a [script](scripts.md) (a list of steps that you write), it " +
+		"normally runs the second step immediately after the first. To let other events happen in between, add the " +
+		"second step to the script yourself: `send-expand` for an ISR expansion, or `finish-read` for a read.\n\n" +
 		header("Release", "Controller modes", "Based on", "Changed constants")
 	releases := slices.Clone(kafka.Releases)
 	for _, f := range kafka.Variants.Families {
@@ -136,8 +139,8 @@ func releasesPage(list []model.Constant) string {
 		out += row(r.Name, strings.Join(kafka.Controllers(r.Name), ", "), r.Of, strings.Join(changed, ", "))
 	}
 	out += historySection(names)
-	out += "\n## Defaults\n\nIn this table, n/a means that the constant does not apply to the protocol version in that " +
-		"column.\n\n" + header(head...)
+	out += "\n## Defaults\n\nThis table gives the default value of each constant in each protocol version. The entry n/a means that " +
+		"the constant does not apply to that version.\n\n" + header(head...)
 	for _, c := range kafka.Columns {
 		out += row(append([]string{code(names[c.Name])}, c.Cells...)...)
 	}
@@ -151,18 +154,25 @@ func historySection(names map[string]string) string {
 		}
 		return text
 	}
-	out := "\n## Release history\n\nEach row describes a bug or an older design. The column *Changed in* names the release that removed the behavior. If the fix was backported, the column names one release per branch. All newer branches have the fix too. If two rows disagree about a release, mc follows the earlier row. Releases up to 3.8 were checked against the git tags of apache/kafka. Source jars were used for 3.7.2, and for 3.9.0 through 4.3.1. The source of 4.4.0 was not read. The parentheses after a commit hash give the first release with that commit.\n\n" +
+	out := "\n## Release history\n\nEach row gives the constant value that models a bug or an older design, and the Kafka releases that " +
+		"behave that way. The column *Changed in* names the release that removed the behavior. If the fix was " +
+		"backported, that column names the first fixed release of each branch. All newer branches have the fix " +
+		"too. If two rows give a constant different values for the same release, mc uses the upper row.\n\nThe " +
+		"column *Source* cites the Kafka commits or code that the row is based on. The version in parentheses " +
+		"after a commit hash is the first release that contains the commit. For releases up to 3.8, the rows were " +
+		"checked against the git tags of apache/kafka. For 3.7.2 and for 3.9.0 through 4.3.1, they were checked " +
+		"against the published source jars. The rows were not checked against the source code of 4.4.0.\n\n" +
 		header("Behavior", "Reference", "Controller", "Introduced in", "Changed in", "Source", "Notes")
 	for _, b := range kafka.History {
 		since, until, notes := or(b.Since, "0.10.2 or earlier"), or(strings.Join(b.Until, ", "), "no release"), b.Note
 		if b.Controller == kafka.ZooKeeper && b.Until == nil {
-			until = "4.0.0 removed this mode"
+			until = "4.0.0 removed ZooKeeper mode"
 		}
 		if b.Unreleased {
 			since, until = "no release", ""
 		}
 		if b.Only != "" {
-			notes += " **Not enabled by selecting a release:** " + b.Only
+			notes += " **mc models this bug only if you set the constant yourself.** " + b.Only
 		}
 		if b.Unverified != "" {
 			notes += " **Unverified:** " + b.Unverified
@@ -187,7 +197,7 @@ func actionsPage(m *model.Model[kafka.State]) string {
 		}
 	}
 	head := header("Action", "Arguments", "Description", "Reference")
-	return "# Actions\n\nEach step in a trace of the `kafka` model is one of these actions. The Go API calls an action a `Rule`.\n\n" +
+	return "# Actions\n\nEach step in a trace of the `kafka` model is one of these actions. In mc's Go API, the type that represents an action is named `Rule`.\n\n" +
 		"## Default actions\n\n" + head + standard +
 		"\n## Other actions\n\nThe following actions are disabled by default. To enable them, select another protocol version or change the [constants](constants.md).\n\n" + head + optional
 }
@@ -195,7 +205,9 @@ func actionsPage(m *model.Model[kafka.State]) string {
 func propertiesPage(m *model.Model[kafka.State]) string {
 	out := "# Properties\n\nThe `kafka` model defines these properties. The [glossary](glossary.md) explains each kind " +
 		"of property, such as invariant and liveness.\n" +
-		"The *current leader* is the broker that the controller elected, once that broker has learned of its election.\n"
+		"The *current leader* is the broker that the controller elected most recently. A broker counts as the " +
+		"current leader only after it learns of its election. A *deposed leader* has been replaced but still acts " +
+		"as leader. LEO means log end offset, and ELR means eligible leader replicas (KIP-966).\n"
 	var families []string
 	rows := map[string]string{}
 	for _, p := range m.Properties {
@@ -212,7 +224,8 @@ func propertiesPage(m *model.Model[kafka.State]) string {
 	for _, f := range families {
 		out += "\n## " + strings.ToUpper(f[:1]) + f[1:] + "\n\n" + header("Property", "Kind", "Description", "Reference") + rows[f]
 	}
-	out += "\n## Fairness\n\nLiveness properties are checked under one of these fairness assumptions.\n\n" + header("Name", "Assumption")
+	out += "\n## Fairness\n\nmc checks a liveness property under one of these fairness assumptions. Each assumption states which " +
+		"events must eventually happen.\n\n" + header("Name", "Assumption")
 	for _, f := range m.Fairness {
 		out += row(code(f.Name), f.Doc)
 	}

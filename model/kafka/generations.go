@@ -18,8 +18,8 @@ var Generations = withKips([]model.Variant{
 		"0.10.2 and earlier)."},
 	{Name: "kip-101", Ref: "KIP-101", Doc: "A follower sends OffsetsForLeaderEpoch and truncates to the end offset that the " +
 		"leader returns (Kafka 0.11 to 1.x)."},
-	{Name: "kip-279", Ref: "KIP-279", Doc: "The OffsetsForLeaderEpoch response includes a leader epoch, so the " +
-		"follower can step back to the last epoch that both logs share (Kafka 2.0)."},
+	{Name: "kip-279", Ref: "KIP-279", Doc: "The OffsetsForLeaderEpoch response also names the epoch that its end offset belongs to. The follower can " +
+		"therefore find the last epoch that both logs share (Kafka 2.0)."},
 	{Name: "kip-320", Ref: "KIP-320", Doc: "Leaders reject follower requests from another leader epoch. A follower must reach" +
 		" the epoch start offset to join the ISR (Kafka 2.1)."},
 	{Name: "kip-497", Ref: "KIP-497", Doc: "Fetch responses report log divergence (KIP-595), and leaders change the ISR " +

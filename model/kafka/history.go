@@ -22,7 +22,8 @@ var History = []Behavior{
 	{Constant: "truncation", Value: "epoch-pair", Otherwise: "on-fetch", Ref: "KIP-595, KAFKA-10554",
 		Since: "2.0.0", Until: []string{"2.8.0"},
 		Source: "commit 7ecc3a579a (2.8.0)",
-		Note:   "A 2.7 leader can report a diverging epoch, but a 2.7 follower does not use it."},
+		Note: "A 2.7 leader can report log divergence in a Fetch response, but a 2.7 follower still uses " +
+			"OffsetsForLeaderEpoch to truncate."},
 	{Constant: "fence_fetch", Value: "off", Otherwise: "on", Ref: "KIP-320",
 		Until:  []string{"2.1.0"},
 		Source: "commit bcef30d614 (2.1.0)"},
@@ -38,7 +39,8 @@ var History = []Behavior{
 	{Constant: "truncate_every_epoch_bump", Value: "off", Otherwise: "on", Ref: "KAFKA-7164",
 		Until:  []string{"2.0.1", "2.1.0"},
 		Source: "commits 5152c80129 (2.0.1), 69283b4038 (2.1.0)",
-		Note:   "In 2.0.1, a follower still skips truncation in one case: the same broker remains leader in the very next epoch."},
+		Note: "In 2.0.1, a follower still skips truncation if the leader epoch rises by exactly one and the same broker " +
+			"remains leader."},
 	{Constant: "cache_trunc_on_noop", Value: "off", Otherwise: "on", Ref: "KAFKA-10706",
 		Until:  []string{"2.6.1", "2.7.0"},
 		Source: "commits 0b7c490a6c (2.6.1), f641ecd7ed (2.7.0)"},
@@ -71,7 +73,7 @@ var History = []Behavior{
 	{Constant: "drop_stale_fetches", Value: "off", Otherwise: "on",
 		Until:  []string{"1.1.0"},
 		Source: "AbstractFetcherThread.processFetchRequest in 0.10.2.0 to 2.0.1",
-		Note:   "In these releases, a follower accepts any Fetch response that matches its fetch offset. From 1.1.0, a follower discards Fetch responses while it is waiting to truncate its log."},
+		Note:   "Before 1.1.0, a follower accepts any Fetch response that matches its fetch offset. From 1.1.0, a follower discards Fetch responses while it is waiting to truncate its log."},
 	{Constant: "drop_stale_fetches", Value: "off", Otherwise: "on", Ref: "KAFKA-18991",
 		Since: "2.8.0", Until: []string{"3.9.1", "4.0.1", "4.1.0"},
 		Source: "AbstractFetcherThread.processFetchRequest in 2.8.0 to 4.3.1; introduced by commit 7ecc3a579a (2.8.0)"},
@@ -110,7 +112,7 @@ var History = []Behavior{
 	{Constant: "lag_clock_of_isr_only", Value: "off", Otherwise: "on",
 		Until:  []string{"3.3.0"},
 		Source: "commit a5f7c82a86 (3.3.0); Replica.resetReplicaState",
-		Note:   "The commit names no ticket."},
+		Note:   "The commit message does not refer to a Jira ticket."},
 	{Constant: "isr_update", Value: "zk-cas", Otherwise: "alter-partition", Ref: "KIP-497",
 		Until:  []string{"2.7.0"},
 		Source: "commit 57de67db22 (2.7.0)"},
@@ -133,8 +135,8 @@ var History = []Behavior{
 	{Constant: "retry_empties_isr", Value: "on", Otherwise: "off", Ref: "KAFKA-15353",
 		Since: "3.5.0", Until: []string{"3.5.2", "3.6.0"},
 		Source: "commits 6f55160175 (3.5.2), bee6c41ff8 (3.6.0); AlterPartitionRequest.Builder.build",
-		Note: "The bug requires an AlterPartition version below 3, as during a rolling upgrade. mc assumes that the affected releases use such an old AlterPartition " +
-			"version."},
+		Note: "The bug occurs only if brokers send AlterPartition requests older than version 3, for example during a " +
+			"rolling upgrade. When it models an affected release, mc assumes that brokers send these older requests."},
 	{Constant: "eligible_not_fenced", Value: "off", Otherwise: "on", Ref: "KIP-841, KAFKA-14140",
 		Until:  []string{"3.3.0"},
 		Source: "commit f83d95d9a2 (3.3.0) for KRaft; commit af40e11978 (3.3.0) for ZooKeeper"},
@@ -150,7 +152,8 @@ var History = []Behavior{
 	{Constant: "hw_ignores_ineligible", Value: "off", Otherwise: "on", Ref: "KAFKA-15021",
 		Until:  []string{"3.6.0"},
 		Source: "commit 8ad0ed3e61 (3.6.0)",
-		Note: "Before advancing its high watermark, a leader waits for caught-up followers outside the ISR. In ZooKeeper mode, a real leader stops waiting only if such a follower is offline. The model's leader also stops waiting if the follower is in controlled " +
+		Note: "Before advancing its high watermark, a leader waits for caught-up followers outside the ISR. Since the fix, a real ZooKeeper-mode leader stops waiting for such a follower only if the follower is " +
+			"offline. The model differs slightly: its leader also stops waiting if the follower is in controlled " +
 			"shutdown."},
 	{Constant: "strict_min_isr_hw", Value: "off", Otherwise: "on", Ref: "KAFKA-15583",
 		Until:  []string{"3.7.0"},
@@ -163,7 +166,7 @@ var History = []Behavior{
 	{Constant: "equal_epoch_news", Value: "on", Otherwise: "off",
 		Since: "2.8.0", Controller: KRaft,
 		Source: "Partition.makeLeader; ReplicaManager.becomeLeaderOrFollower in 2.7.0 to 3.9.2",
-		Note: "Found by mc, no upstream ticket. ZooKeeper mode is unaffected, because its brokers ignore updates that keep the same " +
+		Note: "mc found this bug, and Kafka has no ticket for it. ZooKeeper mode is unaffected, because its brokers ignore updates that keep the same " +
 			"leader epoch."},
 	{Constant: "deaf_while_stopping", Value: "on", Otherwise: "off", Ref: "KAFKA-13858, KAFKA-14296",
 		Since: "2.8.0", Until: []string{"3.3.2", "3.4.0"}, Controller: KRaft,
@@ -188,14 +191,16 @@ var History = []Behavior{
 	{Constant: "shrink_bumps_leader_epoch", Value: "on", Otherwise: "off", Ref: "KAFKA-15021",
 		Since: "3.0.0", Until: []string{"3.6.0"}, Controller: KRaft,
 		Source: "commit 8ad0ed3e61 (3.6.0); PartitionChangeBuilder in 3.0.0 to 4.3.1",
-		Note:   "In ZooKeeper mode, the leader epoch increases when the controller shrinks the ISR, but not when the leader does. KRaft behaves the same way in 2.8. For these releases, the model never raises the epoch on a shrink."},
+		Note: "In ZooKeeper mode, the leader epoch increases when the controller shrinks the ISR, but not when the leader does. KRaft mode in Kafka 2.8 behaves the same way. The model simplifies both cases: an ISR shrink never raises " +
+			"the leader epoch."},
 	{Constant: "migration_shrink_keeps_leader_epoch", Value: "on", Otherwise: "off", Ref: "KAFKA-15109",
 		Unreleased: true,
 		Source:     "commit d0457f7360 (3.6.0); introduced by commit 8ad0ed3e61 (3.6.0)"},
 	{Constant: "rereg_removes_isr", Value: "off", Otherwise: "on", Ref: "KAFKA-18106",
 		Since: "2.8.0", Until: []string{"4.0.0"}, Controller: KRaft,
 		Source: "ReplicationControlManager.handleBrokerShutdown in 3.6.0 to 4.3.1; commit 2155c6d54b (2.2.0) for ZooKeeper",
-		Note:   "From 2.2.0, the ZooKeeper controller handles a restarted broker as a failed broker (KIP-380)."},
+		Note: "From 2.2.0, the ZooKeeper controller detects that a broker has restarted, and treats the restart as a broker failure " +
+			"(KIP-380)."},
 	{Constant: "clean_shutdown_detection", Value: "off", Otherwise: "on", Ref: "KAFKA-18635",
 		Until:  []string{"4.0.0"},
 		Source: "ClusterControlManager.registerBroker in 3.6.0 to 4.3.1",
@@ -219,7 +224,7 @@ var History = []Behavior{
 	{Constant: "reassigned_by", Value: "zookeeper", Otherwise: "kraft", Ref: "KIP-631",
 		Controller: ZooKeeper,
 		Source:     "KafkaController; ReplicationControlManager.alterPartitionReassignments",
-		Note:       "The KRaft controller of 2.8 does not support reassignments. The model of 2.8 uses the reassignment rules of 3.0."},
+		Note:       "The KRaft controller of 2.8 does not support reassignments. To model a reassignment in 2.8 with KRaft, mc uses the behavior of Kafka 3.0."},
 	{Constant: "reassignment_raises_epoch", Value: "always", Otherwise: "removals", Ref: "KAFKA-15324",
 		Controller: ZooKeeper,
 		Source:     "KafkaController.onPartitionReassignment; PartitionChangeBuilder in 3.0.0 to 4.3.1"},
@@ -252,8 +257,8 @@ var History = []Behavior{
 	{Constant: "cache_repaired_on_load", Value: "off", Otherwise: "on", Ref: "KAFKA-16541",
 		Unreleased: true,
 		Source:     "Log and LogLoader in 0.11.0.0 to 4.3.1",
-		Note: "The ticket describes a corrupt checkpoint file in 3.7. See Kafka commits d71d0639d9 and 7c30eed66c. The model does " +
-			"not cover that corruption."},
+		Note: "KAFKA-16541 itself reports a corrupt leader epoch checkpoint file in Kafka 3.7 (see commits d71d0639d9 " +
+			"and 7c30eed66c). The model covers only leftover entries in that file, not corruption."},
 	{Constant: "checkpoint_drops_unhosted", Value: "on", Otherwise: "off", Ref: "KAFKA-6604",
 		Controller: ZooKeeper,
 		Source:     "ReplicaManager.checkpointHighWatermarks in 0.10.2.0, 2.8.0 and 3.9.1; pull request 4634 was closed",
@@ -278,7 +283,8 @@ var History = []Behavior{
 	{Constant: "directory_fails_alone", Value: "off", Otherwise: "on", Ref: "KIP-858",
 		Since: "2.8.0", Until: []string{"3.7.0"}, Controller: KRaft,
 		Source: "commit c515bf51f8 (3.7.0); ReplicaManager.handleLogDirFailure in 3.6.2",
-		Note:   "These releases cannot report a failed directory to the controller. mc models them with one log directory per broker."},
+		Note: "Before 3.7, a KRaft broker cannot report a failed log directory to the controller. mc therefore models " +
+			"these releases with one log directory per broker, so a directory failure stops the broker."},
 	{Constant: "replica_recreated_in_other_dir", Value: "on", Otherwise: "off", Ref: "KAFKA-16234",
 		Since: "3.7.0", Until: []string{"3.7.1", "3.8.0"}, Controller: KRaft,
 		Source: "commits 2a4ee61003 (3.7.1), e798bed198 (3.8.0); introduced by commit d631dca6e7 (3.7.0)"},
@@ -303,7 +309,7 @@ var History = []Behavior{
 	{Constant: "remote_storage", Value: "off", Otherwise: "on", Ref: "KIP-405",
 		Until:  []string{"3.6.0"},
 		Source: "the upgrade notes of 3.6.0",
-		Note:   "Tiered storage was first released as an early access feature."},
+		Note:   "Kafka 3.6.0 introduced tiered storage as an early access feature."},
 	{Constant: "copied_ignores_lineage", Value: "on", Otherwise: "off", Ref: "KAFKA-15241",
 		Since: "3.6.0", Until: []string{"3.7.0"},
 		Source: "commit a42c846336 (3.7.0)"},
@@ -327,7 +333,7 @@ var History = []Behavior{
 	{Constant: "consumer_read_atomic", Value: "off", Otherwise: "on", Ref: "KAFKA-9835",
 		Since: "1.1.0", Until: []string{"2.5.1", "2.6.0"},
 		Source: "commits bad93b775d (2.5.1), 778b1e3f54 (2.6.0); FileRecords.read and FileRecords.slice in 0.10.2.0 to 2.6.0",
-		Note:   "KAFKA-9807 is a similar race between reads and appends, but it affects the last stable offset. It was fixed in 2.5.0."},
+		Note:   "KAFKA-9807 is a similar race between reads and appends, but it lets a consumer read past the last stable offset. Kafka 2.5.0 fixed KAFKA-9807."},
 	{Constant: "preferred_may_lag", Value: "on", Otherwise: "off", Ref: "KAFKA-14372",
 		Since: "2.4.0", Until: []string{"3.3.2", "3.4.0"},
 		Source: "commits fd3bf0ca65 (3.3.2), 9d8b4e94b7 (3.4.0); introduced by commit 23beeea34b (2.4.0)"},

@@ -35,7 +35,7 @@ func (p *Protocol) reassignmentRules() []draft {
 	return []draft{
 		r("Reassign", "KIP-455", "The controller starts reassigning the partition to a new set of replicas.",
 			p.reassign, p.tellReassign("Reassign"), p.brokers("to")).elects(p).needs(some),
-		r("ReassignOrdered", "KIP-455", "The controller starts a reassignment that lists the target replicas in a custom order. The order sets their priority in elections.",
+		r("ReassignOrdered", "KIP-455", "The controller starts a reassignment that lists the target replicas in a custom order. The controller prefers replicas earlier in the list when it elects a leader.",
 			p.reassignOrdered, p.tellReassign("ReassignOrdered"), p.broker("first"), p.tailParam()).needs(some && p.keepsOrder()),
 		r("CompleteReassignment", "KIP-455", "The ZooKeeper-mode controller completes a reassignment.",
 			p.completeReassignment, p.tellReplicas("A reassignment completes")).elects(p).needs(byZooKeeper),

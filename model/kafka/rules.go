@@ -114,8 +114,8 @@ func (p *Protocol) replicationRules() []draft {
 			p.endMoves, p.tellEndMoves, leader).needs(p.records > 0 && p.ReadsBeyondEnd),
 		r("Fetch", "", "A follower sends a Fetch request, and the leader records the follower's fetch offset.",
 			p.fetch, p.tellFetch, follower),
-		r("FetchEarly", "KAFKA-7104", "A follower sends a Fetch request. The leader responds with its old high "+
-			"watermark, even if this fetch advances the high watermark.",
+		r("FetchEarly", "KAFKA-7104", "A follower sends a Fetch request. The response carries the high watermark from before the fetch, even if this fetch lets the leader advance "+
+			"its high watermark.",
 			p.fetchEarly, p.tellFetch, follower).needs(p.ReplyHW == ReplyEither),
 		r("FetchWaits", "", "The leader responds to a fetch that was waiting for new records.",
 			p.fetchWaits, p.tellFetchWaits, follower).needs(p.FetchWaits),
@@ -123,13 +123,13 @@ func (p *Protocol) replicationRules() []draft {
 			p.respond, p.tellRespond, follower),
 		r("Lookup", "KIP-101", "A follower sends OffsetsForLeaderEpoch for its last epoch and truncates its log to match the leader.",
 			p.lookup, p.tellLookup, follower).needs(p.Truncation == EpochOffset || p.Truncation == EpochPair),
-		r("PartitionFails", "KIP-461", "A follower's fetcher thread hits an error on this partition.",
+		r("PartitionFails", "KIP-461", "A follower's fetcher thread hits an error on the modeled partition.",
 			p.partitionFails, p.tellFailure, follower).fault().needs(p.failureBudget.some()),
 		r("OtherFails", "KAFKA-8346", "A follower's fetcher thread dies from an error on another partition.",
 			p.otherFails, p.tellFailure, follower).fault().needs(p.failureBudget.some() && p.ThreadDiesWithPartition),
-		r("OtherLeaves", "KAFKA-5758", "A follower also replicates a second partition, and a reassignment moves that second partition to another broker. The "+
-			"follower keeps requesting the removed partition until it learns of the reassignment. The leader rejects "+
-			"each of these Fetch requests as a whole.",
+		r("OtherLeaves", "KAFKA-5758", "A reassignment moves an unrelated partition off a follower. The follower's Fetch requests include that "+
+			"partition until the follower learns of the reassignment. The leader fails each such request entirely, so "+
+			"the modeled partition stops replicating too.",
 			p.otherLeaves, p.tellOther("another partition is moved off %s", "%s does not know that it no longer hosts "+
 				"another partition. Its Fetch requests to %s still include that partition and fail."), follower).fault().needs(p.starves()),
 		r("OtherStopped", "KAFKA-5758", "A follower learns that an unrelated partition was reassigned to another broker, and stops fetching that partition.",
@@ -148,10 +148,9 @@ func (p *Protocol) replicationRules() []draft {
 			p.deleteRecords, p.tellStart, leader, number("to", 1, int(p.records))).needs(p.deleteBudget.some() && p.LogStartReplicated),
 		r("Retain", "KAFKA-5634", "Time-based or size-based retention deletes a broker's oldest records.",
 			p.retain, p.tellStart, p.broker("broker"), number("to", 1, int(p.records))).needs(!p.Tiered && p.retentionBudget.some()),
-		r("Copy", "KIP-405", "A leader copies a segment to remote storage, up to its high watermark.",
+		r("Copy", "KIP-405", "A leader copies a segment to remote storage. The segment contains only records below the high watermark.",
 			p.copySegment, p.tellCopy, leader, number("to", 1, int(p.records))).needs(p.Tiered),
-		r("RetainLocal", "KIP-405", "A broker deletes old records from its disk, because it believes that they are in remote "+
-			"storage.",
+		r("RetainLocal", "KIP-405", "A broker deletes the local copies of old records that it believes are in remote storage.",
 			p.retainLocal, p.tellRetainLocal, p.broker("broker"), number("to", 1, int(p.records))).needs(p.Tiered && p.retentionBudget.some()),
 		r("RetainRemote", "KIP-405", "A leader deletes the oldest records from remote storage and advances its log start offset.",
 			p.retainRemote, p.tellRetainRemote, leader, number("to", 1, int(p.records))).needs(p.Tiered && p.retentionBudget.some()),
@@ -174,9 +173,10 @@ func (p *Protocol) isrRules() []draft {
 			p.shrinkUnheard, p.tellShrinkUnheard, leader, lagging).fault().needs(byLeader && p.CasRetrySeesOwnWrite && p.lostBudget.some()).of(lags),
 		r("ProposeShrink", "KIP-497", "A leader sends AlterPartition to remove lagging followers from the ISR.",
 			p.proposeShrink, p.tellShrink, leader, lagging).counterpart("Shrink").needs(byController).of(lags),
-		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR exceeds the lag timeout. The leader stops waiting for that follower before it advances the high watermark.",
+		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR exceeds the lag timeout. From then on, the leader advances the high watermark without waiting for that follower.",
 			p.lagQuietly, p.tellLagTimeout, leader, follower).fault().needs(p.HWWaitsForCaughtUp).of(lags),
-		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition for an ISR expansion that it decided on earlier.",
+		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition to add a follower to the ISR, after checking in an earlier step that the "+
+			"follower may join.",
 			p.sendExpand, p.tellSendExpand, leader).needs(byController && p.SplitExpand),
 		r("AlterPartition", "KIP-497", "The controller accepts or rejects an AlterPartition request.",
 			p.alterPartition, p.tellAlterPartition, leader).elects(p).needs(byController),
@@ -192,8 +192,7 @@ func (p *Protocol) isrRules() []draft {
 		r("RetriableError", "KAFKA-14010", "An AlterPartition request fails with a retriable error, but the leader does not retry it.",
 			p.retriableError, p.tellError, leader).fault().
 			needs(byController && p.OnError != ErrorRetries && p.errorBudget.some()),
-		r("StaleController", "KAFKA-14154", "A deposed controller rejects an AlterPartition request, claiming that the leader"+
-			" epoch is fenced.",
+		r("StaleController", "KAFKA-14154", "A deposed controller wrongly rejects an AlterPartition request with FENCED_LEADER_EPOCH.",
 			p.staleController, p.tellStaleController, leader).fault().needs(byController && !p.SingleController),
 	}
 }
@@ -253,7 +252,8 @@ func (p *Protocol) machineRules() []draft {
 		r("Restart", "", "A broker restarts and registers with a new broker epoch.",
 			p.restart, p.tellRestart, b).elects(p).
 			needs(!p.RestartInSteps && (p.stops() || p.halts())),
-		r("Start", "", "A broker's process starts: it loads its log, reads metadata and fetches.",
+		r("Start", "", "A broker's process starts and loads its log. The broker can then read metadata and fetch, but has not yet "+
+			"registered with the controller.",
 			p.start, event("%s starts", "%s's process restarts and loads its log."), b).
 			needs(p.RestartInSteps && (p.stops() || p.halts())),
 		r("Register", "", "A restarted broker registers with a new broker epoch after its old session has ended.",
@@ -291,7 +291,7 @@ func (p *Protocol) fileRules() []draft {
 			p.halfAppend, p.tellHalfAppend, p.broker("leader")).fault().needs(p.records > 0).of(p.halfBudget.some()),
 		r("DirFails", "KIP-112", "The log directory that holds a broker's replica fails.",
 			p.dirFails, p.tellDirFails, b).fault().needs(p.dirBudget.some()),
-		r("ReplaceDisk", "", "A broker's disk is replaced with an empty one. A running broker crashes first.",
+		r("ReplaceDisk", "", "A broker's disk is replaced with an empty one. If the broker is running, it crashes as part of this action.",
 			p.replaceDisk, tellReplaceDisk, b).fault().needs(p.diskBudget.some()),
 		r("ReportDir", "KIP-858", "A broker tells the controller that the replica's log directory has failed.",
 			p.reportDir, decision("%s reports its failed log directory", "%s tells the controller that the log directory with its replica has failed."), b).elects(p).
@@ -314,7 +314,7 @@ func (p *Protocol) clientRules() []draft {
 		r("AbortHanging", "KIP-664", "An operator aborts a hanging transaction: one that is open on the leader but unknown to"+
 			" the coordinator.",
 			p.abortHanging, p.tellMarker, leader).needs(p.transactional),
-		r("ProduceTimeout", "", "A produce request times out; its outcome is unknown.",
+		r("ProduceTimeout", "", "A Produce request times out, so the producer does not know whether its record will be committed.",
 			p.produceTimeout, p.tellTimeout, leader, value).fault().needs(p.timeoutBudget.some()),
 		r("Read", "", "A consumer reads up to the high watermark.",
 			p.consumerRead, p.tellRead, b).needs(p.readBudget.some()),
@@ -322,7 +322,7 @@ func (p *Protocol) clientRules() []draft {
 			p.poll, p.tellPoll, b).needs(p.HasReader),
 		r("ReturnToLeader", "KIP-392", "The consumer stops reading from a follower and returns to the leader.",
 			p.returnToLeader, p.tellReturn, b).needs(p.HasReader && p.FetchFromFollower),
-		r("FinishRead", "KAFKA-9807", "A consumer read that started earlier returns its records.",
+		r("FinishRead", "KAFKA-9807", "A broker finishes a consumer fetch that started in an earlier step, and returns the records.",
 			p.finishRead, p.tellFinishRead, b).needs(p.readBudget.some() && !p.ConsumerReadAtomic),
 		r("ListLatest", "KIP-207", "A client asks a leader for the latest offset.",
 			p.listLatest, p.tellLatest, b).needs(p.readBudget.some()),

@@ -69,13 +69,14 @@ var Columns = []Column{
 		"A follower checks for truncation in every new leader epoch, even if the same broker is still leader.").when(needsEpochs),
 	flag("expand_needs_leso", func(p *Protocol) *bool { return &p.ExpandNeedsLeso },
 		"off off off on  on  on  on", "KAFKA-7128",
-		"To join the ISR, a follower must reach the leader epoch start offset as well as the high watermark."),
+		"A follower may join the ISR only after it reaches both the high watermark and the offset at which the "+
+			"current leader epoch starts."),
 	flag("idle_stuck_stays", func(p *Protocol) *bool { return &p.IdleStuckStays },
 		"off off off on  on  on  on", "KAFKA-7152",
 		"A follower that has the leader's whole log stays in the ISR even if it stops fetching."),
 	flag("cache_trunc_on_noop", func(p *Protocol) *bool { return &p.CacheTruncOnNoop },
 		"off off off off on  on  on", "KAFKA-10706",
-		"During truncation, a follower trims its epoch cache even if no records need to be deleted.").needing(needsEpochs),
+		"A follower that is told to truncate always trims its leader epoch cache, even if it has no records to delete.").needing(needsEpochs),
 	axis("isr_update", func(p *Protocol) *IsrUpdate { return &p.IsrUpdate },
 		"zk-cas | alter-partition", "zk-cas zk-cas zk-cas zk-cas alter-partition alter-partition alter-partition",
 		"KIP-497",
@@ -108,10 +109,10 @@ var Columns = []Column{
 		"Every ISR shrink raises the leader epoch."),
 	flag("rereg_removes_isr", func(p *Protocol) *bool { return &p.ReregRemovesIsr },
 		"--  --  --  --  off off on", "KAFKA-18106",
-		"When a broker re-registers after an unclean shutdown, the controller removes that broker from the ISR and ELR.").when(needsAlter).needing(restarts),
+		"The controller removes a broker from the ISR and ELR if that broker re-registers after an unclean shutdown.").when(needsAlter).needing(restarts),
 	flag("fence_one_at_a_time", func(p *Protocol) *bool { return &p.FenceOneAtATime },
 		"--  --  --  --  on  on  on", "KAFKA-13173",
-		"When several sessions expire together, the controller fences the brokers one at a time.").when(needsAlter).needing("fences>1"),
+		"The controller fences brokers one at a time, even if their sessions expire together.").when(needsAlter).needing("fences>1"),
 	flag("strict_min_isr_hw", func(p *Protocol) *bool { return &p.StrictMinIsrHW },
 		"off off off off off off on", "KAFKA-15583",
 		"The high watermark does not advance while the ISR is smaller than min.insync.replicas."),
@@ -126,11 +127,14 @@ var Columns = []Column{
 	axis("recovery", func(p *Protocol) *Recovery { return &p.Recovery },
 		"none | last-leader | balanced | aggressive", "none none none none none none last-leader",
 		"KIP-966",
-		"Selects how the controller chooses a leader when the ISR and ELR are both empty. The `balanced` and "+
-			"`aggressive` strategies are modeled on the KIP-966 proposal, not on a Kafka release."),
+		"Selects how the controller chooses a leader when the ISR and ELR are both empty. With `last-leader`, the controller elects the partition's most recent leader. With `balanced`, the "+
+			"controller waits for all former ELR members to return and elects the one with the most recent log. With "+
+			"`aggressive`, the controller makes that choice among the former ELR members that are already active. The "+
+			"`balanced` and `aggressive` strategies come from the KIP-966 proposal, not from a Kafka release."),
 	flag("last_known_leader_must_be_alive", func(p *Protocol) *bool { return &p.LastKnownLeaderMustBeAlive },
 		"--  --  --  --  --  --  on", "KAFKA-19522",
-		"The controller elects the last known leader only if that broker is active.").when("recovery=last-leader").needing(restarts),
+		"The controller falls back to electing the partition's most recent leader only if that broker is active "+
+			"(not fenced or shutting down).").when("recovery=last-leader").needing(restarts),
 	flag("shrink_eagerly", func(p *Protocol) *bool { return &p.ShrinkEagerly },
 		"--  --  --  --  off off off", "",
 		"Injects a bug: the leader applies an ISR shrink before the controller confirms it.").when(needsAlter),
@@ -146,7 +150,8 @@ var Columns = []Column{
 		"The leader remembers its log end offset at each fetch. A follower counts as caught up if its next fetch reaches that offset."),
 	flag("hw_waits_for_caught_up", func(p *Protocol) *bool { return &p.HWWaitsForCaughtUp },
 		"on", "KAFKA-4485",
-		"Before advancing the high watermark, the leader also waits for followers that are outside the ISR but were recently caught up."),
+		"The high watermark waits not only for ISR members, but also for followers outside the ISR that were "+
+			"recently caught up."),
 	flag("lag_clock_of_isr_only", func(p *Protocol) *bool { return &p.LagClockOfIsrOnly },
 		"off off off off off on on", "",
 		"A re-elected leader resets the replica lag timers of ISR members only. When off, the leader resets every "+
@@ -167,15 +172,16 @@ var Columns = []Column{
 		"Enables a bug in which a retried AlterPartition request carries an empty ISR.").when(needsAlter).needing("lost_answers"),
 	flag("cache_repaired_on_load", func(p *Protocol) *bool { return &p.CacheRepairedOnLoad },
 		"on", "KAFKA-16541",
-		"At startup, a broker removes epoch cache entries that have no records in its log.").
+		"A starting broker removes any epoch cache entry that begins at or beyond the end of its log.").
 		needing(needsEpochs, restarts+" or out_of_range=halt"),
 	flag("cache_without_batch_epochs", func(p *Protocol) *bool { return &p.CacheWithoutBatchEpochs },
 		"--  off off off off off off", "KAFKA-7897",
 		"Records carry no leader epoch, so only elections add entries to the epoch cache.").when(needsEpochs),
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
-		"When a broker rewrites its high watermark checkpoint file, it includes only the partitions that it currently "+
-			"hosts. A restarted broker hosts a partition only after receiving its metadata. A rewrite before that moment erases the partition's saved high watermark.").needing("early_checkpoints"),
+		"A broker writes only the partitions that it currently hosts to its high watermark checkpoint file. A "+
+			"restarted broker does not host a partition until it receives the partition's metadata. If the broker "+
+			"rewrites the file before then, the partition's saved high watermark is lost.").needing("early_checkpoints"),
 	flag("marker_removed_after_loading", func(p *Protocol) *bool { return &p.MarkerRemovedAfterLoading },
 		"on  on  on  on  off off off", "KAFKA-10471",
 		"A broker deletes the clean-shutdown file after loading its logs. When off, the broker deletes the "+
@@ -183,8 +189,8 @@ var Columns = []Column{
 		needing("loading_crashes or dir_failures"),
 	flag("recovery_point_at_end_after_recovery", func(p *Protocol) *bool { return &p.RecoveryPointAtEnd },
 		"on  on  on  on  off off off", "KAFKA-10101",
-		"After log recovery, a broker advances its recovery point to the log end offset, although the log has not been "+
-			"flushed.").
+		"A broker moves its recovery point to the log end offset after log recovery, without flushing the log. The "+
+			"broker then wrongly assumes that all its records are on disk.").
 		needing("torn_writes"),
 	flag("load_error_stops_cleanly", func(p *Protocol) *bool { return &p.LoadErrorStopsCleanly },
 		"off off on  on  on  off off", "KAFKA-13773",
@@ -195,26 +201,28 @@ var Columns = []Column{
 		needing("half_appends"),
 	flag("directory_fails_alone", func(p *Protocol) *bool { return &p.DirectoryFailsAlone },
 		"off off on  on  off off on", "KIP-112, KIP-858",
-		"When a log directory fails, the broker keeps running and reports the affected replica as offline. When off, the "+
-			"broker stops.").needing("dir_failures"),
+		"A broker keeps running after a log directory fails, and reports the affected replica as offline. When "+
+			"off, a log directory failure stops the broker.").needing("dir_failures"),
 	flag("replica_recreated_in_other_dir", func(p *Protocol) *bool { return &p.ReplicaRecreatedInOtherDir },
 		"off off off off off off off", "KAFKA-16234",
-		"After a log directory failure, the broker recreates the replica with an empty log in another directory.").
+		"A broker whose log directory fails recreates the replica in another directory, with an empty log.").
 		needing("dir_failures", "directory_fails_alone"),
 	flag("fsync_each_write", func(p *Protocol) *bool { return &p.FsyncEachWrite },
 		"off", "", "Brokers flush every append to disk.").ofScenario().needing("lossy_crashes"),
 	flag("idempotence", func(p *Protocol) *bool { return &p.Idempotence },
 		"--  off off off off off off", "KIP-98",
-		"Models one idempotent producer. The leader appends records only in sequence and detects duplicates of the last five records.").when(needsEpochs).ofScenario().
+		"Models one idempotent producer. The leader appends that producer's records only in sequence-number order, and recognizes a retry of any "+
+			"of the last five records.").when(needsEpochs).ofScenario().
 		needing("retries"),
 	flag("wait_checked_on_demotion", func(p *Protocol) *bool { return &p.WaitCheckedOnDemotion },
 		"on", "KAFKA-1148, KAFKA-2960",
 		"A leader that becomes a follower fails waiting Produce requests with NOT_LEADER_OR_FOLLOWER. When off (before "+
-			"Kafka 0.10), the requests keep waiting and can succeed if the broker leads again.").
+			"Kafka 0.10), the Produce requests keep waiting, and can succeed if the broker becomes leader again.").
 		needing("track_acks=with-hw|separate"),
 	flag("offset_not_available", func(p *Protocol) *bool { return &p.OffsetNotAvailable },
 		"off off off off on  on  on", "KIP-207",
-		"A new leader does not return the latest offset until its high watermark reaches its epoch start offset.").needing("reads"),
+		"A new leader rejects client requests for the latest offset until its high watermark reaches the offset at "+
+			"which its epoch starts.").needing("reads"),
 	flag("read_above_hw_is_error", func(p *Protocol) *bool { return &p.ReadAboveHWIsError },
 		"off", "KAFKA-725",
 		"A consumer fetch above the high watermark fails as out of range. When off, a fetch between the high watermark "+
@@ -223,15 +231,17 @@ var Columns = []Column{
 		"on", "KAFKA-9807, KAFKA-9835",
 		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the high "+
 			"watermark in one step and the records in a later step. The consumer can then receive uncommitted records "+
-			"that were appended between the two steps. The race occurs only if the whole log is committed when the fetch starts. In that case, the broker reads to the end of the file.").needing("reads"),
+			"that were appended between the two steps. This race occurs only if the whole log is committed when the fetch starts, because only then does the "+
+			"broker read to the end of the segment file.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
-		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, "+
-			"the follower ignores the epoch. It discards the response only if its leader or fetch offset has changed.").when(needsLookup).needing("split_lookup").
+		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the follower discards the response only if a different broker is now leader or the follower's "+
+			"fetch offset has changed.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
-		"A follower discards a fetch response from another leader epoch. When off, the follower ignores the epoch. It discards the response only if its leader or fetch offset has changed.").splitFrom("drop_stale_responses"),
+		"A follower discards a fetch response from another leader epoch. When off, the follower discards the response only if a different broker is now leader or the follower's "+
+			"fetch offset has changed.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
 		"A replica fetcher thread can still truncate the log after its broker becomes the partition's leader.").when(needsOnFetch),
@@ -254,10 +264,10 @@ var Columns = []Column{
 		"Enables DeleteRecords. Fetch responses carry the leader's log start offset, and followers delete the records below it.").needing(starts),
 	flag("retention_stops_at_hw", func(p *Protocol) *bool { return &p.RetentionStopsAtHW },
 		"off off on  on  on  on  on", "KAFKA-5634",
-		"Retention deletes nothing beyond the broker's own high watermark.").needing("retentions"),
+		"Retention deletes only records below the broker's own high watermark.").needing("retentions"),
 	flag("hw_stays_above_start", func(p *Protocol) *bool { return &p.HWStaysAboveStart },
 		"off off on  on  on  on  on", "KAFKA-3978",
-		"If the high watermark falls below the log start offset, the broker raises the high watermark to that offset.").needing(starts),
+		"A broker raises its high watermark to its log start offset whenever the high watermark is lower.").needing(starts),
 	axis("reply_start", func(p *Protocol) *ReplyStart { return &p.ReplyStart },
 		"with-records | after", "with-records", "KAFKA-7104",
 		"Selects when the leader reads the log start offset that it puts in a Fetch response. With `with-records`, the "+
@@ -270,38 +280,43 @@ var Columns = []Column{
 		when(needsOnFetch).needing(starts),
 	flag("out_of_range_empties_log", func(p *Protocol) *bool { return &p.OutOfRangeEmptiesLog },
 		"off", "KAFKA-2143",
-		"After OFFSET_OUT_OF_RANGE, a follower deletes its entire log, even if the log overlaps the leader's. The bug "+
-			"does not affect a follower that is ahead of the leader.").needing("range_questions=in-steps or " + starts),
+		"A follower deletes its entire log after an OFFSET_OUT_OF_RANGE error, even if its log overlaps the "+
+			"leader's. The exception is a follower that is still ahead of the leader when it asks for the leader's log "+
+			"end offset.").needing("range_questions=in-steps or " + starts),
 	remoteStorage, copiedIgnoresLineage, hwPositionMustBeLocal, startCheckpointSkipsAligned,
 	flag("reads_beyond_end", func(p *Protocol) *bool { return &p.ReadsBeyondEnd },
 		"off", "KAFKA-2477",
 		"A follower can fetch a newly written record before the leader updates its log end offset.").needing("records"),
 	flag("same_epoch_keeps_state", func(p *Protocol) *bool { return &p.SameEpochKeepsState },
 		"on", "KAFKA-13790",
-		"A leader keeps its epoch start offset and follower state when a metadata update leaves the leader epoch unchanged."),
+		"A metadata update that leaves the leader epoch unchanged does not reset the leader's epoch start offset "+
+			"or its record of follower progress."),
 	flag("equal_epoch_news", func(p *Protocol) *bool { return &p.EqualEpochNews },
 		"-- -- -- -- on on on", "",
 		"A leader reapplies partition state from a metadata update, even if it already received that state in an "+
-			"AlterPartition response. Reapplying the state makes the leader forget any pending ISR change, which can "+
-			"lose records (found by mc, no upstream ticket).").when(needsAlter),
+			"AlterPartition response. Reapplying the state makes the leader forget any pending ISR change. This Kafka bug can lose records "+
+			"(found by mc, no upstream ticket).").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
 		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The offsets can be wrong, because another broker may have led in between and made the followers truncate. "+
 			"Discarding the offsets is a proposed fix that is not in any Kafka release."),
 	flag("fence_min_isr_change", func(p *Protocol) *bool { return &p.FenceMinIsrChange },
 		"off", "",
-		"With ELR enabled, every change of min.insync.replicas increments the partition epoch. The leader applies the new value before any other partition change in the same metadata update. This is a proposed fix that is not in any Kafka release.").
+		"Every change of min.insync.replicas increments the partition epoch if ELR is enabled. The leader also "+
+			"applies the new min.insync.replicas before any other partition change in the same metadata update. This "+
+			"behavior is a proposed fix that is not in any Kafka release.").
 		needing("min_isr_changes", "elr"),
 	flag("isr_news_lost", func(p *Protocol) *bool { return &p.IsrNewsLost },
 		"off off off off --  --  --", "KAFKA-2729",
-		"In ZooKeeper mode, the leader learns of the controller's ISR changes only if the leader epoch also increases. "+
+		"A ZooKeeper-mode leader learns of the controller's ISR changes only if the leader epoch also increases. "+
 			"The leader keeps its stale ISR even after ZooKeeper rejects one of its writes.").when(needsZk).ofScenario(),
 	flag("deposed_controller_writes", func(p *Protocol) *bool { return &p.DeposedControllerWrites },
 		"on  on  on  off --  --  --", "KAFKA-6082",
 		"A deposed controller can overwrite its successor's election result. When off, ZooKeeper rejects the write.").when(needsZk).needing("controller_failovers"),
 	flag("cas_retry_sees_own_write", func(p *Protocol) *bool { return &p.CasRetrySeesOwnWrite },
 		"off off off off --  --  --", "KAFKA-1382",
-		"If a leader's ISR write succeeds but ZooKeeper's response is lost, the retry fails with a version conflict. The "+
+		"A leader that misses ZooKeeper's response to a successful ISR write retries the write and gets a version "+
+			"conflict. The "+
 			"leader is left with a stale zkVersion. When off, the leader recognizes its own write in ZooKeeper and "+
 			"treats the ISR change as successful.").
 		when(needsZk).needing("lost_answers"),
@@ -311,7 +326,7 @@ var Columns = []Column{
 		when(needsAlter).ofScenario(),
 	flag("migration_shrink_keeps_leader_epoch", func(p *Protocol) *bool { return &p.MigrationShrinkKeepsEpoch },
 		"--  --  --  --  off off off", "KAFKA-15109",
-		"During a KRaft migration, an ISR shrink does not force a new leader epoch. When off, every shrink raises the "+
+		"An ISR shrink does not raise the leader epoch during a migration from ZooKeeper to KRaft. When off, every shrink raises the "+
 			"epoch so that ZooKeeper-mode brokers apply the smaller ISR.").
 		when("zk_mode_brokers=on"),
 	flag("deaf_while_stopping", func(p *Protocol) *bool { return &p.DeafWhileStopping },
@@ -331,7 +346,7 @@ var Columns = []Column{
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
 		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each broker can have one request "+
-			"in flight. The model also allows one leftover request from a broker that has stopped. With `one`, the whole "+
+			"in flight. In addition, one request can remain in flight after its sender has stopped. With `one`, the whole "+
 			"cluster can have only one request in flight.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
@@ -343,7 +358,8 @@ var Columns = []Column{
 	either("reassignment_requests", func(p *Protocol) *bool { return &p.AnyReassignment },
 		"simple | any", "simple", "KIP-455",
 		"Selects which reassignments an operator can request. With `simple`, reassignments do not overlap and the "+
-			"assignment stays sorted by broker number. With `any`, the operator can list the replicas in any order, which sets their priority in elections. A new reassignment can also replace one in progress. mc selects `any` automatically if a spec's handwritten steps add replicas or give a target assignment.").
+			"assignment stays sorted by broker number. With `any`, the operator can list the replicas in any order, which sets their priority in elections. A new reassignment can also replace one in progress. If a spec lists steps to replay, and a step adds replicas or names a target assignment, mc selects `any` "+
+			"automatically.").
 		ofScenario().needing(asProcess),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
@@ -383,7 +399,7 @@ var Columns = []Column{
 		when(needsAlter).needing(asProcess),
 	flag("stop_replica_without_epoch", func(p *Protocol) *bool { return &p.StopReplicaWithoutEpoch },
 		"on  on  on  on  --  --  --", "KAFKA-9539, KIP-570",
-		"StopReplica requests carry no leader epoch. A delayed request can therefore delete a replica after the "+
+		"A StopReplica request carries no leader epoch. A delayed request can therefore delete a replica after the "+
 			"partition is reassigned back to the same broker.").
 		when("reassigned_by=zookeeper").needing(asProcess),
 	either("restart", func(p *Protocol) *bool { return &p.RestartInSteps },
@@ -391,7 +407,7 @@ var Columns = []Column{
 		"",
 		"Selects how a broker restart is modeled. With `at-once`, the broker starts, registers and is unfenced in one "+
 			"step. With `in-steps`, starting, registering and unfencing are separate steps, so the broker can fetch before it"+
-			" registers. You can use `in-steps` with every Kafka version.").when(needsAlter).ofScenario().needing(restarts),
+			" registers. The value `in-steps` works with every Kafka version, including those that use ZooKeeper.").when(needsAlter).ofScenario().needing(restarts),
 	either("metadata", func(p *Protocol) *bool { return &p.AnyNewer },
 		"newest | any-newer", "newest", "",
 		"Selects how a broker catches up when it is several metadata updates behind. With `newest`, the broker skips to "+
@@ -426,8 +442,7 @@ var Columns = []Column{
 		"KAFKA-2143",
 		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With `at-once`, "+
 			"the follower learns both offsets directly from the Fetch response. With `in-steps`, the follower sends a "+
-			"ListOffsets request for each offset. When DeleteRecords or retention is enabled, the follower sends "+
-			"ListOffsets requests regardless of this constant.").ofScenario(),
+			"ListOffsets request for each offset. If DeleteRecords or retention is enabled, the model always uses the `in-steps` behavior.").ofScenario(),
 	either("epoch_cache", func(p *Protocol) *bool { return &p.DerivedCache },
 		"explicit | derived", "explicit", "",
 		"Selects whether the model stores each broker's leader epoch cache (`explicit`) or computes it from the records"+

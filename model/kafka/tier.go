@@ -21,7 +21,8 @@ var (
 			"keeps serving fetches, so the high watermark can advance.").when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 	startCheckpointSkipsAligned = flag("start_checkpoint_skips_aligned", func(p *Protocol) *bool { return &p.StartCheckpointSkipsAligned },
 		"--  --  --  --  --  on  off", "KAFKA-16146",
-		"A broker sometimes omits its log start offset from the checkpoint file. It saves the offset only if the first segment on its disk begins below that offset. With tiered storage, a restart can then reset the log start offset to 0.").
+		"A broker saves its log start offset in the checkpoint file only if its first local segment begins below "+
+			"that offset. With tiered storage, a broker that restarts without a saved value resets its log start offset to 0.").
 		when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 )
 
