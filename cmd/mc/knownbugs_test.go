@@ -30,12 +30,12 @@ var bugGroups = []struct {
 	{"Controllers and ZooKeeper", "news", [][2]string{
 		{"kafka-1382", "before 0.8.2"}, {"kafka-6082", "before 2.1"}, {"kafka-15109", "none (only development builds before 3.6.0)"}}},
 	{"Producers and consumers", "clients", [][2]string{
-		{"retry", "all, unless the producer is idempotent"}, {"kafka-725", "none (only development builds before 0.10.0)"},
+		{"retry", "all releases, if the producer does not enable idempotence"}, {"kafka-725", "none (only development builds before 0.10.0)"},
 		{"kafka-1148", "before 0.10.0"}, {"kafka-2960", "before 0.10.0"},
 		{"kafka-14372", "2.4 to 3.3.1"}, {"kafka-20716", "0.11 and later"}}},
 	{"Reassignments", "reassign", [][2]string{
 		{"kafka-1097", "before 0.8.1"}, {"kafka-5758", "0.11 and earlier"}, {"kafka-9539", "2.5 and earlier"},
-		{"kafka-15665", "3.7 and earlier, with KRaft"}, {"kafka-16121", "all that support migration from ZooKeeper to KRaft"}}},
+		{"kafka-15665", "3.7 and earlier, with KRaft"}, {"kafka-16121", "every release that supports migration from ZooKeeper to KRaft"}}},
 	{"Log recovery and checkpoint files", "files", [][2]string{
 		{"kafka-851", "0.8"}, {"kafka-6604", "every release in ZooKeeper mode. Since 2.2, KIP-207 keeps clients from seeing the latest offset move backward"},
 		{"kafka-10101", "2.7 and earlier"}, {"kafka-10471", "2.7 and earlier"}, {"kafka-10778", "1.0 to 2.7"},
@@ -120,7 +120,8 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 	if fixed := f.sibling(s, "fixed"); fixed != nil {
 		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " In a cluster")
 		e.Fix = sameScenario.ReplaceAllString(e.Fix, "The fix was released in Kafka")
-		e.Fix = twoReplicas.ReplaceAllString(e.Fix, "mc checks this fix with two replicas, because a third replica exposes a different bug")
+		e.Fix = twoReplicas.ReplaceAllString(e.Fix, "mc checks this fix with only two replicas. With three replicas, a different bug causes a violation even "+
+			"with the fix")
 		e.Fix = strings.NewReplacer("This spec", "The spec "+fixed.Name, "This script", "The spec "+fixed.Name).Replace(e.Fix)
 		from, to := writtenVersion(t, s), writtenVersion(t, fixed)
 		for _, spec := range []*specfile.Spec{s, fixed} { // expands release aliases such as 1.1
@@ -133,7 +134,7 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 		e.Changes = describeChanges(changes)
 		if from != to && (len(changes) > 1 || len(changes) == 1 && strings.HasPrefix(changes[0], "`generation`")) {
 			e.Changes = ""
-			e.Versions = fmt.Sprintf("mc reproduces the bug in a model of %s. It checks the fix in a model of %s.", describeVersion(from), describeVersion(to))
+			e.Versions = fmt.Sprintf("To reproduce the bug, mc models %s. To check the fix, mc models %s.", describeVersion(from), describeVersion(to))
 		}
 	}
 	e.About, e.Fix = bugMarkdown(e.About), bugMarkdown(e.Fix)
@@ -186,7 +187,7 @@ func describeVersion(version string) string {
 	case version == "hw-truncation":
 		return "Kafka before 0.11"
 	case strings.HasPrefix(version, "kip-"):
-		return "Kafka as of " + strings.ToUpper(version)
+		return "Kafka with the changes up to " + strings.ToUpper(version)
 	}
 	return "Kafka " + version
 }
@@ -212,11 +213,12 @@ func bugMarkdown(text string) string {
 	return bugIdentifier.ReplaceAllString(text, " `${1}`")
 }
 
-// protocolChanges lists the differences between two specs, except for bounds.
+// protocolChanges lists the differences between two specs, except for bounds and for
+// reply_hw, which only narrows the search and is never part of a fix.
 func protocolChanges(t *testing.T, a, b *specfile.Spec) []string {
 	changes := differences(t, a, b)
 	for _, c := range constantsOf(t, a) {
-		if c.Choices == nil && !c.Switch && !slices.Contains(policies, c.Name) {
+		if c.Name == "reply_hw" || c.Choices == nil && !c.Switch && !slices.Contains(policies, c.Name) {
 			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, "`"+c.Name+"`") })
 		}
 		for i := range changes {

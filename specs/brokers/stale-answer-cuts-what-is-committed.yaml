@@ -2,8 +2,10 @@ name: stale-answer-cuts-what-is-committed
 title: "KAFKA-18991: data loss when a stale Fetch response truncates a committed record (script)"
 about: >-
   Follower b1 fetches from b2 at offset 1, and the response tells b1 to truncate to offset 0. The response is delayed.
-  Meanwhile, b1 becomes leader and commits the record at offset 0. Leadership then returns to b2. The delayed response now arrives. Up to Kafka 4.0.0, a follower accepts any response that matches its current fetch offset, and b1's offset is still 1. b1 therefore truncates the committed record but
-  stays in the ISR. The record is lost when b1 is elected again.
+  Meanwhile, b1 becomes leader and commits the record at offset 0. Leadership then returns to b2, and b1 finally
+  receives the delayed response. Up to Kafka 4.0.0, a follower accepts any response that matches its current fetch
+  offset, and b1's offset is still 1. b1 therefore truncates the committed record but stays in the ISR. The record is
+  lost when b1 is elected again.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -3,8 +3,9 @@ formerly: [r02-kip-101-fork-fixed]
 title: "KIP-101: logs converge after a power failure, although the unflushed record is lost"
 about: >-
   With KIP-101, leader epochs reveal that the two records differ. The follower truncates the original record, so the
-  logs match again. KIP-101 does not prevent the loss of the original record. With min.insync.replicas=1, a broker can still lose records in a power failure and then be elected, because it is the only ISR member. In a cluster: the broker that restarted last logs a truncation
-  below its high watermark.
+  logs match again. KIP-101 does not prevent the loss of the original record. With min.insync.replicas=1, the ISR can
+  shrink to one broker. That broker is elected again even if it has lost records in a power failure. In a cluster: the
+  broker that restarted last logs a truncation below its high watermark.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1}

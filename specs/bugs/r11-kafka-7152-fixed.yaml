@@ -1,8 +1,9 @@
 name: r11-kafka-7152-fixed
 title: "KAFKA-7152: a follower at the leader's log end offset stays in the ISR"
 about: >-
-  With the fix, a follower at the leader's log end offset stays in the ISR until its session expires, however
-  rarely it fetches. In a cluster: the ISR of an idle partition shrinks only when a broker is down.
+  With the fix, a follower at the leader's log end offset stays in the ISR, however rarely it fetches. Such a follower
+  leaves the ISR only if its broker session expires. In a cluster: the ISR of an idle partition shrinks only when a
+  broker is down.
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,

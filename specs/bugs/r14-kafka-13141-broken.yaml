@@ -3,8 +3,9 @@ name: r14-kafka-13141-broken
 title: "KAFKA-13141: data loss when the leader counts a diverging fetch as replication progress"
 about: >-
   The leader tells a follower with a divergent log to truncate. However, the leader also counts all records below that
-  follower's fetch offset as replicated. The leader can then commit records that the follower does not have. If that follower is elected later, it can commit different records at the same offsets. In a cluster (2.8.0 only): the leader's high watermark
-  advances at the moment a follower logs a truncation.
+  follower's fetch offset as replicated. The leader can then commit records that the follower does not have. If that
+  follower is elected later, it can commit its own divergent records at the same offsets. In a cluster (2.8.0 only): the
+  leader's high watermark advances at the moment a follower logs a truncation.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

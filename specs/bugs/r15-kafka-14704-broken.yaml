@@ -2,9 +2,10 @@
 name: r15-kafka-14704-broken
 title: "KAFKA-14704: a follower exposes uncommitted records just before it truncates them"
 about: >-
-  A Fetch response that tells a follower to truncate also carries the leader's high watermark. The follower adopts
-  that high watermark before it truncates. Until the follower truncates, consumers can read its uncommitted records.
-  In a cluster: consumers with client.rack (fetch from follower) read a record that later does not exist.
+  A Fetch response that tells a follower to truncate also carries the leader's high watermark. The follower adopts that
+  high watermark before it truncates. The follower's divergent records are now below its high watermark, so consumers
+  can read them until the follower truncates. In a cluster: consumers with client.rack (fetch from follower) read a
+  record that later disappears from the partition.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,10 +1,10 @@
 name: r18-kafka-13916-broken
 title: "KAFKA-13916: a late fetch triggers an ISR expansion that adds a fenced broker"
 about: >-
-  The leader does not know that the controller has fenced a follower. One late fetch from the fenced follower makes
-  the leader request an ISR expansion, which the controller accepts. If the leader then fails, an unavailable broker
-  can be elected. In a cluster: an "ISR updated" log line shows a broker joining during its controlled shutdown, or after its session has
-  expired.
+  The leader does not know that the controller has fenced a follower. A delayed fetch from that follower arrives, so the
+  leader asks to add the follower back to the ISR. The controller accepts the request. If the leader then fails, an
+  unavailable broker can be elected. In a cluster: an "ISR updated" log line shows a broker joining during its
+  controlled shutdown, or after its session has expired.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,8 +1,10 @@
 name: r22-kafka-14154-fixed
 title: "KAFKA-14154: the leader retries an ISR change after a stale controller's NOT_CONTROLLER"
 about: >-
-  With the fix, a controller recognizes that it is out of date when a request carries newer epochs than it knows. The controller then returns NOT_CONTROLLER. The leader retries with the active controller. The model omits this retry: only the
-  active controller responds to requests. In a cluster: the leader logs NOT_CONTROLLER and a retry.
+  With the fix, a controller recognizes that it is out of date when a request carries newer epochs than it knows. The
+  controller then returns NOT_CONTROLLER. The leader retries with the active controller. The model simplifies the fix:
+  only the active controller responds to requests, so no retry is needed. In a cluster: the leader logs NOT_CONTROLLER
+  and a retry.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -2,11 +2,11 @@
 name: r35-jepsen-2022-control
 title: "Jepsen 2022: replication alone does not change or move records that consumers have read"
 about: >-
-  Jepsen found duplicates and shifted offsets in a Kafka-compatible system, caused by retries of idempotent and
-  transactional producers. This spec checks replication alone: consumed records never change, and replicas agree
-  below their high watermarks. The specs retry-broken and retry-fixed cover retries without and with
-  idempotence. Producer epochs are not modeled. In a cluster: if you see duplicates or shifted offsets,
-  investigate producer IDs and transactions first.
+  In a Kafka-compatible system, Jepsen found duplicate records and records that moved to other offsets. The cause was
+  retries by idempotent and transactional producers. This spec leaves out retries and checks only replication. It
+  confirms that consumed records never change, and that replicas agree below their high watermarks. The specs
+  retry-broken and retry-fixed cover retries without and with idempotence. mc does not model producer epochs. In a
+  cluster: if you see duplicates or shifted offsets, investigate producer IDs and transactions first.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 1, fences: 1, unfences: 1, lag_timeouts: 1,

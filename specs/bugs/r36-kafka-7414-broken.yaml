@@ -1,10 +1,10 @@
 name: r36-kafka-7414-broken
 title: "KAFKA-7414: a broker halts when its log is longer than the leader's"
 about: >-
-  A follower shuts down its broker if its log is longer than the leader's. This check is meant to prevent data loss
-  after an unclean leader election. After a clean election, uncommitted records can also make the follower's log longer. The broker then halts after
-  every restart. No committed record is lost. In a cluster: a broker keeps stopping, with "log truncation is not
-  allowed" in its last log lines.
+  A broker shuts itself down if it finds, as a follower, that its log is longer than the leader's. This check is meant
+  to prevent data loss after an unclean leader election. However, a follower's log can also be longer after a clean
+  election, because the follower may hold uncommitted records. The broker then halts after every restart. No committed
+  record is lost. In a cluster: a broker keeps stopping, with "log truncation is not allowed" in its last log lines.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,7 +1,7 @@
 name: r37-kafka-14296-fixed
 title: "KAFKA-14296: a broker in controlled shutdown learns that it is no longer the leader"
 about: >-
-  With the fix, the broker keeps reading metadata until it no longer leads a partition. The broker therefore learns
+  With the fix, the broker keeps reading metadata until it no longer leads any partition. The broker therefore learns
   that leadership has moved, and responds to producers with NOT_LEADER_OR_FOLLOWER. In a cluster: producers switch to
   the new leader within one metadata refresh.
 model: kafka

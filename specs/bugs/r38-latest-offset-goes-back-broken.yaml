@@ -3,10 +3,10 @@ name: r38-latest-offset-goes-back-broken
 formerly: [r38-kip-207-broken]
 title: "KIP-207: without the fix, the latest offset goes backward after a leader change"
 about: >-
-  A follower's high watermark lags behind the leader's, so a newly elected leader can start with an outdated value. The new leader reports this high
-  watermark to clients as the latest offset, although the previous leader may have reported a higher one. In a
-  cluster: right after a leader change, consumer lag turns negative, or offset lookups (GetOffsetShell, seekToEnd) go
-  back.
+  A follower's high watermark lags behind the leader's, so a follower that becomes leader can start with an outdated
+  high watermark. The new leader reports this high watermark to clients as the latest offset, although the previous
+  leader may have reported a higher one. In a cluster: right after a leader change, consumer lag turns negative, or
+  offset lookups (GetOffsetShell, seekToEnd) return a lower offset than before.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, fences: 1, unfences: 0, lag_timeouts: 0,

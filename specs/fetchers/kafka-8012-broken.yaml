@@ -1,11 +1,12 @@
 name: kafka-8012-broken
 title: "KAFKA-8012: a replica fetcher thread dies while truncating a partition it no longer owns"
 about: >-
-  Follower b2 has an empty epoch cache, so it cannot truncate by leader epoch. Its fetcher thread prepares to truncate to the high watermark instead. b2 then becomes leader,
-  which removes the partition from the fetcher. The fetcher thread cannot find the partition and dies. When b2 later
-  becomes a follower again, it has no fetcher thread to replicate the partition. In a cluster (2.1.1 only):
-  ReplicaFetcherThread throws NullPointerException during a leader election. Afterward, every partition that the
-  thread was fetching is under-replicated. These partitions all have the same leader.
+  Follower b2 has an empty epoch cache, so it cannot truncate by leader epoch. Its fetcher thread prepares to truncate
+  to the high watermark instead. b2 then becomes leader, which removes the partition from the fetcher. The fetcher
+  thread cannot find the partition and dies. When b2 later becomes a follower again, it has no fetcher thread to
+  replicate the partition. In a cluster (2.1.1 only): ReplicaFetcherThread throws NullPointerException during a leader
+  election. Afterward, every partition that the thread was fetching is under-replicated. A fetcher thread reads from a
+  single broker, so these partitions all have the same leader.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, truncation_of_removed_kills_thread: on}

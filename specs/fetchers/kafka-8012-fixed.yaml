@@ -1,9 +1,9 @@
 name: kafka-8012-fixed
 title: "KAFKA-8012: with the fix, a replica fetcher thread skips a removed partition and survives"
 about: >-
-  This spec runs the same scenario as kafka-8012-broken with the fix from Kafka 2.2. With the fix, the fetcher holds
-  one lock while it checks that it still owns the partition and truncates the log. The model has no locks, so the
-  check and the truncation form one atomic step.
+  This spec runs the same scenario as kafka-8012-broken with the fix from Kafka 2.2. With the fix, the fetcher holds one
+  lock while it checks that it still owns the partition and truncates the log. The model represents this lock by making
+  the check and the truncation one atomic step.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, truncation_of_removed_kills_thread: off}

@@ -2,8 +2,9 @@ name: kafka-10471-broken
 title: "KAFKA-10471: a power failure during log loading is mistaken for a clean shutdown"
 about: >-
   b2 shuts down cleanly and then loses power while loading its logs at the next startup. The clean shutdown file still
-  exists because the broker deletes it only after loading. b2 therefore skips log recovery and uses a corrupt time
-  index. In a cluster (up to 2.7): no log recovery runs after a crash. The corrupt index gives a segment the timestamp 0, so retention deletes the segment as expired.
+  exists because the broker deletes it only after loading. At the following startup, b2 finds the file and skips log
+  recovery, so it uses a time index that the power failure corrupted. In a cluster (up to 2.7): no log recovery runs
+  after a crash. The corrupt index gives a segment the timestamp 0, so retention deletes the segment as expired.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1}

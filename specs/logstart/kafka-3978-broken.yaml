@@ -1,9 +1,11 @@
 name: kafka-3978-broken
 title: "KAFKA-3978: a high watermark below the log start offset becomes -1 and kills a fetcher thread"
 about: >-
-  Retention deletes two records on b2, which crashes before checkpointing its high watermark. b2 restarts with high
-  watermark 0, below its log start offset, and becomes leader. Offset 0 is no longer in b2's log, so b2 replaces its high watermark with the placeholder value
-  -1. Follower b1 adopts -1 as its own high watermark. When b1 next truncates to its high watermark, the negative offset kills its fetcher thread. In a cluster (up to 1.0.1): the broker logs "Cannot truncate to a negative offset (-1)" in
+  Retention deletes two records on broker b2, which raises b2's log start offset to 2. b2 then crashes before it
+  checkpoints its high watermark. b2 restarts with high watermark 0, below its log start offset, and becomes leader.
+  Offset 0 is no longer in b2's log, so b2 replaces its high watermark with the placeholder value -1. Follower b1 adopts
+  -1 as its own high watermark. When b1 next truncates to its high watermark, the negative offset kills its fetcher
+  thread. In a cluster (up to 1.0.1): the broker logs "Cannot truncate to a negative offset (-1)" in
   ReplicaFetcherThread or during a state change.
 model: kafka
 generation: "0.10.2"

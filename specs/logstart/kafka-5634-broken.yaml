@@ -2,11 +2,11 @@ name: kafka-5634-broken
 title: "KAFKA-5634: retention deletes uncommitted records, which kills the follower's fetcher thread"
 about: >-
   Retention advances leader b1's log start offset to 2 while its high watermark is still 0. b1 sends the log start
-  offset and the high watermark to follower b2 in the next Fetch response. b2 cannot move its log start offset past
-  its high watermark, so its fetcher thread dies. Retention could already delete uncommitted records in Kafka 0.10.2 and earlier. Before
-  0.11, however, Fetch responses do not carry the log start offset, so the fetcher thread survives. In a cluster
-  (0.11.0.0): ReplicaFetcherThread logs "Cannot increment the log start offset ... since it is larger than the high
-  watermark" once, and partitions become under-replicated.
+  offset and the high watermark to follower b2 in the next Fetch response. b2 cannot move its log start offset past its
+  high watermark, so its fetcher thread dies. In Kafka 0.10.2 and earlier, retention can also delete uncommitted
+  records. The fetcher thread survives in those releases, because their Fetch responses do not carry the log start
+  offset. In a cluster (0.11.0.0): ReplicaFetcherThread logs "Cannot increment the log start offset ... since it is
+  larger than the high watermark" once, and partitions become under-replicated.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1}

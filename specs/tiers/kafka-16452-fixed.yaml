@@ -2,7 +2,7 @@ name: kafka-16452-fixed
 title: "KAFKA-16452: with the fix, a high watermark in tiered storage advances on the next fetch"
 about: >-
   This spec runs the same scenario as kafka-16452-broken with the fix from Kafka 3.8. With the fix, the leader can
-  advance the high watermark even if the current high watermark points into remote storage.
+  advance the high watermark even if the record at the current high watermark is only in remote storage.
 model: kafka
 generation: "3.8"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on}
