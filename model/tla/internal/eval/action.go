@@ -22,7 +22,12 @@ type position struct {
 }
 
 func (g *generator) start(t target) position {
-	return position{t, make([]bool, g.lowerer.program.width)}
+	program := g.lowerer.program
+	touched := make([]bool, program.width)
+	for i := program.variables; i < program.width && !t.enabled; i++ {
+		touched[i] = true // A step is complete without the abstract variables.
+	}
+	return position{t, touched}
 }
 
 // after returns the position that follows the nodes.

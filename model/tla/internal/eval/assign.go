@@ -25,7 +25,7 @@ func (n *node) isCopy(width int) bool {
 func copyVariables(equations []*node, width int, next testCode) testCode {
 	variables := transform(equations, func(n *node) int { return n.args[1].index })
 	return func(m *Machine) bool {
-		from, to := m.vars[:width], m.next[:width]
+		from, to := m.vars[:width], m.vars[width:][:width]
 		for _, i := range variables {
 			to[i] = from[i]
 		}

@@ -99,7 +99,7 @@ func (g *generator) relation(n *node, outer *dependencies) testCode {
 			whole++
 		}
 	}
-	memoized := whole < len(p.touched) && key.isKey(n.scope.frame) && (outer == nil || !key.sameKey(outer))
+	memoized := whole < g.lowerer.program.variables && key.isKey(n.scope.frame) && (outer == nil || !key.sameKey(outer))
 	if memoized {
 		outer = key
 	}

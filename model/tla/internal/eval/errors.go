@@ -40,7 +40,7 @@ func (m *Machine) failDomain(n *node, key value.Value) {
 
 // variableName returns a variable as the formula that is running would write it.
 func (m *Machine) variableName(index int) string {
-	name := m.program.spec.Variables[index%m.program.width].Name
+	name := slices.Concat(m.program.spec.Variables, m.program.spec.Abstract)[index%m.program.width].Name
 	if index/m.program.width > m.unit.role.bank() {
 		name += "'"
 	}

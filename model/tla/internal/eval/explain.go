@@ -76,6 +76,10 @@ func (m *Machine) falseOperand(u *unit, n *node) *node {
 				return a
 			}
 		}
+	case ir.Or:
+		if n.scope.expr.Op == ir.BoxAction { // The step changes the subscript, so the action is what fails.
+			return n.args[0]
+		}
 	case ir.If:
 		if test(n.args[0])(m) {
 			return n.args[1]

@@ -29,6 +29,11 @@ func (l *lowerer) dispatch(e *ir.Expr, s scope) *node {
 		return l.constant(s, l.literal(e))
 	case ir.Var:
 		return l.variable(s, e.Var, s.bank)
+	case ir.Substituted:
+		if s.isFree(e.Var, s.bank) {
+			return l.variable(s, e.Var, s.bank)
+		}
+		return l.lower(e.Args[0], s)
 	case ir.ParamRef:
 		return l.parameter(e, s)
 	case ir.Call:
@@ -159,6 +164,7 @@ func (l *lowerer) actionOperator(e *ir.Expr, s scope) *node {
 		}
 		return n
 	case ir.Enabled:
+		s.free[primed.bank] = e.Int
 		return l.add(s, node{op: ir.Enabled, index: primed.bank, args: l.lowerAll(e.Args, s)})
 	}
 	subscript := e.Args[len(e.Args)-1]

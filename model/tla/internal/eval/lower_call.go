@@ -15,6 +15,7 @@ type instanceKey struct {
 	frame *frame
 	bank  int
 	args  string
+	free  freeInstances
 }
 
 func (l *lowerer) argument(e *ir.Expr, s scope) *argument {
@@ -42,10 +43,20 @@ func (l *lowerer) valueArgument(s scope, n *node) *argument {
 func (a *argument) isOperator() bool { return a.expr != nil && a.expr.Op == ir.Lambda }
 
 // argumentNode returns the node of an argument in the frame in which it was written.
-func (l *lowerer) argumentNode(arg *argument, bank int) *node {
+func (l *lowerer) argumentNode(arg *argument, bank int, free freeInstances) *node {
+	s := arg.scope
+	s.bank, s.free = bank, free
+	if arg.expr != nil && free != arg.scope.free {
+		key := viewpoint{bank, free}
+		if arg.inEnabled == nil {
+			arg.inEnabled = map[viewpoint]*node{}
+		}
+		if arg.inEnabled[key] == nil {
+			arg.inEnabled[key] = l.lower(arg.expr, s)
+		}
+		return arg.inEnabled[key]
+	}
 	if arg.nodes[bank] == nil {
-		s := arg.scope
-		s.bank = bank
 		arg.nodes[bank] = l.lower(arg.expr, s)
 	}
 	return arg.nodes[bank]
@@ -59,7 +70,7 @@ func (l *lowerer) parameter(e *ir.Expr, s scope) *node {
 	case arg.isOperator():
 		return l.applyOperator(arg, l.arguments(e, s), s)
 	}
-	return l.reach(s, l.argumentNode(arg, s.bank))
+	return l.reach(s, l.argumentNode(arg, s.bank, s.free))
 }
 
 func (l *lowerer) applyOperator(operator *argument, args []*argument, s scope) *node {
@@ -96,10 +107,10 @@ func (l *lowerer) call(e *ir.Expr, s scope) *node {
 			ids = appendID(ids, arg.id)
 			continue
 		}
-		n := l.argumentNode(arg, s.bank)
+		n := l.argumentNode(arg, s.bank, s.free)
 		ids, primed = appendID(ids, n.id), primed || n.isVolatile()
 	}
-	key := instanceKey{def, inner.env, inner.frame, s.bank, string(ids)}
+	key := instanceKey{def, inner.env, inner.frame, s.bank, string(ids), s.free}
 	n, large := l.instances[key], l.lowered > inlineBudget
 	named := len(args) == 0 && (def.Local || def.Body.Level == ir.ConstantLevel)
 	switch {
@@ -110,7 +121,7 @@ func (l *lowerer) call(e *ir.Expr, s scope) *node {
 		})
 	case recursive, large && len(args) > 0 && !primed:
 		n = l.callProcedure(def, args, s, inner)
-	case named && !def.Local:
+	case named && !def.Local && s.free == freeInstances{}:
 		n = l.constantDefinition(e, inner)
 	default:
 		n = l.lower(def.Body, inner.withArguments(def, args))

@@ -49,7 +49,7 @@ func (p *Program) recursionOf(def *ir.Def) recursion {
 // The only argument of a recursive function is the key.
 func (l *lowerer) callProcedure(def *ir.Def, args []*argument, s, inner scope) *node {
 	r := l.program.recursionOf(def)
-	key := instanceKey{def: def, env: inner.env, frame: l.home(inner.env), bank: s.bank}
+	key := instanceKey{def: def, env: inner.env, frame: l.home(inner.env), bank: s.bank, free: s.free}
 	var passed []int
 	var static []byte
 	for i, arg := range args {
@@ -73,7 +73,7 @@ func (l *lowerer) callProcedure(def *ir.Def, args []*argument, s, inner scope) *
 	n := node{op: opCall, proc: p, dependencies: p.dependencies, unfoldable: l.unfinished > 0}
 	for _, i := range passed {
 		for version := range p.versions {
-			n.args = append(n.args, l.reach(s, l.argumentNode(args[i], s.bank+version)))
+			n.args = append(n.args, l.reach(s, l.argumentNode(args[i], s.bank+version, s.free)))
 		}
 	}
 	return l.add(s, n)
@@ -116,7 +116,7 @@ func (l *lowerer) summarize(p *procedure, s scope) {
 	visit = func(body *ir.Expr, env *environment) {
 		ir.Walk(body, func(e *ir.Expr) bool {
 			switch e.Op {
-			case ir.Var:
+			case ir.Var, ir.Substituted:
 				variables = append(variables, e.Var)
 			case ir.Prime, ir.Unchanged, ir.BoxAction, ir.AngleAction, ir.Enabled:
 				primes = true
@@ -140,11 +140,13 @@ func (l *lowerer) summarize(p *procedure, s scope) {
 	var reads []*node
 	for bank := s.bank; bank < s.bank+p.versions; bank++ {
 		for _, v := range variables {
-			reads = append(reads, l.variable(s, v, bank))
+			if v.Instance == 0 || s.isFree(v, bank) {
+				reads = append(reads, l.variable(s, v, bank))
+			}
 		}
 		for _, arg := range captured {
 			if !arg.isOperator() {
-				reads = append(reads, l.argumentNode(arg, bank))
+				reads = append(reads, l.argumentNode(arg, bank, s.free))
 			}
 		}
 	}

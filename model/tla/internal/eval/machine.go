@@ -80,13 +80,13 @@ func (p *Program) NewMachine() *Machine {
 		program:   p,
 		heap:      p.table.NewHeap(),
 		vars:      storage[:size],
-		next:      storage[p.width : 2*p.width],
-		successor: slices.Clip(storage[size : size+p.width]),
+		next:      storage[p.width : p.width+p.variables],
+		successor: slices.Clip(storage[size : size+p.variables]),
 		cancelled: p.options.Cancelled,
 		giveUpAt:  math.MaxInt64,
 		pollAt:    pollInterval,
 	}
-	m.effects.written = make([]bool, p.width, p.width+4*padding)
+	m.effects.written = make([]bool, p.variables, p.width+4*padding)
 	m.heap.Output = p.options.Print
 	return m
 }

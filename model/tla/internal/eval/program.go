@@ -27,7 +27,8 @@ type Program struct {
 	spec        *ir.Spec
 	options     Options
 	table       *value.Table
-	width       int // the number of variables
+	variables   int // the number of variables in a state
+	width       int // the size of a bank, which also holds the abstract variables
 	init, next  *Formula
 	actions     []Action
 	actionIndex map[string]int
@@ -89,7 +90,8 @@ func Compile(spec *ir.Spec, options Options) (*Program, error) {
 		spec:       spec,
 		options:    options,
 		table:      value.NewTable(spec.Names),
-		width:      len(spec.Variables),
+		variables:  len(spec.Variables),
+		width:      len(spec.Variables) + len(spec.Abstract),
 		constants:  map[*ir.Def]*atomic.Uint32{},
 		recursions: map[*ir.Def]recursion{},
 	}

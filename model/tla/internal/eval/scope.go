@@ -14,7 +14,21 @@ type scope struct {
 	calls  *callChain
 	bank   int // the bank of unprimed variables
 	copies int // how often the enclosing unrolled quantifiers repeat the expression
+	free   freeInstances
 }
+
+// freeInstances gives, for each bank that an ENABLED assigns, the instance whose
+// variables are not substituted in that bank, or 0.
+type freeInstances [bankCount]int32
+
+// A viewpoint is what an argument's node depends on besides the argument.
+type viewpoint struct {
+	bank int
+	free freeInstances
+}
+
+// isFree reports whether a bank holds a value for v, a variable of an instance.
+func (s scope) isFree(v *ir.Variable, bank int) bool { return s.free[bank] == v.Instance }
 
 // An environment is a list of the names in scope, innermost first.
 // An entry binds either one parameter or the definitions of one LET.
@@ -35,6 +49,8 @@ type argument struct {
 	expr  *ir.Expr // nil if nodes is complete
 	scope scope
 	nodes [bankCount]*node
+	// inEnabled has the nodes for uses within an ENABLED of an instance that scope is outside of.
+	inEnabled map[viewpoint]*node
 }
 
 // A callChain lists the calls that lead to an expression, innermost first.

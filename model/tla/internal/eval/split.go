@@ -124,7 +124,7 @@ func (l *lowerer) step(e *ir.Expr, s scope, name naming, args []*environment) *n
 	if !l.optimize {
 		n.stepArgs = args
 		for _, entry := range args {
-			l.argumentNode(entry.arg, 0)
+			l.argumentNode(entry.arg, 0, s.free)
 		}
 	}
 	return l.create(s, n)

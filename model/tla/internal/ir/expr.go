@@ -56,8 +56,12 @@ type Expr struct {
 // Variable is a state variable.
 type Variable struct {
 	Name  string
-	Index int // in Spec.Variables
+	Index int // in Spec.Variables, followed by Spec.Abstract; -1 if it is in neither
 	Span  source.Span
+
+	// Instance is positive for a variable of an instance. An ENABLED of that instance
+	// asks for a next value of the variable itself, not of the expression that replaces it.
+	Instance int32
 }
 
 // Param is an operator parameter, a bound identifier or the @ of an EXCEPT.

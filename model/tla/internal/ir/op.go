@@ -57,7 +57,7 @@ const (
 
 	Prime       // Args[0]'
 	Unchanged   // UNCHANGED Args[0]
-	Enabled     // ENABLED Args[0]
+	Enabled     // ENABLED Args[0]; here and in WF and SF, Int numbers the enclosing instance, or is 0
 	BoxAction   // [Args[0]]_Args[1]
 	AngleAction // <<Args[0]>>_Args[1]
 
@@ -70,6 +70,7 @@ const (
 	TemporalForall // \AA Bounds : Args[0]
 	TemporalExists // \EE Bounds : Args[0]
 
+	Substituted // Args[0], which INSTANCE substitutes for the variable Var; see Variable.Instance
 	Unsupported // the construct named by Text, applied to Args; its evaluation is an error
 )
 
@@ -88,7 +89,8 @@ var opNames = [...]string{
 	Except: "Except", Prime: "Prime", Unchanged: "Unchanged", Enabled: "Enabled",
 	BoxAction: "BoxAction", AngleAction: "AngleAction", Always: "Always", Eventually: "Eventually",
 	LeadsTo: "LeadsTo", WeakFair: "WeakFair", StrongFair: "StrongFair", WhilePlus: "WhilePlus",
-	TemporalForall: "TemporalForall", TemporalExists: "TemporalExists", Unsupported: "Unsupported",
+	TemporalForall: "TemporalForall", TemporalExists: "TemporalExists", Substituted: "Substituted",
+	Unsupported: "Unsupported",
 }
 
 func (op Op) String() string { return opNames[op] }

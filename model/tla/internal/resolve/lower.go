@@ -11,18 +11,20 @@ import (
 // first use, so the IR has only what the formulas reach.
 type lowerer struct {
 	*overrides
-	root      *frame
-	levels    *levels
-	variables map[string]*ir.Variable
-	defs      map[closure]*ir.Def
-	pending   []closure  // definitions whose bodies are not yet lowered
-	lets      []*ir.Expr // made since the last formula, outer before inner
-	texts     []string   // every string and field name, with repetitions
-	size      int
+	root         *frame
+	levels       *levels
+	abstractions *abstractions
+	variables    map[string]*ir.Variable
+	defs         map[closure]*ir.Def
+	pending      []closure  // definitions whose bodies are not yet lowered
+	lets         []*ir.Expr // made since the last formula, outer before inner
+	texts        []string   // every string and field name, with repetitions
+	size         int
 }
 
 func newLowerer(o *overrides) *lowerer {
-	return &lowerer{overrides: o, root: &frame{}, levels: newLevels(), variables: map[string]*ir.Variable{}, defs: map[closure]*ir.Def{}}
+	return &lowerer{overrides: o, root: &frame{}, levels: newLevels(), abstractions: newAbstractions(),
+		variables: map[string]*ir.Variable{}, defs: map[closure]*ir.Def{}}
 }
 
 // formula lowers a term with all that it uses, and computes the levels. No Let
@@ -52,7 +54,7 @@ func (l *lowerer) expr(t *term, f *frame) *ir.Expr {
 		if t.passesOperator() && c.symbol.kind != parameterSymbol {
 			return l.lambda(wrapOperator(t), f)
 		}
-		return l.apply(t.span, c, l.exprs(t.args, f))
+		return l.markSubstitution(l.apply(t.span, c, l.exprs(t.args, f)), t.symbol, f)
 	case ir.Lambda:
 		return l.lambda(t.symbol, f)
 	case ir.Let, instanceOp:
@@ -64,6 +66,9 @@ func (l *lowerer) expr(t *term, f *frame) *ir.Expr {
 	}
 	l.texts = append(l.texts, t.fields...)
 	e := &ir.Expr{Op: t.op, Span: t.span, Int: t.number, Text: t.text, Fields: t.fields}
+	if e.Op == ir.Enabled || e.Op == ir.WeakFair || e.Op == ir.StrongFair {
+		e.Int = l.abstractions.enabledIn(f)
+	}
 	if len(t.bounds) > 0 {
 		e.Bounds, f = l.bounds(t, f)
 	}

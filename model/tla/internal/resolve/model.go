@@ -40,6 +40,7 @@ func buildModel(root *module, cfg *config.Config, l *loader) *ir.Spec {
 	b.behavior()
 	b.refuseSections()
 	b.refuseOperators()
+	spec.Abstract = b.abstractions.assignable(len(spec.Variables))
 	spec.ModelValues = distinct(spec.ModelValues)
 	spec.Names = distinct(slices.Concat(cfg.Words(), internedNames(root.name, l.modules), b.texts))
 	return spec
@@ -115,11 +116,14 @@ func (b *modelBuilder) refuseSections() {
 	refuse("_RL_REWARD", b.cfg.Reward)
 }
 
-// refuseOperators fails if a safety check could evaluate an unsupported
+// refuseOperators fails if a check could evaluate an unsupported
 // construct. An ALIAS cannot change the verdict, so it is dropped instead.
 func (b *modelBuilder) refuseOperators() {
 	spec := b.spec
-	formulas := slices.Concat(spec.Assumptions, spec.Invariants, spec.Constraints, spec.ActionConstraints)
+	formulas := slices.Concat(spec.Assumptions, spec.Invariants, spec.Constraints, spec.ActionConstraints, spec.Properties)
+	if len(spec.Properties) > 0 {
+		formulas = append(formulas, spec.Temporal...)
+	}
 	for _, f := range []*ir.Formula{spec.Init, spec.Next, spec.Symmetry, spec.View} {
 		if f != nil {
 			formulas = append(formulas, *f)
