@@ -85,8 +85,8 @@ type search struct {
 	work    portions
 	meeting meeting
 
-	memory   uint64       // that the states may take; 0 is no limit
-	copied   *store.Exact // the states once more, for a set that has no numbers
+	memory   uint64    // that the states may take; 0 is no limit
+	copied   stateCopy // the states once more, for a set that has no numbers
 	graphUse *GraphUse
 
 	keeper     keeper          // the set, if the run has a directory

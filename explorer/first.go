@@ -127,7 +127,7 @@ func (s *search) traced(err error, states [][]uint64) error {
 		return err
 	}
 	for _, d := range s.violated() {
-		failure.Violated = append(failure.Violated, d.Property.Name)
+		failure.Violated = append(failure.Violated, s.m.WholeName(d.Property))
 	}
 	if !failure.Successor.IsZero() {
 		states = append(states, failure.Successor.Words())

@@ -15,6 +15,7 @@ import (
 	"mc/explorer/internal/graph"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
+	"mc/internal/temporal"
 	"mc/model"
 )
 
@@ -34,6 +35,7 @@ type fate struct {
 	vacuous  bool   // none ever waits
 	noFair   bool   // no run is fair
 	open     string // why nothing can be said; "" if something can
+	unsound  string // what may have hidden a violation; "" if nothing did
 }
 
 // RunResult is a run that goes on for ever and breaks a claim.
@@ -87,10 +89,12 @@ func (s *search) suppose() error {
 			d.fates = append(d.fates, &fate{p: &one, part: len(d.Property.Each) > 0, fairness: f})
 		}
 		switch order := searchNamed(s.opt.Search); {
-		case s.opt.Symmetry:
+		case s.opt.Symmetry && d.Property.Kind != model.TemporalFormula: // As in TLC, a formula gets a caveat instead.
 			return fmt.Errorf("explorer: %s is a liveness property, and symmetry reduction is unsound "+
 				"for liveness; run with symmetry off, or omit the property",
 				d.Property.Name)
+		case order.frontier != nil && s.m.Temporal != nil:
+			return unsupported(s.m, order.Name+" search", "use "+BreadthFirst+" search for the liveness property "+s.m.WholeName(d.Property))
 		case order.frontier != nil:
 			return fmt.Errorf("explorer: %s is a liveness property, which %s search cannot check; use %s, or omit the property", d.Property.Name, order.Name, BreadthFirst)
 		}
@@ -134,17 +138,15 @@ func (s *search) decideRuns(ctx context.Context) error {
 	g, err := s.graph(ctx)
 	if err == nil {
 		defer g.Free()
-		for _, group := range grouped(claims) {
-			if err = group.decide(s, g); err != nil {
-				break
-			}
-		}
+		err = s.decideOn(g, claims)
 		s.graphUse = &GraphUse{Edges: g.Edges(), Kept: g.Kept(), Bytes: g.Bytes(), Elapsed: time.Since(started)}
 	}
 	why := ""
 	switch {
 	case errors.Is(err, graph.ErrStopped):
 		why = "the search stopped before the liveness check"
+	case errors.Is(err, temporal.ErrTooComplex):
+		why = err.Error()
 	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), refused(err):
 		why = "not enough memory for the state graph; raise the memory limit to check this property"
 	default:
@@ -153,6 +155,18 @@ func (s *search) decideRuns(ctx context.Context) error {
 	for _, f := range claims {
 		if f.broken == nil {
 			f.open = why
+		}
+	}
+	return nil
+}
+
+func (s *search) decideOn(g *graph.Graph, claims []*fate) error {
+	if s.m.Temporal != nil {
+		return s.decideFormulas(g, claims)
+	}
+	for _, group := range grouped(claims) {
+		if err := group.decide(s, g); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -168,27 +182,40 @@ func (s *search) graph(ctx context.Context) (*graph.Graph, error) {
 	if s.opt.Memory > 0 {
 		left = max(1, s.opt.Memory-min(s.opt.Memory, s.visited.Bytes()))
 	}
-	exact, own := s.set.(*store.Exact)
-	if !own {
-		var err error
-		if exact, levels, err = store.Copy(levels, s.packer.Words(), left); err != nil {
-			return nil, err
-		}
-		s.copied = exact
-		if left > 0 {
-			left = max(1, left-min(left, exact.Bytes()))
-		}
-	}
-	workers := len(s.workers)
-	if s.m.NewWorker != nil {
-		workers = 1 // The properties and fairness conditions use the context of s.m.
-	}
-	return graph.New(graph.Options{
-		Model: s.m, Packer: s.packer, States: exact, Levels: levels, Steps: s.total.Generated,
-		Workers: workers, Memory: left,
+	o := graph.Options{
+		Model: s.m, Packer: s.packer, Levels: levels, Steps: s.total.Generated, Workers: len(s.workers), Memory: left,
 		Stop:  func() bool { return ctx.Err() != nil || s.whole && s.pass.halted() },
 		Fault: func(detail string) error { return &ModelError{s.m.Name, detail} },
-	})
+	}
+	switch exact, own := s.set.(*store.Exact); {
+	case s.m.Temporal != nil:
+		index, err := s.sequential.set.Index(left)
+		if err != nil {
+			return nil, err
+		}
+		o.States, s.copied, o.Workers, o.Reduction = index, index, s.opt.Workers, s.reduction()
+	case own:
+		o.States = exact
+	default:
+		exact, levels, err := store.Copy(levels, s.packer.Words(), left)
+		if err != nil {
+			return nil, err
+		}
+		o.States, s.copied, o.Levels = exact, exact, levels
+	}
+	if s.copied != nil && left > 0 {
+		o.Memory = max(1, left-min(left, s.copied.Bytes()))
+	}
+	if s.m.NewWorker != nil && s.m.Temporal == nil {
+		o.Workers = 1 // The properties and fairness conditions use the context of s.m.
+	}
+	return graph.New(o)
+}
+
+// stateCopy is a copy of the visited states that a state graph needs.
+type stateCopy interface {
+	Bytes() uint64
+	Free()
 }
 
 // group are claims under the same fairness that one labelling serves.
@@ -317,7 +344,9 @@ func together(workers, n int, do func(i int) error) error {
 
 // tell words the verdict of a claim about runs: the worst of what it is made of.
 func (d *decision) tell(r *PropertyResult[core.State], exhaustive, whole bool) {
-	r.Fairness = d.fates[0].fairness.Name
+	if d.Property.Kind != model.TemporalFormula { // The fairness of a specification has no name.
+		r.Fairness = d.fates[0].fairness.Name
+	}
 	worst := -1
 	for _, f := range d.fates {
 		one := PropertyResult[core.State]{}
@@ -361,6 +390,11 @@ func (f *fate) tell(r *PropertyResult[core.State], exhaustive, whole bool) {
 		r.Verdict, r.Witness = model.HoldsWithinBounds, f.excused.String()
 	case f.noFair:
 		r.Verdict, r.Witness = model.Vacuous, "no behavior satisfies the fairness assumption"
+		if f.unsound != "" {
+			r.Witness = "no explored behavior satisfies the fairness assumption; " + f.unsound
+		}
+	case f.unsound != "":
+		r.Verdict, r.Witness = model.HoldsWithinBounds, f.unsound
 	case f.vacuous:
 		r.Verdict, r.Witness = model.Vacuous, "its triggering condition never occurs"
 	case exhaustive:

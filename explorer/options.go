@@ -169,12 +169,12 @@ func chosen(m *core.System, check []string) (props []*core.Property, err error) 
 		return props, nil
 	}
 	for _, name := range check {
-		p, known := m.Property(name)
-		if !known {
+		parts := m.Parts(name)
+		if len(parts) == 0 {
 			return nil, fmt.Errorf("explorer: %s has no property %q%s", m.Name, name,
 				model.DidYouMean(name, append(propertyNames(m), model.DeadlockName)))
 		}
-		props = append(props, p)
+		props = append(props, parts...)
 	}
 	return props, nil
 }

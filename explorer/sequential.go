@@ -42,7 +42,7 @@ func (s *search) checkSequentialSupport() error {
 		return unshardable(s.m)
 	case s.opt.Search != BreadthFirst && (s.m.Key != nil || len(s.m.Rules) > store.MaxRules):
 		return unsupported(s.m, s.opt.Search+" search", fmt.Sprintf("use %s search for a model with a view or more than %d actions", BreadthFirst, store.MaxRules))
-	case s.m.Key != nil && len(s.temporal()) > 0:
+	case s.m.Key != nil && len(s.temporal()) > 0 && s.m.Temporal == nil:
 		return unsupported(s.m, "liveness checking", "remove the model's view")
 	}
 	return nil

@@ -57,6 +57,9 @@ func sound(m *core.System) error {
 			}
 			names[name] = true
 		}
+		if p.Kind == model.TemporalFormula && m.Temporal == nil {
+			return fault("property %s is of kind %s, which only a TLA+ specification can use; change Kind", p.Name, p.Kind)
+		}
 		if what := missing(p); what != "" {
 			return fault("property %s is of kind %s and has no %s; set that field, or change Kind", p.Name, p.Kind, what)
 		}

@@ -20,6 +20,10 @@ const (
 	EventuallyNeverHas  // every run takes no A any more, from some moment on
 
 	ReachableStep // Step must return something for some step out of a reachable state
+
+	// TemporalFormula is the kind of a liveness property of a TLA+ specification.
+	// A model in Go cannot use it.
+	TemporalFormula
 )
 
 // Subject is what a kind of property is asked of.
@@ -51,6 +55,8 @@ var kinds = [...]struct {
 	EventuallyNeverHas:  {"eventually-never-step", OfRuns, false},
 
 	ReachableStep: {"reachable-step", OfSteps, true},
+
+	TemporalFormula: {"temporal", OfRuns, false},
 }
 
 // String is the kind as lists, results and traces have it. That a state has a
@@ -75,7 +81,7 @@ func (k Kind) Temporal() bool { return kinds[k].subject == OfRuns }
 // Asks tells which of From, To and Taken a property of a temporal kind needs.
 func (k Kind) Asks() (from, to, taken bool) {
 	switch {
-	case !k.Temporal():
+	case !k.Temporal() || k == TemporalFormula:
 		return false, false, false
 	case k == AlwaysEventuallyHas || k == EventuallyNeverHas:
 		return false, false, true

@@ -43,6 +43,8 @@ func (p *Property) noun() string {
 	switch {
 	case p.Script:
 		return "script"
+	case p.Part != "":
+		return p.Part
 	case p.Kind == model.Deadlock:
 		return "deadlock check"
 	case p.Kind.IsGoal():

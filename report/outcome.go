@@ -58,7 +58,8 @@ const ScriptClaim = "script"
 type Property struct {
 	Name    string
 	Kind    model.Kind
-	Script  bool // the claim of a script, which is no property of the model
+	Part    string // for a TLA+ PROPERTY, the kind of conjunct that the verdict is about, or "property" for several
+	Script  bool   // the claim of a script, which is no property of the model
 	Verdict model.Verdict
 	Witness string
 	Asked   string           // the predicate, if a reader asked for it

@@ -49,6 +49,7 @@ type Simulation struct {
 type Walked struct {
 	Name     string
 	Kind     model.Kind
+	Part     string // as in Property
 	Found    bool
 	Expected bool // it was expected to be found
 	Walk     uint64

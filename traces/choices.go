@@ -35,7 +35,7 @@ func ChoicesSystem(sys *core.System, r *Replayed[core.State], f *File, i int) ([
 
 func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
 	at := stateAt(path, i)
-	p, known := m.Property(f.Property.Name)
+	p, known := m.Property(partOf(m, f.Property.Name, path, f.Loop != nil))
 	known = known && !p.Kind.Temporal()
 	for _, step := range m.alternatives(at.Ptr()) {
 		title := m.Story(step.Action, at.Ptr(), step.After.Ptr()).Title

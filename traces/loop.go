@@ -44,6 +44,7 @@ func RecordLassoSystem(sys *core.System, lasso *core.Lasso, meta Meta) (*File, e
 }
 
 func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {
+	meta.Property = partOf(m, meta.Property, &lasso.Path, true)
 	f, err := unlabelled(m, &lasso.Path, meta)
 	if err != nil {
 		return nil, err
@@ -90,6 +91,9 @@ func closing(m *executor, lasso *core.Lasso) (*Loop, error) {
 			len(lasso.Steps))
 	}
 	out := &Loop{To: lasso.Loop}
+	if m.Source != nil {
+		return out, closeSourceLoop(m, lasso, out)
+	}
 	last, to := lasso.Last().Ptr(), stateAt(&lasso.Path, lasso.Loop).Ptr()
 	for _, step := range m.successors(last) {
 		if a, after := step.Action, step.After.Ptr(); m.Alike(after, to) {

@@ -83,7 +83,7 @@ func MinimizeSystem(sys *core.System, property string, path *core.Path, opt Mini
 }
 
 func minimize(m *executor, property string, path *core.Path, opt MinimizeOptions) (*Minimized[core.State], error) {
-	a, path := newAim(m, property), withArguments(m, path)
+	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, path)
 	if !a.met(path) {
 		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}

@@ -46,7 +46,7 @@ func RecordSystem(sys *core.System, path *core.Path, meta Meta) (*File, error) {
 
 // unlabelled is Record under the model's own names of things.
 func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
-	p, about, err := propertyOf(m, meta.Property)
+	p, about, err := propertyOf(m, partOf(m, meta.Property, path, false))
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func propertyOf(m *executor, name string) (*core.Property, Property, error) {
 	if !ok {
 		return nil, Property{}, fmt.Errorf("traces: %s has no property %q", m.Name, name)
 	}
-	return p, Property{Name: p.Name, Kind: p.Kind.String(), Doc: p.Doc, Ref: p.Ref}, nil
+	return p, Property{Name: m.WholeName(p), Kind: p.Kind.String(), Doc: p.Doc, Ref: p.Ref}, nil
 }
 
 func frame(m *executor, p *core.Property, s core.Ptr) (Frame, error) {

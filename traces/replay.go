@@ -107,7 +107,7 @@ func replay(m *executor, f *File, out *Replayed[core.State]) error {
 // judge evaluates the property at the end and asks that it fails as the file
 // says. What a run that goes on for ever breaks is not decided at its end.
 func judge(m *executor, r *Replayed[core.State], f *File) error {
-	p, _, err := propertyOf(m, f.Property.Name)
+	p, _, err := propertyOf(m, partOf(m, f.Property.Name, &r.Path, f.Loop != nil))
 	if err != nil && m.Source != nil {
 		return &FileError{`key "property"`, fmt.Sprintf("the configuration does not check %q", f.Property.Name),
 			"add it to the configuration"}
@@ -125,7 +125,7 @@ func judge(m *executor, r *Replayed[core.State], f *File) error {
 		f.speakOf(why)
 	}
 	decides := f.Verdict == model.Violated || f.Verdict == model.Reached
-	if f.Property.Name == "" || r.Broken || !decides || f.Loop != nil {
+	if f.Property.Name == "" || r.Broken || !decides || f.Loop != nil && m.Source == nil {
 		return nil
 	}
 	d := &Divergence{Step: len(f.Steps), Action: f.lastAction(), Kind: NotBroken,
@@ -147,7 +147,7 @@ func judgeRun(m *executor, r *Replayed[core.State], p *core.Property, f *File) e
 		return nil
 	}
 	return &Divergence{Step: len(f.Steps), Action: f.lastAction(), Kind: NotBroken,
-		Detail: fmt.Sprintf("the trace records %s as %s, but the model disagrees: %s", p.Name, f.Verdict, got.Why)}
+		Detail: fmt.Sprintf("the trace records %s as %s, but the model disagrees: %s", m.WholeName(p), f.Verdict, got.Why)}
 }
 
 func (f *File) lastAction() string {

@@ -24,7 +24,9 @@ func MarkAsideSystem(sys *core.System, f *File) (int, error) {
 		return 0, nil
 	}
 	m := newExecutor(sys)
-	kept, err := execute(m, func() ([]bool, error) { return slice(newAim(m, f.Property.Name), &r.Path), nil })
+	kept, err := execute(m, func() ([]bool, error) {
+		return slice(newAim(m, partOf(m, f.Property.Name, &r.Path, false)), &r.Path), nil
+	})
 	if err != nil {
 		return 0, err
 	}

@@ -6,6 +6,7 @@ package traces
 // variable to its value in TLA+ syntax, whatever an ALIAS puts in the view.
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -119,9 +120,26 @@ func applyAlias(m *executor, f *File, path *core.Path) {
 // false. The location is that of the conjunct, or empty.
 func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why model.Witness, location string) {
 	if broken, why = decided(m, p, path); broken && m.Source != nil {
-		if reason, location := m.Source.Explain(p.Name, path.Last().Ptr()); reason != "" {
+		var before core.Ptr
+		if n := len(path.Steps); n > 0 {
+			before = stateAt(path, n-1).Ptr()
+		}
+		if reason, location := m.Source.Explain(p.Name, before, path.Last().Ptr()); reason != "" {
 			return true, model.Witness{Text: reason}, location
 		}
 	}
 	return broken, why, ""
+}
+
+// closeSourceLoop names the step that closes a TLA+ lasso, unless the lasso stutters.
+func closeSourceLoop(m *executor, lasso *core.Lasso, out *Loop) error {
+	if lasso.Loop == len(lasso.Steps) {
+		return nil
+	}
+	step, found, err := m.ClosingStep(lasso)
+	if err != nil || !found {
+		return cmp.Or(err, fmt.Errorf("traces: no step leads from the last state to state %d", lasso.Loop))
+	}
+	out.Action, out.Title = m.Text(step.Action), m.Text(step.Action)
+	return nil
 }

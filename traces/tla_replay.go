@@ -190,3 +190,15 @@ func (r *variableReplay) describe(d *Divergence, recorded map[string]string, s c
 	}
 	d.Detail += ": " + strings.Join(listed, "; ")
 }
+
+// partOf returns the name by which m knows a property that path violates. A TLA+
+// PROPERTY has several parts, of which the last is the one about cycles.
+func partOf(m *executor, name string, path *core.Path, hasCycle bool) string {
+	switch parts := m.Parts(name); {
+	case m.Source == nil || len(parts) == 0:
+		return name
+	case hasCycle:
+		return parts[len(parts)-1].Name
+	}
+	return m.PartAt(name, *path).Name
+}

@@ -89,11 +89,11 @@ func chosen(m *core.System, names []string) (list []*core.Property, err error) {
 		return list, nil
 	}
 	for _, name := range names {
-		p, known := m.Property(name)
-		if !known {
+		parts := m.Parts(name)
+		if len(parts) == 0 {
 			return nil, fmt.Errorf("simulate: %s has no property %q", m.Name, name)
 		}
-		list = append(list, p)
+		list = append(list, parts...)
 	}
 	return list, nil
 }

@@ -1,6 +1,11 @@
 package core
 
-import "mc/model"
+import (
+	"cmp"
+	"strings"
+
+	"mc/model"
+)
 
 // Source describes a model that was loaded from source files. The bytes of its
 // states are valid only in one process, so traces store the values of variables.
@@ -17,9 +22,10 @@ type Source struct {
 	// Alias, if set, returns what a trace shows for s when next follows it.
 	Alias func(s, next Ptr) model.View
 
-	// Explain returns the reason why s violates the named invariant and the
-	// location of the conjunct that is false. The reason is empty if it is not known.
-	Explain func(property string, s Ptr) (reason, location string)
+	// Explain returns the reason why s, or the step from before to s, violates the named
+	// property, and the location of the conjunct that is false. The reason is empty if it
+	// is not known. In an initial state, before is nil.
+	Explain func(property string, before, s Ptr) (reason, location string)
 
 	// Label returns the name and the arguments of an action of a labelled System.
 	Label func(a model.Action) Label
@@ -46,4 +52,56 @@ func (sys *System) Labelled() *System {
 		return sys
 	}
 	return sys.Edit(func(s *System) { s.Source.UseLabels(s) })
+}
+
+// Parts returns the property with the given name. A PROPERTY of a TLA+ specification
+// consists of one property for each kind of conjunct, and their Family is its name.
+func (sys *System) Parts(name string) (parts []*Property) {
+	if p, known := sys.Property(name); known {
+		return []*Property{p}
+	}
+	for i := range sys.Properties {
+		if p := &sys.Properties[i]; sys.Source != nil && name != "" && p.Family == name {
+			parts = append(parts, p)
+		}
+	}
+	return parts
+}
+
+// PartAt returns the part of the named property that the end of path violates. If there
+// is none, it returns the last part, or nil for an unknown name.
+func (sys *System) PartAt(name string, path Path) (p *Property) {
+	parts := sys.Parts(name)
+	for _, p = range parts {
+		if len(parts) > 1 && !p.Kind.Temporal() {
+			if violated, _ := sys.DecidedAt(p, path); violated {
+				break
+			}
+		}
+	}
+	return p
+}
+
+// WholeName returns the name under which users know p, which may be a part of a property.
+func (sys *System) WholeName(p *Property) string {
+	if sys.Source != nil {
+		return cmp.Or(p.Family, p.Name)
+	}
+	return p.Name
+}
+
+// The kinds of conjunct of a TLA+ PROPERTY.
+const (
+	InitialPart   = "initial predicate"
+	InvariantPart = "invariant"
+	ActionPart    = "action property"
+	LivenessPart  = "liveness property"
+)
+
+// PartName returns the name of the conjuncts of one kind in a PROPERTY.
+func PartName(whole, kind string) string { return whole + " (" + kind + ")" }
+
+// PartKind returns the kind of conjunct that p stands for, or "" if p is not part of a PROPERTY.
+func (sys *System) PartKind(p *Property) string {
+	return strings.Trim(strings.TrimPrefix(p.Name, sys.WholeName(p)), " ()")
 }

@@ -46,7 +46,8 @@ type Stepper struct {
 	emit      func(model.Action, Ptr) // the argument of the model's NextFunc
 	rule      int                     // the rule whose successors emit accepts, or allRules
 	activity
-	_ [16]uint64
+	identity []uint64 // the buffers of Identity
+	_        [16]uint64
 }
 
 // Step is an initial state or a successor. It is valid until the visit function returns.
@@ -216,6 +217,27 @@ func (g *Stepper) Key(s Ptr, key []uint64) {
 	g.function, g.argument = keyFunction, s
 	g.sys.Key(s, key)
 	g.function = noFunction
+}
+
+// Identity returns the words by which a search in sequential order tells s from other
+// states: its key, after any reduction. The result is valid until the next call.
+func (g *Stepper) Identity(s Ptr) []uint64 {
+	if g.identity == nil {
+		const padding = 16 // keeps the buffers of two workers out of one cache line
+		g.identity = make([]uint64, 2*padding+g.sys.Words()+g.sys.KeyWords)[padding:]
+	}
+	if g.Reduces() {
+		normal := PtrOf(&g.identity[0])
+		g.sys.Copy(normal, s)
+		g.Normalize(normal)
+		s = normal
+	}
+	if g.sys.Key == nil {
+		return g.sys.WordsOf(s)
+	}
+	key := g.identity[g.sys.Words():][:g.sys.KeyWords]
+	g.Key(s, key)
+	return key
 }
 
 // Narrow makes steps copy only the prefix of a state that Widest uses. The caller

@@ -16,6 +16,7 @@ package core
 import (
 	"io"
 	"reflect"
+	"slices"
 	"unsafe"
 
 	"mc/internal/opaque"
@@ -70,6 +71,9 @@ type System struct {
 	// SetInterrupt, if set, gives the worker a function to poll during long
 	// evaluations. When stop returns true, the evaluation ends in a Failure.
 	SetInterrupt func(stop func() bool)
+
+	// Temporal is set if the model has properties of kind TemporalFormula.
+	Temporal *Temporal
 
 	// Source is set if the model was loaded from source files.
 	Source *Source
@@ -210,8 +214,16 @@ func (sys *System) Describe(s Ptr) model.View {
 	return untyped.Describe(asModel(sys), sys.layout, s)
 }
 
-// Alike is [model.Model.Alike].
-func (sys *System) Alike(a, b Ptr) bool { return untyped.Alike(asModel(sys), sys.size, a, b) }
+// Alike is [model.Model.Alike]. States with the same Key are also alike.
+func (sys *System) Alike(a, b Ptr) bool {
+	return untyped.Alike(asModel(sys), sys.size, a, b) || sys.Key != nil && slices.Equal(sys.keyOf(a), sys.keyOf(b))
+}
+
+func (sys *System) keyOf(s Ptr) []uint64 {
+	key := make([]uint64, sys.KeyWords)
+	sys.Key(s, key)
+	return key
+}
 
 // Adds is [model.Model.Adds].
 func (sys *System) Adds(before, after Ptr) string {
@@ -242,6 +254,9 @@ func (sys *System) DecidedAt(p *Property, path Path) (decided bool, why error) {
 
 // Assess is [model.Model.Assess].
 func (sys *System) Assess(p *Property, f *Fairness, lasso *Lasso) (*model.Assessment, error) {
+	if p.Kind == model.TemporalFormula {
+		return sys.assessFormula(p, lasso)
+	}
 	states := []unsafe.Pointer{unsafe.Pointer(lasso.Start.Ptr())}
 	for _, step := range lasso.Steps {
 		states = append(states, unsafe.Pointer(step.After.Ptr()))

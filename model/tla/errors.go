@@ -52,6 +52,7 @@ const (
 	otherRole role = iota
 	assumptionRole
 	invariantRole
+	propertyRole
 )
 
 // Error returns the position, the cause, the source line and any notes, on several lines.
@@ -73,6 +74,8 @@ func (e *Error) ExitCode() int {
 		return 14
 	case e.role == invariantRole:
 		return 76
+	case e.role == propertyRole:
+		return 77
 	}
 	return 75
 }

@@ -1,6 +1,6 @@
 package tla
 
-// This file explains why an invariant or an assumption is false.
+// This file explains why a property or an assumption is false.
 
 import (
 	"fmt"
@@ -15,22 +15,37 @@ import (
 	"mc/model/tla/internal/value"
 )
 
-// explain returns the conjunct of an invariant that is false in s, and its location.
-func (w *worker) explain(invariant string, s core.Ptr) (reason, at string) {
-	f := w.spec.invariant(invariant)
-	if f == nil {
+// explain returns the conjunct of a property that is false in s or for the step to s, and its location.
+func (w *worker) explain(name string, before, s core.Ptr) (reason, at string) {
+	var code *eval.Formula
+	state, next, prefix := w.state(s), eval.State(nil), ""
+	if f := w.spec.invariant(name); f != nil {
+		code = f.code
+	}
+	for _, part := range w.spec.parts {
+		if part.name() != name {
+			continue
+		}
+		if part.kind == core.ActionPart {
+			state, next, prefix = w.state(before), state, "for the last step, "
+		} else if part.kind == core.InitialPart {
+			prefix = "in the initial state, "
+		}
+		code, name = w.firstFalse(propertyRole, part, state, next), part.whole.Name
+	}
+	if code == nil {
 		return "", ""
 	}
-	failure, err := w.machine(0).Explain(f.code, w.state(s), nil)
+	failure, err := w.machine(0).Explain(code, state, next)
 	if err != nil || !failure.Span.IsValid() {
 		return "", "" // The violation stands without an explanation.
 	}
 	at = location(failure.Span)
 	where := at
-	if n := len(failure.Path); n > 0 && failure.Path[n-1] != invariant {
+	if n := len(failure.Path); n > 0 && failure.Path[n-1] != name {
 		where += ", in " + failure.Path[n-1]
 	}
-	return fmt.Sprintf("%s (%s)", falseConjunct(w.heap(), failure), where), at
+	return fmt.Sprintf("%s%s (%s)", prefix, falseConjunct(w.heap(), failure), where), at
 }
 
 // falseAssumption returns the error for a false assumption, with the constants that it uses.
@@ -63,8 +78,13 @@ func (s *Spec) falseAssumption(m *eval.Machine, f formula) error {
 
 // falseConjunct returns a clause such as "n[p] < 3 is false for p = a".
 func falseConjunct(h *value.Heap, failure eval.Failure) string {
-	text, separator := quoteSource(failure.Span)+" is false", " for "
-	for _, bound := range failure.Bound {
+	return quoteSource(failure.Span) + " is false" + boundValues(h, failure.Bound)
+}
+
+// boundValues returns a phrase such as " for p = a, q = b", or "".
+func boundValues(h *value.Heap, values []eval.Named) (text string) {
+	separator := " for "
+	for _, bound := range values {
 		text += separator + bound.Name + " = " + h.Brief(bound.Value)
 		separator = ", "
 	}

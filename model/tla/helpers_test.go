@@ -59,6 +59,10 @@ func record(t *testing.T, spec *tla.Spec, r *explorer.Result[core.State]) *trace
 			f := must(traces.RecordSystem(spec.System(), p.Path, traces.Meta{MC: "test", Constants: spec.Constants(), Property: p.Name, Verdict: p.Verdict}))
 			return must(traces.Parse([]byte(rendered(t, f, "json"))))
 		}
+		if p.Run != nil && r.FirstViolated == "" {
+			f := must(traces.RecordLassoSystem(spec.System(), p.Run.Lasso, traces.Meta{MC: "test", Property: p.Name, Verdict: p.Verdict}))
+			return must(traces.Parse([]byte(rendered(t, f, "json"))))
+		}
 	}
 	t.Fatal("no property is violated")
 	return nil

@@ -52,11 +52,6 @@ func Load(path string, o Options) (*Spec, error) {
 	if err != nil {
 		return nil, publicError(err)
 	}
-	if len(resolved.Properties) > 0 {
-		p := resolved.Properties[0]
-		return nil, publicError(source.Errorf(source.Unsupported, p.Use, "mc cannot check PROPERTY %s", p.Name).
-			WithRemedy("remove the PROPERTY from the configuration to check only the invariants, or use TLC"))
-	}
 	var loaded atomic.Bool
 	defer loaded.Store(true)
 	s := &Spec{path: path, options: o, resolved: resolved}
@@ -113,6 +108,9 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 		if f := &s.invariants[i]; f.Name == model.DeadlockName {
 			f.Name = renamedDeadlock
 		}
+	}
+	if err := s.compileProperties(m); err != nil {
+		return err
 	}
 	if alias := s.resolved.Alias; alias != nil {
 		if s.alias, err = s.program.Formula(alias.Expr); err != nil {

@@ -23,7 +23,7 @@ func TestLoadErrors(t *testing.T) {
 		{"A == )", "", tla.SyntaxError, 3, 150, []string{"A == )"}},
 		{"A == B", "", tla.SemanticError, 3, 150, []string{"Test.tla:3:6"}},
 		{counter, "CONSTANT N = 1 INVARIANT Missing", tla.ConfigError, 1, 151, []string{"Test.cfg", "Missing"}},
-		{counter + "Live == <>(x = 1)", "CONSTANT N = 1\nPROPERTY Live", tla.Unsupported, 2, 151, []string{"PROPERTY Live"}},
+		{counter + "Live == \\EE y : <>(x = y)", "CONSTANT N = 1\nPROPERTY Live", tla.Unsupported, 8, 151, []string{"temporal quantification"}},
 		{counter + "ASSUME Size == N \\in Nat /\\ N (* strictly *) > 1", "CONSTANT N = 1", tla.AssumptionFailed, 8, 10, []string{"N > 1 is false", "N = 1", "Size"}},
 		{counter, "CONSTANT N = 1 SYMMETRY Step", tla.EvaluationError, 6, 75, []string{"Step"}},
 	} {

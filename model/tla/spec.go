@@ -25,6 +25,8 @@ type Spec struct {
 	labels labelTable
 
 	invariants        []formula
+	parts             []*propertyPart
+	liveness          *liveness // nil without a liveness property
 	constraints       []formula
 	actionConstraints []formula
 	view              []viewPart
@@ -45,10 +47,10 @@ func (s *Spec) Constants() map[string]string {
 	return constants
 }
 
-// Checks returns the properties that the configuration asks for: the invariants, and
-// [model.DeadlockName] unless CHECK_DEADLOCK is FALSE. The result is never nil.
+// Checks returns the properties that the configuration asks for: the invariants, each
+// PROPERTY, and [model.DeadlockName] unless CHECK_DEADLOCK is FALSE. The result is never nil.
 func (s *Spec) Checks() []string {
-	checks := append([]string{}, s.Invariants()...)
+	checks := append([]string{}, slices.Concat(s.Invariants(), s.Properties())...)
 	if s.ChecksDeadlock() {
 		checks = append(checks, model.DeadlockName)
 	}
@@ -57,6 +59,14 @@ func (s *Spec) Checks() []string {
 
 // Invariants returns the names of the invariants in the order of the configuration.
 func (s *Spec) Invariants() []string { return namesOf(s.invariants) }
+
+// Properties returns the name of each PROPERTY in the order of the configuration.
+func (s *Spec) Properties() (names []string) {
+	for _, part := range s.parts {
+		names = append(names, part.whole.Name)
+	}
+	return slices.Compact(names)
+}
 
 // Skipped returns the invariants and properties of the configuration that [Options.Check] omits.
 func (s *Spec) Skipped() []string { return slices.Clone(s.resolved.Skipped) }
@@ -116,7 +126,7 @@ func (s *Spec) Digest() string {
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
-// Position returns where an invariant or action is defined. The position of
+// Position returns where a property or action is defined. The position of
 // [model.DeadlockName] is that of the next-state relation.
 func (s *Spec) Position(name string) (Position, bool) {
 	if name == model.DeadlockName && s.resolved.Next != nil {
@@ -124,6 +134,11 @@ func (s *Spec) Position(name string) (Position, bool) {
 	}
 	if f := s.invariant(name); f != nil {
 		return Position(f.Span.Position()), true
+	}
+	for _, part := range s.parts {
+		if part.whole.Name == name {
+			return Position(part.whole.Span.Position()), true
+		}
 	}
 	for _, action := range s.program.Actions() {
 		if action.Name == name {

@@ -22,6 +22,7 @@ func (s *Spec) System() *core.System {
 	for _, f := range s.invariants {
 		sys.Properties = append(sys.Properties, w.invariant(f))
 	}
+	w.addProperties(sys)
 	if len(s.constraints) > 0 {
 		sys.Within = func(state core.Ptr) bool { return w.allHold(s.constraints, w.state(state), nil) }
 	}
@@ -54,11 +55,7 @@ func (w *worker) invariant(f formula) core.Property {
 	return core.Property{
 		Name: f.Name, Kind: model.Always, Doc: f.Name + " holds in every reachable state.", Ref: location(f.Span),
 		State: func(s core.Ptr) error {
-			holds, err := w.machine(0).Holds(f.code, w.state(s), nil)
-			if err != nil {
-				core.Fail(errorIn(invariantRole, err))
-			}
-			if holds {
+			if w.holds(invariantRole, f.code, w.state(s), nil) {
 				return nil
 			}
 			return violated

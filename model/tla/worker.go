@@ -36,6 +36,11 @@ func (w *worker) state(s core.Ptr) eval.State {
 	return unsafe.Slice(core.As[value.Value](s), w.width)
 }
 
+// stateKey returns the bytes of a state.
+func stateKey(s eval.State) string {
+	return string(unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(s))), 4*len(s)))
+}
+
 // pointerTo is the inverse of worker.state.
 func pointerTo(s eval.State) core.Ptr {
 	if len(s) == 0 {
@@ -108,10 +113,18 @@ func (w *worker) nextFunc() core.NextFunc {
 	}
 }
 
+// holds evaluates a formula with the given role, and reports an error to the engine.
+func (w *worker) holds(r role, f *eval.Formula, s, next eval.State) bool {
+	holds, err := w.machine(0).Holds(f, s, next)
+	if err != nil {
+		core.Fail(errorIn(r, err))
+	}
+	return holds
+}
+
 func (w *worker) allHold(formulas []formula, s, next eval.State) bool {
 	for i := range formulas {
-		holds, err := w.machine(0).Holds(formulas[i].code, s, next)
-		if failOn(err); !holds {
+		if !w.holds(otherRole, formulas[i].code, s, next) {
 			return false
 		}
 	}

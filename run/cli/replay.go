@@ -120,7 +120,9 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 	end := "the trace names no property"
 	if f.Property.Name != "" {
 		end = fmt.Sprintf("%s is %s in the last state, as recorded", f.Property.Name, f.Verdict)
-		if f.Loop != nil && f.Loop.Fairness != "" {
+		if f.Loop != nil && f.Source != nil {
+			end = fmt.Sprintf("the behavior is fair and violates %s, as recorded", f.Property.Name)
+		} else if f.Loop != nil && f.Loop.Fairness != "" {
 			end = fmt.Sprintf("%s is %s under fairness assumption %q, as recorded", f.Property.Name, f.Verdict, f.Loop.Fairness)
 		}
 	}

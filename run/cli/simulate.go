@@ -227,7 +227,7 @@ func (c *simulateCommand) told(w *world, p plan, s *report.Simulation) {
 	s.Subject = report.Subject{Name: p.spec.Name, Title: p.spec.Title, Without: p.spec.Without, Asked: p.spec.Asked, Taken: p.spec.Taken}
 	for i := range s.Properties {
 		q := &s.Properties[i]
-		e := p.spec.Expect[q.Name]
+		e := p.spec.Expect[strings.TrimSuffix(q.Name, " ("+q.Part+")")]
 		q.Expected = q.Found && string(e.Verdict) == q.Word()
 	}
 	s.Again = func(walk uint64) string {

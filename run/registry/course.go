@@ -147,11 +147,11 @@ func (c *course) judgeAt(name string, n int) (*Judged, error) {
 	if n < 0 || n > len(c.path.Steps) {
 		return nil, fmt.Errorf("registry: the trace has no step %d; it has %d steps", n, len(c.path.Steps))
 	}
-	p, known := c.m.Property(name)
-	if !known {
+	j, path := &Judged{}, c.prefix(n)
+	p := c.m.PartAt(name, path)
+	if p == nil {
 		return nil, fmt.Errorf("registry: %s has no property %q", c.m.Name, name)
 	}
-	j, path := &Judged{}, c.prefix(n)
 	decided, why := c.m.DecidedAt(p, path)
 	if j.Decided = decided; why != nil {
 		j.Witness = c.worded(model.AsWitness(why).Text)
@@ -199,14 +199,14 @@ func (c *course) ofTrace(f *traces.File) ([]string, error) {
 func (c *course) seek(names []string) (func(context.Context, explorer.Options) (*Way, error), error) {
 	steps := false
 	for _, name := range names {
-		p, known := c.m.Property(name)
+		parts := c.m.Parts(name)
 		switch {
-		case !known:
+		case len(parts) == 0:
 			return nil, fmt.Errorf("registry: %s has no property %q", c.m.Name, name)
-		case p.Kind.Temporal() || p.Kind.Subject() == model.OfSuccessors:
+		case parts[0].Kind.Temporal() || parts[0].Kind.Subject() == model.OfSuccessors:
 			return nil, fmt.Errorf("registry: %s cannot be evaluated on a single state or step; run a full check", name)
 		}
-		steps = steps || p.Kind.Subject() == model.OfSteps
+		steps = steps || slices.ContainsFunc(parts, func(p *core.Property) bool { return p.Kind.Subject() == model.OfSteps })
 	}
 	// The search may run concurrently with the session, so it needs its own context.
 	own, now := &course{m: c.m.ForWorker()}, c.path.Last()
@@ -272,7 +272,7 @@ func (c *course) tell(way *Way, path core.Path, claims []*core.Property) {
 		if !decided {
 			continue
 		}
-		way.Property = claim.Name
+		way.Property = c.m.WholeName(claim)
 		if why != nil {
 			way.Witness = c.worded(model.AsWitness(why).Text)
 		}

@@ -101,6 +101,9 @@ func (e *entry) Vocabulary(set map[string]string) (*Vocabulary, error) {
 	for _, p := range m.Properties {
 		fairness := ""
 		switch {
+		case m.PartKind(&p) != "":
+			v.addPart(m, &p)
+			continue
 		case p.Kind.Temporal() && p.Fair != nil:
 			fairness = p.Fair.Name
 		case p.Kind.Temporal():
@@ -136,7 +139,7 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 		v := report.Property{Name: p.Name, Kind: p.Kind, Verdict: p.Verdict, Witness: p.Witness, Breaks: p.Breaks,
 			Fairness: p.Fairness, Lacks: model.Unmet(constants, values, needs(m, p.Name))}
 		if claim, found := m.Property(p.Name); found {
-			v.Impact, v.Asked = claim.Impact, claim.Asked
+			v.Impact, v.Asked, v.Part = claim.Impact, claim.Asked, m.PartKind(claim)
 		}
 		if p.Path != nil {
 			if v.Trace, v.Short, err = record(m, p.Path, meta(out, job, p.Name, p.Verdict), job, r.Memory.Bytes); err != nil {
@@ -164,6 +167,7 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 		}
 		out.Properties = append(out.Properties, v)
 	}
+	mergeParts(m, out)
 	if job.Options.Check == nil {
 		out.WorstFirst()
 	}

@@ -83,12 +83,12 @@ func claims(m *core.System, names []string) (check []*core.Property, unmarked []
 		}
 	}
 	for _, name := range names {
-		switch p, known := m.Property(name); {
-		case !known: // a spec that is in order names none
-		case p.Kind.Temporal():
-			unmarked = append(unmarked, p.Name)
-		default:
-			check = append(check, p)
+		for _, p := range m.Parts(name) {
+			if p.Kind.Temporal() {
+				unmarked = append(unmarked, p.Name)
+			} else {
+				check = append(check, p)
+			}
 		}
 	}
 	return check, unmarked

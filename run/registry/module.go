@@ -64,6 +64,9 @@ func (e *entry) describeModule(job Job) *report.Module {
 	}
 	m := &report.Module{Path: s.Files()[0], Config: s.Config(), Assumptions: s.Assumptions(), NoBehavior: !s.HasBehavior(),
 		View: s.View(), Constraints: slices.Concat(s.Constraints(), s.ActionConstraints()), Skipped: s.Skipped()}
+	if s.ChecksDeadlock() && !slices.Contains(job.Options.Check, model.DeadlockName) {
+		m.Skipped = append(m.Skipped, model.DeadlockName)
+	}
 	if job.Options.Symmetry {
 		m.Symmetry = s.Symmetry()
 	}

@@ -43,7 +43,10 @@ func walked(m *core.System, p *simulate.Property[core.State], job Job, constants
 	out := &report.Walked{Name: p.Name, Kind: p.Kind, Found: p.Found, Walk: p.Walk, Step: p.Step, Premise: p.Premise,
 		Witness: p.Witness}
 	if claim, known := m.Property(p.Name); known {
-		out.Impact = claim.Impact
+		out.Impact, out.Part = claim.Impact, m.PartKind(claim)
+		if whole := m.WholeName(claim); len(m.Parts(whole)) == 1 {
+			out.Name = whole
+		}
 	}
 	if !p.Found {
 		return out, nil

@@ -46,7 +46,7 @@ var meanings = []struct {
 	{Assumption, "an ASSUME of a TLA+ specification is false or cannot be evaluated"},
 	{Deadlock, "unexpected deadlock"},
 	{Safety, "unexpected violation of an invariant or action property"},
-	{Liveness, "unexpected violation of a liveness property; in a TLA+ specification, also of an action property"},
+	{Liveness, "unexpected violation of a liveness property, or of a TLA+ PROPERTY other than []P"},
 	{Assertion, "an Assert in a TLA+ specification failed"},
 	{IO, "disk error, damaged run directory, or output that could not be written"},
 	{Fault, "error in the model, or a trace that does not match the model"},

@@ -3,6 +3,7 @@ package verdict
 import (
 	"fmt"
 
+	"mc/internal/core"
 	"mc/model"
 	"mc/report"
 	"mc/run/specfile"
@@ -91,6 +92,9 @@ func violation(p *report.Property) Code {
 	if p.Script {
 		return Unmet
 	}
+	if p.Part != "" && p.Part != core.InvariantPart { // as in TLC
+		return Liveness
+	}
 	return breaches[p.Kind]
 }
 
@@ -99,7 +103,7 @@ func OfSimulation(s *report.Simulation) Code {
 	code := OK
 	for _, p := range s.Properties {
 		if p.Found && !p.Expected {
-			code = Worse(code, violation(&report.Property{Kind: p.Kind}))
+			code = Worse(code, violation(&report.Property{Kind: p.Kind, Part: p.Part}))
 		}
 	}
 	return code

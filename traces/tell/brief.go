@@ -20,7 +20,7 @@ import (
 func Brief(w io.Writer, f *traces.File, o Options) error {
 	t := newTeller(f, o)
 	t.wrap("", opening(f))
-	if f.Loop != nil && f.Property.Doc != "" {
+	if f.Loop != nil && f.Property.Doc != "" && f.Source == nil {
 		t.wrap("", "Required: "+words.Sentence(f.Property.Doc))
 	}
 	if f.Source != nil {
@@ -30,6 +30,9 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 	}
 	for _, sentence := range Loop(f) {
 		t.wrap("  ", sentence)
+	}
+	if f.Source != nil && f.Loop != nil && len(f.Loop.Evidence) == 0 {
+		t.wrap("  ", "The specification has no fairness conditions, so any of its behaviors can stop or repeat a cycle.")
 	}
 	t.legend()
 	t.line("")

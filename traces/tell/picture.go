@@ -279,7 +279,7 @@ func (t *teller) ending() string {
 	switch t.f.Verdict {
 	case model.Violated:
 		here := "In this state,"
-		if t.f.Loop != nil && t.f.Loop.Fairness != "" {
+		if t.f.Loop != nil && (t.f.Loop.Fairness != "" || t.f.Source != nil) {
 			here = "In this infinite behavior," // it is the whole run, not its end
 		}
 		return fmt.Sprintf("%s %s is violated%s", here, p.Name, ref)

@@ -21,8 +21,6 @@ import (
 // rankedOutput is the part of an Expander that only a search in sequential order uses.
 type rankedOutput struct {
 	writer *store.RankedWriter
-	normal core.Ptr
-	key    []uint64
 
 	// recent is a direct-mapped cache of offered states, each after its hash. Siblings
 	// often share successors, and a repeated state needs no key or state constraint.
@@ -32,7 +30,7 @@ type rankedOutput struct {
 
 func (x *Expander) writeTo(w *store.RankedWriter) {
 	const cacheWords = 1 << 15
-	x.ranked = &rankedOutput{writer: w, normal: core.PtrOf(&apart(x.m.Words())[0]), key: apart(x.m.KeyWords)}
+	x.ranked = &rankedOutput{writer: w}
 	if x.steps.Reduces() || x.m.Key != nil || x.m.Within != nil {
 		n := bits.Len(uint(cacheWords / (1 + x.m.Words())))
 		x.ranked.recent, x.ranked.shift = make([]uint64, (1+x.m.Words())<<n), 64-n
@@ -85,24 +83,10 @@ func (x *Expander) offer(rule uint16, s core.Ptr) {
 	case !repeated && !x.steps.Within(s), x.rank != store.Root && !x.steps.Allows(s):
 		x.exclude(s)
 	case !repeated:
-		out.writer.Add(x.keyOf(s), state, x.rank, rule)
+		out.writer.Add(x.steps.Identity(s), state, x.rank, rule)
 		if entry != nil {
 			entry[0] = hash
 			copy(entry[1:], state)
 		}
 	}
-}
-
-// keyOf returns the key of s, which is valid until the next call.
-func (x *Expander) keyOf(s core.Ptr) []uint64 {
-	if x.steps.Reduces() {
-		x.m.Copy(x.ranked.normal, s)
-		s = x.ranked.normal
-		x.steps.Normalize(s)
-	}
-	if x.m.Key == nil {
-		return x.m.WordsOf(s)
-	}
-	x.steps.Key(s, x.ranked.key)
-	return x.ranked.key
 }

@@ -82,7 +82,7 @@ func (f *finder) look(states []uint32, part uint32) view {
 		enabled, met := f.g.At(s)
 		v.some, v.every, v.met = v.some|enabled, v.every&enabled, v.met|met
 	}
-	if len(states) == 1 {
+	if len(states) == 1 && !f.asked.Loops {
 		return v
 	}
 	for _, s := range states {

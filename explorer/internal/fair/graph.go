@@ -22,6 +22,9 @@ type Demands struct {
 	Visit        uint64 // conditions about states: some state meets each
 	Take         uint64 // some step is of each
 	Ban          uint64 // steps that are of any of them do not exist
+
+	// Loops says that the graph merges states, so a step may return to its own state.
+	Loops bool
 }
 
 // Region are the states in which a run is to go on for ever; nil is all.

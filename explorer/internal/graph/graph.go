@@ -17,13 +17,23 @@ import (
 type Options struct {
 	Model   *core.System
 	Packer  *pack.Packer
-	States  *store.Exact
+	States  States
 	Levels  []store.Level // of States, those that were expanded
 	Steps   uint64        // no more than so many lead out of them
 	Workers int
 	Memory  uint64      // bytes for the graph; 0 is no limit
 	Stop    func() bool // the work is to be given up
 	Fault   func(detail string) error
+
+	// Reduction is that of a search in sequential order.
+	Reduction core.Reduction
+}
+
+// States numbers the states of a search.
+type States interface {
+	Top() uint64 // exceeds every number
+	State(number uint64) []uint64
+	Find(keys, numbers []uint64) []uint64
 }
 
 // What keeps a graph from being made.
@@ -196,6 +206,9 @@ func (g *Graph) Label(q *Questions) error {
 	wg.Wait()
 	g.own = workers[0]
 	g.own.first, g.own.resolve = false, true
+	if q.Atoms != nil {
+		errs = []error{g.firstFailure(workers, errs)}
+	}
 	switch {
 	case g.Stopped():
 		errs = append(errs, ErrStopped)

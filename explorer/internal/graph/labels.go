@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"mc/internal/core"
+	"mc/internal/temporal"
 	"mc/model"
 )
 
@@ -13,6 +14,9 @@ import (
 type Questions struct {
 	Conditions *core.Obligations
 	Claims     []*core.Property // at most MostClaims
+
+	// Atoms, if set, replaces the other questions by the atoms of temporal formulas.
+	Atoms *temporal.Atoms
 }
 
 // MostClaims is how many claims a graph can be labelled for at once.
@@ -37,10 +41,17 @@ type labels struct {
 	sets    []uint64
 	marks   map[uint64]uint16
 	tooMany bool
+
+	stateAtoms, stepAtoms *atomSets // nil without Questions.Atoms
 }
 
 func newLabels(q *Questions) *labels {
-	return &labels{q: q, numbers: map[class]uint32{}, marks: map[uint64]uint16{}}
+	l := &labels{q: q, numbers: map[class]uint32{}, marks: map[uint64]uint16{}}
+	if q.Atoms != nil {
+		l.stateAtoms, l.stepAtoms = newAtomSets(q.Atoms.States), newAtomSets(q.Atoms.Steps)
+		l.labelOf(0) // stutterLabel
+	}
+	return l
 }
 
 func (l *labels) classOf(c class) uint32 {

@@ -42,6 +42,7 @@ type rower struct {
 	marks   []uint16
 	known   *numbers[class] // of the labels, for whoever need not ask for them
 	labels  *numbers[uint64]
+	atoms   *atomRower // nil without Questions.Atoms
 	err     error
 	_       [16]uint64
 }
@@ -52,6 +53,10 @@ type span struct{ at, n uint64 }
 func newRower(g *Graph) *rower {
 	w := &rower{g: g, packed: make([]uint64, store.BatchSize*g.Packer.Words()),
 		known: newNumbers(class.hash), labels: newNumbers(mix)}
+	if g.q.Atoms != nil {
+		w.atoms = newAtomRower(w)
+		return w
+	}
 	w.steps = g.Model.NewBatchStepper(core.Forget, store.BatchSize, w.gathered)
 	w.in = w.steps.Current()
 	w.steps.WithArgs(true)
@@ -61,6 +66,10 @@ func newRower(g *Graph) *rower {
 
 // portion finds the rows of some states of a level.
 func (w *rower) portion(level store.Level, p store.Portion) {
+	if w.atoms != nil {
+		w.atoms.portion(p)
+		return
+	}
 	n := w.g.Packer.Words()
 	states, _ := level.Read(p, nil) // those of an exact set lie in memory
 	edges := 0
@@ -228,8 +237,12 @@ func (w *rower) targetsOf(packed []uint64) {
 
 // again finds the row of a state again.
 func (w *rower) again(s uint32) ([]uint32, []uint16) {
-	w.expand(w.g.States.State(uint64(s)))
-	w.targetsOf(w.found)
+	if w.atoms != nil {
+		w.atoms.expand(uint64(s))
+	} else {
+		w.expand(w.g.States.State(uint64(s)))
+		w.targetsOf(w.found)
+	}
 	w.marks = w.marks[:0]
 	for _, set := range w.sets {
 		w.marks = append(w.marks, w.label(set))

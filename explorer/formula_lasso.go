@@ -1,0 +1,78 @@
+package explorer
+
+// This file turns a fair cycle of the state graph into a behavior of the model.
+
+import (
+	"slices"
+
+	"mc/explorer/internal/fair"
+	"mc/explorer/internal/graph"
+	"mc/internal/core"
+	"mc/model"
+)
+
+// maxRounds limits how often a cycle of merged states is followed until a real state repeats.
+const maxRounds = 64
+
+// realize returns a behavior that follows a lasso of the problem's graph.
+//
+// If the search merges states, one round of the cycle may end in another real state than
+// it began in. Further rounds follow until a real state repeats. If none does, as with a
+// counter outside the VIEW, the result repeats only the VIEW.
+func (c *formulaCheck) realize(p *graph.Problem, found *fair.Lasso) (*core.Lasso, error) {
+	g := c.s.m.NewStepper(c.s.reduction())
+	path := &core.Path{Start: c.s.m.State(c.g.State(p.State(found.Stem[0])))}
+	if err := c.follow(g, path, p, found.Stem); err != nil {
+		return nil, err
+	}
+	cycle := append([]uint32{found.Stem[len(found.Stem)-1]}, found.Loop...)
+	starts := []int{len(path.Steps)} // the length of the path before each round
+	lasso := func(from, to int) *core.Lasso {
+		return &core.Lasso{Path: core.Path{Start: path.Start, Steps: path.Steps[:max(from, to-1)]}, Loop: from}
+	}
+	for range maxRounds {
+		if err := c.follow(g, path, p, cycle); err != nil {
+			return nil, err
+		}
+		for _, start := range starts {
+			if (core.Path{Start: path.Start, Steps: path.Steps[:start]}).Last() == path.Last() {
+				return lasso(start, len(path.Steps)), nil
+			}
+		}
+		starts = append(starts, len(path.Steps))
+	}
+	if starts[1] == starts[0]+1 { // A cycle of one state would read as stuttering.
+		return lasso(starts[0], starts[2]), nil
+	}
+	return lasso(starts[0], starts[1]), nil
+}
+
+// follow extends a path, which ends in the first of the nodes, through the others.
+func (c *formulaCheck) follow(g *core.Stepper, path *core.Path, p *graph.Problem, nodes []uint32) error {
+	for i, node := range nodes[1:] {
+		from, to := p.State(nodes[i]), p.State(node)
+		if from == to && !c.g.Merges() {
+			continue // Only the tableau node changes.
+		}
+		var key []uint64
+		if err := g.Guard(func() { key = slices.Clone(g.Identity(c.g.State(to))) }); err != nil {
+			return err
+		}
+		before := path.Last().Ptr()
+		err := c.s.appendStep(g, path, func(st *core.Step) bool {
+			return !c.s.m.Equal(st.State, before) && slices.Equal(g.Identity(st.State), key)
+		})
+		if err != nil && (err != errNoStep || from != to) {
+			return err
+		}
+	}
+	return nil
+}
+
+// assess evaluates a property and the fairness of the specification on a lasso.
+func (s *search) assess(p *core.Property, lasso *core.Lasso) (got *model.Assessment, err error) {
+	if failure := s.m.NewStepper(core.Exact).Guard(func() { got, err = s.m.Assess(p, nil, lasso) }); failure != nil {
+		return nil, failure
+	}
+	return got, err
+}

@@ -1,0 +1,52 @@
+package registry
+
+// The engine checks each kind of conjunct of a TLA+ PROPERTY separately. This file
+// joins those parts, so that users see one property under its own name.
+
+import (
+	"slices"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/report"
+)
+
+// addPart adds the property that p belongs to. The parts of a property are adjacent.
+func (v *Vocabulary) addPart(m *core.System, p *core.Property) {
+	if n := len(v.Properties); n > 0 && v.Properties[n-1].Name == p.Family {
+		v.Properties[n-1].Kind = model.TemporalFormula.String()
+		return
+	}
+	v.Properties = append(v.Properties, Property{Name: m.WholeName(p), Kind: p.Kind.String(), Doc: p.Doc, Ref: p.Ref, Temporal: p.Kind.Temporal()})
+}
+
+// severity orders the verdicts of parts. The last one that occurs is that of the property.
+var severity = []model.Verdict{model.Holds, model.HoldsWithinBounds, model.Vacuous, model.Inconclusive, model.Violated}
+
+// mergeParts replaces the results of parts by one result for each property.
+func mergeParts(m *core.System, out *report.Outcome) {
+	var merged []report.Property
+	for _, part := range out.Properties {
+		isFirst := part.Name == out.First
+		if p, known := m.Property(part.Name); known {
+			part.Name = m.WholeName(p)
+		}
+		if isFirst {
+			out.First = part.Name
+		}
+		n := len(merged)
+		if n == 0 || part.Part == "" || merged[n-1].Name != part.Name {
+			merged = append(merged, part)
+			continue
+		}
+		whole := &merged[n-1]
+		worse := slices.Index(severity, part.Verdict) - slices.Index(severity, whole.Verdict)
+		if isFirst || worse > 0 || worse == 0 && part.Verdict != model.Violated {
+			*whole = part
+		}
+		if whole.Verdict != model.Violated {
+			whole.Kind, whole.Part = model.TemporalFormula, "property"
+		}
+	}
+	out.Properties = merged
+}
