@@ -158,7 +158,7 @@ func TestPicturesShowTheirFields(t *testing.T) {
 
 // TestGlossaryPage keeps docs/reference/glossary.md the same as what runs show.
 func TestGlossaryPage(t *testing.T) {
-	_, all := glossary(t)
+	l, all := glossary(t)
 	var page strings.Builder
 	intro, err := os.ReadFile("testdata/glossary-intro.md")
 	if err != nil {
@@ -171,9 +171,15 @@ func TestGlossaryPage(t *testing.T) {
 		file, _ := shippedSpecs.Path(one.Scene.Spec)
 		fmt.Fprintf(&page, " ([Diagram source](../../specs/%s))\n\n", file)
 		if one.Doc != "" {
-			fmt.Fprintf(&page, "In the model: %s\n\n", markProseCode(one.Doc))
+			fmt.Fprintf(&page, "**In mc's model:** %s\n\n", markProseCode(one.Doc))
 		}
-		fmt.Fprintf(&page, "See also: `mc explain %s`\n\n", strings.Join(one.See, "`, `mc explain "))
+		related := relatedTopics(t, l, one.See)
+		for _, kind := range topicKinds {
+			if len(related[kind]) > 0 {
+				fmt.Fprintf(&page, "* **Related %s:** %s\n", kind, codeList(related[kind]))
+			}
+		}
+		page.WriteString("\n")
 	}
 	text := strings.TrimSuffix(page.String(), "\n")
 	if *update {

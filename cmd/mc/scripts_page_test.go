@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -30,21 +31,39 @@ func pageOfScripts(commands, sights, starts []schedule.Word) string {
 	out.WriteString(scriptsIntro)
 	out.WriteString("\n## Commands\n\n| Command | Arguments, in order | Effect |\n|---|---|---|\n")
 	for _, c := range commands {
-		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", c.Name, c.Usage, c.Doc)
+		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", c.Name, codeList(strings.Fields(c.Usage)), c.Doc)
 	}
-	out.WriteString("\nEvery model action is also a command, in lower case and with hyphens (`propose-shrink b1 b3`).\nSuch a command runs the action immediately, without waiting for any timeout. The action runs even if the broker is paused.\n")
-	out.WriteString("\n## Expectations\n\n| Key | Scope | Meaning |\n|---|---|---|\n")
+	out.WriteString("\nYou can also use any [model action](actions.md) as a command. Write the action's name in lower case with hyphens: `propose-shrink b1 b3` runs the action `ProposeShrink`.\nSuch a command runs the action immediately, without waiting for any timeout. The action runs even if `freeze` has paused the broker.\n")
+	out.WriteString("\n## Expectations\n\nUse these keys under `expect:`. A key with a per-broker or per-follower scope takes a broker name, as in `leo: {b1: 10}`. A key with no scope takes its value directly, as in `leader: b2`.\n\n| Key | Scope | Meaning |\n|---|---|---|\n")
 	for _, s := range sights {
 		meaning := "This key checks " + strings.ToLower(s.Doc[:1]) + s.Doc[1:]
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, meaning)
 	}
 	out.WriteString("| `waited` | per record | This key checks how long a Produce request waited before it completed in this step. Give a record name and a time range, as in `{ok-1: 5s..7500ms}`. |\n")
-	out.WriteString("| `refused` |  | This key checks that the command fails. The error message must contain the given text. |\n")
+	out.WriteString("| `refused` |  | This key checks that the step's command cannot run. The value is text that mc's error message must contain. |\n")
 	out.WriteString(startIntro)
+	var exceptions strings.Builder
 	for _, s := range starts {
-		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, s.Doc)
+		if name, ok := strings.CutPrefix(s.Name, "although "); ok {
+			fmt.Fprintf(&exceptions, "| `%s` | %s |\n", name, s.Doc)
+			continue
+		}
+		meaning := "This key lists exceptions from the next table."
+		if i := slices.IndexFunc(sights, func(w schedule.Word) bool { return w.Name == s.Name }); i >= 0 {
+			first, _, _ := strings.Cut(strings.TrimSuffix(sights[i].Doc, "."), ". ")
+			meaning = "This key sets " + strings.ToLower(first[:1]) + first[1:] + "."
+		}
+		fmt.Fprintf(&out, "| `%s` | %s | %s %s |\n", s.Name, s.Usage, meaning, s.Doc)
 	}
-	return out.String()
+	return out.String() + "\n| Exception under `although` | Meaning |\n|---|---|\n" + exceptions.String()
+}
+
+// codeList formats names as a comma-separated list of code spans.
+func codeList(names []string) string {
+	if len(names) == 0 {
+		return ""
+	}
+	return "`" + strings.Join(names, "`, `") + "`"
 }
 
 const startIntro = `
@@ -65,16 +84,16 @@ init:
 ` + "```" + `
 
 By default, no messages are in flight and every broker has the latest metadata.
-A custom initial state implies that some writes, failures and elections have already happened. Those past events count toward the spec's bounds, such as the maximum number of crashes. The affected bounds are ` + "`records`" + `, ` + "`kills`" + `, ` + "`fences`" + `, ` + "`clean_stops`" + ` and ` + "`max_leader_epoch`" + `.
+A custom initial state implies that some writes, failures and elections have already happened. Those past events count toward the spec's bounds, such as the maximum number of crashes. The affected bounds are the model constants ` + "`records`" + `, ` + "`process_crashes`" + `, ` + "`session_expirations`" + `, ` + "`controlled_shutdowns`" + ` and ` + "`max_leader_epoch`" + `.
 
 mc rejects impossible states, such as decreasing epochs in a log or two leaders in one epoch.
 If the spec disables a feature, such as ELR, mc also rejects initial values for that feature's variables.
-To allow an unusual state, such as a fenced leader, pick an exception from the table below and list it under the key ` + "`although`" + `. mc reports an error if you list an exception that the initial state does not need.
+By default, mc also rejects states that are possible but unusual, such as a fenced leader. To allow such a state, list the matching exception under the key ` + "`although`" + `. The last table on this page describes the exceptions. mc reports an error if you list an exception that the initial state does not need.
 
-If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`violated: 1`" + `.
+If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`violated: 1`" + ` as the property's expected verdict. The 1 is the number of states in the counterexample.
 A saved trace includes the custom initial state and the names that you gave its records.
 
-| Key | Scope | Default or meaning |
+| Key | Scope | Meaning and default |
 |---|---|---|
 `
 
@@ -82,9 +101,9 @@ const scriptsIntro = `<!-- Generated by ` + "`go test ./cmd/mc -run TestScriptsP
 
 # Scripts
 
-A script is a spec with ` + "`steps:`" + `. It runs one fixed sequence of commands and checks expectations after each command.
-The result is an ordinary trace. Save it with ` + "`mc check NAME -o run.json`" + `, then use ` + "`mc show`" + ` or ` + "`mc replay`" + `.
-mc checks the properties under ` + "`check:`" + ` in every state of that trace. A passing script does not prove that the properties hold in other traces.
+A script is a spec (a YAML file that describes a check) with a ` + "`steps:`" + ` list. Instead of searching all reachable states, mc runs the listed commands in order and checks your expectations after each one.
+Running a script produces a trace, in the same format as a counterexample. Save the trace with ` + "`mc check NAME -o run.json`" + `. You can then print it with ` + "`mc show`" + ` or run it again with ` + "`mc replay`" + `.
+If the spec lists properties under ` + "`check:`" + `, mc checks them in every state of the trace. A passing script does not prove that the properties hold in other traces.
 
 ` + "```yaml" + `
 steps:
@@ -102,12 +121,12 @@ steps:
 
 ## Steps
 
-Write a command as a YAML mapping or on one line (` + "`produce b1 acks=all`" + `). The keys ` + "`expect:`" + ` and ` + "`note:`" + ` are optional.
+Each step runs one command. Write the command as a YAML mapping, as in the example above, or as one line of text, such as ` + "`produce b1 acks=all`" + `. A step can also have an ` + "`expect:`" + ` key, which lists values to check after the command, and a ` + "`note:`" + ` key, which holds a comment.
 
 - If a command cannot run in the current state, the script fails and mc lists the enabled actions.
-- A client error fails the script unless the step expects it (` + "`error: NOT_ENOUGH_REPLICAS`" + `).
+- If a producer or consumer gets an error, the script fails unless the step expects that error, as in ` + "`expect: {error: NOT_ENOUGH_REPLICAS}`" + `.
 - A command without arguments needs a colon (` + "`- settle:`" + `) if ` + "`expect:`" + ` follows it.
-- If the spec leaves a bound unset, such as ` + "`records`" + `, mc sets that bound high enough for the script to run.
+- A bound is a model constant that limits a trace, such as ` + "`records`" + `, the maximum number of records. If the spec leaves a bound unset, mc sets it high enough for the script to run.
 - To run a script on another version of Kafka's protocol, pass a flag such as ` + "`--set generation=kip-101`" + `. The script fails at the first step where that version does not behave as expected.
 
 Brokers fetch and apply metadata automatically only during the commands ` + "`settle`" + `, ` + "`advance`" + ` and ` + "`await`" + `.
@@ -116,15 +135,15 @@ During these commands, the brokers repeatedly apply metadata updates, process re
 Write lists as ` + "`\"1,2\"`" + ` or ` + "`[b1, b2]`" + `, record ranges as ` + "`ok-1..ok-10`" + ` or ` + "`a..d`" + `, and time ranges as ` + "`5s..7500ms`" + `.
 Write an epoch cache as pairs of epoch and start offset: ` + "`\"0 0, 1 10\"`" + `.
 
-Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` + "`look:`" + ` (check the state) work with any model. An expectation can test any state field that appears in the model's traces.
+Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` + "`look:`" + ` (check the state) work with any model. With any model, an expectation can check any state variable that mc prints in that model's traces.
 To convert a trace to a script, run ` + "`mc show TRACE --format script`" + `.
 
 ## Time
 
 Add ` + "`clock:`" + ` to simulate timeouts in a script. Time is not part of the model's state, and passes only during the commands ` + "`advance`" + ` and ` + "`await`" + `.
 The defaults are ` + "`clock: {lag: 30s, check: 15s, session: 9s, fetch_wait: 500ms, request: 30s}`" + `.
-Periodic high watermark checkpoints are off unless you set an interval, such as ` + "`checkpoint: 5s`" + `.
+The key ` + "`lag`" + ` is replica.lag.time.max.ms, and ` + "`session`" + ` is broker.session.timeout.ms. The key ` + "`fetch_wait`" + ` is replica.fetch.wait.max.ms, and ` + "`request`" + ` is the producer's request.timeout.ms. Brokers do not checkpoint their high watermarks periodically unless you add an interval to ` + "`clock:`" + `, such as ` + "`checkpoint: 5s`" + `.
 
-Leaders look for lagging followers once per ` + "`check`" + ` interval. Sessions expire and requests time out as the clock advances.
-The commands ` + "`fence`" + ` and ` + "`shrink`" + ` fail unless enough simulated time has passed. You can fence a broker only after its session expires. You can remove a follower from the ISR only after its lag timeout expires.
+The key ` + "`check`" + ` sets how often a leader looks for lagging followers. Sessions expire and requests time out as the clock advances.
+In a script with a clock, the ` + "`fence`" + ` command fails if the broker's session has not expired yet. Likewise, the ` + "`shrink`" + ` command fails if the follower has not yet lagged for longer than the ` + "`lag`" + ` timeout.
 `

@@ -6,7 +6,7 @@ entries:
     by: producers and consumers
     is: depends
     means: >-
-      The model includes one transactional producer and the markers that end its transactions. It also tracks the last stable offset, which limits what read_committed consumers can read. An
+      The model includes one transactional producer and the markers that end its transactions. The model also tracks the last stable offset, which limits what read_committed consumers can read. An
       unclean leader election can leave a transaction open forever. The model does not distinguish commit markers from
       abort markers.
     releases: since 0.11
@@ -20,19 +20,18 @@ entries:
     by: producers
     is: left out
     means: >-
-      The model covers one idempotent producer and its transaction markers. It does not cover producer fencing or
+      Of Kafka's exactly-once features, the model covers one idempotent producer and its transaction markers. The model does not cover producer fencing or
       retries within a transaction.
     releases: since 0.11
     left_out: producer epochs, transaction coordinators and the transaction log
-    next: Inspect the producer state on the brokers.
+    next: To diagnose an exactly-once problem, inspect the producer state on the brokers.
     see: [idempotence, markers, R35]
   - name: retention
     words: [retention, retention.ms, log.retention.ms, retention.bytes, log.retention.bytes, segment deleted by retention]
     by: brokers
     is: setting
     means: >-
-      Each broker deletes its oldest log segments independently. The model does not count these deletions as lost
-      records. Up to Kafka 0.11.0.0, retention could delete uncommitted records (KAFKA-5634).
+      Each broker deletes its oldest log segments independently. mc does not report these deletions as data loss. Up to Kafka 0.11.0.0, retention could delete uncommitted records (KAFKA-5634).
     releases: all
     next: Keep records long enough for your slowest consumer. A consumer that requests a deleted record gets an out-of-range error.
     see: [retentions, Retain, KAFKA-5634, retention_stops_at_hw, log-start-within-hw]
@@ -44,15 +43,14 @@ entries:
       The log start offset is the first offset that a log still contains. Retention and DeleteRecords advance it. Since
       Kafka 0.11, followers copy the leader's log start offset.
     releases: since 0.11
-    next: Compare the log start offset with the requested offset.
+    next: If a fetch fails as out of range, check whether the requested offset is below the log start offset.
     see: [log_start_replicated, log-start-within-hw, log-start-monotone, hw-not-below-log-start, KAFKA-7104]
   - name: DeleteRecords
     words: [DeleteRecords, kafka-delete-records, KIP-107]
     by: clients
     is: setting
     means: >-
-      A DeleteRecords request deletes the oldest records in a log, at most up to the high watermark. The model does not
-      count these deletions as lost records.
+      A DeleteRecords request deletes the oldest records in a log. The request can delete only records below the high watermark. mc does not report these deletions as data loss.
     releases: since 0.11 (KIP-107)
     next: Expect a short delay before followers delete the records, because they learn the new log start offset by fetching.
     see: [deletes, DeleteRecords, KIP-107, KAFKA-7104]
@@ -62,9 +60,9 @@ entries:
     is: setting
     means: >-
       Leaders upload closed segments to remote storage, after which brokers can delete their local copies. The model
-      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. In KAFKA-15241, a new leader does not upload offsets that the previous leader already uploaded. After an unclean election, however, the new leader can have different records at those offsets. The skipped records never reach remote storage, so deleting the local segments loses them.
+      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. In one of them, KAFKA-15241, a new leader skips the offsets that the previous leader already uploaded. After an unclean election, however, the new leader can have different records at those offsets. The new leader's records at those offsets never reach remote storage, so they are lost when the local segments are deleted.
     releases: since 3.6
-    left_out: consumers that read from remote storage, and partitions that already have records in remote storage when a check starts
+    left_out: consumer reads from remote storage, and initial states in which remote storage already holds records
     next: For details on a tiered storage bug, pass its ticket (KAFKA-15241, KAFKA-16452 or KAFKA-16146) to `mc explain`.
     see: [remote_storage, copies, KIP-405, KAFKA-15241, KAFKA-16452, KAFKA-16146]
   - name: compaction
@@ -101,7 +99,7 @@ entries:
     words: [MirrorMaker, cluster linking, Kafka Connect, connector, Kafka Streams, schema registry, ksqlDB, state store, changelog topic, KIP-932, share group]
     by: applications that use Kafka
     is: left out
-    means: The model covers one partition in one cluster, with its brokers, producers and consumers.
+    means: mc does not model MirrorMaker or other applications that run on top of Kafka. The model covers one partition in one cluster, with its brokers, producers and consumers.
     releases: all
     left_out: applications outside the cluster
     next: Applications such as MirrorMaker, Kafka Connect and Kafka Streams store their data in ordinary partitions, so Kafka's replication guarantees also cover that data.

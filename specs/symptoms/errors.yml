@@ -5,9 +5,9 @@ entries:
     by: the controller, to a starting broker
     is: remedy
     means: >-
-      A broker restarted and tried to register while its old session was still active. The broker retries until that session expires, and no records are lost. This wait is a safeguard, because a crashed broker may have lost unflushed records. When the old session expires, the controller removes the broker from the ISR.
-    releases: all with KRaft; before 4.0, a broker could re-register between session expiry and fencing (KAFKA-18106)
-    next: Wait for broker.session.timeout.ms. If the error persists, check whether two brokers have the same ID.
+      A broker restarted and tried to register while its old session was still active. The broker retries until that session expires, and no records are lost. When the old session expires, the controller removes the broker from the ISR. The wait therefore keeps a crashed broker, which may have lost unflushed records, from returning as an ISR member.
+    releases: All KRaft releases return this error. Before 4.0, a broker could register again after its session had expired but before the controller had fenced it (KAFKA-18106).
+    next: Wait until the old session expires (broker.session.timeout.ms). If the error persists, check whether two brokers have the same ID.
     see: [R25, KAFKA-18106, restart_before_fence, rereg_removes_isr]
   - name: NOT_ENOUGH_REPLICAS
     words: [NOT_ENOUGH_REPLICAS, NotEnoughReplicasException, "The size of the current ISR <brokers> is insufficient to satisfy the min.isr requirement of <n> for partition <partition>", producers are refused]
@@ -29,8 +29,7 @@ entries:
       The ISR shrank below min.insync.replicas after the leader appended the record but before it responded to the producer. The record is in the leader's log
       and may be committed. A retry duplicates the record unless the producer is idempotent.
     releases: >-
-      mainly up to 3.6; since 3.7, the high watermark does not advance while the ISR is too small, so the request normally times
-      out instead
+      This error occurs mainly up to 3.6. Since 3.7, the high watermark does not advance while the ISR is too small, so the request normally times out instead.
     next: Look for "Shrinking ISR" in the leader's log at the time of the error.
     see: [after-append-reachable, refused-after-the-append, never-refused-after-the-append, strict_min_isr_hw]
   - name: REQUEST_TIMED_OUT
@@ -41,7 +40,7 @@ entries:
       For a Produce request, this error usually means that the leader appended the record but did not commit it before the timeout. The record stays in the log and may be
       committed later. A retry duplicates the record unless the producer is idempotent.
     releases: >-
-      all; bugs cause extra timeouts in 2.7 to 3.0 (KAFKA-13091) and during rolling restarts before 3.6 (KAFKA-15021)
+      Requests can time out in all releases. The bug KAFKA-13091 causes extra timeouts in 2.7 to 3.0. The bug KAFKA-15021 causes timeouts during rolling restarts before 3.6.
     next: Check whether a follower in the ISR has stopped fetching, or whether the ISR is below min.insync.replicas.
     see: [produce_timeouts, request-times-out-and-the-record-stays, R16, R21]
   - name: OFFSET_OUT_OF_RANGE
@@ -53,7 +52,7 @@ entries:
       the records were deleted, usually by retention. If the offset is above the log end offset, the leader lacks
       records that the follower or consumer has already read.
     releases: >-
-      all; in development builds before 0.10.0, a stale high watermark also caused this error for consumers, without losing records (KAFKA-725)
+      All releases return this error. In development builds before 0.10.0, consumers also got this error when a new leader's high watermark was stale (KAFKA-725). That bug lost no records.
     next: >-
       Compare the requested offset with the leader's log start and end offsets. If the requested offset is above the log end offset, look for an
       unclean leader election or a power failure.
@@ -65,7 +64,7 @@ entries:
     means: >-
       The sender or the receiver of the request has not learned the latest leader epoch. The broker rejects the request
       because the logs may have diverged during the leader change. This error is expected briefly after a leader change.
-    releases: brokers return this error since 2.1 (KIP-320); before 2.5, brokers skipped the leader epoch check for incremental fetch requests
+    releases: Brokers return this error since 2.1 (KIP-320). Before 2.5, brokers did not check the leader epoch in incremental fetch requests.
     next: >-
       If the error persists, check that the broker with the older epoch receives metadata updates from the controller.
     see: [fence_fetch, fence_lookup, r04-kafka-6880-fixed, KIP-320, KAFKA-6880]
@@ -85,7 +84,7 @@ entries:
     means: >-
       The broker is no longer the leader, so the client refreshes its metadata. This error is expected after every
       leader change. With the bug KAFKA-14296, a former leader keeps accepting writes during its controlled shutdown. Those writes are later truncated.
-    releases: all; with KRaft before 3.3.2, a broker could fail to return this error during controlled shutdown (KAFKA-14296)
+    releases: All releases return this error. With KRaft before 3.3.2, a former leader in controlled shutdown could accept writes instead of returning the error (KAFKA-14296).
     next: With acks=1, expect to lose records that no follower had fetched from the former leader.
     see: [r37-kafka-14296-fixed, Learn, acked-one-lost, wait_checked_on_demotion]
   - name: INELIGIBLE_REPLICA
@@ -93,10 +92,9 @@ entries:
     by: the controller, to a leader
     is: remedy
     means: >-
-      The controller rejected an ISR expansion. The joining broker is fenced, is shutting down, has restarted since its
-      last fetch, or is no longer an assigned replica. No records are lost.
-    releases: since 3.3 (KIP-841); the broker epoch is checked since 3.5 (KIP-903)
-    next: The error stops when the broker is running again and has caught up.
+      The controller rejected an ISR expansion. The controller does so if the joining broker is fenced, is shutting down or has restarted since its last fetch. The controller also rejects a broker that is no longer an assigned replica. No records are lost.
+    releases: The controller returns this error since 3.3 (KIP-841). Since 3.5, the controller also checks the broker epoch to detect restarts (KIP-903).
+    next: The error stops when the joining broker is running again and has caught up.
     see: [eligible_not_fenced, eligible_broker_epoch, R18, R19, who-may-join-the-isr]
   - name: INVALID_UPDATE_VERSION
     words: [INVALID_UPDATE_VERSION, InvalidUpdateVersionException]
@@ -107,7 +105,7 @@ entries:
       and tries again. In development builds before 3.6.0, a leader could miss that update during a migration from
       ZooKeeper (KAFKA-15109).
     releases: since 2.7
-    next: Check whether the error repeats each time the leader tries to shrink the ISR.
+    next: Check whether the error repeats each time the leader tries to shrink the ISR. If so, the leader has probably missed a metadata update.
     see: [stale-proposal-rejected, controller-checks-a-proposal, KAFKA-15109]
   - name: OFFSET_NOT_AVAILABLE
     words: [OFFSET_NOT_AVAILABLE, OffsetNotAvailableException]
@@ -124,7 +122,7 @@ entries:
     by: a leader, to an idempotent producer
     is: depends
     means: >-
-      The leader cannot find the producer's previous sequence number. With acks=all, this error can mean that the producer's earlier records were lost. The broker may also have forgotten the producer, for example after retention deleted that producer's records. The model does not include producer state snapshots or producer fencing.
+      The sequence number in the request does not follow the last one that the leader has from this producer. With acks=all, this error can mean that the producer's earlier records were lost. Alternatively, the broker may have discarded its state for the producer, for example after retention deleted that producer's records. The model does not include producer state snapshots or producer fencing.
     releases: since 0.11
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. If no records were lost,
@@ -156,7 +154,7 @@ entries:
     is: harm
     means: >-
       A record failed validation, either in a producer's request or on the leader's disk. Two known bugs let a broker restart after a power failure without detecting a corrupt record. If that broker becomes leader, the corrupt record is lost even if it was committed.
-    releases: up to 2.7 (KAFKA-10101); 2.8 to 3.2.0 (KAFKA-13773)
+    releases: Corruption can go undetected after a restart in releases up to 2.7 (KAFKA-10101) and in 2.8 to 3.2.0 (KAFKA-13773).
     next: Check whether the broker had two unclean shutdowns in a row, or a failed startup after a power failure.
     see: [KAFKA-10101, KAFKA-13773, torn_writes, recovered-is-durable]
   - name: LogTruncationException
@@ -168,8 +166,7 @@ entries:
     is: harm
     means: >-
       The leader no longer has records that the consumer has already read. Committed records were probably lost, most
-      often in an unclean election. New records may reuse their offsets. The consumer throws the exception if
-      auto.offset.reset is none. Otherwise, it moves back to the offset where the logs diverge.
+      often in an unclean election. New records may reuse the offsets of the lost records. The consumer throws this exception if auto.offset.reset is `none`. With any other value, the consumer moves back to the offset where the logs diverge.
     releases: since 2.3 (KIP-320)
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [unclean-election-takes-the-consumer-back, KIP-320]

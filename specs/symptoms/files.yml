@@ -9,9 +9,8 @@ entries:
     by: a broker's log directory
     is: depends
     means: >-
-      This file lists the start offset of each leader epoch. Epoch 0 can be missing because log recovery dropped it
-      (KAFKA-10432). After a power failure, the file can still list an epoch whose records were lost (KAFKA-16541). You can recognize such an entry because its start offset is above the log end offset. The current epoch can be missing after a replica moves between log directories (KAFKA-15608).
+      This file lists the start offset of each leader epoch. Three known bugs leave the file incorrect. With KAFKA-10432, log recovery drops the entry for epoch 0. With KAFKA-16541, the file can still list an epoch whose records were lost in a power failure. The start offset of such an epoch is above the log end offset. With KAFKA-15608, the file can lack the current epoch after a replica moves between log directories.
       After a restart, it is normal for the file to omit the latest epoch if that epoch has no records.
-    releases: since 0.11; KAFKA-10432 affects 2.1.1 to 2.6.0
+    releases: The file exists since 0.11. The bug KAFKA-10432 affects 2.1.1 to 2.6.0.
     next: Check that the file lists the leader epoch of the log's first record batch. Also compare the file across replicas.
     see: [R13, R31, R28, epoch-cache-matches-log, KAFKA-16541]

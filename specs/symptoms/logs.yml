@@ -12,7 +12,7 @@ entries:
       The leader has a stale version of the partition state and does not refresh it, so ZooKeeper rejects every ISR
       change. No records are lost. However, the leader cannot remove a failed follower, so the high watermark and
       acks=all requests stall.
-    releases: up to 2.6, with ZooKeeper; fixed by AlterPartition in 2.7 (KIP-497)
+    releases: This problem affects ZooKeeper clusters up to 2.6. Kafka 2.7 fixed it by sending ISR changes to the controller in AlterPartition requests (KIP-497).
     next: >-
       Restart the broker that logs this line, or move leadership. Check whether a ZooKeeper session expired shortly before the line first appeared.
     see: [R09, KAFKA-2729, isr_news_lost, stale-leader-has-news, KAFKA-1382]
@@ -27,7 +27,7 @@ entries:
     means: >-
       The follower's log is longer than the leader's. With unclean leader election disabled, the follower's process exits instead
       of truncating, and exits again after every restart. The follower may have the only copy of the extra records.
-    releases: up to 2.0; since 2.1, the follower truncates to the offset where the logs diverge (KIP-279, KIP-320)
+    releases: Followers exit with this message up to 2.0. Since 2.1, a follower instead truncates to the offset where the logs diverge (KIP-279, KIP-320).
     next: Back up the stopped broker's log. Check whether the leader, or the whole cluster, had a power failure.
     see: [R36, KAFKA-7414, KAFKA-3410, out_of_range, nobody-halts, kubernetes-kafka-98-broken]
   - name: truncating-below-the-high-watermark
@@ -35,18 +35,14 @@ entries:
       - "Truncating <partition> to offset <offset> below high watermark <offset>"
       - truncation below the high watermark
     templates: [truncated-below-high-watermark]
-    by: a follower (WARN)
+    by: a follower, at WARN level
     is: harm
     means: >-
-      The follower is deleting records that it considered committed. If the new leader lacks them, records acknowledged
-      with acks=all are lost. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). In tests that lost data on real brokers, Kafka 4.3.1 and 4.4.0 logged the warning. Kafka 3.9.1, 4.0.0 and 4.1.1 did not.
-      Before 3.3.3 and 3.4.1, the warning can also appear without a loss (KAFKA-14704).
+      The follower is deleting records that it considered committed. If the new leader lacks those records, they are lost even though they were acknowledged with acks=all. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). When data loss was reproduced on real brokers, Kafka 4.3.1 and 4.4.0 logged the warning, but 3.9.1, 4.0.0 and 4.1.1 did not. Conversely, the bug KAFKA-14704 can cause the warning when no records are lost. That bug affects releases before 3.3.3 and 3.4.1.
     releases: >-
-      the loss is possible in all releases after a power failure, an unclean election or two rapid leader changes; up to
-      0.10.2, a broker restart alone can cause the loss
+      All releases can lose committed records after a power failure, an unclean election or two rapid leader changes. Up to 0.10.2, a broker restart alone can lose committed records.
     next: >-
-      Back up the other brokers' copies of the partition, which may still have the deleted records. To check for lost
-      records, pass the logs of all brokers and controllers to `mc validate`.
+      Back up the other brokers' copies of the partition, which may still have the deleted records. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R01, R24, R25, R40, reelected-leader-keeps-remotes, never-truncates-committed]
   - name: truncation-state
     words:
@@ -57,16 +53,14 @@ entries:
       - "Truncating partition <partition> to local high watermark <offset>"
       - truncating to offset
     templates: [truncate-to-leader-epoch, truncate-to-high-watermark, truncated, truncated-segments]
-    by: a follower (INFO)
+    by: a follower, at INFO level
     is: depends
     means: >-
       After a leader change, a follower truncates records that the new leader does not have. Usually those records were
-      never committed, but the same line appears when committed records are lost. Do not rely on the "below high
-      watermark" warning, which some releases omit (KAFKA-19474).
-    releases: all; followers truncate to the high watermark up to 0.10.2 and by leader epoch since 0.11
+      never committed, but the same line appears when committed records are lost. Kafka has a separate "below high watermark" warning for the loss of committed records, but some releases fail to log it (KAFKA-19474).
+    releases: All releases log truncations. Up to 0.10.2, a follower truncates to its high watermark. Since 0.11, a follower uses leader epochs to find the truncation offset.
     next: >-
-      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand,
-      find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker deleted committed records. This check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart.
+      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand, search each broker's server log for "Truncating to offset N". In the same broker's state-change.log, find the partition's last "Follower ... starts at" line before the truncation. That line shows the follower's high watermark. If offset N is below that high watermark, the broker deleted committed records. The manual check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart.
     see: [R40, truncation, KIP-101, KIP-279, KIP-320, where-a-follower-cuts]
   - name: truncation-has-no-effect
     words:
@@ -74,13 +68,13 @@ entries:
       - "Truncating <partition> to <offset> has no effect as the largest offset in the log is <offset>"
       - follower truncates for ever
     templates: [truncation-no-effect]
-    by: a follower (INFO)
+    by: a follower, at INFO level
     is: normal
     means: >-
       The follower had no records to truncate. A follower commonly logs this line once after a leader change or a
       restart. If the line repeats constantly for one partition, the follower is stuck in a
       truncation loop and stays out of the ISR.
-    releases: the endless truncation loop affects releases up to 2.6.0
+    releases: A follower can get stuck in the truncation loop in releases up to 2.6.0.
     next: If the line keeps repeating, restart the follower or move leadership.
     see: [R12, KAFKA-10706, cache_trunc_on_noop, divergence-shrinks]
   - name: offset-out-of-range-of-the-leader
@@ -92,8 +86,7 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The follower's fetch offset is outside the leader's log. A follower that is ahead of the leader truncates its log.
-      If the leader has already deleted the requested records, the follower discards its own log. The follower then resumes fetching at the leader's log start offset.
+      The follower's fetch offset is outside the leader's log. If the offset is above the leader's log end offset, the follower truncates its log. If the offset is below the leader's log start offset, the follower discards its whole log and resumes fetching at that start offset.
     releases: all
     next: >-
       Compare the fetch offset with the leader's log start and end offsets. If the leader's log is shorter than the follower's, the leader has lost
@@ -112,9 +105,9 @@ entries:
     is: depends
     means: >-
       A follower has not caught up within replica.lag.time.max.ms (30 seconds by default, 10 seconds before 2.5). The
-      leader can take up to 1.5 times replica.lag.time.max.ms to remove the follower. The shrink loses no records, but later acks=all
+      leader can take up to 1.5 times replica.lag.time.max.ms to remove the follower. Shrinking the ISR loses no records, but later acks=all
       writes have fewer copies.
-    releases: all; up to 2.0, the leader could also remove fully caught-up followers of idle partitions
+    releases: All releases log ISR shrinks. Up to 2.0, the leader could also remove a fully caught-up follower if the partition was idle.
     next: >-
       Check whether the follower is down or only slow, and whether the partition has traffic. If "Shrinking ISR" and "Expanding ISR" lines alternate, the ISR is flapping.
     see: [Shrink, ProposeShrink, LagTimeout, R11, R27, lag-shrink-by-the-leader]
@@ -129,10 +122,10 @@ entries:
     by: a leader
     is: depends
     means: >-
-      A follower has rejoined the ISR. This line rarely indicates a problem. However, bugs in older releases let unsafe followers join the ISR. Examples are a fenced broker and a broker that lacks committed records. Electing such a follower can lose committed
-      records. An empty broker list after "ISR updated to" indicates the bug KAFKA-15353, in which the leader requests an empty ISR.
+      A follower has rejoined the ISR. This line rarely indicates a problem. However, bugs in older releases let a follower join the ISR although it was fenced or lacked committed records. Electing such a follower can lose committed
+      records. If the leader logs "ISR updated to" with no brokers after it, the leader has requested an empty ISR because of the bug KAFKA-15353.
     releases: >-
-      up to 2.0.0, a follower could join the ISR without all committed records. Before 3.3, a broker could join the ISR while fenced or shutting down. Before 3.5, a broker could join the ISR with an empty disk
+      Up to 2.0.0, a follower could join the ISR without all committed records. Before 3.3, a broker could join the ISR while fenced or shutting down. Before 3.5, a broker could join the ISR with an empty disk.
     next: Check that the joining follower's log end offset has reached the offset at which the current leader epoch began.
     see: [R05, KAFKA-7128, R18, R19, R20, R29, expand_needs_leso, who-may-join-the-isr]
   - name: isr-updated-to-nothing
@@ -144,7 +137,7 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A retried AlterPartition request contained an empty ISR. If the controller accepts the request, the leader rejects
+      The leader retried an AlterPartition request, and a bug left the ISR in that request empty. If the controller accepts the request, the leader rejects
       acks=all writes although all brokers are up. If the controller rejects the request, the leader's ISR change stays pending and blocks later changes.
     releases: 3.5.0 and 3.5.1
     next: Move leadership to another broker, or restart the leader.
@@ -153,10 +146,10 @@ entries:
     words:
       - "Not increasing HWM because partition is under min ISR(ISR=<brokers>)"
       - high watermark does not advance while under min ISR
-    by: a leader (TRACE)
+    by: a leader, at TRACE level
     is: remedy
     means: >-
-      The leader does not advance the high watermark while the ISR is smaller than min.insync.replicas. This rule prevents the leader from committing records that have too few copies. The leader accepts acks=1 writes, but consumers cannot read them yet. The leader rejects new acks=all writes, and pending ones keep waiting.
+      The leader does not advance the high watermark while the ISR is smaller than min.insync.replicas. This rule prevents the leader from committing records that have too few copies. The leader accepts acks=1 writes, but consumers cannot read them yet. The leader rejects new acks=all writes. Any acks=all writes that the leader has already appended keep waiting for acknowledgment.
     releases: 3.7 and later
     next: >-
       Restore the missing replicas. If you lower min.insync.replicas instead, write one more record so that the high
@@ -167,15 +160,14 @@ entries:
       - "Non-monotonic update of high watermark from <offset> to <offset>"
       - high watermark goes back
     templates: [high-watermark-lowered]
-    by: a broker (WARN)
+    by: a broker, at WARN level
     is: depends
     means: >-
       A follower's high watermark can decrease after a leader change, because the new leader's high watermark may be
       stale. The decrease is harmless unless the follower also truncates committed records.
     releases: all
     next: >-
-      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand,
-      find "Truncating to offset N". In that broker's state-change.log, find the partition's preceding "Follower ... starts at" line. Compare N with the high watermark in that line. If N is lower, the broker deleted committed records. This check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart. Some
+      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand, search each broker's server log for "Truncating to offset N". In the same broker's state-change.log, find the partition's last "Follower ... starts at" line before the truncation. That line shows the follower's high watermark. If offset N is below that high watermark, the broker deleted committed records. The manual check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart. Some
       releases log no warning when they truncate committed records (KAFKA-19474).
     see: [follower-hw-monotone, follower-high-watermark-may-fall, leader-hw-monotone]
   - name: no-clean-shutdown-file
@@ -192,8 +184,7 @@ entries:
       The broker did not shut down cleanly. Before Kafka 3.5, a new broker with an empty disk also logs this line.
       A process crash loses no records. After a power failure, the broker can be missing unflushed records and still be listed in the ISR. If eligible leader replicas (ELR) are enabled, the controller detects the unclean shutdown when the broker registers. The controller then removes the broker from both the ISR and the ELR.
     releases: >-
-      all; without ELR, a power failure on the last ISR member can lose committed records (ELR is off by default in 4.0
-      and in upgraded clusters)
+      All releases recover logs after an unclean shutdown. Without ELR, a power failure on the last ISR member can lose committed records. ELR is off by default in 4.0 and in upgraded clusters.
     next: >-
       Check whether the whole machine went down or only the Kafka process crashed. Then check which replicas were in the ISR, and whether other
       brokers truncated their logs after the restart.
@@ -206,7 +197,7 @@ entries:
     means: >-
       The leader's log start offset is above the follower's high watermark. The follower cannot move its own log start offset past its high watermark, so
       its fetcher fails. No committed records are lost, but the follower stays out of the ISR.
-    releases: 0.11.0.0 (KAFKA-5634), 1.0.0, 1.0.1 and 1.1.0 (KAFKA-7104), 2.8.0 (KAFKA-12996)
+    releases: Three bugs cause this error. KAFKA-5634 affects 0.11.0.0. KAFKA-7104 affects 1.0.0, 1.0.1 and 1.1.0. KAFKA-12996 affects 2.8.0.
     next: >-
       Check whether retention or DeleteRecords removed records just before this error. Restart the follower or move leadership to resume
       replication.
@@ -230,7 +221,7 @@ entries:
     means: >-
       A replica fetcher thread has died. Every partition that the thread was fetching falls behind, and the follower leaves the ISR of each of those partitions. The failure itself loses no records.
     releases: >-
-      up to 2.2, an error in one partition kills the fetcher thread. Since 2.3 (KIP-461), the thread skips the failed partition until the leader epoch changes
+      Up to 2.2, an error in one partition kills the fetcher thread. Since 2.3 (KIP-461), the thread skips the failed partition until the leader epoch changes.
     next: Find the failed partition in the stack trace, then restart the follower.
     see: [KAFKA-8346, fetcher-alive, thread_dies_with_partition, KAFKA-8012, KIP-461]
   - name: isr-change-cannot-be-enqueued
@@ -256,9 +247,8 @@ entries:
     by: a broker
     is: harm
     means: >-
-      A log directory has failed, usually because of a disk error or a full disk. Its replicas are offline.
-      The broker exits if it has no other log directory. In Kafka 3.7.0, the broker could replace an offline replica with an empty one in another directory. The empty replica stayed in the ISR and could be elected leader.
-    releases: since 1.0; earlier releases stop the whole broker
+      A log directory has failed, usually because of a disk error or a full disk. The replicas in that directory are offline. The broker exits if it has no other log directory. In Kafka 3.7.0, the broker could replace an offline replica with an empty one in another directory. The empty replica stayed in the ISR and could be elected leader.
+    releases: Since 1.0, a broker can keep running after one log directory fails. Earlier releases stop the whole broker.
     next: Check the disk and its free space. Then check whether the broker has recreated the partition in another log directory. A recreated log starts at offset 0.
     see: [KAFKA-16234, dir_failures, directory_fails_alone, KAFKA-10778, KAFKA-13773]
   - name: no-checkpointed-high-watermark
@@ -268,16 +258,16 @@ entries:
     is: depends
     means: >-
       The high watermark checkpoint file has no entry for this partition. A new replica normally has no entry. For an existing replica, this line means that the broker lost its saved high watermark. If that replica becomes leader, it tells clients that the latest offset is 0. Up to Kafka 0.10.2, a follower that has lost its high watermark truncates its whole log.
-    releases: with ZooKeeper, a broker can drop partitions from the checkpoint file
-    next: Compare replication-offset-checkpoint before and after a restart.
+    releases: In ZooKeeper mode, a bug can make a broker drop partitions from the checkpoint file.
+    next: To see whether a broker lost a high watermark, compare the contents of its replication-offset-checkpoint file before and after a restart.
     see: [KAFKA-6604, KAFKA-851, checkpoint_drops_unhosted, checkpoints]
   - name: leader-failed-to-record-follower
     words: ["Leader <broker> failed to record follower <broker>'s position <offset> since the replica is not recognized to be one of the assigned replicas"]
     by: a leader
     is: harm
     means: >-
-      A broker is fetching a partition that is no longer assigned to it. Up to Kafka 0.11, the leader fails the whole Fetch request, including its other partitions. The fetching broker then drops out of the ISRs of those partitions. No records are lost.
-    releases: up to 0.11; in later releases, only the reassigned partition is affected
+      A broker is fetching a partition that is no longer assigned to it. Up to Kafka 0.11, the leader then fails the whole Fetch request, even for the partitions that are still assigned to the broker. The broker therefore drops out of the ISRs of those other partitions. No records are lost.
+    releases: The whole Fetch request fails in releases up to 0.11. In later releases, only the reassigned partition is affected.
     next: Check whether a reassignment is in progress.
     see: [KAFKA-5758, unassigned_fetch, KAFKA-1097]
   - name: leader-log-range
@@ -286,9 +276,9 @@ entries:
     is: depends
     means: >-
       The requested offset is outside the leader's local log. Without tiered storage, this error means that a follower or consumer is ahead of
-      the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 also causes this error. The leader fails every fetch while its high watermark points to a record that is only in remote storage.
-    releases: all; the tiered storage bug affects 3.6 and 3.7 (KAFKA-16452)
-    next: Check the requested offset and whether the topic sets remote.storage.enable.
+      the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 also causes this error. With that bug, the leader fails every fetch as long as the record at its high watermark exists only in remote storage.
+    releases: All releases can report this error. The tiered storage bug (KAFKA-16452) affects 3.6 and 3.7.
+    next: Compare the requested offset with the leader's log end offset. Also check whether the topic uses tiered storage (remote.storage.enable).
     see: [KAFKA-16452, hw_position_must_be_local, out_of_range]
   - name: unclean-election-logged
     words:
@@ -301,14 +291,11 @@ entries:
     is: harm
     means: >-
       The controller chose an unclean election, so acknowledged records may be lost. The new leader is not known to have
-      every committed record. When the other replicas return, they delete the records that the new leader lacks. An
-      administrator can request this election even if unclean.leader.election.enable is false. A restarted controller
+      every committed record. When the other replicas return, they delete the records that the new leader lacks. An administrator can request an unclean election even if unclean.leader.election.enable is false. A restarted controller
       replays its metadata log, so the line may describe an old election.
-      With ELR enabled, the controller re-elects the previous leader (lastKnownElr) if no safe replica remains. Kafka logs that election as unclean too. That
-      election loses records only if the broker lost unflushed data.
+      With eligible leader replicas (ELR) enabled, the controller re-elects the previous leader (shown as lastKnownElr) if the ISR and the ELR are both empty. Kafka also logs this re-election as unclean, but records are lost only if the previous leader lost unflushed data.
     next: >-
-      Back up the partition's directory on the other replicas before you restart them. To check for lost records, pass
-      the logs of all brokers and controllers to `mc validate`.
+      Back up the partition's directory on the other replicas before you restart them. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R40, unclean_elections, lose-the-data-to-be-available]
   - name: change-labelled-unclean
     words:
@@ -317,7 +304,7 @@ entries:
     by: the controller
     is: depends
     means: >-
-      Kafka labelled this change UNCLEAN, but the details in the log line do not indicate an unclean election. Kafka 4.0 and earlier can wrongly label a completed reassignment UNCLEAN. Since 4.1, the label can refer to an earlier unclean election. Kafka repeats the label on every change until the partition has recovered from that election.
+      The controller labeled a partition change UNCLEAN, but the details in the log line do not indicate an unclean election. Kafka 4.0 and earlier can wrongly label a completed reassignment UNCLEAN. Since 4.1, the label can be left over from an earlier unclean election. After such an election, the controller labels every change UNCLEAN until the partition has recovered.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [unclean_elections]
   - name: leader-recovering
@@ -327,8 +314,7 @@ entries:
     by: a new leader
     is: harm
     means: >-
-      This broker became leader in an unclean election, so acknowledged records may be lost. Marking the partition as
-      RECOVERED does not restore any records.
+      This broker became leader in an unclean election, so acknowledged records may be lost. The leader later marks the partition as RECOVERED, but that step does not restore any records.
     releases: since 3.2 (KIP-704)
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R40, recovery]
@@ -343,8 +329,7 @@ entries:
       The broker starts to lead the partition in a new leader epoch. Leader changes are routine during topic creation,
       restarts and reassignments. The line looks the same after a clean and an unclean election.
     next: >-
-      Compare the offset in this line with the high watermarks that brokers logged earlier. If the offset is lower, the new leader lacks committed records. To
-      check for lost records, pass the logs of all brokers and controllers to `mc validate`.
+      This line shows the offset at which the new leader epoch starts. If that offset is below a high watermark that any broker logged earlier, the new leader lacks committed records. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Elect, Learn]
   - name: become-follower
     words:
@@ -353,11 +338,10 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The broker starts a new leader epoch as a follower. This step is routine after a leader change or a restart. The
+      The broker has learned of a new leader epoch, in which it is a follower. This step is routine after a leader change or a restart. The
       line shows the log end offset and the high watermark before any truncation.
     next: >-
-      Note the high watermark in this line. If the next truncation goes below that offset, the broker deletes committed records. To check for
-      lost records, pass the logs of all brokers and controllers to `mc validate`.
+      Note the high watermark in this line. If the broker then truncates its log to an offset below that high watermark, it deletes committed records. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Learn, truncation]
   - name: role-unchanged
     words:
@@ -399,7 +383,7 @@ entries:
       The controller accepted the leader's ISR change. The line lists the new ISR, which may be larger or smaller than
       before.
     next: >-
-      Compare the list with the assigned replicas. A preceding "Shrinking ISR" line names any follower that fell behind.
+      To see which replicas are out of sync, compare the ISR in the line with the partition's assigned replicas. A preceding "Shrinking ISR" line names any follower that fell behind.
     see: [who-may-join-the-isr, shrinking-isr, expanding-isr]
   - name: isr-updated-under-min
     words:
@@ -421,7 +405,7 @@ entries:
     means: >-
       A leader's request to change the ISR failed. Single failures are expected during leader changes and restarts.
       Repeated failures can keep a follower out of the ISR or stall writes.
-    next: Read the reason in the line, and check whether the ISR changes later.
+    next: Read the reason in the line, and check whether a later ISR change succeeds.
     see: [controller-checks-a-proposal, FailedIsrUpdatesPerSec]
   - name: append-failed
     words:
@@ -429,8 +413,8 @@ entries:
     templates: [append-error]
     by: a leader
     is: depends
-    means: The leader failed a write and did not acknowledge it. The exception on the next line gives the cause.
-    next: Pass that exception to `mc why`.
+    means: The leader could not append a producer's records and did not acknowledge them. The exception on the next line gives the cause.
+    next: Pass the exception from the next log line to `mc why`.
     see: [min-isr-refuses-before-the-append]
   - name: leader-unreachable
     words:
@@ -498,7 +482,7 @@ entries:
     by: a follower
     is: harm
     means: >-
-      The follower could not append to or truncate its log. It stops replicating the partition and drops out of the ISR.
+      An append or a truncation failed on the follower's log. The follower stops replicating the partition and drops out of the ISR.
     next: Read the exception on the next line. Fix the cause, then restart the follower.
     see: [KIP-461]
   - name: epoch-unknown
@@ -541,11 +525,9 @@ entries:
     by: a broker
     is: depends
     means: >-
-      The broker starts with an empty log or log directory. This is expected for a new topic, broker or assignment. If
-      the broker stored the partition before, its copy is gone.
+      The broker starts with an empty log or log directory. This is expected for a new topic, broker or assignment. If the broker previously had a replica of this partition, the data of that replica is gone.
     next: >-
-      If you expected existing data, check log.dirs and the mounted volume. To check for lost records, pass the logs of
-      all brokers and controllers to `mc validate`.
+      If you expected existing data, check log.dirs and the mounted volume. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R19]
   - name: log-corrupt
     words:
@@ -554,7 +536,7 @@ entries:
     by: a broker during startup
     is: harm
     means: >-
-      Log recovery found invalid or missing data and discards part of the log. If the discarded part held committed records, they survive only if the leader has an intact copy.
+      Log recovery found invalid or missing data and discards part of the log. Any committed records in the discarded part survive only if the leader has an intact copy.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [torn_writes, LossyCrash]
   - name: replica-deleted
@@ -597,7 +579,7 @@ entries:
     by: a broker
     is: normal
     means: >-
-      The broker is starting a new segment, or saving or loading producer state. It loads that state whenever it opens
+      The broker is starting a new segment, or saving or loading producer state. The broker loads producer state whenever it opens
       or truncates a log. These steps delete no records.
     see: [idempotence]
   - name: partition-changed
@@ -608,7 +590,7 @@ entries:
     is: depends
     means: >-
       The controller is changing a partition's leader, ISR or state. Such changes are routine when brokers stop or
-      start. A ZooKeeper controller logs clean and unclean elections with the same words.
+      start. A ZooKeeper controller logs clean and unclean elections with the same message.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Elect]
   - name: election-failed
@@ -619,8 +601,7 @@ entries:
     by: the controller
     is: depends
     means: >-
-      The controller could not change the partition, usually because no eligible replica can become leader. An offline
-      partition stays offline. After a failed preferred election, the current leader stays.
+      The controller could not change the partition, usually because no eligible replica can become leader. If the partition was offline, it stays offline. If the failed change was a preferred leader election, the current leader keeps its role.
     next: Check whether the partition has a leader. If it has none, restore a broker from its ISR or ELR.
     see: [lose-the-data-or-wait-for-it, OfflinePartitionsCount]
   - name: topic-created
@@ -653,9 +634,9 @@ entries:
     is: depends
     means: >-
       The broker's session expired because no heartbeat arrived within broker.session.timeout.ms. The broker may have
-      stopped, crashed, paused or lost its network. The controller removes it from ISRs and elects new leaders where
+      stopped, crashed, paused or lost its network. The controller removes the broker from ISRs and elects new leaders where
       possible.
-    next: Check that broker's log at this time, and check for offline partitions.
+    next: Read the fenced broker's server log around the time of this line. Also check for offline partitions.
     see: [session-fence-by-the-controller, Fence]
   - name: broker-removed
     words:
@@ -664,9 +645,9 @@ entries:
     by: the controller
     is: depends
     means: >-
-      The controller took a broker out of service after a shutdown, an expired session or a request to unregister it.
+      The controller took a broker out of service because the broker shut down, lost its session or was unregistered.
       The partitions that this broker led get new leaders where possible.
-    next: If the stop was not planned, check that broker's log at this time.
+    next: If you did not plan to stop the broker, read its server log around the time of this line.
     see: [session-fence-by-the-controller, Fence]
   - name: broker-joined
     words:
@@ -688,7 +669,7 @@ entries:
     is: depends
     means: >-
       A registration or heartbeat request to the controller failed, and the broker will retry. Brief failures are
-      expected while a controller starts. Lasting failures keep the broker out of the cluster.
+      expected while a controller starts. Persistent failures keep the broker out of the cluster.
     next: Read the reason in the line. Check that a controller is active and reachable.
     see: [Fence]
   - name: clean-shutdown-unconfirmed
@@ -700,8 +681,7 @@ entries:
     is: depends
     means: >-
       Kafka could not confirm that the broker last shut down cleanly. This is expected on a first start. After a crash,
-      the broker may lack unflushed records. With ELR enabled, the controller therefore removes it from the ISR and the
-      ELR.
+      the broker may lack unflushed records. With ELR enabled, the controller therefore removes the broker from the ISR and the ELR.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [clean_shutdown_detection]
   - name: node-lifecycle
@@ -712,7 +692,7 @@ entries:
     by: a broker or a controller
     is: depends
     means: >-
-      A node is starting or stopping. These lines are routine in a planned restart. In a controlled shutdown, the
+      A broker or controller is starting or stopping. Startup and shutdown messages such as this one are routine in a planned restart. In a controlled shutdown, the
       controller first moves leadership to other ISR members.
     next: If the restart was not planned, look for an earlier error or termination signal.
     see: [ShutDown, Restart]
@@ -745,7 +725,6 @@ entries:
     by: a KRaft node
     is: left out
     means: >-
-      The line concerns the KRaft metadata log, which holds no topic data. Raft replicates that log. A node loads and
-      recovers it at every start.
+      The line concerns the KRaft metadata log, which holds no topic data. The metadata log is replicated by Raft, not by the ISR protocol. A node loads and recovers the metadata log at every start.
     see: [KRaft]
     left_out: replication of the metadata log

@@ -25,20 +25,18 @@ var commands []command
 
 func init() {
 	commands = []command{
-		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, " +
-			"1 or 0. The `values` argument names the records.", produce},
+		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The `values` argument gives the records names that later steps can use. The `count` argument sets the number of records.", produce},
 		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. The `values` argument names the record.", halfAppended},
-		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. With the " +
-			"`early` argument, the response carries the high watermark that the leader had before it handled the request. A paused follower cannot send a new request, but its last request may still be waiting at the leader. Pass the `parked` argument to make the leader respond to the waiting request.", fetch},
+		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. With `early: yes`, the response still carries the previous high watermark. Use `parked: yes` for a follower that the `freeze` command has paused. The leader then responds to the request that the follower sent before the pause.", fetch},
 		{"respond", "follower", "A follower processes the response that the leader sent to it.", each("Respond", running)},
-		{"replicate", "follower rounds", "Each follower fetches and processes the response, for the given number of rounds.", replicate},
+		{"replicate", "follower rounds", "Each listed follower sends a Fetch request and processes the response. The `rounds` argument sets the number of repetitions (default: 1).", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
 		{"learn", "broker", "A broker receives the latest metadata.", each("Learn", running)},
 		{"settle", "", "All running brokers keep fetching and applying metadata until the state stops changing.", settle},
 
 		{"shrink", "follower leader", "The leader removes a lagging follower from the ISR, through AlterPartition or a ZooKeeper write.", shrink},
 		{"lag-out", "follower leader", "A follower that is already outside the ISR lags for longer than replica.lag.time.max.ms.", lagOut},
-		{"send-expand", "leader", "The leader sends the AlterPartition request for a pending ISR expansion.", each("SendExpand", running)},
+		{"send-expand", "leader", "The leader sends the AlterPartition request for an ISR expansion that it has already decided on.", each("SendExpand", running)},
 		{"alter-partition", "leader", "The controller handles a leader's AlterPartition request. You can omit the `leader` argument if only one request is in flight.", ofRequest("AlterPartition", kafka.Requested)},
 		{"answer", "leader", "The leader receives the AlterPartition response.", answer},
 		{"lose-answer", "leader", "The AlterPartition request or its response is lost.", ofRequest("LoseAnswer", kafka.Requested, kafka.Answered)},
@@ -50,8 +48,8 @@ func init() {
 		{"elect", "broker", "The controller elects the broker as leader.", each("Elect", anyhow)},
 		{"elect-unclean", "", "An operator requests an unclean election for the offline partition.", func(x *Player, _ args) error { return x.must("ElectUnclean") }},
 		{"shut-down", "broker", "A broker requests a controlled shutdown.", each("ShutDown", running)},
-		{"reassign", "remove add to", "Reassigns the partition. If you give only `remove`, the listed replicas leave the assignment immediately. The arguments `add` and `to` start a multi-step reassignment, or replace the one in progress. Later elections prefer the brokers that come first in the `to` list. If the spec sets `reassignment=process`, every reassignment takes multiple steps.", reassign},
-		{"min-isr", "to", "An operator changes min.insync.replicas.", minIsr},
+		{"reassign", "remove add to", "An operator reassigns the partition. The `remove` and `add` arguments list replicas to remove and add. The `to` argument gives the complete new replica list, and later elections prefer the brokers that come first in it. With `add` or `to`, the command starts a reassignment that takes several steps, or replaces the one in progress. With only `remove`, the replicas leave immediately, unless the spec sets the constant `reassignment=process`.", reassign},
+		{"min-isr", "to", "An operator sets min.insync.replicas to the value of the `to` argument.", minIsr},
 
 		{"kill", "broker", "A broker process crashes without losing data.", each("Kill", anyhow)},
 		{"crash", "broker keeps", "A broker suffers a power failure and loses unflushed records. The `keeps` argument says how many records survive in the broker's log.", crash},
@@ -63,22 +61,22 @@ func init() {
 		{"freeze", "broker", "A broker process is paused (SIGSTOP). It sends no requests or heartbeats, but its connections stay open.", freeze},
 		{"thaw", "broker", "A paused broker process resumes.", thaw},
 		{"hold", "follower", "A follower stops fetching automatically but keeps sending heartbeats.", hold},
-		{"release", "follower", "Undoes the `hold` command, so that the follower fetches again.", release},
+		{"release", "follower", "A follower that the `hold` command stopped resumes fetching.", release},
 
-		{"ack", "value leader", "A leader acknowledges one committed record, or all of them.", ack},
-		{"end-transaction", "to value", "The coordinator sends the transaction marker to a broker (default: the leader). The `value` argument gives the marker record a label for use in later steps.", marker("WriteMarker", "marker")},
+		{"ack", "value leader", "A leader acknowledges the committed record that the `value` argument names. Without that argument, the leader acknowledges all committed records that are waiting for a response.", ack},
+		{"end-transaction", "to value", "The transaction coordinator sends the marker that ends the transaction to a broker (default: the leader). The `value` argument gives the marker record a name that later steps can use.", marker("WriteMarker", "marker")},
 		{"abort-hanging", "to value", "An operator aborts a hanging transaction, which is open on the partition but unknown to the coordinator.", marker("AbortHanging", "abort")},
 		{"retry", "value to acks", "A producer resends a record to a broker (default: the leader) after an error or a missing response.", retry},
-		{"timeout", "value leader", "A produce request times out.", timeout},
-		{"read", "broker", "A consumer reads up to the high watermark.", read},
-		{"poll", "broker", "The consumer fetches from a broker. By default, it uses its preferred read replica if it has one, and otherwise the leader.", poll},
+		{"timeout", "value leader", "The Produce request for the record that the `value` argument names times out.", timeout},
+		{"read", "broker", "A consumer reads the broker's log up to the high watermark.", read},
+		{"poll", "broker", "The consumer fetches from its current position. If you name no broker, the consumer fetches from its preferred read replica, or from the leader if it has no such replica.", poll},
 		{"latest", "broker", "A client asks for the latest offset.", latest},
 
-		{"advance", "time", "Advances the clock. Meanwhile, timeouts expire and running brokers keep replicating.", advance},
-		{"await", "within ...", "Advances the clock until a condition holds. The `within` argument sets the longest " +
+		{"advance", "time", "The clock advances by the given time. Meanwhile, timeouts expire and running brokers keep replicating.", advance},
+		{"await", "within ...", "The clock advances until a condition holds. The `within` argument sets the longest " +
 			"time to wait. Write the condition with the same keys as an `expect:` block.", await},
-		{"do", "action", "Runs one model action by name, such as \"Fetch b2\".", do},
-		{"look", "", "Checks expectations without taking an action.", func(*Player, args) error { return nil }},
+		{"do", "action", "mc runs the model action that you name, such as \"Fetch b2\".", do},
+		{"look", "", "mc checks the step's expectations and leaves the state unchanged.", func(*Player, args) error { return nil }},
 	}
 }
 

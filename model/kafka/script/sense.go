@@ -12,14 +12,14 @@ import (
 
 // allowances are what is no mistake where it is meant.
 var allowances = []schedule.Word{
-	{Name: "leader-fenced", Doc: "Allows a fenced leader."},
-	{Name: "leader-outside-isr", Doc: "Allows a leader that is not in the ISR."},
-	{Name: "fenced-in-isr", Doc: "Allows a fenced broker in the ISR. You do not need this exception if the partition has no leader or the ISR has only one member."},
-	{Name: "cache-differs", Doc: "Allows an epoch cache that does not match the broker's log."},
-	{Name: "checkpoint-beyond-log", Doc: "Allows a checkpointed high watermark above the log end offset."},
-	{Name: "hw-below-log-start", Doc: "Allows a high watermark below the log start offset."},
-	{Name: "logs-differ", Doc: "Allows two brokers to have different records at an offset that is below both of their high watermarks."},
-	{Name: "records-ahead", Doc: "Allows a record with a later epoch than the current leader epoch."},
+	{Name: "leader-fenced", Doc: "This exception allows a fenced leader."},
+	{Name: "leader-outside-isr", Doc: "This exception allows a leader that is not in the ISR."},
+	{Name: "fenced-in-isr", Doc: "This exception allows a fenced broker in the ISR. You do not need this exception if the partition has no leader or the ISR has only one member."},
+	{Name: "cache-differs", Doc: "This exception allows an epoch cache that does not match the broker's log."},
+	{Name: "checkpoint-beyond-log", Doc: "This exception allows a checkpointed high watermark above the log end offset."},
+	{Name: "hw-below-log-start", Doc: "This exception allows a high watermark below the log start offset."},
+	{Name: "logs-differ", Doc: "This exception allows two brokers to have different records at an offset that is below both of their high watermarks."},
+	{Name: "records-ahead", Doc: "This exception allows a record with a later epoch than the current leader epoch."},
 }
 
 func allowanceNames() (names []string) {

@@ -55,17 +55,17 @@ var brokerSights = []sight{
 	{"cache", broker, "The broker's epoch cache (the leader-epoch-checkpoint file), as pairs of epoch and start offset.", asEpochs, ofBroker(func(_ *Player, b *state) string { return listed(epochs(b.Cache)) })},
 	{"log_start", broker, "The broker's log start offset.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Start) })},
 	{"local_start", broker, "The broker's local log start offset. Earlier records are only in remote storage.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.LocalStart()) })},
-	{"copied", broker, "The offset up to which the broker believes that its log is in remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
+	{"copied", broker, "The offset up to which the log has been copied to remote storage, as far as the broker knows.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
 	{"reads_remote", broker, "The records that the broker can read from remote storage but no longer has on disk.", asRecords, readsRemote},
 	{"flushed", broker, "The offset up to which the broker's log is flushed to disk.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Flushed) })},
-	{"recovery_point", broker, "The offset at which log recovery starts. Some Kafka bugs advance the recovery point past records that are not yet flushed. mc tracks the recovery point only when it models one of those bugs.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
-	{"marker", broker, "Whether the broker has a clean shutdown marker.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
+	{"recovery_point", broker, "The broker's recovery point, which is the offset at which log recovery starts. mc tracks this offset only if the spec enables a Kafka bug that moves the recovery point past unflushed records.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
+	{"marker", broker, "Whether the broker has the marker file that a clean shutdown writes.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
 	{"index_torn", broker, "Whether the broker's time index has undetected corruption.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
-	{"half_append", broker, "The result of a failed append. An append can fail after the broker has written the record to its log file. The value is the name of that leftover record, or `none`.", asRecords, ofBroker(halfAppend)},
+	{"half_append", broker, "The record that a failed append left in the broker's log file (see the `half-append` command). The value is the record's name, or `none`.", asRecords, ofBroker(halfAppend)},
 	{"directory", broker, "The state of the replica's log directory: `works`, `failed`, or `told` (failed and reported to the controller).", asWord, ofBroker(func(_ *Player, b *state) string { return [...]string{"works", "failed", "told"}[b.Dir] })},
 	{"checkpoint", broker, "The high watermark in the broker's replication-offset-checkpoint file.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Checkpoint) })},
 	{"clean", broker, "Whether the broker shut down cleanly.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
-	{"role", broker, "The broker's own view of its role: leader, follower, idle or down.", asWord, ofBroker(role)},
+	{"role", broker, "The broker's own view of its role: `leader`, `follower`, `idle` (running, but neither leader nor follower) or `down`.", asWord, ofBroker(role)},
 	{"follows", broker, "The leader in the broker's metadata.", asBroker, ofBroker(func(_ *Player, b *state) string { return b.Leader.String() })},
 	{"epoch", broker, "The leader epoch in the broker's metadata.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Epoch) })},
 	{"in_flight", broker, "The response that is on its way to the broker. The value is `none` if no response is in flight.", asAnswer, ofBroker(inFlight)},
@@ -74,19 +74,19 @@ var brokerSights = []sight{
 	{"truncating", broker, "Whether the broker must send OffsetsForLeaderEpoch before fetching.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Truncating) })},
 	{"fetcher", broker, "The state of the broker's replica fetcher. The normal value is `running`. The value `none` means that the broker has no fetcher. A `failed` fetcher has stopped fetching this partition. A `dead` fetcher's thread has exited. The value `starved` means that every Fetch request fails because of an error in another partition.", asWord, fetcher},
 	{"stop_replica", broker, "The leader epoch in a StopReplica request that is on its way to the broker. The value is `none` if no such request is in flight.", asWord, ofBroker(stopReplica)},
-	{"sessions", broker, "The brokers that share a fetch session with this broker. Fetches in these sessions skip the leader epoch check (KAFKA-9338).", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
+	{"sessions", broker, "The leaders with which the broker has an open fetch session. With the bug KAFKA-9338, a leader does not check the leader epoch of fetches in an open session.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
 	{"incarnation", broker, "The number of times the broker has re-registered.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.Now().Controller.Incarnations[b]) }},
 }
 
 var leaderSights = []sight{
-	{"known_isr", leading, "The committed ISR as the leader knows it.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Isr.String() })},
+	{"known_isr", leading, "The leader's copy of the ISR, without any change that the controller has yet to confirm.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Isr.String() })},
 	{"known_partition_epoch", leading, "The partition epoch that the leader knows.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Version.Int()) })},
 	{"known_replicas", leading, "The partition's replica assignment in the leader's metadata.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.Assigned(b.Gone).String() })},
-	{"maximal_isr", leading, "The leader's maximal ISR, which limits its high watermark.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.MaximalIsr(b).String() })},
-	{"pending", leading, "The leader's unconfirmed ISR change: none, expand or shrink.", asWord, ofBroker(pending)},
+	{"maximal_isr", leading, "The leader's maximal ISR, which is the ISR plus any followers that the leader has asked the controller to add. The high watermark waits for all of these replicas.", asBrokers, ofBroker(func(x *Player, b *state) string { return x.p.MaximalIsr(b).String() })},
+	{"pending", leading, "The leader's ISR change that the controller has yet to confirm: `none`, `expand` or `shrink`. The value `expand decided` means that the leader has not yet sent its request to expand the ISR.", asWord, ofBroker(pending)},
 	{"epoch_start", leading, "The start offset of the leader's epoch.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.EpochStart) })},
 	{"waiting", leading, "The records that the broker received with acks=all and has not yet responded to.", asRecords, func(x *Player, b int) string { return listed(x.labels.ofSet(x.Now().WaitingAt(b))) }},
-	{"sees", leading, "The records that a consumer would get by reading from the beginning.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.HW))) })},
+	{"sees", leading, "The records that a consumer would get by reading the broker's log from the beginning.", asRecords, ofBroker(func(x *Player, b *state) string { return listed(x.labels.ofLog(records(b, b.HW))) })},
 	{"known_leo", follower, "The LEO that the leader has recorded for the follower. The value is `unknown` until the follower fetches.", asWord, knownLeo},
 	{"caught_up", follower, "Whether the leader considers the follower caught up.", asWord, caughtUp},
 }
@@ -98,7 +98,7 @@ var controllerSights = []sight{
 	{"isr", nobody, "The ISR in the controller's metadata.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Isr.String() })},
 	{"elr", nobody, "The eligible leader replicas.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Elr.String() })},
 	{"last_known", nobody, "The brokers in the controller's LastKnownElr field. Kafka uses that field to remember former ELR members or the last leader.", asBrokers, ofController(func(c *kafka.Controller) string { return c.LastKnown.String() })},
-	{"replicas", nobody, "The brokers in the assignment.", asBrokers, func(x *Player, _ int) string { return x.p.Replicas(&x.Now().Controller).String() }},
+	{"replicas", nobody, "The brokers in the partition's replica assignment.", asBrokers, func(x *Player, _ int) string { return x.p.Replicas(&x.Now().Controller).String() }},
 	{"adding", nobody, "The replicas that the current reassignment adds.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Adding.String() })},
 	{"removing", nobody, "The replicas that the current reassignment removes.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Removing.String() })},
 	{"fenced", nobody, "The fenced brokers.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Fenced.String() })},
@@ -106,14 +106,14 @@ var controllerSights = []sight{
 	{"offline", nobody, "The brokers that have reported a failure of the log directory that holds their replica.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Offline.String() })},
 	{"min_isr", nobody, "The controller's value of min.insync.replicas.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.p.ControllerMinIsr(&x.Now().Controller)) }},
 	{"under_replicated", nobody, "Whether the partition is under-replicated.", asWord, func(x *Player, _ int) string { return yes(x.p.UnderReplicated(&x.Now().Controller)) }},
-	{"under_min_isr", nobody, "Whether the ISR is below min ISR.", asWord, func(x *Player, _ int) string {
+	{"under_min_isr", nobody, "Whether the ISR has fewer members than min.insync.replicas.", asWord, func(x *Player, _ int) string {
 		c := &x.Now().Controller
 		return yes(c.Isr.Len() < x.p.ControllerMinIsr(c))
 	}},
-	{"proposal", nobody, "The status of the AlterPartition request: none, requested, answered or lost.", asWord, func(x *Player, _ int) string {
+	{"proposal", nobody, "The progress of the leader's AlterPartition request: `none`, `requested` (sent to the controller), `answered` (the response is in flight) or `lost`.", asWord, func(x *Player, _ int) string {
 		return [...]string{"none", "requested", "answered", "lost"}[x.request().Progress]
 	}},
-	{"verdict", nobody, "The controller's response to the AlterPartition request.", asWord, func(x *Player, _ int) string {
+	{"verdict", nobody, "The controller's response to the AlterPartition request, such as `accepted` or `INELIGIBLE_REPLICA`.", asWord, func(x *Player, _ int) string {
 		// Scripts match on this value, so it keeps its released wording.
 		return strings.Replace(x.request().Answer.String(), "rejected", "refused", 1)
 	}},
@@ -125,8 +125,8 @@ var clientSights = []sight{
 		return listed(x.labels.ofLog(c.Records[:c.End]))
 	}},
 	{"conflict", nobody, "Whether two leaders have committed different records at one offset.", asWord, func(x *Player, _ int) string { return yes(x.Now().Ghosts.Conflict) }},
-	{"acked", nobody, "The records acknowledged for acks=all.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedAll)) }},
-	{"acked_by_leader", nobody, "The records acknowledged for acks=1.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedOne)) }},
+	{"acked", nobody, "The records that were sent with acks=all and have been acknowledged.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedAll)) }},
+	{"acked_by_leader", nobody, "The records that were sent with acks=1 and have been acknowledged.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedOne)) }},
 	{"refused_after_append", nobody, "The records that were appended but whose Produce request failed.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
 	{"consumed", nobody, "The records that consumers have received.", asRecords, func(x *Player, _ int) string {
 		c := &x.Now().Ghosts.Consumed
