@@ -93,9 +93,9 @@ func TestToldCourses(t *testing.T) {
 
 var (
 	whatAndWhen = regexp.MustCompile(`Record (\S+) at offset (\d+) was committed in step (\d+)( \(.*?\))?, when (b\d)'s high watermark advanced\.`)
-	cutNow      = regexp.MustCompile(`\. Step (\d+) \((.*?)\) removed it from (b\d)\.`)
-	cutBefore   = regexp.MustCompile(`(b\d) had already removed it in step (\d+) \((.*?)\)\. Step (\d+) \((.*?)\) exposes the loss`)
-	neverThere  = regexp.MustCompile(`(b\d) never replicated it\. Step (\d+) \((.*?)\) exposes the loss`)
+	cutNow      = regexp.MustCompile(`\. Step (\d+) \((.*?)\) removed the record from (b\d)\.`)
+	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+) \((.*?)\)\. The loss becomes visible in step (\d+) \((.*?)\)`)
+	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The loss becomes visible in step (\d+) \((.*?)\)`)
 	closing     = regexp.MustCompile(`^(Fixed by (\S+): |No version fixes this by itself\. With (\S+)=(\S+), a search of up to \d+ states finds no violation|Cause: .*found by mc, no upstream ticket.* With the proposed fix )`)
 )
 

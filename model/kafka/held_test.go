@@ -12,9 +12,9 @@ var heldKinds = []struct {
 	says *regexp.Regexp
 	hold func(x toldStep, m []string) bool
 }{
-	{"min ISR", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+): only (\d+) of (\d+) required replicas are in the ISR`), heldByMinIsr},
-	{"waits", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+): the leader waits for (.*)\.$`), heldByWaiting},
-	{"tiers", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+): that offset exists only`), func(x toldStep, m []string) bool {
+	{"min ISR", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+) because the ISR \{[^}]*\} has only (\d+) of the (\d+) members that min\.insync\.replicas requires`), heldByMinIsr},
+	{"waits", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+) because the leader is waiting for (.*)\.$`), heldByWaiting},
+	{"tiers", regexp.MustCompile(`^(b\d)'s high watermark stays at (\d+) because that offset exists only`), func(x toldStep, m []string) bool {
 		_, can := x.raisedUnder(m[1], func(p *Protocol) { p.HWPositionMustBeLocal, p.StrictMinIsrHW = false, false })
 		return can
 	}},
@@ -35,7 +35,7 @@ var heldKinds = []struct {
 		_, _, ok := x.newcomer(m[1], m[2])
 		return ok && m[3] != m[4] && x.after.Controller.Version.Value() == PartitionEpoch(number10(m[4]))
 	}},
-	{"cut", regexp.MustCompile(`^(b\d) does not truncate to its high watermark, offset (\d+)\. It will get the truncation offset from the leader \(truncation=`), heldCut},
+	{"cut", regexp.MustCompile(`^(b\d) does not truncate to its high watermark, which is (\d+)\. The leader's response will determine the truncation offset \(model constant truncation=`), heldCut},
 }
 
 func index(broker string) int { return number10(broker[1:]) - 1 }

@@ -123,7 +123,7 @@ func (p *Protocol) hwHeld(before, after *State, l int) (about, words string) {
 	candidate, known := p.candidateHW(after, l)
 	switch {
 	case known && candidate > is.HW && p.StrictMinIsrHW && is.Isr.Len() < p.KnownMinIsr(is):
-		why = fmt.Sprintf("only %d of %d required replicas are in the ISR %s (KAFKA-15583)", is.Isr.Len(), p.KnownMinIsr(is), is.Isr)
+		why = fmt.Sprintf("the ISR %s has only %d of the %d members that min.insync.replicas requires (KAFKA-15583)", is.Isr, is.Isr.Len(), p.KnownMinIsr(is))
 	case known && candidate > is.HW && p.HWOutOfSight(is):
 		why = "that offset exists only in remote storage (KAFKA-16452)"
 	default:
@@ -133,7 +133,7 @@ func (p *Protocol) hwHeld(before, after *State, l int) (about, words string) {
 		return "", ""
 	}
 	about = "the high watermark of " + name(l)
-	return about, fmt.Sprintf("%s's high watermark stays at %d: %s.", name(l), is.HW, why)
+	return about, fmt.Sprintf("%s's high watermark stays at %d because %s.", name(l), is.HW, why)
 }
 
 // waitWords names whom the high watermark of l waits for, if another replica is known
@@ -149,25 +149,25 @@ func (p *Protocol) waitWords(s *State, l int) string {
 		case end.Known() && end.Value() > lead.HW:
 			beyond = true
 		case (lead.Isr & maximal).Has(f):
-			waits = append(waits, name(f)+" (in the ISR, "+known(end))
+			waits = append(waits, name(f)+", which is in the ISR and "+known(end))
 		case maximal.Has(f):
-			waits = append(waits, name(f)+" (joining the ISR, "+known(end))
+			waits = append(waits, name(f)+", which is joining the ISR and "+known(end))
 		case p.HeldBack(s, l, f):
-			waits = append(waits, name(f)+" (outside the ISR but recently caught up, "+known(end))
+			waits = append(waits, name(f)+", which is outside the ISR but recently caught up and "+known(end))
 		}
 	}
 	if !beyond || len(waits) == 0 {
 		return ""
 	}
-	return "the leader waits for " + strings.Join(waits, " and for ")
+	return "the leader is waiting for " + strings.Join(waits, ", and for ")
 }
 
 // known is how far a leader knows a follower to be.
 func known(end Known[Offset]) string {
 	if !end.Known() {
-		return "no fetch received yet)"
+		return "has not fetched from this leader yet"
 	}
-	return fmt.Sprintf("last fetch offset %d)", end.Value())
+	return fmt.Sprintf("last fetched from offset %d", end.Value())
 }
 
 // commitTurn is what a leader's high watermark covers for the first time.

@@ -146,14 +146,18 @@ func isrWords(before, after *State, l int) string {
 func leaderWords(before, after *State) string {
 	b, a := &before.Controller, &after.Controller
 	words := ""
-	if a.Leader != b.Leader || a.Epoch != b.Epoch {
+	switch {
+	case a.Leader == b.Leader && a.Epoch == b.Epoch:
+	case a.Leader == Nobody:
+		words += fmt.Sprintf(" The partition now has no leader, and the leader epoch is %d.", a.Epoch)
+	default:
 		words += fmt.Sprintf(" Now %s leads the partition in leader epoch %d.", a.Leader, a.Epoch)
 	}
 	if a.Isr != b.Isr {
-		words += fmt.Sprintf(" The ISR is %s.", a.Isr)
+		words += fmt.Sprintf(" The ISR is now %s.", setProse(a.Isr))
 	}
 	if a.Elr != b.Elr {
-		words += fmt.Sprintf(" The ELR is %s.", a.Elr)
+		words += fmt.Sprintf(" The set of eligible leader replicas (ELR) is now %s.", setProse(a.Elr))
 	}
 	return words
 }
@@ -168,13 +172,13 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 				"its log end offset yet.", v, acks, name(l)),
 			Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acks))}}
 	}
-	who := fmt.Sprintf("the leader of epoch %d, which appends", x.Epoch)
+	who := fmt.Sprintf("the leader in epoch %d. %s appends", x.Epoch, name(l))
 	if c := &before.Controller; c.Leader != NodeOf(l) || c.Epoch != x.Epoch {
-		who = fmt.Sprintf("which still acts as the leader of epoch %d and appends", x.Epoch)
+		who = fmt.Sprintf("which still acts as the leader in epoch %d. %s appends", x.Epoch, name(l))
 	}
 	return story{
 		Title:  fmt.Sprintf("%s appends %s", name(l), v),
-		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s it at offset %d.", v, acks, name(l), who, x.Log.End) + hwWords(before, after, l),
+		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) + hwWords(before, after, l),
 		Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acks))},
 	}
 }
@@ -228,7 +232,7 @@ func (p *Protocol) tellRespond(args model.Args, before, after *State) story {
 	}
 	if n := after.Brokers[f].Log.End; n > before.Brokers[f].Log.End {
 		title = fmt.Sprintf("%s appends %s", name(f), recordWords(r))
-		words += fmt.Sprintf(" Its log end offset is now %d.", n)
+		words += fmt.Sprintf(" %s's log end offset is now %d.", name(f), n)
 		if hw := after.Brokers[f].HW; hw == before.Brokers[f].HW {
 			words += fmt.Sprintf(" Its high watermark stays at %d.", hw)
 		}
@@ -267,12 +271,17 @@ func (p *Protocol) tellLookup(args model.Args, before, after *State) story {
 			Words: fmt.Sprintf("%s's epoch cache is empty, so it sends no OffsetsForLeaderEpoch request.", name(f)) + cutWords(before, after, f)}
 	}
 	answer := epochEnd(&r)
-	if p.Truncation == EpochOffset && r.Epoch.Known() {
+	reply := "that " + answer
+	switch {
+	case !r.Epoch.Known():
+		reply = "that it does not know that epoch"
+	case p.Truncation == EpochOffset:
 		answer = fmt.Sprintf("end offset %d", r.End) // it does not name the epoch
+		reply = "with " + answer
 	}
-	words := fmt.Sprintf("%s sends OffsetsForLeaderEpoch to %s for epoch %d. The leader responds: %s.", name(f), b.Leader, e, answer) + cutWords(before, after, f)
+	words := fmt.Sprintf("%s sends OffsetsForLeaderEpoch to %s for epoch %d. %[2]s responds %[4]s.", name(f), b.Leader, e, reply) + cutWords(before, after, f)
 	if !p.SplitLookup && after.Brokers[f].Log.End == b.Log.End {
-		words += fmt.Sprintf(" The follower keeps its whole log (LEO %d).", b.Log.End)
+		words += fmt.Sprintf(" %s truncates nothing, so its log still ends at offset %d.", name(f), b.Log.End)
 	}
 	return story{Title: cutTitle(fmt.Sprintf("%s sends OffsetsForLeaderEpoch for epoch %d", name(f), e), before, after, f), Words: words,
 		Arrows: []arrow{send(name(f), b.Leader.String(), fmt.Sprintf("OffsetsForLeaderEpoch e%d", e)), send(b.Leader.String(), name(f), answer)}}
@@ -280,15 +289,15 @@ func (p *Protocol) tellLookup(args model.Args, before, after *State) story {
 
 // lagWords are the facts on which a leader finds a follower out of sync.
 func lagWords(lead *Broker, lag Set) string {
-	words := fmt.Sprintf(" The leader has HW %d and LEO %d", lead.HW, lead.Log.End)
+	words := fmt.Sprintf(" When it detects the lag, the leader has HW %d and LEO %d", lead.HW, lead.Log.End)
 	for f := range MaxBrokers {
 		end := lead.Remotes[f].End
 		switch {
 		case !lag.Has(f):
 		case end.Known():
-			words += fmt.Sprintf("; %s last fetched from offset %d", name(f), end.Value())
+			words += fmt.Sprintf(". %s last fetched from offset %d", name(f), end.Value())
 		default:
-			words += fmt.Sprintf("; %s has not fetched yet", name(f))
+			words += fmt.Sprintf(". %s has not fetched yet", name(f))
 		}
 	}
 	return words + "."
@@ -305,12 +314,16 @@ func (p *Protocol) tellShrink(args model.Args, before, after *State) story {
 		s.Arrows = []arrow{send(name(l), controllerLane, "ISR := "+after.Controller.Isr.String())}
 		return s
 	}
-	waits := "Until the controller confirms, the high watermark still waits for "
+	waits := "Until the controller confirms the shrink, the leader cannot commit records without "
 	if p.ShrinkEagerly {
 		waits = "Before the controller confirms the shrink, the leader already commits records without "
 	}
-	s.Words = fmt.Sprintf("%s finds %s lagging and sends AlterPartition with ISR %s. %s%s.",
-		name(l), who, p.Request(after, l).Isr, waits, who) + lag + hwWords(before, after, l)
+	verb := " is"
+	if Set(args[1]).Len() > 1 {
+		verb = " are"
+	}
+	s.Words = fmt.Sprintf("%s finds that %s lagging and sends AlterPartition to shrink the ISR to %s. %s%s.",
+		name(l), who+verb, p.Request(after, l).Isr, waits, who) + lag + hwWords(before, after, l)
 	s.Arrows = []arrow{send(name(l), controllerLane, "AlterPartition "+p.Request(after, l).Isr.String())}
 	return s
 }
@@ -350,7 +363,7 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 		}
 	case x.Role == Leader && was.Role == Leader && was.Epoch == x.Epoch:
 		s.Title = fmt.Sprintf("%s receives an ISR update", name(b))
-		s.Words = fmt.Sprintf("%s, still leading epoch %d, learns that the ISR is %s.", name(b), x.Epoch, x.Isr)
+		s.Words = fmt.Sprintf("%s learns that the ISR is %s, and continues as leader in epoch %d.", name(b), x.Isr, x.Epoch)
 		if was.Gone != x.Gone {
 			s.Words += fmt.Sprintf(" The replicas are %s.", p.all&^x.Gone)
 		}
@@ -375,7 +388,7 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 		}
 		s.Words += cutWords(before, after, b)
 		if x.Truncating {
-			s.Words += " It must send OffsetsForLeaderEpoch before fetching."
+			s.Words += fmt.Sprintf(" %s must send OffsetsForLeaderEpoch before fetching.", name(b))
 		}
 	}
 	s.Words += hwWords(before, after, b)
@@ -392,4 +405,12 @@ func (p *Protocol) responseProse(r *Response) string {
 	default:
 		return "records " + words
 	}
+}
+
+// setProse describes a set of brokers inside a sentence.
+func setProse(x Set) string {
+	if x == 0 {
+		return "empty"
+	}
+	return x.String()
 }

@@ -46,11 +46,16 @@ func (p *Protocol) tellAlterPartition(args model.Args, before, after *State) sto
 	a := p.Request(before, l)
 	if !a.Version.Known() {
 		return story{Title: "the controller receives a duplicate AlterPartition",
-			Words: fmt.Sprintf("The controller receives an AlterPartition request from %s that it has already processed. Result: %s.", name(l), p.Request(after, l).Answer)}
+			Words: fmt.Sprintf("The controller receives an AlterPartition request from %s that it has already processed.", name(l)) + answerWords(p.Request(after, l).Answer)}
 	}
 	return story{Title: fmt.Sprintf("the controller %s ISR %s", answerVerb(p.Request(after, l).Answer), a.Isr),
-		Words: fmt.Sprintf("The controller processes %s's AlterPartition request for ISR %s, based on %s. Result: %s.", name(l), a.Isr,
-			builtOn(a), p.Request(after, l).Answer) + leaderWords(before, after)}
+		Words: fmt.Sprintf("The controller processes %s's AlterPartition request for ISR %s, which carries %s.", name(l), a.Isr, builtOn(a)) + answerWords(p.Request(after, l).Answer) + leaderWords(before, after)}
+}
+
+// answerWords says how the controller responds to an AlterPartition request.
+func answerWords(a Answer) string {
+	return [...]string{"", " The controller accepts the request.", " The controller rejects the request with INELIGIBLE_REPLICA.",
+		" The controller rejects the request as stale.", " The controller accepts the request and starts a new leader epoch."}[a]
 }
 
 func builtOn(a *Alter) string { return fmt.Sprintf("partition epoch %d", a.Version.Int()) }
@@ -70,7 +75,7 @@ func (p *Protocol) tellLateAlterPartition(_ model.Args, before, after *State) st
 func (p *Protocol) tellAnswer(args model.Args, before, after *State) story {
 	l := int(args[0])
 	a, was := p.Request(before, l), before.Brokers[l]
-	words := fmt.Sprintf("%s receives the AlterPartition response: %s.", name(l), a.Answer)
+	words := fmt.Sprintf("%s receives the controller's AlterPartition response (%s).", name(l), a.Answer)
 	if was.Request = after.Brokers[l].Request; after.Brokers[l] == was {
 		words += " The broker's state does not change."
 	}
@@ -205,12 +210,14 @@ func (p *Protocol) tellCrash(args model.Args, before, after *State) story {
 	if p.TornWrites {
 		return story{Title: name(b) + " loses power", Words: fmt.Sprintf("%s loses power.", name(b)) + tornWords(before, after, b)}
 	}
-	words := fmt.Sprintf("%s loses power. Its log now ends at offset %d:", name(b), is)
-	if was == is {
-		words += " no records are lost."
-	} else {
-		words += fmt.Sprintf(" it loses %d of %d records.", was-is, was)
+	lost := fmt.Sprintf("%d of its %d records and now", was-is, was)
+	switch {
+	case was == is:
+		lost = "no records and still"
+	case was == 1:
+		lost = "its only record and now"
 	}
+	words := fmt.Sprintf("%s loses power. Its log loses %s ends at offset %d.", name(b), lost, is)
 	return story{Title: name(b) + " loses power", Words: words}
 }
 
@@ -290,18 +297,18 @@ func (p *Protocol) whyElected(rule string, before, after *State) string {
 	case rule == "DeposedWrites":
 		return fmt.Sprintf(" %s was in the ISR %s when the deposed controller chose it.", l, was.Decided.Isr) + lackWords(after)
 	case rule == "Elect":
-		return fmt.Sprintf(" %s is eligible: it is in the ISR %s and is neither fenced nor shutting down.", l, c.Isr) + lackWords(after)
+		return fmt.Sprintf(" %s can be elected because it is in the ISR %s and is neither fenced nor shutting down.", l, c.Isr) + lackWords(after)
 	case claim == fromIsr && (p.AnyLeader || p.preferred(c, p.Active(c)&c.Isr) == c.Leader):
-		return fmt.Sprintf(" %s is eligible: it is %s in the ISR %s that is neither fenced nor shutting down.", l, one, c.Isr) + lackWords(after)
+		return fmt.Sprintf(" The controller chose %s because it is %s in the ISR %s that is neither fenced nor shutting down.", l, one, c.Isr) + lackWords(after)
 	case claim == fromIsr:
-		return fmt.Sprintf(" %s is eligible: it is in the ISR %s.", l, c.Isr) + lackWords(after)
+		return fmt.Sprintf(" %s can be elected because it is in the ISR %s.", l, c.Isr) + lackWords(after)
 	case claim == fromElr:
-		return fmt.Sprintf(" %s is eligible: the ISR is empty, and it is %s in the ELR %s that is neither fenced nor shutting down.",
+		return fmt.Sprintf(" The controller chose %s because the ISR was empty and %[1]s was %[2]s in the ELR %[3]s that was neither fenced nor shutting down.",
 			l, one, c.Elr|Of(c.Leader.Index())) + lackWords(after)
 	case claim == lastKnown && p.Recovery == RecoverLastLeader:
-		return fmt.Sprintf(" %s is eligible: the ISR and ELR are empty, and it is the last known leader.", l) + lackWords(after)
+		return fmt.Sprintf(" The controller chose %s because the ISR and ELR are empty and %[1]s is the last known leader.", l) + lackWords(after)
 	case claim == lastKnown:
-		return fmt.Sprintf(" %s is eligible: the ISR and ELR are empty, and it has the most complete log among the last known"+
+		return fmt.Sprintf(" The controller chose %s because the ISR and ELR are empty and %[1]s has the most complete log among the last known"+
 			" ELR members.", l) +
 			lackWords(after)
 	}
@@ -388,7 +395,7 @@ func (p *Protocol) claim(before, after *State) claim {
 func lackWords(s *State) string {
 	l := s.Controller.Leader.Index()
 	if lacks := lacking(s, l); lacks != "" {
-		return fmt.Sprintf(" %s is missing committed data: %s.", name(l), lacks)
+		return fmt.Sprintf(" %s's log is missing committed data: %s.", name(l), lacks)
 	}
 	return ""
 }

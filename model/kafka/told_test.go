@@ -101,9 +101,9 @@ func (x toldStep) under(t *testing.T, change func(*Protocol)) (after State, enab
 }
 
 var (
-	eligible = regexp.MustCompile(`(b\d) is eligible: (.*?)\.( |$)`)
+	eligible = regexp.MustCompile(`(b\d) (?:can be elected )?because (.*?)\.( |$)`)
 	setIn    = regexp.MustCompile(`\{[^}]*\}`)
-	lacks    = regexp.MustCompile(`(b\d) is missing committed data: ([^.]*)`)
+	lacks    = regexp.MustCompile(`(b\d)'s log is missing committed data: ([^.]*)`)
 )
 
 // TestElectionsAreExplained holds that each step that makes somebody leader says why it
@@ -201,7 +201,7 @@ func (x toldStep) holdEligible(t *testing.T, l int) {
 		t.Fatalf("%s is in no such set: %s", name(l), m[0])
 	}
 	for b := range l {
-		if strings.Contains(m[2], "it is the first replica in") && strings.Contains(members, name(b)) && !away(b) {
+		if strings.Contains(m[2], "the first replica in") && strings.Contains(members, name(b)) && !away(b) {
 			t.Fatalf("%s comes before %s: %s", name(b), name(l), m[0])
 		}
 	}

@@ -140,6 +140,5 @@ func (p *Protocol) cutHeld(before, after *State, b int) (about, words string) {
 		return "", ""
 	}
 	axis := [...]string{HighWatermark: "high-watermark", EpochOffset: "epoch-offset", EpochPair: "epoch-pair", OnFetch: "on-fetch"}[p.Truncation]
-	return "the log of " + name(b), fmt.Sprintf("%s does not truncate to its high watermark, offset %d. It will get the "+
-		"truncation offset from the leader (truncation=%s).", name(b), is.HW, axis)
+	return "the log of " + name(b), fmt.Sprintf("%s does not truncate to its high watermark, which is %d. The leader's response will determine the truncation offset (model constant truncation=%s).", name(b), is.HW, axis)
 }

@@ -29,12 +29,18 @@ func (l loss) text() string {
 		what = fmt.Sprintf("Records %s to %s at offsets %d to %d were", l.Records[0], l.Records[n-1], l.Offset, l.Offset+n-1)
 		they, them = "they were", "them"
 	}
+	if !l.brief { // step titles stand between a pronoun and the records that it refers to
+		they, them = "the record was", "the record"
+		if len(l.Records) > 1 {
+			they, them = "the records were", "the records"
+		}
+	}
 	told := fmt.Sprintf("%s committed in step %d%s, when %s's high watermark advanced.", what, l.Committed,
 		l.named(l.f.Title(l.Committed)), l.By)
 	if l.Committed == 0 {
 		told = fmt.Sprintf("%s committed in the initial state, below %s's high watermark.", what, l.By)
 	}
-	told += l.whoWasTold(they)
+	told += l.whoWasTold()
 	end := len(l.f.Steps)
 	switch {
 	case l.Cut > 0:
@@ -43,12 +49,12 @@ func (l loss) text() string {
 			told += l.whatItKnew(they)
 		}
 	case l.Early > 0:
-		told += fmt.Sprintf(" %s had already removed %s in step %d%s. Step %d%s exposes the loss.",
+		told += fmt.Sprintf(" %s had already removed %s in step %d%s. The loss becomes visible in step %d%s.",
 			l.From, them, l.Early, l.titleAndRule(l.Early), end, l.titleAndRule(end))
 	case end == 0:
 		told += fmt.Sprintf(" %s does not have %s.", l.From, them)
 	default:
-		told += fmt.Sprintf(" %s never replicated %s. Step %d%s exposes the loss.", l.From, them, end, l.titleAndRule(end))
+		told += fmt.Sprintf(" %s never replicated %s. The loss becomes visible in step %d%s.", l.From, them, end, l.titleAndRule(end))
 	}
 	if len(l.Also) > 0 {
 		also := make([]string, len(l.Also))
@@ -62,7 +68,7 @@ func (l loss) text() string {
 
 // whoWasTold says when the producer of the last of the lost records had its
 // acknowledgement, if the model follows those.
-func (l loss) whoWasTold(they string) string {
+func (l loss) whoWasTold() string {
 	name := l.Names[len(l.Names)-1]
 	for _, m := range l.f.Analysis().Timeline {
 		if m.What != traces.MomentAcked {
@@ -70,7 +76,7 @@ func (l loss) whoWasTold(they string) string {
 		}
 		for _, r := range m.Records {
 			if r == name {
-				return fmt.Sprintf(" In step %d %s acknowledged to the producer.", m.Step, they)
+				return fmt.Sprintf(" The producer received the acknowledgment in step %d.", m.Step)
 			}
 		}
 	}
@@ -84,7 +90,7 @@ func (l loss) whatItKnew(they string) string {
 	if hw > l.Offset {
 		return ""
 	}
-	return fmt.Sprintf(" %s did not know that %s committed: its own high watermark was still %d.", l.From, they, hw)
+	return fmt.Sprintf(" %s did not know that %s committed, because its own high watermark was still %d.", l.From, they, hw)
 }
 
 // whoHas says where the records are at the end.
