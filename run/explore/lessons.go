@@ -30,6 +30,9 @@ type lessonStep struct {
 	Number int    `json:"number"`
 	Words  string `json:"text"`
 	Other  string `json:"other,omitempty"`
+
+	Label      string `json:"label,omitempty"`
+	OtherLabel string `json:"other_label,omitempty"`
 }
 
 type lessonScene struct {

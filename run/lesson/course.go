@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"mc/model"
 	"mc/report"
@@ -43,10 +46,29 @@ type Part struct {
 // ending is what is wrong at the end of a run, and how it came to that.
 func ending(f *traces.File) (all []string) {
 	if f.Verdict == model.Violated && f.Property.Name != "" {
-		all = append(all, f.Property.Name+" is violated: "+strings.TrimSuffix(f.Property.Witness, ".")+".")
+		all = append(all, "The trace violates the property "+f.Property.Name+"."+witness(f.Property.Witness))
 		all = append(all, tell.Losses(f)...)
 	}
 	return all
+}
+
+// witness formats the evidence of a violation as a sentence that follows another.
+func witness(text string) string {
+	if text == "" {
+		return ""
+	}
+	return " " + capitalize(strings.TrimSuffix(text, ".")) + "."
+}
+
+// brokerName matches text that starts with a name such as b1, which stays in lower case.
+var brokerName = regexp.MustCompile(`^[a-z]\d`)
+
+func capitalize(text string) string {
+	if brokerName.MatchString(text) {
+		return text
+	}
+	first, size := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(first)) + text[size:]
 }
 
 // Whole reports whether the run is told to its end, or beside other rules.
@@ -59,6 +81,9 @@ type Step struct {
 	Number int
 	Words  string
 	Other  string // what became of it under the other rules, where that is not the same
+
+	// In a comparison, Label and OtherLabel say which run Words and Other describe.
+	Label, OtherLabel string
 }
 
 // Tell plays the runs of a lesson. Width is of the text, 0 for the usual one.
@@ -141,25 +166,39 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 		return err
 	}
 	p.Comparison, p.Lesson = c, tell.Lesson(c)
+	labels := p.Against.Labels
+	intro := "The steps below compare two runs"
+	if len(labels) == 0 {
+		labels = []string{"with " + c.Names[0], "with " + c.Names[1]}
+		intro += fmt.Sprintf(", one %s and one %s.", labels[0], labels[1])
+	} else {
+		intro += fmt.Sprintf(", one %s and one %s. mc's names for these two versions of the protocol are %s and %s, respectively.",
+			labels[0], labels[1], c.Names[0], c.Names[1])
+	}
+	p.Paragraphs = append(p.Paragraphs, intro)
 	for i := max(p.From, 1); i <= p.Until; i++ {
-		p.Steps = append(p.Steps, Step{i, tell.Account(&whole.Steps[i-1]), elsewhere(&whole.Steps[i-1], &c.Pairs[i])})
+		s := Step{Number: i, Label: "In both runs", Words: tell.Account(&whole.Steps[i-1]), Other: elsewhere(&whole.Steps[i-1], &c.Pairs[i])}
+		if s.Other != "" {
+			s.Label, s.OtherLabel = capitalize(labels[0]), capitalize(labels[1])
+		}
+		p.Steps = append(p.Steps, s)
 	}
 	if name := whole.Property.Name; name != "" && whole.Verdict == model.Violated && p.Until == len(whole.Steps) {
-		for i, version := range c.Names {
-			result := "holds after these steps"
+		for i, label := range labels {
+			result := "do not violate the property " + name + "."
 			if c.Broken[i] {
-				result = "is violated: " + strings.TrimSuffix(c.Witness[i], ".")
+				result = "violate the property " + name + "." + witness(c.Witness[i])
 			}
-			p.Ending = append(p.Ending, fmt.Sprintf("With %s, the property %s %s.", version, name, result))
+			p.Ending = append(p.Ending, capitalize(label)+", these steps "+result)
 		}
 	}
-	return p.draw(width, l.diagrams(c, p.Until)...)
+	return p.draw(width, l.diagrams(c, p.Until, labels)...)
 }
 
 // elsewhere is what other rules made of a step, if that is not the same.
 func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
-		return "This step cannot happen in this version of the protocol."
+		return "The protocol does not allow this step, so the run skips it."
 	}
 	if p.Other == nil || tell.Account(p.Other) == tell.Account(own) {
 		return ""

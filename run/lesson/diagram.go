@@ -38,10 +38,10 @@ func (l *Lesson) diagram(f *traces.File, step int) Diagram {
 }
 
 // diagrams shows both sides of a comparison after a step.
-func (l *Lesson) diagrams(c *traces.Comparison, step int) []Diagram {
+func (l *Lesson) diagrams(c *traces.Comparison, step int, labels []string) []Diagram {
 	own, pair := l.diagram(c.File, step), &c.Pairs[step]
-	other := l.transition(own.Caption+", with "+c.Names[1], c.Pairs[max(step-1, 0)].Frame.View, pair.Frame.View, pair.Other)
-	own.Caption += ", with " + c.Names[0]
+	other := l.transition(own.Caption+", "+labels[1], c.Pairs[max(step-1, 0)].Frame.View, pair.Frame.View, pair.Other)
+	own.Caption += ", " + labels[0]
 	return []Diagram{own, other}
 }
 

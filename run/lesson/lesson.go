@@ -46,6 +46,10 @@ type Scene struct {
 type Rules struct {
 	As  string            `yaml:"as"`
 	Set map[string]string `yaml:"set"`
+
+	// Labels name the original run and the compared run, as in "without KIP-101" and
+	// "with KIP-101". The default is "with" and the name of each protocol version.
+	Labels []string `yaml:"labels"`
 }
 
 // cure is the same as whoever compares takes it.
@@ -118,6 +122,8 @@ func parse(data []byte) (*Lesson, error) {
 			complain("scene %d has no title", i+1)
 		case s.Run == "" && (s.Until > 0 || s.Against != nil || s.Predict != nil):
 			complain("scene %d: the keys until, against and predict require the key run", i+1)
+		case s.Against != nil && len(s.Against.Labels) != 0 && (len(s.Against.Labels) != 2 || slices.Contains(s.Against.Labels, "")):
+			complain("scene %d: labels must name both runs, as in [without the fix, with the fix]", i+1)
 		case s.Run != "" && s.From > s.Until:
 			complain("scene %d: from (step %d) is greater than until (step %d)", i+1, s.From, s.Until)
 		case s.Predict != nil && (s.Predict.Question == "" || s.Predict.Answer == "" || s.Predict.Sees == ""):

@@ -112,3 +112,13 @@ func FuzzOpen(f *testing.F) {
 		}
 	})
 }
+
+// TestComparisonLabelsNameBothRuns checks that a lesson cannot label only one side of a comparison.
+func TestComparisonLabelsNameBothRuns(t *testing.T) {
+	for _, labels := range []string{`[before]`, `[before, ""]`, `[a, b, c]`} {
+		_, err := book(t, strings.Replace(jugs, "    until: 2\n", "    until: 2\n    against: {labels: "+labels+"}\n", 1))
+		if err == nil || !strings.Contains(err.Error(), "labels must name both runs") {
+			t.Errorf("labels %s: got error %v", labels, err)
+		}
+	}
+}

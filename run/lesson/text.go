@@ -102,9 +102,13 @@ func (t *Teller) steps(out *strings.Builder, p *Part) {
 		out.WriteString("\n")
 	}
 	for _, s := range p.Steps {
-		t.para(out, "  ", fmt.Sprintf("%d. %s", s.Number, s.Words))
+		text := s.Words
+		if s.Label != "" {
+			text = s.Label + ": " + text
+		}
+		t.para(out, "  ", fmt.Sprintf("%d. %s", s.Number, text))
 		if s.Other != "" {
-			t.para(out, "     ", "With "+p.Comparison.Names[1]+": "+s.Other)
+			t.para(out, "     ", s.OtherLabel+": "+s.Other)
 		}
 	}
 }

@@ -6,9 +6,8 @@ about: >-
   records. KIP-101 uses the leader epoch cache to find the truncation offset instead.
 words: [high watermark, ISR, leader epoch, epoch cache, truncation]
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5. A record marked with × was
-  deleted in the step shown. Each broker is labeled leader or follower according to its own metadata, which can be
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be
   stale.
 show:
   - {field: epochs, label: epoch cache}
@@ -28,12 +27,11 @@ scenes:
     predict:
       question: b2 now becomes a follower of b1 again. What does b2's log contain afterward?
       answer: >-
-        b2's log is empty. b2 truncates to its own high watermark, which is still 0, and so deletes the committed
-        record.
+        b2's log is empty. b2 truncates to its own high watermark, which is still 0, and so deletes the committed record a.
       after: 7
       sees: leo(b2) = 0 and hw(b1) = 1
   - title: The follower truncates to its high watermark
-    text: The record is not lost yet, because b2 could fetch it from b1 again.
+    text: b2 deletes the committed record a from its log. The record is not lost yet, because b2 could fetch it from b1 again.
     run: lesson-kip-101
     from: 7
     until: 7
@@ -44,21 +42,22 @@ scenes:
       after: 9
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
   - title: The record is lost
+    text: >-
+      mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-101
     from: 8
     until: 9
   - title: The same steps with KIP-101
     text: >-
       With KIP-101, each replica keeps an epoch cache, which stores the start offset of each leader epoch. A follower
-      truncates only after the leader has answered its OffsetsForLeaderEpoch request. In this trace, b1's session
-      expires before b2 sends that request, so b2 never truncates and keeps the record.
+      truncates only after the leader has answered its OffsetsForLeaderEpoch request. In the run with KIP-101, b1's session expires before b2 sends that request. b2 therefore never truncates its log, and it keeps record a.
     run: lesson-kip-101
-    against: {as: kip-101}
+    against: {as: kip-101, labels: [without KIP-101, with KIP-101]}
     from: 7
     until: 9
   - title: The OffsetsForLeaderEpoch exchange
     text: >-
-      Now suppose that leader b1 stays available after b2 restarts. b2 asks b1 for the end offset of epoch 0, the latest
+      This section and the next two follow a new trace with KIP-101, in which leader b1 stays available after b2 restarts. b2 asks b1 for the end offset of epoch 0, the latest
       epoch in b2's leader epoch cache. Epoch 0 is still the current epoch, so b1 returns its log end offset, 1. b2 has
       no records to truncate.
     run: lesson-kip-101-fixed
@@ -81,8 +80,7 @@ scenes:
       sees: leo(b1) = 1 and leo(b2) = 2
   - title: The old leader truncates only the uncommitted record
     text: >-
-      KIP-101 leaves one weakness. The OffsetsForLeaderEpoch response contains an end offset, but does not say which
-      leader epoch ends there. The KIP-279 lesson shows how the missing epoch lets two logs diverge.
+      b1 deletes record b and keeps the committed record a, so KIP-101 works in this trace. However, KIP-101 leaves one weakness. The OffsetsForLeaderEpoch response contains an end offset, but does not say which leader epoch ends there. The KIP-279 lesson shows how this omission lets two logs diverge.
     run: lesson-kip-101-fixed
     from: 15
     until: 15
@@ -120,8 +118,7 @@ exercises:
     most: 10
     task: >-
       Add steps to the exercise file so that the leader lacks a committed record, which violates the invariant
-      committed-on-leader. Use leader elections (elect), but no crashes, power failures or session expiries. The file
-      may have at most 10 steps, including the given steps.
+      committed-on-leader. You may move leadership with the elect command, but you may not use crashes, power failures or session expiries. The file may have at most 10 steps, including the steps that it already contains.
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka

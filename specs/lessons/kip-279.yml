@@ -6,9 +6,8 @@ about: >-
   changes, a follower can therefore keep records that the leader does not have.
 words: [leader epoch, epoch cache, truncation, divergence]
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5. A record marked with × was
-  deleted in the step shown. Each broker is labeled leader or follower according to its own metadata, which can be
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be
   stale.
 show:
   - {field: epochs, label: epoch cache}
@@ -45,23 +44,22 @@ scenes:
       after: 17
       sees: role(b2) = leader and hw(b1) = 3 and leo(b2) = 3
   - title: The record is lost
+    text: >-
+      mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-279
     from: 15
     until: 17
   - title: The same steps with KIP-279
     text: >-
-      With KIP-279, the leader looks for the requested epoch in its cache. If that epoch is missing, the leader uses the closest earlier epoch. The response contains
-      that epoch and its end offset. The follower also looks up where the returned epoch ends in its own log. The
-      follower then truncates to the lower of the two end offsets. If the returned epoch is not in the follower's epoch
+      With KIP-279, a leader that receives an OffsetsForLeaderEpoch request looks for the requested epoch in its epoch cache. If the requested epoch is missing, the leader uses the closest earlier epoch. The leader returns the epoch that it used, together with that epoch's end offset. The follower looks up where the returned epoch ends in its own log. The follower then truncates to its own end offset for that epoch or to the leader's, whichever is lower. If the returned epoch is not in the follower's epoch
       cache, the follower repeats the request with an earlier epoch.
     run: lesson-kip-279
-    against: {as: kip-279}
+    against: {as: kip-279, labels: [without KIP-279, with KIP-279]}
     from: 12
     until: 17
   - title: What KIP-279 does not fix
     text: >-
-      A follower checks for divergence only when it learns of a leader change. In this new trace, b2 misses two leader
-      changes and keeps fetching in epoch 0. Before KIP-320, fetch requests do not contain the leader epoch, so the
+      A follower checks for divergence only when it learns of a leader change. This section shows the end of a new trace with three replicas. In steps 1 to 10, b2 replicated record "old" from b1. Leadership then moved to b3, and b1 replaced that record with b3's record "new". Leadership now returns to b1. b2 misses both leader changes and stays in epoch 0. Before KIP-320, fetch requests do not contain the leader epoch, so the
       leader cannot tell that b2 is out of date.
     run: lesson-kip-320
     from: 11
@@ -79,7 +77,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the constants in the exercise file, the leader can wrongly believe that a follower has the leader's records.
+      With the model constants that the exercise file sets, the leader can wrongly believe that a follower has the leader's records.
       That belief violates the invariant remote-prefix-matches. Change one constant so that the invariant holds in every
       state.
     start: |

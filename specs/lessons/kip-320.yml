@@ -6,9 +6,8 @@ about: >-
   that follower's fetch requests.
 words: [log, high watermark, leader epoch, fencing]
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. The epoch cache entry 1:5 means that leader epoch 1 starts at offset 5. A record marked with × was
-  deleted in the step shown. Each broker is labeled leader or follower according to its own metadata, which can be
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be
   stale.
 show:
   - {field: epochs, label: epoch cache}
@@ -21,7 +20,7 @@ scenes:
     until: 3
   - title: Leadership moves to b3 and back to b1
     text: >-
-      As a follower of b3, b1 deletes record "old" and replicates record "new". b1 then becomes leader again in epoch 2.
+      b3 becomes leader and appends record "new". As a follower of b3, b1 deletes record "old" and replicates record "new". b1 then becomes leader again in epoch 2.
       b2 misses both leader changes.
     run: lesson-kip-320
     from: 4
@@ -41,22 +40,22 @@ scenes:
     until: 17
     predict:
       question: >-
-        b2's high watermark is now also 1. Which record do consumers read from b1, and which do they read if b2 becomes
-        leader?
-      answer: Consumers read record "new" from b1, but record "old" from b2. The committed record "new" is lost.
+        b2's high watermark is now also 1. Which record do consumers read while b1 leads? Which record do they read if b2 becomes leader?
+      answer: Consumers read record "new" while b1 leads, but they read record "old" at the same offset once b2 leads. The committed record "new" is lost.
       after: 19
       sees: role(b2) = leader and hw(b2) = 1
   - title: The record is lost
+    text: >-
+      mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-320
     from: 18
     until: 19
   - title: The same steps with KIP-320
     text: >-
       With KIP-320, each fetch request contains the follower's current leader epoch. The leader rejects a fetch whose
-      epoch differs from the leader's own epoch. Before it can fetch again, the follower must learn the new epoch and
-      check its log for divergence.
+      epoch differs from the leader's own epoch. Before it can fetch again, the follower must learn the new epoch and check its log for divergence. In the run with KIP-320, b1 does not accept b2's fetch from epoch 0, so record "new" is never committed.
     run: lesson-kip-320
-    against: {as: kip-320}
+    against: {as: kip-320, labels: [without KIP-320, with KIP-320]}
     from: 16
     until: 19
 exercises:
@@ -65,8 +64,8 @@ exercises:
     most: 17
     task: >-
       Add steps to the exercise file so that two replicas have different records at an offset below both high
-      watermarks. Such a difference violates the invariant log-matching-below-hw. b2 must stay in leader epoch 0. The
-      file may have at most 17 steps, including the given steps.
+      watermarks. Such a difference violates the invariant log-matching-below-hw. Your steps must not let b2 learn of any leader epoch after epoch 0. The
+      file may have at most 17 steps, including the steps that it already contains.
     commands: [produce, fetch, respond, elect, learn, lookup]
     start: |
       model: kafka
@@ -98,7 +97,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the constants in the exercise file, two replicas can have different records below their high watermarks. That
+      With the model constants that the exercise file sets, two replicas can have different records below their high watermarks. That
       difference violates the invariant log-matching-below-hw. Change one constant so that the invariant holds in every
       state.
     start: |

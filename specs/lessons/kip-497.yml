@@ -6,9 +6,9 @@ about: >-
   controller. Until the response arrives, the leader cannot know whether the controller has the old ISR or the new ISR.
 words: [ISR, high watermark, AlterPartition, maximal ISR]
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
-  maximal ISR equals the ISR. A record marked with × was deleted in the step shown. Each broker is labeled leader or
+  maximal ISR equals the ISR. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
   follower according to its own metadata, which can be stale.
 show:
   - {field: ISR}
@@ -19,7 +19,7 @@ scenes:
   - title: The leader requests an ISR shrink
     text: >-
       The partition has two replicas and min.insync.replicas=1. b2 lags, so b1 asks the controller to remove b2 from the
-      ISR. The maximal ISR is the union of the current ISR and the requested ISR.
+      ISR. While the request is pending, b2 stays in the maximal ISR, which is the union of the current ISR and the requested ISR.
     run: lesson-kip-497
     until: 2
     predict:
@@ -47,17 +47,17 @@ scenes:
       sees: leo(b1) = 2 and hw(b1) = 1 and isr = {b1}
   - title: The controller and the leader have different ISRs
     text: >-
-      The controller can now elect b2, although b1 has not received the AlterPartition response. Electing b2 would be
+      The controller adds b2 to the ISR in step 9. From then on, the controller can elect b2, although b1 has not received the AlterPartition response. Electing b2 would be
       safe, because b2 has every committed record.
     run: lesson-kip-497
     from: 8
     until: 9
   - title: Without the maximal ISR, a record is lost
     text: >-
-      This section adds a deliberate bug to the model (shrink_eagerly=on). The leader commits records
-      without b2 as soon as it asks the controller to remove b2 from the ISR. For comparison, each affected step is also shown as it would run without the bug.
+      This section starts a new trace and adds a deliberate bug by setting the model constant shrink_eagerly=on. With the bug, leader b1 stops waiting for b2 as soon as it asks the controller to remove b2 from the ISR.
+      mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-497-eager-shrink
-    against: {set: {shrink_isr_before_confirmation: "off"}}
+    against: {set: {shrink_isr_before_confirmation: "off"}, labels: [with the bug, without the bug]}
     until: 4
   - title: What KIP-497 does not fix
     text: >-
@@ -69,7 +69,7 @@ scenes:
     predict:
       question: Can the controller tell from the AlterPartition request that b2 has restarted?
       answer: >-
-        No. The request's epochs are still current and say nothing about restarts, so the controller adds b2 to the ISR. The KIP-903 lesson covers this bug.
+        No. The request carries a leader epoch and a partition epoch, and b2's restart changed neither. The controller therefore adds b2 to the ISR. The KIP-903 lesson covers this bug.
       after: 10
       sees: b2 in isr and leo(b2) = 0 and leader_epoch = 0
 exercises:

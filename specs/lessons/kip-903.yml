@@ -4,11 +4,11 @@ title: Broker epochs in ISR expansion (KIP-903)
 about: >-
   Before Kafka 3.5, a follower can restart with an empty log while the request to add it to the ISR is in flight. The
   controller accepts the request, so a replica without the committed records joins the ISR.
-words: [ISR, high watermark, AlterPartition, broker epoch]
+words: [ISR, high watermark, AlterPartition, maximal ISR, broker epoch]
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
-  maximal ISR equals the ISR. A record marked with × was deleted in the step shown. Each broker is labeled leader or
+  maximal ISR equals the ISR. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
   follower according to its own metadata, which can be stale.
 show:
   - {field: ISR}
@@ -41,10 +41,12 @@ scenes:
     predict:
       question: >-
         b1's session expires before b2 fetches again. Which broker becomes leader, and what happens to the record?
-      answer: b2 becomes leader without the record. b1 will delete the only copy when b1 truncates to match b2's log.
+      answer: b2 becomes leader without the record. The only remaining copy is on b1, which will delete it when it becomes a follower of b2.
       after: 12
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
   - title: The record is lost
+    text: >-
+      mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-903
     from: 11
     until: 12
@@ -54,13 +56,12 @@ scenes:
       fetch request, and the leader copies that epoch into AlterPartition. The controller rejects a request that
       contains a stale broker epoch.
     run: lesson-kip-903
-    against: {as: kip-903}
+    against: {as: kip-903, labels: [without KIP-903, with KIP-903]}
     from: 10
     until: 12
   - title: What KIP-903 does not fix
     text: >-
-      Before KIP-966, the last ISR member stays in the ISR even if it fails. In this new trace, the last ISR member
-      loses power before it has flushed a committed record.
+      Before KIP-966, the last ISR member stays in the ISR even if it fails. This section shows a new trace with three replicas. In steps 1 to 7, all three received record a, and leader b1 committed it. Leader b1 now becomes the last ISR member and loses power before it has flushed the record.
     run: lesson-kip-966
     from: 8
     until: 12
@@ -74,7 +75,7 @@ exercises:
     kind: setting
     most: 2
     task: >-
-      With the constants in the exercise file, a follower can join the ISR with an empty log and become leader. The new
+      With the model constants that the exercise file sets, a follower can join the ISR with an empty log and become leader. The new
       leader then lacks a committed record, which violates the invariant committed-on-leader. Change one or two
       constants so that the invariant holds in every state.
     start: |
@@ -102,8 +103,7 @@ exercises:
     most: 8
     task: >-
       This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps to the exercise file so that the
-      leader lacks a committed record. Do not add a replica to the ISR. The file may have at most 8 steps, including the
-      given steps.
+      leader lacks a committed record. Your steps must not add a replica to the ISR. The file may have at most 8 steps, including the steps that it already contains.
     commands: [learn, fence, unfence, crash, restart]
     start: |
       model: kafka

@@ -3,12 +3,11 @@ place: 7
 title: The last replica standing (KIP-966)
 about: >-
   Without eligible leader replicas (ELR), the controller re-elects the last ISR member even if that broker has lost
-  committed records. This data loss is possible in Kafka 3.x and earlier. Kafka 4.0 and later are also affected unless
-  ELR is enabled.
+  committed records. This problem affects all releases before Kafka 4.0. It also affects later releases unless ELR is enabled.
 words: [ISR, min.insync.replicas, ELR, acknowledged]
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. A record marked with × was deleted in the step shown. Each broker is labeled leader or follower
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  the log end offset. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower
   according to its own metadata, which can be stale.
 show:
   - {field: leader, lane: controller}
@@ -18,8 +17,7 @@ show:
 scenes:
   - title: All three replicas have a committed record
     text: >-
-      The partition has three replicas and min.insync.replicas=2. ELR is disabled. Both followers have replicated record
-      a.
+      The partition has three replicas and min.insync.replicas=2. ELR is disabled. In steps 1 to 5, which are not shown, leader b1 appended record a and both followers replicated it.
     run: lesson-kip-966
     from: 6
     until: 7
@@ -33,7 +31,9 @@ scenes:
       after: 13
       sees: leader = b1 and leo(b1) = 0 and leo(b3) = 1
   - title: The record is lost
-    text: b2 and b3 will delete the acknowledged record when they truncate to match the new leader's empty log.
+    text: >-
+      b2 and b3 will delete the acknowledged record when they truncate to match the new leader's empty log.
+      mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-966
     from: 13
     until: 15
@@ -73,16 +73,14 @@ scenes:
       sees: elr = {b3} and leader != b1
   - title: The election without and with ELR
     text: >-
-      Without ELR (protocol version kip-903), the controller elects b1, whose log is empty. With ELR (protocol version
-      kip-966), the controller elects b3, which has the record. b3 takes over when it receives the metadata update.
+      Without ELR, the controller elects b1, whose log is empty. With ELR, the controller elects b3, which has the record. In the run with ELR, b3 has not yet learned of its election after step 15, so the diagram still labels b3 as a follower.
     run: lesson-kip-966
-    against: {as: kip-966}
+    against: {as: kip-966, labels: [without ELR, with ELR]}
     from: 13
     until: 15
   - title: What KIP-966 does not fix
     text: >-
-      With min.insync.replicas=2, a committed record may have only two copies. In this new trace, b3 is fenced, and
-      neither b1 nor b2 has flushed the record.
+      With min.insync.replicas=2, a committed record may have only two copies. In this new trace, b3 is fenced, so only b1 and b2 have record a. Neither broker has flushed the record to disk.
     run: lesson-two-power-failures
     from: 6
     until: 7
@@ -97,8 +95,7 @@ exercises:
     most: 13
     task: >-
       ELR is disabled, and all three replicas have a committed record. Add steps to the exercise file so that the leader
-      lacks that record after one power failure. The grader also replays your steps with ELR enabled (KIP-966), and the
-      leader must then keep the record. You may add at most 6 steps.
+      lacks that record after one power failure. The command mc learn check also replays your steps with ELR enabled (KIP-966). In that replay, the leader must still have the record. You may add at most 6 steps.
     commands: [fence, unfence, crash, restart, learn]
     start: |
       model: kafka
@@ -130,9 +127,9 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the constants in the exercise file, two power failures can destroy every copy of a committed record. That
+      With the model constants that the exercise file sets, two power failures can destroy every copy of a committed record. That
       loss violates the invariant committed-somewhere. Change one constant so that the invariant holds in every state.
-      You may change min_insync_replicas.
+      The constants that you may change include min_insync_replicas.
     start: |
       model: kafka
       generation: kip-966

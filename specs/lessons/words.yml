@@ -5,8 +5,8 @@ about: >-
   This lesson defines five terms that the other lessons use. The lesson then follows one record through replication and
   a leader failover.
 legend: >-
-  In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar marks the high watermark (HW). LEO is
-  the log end offset. A record marked with × was deleted in the step shown. Each broker is labeled leader or follower
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  the log end offset. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower
   according to its own metadata, which can be stale.
 show:
   - {field: ISR, lane: controller}

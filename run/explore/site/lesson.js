@@ -87,7 +87,13 @@ function lessonTerm(term) {
 function scenePage(scene) {
   const paragraphs = (texts) => (texts || []).map((text) => el('p', {}, text));
   const step = (s) =>
-    el('li', { value: s.number }, s.text, s.other && el('p', {}, el('strong', {}, `With ${scene.other}: `), s.other));
+    el(
+      'li',
+      { value: s.number },
+      s.label && el('strong', {}, `${s.label}: `),
+      s.text,
+      s.other && el('p', {}, el('strong', {}, `${s.other_label}: `), s.other),
+    );
   const steps = el('div', {}, el('ol', { class: 'lesson-steps' }, (scene.steps || []).map(step)), paragraphs(scene.ending));
   const diagrams = (scene.diagrams || []).map(lessonDiagram);
   const script = addressOf({ ...emptyState('run'), place: { spec: scene.spec } });
