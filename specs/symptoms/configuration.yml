@@ -11,7 +11,7 @@ entries:
       stopping even one replica blocks acks=all writes.
     releases: All releases have this setting. With ELR enabled, Kafka rejects a per-broker value, because the brokers and the controller must agree on the minimum.
     next: >-
-      Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas unblocks producers immediately. However, the leader does not recompute the high watermark when the setting changes. On an idle partition, the high watermark stays stalled until the next write.
+      Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas unblocks producers immediately. However, the leader does not recompute the high watermark when the setting changes. On an idle partition, the high watermark does not advance until the next write.
     see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, R24, R32, R34]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]
