@@ -89,12 +89,13 @@ func bagOfAll(h *heap, bag, _, _ val, op Operator) val {
 		images[i] = op.Call(x, value.None)
 	}
 	result, counts := h.NewFunc(h.Set(images...))
-	for i := range counts {
-		counts[i] = h.Int(0)
-	}
+	clear(counts)
 	for i, x := range images {
-		at := h.Index(result, x)
-		counts[at] = h.Int(Add(h.AsInt(counts[at]), h.AsInt(h.Items(bag)[i])))
+		at, count := h.Index(result, x), h.Items(bag)[i]
+		if counts[at] != value.None {
+			count = h.Int(Add(h.AsInt(counts[at]), h.AsInt(count)))
+		}
+		counts[at] = count
 	}
 	return result
 }

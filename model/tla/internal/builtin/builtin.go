@@ -5,6 +5,16 @@
 // is common in inner loops. Where the definition leaves the result open, as in
 // SetToSeq and the folds, the operator returns what TLC returns. Operators
 // report errors like package value, by a panic with a *value.Error.
+//
+// # Differences from TLC
+//
+// In these cases TLC's result depends on how it represents an operand:
+//
+//   - TLC's FoldSet, SumSet and similar folds visit an element twice if it is in two
+//     operands of a symbolic union. SumSet(UNION SUBSET {1, 2}) is 6 there and 3 here.
+//   - TLC's FoldBag follows the order in which @@ built the bag, not the sorted order.
+//   - TLC's BagOfAll rejects a LAMBDA whose body is a literal.
+//   - TLC's IsInjective rejects some recursive functions, and accepts a set of records.
 package builtin
 
 import (

@@ -49,7 +49,7 @@ var modules = sync.OnceValue(func() map[string]map[string]Op {
 			"@@":           binary((*heap).Merge),
 			"Permutations": unary(func(h *heap, s val) val { return bijections(h, s, s) }),
 			"SortSeq":      native(sortSeq, 0, 2),
-			"ToString":     unary(func(h *heap, v val) val { return h.String(h.Format(v)) }),
+			"ToString":     unary(func(h *heap, v val) val { return h.String(h.ToString(v)) }),
 			"Any":          constant(value.Any),
 			"TLCEval":      unary(force),
 		},

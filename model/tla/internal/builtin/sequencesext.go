@@ -88,12 +88,22 @@ func replaceFirst(h *heap, replacement, pattern, s val, _ Operator) val {
 }
 
 func replaceAll(h *heap, replacement, pattern, s val, _ Operator) val {
+	// TLC's definition starts with these comparisons, which reject operands of other types.
+	switch {
+	case h.Equal(pattern, s):
+		return replacement
+	case h.Equal(replacement, pattern):
+		return s
+	}
 	return replace(h, replacement, pattern, s, value.MaxElements)
 }
 
 // replace replaces up to limit occurrences of pattern in s, from the left.
 // An empty pattern occurs before each item, and once in an empty sequence.
 func replace(h *heap, replacement, pattern, s val, limit int) val {
+	if h.IsUntypedModel(pattern) { // It differs from every subsequence.
+		return h.Tuple(h.Sequence(s)...)
+	}
 	text := isString(h, s)
 	rest, old := unpack(h, s, text), unpack(h, pattern, text)
 	if len(rest) == 0 && len(old) == 0 {

@@ -97,7 +97,7 @@ func (h *Heap) Set(elements ...Value) Value {
 		return s
 	}
 	n, ok := h.sort(items)
-	if !ok {
+	if !ok || n == 1 && h.isUnordered(items[0]) {
 		return h.build(kindMixed, None, elements...)
 	}
 	h.node(s).head = makeHead(KindSet, n)

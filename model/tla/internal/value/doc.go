@@ -36,6 +36,15 @@
 // TLC represents a function in several ways, and some of its errors depend on
 // the representation. This package then follows the most permissive one. For
 // example, [a |-> 1] = <<1, 2>> is FALSE, like ("a" :> 1) = <<1, 2>> in TLC.
+// An EXCEPT on a sequence changes nothing if its key is a model value or the
+// sequence is empty, whereas TLC may reject a key that is not an integer.
+//
+// TLC lists a symbolic set for some operations that do not need its elements,
+// such as a comparison with itself or with a model value. It fails there if
+// an operand is infinite or is not a set, whereas this package has a result.
+//
+// TLC's ToString shows how a value was written. Here a short interval appears
+// as a list, and the elements of sets and fields of records are always sorted.
 //
 // TLC orders computed strings by the time of their creation, which depends on
 // scheduling. Here they follow the specification's strings, ordered by text.

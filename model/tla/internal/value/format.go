@@ -17,8 +17,13 @@ const (
 
 // Format returns v in TLA+ syntax on one line. Symbolic sets appear as
 // expressions. It fails if the text exceeds 64 MiB.
-func (h *Heap) Format(v Value) string {
-	p := printer{heap: h, limit: maxTextBytes}
+func (h *Heap) Format(v Value) string { return h.format(v, false) }
+
+// ToString is like Format, but it lists the symbolic sets that TLC!ToString lists.
+func (h *Heap) ToString(v Value) string { return h.format(v, true) }
+
+func (h *Heap) format(v Value, listSets bool) string {
+	p := printer{heap: h, limit: maxTextBytes, listSets: listSets}
 	p.value(v)
 	if p.full() {
 		FailAs(Limit, "the text of %s is longer than %d MiB", h.describe(v), maxTextBytes>>20)
@@ -44,6 +49,7 @@ type printer struct {
 	heap         *Heap
 	text         []byte
 	limit, depth int
+	listSets     bool
 }
 
 func (p *printer) full() bool { return len(p.text) > p.limit }
@@ -74,9 +80,27 @@ func (p *printer) value(v Value) {
 	case KindSet:
 		p.join("{", h.Items(v), ", ", "}")
 	case KindSymbolic:
-		p.symbolic(h.node(v))
+		if p.listSets && h.isListedInText(v) {
+			p.value(h.Expand(v))
+		} else {
+			p.symbolic(h.node(v))
+		}
 	}
 	p.depth--
+}
+
+// isListedInText reports whether TLC writes the elements of the symbolic set s.
+func (h *Heap) isListedInText(s Value) bool {
+	const maxBaseSet, maxProduct = 6, 1999
+	switch n := h.node(s); n.kind() {
+	case kindPowerSet, kindKSubsets:
+		return h.Cardinality(n.item(0)) <= maxBaseSet
+	case kindFuncSet, kindProduct:
+		return !h.Enumerable(s) || h.count(s) <= maxProduct
+	case kindUnion, kindIntersection, kindDifference, kindMixedUnion:
+		return true
+	}
+	return false
 }
 
 func (p *printer) quote(s string) {
@@ -167,6 +191,8 @@ func (p *printer) symbolic(n *node) {
 		p.operands("", items, ` \ `)
 	case kindMixed:
 		p.join("{", items, ", ", "}")
+	case kindMixedUnion:
+		p.join("UNION ", items, "", "")
 	}
 }
 
@@ -174,7 +200,7 @@ func (p *printer) symbolic(n *node) {
 func (p *printer) operands(prefix string, items []Value, operator string) {
 	p.each(prefix, len(items), operator, "", func(i int) {
 		switch p.heap.form(items[i]) {
-		case kindRange, kindPowerSet, kindProduct, kindUnion, kindIntersection, kindDifference:
+		case kindRange, kindPowerSet, kindProduct, kindUnion, kindIntersection, kindDifference, kindMixedUnion:
 			if p.heap.node(items[i]).domain == None {
 				p.join("(", items[i:i+1], "", ")")
 				return

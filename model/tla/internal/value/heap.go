@@ -15,11 +15,12 @@ type Heap struct {
 	stack []Value  // the items of unfinished values; see Begin
 	clash [2]Value // the last pair that compare found incomparable
 
-	lists     map[listKey]Value // the elements of stable symbolic sets
-	ranges    [smallRange][smallRange]Value
-	members   [1 << pairBits]pairResult[bool]
-	orders    [1 << pairBits]pairResult[int8]
-	positions [1 << positionBits]position
+	lists      map[listKey]Value // the elements of stable symbolic sets
+	enumerable map[Value]bool    // the results of Enumerable for stable sets
+	ranges     [smallRange][smallRange]Value
+	members    [1 << pairBits]pairResult[bool]
+	orders     [1 << pairBits]pairResult[int8]
+	positions  [1 << positionBits]position
 }
 
 const pairBits = 13
@@ -41,6 +42,8 @@ func (t *Table) NewHeap() *Heap {
 		table: t,
 		stack: make([]Value, 0, 256),
 		lists: map[listKey]Value{},
+
+		enumerable: map[Value]bool{},
 	}
 }
 

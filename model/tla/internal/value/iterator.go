@@ -77,6 +77,8 @@ func (h *Heap) generator(s Value, order enumeration, limit int64) Iterator {
 		count = h.count(s)
 	case kindFuncSet, kindProduct:
 		count = it.startProduct(n, order)
+	case kindMixedUnion:
+		h.failMixedUnion(s)
 	default:
 		Fail("cannot enumerate the infinite set %s", h.Brief(s))
 	}

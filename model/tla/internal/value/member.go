@@ -74,6 +74,8 @@ func (h *Heap) symbolicMember(x, s Value) bool {
 		return h.Member(x, operands[0]) && !h.Member(x, operands[1])
 	case kindMixed:
 		return slices.ContainsFunc(operands, func(y Value) bool { return h.Equal(x, y) })
+	case kindMixedUnion:
+		h.failMixedUnion(s)
 	}
 	return s == Any
 }

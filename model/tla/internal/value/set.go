@@ -176,6 +176,19 @@ func (h *Heap) filter(list, s Value, wanted bool) Value {
 	return result
 }
 
+// isUnordered reports whether TLC must list the infinite set s to order it among other sets.
+func (h *Heap) isUnordered(s Value) bool {
+	for h.is(s, kindPowerSet) || h.is(s, kindSeqSet) {
+		s = h.Items(s)[0]
+	}
+	return h.form(s) > kindSeqSet && !h.Enumerable(s)
+}
+
+// failMixedUnion fails for a kindMixedUnion, because TLC sorts the operand of UNION.
+func (h *Heap) failMixedUnion(s Value) {
+	Fail(`cannot evaluate %s, because its sets cannot be compared with each other; join them with \cup, or use \E`, h.Brief(s))
+}
+
 // BigUnion returns UNION s.
 func (h *Heap) BigUnion(s Value) Value {
 	var sets []Value
@@ -188,6 +201,9 @@ func (h *Heap) BigUnion(s Value) Value {
 	for _, set := range sets {
 		if !h.is(set, KindSet) {
 			h.Drop(base)
+			if h.is(s, kindMixed) || len(sets) > 1 && slices.ContainsFunc(sets, h.isUnordered) {
+				return h.build(kindMixedUnion, None, s)
+			}
 			return h.build(kindUnion, None, sets...)
 		}
 		h.PushAll(h.Items(set))

@@ -119,22 +119,36 @@ func (h *Heap) Enumerable(s Value) bool {
 	switch h.form(s) {
 	case KindSet, kindRange, kindKSubsets, kindMixed:
 		return true
+	case kindDifference, kindIntersection, kindPowerSet, kindFuncSet, kindProduct, kindUnion:
+		if !s.Stable() {
+			return h.enumerableFromOperands(s)
+		}
+		result, known := h.enumerable[s] // Shared operands could take exponential time.
+		if !known {
+			result = h.enumerableFromOperands(s)
+			h.enumerable[s] = result
+		}
+		return result
+	}
+	return false
+}
+
+func (h *Heap) enumerableFromOperands(s Value) bool {
+	switch h.form(s) {
 	case kindDifference:
 		return h.Enumerable(h.Items(s)[0])
 	case kindIntersection:
 		return slices.ContainsFunc(h.Items(s), h.Enumerable)
-	case kindPowerSet, kindFuncSet, kindProduct, kindUnion:
-		for _, operand := range h.Items(s) {
-			if operand == EmptySet && h.is(s, kindProduct) {
-				return true // TLC does not examine the remaining factors.
-			}
-			if !h.Enumerable(operand) {
-				return false
-			}
-		}
-		return true
 	}
-	return false
+	for _, operand := range h.Items(s) {
+		if operand == EmptySet && h.is(s, kindProduct) {
+			return true // TLC does not examine the remaining factors.
+		}
+		if !h.Enumerable(operand) {
+			return false
+		}
+	}
+	return true
 }
 
 // IsFinite returns IsFiniteSet(s). Like TLC, it decides by the form of s.
@@ -153,6 +167,8 @@ func (h *Heap) IsFinite(s Value) bool {
 			Fail("cannot determine whether %s is finite", h.describe(s))
 		}
 		return n.kind() == kindIntersection
+	case kindMixedUnion:
+		h.failMixedUnion(s)
 	}
 	return h.Enumerable(s)
 }

@@ -66,6 +66,7 @@ const (
 	kindIntersection // S, T
 	kindDifference   // S, T
 	kindMixed        // elements that cannot be sorted, as in {1, "a"}
+	kindMixedUnion   // sets that cannot be sorted, so their UNION is an error once it is used
 )
 
 // Bool returns True or False.

@@ -60,7 +60,7 @@ func TestMembershipDoesNotEnumerate(t *testing.T) {
 		{h.SeqSet(h.PowerSet(Nat)), h.Tuple(h.Range(0, 1<<30)), h.Tuple(h.Range(-1, 0))},
 		{h.RecordSet(h.MapsTo(a, Nat)), h.MapsTo(a, one), h.MapsTo(h.String("z"), a)},
 		{h.Product(Nat, Any), h.Tuple(one, a), h.MapsTo(h.Int(2), a)},
-		{h.BigUnion(h.Set(h.FuncSet(h.Range(1, 1), Nat), h.FuncSet(h.Range(1, 2), Nat))), h.Tuple(one, one), EmptyTuple},
+		{h.Union(h.FuncSet(h.Range(1, 1), Nat), h.FuncSet(h.Range(1, 2), Nat)), h.Tuple(one, one), EmptyTuple},
 	} {
 		if s := h.Keep(test.set); !h.Member(test.inside, s) || h.Member(test.outside, s) {
 			t.Errorf("%s should contain %s but not %s", h.Format(s), h.Format(test.inside), h.Format(test.outside))

@@ -29,7 +29,7 @@ SelectInSubSeq(s, first, last, P(_)) == NATIVE
 SelectLastInSeq(s, P(_)) == NATIVE
 SelectLastInSubSeq(s, first, last, P(_)) == NATIVE
 IsSorted(s, Less(_, _)) == \A j \in 2..Len(s) : \A i \in 1..(j - 1) : Less(s[i], s[j])
-SeqMod(i, length) == ((i - 1) % length) + 1
+SeqMod(i, length) == (((i % length) - 1) % length) + 1
 
 \* Edits.
 LOCAL Take(s, n) == SubSeq(s, 1, n)
@@ -55,11 +55,11 @@ LongestCommonPrefix(S) == NATIVE
 Suffixes(s) == NATIVE
 AllSubSeqs(s) == NATIVE
 IsStrictPrefix(part, s) == IsPrefix(part, s) /\ Len(part) < Len(s)
-IsSuffix(part, s) == Len(part) <= Len(s) /\ part = Drop(s, Len(s) - Len(part))
+IsSuffix(part, s) == Reverse(part) = Take(Reverse(s), Min({Len(part), Len(s)}))
 IsStrictSuffix(part, s) == IsSuffix(part, s) /\ Len(part) < Len(s)
 Prefixes(s) == {Take(s, n) : n \in 0..Len(s)}
 CommonPrefixes(S) == IF S = {} THEN {} ELSE Prefixes(LongestCommonPrefix(S))
-SubSeqs(s) == UNION {Prefixes(Drop(s, n)) : n \in 0..Len(s)}
+SubSeqs(s) == {SubSeq(s, first, last) : first \in 1..(Len(s) + 1), last \in 0..Len(s)}
 IndexFirstSubSeq(part, s) == CHOOSE i \in 1..(Len(s) + 1) : IsPrefix(part, Drop(s, i - 1))
 
 \* Combinations.
