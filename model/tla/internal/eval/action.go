@@ -284,7 +284,7 @@ func (g *generator) actionInFrame(n *node, p position, next testCode) testCode {
 			return more
 		}
 	}
-	key := bodyKey{n.proc, p.target}
+	key := bodyKey{proc: n.proc, target: p.target}
 	body := g.bodies[key]
 	if body == nil {
 		body = new(procedureCode)

@@ -34,6 +34,7 @@ type lowerer struct {
 	instances  map[instanceKey]*node
 	procedures map[instanceKey]*procedure
 	guards     map[*node]*node
+	selections map[selection]*node
 }
 
 // A nodeKey identifies equal nodes.
@@ -57,6 +58,7 @@ func (p *Program) newLowerer(optimize bool) *lowerer {
 		instances:  map[instanceKey]*node{},
 		procedures: map[instanceKey]*procedure{},
 		guards:     map[*node]*node{},
+		selections: map[selection]*node{},
 	}
 }
 
@@ -103,6 +105,8 @@ func (l *lowerer) create(s scope, n node) *node {
 	n.id, n.scope = l.newID(), s
 	n.analyze(l.program.width)
 	n.estimate()
+	n.measure()
+	l.markInfinite(&n)
 	for i, a := range n.args {
 		a.uses++
 		n.unfoldable = n.unfoldable || a.unfoldable

@@ -6,7 +6,12 @@ import (
 )
 
 // MaxRecursion limits the depth of calls to recursive operators and functions.
+// The limit is lower for a deeply nested body; see maxStackHeight.
 const MaxRecursion = 20_000
+
+// maxStackHeight limits the depth of calls times the height of the called body.
+// It keeps a deeply nested body from exhausting the goroutine's stack, which is fatal.
+const maxStackHeight = 1_000_000
 
 // An activation holds the cells of one evaluation of a formula or procedure.
 type activation struct {
@@ -17,15 +22,18 @@ type activation struct {
 	args   []valueCode // to be run in caller
 }
 
-// A bodyKey identifies the code of a procedure as a value, or as an action with a target.
+// A bodyKey identifies the code of a procedure as a value, as a function that is
+// applied, or as an action with a target.
 type bodyKey struct {
-	proc   *procedure
-	target target
+	proc    *procedure
+	applied bool
+	target  target
 }
 
 // procedureCode lets a recursive call refer to code that is not yet generated.
 type procedureCode struct {
 	value  valueCode
+	apply  applyCode
 	action testCode
 }
 
@@ -79,8 +87,8 @@ func (m *Machine) activateAll(f *frame) {
 }
 
 func (m *Machine) enter(call *node, hops int, args []valueCode) {
-	if m.depth > MaxRecursion {
-		failure := m.errorAt(call, source.Limit, "the recursion of %s is more than %d calls deep", call.proc.def.Name, MaxRecursion)
+	if m.depth > call.proc.maxDepth {
+		failure := m.errorAt(call, source.Limit, "the recursion of %s is more than %d calls deep", call.proc.def.Name, call.proc.maxDepth)
 		failure.diagnostic.Remedy = "check that every recursive call gets closer to a base case"
 		panic(failure)
 	}
@@ -132,6 +140,24 @@ func (g *generator) call(n *node) valueCode {
 		return tabulate(n, args[0], code)
 	}
 	return code
+}
+
+// callAndApply returns code that evaluates the function that n returns for one key only.
+func (g *generator) callAndApply(n *node) applyCode {
+	id := bodyKey{proc: n.proc, applied: true}
+	body := g.bodies[id]
+	if body == nil {
+		body = new(procedureCode)
+		g.bodies[id] = body
+		body.apply = g.applier(n.proc.body)
+	}
+	args, hops := transform(n.args, g.value), n.hops()
+	return func(m *Machine, key value.Value) value.Value {
+		m.enter(n, hops, args)
+		v := body.apply(m, key)
+		m.leave()
+		return v
+	}
 }
 
 // A point is a cached value of a recursive function.

@@ -46,6 +46,16 @@
 // disjunct. This changes only the number of duplicate successors.
 //
 // A function or filtered set over an infinite set is not a value. It can be
-// applied, tested for membership and passed to operators. It cannot be stored in
-// another value, or be an argument that changes during a recursion.
+// applied, tested for membership and passed to operators. Such a function can also
+// be part of a record, tuple or function that is only applied or changed by EXCEPT.
+// Neither can be an element of a set, or an argument that changes during a recursion.
+//
+// An error in a part of a value that is never used can occur in only one of the tools.
+// TLC delays UNION, and some finite functions and filters, depending on how it
+// represents their operands. This package skips the operands that a membership test
+// in a filtered set does not need, and an EXCEPT clause for a key that is not applied.
+// It also lists a constant filter, so a membership test does not use the unfiltered set.
+//
+// A tuple pattern such as <<a, b>> matches every function with domain 1..2.
+// TLC often rejects the elements of [1..2 -> S].
 package eval

@@ -57,6 +57,8 @@ func (g *generator) isRule(n *node) bool {
 			c.rule = slices.ContainsFunc(n.args[1:], g.isRule)
 		case ir.Apply:
 			c.rule = n.args[0].op == ir.Function && g.isRule(n.args[0].args[1])
+		case opCall: // Otherwise it is faster to compute and cache the whole result.
+			c.rule = n.proc.body.infiniteFunction || g.lowerer.program.recursionOf(n.proc.def).sameKey
 		}
 		c.ruleKnown = true
 	}
@@ -110,6 +112,8 @@ func (g *generator) rule(n *node) applyCode {
 	switch n.op {
 	case opOuter:
 		return inOuterFrame(n, g.applier(n.args[0]))
+	case opCall:
+		return g.callAndApply(n)
 	case ir.If:
 		return selected(g.test(n.args[0]), g.applier(n.args[1]), g.applier(n.args[2]))
 	case ir.Except:
@@ -162,6 +166,9 @@ func (g *generator) domain(n *node) valueCode {
 		return general
 	}
 	domain := g.value(f.args[0])
+	if body := f.args[1]; body.op == opCall && body.proc.def.Function {
+		return domain // TLC does not evaluate a recursive function in advance.
+	}
 	return func(m *Machine) value.Value {
 		if set := domain(m); m.heap.Kind(set) == value.KindSymbolic {
 			return set

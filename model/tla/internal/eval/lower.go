@@ -63,13 +63,17 @@ func (l *lowerer) dispatch(e *ir.Expr, s scope) *node {
 	case ir.Record, ir.RecordSet:
 		return l.record(e, s)
 	case ir.Field:
-		return l.operation(s, ir.Apply, l.lower(e.Args[0], s), l.constant(s, l.heap.String(e.Text)))
+		return l.apply(s, l.lower(e.Args[0], s), l.constant(s, l.heap.String(e.Text)))
+	case ir.Apply:
+		return l.apply(s, l.lower(e.Args[0], s), l.lower(e.Args[1], s))
+	case ir.Domain:
+		return l.domain(s, l.lower(e.Args[0], s))
 	case ir.Except:
 		return l.except(e, s)
 	case ir.Prime, ir.Unchanged, ir.Enabled, ir.BoxAction, ir.AngleAction:
 		return l.actionOperator(e, s)
 	case ir.Not, ir.Equiv, ir.Eq, ir.In, ir.SubsetEq, ir.Union, ir.Intersect, ir.Difference, ir.PowerSet,
-		ir.BigUnion, ir.SetEnum, ir.Product, ir.FunctionSet, ir.Tuple, ir.Apply, ir.Domain:
+		ir.BigUnion, ir.SetEnum, ir.Product, ir.FunctionSet, ir.Tuple:
 		return l.operation(s, e.Op, l.lowerAll(e.Args, s)...)
 	case ir.Unsupported:
 		return l.failure(s, source.Unsupported, e.Text+" is not supported")
@@ -142,7 +146,7 @@ func (l *lowerer) except(e *ir.Expr, s scope) *node {
 		if u.At != nil {
 			old := f
 			for _, key := range path {
-				old = l.operation(s, ir.Apply, old, key)
+				old = l.apply(s, old, key)
 			}
 			inner = s.with(u.At, l.valueArgument(s, old))
 		}

@@ -13,6 +13,8 @@ type procedure struct {
 	def   *ir.Def
 	frame *frame
 	body  *node
+	// maxDepth limits the activations that may be in use when the procedure is called.
+	maxDepth int
 	// versions is 2 if each argument is passed both unprimed and primed, and otherwise 1.
 	versions int
 	// dependencies covers the body, except for the arguments that are passed.
@@ -23,6 +25,8 @@ type procedure struct {
 type recursion struct {
 	recursive bool
 	changes   []bool // for each parameter, whether a recursive call passes something else
+	// sameKey marks a function f that uses f[k] to define f[k], as in f[i] == [j \in S |-> f[i][j - 1]].
+	sameKey bool
 }
 
 func (p *Program) recursionOf(def *ir.Def) recursion {
@@ -38,11 +42,27 @@ func (p *Program) recursionOf(def *ir.Def) recursion {
 				r.changes[i] = r.changes[i] || a.Op != ir.ParamRef || a.Param != def.Params[i]
 			}
 		}
+		if def.Function && e.Op == ir.Apply && e.Args[0].Op == ir.Call && e.Args[0].Def == def {
+			r.sameKey = r.sameKey || isOwnKey(def.Body, e.Args[1])
+		}
 		// Entering the LET again creates another instance of the definition.
 		return !slices.Contains(e.Defs, def)
 	})
 	p.recursions[def] = r
 	return r
+}
+
+// isOwnKey reports whether key consists of the identifiers that the function constructor binds.
+func isOwnKey(function, key *ir.Expr) bool {
+	var bound []*ir.Param
+	for _, b := range function.Bounds {
+		bound = append(bound, b.Params...)
+	}
+	parts := []*ir.Expr{key}
+	if key.Op == ir.Tuple {
+		parts = key.Args
+	}
+	return slices.EqualFunc(parts, bound, func(e *ir.Expr, p *ir.Param) bool { return e.Op == ir.ParamRef && e.Param == p })
 }
 
 // callProcedure lowers a call in scope s of a definition whose own scope is inner.
@@ -103,6 +123,7 @@ func (l *lowerer) procedureBody(p *procedure, passed []int, s scope) {
 	if !p.def.Function {
 		p.body = l.lower(p.def.Body, s)
 	}
+	p.maxDepth = min(MaxRecursion, maxStackHeight/p.body.height)
 	l.unfinished--
 }
 

@@ -115,7 +115,7 @@ func (g *generator) lazyMember(n *node) memberCode {
 	case ir.Union:
 		return g.unionMember(n.args)
 	case ir.BigUnion:
-		return g.bigUnionMember(n.args[0])
+		return g.bigUnionMember(n)
 	case ir.Intersect, ir.Difference:
 		left, right, wanted := g.member(n.args[0]), g.member(n.args[1]), n.op == ir.Intersect
 		return func(m *Machine, x value.Value) bool { return left(m, x) && right(m, x) == wanted }
@@ -148,11 +148,15 @@ func (g *generator) filterMember(n *node) memberCode {
 		m.spend(cost)
 		return condition(m)
 	}
-	if g.isLazy(n.args[0]) {
+	unfiltered := n.args[0]
+	for unfiltered.op == ir.SetFilter {
+		unfiltered = unfiltered.args[0]
+	}
+	if g.isLazy(unfiltered) {
 		return lazy
 	}
 	// TLC filters an explicit set at once, so an error for any element counts.
-	base := g.value(n.args[0])
+	base := g.value(unfiltered)
 	return selected(func(m *Machine) bool { return m.heap.Kind(base(m)) == value.KindSet }, g.valueMember(n), lazy)
 }
 
@@ -163,16 +167,26 @@ func (g *generator) unionMember(sets []*node) memberCode {
 	}
 }
 
-func (g *generator) bigUnionMember(sets *node) memberCode {
+// bigUnionMember tests the operands of UNION one by one. TLC first sorts them, so an
+// infinite filter is an error unless it is the only operand.
+func (g *generator) bigUnionMember(n *node) memberCode {
+	sets := n.args[0]
 	if sets.op == ir.SetEnum {
-		return g.unionMember(sets.args)
+		if len(sets.args) > 1 {
+			return g.valueMember(n)
+		}
+		return g.member(sets.args[0])
 	}
 	contains, element := g.member(sets.args[1]), sets.slots[0].index+1
 	l := g.loop(sets, func(m *Machine) bool { return contains(m, m.cells[element].val) }, true)
-	return func(m *Machine, x value.Value) bool {
+	lazy := func(m *Machine, x value.Value) bool {
 		m.bind(element, x)
 		return l.run(m)
 	}
+	if !sets.args[1].infiniteSet {
+		return lazy
+	}
+	return selected(func(m *Machine) bool { return m.heap.Size(l.set(m)) > 1 }, g.valueMember(n), lazy)
 }
 
 func (g *generator) productMember(n *node) memberCode {

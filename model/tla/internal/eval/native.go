@@ -12,6 +12,8 @@ const (
 	nativeAtMost      = `Naturals!\leq`
 	nativeAtLeast     = `Naturals!\geq`
 	nativeRange       = "Naturals!.."
+	nativeNat         = "Naturals!Nat"
+	nativeInt         = "Integers!Int"
 	nativeSeq         = "Sequences!Seq"
 	nativeLen         = "Sequences!Len"
 	nativeCardinality = "FiniteSets!Cardinality"

@@ -61,9 +61,13 @@ type node struct {
 	unfoldable bool // a part of the node cannot be evaluated during compilation
 	cost       int  // the estimated work that every evaluation does
 	fullCost   int  // the estimated work including loops and conditional operands
+	height     int  // the stack that an evaluation needs, in small frames, without called procedures
 	uses       int
 	hoisted    bool           // a user of the node changes more often than the node
 	shared     *atomic.Uint32 // the value of a constant definition, once it is known
+
+	infiniteSet      bool // the node may be or contain an infinite set
+	infiniteFunction bool // the node may be or contain a function on an infinite set
 }
 
 // A frame is the layout of the cells of a formula or procedure.
@@ -110,6 +114,22 @@ const (
 	typicalLoop      = 6 // iterations
 	maxCost          = 1 << 20
 )
+
+// measure sets the height of n. In an action, each conjunct runs inside the previous one.
+func (n *node) measure() {
+	for _, a := range n.args {
+		if n.op == ir.And && n.isVolatile() {
+			n.height += a.height
+		} else {
+			n.height = max(n.height, a.height)
+		}
+	}
+	const loopHeight = 5 // A loop needs several large stack frames.
+	if len(n.slots) > 0 {
+		n.height += loopHeight
+	}
+	n.height = min(n.height+1, maxNesting)
+}
 
 // estimate sets the costs of n from those of its operands.
 func (n *node) estimate() {

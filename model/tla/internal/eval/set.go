@@ -46,7 +46,7 @@ func (g *generator) set(n *node) valueCode {
 // list the elements of a lazy operand.
 func (g *generator) restriction(n *node, op func(h *value.Heap, a, b value.Value) value.Value) valueCode {
 	listed, tested, wanted := n.args[0], n.args[1], n.op == ir.Intersect
-	if wanted && !g.isLazy(tested) {
+	if wanted && (!g.isLazy(tested) || g.isLazy(listed) && listed.infiniteSet && !tested.infiniteSet) {
 		listed, tested = tested, listed
 	}
 	general := g.binary(n, op)
