@@ -10,7 +10,28 @@ const (
 	smallRange = 32
 	// eagerRange is the size up to which set operations expand an interval.
 	eagerRange = 1 << 12
+	// maxSetOperators limits the size of a symbolic set, written out without sharing.
+	maxSetOperators = 1 << 20
 )
+
+// symbolic returns a symbolic set with several operands. Shared operands can double
+// the size with each operator, and every operation on the set takes time in that size.
+func (h *Heap) symbolic(kind Kind, domain Value, operands ...Value) Value {
+	if h.remainingOperators(maxSetOperators, operands) < 0 {
+		FailAs(Limit, "the definition of this set expands to more than %d set operators; simplify it", maxSetOperators)
+	}
+	return h.build(kind, domain, operands...)
+}
+
+// remainingOperators subtracts the number of operators in sets from budget. It stops below zero.
+func (h *Heap) remainingOperators(budget int, sets []Value) int {
+	for _, s := range sets {
+		if budget >= 0 && h.form(s) >= kindSeqSet {
+			budget = h.remainingOperators(budget-1, h.Items(s))
+		}
+	}
+	return budget
+}
 
 // Range returns low..high.
 func (h *Heap) Range(low, high int) Value {
@@ -47,18 +68,18 @@ func (h *Heap) KSubsets(k int, s Value) Value {
 }
 
 // FuncSet returns [s -> t].
-func (h *Heap) FuncSet(s, t Value) Value { return h.build(kindFuncSet, None, s, t) }
+func (h *Heap) FuncSet(s, t Value) Value { return h.symbolic(kindFuncSet, None, s, t) }
 
 // SeqSet returns Seq(s).
 func (h *Heap) SeqSet(s Value) Value { return h.build(kindSeqSet, None, s) }
 
 // Product returns the Cartesian product of the sets.
-func (h *Heap) Product(sets ...Value) Value { return h.build(kindProduct, None, sets...) }
+func (h *Heap) Product(sets ...Value) Value { return h.symbolic(kindProduct, None, sets...) }
 
 // RecordSet returns [a: S, b: T] for the record [a |-> S, b |-> T].
 func (h *Heap) RecordSet(record Value) Value {
 	n := h.function(record)
-	return h.build(kindProduct, n.domain, n.items()...)
+	return h.symbolic(kindProduct, n.domain, n.items()...)
 }
 
 // eager reports whether operations on s compute explicit results.
@@ -119,7 +140,7 @@ func (h *Heap) lazyUnion(a, b Value) Value {
 			h.Push(s)
 		}
 	}
-	s := h.build(kindUnion, None, h.stack[base:]...)
+	s := h.symbolic(kindUnion, None, h.stack[base:]...)
 	h.Drop(base)
 	return s
 }
@@ -132,7 +153,7 @@ func (h *Heap) Intersect(a, b Value) Value {
 	case h.eager(b):
 		return h.filter(h.Expand(b), a, true)
 	}
-	return h.build(kindIntersection, None, a, b)
+	return h.symbolic(kindIntersection, None, a, b)
 }
 
 // Difference returns a \ b.
@@ -149,7 +170,7 @@ func (h *Heap) Difference(a, b Value) Value {
 	if h.eager(a) {
 		return h.filter(h.Expand(a), b, false)
 	}
-	return h.build(kindDifference, None, a, b)
+	return h.symbolic(kindDifference, None, a, b)
 }
 
 // filter returns the items of a set or tuple whose membership in s is as wanted.
@@ -204,7 +225,7 @@ func (h *Heap) BigUnion(s Value) Value {
 			if h.is(s, kindMixed) || len(sets) > 1 && slices.ContainsFunc(sets, h.isUnordered) {
 				return h.build(kindMixedUnion, None, s)
 			}
-			return h.build(kindUnion, None, sets...)
+			return h.symbolic(kindUnion, None, sets...)
 		}
 		h.PushAll(h.Items(set))
 	}
