@@ -169,11 +169,11 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 	labels := p.Against.Labels
 	intro := "The steps below compare two runs"
 	if len(labels) == 0 {
-		labels = []string{"with " + c.Names[0], "with " + c.Names[1]}
+		labels = []string{"with " + c.Label(0), "with " + c.Label(1)}
 		intro += fmt.Sprintf(", one %s and one %s.", labels[0], labels[1])
 	} else {
 		intro += fmt.Sprintf(", one %s and one %s. mc's names for these two versions of the protocol are %s and %s, respectively.",
-			labels[0], labels[1], c.Names[0], c.Names[1])
+			labels[0], labels[1], c.Label(0), c.Label(1))
 	}
 	p.Paragraphs = append(p.Paragraphs, intro)
 	for i := max(p.From, 1); i <= p.Until; i++ {

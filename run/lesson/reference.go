@@ -41,14 +41,17 @@ func (e *Exercise) Reference() []string {
 	if e.Kind == Setting {
 		return []string{program.Hint(`Change or add constants under the key "set". Run "mc list constants" to list the constants, or "mc explain NAME" to read about one.`)}
 	}
-	out := []string{`Each step has the form "- COMMAND: ARGUMENT" or "- COMMAND: {NAME: VALUE, ...}". ` +
-		"docs/reference/scripts.md lists all step commands."}
+	out := []string{"Write each step as `- COMMAND: ARGUMENT`. To give several arguments, write `- COMMAND: {NAME: VALUE, ...}`. " +
+		program.Hint("To list all step commands, run `mc list commands` in a terminal.")}
 	for _, c := range e.commands {
-		name := c.Name
-		if c.Usage != "" {
-			name += " (" + strings.Join(strings.Fields(c.Usage), ", ") + ")"
+		text := "`" + c.Name + "`: " + c.Doc
+		switch args := strings.Fields(c.Usage); {
+		case len(args) == 1:
+			text += " The command's argument is `" + args[0] + "`."
+		case len(args) > 1:
+			text += " The command's arguments are `" + strings.Join(args[:len(args)-1], "`, `") + "` and `" + args[len(args)-1] + "`."
 		}
-		out = append(out, name+": "+c.Doc)
+		out = append(out, text)
 	}
 	return out
 }

@@ -93,12 +93,12 @@ func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint strin
 	case err != nil:
 		return err
 	case c.Parting < 0:
-		g.say("With %s, the property %s is still violated. The change has no effect on the shortest counterexample. %s", c.Names[1], p.Name, hint)
+		g.say("With %s, the property %s is still violated. The change has no effect on the shortest counterexample. %s", c.Label(1), p.Name, hint)
 	case c.Broken[1]:
-		g.say("With %s, the property %s is still violated, although the counterexample changes from step %d onward. %s", c.Names[1], p.Name, c.Parting, hint)
+		g.say("With %s, the property %s is still violated, although the counterexample changes from step %d onward. %s", c.Label(1), p.Name, c.Parting, hint)
 	default:
 		g.say("With %s, the property %s is still violated. The change blocks the original counterexample at step %d, but another counterexample of %d steps exists. %s",
-			c.Names[1], p.Name, c.Parting, len(p.Trace.Steps), hint)
+			c.Label(1), p.Name, c.Parting, len(p.Trace.Steps), hint)
 	}
 	return nil
 }

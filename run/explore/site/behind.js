@@ -1,5 +1,6 @@
 // What stands behind a parting: the rules of the other side, to be set back or forth.
-import { chip, el } from './dom.js';
+import { chip, el, prose } from './dom.js';
+import { constantText } from './labels.js';
 
 // behindOf are the rules of the other side: its variant, and each constant that it has
 // otherwise, to be set back or forth.
@@ -47,7 +48,7 @@ export function behindOf(s) {
     ),
     answer.parting >= 0 &&
       !list.some((d) => d.parts) &&
-      el('p', {}, 'The two protocol versions behave differently because of several constants in combination.'),
+      el('p', {}, 'No single constant causes the difference between the two versions. Several of the constants below cause it together.'),
     list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
     switchList(
       list.filter((d) => !d.idle),
@@ -113,13 +114,7 @@ function switchOf(d, other, go) {
       d.parts && chip('causes the divergence', 'here'),
       d.idle && chip('no effect', 'quiet'),
     ),
-    el(
-      'p',
-      { class: 'dim', id: `${id}-doc` },
-      d.doc,
-      d.ref && ` ${d.ref}.`,
-      d.prevents && ` When set to ${d.by}: ${d.prevents}`,
-    ),
+    el('p', { class: 'dim', id: `${id}-doc` }, prose(constantText(d))),
   );
 }
 

@@ -1,7 +1,7 @@
 // What the state says of the claims: those that are broken first, the worst of them on
 // top, each with its parts as they are here.
-import { action, card, chip, el, show, weight } from './dom.js';
-import { impactLabel } from './labels.js';
+import { action, card, chip, el, prose, sentence, show, weight } from './dom.js';
+import { impactLabel, publicRefs } from './labels.js';
 
 // claimsOf is an empty panel: fill(claims, setting) shows what a state says.
 export function claimsOf(seek) {
@@ -70,8 +70,9 @@ function claimOf(claim, about, setting, open, seek) {
       ' ',
       claim.decided && claim.impact && chip(impactLabel(claim.impact), weight(claim.impact, setting.lost)),
     ),
-    about.doc && el('p', {}, about.doc, about.ref && el('span', { class: 'dim' }, ` ${about.ref}`)),
-    claim.witness && el('p', { class: 'witness' }, claim.witness),
+    el('p', {}, descriptionOf(about)),
+    claim.witness && el('p', { class: 'witness' }, witnessText(claim.witness, setting)),
+    parts.length > 0 && el('p', { class: 'dim' }, 'The property depends on these conditions:'),
     parts.length > 0 &&
       el(
         'ul',
@@ -80,7 +81,7 @@ function claimOf(claim, about, setting, open, seek) {
           el(
             'li',
             { 'data-part': String(p.holds), class: p.holds ? 'yes' : 'no' },
-            el('b', {}, p.holds ? 'true:' : 'false:'),
+            el('b', {}, p.holds ? 'True here:' : 'False here:'),
             ' ',
             p.text,
           ),
@@ -95,6 +96,11 @@ function claimOf(claim, about, setting, open, seek) {
   );
 }
 
+function descriptionOf(about) {
+  const refs = publicRefs(about.ref?.split(', ')).join(', ');
+  return [prose(about.doc), refs && el('span', { class: 'dim' }, ` See ${refs}.`)];
+}
+
 function moreOf(more, seek) {
   return el(
     'details',
@@ -107,10 +113,8 @@ function moreOf(more, seek) {
         el(
           'li',
           {},
-          el('span', { class: 'name' }, c.name),
-          ' ',
-          c.doc,
-          ' ',
+          el('strong', { class: 'name' }, c.name),
+          el('div', {}, prose(c.doc)),
           c.asked &&
             action(
               'seek',
@@ -148,10 +152,11 @@ export function alertsOf(claims, setting) {
     el(
       'p',
       { 'data-alert': worst.name },
-      el('strong', {}, impactLabel(worst.impact) || (goals.has(worst.name) ? 'reached' : 'violated')),
-      ' ',
+      el('strong', {}, goals.has(worst.name) ? 'This state reaches the goal ' : 'This state violates the property '),
       el('span', { class: 'name' }, worst.name),
-      worst.witness && `: ${worst.witness}`,
+      '. ',
+      worst.impact && [chip(impactLabel(worst.impact), weight(worst.impact, setting.lost)), ' '],
+      worst.witness && el('span', { class: 'line' }, witnessText(worst.witness, setting)),
     ),
     rest.length > 0 &&
       el(
@@ -164,4 +169,9 @@ export function alertsOf(claims, setting) {
         ]),
       ),
   );
+}
+
+// witnessText says why a property is violated. A TLA+ formula must keep its case.
+export function witnessText(witness, setting) {
+  return setting.module ? witness : sentence(witness);
 }

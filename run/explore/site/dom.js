@@ -20,7 +20,7 @@ function filled(element, attributes, children) {
     else if (name === 'checked' || name === 'selected') element[name] = Boolean(value);
     else element.setAttribute(name, value === true ? '' : String(value));
   }
-  element.append(...children.flat(3).filter((c) => c !== null && c !== undefined && c !== false && c !== ''));
+  element.append(...children.flat(Infinity).filter((c) => c !== null && c !== undefined && c !== false && c !== ''));
   return element;
 }
 
@@ -94,4 +94,15 @@ export function download(name, type, text) {
   const address = URL.createObjectURL(new Blob([text], { type }));
   el('a', { href: address, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(address), 10000);
+}
+
+// prose renders the parts of a text that are in backticks as code.
+export function prose(text) {
+  return (text || '').split(/`([^`]+)`/).map((part, i) => (i % 2 ? el('code', {}, part) : part));
+}
+
+// sentence gives a phrase a capital letter and a full stop. Names such as b1 and mc stay in lower case.
+export function sentence(text) {
+  const capitalized = text.replace(/^(?!mc\b)[a-z](?=[a-z-]*[ ,])/, (letter) => letter.toUpperCase());
+  return /[.?!]$/.test(text) ? capitalized : `${capitalized}.`;
 }

@@ -1,5 +1,5 @@
 // An exercise of a lesson: a spec editor whose content the engine runs and grades.
-import { action, el, show } from './dom.js';
+import { action, el, prose, show } from './dom.js';
 import { progressOf } from './searches.js';
 
 // exercisePage builds the editor. It stores draft and solved in the exercise, so both
@@ -36,9 +36,9 @@ export function exercisePage(app, exercise) {
 
   const reference = exercise.constants
     ? constantFinder(app, exercise.constants)
-    : exercise.reference.map((text) => el('p', {}, text));
+    : exercise.reference.map((text) => el('p', {}, prose(text)));
   return [
-    el('p', {}, exercise.task),
+    el('p', {}, prose(exercise.task)),
     el(
       'div',
       { class: 'pair exercise' },
@@ -53,7 +53,7 @@ function gradeOf(verdict, messages) {
     'div',
     { class: `alert ${verdict === 'Correct' ? 'good' : 'warn'}`, 'data-grade': verdict },
     el('strong', {}, verdict),
-    messages.map((text) => el('p', {}, text)),
+    messages.map((text) => el('p', {}, prose(text))),
   );
 }
 
@@ -71,11 +71,10 @@ function constantFinder(app, place) {
   });
   const row = (c) =>
     el(
-      'p',
-      {},
+      'div',
+      { class: 'constant' },
       el('strong', { class: 'name' }, `${c.label || c.name}: ${c.value}`),
-      ` ${c.doc}`,
-      c.kind === 'choice' && ` Values: ${c.choices.join(', ')}.`,
+      el('p', {}, prose(c.doc), c.kind === 'choice' && prose(` The allowed values are \`${c.choices.join('`, `')}\`.`)),
     );
   app.ask({ op: 'place', place }).then(
     (setting) => show(list, setting.constants.map(row)),

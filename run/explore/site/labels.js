@@ -27,10 +27,24 @@ export function impactLabel(impact) {
 
 // publicRefs omits internal codes such as R07, which only serve as search aliases.
 export function publicRefs(refs) {
-  return (refs || []).filter((ref) => !/^[RVAK]\d+[a-z]?$/.test(ref));
+  return (refs || []).filter((ref) => !/^[RVAKBCD]\d+[a-z]?$/.test(ref));
 }
 
 // turnLabel names the kind of a key event in a trace.
 export function turnLabel(kind) {
   return turnLabels.get(kind) || kind;
+}
+
+// constantText describes a constant, with its references and the benefit of its safe value.
+export function constantText(c) {
+  const benefit = c.prevents?.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase());
+  const refs = publicRefs(c.ref?.split(', ')).join(', ');
+  return [
+    c.doc,
+    c.idle && `This constant ${c.idle}.`,
+    benefit && !c.idle && `The benefit of the value \`${c.by}\` is that ${benefit}`,
+    refs && `See ${refs}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

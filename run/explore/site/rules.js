@@ -1,6 +1,7 @@
 // The rules at hand: which variant, which switches, which bounds. A change takes the same
 // course under it.
-import { action, card, chip, el, show } from './dom.js';
+import { action, card, chip, el, prose, show } from './dom.js';
+import { constantText } from './labels.js';
 
 // rulesOf is an empty panel: fill(setting) shows the constants of a place.
 export function rulesOf(change, reset) {
@@ -71,13 +72,7 @@ function ruleOf(c, change) {
     { class: `rule${c.idle ? ' idle' : ''}` },
     el('label', { for: id }, c.label || c.name, ' ', c.value !== c.default && chip(`default: ${c.default}`, 'quiet')),
     inputOf(c, id, change),
-    el(
-      'p',
-      { class: 'dim', id: `${id}-doc` },
-      c.idle ? `${c.doc} This constant ${c.idle}.` : c.doc,
-      c.ref && ` ${c.ref}.`,
-      c.prevents && !c.idle && ` When set to ${c.by}: ${c.prevents}`,
-    ),
+    el('p', { class: 'dim', id: `${id}-doc` }, prose(constantText(c))),
   );
 }
 

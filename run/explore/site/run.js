@@ -1,6 +1,6 @@
 // The first screen: a course step by step. Its parts are filled from what is known of the
 // present node of the tree; what is not known is asked for.
-import { action, announce, chip, counted, download, el, show } from './dom.js';
+import { action, announce, chip, counted, download, el, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
 import { branch, learn, newTree, prune, stepsOf, unknownFrom } from './course.js';
 import { lanesOf } from './lanes.js';
@@ -216,7 +216,7 @@ function headOf(s) {
       ...publicRefs(setting.refs).map((r) => el('span', {}, r)),
       ...Object.entries(state.place.set || {}).map(([k, v]) => chip(`${label(k)}=${v}`, 'quiet')),
     ),
-    setting.about && el('details', { class: 'about' }, el('summary', {}, 'About'), el('p', {}, setting.about)),
+    setting.about && el('details', { class: 'about' }, el('summary', {}, 'About'), el('p', {}, prose(setting.about))),
     setting.steps &&
       !state.steps.length &&
       el(
@@ -250,9 +250,10 @@ function toolsOf(s) {
 
 function toldOf(node) {
   const e = node.event;
+  const refs = publicRefs(e.ref?.split(', ')).join(', ');
   return [
     el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : 'Initial state'),
-    e.words && el('p', { class: 'words' }, e.words, e.ref && el('span', { class: 'dim' }, ` ${e.ref}`)),
+    e.words && el('p', { class: 'words' }, e.words, refs && el('span', { class: 'dim' }, ` See ${refs}.`)),
     marksOf(e),
     arrowList(e.arrows),
   ];
@@ -338,8 +339,8 @@ function saveMenu(s) {
               }
             },
           },
-          el('b', {}, f.name),
-          ` ${f.doc}`,
+          el('b', { class: 'line' }, f.name),
+          sentence(f.doc),
         ),
       ),
     ),

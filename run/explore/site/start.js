@@ -22,7 +22,7 @@ export function startScreen(app) {
     el(
       'p',
       { class: 'lead' },
-      'Take a lesson, or open a spec, which is a model with preset constants. In a spec, you can choose each step, inject faults and search for counterexamples.',
+      'Take a lesson, or open a spec, which is a model with preset constants. In a spec, you can choose each step, inject faults and search for counterexamples. A script is a spec with a fixed sequence of steps.',
     ),
     app.home.cluster &&
       el('p', {}, el('a', { href: addressOf(emptyState('cluster')) }, 'Assess the risks of my cluster')),
@@ -94,6 +94,8 @@ function groupOfSubjects(name, subjects, usual, open) {
   );
 }
 
+const kindLabels = { lesson: 'Lesson', spec: 'Spec', model: 'Model' };
+
 function subjectOf(s, usual) {
   const target =
     s.kind === 'lesson'
@@ -114,11 +116,10 @@ function subjectOf(s, usual) {
       el(
         'span',
         { class: 'sub' },
+        `${s.script ? 'Script' : kindLabels[s.kind]}: `,
         el('span', { class: 'name' }, s.name),
-        publicRefs(s.refs).map((r) => ` · ${r}`),
-        s.script && ' · script',
-        s.kind === 'lesson' && ' · lesson',
-        s.kind === 'spec' && s.model !== usual && ` · ${s.model}`,
+        s.kind === 'spec' && s.model !== usual && ` · Model: ${s.model}`,
+        publicRefs(s.refs).length > 0 && ` · See ${publicRefs(s.refs).join(', ')}`,
       ),
     ),
     s.impact && chip(impactLabel(s.impact), s.lost ? 'bad' : 'warn'),

@@ -1,6 +1,6 @@
 // What can happen next: the steps that can be taken, by participant, and those that
 // cannot, with what keeps them.
-import { action, card, el, show } from './dom.js';
+import { action, card, el, prose, show } from './dom.js';
 
 // trayOf is an empty tray: fill(at, order, take) puts choices in it.
 export function trayOf(take) {
@@ -112,24 +112,25 @@ function fillRefused(root, refused, lanes, text) {
   const hit = (r) => words.every((w) => `${r.name} ${r.doc} ${r.why} ${r.lane || ''}`.toLowerCase().includes(w));
   const found = refused.filter(hit);
   const open = new Set([...root.querySelectorAll('details[open]')].map((d) => d.dataset.laneRefused));
+  const group = ([lane, list]) =>
+    el(
+      'details',
+      { 'data-lane-refused': lane || 'all', open: words.length > 0 || open.has(lane || 'all') },
+      el('summary', {}, `${lane || 'other'} `, el('span', { class: 'dim' }, list.length)),
+      el('ul', {}, list.map(refusalOf)),
+    );
   show(root, [
-    ...byLane(found, lanes).map(([lane, list]) =>
-      el(
-        'details',
-        { 'data-lane-refused': lane || 'all', open: words.length > 0 || open.has(lane || 'all') },
-        el('summary', {}, `${lane || 'other'} `, el('span', { class: 'dim' }, list.length)),
-        el('ul', {}, list.map(refusalOf)),
-      ),
-    ),
+    refused.some((r) => r.lane) ? byLane(found, lanes).map(group) : el('ul', {}, found.map(refusalOf)),
     found.length === 0 && el('p', { class: 'dim' }, 'No disabled action matches the filter.'),
   ]);
 }
 
 function refusalOf(r) {
+  const reason = r.why?.replace(/\w+ <= \d+/g, '`$&`') || 'this action is not enabled in this state';
   return el(
     'li',
     { 'data-refused': r.name },
-    el('span', { class: 'name', title: r.doc }, r.name),
-    el('span', { class: 'why', 'data-why': true }, r.why || 'this action is not enabled in this state'),
+    el('span', { class: 'name', title: r.doc?.replaceAll('`', '') }, r.name),
+    el('span', { class: 'why', 'data-why': true }, prose(reason)),
   );
 }

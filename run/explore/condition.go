@@ -1,0 +1,36 @@
+package explore
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"mc/model"
+)
+
+// conditionText turns a condition in the notation of [model.Unmet], such as
+// "kills or mode=a|b", into a clause. It uses the displayed names, in backticks.
+func conditionText(constants []model.Constant, condition string) string {
+	var clauses []string
+	for one := range strings.SplitSeq(condition, " or ") {
+		name, least, hasLeast := strings.Cut(one, ">")
+		name, values, hasValues := strings.Cut(name, "=")
+		var c model.Constant
+		if i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name }); i >= 0 {
+			c = constants[i]
+		}
+		state := "above 0"
+		switch {
+		case hasLeast:
+			state = "above " + least
+		case hasValues:
+			state = "`" + strings.ReplaceAll(values, "|", "` or `") + "`"
+		case c.Switch:
+			state = "`on`"
+		case len(c.Choices) > 0:
+			state = "not `" + c.Choices[0] + "`"
+		}
+		clauses = append(clauses, "`"+cmp.Or(c.Alias, name)+"` is "+state)
+	}
+	return strings.Join(clauses, " or ")
+}
