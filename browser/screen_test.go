@@ -3,6 +3,7 @@ package browser
 import (
 	"fmt"
 	"net/url"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -100,4 +101,42 @@ func (p *tab) shows() string {
 		const said = (s) => [...document.querySelectorAll(s)].map((e) => e.innerText.replace(/\s+/g, " ")).join("\n");
 		return said("[data-lane]") + "\n" + said('[data-action="take"]') + "\n" + said("[data-story] li") + "\n" + said("[data-alert]") + "\n" + document.title;
 	}`)
+}
+
+// change sets the value of a form control, as if the user had entered it.
+func (p *tab) change(selector, text string) {
+	p.t.Helper()
+	value[bool](p, `(s, text) => {
+		const field = document.querySelector(s);
+		field.value = text;
+		return field.dispatchEvent(new Event("change", { bubbles: true }));
+	}`, selector, text)
+}
+
+// edges returns the position of one edge, such as "top", of each matching element.
+func (p *tab) edges(selector, edge string) []float64 {
+	p.t.Helper()
+	return value[[]float64](p, `(s, edge) => [...document.querySelectorAll(s)].map((e) => e.getBoundingClientRect()[edge])`, selector, edge)
+}
+
+// wantText checks that the visible text of the matching elements contains all the phrases.
+func (p *tab) wantText(selector string, phrases ...string) {
+	p.t.Helper()
+	got := strings.Join(p.visible(selector), "\n")
+	for _, phrase := range phrases {
+		if !strings.Contains(got, phrase) {
+			p.t.Errorf("%s does not show %q:\n%s", selector, phrase, got)
+		}
+	}
+}
+
+// refuseText checks that the matching elements show some text, but none of the phrases.
+func (p *tab) refuseText(selector string, phrases ...string) {
+	p.t.Helper()
+	got := strings.Join(p.visible(selector), "\n")
+	for _, phrase := range phrases {
+		if got == "" || strings.Contains(got, phrase) {
+			p.t.Errorf("%s must show text without %q:\n%s", selector, phrase, got)
+		}
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 )
@@ -175,6 +176,10 @@ func (s *search) record(f *Finding, h *Harm, c *counterexample) error {
 func (s *search) setTrace(f *Finding, file *traces.File, set map[string]string, takes Budgets) {
 	f.Takes, f.Events, f.Length, f.trace = takes, s.said(takes), file.States(), file
 	if s.Command != nil {
-		f.Command = s.Command(set, s.Model, f.harm.Property, f.harm.Goal)
+		aliased := map[string]string{}
+		for name, value := range set {
+			aliased[wording.Constant(s.Model, name)] = value
+		}
+		f.Command = s.Command(aliased, s.Model, f.harm.Property, f.harm.Goal)
 	}
 }

@@ -297,3 +297,22 @@ func (k *Know) firstNames() (all []string) {
 	}
 	return all
 }
+
+// Assumed returns the value that an assessment of a release uses for each omitted
+// setting. The value is empty if nothing is set. Settings that the release lacks are absent.
+func (k *Know) Assumed(release string) (map[string]string, error) {
+	s, err := k.Setup(release, nil)
+	if err != nil {
+		return nil, err
+	}
+	values := map[string]string{}
+	for i := range k.Settings {
+		switch one := &k.Settings[i]; {
+		case one == s.asked:
+			values[one.Names[0]] = one.Either[one.assumed(s.Variant)]
+		case one.Variants == nil || slices.Contains(one.Variants, s.Variant):
+			values[one.Names[0]] = s.Value(one.Names[0])
+		}
+	}
+	return values, nil
+}

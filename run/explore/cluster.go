@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/assess"
 	"mc/traces"
@@ -21,10 +22,24 @@ func (e *Engine) form() (*Form, error) {
 	if e.know == nil {
 		return nil, errNoForm
 	}
-	f := &Form{Releases: e.releases(), Settings: []FormSetting{}, Survive: e.know.Usual()}
+	f := &Form{Releases: e.releases(), Settings: []FormSetting{}, Survive: e.know.Usual(), Assumed: map[string]map[string]string{}}
 	for _, s := range e.know.Settings {
 		one := FormSetting{Name: s.Names[0], Doc: s.Ask, Default: s.Usual, Choices: slices.Sorted(maps.Keys(s.Values))}
 		f.Settings = append(f.Settings, one)
+	}
+	constants, err := e.know.Entry.Constants(nil)
+	if err != nil {
+		return nil, err
+	}
+	for _, event := range e.know.Events {
+		if i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == event.Budget }); i >= 0 {
+			f.Faults = append(f.Faults, FormFault{event.Name, constants[i].Doc, event.Usual})
+		}
+	}
+	for _, release := range f.Releases {
+		if f.Assumed[release], err = e.know.Assumed(release); err != nil {
+			return nil, err
+		}
 	}
 	return f, nil
 }
@@ -57,11 +72,23 @@ func (e *Engine) assess(ctx context.Context, q Question, progress func(Progress)
 	if err != nil {
 		return nil, err
 	}
+	e.reword(answer)
 	a := &Assessed{Answer: answer, Opens: []Opening{}}
 	for i := range answer.Found {
 		a.Opens = append(a.Opens, e.opening(answer.Found[i].Trace()))
 	}
 	return a, nil
+}
+
+// reword replaces the constant names and conditions in an answer's notes by display text.
+func (e *Engine) reword(answer *assess.Answer) {
+	answer.Setup.Said = wording.Text(e.know.Model, answer.Setup.Said)
+	constants, _ := e.know.Entry.Constants(answer.Setup.Set) // the assessment ran with these values
+	for i, note := range answer.Skipped {
+		if condition, ok := strings.CutPrefix(note.Why, "requires "); ok {
+			answer.Skipped[i].Why = "this risk exists only if the model constant " + conditionText(constants, condition)
+		}
+	}
 }
 
 // given are the settings of a cluster: those of its file, then those of the form.

@@ -304,6 +304,18 @@ type Form struct {
 	Settings []FormSetting `json:"settings"`
 	Survive  string        `json:"survive"` // what is survived if nobody says
 	Examples []Cluster     `json:"examples,omitempty"`
+	Faults   []FormFault   `json:"faults,omitempty"`
+
+	// Assumed has, for each release, the value of each setting that is left empty.
+	// It omits the settings that a release lacks.
+	Assumed map[string]map[string]string `json:"assumed"`
+}
+
+// FormFault is a kind of fault that a cluster can be asked to tolerate.
+type FormFault struct {
+	Name    string `json:"name"`
+	Doc     string `json:"doc"` // describes the bound on this fault
+	Default int    `json:"default"`
 }
 
 // FormSetting is one setting.

@@ -1,6 +1,6 @@
 // The third screen: a form about a cluster, and what can happen to it. Each story opens
 // step by step.
-import { announce, chip, counted, el, show, weight } from './dom.js';
+import { announce, chip, counted, el, prose, sentence, show, weight } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { progressOf } from './searches.js';
 import { impactLabel, publicRefs } from './labels.js';
@@ -16,6 +16,7 @@ export function clusterScreen(app) {
       e.preventDefault();
       assess(s);
     },
+    onchange: (e) => e.target.name === 'release' && showDefaults(s),
   });
   s.found = el('div', { class: 'findings' });
   s.root = el(
@@ -60,16 +61,40 @@ async function updateCluster(s, state) {
     s.app.busy(false);
   }
   show(s.fields, fieldsOf(s.form, state.cluster));
+  showDefaults(s);
   const kept = s.app.kept.assessed;
   if (kept && kept.key === JSON.stringify(state.cluster)) show(s.found, findingsOf(s, kept.answer));
   else if (!s.running) show(s.found, []);
+}
+
+// showDefaults labels each empty field with the value that mc assumes for the selected release.
+function showDefaults(s) {
+  const assumed = s.form.assumed[s.fields.elements.release.value];
+  for (const { name } of s.form.settings) {
+    const field = s.fields.elements[name];
+    const unset = name in assumed ? 'not set' : 'not available in this release';
+    const text = assumed[name] ? `assumed: ${assumed[name]}` : unset;
+    if (field.options) field.options[0].textContent = text;
+    else field.placeholder = text;
+  }
+}
+
+function faultTable(faults) {
+  const head = ['Fault', 'Default count', 'Meaning of the count'].map((text) => el('th', { scope: 'col' }, text));
+  const row = (f) => el('tr', {}, el('td', {}, f.name), el('td', {}, f.default), el('td', {}, prose(f.doc)));
+  return el(
+    'details',
+    { class: 'fault-kinds' },
+    el('summary', {}, 'Kinds of fault and their default counts'),
+    el('table', {}, el('thead', {}, el('tr', {}, head)), el('tbody', {}, faults.map(row))),
+  );
 }
 
 function fieldsOf(form, cluster) {
   const labelled = (id, label, field, doc) =>
     el(
       'div',
-      { class: 'field' },
+      { class: field.tagName === 'TEXTAREA' ? 'field wide' : 'field' },
       el('label', { for: id }, label),
       field,
       doc && el('p', { class: 'dim', id: `${id}-doc` }, doc),
@@ -86,7 +111,7 @@ function fieldsOf(form, cluster) {
         [...form.releases].reverse().map((r) => el('option', { value: r, selected: r === release }, r)),
       ),
     ),
-    form.settings.map((f) => labelled(`field-${f.name}`, f.name, fieldOf(f, settings[f.name] || ''), f.doc)),
+    form.settings.map((f) => labelled(`field-${f.name}`, f.name, fieldOf(f, settings[f.name] || ''), f.doc && sentence(f.doc))),
     labelled(
       'field-survive',
       'Faults to tolerate',
@@ -95,7 +120,7 @@ function fieldsOf(form, cluster) {
         { id: 'field-survive', 'data-field': 'survive', name: 'survive', rows: '3', placeholder: form.survive },
         cluster.survive || '',
       ),
-      `List each kind of fault and how many times it may occur. Faults that you omit keep their default counts. To rule out all omitted faults, end the list with "nothing else". The default faults are: ${form.survive}.`,
+      'List each kind of fault and how many times it may occur. Faults that you omit keep their default counts. To rule out all omitted faults, end the list with "nothing else".',
     ),
     labelled(
       'field-file',
@@ -106,7 +131,7 @@ function fieldsOf(form, cluster) {
           id: 'field-file',
           'data-field': 'file',
           name: 'file',
-          rows: '5',
+          rows: '3',
           spellcheck: 'false',
           placeholder: 'Paste the contents of server.properties',
         },
@@ -119,6 +144,7 @@ function fieldsOf(form, cluster) {
       { class: 'buttons' },
       el('button', { type: 'submit', class: 'primary', 'data-action': 'assess' }, 'Find risks'),
     ),
+    faultTable(form.faults || []),
   ];
 }
 
@@ -129,13 +155,12 @@ function fieldOf(f, value) {
     name: f.name,
     'aria-describedby': f.doc ? `field-${f.name}-doc` : null,
   };
-  const usual = f.default ? `assumed: ${f.default}` : 'not set';
   if (!f.choices || !f.choices.length)
-    return el('input', { ...common, type: 'text', value, placeholder: usual, autocomplete: 'off' });
+    return el('input', { ...common, type: 'text', value, autocomplete: 'off' });
   return el(
     'select',
     common,
-    el('option', { value: '' }, usual),
+    el('option', { value: '' }),
     f.choices.map((c) => el('option', { value: c, selected: c === value }, c)),
   );
 }
@@ -160,15 +185,18 @@ async function assess(s) {
   s.running = promise;
   s.app.go({ ...s.state, cluster });
   show(s.found, [el('div', { class: 'card' }, progress.root)]);
+  s.found.scrollIntoView({ block: 'nearest' });
   try {
     const answer = await promise;
     if (s.running !== promise) return;
     s.app.kept.assessed = { key: JSON.stringify(s.state.cluster), answer };
     show(s.found, findingsOf(s, answer));
+    s.found.scrollIntoView();
     announce(assessmentHeading(answer.answer));
   } catch (e) {
-    if (s.running === promise)
-      show(s.found, [el('p', { class: 'card error', 'data-error': true }, e.cancelled ? 'The assessment was canceled.' : e.message)]);
+    if (s.running !== promise) return;
+    show(s.found, [el('p', { class: 'card error', 'data-error': true }, e.cancelled ? 'The assessment was canceled.' : sentence(e.message))]);
+    s.found.scrollIntoView({ block: 'nearest' });
   } finally {
     if (s.running === promise) s.running = null;
   }
@@ -176,6 +204,17 @@ async function assess(s) {
 
 function assessmentHeading(answer) {
   return `${answer.expired ? 'Incomplete: ' : ''}${counted(answer.found.length, 'risk')} found within the fault limits that you entered`;
+}
+
+// clusterText lists the release and the settings that an assessment used.
+function clusterText(cluster, form) {
+  const values = { ...form.assumed[cluster.release] };
+  for (const { name, value } of cluster.settings || []) values[name] = value;
+  const settings = Object.entries(values)
+    .filter(([, value]) => value)
+    .map(([name, value]) => `\`${name}=${value}\``);
+  const mode = { kraft: ' in KRaft mode', zookeeper: ' in ZooKeeper mode' }[cluster.controller] || '';
+  return prose(`mc assessed release ${cluster.release}${mode} with these settings: ${settings.join(', ')}.`);
 }
 
 function findingsOf(s, { answer, opens }) {
@@ -186,28 +225,30 @@ function findingsOf(s, { answer, opens }) {
       'section',
       { class: 'card', 'aria-labelledby': 'heading-found' },
       el('h2', { id: 'heading-found' }, assessmentHeading(answer)),
-      el(
-        'p',
-        { class: 'meta' },
-        el('span', {}, cluster.as || cluster.release),
-        (cluster.settings || []).map((g) => el('span', { class: 'name' }, `${g.name}=${g.value}`)),
-        el('span', {}, `${answer.seconds.toFixed(1)} s`),
-      ),
+      el('p', { 'data-assessed': true }, clusterText(cluster, s.form)),
+      (cluster.warnings || []).map((warning) => el('p', { class: 'error' }, warning)),
       answer.expired && el('p', { class: 'error' }, 'The assessment is incomplete: a search stopped at a limit, so other risks may exist.'),
       answer.searches
         .filter((one) => one.faults_searched > 0)
-        .map((one) => el('p', {}, `mc searched the known scenarios and any ${counted(one.faults_searched, 'fault')} with ${one.workload}.`)),
+        .map((one) => el('p', {}, `mc tried its known failure scenarios. It also searched every combination of up to ${counted(one.faults_searched, 'fault')}, with a workload of ${one.workload}.`)),
       (answer.notes || []).map((note) => el('p', {}, note)),
       (cluster.no_part || []).map((n) => el('p', { class: 'dim' }, `${n.name}: ${n.why}`)),
+      cluster.as &&
+        el(
+          'details',
+          { class: 'dim' },
+          el('summary', {}, 'How mc models this release'),
+          el('p', {}, prose(`Release ${cluster.release} is ${cluster.as.replace(/\w+=[\w-]+/g, '`$&`')}.`)),
+        ),
     ),
     answer.found.map((f, i) => findingOf(f, opens[i], lost)),
     listOf('Risks that require more faults than you allowed', answer.beyond, (f) => findingOf(f, null, lost)),
-    listOf('Risks not checked because of a limit', answer.not_checked, (f) => el('p', {}, f.title)),
+    listOf('Risks not checked because the search reached a limit', answer.not_checked, (f) => el('p', {}, f.title)),
     listOf('Risks not found', answer.absent, (f) => el('p', {}, f.title)),
     listOf('Risks that do not apply to this configuration', answer.skipped, (n) =>
-      el('p', {}, n.name, el('span', { class: 'dim' }, `: ${n.why}`)),
+      el('p', {}, n.name, el('span', { class: 'dim line' }, prose(sentence(n.why)))),
     ),
-    listOf('Known data-loss bugs in this release that were not reproduced', answer.on_file, (name) =>
+    listOf('Known data-loss bugs in this release that this assessment did not reproduce', answer.on_file, (name) =>
       el('p', {}, el('a', { href: addressOf({ ...emptyState('run'), place: { spec: name } }) }, name)),
     ),
   ];
@@ -238,11 +279,11 @@ function findingOf(f, open, lost) {
       ' ',
       chip(f.by_design ? 'by design' : likely[f.likely] || f.likely, 'quiet'),
       ' ',
-      el('span', { class: 'dim' }, f.events || ''),
+      f.events && el('span', { class: 'dim' }, `Faults needed: ${f.events}`),
     ),
     el('h3', {}, f.title),
     el('p', {}, f.story),
-    f.shows && f.shows.length > 0 && rowOf('Symptoms', f.shows),
+    f.shows && f.shows.length > 0 && rowOf('Symptoms', f.shows.map(sentence)),
     f.closed && rowOf('Fixed in', [closedBy(f.closed)]),
     f.remedies && f.remedies.length > 0 && rowOf('Mitigations', f.remedies.map(remedyOf)),
     publicRefs(f.refs).length > 0 && rowOf('References', [publicRefs(f.refs).join(', ')]),
@@ -285,13 +326,13 @@ function closedBy(c) {
 }
 
 function remedyOf(r) {
-  const state = r.open ? 'inconclusive' : r.helps ? 'effective' : 'not effective';
+  const state = r.open ? 'inconclusive' : r.helps ? 'prevents this risk' : 'does not prevent this risk';
   return el(
     'span',
     {},
-    el('span', { class: `state ${r.helps ? 'yes' : 'no'}` }, state),
-    ' ',
     el('b', {}, r.name),
-    r.says && `: ${r.says}`,
+    ' ',
+    el('span', { class: `state ${r.helps ? 'yes' : 'no'}` }, state),
+    r.says && el('span', { class: 'line' }, sentence(r.says)),
   );
 }
