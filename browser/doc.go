@@ -21,6 +21,7 @@
 //   - data-log, data-cell, data-epoch, data-mark: a log, its records, their epochs and the
 //     high watermark
 //   - data-badge, data-arrow: membership of a set such as the ISR, and a message
+//   - data-variable: a variable of a TLA+ module
 //   - data-fault: an action that injects a fault
 //   - data-refused, data-why: a disabled action and the reason
 //   - data-story, data-step, data-future: the trace, its steps and undone steps

@@ -77,3 +77,19 @@ func TestFirstView(t *testing.T) {
 	}
 	p.quiet(h)
 }
+
+// TestSearchResults checks that results use the words of the step buttons and state each count once.
+func TestSearchResults(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "run", spec(lossSpec))
+	p.click(`[data-action="seek"]`, "Find data loss")
+	p.until("a trace is found", `() => document.querySelector('[data-sought="found"]')`)
+	p.wantText("[data-way-step]", "b2 truncates to its stale HW 0")
+	p.refuseText("[data-way-step]", "Learn b2")
+	p.click(`[data-action="check"]`, "")
+	p.until("the check is done", `() => document.querySelector("[data-checked]")`)
+	if got := p.visible("[data-checked]")[0]; strings.Count(strings.ToLower(got), "distinct") != 1 {
+		t.Errorf("got %q, want the number of distinct states once", got)
+	}
+	p.quiet(h)
+}

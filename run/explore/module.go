@@ -3,6 +3,7 @@ package explore
 import (
 	"maps"
 
+	"mc/model"
 	"mc/run/specfile"
 	"mc/traces"
 )
@@ -24,12 +25,21 @@ func (e *Engine) moduleTrace(f *traces.File) (*Opening, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.Lock()
-	defer p.Unlock()
-	if o.Place.Start, err = p.session.StartOf(f); err != nil {
-		return nil, err
-	}
-	o.Steps, err = p.session.Course(f)
+	o.Place.Start, o.Steps, err = p.locate(f)
 	o.At = len(o.Steps)
 	return o, err
+}
+
+// isModule reports whether the model is a TLA+ module.
+func (p *place) isModule() bool { return specfile.IsModule(p.spec.Model) }
+
+// witness says why a property is violated at the end of the session's trace. Only a
+// recorded trace names the false conjunct of a TLA+ invariant; other models keep plain.
+func (p *place) witness(property, plain string) string {
+	if p.isModule() && plain != "" {
+		if f, err := p.session.File(traces.Meta{Property: property, Verdict: model.Violated}); err == nil {
+			return f.Property.Witness
+		}
+	}
+	return plain
 }

@@ -125,6 +125,17 @@ func (p *place) course(f *traces.File) ([]string, error) {
 	return p.session.Course(f)
 }
 
+// locate returns the initial state and the steps of a trace of the place's model.
+func (p *place) locate(f *traces.File) (start int, steps []string, err error) {
+	p.Lock()
+	defer p.Unlock()
+	if start, err = p.session.StartOf(f); err != nil {
+		return 0, nil, err
+	}
+	steps, err = p.session.Course(f)
+	return max(start, 0), steps, err
+}
+
 // goal reports whether a claim is decided by being reached.
 func goal(c registry.Property) bool {
 	return slices.ContainsFunc(model.Kinds(), func(k model.Kind) bool { return k.String() == c.Kind && k.IsGoal() })

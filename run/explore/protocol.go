@@ -128,6 +128,7 @@ type Setting struct {
 	Lost     []string   `json:"lost,omitempty"`    // the impacts in which something is gone
 	Against  string     `json:"against,omitempty"` // the variant, or KEY=VALUE, to compare with at first
 	Check    []string   `json:"check,omitempty"`   // the properties that the spec names
+	Module   bool       `json:"module,omitempty"`  // the model is a TLA+ module
 }
 
 // Impact is a kind of consequence that a broken claim has.
@@ -236,7 +237,8 @@ type Sought struct {
 	Claim   string   `json:"claim,omitempty"`
 	Impact  string   `json:"impact,omitempty"`
 	Witness string   `json:"witness,omitempty"`
-	Steps   []string `json:"steps"` // from the present state on
+	Steps   []string `json:"steps"`            // from the present state on
+	Titles  []string `json:"titles,omitempty"` // of the steps, as Choice has them
 	Whole   bool     `json:"whole"`
 	States  uint64   `json:"states"`
 	Depth   int      `json:"depth"`
@@ -295,7 +297,8 @@ type ClaimResult struct {
 	Verdict string   `json:"verdict"`
 	Impact  string   `json:"impact,omitempty"`
 	Witness string   `json:"witness,omitempty"`
-	Steps   []string `json:"steps,omitempty"` // from the start of the place
+	Steps   []string `json:"steps,omitempty"` // from the initial state Start
+	Start   int      `json:"start,omitempty"` // as in Place
 }
 
 // Form is what a cluster can be asked about, in the names that its operators use.

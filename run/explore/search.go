@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -41,7 +42,26 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 	s := &Sought{Found: way.Property != "", Claim: way.Property, Impact: p.impact(way.Property), Witness: way.Witness, Steps: append([]string{}, way.Names...),
 		Whole: way.Result.Whole, States: way.Result.States, Depth: way.Result.Depth, Seconds: way.Result.Seconds}
 	s.Says = s.sentence(names, p.outcome(cmp.Or(s.Claim, names[0])))
-	return s, nil
+	return s, p.describe(s, q.Steps)
+}
+
+// describe adds the step titles and the full witness to a trace that was found after the steps from.
+func (p *place) describe(s *Sought, from []string) error {
+	p.Lock()
+	defer p.Unlock()
+	if err := p.session.Follow(from); err != nil {
+		return err
+	}
+	for _, name := range s.Steps {
+		enabled := p.session.Enabled()
+		i := slices.IndexFunc(enabled, func(e registry.Enabled) bool { return e.Name == name })
+		if err := p.session.Take(i); err != nil {
+			return err
+		}
+		s.Titles = append(s.Titles, p.distinctTitle(enabled[i], enabled))
+	}
+	s.Witness = p.witness(s.Claim, s.Witness)
+	return nil
 }
 
 // prepare goes to the end of a course, and says what is so there already.
@@ -61,7 +81,7 @@ func (p *place) prepare(steps, names []string) (func(context.Context, explorer.O
 			return nil, nil, err
 		}
 		if judged.Decided {
-			return nil, &Sought{Found: true, Claim: name, Impact: p.impact(name), Witness: judged.Witness, Steps: []string{},
+			return nil, &Sought{Found: true, Claim: name, Impact: p.impact(name), Witness: p.witness(name, judged.Witness), Steps: []string{},
 				Says: fmt.Sprintf("The property %s is already %s in this state.", name, p.outcome(name))}, nil
 		}
 	}
@@ -122,9 +142,9 @@ func (s *Sought) sentence(names []string, outcome string) string {
 	case s.Found:
 		return fmt.Sprintf("The property %s is %s after %s. No shorter trace exists. The search explored %s.", s.Claim, outcome, counted(len(s.Steps), "step"), counted(int(s.States), "state"))
 	case s.Whole:
-		return fmt.Sprintf("No trace exists in which %s is %s. The search explored all %d states that are reachable from the current state within the model's bounds.", claims, outcome, s.States)
+		return fmt.Sprintf("No trace exists in which %s is %s. The search explored every state that is reachable from the current state within the model's bounds (%s).", claims, outcome, counted(int(s.States), "state"))
 	}
-	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %d states, up to %d steps from the current state, without finding the requested trace.", s.States, s.Depth)
+	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %s, up to %d steps from the current state, without finding the requested trace.", counted(int(s.States), "state"), s.Depth)
 }
 
 // check explores the whole space of a place.
@@ -153,7 +173,7 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 	for _, r := range out.Properties {
 		one := ClaimResult{Name: r.Name, Verdict: string(r.Verdict), Impact: r.Impact, Witness: r.Witness}
 		if r.Trace != nil && r.Trace.Loop == nil {
-			if one.Steps, err = p.course(r.Trace); err != nil {
+			if one.Start, one.Steps, err = p.locate(r.Trace); err != nil {
 				return nil, err
 			}
 		}
@@ -174,14 +194,17 @@ func (c *Checked) sentence() string {
 	if !c.Whole {
 		space = "The search stopped at a limit and is incomplete"
 	}
-	return fmt.Sprintf("Properties violated: %d of %d. %s. It generated %d states, of which %d were distinct, and reached search depth %d.",
-		broken, len(c.Properties), space, c.Generated, c.States, c.Depth)
+	return fmt.Sprintf("%s. Properties violated: %d of %d.", space, broken, len(c.Properties))
 }
 
-// counted is a number of things: "1 step", "9 steps".
+// counted is a number of things: "1 step", "8,442 states".
 func counted(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}
-	return fmt.Sprintf("%d %ss", n, noun)
+	digits := strconv.Itoa(n)
+	for i := len(digits) - 3; i > 0; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	return digits + " " + noun + "s"
 }

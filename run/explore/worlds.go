@@ -2,6 +2,7 @@ package explore
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -14,6 +15,9 @@ import (
 
 // worlds takes a course to other rules.
 func (e *Engine) worlds(p *place, q Question) (*Worlds, error) {
+	if p.isModule() {
+		return nil, errors.New("mc cannot compare versions of a TLA+ module; change its constants on the \"Step by step\" screen instead")
+	}
 	there, err := e.at(q.Other)
 	if err != nil {
 		return nil, err

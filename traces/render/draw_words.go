@@ -120,6 +120,8 @@ func (d *drawing) changed(b band, before, after model.View, c column, told strin
 		switch {
 		case x.Field == told && told != "":
 		case b.log && (!d.timeline || !d.decides[x.Field] || drawn(x, was, is)):
+		case x.What == traces.ValueChanged && d.timeline && c.to == 0: // Columns are only as wide as the changes.
+			out = append(out, d.tags("", term.Clip(x.Formula(), 3*d.chars(10.5)))...)
 		case x.What == traces.ValueChanged && d.timeline: // The page shows the whole formula below the timeline.
 			out = append(out, tag{"", term.Clip(x.Formula(), d.chars(10.5))})
 		default:

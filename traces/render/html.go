@@ -42,6 +42,7 @@ type page struct {
 	WrongLabel, EndLabel, Replay                         string
 	Last, Width, Height, Names                           int
 	Logs, Acks, Kept                                     bool          // there is something to explain the pictures of
+	Module                                               bool          // the trace is of a TLA+ module
 	Lanes                                                template.HTML // their names, beside the steps
 	Bands                                                template.HTML // the lanes where steps are folded
 	Chapters                                             []pageChapter
@@ -164,7 +165,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Last: len(f.Steps), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d.width),
-		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
+		Module: f.Source != nil, Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
 		CSS: template.CSS(pageStyle(d)), JS: template.JS(pageJS), Hatch: template.HTML(hatch),
 	}
 	if p.Name == "" {

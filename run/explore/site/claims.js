@@ -70,7 +70,7 @@ function claimOf(claim, about, setting, open, seek) {
       ' ',
       claim.decided && claim.impact && chip(impactLabel(claim.impact), weight(claim.impact, setting.lost)),
     ),
-    el('p', {}, descriptionOf(about)),
+    el('p', {}, descriptionOf(about, setting)),
     claim.witness && el('p', { class: 'witness' }, witnessText(claim.witness, setting)),
     parts.length > 0 && el('p', { class: 'dim' }, 'The property depends on these conditions:'),
     parts.length > 0 &&
@@ -96,7 +96,8 @@ function claimOf(claim, about, setting, open, seek) {
   );
 }
 
-function descriptionOf(about) {
+function descriptionOf(about, setting) {
+  if (setting.module && about.ref) return `This property is defined at ${about.ref}.`;
   const refs = publicRefs(about.ref?.split(', ')).join(', ');
   return [prose(about.doc), refs && el('span', { class: 'dim' }, ` See ${refs}.`)];
 }

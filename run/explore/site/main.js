@@ -14,6 +14,7 @@ const makers = { start: startScreen, run: runScreen, worlds: worldsScreen, clust
 export async function begin() {
   const main = document.getElementById('screen');
   const app = { carrier: openCarrier(), state: emptyState('start'), home: null, kept: {}, go, ask, busy };
+  app.redrawBar = () => bar(app);
   let shown = null;
   let waits = 0;
   theme(localStorageOr(''));
@@ -115,6 +116,7 @@ function bar(app) {
   if (has) app.kept.run = state;
   if (state.screen === 'lesson') app.kept.lesson = state;
   const kept = app.kept.run;
+  const setting = kept && app.kept.settings?.get(placeKey(kept.place)); // undefined while it loads
   const link = (name, text, to) => to && el('a', { href: addressOf(to), 'aria-current': here(name) }, text);
   document
     .getElementById('top')
@@ -126,11 +128,13 @@ function bar(app) {
         link('start', 'Home', emptyState('start')),
         link('lesson', 'Lesson', app.kept.lesson),
         link('run', 'Step by step', kept && { ...kept, screen: 'run' }),
-        link('worlds', 'Compare versions', kept && hasRules(app, kept) && { ...kept, screen: 'worlds' }),
+        link('worlds', 'Compare versions', kept && !setting?.module && setting?.constants.length !== 0 && { ...kept, screen: 'worlds' }),
         link(
           'cluster',
           'My cluster',
-          app.home.cluster && (state.screen === 'cluster' ? state : app.kept.cluster || emptyState('cluster')),
+          app.home.cluster &&
+            !(has && setting?.module) &&
+            (state.screen === 'cluster' ? state : app.kept.cluster || emptyState('cluster')),
         ),
       ),
       action(
@@ -140,12 +144,6 @@ function bar(app) {
       ),
     );
   if (state.screen === 'cluster') app.kept.cluster = state;
-}
-
-// hasRules reports whether a place has rules that can be otherwise, as far as is known.
-function hasRules(app, state) {
-  const setting = app.kept.settings && app.kept.settings.get(placeKey(state.place));
-  return !setting || setting.constants.length > 0;
 }
 
 function next() {

@@ -17,7 +17,8 @@ export function rulesOf(change, reset) {
         [
           variantOf(setting, change),
           changed && action('reset-rules', { onclick: reset }, 'Reset the constants'),
-          ...groupsOfRules(setting).map(
+          setting.module && moduleConstants(setting, change),
+          ...(setting.module ? [] : groupsOfRules(setting)).map(
             ([name, list, isOpen]) =>
               list.length > 0 &&
               el(
@@ -36,6 +37,30 @@ export function rulesOf(change, reset) {
       );
     },
   };
+}
+
+// moduleConstants are text fields, because a TLA+ constant can have any value.
+function moduleConstants(setting, change) {
+  const field = (c) =>
+    el(
+      'div',
+      { class: 'rule text' },
+      el('label', { for: `rule-${c.name}`, title: c.ref }, c.name),
+      el('input', {
+        type: 'text',
+        id: `rule-${c.name}`,
+        class: 'name',
+        'data-constant': c.name,
+        spellcheck: 'false',
+        required: true,
+        value: c.value,
+        onchange: (e) => e.target.reportValidity() && change(c.name, e.target.value.trim()),
+      }),
+    );
+  return [
+    el('p', { class: 'dim' }, 'To change a constant, type a value as in a .cfg file and press Enter.'),
+    setting.constants.map(field),
+  ];
 }
 
 function groupsOfRules(setting) {

@@ -1,9 +1,10 @@
 // The first screen: a course step by step. Its parts are filled from what is known of the
 // present node of the tree; what is not known is asked for.
-import { action, announce, chip, counted, download, el, prose, sentence, show } from './dom.js';
+import { action, announce, chip, counted, download, el, number, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
 import { branch, learn, newTree, prune, stepsOf, unknownFrom } from './course.js';
 import { lanesOf } from './lanes.js';
+import { variablesOf } from './variables.js';
 import { arrowList, drawArrows } from './arrows.js';
 import { trayOf } from './tray.js';
 import { marksOf, storyOf, treeOf } from './story.js';
@@ -61,7 +62,8 @@ export function runScreen(app) {
 
 // parts makes the empty screen.
 function parts(s) {
-  const goTo = (steps, at) => s.app.go({ ...s.state, steps, at });
+  const goTo = (steps, at, start = s.state.place.start) =>
+    s.app.go({ ...s.state, place: { ...s.state.place, start }, steps, at });
   s.go = goTo;
   s.take = (name) => {
     const same = s.state.steps[s.at] === name && !s.halt;
@@ -186,17 +188,21 @@ function render(s) {
   show(s.head, headOf(s));
   show(s.tools, toolsOf(s), '#heading-tray');
   show(s.alert, [s.halt && haltOf(s), alertsOf(node.at.claims, setting)]);
-  show(s.told, toldOf(node));
+  show(s.told, toldOf(node, setting));
   const names = (node.event.view.lanes || []).map((l) => l.name);
   const before = node.parent && node.parent.event && node.parent.event.view;
-  show(s.stage, lanesOf(node.event, before, { stricken: strickenOf(node.at.claims, setting, names) }));
+  const stricken = strickenOf(node.at.claims, setting, names);
+  show(s.stage, setting.module ? [variablesOf(node.event)] : lanesOf(node.event, before, { stricken }));
   drawArrows(s.stage, node.event.arrows);
   s.tray.fill(node.at, names);
   s.story.fill(node, whole);
   s.glance.fill(node, whole);
   s.tries.fill(s.tree, node);
   s.claims.fill(node.at.claims, setting);
-  if (s.ruled !== setting) s.rules.fill(setting, Boolean(state.place.set && Object.keys(state.place.set).length));
+  if (s.ruled !== setting) {
+    s.rules.fill(setting, Boolean(state.place.set && Object.keys(state.place.set).length));
+    s.app.redrawBar();
+  }
   s.ruled = setting;
   s.searches.follow();
   announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : 'Initial state');
@@ -205,14 +211,15 @@ function render(s) {
 function headOf(s) {
   const { setting, state } = s;
   const variant = setting.constants.find((c) => c.name === setting.variant);
-  const label = (name) => setting.constants.find((c) => c.name === name)?.label || name;
+  const label = (key) => setting.constants.find((c) => c.name === key)?.label || key;
+  const name = (!setting.module && state.place.spec) || setting.model;
   return [
     el('h1', {}, setting.title),
     el(
       'p',
       { class: 'meta' },
-      el('span', { class: 'name' }, state.place.spec || setting.model),
-      variant && el('span', {}, variant.value),
+      el('span', {}, setting.module ? 'TLA+ module: ' : state.place.spec ? 'Spec: ' : 'Model: ', el('span', { class: 'name' }, name)),
+      variant && el('span', {}, `Version: ${variant.value}`),
       ...publicRefs(setting.refs).map((r) => el('span', {}, r)),
       ...Object.entries(state.place.set || {}).map(([k, v]) => chip(`${label(k)}=${v}`, 'quiet')),
     ),
@@ -233,27 +240,54 @@ function headOf(s) {
 function toolsOf(s) {
   const { state, setting } = s;
   const more = !s.halt && s.at < state.steps.length;
-  const lost = setting.lost || [];
+  const target = searchTarget(setting);
   return [
     action('undo', { disabled: s.at === 0, title: 'Undo (Backspace)', onclick: () => undo(s) }, '← Undo'),
     action('redo', { disabled: !more, title: 'Redo (Shift+Backspace)', onclick: () => redo(s) }, 'Redo →'),
     action('restart', { disabled: s.at === 0, onclick: () => s.go(state.steps, 0) }, 'Go to the initial state'),
-    lost.length > 0 &&
-      action('seek', { class: 'primary', onclick: () => seek(s, null) }, 'Find data loss from this state'),
+    setting.starts > 1 && startChooser(s),
+    target && action('seek', { class: 'primary', onclick: () => seek(s, null) }, `Find ${target} from this state`),
     !setting.steps && action('check', { onclick: () => check(s) }, 'Check all states'),
     setting.constants.length > 0 &&
+      !setting.module &&
       action('worlds', { onclick: () => s.app.go({ ...state, screen: 'worlds', at: s.at }) }, 'Compare versions'),
     saveMenu(s),
     action('copy', { onclick: (e) => copy(e.currentTarget) }, 'Copy link'),
   ];
 }
 
-function toldOf(node) {
+// searchTarget names what the main search button looks for, or returns '' if there is nothing.
+function searchTarget(setting) {
+  if (setting.lost?.length) return 'data loss';
+  return !setting.impacts.length && setting.claims.some((c) => !c.goal && !c.asked) ? 'a violation' : '';
+}
+
+// startChooser begins a new trace in one of several initial states, which users count from 1.
+function startChooser(s) {
+  return el(
+    'label',
+    { class: 'start-chooser' },
+    'Initial state ',
+    el('input', {
+      type: 'number',
+      'data-field': 'start',
+      required: true,
+      min: 1,
+      max: s.setting.starts,
+      value: (s.state.place.start || 0) + 1,
+      onchange: (e) => e.target.reportValidity() && s.go([], 0, e.target.valueAsNumber - 1),
+    }),
+    ` of ${number(s.setting.starts)}`,
+  );
+}
+
+function toldOf(node, setting) {
   const e = node.event;
   const refs = publicRefs(e.ref?.split(', ')).join(', ');
   return [
     el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : 'Initial state'),
     e.words && el('p', { class: 'words' }, e.words, refs && el('span', { class: 'dim' }, ` See ${refs}.`)),
+    setting.module && e.ref && el('p', { class: 'dim' }, `This action is defined at ${e.ref}.`),
     marksOf(e),
     arrowList(e.arrows),
   ];
@@ -302,7 +336,7 @@ function seek(s, properties) {
   else question.impacts = s.setting.lost;
   s.searches.start(
     question,
-    properties ? `Shortest trace for ${properties.join(', ')}` : 'Shortest trace to data loss',
+    properties ? `Shortest trace for ${properties.join(', ')}` : `Shortest trace to ${searchTarget(s.setting)}`,
     s.setting,
   );
 }
@@ -312,6 +346,7 @@ function check(s) {
 }
 
 function saveMenu(s) {
+  const formats = (s.app.home.formats || []).filter((f) => !(s.setting.module && f.name === 'script'));
   const menu = el(
     'details',
     { class: 'menu' },
@@ -319,7 +354,7 @@ function saveMenu(s) {
     el(
       'div',
       { class: 'menu-items' },
-      (s.app.home.formats || []).map((f) =>
+      formats.map((f) =>
         action(
           'save',
           {

@@ -1,10 +1,12 @@
 // Searches from where the course stands: the shortest way to trouble, and the whole space.
 // One at a time; what it finds is offered as steps.
 import { action, announce, card, chip, counted, el, number, show, weight } from './dom.js';
+import { witnessText } from './claims.js';
 import { impactLabel } from './labels.js';
 
 // searchesOf is an empty panel: start(question, title) asks, and offers what is found.
-// take(steps, at) goes to a course; here() is the course at which the page is.
+// take(steps, at, start) goes to a course, optionally from another initial state;
+// here() is the course at which the page is.
 export function searchesOf(ask, take, here) {
   const body = el('div', {});
   const root = card('search', 'Search', { hidden: true }, body);
@@ -107,7 +109,7 @@ function soughtOf({ answer, from, setting }, now, take, drop) {
       'div',
       { 'data-sought': 'found' },
       el('p', {}, answer.impact && [chip(impactLabel(answer.impact), weight(answer.impact, setting.lost)), ' '], answer.says),
-      answer.witness && el('p', { class: 'witness' }, answer.witness),
+      answer.witness && el('p', { class: 'witness' }, witnessText(answer.witness, setting)),
       answer.steps.length > 0 && [
         el(
           'p',
@@ -133,7 +135,7 @@ function soughtOf({ answer, from, setting }, now, take, drop) {
             el(
               'li',
               { 'data-way-step': i + 1, 'data-name': name, class: i < taken ? 'taken' : '' },
-              name,
+              answer.titles[i],
               i < taken && el('span', { class: 'dim' }, ' (taken)'),
             ),
           ),
@@ -159,11 +161,11 @@ function checkedOf(answer, setting, take, drop) {
         'p',
         { class: 'figures' },
         [
-          ['distinct states', answer.states],
-          ['states generated', answer.generated],
-          ['steps deep', answer.depth],
-        ].map(([what, n]) => el('span', {}, el('b', {}, number(n)), ` ${what}`)),
-        el('span', {}, el('b', {}, `${answer.seconds.toFixed(1)} s`)),
+          ['Distinct states', number(answer.states)],
+          ['States generated', number(answer.generated)],
+          ['Search depth', number(answer.depth)],
+          ['Time', `${answer.seconds.toFixed(1)} s`],
+        ].map(([what, value]) => el('span', {}, `${what}: `, el('b', {}, value))),
       ),
       el('p', {}, answer.says),
       el(
@@ -175,13 +177,13 @@ function checkedOf(answer, setting, take, drop) {
             { 'data-result': r.name, 'data-verdict': r.verdict },
             el('span', { class: `state ${r.verdict === 'violated' ? 'no' : 'yes'}` }, r.verdict),
             ' ',
-            el('span', { class: 'name' }, r.name),
+            el('span', { class: 'name' }, r.name === 'deadlock' ? 'no deadlock' : r.name),
             ' ',
             bad.includes(r.verdict) && r.impact && chip(impactLabel(r.impact), weight(r.impact, setting.lost)),
             r.steps &&
               action(
                 'show-result',
-                { 'data-name': r.name, onclick: () => take(r.steps, r.steps.length) },
+                { 'data-name': r.name, onclick: () => take(r.steps, r.steps.length, r.start || 0) },
                 `Show the ${r.steps.length}-step trace`,
               ),
           ),
