@@ -22,6 +22,7 @@
 //     high watermark
 //   - data-badge, data-arrow: membership of a set such as the ISR, and a message
 //   - data-variable: a variable of a TLA+ module
+//   - data-legend, data-gone: a diagram's legend, and a record that the step deleted
 //   - data-fault: an action that injects a fault
 //   - data-refused, data-why: a disabled action and the reason
 //   - data-story, data-step, data-future: the trace, its steps and undone steps

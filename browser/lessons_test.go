@@ -70,7 +70,7 @@ func TestLessons(t *testing.T) {
 			diagrams  []string
 			solutions []solution
 		}{
-			{"kip-101", 3, []string{"epoch cache 0:0", "b2 → b1 OffsetsForLeaderEpoch"}, []solution{
+			{"kip-101", 3, []string{"epoch cache 0:0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
 				replaceEach("__", "3", "2", "3", "2"),
 				addSteps("fetch: b2", "elect: b2", "elect: b1", "learn: b2", "elect: b2", "learn: b2")}},
 			{"kip-497", 3, []string{"maximal ISR {b1, b2}", "pending ISR change", "AlterPartition"}, []solution{
@@ -145,4 +145,50 @@ func TestLessonAddress(t *testing.T) {
 		t.Errorf("got %q, want an error", got)
 	}
 	p.quiet(h)
+}
+
+// TestLessonNotation checks that diagrams match their legend, attribute each role and line
+// up in a comparison, and that help text and disabled buttons look as they should.
+func TestLessonNotation(t *testing.T) {
+	h := explore(t)
+	page := func(lesson, n string) url.Values { return url.Values{"lesson": {lesson}, "page": {n}} }
+	p := laptop(t, h, "lesson", page("kip-101", "3"))
+	p.wantText("[data-gone]", "×")
+	p.wantText("[data-legend]", "×", "▸")
+
+	p.to(h, "lesson", page("words", "1"))
+	p.wantText("[data-diagram]", "last known LEO of b2")
+	p.wantText("[data-legend]", "high watermark")
+
+	p.to(h, "lesson", page("kip-966", "7"))
+	p.wantText(`[data-lane="b3"]`, "own view: follower of b1 e0 controller's view: leader")
+	p.wantAligned("[data-lane]")
+	p.to(h, "worlds", spec("lesson-kip-966"))
+	p.click(`[data-action="schedule"]`, "")
+	p.until("the comparison is shown", `() => document.querySelector("[data-differences]")`)
+	p.wantAligned("[data-lane]")
+
+	for _, exercise := range []url.Values{page("kip-101", "9"), page("kip-966", "10")} {
+		p.to(h, "lesson", exercise)
+		p.refuseText("[data-page]", "`", "docs/")
+	}
+
+	p.to(h, "lesson", page("kip-101", "1"))
+	const color = `() => getComputedStyle(document.querySelector('[data-action="next"]')).color`
+	enabled := value[string](p, color)
+	p.to(h, "lesson", page("kip-101", "99"))
+	if disabled := value[string](p, color); disabled == enabled {
+		t.Errorf("the Next button has the color %s whether or not it is enabled", disabled)
+	}
+	p.quiet(h)
+}
+
+// wantAligned checks that the first and second halves of the matching elements are at the same heights.
+func (p *tab) wantAligned(selector string) {
+	p.t.Helper()
+	tops, bottoms := p.edges(selector, "top"), p.edges(selector, "bottom")
+	half := len(tops) / 2
+	if half == 0 || !slices.Equal(tops[:half], tops[half:]) || !slices.Equal(bottoms[:half], bottoms[half:]) {
+		p.t.Errorf("%s does not line up: tops %v, bottoms %v", selector, tops, bottoms)
+	}
 }

@@ -20,10 +20,11 @@ type lessonPage struct {
 }
 
 type lessonTerm struct {
-	Name     string   `json:"name"`
-	Sentence string   `json:"definition"`
-	Says     string   `json:"caption,omitempty"`
-	Picture  []string `json:"picture,omitempty"`
+	Name     string          `json:"name"`
+	Sentence string          `json:"definition"`
+	Says     string          `json:"caption,omitempty"`
+	Picture  []string        `json:"picture,omitempty"`
+	Diagram  *lesson.Diagram `json:"diagram,omitempty"`
 }
 
 type lessonStep struct {

@@ -27,6 +27,7 @@ type Told struct {
 type Word struct {
 	Name, Sentence, Says string
 	Picture              []string
+	Diagram              *Diagram // the data of Picture
 }
 
 // Part is a scene with what its run shows.
@@ -125,6 +126,7 @@ func (b *Book) word(name string, drawn bool, width int) (w Word, err error) {
 		return w, err
 	}
 	w.Says, w.Picture = term.Picture.Says, lines(out.String())
+	w.Diagram = termDiagram(f, term.Picture.Fields)
 	return w, nil
 }
 

@@ -37,6 +37,24 @@ func (l *Lesson) diagram(f *traces.File, step int) Diagram {
 	return l.transition(fmt.Sprintf("After step %d", step), f.Frame(step-1).View, f.Frame(step).View, &f.Steps[step-1])
 }
 
+// termDiagram shows the last state of f. Like [tell.Scene], it shows the fields that are
+// named or that begin with one of the names.
+func termDiagram(f *traces.File, names []string) *Diagram {
+	selection := Lesson{Show: []Field{}}
+	for _, lane := range f.Last().View.Lanes {
+		for _, field := range lane.Fields {
+			if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(field.Name+" ", name+" ") }) {
+				selection.Show = append(selection.Show, Field{Name: field.Name, Lane: lane.Name})
+			}
+		}
+	}
+	d := selection.diagram(f, len(f.Steps))
+	if len(f.Steps) > 0 {
+		d.Caption, d.Arrows = "Example: the state after "+f.Title(len(f.Steps)), nil
+	}
+	return &d
+}
+
 // diagrams shows both sides of a comparison after a step.
 func (l *Lesson) diagrams(c *traces.Comparison, step int, labels []string) []Diagram {
 	own, pair := l.diagram(c.File, step), &c.Pairs[step]

@@ -12,8 +12,8 @@ export function arrowList(arrows) {
       el(
         'li',
         { 'data-arrow': `${a.from} ${a.to}` },
-        el('strong', {}, `${a.from} → ${a.to}`),
-        a.text && ` ${a.text}`,
+        el('strong', {}, `Message from ${a.from} to ${a.to}`),
+        a.text && `: ${a.text}`,
       ),
     ),
   );

@@ -20,6 +20,12 @@ const turnLabels = new Map([
   ['failure', 'fault'],
 ]);
 
+const fieldLabels = new Map([
+  ['epochs', 'epoch cache'],
+  ['in flight', 'response in flight'],
+  ['pending', 'pending ISR change'],
+]);
+
 // impactLabel describes the consequence of a violation.
 export function impactLabel(impact) {
   return impactLabels.get(impact) || impact;
@@ -28,6 +34,11 @@ export function impactLabel(impact) {
 // publicRefs omits internal codes such as R07, which only serve as search aliases.
 export function publicRefs(refs) {
   return (refs || []).filter((ref) => !/^[RVAKBCD]\d+[a-z]?$/.test(ref));
+}
+
+// fieldLabel names a field of a replica. A leader's "LEO of b2" is only what b2 last reported.
+export function fieldLabel(name) {
+  return fieldLabels.get(name) || name.replace(/^LEO of /, 'last known LEO of ');
 }
 
 // turnLabel names the kind of a key event in a trace.

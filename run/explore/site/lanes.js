@@ -1,6 +1,7 @@
 // A state as lanes, one for each participant: its log, its badges, its fields, and what
 // the last step changed in them.
 import { el } from './dom.js';
+import { fieldLabel } from './labels.js';
 
 // lanesOf draws the view of an event. Before is the view that was there before, if the
 // changes are to be seen; worlds draws small ones.
@@ -12,7 +13,7 @@ export function lanesOf(event, before, options) {
   const list = el(
     'ol',
     { class: `lanes${lanes.length < 2 ? ' alone' : ''}`, 'aria-label': (options && options.label) || 'Participants' },
-    lanes.map((lane) => laneOf(lane, was.get(lane.name), changesOf(event, lane.name), sets.get(lane.name) || [])),
+    lanes.map((lane) => laneOf(lane, was.get(lane.name), changesOf(event, lane.name), sets.get(lane.name) || [], sets.size > 0)),
   );
   const stricken = (options && options.stricken) || [];
   [...list.children].forEach((lane) => lane.toggleAttribute('data-stricken', stricken.includes(lane.dataset.lane)));
@@ -24,6 +25,29 @@ export function lanesOf(event, before, options) {
       view.picture.join('\n'),
     );
   return [picture, list];
+}
+
+// legendOf explains the notation of a view that has logs.
+export function legendOf(view) {
+  if (!(view.lanes || []).some((lane) => lane.log)) return null;
+  return el(
+    'p',
+    { class: 'legend', 'data-legend': true },
+    'Each colored box is a record, and @e0 means that the record was written in leader epoch 0. ',
+    'The vertical bar marks the high watermark (HW), and LEO is the log end offset. ',
+    'The mark ▸ points to a participant that the step changed, and × marks a record that the step deleted. ',
+    "A broker's own view of its role can lag behind the controller's view.",
+  );
+}
+
+// aligned places diagrams side by side on shared grid rows, so that their lanes line up.
+export function aligned(diagrams) {
+  const rows = Math.max(...diagrams.map((d) => d.querySelectorAll('.lane, .picture').length)) + 2;
+  for (const diagram of diagrams) {
+    diagram.classList.add('aligned');
+    diagram.style.gridRow = `span ${rows}`;
+  }
+  return diagrams;
 }
 
 function changesOf(event, lane) {
@@ -45,8 +69,12 @@ function membership(lanes) {
   return found;
 }
 
-function laneOf(lane, was, changes, sets) {
+// laneOf draws one participant. If others have a view of the participants, each badge says whose view it is.
+function laneOf(lane, was, changes, sets, attributed) {
   const role = changes.get('role');
+  const view = (whose, badges) => el('div', { class: 'view' }, whose && el('span', { class: 'whose' }, `${whose} view: `), badges);
+  const badge = (s) => el('span', { class: 'badge set', 'data-badge': s.name }, s.name);
+  const observers = [...new Set(sets.map((s) => s.by))];
   return el(
     'li',
     { class: 'lane', 'data-lane': lane.name, 'data-off': Boolean(lane.off), 'data-hit': changes.size > 0 },
@@ -55,18 +83,21 @@ function laneOf(lane, was, changes, sets) {
       { class: 'who' },
       el('strong', {}, lane.name),
       lane.badge &&
-        el(
-          'span',
-          { class: `badge${role ? ' changed' : ''}`, title: role && role.before ? `before: ${role.before}` : null },
-          lane.badge,
+        view(
+          attributed && !lane.off && 'own',
+          el(
+            'span',
+            { class: `badge${role ? ' changed' : ''}`, title: role && role.before ? `before: ${role.before}` : null },
+            lane.badge,
+          ),
         ),
-      sets.map((s) => el('span', { class: 'badge set', 'data-badge': s.name, title: `according to the ${s.by}` }, s.name)),
+      observers.map((by) => view(`${by}'s`, sets.filter((s) => s.by === by).map(badge))),
     ),
-    el('div', { class: 'what' }, lane.log && logOf(lane.log, was && was.log), factsOf(lane.fields || [], changes)),
+    el('div', { class: 'what' }, lane.log && logOf(lane.log, was && was.log), factsOf(lane.fields || [], changes, lane.log ? fieldLabel : String)),
   );
 }
 
-// logOf draws a log. What was cut or deleted by the last step is still shown, struck.
+// logOf draws a log. What was cut or deleted by the last step is still shown, with a cross.
 function logOf(log, was) {
   const cells = log.cells || [];
   const had = (was && was.cells) || [];
@@ -95,8 +126,9 @@ function cellOf(i, cell, had, known) {
     return el(
       'span',
       { class: 'cell gone', 'data-gone': i, title: `offset ${i}: record ${had.text}, written in epoch ${had.epoch}, was removed in this step` },
+      el('b', {}, '×'),
       had.text,
-      el('small', {}, `e${had.epoch}`),
+      el('small', {}, `@e${had.epoch}`),
     );
   }
   if (!cell.text) return el('span', { class: 'cell deleted', 'data-cell': i, title: `offset ${i}: deleted` }, '·');
@@ -109,7 +141,7 @@ function cellOf(i, cell, had, known) {
       title: `offset ${i}: record ${cell.text}, written in epoch ${cell.epoch}`,
     },
     cell.text,
-    el('small', {}, `e${cell.epoch}`),
+    el('small', {}, `@e${cell.epoch}`),
   );
 }
 
@@ -119,7 +151,7 @@ function logInWords(cells, hw) {
 }
 
 // factsOf lists fields with their values; what changed shows what was there before.
-function factsOf(fields, changes) {
+function factsOf(fields, changes, label) {
   const names = new Set(fields.map((f) => f.name));
   const left = [...changes.values()].filter(
     (c) => !names.has(c.field) && c.field !== 'role' && !/^offset /.test(c.field),
@@ -128,16 +160,16 @@ function factsOf(fields, changes) {
   return el(
     'dl',
     { class: 'facts' },
-    fields.map((f) => factOf(f.name, f.value, changes.get(f.name))),
-    left.map((c) => factOf(c.field, c.after, c)),
+    fields.map((f) => factOf(f.name, label(f.name), f.value, changes.get(f.name))),
+    left.map((c) => factOf(c.field, label(c.field), c.after, c)),
   );
 }
 
-function factOf(name, value, change) {
+function factOf(name, label, value, change) {
   return el(
     'div',
     { class: change ? 'changed' : '', 'data-field-name': name },
-    el('dt', {}, name),
+    el('dt', {}, label),
     el(
       'dd',
       {},

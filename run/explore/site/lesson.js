@@ -1,7 +1,7 @@
 // The lesson screen: an introduction, one page per scene and per exercise, and a summary.
-import { action, el, show } from './dom.js';
+import { action, el, prose, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
-import { lanesOf } from './lanes.js';
+import { aligned, lanesOf, legendOf } from './lanes.js';
 import { arrowList } from './arrows.js';
 import { exercisePage } from './exercise.js';
 
@@ -78,14 +78,14 @@ function introduction(lesson) {
 
 function lessonTerm(term) {
   return [
-    el('p', {}, el('strong', {}, term.name), `: ${term.definition}`),
-    term.picture && el('pre', { class: 'picture', tabindex: '0' }, term.picture.join('\n')),
-    term.caption && el('p', { class: 'dim' }, term.caption),
+    el('p', {}, el('strong', {}, term.name), prose(`: ${term.definition}`)),
+    term.diagram && lessonDiagram(term.diagram),
+    term.caption && el('p', { class: 'caption' }, prose(term.caption)),
   ];
 }
 
 function scenePage(scene) {
-  const paragraphs = (texts) => (texts || []).map((text) => el('p', {}, text));
+  const paragraphs = (texts) => (texts || []).map((text) => el('p', {}, prose(text)));
   const step = (s) =>
     el(
       'li',
@@ -96,11 +96,16 @@ function scenePage(scene) {
     );
   const steps = el('div', {}, el('ol', { class: 'lesson-steps' }, (scene.steps || []).map(step)), paragraphs(scene.ending));
   const diagrams = (scene.diagrams || []).map(lessonDiagram);
+  const legend = scene.diagrams && legendOf(scene.diagrams[0].view);
+  const termDiagram = !legend && scene.terms?.find((term) => term.diagram)?.diagram;
   const script = addressOf({ ...emptyState('run'), place: { spec: scene.spec } });
   return [
     paragraphs(scene.paragraphs),
+    termDiagram && legendOf(termDiagram.view),
     (scene.terms || []).map(lessonTerm),
-    scene.other ? [el('div', { class: 'pair' }, diagrams), steps] : el('div', { class: 'pair' }, steps, diagrams),
+    scene.other
+      ? [el('div', { class: 'pair' }, aligned(diagrams)), legend, steps]
+      : el('div', { class: 'pair' }, steps, el('div', {}, diagrams, legend)),
     scene.question &&
       el(
         'div',

@@ -3,7 +3,7 @@
 import { action, announce, chip, counted, download, el, number, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
 import { branch, learn, newTree, prune, stepsOf, unknownFrom } from './course.js';
-import { lanesOf } from './lanes.js';
+import { lanesOf, legendOf } from './lanes.js';
 import { variablesOf } from './variables.js';
 import { arrowList, drawArrows } from './arrows.js';
 import { trayOf } from './tray.js';
@@ -75,6 +75,7 @@ function parts(s) {
   s.tools = el('div', { class: 'tools', role: 'group', 'aria-label': 'Trace controls' });
   s.told = el('div', { class: 'told' });
   s.stage = el('div', { class: 'stage' });
+  s.legend = el('div', {});
   s.tray = trayOf(s.take);
   s.story = storyOf((i) => goTo(s.state.steps, i));
   s.tries = treeOf((node) => goTo(stepsOf(node), node.depth));
@@ -89,7 +90,7 @@ function parts(s) {
     goTo,
     () => s.state.steps.slice(0, s.at),
   );
-  s.scene = el('section', { class: 'card scene', 'aria-label': 'Current state' }, s.told, s.stage);
+  s.scene = el('section', { class: 'card scene', 'aria-label': 'Current state' }, s.told, s.stage, s.legend);
   s.right = el('div', { class: 'right' }, s.tray.root, s.rules.root);
   s.root = el(
     'div',
@@ -193,6 +194,7 @@ function render(s) {
   const before = node.parent && node.parent.event && node.parent.event.view;
   const stricken = strickenOf(node.at.claims, setting, names);
   show(s.stage, setting.module ? [variablesOf(node.event)] : lanesOf(node.event, before, { stricken }));
+  show(s.legend, [legendOf(node.event.view)]);
   drawArrows(s.stage, node.event.arrows);
   s.tray.fill(node.at, names);
   s.story.fill(node, whole);

@@ -2,7 +2,8 @@
 // that parts them, and what stands behind it.
 import { action, announce, chip, counted, el, show } from './dom.js';
 import { otherPlace, placeKey } from './address.js';
-import { lanesOf } from './lanes.js';
+import { aligned, lanesOf, legendOf } from './lanes.js';
+import { fieldLabel } from './labels.js';
 import { arrowList } from './arrows.js';
 import { marksOf } from './story.js';
 import { behindOf } from './behind.js';
@@ -122,8 +123,8 @@ function drawWorlds(s) {
     answer.left.map((e, i) => pillOf(s, e, i, at)),
     null,
   );
-  show(s.sides, [sideOf(s, 0, at), sideOf(s, 1, at)]);
-  show(s.differ, differencesOf(answer, at));
+  show(s.sides, aligned([sideOf(s, 0, at), sideOf(s, 1, at)]));
+  show(s.differ, [...differencesOf(answer, at), legendOf(answer.left[at].view)]);
   show(s.narration, [narrationOf(answer, 0, at), narrationOf(answer, 1, at)]);
   show(s.rules, behindOf(s), '#heading-behind');
   show(s.all, tableOf(answer, at));
@@ -246,7 +247,7 @@ function differencesOf(answer, at) {
     el(
       'tr',
       {},
-      el('th', { scope: 'row' }, `${c.lane}: ${c.field}`),
+      el('th', { scope: 'row' }, `${c.lane}: ${fieldLabel(c.field)}`),
       el('td', {}, c.before || 'none'),
       el('td', {}, c.after || 'none'),
     );
@@ -292,7 +293,7 @@ function tableOf(answer, at) {
               right.kind === 'same' ? kinds.same : right.title || kinds[right.kind],
               right.kind === 'differs' &&
                 right.title === e.title &&
-                el('span', { class: 'dim' }, ' (the state differs)'),
+                el('span', { class: 'dim' }, ' (same action, but the resulting state differs)'),
             ),
           );
         }),
