@@ -338,6 +338,9 @@ func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 			if s.Label != "" {
 				label = "*" + s.Label + ":* "
 			}
+			if s.Shared != "" {
+				label = "*In both runs:* " + s.Shared + "\n\n    " + label
+			}
 			fmt.Fprintf(&out, "%d. %s%s\n", s.Number, label, s.Words)
 			if s.Other != "" {
 				fmt.Fprintf(&out, "\n    *%s:* %s\n\n", s.OtherLabel, s.Other)

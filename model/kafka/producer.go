@@ -184,7 +184,7 @@ func (p *Protocol) tellRetry(args model.Args, before, after *State) story {
 	return story{Title: fmt.Sprintf("the producer resends %s to %s", v, name(l)),
 		Words: fmt.Sprintf("The producer has no acknowledgment for %s and resends it with acks=%s; %s.", v, acksParam.Show(args[1]), does) +
 			hwWords(before, after, l),
-		Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acksParam.Show(args[1])))}}
+		Arrows: []arrow{send(clientsLane, name(l), produceMessage(v, acksParam.Show(args[1])))}}
 }
 
 func (p *Protocol) tellTimeout(args model.Args, _, _ *State) story {

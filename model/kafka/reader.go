@@ -103,7 +103,7 @@ func (p *Protocol) tellRead(args model.Args, before, after *State) story {
 
 func (p *Protocol) tellPoll(args model.Args, before, after *State) story {
 	b, was, is := name(int(args[0])), before.Reader, after.Reader
-	s := story{Title: "the consumer reads from " + b, Arrows: []arrow{send(clientsLane, b, fmt.Sprintf("Fetch offset %d", was.Position))}}
+	s := story{Title: "the consumer reads from " + b, Arrows: []arrow{send(clientsLane, b, fmt.Sprintf("Fetch (offset %d)", was.Position))}}
 	switch {
 	case was.From == Nobody && is.From != Nobody:
 		s.Title = fmt.Sprintf("%s redirects the consumer to %s", b, is.From)

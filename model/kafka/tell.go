@@ -170,7 +170,7 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 		return story{Title: fmt.Sprintf("%s writes %s", name(l), v),
 			Words: fmt.Sprintf("A producer sends record %s with acks=%s to %s. The broker writes the record but has not advanced "+
 				"its log end offset yet.", v, acks, name(l)),
-			Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acks))}}
+			Arrows: []arrow{send(clientsLane, name(l), produceMessage(v, acks))}}
 	}
 	who := fmt.Sprintf("the leader in epoch %d. %s appends", x.Epoch, name(l))
 	if c := &before.Controller; c.Leader != NodeOf(l) || c.Epoch != x.Epoch {
@@ -179,7 +179,7 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 	return story{
 		Title:  fmt.Sprintf("%s appends %s", name(l), v),
 		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) + hwWords(before, after, l),
-		Arrows: []arrow{send(clientsLane, name(l), fmt.Sprintf("Produce %s acks=%s", v, acks))},
+		Arrows: []arrow{send(clientsLane, name(l), produceMessage(v, acks))},
 	}
 }
 
@@ -191,7 +191,7 @@ func (p *Protocol) tellFetch(args model.Args, before, after *State) story {
 		return story{Title: fmt.Sprintf("%s opens a fetch session", name(f)),
 			Words: fmt.Sprintf("%s opens a fetch session with %s, which rejects the fetch because it does not know leader epoch %d yet.",
 				name(f), name(l), b.Epoch),
-			Arrows: []arrow{send(name(f), name(l), fmt.Sprintf("Fetch offset %d", b.Log.End))}}
+			Arrows: []arrow{send(name(f), name(l), fmt.Sprintf("Fetch (offset %d)", b.Log.End))}}
 	}
 	title := fmt.Sprintf("%s fetches from offset %d", name(f), b.Log.End)
 	if lead := &after.Brokers[l]; lead.NewsDue && lead.Change.Kind == Expand && before.Brokers[l].Change.Kind != Expand {
@@ -201,7 +201,7 @@ func (p *Protocol) tellFetch(args model.Args, before, after *State) story {
 		Title: grownTitle(title, before, after, l),
 		Words: fmt.Sprintf("%s fetches from %s at offset %d. The response (%s) is in flight.", name(f), name(l), b.Log.End, p.responseProse(r)) +
 			isrWords(before, after, l) + hwWords(before, after, l),
-		Arrows: []arrow{send(name(f), name(l), fmt.Sprintf("Fetch offset %d", b.Log.End))},
+		Arrows: []arrow{send(name(f), name(l), fmt.Sprintf("Fetch (offset %d)", b.Log.End))},
 	}
 }
 
@@ -238,7 +238,7 @@ func (p *Protocol) tellRespond(args model.Args, before, after *State) story {
 		}
 	}
 	return story{Title: cutTitle(title, before, after, f), Words: words + cutWords(before, after, f) + hwWords(before, after, f),
-		Arrows: []arrow{send(from.String(), name(f), p.responseWords(r))}}
+		Arrows: []arrow{send(from.String(), name(f), p.responseMessage(r))}}
 }
 
 func (p *Protocol) tellFailure(args model.Args, before, after *State) story {
@@ -284,7 +284,7 @@ func (p *Protocol) tellLookup(args model.Args, before, after *State) story {
 		words += fmt.Sprintf(" %s truncates nothing, so its log still ends at offset %d.", name(f), b.Log.End)
 	}
 	return story{Title: cutTitle(fmt.Sprintf("%s sends OffsetsForLeaderEpoch for epoch %d", name(f), e), before, after, f), Words: words,
-		Arrows: []arrow{send(name(f), b.Leader.String(), fmt.Sprintf("OffsetsForLeaderEpoch e%d", e)), send(b.Leader.String(), name(f), answer)}}
+		Arrows: []arrow{send(name(f), b.Leader.String(), fmt.Sprintf("OffsetsForLeaderEpoch (epoch %d)", e)), send(b.Leader.String(), name(f), "OffsetsForLeaderEpoch response ("+answer+")")}}
 }
 
 // lagWords are the facts on which a leader finds a follower out of sync.
@@ -311,7 +311,7 @@ func (p *Protocol) tellShrink(args model.Args, before, after *State) story {
 		s.Title = fmt.Sprintf("%s removes lagging %s from the ISR", name(l), who)
 		s.Words = fmt.Sprintf("%s writes to ZooKeeper to remove lagging %s from the ISR.", name(l), who) + lag +
 			isrWords(before, after, l) + hwWords(before, after, l)
-		s.Arrows = []arrow{send(name(l), controllerLane, "ISR := "+after.Controller.Isr.String())}
+		s.Arrows = []arrow{send(name(l), controllerLane, "ZooKeeper write (ISR "+after.Controller.Isr.String()+")")}
 		return s
 	}
 	waits := "Until the controller confirms the shrink, the leader cannot commit records without "
@@ -334,7 +334,7 @@ func (p *Protocol) tellShrinkUnheard(args model.Args, before, after *State) stor
 		Words: fmt.Sprintf("%s removes lagging %s from the ISR in ZooKeeper, but the response is lost. %s retries with "+
 			"zkVersion %d and is rejected, because its first write raised the version to %d. The leader keeps using ISR %s.", name(l), who, name(l),
 			before.Brokers[l].Version.Value(), after.Controller.Version.Value(), after.Brokers[l].Isr) + lagWords(&before.Brokers[l], Set(args[1])),
-		Arrows: []arrow{send(name(l), controllerLane, "ISR := "+after.Controller.Isr.String())}}
+		Arrows: []arrow{send(name(l), controllerLane, "ZooKeeper write (ISR "+after.Controller.Isr.String()+")")}}
 }
 
 func (p *Protocol) tellLagTimeout(args model.Args, before, after *State) story {
@@ -372,7 +372,7 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 		if x.Log.End == 0 && after.Ghosts.Committed.End > 0 {
 			s.Title += " with an empty log"
 		}
-		s.Words = fmt.Sprintf("%s learns that it is the leader in epoch %d with ISR %s. Its log end offset is %d.", name(b), x.Epoch, x.Isr, x.Log.End)
+		s.Words = fmt.Sprintf("%s learns that it is the leader in epoch %d with ISR %s. %s's log end offset is %d.", name(b), x.Epoch, x.Isr, name(b), x.Log.End)
 	case was.Role == Follower && was.Epoch == x.Epoch:
 		s.Title = fmt.Sprintf("%s receives a configuration update", name(b))
 		s.Words = fmt.Sprintf("%s learns that min.insync.replicas is %d. The setting has no effect on a follower.", name(b), x.MinIsr)
@@ -384,7 +384,7 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 		s.Words = fmt.Sprintf("%s becomes a follower of %s in leader epoch %d.", name(b), x.Leader, x.Epoch)
 		if p.Truncation == HighWatermark {
 			s.Title = hwTruncationTitle(s.Title, before, after, b)
-			s.Words += fmt.Sprintf(" It keeps only the records below its own high watermark, offset %d.", was.HW)
+			s.Words += fmt.Sprintf(" %s keeps only the records below its own high watermark, which is %d.", name(b), was.HW)
 		}
 		s.Words += cutWords(before, after, b)
 		if x.Truncating {
@@ -395,6 +395,22 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 	return s
 }
 
+// produceMessage labels the arrow of a Produce request.
+func produceMessage(record fmt.Stringer, acks string) string {
+	return fmt.Sprintf("Produce (record %s, acks=%s)", record, acks)
+}
+
+// responseMessage labels the arrow of a response that a follower receives.
+func (p *Protocol) responseMessage(r *Response) string {
+	switch r.Kind {
+	case EpochEnd:
+		return "OffsetsForLeaderEpoch response (" + epochEnd(r) + ")"
+	case CutToHW, AskedLatest: // pending work of the follower, not a message
+		return p.responseWords(r)
+	}
+	return "Fetch response (" + p.responseProse(r) + ")"
+}
+
 // responseProse describes a response inside a sentence, where record names need a noun.
 func (p *Protocol) responseProse(r *Response) string {
 	switch words := p.responseWords(r); len(r.Carried()) {
@@ -403,7 +419,7 @@ func (p *Protocol) responseProse(r *Response) string {
 	case 1:
 		return "record " + words
 	default:
-		return "records " + words
+		return "records " + strings.Replace(words, "..", " to ", 1)
 	}
 }
 

@@ -80,7 +80,7 @@ func (p *Protocol) tellAnswer(args model.Args, before, after *State) story {
 		words += " The broker's state does not change."
 	}
 	return story{Title: fmt.Sprintf("%s receives the AlterPartition response", name(l)), Words: words + isrWords(before, after, l) + hwWords(before, after, l),
-		Arrows: []arrow{send(controllerLane, name(l), a.Answer.String())}}
+		Arrows: []arrow{send(controllerLane, name(l), "AlterPartition response ("+a.Answer.String()+")")}}
 }
 
 func (p *Protocol) tellLoseAnswer(args model.Args, before, _ *State) story {

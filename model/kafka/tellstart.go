@@ -35,7 +35,7 @@ func (p *Protocol) tellAskLatest(args model.Args, before, after *State) story {
 	end := before.Brokers[l].Log.End
 	s := story{Title: cutTitle(fmt.Sprintf("%s requests %s's log end offset", name(f), name(l)), before, after, f),
 		Words:  fmt.Sprintf("%s's fetch offset %d is out of range. It sends ListOffsets to %s and receives log end offset %d.", name(f), b.Log.End, name(l), end),
-		Arrows: []arrow{send(name(f), name(l), "ListOffsets latest"), send(name(l), name(f), fmt.Sprint(end))}}
+		Arrows: []arrow{send(name(f), name(l), "ListOffsets latest"), send(name(l), name(f), fmt.Sprintf("ListOffsets response (offset %d)", end))}}
 	switch {
 	case after.Brokers[f].Down():
 		s.Words += " The follower is not allowed to truncate, so it halts."
@@ -54,7 +54,7 @@ func (p *Protocol) tellAskEarliest(args model.Args, before, after *State) story 
 	start := before.Brokers[l].Start
 	s := story{Title: fmt.Sprintf("%s requests %s's log start offset", name(f), name(l)),
 		Words:  fmt.Sprintf("%s sends ListOffsets to %s and receives log start offset %d.", name(f), name(l), start),
-		Arrows: []arrow{send(name(f), name(l), "ListOffsets earliest"), send(name(l), name(f), fmt.Sprint(start))}}
+		Arrows: []arrow{send(name(f), name(l), "ListOffsets earliest"), send(name(l), name(f), fmt.Sprintf("ListOffsets response (offset %d)", start))}}
 	if was.Log.End == is.Log.End && was.Start == is.Start {
 		s.Words += fmt.Sprintf(" The follower keeps its log and resumes fetching at offset %d.", is.Log.End)
 		return s
@@ -116,7 +116,7 @@ func (p *Protocol) tellAskEarliestLocal(args model.Args, before, after *State) s
 	local := before.Brokers[l].LocalStart()
 	s := story{Title: fmt.Sprintf("%s requests %s's local log start offset", name(f), name(l)),
 		Words:  fmt.Sprintf("%s sends ListOffsets to %s and receives local log start offset %d.", name(f), name(l), local),
-		Arrows: []arrow{send(name(f), name(l), "ListOffsets earliest local"), send(name(l), name(f), fmt.Sprint(local))}}
+		Arrows: []arrow{send(name(f), name(l), "ListOffsets earliest local"), send(name(l), name(f), fmt.Sprintf("ListOffsets response (offset %d)", local))}}
 	if is.Log == was.Log {
 		s.Words += " Remote storage has no segment before that offset, so the follower will retry."
 		return s

@@ -34,6 +34,7 @@ type lessonStep struct {
 
 	Label      string `json:"label,omitempty"`
 	OtherLabel string `json:"other_label,omitempty"`
+	Shared     string `json:"shared,omitempty"`
 }
 
 type lessonScene struct {

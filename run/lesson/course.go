@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -85,6 +86,8 @@ type Step struct {
 
 	// In a comparison, Label and OtherLabel say which run Words and Other describe.
 	Label, OtherLabel string
+
+	Shared string // what happens in both runs before Words and Other, if these differ
 }
 
 // Tell plays the runs of a lesson. Width is of the text, 0 for the usual one.
@@ -182,6 +185,9 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 		s := Step{Number: i, Label: "In both runs", Words: tell.Account(&whole.Steps[i-1]), Other: elsewhere(&whole.Steps[i-1], &c.Pairs[i])}
 		if s.Other != "" {
 			s.Label, s.OtherLabel = capitalize(labels[0]), capitalize(labels[1])
+			const nothing = "Nothing else happens in this step."
+			shared, own, other := tell.Factor(s.Words, s.Other)
+			s.Shared, s.Words, s.Other = shared, cmp.Or(own, nothing), cmp.Or(other, nothing)
 		}
 		p.Steps = append(p.Steps, s)
 	}

@@ -50,7 +50,7 @@ func termDiagram(f *traces.File, names []string) *Diagram {
 	}
 	d := selection.diagram(f, len(f.Steps))
 	if len(f.Steps) > 0 {
-		d.Caption, d.Arrows = "Example: the state after "+f.Title(len(f.Steps)), nil
+		d.Caption, d.Arrows = `Example: the state after the step "`+f.Title(len(f.Steps))+`"`, nil
 	}
 	return &d
 }

@@ -106,7 +106,12 @@ func (t *Teller) steps(out *strings.Builder, p *Part) {
 		if s.Label != "" {
 			text = s.Label + ": " + text
 		}
-		t.para(out, "  ", fmt.Sprintf("%d. %s", s.Number, text))
+		if s.Shared != "" {
+			t.para(out, "  ", fmt.Sprintf("%d. In both runs: %s", s.Number, s.Shared))
+			t.para(out, "     ", text)
+		} else {
+			t.para(out, "  ", fmt.Sprintf("%d. %s", s.Number, text))
+		}
 		if s.Other != "" {
 			t.para(out, "     ", s.OtherLabel+": "+s.Other)
 		}

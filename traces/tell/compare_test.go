@@ -11,7 +11,7 @@ import (
 
 func TestLessonSaysWhereTheTwoPart(t *testing.T) {
 	c := lossComparison(t)
-	for _, want := range []string{"diverge at step 6 (b2 restarts)", "Under kip-101: b2 comes back and asks the leader", "offset 0 at b2 is m0@e0 (hw-truncation: nothing)", "is not violated under kip-101"} {
+	for _, want := range []string{"diverge at step 6 (b2 restarts)", "Under kip-101: b2 comes back and asks the leader", "At offset 0, b2 has no record under hw-truncation but m0@e0 under kip-101", "is not violated under kip-101"} {
 		if !strings.Contains(Lesson(c), want) {
 			t.Errorf("the lesson does not say %q:\n%s", want, Lesson(c))
 		}
@@ -55,5 +55,21 @@ func TestLessonTellsStepsInBetween(t *testing.T) {
 	c.Pairs[6].Extra = []traces.Event{{Title: "b2 asks", Words: "b2 asks where its epoch ended"}}
 	if lesson := Lesson(c); !strings.Contains(lesson, "an extra step comes first: b2 asks where its epoch ended.") {
 		t.Errorf("the lesson passes over the step in between: %s", lesson)
+	}
+}
+
+func TestFactor(t *testing.T) {
+	for _, c := range [][5]string{
+		{"A. B. C.", "A. B. D.", "A. B.", "C.", "D."},
+		{"A.", "A. B.", "A.", "", "B."},
+		{"A.", "A.", "A.", "", ""},
+		{"A. C.", "B. C.", "", "A. C.", "B. C."},
+		{"A. B. It stays.", "A. B. C.", "A.", "B. It stays.", "B. C."},
+		{"Since 3.7, A.", "Since 3.9, A.", "", "Since 3.7, A.", "Since 3.9, A."},
+		{"", "A.", "", "", "A."},
+	} {
+		if shared, a, b := Factor(c[0], c[1]); [3]string{shared, a, b} != [3]string(c[2:]) {
+			t.Errorf("Factor(%q, %q) = %q, %q, %q; want %q", c[0], c[1], shared, a, b, c[2:])
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package tell
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -28,10 +29,23 @@ func (c lesson) text() string {
 	if p.Step == 1 {
 		told = []string{fmt.Sprintf("The two versions diverge at step 1 (%s).", c.File.Title(1))}
 	}
+	var shared, own, other string
 	if p.Step > 0 {
-		told = append(told, "Under "+c.Label(0)+": "+Account(&c.File.Steps[p.Step-1]))
+		own = Account(&c.File.Steps[p.Step-1])
 	}
-	told = append(told, c.otherWay(p)...)
+	if p.Other != nil {
+		other = Account(p.Other)
+	}
+	if p.Other != nil && len(p.Extra) == 0 {
+		shared, own, other = Factor(own, other)
+	}
+	if shared != "" {
+		told = append(told, "In both versions: "+shared)
+	}
+	if own != "" {
+		told = append(told, "Under "+c.Label(0)+": "+own)
+	}
+	told = append(told, c.otherWay(p, other)...)
 	if left := c.leftOut(c.Parting + 1); left != "" {
 		told = append(told, left)
 	}
@@ -46,6 +60,22 @@ func Account(e *traces.Event) string {
 	return words.Sentence(e.Title)
 }
 
+// Factor splits two accounts of a step into the opening sentences that they share and
+// the rest of each. It keeps a sentence with the previous one if it starts with "It".
+func Factor(a, b string) (shared, restA, restB string) {
+	as, bs := strings.SplitAfter(a+" ", ". "), strings.SplitAfter(b+" ", ". ")
+	n := 0
+	for n < min(len(as), len(bs))-1 && as[n] == bs[n] {
+		n++
+	}
+	refersBack := func(s string) bool { return strings.HasPrefix(s, "It ") || strings.HasPrefix(s, "Its ") }
+	for n > 0 && (refersBack(as[n]) || refersBack(bs[n])) {
+		n--
+	}
+	join := func(sentences []string) string { return strings.TrimSpace(strings.Join(sentences, "")) }
+	return join(as[:n]), join(as[n:]), join(bs[n:])
+}
+
 // by names the proposal that a step's rule goes back to, unless the set of
 // rules is called after it.
 func by(e *traces.Event, rules string) string {
@@ -56,7 +86,7 @@ func by(e *traces.Event, rules string) string {
 }
 
 // otherWay tells what the other rules do where the two part.
-func (c lesson) otherWay(p *traces.Pair) (told []string) {
+func (c lesson) otherWay(p *traces.Pair, account string) (told []string) {
 	for i := range p.Extra {
 		told = append(told, fmt.Sprintf("Under %s, an extra step comes first: %s", c.Label(1), Account(&p.Extra[i])))
 	}
@@ -66,8 +96,8 @@ func (c lesson) otherWay(p *traces.Pair) (told []string) {
 			c.Label(1), strings.Join(p.Enabled[:min(len(p.Enabled), 6)], ", ")))
 	case p.Kind == traces.NotTaken:
 		told = append(told, fmt.Sprintf("Under %s, no action is enabled at that point.", c.Label(1)))
-	case p.Other != nil:
-		told = append(told, fmt.Sprintf("Under %s%s: %s", c.Label(1), by(p.Other, c.Label(1)), Account(p.Other)))
+	case account != "":
+		told = append(told, fmt.Sprintf("Under %s%s: %s", c.Label(1), by(p.Other, c.Label(1)), account))
 	}
 	if p.Kind == traces.Differs {
 		told = append(told, c.contrast(p.Changes))
@@ -89,13 +119,29 @@ func (c lesson) contrast(changes []traces.Change) string {
 	const few = 3
 	told := make([]string, 0, few)
 	for _, x := range ordered[:min(len(ordered), few)] {
-		told = append(told, fmt.Sprintf("%s at %s is %s (%s: %s)",
-			x.Field, x.Lane, words.OrNothing(x.After), c.Label(0), words.OrNothing(x.Before)))
+		if x.What == traces.RecordChanged {
+			told = append(told, fmt.Sprintf("At %s, %s has %s under %s but %s under %s.", x.Field, x.Lane,
+				cmp.Or(x.Before, "no record"), c.Label(0), cmp.Or(x.After, "no record"), c.Label(1)))
+			continue
+		}
+		told = append(told, fmt.Sprintf("%s %s is %s under %s but %s under %s.",
+			possessive(x.Lane), x.Field, words.OrNothing(x.Before), c.Label(0), words.OrNothing(x.After), c.Label(1)))
 	}
 	if c.Pairs[c.Parting].Step == 0 {
-		return fmt.Sprintf("Under %s, %s.", c.Label(1), strings.Join(told, "; "))
+		return strings.Join(told, " ")
 	}
-	return fmt.Sprintf("After that step under %s, %s.", c.Label(1), strings.Join(told, "; "))
+	return "The states differ after that step. " + strings.Join(told, " ")
+}
+
+// possessive starts a sentence with a lane's name: "b2's", "The controller's", "The clients'".
+func possessive(lane string) string {
+	switch {
+	case strings.ContainsAny(lane, "0123456789"):
+		return lane + "'s"
+	case strings.HasSuffix(lane, "s"):
+		return "The " + lane + "'"
+	}
+	return "The " + lane + "'s"
 }
 
 // leftOut names the later steps that the other rules do not allow.
@@ -123,11 +169,11 @@ func (c lesson) ending() string {
 	}
 	side := func(i int) string {
 		if c.Broken[i] {
-			return fmt.Sprintf("is violated under %s (%s)", c.Label(i), c.Witness[i])
+			return fmt.Sprintf("is violated under %s: %s", c.Label(i), strings.TrimSuffix(c.Witness[i], "."))
 		}
 		return "is not violated under " + c.Label(i) + unharmed(c.Comparison, i)
 	}
-	text := fmt.Sprintf("At the end, %s %s and %s.", name, side(0), side(1))
+	text := fmt.Sprintf("At the end of the trace, the property %s %s. The property %s.", name, side(0), side(1))
 	if c.Inconclusive() {
 		text += " The replay skipped steps, so it does not rule out a violation."
 	}

@@ -20,7 +20,7 @@ func Losses(f *traces.File) (out []string) {
 type loss struct {
 	traces.Loss
 	f     *traces.File
-	brief bool // steps without their rules, and by their numbers only where that says enough
+	brief bool // steps by their numbers only
 }
 
 func (l loss) text() string {
@@ -36,7 +36,7 @@ func (l loss) text() string {
 		}
 	}
 	told := fmt.Sprintf("%s committed in step %d%s, when %s's high watermark advanced.", what, l.Committed,
-		l.named(l.f.Title(l.Committed)), l.By)
+		l.title(l.Committed), l.By)
 	if l.Committed == 0 {
 		told = fmt.Sprintf("%s committed in the initial state, below %s's high watermark.", what, l.By)
 	}
@@ -44,17 +44,17 @@ func (l loss) text() string {
 	end := len(l.f.Steps)
 	switch {
 	case l.Cut > 0:
-		told += fmt.Sprintf(" Step %d%s removed %s from %s.", l.Cut, l.titleAndRule(l.Cut), them, l.From)
+		told += fmt.Sprintf(" Step %d%s removed %s from %s.", l.Cut, l.title(l.Cut), them, l.From)
 		if !l.brief || len(Why(l.f)) == 0 {
 			told += l.whatItKnew(they)
 		}
 	case l.Early > 0:
 		told += fmt.Sprintf(" %s had already removed %s in step %d%s. The loss becomes visible in step %d%s.",
-			l.From, them, l.Early, l.titleAndRule(l.Early), end, l.titleAndRule(end))
+			l.From, them, l.Early, l.title(l.Early), end, l.title(end))
 	case end == 0:
 		told += fmt.Sprintf(" %s does not have %s.", l.From, them)
 	default:
-		told += fmt.Sprintf(" %s never replicated %s. The loss becomes visible in step %d%s.", l.From, them, end, l.titleAndRule(end))
+		told += fmt.Sprintf(" %s never replicated %s. The loss becomes visible in step %d%s.", l.From, them, end, l.title(end))
 	}
 	if len(l.Also) > 0 {
 		also := make([]string, len(l.Also))
@@ -104,23 +104,12 @@ func (l loss) whoHas(them string) string {
 	return fmt.Sprintf(" At the end only %s still have %s.", words.List(l.Holders), them)
 }
 
-// titleAndRule names the rule as well, if the title does not.
-func (l loss) titleAndRule(step int) string {
+// title is the title of a step in brackets, unless steps have numbers only.
+func (l loss) title(step int) string {
 	if l.brief {
 		return ""
 	}
-	if step == 0 {
-		return " (" + l.f.Title(step) + ")"
-	}
-	return " (" + l.f.Title(step) + ", action " + l.f.Steps[step-1].Rule + ")"
-}
-
-// named is the name of a step in brackets, unless steps have numbers only.
-func (l loss) named(step string) string {
-	if l.brief {
-		return ""
-	}
-	return " (" + step + ")"
+	return " (" + l.f.Title(step) + ")"
 }
 
 // Moment is a moment as a line of a timeline.

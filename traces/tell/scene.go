@@ -48,13 +48,17 @@ func (t *teller) named(now, before model.Lane, wanted []string) {
 		if i := slices.IndexFunc(before.Fields, func(one model.Field) bool { return one.Name == f.Name }); i >= 0 {
 			was = before.Fields[i].Value
 		}
-		text := f.Name + " " + t.value(f.Value)
+		text := f.Name + " = " + t.value(f.Value)
 		if was != f.Value {
-			text = f.Name + " " + t.value(was) + " " + t.sign.to + " " + t.value(f.Value)
+			text = f.Name + " = " + t.value(was) + " " + t.sign.to + " " + t.value(f.Value)
 		}
 		told = append(told, text)
 	}
+	owner := now.Name
+	if now.Log != nil {
+		owner += "'s view" // A replica's fields can describe other replicas, and can be stale.
+	}
 	if len(told) > 0 {
-		t.wrap("       ", now.Name+": "+strings.Join(told, ", "))
+		t.wrap("       ", owner+": "+strings.Join(told, "; "))
 	}
 }

@@ -34,7 +34,11 @@ func TestScene(t *testing.T) {
 			if err := Scene(&with, f, []string{field.Name}, Options{Width: 1000}); err != nil {
 				t.Fatal(err)
 			}
-			if !strings.Contains(with.String(), " "+lane.Name+": ") || !strings.Contains(with.String(), field.Name+" ") {
+			owner := lane.Name
+			if lane.Log != nil {
+				owner += "'s view"
+			}
+			if !strings.Contains(with.String(), " "+owner+": ") || !strings.Contains(with.String(), field.Name+" = ") {
 				t.Errorf("%s of %s is not there:\n%s", field.Name, lane.Name, with.String())
 			}
 		}

@@ -1,5 +1,6 @@
 // An exercise of a lesson: a spec editor whose content the engine runs and grades.
 import { action, el, prose, show } from './dom.js';
+import { constantText } from './labels.js';
 import { progressOf } from './searches.js';
 
 // exercisePage builds the editor. It stores draft and solved in the exercise, so both
@@ -74,7 +75,7 @@ function constantFinder(app, place) {
       'div',
       { class: 'constant' },
       el('strong', { class: 'name' }, `${c.label || c.name}: ${c.value}`),
-      el('p', {}, prose(c.doc), c.kind === 'choice' && prose(` The allowed values are \`${c.choices.join('`, `')}\`.`)),
+      el('p', {}, prose(constantText({ doc: c.doc })), c.kind === 'choice' && prose(` The allowed values are \`${c.choices.join('`, `')}\`.`)),
     );
   app.ask({ op: 'place', place }).then(
     (setting) => show(list, setting.constants.map(row)),

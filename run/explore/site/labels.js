@@ -51,9 +51,9 @@ export function constantText(c) {
   const benefit = c.prevents?.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase());
   const refs = publicRefs(c.ref?.split(', ')).join(', ');
   return [
-    c.doc,
+    c.doc.replace(/\bWith (?=`[\w-]+`,)/g, 'With the value '),
     c.idle && `This constant ${c.idle}.`,
-    benefit && !c.idle && `The benefit of the value \`${c.by}\` is that ${benefit}`,
+    benefit && !c.idle && `Setting this constant to \`${c.by}\` has a benefit: ${benefit}`,
     refs && `See ${refs}.`,
   ]
     .filter(Boolean)

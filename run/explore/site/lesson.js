@@ -90,6 +90,7 @@ function scenePage(scene) {
     el(
       'li',
       { value: s.number },
+      s.shared && el('div', {}, el('strong', {}, 'In both runs: '), s.shared),
       s.label && el('strong', {}, `${s.label}: `),
       s.text,
       s.other && el('p', {}, el('strong', {}, `${s.other_label}: `), s.other),

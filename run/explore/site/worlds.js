@@ -261,9 +261,10 @@ function differencesOf(answer, at) {
 const kinds = { same: 'same step', differs: 'different result', 'not enabled': 'not enabled' };
 
 function tableOf(answer, at) {
+  const paragraphs = answer.sentence.split(/(?<=\.) (?=In both versions|Under |The states differ|At the end of the trace)/);
   return [
     el('h2', { id: 'heading-all' }, 'All steps'),
-    answer.sentence && el('p', { class: 'sentence', 'data-sentence': true }, answer.sentence),
+    answer.sentence && el('div', { class: 'sentence', 'data-sentence': true }, paragraphs.map((text) => el('p', {}, text))),
     el(
       'table',
       {},
