@@ -72,7 +72,7 @@ func TestFirstView(t *testing.T) {
 
 	p.to(h, "cluster", nil)
 	releases := strings.Join(p.names(`[data-field="release"] option`, "value"), " ")
-	if want := "4.4 4.3 4.2 4.1 4.0.1 4.0-elr 4.0 3.9 3.8 3.7"; !strings.Contains(releases, want) {
+	if want := "4.4 4.3.1 4.3 4.2.1 4.2 4.1.2 4.1.1 4.1 4.0.2 4.0.1 4.0-elr 4.0 3.9.2 3.9.1 3.9 3.8.1 3.8 3.7.2"; !strings.Contains(releases, want) {
 		t.Errorf("got the releases %s, want them to include %s", releases, want)
 	}
 	p.quiet(h)
