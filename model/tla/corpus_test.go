@@ -161,7 +161,10 @@ func TestCorpusPublishedCounts(t *testing.T) {
 				config += " INVARIANT " + row.Property
 			}
 			row.Result, row.TraceStates = map[string]string{"holds": "ok", "violated": "safety"}[row.Result], row.TraceLength
-			path := writeSpec(t, "MC", fmt.Sprintf("---- MODULE MC ----\nEXTENDS %s, TLC%s\n====", module, definitions), config)
+			// Next is LOCAL in some modules, so the definitions go into a copy of the module itself.
+			text := string(must(os.ReadFile(filepath.Join(library, module+".tla"))))
+			text, _, _ = strings.Cut(text, "\n====")
+			path := writeSpec(t, module, text+"\nINSTANCE TLC"+definitions+"\n====", config)
 			checkRow(t, row.corpusRow, path, tla.Options{Library: []string{library}})
 		})
 	}

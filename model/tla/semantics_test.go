@@ -17,9 +17,9 @@ import (
 	"mc/model/tla"
 )
 
-// forEachCase runs test on the specifications of testdata/semantics.txt.
-func forEachCase(t *testing.T, test func(t *testing.T, path, want string)) {
-	for _, c := range must(txtar.ParseFile("testdata/semantics.txt")).Files {
+// forEachCase runs test on the specifications in a file.
+func forEachCase(t *testing.T, file string, test func(t *testing.T, path, want string)) {
+	for _, c := range must(txtar.ParseFile(file)).Files {
 		t.Run(c.Name, func(t *testing.T) {
 			want, text, _ := strings.Cut(string(c.Data), "\n")
 			body, config, _ := strings.Cut(text, "cfg:")
@@ -29,7 +29,7 @@ func forEachCase(t *testing.T, test func(t *testing.T, path, want string)) {
 }
 
 func TestSemantics(t *testing.T) {
-	forEachCase(t, func(t *testing.T, path, want string) {
+	forEachCase(t, "testdata/semantics.txt", func(t *testing.T, path, want string) {
 		for workers := 1; workers <= 2; workers++ {
 			got, err := outcome(t, path, workers)
 			if e, ok := errors.AsType[*tla.Error](err); ok {
@@ -71,7 +71,7 @@ func TestSemanticsOfTLC(t *testing.T) {
 		t.Skip("set MC_TLC to a command that runs TLC")
 	}
 	summary := regexp.MustCompile(`(\d+) distinct states found.*\s+The depth of .* is (\d+)`)
-	forEachCase(t, func(t *testing.T, path, want string) {
+	forEachCase(t, "testdata/semantics.txt", func(t *testing.T, path, want string) {
 		tlc := exec.Command(command[0], append(command[1:], filepath.Base(path))...)
 		tlc.Dir = filepath.Dir(path)
 		output, err := tlc.CombinedOutput()
