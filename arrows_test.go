@@ -121,7 +121,7 @@ func concrete(path string) bool {
 // forbidden says why from must not depend on to, or "".
 func forbidden(from, to string) string {
 	switch {
-	case within(from, "mc/model") && layer(from) >= 0 && strings.Contains(to, ".") && !ours(to):
+	case within(from, "mc/model") && layer(from) >= 0 && strings.Contains(strings.Split(to, "/")[0], ".") && !ours(to):
 		return "the vocabulary knows only the standard library"
 	case !ours(to) || from == to:
 		return ""
