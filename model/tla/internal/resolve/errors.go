@@ -59,6 +59,16 @@ func suggestion(name string, known []string) string {
 	return strings.TrimPrefix(model.DidYouMean(name, known), ", ")
 }
 
+// localDefinition returns a LOCAL definition of name in any loaded module, or nil.
+func (l *loader) localDefinition(name string) *symbol {
+	for _, m := range l.bound {
+		if s := m.scope.symbols[name]; s != nil && s.local && s.target == nil {
+			return s
+		}
+	}
+	return nil
+}
+
 // undefined explains why a name is not in scope.
 func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	d := semanticError(name.Span, "%s is not defined", name.Name)
@@ -71,10 +81,8 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	if later := findOperator(b.module.tree, name.Name); later != nil {
 		return d.WithNote(later.Name.Span, "the definition comes later").WithRemedy("move the definition before its first use")
 	}
-	for _, m := range b.loader.bound {
-		if s := m.scope.symbols[name.Name]; s != nil && s.local && s.target == nil {
-			return d.WithNote(s.span, "the definition in module %s is LOCAL", m.name)
-		}
+	if s := b.loader.localDefinition(name.Name); s != nil {
+		return d.WithNote(s.span, "the definition in module %s is LOCAL", s.module.name)
 	}
 	for _, library := range slices.Concat(standardModules, []string{"Functions", "FiniteSetsExt", "SequencesExt"}) {
 		if def := findOperator(parseLibrary(library), name.Name); def != nil && !def.Local {

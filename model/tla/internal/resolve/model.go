@@ -60,7 +60,7 @@ func (b *modelBuilder) declareVariables() {
 
 // named returns the use of a definition that the configuration names.
 func (b *modelBuilder) named(keyword string, name syntax.Ident) *term {
-	s := b.module.lookup(name)
+	s := b.lookup(b.module, name)
 	if len(s.params) > 0 {
 		panic(configError(name.Span, "%s needs a definition without parameters, but %s takes %s", keyword, s.name, arguments(len(s.params))))
 	}

@@ -55,11 +55,15 @@ func (b *modelBuilder) assign() {
 }
 
 // lookup returns the symbol that the configuration names, or fails.
-func (m *module) lookup(name syntax.Ident) *symbol {
+func (b *modelBuilder) lookup(m *module, name syntax.Ident) *symbol {
 	s := m.scope.lookup(syntax.Canonical(name.Name))
 	if s == nil {
-		panic(configError(name.Span, "%s is not defined in module %s", name.Name, m.name).
-			WithRemedy("%s", suggestion(name.Name, m.scope.order)))
+		d := configError(name.Span, "%s is not defined in module %s", name.Name, m.name)
+		if local := b.loader.localDefinition(name.Name); local != nil {
+			panic(d.WithNote(local.span, "the definition in module %s is LOCAL", local.module.name).
+				WithRemedy("remove LOCAL, or check that module directly"))
+		}
+		panic(d.WithRemedy("%s", suggestion(name.Name, m.scope.order)))
 	}
 	if s.kind == instanceSymbol {
 		panic(configError(name.Span, "%s is an instance, not a definition", name.Name))
@@ -94,7 +98,7 @@ func (b *modelBuilder) assigned(a config.Assignment) (*symbol, map[*symbol]*symb
 		}
 		return s, b.bodies
 	case a.Value == nil:
-		panic(configError(a.Name.Span, "%s cannot be replaced, because it is not a definition of module %s", m.lookup(a.Name).name, m.name))
+		panic(configError(a.Name.Span, "%s cannot be replaced, because it is not a definition of module %s", b.lookup(m, a.Name).name, m.name))
 	case a.Value.Kind != config.ModelValue || a.Value.Text != name: // v = v only introduces a model value
 		b.loader.warn(a.Name.Span, "the value for %s is ignored, because module %s has no such constant or definition", a.Name.Name, m.name)
 	}
@@ -103,7 +107,7 @@ func (b *modelBuilder) assigned(a config.Assignment) (*symbol, map[*symbol]*symb
 }
 
 func (b *modelBuilder) replacement(a config.Assignment, replaced *symbol) *symbol {
-	s := b.module.lookup(a.Replacement)
+	s := b.lookup(b.module, a.Replacement)
 	switch {
 	case s.kind == variableSymbol:
 		panic(configError(a.Replacement.Span, "the variable %s cannot be a replacement", s.name))

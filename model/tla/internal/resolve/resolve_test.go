@@ -227,6 +227,7 @@ var failures = []struct{ modules, cfg, place, text string }{
 	{"CONSTANT F(_); R == 1", "CONSTANT F <- R", "M.cfg:1:10: configuration", "takes no arguments"},
 	{machine + "CONSTANT K", "CONSTANT K <- Init", "M.cfg:1:10: configuration", "a state expression"},
 	{machine, "INVARIANT Next", "M.cfg:1:11: configuration", "is an action"},
+	{"EXTENDS A ## A; VARIABLE x; LOCAL Init == x = 0", "INIT Init", "M.cfg:1:6: configuration", "in module A is LOCAL"},
 	{machine, "INIT init", "M.cfg:1:6: configuration", `did you mean "Init"?`},
 	{machine, "", "M.cfg:1:1: configuration", "no initial predicate"},
 	{machine, "SPECIFICATION Init", "M.cfg:1:15: configuration", "no next-state action"},
