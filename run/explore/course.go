@@ -138,16 +138,7 @@ func laneOf(now model.View, args []string) string {
 // taken.
 func (p *place) impossible(now model.View) []Refused {
 	all := []Refused{}
-	enabled := map[string]bool{}
-	if p.isModule() { // The session lists a TLA+ action without arguments, whether or not it is enabled.
-		for _, e := range p.session.Enabled() {
-			enabled[e.Rule] = true
-		}
-	}
 	for _, r := range p.session.Impossible() {
-		if enabled[r.Rule] {
-			continue
-		}
 		all = append(all, Refused{Name: r.Action, Rule: r.Rule, Doc: r.Doc, Why: r.Why, Lane: laneOf(now, strings.Fields(r.Action)[1:])})
 	}
 	return all
