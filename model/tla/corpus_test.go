@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -30,7 +31,7 @@ type corpusRow struct {
 	Violated         string
 }
 
-func corpusDir(t *testing.T) string {
+func corpusDir(t testing.TB) string {
 	dir := os.Getenv("MC_TLA_CORPUS")
 	if dir == "" {
 		t.Skip("set MC_TLA_CORPUS to a directory of OWNER/REPO checkouts")
@@ -38,7 +39,7 @@ func corpusDir(t *testing.T) string {
 	return dir
 }
 
-func readJSON[T any](t *testing.T, path string) (value T) {
+func readJSON[T any](t testing.TB, path string) (value T) {
 	if err := json.Unmarshal(must(os.ReadFile(path)), &value); err != nil {
 		t.Fatal(err)
 	}
@@ -50,11 +51,34 @@ func TestCorpus(t *testing.T) {
 	for _, name := range []string{"kafka", "examples"} {
 		for _, row := range readJSON[struct{ Rows []corpusRow }](t, "testdata/corpus/"+name+".json").Rows {
 			t.Run(fmt.Sprintf("%s/tier%d/%s", name, row.Tier, row.ID), func(t *testing.T) {
-				config := filepath.Join(root, row.Repo, row.Cfg)
-				if row.Cfg == "" {
-					config = strings.TrimSuffix(writeSpec(t, "Row", "", row.Config), ".tla") + ".cfg"
+				checkRow(t, row, filepath.Join(root, row.Repo, row.Module), row.options(t, root))
+			})
+		}
+	}
+}
+
+func (row corpusRow) options(t testing.TB, root string) tla.Options {
+	if row.Cfg == "" {
+		return tla.Options{Config: strings.TrimSuffix(writeSpec(t, "Row", "", row.Config), ".tla") + ".cfg"}
+	}
+	return tla.Options{Config: filepath.Join(root, row.Repo, row.Cfg)}
+}
+
+// BenchmarkCorpus checks the models with more than 10,000 states. The flag -cpu sets the workers.
+func BenchmarkCorpus(b *testing.B) {
+	root := corpusDir(b)
+	for _, name := range []string{"kafka", "examples"} {
+		for _, row := range readJSON[struct{ Rows []corpusRow }](b, "testdata/corpus/"+name+".json").Rows {
+			if row.Distinct <= 10_000 || row.Tier == 4 {
+				continue
+			}
+			b.Run(row.ID, func(b *testing.B) {
+				for b.Loop() {
+					spec := must(tla.Load(filepath.Join(root, row.Repo, row.Module), row.options(b, root)))
+					options := optionsFor(spec, runtime.GOMAXPROCS(0))
+					options.MaxStates = 0
+					must(explorer.CheckSystem(b.Context(), spec.System(), options))
 				}
-				checkRow(t, row, filepath.Join(root, row.Repo, row.Module), tla.Options{Config: config})
 			})
 		}
 	}

@@ -22,7 +22,7 @@ func must[T any](result T, err error) T {
 }
 
 // writeSpec writes a module and its configuration to a new directory, and returns the module's path.
-func writeSpec(t *testing.T, name, module, config string) string {
+func writeSpec(t testing.TB, name, module, config string) string {
 	base := filepath.Join(t.TempDir(), name)
 	for extension, text := range map[string]string{".tla": module, ".cfg": config} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
