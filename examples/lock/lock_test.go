@@ -117,7 +117,7 @@ func TestCommands(t *testing.T) {
 		{"why one process in the critical section", 0, []string{"exclusive"}},
 		{"explore --text peterson", 0, []string{"step 0>"}},
 		{"why bread", 2, []string{"unknown topic"}},
-		{"matrix specs --no-cache -q", 0, []string{"scenario    flag-first  turn-first     no-turn", "peterson    holds       violated in 6  violated in 6"}},
+		{"matrix specs --no-cache -q", 0, []string{"scenario    flag-first  turn-first           no-turn", "peterson    holds       violated in 6 steps  violated in 6 steps"}},
 		{"replay " + trace, 0, []string{"replayed: all 7 states match the current lock model"}},
 		{"replay " + trace + " --as flag-first", 0, []string{"flag-first"}},
 		{"show " + trace + " --format markdown", 0, []string{"exclusive"}},

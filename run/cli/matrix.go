@@ -38,7 +38,7 @@ type matrixCommand struct {
 	JSON      bool   `name:"json" help:"Short for --format json."`
 	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. With --format html, name a directory (DIR/) to also get an HTML report for each counterexample."`
 	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2000000, unless the scenario has its own limit."`
-	Causes    bool   `help:"Search for the fixes that remove every violation from a cell, which takes time. By default, mc only replays the shortest counterexample with known fixes."`
+	Causes    bool   `help:"Identify the cause of each violation by repeating the search with known fixes applied. This takes time. By default, mc only replays the shortest counterexample with each known fix."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
 	Recorded  bool   `help:"Use the precomputed results shipped with mc. If a table cell has no precomputed result, mc computes it."`
 	Strict    bool   `help:"Fail if a result differs from the precomputed results shipped with mc."`
@@ -113,7 +113,8 @@ func (c *matrixCommand) Run(w *world) error {
 		return usage("--columns %s: %v", c.Columns, err)
 	}
 	for _, column := range columns {
-		if column.Said != "" {
+		// A text table on standard output has the same remark in its legend.
+		if column.Said != "" && (c.Format != "text" || c.Output != "") {
 			fmt.Fprintf(w.err, "mc: %s\n", wording.Text(rows[0].Entry.Name(), column.Said))
 		}
 	}

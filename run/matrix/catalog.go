@@ -23,15 +23,15 @@ func (v Violation) Description() string {
 	spec := v.Row.Spec
 	switch {
 	case v.Cell.Credit == Part:
-		return "The scenario " + spec.Name + " violates the property, and no single fix prevents that."
+		return "The scenario " + spec.Name + " violates this property. Preventing the violation takes more than one fix."
 	case v.Cell.Credit != Own:
-		return "The scenario " + spec.Name + " violates the property."
+		return "The scenario " + spec.Name + " violates this property."
 	}
 	var fixes []string
 	for _, k := range v.Cell.Closed.Keys {
 		fixes = append(fixes, Turned{Key: k.Key, Value: k.Value, Refs: k.Refs}.String())
 	}
-	return spec.Title + ". Prevented by " + wording.Text(v.Entry.Name(), series(fixes, " and ")) + "."
+	return spec.Title + ". To prevent this violation, set " + wording.Text(v.Entry.Name(), series(fixes, " and ")) + "."
 }
 
 // Violations returns the recorded violations of some properties under the protocol that

@@ -138,9 +138,32 @@ func turns(f *traces.File) (stem, turn int) {
 func (c Cell) shown() string {
 	switch {
 	case c.Stem > 0:
-		return fmt.Sprintf("%s in %d+%d", c.Verdict, c.Stem-1, c.Turn)
+		return fmt.Sprintf("%s in %d+%d steps", c.Verdict, c.Stem-1, c.Turn)
+	case c.Length == 2:
+		return c.Verdict + " in 1 step"
 	case c.Length > 0:
-		return fmt.Sprintf("%s in %d", c.Verdict, c.Length-1)
+		return fmt.Sprintf("%s in %d steps", c.Verdict, c.Length-1)
+	case c.Verdict == Bound && c.Depth > 0:
+		return fmt.Sprintf("%s at depth %d", c.Verdict, c.Depth)
 	}
 	return c.Text()
+}
+
+// gloss explains, after a space, a cell that needs the legend. It is empty for other cells.
+func (c Cell) gloss() string {
+	switch {
+	case c.Stem > 0 && c.Turn == 0:
+		return " (the final state lasts forever)"
+	case c.Stem > 0 && c.Turn == 1:
+		return " (the last step repeats forever)"
+	case c.Stem > 0:
+		return fmt.Sprintf(" (the last %d steps repeat forever)", c.Turn)
+	case c.Verdict == Bound && c.Depth > 0 && c.Reason == "":
+		return " (inconclusive: the search reached its state limit)"
+	case c.Verdict == Bound:
+		return " (inconclusive)"
+	case c.Verdict == Waits:
+		return " (inconclusive: progress stops only at a bound of the model)"
+	}
+	return ""
 }

@@ -174,7 +174,7 @@ func (f footnote) fix(c *Closed) string {
 	case c.Replayed:
 		more = append(more, "The fix removes the shortest counterexample; longer ones may remain.")
 	case c.Within:
-		more = append(more, "With the fix applied, mc found no violation, but it reached its state limit before it had checked every state.")
+		more = append(more, "With the fix applied, mc found no violation, but the search reached its state limit before it had checked every state.")
 	case len(c.Waits) > 0:
 		more = append(more, "With the fix, "+waiting(c.Waits)+".")
 	}

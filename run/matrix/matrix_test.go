@@ -117,7 +117,7 @@ func TestDifferences(t *testing.T) {
 	now.Rows[0].Cells[1].States++
 	now.Columns[1].Name = "kip-102"
 	differ, missing := now.Differences(recorded)
-	if len(differ) != 1 || !strings.Contains(differ[0].String(), "r01 (committed-on-leader) under hw-truncation: violated in 10, recorded violated in 9") {
+	if len(differ) != 1 || !strings.Contains(differ[0].String(), "r01 (committed-on-leader) under hw-truncation: violated in 10 steps, recorded violated in 9 steps") {
 		t.Errorf("differences: %v", differ)
 	}
 	if len(missing) != len(now.Rows) {

@@ -281,7 +281,7 @@ func TestNeeds(t *testing.T) {
 	for _, c := range table.Rows[0].Cells {
 		got = append(got, c.full())
 	}
-	want := []string{"violated in 1+2 (No fix is known for this violation. mc tried the fixes that the model offers, and none prevented the violation.)",
+	want := []string{"violated in 1+2 steps (No fix is known for this violation. mc tried the fixes that the model offers, and none prevented the violation.)",
 		"n/a (This scenario requires a=off, but this version is modeled with a=on.)", "n/a (This scenario requires a=off, but this version is modeled with a=on.)"}
 	if !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)

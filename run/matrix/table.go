@@ -252,7 +252,7 @@ func (t *Table) legend() (lines []string) {
 	for _, l := range [][2]string{
 		{Holds, t.holdsLegend()},
 		{Violated, t.violatedLegend()},
-		{string(model.Reached), "reachable in n: the shortest trace to the goal has n steps."},
+		{string(model.Reached), "reachable in n steps: the shortest trace to the goal has n steps."},
 		{string(model.Unreachable), "unreachable: an exhaustive search of the scenario did not reach the goal."},
 		{Waits, "waits: inconclusive. Progress stops only in traces that reach one of the model's bounds. A real cluster has no such bound and might continue. The cell's footnote names the bound."},
 		{Bound, t.boundLegend()},
@@ -274,9 +274,9 @@ func (t *Table) holdsLegend() string {
 }
 
 func (t *Table) violatedLegend() string {
-	plain := "violated in n: the shortest counterexample has n steps."
+	plain := "violated in n steps: the shortest counterexample has n steps."
 	if t.ofRuns() {
-		plain += " For a liveness property, the cell shows n+m, which means n steps followed by a cycle of m steps that repeats forever. If m is 0, the system stays in its final state forever. A liveness counterexample is not always the shortest one."
+		plain += " For a liveness property, \"n+m steps\" means n steps followed by a cycle of m steps that repeats forever. If m is 0, the system stays in its final state forever. A liveness counterexample is not always the shortest one."
 	}
 	counts := t.Credits()
 	all, words := 0, []string{}
@@ -330,7 +330,7 @@ func (t *Table) boundLegend() string {
 		}
 		words += thousands(n)
 	}
-	text := fmt.Sprintf("bound n: inconclusive. The search found no violation before it reached the scenario's state limit (%s states). Any counterexample would need at least n steps.", words)
+	text := fmt.Sprintf("bound at depth n: inconclusive. The search found no violation before it reached the scenario's state limit (%s states). Any counterexample would need at least n steps.", words)
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
 		text += " For " + schedules
 	}

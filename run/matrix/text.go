@@ -1,8 +1,10 @@
 package matrix
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -28,11 +30,9 @@ func (t *Table) Text(w io.Writer, style report.Style) error {
 		x.out.WriteString("\n")
 	}
 	for _, line := range x.about() {
-		fmt.Fprintf(&x.out, "%s\n", line)
+		fmt.Fprintln(term.Fold(&x.out, cmp.Or(x.width, proseWidth)), line)
 	}
-	for i, reason := range x.shownNotes() {
-		fmt.Fprintf(&x.out, "[%d] %s\n", i+1, reason)
-	}
+	x.footnotes()
 	if len(x.Rows) > 0 {
 		x.out.WriteString("\n")
 	}
@@ -103,14 +103,10 @@ func (x *text) listing() {
 	}
 	fmt.Fprintf(&x.out, "Results for %s:\n", strings.Join(names, ", "))
 	x.each(func(r Line) {
-		fmt.Fprintf(&x.out, "%s\n  ", x.paint.Text(term.Bold, x.shownLabel(r)))
-		for i, s := range x.said(r) {
-			if i > 0 {
-				x.out.WriteString("; ")
-			}
-			fmt.Fprintf(&x.out, "%s: %s", x.paint.Text(s.color, s.text), strings.Join(s.where, ", "))
+		fmt.Fprintf(&x.out, "%s\n", x.paint.Text(term.Bold, x.shownLabel(r)))
+		for _, s := range x.said(r) {
+			fmt.Fprintf(&x.out, "  %s: %s%s\n", strings.Join(s.where, ", "), x.paint.Text(s.color, s.text), s.gloss)
 		}
-		x.out.WriteString("\n")
 	})
 }
 
@@ -131,36 +127,51 @@ func (x *text) each(row func(Line)) {
 	}
 }
 
-// titles say what the rows are: behind their names, or below where there is no room.
+// titles describes the scenario of each row.
 func (x *text) titles() {
-	beside := true
-	for _, r := range x.Rows {
-		beside = beside && (x.width == 0 || x.label+len(gap)+term.Width(x.title(r)) <= x.width)
-	}
 	for _, r := range x.rows() {
-		name, indent := term.Pad(x.shownLabel(r), x.label)+gap, strings.Repeat(" ", x.label)+gap
-		if !beside {
-			name, indent = x.shownLabel(r)+"\n"+gap, gap
+		fmt.Fprintf(&x.out, "%s\n", x.shownLabel(r))
+		x.paragraph(gap, wording.Title(r.Spec, strings.TrimSuffix(r.Title, ".")))
+		x.paragraph(gap+"property: ", r.claim())
+		if x.name(r) != r.Spec {
+			x.paragraph(gap+"spec: ", r.Spec)
 		}
-		fmt.Fprintf(&x.out, "%s%s\n", name, x.title(r))
 		if within := x.aliased(r.within()); within != "" {
-			fmt.Fprintf(&x.out, "%ssearch bounds: %s\n", indent, within)
+			x.paragraph(gap+"search bounds: ", within)
 		}
 	}
 }
 
-// title is that of a row, with its claim.
-func (x *text) title(r Line) string {
-	about := "checks the property " + r.claim()
-	if x.name(r) != r.Spec {
-		about += "; spec " + r.Spec
+// proseWidth is where sentences wrap if the output is not a terminal.
+const proseWidth = 100
+
+// paragraph writes wrapped text after a label. Later lines align with the first.
+func (x *text) paragraph(label, text string) {
+	indent := strings.Repeat(" ", term.Width(label))
+	for line := range term.Wrap(indent, text, cmp.Or(x.width, proseWidth)) {
+		x.out.WriteString(label + strings.TrimPrefix(line, indent) + "\n")
+		label = indent
 	}
-	return fmt.Sprintf("%s (%s)", wording.Title(r.Spec, strings.TrimSuffix(r.Title, ".")), about)
 }
+
+// footnotes writes the numbered notes, with a line for each item of a list.
+func (x *text) footnotes() {
+	for i, note := range x.noteTexts() {
+		label := fmt.Sprintf("[%d] ", i+1)
+		for line := range strings.SplitSeq(note, "\n") {
+			number := itemNumber.FindString(line)
+			x.paragraph(label+number, line[len(number):])
+			label = strings.Repeat(" ", len(label))
+		}
+	}
+}
+
+var itemNumber = regexp.MustCompile(`^\d+\. `)
 
 // stretch is a verdict with the columns that have it.
 type stretch struct {
 	text  string
+	gloss string
 	color term.Color
 	where []string // "3.1 to 4.0"
 }
@@ -173,7 +184,7 @@ func (v *view) said(r Line) (all []stretch) {
 			continue
 		}
 		where := v.where(func(k int) bool { return noted(r.Cells[k], v.notes) == text })
-		all = append(all, stretch{text, r.Cells[j].color(), where})
+		all = append(all, stretch{text, r.Cells[j].gloss(), r.Cells[j].color(), where})
 	}
 	return all
 }

@@ -160,7 +160,7 @@ func (v *view) about() (lines []string) {
 	}
 	for _, c := range v.Columns {
 		if c.As != "" {
-			lines = append(lines, c.Doc+".")
+			lines = append(lines, v.aliased(c.Doc)+".")
 		}
 	}
 	lines = append(lines, v.legend()...)

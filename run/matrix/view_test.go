@@ -122,9 +122,17 @@ func notesIn(text string, pattern *regexp.Regexp) map[string]string {
 	return out
 }
 
+// unwrapped joins each footnote of a text table into one line.
+func unwrapped(text string) string {
+	return regexp.MustCompile(`(?m)^\[\d+\] .*(\n .*)*`).ReplaceAllStringFunc(text, func(note string) string {
+		note = regexp.MustCompile(`\n +(\d+)\.\s`).ReplaceAllString(note, " ($1) ")
+		return strings.Join(strings.Fields(note), " ")
+	})
+}
+
 // asTable reads the text with columns.
 func asTable(text string) (columns []string, rows shown, order []string) {
-	rows, notes := shown{}, notesIn(text, noteInText)
+	rows, notes := shown{}, notesIn(unwrapped(text), noteInText)
 	head, _, _ := strings.Cut(text, "\n\n")
 	for line := range strings.Lines(head) {
 		f := regexp.MustCompile(` {2,}`).Split(strings.TrimSpace(line), -1)
@@ -146,27 +154,28 @@ func asTable(text string) (columns []string, rows shown, order []string) {
 
 // asListing reads the text in which each row says where its verdicts are.
 func asListing(text string, columns []string) shown {
-	rows, notes := shown{}, notesIn(text, noteInText)
+	rows, notes := shown{}, notesIn(unwrapped(text), noteInText)
 	head, _, _ := strings.Cut(text, "\n\n")
-	lines := strings.Split(head, "\n")
-	for i, line := range lines {
+	label := ""
+	for line := range strings.SplitSeq(head, "\n") {
 		if !strings.HasPrefix(line, "  ") {
+			label = line
 			continue
 		}
-		row := map[string]string{}
-		for said := range strings.SplitSeq(strings.TrimSpace(line), "; ") {
-			cell, where, _ := strings.Cut(said, ": ")
-			for name := range strings.SplitSeq(where, ", ") {
-				from, to, some := strings.Cut(name, " to ")
-				if !some {
-					to = from
-				}
-				for j := slices.Index(columns, from); j <= slices.Index(columns, to); j++ {
-					row[columns[j]] += read(cell, notes)
-				}
+		if rows[label] == nil {
+			rows[label] = map[string]string{}
+		}
+		where, cell, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		cell, _, _ = strings.Cut(cell, " (") // the gloss
+		for name := range strings.SplitSeq(where, ", ") {
+			from, to, some := strings.Cut(name, " to ")
+			if !some {
+				to = from
+			}
+			for j := slices.Index(columns, from); j <= slices.Index(columns, to); j++ {
+				rows[label][columns[j]] += read(cell, notes)
 			}
 		}
-		rows[lines[i-1]] = row
 	}
 	return rows
 }
