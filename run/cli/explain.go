@@ -164,7 +164,7 @@ func (w *world) tellApart(names []string, plans []plan) {
 			case s.Spec == p.spec.Name:
 				here = s.Is
 			case s.Ref == "" && s.Model != p.spec.Model:
-				others = append(others, s.Is+": "+commandFor(s))
+				others = append(others, s.Is+"; to check that instead, run "+commandFor(s))
 			}
 		}
 		if here != "" && len(others) > 0 {

@@ -106,7 +106,7 @@ func (s *Scenario) broken() (string, bool) {
 // expects is what the spec expects, in one line.
 func (s *Scenario) expects() string {
 	if s.Spec.Script() != nil {
-		return "scripted trace"
+		return scripted
 	}
 	var words []string
 	for _, name := range s.Spec.Check {
@@ -116,6 +116,9 @@ func (s *Scenario) expects() string {
 	}
 	return strings.Join(words, ", ")
 }
+
+// scripted is the expected result of a spec that runs a script.
+const scripted = "scripted trace"
 
 // mention is the scenario as one among others.
 func (s *Scenario) mention() Mention {

@@ -186,7 +186,7 @@ func (l *Library) ask(a *Article, found []Found) {
 func (l *Library) toldSymptom(s *Symptom) Symptom {
 	told := *s
 	told.Commands = l.commands(s)
-	told.related = l.relatedTopics(s.See)
+	told.related = l.byKind(l.relatedTopics(s.See))
 	return told
 }
 

@@ -135,17 +135,13 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 }
 
 func (t *writer) version(p *Protocol, withResults bool) {
-	t.head(p.title(), article(versions.Kind(p.model, p.Kind))+" of "+p.Subject)
-	if p.Said != "" {
-		t.para("", wording.Text(p.model, p.Said)+".")
-	}
-	t.para("", p.Doc)
+	t.protocolHead(p)
 	if p.Of != "" {
-		t.para("", fmt.Sprintf("%s is based on %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
+		t.para("", fmt.Sprintf("Version %s is based on %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
-		t.para("", fmt.Sprintf(program.Hint("Version %s violates a property in %d of the %d bug scenarios that mc matrix checks."), p.Name, len(p.Hit), len(p.Hit)+p.Spared))
 		asked, _, _ := strings.Cut(p.Said, ":")
+		t.para("", fmt.Sprintf(program.Hint("Version %s violates a property in %d of the %d bug scenarios that mc matrix checks."), cmp.Or(asked, p.Name), len(p.Hit), len(p.Hit)+p.Spared))
 		if t.hints.Matrix != "" {
 			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(asked, p.Name))
 		}
@@ -164,7 +160,7 @@ func (t *writer) example(a *Article, s *Scenario) {
 	t.para("          ", opening(told.About))
 	t.para("Impact:   ", wording.Impact(s.Entry.Name(), told.Impact))
 	if s.Spec.Script() == nil {
-		t.para("Expected: ", display.Steps(s.expects()))
+		t.para("Expected: ", strings.ReplaceAll(display.Steps(s.expects()), ", ", "; "))
 	}
 	if violates {
 		t.para("Fix:      ", a.library.fix(s, property))

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/internal/program"
+	"mc/internal/wording"
 	"mc/run/internal/display"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -35,7 +36,7 @@ type Symptom struct {
 	// Details state the values in the log lines that matched.
 	Details []string `yaml:"-" json:"details,omitempty"`
 
-	related []string // See, as displayed
+	related map[string][]string // See, as displayed, by element of topicKinds
 }
 
 // Nature is whether a symptom is bad.
@@ -52,7 +53,7 @@ const (
 )
 
 // natures in the words of an article.
-var natures = map[Nature]string{Harm: "This indicates a problem.", Remedy: "Expected: a safeguard is working.", Normal: "This is normal.",
+var natures = map[Nature]string{Harm: "This indicates a problem.", Remedy: "This is expected: a Kafka safeguard is working.", Normal: "This is normal.",
 	Depends: "This may or may not indicate a problem.", Setting: "", Elsewhere: "mc does not model this, so it cannot find related bugs."}
 
 // readSymptoms reads those of a suite, in the order of its files, which may be
@@ -176,12 +177,74 @@ func (l *Library) relatedTopics(topics []string) (names []string) {
 	return names
 }
 
+// topicKinds are the kinds of related topics, in the order in which they are printed.
+var topicKinds = []string{"tickets and KIPs", "example specs", "model constants", "model actions", "model properties", "other topics"}
+
+// byKind groups topics by element of topicKinds, under their displayed names.
+func (l *Library) byKind(topics []string) map[string][]string {
+	groups := map[string][]string{}
+	for _, topic := range topics {
+		kind, name := l.classify(topic)
+		groups[kind] = append(groups[kind], name)
+	}
+	return groups
+}
+
+// classify returns the kind and the displayed name of a topic.
+func (l *Library) classify(topic string) (kind, name string) {
+	switch {
+	case reference.MatchString(topic):
+		return "tickets and KIPs", topic
+	case l.scenario(topic) != nil:
+		return "example specs", topic
+	}
+	for _, k := range l.keys(topic) {
+		if shown := wording.Constant(k.Model, k.Name); topic == k.Name || topic == shown {
+			return "model constants", shown
+		}
+	}
+	for _, e := range l.Models {
+		var a Article
+		switch l.vocabulary(&a, e, topic); {
+		case len(a.Rules) > 0:
+			return "model actions", topic
+		case len(a.Properties) > 0:
+			return "model properties", topic
+		}
+	}
+	return "other topics", topic
+}
+
+// shownName returns the displayed name of a search result: a constant's alias, or a
+// spec's name instead of a lookup code.
+func (l *Library) shownName(f Found) string {
+	if modelName, ok := strings.CutPrefix(f.Kind, "constant of "); ok {
+		return wording.Constant(modelName, f.Topic)
+	}
+	if l == nil || len(display.Refs([]string{f.Topic})) > 0 {
+		return f.Topic
+	}
+	named, related := l.about(f.Topic)
+	for _, s := range slices.Concat(named, related) {
+		if strings.HasPrefix(f.Title, strings.TrimSuffix(s.Spec.Title, ".")) {
+			return s.Spec.Name
+		}
+	}
+	return f.Topic
+}
+
 // symptom tells a symptom in full. A guess omits the verdict.
 func (t *writer) symptom(s *Symptom, match Match) {
 	t.head(s.Words[0], article(s.Kind))
 	switch s.Kind {
 	case "configuration", "subject", "phrase":
 		t.para("", "Applies to: "+s.By+".")
+	case "log line":
+		t.para("", "Logged by: "+s.By+".")
+	case "metric":
+		t.para("", "Reported by: "+s.By+".")
+	case "error code":
+		t.para("", "Returned by: "+s.By+".")
 	default:
 		t.para("", "Source: "+s.By+".")
 	}
@@ -203,7 +266,12 @@ func (t *writer) symptom(s *Symptom, match Match) {
 		t.para("", "Next step: "+s.Next)
 	}
 	if len(s.related) > 0 {
-		t.para("", program.Hint("Related topics (mc explain NAME): ")+strings.Join(s.related, ", ")+".")
+		t.line("%s", program.Hint("Related topics (mc explain NAME):"))
+	}
+	for _, kind := range topicKinds {
+		if names := s.related[kind]; names != nil {
+			t.para("  "+kind+": ", strings.Join(names, ", "))
+		}
 	}
 	if len(s.Commands) > 0 {
 		t.line("Run it:")

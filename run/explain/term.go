@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mc/internal/program"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/search"
 )
@@ -102,8 +103,12 @@ func (t *writer) term(one Term) {
 	}
 	t.scene(one.Scene)
 	t.para("", one.Doc)
-	if len(one.See) > 0 {
-		t.para("", program.Hint("See mc explain ")+strings.Join(one.See, program.Hint(", mc explain "))+".")
+	var see []string
+	for _, topic := range one.See {
+		see = append(see, wording.Constant(one.Model, topic))
+	}
+	if len(see) > 0 {
+		t.para("", program.Hint("See mc explain ")+strings.Join(see, program.Hint(", mc explain "))+".")
 	}
 	if t.short {
 		return

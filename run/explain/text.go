@@ -11,6 +11,7 @@ import (
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/internal/wording/versions"
+	"mc/model"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/term"
@@ -95,7 +96,8 @@ func (t *writer) senses(a *Article) {
 	}
 	t.para("", a.Topic+" can refer to:")
 	for _, s := range a.Senses {
-		t.para("  * ", s.Is+": "+s.Ask)
+		t.para("  * ", s.Is)
+		t.para("    ", "Run: "+s.Ask)
 	}
 }
 
@@ -116,7 +118,8 @@ func (t *writer) hits(a *Article) {
 	t.line("")
 	t.line(program.Hint("%s (mc explain NAME):"), title)
 	for _, f := range found {
-		t.para("  * ", fmt.Sprintf("%s (%s): %s", f.Topic, hitKinds.Replace(f.Kind), strings.TrimSuffix(f.Title, ".")))
+		line := fmt.Sprintf("%s (%s): %s", a.library.shownName(f), hitKinds.Replace(f.Kind), strings.TrimSuffix(f.Title, "."))
+		t.para("  * ", strings.TrimSuffix(line, ": "))
 	}
 }
 
@@ -173,8 +176,41 @@ func (t *writer) mentions(title string, list []Mention) {
 	}
 	t.line("%s", title)
 	for _, m := range list {
-		t.para("  * ", fmt.Sprintf("%s: %s (%s)", m.Name, strings.TrimSuffix(m.Title, "."), display.Steps(m.Expects)))
+		t.para("  * ", m.Name+": "+strings.TrimSuffix(m.Title, "."))
+		t.expected("    ", m.Expects)
 	}
+}
+
+// expected writes a spec's expected results, with one line for each verdict.
+func (t *writer) expected(indent, expects string) {
+	if expects == scripted {
+		t.para(indent, "This spec runs a fixed sequence of steps.")
+		return
+	}
+	var verdicts []string
+	properties := map[string][]string{}
+	for result := range strings.SplitSeq(display.Steps(expects), ", ") {
+		name, rest, ok := strings.Cut(result, " ")
+		if !ok {
+			continue
+		}
+		verdict, length, _ := strings.Cut(rest, " ")
+		if length != "" {
+			name += " (" + length + ")"
+		}
+		if properties[verdict] == nil {
+			verdicts = append(verdicts, verdict)
+		}
+		properties[verdict] = append(properties[verdict], name)
+	}
+	for _, verdict := range verdicts {
+		label := cmp.Or(verdictLabels[model.Verdict(verdict)], "Properties with the verdict "+verdict)
+		t.para(indent, label+": "+strings.Join(properties[verdict], ", ")+".")
+	}
+}
+
+var verdictLabels = map[model.Verdict]string{
+	model.Holds: "Properties that hold", model.Violated: "Violated properties", model.Reached: "Reachable goals",
 }
 
 func (t *writer) values(modelName string, list []Value) {
@@ -190,30 +226,50 @@ func withRef(doc, ref string) string {
 	return doc + " (" + ref + ")"
 }
 
-func (t *writer) protocol(p *Protocol) {
-	t.head(p.title(), article(versions.Kind(p.model, p.Kind))+" of "+p.Subject)
-	if p.Said != "" {
-		t.para("", wording.Text(p.model, p.Said)+".")
+// protocolHead names and describes a version, under the name that the user gave.
+func (t *writer) protocolHead(p *Protocol) {
+	asked, modeled, _ := strings.Cut(p.Said, ": ")
+	t.head(cmp.Or(asked, p.title()), article(versions.Kind(p.model, p.Kind))+" of "+p.Subject)
+	if modeled != "" {
+		t.para("", "Version "+asked+" is "+wording.Text(p.model, modeled)+".")
 	}
-	t.para("", p.Doc)
+	if p.Doc != "" && !strings.Contains(modeled, p.Doc) {
+		t.para("", capital(strings.TrimSuffix(p.Doc, "."))+".")
+	}
+}
+
+func (t *writer) protocol(p *Protocol) {
+	t.protocolHead(p)
 	switch {
 	case p.Of != "" && len(p.Changes) == 0:
-		t.para("", "This version is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+".")
+		t.para("", "Version "+p.Name+" is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+".")
 	case p.Of != "":
-		t.para("", "This version is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+", with these changes:")
+		t.para("", "Version "+p.Name+" is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+", with these changes:")
 	case p.Since != "" && len(p.Changes) > 0:
 		t.para("", "Changes since "+p.Since+":")
 	}
 	for _, v := range p.Changes {
-		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, withRef(v.Doc, v.Ref)))
+		doc := withRef(v.Doc, v.Ref)
+		if v.Value == "off" { // The description is of the value on.
+			doc = "When on: " + doc
+		}
+		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, doc))
 	}
 	if len(p.Hit) > 0 {
 		t.para("", fmt.Sprintf(program.Hint("In this version, %d scenarios of mc matrix show no violation within their bounds. These scenarios violate a property:"), p.Spared))
 	}
 	for _, h := range p.Hit {
-		words := fmt.Sprintf("%s (%d-step counterexample%s): %s.", h.Scenario, h.Length-1, h.supposing(), strings.TrimSuffix(h.Title, "."))
-		t.para("  * ", strings.TrimSuffix(words+wording.Text(p.model, h.cause()), "."))
+		t.para("  * ", h.Scenario+": "+strings.TrimSuffix(h.Title, "."))
+		t.para("    ", display.Steps(fmt.Sprintf("A %s is violated %d%s.", h.noun(), h.Length, h.supposing()))+wording.Text(p.model, h.cause(p.model)))
 	}
+}
+
+// noun names the kind of property that is violated.
+func (h *Hit) noun() string {
+	if h.Fairness == "" {
+		return "property"
+	}
+	return "liveness property"
 }
 
 // supposing is the fairness of a claim about runs that go on for ever.
@@ -221,21 +277,45 @@ func (h *Hit) supposing() string {
 	if h.Fairness == "" {
 		return ""
 	}
-	return fmt.Sprintf(" to liveness, under fairness assumption %q", h.Fairness)
+	return fmt.Sprintf(", under fairness assumption %q", h.Fairness)
 }
 
 // cause says what breaks the claim that is not, or not only, what the scenario
 // is about.
-func (h *Hit) cause() string {
+func (h *Hit) cause(modelName string) string {
 	switch h.Credit {
 	case matrix.Part:
-		return " In this version, the fix also needs " + h.Blame + h.whose() + "."
-	case matrix.Other, matrix.Scenario:
-		return " In this version, the violation has a different cause: " + h.Blame + h.whose() + "."
+		return " In this version, fixing the bug in the title does not prevent the violation." + h.otherFixes(modelName)
+	case matrix.Other:
+		return " In this version, the violation has a different cause than the bug in the title." + h.otherFixes(modelName)
+	case matrix.Scenario:
+		return " In this version, the violation comes from " + h.Blame + h.whose() + "."
 	case matrix.Open:
-		return " In the model, " + h.Blame + "."
+		return " No later version in the model prevents this violation."
 	}
 	return ""
+}
+
+// otherFixes describes, after a space, the required fixes other than the scenario's own.
+func (h *Hit) otherFixes(modelName string) (text string) {
+	var settings []string
+	for _, k := range h.By {
+		if k.Own {
+			continue
+		}
+		settings = append(settings, k.String())
+		if fix := wording.Fixes.Setting(modelName, k.Key, k.Value); fix != "" {
+			lead := " In addition, "
+			if text == "" && h.Credit == matrix.Other {
+				lead = " To prevent the violation, "
+			}
+			text += lead + fix + "."
+		}
+	}
+	if settings == nil {
+		return ""
+	}
+	return text + " In the model, set " + strings.Join(settings, " and ") + "."
 }
 
 // whose are the scenarios that are about what breaks the claim.
@@ -256,8 +336,9 @@ func (h *Hit) whose() string {
 
 func (t *writer) key(k *Key) {
 	name := wording.Constant(k.Model, k.Name)
-	t.head(name, "a constant of the model "+k.Model+", "+k.Range)
+	t.head(name, "a constant of the model "+k.Model)
 	t.para("", withRef(k.Doc, k.Ref))
+	t.para("", "Values: "+strings.ReplaceAll(k.Range, " | ", ", ")+".")
 	if name != k.Name {
 		t.para("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
 	}
@@ -270,7 +351,7 @@ func (t *writer) key(k *Key) {
 	for i, c := range k.Families {
 		title := "Value in each " + versions.Kind(k.Model, c.Family.One) + ": "
 		if i > 0 {
-			title = capital(c.Family.Name) + " that differ from their base " + versions.Kind(k.Model, c.Of) + ": "
+			title = capital(c.Family.Name) + " that override the value of their base " + versions.Kind(k.Model, c.Of) + ": "
 		}
 		t.para("", inEach(title, c.Values))
 	}
@@ -286,11 +367,27 @@ func inEach(title string, list []Value) string {
 	if len(list) == 0 {
 		return ""
 	}
-	words := make([]string, len(list))
-	for i, v := range list {
-		words[i] = v.Key + " " + v.Value
+	var values []string
+	versions := map[string][]string{}
+	for _, v := range list {
+		if versions[v.Value] == nil {
+			values = append(values, v.Value)
+		}
+		versions[v.Value] = append(versions[v.Value], v.Key)
 	}
-	return title + strings.Join(words, ", ") + "."
+	for i, value := range values {
+		values[i] = value + " in " + strings.Join(versions[value], ", ")
+	}
+	return title + strings.Join(values, "; ") + "."
+}
+
+// changedConstants lists the constants that a spec changes, as the end of a sentence.
+func changedConstants(modelName string, list []Value) string {
+	text, separator := "", ", but with these constants changed: "
+	for _, v := range list {
+		text, separator = text+separator+wording.Constant(modelName, v.Key)+"="+v.Value, ", "
+	}
+	return text + "."
 }
 
 func (t *writer) told(s *Told) {
@@ -304,7 +401,7 @@ func (t *writer) told(s *Told) {
 		t.para("", "See "+strings.Join(refs, ", ")+".")
 	}
 	if s.Generation != "" {
-		t.para("", "Protocol version: "+s.Generation+wording.Condition(s.modelName(), inEach(" with ", s.Varies))+map[bool]string{true: "."}[len(s.Varies) == 0])
+		t.para("", "Protocol version: "+s.Generation+changedConstants(s.modelName(), s.Varies))
 	}
 	for _, c := range s.Claims {
 		t.para("", fmt.Sprintf("Property %s (expected: %s): %s", c.Property, display.Steps(c.Expects), c.Doc))
@@ -319,7 +416,9 @@ func (t *writer) told(s *Told) {
 		t.para("", "Related liveness properties that this spec does not check: "+strings.Join(s.Liveness, ", ")+".")
 	}
 	if s.Twin != nil {
-		t.para("", fmt.Sprintf("Differences from the spec %s (%s):", s.Twin.Name, display.Steps(s.Twin.Expects)))
+		t.para("", "For comparison, see the spec "+s.Twin.Name+".")
+		t.expected("  ", s.Twin.Expects)
+		t.para("", "Differences from the spec "+s.Twin.Name+":")
 		t.values(s.modelName(), s.Twin.Differs)
 	}
 	for _, line := range s.Where {
@@ -351,7 +450,8 @@ func (t *writer) story(s *Story) {
 }
 
 // hitKinds maps the kinds of search results to display text.
-var hitKinds = strings.NewReplacer("rule of", "action of", "word of", "term of")
+var hitKinds = strings.NewReplacer("rule of", "action of the model", "word of", "term of the model",
+	"constant of", "constant of the model", "property of", "property of the model")
 
 // title spells a version that is named after a KIP as Kafka does.
 func (p *Protocol) title() string {
