@@ -118,7 +118,7 @@ func TestKnownScenarios(t *testing.T) {
 		{"3.7 controller=zookeeper" + unclean, "3 fences, 1 returning session", "Unclean leader election loses"},
 		{"3.7", "3 fences, 1 returning session, 1 admin unclean election", "An admin-requested unclean election"},
 		{"4.0 eligible.leader.replicas.version=0", "3 fences, 1 replaced disk", "replaced disk is elected; Set eligible.leader.replicas.version=1"},
-		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; can still lose data in another way"},
+		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; the same faults can lose data in another way"},
 		{"3.9 replication.factor=1 min.insync.replicas=1", "", "no redundancy; Set replication.factor=3"},
 		{"3.9 replication.factor=5 min.insync.replicas=3" + unclean, "", "Unclean leader election loses; last ISR member; re-elected leader"},
 		{"3.9 controller=zookeeper", "", "last ISR member; loses its log while its ISR expansion"},
@@ -130,7 +130,7 @@ func TestKnownScenarios(t *testing.T) {
 		{"2.0", "", "joins the ISR by reaching a new leader's stale high watermark; last ISR member"},
 		{"4.3" + withELR, "2 power failures, 3 fences", "1. At least min.insync.replicas brokers lose power"},
 		{"4.0", "", "1. A power failure on the last ISR member; Assumed: eligible.leader.replicas.version=0"},
-		{"4.3", "", "with eligible.leader.replicas.version=0, an avoidable loss exists; Otherwise: A power failure on the last"},
+		{"4.3", "", "With eligible.leader.replicas.version=0, data can be lost in a way that a configuration change prevents; this risk occurs: A power failure on the last"},
 	} {
 		t.Run(c.cluster, func(t *testing.T) {
 			if i >= 3 {
@@ -145,7 +145,7 @@ func TestKnownScenarios(t *testing.T) {
 // A report without a loss must still point out unsafe settings.
 func TestNotesOnSettings(t *testing.T) {
 	for cluster, phrases := range map[string]string{
-		"min.insync.replicas=2":               "recommended; !only one copy; !An unclean; with 1 record and with 2 records",
+		"min.insync.replicas=2":               "recommended; !only one copy; !An unclean; write 1 record or 2 records",
 		"min.insync.replicas=3":               "!recommended",
 		"min.insync.replicas=1":               "only one copy; !recommended",
 		"unclean.leader.election.enable=true": "An unclean leader election; !recommended",
@@ -159,8 +159,8 @@ func TestNotesOnSettings(t *testing.T) {
 func TestDefaultAssessments(t *testing.T) {
 	testtier.FullOnly(t)
 	for cluster, phrases := range map[string]string{
-		"3.9":           "CAN BE LOST; Settings to change; any 2 faults",
-		"4.3" + withELR: "no setting to change; No loss with any 1 of; Raising min ISR; recommended settings; Crashes empty the ELR; any 2 faults",
+		"3.9":           "CAN BE LOST; Settings to change; at most 2 faults",
+		"4.3" + withELR: "No configuration change is recommended; No single fault; Raising min ISR; recommended settings; After crashes leave the ELR empty; at most 2 faults",
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")

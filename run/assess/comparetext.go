@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/term"
 )
 
@@ -22,7 +23,7 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 		own := slices.DeleteFunc(slices.Clone(s.changes), func(c Change) bool { return c.Under != nil })
 		counts = append(counts, itoa(len(own))+" "+strings.ToLower(s.title))
 	}
-	t.headline(term.Bold, fmt.Sprintf("From %s to %s, risks with these settings: %s.", t.release(u.From), u.To[0].Release,
+	t.headline(term.Bold, fmt.Sprintf("Risks in an upgrade from %s to %s with these settings: %s.", t.release(u.From), u.To[0].Release,
 		strings.Join(counts, ", ")), u.Expired, u.Limit)
 	t.setup(u.From)
 	for _, warning := range u.To[0].Warnings {
@@ -30,14 +31,14 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 			t.field("Warning", warning)
 		}
 	}
-	t.field("Faults", "up to "+k.said(u.Survive))
+	t.faults(u.Survive)
 	if u.Searched > 0 {
-		t.field("Searched", "any "+quantity(u.Searched, "fault")+" and the known scenarios, in both releases")
+		t.field("Searched", "all runs that have at most "+quantity(u.Searched, "fault")+", and the known scenarios, in both releases")
 	} else if !u.Expired {
 		t.field("Searched", "only the known scenarios")
 	}
 	if choice := u.To[0].choice; choice != nil {
-		t.field("Both values", choice.Names[0]+", "+choice.Ask)
+		t.field("Compared", u.To[0].Release+" with each value of "+choice.Names[0]+". "+choice.Ask)
 	}
 	for _, s := range sections {
 		if len(s.changes) > 0 {
@@ -48,7 +49,7 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 		}
 	}
 	if len(u.Brings) > 0 {
-		t.heading(term.Bold, "Other changes")
+		t.heading(term.Bold, "Other changes in "+u.To[0].Release)
 	}
 	for _, note := range u.Brings {
 		t.line(" * %s", note)
@@ -57,13 +58,13 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 }
 
 func (t *writer) change(u *Upgrade, c Change) {
-	under := ""
+	t.line(" * %s%s", c.Title, citation(c.Refs, c.Origin))
 	for _, name := range slices.Sorted(maps.Keys(c.Under)) {
-		under += "Only with " + name + "=" + c.Under[name] + ": "
+		t.line("     This risk applies only with %s=%s, not with your settings.", wording.Constant(t.know.Model, name), c.Under[name])
 	}
-	t.line(" * %s%s%s", under, c.Title, citation(c.Refs, c.Origin))
 	alike := !slices.ContainsFunc(c.To, func(s Seen) bool { return s.text() != c.To[0].text() })
 	if alike && c.From.text() == c.To[0].text() {
+		t.line("     %s and %s: %s", u.From.name(), u.To[0].Release, c.From.text())
 		return
 	}
 	t.line("     %s: %s", u.From.name(), c.From.text())

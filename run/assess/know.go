@@ -83,7 +83,8 @@ type Event struct {
 	Name   string   `yaml:"name"`
 	Plural string   `yaml:"plural"`
 	Also   []string `yaml:"also"`
-	All    string   `yaml:"all"` // what as many as usual are together: a rolling restart
+	All    string   `yaml:"all"`   // what as many as usual are together: a rolling restart
+	Means  string   `yaml:"means"` // defines a name that is not evident
 	Budget string   `yaml:"budget"`
 	Usual  int      `yaml:"usual"` // how many a cluster is asked to survive if nobody says
 	Weight int      `yaml:"weight"`

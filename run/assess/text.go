@@ -85,12 +85,14 @@ func (t *writer) verdict(a *Answer) {
 		text = "no data loss found, but not every combination of these faults was searched."
 	}
 	if a.otherValueLoses() && a.Verdict != AvoidableLoss {
-		text += fmt.Sprintf(" This assumes %s; with %s, an avoidable loss exists.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
+		text += fmt.Sprintf(" This result assumes %s. With %s, data can be lost in a way that a configuration change prevents.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
 	}
 	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
 	var facts []string
-	if tolerated > 0 {
-		facts = append(facts, fmt.Sprintf("No loss with any %d of the faults below.", tolerated))
+	if tolerated == 1 {
+		facts = append(facts, "No single fault from the list below loses data.")
+	} else if tolerated > 1 {
+		facts = append(facts, fmt.Sprintf("No combination of %d faults from the list below loses data.", tolerated))
 	}
 	if smallest != nil {
 		facts = append(facts, fmt.Sprintf("Data can be lost with %s: %s.", quantity(t.know.count(smallest.Takes), "fault"), smallest.Events))
@@ -107,11 +109,11 @@ func (t *writer) lossHeadline(a *Answer, smallest *Finding) string {
 	}
 	switch {
 	case a.Verdict == AvoidableLoss:
-		return text + ". A setting avoids at least one cause."
+		return text + ". A configuration change prevents at least one of the causes."
 	case !a.Expired && t.know.sectionOf(&a.Found[0]) == upstreamBugs:
-		return "no setting to change, but " + text + " through upstream bugs."
+		return text + " through upstream bugs. No configuration change is recommended."
 	case !a.Expired:
-		return "no setting to change, but " + text + " in the cases below."
+		return text + " in the cases below. No configuration change is recommended."
 	}
 	return text + "."
 }
@@ -157,19 +159,30 @@ func (t *writer) setup(s *Setup) {
 	}
 }
 
+// faults lists the fault limits, and defines the fault names that are not Kafka terms.
+func (t *writer) faults(limits Budgets) {
+	text := "up to " + t.know.said(limits)
+	for _, e := range t.know.Events {
+		if e.Means != "" && limits[e.Budget] > 0 {
+			text = strings.TrimSuffix(text, ".") + ". A " + e.Name + " is " + e.Means + "."
+		}
+	}
+	t.field("Faults", text)
+}
+
 // extent says what was and was not searched.
 func (t *writer) extent(a *Answer) {
-	t.field("Faults", "up to "+t.know.said(a.Survive))
+	t.faults(a.Survive)
 	var searched, omitted []string
 	total := t.know.count(a.Survive)
 	for i, s := range a.Sweeps {
 		switch {
 		case s.Searched == total && i > 0 && a.Sweeps[i-1].Searched == total:
-			searched[len(searched)-1] += " and with " + s.Workload
+			searched[len(searched)-1] += " or " + s.Workload
 		case s.Searched == total:
-			searched = append(searched, "all of these faults together with "+s.Workload)
+			searched = append(searched, "every combination of these faults, in runs that write "+s.Workload)
 		case s.Searched > 0:
-			searched = append(searched, fmt.Sprintf("any %s with %s", quantity(s.Searched, "fault"), s.Workload))
+			searched = append(searched, fmt.Sprintf("all runs that have at most %s and write %s", quantity(s.Searched, "fault"), s.Workload))
 		}
 		if i == 0 && s.Searched < total {
 			omitted = append(omitted, fmt.Sprintf("other runs with %d or more faults", max(1, s.Searched+1)))
@@ -200,7 +213,7 @@ func (t *writer) extent(a *Answer) {
 		bugs = a.OnFile
 	}
 	if len(bugs) > 0 {
-		t.field("Other bugs", "in this release, but not reproduced here: "+strings.Join(bugs, "; "))
+		t.field("Other bugs", "This release has these bugs, but this assessment did not reproduce them: "+strings.Join(bugs, "; "))
 	}
 }
 
@@ -209,10 +222,10 @@ func (t *writer) otherValue(u *Upgrade) {
 	if u == nil {
 		return
 	}
-	t.field("Assumed", u.From.chosen()+", "+u.From.choice.Ask)
+	t.field("Assumed", u.From.chosen()+". "+u.From.choice.Ask)
 	for _, c := range slices.Concat(u.Opens, u.Unasked) {
 		if c.To[0].Found {
-			t.field("Otherwise", fmt.Sprintf("%s (%s)", c.Title, c.To[0].Events))
+			t.field("Otherwise", fmt.Sprintf("With %s, this risk occurs: %s (trigger: %s)", u.To[0].chosen(), c.Title, c.To[0].Events))
 		}
 	}
 }
@@ -225,11 +238,11 @@ func citation(refs []string, origin string) string {
 	return ""
 }
 
-var timing = map[Likely]string{Window: ", in a race", Rare: ", in a rare race"}
+var timing = map[Likely]string{Window: ", if a race condition occurs", Rare: ", if a rare race condition occurs"}
 
 func (t *writer) summary(n int, f *Finding, short bool) {
 	if short {
-		t.line("%2d. %s (%s)%s", n, f.Title, f.Events, citation(nil, f.Origin))
+		t.line("%2d. %s (trigger: %s)%s", n, f.Title, f.Events, citation(nil, f.Origin))
 		return
 	}
 	t.line("%2d. %s%s", n, f.Title, citation(f.Refs, f.Origin))
@@ -271,9 +284,9 @@ func (r *Tested) text() string {
 	case !r.Helps:
 		return "Does not help: " + r.Name + "."
 	case r.Optional:
-		return fmt.Sprintf("Optional: %s (%s).", r.Name, r.Says)
+		return fmt.Sprintf("Optionally, set %s (%s).", r.Name, r.Says)
 	case r.Partial:
-		return fmt.Sprintf("Set %s (%s). The same faults can still lose data in another way.", r.Name, r.Says)
+		return fmt.Sprintf("Set %s (%s). Even with this setting, the same faults can lose data in another way.", r.Name, r.Says)
 	}
 	return fmt.Sprintf("Set %s (%s).", r.Name, r.Says)
 }
@@ -314,7 +327,7 @@ func (k *Know) RiskText(w io.Writer, a *Answer, n int, paint term.Paint, width i
 	}
 	if f.Command != "" {
 		t.heading(term.Bold, "To find a shortest trace with these faults:")
-		t.out.WriteString("  " + f.Command + "\n") // not wrapped, so that it can be copied
+		t.out.WriteString("  " + wording.Text(k.Model, f.Command) + "\n") // not wrapped, so that it can be copied
 	}
 	return t.flush(w)
 }

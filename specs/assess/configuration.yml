@@ -34,7 +34,7 @@ settings:
   - names: [eligible.leader.replicas.version]
     variants: ["4.0", 4.0-elr, "4.1", "4.3"]
     either: ["1", "0"]
-    ask: a feature level that is enabled by default only in clusters created with 4.1 or later, not in upgraded clusters; check it with kafka-features.sh describe
+    ask: This feature level is enabled by default only in clusters created with 4.1 or later, not in upgraded clusters. To see your value, run kafka-features.sh describe.
     values:
       "1": {}
       "0": {elr: "off", recovery: none}
@@ -68,11 +68,11 @@ idle:
 
 events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}
-  - {name: kill, also: [process kill, crash, crashes, process crash, process crashes], budget: kills, usual: 2}
+  - {name: kill, also: [process kill, crash, crashes, process crash, process crashes], budget: kills, usual: 2, means: a process crash}
   - {name: session expiry, plural: session expiries, also: [fence], budget: fences, usual: 3}
-  - {name: returning session, also: [late heartbeat], budget: unfences, usual: 1}
-  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3}
-  - {name: clean stop, also: [restart, shutdown, controlled shutdown], budget: clean_stops, usual: 3, all: rolling restart}
+  - {name: returning session, also: [late heartbeat], budget: unfences, usual: 1, means: a fenced broker that resumes heartbeats}
+  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: a planned leader election}
+  - {name: clean stop, also: [restart, shutdown, controlled shutdown], budget: clean_stops, usual: 3, all: rolling restart, means: a controlled shutdown}
   - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2}
   - {name: disk replacement, also: [replaced disk, lost disk], budget: disk_replacements, weight: 2}
   - {name: log directory failure, also: [disk failure, disk error], budget: dir_failures}
@@ -129,6 +129,6 @@ news:
   - key: elr
     value: "on"
     says:
-      - "a partition stays offline (OfflinePartitionsCount) until an eligible leader replica returns, instead of electing a broker that may have lost records"
-      - "ElectionFromEligibleLeaderReplicasPerSec counts elections of eligible leader replicas"
+      - "The controller keeps a partition offline (OfflinePartitionsCount) until an eligible leader replica returns, instead of electing a broker that may have lost records"
+      - "The metric ElectionFromEligibleLeaderReplicasPerSec counts elections of eligible leader replicas"
       - "min.insync.replicas can no longer be set per broker, because eligible leader replicas require the brokers and the controller to use the same value (KAFKA-16540)"

@@ -496,7 +496,7 @@
     - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: keeps complete replicas electable}
 
 - name: unclean-shutdowns-empty-the-elr
-  title: Crashes empty the ELR, and a leader that lost power is re-elected
+  title: After crashes leave the ELR empty, the controller re-elects a leader that lost power
   property: acked-all-never-lost
   needs: [elr=on, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
