@@ -119,7 +119,7 @@ entries:
     by: consumers and brokers
     is: setting
     means: >-
-      This setting lets consumers read from a follower in their own rack. Up to Kafka 3.4, a follower could return
+      This setting lets consumers read from a follower in their own rack. In Kafka 2.8.0 to 3.4.0, a follower could return
       records that were later truncated. Up to 3.3.1, the leader could keep redirecting consumers to a follower that had
       stopped fetching.
     releases: since 2.4 (KIP-392)

@@ -38,7 +38,7 @@ entries:
     by: a follower, at WARN level
     is: harm
     means: >-
-      The follower is deleting records that it considered committed. If the new leader lacks those records, they are lost even though they were acknowledged with acks=all. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). When data loss was reproduced on real brokers, Kafka 4.3.1 and 4.4.0 logged the warning, but 3.9.1, 4.0.0 and 4.1.1 did not. Conversely, the bug KAFKA-14704 can cause the warning when no records are lost. That bug affects releases before 3.3.3 and 3.4.1.
+      The follower is deleting records that it considered committed. If the new leader lacks those records, they are lost even though they were acknowledged with acks=all. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). When data loss was reproduced on real brokers, Kafka 4.3.1 and 4.4.0 logged the warning, but 3.9.1, 4.0.0 and 4.1.1 did not. Conversely, the bug KAFKA-14704 can cause the warning when no records are lost. That bug affects Kafka 2.8.0 to 3.4.0, and is fixed in 3.4.1 and 3.5.0.
     releases: >-
       All releases can lose committed records after a power failure, an unclean election or two rapid leader changes. Up to 0.10.2, a broker restart alone can lose committed records.
     next: >-

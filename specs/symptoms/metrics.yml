@@ -63,7 +63,7 @@ entries:
     means: >-
       This metric counts partitions that have a replica outside the ISR. A nonzero value is normal while a broker is down. If the value stays above 0 with all brokers running, a follower is failing to rejoin the ISR. There are several possible causes. First, the follower's fetcher thread may have died. Second, under continuous writes, the follower may never quite catch up with the leader. Third, in ZooKeeper mode, the leader's ISR updates may be failing because its cached zkVersion is stale. Fourth, the bug KAFKA-13790 makes the leader keep raising the start offset of its leader epoch. A follower must reach that offset before it can rejoin the ISR.
     releases: >-
-      All releases have this metric. A stale zkVersion can keep a follower out of the ISR up to 2.6. Continuous writes can do so up to 0.10.1, and a dead fetcher thread up to 2.2.
+      All releases have this metric. A stale zkVersion can keep a follower out of the ISR in Kafka 2.6 and earlier. Continuous writes can do so in 0.10.1 and earlier. A dead fetcher thread can do so in 2.2 and earlier.
     next: Check the leader's log for rejected ISR changes and the follower's log for fetcher errors.
     see: [R09, R10, KAFKA-4485, R23, R28, KAFKA-8346]
   - name: isr-shrinks-and-expands

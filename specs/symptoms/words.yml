@@ -26,7 +26,7 @@ entries:
     by: consumers
     is: depends
     means: >-
-      Up to Kafka 2.1, a new leader can report a stale high watermark as the latest offset. Later releases prevent a new leader from doing so, but a former leader can still report a stale offset until it learns that it was replaced. A stale latest offset does not mean that records are lost. However, if a consumer read a record from the leader and that record later disappears, a committed record was lost. Before Kafka 3.5, a consumer could also read an uncommitted record from a follower (KAFKA-14704).
+      Up to Kafka 2.1, a new leader can report a stale high watermark as the latest offset. Later releases prevent a new leader from doing so, but a former leader can still report a stale offset until it learns that it was replaced. A stale latest offset does not mean that records are lost. However, if a consumer read a record from the leader and that record later disappears, a committed record was lost. In Kafka 2.8.0 to 3.4.0, a consumer could also read an uncommitted record from a follower (KAFKA-14704).
     releases: Since 2.2 (KIP-207), only a former leader can report a stale latest offset.
     next: If records are missing from the log, look for an unclean leader election or a power failure.
     see: [R38, KIP-207, latest-offset-monotone, consumer-repeatable, R15, R39]
