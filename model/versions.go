@@ -68,7 +68,7 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 	if !ok {
 		return Meant{}, false
 	}
-	said, separator := "modeled as "+one.Of, " with "
+	said, separator := "modeled as "+one.Of, ", but with these constants changed: "
 	for _, key := range slices.Sorted(maps.Keys(one.Set)) {
 		if one.Set[key] != NotThere {
 			said, separator = said+separator+key+"="+one.Set[key], ", "

@@ -89,7 +89,7 @@ func (t *writer) beyond() {
 		}
 		text := v.Property + ": " + v.Description
 		if v.Unconfirmed {
-			text += " Not yet reproduced with your protocol settings."
+			text += " mc has not confirmed this violation with your protocol settings."
 		}
 		t.row("* ", text)
 		t.printf("    %s\n", v.Command)

@@ -18,7 +18,7 @@ func (t *writer) coverage() {
 	if n := o.Cut.Frontier; n > 0 {
 		t.printf(", of which %d had their successors explored", o.States.Distinct-min(n, o.States.Distinct))
 	}
-	t.printf(": %s\n", t.extent())
+	t.printf(" (%s)\n", t.extent())
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintf(tab, "action\ttimes taken\tnew states\tenabled (states)\thit a bound (states)\tat depths\t\n")
 	for i, r := range o.Coverage.Rules {

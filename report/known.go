@@ -39,7 +39,7 @@ func (o *Outcome) known() (lines []string) {
 func (k Known) String() string {
 	keys := assignments(k.Keys)
 	if f, ok := wording.FindingFixedBy(strings.Join(keys, " ")); ok {
-		return "a bug " + wording.FoundByMC + " or fix: " + f.Summary + " (see " + f.Page + "). To check the rest of the protocol, set the proposed fix " + f.Fix()
+		return "a Kafka bug (" + wording.FoundByMC + " or fix): " + f.Summary + " (see " + f.Page + "). To check the rest of the protocol, apply the proposed fix by setting " + f.Fix()
 	}
 	text := "the bug in " + listed(k.Specs)
 	if refs := wording.Refs(k.Refs); len(refs) > 0 {

@@ -25,7 +25,7 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	o := r.Outcome
 	size := fmt.Sprintf("%s, %.1fs", plural(o.States.Distinct, "state"), o.Run.Seconds)
 	if sc := o.Script; sc != nil {
-		size = fmt.Sprintf("%d script steps, %d model actions", sc.Steps, sc.Actions)
+		size = plural(sc.Steps, "script step") + ", " + plural(sc.Actions, "model action")
 	}
 	if r.Cached {
 		size += ", cached"
@@ -78,6 +78,9 @@ func (r *Report) verdictOf(i int) string {
 	word := fmt.Sprintf("%s %s", p.Name, p.Verdict) + p.waiver()
 	if p.Kind == model.Deadlock && !p.Script {
 		word = cmp.Or(specialVerdicts[p.noun()][p.Verdict], word)
+	}
+	if p.Script && p.Verdict == model.Holds {
+		word = p.Name + " completed"
 	}
 	if p.Script && p.Witness != "" {
 		word += ": " + p.Witness

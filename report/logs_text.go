@@ -238,6 +238,9 @@ func (t *validated) table() {
 		}
 		t.line(row, width, p.Name, p.Data, p.Conformance, note)
 	})
+	if l.withConformance(Explained) > 0 {
+		t.line("\"%s\" means that the model can reproduce the events in the logs.", Explained)
+	}
 	if len(l.Partitions) > maxRows {
 		t.line("Data: %s. Conformance: %s.", tally(dataResults, l.withData), tally(conformances, l.withConformance))
 	}

@@ -184,7 +184,7 @@ func (t *writer) counts() {
 			plural(sc.Steps, "step"), plural(sc.Actions, "action")), t.Advice.Script))
 		return
 	}
-	t.printf("%s states generated, %s distinct, depth %d; %s\n", grouped(o.States.Generated), grouped(o.States.Distinct), o.States.Depth, t.extent())
+	t.printf("%s generated, %s distinct, depth %d; %s\n", quantity(int64(o.States.Generated), "state"), grouped(o.States.Distinct), o.States.Depth, t.extent())
 	if o.Forgets != "" {
 		t.printf("states are counted %s\n", o.Forgets)
 	}

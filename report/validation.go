@@ -146,7 +146,7 @@ func (t *validated) search() {
 	for _, why := range t.Because {
 		t.line("%s", why)
 	}
-	t.line("The trace has %s. mc inferred %d of them without a log line.", plural(len(t.Course.Steps), "step"), t.Unseen)
+	t.line("The trace has %s. mc inferred %d of them, which no log line records.", plural(len(t.Course.Steps), "step"), t.Unseen)
 	for _, note := range t.Notes {
 		t.line("Note: %s", note)
 	}

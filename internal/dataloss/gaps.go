@@ -15,7 +15,7 @@ const (
 	maxGaps        = 20 // for one partition
 	collectAll     = "Collect server.log and state-change.log from every broker, with their rotated files."
 	collectOlder   = "Collect the brokers' older rotated logs, or select a later period."
-	compareRecords = "Compare the records that producers had acknowledged with the records in the partition."
+	compareRecords = "Check whether the partition still has every record that was acknowledged to a producer."
 )
 
 var (
@@ -109,7 +109,7 @@ func (r *Report) describeInput() {
 	}
 	r.Caveats = []string{
 		"Brokers do not log acknowledgements. With acks=1, any truncated record may have been acknowledged.",
-		"After a crash, the logged high watermark can be too low, and unflushed records that no other replica had leave no trace.",
+		"After a crash, the logged high watermark can be too low. The logs also cannot show the loss of unflushed records that only the crashed broker had.",
 	}
 	if !r.Metadata && !r.ZooKeeper {
 		r.DumpCommand = `kafka-dump-log.sh --cluster-metadata-decoder --files "$(ls ` + r.metadataDir() + `/__cluster_metadata-0/*.log | paste -sd, -)" > metadata.dump.txt`

@@ -20,7 +20,7 @@ func (c *catalogue) controllerFamily() {
 		"Leader epochs and partition epochs never decrease on the controller or on a running broker. Every new leader "+
 			"epoch also raises the partition epoch.", c.epochsMonotone)
 	c.step("epoch-bumped-only-when-needed", []string{"K29"}, "KAFKA-15021",
-		"The leader epoch increases only when the partition changes or loses its leader, a replica is removed, or "+
+		"The leader epoch increases only when the leader changes, the partition goes offline, a replica is removed, or "+
 			"a reassignment starts or ends.", c.bumpNeeded)
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",

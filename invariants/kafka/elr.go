@@ -6,8 +6,8 @@ import "cmp"
 func (c *catalogue) elrFamily() {
 	c.family = "eligible leader replicas"
 	c.always("elr-well-formed", []string{"K20"}, "KIP-966",
-		"The ELR and the ISR never overlap. While the ISR has at least min.insync.replicas members, the ELR is empty. So is the last known ELR, the "+
-			"controller's list of fallback candidates for leader.", c.elrWellFormed)
+		"The ELR and the ISR never overlap. While the ISR has at least min.insync.replicas members, the ELR is empty. The last known ELR (the "+
+			"controller's list of fallback candidates for leader) must then be empty too.", c.elrWellFormed)
 	c.promisedIf(c.p.Elr)
 	c.always("elr-complete", []string{"K21"}, "KIP-966",
 		"A running member of the ELR has every committed record.", c.elrComplete)

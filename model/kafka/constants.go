@@ -23,12 +23,12 @@ var sizes = []setting{
 	bound("fetch_records", func(p *Protocol) *Offset { return &p.fetchRecords }, 1, 1, Capacity,
 		"Maximum number of records in one fetch response."),
 	epochs(bound("max_leader_epoch", func(p *Protocol) *Epoch { return &p.maxLeaderEpoch }, 2, 0, MaxLeaderEpoch,
-		"Highest leader epoch that the controller may reach.")),
+		"Highest leader epoch that the search explores. This bound limits the number of leader changes.")),
 }
 
 // options are the choices that are no part of any protocol.
 var options = []setting{
-	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks setting of Produce requests.").
+	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks setting of Produce requests. With `any`, each request can use any of the three settings.").
 		spelled("-1", "all"),
 	choice("track_acks", "off", "off | with-hw | separate", func(p *Protocol, v int) { p.TrackAcks = TrackAcks(v) },
 		"Selects how the model tracks acknowledgments of acks=all writes. With `off`, the model does not track "+
@@ -260,9 +260,9 @@ var budgets = []allowance{
 		func(u *Used) *uint8 { return &u.LossyCrashes }, 0, 15,
 		"Maximum number of power failures. A power failure loses unflushed records."),
 	limited("clean_stops", "controlled shutdowns", func(p *Protocol) *budget { return &p.cleanBudget },
-		func(u *Used) *uint8 { return &u.CleanStops }, 0, 15, "Maximum number of controlled shutdowns."),
+		func(u *Used) *uint8 { return &u.CleanStops }, 0, 15, "Maximum number of controlled shutdowns. In a controlled shutdown, the controller moves leadership away from a broker before the broker stops."),
 	limited("fences", "expired sessions", func(p *Protocol) *budget { return &p.fenceBudget },
-		func(u *Used) *uint8 { return &u.Fences }, 1, 15, "Maximum number of broker session expirations."),
+		func(u *Used) *uint8 { return &u.Fences }, 1, 15, "Maximum number of times that a broker's session expires, which makes the controller fence the broker."),
 	limited("unfences", "unfenced brokers", func(p *Protocol) *budget { return &p.unfenceBudget },
 		func(u *Used) *uint8 { return &u.Unfences }, 1, 15,
 		"Maximum number of times that a fenced broker resumes heartbeats without restarting.").
@@ -276,7 +276,7 @@ var budgets = []allowance{
 		"Maximum number of elections of a broker outside the ISR and ELR. A value above 0 enables unclean leader election.").
 		unless(func(p *Protocol) bool { return p.uncleanBudget.limit >= uint8(p.maxLeaderEpoch) }).needing("unclean_setting_ignored=off"),
 	limited("min_isr_changes", "changes of min.insync.replicas", func(p *Protocol) *budget { return &p.minIsrBudget },
-		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of changes to min.insync.replicas."),
+		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of times that an operator changes min.insync.replicas."),
 	limited("reassignments", "reassignments", func(p *Protocol) *budget { return &p.reassignBudget },
 		func(u *Used) *uint8 { return &u.Reassignments }, 0, MaxBrokers,
 		"Maximum number of partition reassignments. By default, a reassignment only removes one replica. With `reassignment=process`, a reassignment can also "+
@@ -291,19 +291,19 @@ var budgets = []allowance{
 		inComparisons(fmt.Sprint(Unbounded), "2"), // without idle_stuck_stays, uncounted ones never end
 	limited("checkpoints", "high watermark checkpoints", func(p *Protocol) *budget { return &p.checkpointBudget },
 		func(u *Used) *uint8 { return &u.Checkpoints }, 0, 15,
-		"Maximum number of high watermark checkpoints. With a value above 0, a crashed broker restarts with its "+
+		"Maximum number of times that a broker saves its high watermark to disk. With a value above 0, a crashed broker restarts with its "+
 			"checkpointed high watermark."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
 		"Maximum number of times that a restarted broker rewrites its high watermark checkpoint file before it learns that "+
-			"it hosts the partition.").
+			"it hosts the partition. With `checkpoint_drops_unhosted=on`, that rewrite loses the partition's saved high watermark.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
-		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of log flushes.").
+		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of times that a broker flushes its log to disk. Flushed records survive a power failure.").
 		needing("lossy_crashes or loading_crashes"),
 	limited("loading_crashes", "power failures while loading", func(p *Protocol) *budget { return &p.loadingBudget },
 		func(u *Used) *uint8 { return &u.LoadingCrashes }, 0, 15,
-		"Maximum number of power failures during log loading at startup.").
+		"Maximum number of power failures that hit a broker while it loads its logs at startup.").
 		needing(restarts + " or out_of_range=halt"),
 	limited("dir_failures", "log directory failures", func(p *Protocol) *budget { return &p.dirBudget },
 		func(u *Used) *uint8 { return &u.DirFailures }, 0, 15,
@@ -320,7 +320,7 @@ var budgets = []allowance{
 		"Maximum number of controller failovers that interrupt a leader election. The failover happens before the old controller "+
 			"writes the election result to ZooKeeper.").needing(needsZk),
 	limited("log_swaps", "moves between log directories", func(p *Protocol) *budget { return &p.swapBudget },
-		func(u *Used) *uint8 { return &u.LogSwaps }, 0, 15, "Maximum number of replica moves between a broker's log directories.").
+		func(u *Used) *uint8 { return &u.LogSwaps }, 0, 15, "Maximum number of times that a broker moves its replica to another of its log directories.").
 		needing("swap_keeps_epoch=off"),
 	limited("reads", "consumers", func(p *Protocol) *budget { return &p.readBudget },
 		func(u *Used) *uint8 { return &u.Reads }, 0, 15, "Maximum number of consumer reads and latest-offset queries, counted together."),
@@ -331,7 +331,7 @@ var budgets = []allowance{
 		"Maximum number of producer retries after an error or a lost response.").needing("acks=all|1|any"),
 	limited("markers", "transactions", func(p *Protocol) *budget { return &p.markerBudget },
 		func(u *Used) *uint8 { return &u.Markers }, 0, 15,
-		"Maximum number of transaction markers. A value above 0 makes the producer transactional and adds a transaction coordinator.").
+		"Maximum number of markers that the transaction coordinator writes to end transactions. A value above 0 makes the producer transactional and adds the coordinator to the model.").
 		needing("track_acks=with-hw|separate"),
 	limited("fetcher_failures", "fetcher failures", func(p *Protocol) *budget { return &p.failureBudget },
 		func(u *Used) *uint8 { return &u.FetcherFailures }, 0, 15,

@@ -39,8 +39,8 @@ func (d *Diff) Text(out io.Writer, style report.Style) error {
 		}
 		for _, r := range s.rows {
 			lines("  ", r.name+": "+r.words)
-			if len(r.steps) > 0 {
-				lines("    ", numbered(r.steps))
+			for i, step := range r.steps {
+				lines("    ", fmt.Sprintf("%d. %s", i+1, step))
 			}
 			for _, b := range r.below {
 				lines("    ", b)
@@ -59,15 +59,6 @@ func (d *Diff) Text(out io.Writer, style report.Style) error {
 // extent is the display text for the stored field File.Certifies.
 func extent(certifies string) string {
 	return strings.Replace(certifies, "the whole space", "all reachable states", 1)
-}
-
-// numbered are steps in one paragraph.
-func numbered(steps []string) string {
-	var all []string
-	for i, s := range steps {
-		all = append(all, fmt.Sprintf("%d %s", i+1, s))
-	}
-	return strings.Join(all, " · ")
 }
 
 // Markdown tells a difference to those who review a change.

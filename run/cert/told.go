@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"mc/internal/wording"
 	"mc/run/registry"
@@ -133,7 +132,10 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 			one.steps = append(one.steps, step.Title)
 		}
 		if len(c.Apart) > 0 {
-			one.below = append(one.below, fmt.Sprintf("before the last step, the states differ (%s versus %s): %s", whose, other, strings.Join(c.Apart, "; ")))
+			one.below = append(one.below, fmt.Sprintf("The states already differ before the last step (%s versus %s):", whose, other))
+			for _, difference := range c.Apart {
+				one.below = append(one.below, "- "+difference)
+			}
 		}
 		s.rows = append(s.rows, one)
 	}

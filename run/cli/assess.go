@@ -30,7 +30,7 @@ type assessCommand struct {
 	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
 	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
 	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of risk N in the report."`
-	FailOn     string   `placeholder:"KIND" help:"Exit with 12 on avoidable-loss (data loss that a setting avoids) or on any loss."`
+	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. KIND is avoidable-loss (only data loss that a configuration change prevents) or loss (any data loss)."`
 	JSON       bool     `name:"json" help:"Print JSON (schema mc.assess/1, or mc.upgrade/1 with --compare), one line per topic configuration."`
 	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
 

@@ -38,7 +38,7 @@ type checkCommand struct {
 	Minimize  bool        `help:"Among the shortest counterexamples, show the one that involves the fewest nodes (such as brokers) and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
 	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
 	Store     string      `placeholder:"NAME" help:"How to store visited states: ${stores}."`
-	Dir       string      `placeholder:"DIR" help:"Write checkpoints to DIR, and spill states there when they exceed --memory. Checkpoints are not available with --store fp64 or fp128."`
+	Dir       string      `placeholder:"DIR" help:"Write checkpoints to DIR, and spill states there when they exceed --memory. mc cannot write checkpoints if it identifies states by fingerprint (--store fp64 or fp128)."`
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
 	Widen     bool        `help:"Look for more violations. mc tries known bug scenarios, then repeats the search with more and more faults. It stops when every property is violated, at --timeout, or at --max-states (default: 30,000,000)."`

@@ -153,7 +153,7 @@ func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) e
 	}
 	far := "no checkpoint yet"
 	if !saved.Begun {
-		far = fmt.Sprintf("%d distinct states, depth %d, after %v", saved.States, saved.Depth, saved.Elapsed.Round(time.Millisecond))
+		far = fmt.Sprintf("%s, depth %d, after %v", distinctStates(saved.States), saved.Depth, saved.Elapsed.Round(time.Millisecond))
 	}
 	_, err := fmt.Fprintf(w.prose, "%s contains an unfinished run: %s\nTo resume (raise any limit that stopped the run): %s\n", c.Dir, far, goOn)
 	return written(err)

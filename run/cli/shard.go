@@ -276,10 +276,22 @@ func howToContinue(dir string, s *explorer.Stand) string {
 // howFar is how far a run is, in a line.
 func howFar(s *explorer.Stand) string {
 	if s.Ended {
-		return fmt.Sprintf(program.Hint("the run has finished with %d distinct states at depth %d; mc shard show prints the result"), s.States, s.Depth)
+		return fmt.Sprintf(program.Hint("the run has finished with %s at depth %d; mc shard show prints the result"), distinctStates(s.States), s.Depth)
 	}
 	what := map[string]string{"expand": "expand", "judge": "check", "merge": "merge", "seek": "find the predecessors of a counterexample among"}[s.Work]
-	return fmt.Sprintf("%d tasks remain to %s the states at depth %d; the search has found %d distinct states up to depth %d", len(s.Tasks), what, s.Level, s.States, s.Depth)
+	tasks := fmt.Sprintf("%d tasks remain", len(s.Tasks))
+	if len(s.Tasks) == 1 {
+		tasks = "1 task remains"
+	}
+	return fmt.Sprintf("%s to %s the states at depth %d; the search has found %s up to depth %d", tasks, what, s.Level, distinctStates(s.States), s.Depth)
+}
+
+// distinctStates returns "1 distinct state" or "2 distinct states".
+func distinctStates(n uint64) string {
+	if n == 1 {
+		return "1 distinct state"
+	}
+	return fmt.Sprintf("%d distinct states", n)
 }
 
 // shardDoCommand is mc shard do.

@@ -33,11 +33,11 @@ type validateCommand struct {
 	Set     []string    `sep:"none" placeholder:"K=V" help:"Override a model constant that was inferred from the logs. Repeatable."`
 	Model   string      `placeholder:"NAME" help:"Model to check the logs against. Default: the first model that supports log validation."`
 	Places  int         `placeholder:"N" help:"Maximum number of states to visit while searching for traces that match the logs."`
-	Memory  report.Size `placeholder:"SIZE" help:"Memory limit for searching a detailed recording, such as 4GiB. Default: up to 75% of the available memory."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB, for checking logs that record every append and fetch. Default: up to 75% of the available memory."`
 
 	Verbose bool   `short:"v" help:"List all partitions, evidence and files."`
 	Steps   bool   `help:"Print each step of the reconstructed trace with the log lines that match it."`
-	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the worst partition to this file, for mc show and mc replay."`
+	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the partition with the most serious result to this file, for mc show and mc replay."`
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.validate/1)."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
 }

@@ -98,7 +98,7 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 		}
 		for _, row := range kept {
 			if i > 0 {
-				p.row(row.Name, strings.Join(append([]string{row.Of}, t.changes(row)...), " "))
+				p.row(row.Name, basedOn(row.Of, t.changes(row)))
 				continue
 			}
 			p.row(row.Name, row.Doc)
@@ -120,6 +120,14 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 		rows = append(rows, kept...)
 	}
 	return rows
+}
+
+// basedOn describes a release by its protocol version and the constants that differ.
+func basedOn(version string, changes []string) string {
+	if len(changes) == 0 {
+		return "protocol version " + version
+	}
+	return "protocol version " + version + ", but with these constants changed: " + strings.Join(changes, ", ")
 }
 
 // unchangedPatch reports whether versions[i] is a patch release that behaves like

@@ -2,6 +2,7 @@ package listing
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"mc/internal/wording"
@@ -142,6 +143,9 @@ type fairnessRow struct {
 	registry.Fairness
 }
 
+// perProcess matches a folded fairness condition: an action, then a list of arguments.
+var perProcess = regexp.MustCompile(`^(\w+ fairness of \w+)(?: \*| of)? (\w+, )`)
+
 // listFairness lists what can be supposed of runs that go on for ever, for the
 // models that have more to suppose than nothing.
 func listFairness(models registry.Models, f *Filter) (out Listing, err error) {
@@ -168,7 +172,7 @@ func listFairness(models registry.Models, f *Filter) (out Listing, err error) {
 		last = r.Model
 		out.Page.row("  "+r.Name, r.Doc)
 		for _, c := range tell.Folded(r.Conditions) {
-			out.Page.row("  ", "  "+c)
+			out.Page.row("  ", "  "+perProcess.ReplaceAllString(c, "$1 for each of $2"))
 		}
 	}
 	out.Rows, out.Left = rows, len(rows)

@@ -37,7 +37,7 @@ func beyond() map[string]string {
 		head + strings.Repeat("x", 120_000) + ": [1]\n":                           "unknown key",
 		head + strings.Repeat("#\n", 60_000) + "z: [\n":                           "has more than 30000 YAML tokens",
 		head + "set: '" + strings.Repeat("\n", 100_000) + "'\n":                   "set must be a mapping",
-		head + "set: {a: " + strings.Repeat("[", 90) + strings.Repeat("]", 90):    "is not YAML",
+		head + "set: {a: " + strings.Repeat("[", 90) + strings.Repeat("]", 90):    "invalid YAML",
 	}
 }
 

@@ -95,7 +95,7 @@ func misplacedCharacter(file string, lines []string) *Problem {
 		// YAML allows a tab anywhere but in indentation.
 		if i := indexDeceptive(line); i >= 0 && (line[i] != '\t' || i == indent) {
 			place := Place{File: file, Line: n + 1, Column: utf8.RuneCountInString(line[:i]) + 1, Excerpt: line}
-			return &Problem{place, "is not YAML: " + describeCharacter(line[i:])}
+			return &Problem{place, "invalid YAML: " + describeCharacter(line[i:])}
 		}
 	}
 	return nil

@@ -112,7 +112,7 @@ func (d *decoder) syntax(err error) *Problem {
 	if !errors.As(err, &located) || located.GetToken() == nil {
 		return &Problem{Place{File: d.file}, err.Error()}
 	}
-	return &Problem{d.placeOf(located.GetToken()), "is not YAML: " + located.GetMessage()}
+	return &Problem{d.placeOf(located.GetToken()), "invalid YAML: " + located.GetMessage()}
 }
 
 func (d *decoder) place(n ast.Node) Place { return d.placeOf(start(n)) }

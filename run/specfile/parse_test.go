@@ -128,7 +128,7 @@ func TestWholeFiles(t *testing.T) {
 		"name: \xff\n":           "x.yaml: is not a text file",
 		"- a\n":                  "x.yaml:1:1: a spec must be a mapping (key: value), got a list",
 		"name: x\n---\nname: y":  "starts a second YAML document",
-		"name: [\n":              "is not YAML",
+		"name: [\n":              "invalid YAML",
 		"title: x\n":             "x.yaml: has no name",
 		"name: Big Name\n":       `"Big Name" is not a valid name`,
 		"name: x\ntitle: none\n": "has no model",

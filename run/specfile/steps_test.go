@@ -84,7 +84,7 @@ func TestStepComplaints(t *testing.T) {
 		"steps: [{fetch: b2, fetch: b3}]":    `key "fetch" is repeated`,
 		"clock: {lag: 30}":                   `clock.lag: "30" is not a duration`,
 		"clock: 9s":                          `clock must be a mapping (key: value), got text`,
-		"steps: [{f: b, expect: {a: {b: }}]": `is not YAML`,
+		"steps: [{f: b, expect: {a: {b: }}]": `invalid YAML`,
 	} {
 		_, err := Parse("x.yaml", []byte("name: x\nmodel: m\n"+line+"\n"))
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -1,5 +1,5 @@
 name: restart-at-once-by-search
-title: "KIP-966: ELR members have every committed record if start and registration are one step"
+title: "KIP-966: ELR members have every committed record if a broker starts and registers in one step"
 about: >-
   This spec is restart-in-steps-by-search with one change: a broker starts and registers with the controller in
   a single step.

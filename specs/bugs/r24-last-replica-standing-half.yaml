@@ -1,7 +1,7 @@
 # The counterexample is as long as that of v14-strict-min-isr-alone.
 name: r24-last-replica-standing-half
 formerly: [r24-kip-966-half]
-title: "KIP-966: data loss remains if the high watermark requires min ISR but ELR is disabled"
+title: "KIP-966: without ELR, data loss remains even if commits stop while the ISR is too small"
 about: >-
   In 3.7, the high watermark stops while the ISR is smaller than min.insync.replicas, so the last ISR member
   cannot commit alone. That broker is still elected after a power failure, so records committed earlier can be

@@ -260,7 +260,7 @@ func (d *folder) release(r *evidence.Recording[kafka.State]) error {
 		r.Set["elr"], r.Set["recovery"] = "off", "none"
 		because += ", and the metadata log does not have eligible.leader.replicas.version=1"
 	}
-	r.Because = append(r.Because, "generation "+r.Set["generation"]+": "+because)
+	r.Because = append(r.Because, "mc chose generation "+r.Set["generation"]+": "+because)
 	return nil
 }
 

@@ -101,7 +101,7 @@ func (a *asked) ofBrokers() {
 		func(b *kafka.Broker) int { return int(b.Checkpoint) })
 	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) })
 	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle or down.", roleOf)
-	a.of("follows", a.thing(a.broker), "The leader in the broker's metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
+	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
 	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) })
 	a.of("truncating", aTruth, "Whether the broker must send OffsetsForLeaderEpoch before fetching.",
 		func(b *kafka.Broker) int { return bit(b.Truncating) })
@@ -118,13 +118,13 @@ func (a *asked) ofLeaders() {
 			return int(see(b))
 		}
 	}
-	a.of("known_isr", a.set(a.broker), "The committed ISR in a leader's metadata; unknown for other brokers.",
+	a.of("known_isr", a.set(a.broker), "The broker's copy of the ISR, without pending changes. The value is unknown unless the broker acts as leader.",
 		leading(func(b *kafka.Broker) kafka.Set { return b.Isr }))
-	a.of("maximal_isr", a.set(a.broker), "A leader's maximal ISR, which limits its high watermark; unknown for other brokers.",
+	a.of("maximal_isr", a.set(a.broker), "The broker's ISR plus the followers that it has asked to add. The value is unknown unless the broker acts as leader.",
 		leading(a.p.MaximalIsr))
-	a.of("pending", a.thing(a.pending), "A leader's ISR change that is not confirmed: none, expand, shrink, or decided (an expansion "+
+	a.of("pending", a.thing(a.pending), "The kind of ISR change that the broker is waiting for as leader: none, expand, shrink, or decided (an expansion "+
 		"that is not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) })
-	a.of("epoch_start", aNumber, "The start offset of the leader's epoch.", func(b *kafka.Broker) int { return int(b.EpochStart) })
+	a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(b.EpochStart) })
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) })
 	known := func(s *kafka.State, f, l int) int {
@@ -144,15 +144,15 @@ func (a *asked) ofLeaders() {
 		r := &lead.Remotes[f]
 		return bit(r.CaughtUp || a.p.IdleStuckStays && r.End.Is(lead.Log.End))
 	}
-	a.remote("known_leo", aNumber, "The LEO of a follower as a leader knows it, or unknown", known)
-	a.remote("lag", aNumber, "How far a follower is behind as a leader knows it: leo(l) - known_leo(f, l)", lag)
-	a.remote("caught_up", aTruth, "Whether a leader counts a follower as caught up", caughtUp)
+	a.remote("known_leo", aNumber, "The follower's LEO as recorded by the leader, or unknown if the leader has no value", known)
+	a.remote("lag", aNumber, "The leader's LEO minus the follower's LEO as recorded by the leader", lag)
+	a.remote("caught_up", aTruth, "Whether the leader counts the follower as caught up", caughtUp)
 }
 
 // remote adds a term about a follower at a leader, by default the controller's.
 func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) {
-	a.add(name, a.brokers, typ, doc+".", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
-	a.add(name, a.brokers[:1], typ, doc+". Uses the leader in the controller's metadata.", func(s *kafka.State, x ask.Args) int {
+	a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
+	a.add(name, a.brokers[:1], typ, doc+". The argument is the follower, and the leader is the one in the controller's metadata.", func(s *kafka.State, x ask.Args) int {
 		l := s.Controller.Leader.Index()
 		switch {
 		case l >= 0:
@@ -169,7 +169,7 @@ func (a *asked) ofLogs() {
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
 		})
-	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading from the beginning.",
+	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading the broker's log from the beginning.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].HW))
 		})
@@ -223,9 +223,9 @@ func (a *asked) ofController() {
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) })
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })
-	a.at("under_replicated", aTruth, "Whether the partition is under-replicated.",
+	a.at("under_replicated", aTruth, "Whether some assigned replica is outside the ISR.",
 		func(c *kafka.Controller) int { return bit(a.p.UnderReplicated(c)) })
-	a.at("under_min_isr", aTruth, "Whether the ISR is below min ISR.",
+	a.at("under_min_isr", aTruth, "Whether the ISR has fewer members than min.insync.replicas.",
 		func(c *kafka.Controller) int { return bit(c.Isr.Len() < a.p.ControllerMinIsr(c)) })
 	a.at("assigned", brokers, "The replicas in the assignment.",
 		func(c *kafka.Controller) int { return int(a.p.Replicas(c)) })
@@ -258,7 +258,7 @@ func (a *asked) ofClients() {
 	ghosts := func(name string, doc string, see func(g *kafka.Ghosts) kafka.Values) {
 		a.add(name, nil, a.set(a.record), doc, func(s *kafka.State, _ ask.Args) int { return int(see(&s.Ghosts) >> 1) })
 	}
-	a.list("committed", nil, a.record, "The records that have been below any leader's high watermark.",
+	a.list("committed", nil, a.record, "The committed records: those that the high watermark of some leader has passed.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Committed.Records[:s.Ghosts.Committed.End])
 		})
