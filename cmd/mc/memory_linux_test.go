@@ -13,9 +13,9 @@ import (
 	"mc/internal/testtier"
 )
 
-// peakOf runs mc as a process of its own and gives exit code, output and the
-// most memory, in bytes, that it had at a time.
-func peakOf(t *testing.T, environment []string, args ...string) (code int, out string, peak uint64) {
+// peakOf runs mc in a separate process. It returns the exit code, the output, the peak
+// resident set size in bytes, and the part of that size that maps the executable.
+func peakOf(t *testing.T, environment []string, args ...string) (code int, out string, peak, mapped uint64) {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "status")
 	cmd := exec.Command("mc", args...)
@@ -30,19 +30,20 @@ func peakOf(t *testing.T, environment []string, args ...string) (code int, out s
 	}
 	defer status.Close()
 	for scan := bufio.NewScanner(status); scan.Scan(); {
-		if line, found := strings.CutPrefix(scan.Text(), "VmHWM:"); found {
-			if _, err := fmt.Sscanf(line, "%d kB", &peak); err != nil {
+		name, line, _ := strings.Cut(scan.Text(), ":")
+		if size := map[string]*uint64{"VmHWM": &peak, "RssFile": &mapped}[name]; size != nil {
+			if _, err := fmt.Sscanf(line, "%d kB", size); err != nil {
 				t.Fatal(err)
 			}
 		}
 	}
-	return cmd.ProcessState.ExitCode(), string(text), peak << 10
+	return cmd.ProcessState.ExitCode(), string(text), peak << 10, mapped << 10
 }
 
-// allowed is what a process may have whose states may take so many bytes: a tenth
-// and 27 MiB more, and here, where the code of the tests is in it, 31. CI holds the
-// product itself to 27.
-func allowed(memory uint64) uint64 { return memory + memory/10 + 31<<20 }
+// allowed returns how much memory a process may allocate under a given --memory limit.
+// It excludes the mapped executable, whose resident size depends on the page cache and on
+// the test code. The memory area of .ci/full checks the total for the product itself.
+func allowed(memory uint64) uint64 { return memory + memory/10 + 10<<20 }
 
 // TestDefaultMemory: where there is little memory and no limit is given, a run
 // ends by itself before it would be ended, with the code of a cut, and says
@@ -59,7 +60,7 @@ func checkDefaultMemory(t *testing.T, room uint64, depth string) {
 	t.Helper()
 	environment := []string{fmt.Sprintf("GOMEMLIMIT=%dMiB", room)}
 	args := []string{"check", "-q", "kip-320", "--set", "max_leader_epoch=4", "--set", "max_records=3"}
-	code, out, peak := peakOf(t, environment, args...)
+	code, out, peak, _ := peakOf(t, environment, args...)
 	want := fmt.Sprintf("the default memory limit is a share of the %dMiB that GOMEMLIMIT allows; use --dir DIR to spill states to disk", room)
 	if code != 3 || !strings.Contains(out, "stopped by memory") || !strings.Contains(out, want) {
 		t.Errorf("exit code %d:\n%s", code, out)
@@ -68,7 +69,7 @@ func checkDefaultMemory(t *testing.T, room uint64, depth string) {
 	if peak > room<<20 {
 		t.Errorf("%d MiB of memory where there are %d", peak>>20, room)
 	}
-	code, out, peak = peakOf(t, environment, append(args, "--dir", filepath.Join(t.TempDir(), "run"), "--max-depth", depth)...)
+	code, out, peak, _ = peakOf(t, environment, append(args, "--dir", filepath.Join(t.TempDir(), "run"), "--max-depth", depth)...)
 	if code != 3 || !strings.Contains(out, "stopped by max-depth "+depth) {
 		t.Errorf("in a directory: exit code %d:\n%s", code, out)
 	}
@@ -87,13 +88,13 @@ func TestMinimizeMemory(t *testing.T) {
 		t.Fatalf("%v:\n%s", err, out)
 	}
 	const limit = 32
-	code, out, peak := peakOf(t, nil, "show", trace, "--minimize", "--memory", fmt.Sprintf("%dMiB", limit))
+	code, out, peak, mapped := peakOf(t, nil, "show", trace, "--minimize", "--memory", fmt.Sprintf("%dMiB", limit))
 	if code != 0 || !strings.Contains(out, "a simpler trace may exist: minimization ran out of memory") {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}
-	t.Logf("peak %.1f MiB", float64(peak)/(1<<20))
-	if most := allowed(limit << 20); peak > most {
-		t.Errorf("%d bytes of memory, at most %d are allowed", peak, most)
+	t.Logf("allocated %.1f MiB", float64(peak-mapped)/(1<<20))
+	if most := allowed(limit << 20); peak-mapped > most {
+		t.Errorf("%d bytes of memory, at most %d are allowed", peak-mapped, most)
 	}
 }
 
@@ -110,13 +111,13 @@ func TestMemoryLimit(t *testing.T) {
 			args[len(args)-1] = filepath.Join(t.TempDir(), "run")
 			args, cut = append(args, "--max-states", "1500000"), "stopped by max-states"
 		}
-		code, out, peak := peakOf(t, nil, args...)
+		code, out, peak, mapped := peakOf(t, nil, args...)
 		if code != 3 || !strings.Contains(out, cut) {
 			t.Errorf("%s: exit code %d:\n%s", how, code, out)
 		}
-		t.Logf("%s: peak %.1f MiB", how, float64(peak)/(1<<20))
-		if most := allowed(limit << 20); peak > most {
-			t.Errorf("%s: %d bytes of memory, at most %d are allowed", how, peak, most)
+		t.Logf("%s: allocated %.1f MiB", how, float64(peak-mapped)/(1<<20))
+		if most := allowed(limit << 20); peak-mapped > most {
+			t.Errorf("%s: %d bytes of memory, at most %d are allowed", how, peak-mapped, most)
 		}
 	}
 }
