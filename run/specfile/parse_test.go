@@ -92,7 +92,7 @@ func TestComplaints(t *testing.T) {
 		"title: [a]":                          `x.yaml:3:8: title must be text, got a list`,
 		"title:":                              `title must be text, got nothing`,
 		"set: [a]":                            `x.yaml:3:6: set must be a mapping (key: value), got a list`,
-		"set: {a: [1]}":                       `x.yaml:3:10: set.a must be a number, a word, or on/off, got a list`,
+		"set: {a: [1]}":                       `x.yaml:3:10: set.a must be a number, a word, on/off, or a TLA+ value in quotes, got a list`,
 		"set: {a: 1, a: 2}":                   `x.yaml:3:13: key "a" is repeated`,
 		"check: 7":                            `x.yaml:3:8: check must be a list, as in [a, b], got a number`,
 		"expect: {p: 3}":                      `x.yaml:3:13: expect.p: "3" is not a verdict`,

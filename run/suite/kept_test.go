@@ -100,7 +100,7 @@ func TestKept(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}), cmpopts.IgnoreUnexported(explorer.Kept{})}
+		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}, traces.Source{}), cmpopts.IgnoreUnexported(explorer.Kept{})}
 		if diff := cmp.Diff(&out, got, same); diff != "" {
 			t.Fatalf("- put, + got:\n%s", diff)
 		}

@@ -85,6 +85,7 @@ var breaches = map[model.Kind]Code{
 	model.LeadsTo:             Liveness,
 	model.AlwaysEventuallyHas: Liveness,
 	model.EventuallyNeverHas:  Liveness,
+	model.TemporalFormula:     Liveness,
 }
 
 // violation is the code for a violated property.
