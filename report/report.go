@@ -236,7 +236,7 @@ func (r *Report) cuts() (lines []string) {
 		lines = append(lines, line)
 	}
 	if cut.Constraint > 0 {
-		lines = append(lines, fmt.Sprintf("the state constraint excluded %d generated states; their successors were not explored", cut.Constraint))
+		lines = append(lines, fmt.Sprintf("the state constraint excluded %s; their successors were not explored", plural(cut.Constraint, "generated state")))
 	}
 	return lines
 }

@@ -40,6 +40,7 @@ type Simulation struct {
 	Workers     int
 	Properties  []Walked
 	Rules       []simulate.Rule
+	Constrained bool // a constraint can also end a walk
 
 	Again  func(walk uint64) string // the command that takes a walk again; nil: it is not said
 	Replay string                   // how the steps of the trace that is told are taken again
@@ -193,7 +194,11 @@ func (t *walks) coverage() {
 	}
 	t.printf("\n")
 	if t.Ended > 0 {
-		t.printf("%s ended in a state with no enabled action\n", plural(t.Ended, "walk"))
+		t.printf("%s ended in a state with no enabled action", plural(t.Ended, "walk"))
+		if t.Constrained {
+			t.printf(", or at a constraint")
+		}
+		t.printf("\n")
 	}
 	if never := t.never(); len(never) > 0 {
 		t.printf("actions never taken: %s\n", strings.Join(never, ", "))

@@ -17,7 +17,8 @@
 // A walk begins in an initial state, any as likely as another. For each step a
 // rule is drawn by weight among those that are enabled, then one of its steps,
 // any as likely as another. A step out of the constraint is not taken. A walk
-// ends after Depth steps, or where nothing is enabled.
+// ends after Depth steps, or where nothing is enabled. For a TLA+ model, a step
+// out of the constraint is still checked, and can end a counterexample.
 //
 // Walk n of a seed is always the same, whatever else is walked, with however many
 // workers. Walks go by rounds: once every property is decided, the round is walked

@@ -86,15 +86,22 @@ func (s *shortener) follow(start core.State, steps []core.Transition) *core.Path
 		if i == len(steps) {
 			return nil
 		}
-		a, found := steps[i].Action, false
+		a, found, excluded := steps[i].Action, false, false
 		s.note(s.stepper.RuleSuccessors(int(a.Rule), path.Last().Ptr(), func(st *core.Step) {
 			if found || st.Action != a {
 				return
 			}
-			if found = true; st.Within() {
+			found, excluded = true, !st.Within()
+			if !excluded || s.sys.Source != nil {
 				path.Steps = append(path.Steps, core.Transition{Action: a, After: s.sys.State(st.State)})
 			}
 		}))
+		if excluded && s.sys.Source != nil { // Such a step can only be the last one.
+			if decided, _ := s.decidedAt(path); decided && !isDeadlock(s.property) {
+				return path
+			}
+			path.Steps = path.Steps[:len(path.Steps)-1]
+		}
 	}
 }
 

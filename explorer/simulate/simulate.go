@@ -123,15 +123,20 @@ func (s *simulation) prepare() error {
 		}
 	}
 	var starts []core.State
+	anyWithin := false
 	err := s.newWorker().NewStepper(core.Exact).Initial(func(st *core.Step) {
-		if st.Within() {
+		within := st.Within()
+		if anyWithin = anyWithin || within; within || s.m.Source != nil { // TLC checks every initial state.
 			starts = append(starts, s.m.State(st.State))
 		}
 	})
 	if err != nil && !s.interrupted(err) {
 		return fmt.Errorf("simulate: %w", err)
 	}
-	if err == nil && len(starts) == 0 {
+	if err == nil && len(starts) == 0 && s.m.Source != nil {
+		return fmt.Errorf("simulate: %s has no initial state", s.m.Name)
+	}
+	if err == nil && !anyWithin {
 		return fmt.Errorf("simulate: %s has no initial state within its constraint", s.m.Name)
 	}
 	for range s.o.Workers {
@@ -227,8 +232,12 @@ func (s *simulation) round() error {
 		return nil
 	}
 	if failure, ok := first.err.(*core.Failure); ok {
-		again := s.repeat(first.walk, first.at) // A failure in an action ends this walk too.
-		failure.Path = again.record
+		if first.excluded == nil {
+			failure.Path = s.repeat(first.walk, first.at).record // A failure in an action ends this walk too.
+		} else {
+			failure.Path = s.repeat(first.walk, first.at-1).record
+			failure.Path.Steps = append(failure.Path.Steps, *first.excluded)
+		}
 	}
 	if first.err == nil && s.memory > 0 && uint64(s.m.SideData.Bytes()) > s.memory && s.more() {
 		return fmt.Errorf("simulate: the values of %s fill the memory after %d walks; take fewer walks, and repeat with other seeds", s.m.Name, s.next)
@@ -301,11 +310,17 @@ func (s *simulation) property(i int, f find) (Property[core.State], error) {
 	if !f.met {
 		return p, nil
 	}
-	again := s.repeat(f.walk, f.step)
+	taken := f.step
+	if f.excluded != nil {
+		taken--
+	}
+	again := s.repeat(f.walk, taken)
 	if again.err != nil {
 		return p, again.err
 	}
-	p.Path = again.record
+	if p.Path = again.record; f.excluded != nil {
+		p.Path.Steps = append(p.Path.Steps, *f.excluded)
+	}
 	trim := newShortener(s.m, c)
 	decided, why := trim.decidedAt(p.Path)
 	if !decided && trim.err == nil {

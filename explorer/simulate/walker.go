@@ -23,6 +23,8 @@ type find struct {
 	walk uint64
 	step int
 	met  bool
+	// excluded is the last step if a constraint excludes it. The walk did not take that step.
+	excluded *core.Transition
 }
 
 // before tells whether a find is to be preferred to another.
@@ -51,6 +53,8 @@ type walker struct {
 	own    []draw       // those of this walk
 	byRule []choice     // for a model that expands all rules at once
 	err    error        // the defect of the model that ended the walk
+
+	excluded *core.Transition // the step being checked, if a constraint excludes it
 
 	tally  tally
 	finds  []find
@@ -141,7 +145,7 @@ func (w *walker) stopOn(err error) {
 // take takes the walk of a number.
 func (w *walker) take(number uint64) {
 	w.source.Seed(w.o.Seed, number)
-	w.walk, w.at = number, 0
+	w.walk, w.at, w.excluded = number, 0, nil
 	w.deal()
 	start := w.starts[w.below(uint64(len(w.starts)))]
 	w.m.Copy(w.state, start.Ptr())
@@ -149,7 +153,11 @@ func (w *walker) take(number uint64) {
 		w.record.Start = start
 	}
 	w.tally.walks++
-	w.judgeState()
+	w.judgeState(w.state)
+	if w.m.Source != nil && !w.steps.Within(w.state) {
+		w.tally.ended++
+		return
+	}
 	for w.at < w.o.Depth && (w.record == nil || w.at < w.until) {
 		if !w.step() {
 			w.tally.ended++
@@ -252,19 +260,30 @@ func (w *walker) draw(rule int) bool {
 	return w.seen > 0
 }
 
-// drawForAllRules expands the state once and draws one step of each rule.
+// drawForAllRules expands the state once and draws one step of each rule. Like TLC, it
+// also checks the steps of a TLA+ model that a constraint excludes.
 func (w *walker) drawForAllRules() {
 	for i := range w.byRule {
 		w.byRule[i].seen = 0
 	}
+	var excluded []core.Transition
 	w.stopOn(w.single.Successors(w.state, func(st *core.Step) {
-		if c := &w.byRule[st.Action.Rule]; st.Within() {
-			if c.seen++; w.below(c.seen) == 0 {
-				w.m.Copy(c.state, st.State)
-				c.action = st.Action
-			}
+		c := &w.byRule[st.Action.Rule]
+		if !st.Within() {
+			excluded = append(excluded, core.Transition{Action: st.Action, After: w.m.State(st.State)})
+		} else if c.seen++; w.below(c.seen) == 0 {
+			w.m.Copy(c.state, st.State)
+			c.action = st.Action
 		}
 	}))
+	for i, step := range excluded {
+		if w.m.Source != nil && w.weights[step.Action.Rule] > 0 {
+			w.excluded = &excluded[i]
+			w.judgeStep(step.Action, step.After.Ptr())
+			w.judgeState(step.After.Ptr())
+		}
+	}
+	w.excluded = nil
 }
 
 // gathered receives steps of the rule that is being drawn. Each of n steps is
@@ -303,9 +322,9 @@ func (w *walker) arrive() {
 	if w.record != nil {
 		w.record.Steps = append(w.record.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
 	}
-	w.judgeStep()
+	w.judgeStep(w.action, w.chosen)
 	w.m.Copy(w.state, w.chosen)
-	w.judgeState()
+	w.judgeState(w.state)
 }
 
 // open tells whether a property is still to be decided.
@@ -314,34 +333,34 @@ func (w *walker) open(i int) bool { return !w.claims[i].found && (!w.finds[i].me
 // decide records that the given step of this walk decides property i.
 func (w *walker) decide(i, step int) {
 	if !w.finds[i].met {
-		w.finds[i] = find{w.walk, step, true}
+		w.finds[i] = find{w.walk, step, true, w.excluded}
 	}
 	if w.o.StopAtFirst && !w.claims[i].Kind.IsGoal() {
 		w.steps.Abandon()
 	}
 }
 
-func (w *walker) judgeState() {
+func (w *walker) judgeState(state core.Ptr) {
 	for i := range w.claims {
 		c := &w.claims[i]
 		if c.Premise != nil && !w.tally.premise[i] {
-			w.tally.premise[i] = w.steps.Premise(c.Property, w.state)
+			w.tally.premise[i] = w.steps.Premise(c.Property, state)
 		}
 		if c.Kind.Subject() == model.OfStates && w.open(i) {
-			if decided, _ := w.steps.DecidedIn(c.Property, w.state); decided {
+			if decided, _ := w.steps.DecidedIn(c.Property, state); decided {
 				w.decide(i, w.at)
 			}
 		}
 	}
 }
 
-func (w *walker) judgeStep() {
+func (w *walker) judgeStep(action model.Action, after core.Ptr) {
 	for i := range w.claims {
 		c := &w.claims[i]
 		if c.Kind.Subject() != model.OfSteps || !w.open(i) {
 			continue
 		}
-		if decided, _ := w.steps.DecidedBy(c.Property, w.state, w.action, w.chosen); decided {
+		if decided, _ := w.steps.DecidedBy(c.Property, w.state, action, after); decided {
 			w.decide(i, w.at)
 		}
 	}
