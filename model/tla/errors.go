@@ -70,10 +70,10 @@ func (e *Error) ExitCode() int {
 		return 152
 	case e.Kind == AssumptionFailed || e.role == assumptionRole:
 		return 10
-	case e.Kind == AssertionFailed:
-		return 14
 	case e.role == invariantRole:
 		return 76
+	case e.Kind == AssertionFailed:
+		return 14
 	case e.role == propertyRole:
 		return 77
 	}

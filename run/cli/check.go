@@ -193,7 +193,7 @@ var advice = report.Advice{
 func whole(r *report.Report, f *traces.File) string {
 	switch {
 	case r.Saved != "":
-		return program.Hint("mc show ") + r.Saved
+		return program.Hint("mc show ") + quoted(r.Saved)
 	case r.Again != "":
 		return r.Again + " --full"
 	case f.Spec.Name != "" && f.Source == nil:
@@ -208,7 +208,7 @@ func again(r *report.Report, f *traces.File) string {
 	keep := program.Hint("%s -o trace.json, then mc replay trace.json")
 	switch {
 	case r.Saved != "":
-		return program.Hint("mc replay ") + r.Saved
+		return program.Hint("mc replay ") + quoted(r.Saved)
 	case r.Again != "":
 		return fmt.Sprintf(keep, r.Again)
 	case f.Spec.Name != "" && f.Spec.Name != f.Model && f.Source == nil:

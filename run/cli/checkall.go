@@ -178,6 +178,12 @@ func (c *checking) cutShort() bool {
 func (c *checking) take(i int, one came) error {
 	r := one.report
 	c.told.note(i, r, one.err)
+	if code, inModule := moduleCode(one.err); inModule && r == nil && len(c.plans) > 1 {
+		// An evaluation error is a result of its spec, so the other specs still run.
+		c.say("%s: %v", c.plans[i].spec.Name, one.err)
+		c.total.Specs, c.total.Failed, c.code = c.total.Specs+1, c.total.Failed+1, verdict.Worse(c.code, code)
+		return nil
+	}
 	if r == nil {
 		return one.err
 	}

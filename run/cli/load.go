@@ -35,6 +35,7 @@ func (c *checkCommand) plans(w *world) ([]plan, error) {
 		w.warnAbout(s)
 		plans = append(plans, plan{s, entry, c.job(w, s)})
 	}
+	failures.valid = plans
 	if err := failures.orNil(); err != nil {
 		return nil, err
 	}

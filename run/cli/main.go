@@ -69,7 +69,7 @@ func Main(s suite.Suite, args []string, out, err io.Writer) verdict.Code {
 	w.Skipped = func(kind string, files []string) {
 		fmt.Fprintf(w.err, "mc: skipped %s: %s\n", kind, strings.Join(files, ", "))
 	}
-	w.Renamed = w.renamed()
+	w.Renamed, w.Loaded = w.renamed(), w.protectInputs
 	w.connectModules(w.err)
 	code := w.carryOut(spelled(args))
 	if kept.err != nil && code != verdict.IO {
@@ -119,6 +119,9 @@ func (w *world) carryOut(args []string) (code verdict.Code) {
 		return w.finish(w.printExitCodes())
 	}
 	command, wrong := w.parser(&commands{}, args).Parse(args)
+	if hint := tlcFlagHint(args); wrong != nil && hint != "" {
+		return w.finish(usage("%s", hint))
+	}
 	if wrong != nil && w.kept.err == nil {
 		fmt.Fprintf(w.err, "mc: %s; mc --help lists commands and flags\n", strings.TrimSuffix(wrong.Error(), "?"))
 		return verdict.Usage

@@ -60,6 +60,24 @@ func (f *moduleFlags) words() (words []string) {
 	return words
 }
 
+// tlcFlags maps TLC's options to mc's equivalents.
+var tlcFlags = map[string]string{
+	"-config": "--config", "-deadlock": "--no-deadlock", "-workers": "--workers", "-continue": "--continue",
+	"-coverage": "--coverage", "-metadir": "--dir", "-checkpoint": "--checkpoint", "-recover": "--resume",
+	"-simulate": "mc simulate", "-depth": "mc simulate --depth", "-seed": "mc simulate --seed",
+	"-dump": "mc graph", "-dumpTrace": "-o trace.json", "-tool": "--json",
+}
+
+// tlcFlagHint explains the first TLC option in args, or returns "".
+func tlcFlagHint(args []string) string {
+	for _, arg := range args {
+		if own, ok := tlcFlags[arg]; ok {
+			return fmt.Sprintf("%s is an option of TLC; use %s instead", arg, own)
+		}
+	}
+	return ""
+}
+
 // connectModules sends the output of Print to out, and warnings to standard error.
 func (w *world) connectModules(out io.Writer) {
 	var mutex sync.Mutex

@@ -62,6 +62,7 @@ type loadErrors struct {
 	problems specfile.Problems
 	modules  []pipeline.Result // of the TLA+ specifications that do not load
 	causes   []error           // the errors behind modules
+	valid    []plan            // the other specs, which do not run
 }
 
 func (e *loadErrors) add(s *specfile.Spec, err error) {
@@ -83,7 +84,16 @@ func (e *loadErrors) orNil() error {
 	return e
 }
 
-func (e *loadErrors) Error() string { return errors.Join(e.Unwrap()...).Error() }
+// flagNames adds mc's flags to the remedies of package tla, which knows no flags.
+var flagNames = strings.NewReplacer("to the module search path", "with --library", "name another configuration", "name another configuration with --config")
+
+func (e *loadErrors) Error() string {
+	text := flagNames.Replace(errors.Join(e.Unwrap()...).Error())
+	if len(e.valid) > 0 {
+		text += "\nNo spec was checked, because every spec must load first."
+	}
+	return text
+}
 
 func (e *loadErrors) Unwrap() []error {
 	if err := e.problems.Err(); err != nil {

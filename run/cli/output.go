@@ -94,7 +94,7 @@ func (c *checkCommand) saveFailure(w *world, r *report.Report) error {
 			continue
 		}
 		r.Saved = file
-		o := render.Options{Replay: program.Hint("mc replay ") + c.traceFile(r.Subject.Name, "json"), Text: tell.Options{Unicode: true}}
+		o := render.Options{Replay: program.Hint("mc replay ") + quoted(c.traceFile(r.Subject.Name, "json")), Text: tell.Options{Unicode: true}}
 		if f, _ := render.Find(format); f.Compares {
 			o.Comparison = beside(w, "", t)
 		}

@@ -11,6 +11,7 @@ import (
 	"mc/run/explore"
 	"mc/run/internal/filetree"
 	"mc/run/suite"
+	"mc/traces"
 )
 
 // fileWriter is a command that writes files. Its plan is checked before it runs.
@@ -22,9 +23,33 @@ func (w *world) protect(command any) error {
 	if !ok {
 		return nil
 	}
-	plan := c.files()
-	plan.Streams = w.streams
+	w.files = c.files()
+	w.files.Streams = w.streams
+	return w.files.Check()
+}
+
+// protectInputs repeats the check of protect for inputs that another input names,
+// such as the configuration and the imports of a TLA+ module.
+func (w *world) protectInputs(paths []string) error {
+	plan := w.files
+	plan.Inputs = paths
 	return plan.Check()
+}
+
+// protectSources protects the TLA+ files that a trace refers to.
+func (w *world) protectSources(f *traces.File) error {
+	if f.Source == nil {
+		return nil
+	}
+	source, err := f.Source.Find()
+	if err != nil {
+		source = f.Source
+	}
+	var paths []string
+	for _, file := range source.Files {
+		paths = append(paths, file.Path)
+	}
+	return w.protectInputs(paths)
 }
 
 // singleOutput returns the plan of a command with one output. An input that is a

@@ -110,7 +110,7 @@ func (c *replayCommand) window(f *traces.File) error {
 
 func (c *replayCommand) text(w *world) tell.Options {
 	return tell.Options{Color: bool(w.colors), Width: w.columns, Unicode: true, From: c.From, Until: c.Until,
-		Unfolded: true, Replay: program.Hint("mc replay ") + c.Trace}
+		Unfolded: true, Replay: program.Hint("mc replay ") + quoted(c.Trace)}
 }
 
 func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) error {
@@ -138,7 +138,7 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 // property that a spec which comes with the program breaks or reaches.
 func (w *world) openTrace(name string) (*traces.File, error) {
 	if name == "-" {
-		return readTrace(name, os.Stdin)
+		return w.readTrace(name, os.Stdin)
 	}
 	if specfile.IsModule(name) {
 		return nil, usage("%s is a TLA+ module, not a trace; save its counterexample with mc check %s -o trace.json", name, quoted(name))
@@ -151,10 +151,10 @@ func (w *world) openTrace(name string) (*traces.File, error) {
 		return nil, specfile.Unreadable(name, err)
 	}
 	defer f.Close()
-	return readTrace(name, f)
+	return w.readTrace(name, f)
 }
 
-func readTrace(name string, in io.Reader) (*traces.File, error) {
+func (w *world) readTrace(name string, in io.Reader) (*traces.File, error) {
 	t, err := render.Read(in)
 	var path *fs.PathError
 	if errors.As(err, &path) {
@@ -164,7 +164,7 @@ func readTrace(name string, in io.Reader) (*traces.File, error) {
 		return nil, usage("%s: %s", name, ofTrace(err))
 	}
 	t.SetPath(name)
-	return t, nil
+	return t, w.protectSources(t)
 }
 
 // traceOf runs a spec for its trace.

@@ -26,7 +26,7 @@ func (w *world) noteEdits(entry registry.Entry, f *traces.File) {
 }
 
 // changedSource returns the specification of f with the changes that the flags request.
-func (c *replayCommand) changedSource(f *traces.File) (*traces.Source, error) {
+func (c *replayCommand) changedSource(w *world, f *traces.File) (*traces.Source, error) {
 	set, err := pairs("--set", c.Set)
 	if err != nil {
 		return nil, err
@@ -54,6 +54,12 @@ func (c *replayCommand) changedSource(f *traces.File) (*traces.Source, error) {
 	source.Set = map[string]string{}
 	maps.Copy(source.Set, recorded)
 	maps.Copy(source.Set, set)
+	for _, name := range slices.Sorted(maps.Keys(recorded)) {
+		if _, replaced := set[name]; !replaced && (c.As != "" || c.Config != "") {
+			fmt.Fprintf(w.err, "mc: warning: the trace was recorded with --set %s, which still overrides the configuration; use --set to change it\n",
+				quoted(name+"="+recorded[name]))
+		}
+	}
 	return source, nil
 }
 
@@ -63,7 +69,7 @@ func (c *replayCommand) replayChanged(w *world, f *traces.File) error {
 	if c.Interactive {
 		return usage("--interactive cannot replay a TLA+ trace against a changed specification; remove the flag")
 	}
-	source, err := c.changedSource(f)
+	source, err := c.changedSource(w, f)
 	if err != nil {
 		return err
 	}
@@ -78,6 +84,9 @@ func (c *replayCommand) replayChanged(w *world, f *traces.File) error {
 		return c.agreed(w, f, replayed)
 	case !diverged:
 		return refused(c.Trace, err)
+	}
+	if _, err := fmt.Fprintf(w.prose, "The recorded trace, before the change:\n"); err != nil {
+		return written(err)
 	}
 	if err := tell.Behavior(w.prose, f, c.text(w)); err != nil {
 		return written(err)

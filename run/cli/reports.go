@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/report"
@@ -141,7 +142,7 @@ func (c *checkCommand) tellMistakes(w *world, mistakes error) error {
 			Line: func(string) int { return line }, Failed: p.Error()})
 	}
 	if failures, ok := errors.AsType[*loadErrors](mistakes); ok {
-		t.results = append(t.results, failures.modules...)
+		t.results = slices.Concat(t.results, failures.modules, newTold(failures.valid).results)
 	}
 	if len(t.results) == 0 {
 		return mistakes

@@ -56,12 +56,15 @@ func (c *showCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
+	if f.Source != nil && format.Name == "script" {
+		return usage("--format script does not support TLA+ traces; use --format json, which mc can replay")
+	}
 	if c.Minimize {
 		if f, err = c.least(w, f); err != nil {
 			return err
 		}
 	}
-	o := render.Options{Replay: program.Hint("mc replay ") + c.Trace, Text: tell.Options{Unicode: true}}
+	o := render.Options{Replay: program.Hint("mc replay ") + quoted(c.Trace), Text: tell.Options{Unicode: true}}
 	again := recall(w, f)
 	again.into(&o)
 	if format.Drives {

@@ -18,6 +18,7 @@ import (
 	"mc/report"
 	"mc/run/assess"
 	"mc/run/cli/manual"
+	"mc/run/cli/outfile"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -38,7 +39,8 @@ type world struct {
 	line     io.Writer // where progress moves the cursor
 	errTTY   bool      // that is a terminal
 
-	streams []io.Writer // standard output and standard error, unfiltered
+	streams []io.Writer  // standard output and standard error, unfiltered
+	files   outfile.Plan // the inputs and outputs of the command
 
 	settings *assess.Configuration // loaded on first use
 

@@ -51,13 +51,19 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 			s.Warn(warning)
 		}
 	}
-	spec.Sources = module.Files()
+	if spec.Sources = module.Files(); s.Loaded != nil {
+		if err := s.Loaded(spec.Sources); err != nil {
+			return nil, err
+		}
+	}
 	spec.Hash = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(spec.Text+module.Digest())))
 	if spec.Check == nil {
 		spec.Check = module.Checks()
-		if _, expected := spec.Expect[model.DeadlockName]; expected && !slices.Contains(spec.Check, model.DeadlockName) {
-			spec.Check = append(spec.Check, model.DeadlockName)
-		}
+	}
+	// A list of properties replaces INVARIANT and PROPERTY, but not CHECK_DEADLOCK.
+	_, expected := spec.Expect[model.DeadlockName]
+	if (expected || module.ChecksDeadlock() && len(spec.Check) > 0) && !slices.Contains(spec.Check, model.DeadlockName) {
+		spec.Check = append(spec.Check, model.DeadlockName)
 	}
 	switch symmetric := module.Symmetry() != ""; {
 	case spec.Symmetry == specfile.Unset && symmetric:
@@ -94,7 +100,7 @@ func (r *resolver) refuseGoFeatures() {
 		{"liveness", "list the property under PROPERTY in the configuration", spec.Liveness != nil},
 	} {
 		if key.given {
-			r.complain(key.name, "a TLA+ specification does not support %s; %s", key.name, key.remedy)
+			r.complain(key.name, "the %s setting does not apply to a TLA+ specification; %s", key.name, key.remedy)
 		}
 	}
 }

@@ -35,6 +35,8 @@ type Suite struct {
 	// Print and Warn, if set, receive the output and the warnings of TLA+ specifications.
 	// Different specifications may call them concurrently.
 	Print, Warn func(text string)
+	// Loaded, if set, receives the files of each TLA+ specification and may reject them.
+	Loaded func(files []string) error
 }
 
 // listing is where all names of a kind are, as the end of a sentence.

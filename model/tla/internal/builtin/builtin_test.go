@@ -160,7 +160,7 @@ func TestErrors(t *testing.T) {
 		`1 < "a"`:                `expected an integer, but found the string "a"`,
 		`Head(<<>>)`:             "empty sequence",
 		`SubSeq(<<7>>, 1, 2)`:    "1..2 is outside the domain 1..1 of <<7>>",
-		`Assert(FALSE, "why")`:   `assertion failed: "why"`,
+		`Assert(FALSE, "why")`:   `"why"`,
 		`AntiFunction(<<1, 1>>)`: "1 occurs twice",
 		`Permutations(1..20)`:    "more than 10 elements",
 	} {

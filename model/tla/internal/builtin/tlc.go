@@ -18,7 +18,7 @@ func printValue(h *heap, v val) val {
 
 func assert(h *heap, condition, message val) val {
 	if condition != value.True {
-		value.FailAs(value.Assertion, "assertion failed: %s", h.Format(message))
+		value.FailAs(value.Assertion, "%s", h.Format(message))
 	}
 	return value.True
 }

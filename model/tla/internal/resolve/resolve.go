@@ -55,6 +55,7 @@ func Load(options Options) (spec *ir.Spec, err error) {
 	checkLevels(l.bound)
 	cfg := l.loadConfig(root)
 	applySettings(cfg, root, options.Set)
+	l.warnAboutBooleans(cfg)
 	spec = buildModel(root, cfg, l)
 	spec.Sources, spec.Warnings = l.sources, l.warnings
 	return spec, nil

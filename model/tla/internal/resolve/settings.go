@@ -52,6 +52,7 @@ func applySettings(cfg *config.Config, root *module, settings map[string]string)
 				WithRemedy("%s", suggestion(key, namesOf(known))))
 		}
 		text := strings.TrimSpace(settings[key])
+		text = spellBoolean(text, i >= 0 && cfg.Constants[i].Value != nil && cfg.Constants[i].Value.Kind == config.Bool)
 		if i < 0 {
 			cfg.Constants = append(cfg.Constants, config.Assignment{Name: syntax.Ident{Name: key}})
 		} else if settingText(cfg.Constants[i]) == text {
@@ -61,6 +62,27 @@ func applySettings(cfg *config.Config, root *module, settings map[string]string)
 			if settingKey(a) == key {
 				cfg.Constants[j] = withText(a, text)
 			}
+		}
+	}
+}
+
+// spellBoolean converts true and false, which would be model values, to TRUE and FALSE.
+// If the text replaces a Boolean, it also converts the other Booleans of YAML.
+func spellBoolean(text string, replacesBoolean bool) string {
+	switch word := strings.ToLower(text); {
+	case word == "true", replacesBoolean && (word == "on" || word == "yes"):
+		return "TRUE"
+	case word == "false", replacesBoolean && (word == "off" || word == "no"):
+		return "FALSE"
+	}
+	return text
+}
+
+// warnAboutBooleans reports model values that look like misspelled Booleans.
+func (l *loader) warnAboutBooleans(cfg *config.Config) {
+	for _, a := range cfg.Constants {
+		if v := a.Value; v != nil && v.Kind == config.ModelValue && v.Text != a.Name.Name && spellBoolean(v.Text, false) != v.Text {
+			l.warn(v.Span, "%s is a model value, not a Boolean; write %s for the Boolean", v.Text, spellBoolean(v.Text, false))
 		}
 	}
 }
