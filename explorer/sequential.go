@@ -73,10 +73,17 @@ func (s *search) countedAs() string {
 	return strings.Join(clauses, " and ")
 }
 
+// cacheShare is the ratio of the memory limit to the size of the evaluators' caches.
+// With garbage, the caches stay within the tenth that a process may use beyond its limit.
+const cacheShare = 20
+
 // openRanked creates the set and the first worker. Further workers are created on
 // demand, because each needs its own evaluator.
 func (s *search) openRanked() error {
 	s.packer = pack.ForMask(bytes.Repeat([]byte{0xff}, 8*s.m.Words())) // States are stored unpacked.
+	if s.m.LimitCaches != nil {
+		s.m.LimitCaches(int64(s.opt.Memory / cacheShare))
+	}
 	keyWords := s.m.KeyWords
 	if s.m.Key == nil && (s.opt.Symmetry || s.m.Forgets != nil) {
 		keyWords = s.m.Words()

@@ -63,6 +63,8 @@ type System struct {
 
 	// SideData, if set, holds the values that states refer to. All workers share it.
 	SideData SideData
+	// LimitCaches, if set, limits the total size of the workers' caches. Zero means no limit.
+	LimitCaches func(bytes int64)
 
 	// Digest, if set, appends bytes to buf that identify s in every process. A model
 	// needs it if the bytes of a state vary between runs.

@@ -16,6 +16,7 @@ func (s *Spec) System() *core.System {
 	sys.Name, sys.Doc, sys.Rules = s.Name(), s.doc(), s.rules
 	sys.NewWorker, sys.SetInterrupt = s.System, w.setInterrupt
 	sys.SideData, sys.Digest = s.program.Table(), w.digest
+	sys.LimitCaches = s.program.LimitCaches
 	sys.View, sys.Render, sys.Source = w.describe, w.render, w.source()
 	sys.Init = w.initialStates
 	sys.SetNext(w.nextFunc())

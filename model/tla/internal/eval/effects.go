@@ -27,6 +27,7 @@ type effectLog struct {
 	recorders int    // the memoized actions that are running
 	log       []value.Value
 	pool      []value.Value // lists, each preceded by its length
+	poolWords int           // the length at which pool is full
 }
 
 func (e *effectLog) isRecording() bool { return e.recorders > 0 && len(e.log) < maxLogWords }
@@ -46,7 +47,7 @@ func (e *effectLog) add(action int, successor State) {
 func (e *effectLog) save(start int) value.Value {
 	list, offset := e.log[start:], len(e.pool)
 	switch {
-	case len(e.log) >= maxLogWords || offset >= maxPoolWords:
+	case len(e.log) >= maxLogWords || offset >= e.poolWords:
 		return value.None
 	case len(list) == 0:
 		return noEffects
@@ -60,7 +61,15 @@ func (m *Machine) resetEffects() {
 	e := &m.effects
 	e.recorders, e.log = 0, e.log[:0]
 	clear(e.written)
-	if len(e.pool) >= maxPoolWords {
+	if len(e.pool) < e.poolWords {
+		return
+	}
+	if e.poolWords == 0 {
+		e.poolWords = maxLogWords
+	} else if e.poolWords < maxPoolWords && m.program.caches.reserve(4*e.poolWords) {
+		e.poolWords *= 2
+		e.pool = append(make([]value.Value, 0, e.poolWords+maxLogWords), e.pool...)
+	} else {
 		e.pool = e.pool[:0]
 		for _, index := range m.program.effectMemos {
 			clear(m.memos[index].entries)

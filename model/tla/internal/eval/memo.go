@@ -204,7 +204,8 @@ func (s *memo) review(m *Machine, t *memoTable) {
 		t.strikes /= 2
 	}
 	growth := 4 * len(t.entries)
-	if t.evictions>>t.bits > 0 && t.hits < 64*misses && t.bits < maxMemoBits && m.memoBytes+growth <= memoBudget {
+	if t.evictions>>t.bits > 0 && t.hits < 64*misses && t.bits < maxMemoBits && m.memoBytes+growth <= memoBudget &&
+		m.program.caches.reserve(growth) {
 		// The index gains a low bit, so each entry belongs at one of its two copies.
 		larger := make([]value.Value, 0, 2*len(t.entries))
 		for entry := range slices.Chunk(t.entries, len(s.key)+1) {

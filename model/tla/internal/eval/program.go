@@ -34,6 +34,7 @@ type Program struct {
 	actionIndex map[string]int
 	effectMemos []int    // the memo tables that refer to effectLog.pool
 	warned      sync.Map // of *ir.Expr
+	caches      cacheLimit
 
 	mu         sync.Mutex // guards compilation and the fields below
 	folder     *Machine   // evaluates constants

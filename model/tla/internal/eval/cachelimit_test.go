@@ -1,0 +1,24 @@
+package eval
+
+import "testing"
+
+func TestCachesStayWithinLimit(t *testing.T) {
+	spec := modelOf(`Next == \E d \in 1..20 : x' = (x + d * d + Cardinality({i \in 1..9 : i < x})) % 100000 /\ UNCHANGED <<y, z>>`, "")
+	grown := func(limit int64) (bytes int) {
+		p := must(Compile(spec, Options{}))
+		p.LimitCaches(limit)
+		for range 4 {
+			m := p.NewMachine()
+			s := initial(m)
+			for i := range 20_000 {
+				s[0] = m.heap.Int(i / 4)
+				must(0, m.Next(s, func(int, State) bool { return true }))
+			}
+			bytes += m.memoBytes + 4*max(0, m.effects.poolWords-maxLogWords)
+		}
+		return bytes
+	}
+	if free, limited := grown(0), grown(1); free <= minCacheBytes || limited > minCacheBytes {
+		t.Errorf("the caches grew by %d bytes without a limit, and by %d bytes with a limit of %d", free, limited, minCacheBytes)
+	}
+}
