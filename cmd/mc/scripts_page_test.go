@@ -33,14 +33,14 @@ func pageOfScripts(commands, sights, starts []schedule.Word) string {
 	for _, c := range commands {
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", c.Name, codeList(strings.Fields(c.Usage)), c.Doc)
 	}
-	out.WriteString("\nYou can also use any [model action](actions.md) as a command. Write the action's name in lower case with hyphens: `propose-shrink b1 b3` runs the action `ProposeShrink`.\nSuch a command runs the action immediately, without waiting for any timeout. The action runs even if `freeze` has paused the broker.\n")
-	out.WriteString("\n## Expectations\n\nUse these keys under `expect:`. A key with a per-broker or per-follower scope takes a broker name, as in `leo: {b1: 10}`. A key with no scope takes its value directly, as in `leader: b2`.\n\n| Key | Scope | Meaning |\n|---|---|---|\n")
+	out.WriteString("\nYou can also use any [model action](actions.md) as a command. Write the action's name in lower case with hyphens: `propose-shrink b1 b3` runs the action `ProposeShrink`.\nSuch a command ignores the script's clock, so an action that normally follows a timeout runs immediately. The action also runs on a broker that the `freeze` command has paused.\n")
+	out.WriteString("\n## Expectations\n\nUse these keys under `expect:`. If the table's Scope column says per broker or per follower, name the broker, as in `leo: {b1: 10}`. If the Scope column is empty, give only the value, as in `leader: b2`.\n\n| Key | Scope | Meaning |\n|---|---|---|\n")
 	for _, s := range sights {
 		meaning := "This key checks " + strings.ToLower(s.Doc[:1]) + s.Doc[1:]
 		fmt.Fprintf(&out, "| `%s` | %s | %s |\n", s.Name, s.Usage, meaning)
 	}
-	out.WriteString("| `waited` | per record | This key checks how long a Produce request waited before it completed in this step. Give a record name and a time range, as in `{ok-1: 5s..7500ms}`. |\n")
-	out.WriteString("| `refused` |  | This key checks that the step's command cannot run. The value is text that mc's error message must contain. |\n")
+	out.WriteString("| `waited` | per record | This key checks the total waiting time of a Produce request that completes in this step. Give a record name and a time range, as in `{ok-1: 5s..7500ms}`. |\n")
+	out.WriteString("| `refused` |  | Use this key when you expect mc to reject the step's command. The value is text that mc's error message must contain. |\n")
 	out.WriteString(startIntro)
 	var exceptions strings.Builder
 	for _, s := range starts {
@@ -48,7 +48,7 @@ func pageOfScripts(commands, sights, starts []schedule.Word) string {
 			fmt.Fprintf(&exceptions, "| `%s` | %s |\n", name, s.Doc)
 			continue
 		}
-		meaning := "This key lists exceptions from the next table."
+		meaning := "This key lists the unusual conditions to allow in the initial state, such as a fenced leader (see the next table)."
 		if i := slices.IndexFunc(sights, func(w schedule.Word) bool { return w.Name == s.Name }); i >= 0 {
 			first, _, _ := strings.Cut(strings.TrimSuffix(sights[i].Doc, "."), ". ")
 			meaning = "This key sets " + strings.ToLower(first[:1]) + first[1:] + "."
@@ -84,13 +84,13 @@ init:
 ` + "```" + `
 
 By default, no messages are in flight and every broker has the latest metadata.
-A custom initial state implies that some writes, failures and elections have already happened. Those past events count toward the spec's bounds, such as the maximum number of crashes. The affected bounds are the model constants ` + "`records`" + `, ` + "`process_crashes`" + `, ` + "`session_expirations`" + `, ` + "`controlled_shutdowns`" + ` and ` + "`max_leader_epoch`" + `.
+The events that led to your initial state count toward the spec's limits on records, failures and elections. For example, a broker that starts out crashed uses up one of the crashes that ` + "`process_crashes`" + ` allows. The same applies to the limits on records (` + "`records`" + `), expired sessions (` + "`session_expirations`" + `), controlled shutdowns (` + "`controlled_shutdowns`" + `) and leader epochs (` + "`max_leader_epoch`" + `).
 
 mc rejects impossible states, such as decreasing epochs in a log or two leaders in one epoch.
-If the spec disables a feature, such as ELR, mc also rejects initial values for that feature's variables.
-By default, mc also rejects states that are possible but unusual, such as a fenced leader. To allow such a state, list the matching exception under the key ` + "`although`" + `. The last table on this page describes the exceptions. mc reports an error if you list an exception that the initial state does not need.
+mc also rejects keys for features that the spec disables. For example, you cannot set ` + "`elr`" + ` if eligible leader replicas are disabled.
+By default, mc also rejects states that are possible but unusual, such as a fenced leader. To allow such a state, name an exception under the key ` + "`although`" + `, as in ` + "`although: [leader-fenced]`" + `. The last table on this page lists the exceptions. mc reports an error if you list an exception that the initial state does not need.
 
-If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`violated: 1`" + ` as the property's expected verdict. The 1 is the number of states in the counterexample.
+If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`violated: 1`" + ` for the property under ` + "`expect:`" + `. The number counts the states in the counterexample, and this counterexample has only the initial state.
 A saved trace includes the custom initial state and the names that you gave its records.
 
 | Key | Scope | Meaning and default |
@@ -125,25 +125,33 @@ Each step runs one command. Write the command as a YAML mapping, as in the examp
 
 - If a command cannot run in the current state, the script fails and mc lists the enabled actions.
 - If a producer or consumer gets an error, the script fails unless the step expects that error, as in ` + "`expect: {error: NOT_ENOUGH_REPLICAS}`" + `.
-- A command without arguments needs a colon (` + "`- settle:`" + `) if ` + "`expect:`" + ` follows it.
-- A bound is a model constant that limits a trace, such as ` + "`records`" + `, the maximum number of records. If the spec leaves a bound unset, mc sets it high enough for the script to run.
+- To add ` + "`expect:`" + ` to a command without arguments, end the command with a colon, as in ` + "`- settle:`" + `.
+- A spec can limit how many records and faults a trace contains, with settings such as ` + "`records: 2`" + `. These limits are called bounds. If a script does not set a bound, mc makes that bound high enough for the script to run.
 - To run a script on another version of Kafka's protocol, pass a flag such as ` + "`--set generation=kip-101`" + `. The script fails at the first step where that version does not behave as expected.
 
 Brokers fetch and apply metadata automatically only during the commands ` + "`settle`" + `, ` + "`advance`" + ` and ` + "`await`" + `.
-During these commands, the brokers repeatedly apply metadata updates, process responses and send fetches, in that order.
+During these commands, the brokers repeat a cycle: they apply metadata updates, then process responses, then send Fetch requests.
 
-Write lists as ` + "`\"1,2\"`" + ` or ` + "`[b1, b2]`" + `, record ranges as ` + "`ok-1..ok-10`" + ` or ` + "`a..d`" + `, and time ranges as ` + "`5s..7500ms`" + `.
-Write an epoch cache as pairs of epoch and start offset: ` + "`\"0 0, 1 10\"`" + `.
+Write lists as ` + "`\"1,2\"`" + ` or ` + "`[b1, b2]`" + `. To refer to consecutive records, give the first and last record names, as in ` + "`a..d`" + ` or ` + "`ok-1..ok-10`" + `. Write a time range as ` + "`5s..7500ms`" + `.
+Write an epoch cache as pairs of epoch and start offset. For example, ` + "`\"0 0, 1 10\"`" + ` means that epoch 0 starts at offset 0 and epoch 1 starts at offset 10.
 
-Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` + "`look:`" + ` (check the state) work with any model. With any model, an expectation can check any state variable that mc prints in that model's traces.
+Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` + "`look:`" + ` (check the state) work with any model. In every model, ` + "`expect:`" + ` can check the state variables that appear in the model's traces.
 To convert a trace to a script, run ` + "`mc show TRACE --format script`" + `.
 
 ## Time
 
-Add ` + "`clock:`" + ` to simulate timeouts in a script. Time is not part of the model's state, and passes only during the commands ` + "`advance`" + ` and ` + "`await`" + `.
-The defaults are ` + "`clock: {lag: 30s, check: 15s, session: 9s, fetch_wait: 500ms, request: 30s}`" + `.
-The key ` + "`lag`" + ` is replica.lag.time.max.ms, and ` + "`session`" + ` is broker.session.timeout.ms. The key ` + "`fetch_wait`" + ` is replica.fetch.wait.max.ms, and ` + "`request`" + ` is the producer's request.timeout.ms. Brokers do not checkpoint their high watermarks periodically unless you add an interval to ` + "`clock:`" + `, such as ` + "`checkpoint: 5s`" + `.
+Add ` + "`clock:`" + ` to simulate timeouts in a script. The simulated clock advances only during the commands ` + "`advance`" + ` and ` + "`await`" + `.
+To change a duration, set its key, as in ` + "`clock: {lag: 10s}`" + `.
 
-The key ` + "`check`" + ` sets how often a leader looks for lagging followers. Sessions expire and requests time out as the clock advances.
+| Key | Default | Meaning |
+|---|---|---|
+| ` + "`lag`" + ` | 30s | How long a follower may lag before the leader removes it from the ISR (replica.lag.time.max.ms) |
+| ` + "`check`" + ` | 15s | How often a leader looks for lagging followers |
+| ` + "`session`" + ` | 9s | How long a broker's session lasts without a heartbeat (broker.session.timeout.ms) |
+| ` + "`fetch_wait`" + ` | 500ms | How long a Fetch request waits at the leader for new records (replica.fetch.wait.max.ms) |
+| ` + "`request`" + ` | 30s | How long a producer waits for a response (request.timeout.ms) |
+| ` + "`checkpoint`" + ` | never | How often brokers write their high watermarks to disk |
+
+Sessions expire and requests time out as the clock advances.
 In a script with a clock, the ` + "`fence`" + ` command fails if the broker's session has not expired yet. Likewise, the ` + "`shrink`" + ` command fails if the follower has not yet lagged for longer than the ` + "`lag`" + ` timeout.
 `

@@ -219,7 +219,7 @@ func (a *asked) ofController() {
 	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() })
 	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) })
 	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) })
-	a.at("last_known", brokers, "The brokers in the controller's LastKnownElr field. Kafka uses that field to remember former ELR members or the last leader.", func(c *kafka.Controller) int { return int(c.LastKnown) })
+	a.at("last_known", brokers, "The brokers in the controller's LastKnownElr field. That field lists former eligible leader replicas, or the partition's most recent leader.", func(c *kafka.Controller) int { return int(c.LastKnown) })
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) })
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })

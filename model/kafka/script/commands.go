@@ -27,7 +27,7 @@ func init() {
 	commands = []command{
 		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The `values` argument gives the records names that later steps can use. The `count` argument sets the number of records.", produce},
 		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. The `values` argument names the record.", halfAppended},
-		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. With `early: yes`, the response still carries the previous high watermark. Use `parked: yes` for a follower that the `freeze` command has paused. The leader then responds to the request that the follower sent before the pause.", fetch},
+		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. With `early: yes`, the leader builds its response before that advance, so the response carries the old high watermark. With `parked: yes`, the leader responds to a Fetch request that was already waiting when the `freeze` command paused the follower.", fetch},
 		{"respond", "follower", "A follower processes the response that the leader sent to it.", each("Respond", running)},
 		{"replicate", "follower rounds", "Each listed follower sends a Fetch request and processes the response. The `rounds` argument sets the number of repetitions (default: 1).", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
@@ -35,8 +35,8 @@ func init() {
 		{"settle", "", "All running brokers keep fetching and applying metadata until the state stops changing.", settle},
 
 		{"shrink", "follower leader", "The leader removes a lagging follower from the ISR, through AlterPartition or a ZooKeeper write.", shrink},
-		{"lag-out", "follower leader", "A follower that is already outside the ISR lags for longer than replica.lag.time.max.ms.", lagOut},
-		{"send-expand", "leader", "The leader sends the AlterPartition request for an ISR expansion that it has already decided on.", each("SendExpand", running)},
+		{"lag-out", "follower leader", "A follower outside the ISR lags for longer than replica.lag.time.max.ms, so the leader stops treating that follower as caught up.", lagOut},
+		{"send-expand", "leader", "The leader sends the AlterPartition request to add a follower to the ISR. Use this command when the spec makes deciding to add a follower and sending the request two separate steps.", each("SendExpand", running)},
 		{"alter-partition", "leader", "The controller handles a leader's AlterPartition request. You can omit the `leader` argument if only one request is in flight.", ofRequest("AlterPartition", kafka.Requested)},
 		{"answer", "leader", "The leader receives the AlterPartition response.", answer},
 		{"lose-answer", "leader", "The AlterPartition request or its response is lost.", ofRequest("LoseAnswer", kafka.Requested, kafka.Answered)},
@@ -48,7 +48,7 @@ func init() {
 		{"elect", "broker", "The controller elects the broker as leader.", each("Elect", anyhow)},
 		{"elect-unclean", "", "An operator requests an unclean election for the offline partition.", func(x *Player, _ args) error { return x.must("ElectUnclean") }},
 		{"shut-down", "broker", "A broker requests a controlled shutdown.", each("ShutDown", running)},
-		{"reassign", "remove add to", "An operator reassigns the partition. The `remove` and `add` arguments list replicas to remove and add. The `to` argument gives the complete new replica list, and later elections prefer the brokers that come first in it. With `add` or `to`, the command starts a reassignment that takes several steps, or replaces the one in progress. With only `remove`, the replicas leave immediately, unless the spec sets the constant `reassignment=process`.", reassign},
+		{"reassign", "remove add to", "An operator reassigns the partition. The `remove` and `add` arguments list replicas to remove and add. The `to` argument gives the complete new replica list, and later elections prefer the brokers that come first in it. With `add` or `to`, the command only starts the reassignment, which completes in a later step. The new reassignment replaces any that is in progress. With only `remove`, the replicas are removed immediately. To make a removal complete in a later step too, set the model constant `reassignment=process`.", reassign},
 		{"min-isr", "to", "An operator sets min.insync.replicas to the value of the `to` argument.", minIsr},
 
 		{"kill", "broker", "A broker process crashes without losing data.", each("Kill", anyhow)},
