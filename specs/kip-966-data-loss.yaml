@@ -1,13 +1,12 @@
 name: kip-966-data-loss
 title: "KIP-966: data loss when a broker loses power and is elected as the last ISR member"
 about: >-
-  Kafka 4.0 disables eligible leader replicas (ELR) by default. A broker loses a committed but unflushed record
-  in a power failure, and ends up as the last ISR member. When it restarts, the controller elects it, although
-  another broker still has the record. min.insync.replicas=2 does not prevent the loss. kip-966-fixed runs the
-  same search with ELR enabled. The search covers 3 replicas, 1 record, 1 power failure and 3 session expiries.
-  It excludes lag timeouts, unclean leader elections, planned leader changes, and fenced brokers that return
-  without restarting.
-  Both specs include the fix for an unrelated bug, KAFKA-18991.
+  Kafka 4.0 disables eligible leader replicas (ELR) by default. A broker loses a committed but unflushed record in a
+  power failure, and ends up as the last ISR member. When it restarts, the controller elects it, although another
+  broker still has the record. min.insync.replicas=2 does not prevent the loss. The spec kip-966-fixed enables ELR.
+  Both specs use 3 replicas and 1 record, and allow 1 power failure and 3 expired sessions. They exclude lag timeouts,
+  unclean leader elections and planned leader changes. A fenced broker returns only by restarting. Both specs disable
+  an unrelated bug, KAFKA-18991.
 model: kafka
 generation: "4.0"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,

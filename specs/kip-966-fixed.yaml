@@ -1,13 +1,13 @@
 name: kip-966-fixed
 title: "KIP-966: with eligible leader replicas, committed records survive one power failure"
 about: >-
-  This spec is kip-966-data-loss with eligible leader replicas (ELR) enabled. A replica joins the ELR if its
-  removal leaves the ISR smaller than min.insync.replicas. A broker that restarts after a power failure is
-  removed from both the ISR and the ELR, so the partition waits for a replica that has every committed record.
-  The search covers 3 replicas, 1 record, 1 power failure and 3 session expiries. It excludes lag timeouts,
-  unclean leader elections, planned leader changes, and fenced brokers that return without restarting. Outside
-  these bounds, records can still be lost: see v17-two-lossy-crashes and docs/findings.md.
-  Both specs include the fix for an unrelated bug, KAFKA-18991.
+  This spec repeats kip-966-data-loss with eligible leader replicas (ELR) enabled. A replica joins the ELR if its
+  removal leaves the ISR smaller than min.insync.replicas. A broker that restarts after a power failure is removed
+  from both the ISR and the ELR, so the partition waits for a replica that has every committed record. The spec uses 3
+  replicas and 1 record, and allows 1 power failure and 3 expired sessions. It excludes lag timeouts, unclean leader
+  elections and planned leader changes. A fenced broker returns only by restarting. Outside these bounds, records can
+  still be lost: see v17-two-lossy-crashes and docs/findings.md. This spec and kip-966-data-loss both disable an
+  unrelated bug, KAFKA-18991.
 model: kafka
 generation: 4.0-elr
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: r20-kafka-15221-broken-with-equal-epoch-news
-title: Data loss from a dropped ISR expansion, without the KAFKA-15221 fix
+title: Data loss when a leader forgets its ISR expansion request, in a model without the KAFKA-15221 fix
 about: >-
-  This spec runs the same scenario as r20-kafka-15221-broken with a behavior of real brokers that the original
-  disables. The leader reapplies a metadata update for a partition epoch that it already has, and drops its pending
-  ISR expansion. The controller can then add a follower to the ISR that the leader no longer waits for. See
-  docs/findings.md.
+  This spec runs the same scenario as r20-kafka-15221-broken and enables a bug of real brokers that the other spec
+  disables. The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the
+  leader's current ISR, which makes the leader forget its request. The controller still adds the follower, but the
+  leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -1,8 +1,8 @@
 name: restart-at-once-by-search
-title: "KIP-966: ELR members have every committed record if a broker starts and registers in one step"
+title: "KIP-966: eligible leader replicas have every committed record if a restarted broker registers immediately"
 about: >-
-  This spec is restart-in-steps-by-search with one change: a broker starts and registers with the controller in
-  a single step.
+  This spec repeats restart-in-steps-by-search with one change: a broker starts and registers with the controller in a
+  single step.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, restart: at-once, lossy_crashes: 1, fences: 2, unfences: 0,

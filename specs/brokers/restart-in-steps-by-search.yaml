@@ -1,9 +1,10 @@
 name: restart-in-steps-by-search
-title: "KIP-966: a restarting broker can be in the ELR with an empty log, but is never elected"
+title: "KIP-966: a broker that lost its log is briefly listed as an eligible leader replica, but is never elected"
 about: >-
-  A broker loses its log and restarts before its old session expires. The expiry takes the ISR below
-  min.insync.replicas, so the broker joins the eligible leader replicas (ELR) until it registers. It stays
-  fenced during that time, so it cannot be elected and no record is lost.
+  A broker loses its log and restarts before its old session expires. When the session expires, the broker leaves the
+  ISR, which becomes smaller than min.insync.replicas. The controller therefore lists the broker as an eligible leader
+  replica (ELR) until the broker registers again. The broker is fenced during that time, so it cannot be elected and
+  no record is lost.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, restart: in-steps, lossy_crashes: 1, fences: 2, unfences: 0,

@@ -1,5 +1,5 @@
 name: restart-in-steps
-title: "KIP-966: a restarted broker can fetch at once, but registers only after its session expires"
+title: "KIP-966: a restarted broker can fetch immediately, but cannot register until its old session expires"
 about: >-
   Broker b3 loses its log in a power failure and restarts immediately. The controller rejects its registration
   while the old session is active, so b3 stays in the ISR with an empty log. Meanwhile b3 fetches without a

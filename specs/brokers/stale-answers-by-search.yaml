@@ -1,7 +1,8 @@
 name: stale-answers-by-search
 title: "KAFKA-18991: data loss when a follower applies a Fetch response from an earlier epoch"
 about: >-
-  This spec searches for the shortest trace of the bug shown in the script stale-answer-cuts-what-is-committed.
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec
+  stale-answer-cuts-what-is-committed describes the bug and replays one example.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, elections: 4, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: stale-answers-dropped-by-search
 title: "KAFKA-18991: records survive when followers discard Fetch responses from earlier epochs"
 about: >-
-  This spec is stale-answers-by-search with the fix from 3.9.1, 4.0.1 and 4.1. Both specs reset follower state on
-  re-election, to exclude a different bug.
+  This spec repeats stale-answers-by-search with the fix from 3.9.1, 4.0.1 and 4.1. In both specs, a re-elected leader
+  discards its old follower offsets, which rules out a separate bug.
 model: kafka
 generation: "4.0"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, elections: 4, lag_timeouts: 0,

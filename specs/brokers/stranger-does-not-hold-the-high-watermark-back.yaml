@@ -1,5 +1,5 @@
 name: stranger-does-not-hold-the-high-watermark-back
-title: "KIP-903: the high watermark does not wait for a non-ISR follower that has not fetched yet"
+title: "KIP-903: the high watermark does not wait for a follower that is outside the ISR and has not fetched yet"
 about: >-
   A follower may join the ISR only if its last fetch carried its current broker epoch. A follower that has not
   fetched from this leader is therefore ineligible. The high watermark does not wait for ineligible followers.

@@ -1,5 +1,5 @@
 name: two-laggards-in-one-shrink
-title: "KIP-966: one ISR shrink removes two lagging followers, and both join the ELR"
+title: "KIP-966: two followers that leave the ISR in the same ISR shrink both become eligible leader replicas"
 about: >-
   The leader removes all lagging followers in one AlterPartition request, so both become eligible leader
   replicas (ELR). With two separate requests, the first follower would not be eligible, because the ISR would

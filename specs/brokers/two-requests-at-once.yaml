@@ -1,5 +1,5 @@
 name: two-requests-at-once
-title: "KIP-497: with two AlterPartition requests in flight, the former leader's is rejected"
+title: "KIP-497: when the old and new leaders both send AlterPartition, the controller rejects the old leader's request"
 about: >-
   Each broker can have one AlterPartition request in flight. Leader b1 requests an ISR shrink, and then its
   session expires. The new leader b2 requests that b1 be added back. In either order, the controller rejects

@@ -1,9 +1,10 @@
 name: what-always-holds-with-equal-epoch-news
-title: After a dropped ISR expansion, the leader's maximal ISR lacks a member of the controller's ISR
+title: A leader that forgets its ISR expansion request does not know that the controller added the follower to the ISR
 about: >-
-  This spec repeats what-always-holds with a behavior of real brokers that the original disables. The leader
-  reapplies a metadata update for a partition epoch that it already has, and drops its pending ISR expansion.
-  The controller can then add a follower to the ISR that the leader no longer waits for. See docs/findings.md.
+  This spec repeats what-always-holds and enables a bug of real brokers that the other spec disables. The leader asks
+  the controller to add a follower to the ISR. A late metadata update then repeats the leader's current ISR, which
+  makes the leader forget its request. The controller still adds the follower, but the leader commits records without
+  waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfences: 2, lag_timeouts: 2, max_leader_epoch: 2, reply_hw: after}

@@ -2,10 +2,11 @@
 name: r03-kafka-6361-broken
 title: "KAFKA-6361: log divergence after fast leader failovers, because truncation stops too early"
 about: >-
-  A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader returns the start offset
-  of the next higher epoch in its own log. The two logs can diverge before that offset, so the follower truncates too little. The follower
-  keeps records that the leader never had, and resumes fetching. In a cluster: after several unclean leader elections
-  on 0.11 or 1.x, followers catch up without logging a truncation, although the replicas' epoch files disagree.
+  A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader responds with the offset
+  at which its own next epoch starts, and the follower truncates to that offset. However, the two logs can already
+  differ at lower offsets. The follower keeps records that the leader never had, and resumes fetching. In a cluster:
+  after several unclean leader elections on Kafka 0.11 or 1.x, followers catch up without logging a truncation. The
+  replicas' leader-epoch-checkpoint files differ.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: r03-kafka-6361-three-broken
-title: "KAFKA-6361: despite the fix, a re-elected leader trusts a stale follower offset (3 replicas)"
+title: "KAFKA-6361: with the fix and 3 replicas, a re-elected leader can still trust an outdated follower offset"
 about: >-
-  A broker loses and regains leadership before it receives any metadata update. It keeps its recorded offset for
-  a follower that has truncated in the meantime. KIP-279 cannot help, because it only changes the
-  OffsetsForLeaderEpoch response. In a cluster: leadership leaves a broker and returns before the broker
-  notices, and a follower truncates in between.
+  A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last
+  offset that it saw from a follower, although that follower has since truncated its log. KIP-279 cannot help, because
+  it only changes the OffsetsForLeaderEpoch response. In a cluster: leadership leaves a broker and returns before the
+  broker notices, and a follower truncates in between.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

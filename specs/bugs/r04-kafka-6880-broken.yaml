@@ -3,10 +3,11 @@ name: r04-kafka-6880-broken
 title: "KAFKA-6880: log divergence when a zombie follower misses two leader changes"
 about: >-
   A broker loses leadership, truncates its uncommitted records, and becomes leader again. A follower that missed both
-  leader changes still has the records that the leader truncated. The follower's Fetch request carries no leader epoch,
-  so the leader cannot tell that the follower is stale and accepts the request. The response carries the leader's high
-  watermark, so the follower treats its divergent records as committed. In a cluster: a broker has a long GC or network
-  pause, and its metadata lags. Kafka releases before 2.1 log no error when the logs diverge.
+  leader changes still has the records that the leader truncated. The follower's Fetch request carries no leader
+  epoch, so the leader cannot tell that the follower is stale and accepts the request. The response carries the
+  leader's high watermark, so the follower treats its divergent records as committed. In a cluster: a broker falls
+  behind on metadata updates after a long GC pause or network outage. Kafka releases before 2.1 log no error when the
+  logs diverge.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

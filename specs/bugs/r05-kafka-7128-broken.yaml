@@ -1,6 +1,6 @@
 # The counterexample is as long as that of v18-expand-below-epoch-start-lookup, and needs only one lag timeout.
 name: r05-kafka-7128-broken
-title: "KAFKA-7128: data loss after an ISR expansion based on a stale high watermark"
+title: "KAFKA-7128: data loss when an ISR expansion adds a follower that has reached only a stale high watermark"
 about: >-
   A new leader's high watermark can be below the previous leader's high watermark until the followers fetch. A
   follower that reaches this stale high watermark joins the ISR although it lacks committed records. If that follower

@@ -1,6 +1,6 @@
 # The counterexample is as long as that of v18-expand-below-epoch-start.
 name: r05-kafka-7128-proposed-broken
-title: "KAFKA-7128: data loss after an ISR expansion at a stale high watermark, with AlterPartition"
+title: "KAFKA-7128: data loss when an AlterPartition request adds a follower that lacks committed records to the ISR"
 about: >-
   A new leader's high watermark can be below the previous leader's high watermark until the followers fetch. A
   follower that reaches this stale high watermark joins the ISR although it lacks committed records. If that follower

@@ -3,10 +3,10 @@
 name: r06-kafka-7164-broken
 title: "KAFKA-7164: log divergence when a follower skips truncation after its leader is re-elected"
 about: >-
-  Leadership moves to another broker and back. A follower misses the first change, so it sees only its old leader with a
-  newer epoch. Because the leader is the same broker, the follower skips truncation. The leader truncated its own log
-  between the elections, so the logs now diverge. In a cluster: after two quick leader changes, a follower logs no
-  truncation and no "starting fetcher" line for the second change.
+  Leadership moves to another broker and back. A follower misses the first change, so it sees the same leader as
+  before, only with a newer epoch. Because the leader is the same broker, the follower skips truncation. The leader
+  truncated its own log between the elections, so the logs now diverge. In a cluster: after two quick leader changes,
+  a follower logs no truncation and no "starting fetcher" line for the second change.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,9 +1,11 @@
 name: r07-kafka-7415-broken
 title: "KAFKA-7415: a follower truncates committed records when the new leader has written nothing"
 about: >-
-  A new leader does not add its epoch to the leader epoch cache until it appends a record. Until then, a follower's last epoch can be newer than every epoch in the leader's cache. When the follower asks where that epoch ends (OffsetsForLeaderEpoch), the leader cannot answer. The
-  follower falls back to truncating to its high watermark, as in KAFKA-1211. In a cluster: after back-to-back
-  elections on an idle partition, a broker that supports leader epochs truncates to its high watermark.
+  A new leader does not add its epoch to the leader epoch cache until it appends a record. Until then, a follower's
+  last epoch can be newer than every epoch in the leader's cache. When the follower asks where that epoch ends
+  (OffsetsForLeaderEpoch), the leader cannot answer. The follower falls back to truncating to its own high watermark,
+  which can delete committed records (see KAFKA-1211). In a cluster: after back-to-back elections on an idle
+  partition, a broker that supports leader epochs truncates to its high watermark.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: r07-kafka-7415-three-broken
-title: "KAFKA-7415: despite the fix, a committed record is truncated after re-election (3 replicas)"
+title: "KAFKA-7415: with the fix and 3 replicas, a committed record can still be truncated after a leader is re-elected"
 about: >-
-  A broker loses and regains leadership before it receives any metadata update. It keeps its recorded offset for
-  a follower that has truncated in the meantime. The leader commits a record that this follower lacks, and
-  another ISR member then truncates the record. In a cluster: leadership leaves a broker and returns before the
-  broker notices, and a follower truncates in between.
+  A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last
+  offset that it saw from a follower, although that follower has since truncated its log. The leader commits a record
+  that this follower lacks, and another ISR member then truncates the record. In a cluster: leadership leaves a broker
+  and returns before the broker notices, and a follower truncates in between.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,5 +1,5 @@
 name: r08-kafka-7897-half
-title: "KAFKA-7897: with the epoch cache disabled, old formats still truncate committed records"
+title: "KAFKA-7897: followers still truncate committed records if an old message format disables the epoch cache"
 about: >-
   The released fix disables the epoch cache for old message formats, so followers truncate to their high
   watermark. This avoids the excess truncation but brings back KAFKA-1211: a follower deletes a committed record

@@ -3,10 +3,11 @@ name: r09-kafka-2729-broken
 title: "KAFKA-2729: a leader with a stale zkVersion can never change the ISR again"
 about: >-
   A broker briefly loses its ZooKeeper session. The controller updates the partition state in ZooKeeper, but the
-  leader is never notified. ZooKeeper rejects all of the leader's later ISR updates, because the leader never
-  refreshes its cached version. The leader therefore cannot remove a failed follower from the ISR, and the high watermark stops advancing. In a cluster: the leader
-  repeatedly logs "Cached zkVersion ... not equal to that in zookeeper, skip updating ISR". UnderReplicatedPartitions
-  stays above zero until the broker restarts.
+  leader is never notified. The leader's cached version number for that state (zkVersion) is now out of date, so
+  ZooKeeper rejects all of the leader's later ISR updates. The leader therefore cannot remove a failed follower from
+  the ISR, and the high watermark stops advancing. In a cluster: the leader repeatedly logs "Cached zkVersion ... not
+  equal to that in zookeeper, skip updating ISR". UnderReplicatedPartitions stays above zero until the broker
+  restarts.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,10 +1,10 @@
 name: r10-kafka-4485-fixed
 title: "KAFKA-4485: a follower that keeps up with steady writes rejoins the ISR"
 about: >-
-  With the fix, the leader remembers its own log end offset at each fetch. A follower that reaches this offset by its
-  next fetch counts as caught up. The leader also waits for a caught-up follower before advancing the high watermark,
-  even if that follower is not yet in the ISR. The follower can therefore reach the high watermark, and joins the ISR
-  after two rounds of fetching. In a cluster: the ISR expands while writes continue.
+  With the fix, a follower counts as caught up if it has every record that the leader had at the time of the
+  follower's previous fetch. The leader also waits for a caught-up follower before advancing the high watermark, even
+  if that follower is not yet in the ISR. The follower can therefore reach the high watermark, and it joins the ISR
+  after two fetches. In a cluster: the ISR expands while writes continue.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, idle_stuck_stays: on, reply_hw: after}

@@ -1,9 +1,10 @@
 name: r11-kafka-7152-broken
 title: "KAFKA-7152: an ISR shrink removes a follower that has every record but fetches slowly"
 about: >-
-  The leader decides whether a follower lags from the time of its last fetch, without comparing offsets. On an idle
-  partition, a follower that fetches slowly leaves the ISR although it has every record. The follower rejoins the ISR at
-  its next fetch. In a cluster: IsrShrinksPerSec and IsrExpandsPerSec rise for partitions without traffic.
+  The leader treats a follower as lagging if the follower has not fetched recently, without comparing their offsets.
+  On an idle partition, a follower that fetches slowly leaves the ISR although it has every record. The follower
+  rejoins the ISR at its next fetch. In a cluster: IsrShrinksPerSec and IsrExpandsPerSec rise for partitions without
+  traffic.
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,

@@ -1,10 +1,11 @@
 name: r14-kafka-13141-fixed
-title: "KAFKA-13141: committed records survive on 2 replicas if diverging fetches are not counted"
+title: "KAFKA-13141: committed records survive on 2 replicas if the leader ignores a diverged follower's fetch offset"
 about: >-
   With the fix, the leader does not record the fetch offset of a follower whose log has diverged. The leader resumes
   tracking the follower's progress after the follower has truncated its log. This spec uses two replicas. With three
-  replicas, a different bug appears (see the spec r14-kafka-13141-three-broken). In a cluster: no sign of this appears
-  in logs or metrics. The follower's reported lag is unchanged until its next fetch.
+  replicas, a separate bug in leader re-election can still lose a committed record (see the spec
+  r14-kafka-13141-three-broken). In a cluster: no sign of this appears in logs or metrics. The follower's reported lag
+  is unchanged until its next fetch.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -1,6 +1,6 @@
 # The counterexample is as long as that of v11-lost-disk-joins.
 name: r19-kafka-14139-broken
-title: "KAFKA-14139: data loss when a broker restarts with an empty disk during its ISR expansion"
+title: "KAFKA-14139: data loss when a follower loses its disk while an ISR expansion is adding it to the ISR"
 about: >-
   The leader sends AlterPartition to add a caught-up follower to the ISR. While the request is in flight, the
   follower loses its disk and registers again. The controller adds the empty replica to the ISR, and later

@@ -1,11 +1,11 @@
 name: r20-kafka-15221-broken
-title: "KAFKA-15221: data loss when an ISR expansion pairs an old offset with a new broker epoch"
+title: "KAFKA-15221: data loss when the leader misses a follower's restart during ISR expansion and adds an empty replica"
 about: >-
   The leader sees that a follower has caught up, and a moment later builds the AlterPartition request to add it to the
-  ISR. In between, the follower restarts with an empty log and fetches once. The leader puts the broker epoch from that
-  new fetch into the request. The epoch is current, so the controller sees no sign of a restart and adds the empty
-  replica to the ISR. In a cluster: a follower restarts with an empty log during an ISR expansion. The follower still
-  joins the ISR, although the controller checks broker epochs (KIP-903).
+  ISR. In between, the follower restarts with an empty log and fetches once. The leader puts the broker epoch from
+  that new fetch into the request. The controller sees an up-to-date broker epoch, so it does not notice the restart
+  and adds the empty replica to the ISR. In a cluster: a follower restarts with an empty log during an ISR expansion.
+  The follower still joins the ISR, although the controller checks broker epochs (KIP-903).
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -1,10 +1,11 @@
 name: r21-kafka-15021-broken
 title: "KAFKA-15021: controlled shutdown stalls the high watermark and bumps the leader epoch"
 about: >-
-  A broker that is shutting down has left the ISR, but still counts as caught up. The high watermark waits for that
-  broker until replica.lag.time.max.ms passes, so Produce requests time out. Each ISR shrink also bumps the leader
-  epoch, which restarts fetching on all followers. In a cluster: acks=all requests time out during rolling restarts, and
-  each restart raises the leader epoch by one even if the leader stays the same.
+  A follower that is shutting down has left the ISR, but the leader still considers it caught up. The leader does not
+  advance the high watermark without that follower until replica.lag.time.max.ms has passed, so Produce requests time
+  out. Each ISR shrink also bumps the leader epoch, which restarts fetching on all followers. In a cluster: acks=all
+  requests time out during rolling restarts, and each restart raises the leader epoch by one even if the leader stays
+  the same.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1,

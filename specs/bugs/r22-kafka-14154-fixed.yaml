@@ -1,9 +1,9 @@
 name: r22-kafka-14154-fixed
-title: "KAFKA-14154: the leader retries an ISR change after a stale controller's NOT_CONTROLLER"
+title: "KAFKA-14154: the leader retries an ISR change after a stale controller returns NOT_CONTROLLER"
 about: >-
   With the fix, a controller recognizes that it is out of date when a request carries newer epochs than it knows. The
-  controller then returns NOT_CONTROLLER. The leader retries with the active controller. The model simplifies the fix:
-  only the active controller responds to requests, so no retry is needed. In a cluster: the leader logs NOT_CONTROLLER
+  controller then returns NOT_CONTROLLER. The leader retries with the active controller. mc's model of the fix omits
+  this retry, and simply sends every request to the active controller. In a cluster: the leader logs NOT_CONTROLLER
   and a retry.
 model: kafka
 generation: kip-497

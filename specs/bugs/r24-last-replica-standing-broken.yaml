@@ -1,7 +1,7 @@
 # The counterexample is as long as that of v13-last-replica-standing.
 name: r24-last-replica-standing-broken
 formerly: [r24-kip-966-broken]
-title: "KIP-966: data loss when the last ISR member commits alone and then loses power"
+title: "KIP-966: data loss when the only ISR member commits records and then loses power"
 about: >-
   The followers leave the ISR, and the leader keeps committing records as the last replica standing. The leader then
   loses its unflushed records in a power failure. That broker restarts and is elected because it is the only ISR

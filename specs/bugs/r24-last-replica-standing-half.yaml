@@ -1,10 +1,10 @@
 # The counterexample is as long as that of v14-strict-min-isr-alone.
 name: r24-last-replica-standing-half
 formerly: [r24-kip-966-half]
-title: "KIP-966: without ELR, data loss remains even if commits stop while the ISR is too small"
+title: "KIP-966: without eligible leader replicas, blocking commits below min.insync.replicas does not prevent data loss"
 about: >-
-  In 3.7, the high watermark stops while the ISR is smaller than min.insync.replicas, so the last ISR member
-  cannot commit alone. That broker is still elected after a power failure, so records committed earlier can be
+  In Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas, so the last ISR
+  member cannot commit alone. That broker is still elected after a power failure, so records committed earlier can be
   lost. In a cluster: as before 3.7, healthy brokers truncate after the last ISR member restarts.
 model: kafka
 generation: kip-903

@@ -1,5 +1,5 @@
 name: r25-kafka-18106-fixed
-title: "KAFKA-18106: records survive because an unclean restart removes a broker from ISR and ELR"
+title: "KAFKA-18106: records survive if the controller removes a broker from the ISR and ELR after an unclean shutdown"
 about: >-
   With the fix, the controller removes the restarted broker from the ISR as soon as the broker registers. The broker must catch up
   to rejoin. In a cluster: each unclean restart causes an ISR shrink and an ISR expansion.

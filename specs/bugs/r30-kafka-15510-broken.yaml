@@ -2,12 +2,12 @@ name: r30-kafka-15510-broken
 title: "KAFKA-15510: undetected log divergence when a fetch omits the last fetched epoch"
 about: >-
   A Fetch request carries the epoch of the follower's last record, which lets the leader detect log divergence. With
-  this bug, an empty Fetch response makes the follower omit that epoch from later requests. The bug is normally
-  harmless, because the follower starts sending the epoch again after every leader change. Now suppose that the leader
-  is deposed, truncates its log and is re-elected. Because of a second bug (KAFKA-18991), the follower can still process
-  an empty response from before those elections. The follower's next request again omits the epoch, so the leader cannot
-  detect that the logs diverge. In a cluster: a follower logs no truncation after two quick leader changes, although the
-  leader lacks its last records.
+  this bug, a follower that receives a Fetch response without records stops sending that epoch. The omission is
+  normally harmless, because logs diverge only at a leader change, and each leader change makes the follower send the
+  epoch again. Now suppose that the leader is deposed, truncates its log and is re-elected. A second bug (KAFKA-18991)
+  lets the follower process a delayed, empty Fetch response that was sent before these leader changes. The follower's
+  next request again omits the epoch, so the leader cannot detect that the logs diverge. In a cluster: a follower logs
+  no truncation after two quick leader changes, although the leader lacks its last records.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,5 +1,5 @@
 name: r34-fsync-broken
-title: "KIP-966: data loss from one power failure with min.insync.replicas=1, even with ELR"
+title: "KIP-966: with min.insync.replicas=1, one power failure causes data loss despite eligible leader replicas"
 about: >-
   With min.insync.replicas=1, the leader can commit records as the only ISR member. The leader then loses its
   unflushed records in a power failure, restarts and is elected again. The followers then truncate their logs to match

@@ -1,12 +1,13 @@
 # This spec is a control: it reproduces no bug and has no fixed counterpart.
 name: r35-jepsen-2022-control
-title: "Jepsen 2022: replication alone does not change or move records that consumers have read"
+title: "Jepsen 2022: without producer retries, records that consumers have read never change or move"
 about: >-
   In a Kafka-compatible system, Jepsen found duplicate records and records that moved to other offsets. The cause was
-  retries by idempotent and transactional producers. This spec leaves out retries and checks only replication. It
-  confirms that consumed records never change, and that replicas agree below their high watermarks. The specs
-  retry-broken and retry-fixed cover retries without and with idempotence. mc does not model producer epochs. In a
-  cluster: if you see duplicates or shifted offsets, investigate producer IDs and transactions first.
+  retries by idempotent and transactional producers. mc checks whether replication alone, without retries, could cause
+  such anomalies. mc finds that consumed records never change, and that replicas have the same records below their
+  high watermarks. The specs retry-broken and retry-fixed cover producer retries, with idempotence disabled and
+  enabled respectively. mc does not model producer epochs. In a cluster: consumers see duplicates or shifted offsets.
+  Investigate producer IDs and transactions first.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,5 +1,5 @@
 name: r37-kafka-14296-fixed
-title: "KAFKA-14296: a broker in controlled shutdown learns that it is no longer the leader"
+title: "KAFKA-14296: with the fix, a broker in controlled shutdown learns that it is no longer the leader"
 about: >-
   With the fix, the broker keeps reading metadata until it no longer leads any partition. The broker therefore learns
   that leadership has moved, and responds to producers with NOT_LEADER_OR_FOLLOWER. In a cluster: producers switch to

@@ -1,5 +1,5 @@
 name: r39-kafka-9807-fixed
-title: "KAFKA-9807: consumers read only committed records when a read fixes its end offset first"
+title: "KAFKA-9807: consumers see only committed records if the broker decides in advance where a read ends"
 about: >-
   With the fix, the broker decides at the start of a read where the read will end, and ignores records appended later.
   In a cluster: no sign of this appears in logs or metrics.

@@ -1,8 +1,8 @@
 name: kafka-1148-progress-broken
 title: "KAFKA-1148: a Produce request never gets a response after a leader change"
 about: >-
-  This spec checks liveness for the bug that kafka-1148-broken shows step by step. Producers never time out in this
-  spec.
+  This spec checks whether the bug can block progress forever. The spec kafka-1148-broken describes the bug and
+  replays one example. Producers never time out in this spec.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: kafka-14372-progress-broken
 title: "KAFKA-14372: a consumer redirected to an out-of-sync follower stalls forever"
 about: >-
-  This spec checks liveness for the bug that kafka-14372-broken shows step by step. A follower outside the ISR may stop
-  fetching permanently.
+  This spec checks whether the bug can block progress forever. The spec kafka-14372-broken describes the bug and
+  replays one example. A follower outside the ISR may stop fetching permanently.
 model: kafka
 generation: "3.3"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 0, lag_timeouts: 1,

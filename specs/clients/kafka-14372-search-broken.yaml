@@ -1,8 +1,8 @@
 name: kafka-14372-search-broken
 title: "KAFKA-14372: the leader can choose a preferred read replica outside the ISR"
 about: >-
-  This spec searches for the shortest counterexample for the bug that kafka-14372-broken shows step by step. No record
-  is lost, and the consumer's offset is not reset.
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-14372-broken describes
+  the bug and replays one example. No record is lost, and the consumer's offset is not reset.
 model: kafka
 generation: "3.3"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 0, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: kafka-20716-progress-broken
 title: "KAFKA-20716: after an unclean leader election, the last stable offset can stall forever"
 about: >-
-  This spec checks liveness for the bug that kafka-20716-broken shows step by step. No operator aborts the hanging
-  transaction.
+  This spec checks whether the bug can block progress forever. The spec kafka-20716-broken describes the bug and
+  replays one example. No operator aborts the hanging transaction.
 model: kafka
 generation: "3.6"
 set: {controller: zookeeper,

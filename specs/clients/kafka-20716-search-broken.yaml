@@ -1,6 +1,8 @@
 name: kafka-20716-search-broken
 title: "KAFKA-20716: unclean leader election can leave a transaction that no coordinator completes"
-about: This spec searches for the shortest counterexample for the bug that kafka-20716-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-20716-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.6"
 set: {controller: zookeeper,

@@ -1,11 +1,11 @@
 name: kafka-2960-broken
 title: "KAFKA-2960: data loss when a re-elected leader acknowledges a record that it truncated"
 about: >-
-  b1 appends record v, loses leadership and truncates v. The Produce request keeps waiting for the high watermark to
-  reach offset 1. Later, b1 becomes leader again and commits a different record at the same offset. The high watermark
-  has now reached 1, so b1 acknowledges v, which no longer exists. In a cluster (before 0.10.0): leadership moves to
-  another broker and back within the request timeout. Afterward, a record that was acknowledged with acks=all is missing
-  from every broker.
+  Leader b1 appends a record, loses leadership and truncates the record. The Produce request for that record keeps
+  waiting for the high watermark to pass the record's offset. Later, b1 becomes leader again and commits a different
+  record at the same offset. The high watermark has now passed that offset, so b1 acknowledges the first record, which
+  no longer exists. In a cluster (before 0.10.0): leadership moves to another broker and back within the request
+  timeout. Afterward, a record that was acknowledged with acks=all is missing from every broker.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, wait_checked_on_demotion: off}

@@ -1,6 +1,8 @@
 name: kafka-2960-search-broken
-title: "KAFKA-2960: a Produce request that waits through two leader changes can cause data loss"
-about: This spec searches for the shortest counterexample for the bug that kafka-2960-broken shows step by step.
+title: "KAFKA-2960: data loss when a Produce request is still waiting after its broker loses and regains leadership"
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-2960-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,

@@ -1,6 +1,8 @@
 name: kafka-725-search-broken
 title: "KAFKA-725: a leader change can reset a consumer's offset although no record is lost"
-about: This spec searches for the shortest counterexample for the bug that kafka-725-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-725-broken describes the
+  bug and replays one example.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 2, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,

@@ -1,5 +1,5 @@
 name: retry-cut-fixed
-title: "KIP-98: an idempotent producer's retries restore truncated records in order"
+title: "KIP-98: an idempotent producer resends records that a leader change removed, and their order is preserved"
 about: >-
   The leader appends two records and loses leadership before they are replicated. The new leader rejects the later
   record with OUT_OF_ORDER_SEQUENCE_NUMBER until the earlier record arrives. Each record is committed once, in order.

@@ -1,5 +1,5 @@
 name: die-hard
-title: "Die Hard puzzle: a counterexample measures 4 gallons with 3- and 5-gallon jugs"
+title: "Die Hard puzzle: how to measure 4 gallons with a 3-gallon jug and a 5-gallon jug"
 doc: >-
   The counterexample to the invariant never-four solves the puzzle.
 model: die-hard

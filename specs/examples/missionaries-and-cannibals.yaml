@@ -1,5 +1,5 @@
 name: missionaries-and-cannibals
-title: "Missionaries and cannibals puzzle: a counterexample gets all six across the river"
+title: "Missionaries and cannibals puzzle: how to get all six people across the river"
 doc: >-
   The counterexample solves the puzzle in eleven crossings.
 model: missionaries-and-cannibals

@@ -1,5 +1,5 @@
 name: transaction-commit
-title: "Transaction commit: resource managers never disagree, and the final state is a deadlock"
+title: "Transaction commit: resource managers never disagree, and the protocol ends once all have decided"
 doc: >-
   The expected deadlock is the final state in which all resource managers have aborted. They can also all
   commit.

@@ -1,6 +1,8 @@
 name: kafka-13207-search-broken
-title: "KAFKA-13207: a delayed truncation on a new leader can cause data loss"
-about: This spec searches for the shortest counterexample for the bug that kafka-13207-broken shows step by step.
+title: "KAFKA-13207: data loss when a broker becomes leader and then obeys an old instruction to truncate its log"
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-13207-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 3, lag_timeouts: 0,

@@ -1,6 +1,8 @@
 name: kafka-14010-progress-broken
 title: "KAFKA-14010: after a retriable AlterPartition error, the ISR change never completes"
-about: This spec checks liveness for the bug that kafka-14010-broken shows step by step.
+about: >-
+  This spec checks whether the bug can block progress forever. The spec kafka-14010-broken describes the bug and
+  replays one example.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

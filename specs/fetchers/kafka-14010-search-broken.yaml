@@ -1,6 +1,8 @@
 name: kafka-14010-search-broken
 title: "KAFKA-14010: an ISR change can be pending with no AlterPartition request in flight"
-about: This spec searches for the shortest counterexample for the bug that kafka-14010-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-14010-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -5,8 +5,8 @@ about: >-
   to the high watermark instead. b2 then becomes leader, which removes the partition from the fetcher. The fetcher
   thread cannot find the partition and dies. When b2 later becomes a follower again, it has no fetcher thread to
   replicate the partition. In a cluster (2.1.1 only): ReplicaFetcherThread throws NullPointerException during a leader
-  election. Afterward, every partition that the thread was fetching is under-replicated. A fetcher thread reads from a
-  single broker, so these partitions all have the same leader.
+  election. Afterward, every partition that the thread was fetching is under-replicated. All these partitions have the
+  same leader, because each fetcher thread reads from one broker.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, truncation_of_removed_kills_thread: on}

@@ -1,8 +1,8 @@
 name: kafka-8346-progress-broken
 title: "KAFKA-8346: a follower whose fetcher thread has died never catches up"
 about: >-
-  This spec checks liveness for the bug that kafka-8346-broken shows step by step. All brokers are running, but the
-  fetcher thread is never restarted.
+  This spec checks whether the bug can block progress forever. The spec kafka-8346-broken describes the bug and
+  replays one example. All brokers are running, but the fetcher thread is never restarted.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,6 +1,8 @@
 name: kafka-8346-search-broken
 title: "KAFKA-8346: an error in another partition can kill the replica fetcher thread"
-about: This spec searches for the shortest counterexample for the bug that kafka-8346-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-8346-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

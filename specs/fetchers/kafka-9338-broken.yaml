@@ -2,11 +2,12 @@ name: kafka-9338-broken
 title: "KAFKA-9338: incremental fetch sessions skip the leader epoch check, causing log divergence"
 about: >-
   Broker b1 loses leadership, truncates an uncommitted record and becomes leader again. b3 misses both leader changes
-  and keeps using its fetch session from epoch 0. The leader should reject a fetch from an old epoch, but it checks the
-  epoch only on a session's first request. b1 therefore accepts the fetch and returns its high watermark. b3 still has
-  the record that b1 truncated. b3 adopts b1's high watermark, which is past that record's offset, so b3 treats the
-  record as committed. In a cluster (2.1 to 2.4): followers that missed a leader change keep fetching without errors.
-  FENCED_LEADER_EPOCH appears only after a broker restart or in OffsetsForLeaderEpoch responses.
+  and keeps using its fetch session from epoch 0. The leader should reject a fetch from an old epoch, but it checks
+  the epoch only on a session's first request. b1 therefore accepts the fetch and returns its high watermark. b3 still
+  has the record that b1 truncated. b3 adopts b1's high watermark, which is past that record's offset, so b3 treats
+  the record as committed. In a cluster (2.1 to 2.4): followers that missed a leader change keep fetching without
+  errors. The expected FENCED_LEADER_EPOCH error is missing from Fetch responses, except after a broker restart.
+  OffsetsForLeaderEpoch responses still carry the error.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1}

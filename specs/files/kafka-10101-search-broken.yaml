@@ -1,6 +1,8 @@
 name: kafka-10101-search-broken
 title: "KAFKA-10101: a crash followed by a power failure can leave undetected log corruption"
-about: This spec searches for the shortest counterexample for the bug that kafka-10101-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-10101-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_crashes: 1, kills: 1, fences: 0, unfences: 0,

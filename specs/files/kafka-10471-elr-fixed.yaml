@@ -1,5 +1,5 @@
 name: kafka-10471-elr-fixed
-title: "KAFKA-10471: with the fix, a broker that loses power during startup leaves the ELR"
+title: "KAFKA-10471: with the fix, a broker that loses power during startup is no longer an eligible leader replica"
 about: >-
   Kafka 4.1 deletes the clean shutdown file before loading logs. After the power failure, b2 registers without its
   previous broker epoch and stops being an eligible leader replica (ELR). b2 lost no records, but the controller cannot

@@ -1,6 +1,8 @@
 name: kafka-10471-search-broken
 title: "KAFKA-10471: a stale clean shutdown file can make a broker skip log recovery"
-about: This spec searches for the shortest counterexample for the bug that kafka-10471-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-10471-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, loading_crashes: 1, fences: 0, unfences: 0,

@@ -1,10 +1,10 @@
 name: kafka-10778-broken
 title: "KAFKA-10778: data loss when the leader reuses the offset of a failed append"
 about: >-
-  Leader b1 hits a disk error after it writes record x, but before it advances its log end offset. Before the log goes
-  offline, b1 appends record y at the same offset and acknowledges y. After a restart, the log contains x instead of y.
-  In a cluster (1.0 to 2.7): one producer gets KAFKA_STORAGE_ERROR, and another producer's acknowledged record is
-  missing after the restart.
+  Leader b1 writes a record to its log file, but a disk error stops b1 from advancing its log end offset. Before the
+  log goes offline, b1 appends a second record at the same offset and acknowledges it. After a restart, the log
+  contains the first record instead of the acknowledged one. In a cluster (1.0 to 2.7): one producer gets
+  KAFKA_STORAGE_ERROR, and another producer's acknowledged record is missing after the restart.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}

@@ -2,9 +2,9 @@ name: kafka-10778-fixed
 title: "KAFKA-10778: with the fix, the leader accepts no writes after a failed append"
 about: >-
   This spec runs the same scenario as kafka-10778-broken with the fix from Kafka 2.8. With the fix, the leader accepts
-  no writes after a failed append, so it never acknowledges record y. Record x is still in the log after the restart.
-  Kafka allows a record to remain in the log even if its Produce request failed. Kafka 0.11 does not have this bug,
-  because a disk error halts the broker immediately.
+  no writes after a failed append, so it never acknowledges the second record. The first record is still in the log
+  after the restart, although its Produce request failed. Kafka's guarantees allow that outcome. Kafka 0.11 does not
+  have this bug, because a disk error halts the broker immediately.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on, append_after_failed_append: off}

@@ -1,6 +1,8 @@
 name: kafka-10778-search-broken
 title: "KAFKA-10778: an append that follows a disk error can cause data loss"
-about: This spec searches for the shortest counterexample for the bug that kafka-10778-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-10778-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, half_appends: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,6 +1,8 @@
 name: kafka-13773-search-broken
 title: "KAFKA-13773: an error during log loading can leave undetected log corruption"
-about: This spec searches for the shortest counterexample for the bug that kafka-13773-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-13773-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_crashes: 1, dir_failures: 1, fences: 0, unfences: 0,

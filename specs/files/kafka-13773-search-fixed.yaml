@@ -1,5 +1,5 @@
 name: kafka-13773-search-fixed
-title: "KAFKA-13773: with the fix, an error during log loading hides no corrupt records"
+title: "KAFKA-13773: with the fix, a broker detects corrupt records even after an error during log loading"
 about: This spec runs the same scenario as kafka-13773-search-broken with the fix from Kafka 3.3.
 model: kafka
 generation: "3.1"

@@ -1,9 +1,9 @@
 name: kafka-16234-fixed
 title: "KAFKA-16234: with the fix, a replica in a failed log directory stays offline"
 about: >-
-  This spec runs the same scenario as kafka-16234-broken with the fix from Kafka 3.7.1. With the fix, b2 does not create
-  an empty replica. The controller can still elect b2 before it learns of the disk failure, but b2's replica is offline
-  and serves no requests. The partition stays offline until b1 returns with the committed record.
+  This spec runs the same scenario as kafka-16234-broken with the fix from Kafka 3.7.1. With the fix, b2 does not
+  create an empty replica. The controller may still elect b2 while unaware of the disk failure. However, b2's replica
+  is offline and serves no requests. The partition stays offline until b1 returns with the committed record.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, replica_recreated_in_other_dir: off}

@@ -1,6 +1,8 @@
 name: kafka-16234-search-broken
 title: "KAFKA-16234: electing a replica that was recreated after a disk failure can cause data loss"
-about: This spec searches for the shortest counterexample for the bug that kafka-16234-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-16234-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, dir_failures: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,6 +1,8 @@
 name: kafka-6604-search-broken
 title: "KAFKA-6604: the checkpointed high watermark can decrease after a restart"
-about: This spec searches for the shortest counterexample for the bug that kafka-6604-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-6604-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, checkpoints: 1, early_checkpoints: 1, fences: 0, unfences: 0,

@@ -1,6 +1,6 @@
 # The bug of news-drop-an-expansion in a release whose ISR shrinks raise the leader epoch; see docs/findings.md.
 name: expansion-dropped-in-3-5
-title: Data loss in Kafka 3.5 when the metadata update for one ISR expansion drops the next expansion
+title: Data loss in Kafka 3.5 when a late metadata update makes the leader forget its second ISR expansion request
 model: kafka
 generation: "3.5"
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,6 +1,6 @@
 # mc found this delay; see docs/findings.md. The next write ends the stall.
 name: hw-stall
-title: The high watermark is not recomputed when a follower outside the ISR stops counting as caught up
+title: The high watermark stalls because the leader does not recompute it when it stops waiting for a lagging follower
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,6 +1,6 @@
 # The proposed fix for min-isr-raised-by-search.
 name: min-isr-raised-fixed
-title: Records survive a min ISR change if the leader applies it before any later ISR change
+title: Records survive a change to min.insync.replicas if the leader applies that change before any later ISR change
 model: kafka
 generation: "4.3"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, min_isr_changes: 1, fences: 2, unfences: 0, lag_timeouts: 1,

@@ -1,6 +1,6 @@
 # mc found this bug; see docs/findings.md. The AlterPartition response reaches the leader before the new min ISR.
 name: min-isr-raised
-title: Data loss when raising min.insync.replicas lets a replica without an acknowledged record into the ELR
+title: Data loss when raising min.insync.replicas makes a replica eligible to lead although it lacks an acknowledged record
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 1, track_acks: separate}

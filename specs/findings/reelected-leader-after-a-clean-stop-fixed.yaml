@@ -1,6 +1,6 @@
 # The proposed fix for reelected-leader-keeps-remotes also covers controlled shutdown.
 name: reelected-leader-after-a-clean-stop-fixed
-title: Records survive re-election after a controlled shutdown if the leader resets follower state
+title: Records survive if a leader that is re-elected after a controlled shutdown discards its old follower offsets
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0, clean_stops: 1,

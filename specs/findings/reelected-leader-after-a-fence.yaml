@@ -1,6 +1,6 @@
 # The same as reelected-leader-after-a-clean-stop, but the interim leader's session expires.
 name: reelected-leader-after-a-fence
-title: Data loss when a leader re-elected after a session expiry uses stale follower offsets
+title: Data loss when a leader is re-elected after its session expires and trusts outdated follower offsets
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -2,7 +2,7 @@
 # update. Meanwhile b2 truncates an uncommitted record. b1 relies on its stale offset for b2 and commits that
 # record. b2 is still in the ISR and is elected next.
 name: reelected-leader-keeps-remotes
-title: Data loss without a crash when a re-elected leader uses stale follower offsets
+title: Data loss without a crash when a re-elected leader trusts follower offsets from its earlier epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0,

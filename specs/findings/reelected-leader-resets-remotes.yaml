@@ -1,7 +1,7 @@
 # The proposed fix: in every new epoch, the leader counts a follower only after that follower fetches. This spec
 # checks all properties that the protocol version is expected to satisfy.
 name: reelected-leader-resets-remotes
-title: Committed records survive re-election if the leader resets follower state in every epoch
+title: Committed records survive if a re-elected leader discards the follower offsets from its earlier epoch
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, fences: 0, lag_timeouts: 0,

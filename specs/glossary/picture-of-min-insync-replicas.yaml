@@ -1,5 +1,5 @@
 name: picture-of-min-insync-replicas
-title: Below min.insync.replicas, acks=all is rejected and the high watermark stops advancing
+title: While the ISR is smaller than min.insync.replicas, acks=all writes fail and the high watermark stops
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}

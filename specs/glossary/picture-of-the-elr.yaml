@@ -1,5 +1,5 @@
 name: picture-of-the-elr
-title: A replica whose removal takes the ISR below min.insync.replicas stays eligible to lead
+title: A replica stays eligible to lead if its removal makes the ISR smaller than min.insync.replicas
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

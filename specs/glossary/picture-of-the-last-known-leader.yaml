@@ -1,5 +1,5 @@
 name: picture-of-the-last-known-leader
-title: When the ISR and ELR are empty, the last known leader is elected despite data loss
+title: Data loss when no replica is in sync or eligible to lead, so the controller re-elects the last known leader
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,6 +1,8 @@
 name: kafka-18723-search-broken
-title: "KAFKA-18723: a record from a future leader epoch can cause log divergence"
-about: This spec searches for the shortest counterexample for the bug that kafka-18723-broken shows step by step.
+title: "KAFKA-18723: a record whose epoch is newer than the leader's can cause log divergence"
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-18723-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "4.0"
 set: {replicas: 3, min_insync_replicas: 1, records: 3, fetch_records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,

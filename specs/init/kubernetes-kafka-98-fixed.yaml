@@ -1,5 +1,5 @@
 name: kubernetes-kafka-98-fixed
-title: "KAFKA-7414: with the fix, the follower truncates instead of exiting; the data loss remains"
+title: "KAFKA-7414: the fix keeps a follower running after a power failure, but does not prevent data loss"
 about: >-
   This spec runs the same scenario as kubernetes-kafka-98-broken with the fix from Kafka 2.1. The follower truncates
   to the start offset of the new leader's epoch. The committed record is lost, but both brokers keep running.

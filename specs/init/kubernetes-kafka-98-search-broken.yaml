@@ -1,8 +1,8 @@
 name: kubernetes-kafka-98-search-broken
 title: "KAFKA-7414: a follower can exit with a fatal error after a cluster-wide power failure"
 about: >-
-  This spec searches for the shortest counterexample for the bug that kubernetes-kafka-98-broken shows step by step. The
-  search starts just after the power failure.
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kubernetes-kafka-98-broken
+  describes the bug and replays one example. The search starts just after the power failure.
 model: kafka
 generation: "2.0"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 2, fences: 3, unfences: 0, lag_timeouts: 0,

@@ -1,12 +1,13 @@
 name: kafka-12996-broken
 title: "KAFKA-12996: a fetch below the log start offset is treated as divergence and stops replication"
 about: >-
-  Follower b2's last record is from leader epoch 1, but leader b1 has no records from that epoch. b2 fetches from offset
-  2, which is below b1's log start offset of 3. A leader that runs Kafka 2.7 or 2.8.0 checks for log divergence before
-  it checks that the fetch offset is in range. b1 therefore responds that the logs diverge, and the response carries log
-  start offset 3. b2 tries to raise its own log start offset to 3, which is past the end of its log. The attempt fails,
-  and b2 stops replicating the partition. In a cluster: the follower logs "Cannot increment the log start offset to 3
-  ... since it is larger than the high watermark 2", and the partition is marked as failed until the next leader epoch.
+  Follower b2's last record is from leader epoch 1, but leader b1 has no records from that epoch. b2 fetches from
+  offset 2, which is below b1's log start offset of 3. A leader that runs Kafka 2.7 or 2.8.0 checks for log divergence
+  before it checks that the fetch offset is in range. b1 therefore responds that the logs diverge, and the response
+  carries log start offset 3. b2 tries to raise its own log start offset to 3, which is past the end of its log. The
+  attempt fails, and b2 stops replicating the partition. In a cluster: the follower logs "Cannot increment the log
+  start offset to 3 ... since it is larger than the high watermark 2". The follower marks the partition as failed
+  until the next leader epoch.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1}

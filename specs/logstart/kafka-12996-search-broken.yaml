@@ -1,6 +1,8 @@
 name: kafka-12996-search-broken
-title: "KAFKA-12996: a diverging fetch below the log start offset can stop replication"
-about: This spec searches for the shortest counterexample for the bug that kafka-12996-broken shows step by step.
+title: "KAFKA-12996: a diverged follower can stop replicating if it fetches below the leader's log start offset"
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-12996-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1, records: 4, acks: "1", fences: 1, unfences: 1, elections: 1, lag_timeouts: 0,

@@ -1,12 +1,12 @@
 name: kafka-2143-broken
 title: "KAFKA-2143: a follower that was briefly ahead of the leader deletes its entire log"
 about: >-
-  After an unclean leader election, leader b2 has one record and follower b1 has three. b1's fetch is out of range, so
-  b1 asks b2 for the log end offset. Before b2 handles that request, b2 appends three more records. b2's log is now the
-  longer one. The response shows b1 that it is not ahead of the leader. b1 wrongly concludes that its fetch was out of
-  range because it had fallen behind the start of the leader's log. b1 therefore deletes its entire log and starts over.
-  In a cluster (0.8.2 and 0.9.0.0): the follower logs "Replica ... is out of range ... reset to offset 0" and copies the
-  whole partition again.
+  After an unclean leader election, leader b2 has one record and follower b1 has three. b1's fetch fails with an
+  out-of-range error, so b1 asks for the leader's log end offset. Before responding, b2 appends three more records,
+  which makes its log longer than b1's. b1 sees that it is not ahead of the leader, and wrongly concludes that it must
+  be behind the leader's log start offset. b1 therefore deletes its entire log and starts over. In a cluster (0.8.2
+  and 0.9.0.0): the follower logs "Replica ... is out of range ... reset to offset 0" and copies the whole partition
+  again.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1, out_of_range: truncate, range_questions: in-steps,

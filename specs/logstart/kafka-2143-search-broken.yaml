@@ -1,6 +1,8 @@
 name: kafka-2143-search-broken
 title: "KAFKA-2143: an out-of-range fetch can make a follower delete its log unnecessarily"
-about: This spec searches for the shortest counterexample for the bug that kafka-2143-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-2143-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, unclean_elections: 1, elections: 0,

@@ -1,6 +1,8 @@
 name: kafka-2477-search-broken
 title: "KAFKA-2477: a race between append and fetch can make an ISR member delete its log"
-about: This spec searches for the shortest counterexample for the bug that kafka-2477-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-2477-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,

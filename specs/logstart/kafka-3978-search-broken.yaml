@@ -1,6 +1,8 @@
 name: kafka-3978-search-broken
 title: "KAFKA-3978: a restart can leave the high watermark below the log start offset"
-about: This spec searches for the shortest counterexample for the bug that kafka-3978-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-3978-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 0, unfences: 0, elections: 3, lag_timeouts: 0,

@@ -1,6 +1,8 @@
 name: kafka-5634-search-broken
 title: "KAFKA-5634: retention can move the log start offset past the high watermark"
-about: This spec searches for the shortest counterexample for the bug that kafka-5634-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-5634-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,

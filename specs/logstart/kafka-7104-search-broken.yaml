@@ -1,6 +1,8 @@
 name: kafka-7104-search-broken
 title: "KAFKA-7104: an inconsistent log start offset in a Fetch response can kill the fetcher thread"
-about: This spec searches for the shortest counterexample for the bug that kafka-7104-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-7104-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "1.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, elections: 0, lag_timeouts: 0,

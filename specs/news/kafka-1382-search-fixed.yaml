@@ -1,7 +1,7 @@
 name: kafka-1382-search-fixed
 title: "KAFKA-1382: with the fix, a leader's own write never leaves its zkVersion stale"
 about: >-
-  This spec is kafka-1382-search-broken with the fix from 0.8.2.
+  This spec repeats kafka-1382-search-broken with the fix from 0.8.2.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 2, max_leader_epoch: 1,

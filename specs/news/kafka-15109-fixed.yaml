@@ -1,5 +1,5 @@
 name: kafka-15109-fixed
-title: "KAFKA-15109: a new leader epoch delivers the ISR shrink during KRaft migration (script)"
+title: "KAFKA-15109: during KRaft migration, the leader learns of an ISR shrink if the leader epoch also increases (script)"
 about: >-
   With the fix, every ISR shrink raises the leader epoch while ZooKeeper-mode brokers are registered.
 model: kafka

@@ -1,7 +1,8 @@
 name: kafka-15109-search-broken
 title: "KAFKA-15109: a leader's ISR change is stuck during KRaft migration"
 about: >-
-  This spec searches for the shortest trace of the bug shown in the script kafka-15109-broken.
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-15109-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.6"
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1, max_leader_epoch: 3,

@@ -1,7 +1,7 @@
 name: kafka-15109-search-fixed
 title: "KAFKA-15109: with the fix, no ISR change is stuck during KRaft migration"
 about: >-
-  This spec is kafka-15109-search-broken with the fix: every ISR shrink raises the leader epoch.
+  This spec repeats kafka-15109-search-broken with the fix: every ISR shrink raises the leader epoch.
 model: kafka
 generation: "3.6"
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1, max_leader_epoch: 3,

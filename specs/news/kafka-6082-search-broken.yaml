@@ -1,7 +1,8 @@
 name: kafka-6082-search-broken
 title: "KAFKA-6082: a zombie controller causes two leaders in one epoch and data loss"
 about: >-
-  This spec searches for the shortest trace of the bug shown in the script kafka-6082-broken.
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-6082-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.0"
 set: {replicas: 3, min_insync_replicas: 1, records: 1, elections: 1, controller_failovers: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,7 +1,7 @@
 name: kafka-6082-search-fixed
 title: "KAFKA-6082: with controller fencing, each epoch has one leader and records survive"
 about: >-
-  This spec is kafka-6082-search-broken with the fix from 2.1.
+  This spec repeats kafka-6082-search-broken with the fix from 2.1.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, records: 1, elections: 1, controller_failovers: 1, fences: 0, unfences: 0, lag_timeouts: 1,

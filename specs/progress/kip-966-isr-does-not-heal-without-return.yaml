@@ -1,5 +1,5 @@
 name: kip-966-isr-does-not-heal-without-return
-title: "KIP-966: the partition stays online even if a fenced broker never returns to catch up"
+title: "KIP-966: the partition stays online even if a fenced broker never returns"
 about: >-
   One broker is fenced and may never return. The partition keeps a leader, and its high watermark advances. The
   lost broker never catches up. If it was the leader, its last Produce requests get no response. For two session

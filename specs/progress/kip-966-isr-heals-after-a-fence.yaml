@@ -1,5 +1,5 @@
 name: kip-966-isr-heals-after-a-fence
-title: "KIP-966: the ISR recovers from a session expiry if the broker returns and followers fetch"
+title: "KIP-966: a broker whose session expired rejoins the ISR if it comes back and followers keep fetching"
 about: >-
   One broker's session expires and is renewed. Eventually the partition has a leader and a full ISR, all high
   watermarks advance, and producers get their responses. In a cluster (4.1 with ELR): the ISR shrinks once and

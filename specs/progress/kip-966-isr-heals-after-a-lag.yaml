@@ -1,5 +1,5 @@
 name: kip-966-isr-heals-after-a-lag
-title: "KIP-966: the ISR recovers from a lag timeout if every follower keeps fetching"
+title: "KIP-966: a follower that was removed for lagging rejoins the ISR if every follower keeps fetching"
 about: >-
   A follower lags, leaves the ISR, fetches again and rejoins, for every order of requests and responses. In a
   cluster (4.1 with ELR): the ISR shrinks once and expands once.

@@ -1,5 +1,5 @@
 name: r09-kafka-2729-progress-all-broken
-title: "KAFKA-2729: a follower never rejoins the ISR if the leader missed its removal"
+title: "KAFKA-2729: a follower never rejoins the ISR if the leader does not learn that the follower was removed"
 about: >-
   The controller fences a follower and removes it from the ISR, but the leader is never notified. The follower
   returns and catches up. The leader never adds it, because the leader's copy of the ISR still contains it. In a

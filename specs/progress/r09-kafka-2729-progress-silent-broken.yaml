@@ -1,10 +1,10 @@
 name: r09-kafka-2729-progress-silent-broken
 title: "KAFKA-2729: with a stale zkVersion, writes wait forever for a follower that stopped fetching"
 about: >-
-  The controller removes a follower from the ISR without notifying the leader. The follower renews its session
-  but never fetches again. The leader waits for it, and cannot remove it because the cached zkVersion is stale.
-  Both properties hold if the follower is assumed to resume fetching. In a cluster: the leader logs "Cached
-  zkVersion ... skip updating ISR", and acks=all producers time out.
+  The controller removes a follower from the ISR without notifying the leader. The follower renews its session but
+  never fetches again. The leader waits for it, and cannot remove it because the cached zkVersion is stale. The spec's
+  two properties hold if the follower is assumed to resume fetching. In a cluster: the leader logs "Cached zkVersion
+  ... skip updating ISR", and acks=all producers time out.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: r18-kafka-13916-progress-all-broken
 title: "KAFKA-13916: even with a fenced broker in the ISR, writes complete if all brokers return"
 about: >-
-  The liveness properties of this spec hold with or without the fix. A fenced broker can join the ISR and be
-  elected, but the partition recovers when that broker returns. r18-kafka-13916-broken detects the bug with an
+  The liveness properties of this spec hold with or without the fix. A fenced broker can join the ISR and be elected,
+  but the partition recovers when that broker returns. The spec r18-kafka-13916-broken detects the bug with an
   invariant. In a cluster: OfflinePartitionsCount is above zero until the broker returns.
 model: kafka
 generation: kip-903

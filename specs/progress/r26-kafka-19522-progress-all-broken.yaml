@@ -1,10 +1,11 @@
 name: r26-kafka-19522-progress-all-broken
 title: "KAFKA-19522: even with the bug, the partition recovers when its fenced leader returns"
 about: >-
-  The controller elects the last known leader while it is down. This spec assumes that every broker returns, so
-  the partition recovers with or without the fix. r26-kafka-19522-broken detects the bug with an invariant.
-  offline-heals holds only within bounds, because the bounds on session expiries and leader epochs can prevent
-  fencing a dead broker. In a cluster: OfflinePartitionsCount is 0 while no broker serves the partition.
+  The controller elects the last known leader while it is down. This spec assumes that every broker returns, so the
+  partition recovers with or without the fix. The spec r26-kafka-19522-broken detects the bug with an invariant. The
+  spec's limits on session expiries and leader epochs can stop the controller from fencing a dead broker. mc therefore
+  reports holds-within-bounds for the property offline-heals. In a cluster: OfflinePartitionsCount is 0 while no
+  broker serves the partition.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 2, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,13 +1,13 @@
 # No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: r27-kafka-19996-progress-all-broken
-title: "KAFKA-19996: endless ISR flapping below min ISR with acks=1 writes and a slow follower"
+title: "KAFKA-19996: endless ISR flapping when acks=1 writes outpace a follower and the ISR is below min.insync.replicas"
 about: >-
-  The high watermark stops while the ISR is smaller than min.insync.replicas, but acks=1 writes keep extending
-  the log. A slow follower joins at the frozen high watermark, is removed for lagging, and joins again. Each
-  cycle adds one record and two partition epochs, which mc ignores when it compares states. The property permits
-  endless ISR changes, but not endless joins by a lagging follower. The verdict is the same with 3 or 4 records,
-  and with three replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with
-  acks=1 traffic and a slow follower.
+  The high watermark stops while the ISR is smaller than min.insync.replicas, but acks=1 writes keep extending the
+  log. A slow follower joins at the frozen high watermark, is removed for lagging, and joins again. Each cycle adds
+  one record and two partition epochs, which mc ignores when it compares states. The checked property allows the ISR
+  to keep changing, but a lagging follower must not keep rejoining. The verdict is the same with 3 or 4 records, and
+  with three replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with acks=1
+  traffic and a slow follower.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts:

@@ -1,10 +1,11 @@
 name: r28-kafka-15608-progress-all-broken
 title: "KAFKA-15608: a follower retries an out-of-range fetch forever after a log directory move"
 about: >-
-  The leader loses its current epoch cache entry in a move between log directories, and rejects every fetch as
-  out of range. In this spec, the follower only retries; with out_of_range=truncate it recovers. A follower with
-  an extra record never matches the leader's log. A follower that was fenced never rejoins the ISR. In a
-  cluster: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between log directories.
+  The leader loses its current epoch cache entry in a move between log directories, and rejects every fetch as out of
+  range. In this spec, the follower only retries the fetch. With the constant out_of_range=truncate, the follower
+  truncates its log and recovers. A follower with an extra record never matches the leader's log. A follower that was
+  fenced never rejoins the ISR. In a cluster: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between
+  log directories.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 1, unfences: 1, lag_timeouts: 0,

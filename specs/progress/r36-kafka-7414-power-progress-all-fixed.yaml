@@ -1,10 +1,10 @@
 name: r36-kafka-7414-power-progress-all-fixed
 title: "KAFKA-7414: a follower truncates and stays up after its leader has lost records"
 about: >-
-  Since 2.1, a follower with a longer log truncates, so both brokers eventually stay up. The record is lost,
-  which min.insync.replicas=1 allows. follower-catches-up holds only because this spec writes one record; with
-  records=2, the logs can diverge permanently, with or without the fix. In a cluster: the broker that lost no
-  data logs a truncation.
+  Since 2.1, a follower with a longer log truncates, so both brokers eventually stay up. The record is lost, which
+  min.insync.replicas=1 allows. The property follower-catches-up holds only because this spec writes one record. With
+  two records, the logs can diverge permanently, with or without the fix. In a cluster: the broker that lost no data
+  logs a truncation.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 1, lag_timeouts:

@@ -1,12 +1,12 @@
 name: r36-kafka-7414-progress-all-broken
 title: "KAFKA-7414: before KIP-101, a halted broker recovers after one restart"
 about: >-
-  Before KIP-101, a restarted broker truncates to its high watermark, so it halts only once and violates no
-  liveness property. Recovery holds only within bounds, because the halted broker needs a session expiry before
-  it can return. r36-kafka-7414-broken detects the halt itself, and r36-kafka-7414-power-progress-all-broken
-  shows an endless restart loop. follower-catches-up holds only because this spec writes one record; with
-  records=2, the logs can diverge permanently, with or without the fix. In a cluster: the broker needs one
-  manual restart.
+  Before KIP-101, a restarted broker truncates to its high watermark, so it halts only once and violates no liveness
+  property. Recovery holds only within bounds, because the halted broker needs a session expiry before it can return.
+  The spec r36-kafka-7414-broken detects the halt itself, and r36-kafka-7414-power-progress-all-broken shows an
+  endless restart loop. The property follower-catches-up holds only because this spec writes one record. With two
+  records, the logs can diverge permanently, with or without the fix. In a cluster: the broker needs one manual
+  restart.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: r36-kafka-7414-progress-all-fixed
 title: "KAFKA-7414: a follower with a longer log truncates and catches up without a restart"
 about: >-
-  With the fix, the follower truncates instead of halting. follower-catches-up holds only because this spec
-  writes one record; with records=2, the logs can diverge permanently, with or without the fix. In a cluster:
+  With the fix, the follower truncates instead of halting. The property follower-catches-up holds only because this
+  spec writes one record. With two records, the logs can diverge permanently, with or without the fix. In a cluster:
   the follower logs a truncation and does not restart.
 model: kafka
 generation: hw-truncation

@@ -1,10 +1,10 @@
 name: r37-kafka-14296-progress-lingers-broken
 title: "KAFKA-14296: writes hang on the old leader for as long as its shutdown takes"
 about: >-
-  A broker in controlled shutdown does not know that leadership has moved. It accepts an acks=all write and
-  waits for followers that now fetch from the new leader. This spec disables the Stop action, so the process
-  never exits and shutdown-completes is violated by design. In a cluster: Produce requests hang on a broker that
-  is slow to shut down.
+  A broker in controlled shutdown does not know that leadership has moved. It accepts an acks=all write and waits for
+  followers that now fetch from the new leader. In this spec, the broker process never exits, so the property
+  shutdown-completes is violated on purpose. In a cluster: Produce requests hang on a broker that is slow to shut
+  down.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, track_acks: with-hw, clean_stops: 1, fences: 0,

@@ -1,9 +1,9 @@
 name: r37-kafka-14296-progress-lingers-fixed
 title: "KAFKA-14296: with the fix, producers get responses even if the shutdown never completes"
 about: >-
-  With the fix, the broker learns that it is no longer the leader, and responds with NOT_LEADER_OR_FOLLOWER.
-  This spec disables the Stop action, so the process never exits and shutdown-completes is violated by design.
-  In a cluster: producers switch to the new leader within one metadata refresh.
+  With the fix, the broker learns that it is no longer the leader, and responds with NOT_LEADER_OR_FOLLOWER. In this
+  spec, the broker process never exits, so the property shutdown-completes is violated on purpose. In a cluster:
+  producers switch to the new leader within one metadata refresh.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, track_acks: with-hw, clean_stops: 1, fences: 0,

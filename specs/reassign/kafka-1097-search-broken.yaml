@@ -1,6 +1,8 @@
 name: kafka-1097-search-broken
 title: "KAFKA-1097: a broker outside the replica assignment can join the ISR"
-about: This spec searches for the shortest counterexample for the bug that kafka-1097-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-1097-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

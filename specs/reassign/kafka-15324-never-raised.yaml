@@ -1,5 +1,5 @@
 name: kafka-15324-never-raised
-title: "KAFKA-15324: without a leader epoch bump, the controller keeps a removed replica out of the ISR"
+title: "KAFKA-15324: a removed replica stays out of the ISR even if the reassignment does not raise the leader epoch"
 about: >-
   KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The
   AlterPartition response gives the leader the new ISR but not the new assignment. The removed replica b3 fetches again,

@@ -1,5 +1,5 @@
 name: kafka-15324-search
-title: "KAFKA-15324: reassignment without a leader epoch bump causes no data loss within small bounds"
+title: "KAFKA-15324: mc finds no data loss in a small cluster if reassignments do not raise the leader epoch"
 about: >-
   KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The
   invariants hold because the controller admits only assigned replicas to the ISR. Two unrelated bugs are disabled: a

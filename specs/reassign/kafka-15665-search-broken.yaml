@@ -1,6 +1,8 @@
 name: kafka-15665-search-broken
 title: "KAFKA-15665: a reassignment can complete while a target replica is out of sync"
-about: This spec searches for the shortest counterexample for the bug that kafka-15665-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-15665-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.7"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, records: 0, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -1,8 +1,8 @@
 name: kafka-5758-progress-broken
 title: "KAFKA-5758: a follower that misses StopReplica for another partition never catches up"
 about: >-
-  This spec checks liveness for the bug that kafka-5758-broken shows step by step. The StopReplica request for the other
-  partition is lost, so all of b2's Fetch requests fail.
+  This spec checks whether the bug can block progress forever. The spec kafka-5758-broken describes the bug and
+  replays one example. The StopReplica request for the other partition is lost, so all of b2's Fetch requests fail.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

@@ -1,6 +1,8 @@
 name: kafka-5758-search-broken
 title: "KAFKA-5758: reassigning another partition can block replication of a healthy partition"
-about: This spec searches for the shortest counterexample for the bug that kafka-5758-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-5758-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,

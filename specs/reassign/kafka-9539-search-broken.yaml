@@ -1,6 +1,8 @@
 name: kafka-9539-search-broken
 title: "KAFKA-9539: StopReplica from an earlier reassignment can delete an in-sync replica"
-about: This spec searches for the shortest counterexample for the bug that kafka-9539-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-9539-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0, elections: 0,

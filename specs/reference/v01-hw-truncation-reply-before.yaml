@@ -1,7 +1,7 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: v01-hw-truncation-reply-before
-title: "KIP-101: data loss from truncation when Fetch responses carry the previous high watermark"
+title: "KIP-101: data loss when a follower learns the high watermark one fetch late and truncates to the old value"
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

@@ -1,7 +1,7 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: v03-kip-279-holds
-title: "KIP-279: committed records survive a restart when followers truncate by epoch and offset"
+title: "KIP-279: committed records survive a restart when followers truncate to the last epoch shared with the leader"
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

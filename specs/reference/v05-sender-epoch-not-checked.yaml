@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v05-sender-epoch-not-checked
-title: "KIP-497: data loss if the controller accepts AlterPartition sent before a leader's restart"
+title: "KIP-497: data loss if the controller accepts an AlterPartition request that a leader sent before it restarted"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 2,

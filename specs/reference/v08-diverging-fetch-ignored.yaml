@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v08-diverging-fetch-ignored
-title: "KAFKA-13141: committed records survive when the leader does not count diverging fetches"
+title: "KAFKA-13141: committed records survive when the leader ignores a diverged follower's fetch offset"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 2, lag_timeouts: 15,

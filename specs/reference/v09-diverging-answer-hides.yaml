@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v09-diverging-answer-hides
-title: "KAFKA-14704: a diverging follower that truncates first exposes no uncommitted record"
+title: "KAFKA-14704: uncommitted records stay hidden if a follower truncates before it raises its high watermark"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 15,

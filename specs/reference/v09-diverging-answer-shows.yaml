@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v09-diverging-answer-shows
-title: "KAFKA-14704: raising the high watermark before truncation exposes uncommitted records"
+title: "KAFKA-14704: consumers can read uncommitted records if a follower raises its high watermark before it truncates"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v12-min-isr-1-tolerates-nothing
-title: "KIP-903: despite the fix, data loss with min.insync.replicas=1 when the only copy is lost"
+title: KIP-903 does not prevent data loss when min.insync.replicas=1 and the only copy of a record is lost
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

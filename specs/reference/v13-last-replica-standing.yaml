@@ -1,5 +1,5 @@
 name: v13-last-replica-standing
-title: "KIP-966: without ELR, data loss when the last ISR member commits alone and loses its log"
+title: "KIP-966: without eligible leader replicas, data loss occurs when the only ISR member loses its log"
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

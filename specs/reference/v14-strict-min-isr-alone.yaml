@@ -1,5 +1,5 @@
 name: v14-strict-min-isr-alone
-title: "KAFKA-15583: without ELR, data loss remains although commits stop while the ISR is too small"
+title: "KAFKA-15583: blocking commits below min.insync.replicas does not prevent data loss without eligible leader replicas"
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

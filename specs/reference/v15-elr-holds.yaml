@@ -1,5 +1,5 @@
 name: v15-elr-holds
-title: "KIP-966: with ELR, committed records survive when the last ISR member loses its log"
+title: "KIP-966: with eligible leader replicas, committed records survive when the last ISR member loses its log"
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

@@ -1,5 +1,5 @@
 name: v16-elr-with-strict-min-isr
-title: "KIP-966: electing from the ELR is safe if commits stop while the ISR is too small"
+title: "KIP-966: electing an eligible leader replica is safe if commits stop while the ISR is below min.insync.replicas"
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

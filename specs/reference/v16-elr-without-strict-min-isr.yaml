@@ -1,5 +1,5 @@
 name: v16-elr-without-strict-min-isr
-title: "KIP-966: data loss without a crash if ELR is on but a too-small ISR can still commit"
+title: "KIP-966: electing an eligible leader replica causes data loss if an ISR below min.insync.replicas can still commit"
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

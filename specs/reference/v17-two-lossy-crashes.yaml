@@ -1,5 +1,5 @@
 name: v17-two-lossy-crashes
-title: "KIP-966: data loss when two power failures destroy both copies (min.insync.replicas=2)"
+title: "KIP-966: with min.insync.replicas=2, two power failures can destroy both copies of a record and cause data loss"
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 2, fences: 4, unfences: 4,

@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v18-expand-at-epoch-start
-title: "KAFKA-7128: ISR expansion at or above the epoch start offset is safe (AlterPartition)"
+title: "KAFKA-7128: with AlterPartition, ISR expansion is safe if the follower has every record from earlier epochs"
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

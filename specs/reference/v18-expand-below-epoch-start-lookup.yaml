@@ -1,7 +1,7 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: v18-expand-below-epoch-start-lookup
-title: "KAFKA-7128: data loss after ISR expansion below the epoch start offset (ZooKeeper)"
+title: "KAFKA-7128: with ZooKeeper, data loss occurs if an ISR expansion adds a follower that lacks committed records"
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

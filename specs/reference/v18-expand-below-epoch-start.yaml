@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v18-expand-below-epoch-start
-title: "KAFKA-7128: data loss after ISR expansion below the epoch start offset (AlterPartition)"
+title: "KAFKA-7128: with AlterPartition, data loss occurs if an ISR expansion adds a follower that lacks committed records"
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

@@ -1,5 +1,5 @@
 name: v20-unclean-kip-279
-title: "KIP-279: undetected log divergence after unclean leader election, without fetch fencing"
+title: KIP-279 does not prevent undetected log divergence after an unclean leader election
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,

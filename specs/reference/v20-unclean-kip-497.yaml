@@ -1,5 +1,5 @@
 name: v20-unclean-kip-497
-title: "KIP-497: a leader never counts a diverged follower, even after unclean leader election"
+title: "KIP-497: a leader never counts divergent records as replicated, even after an unclean leader election"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,5 +1,5 @@
 name: v21-offset-only-lookup
-title: "KIP-279: log divergence when OffsetsForLeaderEpoch returns only an offset"
+title: "KIP-279: log divergence when the OffsetsForLeaderEpoch response gives an offset but no epoch"
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 4, unfences: 4, lag_timeouts: 0,

@@ -1,5 +1,5 @@
 name: acks-one-and-zero-are-answered-at-once
-title: acks=1 is acknowledged on append, acks=all on commit, and acks=0 never
+title: The leader acknowledges acks=1 writes on append and acks=all writes on commit, and never responds to acks=0
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2}

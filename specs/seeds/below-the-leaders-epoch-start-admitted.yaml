@@ -1,5 +1,5 @@
 name: below-the-leaders-epoch-start-admitted
-title: "KAFKA-7128: ISR expansion at a stale high watermark causes data loss"
+title: "KAFKA-7128: data loss when an ISR expansion adds a follower that lacks a committed record"
 about: >-
   This script repeats below-the-leaders-epoch-start without the fix for KAFKA-7128. b3 joins the ISR without a committed
   record and is then elected leader.

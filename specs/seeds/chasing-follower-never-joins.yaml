@@ -1,5 +1,5 @@
 name: chasing-follower-never-joins
-title: "KAFKA-4485: continuous writes keep a follower one record short of ISR expansion"
+title: "KAFKA-4485: under continuous writes, ISR expansion never starts because the follower is always one record behind"
 about: >-
   Unlike in chasing-follower-joins, the high watermark does not wait for caught-up followers outside the ISR. The leader
   is the only ISR member, so it commits each record on append.

@@ -1,8 +1,9 @@
 name: elected-by-the-longest-log
-title: "KIP-966: the proposed unclean recovery elects the replica with the longest log"
+title: KIP-966 proposes electing the replica with the longest log when no replica is known to have every committed record
 about: >-
-  KIP-966 describes this recovery, but the modeled releases do not implement it. The balanced strategy waits for all
-  last known eligible leader replicas. The aggressive strategy elects the available replica with the longest log.
+  KIP-966 describes this recovery, but the modeled releases do not implement it. With the balanced strategy, the
+  controller waits for all replicas that were last known to be eligible to lead. The aggressive strategy elects the
+  available replica with the longest log.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, recovery: balanced}

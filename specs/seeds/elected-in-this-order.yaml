@@ -1,5 +1,5 @@
 name: elected-in-this-order
-title: The controller elects from the ISR first, then the ELR, then the last known leader
+title: The controller prefers an ISR member as leader, then an eligible leader replica, then the last known leader
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 3, restart_before_fence: off}

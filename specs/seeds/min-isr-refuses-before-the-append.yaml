@@ -1,5 +1,5 @@
 name: min-isr-refuses-before-the-append
-title: Below min.insync.replicas, acks=all is rejected and consumers cannot see acks=1 records
+title: While the ISR is smaller than min.insync.replicas, acks=all writes fail and consumers cannot see new acks=1 records
 doc: >-
   Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas, with or without ELR. Producers
   retry NOT_ENOUGH_REPLICAS until delivery.timeout.ms expires (two minutes by default).

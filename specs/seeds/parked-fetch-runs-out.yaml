@@ -1,5 +1,5 @@
 name: parked-fetch-runs-out
-title: A paused follower whose Fetch request has expired does not receive the leader's last record
+title: A paused follower misses the leader's last record if its waiting Fetch request has already expired
 about: >-
   This script repeats parked-fetch-survives-the-freeze, but the leader appends the acks=1 record one second after the
   followers pause. The record is lost when the leader crashes.

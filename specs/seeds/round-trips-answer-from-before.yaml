@@ -1,5 +1,5 @@
 name: round-trips-answer-from-before
-title: A Fetch response with the previous high watermark delays the follower's update by one fetch
+title: A follower learns the high watermark one fetch later if the Fetch response carries the previous value
 about: >-
   Unlike in the spec round-trips, the leader builds the Fetch response before it records the follower's new fetch
   offset.

@@ -1,5 +1,5 @@
 name: shrink-counted-before-it-is-confirmed
-title: Applying an ISR shrink before it is confirmed commits a record that an ISR member lacks
+title: A leader that applies an ISR shrink before the controller confirms it commits a record that an ISR member lacks
 about: >-
   Kafka prevents this with the maximal ISR, which includes a leaving follower until the controller confirms the shrink.
   The spec v06-shrink-eagerly finds the same bug by model checking.

@@ -1,5 +1,5 @@
 name: what-always-holds-of-three
-title: The core replication invariants hold with three replicas, ELR and one power failure
+title: mc finds no safety violation with three replicas, eligible leader replicas enabled and one power failure
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 1, reply_hw: after,

@@ -1,5 +1,5 @@
 name: kafka-15241-broken
-title: "KAFKA-15241: data loss when tiered storage skips records after an unclean leader election"
+title: "KAFKA-15241: data loss when a leader skips uploading records to tiered storage after an unclean leader election"
 about: >-
   Leader b1 uploads offsets 0 to 2 to remote storage. Follower b2 has only the record at offset 0, but wins an unclean
   leader election. b2 then commits different records at offsets 1 and 2. In Kafka 3.6, b2 does not upload its new

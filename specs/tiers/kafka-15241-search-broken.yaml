@@ -1,6 +1,8 @@
 name: kafka-15241-search-broken
 title: "KAFKA-15241: unclean leader election can leave a gap in tiered storage, causing data loss"
-about: This spec searches for the shortest counterexample for the bug that kafka-15241-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-15241-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.6"
 set: {controller: zookeeper,

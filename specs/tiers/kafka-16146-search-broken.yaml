@@ -1,6 +1,8 @@
 name: kafka-16146-search-broken
 title: "KAFKA-16146: with tiered storage, a clean restart can move the log start offset backward"
-about: This spec searches for the shortest counterexample for the bug that kafka-16146-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-16146-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0, max_leader_epoch: 2,

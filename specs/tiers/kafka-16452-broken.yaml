@@ -1,11 +1,11 @@
 name: kafka-16452-broken
-title: "KAFKA-16452: a leader whose high watermark is in tiered storage fails every fetch"
+title: "KAFKA-16452: a leader fails every fetch when the record at its high watermark is only in tiered storage"
 about: >-
   All records are in remote storage, and b2's local log starts at offset 3. b2 crashes before it checkpoints its high
-  watermark, so it restarts with a high watermark of 0. b2 then becomes leader. To advance the high watermark, a Kafka
-  3.6 or 3.7 leader must first look up the offset of its current high watermark in a local segment. Offset 0 is only in
-  remote storage, so every fetch fails. In a cluster: the leader logs "OffsetOutOfRangeException: Received request for
-  offset 0 ... but we only have log segments upto", followers never catch up, and acks=all requests time out.
+  watermark, so it restarts with a high watermark of 0. b2 then becomes leader. In Kafka 3.6 and 3.7, a leader can
+  advance its high watermark only if it finds the current high watermark's offset in a local segment. Offset 0 is only
+  in remote storage, so every fetch fails. In a cluster: the leader logs "OffsetOutOfRangeException: Received request
+  for offset 0 ... but we only have log segments upto". Followers never catch up, and acks=all requests time out.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on}

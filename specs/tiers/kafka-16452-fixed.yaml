@@ -1,5 +1,5 @@
 name: kafka-16452-fixed
-title: "KAFKA-16452: with the fix, a high watermark in tiered storage advances on the next fetch"
+title: "KAFKA-16452: with the fix, the high watermark advances even if the record at that offset is only in tiered storage"
 about: >-
   This spec runs the same scenario as kafka-16452-broken with the fix from Kafka 3.8. With the fix, the leader can
   advance the high watermark even if the record at the current high watermark is only in remote storage.

@@ -1,6 +1,8 @@
 name: kafka-16452-search-broken
 title: "KAFKA-16452: a high watermark below the local log start offset can make fetches fail"
-about: This spec searches for the shortest counterexample for the bug that kafka-16452-broken shows step by step.
+about: >-
+  This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-16452-broken describes
+  the bug and replays one example.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0, max_leader_epoch: 1,
