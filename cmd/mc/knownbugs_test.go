@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/model"
+	"mc/run/registry"
 	"mc/run/specfile"
 )
 
@@ -28,16 +29,16 @@ var bugGroups = []struct {
 		{"kafka-13207", "2.8.0"}, {"kafka-14010", "2.7 to 3.2.0"}}},
 	{"Stale Fetch responses", "brokers", [][2]string{{"stale-answer", "2.8 to 3.9.0, and 4.0.0"}}},
 	{"Controllers and ZooKeeper", "news", [][2]string{
-		{"kafka-1382", "before 0.8.2"}, {"kafka-6082", "before 2.1"}, {"kafka-15109", "none (only development builds before 3.6.0)"}}},
+		{"kafka-1382", "before 0.8.2"}, {"kafka-6082", "before 2.1"}, {"kafka-15109", "none, because the bug was fixed before 3.6.0 was released"}}},
 	{"Producers and consumers", "clients", [][2]string{
-		{"retry", "all releases, if the producer does not enable idempotence"}, {"kafka-725", "none (only development builds before 0.10.0)"},
+		{"retry", "all releases, if the producer does not enable idempotence"}, {"kafka-725", "none, because the bug existed only in development builds before 0.10.0"},
 		{"kafka-1148", "before 0.10.0"}, {"kafka-2960", "before 0.10.0"},
 		{"kafka-14372", "2.4 to 3.3.1"}, {"kafka-20716", "0.11 and later"}}},
 	{"Reassignments", "reassign", [][2]string{
 		{"kafka-1097", "before 0.8.1"}, {"kafka-5758", "0.11 and earlier"}, {"kafka-9539", "2.5 and earlier"},
 		{"kafka-15665", "3.7 and earlier, with KRaft"}, {"kafka-16121", "every release that supports migration from ZooKeeper to KRaft"}}},
 	{"Log recovery and checkpoint files", "files", [][2]string{
-		{"kafka-851", "0.8"}, {"kafka-6604", "every release in ZooKeeper mode. Since 2.2, KIP-207 keeps clients from seeing the latest offset move backward"},
+		{"kafka-851", "0.8"}, {"kafka-6604", "every release in ZooKeeper mode. Since Kafka 2.2, clients no longer see the latest offset move backward, because a new leader delays reporting it (KIP-207)"},
 		{"kafka-10101", "2.7 and earlier"}, {"kafka-10471", "2.7 and earlier"}, {"kafka-10778", "1.0 to 2.7"},
 		{"kafka-13773", "2.8 to 3.2.0"}, {"kafka-16234", "3.7.0"}}},
 	{"Retention and the log start offset", "logstart", [][2]string{
@@ -53,7 +54,9 @@ type bugGroup struct {
 }
 
 type bugEntry struct {
-	Title, About, Fix, Affected, Violated, Changes, Versions, Specs, Refs string
+	Title, About, Fix, Affected, Changes, Versions, Specs, Refs string
+
+	Violated []string
 }
 
 // TestKnownBugsPage compares the page with the specs. With -update, it writes the page.
@@ -107,7 +110,7 @@ func knownBugs(t *testing.T) []bugGroup {
 // These patterns match sentences about a spec, which the page restates as facts about the fix.
 var (
 	sameScenario = regexp.MustCompile(`This (?:spec|script) runs the same scenario as \S+ with the fix from Kafka`)
-	twoReplicas  = regexp.MustCompile(`This spec uses two replicas\. With three replicas, a different bug appears`)
+	twoReplicas  = regexp.MustCompile(`This spec uses two replicas\.`)
 )
 
 // describeBug builds an entry from the bug's first spec and its fixed counterpart.
@@ -120,8 +123,7 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 	if fixed := f.sibling(s, "fixed"); fixed != nil {
 		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " In a cluster")
 		e.Fix = sameScenario.ReplaceAllString(e.Fix, "The fix was released in Kafka")
-		e.Fix = twoReplicas.ReplaceAllString(e.Fix, "mc checks this fix with only two replicas. With three replicas, a different bug causes a violation even "+
-			"with the fix")
+		e.Fix = twoReplicas.ReplaceAllString(e.Fix, "mc confirms this fix for two replicas.")
 		e.Fix = strings.NewReplacer("This spec", "The spec "+fixed.Name, "This script", "The spec "+fixed.Name).Replace(e.Fix)
 		from, to := writtenVersion(t, s), writtenVersion(t, fixed)
 		for _, spec := range []*specfile.Spec{s, fixed} { // expands release aliases such as 1.1
@@ -138,12 +140,7 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 		}
 	}
 	e.About, e.Fix = bugMarkdown(e.About), bugMarkdown(e.Fix)
-	var violated, specs, refs []string
-	for _, p := range s.Check {
-		if s.Expect[p].Verdict == model.Violated {
-			violated = append(violated, "`"+p+"`")
-		}
-	}
+	var specs, refs []string
 	for _, other := range f.specs {
 		specs = append(specs, "`"+other.Name+"`")
 	}
@@ -154,31 +151,75 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 			refs = append(refs, ref)
 		}
 	}
-	e.Violated, e.Specs, e.Refs = describeViolated(violated), strings.Join(specs, ", "), strings.Join(refs, ", ")
+	e.Violated, e.Specs, e.Refs = describeViolated(t, s), strings.Join(specs, ", "), strings.Join(refs, ", ")
 	return e
 }
 
-// describeViolated names the violated properties in a noun phrase.
-func describeViolated(names []string) string {
-	switch len(names) {
-	case 0:
-		return ""
-	case 1:
-		return "[property](properties.md) " + names[0]
+// describeViolated says what each property that the spec violates requires.
+func describeViolated(t *testing.T, s *specfile.Spec) (sentences []string) {
+	entry, err := shipped.Resolve(s)
+	if err != nil {
+		t.Fatal(err)
 	}
-	last := len(names) - 1
-	return "[properties](properties.md) " + strings.Join(names[:last], ", ") + " and " + names[last]
+	m, err := entry.Vocabulary(s.Constants())
+	if err != nil {
+		t.Fatal(err)
+	}
+	lead := "The bug violates"
+	for _, name := range s.Check {
+		if s.Expect[name].Verdict != model.Violated {
+			continue
+		}
+		i := slices.IndexFunc(m.Properties, func(p registry.Property) bool { return p.Name == name })
+		if i < 0 {
+			t.Fatalf("%s: there is no property %s", s.Name, name)
+		}
+		rule, _, _ := strings.Cut(strings.TrimSuffix(m.Properties[i].Doc, "."), ". ")
+		sentences = append(sentences, fmt.Sprintf("%s the [property](properties.md) `%s`, which requires that %s.", lead, name, strings.ToLower(rule[:1])+rule[1:]))
+		lead = "The bug also violates"
+	}
+	return sentences
 }
 
-// describeChanges turns the result of protocolChanges into a verb phrase.
+// changeEffects explains the changes of constants whose names and values do not speak for themselves.
+var changeEffects = map[string]string{
+	"`broker_min_insync_replicas`=0":          "brokers use the controller's value of `min.insync.replicas`",
+	"`cache_without_batch_epochs`=off":        "records carry their leader epoch",
+	"`fetch_response_log_start`=with-records": "the leader reads the log start offset together with the records",
+	"`out_of_range`=truncate":                 "a follower with a longer log truncates instead of halting",
+	"`truncation`=epoch-pair":                 "the leader returns both an epoch and its end offset",
+	"`two_step_isr_expansion`=off":            "the leader checks the follower and builds the request in one step",
+	"`unassigned_fetch`=answered":             "the leader responds normally to a fetch from a removed replica",
+	"`unclean_elections`=0":                   "no unclean leader election can happen",
+}
+
+// changePurposes introduces the changes of constants that are not fixes to Kafka's code.
+var changePurposes = map[string]string{
+	"`fsync_each_write`=on":   "To model a flush after every write",
+	"`strict_min_isr_hw`=off": "To model the behavior before Kafka 3.7",
+	"`unclean_elections`=0":   "To avoid the problem in the model",
+}
+
+// describeChanges turns the result of protocolChanges into instructions.
 func describeChanges(changes []string) string {
-	var phrases []string
-	for _, change := range changes {
+	var sentences []string
+	for i, change := range changes {
 		name, values, _ := strings.Cut(change, " ")
 		from, to, _ := strings.Cut(values, " → ")
-		phrases = append(phrases, fmt.Sprintf("change the [constant](constants.md) %s from `%s` to `%s`%s", name, from, to, map[string]string{"`broker_min_insync_replicas`=0": ", which makes brokers use the controller's value"}[name+"="+to]))
+		lead := "To apply the fix in the model,"
+		if purpose, ok := changePurposes[name+"="+to]; ok {
+			lead = purpose + ","
+		}
+		if i > 0 {
+			lead = "Also"
+		}
+		sentence := fmt.Sprintf("%s change the [constant](constants.md) %s from `%s` to `%s`", lead, name, from, to)
+		if effect, ok := changeEffects[name+"="+to]; ok {
+			sentence += ", so that " + effect
+		}
+		sentences = append(sentences, sentence+".")
 	}
-	return strings.Join(phrases, ". Also ")
+	return strings.Join(sentences, " ")
 }
 
 // describeVersion names a protocol version in Kafka's terms.
@@ -187,7 +228,7 @@ func describeVersion(version string) string {
 	case version == "hw-truncation":
 		return "Kafka before 0.11"
 	case strings.HasPrefix(version, "kip-"):
-		return "Kafka with the changes up to " + strings.ToUpper(version)
+		return "Kafka's replication protocol as it was after " + strings.ToUpper(version)
 	}
 	return "Kafka " + version
 }
