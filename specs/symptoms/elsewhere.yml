@@ -6,32 +6,36 @@ entries:
     by: producers and consumers
     is: depends
     means: >-
-      The model includes one transactional producer and the markers that end its transactions. The model also tracks the last stable offset, which limits what read_committed consumers can read. An
-      unclean leader election can leave a transaction open forever. The model does not distinguish commit markers from
-      abort markers.
+      mc's model includes one transactional producer and the transaction markers that the leader appends when a
+      transaction ends. The model also tracks the last stable offset, which limits what read_committed consumers can
+      read. If an unclean leader election loses a transaction's marker, that transaction can stay open forever. The
+      model does not distinguish commit markers from abort markers.
     releases: since 0.11
     left_out: >-
       producer epochs, producer state snapshots, retries within a transaction, transaction coordinators and the
       transaction log
-    next: For transaction problems that do not involve replication, inspect the producer state on the brokers.
+    next: >-
+      mc cannot help with transaction problems that do not involve replication. For those, inspect the state that the
+      brokers keep for each producer.
     see: [markers, open-has-owner, lso-advances, KAFKA-20716, R35]
   - name: exactly once
     words: [exactly once, exactly-once semantics, EOS, producer epoch, KIP-890, transaction coordinator, INVALID_PRODUCER_EPOCH, PRODUCER_FENCED, ProducerFencedException]
     by: producers
     is: left out
     means: >-
-      Of Kafka's exactly-once features, the model covers one idempotent producer and its transaction markers. The model does not cover producer fencing or
-      retries within a transaction.
+      mc's model includes only two parts of exactly-once semantics: a single idempotent producer, and transaction
+      markers. The model does not cover producer fencing or retries within a transaction.
     releases: since 0.11
     left_out: producer epochs, transaction coordinators and the transaction log
-    next: To diagnose an exactly-once problem, inspect the producer state on the brokers.
+    next: To diagnose an exactly-once problem, inspect the state that the brokers keep for each producer.
     see: [idempotence, markers, R35]
   - name: retention
     words: [retention, retention.ms, log.retention.ms, retention.bytes, log.retention.bytes, segment deleted by retention]
     by: brokers
     is: setting
     means: >-
-      Each broker deletes its oldest log segments independently. mc does not report these deletions as data loss. Up to Kafka 0.11.0.0, retention could delete uncommitted records (KAFKA-5634).
+      Each broker applies retention on its own, by deleting its oldest log segments. mc does not report these deletions
+      as data loss. Up to Kafka 0.11.0.0, retention could delete uncommitted records (KAFKA-5634).
     releases: all
     next: Keep records long enough for your slowest consumer. A consumer that requests a deleted record gets an out-of-range error.
     see: [retentions, Retain, KAFKA-5634, retention_stops_at_hw, log-start-within-hw]
@@ -41,7 +45,7 @@ entries:
     is: setting
     means: >-
       The log start offset is the first offset that a log still contains. Retention and DeleteRecords advance it. Since
-      Kafka 0.11, followers copy the leader's log start offset.
+      Kafka 0.11, followers learn the leader's log start offset from Fetch responses and advance their own to match.
     releases: since 0.11
     next: If a fetch fails as out of range, check whether the requested offset is below the log start offset.
     see: [log_start_replicated, log-start-within-hw, log-start-monotone, hw-not-below-log-start, KAFKA-7104]
@@ -59,10 +63,13 @@ entries:
     by: brokers
     is: setting
     means: >-
-      Leaders upload closed segments to remote storage, after which brokers can delete their local copies. The model
-      reproduces three tiered storage bugs from Kafka 3.6 and 3.7. In one of them, KAFKA-15241, a new leader skips the offsets that the previous leader already uploaded. After an unclean election, however, the new leader can have different records at those offsets. The new leader's records at those offsets never reach remote storage, so they are lost when the local segments are deleted.
+      With tiered storage, leaders upload closed segments to remote storage, and brokers can then delete their local
+      copies. mc reproduces three tiered storage bugs from Kafka 3.6 and 3.7. One of them, KAFKA-15241, loses data after
+      an unclean election. The new leader writes new records at offsets that the previous leader has already uploaded.
+      Because those offsets exist in remote storage, the new leader does not upload its new records. The new records are
+      lost when the local segments are deleted.
     releases: since 3.6
-    left_out: consumer reads from remote storage, and initial states in which remote storage already holds records
+    left_out: consumers that read from remote storage, and scenarios that start with records already in remote storage
     next: For details on a tiered storage bug, pass its ticket (KAFKA-15241, KAFKA-16452 or KAFKA-16146) to `mc explain`.
     see: [remote_storage, copies, KIP-405, KAFKA-15241, KAFKA-16452, KAFKA-16146]
   - name: compaction
@@ -79,21 +86,24 @@ entries:
     by: consumers
     is: left out
     means: >-
-      In the model, a consumer reads one partition and tracks its own offset. Kafka stores a group's committed offsets
-      as ordinary records, so Kafka's replication guarantees also cover those offsets.
+      mc's model has no consumer groups, only a consumer that reads one partition and tracks its own offset. Kafka
+      stores a group's committed offsets in an ordinary topic, so they are replicated, and can be lost, like any other
+      records.
     releases: all
-    left_out: groups, rebalances, committed offsets
-    next: If consumer lag is negative, run mc why latest offset.
+    left_out: consumer groups, rebalances and offset commits
+    next: For the causes of negative consumer lag, run mc why negative consumer lag.
     see: [reader]
   - name: quotas
     words: [quota, quotas, throttled, throttle time, client quota, ACL, authorization, SASL, TLS, SSL handshake, authentication]
     by: brokers
     is: left out
     means: >-
-      The model does not throttle or authorize requests. A throttled follower behaves like any other lagging follower.
+      mc's model has no quotas or authorization checks. The model does include lagging followers, and a throttled
+      follower affects replication in the same way.
     releases: all
     left_out: quotas, authorization, encryption
-    next: For the effects of a throttled follower, run mc why ISR flapping.
+    next: >-
+      A throttled follower can repeatedly leave and rejoin the ISR. To read about that problem, run mc why ISR flapping.
     see: [KAFKA-4313]
   - name: other programs
     words: [MirrorMaker, cluster linking, Kafka Connect, connector, Kafka Streams, schema registry, ksqlDB, state store, changelog topic, KIP-932, share group]
@@ -102,14 +112,17 @@ entries:
     means: mc does not model MirrorMaker or other applications that run on top of Kafka. The model covers one partition in one cluster, with its brokers, producers and consumers.
     releases: all
     left_out: applications outside the cluster
-    next: Applications such as MirrorMaker, Kafka Connect and Kafka Streams store their data in ordinary partitions, so Kafka's replication guarantees also cover that data.
+    next: >-
+      MirrorMaker, Kafka Connect and Kafka Streams store their data in ordinary topics. Assess the risk of data loss in
+      those topics as you would for any other topic.
     see: []
   - name: KRaft
     words: [KRaft quorum, raft metadata log, metadata quorum, __cluster_metadata, voters, KIP-595, controller quorum]
     by: controllers
     is: left out
     means: >-
-      The model treats the controller quorum as one controller that never loses metadata. Brokers in the model can still receive stale responses from a former controller.
+      mc's model replaces the KRaft quorum with a single controller that never loses metadata. To imitate a controller
+      failover, the model can give a broker the outdated response that a former controller would send.
     releases: since 2.8
     left_out: replication of the metadata log, and controller elections
     next: For the effects of a controller change on a partition, run mc why controller failover.
@@ -119,8 +132,12 @@ entries:
     by: machines
     is: left out
     means: >-
-      The model lets any step be delayed, but it does not measure time. To represent a process pause, the model lets a broker do nothing for a while. To represent a network partition, the model lets followers stop fetching and broker sessions expire.
+      mc's model explores the order of events but not their duration, so it cannot predict latency or throughput. The
+      model represents a process pause as a broker that does nothing while the other brokers continue. The model
+      represents a network partition by its effects: followers stop fetching, and broker sessions expire.
     releases: all
     left_out: the duration of operations
-    next: For the effects of a pause or a network partition, run mc why session timeout.
+    next: >-
+      A long pause or a network partition makes a broker's session expire. To read what happens next, run mc why session
+      timeout.
     see: [LagTimeout, fences, Fence]

@@ -2,16 +2,22 @@ kind: error code
 entries:
   - name: DUPLICATE_BROKER_REGISTRATION
     words: [DUPLICATE_BROKER_REGISTRATION, DuplicateBrokerRegistrationException, "Another broker is registered with that broker id"]
-    by: the controller, to a starting broker
+    by: the controller, when a starting broker registers
     is: remedy
     means: >-
-      A broker restarted and tried to register while its old session was still active. The broker retries until that session expires, and no records are lost. When the old session expires, the controller removes the broker from the ISR. The wait therefore keeps a crashed broker, which may have lost unflushed records, from returning as an ISR member.
-    releases: All KRaft releases return this error. Before 4.0, a broker could register again after its session had expired but before the controller had fenced it (KAFKA-18106).
+      A broker restarted and tried to register while its old session was still active. The broker retries until that
+      session expires, and no records are lost. The delay is deliberate, because a crashed broker may have lost
+      unflushed records. When the old session expires, the controller removes the broker from the ISR, so the broker
+      must catch up before it rejoins.
+    releases: >-
+      All KRaft releases return this error. Before 4.0, the controller accepted the new registration as soon as the old
+      session expired, even if it had not yet fenced the broker. The broker then stayed in the ISR although it might
+      have lost records (KAFKA-18106).
     next: Wait until the old session expires (broker.session.timeout.ms). If the error persists, check whether two brokers have the same ID.
     see: [R25, KAFKA-18106, restart_before_fence, rereg_removes_isr]
   - name: NOT_ENOUGH_REPLICAS
     words: [NOT_ENOUGH_REPLICAS, NotEnoughReplicasException, "The size of the current ISR <brokers> is insufficient to satisfy the min.isr requirement of <n> for partition <partition>", producers are refused]
-    by: a leader, to producers with acks=all
+    by: the partition leader, in response to an acks=all write
     is: remedy
     means: >-
       The ISR is smaller than min.insync.replicas, so the leader rejected the write without appending it. Retrying is
@@ -23,106 +29,131 @@ entries:
     see: [min_insync_replicas, append-needs-min-isr, min-isr-refuses-before-the-append, two-failures-make-it-unavailable]
   - name: NOT_ENOUGH_REPLICAS_AFTER_APPEND
     words: [NOT_ENOUGH_REPLICAS_AFTER_APPEND, NotEnoughReplicasAfterAppendException, "Messages are written to the log, but to fewer in-sync replicas than required"]
-    by: a leader, to producers with acks=all
+    by: the partition leader, in response to an acks=all write
     is: depends
     means: >-
-      The ISR shrank below min.insync.replicas after the leader appended the record but before it responded to the producer. The record is in the leader's log
-      and may be committed. A retry duplicates the record unless the producer is idempotent.
+      The leader appended the record, but the ISR shrank below min.insync.replicas before the leader could acknowledge
+      it. Despite the error, the record stays in the leader's log and may become committed. A retry duplicates the
+      record unless the producer is idempotent.
     releases: >-
-      This error occurs mainly up to 3.6. Since 3.7, the high watermark does not advance while the ISR is too small, so the request normally times out instead.
-    next: Look for "Shrinking ISR" in the leader's log at the time of the error.
+      This error occurs mainly in releases up to 3.6. Since 3.7, the leader commits nothing while the ISR is too small,
+      so the producer normally gets a timeout instead of this error.
+    next: >-
+      Look for "Shrinking ISR" in the leader's server log at the time of the error.
     see: [after-append-reachable, refused-after-the-append, never-refused-after-the-append, strict_min_isr_hw]
   - name: REQUEST_TIMED_OUT
     words: [REQUEST_TIMED_OUT, REQUEST_TIMED_OUT on acks=all, request.timeout.ms, delivery.timeout.ms, produce request times out, The request timed out]
-    by: a leader, to producers
+    by: the partition leader, in response to a Produce request
     is: depends
     means: >-
       For a Produce request, this error usually means that the leader appended the record but did not commit it before the timeout. The record stays in the log and may be
       committed later. A retry duplicates the record unless the producer is idempotent.
     releases: >-
-      Requests can time out in all releases. The bug KAFKA-13091 causes extra timeouts in 2.7 to 3.0. The bug KAFKA-15021 causes timeouts during rolling restarts before 3.6.
+      Requests can time out in all releases. In 2.7 to 3.0, a bug can cause timeouts right after the ISR shrinks
+      (KAFKA-13091). Before 3.6, another bug causes timeouts during rolling restarts (KAFKA-15021).
     next: Check whether a follower in the ISR has stopped fetching, or whether the ISR is below min.insync.replicas.
     see: [produce_timeouts, request-times-out-and-the-record-stays, R16, R21]
   - name: OFFSET_OUT_OF_RANGE
     words: [OFFSET_OUT_OF_RANGE, OffsetOutOfRangeException, "Fetch position <position> is out of range for partition <partition>", "Fetch offset <offset> is out of range for partition <partition>"]
-    by: a leader, to a follower or to a consumer
+    by: the partition leader, in response to a follower's or consumer's fetch
     is: depends
     means: >-
       A follower or consumer requested an offset outside the leader's log. If the offset is below the log start offset,
       the records were deleted, usually by retention. If the offset is above the log end offset, the leader lacks
       records that the follower or consumer has already read.
     releases: >-
-      All releases return this error. In development builds before 0.10.0, consumers also got this error when a new leader's high watermark was stale (KAFKA-725). That bug lost no records.
+      All releases return this error. Development builds before 0.10.0 also returned it to a consumer that was ahead of
+      a new leader's high watermark (KAFKA-725). That bug lost no records.
     next: >-
       Compare the requested offset with the leader's log start and end offsets. If the requested offset is above the log end offset, look for an
       unclean leader election or a power failure.
     see: [out_of_range, R36, R28, R01, R40, R39, KAFKA-725, auto_offset_reset, retentions]
   - name: FENCED_LEADER_EPOCH
     words: [FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, "FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH in the fetcher", FencedLeaderEpochException, UnknownLeaderEpochException]
-    by: a leader, to a follower's fetcher or a consumer
+    by: the partition leader, in response to a follower's or consumer's request
     is: remedy
     means: >-
-      The sender or the receiver of the request has not learned the latest leader epoch. The broker rejects the request
-      because the logs may have diverged during the leader change. This error is expected briefly after a leader change.
-    releases: Brokers return this error since 2.1 (KIP-320). Before 2.5, brokers did not check the leader epoch in incremental fetch requests.
+      The request's leader epoch differs from the broker's, because either the sender or the broker has not yet learned
+      of a leader change. The broker rejects the request so that a follower cannot keep replicating onto a log that may
+      have diverged from the leader's. This error is expected briefly after a leader change.
+    releases: >-
+      Brokers return this error since 2.1 (KIP-320). Before 2.5, brokers skipped the leader epoch check for incremental
+      fetches, which are Fetch requests that continue an existing fetch session.
     next: >-
-      If the error persists, check that the broker with the older epoch receives metadata updates from the controller.
+      If the error persists, find the broker that has the older leader epoch, and check that it is receiving metadata
+      updates from the controller.
     see: [fence_fetch, fence_lookup, r04-kafka-6880-fixed, KIP-320, KAFKA-6880]
   - name: leader-fenced-by-the-controller
-    words: [FENCED_LEADER_EPOCH to a leader around a controller fail-over, AlterPartition fails with FENCED_LEADER_EPOCH]
-    by: a controller, to a leader that changes its ISR
+    words: [AlterPartition fails with FENCED_LEADER_EPOCH, FENCED_LEADER_EPOCH to a leader around a controller fail-over]
+    by: a controller, in response to a leader's request to change the ISR
     is: harm
     means: >-
-      A former controller rejected the leader's AlterPartition request. The leader wrongly concludes that another broker now leads the partition, and stops requesting ISR changes. No records are lost.
+      After a controller failover, the leader sent an ISR change (an AlterPartition request) to the former controller,
+      which rejected it. The leader wrongly concludes that another broker now leads the partition, and stops requesting
+      ISR changes. No records are lost.
     releases: 2.7 to 3.2
     next: Move leadership to another broker, or restart the leader.
     see: [R22, KAFKA-14154, single_controller, pending-resolves]
   - name: NOT_LEADER_OR_FOLLOWER
     words: [NOT_LEADER_OR_FOLLOWER, NOT_LEADER_FOR_PARTITION, NotLeaderOrFollowerException, NotLeaderForPartitionException, NOT_LEADER_OR_FOLLOWER to producers]
-    by: a broker, to clients
+    by: a broker, in response to a client's request
     is: remedy
     means: >-
-      The broker is no longer the leader, so the client refreshes its metadata. This error is expected after every
-      leader change. With the bug KAFKA-14296, a former leader keeps accepting writes during its controlled shutdown. Those writes are later truncated.
-    releases: All releases return this error. With KRaft before 3.3.2, a former leader in controlled shutdown could accept writes instead of returning the error (KAFKA-14296).
-    next: With acks=1, expect to lose records that no follower had fetched from the former leader.
+      The client sent its request to a broker that no longer leads the partition. The client reacts by refreshing its
+      metadata to find the new leader. This error is expected after every leader change.
+    releases: >-
+      All releases return this error. With KRaft before 3.3.2, a broker that was shutting down could keep accepting
+      writes after it had lost leadership (KAFKA-14296). Those writes were later truncated.
+    next: >-
+      If your producers use acks=1, check for lost records. A leader change loses the records that no follower had
+      fetched from the former leader.
     see: [r37-kafka-14296-fixed, Learn, acked-one-lost, wait_checked_on_demotion]
   - name: INELIGIBLE_REPLICA
     words: [INELIGIBLE_REPLICA, IneligibleReplicaException]
-    by: the controller, to a leader
+    by: the controller, in response to a leader's request to change the ISR
     is: remedy
     means: >-
-      The controller rejected an ISR expansion. The controller does so if the joining broker is fenced, is shutting down or has restarted since its last fetch. The controller also rejects a broker that is no longer an assigned replica. No records are lost.
-    releases: The controller returns this error since 3.3 (KIP-841). Since 3.5, the controller also checks the broker epoch to detect restarts (KIP-903).
-    next: The error stops when the joining broker is running again and has caught up.
+      The leader asked to add a follower to the ISR, and the controller refused. The controller refuses if the follower
+      is fenced, is shutting down or has restarted since its last fetch. The controller also refuses if the follower is
+      no longer assigned to the partition. No records are lost.
+    releases: >-
+      The controller returns this error since 3.3 (KIP-841). Since 3.5, the controller also detects a restarted follower
+      by its broker epoch, a number that changes at each restart (KIP-903).
+    next: Wait until the follower is running again and has caught up; the error then stops.
     see: [eligible_not_fenced, eligible_broker_epoch, R18, R19, who-may-join-the-isr]
   - name: INVALID_UPDATE_VERSION
     words: [INVALID_UPDATE_VERSION, InvalidUpdateVersionException]
-    by: the controller, to a leader
+    by: the controller, in response to a leader's request to change the ISR
     is: normal
     means: >-
-      The leader's AlterPartition request had a stale partition epoch. The leader normally receives a metadata update
-      and tries again. In development builds before 3.6.0, a leader could miss that update during a migration from
-      ZooKeeper (KAFKA-15109).
+      The controller rejected an ISR change because the leader based it on an outdated version of the partition's state
+      (the partition epoch). The leader normally receives the current state in a metadata update and tries again. In
+      development builds before 3.6.0, a leader could miss that update while the cluster was migrating from ZooKeeper to
+      KRaft (KAFKA-15109).
     releases: since 2.7
-    next: Check whether the error repeats each time the leader tries to shrink the ISR. If so, the leader has probably missed a metadata update.
+    next: >-
+      Check whether the error repeats each time the leader tries to shrink the ISR. A repeating error probably means
+      that the leader has missed a metadata update.
     see: [stale-proposal-rejected, controller-checks-a-proposal, KAFKA-15109]
   - name: OFFSET_NOT_AVAILABLE
     words: [OFFSET_NOT_AVAILABLE, OffsetNotAvailableException]
-    by: a new leader, to clients
+    by: a newly elected leader, when a client asks for the latest offset
     is: remedy
     means: >-
-      A new leader's high watermark may still be stale. The leader returns this error so that clients never see the
-      latest offset decrease.
+      Just after an election, the new leader's high watermark may be lower than the previous leader's. The new leader
+      returns this error instead of that lower offset, so that clients never see the latest offset decrease.
     releases: since 2.2 (KIP-207)
-    next: The error stops once the followers have fetched from the new leader.
+    next: Retry the request; the error stops once the followers have fetched from the new leader.
     see: [offset_not_available, R38, KIP-207, latest-offset-monotone]
   - name: OUT_OF_ORDER_SEQUENCE_NUMBER
     words: [OUT_OF_ORDER_SEQUENCE_NUMBER, OutOfOrderSequenceException, DUPLICATE_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID, UnknownProducerIdException, sequence number, PID, producer id]
-    by: a leader, to an idempotent producer
+    by: the partition leader, in response to an idempotent producer's write
     is: depends
     means: >-
-      The sequence number in the request does not follow the last one that the leader has from this producer. With acks=all, this error can mean that the producer's earlier records were lost. Alternatively, the broker may have discarded its state for the producer, for example after retention deleted that producer's records. The model does not include producer state snapshots or producer fencing.
+      The request's sequence number is not the next one that the leader expects from this producer. With acks=all, this
+      error can mean that the producer's earlier records were lost. The broker may also have forgotten the producer's
+      last sequence number, for example because retention deleted all of that producer's records. mc cannot reproduce
+      causes that involve producer state snapshots or producer fencing, because it models neither.
     releases: since 0.11
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. If no records were lost,
@@ -130,17 +161,17 @@ entries:
     see: [idempotence, sequence-in-order, no-duplicate-committed, retries, R35]
   - name: CONCURRENT_TRANSACTIONS
     words: [CONCURRENT_TRANSACTIONS, ConcurrentTransactionsException]
-    by: a transaction coordinator, to a producer
+    by: the transaction coordinator, in response to a producer's request
     is: normal
     means: >-
-      The coordinator is still writing the markers for the producer's previous transaction. The producer retries, and no
-      records are lost.
+      The transaction coordinator is still writing the commit or abort markers for the producer's previous transaction.
+      The producer retries, and no records are lost.
     releases: since 0.11
     next: If the error persists, check whether a partition in the transaction is offline.
     see: [markers, WriteMarker, open-has-owner]
   - name: UNKNOWN_TOPIC_OR_PARTITION
     words: [UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE, UnknownTopicOrPartitionException, LeaderNotAvailableException]
-    by: a broker, to clients
+    by: a broker, in response to a client's request
     is: depends
     means: >-
       The broker has not learned of the partition, or the partition has no leader. This error is expected briefly after
@@ -153,9 +184,15 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A record failed validation, either in a producer's request or on the leader's disk. Two known bugs let a broker restart after a power failure without detecting a corrupt record. If that broker becomes leader, the corrupt record is lost even if it was committed.
-    releases: Corruption can go undetected after a restart in releases up to 2.7 (KAFKA-10101) and in 2.8 to 3.2.0 (KAFKA-13773).
-    next: Check whether the broker had two unclean shutdowns in a row, or a failed startup after a power failure.
+      A record failed validation, either in a producer's request or on the leader's disk. A power failure can corrupt a
+      record on disk, and two known bugs make the restarted broker overlook the damage. If that broker becomes leader,
+      the damaged record cannot be read and is lost, even if it was committed.
+    releases: >-
+      In releases up to 2.7, a broker can overlook corruption after two unclean shutdowns in a row (KAFKA-10101). In 2.8
+      to 3.2.0, a broker can overlook corruption if its first startup after a power failure fails (KAFKA-13773).
+    next: >-
+      Check the broker's server log for two unclean shutdowns in a row, or for a startup that failed after a power
+      failure.
     see: [KAFKA-10101, KAFKA-13773, torn_writes, recovered-is-durable]
   - name: LogTruncationException
     words:

@@ -9,8 +9,14 @@ entries:
     by: a broker's log directory
     is: depends
     means: >-
-      This file lists the start offset of each leader epoch. Three known bugs leave the file incorrect. With KAFKA-10432, log recovery drops the entry for epoch 0. With KAFKA-16541, the file can still list an epoch whose records were lost in a power failure. The start offset of such an epoch is above the log end offset. With KAFKA-15608, the file can lack the current epoch after a replica moves between log directories.
-      After a restart, it is normal for the file to omit the latest epoch if that epoch has no records.
+      This file lists the offset at which each leader epoch starts. Three known bugs can make the file wrong. First, log
+      recovery can drop the entry for epoch 0 (KAFKA-10432). Second, the file can keep the entry of an epoch whose
+      records were lost in a power failure (KAFKA-16541). You can recognize such an entry by its start offset, which is
+      beyond the end of the log. Third, the entry for the current epoch can disappear when a replica moves between log
+      directories (KAFKA-15608). After a restart, it is normal for the file to omit the latest epoch if that epoch has
+      no records.
     releases: The file exists since 0.11. The bug KAFKA-10432 affects 2.1.1 to 2.6.0.
-    next: Check that the file lists the leader epoch of the log's first record batch. Also compare the file across replicas.
+    next: >-
+      Find the leader epoch of the oldest record batch in the log, and check that the file has an entry for that epoch.
+      Also compare the file with its copies on the other replicas.
     see: [R13, R31, R28, epoch-cache-matches-log, KAFKA-16541]

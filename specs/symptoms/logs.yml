@@ -6,12 +6,12 @@ entries:
     words:
       - "Cached zkVersion [<version>] not equal to that in zookeeper, skip updating ISR"
       - "Cached zkVersion"
-    by: a leader, with ZooKeeper
+    by: a partition leader in a ZooKeeper-based cluster
     is: harm
     means: >-
-      The leader has a stale version of the partition state and does not refresh it, so ZooKeeper rejects every ISR
-      change. No records are lost. However, the leader cannot remove a failed follower, so the high watermark and
-      acks=all requests stall.
+      ZooKeeper rejects every ISR change because the leader's cached copy of the partition state is outdated, and the
+      leader never refreshes it. No records are lost. However, if a follower fails, the leader cannot remove it from the
+      ISR, so acks=all writes hang.
     releases: This problem affects ZooKeeper clusters up to 2.6. Kafka 2.7 fixed it by sending ISR changes to the controller in AlterPartition requests (KIP-497).
     next: >-
       Restart the broker that logs this line, or move leadership. Check whether a ZooKeeper session expired shortly before the line first appeared.
@@ -25,10 +25,15 @@ entries:
     by: a follower, just before it exits
     is: harm
     means: >-
-      The follower's log is longer than the leader's. With unclean leader election disabled, the follower's process exits instead
-      of truncating, and exits again after every restart. The follower may have the only copy of the extra records.
-    releases: Followers exit with this message up to 2.0. Since 2.1, a follower instead truncates to the offset where the logs diverge (KIP-279, KIP-320).
-    next: Back up the stopped broker's log. Check whether the leader, or the whole cluster, had a power failure.
+      The follower's log is longer than the leader's. If unclean leader election is disabled, the follower's broker
+      exits instead of deleting its extra records. The broker exits again each time you restart it. The follower may
+      have the only copy of the extra records.
+    releases: >-
+      Followers exit with this message up to 2.0. Since 2.1, the follower keeps running and truncates its log to the
+      offset where it diverges from the leader's log (KIP-279, KIP-320).
+    next: >-
+      Back up the partition's data on the stopped broker. Check whether the leader, or the whole cluster, had a power
+      failure.
     see: [R36, KAFKA-7414, KAFKA-3410, out_of_range, nobody-halts, kubernetes-kafka-98-broken]
   - name: truncating-below-the-high-watermark
     words:
@@ -38,7 +43,12 @@ entries:
     by: a follower, at WARN level
     is: harm
     means: >-
-      The follower is deleting records that it considered committed. If the new leader lacks those records, they are lost even though they were acknowledged with acks=all. Records can also be lost without this warning, because a bug in some releases suppresses it (KAFKA-19474). When data loss was reproduced on real brokers, Kafka 4.3.1 and 4.4.0 logged the warning, but 3.9.1, 4.0.0 and 4.1.1 did not. Conversely, the bug KAFKA-14704 can cause the warning when no records are lost. That bug affects Kafka 2.8.0 to 3.4.0, and is fixed in 3.4.1 and 3.5.0.
+      The follower is deleting records that it considered committed. If the new leader lacks those records, they are
+      lost even though they were acknowledged with acks=all. Because of a bug, some releases do not log this warning
+      even when they delete committed records (KAFKA-19474). In tests that caused data loss on real brokers, Kafka
+      3.9.1, 4.0.0 and 4.1.1 did not log the warning. Kafka 4.3.1 and 4.4.0 did log it. In Kafka 2.8.0 to 3.4.0, the
+      warning can also be a false alarm, with no records lost (KAFKA-14704). The false alarm is fixed in 3.4.1 and
+      3.5.0.
     releases: >-
       All releases can lose committed records after a power failure, an unclean election or two rapid leader changes. Up to 0.10.2, a broker restart alone can lose committed records.
     next: >-
@@ -57,10 +67,17 @@ entries:
     is: depends
     means: >-
       After a leader change, a follower truncates records that the new leader does not have. Usually those records were
-      never committed, but the same line appears when committed records are lost. Kafka has a separate "below high watermark" warning for the loss of committed records, but some releases fail to log it (KAFKA-19474).
+      never committed, but the same line appears when committed records are lost. When a follower deletes committed
+      records, it should also log a warning that contains "below high watermark". Some releases omit that warning
+      because of a bug (KAFKA-19474).
     releases: All releases log truncations. Up to 0.10.2, a follower truncates to its high watermark. Since 0.11, a follower uses leader epochs to find the truncation offset.
     next: >-
-      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand, search each broker's server log for "Truncating to offset N". In the same broker's state-change.log, find the partition's last "Follower ... starts at" line before the truncation. That line shows the follower's high watermark. If offset N is below that high watermark, the broker deleted committed records. The manual check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart.
+      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand
+      instead, search each broker's server log for "Truncating to offset N". Then look up the high watermark that the
+      broker had just before it truncated. The broker's state-change.log shows that value in the partition's preceding
+      "Follower ... starts at" line. If the truncation offset N is below that high watermark, the broker deleted
+      committed records. This manual check can miss lost records, because a follower's high watermark can lag behind the
+      leader's, especially after a restart.
     see: [R40, truncation, KIP-101, KIP-279, KIP-320, where-a-follower-cuts]
   - name: truncation-has-no-effect
     words:
@@ -89,27 +106,30 @@ entries:
       The follower's fetch offset is outside the leader's log. If the offset is above the leader's log end offset, the follower truncates its log. If the offset is below the leader's log start offset, the follower discards its whole log and resumes fetching at that start offset.
     releases: all
     next: >-
-      Compare the fetch offset with the leader's log start and end offsets. If the leader's log is shorter than the follower's, the leader has lost
-      unflushed records or won an unclean election.
+      Compare the fetch offset with the leader's log start and end offsets. If the leader's log is shorter than the
+      follower's, the leader either lost unflushed records or was chosen in an unclean election.
     see: [out_of_range, r36-kafka-7414-fixed, R28, AskLatest, AskEarliest, KAFKA-2143]
   - name: shrinking-isr
     words:
+      - "Shrinking ISR from <brokers> to <brokers>"
       - "Shrinking ISR from <brokers> to <brokers>. Leader: (highWatermark: <offset>, endOffset: <offset>)"
       - "Shrinking ISR for partition <partition> from <brokers> to <brokers>"
       - Shrinking ISR from .. to ..
-      - "Shrinking ISR from <brokers> to <brokers>"
       - Shrinking ISR
       - ISR shrink
     templates: [isr-shrink]
     by: a leader
     is: depends
     means: >-
-      A follower has not caught up within replica.lag.time.max.ms (30 seconds by default, 10 seconds before 2.5). The
-      leader can take up to 1.5 times replica.lag.time.max.ms to remove the follower. Shrinking the ISR loses no records, but later acks=all
-      writes have fewer copies.
+      The leader is removing a follower from the ISR because the follower has not caught up within
+      replica.lag.time.max.ms. That timeout is 30 seconds by default (10 seconds before Kafka 2.5). The leader checks
+      for lagging followers only periodically, so the removal can take up to 1.5 times as long as the timeout. Shrinking
+      the ISR loses no records, but later acks=all writes have fewer copies.
     releases: All releases log ISR shrinks. Up to 2.0, the leader could also remove a fully caught-up follower if the partition was idle.
     next: >-
-      Check whether the follower is down or only slow, and whether the partition has traffic. If "Shrinking ISR" and "Expanding ISR" lines alternate, the ISR is flapping.
+      Check whether the follower is down or only slow, and whether the partition is idle. If "Shrinking ISR" and
+      "Expanding ISR" lines alternate, a follower keeps leaving and rejoining the ISR. For the causes, run mc why ISR
+      flapping.
     see: [Shrink, ProposeShrink, LagTimeout, R11, R27, lag-shrink-by-the-leader]
   - name: expanding-isr
     words:
@@ -122,14 +142,21 @@ entries:
     by: a leader
     is: depends
     means: >-
-      A follower has rejoined the ISR. This line rarely indicates a problem. However, bugs in older releases let a follower join the ISR although it was fenced or lacked committed records. Electing such a follower can lose committed
-      records. If the leader logs "ISR updated to" with no brokers after it, the leader has requested an empty ISR because of the bug KAFKA-15353.
+      A follower has rejoined the ISR. This line rarely indicates a problem. However, older releases have bugs that can
+      add a follower to the ISR even though it is fenced or lacks committed records. If such a follower becomes leader,
+      committed records can be lost. A separate bug makes the leader request an empty ISR (KAFKA-15353). The sign of
+      that bug is an "ISR updated to" log line that lists no brokers.
     releases: >-
-      Up to 2.0.0, a follower could join the ISR without all committed records. Before 3.3, a broker could join the ISR while fenced or shutting down. Before 3.5, a broker could join the ISR with an empty disk.
-    next: Check that the joining follower's log end offset has reached the offset at which the current leader epoch began.
+      Up to 2.0.0, a follower could join the ISR without all committed records. Before 3.3, a broker could join the ISR
+      while fenced or shutting down. Before 3.5, a broker could be added to the ISR just after it had restarted with an
+      empty disk.
+    next: >-
+      Find the offset at which the current leader epoch began. If the follower's log ends before that offset, the
+      follower joined the ISR too early and may lack committed records.
     see: [R05, KAFKA-7128, R18, R19, R20, R29, expand_needs_leso, who-may-join-the-isr]
   - name: isr-updated-to-nothing
     words:
+      - ISR updated to (an empty list)
       - ISR updated to and an empty list
       - ISR updated to with nothing after it and acks=all is refused although all brokers are up
       - empty ISR
@@ -137,8 +164,9 @@ entries:
     by: a leader
     is: harm
     means: >-
-      The leader retried an AlterPartition request, and a bug left the ISR in that request empty. If the controller accepts the request, the leader rejects
-      acks=all writes although all brokers are up. If the controller rejects the request, the leader's ISR change stays pending and blocks later changes.
+      Because of a bug, the leader sent an empty ISR to the controller when it retried an AlterPartition request. If the
+      controller accepts the empty ISR, the leader rejects acks=all writes even though all brokers are up. If the
+      controller rejects the empty ISR, the leader is stuck and cannot make any further ISR change.
     releases: 3.5.0 and 3.5.1
     next: Move leadership to another broker, or restart the leader.
     see: [R29, KAFKA-15353, controller_checks_leader_in_isr, retry_empties_isr]
@@ -152,8 +180,8 @@ entries:
       The leader does not advance the high watermark while the ISR is smaller than min.insync.replicas. This rule prevents the leader from committing records that have too few copies. The leader accepts acks=1 writes, but consumers cannot read them yet. The leader rejects new acks=all writes. Any acks=all writes that the leader has already appended keep waiting for acknowledgment.
     releases: 3.7 and later
     next: >-
-      Restore the missing replicas. If you lower min.insync.replicas instead, write one more record so that the high
-      watermark advances.
+      Restore the missing replicas. Alternatively, lower min.insync.replicas and then write one more record. The extra
+      write is needed because changing the setting does not make the leader recompute the high watermark.
     see: [strict_min_isr_hw, KAFKA-15583, hw-needs-min-isr, ChangeMinIsr]
   - name: hw-not-monotone
     words:
@@ -167,8 +195,13 @@ entries:
       stale. The decrease is harmless unless the follower also truncates committed records.
     releases: all
     next: >-
-      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand, search each broker's server log for "Truncating to offset N". In the same broker's state-change.log, find the partition's last "Follower ... starts at" line before the truncation. That line shows the follower's high watermark. If offset N is below that high watermark, the broker deleted committed records. The manual check can miss a loss, because a follower does not always know the latest high watermark, especially after a restart. Some
-      releases log no warning when they truncate committed records (KAFKA-19474).
+      To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand
+      instead, search each broker's server log for "Truncating to offset N". Then look up the high watermark that the
+      broker had just before it truncated. The broker's state-change.log shows that value in the partition's preceding
+      "Follower ... starts at" line. If the truncation offset N is below that high watermark, the broker deleted
+      committed records. This manual check can miss lost records, because a follower's high watermark can lag behind the
+      leader's, especially after a restart. Do not rely on Kafka to warn you, because some releases truncate committed
+      records without logging a warning (KAFKA-19474).
     see: [follower-hw-monotone, follower-high-watermark-may-fall, leader-hw-monotone]
   - name: no-clean-shutdown-file
     words:
@@ -181,8 +214,11 @@ entries:
     by: a broker during startup
     is: depends
     means: >-
-      The broker did not shut down cleanly. Before Kafka 3.5, a new broker with an empty disk also logs this line.
-      A process crash loses no records. After a power failure, the broker can be missing unflushed records and still be listed in the ISR. If eligible leader replicas (ELR) are enabled, the controller detects the unclean shutdown when the broker registers. The controller then removes the broker from both the ISR and the ELR.
+      The broker did not shut down cleanly. Before Kafka 3.5, this line also appears harmlessly when a new broker first
+      starts with an empty disk. If only the Kafka process crashed, no records are lost, because the operating system
+      still writes them to disk. After a power failure, the broker can be missing unflushed records and still be listed
+      in the ISR. If eligible leader replicas (ELR) are enabled, the controller detects the unclean shutdown when the
+      broker registers. The controller then removes the broker from both the ISR and the ELR.
     releases: >-
       All releases recover logs after an unclean shutdown. Without ELR, a power failure on the last ISR member can lose committed records. ELR is off by default in 4.0 and in upgraded clusters.
     next: >-
@@ -195,8 +231,9 @@ entries:
     by: a follower's fetcher
     is: harm
     means: >-
-      The leader's log start offset is above the follower's high watermark. The follower cannot move its own log start offset past its high watermark, so
-      its fetcher fails. No committed records are lost, but the follower stays out of the ISR.
+      The follower tried to adopt the leader's log start offset, but that offset is above the follower's high watermark.
+      Kafka forbids a log start offset above the high watermark, so the follower's replica fetcher fails. No committed
+      records are lost, but the follower stays out of the ISR.
     releases: Three bugs cause this error. KAFKA-5634 affects 0.11.0.0. KAFKA-7104 affects 1.0.0, 1.0.1 and 1.1.0. KAFKA-12996 affects 2.8.0.
     next: >-
       Check whether retention or DeleteRecords removed records just before this error. Restart the follower or move leadership to resume
@@ -207,7 +244,9 @@ entries:
     by: a follower's fetcher
     is: harm
     means: >-
-      After a restart, the leader's high watermark was below its log start offset. A bug then made the leader report a high watermark of -1. The follower tried to truncate its log to offset -1, which killed its fetcher thread. No records are lost.
+      After a restart, the leader's high watermark was below its log start offset. In that situation, a bug makes the
+      leader report a high watermark of -1 to its followers. This follower tried to truncate its log to offset -1, which
+      killed its fetcher thread. No records are lost.
     releases: up to 1.0.1
     next: Restart the follower.
     see: [KAFKA-3978, hw_stays_above_start, hw-not-below-log-start]
@@ -231,8 +270,9 @@ entries:
     by: a leader
     is: harm
     means: >-
-      The leader could not queue a retry of an AlterPartition request. The ISR stops changing because the leader keeps waiting for a response to the unsent request.
-      No records are lost.
+      The leader tried to resend an ISR change (an AlterPartition request) to the controller, but could not queue the
+      request. The leader keeps waiting for a response to the request that it never sent, so the ISR stops changing. No
+      records are lost.
     releases: 2.7 to 3.0
     next: Move leadership to another broker, or restart the leader.
     see: [KAFKA-14010, proposal_after_error, pending-resolves]
@@ -247,9 +287,14 @@ entries:
     by: a broker
     is: harm
     means: >-
-      A log directory has failed, usually because of a disk error or a full disk. The replicas in that directory are offline. The broker exits if it has no other log directory. In Kafka 3.7.0, the broker could replace an offline replica with an empty one in another directory. The empty replica stayed in the ISR and could be elected leader.
+      A log directory has failed, usually because of a disk error or a full disk. The replicas in that directory are
+      offline. The broker exits if it has no other log directory. In Kafka 3.7.0, a bug could make the broker recreate
+      an offline replica, with no records, in another directory (KAFKA-16234). The empty replica stayed in the ISR and
+      could be elected leader.
     releases: Since 1.0, a broker can keep running after one log directory fails. Earlier releases stop the whole broker.
-    next: Check the disk and its free space. Then check whether the broker has recreated the partition in another log directory. A recreated log starts at offset 0.
+    next: >-
+      Check the disk and its free space. Then check whether the broker has recreated the partition in another log
+      directory. You can recognize a recreated partition because its log starts again at offset 0.
     see: [KAFKA-16234, dir_failures, directory_fails_alone, KAFKA-10778, KAFKA-13773]
   - name: no-checkpointed-high-watermark
     words: ["No checkpointed highwatermark is found for partition <partition>"]
@@ -258,15 +303,21 @@ entries:
     is: depends
     means: >-
       The high watermark checkpoint file has no entry for this partition. A new replica normally has no entry. For an existing replica, this line means that the broker lost its saved high watermark. If that replica becomes leader, it tells clients that the latest offset is 0. Up to Kafka 0.10.2, a follower that has lost its high watermark truncates its whole log.
-    releases: In ZooKeeper mode, a bug can make a broker drop partitions from the checkpoint file.
-    next: To see whether a broker lost a high watermark, compare the contents of its replication-offset-checkpoint file before and after a restart.
+    releases: >-
+      In ZooKeeper mode, a bug can make a restarted broker omit some partitions when it rewrites its high watermark
+      checkpoint file.
+    next: >-
+      Compare the broker's replication-offset-checkpoint file before and after a restart. If a partition's entry has
+      disappeared, the broker has lost that partition's saved high watermark.
     see: [KAFKA-6604, KAFKA-851, checkpoint_drops_unhosted, checkpoints]
   - name: leader-failed-to-record-follower
     words: ["Leader <broker> failed to record follower <broker>'s position <offset> since the replica is not recognized to be one of the assigned replicas"]
     by: a leader
     is: harm
     means: >-
-      A broker is fetching a partition that is no longer assigned to it. Up to Kafka 0.11, the leader then fails the whole Fetch request, even for the partitions that are still assigned to the broker. The broker therefore drops out of the ISRs of those other partitions. No records are lost.
+      A broker is fetching a partition that is no longer assigned to it. Up to Kafka 0.11, the leader responds by
+      failing the entire Fetch request, including all the other partitions in it. The fetching broker therefore falls
+      behind on those other partitions and drops out of their ISRs. No records are lost.
     releases: The whole Fetch request fails in releases up to 0.11. In later releases, only the reassigned partition is affected.
     next: Check whether a reassignment is in progress.
     see: [KAFKA-5758, unassigned_fetch, KAFKA-1097]
@@ -275,8 +326,10 @@ entries:
     by: a leader
     is: depends
     means: >-
-      The requested offset is outside the leader's local log. Without tiered storage, this error means that a follower or consumer is ahead of
-      the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 also causes this error. With that bug, the leader fails every fetch as long as the record at its high watermark exists only in remote storage.
+      The requested offset is outside the leader's local log. Without tiered storage, this error means that a follower
+      or consumer is ahead of the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 also causes
+      this error. That bug makes every fetch fail while the leader's high watermark points to an offset that is only in
+      remote storage.
     releases: All releases can report this error. The tiered storage bug (KAFKA-16452) affects 3.6 and 3.7.
     next: Compare the requested offset with the leader's log end offset. Also check whether the topic uses tiered storage (remote.storage.enable).
     see: [KAFKA-16452, hw_position_must_be_local, out_of_range]
@@ -290,10 +343,13 @@ entries:
     by: the controller
     is: harm
     means: >-
-      The controller chose an unclean election, so acknowledged records may be lost. The new leader is not known to have
-      every committed record. When the other replicas return, they delete the records that the new leader lacks. An administrator can request an unclean election even if unclean.leader.election.enable is false. A restarted controller
-      replays its metadata log, so the line may describe an old election.
-      With eligible leader replicas (ELR) enabled, the controller re-elects the previous leader (shown as lastKnownElr) if the ISR and the ELR are both empty. Kafka also logs this re-election as unclean, but records are lost only if the previous leader lost unflushed data.
+      The controller performed an unclean leader election, so acknowledged records may be lost. The new leader may lack
+      some committed records. When the other replicas return, they delete the records that the new leader lacks. An
+      administrator can request an unclean election even if unclean.leader.election.enable is false. This line may
+      describe an old election, because a restarted controller logs past changes again as it replays its metadata log.
+      With eligible leader replicas (ELR) enabled, the controller re-elects the last leader if the ISR and the ELR are
+      both empty. The log line names that broker in its lastKnownElr field. Kafka labels such a re-election UNCLEAN too,
+      but it loses records only if the re-elected broker has lost unflushed data.
     next: >-
       Back up the partition's directory on the other replicas before you restart them. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R40, unclean_elections, lose-the-data-to-be-available]
@@ -304,7 +360,10 @@ entries:
     by: the controller
     is: depends
     means: >-
-      The controller labeled a partition change UNCLEAN, but the details in the log line do not indicate an unclean election. Kafka 4.0 and earlier can wrongly label a completed reassignment UNCLEAN. Since 4.1, the label can be left over from an earlier unclean election. After such an election, the controller labels every change UNCLEAN until the partition has recovered.
+      The controller logged this partition change as UNCLEAN, but the change itself does not look like an unclean
+      election. Kafka 4.0 and earlier can wrongly log a completed reassignment as UNCLEAN. Since 4.1, an earlier unclean
+      election can also be the cause. After an unclean election, the controller logs every change to the partition as
+      UNCLEAN until the new leader reports that it has recovered.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [unclean_elections]
   - name: leader-recovering
@@ -329,7 +388,9 @@ entries:
       The broker starts to lead the partition in a new leader epoch. Leader changes are routine during topic creation,
       restarts and reassignments. The line looks the same after a clean and an unclean election.
     next: >-
-      This line shows the offset at which the new leader epoch starts. If that offset is below a high watermark that any broker logged earlier, the new leader lacks committed records. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
+      Compare the starting offset in this line with the high watermarks that the brokers logged before the election. If
+      the starting offset is below any of those high watermarks, the new leader is missing committed records. To check
+      for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Elect, Learn]
   - name: become-follower
     words:
@@ -338,8 +399,9 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The broker has learned of a new leader epoch, in which it is a follower. This step is routine after a leader change or a restart. The
-      line shows the log end offset and the high watermark before any truncation.
+      The broker has learned that a new leader epoch has begun and that it is a follower. This line is routine after a
+      leader change or a restart. The line shows the follower's log end offset and high watermark before the follower
+      truncates its log.
     next: >-
       Note the high watermark in this line. If the broker then truncates its log to an offset below that high watermark, it deletes committed records. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Learn, truncation]
@@ -357,7 +419,9 @@ entries:
     templates: [stale-metadata]
     by: a broker
     is: remedy
-    means: The broker ignored a metadata update because it already has the same or a newer epoch.
+    means: >-
+      The broker ignored a LeaderAndIsr request because the request's leader epoch is not newer than the one that the
+      broker already has.
     next: If the line keeps repeating, check that only one controller is active.
     see: [Learn]
   - name: roles-applied
@@ -369,8 +433,8 @@ entries:
     by: a broker
     is: normal
     means: >-
-      The broker is updating its roles and replica fetchers. It does so for each metadata update that affects its
-      partitions, and during shutdown.
+      The broker is becoming leader or follower of some partitions, and is starting or stopping replica fetchers to
+      match. The broker logs this line during shutdown and whenever a metadata update affects its partitions.
     see: [Learn]
   - name: isr-updated
     words:
@@ -393,7 +457,7 @@ entries:
     is: harm
     means: >-
       The new ISR is smaller than min.insync.replicas. The leader rejects acks=all writes until enough followers rejoin.
-    next: Restore the missing replicas before you restart this broker.
+    next: Do not restart this leader until the missing replicas are back in the ISR.
     see: [min-isr-refuses-before-the-append, UnderMinIsrPartitionCount]
   - name: isr-change-rejected
     words:
@@ -436,8 +500,8 @@ entries:
     by: a broker, controller or client
     is: depends
     means: >-
-      A connection to another node failed or was closed. This is expected while that node restarts, when a fetcher
-      stops, or when a connection is idle.
+      A connection to another node failed or was closed. This line is expected while that node restarts, when a replica
+      fetcher stops, or when an idle connection is closed.
     next: If the line keeps repeating, check that the node is running and that its advertised address is reachable.
     see: [LagTimeout, Fence]
   - name: fetch-retried
@@ -459,8 +523,8 @@ entries:
     by: a follower
     is: remedy
     means: >-
-      The leader rejected a request that carried an outdated leader epoch. The follower resumes fetching once it has the
-      current epoch. This is expected briefly after a leader change.
+      The leader rejected a request that carried an outdated leader epoch. The follower resumes fetching once it has
+      learned the current leader epoch. This line is expected for a short time after a leader change.
     next: If the follower stays out of the ISR, check that it receives metadata updates.
     see: [r04-kafka-6880-fixed, FENCED_LEADER_EPOCH]
   - name: partition-marked-failed
@@ -470,9 +534,13 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The follower stops fetching this partition until it learns a new leader epoch. If the preceding line says "has an older epoch", the pause is a routine part of a leader change. If an exception caused the failure, the follower can stay out of the ISR until the next leader epoch.
+      The follower stops fetching this partition until it learns a new leader epoch. If the previous line in the
+      broker's log contains "has an older epoch", the cause is a routine leader change. If an exception caused the
+      failure, the follower can stay out of the ISR until the next leader epoch.
     releases: since 2.3 (KIP-461)
-    next: Read the preceding line. If FailedPartitionsCount stays above 0, fix the cause and restart the follower.
+    next: >-
+      Read the previous line in the broker's log to find the cause. If the FailedPartitionsCount metric stays above 0,
+      fix the cause and restart the follower.
     see: [KIP-461]
   - name: follower-write-failed
     words:
@@ -492,8 +560,8 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The leader and the follower could not find a common leader epoch. The follower falls back to a less precise
-      truncation offset, so it may delete too many or too few records.
+      The leader and the follower could not find a common leader epoch. The follower therefore cannot tell exactly where
+      its log diverges from the leader's, and may truncate too many or too few records.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [truncation, KIP-279]
   - name: epoch-cache-changed
@@ -503,7 +571,9 @@ entries:
     by: a broker
     is: depends
     means: >-
-      The broker removed entries from its leader epoch cache. This is expected after a truncation, after retention, or when an epoch had no writes. The line does not show whether records were deleted.
+      The broker removed entries from its leader epoch cache. The removal is expected after a log truncation, after
+      retention deletes old segments, or when a leader epoch ends without any writes. The line does not show whether
+      records were deleted.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [epoch-cache-matches-log]
   - name: log-opened
@@ -514,8 +584,8 @@ entries:
     by: a broker
     is: normal
     means: >-
-      The broker is opening its replicas, as it does at startup and for each new assignment. The initial high watermark
-      comes from a checkpoint and may be stale. Log recovery is skipped after a clean shutdown.
+      The broker is loading a partition's log, which it does at startup and whenever it is assigned a new replica. The
+      initial high watermark comes from a checkpoint and may be stale. Log recovery is skipped after a clean shutdown.
     see: [Restart]
   - name: empty-log
     words:
@@ -525,7 +595,9 @@ entries:
     by: a broker
     is: depends
     means: >-
-      The broker starts with an empty log or log directory. This is expected for a new topic, broker or assignment. If the broker previously had a replica of this partition, the data of that replica is gone.
+      The broker created an empty log for the partition, or found an empty log directory. An empty log is expected for a
+      new topic, a new broker or a newly assigned replica. If the broker stored this partition before, its earlier copy
+      of the data is gone.
     next: >-
       If you expected existing data, check log.dirs and the mounted volume. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R19]
@@ -536,7 +608,8 @@ entries:
     by: a broker during startup
     is: harm
     means: >-
-      Log recovery found invalid or missing data and discards part of the log. Any committed records in the discarded part survive only if the leader has an intact copy.
+      During log recovery, the broker found invalid or missing data and discarded part of its log. If the discarded part
+      held committed records, they survive only if the partition's leader still has them.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [torn_writes, LossyCrash]
   - name: replica-deleted
@@ -547,7 +620,8 @@ entries:
     is: depends
     means: >-
       Kafka is removing a topic or one of its replicas. This is expected after a topic deletion, a reassignment or a
-      move between log directories. A broker also renames stray logs, which belong to partitions that are not assigned to the broker.
+      move between log directories. A broker also renames a log directory if it finds that the partition is not assigned
+      to it; Kafka calls this a stray log.
     next: If you did not intend the removal, back up the renamed directory immediately.
     see: [reassignment]
   - name: future-replica
@@ -579,8 +653,8 @@ entries:
     by: a broker
     is: normal
     means: >-
-      The broker is starting a new segment, or saving or loading producer state. The broker loads producer state whenever it opens
-      or truncates a log. These steps delete no records.
+      The broker is doing routine log maintenance: starting a new segment, or saving or loading the state of idempotent
+      producers. The broker loads producer state whenever it opens or truncates a log. These steps delete no records.
     see: [idempotence]
   - name: partition-changed
     words:
@@ -589,8 +663,9 @@ entries:
     by: the controller
     is: depends
     means: >-
-      The controller is changing a partition's leader, ISR or state. Such changes are routine when brokers stop or
-      start. A ZooKeeper controller logs clean and unclean elections with the same message.
+      The controller is changing a partition's leader or ISR, or moving it to another state, such as online or offline.
+      Such changes are routine when brokers stop or start. A ZooKeeper controller logs clean and unclean elections with
+      the same message.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [Elect]
   - name: election-failed
@@ -602,7 +677,9 @@ entries:
     is: depends
     means: >-
       The controller could not change the partition, usually because no eligible replica can become leader. If the partition was offline, it stays offline. If the failed change was a preferred leader election, the current leader keeps its role.
-    next: Check whether the partition has a leader. If it has none, restore a broker from its ISR or ELR.
+    next: >-
+      Check whether the partition has a leader. If it has none, bring back a broker that is in the partition's ISR or
+      among its eligible leader replicas (ELR).
     see: [lose-the-data-or-wait-for-it, OfflinePartitionsCount]
   - name: topic-created
     words:
@@ -611,8 +688,8 @@ entries:
     by: the controller
     is: normal
     means: >-
-      The controller recorded a new topic or partition. A KRaft controller repeats the line when it reloads its
-      metadata.
+      The controller recorded a new topic or partition. A KRaft controller logs this line again for existing topics
+      whenever it replays its metadata log.
     see: [replicas]
   - name: elr-cleared
     words:
@@ -621,7 +698,8 @@ entries:
     by: the controller
     is: remedy
     means: >-
-      The controller clears the eligible leader replicas (ELR) when min.insync.replicas is set or changed. After the change, those replicas are no longer guaranteed to have every committed record.
+      The controller empties the list of eligible leader replicas (ELR) when min.insync.replicas is set or changed. The
+      list is no longer reliable, because a new minimum may let the leader commit records that the listed replicas lack.
     releases: since 4.0
     see: [ChangeMinIsr, elr]
   - name: session-expired
@@ -680,8 +758,9 @@ entries:
     by: a starting broker or the controller
     is: depends
     means: >-
-      Kafka could not confirm that the broker last shut down cleanly. This is expected on a first start. After a crash,
-      the broker may lack unflushed records. With ELR enabled, the controller therefore removes the broker from the ISR and the ELR.
+      Kafka found no evidence that the broker's last shutdown was clean. This line is expected when a broker starts for
+      the first time. After a crash, the broker may lack unflushed records. If eligible leader replicas (ELR) are
+      enabled, the controller therefore removes the broker from both the ISR and the ELR.
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [clean_shutdown_detection]
   - name: node-lifecycle
@@ -715,7 +794,8 @@ entries:
     by: a Kafka process
     is: setting
     means: >-
-      A broker or controller reports its settings, feature levels or Kafka release. It logs them at startup and when they change.
+      This line records a broker's or controller's configuration, feature versions or Kafka release. Kafka logs these
+      values at startup and whenever they change.
     next: To check a configuration for risks, pass it to `mc assess`.
     see: [min_insync_replicas]
   - name: metadata-log-message

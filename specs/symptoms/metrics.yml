@@ -5,11 +5,15 @@ entries:
     by: the controller
     is: harm
     means: >-
-      The controller elected a replica that may lack committed records. Acknowledged records may be lost, and new records may reuse the offsets of the lost records. With eligible leader replicas (ELR) enabled, this metric can rise even if unclean.leader.election.enable is false. When both the ISR and the ELR are empty, the controller re-elects the previous leader and counts the election as unclean.
+      The controller elected a replica that may lack committed records. Acknowledged records may be lost, and new
+      records may reuse the offsets of the lost records. With eligible leader replicas (ELR) enabled, this metric can
+      rise even if unclean.leader.election.enable is false. The reason is that the controller re-elects the last leader
+      when the ISR and the ELR are both empty, and counts that election as unclean.
     releases: Unclean elections are possible in all releases, and are enabled by default up to 0.10.2.
     next: >-
-      Identify the partition and back up its previous leader's log. With ELR, check whether all replicas had an unclean
-      shutdown, which leaves no safe replica to elect.
+      Identify the partition, and back up its data on the previous leader. If ELR is enabled, check whether every
+      replica had an unclean shutdown. In that case, the controller had no replica that was certain to have all
+      committed records.
     see: [R33, R40, unclean_elections, recovery, lose-the-data-to-be-available]
   - name: ElectionFromEligibleLeaderReplicasPerSec
     words: [ElectionFromEligibleLeaderReplicasPerSec, election from eligible leader replicas]
@@ -19,7 +23,7 @@ entries:
     means: >-
       No ISR member was available, so the controller elected an eligible leader replica (ELR). That replica has every
       committed record.
-    releases: since 4.0, if eligible.leader.replicas.version is 1
+    releases: Such elections occur since 4.0, and only if ELR is enabled (eligible.leader.replicas.version=1).
     next: Find out why the ISR fell below min.insync.replicas.
     see: [elr, R24, hw-within-eligible, elr-complete]
   - name: OfflinePartitionsCount
@@ -28,12 +32,13 @@ entries:
     by: the controller
     is: depends
     means: >-
-      A partition has no leader because no eligible replica is available. The controller waits for a replica that has
-      every committed record. Waiting does not lose records.
+      A partition has no leader because none of the replicas that may safely lead it is available. The controller waits
+      until a replica that has every committed record comes back. Waiting does not lose records.
     releases: In all releases, a partition can stay offline if unclean leader election is disabled.
     next: >-
-      Run kafka-topics --describe and restart a broker that the output lists in the Isr or Elr field. If both fields are empty, restart a broker from the LastKnownElr field. An
-      unclean election restores the partition immediately but loses any records that the new leader lacks.
+      Run kafka-topics --describe and restart a broker that the output lists in the Isr or Elr field. If Isr and Elr are
+      both empty, restart a broker that is listed in the LastKnownElr field. An unclean election restores the partition
+      immediately but loses any records that the new leader lacks.
     see: [lose-the-data-or-wait-for-it, last-leader-returns, r33-jepsen-2013-fixed, r40-unclean-by-default-fixed, r26-kafka-19522-fixed]
   - name: UnderMinIsrPartitionCount
     words: [UnderMinIsrPartitionCount, "UnderMinIsrPartitionCount > 0", under min ISR, below min ISR]
@@ -44,8 +49,8 @@ entries:
       replicas (ELR), a power failure on the last ISR member can lose committed records.
     releases: The ISR can fall below the minimum in all releases. ELR is available since 4.0.
     next: >-
-      Restore the other replicas before you restart the last ISR member. If you must stop that broker, use a controlled
-      shutdown.
+      If only one broker is left in the ISR, do not restart it until other replicas have rejoined. If you must stop that
+      broker, use a controlled shutdown so that it flushes its log.
     see: [R24, R27, append-needs-min-isr, strict_min_isr_hw]
   - name: AtMinIsrPartitionCount
     words: [AtMinIsrPartitionCount, "AtMinIsrPartitionCount > 0", at min ISR]
@@ -57,17 +62,26 @@ entries:
     next: Find out which replicas are missing from the ISR.
     see: [min_insync_replicas, two-failures-make-it-unavailable, append-needs-min-isr]
   - name: UnderReplicatedPartitions
-    words: [UnderReplicatedPartitions stays up, UnderReplicatedPartitions, under-replicated partitions, follower cannot rejoin the ISR, ISR does not grow back, ISR never recovers, out of sync replica]
+    words: [UnderReplicatedPartitions, UnderReplicatedPartitions stays up, under-replicated partitions, follower cannot rejoin the ISR, ISR does not grow back, ISR never recovers, out of sync replica]
     by: a leader
     is: depends
     means: >-
-      This metric counts partitions that have a replica outside the ISR. A nonzero value is normal while a broker is down. If the value stays above 0 with all brokers running, a follower is failing to rejoin the ISR. There are several possible causes. First, the follower's fetcher thread may have died. Second, under continuous writes, the follower may never quite catch up with the leader. Third, in ZooKeeper mode, the leader's ISR updates may be failing because its cached zkVersion is stale. Fourth, the bug KAFKA-13790 makes the leader keep raising the start offset of its leader epoch. A follower must reach that offset before it can rejoin the ISR.
+      This metric counts partitions that have a replica outside the ISR. A nonzero value is normal while a broker is
+      down. If the value stays above 0 with all brokers running, a follower is failing to rejoin the ISR. There are
+      several possible causes. The follower's fetcher thread may have died. Under continuous writes, the follower may
+      always be slightly behind, so the leader never counts it as caught up. ZooKeeper, if the cluster uses it, may be
+      rejecting the leader's ISR updates because the leader's cached partition state (zkVersion) is outdated. Finally, a
+      bug can make the leader raise the offset that a follower must reach to rejoin the ISR (KAFKA-13790). That offset
+      is the start of the current leader epoch, which the bug moves forward on metadata updates.
     releases: >-
-      All releases have this metric. A stale zkVersion can keep a follower out of the ISR in Kafka 2.6 and earlier. Continuous writes can do so in 0.10.1 and earlier. A dead fetcher thread can do so in 2.2 and earlier.
-    next: Check the leader's log for rejected ISR changes and the follower's log for fetcher errors.
+      All releases have this metric. Up to 0.10.1, continuous writes can keep a follower out of the ISR. Up to 2.2, an
+      error in one partition can kill the follower's fetcher thread. Up to 2.6, an outdated zkVersion can block the
+      leader's ISR updates.
+    next: Search the leader's server log for rejected ISR changes, and the follower's server log for fetcher errors.
     see: [R09, R10, KAFKA-4485, R23, R28, KAFKA-8346]
   - name: isr-shrinks-and-expands
     words:
+      - IsrShrinksPerSec and IsrExpandsPerSec rise together
       - IsrShrinksPerSec and IsrExpandsPerSec in step
       - IsrShrinksPerSec
       - IsrExpandsPerSec
@@ -77,8 +91,16 @@ entries:
     by: a leader
     is: depends
     means: >-
-      When both metrics rise together, the ISR is flapping, which means that followers repeatedly leave and rejoin it. A slow or throttled follower can make the ISR flap in any release. Up to Kafka 2.0, a bug also makes the ISR flap on idle partitions. Since 3.7, the ISR can also flap while it is smaller than min.insync.replicas. In that state, the high watermark stops advancing, but acks=1 writes keep extending the leader's log. A follower rejoins the ISR as soon as it reaches the high watermark. Because the high watermark is stalled, that follower may still be far behind the leader. No records are lost, but the lagging follower may soon be removed from the ISR again.
-    releases: The ISR can flap in all releases. Flapping on idle partitions affects releases up to 2.0. Flapping below min.insync.replicas affects 3.7 and later.
+      If IsrShrinksPerSec and IsrExpandsPerSec rise together, followers are repeatedly leaving and rejoining the ISR,
+      which is called flapping. A slow or throttled follower can make the ISR flap in any release. Up to Kafka 2.0, a
+      bug also makes the ISR flap on idle partitions. Since 3.7, the ISR can also flap while it is smaller than
+      min.insync.replicas. While the ISR is that small, the high watermark stands still, but acks=1 writes keep
+      extending the leader's log. A follower only has to reach the high watermark to rejoin the ISR, so it can rejoin
+      while still far behind the leader. The leader may then remove the follower again for lagging. Flapping loses no
+      records.
+    releases: >-
+      The ISR can flap in all releases. Releases up to 2.0 can flap on idle partitions. Releases since 3.7 can flap
+      while the ISR is smaller than min.insync.replicas.
     next: >-
       Check whether the partition has traffic, whether its ISR is below min.insync.replicas, and how far the follower
       lags.
@@ -88,10 +110,13 @@ entries:
     by: a leader
     is: depends
     means: >-
-      A leader's ISR change was rejected. Since KIP-497, the leader normally learns the latest partition state and tries
-      again. Before Kafka 2.7, a leader with a stale zkVersion can keep failing to update the ISR in ZooKeeper (KAFKA-2729). A leader may also stop
-      retrying after a controller failover (KAFKA-14154).
-    releases: KAFKA-2729 affects releases up to 2.6. KAFKA-14154 is fixed in 3.3.
+      A leader's request to change the ISR was rejected. Since Kafka 2.7 (KIP-497), the leader normally learns the
+      latest partition state and tries again. Before 2.7, ZooKeeper can reject every attempt because the leader's cached
+      partition state (zkVersion) is outdated (KAFKA-2729). Another bug can make a leader stop retrying after a
+      controller failover (KAFKA-14154).
+    releases: >-
+      The zkVersion bug (KAFKA-2729) affects releases up to 2.6. The controller failover bug (KAFKA-14154) is fixed in
+      3.3.
     next: Search the leader's server log for "Cached zkVersion". Also look for FENCED_LEADER_EPOCH errors around the time of a controller failover.
     see: [R09, R22, LoseAnswer, Resend, pending-change-under-way]
   - name: ActiveControllerCount
@@ -99,8 +124,11 @@ entries:
     by: the controllers
     is: harm
     means: >-
-      If the sum of this metric across the cluster is above 1, more than one controller considers itself active. With ZooKeeper up to Kafka 2.0, the
-      former controller can overwrite the new controller's decisions. The partition can then have two leaders in the same leader epoch, and committed records can be lost.
-    releases: A former controller can overwrite partition state in releases up to 2.0. Later releases check the controller epoch on each write to ZooKeeper.
+      If the sum of this metric across the cluster is above 1, more than one controller considers itself active. In
+      Kafka 2.0 and earlier, a former controller can overwrite the leader and ISR that the new controller stored in
+      ZooKeeper. The partition can then have two leaders in the same leader epoch, and committed records can be lost.
+    releases: >-
+      A former controller can overwrite partition state in releases up to 2.0. Later releases prevent the overwrite by
+      checking the controller epoch on each write to ZooKeeper.
     next: Check whether the former controller had a long pause or an expired session.
     see: [KAFKA-6082, deposed_controller_writes, one-leader-per-epoch]
