@@ -29,7 +29,7 @@ func describe(e *kafkalog.Event) string {
 	case e.Kind == kafkalog.BecomeFollower:
 		return fmt.Sprintf("%s is a follower of %s in leader epoch %d. %s", broker, partition, e.LeaderEpoch, position)
 	case e.Kind == kafkalog.Truncated, e.Kind == kafkalog.TruncationPlanned:
-		return fmt.Sprintf("%s deletes any records of %s at offset %d and above.", broker, partition, e.Offset)
+		return fmt.Sprintf("%s truncates %s, deleting any records at offset %d and above.", broker, partition, e.Offset)
 	case e.Kind == kafkalog.TruncatedBelowHighWatermark && e.Offset < e.HighWatermark:
 		return fmt.Sprintf("%s deletes offsets %d to %d of %s, which it considered committed.", broker, e.Offset, e.HighWatermark-1, partition)
 	}

@@ -100,6 +100,10 @@ func explainHints() explain.Hints {
 		Matrix:    program.Hint("mc matrix --recorded --columns"),
 		FindSpecs: program.Hint("mc list specs --grep TERM"),
 		Aliases:   "Specs and --set accept both names.",
+		Captions: map[int]string{
+			1: "To save the steps that lead to the example's failure and view them as a web page:",
+			3: "To see in which versions the example fails:",
+		},
 		Concepts: map[string]string{
 			"counterexample": program.Hint("Save one with mc check SPEC -o trace.json, then print it with mc show trace.json."),
 		},

@@ -8,6 +8,7 @@ type Hints struct {
 	FindSpecs string            // command that lists the specs that mention a term
 	Aliases   string            // sentence that says where both names of a constant work
 	Concepts  map[string]string // closing sentence for a model checking term, by name
+	Captions  map[int]string    // line above a later command of Library.Commands, by index
 }
 
 func (a *Article) hints() Hints {

@@ -127,7 +127,7 @@ func TestMatchText(t *testing.T) {
 		{"Truncating to 0 has no effect", "This is normal", "Guess"},
 		{"Truncating to 0 has no effect\nERROR Disk on fire", "does not know 1 of these", "Guess"},
 		{"my rolling restarts", "Guess: ", "This is normal"},
-		{"INFO rolling restarts", "Guesses from keywords", "Next step"},
+		{"INFO rolling restarts", "Guesses from keywords", "Advice"},
 		{"WARN Got NOT_ENOUGH_REPLICAS", "recognizes a name", "Guess"},
 	} {
 		a, _ := l.Find(c.query)

@@ -122,6 +122,7 @@ func (l *Library) ofModel(e registry.Entry) (all []subject) {
 	all = append(all, subject{e.Name(), "model", e.Doc(), search.Text{Forms: []string{e.Name()}, Body: e.Doc()}})
 	for _, t := range e.Terms() {
 		add(t.Names[0], "word", t.Doc, t.Names[1:]...)
+		all[len(all)-1].title = cmp.Or(t.Sentence, t.Doc)
 	}
 	for _, c := range constants(e) {
 		add(c.Name, "constant", withRef(c.Doc, c.Ref))
@@ -187,6 +188,9 @@ func (l *Library) toldSymptom(s *Symptom) Symptom {
 	told := *s
 	told.Commands = l.commands(s)
 	told.related = l.byKind(l.relatedTopics(s.See))
+	for _, name := range told.related["example specs"] {
+		told.examples = append(told.examples, l.scenario(name).mention())
+	}
 	return told
 }
 

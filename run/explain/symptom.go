@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -36,7 +37,8 @@ type Symptom struct {
 	// Details state the values in the log lines that matched.
 	Details []string `yaml:"-" json:"details,omitempty"`
 
-	related map[string][]string // See, as displayed, by element of topicKinds
+	related  map[string][]string // See, as displayed, by element of topicKinds
+	examples []Mention           // the specs in related
 }
 
 // Nature is whether a symptom is bad.
@@ -53,8 +55,8 @@ const (
 )
 
 // natures in the words of an article.
-var natures = map[Nature]string{Harm: "This indicates a problem.", Remedy: "This is expected: a Kafka safeguard is working.", Normal: "This is normal.",
-	Depends: "This may or may not indicate a problem.", Setting: "", Elsewhere: "mc does not model this, so it cannot find related bugs."}
+var natures = map[Nature]string{Harm: "This indicates a problem.", Remedy: "This is intended behavior that protects your data.", Normal: "This is normal.",
+	Depends: "Whether this is a problem depends on the cause.", Setting: "", Elsewhere: "mc does not model this, so it cannot find related bugs."}
 
 // readSymptoms reads those of a suite, in the order of its files, which may be
 // packed. A suite without has none.
@@ -178,7 +180,7 @@ func (l *Library) relatedTopics(topics []string) (names []string) {
 }
 
 // topicKinds are the kinds of related topics, in the order in which they are printed.
-var topicKinds = []string{"tickets and KIPs", "example specs", "model constants", "model actions", "model properties", "other topics"}
+var topicKinds = []string{"tickets and KIPs", "example specs", "model constants", "model actions", "model properties", "other names"}
 
 // byKind groups topics by element of topicKinds, under their displayed names.
 func (l *Library) byKind(topics []string) map[string][]string {
@@ -212,7 +214,7 @@ func (l *Library) classify(topic string) (kind, name string) {
 			return "model properties", topic
 		}
 	}
-	return "other topics", topic
+	return "other names", topic
 }
 
 // shownName returns the displayed name of a search result: a constant's alias, or a
@@ -233,9 +235,12 @@ func (l *Library) shownName(f Found) string {
 	return f.Topic
 }
 
+// kindNames are the displayed names of the kinds whose own names say too little.
+var kindNames = map[string]string{"phrase": "troubleshooting entry"}
+
 // symptom tells a symptom in full. A guess omits the verdict.
 func (t *writer) symptom(s *Symptom, match Match) {
-	t.head(s.Words[0], article(s.Kind))
+	t.head(s.Words[0], article(cmp.Or(kindNames[s.Kind], s.Kind)))
 	switch s.Kind {
 	case "configuration", "subject", "phrase":
 		t.para("", "Applies to: "+s.By+".")
@@ -257,29 +262,49 @@ func (t *writer) symptom(s *Symptom, match Match) {
 		t.para("", "In your log: "+detail)
 	}
 	if s.LeftOut != "" {
-		t.para("", "Not modeled: "+strings.TrimSuffix(s.LeftOut, ".")+".")
+		t.para("", "Not modeled by mc: "+strings.TrimSuffix(s.LeftOut, ".")+".")
 	}
 	if s.Releases != "" {
-		t.para("", "Releases: "+strings.TrimSuffix(s.Releases, ".")+".")
+		t.para("", "Kafka releases: "+strings.TrimSuffix(s.Releases, ".")+".")
 	}
 	if s.Next != "" {
-		t.para("", "Next step: "+s.Next)
+		t.para("", "Advice: "+s.Next)
 	}
-	if len(s.related) > 0 {
-		t.line("%s", program.Hint("Related topics (mc explain NAME):"))
-	}
+	t.relatedNames(s)
+	t.exampleCommands(s.Commands)
+}
+
+// relatedNames lists a symptom's related topics. Except in a summary, specs have their titles.
+func (t *writer) relatedNames(s *Symptom) {
+	heading := program.Hint("For details, run mc explain with one of these names:")
 	for _, kind := range topicKinds {
-		if names := s.related[kind]; names != nil {
-			t.para("  "+kind+": ", strings.Join(names, ", "))
+		names := s.related[kind]
+		if names == nil || kind == "example specs" && !t.short {
+			continue
 		}
+		t.para("", heading)
+		heading = ""
+		t.para("  "+kind+": ", strings.Join(names, ", "))
 	}
-	if len(s.Commands) > 0 {
-		t.line("Run it:")
-		for _, c := range s.Commands {
-			t.line("  %s", c)
-			if t.short {
-				break
-			}
+	if t.short || len(s.examples) == 0 {
+		return
+	}
+	t.line("%s", program.Hint("Example specs (scenarios that you can run with mc check NAME):"))
+	for _, m := range s.examples {
+		t.para("  * ", m.Name)
+		t.para("    ", strings.TrimSuffix(m.Title, "."))
+	}
+}
+
+// exampleCommands prints the commands under their captions. A summary has only the first.
+func (t *writer) exampleCommands(commands []string) {
+	for i, command := range commands {
+		if i == 0 {
+			t.line("To run an example:")
+		} else if t.short {
+			return
 		}
+		t.para("", t.hints.Captions[i])
+		t.line("  %s", command)
 	}
 }

@@ -103,12 +103,12 @@ func (t *writer) senses(a *Article) {
 
 // hits lists the search results that the article does not explain.
 func (t *writer) hits(a *Article) {
-	title, found := "Other matches, best first", a.Hits[min(1, len(a.Hits)):]
+	title, found := "Other search results, best match first", a.Hits[min(1, len(a.Hits)):]
 	switch a.Match {
 	case MatchUnknown:
-		title, found = "Guesses from keywords, which may not apply", a.Hits
+		title, found = "Guesses from keywords in the message, which may not apply", a.Hits
 	case MatchGuess:
-		title = "Other guesses, best first"
+		title = "Other guesses, best match first"
 	case MatchTemplate, MatchIdentifier:
 		return // The symptom lists its related topics.
 	}
@@ -116,10 +116,10 @@ func (t *writer) hits(a *Article) {
 		return
 	}
 	t.line("")
-	t.line(program.Hint("%s (mc explain NAME):"), title)
+	t.line(program.Hint("%s (to read one, run mc explain NAME):"), title)
 	for _, f := range found {
-		line := fmt.Sprintf("%s (%s): %s", a.library.shownName(f), hitKinds.Replace(f.Kind), strings.TrimSuffix(f.Title, "."))
-		t.para("  * ", strings.TrimSuffix(line, ": "))
+		t.para("  * ", fmt.Sprintf("%s (%s)", a.library.shownName(f), hitKind(f.Kind)))
+		t.para("    ", strings.TrimSuffix(f.Title, "."))
 	}
 }
 
@@ -449,9 +449,16 @@ func (t *writer) story(s *Story) {
 	t.line("")
 }
 
-// hitKinds maps the kinds of search results to display text.
-var hitKinds = strings.NewReplacer("rule of", "action of the model", "word of", "term of the model",
-	"constant of", "constant of the model", "property of", "property of the model")
+// hitKinds maps the kinds of search results to display text. MODEL stands for the model's name.
+var hitKinds = map[string]string{
+	"rule": "action in the MODEL model", "word": "term used in the MODEL model", "constant": "constant in the MODEL model",
+	"property": "property checked in the MODEL model", "scenario": "example spec",
+}
+
+func hitKind(kind string) string {
+	base, modelName, _ := strings.Cut(kind, " of ")
+	return strings.ReplaceAll(cmp.Or(hitKinds[base], kindNames[kind], kind), "MODEL", modelName)
+}
 
 // title spells a version that is named after a KIP as Kafka does.
 func (p *Protocol) title() string {
