@@ -22,8 +22,8 @@ type cover struct {
 // coverage has every rule of the model once.
 var coverage = []cover{
 	{"Produce", compared, "The harness calls `Partition.appendRecordsToLeader` with each acks setting."},
-	{"Fetch", compared, "The harness runs the fetcher's `doWork` until the leader responds. Kafka reads the log again when it completes a fetch that was waiting, so the harness also makes the " +
-		"leader read twice before it responds."},
+	{"Fetch", compared, "The harness runs the fetcher's `doWork` until the leader responds. The harness makes the leader read its log " +
+		"twice before responding, as Kafka does for a delayed fetch."},
 	{"FetchEarly", compared, "The harness runs a fetch, and the leader responds immediately instead of waiting for more records."},
 	{"FetchWaits", compared, "The harness completes a delayed fetch by calling `readFromLog` a second time."},
 	{"Respond", compared, "The harness lets the fetcher's `doWork` process the response."},
@@ -71,9 +71,9 @@ var coverage = []cover{
 	{"AckCheck", compared, "The harness calls `checkEnoughReplicasReachOffset` for a waiting produce request."},
 	{"ProduceTimeout", compared, "The harness discards the waiting produce request."},
 	{"Read", compared, "The harness calls `UnifiedLog.read` up to the high watermark."},
-	{"FinishRead", apart, "This action models an old bug in which a consumer reads uncommitted records " +
-		"(`consumer_read_atomic=off`). Kafka 4 does not have the bug, so Kafka and the model can return different records for this action. They " +
-		"can differ only if the read starts when the high watermark equals the log end offset."},
+	{"FinishRead", apart, "This action models an old bug in which a consumer reads uncommitted records (`consumer_read_atomic=off`). " +
+		"Kafka 4 does not have the bug, so Kafka and the model can return different records for this action. The " +
+		"returned records can differ only if the whole log is committed when the read starts."},
 	{"ListLatest", compared, "The harness calls `Partition.fetchOffsetForTimestamp`."},
 	{"SwapLog", missing, "The harness cannot move replicas between directories."},
 	{"LoadingCrash", missing, "The harness cannot interrupt log loading."},
@@ -94,7 +94,7 @@ var coverage = []cover{
 	{"DeleteRecords", compared, "The harness calls `Partition.deleteRecordsOnLeader`. In Kafka, deleting records also " +
 		"moves the recovery point, which marks how much of the log is flushed. The model omits that side effect, so Kafka and the model would lose different records in a later power failure. The harness therefore never combines DeleteRecords with a power failure in one trace."},
 	{"Retain", missing, "The harness does not run log retention."},
-	{"AskLatest", compared, "The harness delivers an out-of-range response, after which the fetcher requests the leader's log end " +
+	{"AskLatest", compared, "The harness delivers an OFFSET_OUT_OF_RANGE response to the fetcher, which then requests the leader's log end " +
 		"offset."},
 	{"AskEarliest", compared, "After an out-of-range response, the fetcher asks for the leader's log start offset, and the harness " +
 		"delivers the answer."},

@@ -13,26 +13,29 @@ func (c *catalogue) clientFamily() {
 	reads := c.p.TracksReads()
 	consumed := func(s *State) bool { return s.Ghosts.Consumed.End > 0 }
 	c.always("consumer-repeatable", []string{"K12"}, "",
-		"Reading the same offset twice returns the same record. Every record that a consumer has read must also still be at the same offset in the current leader's log. To check this property, enable consumer reads (set `reads` above 0).", c.repeatable).Premise = consumed
+		"Reading the same offset twice must return the same record. Every record that a consumer has read must also "+
+			"still be at the same offset in the current leader's log. To check this property, enable consumer reads (set "+
+			"`reads` above 0).", c.repeatable).Premise = consumed
 	c.needs("reads")
 	c.promisedIf(reads)
 	c.always("latest-offset-monotone", []string{"K12b"}, "KIP-207",
-		"The latest offset returned to clients never decreases. Kafka can violate this property while a deposed leader "+
-			"still answers clients. To check this property, enable consumer reads (set `reads` above 0).", c.latestMonotone)
+		"The latest offset returned to clients must never decrease. Kafka can violate this property while a replaced "+
+			"leader still answers clients. To check this property, enable consumer reads (set `reads` above 0).", c.latestMonotone)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.Latest > 0 }
 	c.needs("reads")
 	c.promisedIf(false)
 	acked := func(s *State) bool { return s.Ghosts.AckedAll != 0 }
 	c.step("ack-implies-copies", []string{"K25"}, "KAFKA-15583",
-		"When an acks=all record is acknowledged, at least min.insync.replicas brokers have it. A broker counts toward this minimum even if it is stopped. The property does not apply after a power failure. To check this property, enable "+
-			"acknowledgment tracking with the `track_acks` constant.",
+		"When the leader acknowledges an acks=all record, at least min.insync.replicas brokers must have that record. "+
+			"Stopped brokers that have the record count too. The property does not apply after a power failure. To check "+
+			"this property, make the model track acknowledgments (set `track_acks` to `with-hw` or `separate`).",
 		c.ackCopies).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff && c.p.StrictMinIsrHW)
 	c.step("ack-is-own-record", nil, "KAFKA-2960",
-		"A leader acknowledges an acks=all write only if the record from that write is committed. The property is "+
-			"violated if a different record was committed at that offset instead. "+
-			"To check this property, enable acknowledgment tracking with the `track_acks` constant.",
+		"A leader must not acknowledge an acks=all write unless the written record is committed. It is not enough that "+
+			"some other record was committed at the same offset. To check this property, make the model track "+
+			"acknowledgments (set `track_acks` to `with-hw` or `separate`).",
 		c.ackOfRecord).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())
@@ -40,26 +43,26 @@ func (c *catalogue) clientFamily() {
 		return slices.ContainsFunc(s.Brokers[:c.p.Brokers], func(b kafka.Broker) bool { return b.Waiting != 0 })
 	}
 	c.always("wait-belongs-to-leader", nil, "KAFKA-1148",
-		"A Produce request stops waiting when the broker loses leadership or moves to a new leader epoch. To check this "+
-			"property, enable acknowledgment tracking with the `track_acks` constant.", c.waitsLead).Premise = waits
+		"A broker must not keep Produce requests waiting after it loses leadership or moves to a new leader epoch. To "+
+			"check this property, make the model track acknowledgments (set `track_acks` to `with-hw` or `separate`).", c.waitsLead).Premise = waits
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())
 	again := func(s *State) bool { return s.Used.Retries > 0 }
 	c.always("no-duplicate-committed", nil, "KIP-98",
-		"No record appears twice below the current leader's high watermark. Kafka guarantees this property only for "+
-			"idempotent producers. To check this property, enable producer retries (set `retries` above 0).", c.noDuplicate).Premise = again
+		"A record must not appear twice below the current leader's high watermark. Kafka guarantees this property only "+
+			"for idempotent producers. To check this property, enable producer retries (set `retries` above 0).", c.noDuplicate).Premise = again
 	c.needs("retries")
 	c.promisedIf(c.p.Idempotence)
 	c.always("sequence-in-order", nil, "KIP-98",
-		"Records below the current leader's high watermark are in the order in which they were sent. Kafka guarantees "+
-			"this property only for idempotent producers. To check this property, enable producer retries (set `retries` "+
-			"above 0).", c.inSequence).Premise = again
+		"Records below the current leader's high watermark must be in the order in which they were sent. Kafka "+
+			"guarantees this property only for idempotent producers. To check this property, enable producer retries (set "+
+			"`retries` above 0).", c.inSequence).Premise = again
 	c.needs("retries")
 	c.promisedIf(c.p.Idempotence)
 	c.goal("after-append-reachable", []string{"K26"}, "",
 		"mc searches for a state in which a Produce request fails after its record was appended "+
-			"(NOT_ENOUGH_REPLICAS_AFTER_APPEND). To check "+
-			"this property, enable acknowledgment tracking with the `track_acks` constant.",
+			"(NOT_ENOUGH_REPLICAS_AFTER_APPEND). To check this property, make the model track acknowledgments (set "+
+			"`track_acks` to `with-hw` or `separate`).",
 		func(s *State) bool { return s.Ghosts.AfterAppend })
 	c.needs(acksKept, acksAllSent)
 	c.goal("produce-refused", nil, "",
@@ -67,8 +70,9 @@ func (c *catalogue) clientFamily() {
 			"min.insync.replicas (NOT_ENOUGH_REPLICAS).", c.refuses)
 	c.needs(acksAllSent)
 	c.goal("acked-one-lost", nil, "KAFKA-14296",
-		"mc searches for a state in which the current leader lacks a record that was acknowledged with acks=1. Kafka does not guarantee durability for "+
-			"acks=1. To check this property, enable acknowledgment tracking with the `track_acks` constant.", c.ackedOneLost)
+		"mc searches for a state in which the current leader lacks a record that was acknowledged with acks=1. Kafka "+
+			"does not guarantee durability for acks=1. To check this property, make the model track acknowledgments (set "+
+			"`track_acks` to `with-hw` or `separate`).", c.ackedOneLost)
 	c.needs(acksKept, "acks=1|any")
 }
 
@@ -103,8 +107,8 @@ func (c *catalogue) ackCopies(before *State, _ model.Action, after *State) error
 			continue
 		}
 		if n, need := c.copies(after, v), c.p.ControllerMinIsr(&after.Controller); n < need {
-			return c.excuseLossy(after, wrong("%s is acknowledged with acks=all while on only %d of the brokers; "+
-				"min.insync.replicas is %d",
+			return c.excuseLossy(after, wrong("record %s is acknowledged with acks=all while it is on only %d of the brokers, although min.insync.replicas "+
+				"is %d",
 				v, n, need))
 		}
 	}
@@ -125,7 +129,7 @@ func (c *catalogue) noDuplicate(s *State) error {
 	l, records := c.covered(s)
 	for o, r := range records {
 		if seen.Has(r.Value()) {
-			return wrong("leader %s has a duplicate of %s at offset %d, below its high watermark", name(l), r.Value(), at(kafka.Offset(o)))
+			return wrong("leader %s has a duplicate of record %s at offset %d, below its high watermark", name(l), r.Value(), at(kafka.Offset(o)))
 		}
 		seen |= 1 << r.Value()
 	}
@@ -137,7 +141,7 @@ func (c *catalogue) inSequence(s *State) error {
 	l, records := c.covered(s)
 	for o, r := range records {
 		if r.Value() <= last {
-			return wrong("leader %s has %s out of order at offset %d, after %s", name(l), r.Value(), at(kafka.Offset(o)), last)
+			return wrong("leader %s has record %s out of order at offset %d, after record %s", name(l), r.Value(), at(kafka.Offset(o)), last)
 		}
 		last = r.Value()
 	}

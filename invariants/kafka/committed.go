@@ -11,20 +11,22 @@ import (
 func (c *catalogue) committedFamily() {
 	c.family = "committed offsets are never lost"
 	c.always("committed-on-leader", []string{"committed-never-lost", "K01a"}, "KIP-101, KIP-966",
-		"The current leader has every committed record. A record is committed once the high watermark of a current or "+
-			"deposed leader has passed it.",
+		"The current leader must have every committed record. A record counts as committed once any leader's high "+
+			"watermark has passed it, even if that leader has already been replaced.",
 		c.committedOnLeader).Parts = c.committedParts
 	c.always("acked-all-never-lost", []string{"K01c"}, "",
-		"The current leader has every record that was acknowledged with acks=all. Records sent with acks=1 are not checked.", c.ackedNeverLost)
+		"The current leader must have every record that was acknowledged with acks=all. Records sent with acks=1 are "+
+			"not checked.", c.ackedNeverLost)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.AckedAll != 0 }
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff)
 	c.always("committed-somewhere", []string{"K01b"}, "KIP-966",
-		"Some broker, running or not, still has all committed records.", c.committedSomewhere)
+		"At least one broker, running or stopped, must still have all committed records.", c.committedSomewhere)
 	c.always("committed-stable", []string{"K01d", "K02"}, "KAFKA-13141",
-		"No two leaders commit different records at one offset.", c.committedStable)
+		"Two leaders must never commit different records at the same offset.", c.committedStable)
 	c.step("never-truncates-committed", []string{"K27"}, "KIP-101",
-		"A running ISR or ELR member never truncates committed records. The property exempts a replica whose log already differs from the committed records. The property does not apply after an unclean election.",
+		"A running ISR or ELR member must never truncate committed records. mc does not check replicas whose logs have "+
+			"already diverged from the committed records. The property does not apply after an unclean election.",
 		c.keepsCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords())
 }
@@ -38,7 +40,7 @@ func (c *catalogue) ackedNeverLost(s *State) error {
 	if lost == 0 {
 		return nil
 	}
-	return wrong("leader %s is missing %s, acknowledged with acks=all", name(l), lost)
+	return wrong("leader %s is missing %s, which the producer saw acknowledged with acks=all", name(l), lost)
 }
 
 func (c *catalogue) keepsCommitted(before *State, _ model.Action, after *State) error {
@@ -96,7 +98,7 @@ func (c *catalogue) committedOnLeader(s *State) error {
 	if !lost {
 		return nil
 	}
-	return wrong("committed record %s (offset %d) is missing from leader %s, which has %s at that offset",
+	return wrong("committed %s at offset %d is missing from leader %s, which has %s at that offset",
 		s.Ghosts.Committed.Records[o], at(o), name(l), log.Records[o])
 }
 

@@ -9,27 +9,28 @@ import (
 func (c *catalogue) controllerFamily() {
 	c.family = "the controller's state"
 	c.always("leader-in-isr", []string{"K17"}, "KAFKA-15353",
-		"The leader is in the ISR, and every ISR member is an assigned replica.", c.leaderInIsr)
+		"The leader must be in the ISR, and every ISR member must be an assigned replica.", c.leaderInIsr)
 	c.always("isr-non-empty", []string{"K18"}, "KIP-966",
-		"The ISR is never empty, except when ELR is enabled and the partition has no leader.", c.isrNonEmpty)
+		"The ISR must never be empty, except when ELR is enabled and the partition has no leader.", c.isrNonEmpty)
 	c.always("fenced-not-in-isr", []string{"K19"}, "KIP-841",
-		"The ISR contains no fenced broker. As an exception, when ELR is disabled, the last ISR member stays in "+
-			"the ISR even if it is fenced.", c.fencedNotInIsr)
+		"The ISR must not contain a fenced broker. As an exception, when ELR is disabled, the last ISR member may stay "+
+			"in the ISR even if it is fenced.", c.fencedNotInIsr)
 	c.promisedIf(c.p.EligibleNotFenced && c.p.FenceOneAtATime)
 	c.step("epochs-monotone", []string{"K28"}, "",
-		"Leader epochs and partition epochs never decrease on the controller or on a running broker. Every new leader "+
-			"epoch also raises the partition epoch.", c.epochsMonotone)
+		"Leader epochs and partition epochs must never decrease on the controller or on a running broker. Whenever the "+
+			"leader epoch increases, the partition epoch must increase too.", c.epochsMonotone)
 	c.step("epoch-bumped-only-when-needed", []string{"K29"}, "KAFKA-15021",
-		"The leader epoch increases only when the leader changes, the partition goes offline, a replica is removed, or "+
-			"a reassignment starts or ends.", c.bumpNeeded)
+		"The controller must not raise the leader epoch without a reason. The valid reasons are a leader change, the "+
+			"partition going offline, the removal of a replica, and the start or end of a reassignment.", c.bumpNeeded)
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",
-		"The controller accepts an ISR change only from the current leader and with the current partition epoch. The "+
-			"controller also rejects a request that has a stale broker epoch for the leader or for a new ISR member.", c.staleRejected)
+		"The controller must reject an ISR change unless it comes from the current leader and carries the current "+
+			"partition epoch. The controller must also reject the change if the broker epoch of the leader or of a new ISR "+
+			"member is stale.", c.staleRejected)
 	c.promisedIf(c.p.EligibleBrokerEpoch && c.p.ApCarriesSenderBrokerEpoch)
 	ends := c.step("reassignment-ends-in-sync", nil, "KAFKA-15665",
-		"When a reassignment completes, all remaining replicas are in the ISR. Since 4.3, Kafka guarantees this "+
-			"only if the reassignment lowers the replication factor.", c.endsInSync)
+		"When a reassignment completes, all remaining replicas must be in the ISR. Kafka 4.3 and later guarantee this "+
+			"property only for reassignments that lower the replication factor.", c.endsInSync)
 	ends.Premise = func(s *State) bool { return s.Used.Reassignments > 0 }
 	c.request(ends)
 	c.needs("reassignments")

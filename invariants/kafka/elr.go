@@ -6,16 +6,17 @@ import "cmp"
 func (c *catalogue) elrFamily() {
 	c.family = "eligible leader replicas"
 	c.always("elr-well-formed", []string{"K20"}, "KIP-966",
-		"The ELR and the ISR never overlap. While the ISR has at least min.insync.replicas members, the ELR is empty. The last known ELR (the "+
-			"controller's list of fallback candidates for leader) must then be empty too.", c.elrWellFormed)
+		"A broker must never be in both the ISR and the ELR. While the ISR has at least min.insync.replicas members, "+
+			"the ELR must be empty. The controller's list of fallback leaders (LastKnownElr) must also be empty while the "+
+			"ISR is that large.", c.elrWellFormed)
 	c.promisedIf(c.p.Elr)
 	c.always("elr-complete", []string{"K21"}, "KIP-966",
-		"A running member of the ELR has every committed record.", c.elrComplete)
+		"A running member of the ELR must have every committed record.", c.elrComplete)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("unclean-restart-excluded", []string{"K22"}, "KIP-903, KIP-966",
-		"After a power failure, a restarted broker stays out of the ISR and ELR until it catches up. To catch up, the "+
-			"broker must reach both the leader's high watermark and the leader's epoch start offset. To check this "+
-			"property, enable restart tracking with `track_restarts=on`.",
+		"After a power failure, a restarted broker must stay out of the ISR and ELR until it catches up. A broker has "+
+			"caught up when its log reaches both the leader's high watermark and the first offset of the current leader "+
+			"epoch. To check this property, enable restart tracking with `track_restarts=on`.",
 		c.uncleanExcluded)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.Suspects != 0 }
 	c.needs("track_restarts", "lossy_crashes or disk_replacements")
@@ -40,7 +41,7 @@ func (c *catalogue) elrComplete(s *State) error {
 			continue
 		}
 		if o, lost := missing(s, b); lost {
-			return wrong("%s is in the ELR, but %s, committed at offset %d, is missing from its log", name(b), s.Ghosts.Committed.Records[o], at(o))
+			return wrong("%s is in the ELR, but lacks %s, which was committed at offset %d", name(b), s.Ghosts.Committed.Records[o], at(o))
 		}
 	}
 	return nil

@@ -18,13 +18,14 @@ type (
 func Fairness(p *kafka.Protocol, m *model.Model[State]) []*fairness {
 	f := &fair{p: p, m: m}
 	return []*fairness{
-		{Name: "all", Doc: "Every stopped or fenced broker eventually rejoins the cluster, and every follower keeps " +
+		{Name: "all", Doc: "mc assumes that every stopped or fenced broker eventually rejoins the cluster, and that every follower keeps " +
 			"fetching.",
 			Conditions: f.conditions(always, true, gone)},
-		{Name: "silent", Doc: "Every stopped or fenced broker eventually rejoins the cluster. Followers in the ISR keep " +
-			"fetching, but other followers may stop. If a follower stops fetching, its lag timeout eventually expires.",
+		{Name: "silent", Doc: "mc assumes that every stopped or fenced broker eventually rejoins the cluster. Followers in the ISR keep " +
+			"fetching, but other followers may stop. A follower that stops fetching eventually exceeds " +
+			"replica.lag.time.max.ms.",
 			Conditions: f.conditions(inIsr, true, anybody)},
-		{Name: "gone", Doc: "A stopped or fenced broker might never rejoin the cluster. Unfenced followers keep " +
+		{Name: "gone", Doc: "mc does not assume that a stopped or fenced broker ever rejoins the cluster. Unfenced followers keep " +
 			"fetching, but fenced followers may stop.",
 			Conditions: f.conditions(notFenced, false, gone)},
 	}

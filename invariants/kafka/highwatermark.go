@@ -13,24 +13,29 @@ import (
 func (c *catalogue) hwFamily() {
 	c.family = "the high watermark never exceeds an ISR member's LEO"
 	c.always("hw-within-maximal-isr", []string{"hw-within-isr", "K03b"}, "KIP-497",
-		"The current leader's high watermark never exceeds the LEO of any running replica that is in the leader's ISR or "+
-			"joining it. The property does not apply after a power failure.",
-		func(s *State) error { return c.excuseLossy(s, c.hwWithin(s, "its maximal ISR", c.maximalIsr)) }).Parts = c.hwParts
+		"Every running replica that is in the leader's ISR, or is joining it, must have a log that reaches the "+
+			"leader's high watermark. The property does not apply after a power failure.",
+		func(s *State) error {
+			return c.excuseLossy(s, c.hwWithin(s, "in the ISR or joining it", c.maximalIsr))
+		}).Parts = c.hwParts
 	c.always("hw-within-controller-isr", []string{"K03c"}, "KIP-497",
-		"The current leader's high watermark never exceeds the LEO of a running member of the controller's ISR.",
-		func(s *State) error { return c.hwWithin(s, phrase{"the %s's ISR", controller}, controllerIsr) })
+		"Every running replica that the controller lists in the ISR must have a log that reaches the current leader's "+
+			"high watermark.",
+		func(s *State) error { return c.hwWithin(s, phrase{"in the %s's ISR", controller}, controllerIsr) })
 	c.always("hw-within-eligible", []string{"K03d"}, "KIP-966",
-		"While the partition has a leader, the log of every running ISR or ELR member extends to the last committed "+
-			"record. The property does not apply after an unclean election.", c.hwWithinEligible)
+		"While the partition has a leader, the log of every running ISR or ELR member must extend to the last "+
+			"committed record. The property does not apply after an unclean election.", c.hwWithinEligible)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("hw-within-local-isr", []string{"K03e", "weak-isr"}, "KIP-320",
-		"A leader's high watermark never exceeds the LEO of any replica that the leader considers in sync. mc checks this property for deposed leaders too, but ignores replicas that a reassignment has removed. The property does not apply "+
-			"after a power failure or an unclean election.",
+		"Every running replica that a leader considers in sync must have a log that reaches that leader's high "+
+			"watermark. This property also applies to a replaced leader that still acts as leader. Replicas that a "+
+			"reassignment has removed are not checked. The property does not apply after a power failure or an unclean "+
+			"election.",
 		c.hwWithinLocal)
 	c.promisedIf(c.fenced())
 	c.always("strong-isr", []string{"K03f"}, "KIP-320",
-		"Every running member of the controller's ISR has all the records below a leader's high watermark. The property "+
-			"also applies to deposed leaders that still act as leader.", c.strongIsr)
+		"Every running replica that the controller lists in the ISR must have all the records below a leader's high "+
+			"watermark. This property also applies to a replaced leader that still acts as leader.", c.strongIsr)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && !c.p.UncleanPossible())
 }
 
@@ -69,7 +74,7 @@ func (c *catalogue) hwWithin(s *State, what any, members func(*State, int) kafka
 func (c *catalogue) reach(s *State, members kafka.Set, end kafka.Offset, whose, what any) error {
 	for f := range c.p.Brokers {
 		if b := &s.Brokers[f]; members.Has(f) && !b.Down() && b.Log.End < end {
-			return wrong("%s is %d, but %s, a member of %s, has LEO %d", whose, end, name(f), what, b.Log.End)
+			return wrong("%s is %d, but %s's LEO is %d, although %s is %s", whose, end, name(f), b.Log.End, string(name(f)), what)
 		}
 	}
 	return nil
@@ -80,7 +85,7 @@ func (c *catalogue) hwWithinEligible(s *State) error {
 		return nil
 	}
 	eligible := s.Controller.Isr | s.Controller.Elr
-	return c.excuseUnclean(s, c.reach(s, eligible, s.Ghosts.Committed.End, "the end offset of the committed records", "the ISR or ELR"))
+	return c.excuseUnclean(s, c.reach(s, eligible, s.Ghosts.Committed.End, "the end offset of the committed records", "in the ISR or ELR"))
 }
 
 func (c *catalogue) hwWithinLocal(s *State) error {
@@ -93,7 +98,7 @@ func (c *catalogue) hwWithinLocal(s *State) error {
 		if c.p.Reassigns {
 			isr &= c.p.Replicas(&s.Controller)
 		}
-		if err := c.reach(s, isr, x.HW, hwOf(l), "its ISR"); err != nil {
+		if err := c.reach(s, isr, x.HW, hwOf(l), "in that leader's ISR"); err != nil {
 			return c.excuseUnclean(s, c.excuseLossy(s, err))
 		}
 	}
@@ -113,8 +118,8 @@ func (c *catalogue) strongIsr(s *State) error {
 			}
 			for o := max(x.LocalStart(), b.LocalStart()); o < x.HW; o++ {
 				if b.Log.Records[o] != x.Log.Records[o] {
-					return wrong("logs diverge below high watermark %d of %s: at offset %d, %s has %s but ISR member %s has %s",
-						x.HW, name(l), at(o), name(l), x.Log.Records[o], name(f), b.Log.Records[o])
+					return wrong("%s has %s at offset %d, below its high watermark of %d, but ISR member %s has %s there",
+						name(l), x.Log.Records[o], at(o), x.HW, name(f), b.Log.Records[o])
 				}
 			}
 		}

@@ -9,21 +9,23 @@ import (
 func (c *catalogue) hwStepFamily() {
 	c.family = "how the high watermark moves"
 	c.step("hw-within-recorded", []string{"K03a"}, "KIP-497",
-		"A leader never advances its high watermark past the fetch offset of a follower that is in the ISR or joining it.", c.raisedWithinRecorded)
+		"A leader must never advance its high watermark past the fetch offset of a follower that is in the ISR or "+
+			"joining it.", c.raisedWithinRecorded)
 	c.step("leader-hw-monotone", []string{"K08"}, "",
-		"A leader's high watermark never decreases within one leader epoch.", c.leaderHwMonotone)
+		"A leader's high watermark must never decrease within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"Every offset below a leader's high watermark is committed. Once a leader's high watermark reaches the offset where its epoch starts, the high watermark must also be "+
-			"past every committed record. After an unclean election, only the first of these two requirements applies.", c.hwBehindCommitted)
+		"Every record below a leader's high watermark must be committed. A new leader's high watermark may be stale at "+
+			"first. Once the high watermark reaches the first offset of the leader's epoch, it must cover every committed "+
+			"record, unless there was an unclean election.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
-		"A replica's high watermark never exceeds its log end offset.", c.hwWithinLog)
+		"A replica's high watermark must never exceed its log end offset.", c.hwWithinLog)
 	c.step("follower-hw-monotone", []string{"K11"}, "",
-		"A follower's high watermark never decreases. Kafka does not guarantee this property: a follower can adopt a "+
-			"lower high watermark from a new leader.", c.followerHwMonotone)
+		"A follower's high watermark must never decrease. Kafka does not guarantee this property: a follower can adopt "+
+			"a lower high watermark from a new leader.", c.followerHwMonotone)
 	c.promisedIf(false)
 	c.step("hw-needs-min-isr", []string{"K23"}, "KAFKA-15583",
-		"A leader advances its high watermark only while its ISR has at least min.insync.replicas members.", c.raiseNeedsMinIsr)
+		"A leader must not advance its high watermark while its ISR has fewer than min.insync.replicas members.", c.raiseNeedsMinIsr)
 	c.promisedIf(c.p.StrictMinIsrHW)
 }
 

@@ -9,30 +9,30 @@ import (
 func (c *catalogue) leaderViewFamily() {
 	c.family = "what a leader believes"
 	c.always("remote-leo-sound", []string{"K05"}, "KAFKA-13141",
-		"A leader never overestimates the log end offset of a follower that is in the same leader epoch. The property "+
-			"does not apply after a power failure.", c.remoteSound)
+		"A leader must never overestimate the log end offset of a follower that is in the same leader epoch. The "+
+			"property does not apply after a power failure.", c.remoteSound)
 	c.promisedIf(c.fenced())
 	c.always("isr-recorded-sound", nil, "KAFKA-13141",
-		"The current leader never overestimates the log end offset of a replica that is in the ISR or joining it. The "+
-			"property applies even if the replica and the leader are in different leader epochs. The property does not "+
+		"The current leader must never overestimate the log end offset of a replica that is in the ISR or joining it. "+
+			"The property applies even if the replica and the leader are in different leader epochs. The property does not "+
 			"apply after a power failure.", c.isrRecordedSound)
 	c.promisedIf(c.fenced())
 	c.always("remote-prefix-matches", []string{"K05b"}, "KIP-279, KIP-320",
-		"A follower's log is identical to the leader's below the last fetch offset that the leader recorded for "+
-			"that follower. mc checks only followers that are in the same leader epoch as the leader. The property does not apply after a "+
+		"Once the leader records a follower's fetch offset, the two logs must be identical below that offset. mc "+
+			"checks only followers that are in the same leader epoch as the leader. The property does not apply after a "+
 			"power failure.", c.remotePrefix)
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
-		"The current leader's maximal ISR (its ISR plus pending additions) includes every member of the controller's "+
-			"ISR. The maximal ISR must also include every ELR member, so that the leader cannot commit records that an ELR "+
-			"member lacks. The rule for ELR members does not apply while the leader's ISR is below "+
-			"min.insync.replicas, because the leader then commits nothing.", c.isrWithinMaximal)
+		"Every broker that the controller lists in the ISR must be in the current leader's own ISR, or be joining it. "+
+			"The same must be true of every ELR member, so that the leader cannot commit records that an ELR member lacks. "+
+			"ELR members are not checked while the leader's ISR is smaller than min.insync.replicas, because the leader "+
+			"then commits nothing.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
-		"A leader has at most one pending ISR change.", c.singlePending)
+		"A leader must have at most one pending ISR change.", c.singlePending)
 	c.always("one-leader-per-epoch", []string{"K16"}, "",
-		"No two brokers act as leader in the same leader epoch.", c.oneLeaderPerEpoch)
+		"Two brokers must never act as leader in the same leader epoch.", c.oneLeaderPerEpoch)
 	c.step("append-needs-min-isr", []string{"K24"}, "",
-		"A leader appends an acks=all record only while its own ISR has at least min.insync.replicas members.", c.appendNeedsMinIsr)
+		"A leader must not append an acks=all record while its own ISR has fewer than min.insync.replicas members.", c.appendNeedsMinIsr)
 }
 
 // follows reports whether f follows l in l's own epoch.
@@ -92,7 +92,7 @@ func (c *catalogue) remotePrefix(s *State) error {
 		x, y := &s.Brokers[l].Log, &s.Brokers[f].Log
 		for o := max(s.Brokers[l].LocalStart(), s.Brokers[f].LocalStart()); o < end; o++ {
 			if x.Records[o] != y.Records[o] {
-				return wrong("%s believes that %s matches its log up to LEO %d, but at offset %d %s has %s instead of %s",
+				return wrong("%s believes that %s's log matches its own up to LEO %d, but at offset %d, %s has %s instead of %s",
 					name(l), name(f), end, at(o), name(f), y.Records[o], x.Records[o])
 			}
 		}

@@ -19,42 +19,46 @@ var liveness = []string{
 func (c *catalogue) livenessFamily() {
 	c.family = "progress"
 	c.again("offline-heals", "L1", "KAFKA-13173",
-		"The partition always regains a working leader, provided that some ISR or ELR member is running and unfenced. A"+
-			" working leader is running, is unfenced and knows the current leader epoch.", c.led)
+		"If some ISR or ELR member is running and unfenced, the partition must eventually have a working leader. A "+
+			"working leader is one that is running, is not fenced and knows the current leader epoch.", c.led)
 	c.eachAgain("follower-catches-up", "L2", "",
-		"As long as the partition has a leader, every running follower eventually learns the leader's epoch and catches up with its log.", c.caughtUp)
+		"As long as the partition has a leader, every running follower must eventually learn the leader's epoch and "+
+			"catch up with the leader's log.", c.caughtUp)
 	c.eachAgain("joins-isr", "L3", "KAFKA-13858",
-		"Every caught-up broker eventually joins the ISR, unless it is down, fenced or shutting down.", c.joined)
-	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "No leader waits forever for an ISR change.", nonePending)
-	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "No leader keeps Produce requests waiting forever.", noneWaits)
+		"Every caught-up broker must eventually join the ISR, unless it is down, fenced or shutting down.", c.joined)
+	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "A leader must not wait forever for an ISR change to complete.", nonePending)
+	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "A leader must not keep Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"Leaders eventually stop adding lagging followers to the ISR. The property ignores a lagging follower that joins while the high watermark already waits for another "+
-			"replica that is at least as far behind. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`).",
+		"Leaders must eventually stop adding lagging followers to the ISR. Adding a lagging follower is allowed if the "+
+			"leader is already waiting for an equally slow or slower replica before it commits. This property is meant for "+
+			"`hw_waits_for_caught_up=on`. With that setting, a leader does not commit a record until caught-up followers "+
+			"outside the ISR have it too.",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
-	c.request(c.add(model.CeasingStep("isr-settles", "The ISR eventually stops changing.", isrChanges), nil, "KAFKA-7152"))
+	c.request(c.add(model.CeasingStep("isr-settles", "The ISR must eventually stop changing.", isrChanges), nil, "KAFKA-7152"))
 	c.each(whileInTime, "fetcher-joins-isr", "", "KAFKA-4485, KAFKA-13790",
-		"A follower that keeps up within replica.lag.time.max.ms eventually joins the ISR, even under continuous "+
+		"A follower that keeps up within replica.lag.time.max.ms must eventually join the ISR, even under continuous "+
 			"writes. Brokers that are down, fenced or shutting down are exempt.", c.fetches)
 	c.again("hw-advances", "L7", "KAFKA-13091",
-		"The current leader's high watermark eventually reaches the lowest LEO in the ISR. The property applies "+
-			"only while the ISR has at least min.insync.replicas members.", c.hwThere)
+		"The current leader's high watermark must eventually reach the lowest log end offset among the ISR members. "+
+			"The property applies only while the ISR has at least min.insync.replicas members.", c.hwThere)
 	c.eachLasting("broker-recovers", "L8", "KAFKA-7414",
-		"Eventually, every broker has the partition's metadata and remains running and unfenced. A crash loop "+
-			"violates this property.", recovered)
+		"Every broker must eventually receive the partition's metadata, and then stay running and unfenced. A crash "+
+			"loop violates this property.", recovered)
 	c.eachAgain("follower-hw-converges", "L9", "",
-		"Whenever a follower's high watermark differs from the leader's, the two eventually become equal.", c.sameHW)
-	c.eachAgain("shutdown-completes", "L10", "", "Every controlled shutdown eventually completes.", stopped)
+		"Whenever a follower's high watermark differs from the leader's, the two must eventually become equal.", c.sameHW)
+	c.eachAgain("shutdown-completes", "L10", "", "Every controlled shutdown must eventually complete.", stopped)
 	c.again("reader-advances", "", "KAFKA-14372",
-		"Whenever the consumer falls behind, it eventually reads up to the current leader's high watermark. To "+
+		"Whenever the consumer falls behind, it must eventually read up to the current leader's high watermark. To "+
 			"check this property, add a consumer to the model with `consumer=on`.", c.read)
 	c.needs("reader=on")
 	c.again("lso-advances", "", "KAFKA-20716",
-		"If the current leader's last stable offset falls behind its high watermark, the last stable offset "+
-			"eventually catches up. To check this property, enable transactions (set `transaction_markers` above 0).", c.stable)
+		"If the current leader's last stable offset falls behind its high watermark, the last stable offset must "+
+			"eventually catch up. To check this property, enable transactions (set `transaction_markers` above 0).", c.stable)
 	c.needs("markers")
 	c.again("elr-recovers", "L12", "KIP-966",
-		"An offline partition eventually gets a leader, provided that some eligible leader replica (ELR) is running and unfenced.", c.elrBack)
+		"An offline partition must eventually get a leader, provided that some eligible leader replica (ELR) is "+
+			"running and unfenced.", c.elrBack)
 }
 
 // again adds the claim that it is so again and again.

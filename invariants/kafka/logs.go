@@ -7,22 +7,23 @@ import (
 func (c *catalogue) logFamily() {
 	c.family = "logs agree"
 	c.always("log-matching-below-hw", []string{"K04"}, "KAFKA-6880",
-		"Every pair of replicas has identical records below the lower of their two high watermarks.", c.logMatching)
+		"Any two replicas must have the same record at every offset that is below both of their high watermarks.", c.logMatching)
 	c.always("no-uncommitted-exposure", []string{"K13"}, "KAFKA-14704",
-		"Only committed records are visible to consumers. A record counts as visible if a consumer has read it, or if it is below any replica's high watermark.", c.noExposure)
+		"Uncommitted records must never be visible to consumers. A record counts as visible if a consumer has read it, "+
+			"or if it is below any replica's high watermark.", c.noExposure)
 	c.promisedIf(c.fenced() && c.p.DivergeSkipsHW && !c.p.LosesStoredRecords())
 	c.always("epoch-cache-matches-log", []string{"K14"}, "KAFKA-7415, KAFKA-10706",
-		"Each replica's leader epoch cache agrees with its log. The cache entries are sorted by epoch and start "+
-			"offset. Each entry holds the offset of the first record in its epoch. For an epoch without records, the "+
-			"entry holds the offset at which the epoch began. The cache has an entry for the "+
-			"epoch of the log's last record. A leader's cache also has an entry for its current epoch.",
+		"Each replica's leader epoch cache must agree with its log. The cache entries must be sorted by epoch and "+
+			"start offset. Each entry must hold the offset of the first record in its epoch. For an epoch without records, "+
+			"the entry must hold the offset at which the epoch began. The cache must have an entry for the epoch of the "+
+			"log's last record. A leader's cache must also have an entry for its current epoch.",
 		c.cacheMatches)
 	c.promisedIf(c.fenced())
 	c.always("log-epochs-monotone", []string{"K15"}, "KIP-101",
-		"Leader epochs never decrease from one record to the next in a log.", c.epochsGrow)
+		"Leader epochs must never decrease from one record to the next in a log.", c.epochsGrow)
 	c.promisedIf(c.p.Truncation != kafka.HighWatermark)
 	c.always("recovered-is-durable", nil, "KAFKA-10101, KAFKA-10471, KAFKA-13773",
-		"If a power failure corrupts a log or index, the broker detects the corruption during startup.",
+		"If a power failure corrupts a log or index, the broker must detect the corruption during startup.",
 		c.recoveredIsDurable)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Used.LossyCrashes|s.Used.LoadingCrashes != 0 }
 	c.promisedIf(c.p.LoadsUnseen())

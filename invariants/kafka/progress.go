@@ -11,47 +11,55 @@ import (
 func (c *catalogue) progressFamily() {
 	c.family = "where progress ends"
 	c.request(c.always("pending-change-under-way", nil, "KAFKA-14154, KAFKA-15353",
-		"A leader never waits for an ISR change that cannot complete. An ISR change can still complete if the AlterPartition request, its response or a metadata update is in "+
-			"flight, or if the leader will retry. The related liveness property `pending-resolves` checks that no ISR change stays "+
-			"pending forever.",
+		"A leader must never wait for an ISR change that cannot complete. While the leader waits, a retry must be "+
+			"scheduled or a message must be in flight. That message can be the AlterPartition request, its response or a "+
+			"metadata update. The liveness property `pending-resolves` checks that no ISR change stays pending forever.",
 		c.pendingUnderWay))
 	c.request(c.always("stale-leader-has-news", nil, "KAFKA-2729, KAFKA-13858",
-		"Whenever a leader's metadata is stale, an update from the controller is on its way to that leader.", c.staleLeaderHasNews))
+		"Whenever a leader's metadata is stale, an update from the controller must be on its way to that leader.", c.staleLeaderHasNews))
 	c.request(c.step("hw-raised-when-possible", nil, "KAFKA-13091",
-		"A leader advances its high watermark as far as possible whenever its ISR, log or follower offsets change. The property does not require the leader to recompute the high watermark after a lag timeout, the fencing "+
-			"of a broker, a rejected ISR change or a change to min.insync.replicas. The related liveness property "+
-			"`hw-advances` checks only that the high watermark never stalls forever.",
+		"A leader must advance its high watermark as far as possible whenever its ISR, its log or a follower's offset "+
+			"changes. The leader need not recompute the high watermark when a follower times out or a broker is fenced. It "+
+			"also need not do so when an ISR change is rejected or min.insync.replicas changes. The liveness property "+
+			"`hw-advances` is weaker: it checks only that the high watermark never stalls forever.",
 		c.raisedWhenPossible))
 	c.request(c.always("hw-waits-only-for-eligible", nil, "KAFKA-15021",
-		"A broker that is fenced or shutting down never holds back the current leader's high watermark. The property exempts brokers that are still in the ISR or are joining it. The property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`). The related liveness property `produce-answered` "+
-			"checks that Produce requests eventually get a response.", c.waitsForEligible))
+		"A broker that is fenced or shutting down must not keep the current leader's high watermark from advancing. "+
+			"The property exempts brokers that are still in the ISR or are joining it. This property is meant for "+
+			"`hw_waits_for_caught_up=on`. With that setting, a leader does not commit a record until caught-up followers "+
+			"outside the ISR have it too. The liveness property `produce-answered` checks that Produce requests eventually "+
+			"get a response.", c.waitsForEligible))
 	c.request(c.step("epoch-start-fixed", nil, "KAFKA-13790",
-		"A leader's epoch start offset never changes within one leader epoch. Followers must reach that offset to join the ISR, so a leader that raised the offset could keep followers "+
-			"out of the ISR. The liveness property "+
+		"A leader must never change the offset at which its current epoch starts. A follower can join the ISR only "+
+			"after reaching that offset, so raising the offset could keep followers out of the ISR. The liveness property "+
 			"`joins-isr` checks that caught-up followers eventually join the ISR.", c.epochStartFixed))
 	c.request(c.step("newcomer-caught-up", nil, "KAFKA-4313",
-		"A leader starts adding a follower to the ISR only if the follower has caught up within replica.lag.time.max.ms. "+
-			"Kafka does not guarantee this property if the partition has more than one follower. One slow ISR member can keep the high watermark far behind the leader's log end offset. A lagging follower can then reach the high watermark and join the ISR. The property "+
-			"matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`).", c.newcomerCaughtUp))
+		"A leader must not add a follower to the ISR unless the follower caught up with the leader within the last "+
+			"replica.lag.time.max.ms. Kafka does not guarantee this property if the partition has more than one follower. "+
+			"One slow ISR member can keep the high watermark far behind the leader's log end offset. A lagging follower "+
+			"can then reach the high watermark and join the ISR. This property is meant for `hw_waits_for_caught_up=on`. "+
+			"With that setting, a leader does not commit a record until caught-up followers outside the ISR have it too.", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"A lagging follower joins the ISR only if the high watermark already waits for another replica that is at "+
-			"least as far behind. Otherwise, the new ISR member would slow down commits. mc skips the check if the "+
-			"leader could already advance its high watermark but has not yet done so. The "+
-			"property matters only if leaders wait for caught-up followers outside the ISR (`hw_waits_for_caught_up=on`). The related liveness property `isr-stabilises` checks that leaders eventually stop adding "+
-			"lagging followers to the ISR.", c.newcomerNotAlone))
+		"A leader must not slow down commits by adding a lagging follower to the ISR. Adding a lagging follower is "+
+			"allowed if the leader is already waiting for an equally slow or slower replica before it commits. mc does not "+
+			"check this property while an update of the leader's high watermark is overdue. This property is meant for "+
+			"`hw_waits_for_caught_up=on`. With that setting, a leader does not commit a record until caught-up followers "+
+			"outside the ISR have it too. The liveness property `isr-stabilises` checks that leaders eventually stop "+
+			"adding lagging followers to the ISR.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",
-		"A leader never removes a follower from the ISR if it knows that the follower has replicated every record.", c.removesLaggards))
+		"A leader must never remove a follower from the ISR if the leader knows that the follower has replicated every "+
+			"record.", c.removesLaggards))
 	c.request(c.step("divergence-shrinks", nil, "KAFKA-10706",
-		"A follower never gets stuck in a truncation loop, repeating the same Fetch or OffsetsForLeaderEpoch request. "+
-			"The related liveness property `follower-catches-up` checks that followers eventually catch up with the "+
+		"A follower must never get stuck in a truncation loop, repeating the same Fetch or OffsetsForLeaderEpoch "+
+			"request. The liveness property `follower-catches-up` checks that followers eventually catch up with the "+
 			"leader.", c.divergenceShrinks))
 	c.request(c.always("fetcher-alive", nil, "KAFKA-8346, KAFKA-8012, KAFKA-5758",
-		"A follower keeps fetching as long as its leader is running and both are in the same leader epoch. The "+
-			"property exempts a follower that is about to receive newer metadata. The related liveness "+
-			"property `follower-catches-up` checks that followers eventually catch up with the leader.", c.fetcherAlive))
+		"A follower must keep fetching as long as its leader is running and both are in the same leader epoch. The "+
+			"property exempts a follower that is about to receive newer metadata. The liveness property "+
+			"`follower-catches-up` checks that followers eventually catch up with the leader.", c.fetcherAlive))
 	c.request(c.step("nobody-halts", nil, "KAFKA-7414, KAFKA-3410",
-		"A broker never halts itself; it stops only through a process crash, a power failure or a shutdown. The "+
-			"related liveness property `broker-recovers` checks that every broker eventually stays up.", c.nobodyHalts))
+		"A broker must never halt itself. It may stop only because of a process crash, a power failure or a shutdown. "+
+			"The liveness property `broker-recovers` checks that no broker keeps crashing forever.", c.nobodyHalts))
 }
 
 // request keeps a property out of every default set.

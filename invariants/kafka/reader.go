@@ -14,17 +14,19 @@ func (c *catalogue) readerFamily() {
 	}
 	moved := func(s *State) bool { return s.Reader.Position > 0 }
 	c.step("reader-not-reset", nil, "KAFKA-725, KIP-207",
-		"The consumer's position never moves backward. The property does not apply after an unclean election. To "+
+		"The consumer's position must never move backward. The property does not apply after an unclean election. To "+
 			"check this property, add a consumer to the model with `consumer=on`.",
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"The consumer skips no records: it has read every record before its current position. Only records below "+
-			"the current leader's high watermark are checked. The property does not apply after an unclean election. "+
-			"To check this property, add a consumer to the model with `consumer=on`.", c.readerMissesNothing).Premise = moved
+		"The consumer must not skip any record before its current position. Only records below the current leader's "+
+			"high watermark are checked. The property does not apply after an unclean election. To check this property, "+
+			"add a consumer to the model with `consumer=on`.", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",
-		"A leader redirects the consumer only to an ISR member. The leader must also know that the chosen replica has every record up to the consumer's fetch offset. To check this property, add a consumer to the model with `consumer=on`.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
+		"A leader must not redirect the consumer to a follower outside the ISR. The leader must also know that the "+
+			"chosen replica has every record up to the consumer's fetch offset. To check this property, add a consumer to "+
+			"the model with `consumer=on`.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
 	c.needs("reader=on", "fetch_from_follower=on")
 	c.promisedIf(c.p.HasReader && c.p.FetchFromFollower)
 }
@@ -33,9 +35,9 @@ func (c *catalogue) readerFamily() {
 func (c *catalogue) transactionFamily() {
 	c.family = "what clients see"
 	c.always("open-has-owner", nil, "KAFKA-20716",
-		"No transaction hangs. If the last stable offset is below the high watermark, some transaction must be in "+
-			"progress or awaiting its end marker. To check this property, enable transactions (set `transaction_markers` "+
-			"above 0).", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
+		"A transaction must never hang. If the last stable offset is below the high watermark, some transaction must "+
+			"be in progress or awaiting its end marker. To check this property, enable transactions (set "+
+			"`transaction_markers` above 0).", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
 	c.needs("markers", acksKept)
 	c.promisedIf(c.p.Transactional())
 }

@@ -9,22 +9,25 @@ import (
 func (c *catalogue) tierFamily() {
 	c.family = "where logs begin"
 	c.always("remote-matches-committed", nil, "KIP-405",
-		"Each record that the current leader reads from remote storage matches the record that was committed at "+
-			"the same offset. The property does not apply after an unclean election. To check this property, enable "+
-			"uploads to remote storage (set `remote_segment_copies` above 0).", c.remoteMatches)
+		"Each record that the current leader reads from remote storage must match the record that was committed at the "+
+			"same offset. The property does not apply after an unclean election. To check this property, enable uploads to "+
+			"remote storage (set `remote_segment_copies` above 0).", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",
-		"If a record is still part of the log but is no longer on the leader's disk, it is in remote storage. The remote copy has the same leader epoch as the original. To "+
-			"check this property, enable uploads to remote storage (set `remote_segment_copies` above 0).",
+		"If a record is still part of the log but is no longer on the leader's disk, it must be in remote storage. The "+
+			"remote copy must have the same leader epoch as the original. To check this property, enable uploads to remote "+
+			"storage (set `remote_segment_copies` above 0).",
 		c.noHole)
 	c.ofTiers()
 	c.always("hw-position-known", nil, "KAFKA-16452",
-		"A leader serves fetches even if its high watermark is below its local log start offset. To check this "+
-			"property, set the constants `remote_segment_copies`, `retentions` and `checkpoints` above 0.", c.hwPosition)
+		"With tiered storage, a leader must serve fetches even if the record at its high watermark is no longer on its "+
+			"local disk. To check this property, set the constants `remote_segment_copies`, `retentions` and `checkpoints` "+
+			"above 0.", c.hwPosition)
 	c.ofTiers()
 	c.step("log-start-monotone", nil, "KAFKA-16146",
-		"A broker keeps its log start offset across a clean restart. To check this property, set the constant "+
-			"`checkpoints` above 0. Also set one of the constants `deletes`, `retentions` or `remote_segment_copies` above 0.",
+		"A broker must keep its log start offset across a clean restart. To check this property, set the constant "+
+			"`checkpoints` above 0. Also set one of the constants `deletes`, `retentions` or `remote_segment_copies` above "+
+			"0.",
 		c.startSurvives)
 	c.ofStarts(true)
 }

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"fmt"
+	"slices"
 
 	"mc/model"
 	"mc/model/kafka"
@@ -10,7 +11,21 @@ import (
 // wrong words a witness as fmt.Errorf does, and keeps the brokers and records
 // among its arguments as what it speaks of.
 func wrong(format string, args ...any) error {
-	return model.NewWitness(fmt.Sprintf(format, args...), parts(args)...)
+	shown := slices.Clone(args)
+	for i, a := range shown {
+		if r, ok := a.(kafka.Record); ok {
+			shown[i] = describeRecord(r)
+		}
+	}
+	return model.NewWitness(fmt.Sprintf(format, shown...), parts(args)...)
+}
+
+// describeRecord spells out a record for use in a sentence.
+func describeRecord(r kafka.Record) string {
+	if r == 0 {
+		return "no record"
+	}
+	return fmt.Sprintf("record %s (epoch %d)", r.Value(), r.Epoch())
 }
 
 // parts are the arguments of a witness as lanes and records of the view.

@@ -26,11 +26,20 @@ func init() {
 		delayed:       "delays or stale offsets",
 		inside:        "inconsistent internal state",
 	}
+	wording.Assumptions["kafka"] = map[string]string{
+		"all":    "failed brokers come back and all followers keep fetching",
+		"silent": "failed brokers come back and followers in the ISR keep fetching",
+		"gone":   "unfenced followers keep fetching",
+	}
 	wording.Families["kafka"] = map[string]string{
-		"what clients see":       "client guarantees",
-		"what a leader believes": "the leader's state",
-		"where logs begin":       "log start offsets",
-		"where progress ends":    "stalled replication",
+		"committed offsets are never lost":                     "durability of committed records",
+		"the high watermark never exceeds an ISR member's LEO": "replication up to the high watermark",
+		"how the high watermark moves":                         "changes to the high watermark",
+		"logs agree":                                           "log consistency",
+		"what clients see":                                     "client guarantees",
+		"what a leader believes":                               "the leader's state",
+		"where logs begin":                                     "log start offsets",
+		"where progress ends":                                  "stalled replication",
 	}
 }
 

@@ -16,8 +16,8 @@ var sizes = []setting{
 	bound("min_insync_replicas", func(p *Protocol) *int { return &p.MinIsr }, 2, 1, MaxBrokers,
 		"Minimum ISR size at which the leader accepts acks=all writes."),
 	bound("broker_min_insync_replicas", func(p *Protocol) *int { return &p.BrokerMinIsr }, 0, 0, MaxBrokers,
-		"Gives the brokers their own value of min.insync.replicas, so that they can disagree with the controller "+
-			"(KAFKA-16540). If this constant is 0, the brokers use the controller's value."),
+		"Gives the brokers a different min.insync.replicas than the controller, as in KAFKA-16540. With the value 0, "+
+			"the brokers use the controller's value."),
 	bound("records", func(p *Protocol) *uint8 { return &p.records }, 1, 0, Capacity,
 		"Maximum number of records that producers send."),
 	bound("fetch_records", func(p *Protocol) *Offset { return &p.fetchRecords }, 1, 1, Capacity,
@@ -35,20 +35,21 @@ var options = []setting{
 			"acknowledgments. With `with-hw`, the leader commits and acknowledges a write in a single step. With "+
 			"`separate`, the leader commits a write in one step and acknowledges the write in a later step."),
 	choice("numbers", "kept", "kept | renumbered | sliding", func(p *Protocol, v int) { p.Numbers = Numbers(v) },
-		"Selects how the model handles partition epochs and offsets, which grow forever if ISR changes or writes "+
-			"never stop. Keeping these numbers small makes the state space finite, so that a liveness check can "+
-			"finish. With `kept`, the model keeps the exact values of epochs and offsets. With "+
-			"`renumbered`, the model maps partition epochs to small numbers and preserves their order. With `sliding`, the model "+
-			"renumbers partition epochs and also discards old records. The model discards a record once every replica's "+
-			"high watermark has passed it. Discarded records no longer count toward the `records` limit, so producers "+
-			"can keep writing."),
+		"Selects whether the model renumbers partition epochs and offsets to keep them small. Without renumbering, "+
+			"endless writes or ISR changes produce infinitely many states, and a liveness check cannot finish. With "+
+			"`kept`, the model keeps the exact values of epochs and offsets. With `renumbered`, the model maps partition "+
+			"epochs to small numbers and preserves their order. With `sliding`, the model renumbers partition epochs and "+
+			"also discards old records. The model discards a record once every replica's high watermark has passed it. "+
+			"Discarded records no longer count toward the `records` limit, so producers can keep writing."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
-		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same rack as the highest-numbered broker. If fetching from followers is enabled, the consumer prefers to read from the broker in its rack."),
+		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same "+
+			"rack as the last broker (b3 in a cluster of three). If fetching from followers is enabled, the consumer "+
+			"prefers to read from the broker in its rack."),
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
 		"Selects where the consumer resumes reading after an out-of-range error.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
-		"Tracks which brokers restarted after a power failure and have not caught up yet. The property "+
-			"`unclean-restart-excluded` needs this information.").needing("lossy_crashes or loading_crashes or disk_replacements"),
+		"Tracks which brokers restarted after a power failure and have not caught up yet. Turn this constant on to "+
+			"check the property `unclean-restart-excluded`.").needing("lossy_crashes or loading_crashes or disk_replacements"),
 	toggle("restart_before_fence", func(p *Protocol) *bool { return &p.RestartBeforeFence },
 		"A broker may restart before its session expires.").needing(restarts + " or out_of_range=halt"),
 	toggle("torn_writes", func(p *Protocol) *bool { return &p.TornWrites },
@@ -273,14 +274,15 @@ var budgets = []allowance{
 		unless(func(p *Protocol) bool { return p.electBudget.limit >= uint8(p.maxLeaderEpoch) }),
 	limited("unclean_elections", "unclean elections", func(p *Protocol) *budget { return &p.uncleanBudget },
 		func(u *Used) *uint8 { return &u.UncleanElections }, 0, 15,
-		"Maximum number of elections of a broker outside the ISR and ELR. A value above 0 enables unclean leader election.").
+		"Maximum number of unclean elections, in which the controller elects a broker that is in neither the ISR nor "+
+			"the ELR. A value above 0 enables unclean leader election.").
 		unless(func(p *Protocol) bool { return p.uncleanBudget.limit >= uint8(p.maxLeaderEpoch) }).needing("unclean_setting_ignored=off"),
 	limited("min_isr_changes", "changes of min.insync.replicas", func(p *Protocol) *budget { return &p.minIsrBudget },
 		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of times that an operator changes min.insync.replicas."),
 	limited("reassignments", "reassignments", func(p *Protocol) *budget { return &p.reassignBudget },
 		func(u *Used) *uint8 { return &u.Reassignments }, 0, MaxBrokers,
-		"Maximum number of partition reassignments. By default, a reassignment only removes one replica. With `reassignment=process`, a reassignment can also "+
-			"add replicas."),
+		"Maximum number of partition reassignments. By default, each reassignment removes one replica and adds none. "+
+			"With `reassignment=process`, a reassignment can also add replicas."),
 	limited("cancels", "canceled reassignments", func(p *Protocol) *budget { return &p.cancelBudget },
 		func(u *Used) *uint8 { return &u.Cancels }, 0, MaxBrokers,
 		"Maximum number of reassignments canceled while in progress.").needing(asProcess),
@@ -291,12 +293,13 @@ var budgets = []allowance{
 		inComparisons(fmt.Sprint(Unbounded), "2"), // without idle_stuck_stays, uncounted ones never end
 	limited("checkpoints", "high watermark checkpoints", func(p *Protocol) *budget { return &p.checkpointBudget },
 		func(u *Used) *uint8 { return &u.Checkpoints }, 0, 15,
-		"Maximum number of times that a broker saves its high watermark to disk. With a value above 0, a crashed broker restarts with its "+
-			"checkpointed high watermark."),
+		"Maximum number of times that a broker saves its high watermark to disk. If this limit is above 0, a crashed "+
+			"broker restarts with the high watermark that it last saved."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of times that a restarted broker rewrites its high watermark checkpoint file before it learns that "+
-			"it hosts the partition. With `checkpoint_drops_unhosted=on`, that rewrite loses the partition's saved high watermark.").
+		"Maximum number of early checkpoints. In an early checkpoint, a restarted broker rewrites its high watermark "+
+			"file before it receives the partition's metadata. If `checkpoint_drops_unhosted` is on, an early checkpoint "+
+			"erases the partition's saved high watermark.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of times that a broker flushes its log to disk. Flushed records survive a power failure.").
@@ -313,12 +316,12 @@ var budgets = []allowance{
 		"Maximum number of appends that fail after the record is written to the segment file."),
 	limited("lost_answers", "lost AlterPartition responses", func(p *Protocol) *budget { return &p.lostBudget },
 		func(u *Used) *uint8 { return &u.LostAnswers }, 0, 15,
-		"Maximum number of lost AlterPartition requests or responses. With `zk_retry_conflicts_with_own_write=on`, the limit also covers lost ZooKeeper responses to a leader's "+
-			"ISR writes.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
+		"Maximum number of lost AlterPartition requests or responses. If `zk_retry_conflicts_with_own_write` is on, "+
+			"ZooKeeper's response to an ISR write can also be lost, and counts toward this limit.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
 	limited("controller_failovers", "controller failovers", func(p *Protocol) *budget { return &p.failoverBudget },
 		func(u *Used) *uint8 { return &u.Failovers }, 0, 15,
-		"Maximum number of controller failovers that interrupt a leader election. The failover happens before the old controller "+
-			"writes the election result to ZooKeeper.").needing(needsZk),
+		"Maximum number of controller failovers that interrupt a leader election. In such a failover, the controller "+
+			"is replaced before it writes the election result to ZooKeeper.").needing(needsZk),
 	limited("log_swaps", "moves between log directories", func(p *Protocol) *budget { return &p.swapBudget },
 		func(u *Used) *uint8 { return &u.LogSwaps }, 0, 15, "Maximum number of times that a broker moves its replica to another of its log directories.").
 		needing("swap_keeps_epoch=off"),
@@ -335,8 +338,8 @@ var budgets = []allowance{
 		needing("track_acks=with-hw|separate"),
 	limited("fetcher_failures", "fetcher failures", func(p *Protocol) *budget { return &p.failureBudget },
 		func(u *Used) *uint8 { return &u.FetcherFailures }, 0, 15,
-		"Maximum number of errors in replica fetcher threads. An error can come from the modeled partition or from another "+
-			"partition that the same thread fetches."),
+		"Maximum number of errors in replica fetcher threads. The error can occur on any partition that the thread "+
+			"fetches, not only on the partition that mc models."),
 	limited("deletes", "deleted records", func(p *Protocol) *budget { return &p.deleteBudget },
 		func(u *Used) *uint8 { return &u.Deletes }, 0, 15, "Maximum number of DeleteRecords requests. A request can "+
 			"delete only records below the high watermark.").
@@ -346,7 +349,8 @@ var budgets = []allowance{
 		"Maximum number of times that retention deletes a broker's oldest records."),
 	limited("copies", "copies to remote storage", func(p *Protocol) *budget { return &p.copyBudget },
 		func(u *Used) *uint8 { return &u.Copies }, 0, maxCopies,
-		"Maximum number of segments copied to remote storage. With a value above 0, retention deletes local copies and remote copies of records in separate steps.").needing("remote_storage"),
+		"Maximum number of segments copied to remote storage. If this limit is above 0, local retention and remote "+
+			"retention run as separate steps.").needing("remote_storage"),
 	limited("controller_errors", "controller errors", func(p *Protocol) *budget { return &p.errorBudget },
 		func(u *Used) *uint8 { return &u.ControllerErrors }, 0, 15,
 		"Maximum number of AlterPartition requests that fail with a retriable error.").
@@ -357,8 +361,8 @@ var budgets = []allowance{
 			"depend on unclean.leader.election.enable."),
 	limited("disk_replacements", "disk replacements", func(p *Protocol) *budget { return &p.diskBudget },
 		func(u *Used) *uint8 { return &u.DiskReplacements }, 0, 15,
-		"Maximum number of times that a broker gets an empty disk. The broker loses all its records, including flushed ones. If a property does not apply after a power "+
-			"failure, it does not apply after a disk replacement either."),
+		"Maximum number of times that a broker gets an empty disk. The broker loses all its records, including flushed "+
+			"ones. Properties that mc stops checking after a power failure are also not checked after a disk replacement."),
 }
 
 // The budgets of the model: two bounds, then the rows of budgets.

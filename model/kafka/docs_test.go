@@ -2,7 +2,9 @@ package kafka_test
 
 import (
 	"flag"
+	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -30,7 +32,7 @@ func TestReferencePages(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, body := range map[string]string{
-		"constants": constantsPage(list), "releases": releasesPage(list),
+		"constants": constantsPage(list), "releases": releasesPage(t, list),
 		"actions": actionsPage(m), "properties": propertiesPage(m),
 	} {
 		path := "../../docs/reference/" + name + ".md"
@@ -73,9 +75,10 @@ func describeConstant(c model.Constant) string {
 
 func constantsPage(list []model.Constant) string {
 	out := "# Constants\n\nConstants configure the `kafka` model. Set one with `--set NAME=VALUE` or under `set:` in a " +
-		"spec.\nSome constants have an older name, shown in parentheses. mc accepts both names, but its JSON output uses " +
-		"the older one.\nRun `mc explain NAME` to see the bugs and specs that involve a constant.\n\nThe constant " +
-		"named `generation` chooses which version of Kafka to model. Its value is a [protocol version or Kafka release](releases.md).\n"
+		"spec.\nSome constants have an older name, shown in parentheses. You can use either name, but JSON output " +
+		"always shows the older name.\nRun `mc explain NAME` to see the bugs and specs that involve a constant.\n\nThe " +
+		"constant named `generation` chooses which version of Kafka to model. Its value is a [protocol version or " +
+		"Kafka release](releases.md).\n"
 	var bounds, protocol string
 	for _, c := range list[1:] {
 		name, values := code(c.Display()), strings.ReplaceAll(c.Range(), " |", ",")
@@ -91,15 +94,15 @@ func constantsPage(list []model.Constant) string {
 			bounds += row(name, values, c.Default, describeConstant(c))
 		}
 	}
-	return out + "\n## Sizes, fault bounds and clients\n\nA limit on events applies to each trace separately. For example, `process_crashes=1` allows at most one " +
-		"crash in a trace.\n\n" +
+	return out + "\n## Sizes, fault bounds and clients\n\nMany of these constants limit how often an event can happen in one " +
+		"trace. For example, `process_crashes=1` allows at most one crash in a trace.\n\n" +
 		header("Constant", "Values", "Default", "Description") + bounds +
 		"\n## Protocol behavior\n\nThe [defaults](releases.md#defaults) depend on the protocol version.\n" +
 		"For an on/off constant, the description gives the behavior when it is on.\n\n" +
 		header("Constant", "Values", "Description", "Reference") + protocol
 }
 
-func releasesPage(list []model.Constant) string {
+func releasesPage(t *testing.T, list []model.Constant) string {
 	names := map[string]string{}
 	for _, c := range list {
 		names[c.Name] = c.Display()
@@ -113,32 +116,28 @@ func releasesPage(list []model.Constant) string {
 		out += row(code(g.Name), g.Doc)
 		head = append(head, g.Name)
 	}
-	out += "\n## Releases\n\nTo model a Kafka release, mc starts from a protocol version or another release and changes some " +
-		"[constants](constants.md). The [release history](#release-history) gives the evidence for each change. A " +
+	out += "\n## Releases\n\nmc models each Kafka release by starting from a base version and changing some " +
+		"[constants](constants.md). The base version is a protocol version or another release. " +
+		"The [release history](#release-history) gives the evidence for each change. A " +
 		"name such as 3.4 means 3.4.0. If you select a release that is not listed, mc uses the closest earlier " +
 		"release in the table and prints which one it chose.\n\n" +
-		"Select a controller mode with `--set controller=MODE`. The column *Controller modes* lists each release's default mode first. The column *Changed constants* " +
-		"applies to that default mode. mc assumes that each release uses the newest `metadata.version` or `inter.broker.protocol.version` that it supports.\n\n" +
-		"Some releases have a race in ISR expansion or in consumer reads. To reproduce the race, the model splits " +
-		"the operation into two steps. When mc replays a [script](scripts.md) (a list of steps that you write), it " +
-		"normally runs the second step immediately after the first. To let other events happen in between, add the " +
-		"second step to the script yourself: `send-expand` for an ISR expansion, or `finish-read` for a read.\n\n" +
-		header("Release", "Controller modes", "Based on", "Changed constants")
+		"Select a controller mode with `--set controller=MODE`. The column *Controller modes* lists each release's default mode first. " +
+		"mc assumes that each release uses the newest `metadata.version` or `inter.broker.protocol.version` that it supports.\n\n" +
+		"Some releases have a race condition in ISR expansion or in consumer reads. For these releases, the model splits " +
+		"the affected operation into two steps. In a [script](scripts.md) (a list of steps that you write), mc " +
+		"normally runs both steps together. To reproduce the race, write the second step separately, after the events that should interrupt the operation. " +
+		"The second step is `send-expand` for an ISR expansion and `finish-read` for a read.\n\n" +
+		header("Release", "Controller modes", "Base version")
 	releases := slices.Clone(kafka.Releases)
 	for _, f := range kafka.Variants.Families {
 		releases = append(releases, f.Also...)
 	}
 	slices.SortFunc(releases, func(a, b model.Variant) int { return strings.Compare(a.Name, b.Name) })
 	for _, r := range releases {
-		var changed []string
-		for _, c := range kafka.Columns {
-			if v, ok := r.Set[c.Name]; ok {
-				changed = append(changed, code(names[c.Name]+"="+v))
-			}
-		}
-		out += row(r.Name, strings.Join(kafka.Controllers(r.Name), ", "), r.Of, strings.Join(changed, ", "))
+		out += row(r.Name, strings.Join(kafka.Controllers(r.Name), ", "), r.Of)
 	}
-	out += historySection(names)
+	out += differencesSection(t, releases, names)
+	out += historySection(t)
 	out += "\n## Defaults\n\nThis table gives the default value of each constant in each protocol version. The entry n/a means that " +
 		"the constant does not apply to that version.\n\n" + header(head...)
 	for _, c := range kafka.Columns {
@@ -147,19 +146,93 @@ func releasesPage(list []model.Constant) string {
 	return out
 }
 
-func historySection(names map[string]string) string {
+// behavior describes a setting in a sentence. Every setting that a release uses must have one.
+func behavior(t *testing.T, name, value string) string {
+	t.Helper()
+	clause := wording.Behaviors.Setting("kafka", name, value)
+	if clause == "" {
+		t.Errorf("phrases.go does not describe %s=%s", name, value)
+		return ""
+	}
+	return strings.ToUpper(clause[:1]) + clause[1:] + " (" + code(wording.Constant("kafka", name)+"="+value) + ")."
+}
+
+// differencesSection lists how each release differs from its base version. Consecutive
+// releases with the same differences share an entry.
+func differencesSection(t *testing.T, releases []model.Variant, names map[string]string) string {
+	out := "\n## Differences from the base version\n\nEach list describes a release in its default controller mode. " +
+		"A release that has no list behaves exactly like its base version in the model.\n"
+	for i := 0; i < len(releases); {
+		r, group := releases[i], []string{}
+		for ; i < len(releases) && releases[i].Of == r.Of && maps.Equal(releases[i].Set, r.Set); i++ {
+			group = append(group, releases[i].Name)
+		}
+		if len(r.Set) == 0 {
+			continue
+		}
+		base := "Kafka " + r.Of
+		if _, family, _ := kafka.Variants.Find(r.Of); family.Label == "" {
+			base = "protocol version " + code(r.Of)
+		}
+		out += "\n### Kafka " + strings.Join(group, ", ") + "\n\nDifferences from " + base + ":\n\n"
+		var absent []string
+		for _, c := range kafka.Columns {
+			if value, ok := r.Set[c.Name]; value == model.NotThere {
+				absent = append(absent, code(names[c.Name]))
+			} else if ok {
+				out += "- " + behavior(t, c.Name, value) + "\n"
+			}
+		}
+		if absent != nil {
+			out += "\nThese constants do not apply to this release: " + strings.Join(absent, ", ") + ".\n"
+		}
+	}
+	return out
+}
+
+var (
+	commitInRelease = regexp.MustCompile(`([0-9a-f]{10}) \(([\d.]+)\)`)
+	codeName        = regexp.MustCompile(`\b[A-Z][A-Za-z.]+`)
+)
+
+// evidence rewrites the Source of a row of History as sentences.
+func evidence(source string) string {
+	var sentences []string
+	for part := range strings.SplitSeq(source, "; ") {
+		switch {
+		case commitInRelease.MatchString(part):
+			part = commitInRelease.ReplaceAllString(part, "`$1` in Kafka $2")
+			if strings.HasPrefix(part, "commit") {
+				part = "removed by " + part
+			}
+			part = "the behavior was " + part
+			if i := strings.LastIndex(part, ", "); i >= 0 {
+				part = part[:i] + " and " + part[i+2:]
+			}
+		case strings.HasPrefix(part, "pull request"):
+		case strings.HasPrefix(part, "the "):
+			part = "this row is based on " + part
+		default:
+			part = "this row is based on Kafka's " + codeName.ReplaceAllString(part, "`$0`")
+		}
+		sentences = append(sentences, strings.ToUpper(part[:1])+part[1:]+".")
+	}
+	return strings.Join(sentences, " ")
+}
+
+func historySection(t *testing.T) string {
 	or := func(text, fallback string) string {
 		if text == "" {
 			return fallback
 		}
 		return text
 	}
-	out := "\n## Release history\n\nEach row gives the constant value that models a bug or an older design, and the Kafka releases that " +
-		"behave that way. The column *Changed in* names the release that removed the behavior. If the fix was " +
-		"backported, that column names the first fixed release of each branch. All newer branches have the fix " +
-		"too. If two rows give a constant different values for the same release, mc uses the upper row.\n\nThe " +
-		"column *Source* cites the Kafka commits or code that the row is based on. The version in parentheses " +
-		"after a commit hash is the first release that contains the commit. For releases up to 3.8, the rows were " +
+	out := "\n## Release history\n\nEach row describes a bug or an older design, and names the Kafka releases that " +
+		"have it. The column *Changed in* names the release that removed the behavior. If the fix was " +
+		"backported, that column names the first fixed release of each branch. Branches that were created after the fix have it " +
+		"too. If two rows apply to the same constant and release, the row that comes first wins.\n\nThe " +
+		"column *Source* cites the Kafka commits or code that the row is based on. Each commit is listed with " +
+		"the first release that contains it. For releases up to 3.8, the rows were " +
 		"checked against the git tags of apache/kafka. For 3.7.2 and for 3.9.0 through 4.3.1, they were checked " +
 		"against the published source jars. The rows were not checked against the source code of 4.4.0.\n\n" +
 		header("Behavior", "Reference", "Controller", "Introduced in", "Changed in", "Source", "Notes")
@@ -177,7 +250,7 @@ func historySection(names map[string]string) string {
 		if b.Unverified != "" {
 			notes += " **Unverified:** " + b.Unverified
 		}
-		out += row(code(names[b.Constant]+"="+b.Value), b.Ref, or(b.Controller, "any"), since, until, b.Source, strings.TrimSpace(notes))
+		out += row(behavior(t, b.Constant, b.Value), b.Ref, or(b.Controller, "any"), since, until, evidence(b.Source), strings.TrimSpace(notes))
 	}
 	return out
 }
@@ -197,17 +270,17 @@ func actionsPage(m *model.Model[kafka.State]) string {
 		}
 	}
 	head := header("Action", "Arguments", "Description", "Reference")
-	return "# Actions\n\nEach step in a trace of the `kafka` model is one of these actions. In mc's Go API, the type that represents an action is named `Rule`.\n\n" +
-		"## Default actions\n\n" + head + standard +
+	return "# Actions\n\nEach step in a trace of the `kafka` model is one of these actions. (If you write models in Go, " +
+		"the type for an action is `Rule`.)\n\n## Default actions\n\n" + head + standard +
 		"\n## Other actions\n\nThe following actions are disabled by default. To enable them, select another protocol version or change the [constants](constants.md).\n\n" + head + optional
 }
 
 func propertiesPage(m *model.Model[kafka.State]) string {
-	out := "# Properties\n\nThe `kafka` model defines these properties. The [glossary](glossary.md) explains each kind " +
-		"of property, such as invariant and liveness.\n" +
-		"The *current leader* is the broker that the controller elected most recently. A broker counts as the " +
-		"current leader only after it learns of its election. A *deposed leader* has been replaced but still acts " +
-		"as leader. LEO means log end offset, and ELR means eligible leader replicas (KIP-966).\n"
+	out := "# Properties\n\nThe `kafka` model defines these properties. The [glossary](glossary.md) explains each kind of " +
+		"property, such as invariant and liveness.\nThe *current leader* is the broker that the controller elected " +
+		"most recently. A broker counts as the current leader only after it learns of its election. A broker that has " +
+		"been replaced as leader can keep acting as leader until it learns of the change. ELR means eligible leader " +
+		"replicas (KIP-966).\n"
 	var families []string
 	rows := map[string]string{}
 	for _, p := range m.Properties {

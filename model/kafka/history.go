@@ -112,7 +112,7 @@ var History = []Behavior{
 	{Constant: "lag_clock_of_isr_only", Value: "off", Otherwise: "on",
 		Until:  []string{"3.3.0"},
 		Source: "commit a5f7c82a86 (3.3.0); Replica.resetReplicaState",
-		Note:   "The commit message does not refer to a Jira ticket."},
+		Note:   "The commit that changed this behavior cites no Jira ticket."},
 	{Constant: "isr_update", Value: "zk-cas", Otherwise: "alter-partition", Ref: "KIP-497",
 		Until:  []string{"2.7.0"},
 		Source: "commit 57de67db22 (2.7.0)"},
@@ -152,9 +152,8 @@ var History = []Behavior{
 	{Constant: "hw_ignores_ineligible", Value: "off", Otherwise: "on", Ref: "KAFKA-15021",
 		Until:  []string{"3.6.0"},
 		Source: "commit 8ad0ed3e61 (3.6.0)",
-		Note: "Before advancing its high watermark, a leader waits for caught-up followers outside the ISR. Since the fix, a real ZooKeeper-mode leader stops waiting for such a follower only if the follower is " +
-			"offline. The model differs slightly: its leader also stops waiting if the follower is in controlled " +
-			"shutdown."},
+		Note: "In ZooKeeper mode, Kafka's fix stops the leader from waiting for offline followers only. In the model, the " +
+			"leader also stops waiting for followers in controlled shutdown."},
 	{Constant: "strict_min_isr_hw", Value: "off", Otherwise: "on", Ref: "KAFKA-15583",
 		Until:  []string{"3.7.0"},
 		Source: "commit edc7e10a74 (3.7.0)"},
@@ -191,8 +190,9 @@ var History = []Behavior{
 	{Constant: "shrink_bumps_leader_epoch", Value: "on", Otherwise: "off", Ref: "KAFKA-15021",
 		Since: "3.0.0", Until: []string{"3.6.0"}, Controller: KRaft,
 		Source: "commit 8ad0ed3e61 (3.6.0); PartitionChangeBuilder in 3.0.0 to 4.3.1",
-		Note: "In ZooKeeper mode, the leader epoch increases when the controller shrinks the ISR, but not when the leader does. KRaft mode in Kafka 2.8 behaves the same way. The model simplifies both cases: an ISR shrink never raises " +
-			"the leader epoch."},
+		Note: "In ZooKeeper mode, the leader epoch increases when the controller shrinks the ISR, but not when the leader " +
+			"does. KRaft mode in Kafka 2.8 behaves the same way. For ZooKeeper mode and for Kafka 2.8, the model " +
+			"simplifies this behavior: an ISR shrink never raises the leader epoch."},
 	{Constant: "migration_shrink_keeps_leader_epoch", Value: "on", Otherwise: "off", Ref: "KAFKA-15109",
 		Unreleased: true,
 		Source:     "commit d0457f7360 (3.6.0); introduced by commit 8ad0ed3e61 (3.6.0)"},
@@ -257,8 +257,8 @@ var History = []Behavior{
 	{Constant: "cache_repaired_on_load", Value: "off", Otherwise: "on", Ref: "KAFKA-16541",
 		Unreleased: true,
 		Source:     "Log and LogLoader in 0.11.0.0 to 4.3.1",
-		Note: "KAFKA-16541 itself reports a corrupt leader epoch checkpoint file in Kafka 3.7 (see commits d71d0639d9 " +
-			"and 7c30eed66c). The model covers only leftover entries in that file, not corruption."},
+		Note: "The ticket KAFKA-16541 reports a corrupt leader epoch checkpoint file in Kafka 3.7 (see commits d71d0639d9 " +
+			"and 7c30eed66c). mc models only obsolete entries in that file, not a corrupt file."},
 	{Constant: "checkpoint_drops_unhosted", Value: "on", Otherwise: "off", Ref: "KAFKA-6604",
 		Controller: ZooKeeper,
 		Source:     "ReplicaManager.checkpointHighWatermarks in 0.10.2.0, 2.8.0 and 3.9.1; pull request 4634 was closed",
@@ -289,9 +289,10 @@ var History = []Behavior{
 		Since: "3.7.0", Until: []string{"3.7.1", "3.8.0"}, Controller: KRaft,
 		Source: "commits 2a4ee61003 (3.7.1), e798bed198 (3.8.0); introduced by commit d631dca6e7 (3.7.0)"},
 	{Constant: "swap_keeps_epoch", Value: "off", Otherwise: "on", Ref: "KAFKA-15608, KAFKA-20961",
-		Since:      "2.0.1",
-		Source:     "Partition.maybeReplaceCurrentWithFutureReplica in 4.3.1; pull requests 14553 and 23205 are not merged",
-		Unverified: "mc assumes that the bug began with the fix for KAFKA-7415. Since that fix, the epoch cache can list epochs that have no records."},
+		Since:  "2.0.1",
+		Source: "Partition.maybeReplaceCurrentWithFutureReplica in 4.3.1; pull requests 14553 and 23205 are not merged",
+		Unverified: "mc assumes that the bug began with the fix for KAFKA-7415. The fix for KAFKA-7415 lets the epoch cache list " +
+			"epochs that have no records."},
 
 	// The log start offset and tiered storage.
 	{Constant: "log_start_replicated", Value: "off", Otherwise: "on", Ref: "KIP-107",

@@ -110,12 +110,12 @@ func (p *Protocol) replicationRules() []draft {
 	return []draft{
 		r("Produce", "", "A broker that acts as leader appends a record from a producer.",
 			p.produce, p.tellProduce, leader, acksParam).needs(p.records > 0),
-		r("EndMoves", "KAFKA-2477", "A leader completes an append by advancing its log end offset.",
+		r("EndMoves", "KAFKA-2477", "A leader advances its log end offset past a record that it wrote in an earlier step.",
 			p.endMoves, p.tellEndMoves, leader).needs(p.records > 0 && p.ReadsBeyondEnd),
 		r("Fetch", "", "A follower sends a Fetch request, and the leader records the follower's fetch offset.",
 			p.fetch, p.tellFetch, follower),
-		r("FetchEarly", "KAFKA-7104", "A follower sends a Fetch request. The response carries the high watermark from before the fetch, even if this fetch lets the leader advance "+
-			"its high watermark.",
+		r("FetchEarly", "KAFKA-7104", "A follower sends a Fetch request. The leader builds the response before it updates its high watermark, so the "+
+			"follower receives the old high watermark.",
 			p.fetchEarly, p.tellFetch, follower).needs(p.ReplyHW == ReplyEither),
 		r("FetchWaits", "", "The leader responds to a fetch that was waiting for new records.",
 			p.fetchWaits, p.tellFetchWaits, follower).needs(p.FetchWaits),
@@ -123,13 +123,13 @@ func (p *Protocol) replicationRules() []draft {
 			p.respond, p.tellRespond, follower),
 		r("Lookup", "KIP-101", "A follower sends OffsetsForLeaderEpoch for its last epoch and truncates its log to match the leader.",
 			p.lookup, p.tellLookup, follower).needs(p.Truncation == EpochOffset || p.Truncation == EpochPair),
-		r("PartitionFails", "KIP-461", "A follower's fetcher thread hits an error on the modeled partition.",
+		r("PartitionFails", "KIP-461", "A follower's fetcher thread hits an error on the partition that mc models.",
 			p.partitionFails, p.tellFailure, follower).fault().needs(p.failureBudget.some()),
 		r("OtherFails", "KAFKA-8346", "A follower's fetcher thread dies from an error on another partition.",
 			p.otherFails, p.tellFailure, follower).fault().needs(p.failureBudget.some() && p.ThreadDiesWithPartition),
 		r("OtherLeaves", "KAFKA-5758", "A reassignment moves an unrelated partition off a follower. The follower's Fetch requests include that "+
-			"partition until the follower learns of the reassignment. The leader fails each such request entirely, so "+
-			"the modeled partition stops replicating too.",
+			"partition until the follower learns of the reassignment. The leader rejects those requests for all "+
+			"partitions, so the follower also stops replicating the partition that mc models.",
 			p.otherLeaves, p.tellOther("another partition is moved off %s", "%s does not know that it no longer hosts "+
 				"another partition. Its Fetch requests to %s still include that partition and fail."), follower).fault().needs(p.starves()),
 		r("OtherStopped", "KAFKA-5758", "A follower learns that an unrelated partition was reassigned to another broker, and stops fetching that partition.",
@@ -138,11 +138,11 @@ func (p *Protocol) replicationRules() []draft {
 		r("AskLatest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log end offset. If the follower's log is "+
 			"longer than the leader's, the follower truncates to that offset.",
 			p.askLatest, p.tellAskLatest, follower).needs(p.asksRange),
-		r("AskEarliest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log start offset. If the "+
-			"follower's whole log is below that offset, the follower deletes its log and resumes fetching there.",
+		r("AskEarliest", "", "After OFFSET_OUT_OF_RANGE, a follower requests the leader's log start offset. If the follower's whole log is "+
+			"below that offset, the follower deletes its log and resumes fetching at that offset.",
 			p.askEarliest, p.tellAskEarliest, follower).needs(p.asksRange),
-		r("AskEarliestLocal", "KIP-405", "A follower asks for the leader's first local offset, because the records that it needs have moved to remote storage. The "+
-			"follower deletes its log and fetches from the leader's first local offset.",
+		r("AskEarliestLocal", "KIP-405", "A follower needs records that have moved to remote storage. The follower deletes its log and resumes fetching "+
+			"at the first offset that is still on the leader's disk.",
 			p.askEarliestLocal, p.tellAskEarliestLocal, follower).needs(p.Tiered),
 		r("DeleteRecords", "KIP-107", "A client deletes the beginning of a leader's log, up to the high watermark.",
 			p.deleteRecords, p.tellStart, leader, number("to", 1, int(p.records))).needs(p.deleteBudget.some() && p.LogStartReplicated),
@@ -156,8 +156,7 @@ func (p *Protocol) replicationRules() []draft {
 			p.retainRemote, p.tellRetainRemote, leader, number("to", 1, int(p.records))).needs(p.Tiered && p.retentionBudget.some()),
 		r("Learn", "", "A broker applies the latest metadata from the controller.",
 			p.learn, p.tellLearn, p.broker("broker")),
-		r("LearnOlder", "", "A broker that is several metadata updates behind applies an intermediate update instead of the latest "+
-			"one.",
+		r("LearnOlder", "", "A broker that is several metadata updates behind applies some of those updates, but not yet the latest one.",
 			p.learnOlder, p.tellLearn, p.broker("broker"), number("version", 0, maxVersions-1)).needs(p.AnyNewer),
 	}
 }
@@ -168,14 +167,15 @@ func (p *Protocol) isrRules() []draft {
 	return []draft{
 		r("Shrink", "", "A leader removes lagging followers from the ISR by writing to ZooKeeper.",
 			p.shrink, p.tellShrink, leader, lagging).counterpart("ProposeShrink").needs(byLeader).of(lags),
-		r("ShrinkUnheard", "KAFKA-1382", "ZooKeeper applies a leader's ISR shrink, but the response is lost and the leader's "+
-			"retry is rejected.",
+		r("ShrinkUnheard", "KAFKA-1382", "A leader writes a smaller ISR to ZooKeeper, but the response is lost. The leader retries the write, and "+
+			"ZooKeeper rejects the retry.",
 			p.shrinkUnheard, p.tellShrinkUnheard, leader, lagging).fault().needs(byLeader && p.CasRetrySeesOwnWrite && p.lostBudget.some()).of(lags),
 		r("ProposeShrink", "KIP-497", "A leader sends AlterPartition to remove lagging followers from the ISR.",
 			p.proposeShrink, p.tellShrink, leader, lagging).counterpart("Shrink").needs(byController).of(lags),
-		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR exceeds the lag timeout. From then on, the leader advances the high watermark without waiting for that follower.",
+		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR lags for longer than replica.lag.time.max.ms. The leader no longer waits for that "+
+			"follower to replicate a record before committing it.",
 			p.lagQuietly, p.tellLagTimeout, leader, follower).fault().needs(p.HWWaitsForCaughtUp).of(lags),
-		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition to add a follower to the ISR, after checking in an earlier step that the "+
+		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition to add a follower to the ISR. The leader checked in an earlier step that the "+
 			"follower may join.",
 			p.sendExpand, p.tellSendExpand, leader).needs(byController && p.SplitExpand),
 		r("AlterPartition", "KIP-497", "The controller accepts or rejects an AlterPartition request.",

@@ -19,8 +19,8 @@ const (
 const noVersion = "none"
 
 var versionConstant = model.Constant{Name: versionKey, Choices: versionChoices(),
-	Doc: "The exact Kafka release. mc sets this constant automatically when you select a release. Earlier versions of mc " +
-		"modeled some Kafka releases incorrectly. To reproduce their results, use the special value `" + uncorrected + "`."}
+	Doc: "The exact Kafka release. mc sets this constant automatically when you select a release. To reproduce results " +
+		"from older mc builds, which modeled some Kafka releases incorrectly, set this constant to `" + uncorrected + "`."}
 
 var controllerConstant = model.Constant{Name: controllerKey, Choices: []string{ZooKeeper, KRaft},
 	Spelled: map[string]string{"zk": ZooKeeper, "ZK": ZooKeeper, "ZooKeeper": ZooKeeper, "Zookeeper": ZooKeeper,

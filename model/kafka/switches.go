@@ -49,24 +49,26 @@ var Columns = []Column{
 		"high-watermark | epoch-offset | epoch-pair | on-fetch",
 		"high-watermark epoch-offset epoch-pair epoch-pair on-fetch on-fetch on-fetch",
 		"KIP-101, KIP-279, KIP-595",
-		"Selects how a follower decides where to truncate its log. With `high-watermark`, the follower truncates to its "+
-			"own high watermark. With `epoch-offset`, the follower truncates to the end offset in the "+
+		"Selects how a follower decides where to truncate its log. With `high-watermark`, the follower truncates to "+
+			"its own high watermark. With `epoch-offset`, the follower truncates to the end offset in the "+
 			"OffsetsForLeaderEpoch response. With `epoch-pair`, the follower uses OffsetsForLeaderEpoch to find the last "+
-			"epoch that both logs share. That epoch may end at different offsets in the two logs, and the follower truncates to the lower offset. With `on-fetch`, the Fetch response tells "+
-			"the follower where the logs diverge."),
+			"epoch that its log shares with the leader's log. If the shared epoch ends at different offsets in the two "+
+			"logs, the follower truncates to the lower offset. With `on-fetch`, the Fetch response tells the follower "+
+			"where the logs diverge."),
 	flag("fence_fetch", func(p *Protocol) *bool { return &p.FenceFetch },
 		"--  off off on  on  on  on", "KIP-320",
 		"The leader rejects Fetch requests whose leader epoch differs from its own.").when(needsEpochs),
 	flag("fence_lookup", func(p *Protocol) *bool { return &p.FenceLookup },
 		"--  off off on  --  --  --", "KIP-320, KAFKA-7786",
-		"The leader rejects OffsetsForLeaderEpoch requests whose current leader epoch differs from its own.").when(needsLookup),
+		"The leader rejects OffsetsForLeaderEpoch requests unless both brokers are in the same epoch.").when(needsLookup),
 	flag("register_epoch_on_election", func(p *Protocol) *bool { return &p.RegisterEpochOnElection },
 		"--  off off on  on  on  on", "KAFKA-7415",
 		"A new leader adds its epoch to the epoch cache as soon as it is elected. The new entry replaces any conflicting "+
 			"entries in the epoch cache.").when(needsEpochs),
 	flag("truncate_every_epoch_bump", func(p *Protocol) *bool { return &p.TruncateEveryEpochBump },
 		"--  off off on  on  on  on", "KAFKA-7164",
-		"A follower checks for truncation in every new leader epoch, even if the same broker is still leader.").when(needsEpochs),
+		"A follower checks whether it must truncate its log in every new leader epoch, even if the same broker is "+
+			"still leader.").when(needsEpochs),
 	flag("expand_needs_leso", func(p *Protocol) *bool { return &p.ExpandNeedsLeso },
 		"off off off on  on  on  on", "KAFKA-7128",
 		"A follower may join the ISR only after it reaches both the high watermark and the offset at which the "+
@@ -76,7 +78,8 @@ var Columns = []Column{
 		"A follower that has the leader's whole log stays in the ISR even if it stops fetching."),
 	flag("cache_trunc_on_noop", func(p *Protocol) *bool { return &p.CacheTruncOnNoop },
 		"off off off off on  on  on", "KAFKA-10706",
-		"A follower that is told to truncate always trims its leader epoch cache, even if it has no records to delete.").needing(needsEpochs),
+		"A follower removes obsolete entries from its leader epoch cache during truncation, even if the truncation "+
+			"deletes no records.").needing(needsEpochs),
 	axis("isr_update", func(p *Protocol) *IsrUpdate { return &p.IsrUpdate },
 		"zk-cas | alter-partition", "zk-cas zk-cas zk-cas zk-cas alter-partition alter-partition alter-partition",
 		"KIP-497",
@@ -99,11 +102,12 @@ var Columns = []Column{
 		"Brokers that are fenced or shutting down may not join the ISR.").when(needsAlter),
 	flag("eligible_broker_epoch", func(p *Protocol) *bool { return &p.EligibleBrokerEpoch },
 		"--  --  --  --  off on  on", "KIP-903, KAFKA-15221",
-		"A follower may join the ISR only if it fetched with its current broker epoch.").when(needsAlter).
+		"A follower may join the ISR only if its latest Fetch request carried its current broker epoch.").when(needsAlter).
 		needing(restarts + " or hw_ignores_ineligible"),
 	flag("hw_ignores_ineligible", func(p *Protocol) *bool { return &p.HWIgnoresIneligible },
 		"--  --  --  --  off on  on", "KAFKA-15021",
-		"A follower that is barred from joining the ISR, such as a fenced broker, does not hold back the high watermark.").when(needsAlter),
+		"The leader commits records without waiting for followers that are not allowed to join the ISR, such as fenced "+
+			"brokers.").when(needsAlter),
 	flag("shrink_bumps_leader_epoch", func(p *Protocol) *bool { return &p.ShrinkBumpsLeaderEpoch },
 		"off off off off on  off off", "KAFKA-15021",
 		"Every ISR shrink raises the leader epoch."),
@@ -127,14 +131,15 @@ var Columns = []Column{
 	axis("recovery", func(p *Protocol) *Recovery { return &p.Recovery },
 		"none | last-leader | balanced | aggressive", "none none none none none none last-leader",
 		"KIP-966",
-		"Selects how the controller chooses a leader when the ISR and ELR are both empty. With `last-leader`, the controller elects the partition's most recent leader. With `balanced`, the "+
-			"controller waits for all former ELR members to return and elects the one with the most recent log. With "+
-			"`aggressive`, the controller makes that choice among the former ELR members that are already active. The "+
+		"Selects how the controller chooses a leader when the ISR and ELR are both empty. With `last-leader`, the "+
+			"controller elects the partition's most recent leader. With `balanced`, the controller waits for all former "+
+			"ELR members to return, and elects the one whose log is most up to date. With `aggressive`, the controller "+
+			"elects the most up-to-date former ELR member that is already back, without waiting for the others. The "+
 			"`balanced` and `aggressive` strategies come from the KIP-966 proposal, not from a Kafka release."),
 	flag("last_known_leader_must_be_alive", func(p *Protocol) *bool { return &p.LastKnownLeaderMustBeAlive },
 		"--  --  --  --  --  --  on", "KAFKA-19522",
-		"The controller falls back to electing the partition's most recent leader only if that broker is active "+
-			"(not fenced or shutting down).").when("recovery=last-leader").needing(restarts),
+		"The controller does not re-elect the partition's last known leader while that broker is fenced or shutting "+
+			"down.").when("recovery=last-leader").needing(restarts),
 	flag("shrink_eagerly", func(p *Protocol) *bool { return &p.ShrinkEagerly },
 		"--  --  --  --  off off off", "",
 		"Injects a bug: the leader applies an ISR shrink before the controller confirms it.").when(needsAlter),
@@ -147,11 +152,11 @@ var Columns = []Column{
 		"The OffsetsForLeaderEpoch response arrives in a separate step, so other events can happen first.").when(needsLookup).ofScenario(),
 	flag("caught_up_by_previous_fetch", func(p *Protocol) *bool { return &p.CaughtUpByPreviousFetch },
 		"on", "KAFKA-4485",
-		"The leader remembers its log end offset at each fetch. A follower counts as caught up if its next fetch reaches that offset."),
+		"A follower counts as caught up if it has every record that the leader had at the time of the follower's "+
+			"previous fetch."),
 	flag("hw_waits_for_caught_up", func(p *Protocol) *bool { return &p.HWWaitsForCaughtUp },
 		"on", "KAFKA-4485",
-		"The high watermark waits not only for ISR members, but also for followers outside the ISR that were "+
-			"recently caught up."),
+		"The leader commits a record only after recently caught-up followers have it, even if they are outside the ISR."),
 	flag("lag_clock_of_isr_only", func(p *Protocol) *bool { return &p.LagClockOfIsrOnly },
 		"off off off off off on on", "",
 		"A re-elected leader resets the replica lag timers of ISR members only. When off, the leader resets every "+
@@ -163,7 +168,7 @@ var Columns = []Column{
 			"drops epoch 0 from the cache.").when(needsEpochs).needing("lossy_crashes"),
 	flag("last_fetched_epoch_kept", func(p *Protocol) *bool { return &p.LastFetchedEpochKept },
 		"--  --  --  --  on  on  on", "KAFKA-15510",
-		"A follower keeps including its last fetched epoch in Fetch requests, even after a response with no records.").when(needsOnFetch),
+		"A follower sends the epoch of its last record in every Fetch request, even after an empty response.").when(needsOnFetch),
 	flag("controller_checks_leader_in_isr", func(p *Protocol) *bool { return &p.ControllerChecksLeaderInIsr },
 		"--  --  --  --  on  on  on", "KAFKA-15353",
 		"The controller rejects an ISR that does not include the leader.").when(needsAlter).needing("retry_empties_isr"),
@@ -176,12 +181,13 @@ var Columns = []Column{
 		needing(needsEpochs, restarts+" or out_of_range=halt"),
 	flag("cache_without_batch_epochs", func(p *Protocol) *bool { return &p.CacheWithoutBatchEpochs },
 		"--  off off off off off off", "KAFKA-7897",
-		"Records carry no leader epoch, so only elections add entries to the epoch cache.").when(needsEpochs),
+		"Records carry no leader epoch, as in message formats before 0.11. A broker then adds an entry to its leader "+
+			"epoch cache only when it is elected.").when(needsEpochs),
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
-		"A broker writes only the partitions that it currently hosts to its high watermark checkpoint file. A "+
-			"restarted broker does not host a partition until it receives the partition's metadata. If the broker "+
-			"rewrites the file before then, the partition's saved high watermark is lost.").needing("early_checkpoints"),
+		"A broker's high watermark checkpoint omits any partition for which the broker has not received metadata. If a "+
+			"restarted broker writes a checkpoint before the metadata arrives, the partition's saved high watermark is "+
+			"lost.").needing("early_checkpoints"),
 	flag("marker_removed_after_loading", func(p *Protocol) *bool { return &p.MarkerRemovedAfterLoading },
 		"on  on  on  on  off off off", "KAFKA-10471",
 		"A broker deletes the clean-shutdown file after loading its logs. When off, the broker deletes the "+
@@ -189,8 +195,8 @@ var Columns = []Column{
 		needing("loading_crashes or dir_failures"),
 	flag("recovery_point_at_end_after_recovery", func(p *Protocol) *bool { return &p.RecoveryPointAtEnd },
 		"on  on  on  on  off off off", "KAFKA-10101",
-		"A broker moves its recovery point to the log end offset after log recovery, without flushing the log. The "+
-			"broker then wrongly assumes that all its records are on disk.").
+		"A broker marks its whole log as flushed after log recovery, without actually flushing it. The broker then "+
+			"wrongly assumes that all its records are on disk.").
 		needing("torn_writes"),
 	flag("load_error_stops_cleanly", func(p *Protocol) *bool { return &p.LoadErrorStopsCleanly },
 		"off off on  on  on  off off", "KAFKA-13773",
@@ -211,18 +217,19 @@ var Columns = []Column{
 		"off", "", "Brokers flush every append to disk.").ofScenario().needing("lossy_crashes"),
 	flag("idempotence", func(p *Protocol) *bool { return &p.Idempotence },
 		"--  off off off off off off", "KIP-98",
-		"Models one idempotent producer. The leader appends that producer's records only in sequence-number order, and recognizes a retry of any "+
-			"of the last five records.").when(needsEpochs).ofScenario().
+		"Models one idempotent producer. The leader appends that producer's records only in sequence-number order. If "+
+			"the producer resends one of its last five records, the leader does not append it again.").when(needsEpochs).ofScenario().
 		needing("retries"),
 	flag("wait_checked_on_demotion", func(p *Protocol) *bool { return &p.WaitCheckedOnDemotion },
 		"on", "KAFKA-1148, KAFKA-2960",
-		"A leader that becomes a follower fails waiting Produce requests with NOT_LEADER_OR_FOLLOWER. When off (before "+
-			"Kafka 0.10), the Produce requests keep waiting, and can succeed if the broker becomes leader again.").
+		"A leader that becomes a follower answers its pending Produce requests with NOT_LEADER_OR_FOLLOWER. When off, "+
+			"the requests stay pending and can succeed if the broker becomes leader again. Kafka kept such requests "+
+			"pending before 0.10.").
 		needing("track_acks=with-hw|separate"),
 	flag("offset_not_available", func(p *Protocol) *bool { return &p.OffsetNotAvailable },
 		"off off off off on  on  on", "KIP-207",
-		"A new leader rejects client requests for the latest offset until its high watermark reaches the offset at "+
-			"which its epoch starts.").needing("reads"),
+		"A new leader rejects client requests for the latest offset until its high watermark reaches the first offset "+
+			"of its own epoch.").needing("reads"),
 	flag("read_above_hw_is_error", func(p *Protocol) *bool { return &p.ReadAboveHWIsError },
 		"off", "KAFKA-725",
 		"A consumer fetch above the high watermark fails as out of range. When off, a fetch between the high watermark "+
@@ -230,18 +237,19 @@ var Columns = []Column{
 	flag("consumer_read_atomic", func(p *Protocol) *bool { return &p.ConsumerReadAtomic },
 		"on", "KAFKA-9807, KAFKA-9835",
 		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the high "+
-			"watermark in one step and the records in a later step. The consumer can then receive uncommitted records "+
-			"that were appended between the two steps. This race occurs only if the whole log is committed when the fetch starts, because only then does the "+
-			"broker read to the end of the segment file.").needing("reads"),
+			"watermark in one step and the records in a later step. The consumer can then receive uncommitted records that "+
+			"were appended between the two steps. This race occurs only if the whole log is committed when the fetch "+
+			"starts. In that case, the broker reads to the end of the segment file instead of stopping at the high "+
+			"watermark.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
-		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the follower discards the response only if a different broker is now leader or the follower's "+
-			"fetch offset has changed.").when(needsLookup).needing("split_lookup").
+		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the "+
+			"follower accepts the stale response as long as its leader and its fetch offset are unchanged.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
-		"A follower discards a fetch response from another leader epoch. When off, the follower discards the response only if a different broker is now leader or the follower's "+
-			"fetch offset has changed.").splitFrom("drop_stale_responses"),
+		"A follower discards a fetch response from another leader epoch. When off, the follower accepts the stale "+
+			"response as long as its leader and its fetch offset are unchanged.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
 		"A replica fetcher thread can still truncate the log after its broker becomes the partition's leader.").when(needsOnFetch),
@@ -257,8 +265,8 @@ var Columns = []Column{
 			"the next leader epoch.").needing("fetcher_failures"),
 	flag("truncation_of_removed_kills_thread", func(p *Protocol) *bool { return &p.TruncationOfRemovedKillsThread },
 		"--  off off off off off off", "KAFKA-8012",
-		"A fetcher thread dies if it tries to truncate a partition that is no longer assigned to it. The thread dies "+
-			"only when it truncates to the high watermark, not when it truncates by leader epoch.").when(needsEpochs),
+		"A fetcher thread dies if it tries to truncate a partition that the broker has just removed from that thread. "+
+			"This bug affects only truncation to the high watermark, not truncation based on leader epochs.").when(needsEpochs),
 	flag("log_start_replicated", func(p *Protocol) *bool { return &p.LogStartReplicated },
 		"off on  on  on  on  on  on", "KIP-107",
 		"Enables DeleteRecords. Fetch responses carry the leader's log start offset, and followers delete the records below it.").needing(starts),
@@ -276,39 +284,40 @@ var Columns = []Column{
 		needing(starts),
 	flag("divergence_before_range", func(p *Protocol) *bool { return &p.DivergenceBeforeRange },
 		"--  --  --  --  off off off", "KAFKA-12996",
-		"The leader checks a fetch for divergence before it checks whether the offset is below the log start offset.").
+		"The leader reports log divergence instead of OFFSET_OUT_OF_RANGE when a diverged follower fetches below the "+
+			"log start offset.").
 		when(needsOnFetch).needing(starts),
 	flag("out_of_range_empties_log", func(p *Protocol) *bool { return &p.OutOfRangeEmptiesLog },
 		"off", "KAFKA-2143",
-		"A follower deletes its entire log after an OFFSET_OUT_OF_RANGE error, even if its log overlaps the "+
-			"leader's. The exception is a follower that is still ahead of the leader when it asks for the leader's log "+
-			"end offset.").needing("range_questions=in-steps or " + starts),
+		"A follower deletes its entire log after an OFFSET_OUT_OF_RANGE error, even if its log overlaps the leader's. "+
+			"A follower that is still ahead of the leader after the error does not delete its entire log.").needing("range_questions=in-steps or " + starts),
 	remoteStorage, copiedIgnoresLineage, hwPositionMustBeLocal, startCheckpointSkipsAligned,
 	flag("reads_beyond_end", func(p *Protocol) *bool { return &p.ReadsBeyondEnd },
 		"off", "KAFKA-2477",
 		"A follower can fetch a newly written record before the leader updates its log end offset.").needing("records"),
 	flag("same_epoch_keeps_state", func(p *Protocol) *bool { return &p.SameEpochKeepsState },
 		"on", "KAFKA-13790",
-		"A metadata update that leaves the leader epoch unchanged does not reset the leader's epoch start offset "+
-			"or its record of follower progress."),
+		"The leader keeps its recorded follower offsets and its epoch start offset when a metadata update leaves the "+
+			"leader epoch unchanged."),
 	flag("equal_epoch_news", func(p *Protocol) *bool { return &p.EqualEpochNews },
 		"-- -- -- -- on on on", "",
 		"A leader reapplies partition state from a metadata update, even if it already received that state in an "+
-			"AlterPartition response. Reapplying the state makes the leader forget any pending ISR change. This Kafka bug can lose records "+
-			"(found by mc, no upstream ticket).").when(needsAlter),
+			"AlterPartition response. Reapplying the state makes the leader forget any pending ISR change. This behavior "+
+			"is a Kafka bug that can lose records (found by mc, no upstream ticket).").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
-		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The offsets can be wrong, because another broker may have led in between and made the followers truncate. "+
+		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The "+
+			"old offsets can be wrong if the followers truncated their logs under another leader in the meantime. "+
 			"Discarding the offsets is a proposed fix that is not in any Kafka release."),
 	flag("fence_min_isr_change", func(p *Protocol) *bool { return &p.FenceMinIsrChange },
 		"off", "",
-		"Every change of min.insync.replicas increments the partition epoch if ELR is enabled. The leader also "+
-			"applies the new min.insync.replicas before any other partition change in the same metadata update. This "+
-			"behavior is a proposed fix that is not in any Kafka release.").
+		"Every change of min.insync.replicas increments the partition epoch if ELR is enabled. If one metadata update "+
+			"changes both min.insync.replicas and the partition, the leader applies the new min.insync.replicas first. "+
+			"This behavior is a proposed fix that is not in any Kafka release.").
 		needing("min_isr_changes", "elr"),
 	flag("isr_news_lost", func(p *Protocol) *bool { return &p.IsrNewsLost },
 		"off off off off --  --  --", "KAFKA-2729",
-		"A ZooKeeper-mode leader learns of the controller's ISR changes only if the leader epoch also increases. "+
+		"A ZooKeeper-mode leader is not notified when the controller changes the ISR without raising the leader epoch. "+
 			"The leader keeps its stale ISR even after ZooKeeper rejects one of its writes.").when(needsZk).ofScenario(),
 	flag("deposed_controller_writes", func(p *Protocol) *bool { return &p.DeposedControllerWrites },
 		"on  on  on  off --  --  --", "KAFKA-6082",
@@ -322,7 +331,8 @@ var Columns = []Column{
 		when(needsZk).needing("lost_answers"),
 	flag("zk_mode_brokers", func(p *Protocol) *bool { return &p.ZkModeBrokers },
 		"--  --  --  --  off off off", "KIP-866",
-		"Models a KRaft migration: ZooKeeper-mode brokers ignore controller updates that do not raise the leader epoch.").
+		"Models a migration from ZooKeeper to KRaft. Brokers that still run in ZooKeeper mode ignore controller "+
+			"updates that do not raise the leader epoch.").
 		when(needsAlter).ofScenario(),
 	flag("migration_shrink_keeps_leader_epoch", func(p *Protocol) *bool { return &p.MigrationShrinkKeepsEpoch },
 		"--  --  --  --  off off off", "KAFKA-15109",
@@ -346,8 +356,8 @@ var Columns = []Column{
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
 		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each broker can have one request "+
-			"in flight. In addition, one request can remain in flight after its sender has stopped. With `one`, the whole "+
-			"cluster can have only one request in flight.").when(needsAlter).ofScenario(),
+			"in flight. The cluster can also have one leftover request from a broker that has stopped. With `one`, the "+
+			"whole cluster can have only one request in flight.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
 		"KIP-455",
@@ -357,9 +367,10 @@ var Columns = []Column{
 		ofScenario().needing("reassignments or fetcher_failures"),
 	either("reassignment_requests", func(p *Protocol) *bool { return &p.AnyReassignment },
 		"simple | any", "simple", "KIP-455",
-		"Selects which reassignments an operator can request. With `simple`, reassignments do not overlap and the "+
-			"assignment stays sorted by broker number. With `any`, the operator can list the replicas in any order, which sets their priority in elections. A new reassignment can also replace one in progress. If a spec lists steps to replay, and a step adds replicas or names a target assignment, mc selects `any` "+
-			"automatically.").
+		"Selects which reassignments an operator can request. With `simple`, only one reassignment runs at a time, and "+
+			"replicas are always listed in broker order. With `any`, the operator can list the replicas in any order, "+
+			"which sets their priority in elections. With `any`, a new reassignment can also replace one in progress. mc "+
+			"selects `any` automatically when it replays a script that adds replicas or lists the target replicas.").
 		ofScenario().needing(asProcess),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
@@ -377,12 +388,13 @@ var Columns = []Column{
 		when("reassigned_by=kraft").needing(asProcess),
 	flag("completes_with_lagging_replica", func(p *Protocol) *bool { return &p.CompletesWithLaggingReplica },
 		"--  --  --  --  off off off", "KAFKA-19975",
-		"A reassignment completes as soon as the added replicas are in the ISR. A reassignment that lowers the replication factor still waits for all target replicas.").
+		"A reassignment completes as soon as the added replicas are in the ISR. As an exception, a reassignment that "+
+			"lowers the replication factor waits until all target replicas are in the ISR.").
 		when("reassigned_by=kraft").needing(asProcess),
 	flag("unclean_setting_ignored", func(p *Protocol) *bool { return &p.UncleanSettingIgnored },
 		"off", "KAFKA-12670",
-		"The controller ignores unclean.leader.election.enable. Only an operator can start an unclean election "+
-			"(`admin_unclean_elections`).").needing("unclean_elections"),
+		"The controller ignores unclean.leader.election.enable. An operator can still request an unclean election if "+
+			"the constant `admin_unclean_elections` is above 0.").needing("unclean_elections"),
 	axis("unassigned_fetch", func(p *Protocol) *StrangerFetch { return &p.Strangers },
 		"fails | answered | refused", "fails fails answered answered answered refused refused", "KAFKA-5758",
 		"Selects how a leader handles a fetch from a broker that is not an assigned replica. With `fails`, the Fetch "+
@@ -391,7 +403,7 @@ var Columns = []Column{
 		needing(asProcess),
 	flag("leader_keeps_old_assignment", func(p *Protocol) *bool { return &p.LeaderKeepsOldAssignment },
 		"off", "KAFKA-1097, KAFKA-1170",
-		"A broker that remains leader does not learn that replicas were removed from the assignment.").needing(asProcess),
+		"The leader keeps using the old replica list after a reassignment removes replicas.").needing(asProcess),
 	flag("controller_checks_replicas", func(p *Protocol) *bool { return &p.ControllerChecksReplicas },
 		"--  --  --  --  on  on  on", "KAFKA-15324",
 		"The controller rejects an ISR that includes a broker outside the assignment. When off, the controller "+
@@ -406,13 +418,13 @@ var Columns = []Column{
 		"at-once | in-steps", "-- -- -- -- at-once at-once at-once",
 		"",
 		"Selects how a broker restart is modeled. With `at-once`, the broker starts, registers and is unfenced in one "+
-			"step. With `in-steps`, starting, registering and unfencing are separate steps, so the broker can fetch before it"+
-			" registers. The value `in-steps` works with every Kafka version, including those that use ZooKeeper.").when(needsAlter).ofScenario().needing(restarts),
+			"step. With `in-steps`, starting, registering and unfencing are separate steps, so the broker can fetch before "+
+			"it registers. You can select `in-steps` for every Kafka version, including those that use ZooKeeper.").when(needsAlter).ofScenario().needing(restarts),
 	either("metadata", func(p *Protocol) *bool { return &p.AnyNewer },
 		"newest | any-newer", "newest", "",
-		"Selects how a broker catches up when it is several metadata updates behind. With `newest`, the broker skips to "+
-			"the controller's latest state. With `any-newer`, the broker may skip to any newer state, not just the "+
-			"latest.").ofScenario(),
+		"Selects how a broker catches up when it is several metadata updates behind. With `newest`, the broker skips "+
+			"to the controller's latest state. With `any-newer`, the broker may also apply only some of the updates and "+
+			"remain behind.").ofScenario(),
 	flag("fetch_from_follower", func(p *Protocol) *bool { return &p.FetchFromFollower },
 		"off", "KIP-392",
 		"Consumers may read from followers.").ofScenario().needing("reads or reader=on"),
@@ -424,9 +436,9 @@ var Columns = []Column{
 	axis("commit_by", func(p *Protocol) *CommitBy { return &p.CommitBy },
 		"any-leader | true-leader", "any-leader",
 		"",
-		"Selects when the model counts a record as committed. With `any-leader`, a record is committed once it is below "+
-			"the high watermark of a current or deposed leader. With `true-leader`, a record is committed once it is "+
-			"below the current leader's high watermark.").ofScenario(),
+		"Selects when the model counts a record as committed. With `any-leader`, a record is committed once it is "+
+			"below the high watermark of any leader, even one that has already been replaced. With `true-leader`, a record "+
+			"is committed once it is below the current leader's high watermark.").ofScenario(),
 	axis("reply_hw", func(p *Protocol) *ReplyHW { return &p.ReplyHW },
 		"after | before | either", "either",
 		"KAFKA-7104",
@@ -435,14 +447,16 @@ var Columns = []Column{
 	axis("out_of_range", func(p *Protocol) *RangeAnswer { return &p.OutOfRange },
 		"truncate | retry | halt", "halt halt halt truncate truncate truncate truncate",
 		"KAFKA-7414",
-		"Selects how a follower reacts when its log is longer than the leader's: it truncates, retries the fetch, or "+
-			"halts its broker. The value `halt` stops the broker only if unclean leader election is disabled."),
+		"Selects how a follower reacts when its log is longer than the leader's. With `truncate`, the follower "+
+			"truncates its log. With `retry`, the follower repeats the fetch. With `halt`, the follower's broker exits, "+
+			"unless unclean leader election is enabled."),
 	either("range_questions", func(p *Protocol) *bool { return &p.RangeInSteps },
 		"at-once | in-steps", "at-once",
 		"KAFKA-2143",
-		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With `at-once`, "+
-			"the follower learns both offsets directly from the Fetch response. With `in-steps`, the follower sends a "+
-			"ListOffsets request for each offset. If DeleteRecords or retention is enabled, the model always uses the `in-steps` behavior.").ofScenario(),
+		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With "+
+			"`at-once`, the follower learns both offsets directly from the Fetch response. With `in-steps`, the follower "+
+			"sends a ListOffsets request for each offset. If DeleteRecords or retention is enabled, the follower always "+
+			"sends ListOffsets requests, as with `in-steps`.").ofScenario(),
 	either("epoch_cache", func(p *Protocol) *bool { return &p.DerivedCache },
 		"explicit | derived", "explicit", "",
 		"Selects whether the model stores each broker's leader epoch cache (`explicit`) or computes it from the records"+

@@ -4,8 +4,10 @@ import "unsafe"
 
 var nextLeader = either("next_leader", func(p *Protocol) *bool { return &p.AnyLeader },
 	"in-order | any", "in-order", "",
-	"Selects which eligible replica the controller elects. With `in-order`, the controller elects the first eligible "+
-		"replica in the assignment, as Kafka does. With `any`, the controller may elect any eligible replica. With `any`, the order of brokers no longer matters, so mc can use symmetry reduction to check fewer states.").ofScenario()
+	"Selects which eligible replica the controller elects. With `in-order`, the controller elects the first "+
+		"eligible replica in the assignment, as Kafka does. With `any`, the controller may elect any eligible replica. "+
+		"The value `any` makes the brokers interchangeable, so mc can skip states that differ only in broker names "+
+		"(symmetry reduction).").ofScenario()
 
 // asymmetric says why the brokers of a run are not interchangeable; "" if they are. That
 // runs start with b1 as leader is no reason: a run from a start with other names is a run

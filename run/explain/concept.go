@@ -11,15 +11,16 @@ var concepts = []model.Term{
 		See: []string{"counterexample", "liveness"}},
 	{Names: []string{"liveness", "liveness property"},
 		Sentence: "A liveness property requires something to happen eventually, such as a follower catching up.",
-		Doc: "A counterexample is an infinite trace: a prefix followed by a cycle or by stuttering. " +
-			"mc checks liveness under a fairness assumption. To list the properties, run: mc list properties",
+		Doc: "A liveness counterexample ends in steps that repeat forever, or in a state that the system never leaves. mc " +
+			"checks liveness under a fairness assumption, which says which actions must eventually run. To list the " +
+			"properties, run: mc list properties",
 		See: []string{"fairness", "invariant"}},
 	{Names: []string{"counterexample", "counterexamples"},
 		Sentence: "A counterexample is a sequence of steps from an initial state that violates a property.",
-		Doc:      "Breadth-first search finds a shortest counterexample to an invariant.",
+		Doc:      "When an invariant is violated, breadth-first search finds a shortest counterexample.",
 		See:      []string{"invariant", "liveness"}},
 	{Names: []string{"fairness", "fairness assumption"},
-		Sentence: "A fairness assumption excludes infinite traces that ignore an enabled action forever.",
+		Sentence: "A fairness assumption says that an action that can run is not postponed forever.",
 		Doc: "Under weak fairness, an action that stays enabled is eventually taken. " +
 			"Under strong fairness, an action that is enabled infinitely often is eventually taken. " +
 			"To list the assumptions, run: mc list fairness",

@@ -92,7 +92,7 @@ func roleOf(b *kafka.Broker) int {
 func (a *asked) ofBrokers() {
 	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) })
 	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) })
-	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log is in remote storage.",
+	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) })
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) })
 	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
@@ -118,12 +118,14 @@ func (a *asked) ofLeaders() {
 			return int(see(b))
 		}
 	}
-	a.of("known_isr", a.set(a.broker), "The broker's copy of the ISR, without pending changes. The value is unknown unless the broker acts as leader.",
+	a.of("known_isr", a.set(a.broker), "The broker's copy of the ISR, without pending changes. For a broker that is not acting as leader, the value "+
+		"is `unknown`.",
 		leading(func(b *kafka.Broker) kafka.Set { return b.Isr }))
-	a.of("maximal_isr", a.set(a.broker), "The broker's ISR plus the followers that it has asked to add. The value is unknown unless the broker acts as leader.",
+	a.of("maximal_isr", a.set(a.broker), "The broker's ISR plus the followers that it has asked to add. For a broker that is not acting as leader, the "+
+		"value is `unknown`.",
 		leading(a.p.MaximalIsr))
-	a.of("pending", a.thing(a.pending), "The kind of ISR change that the broker is waiting for as leader: none, expand, shrink, or decided (an expansion "+
-		"that is not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) })
+	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink or decided. The value `decided` means that the leader "+
+		"has decided to expand the ISR but has not sent the request yet.", func(b *kafka.Broker) int { return int(b.Change.Kind) })
 	a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(b.EpochStart) })
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) })
@@ -145,14 +147,14 @@ func (a *asked) ofLeaders() {
 		return bit(r.CaughtUp || a.p.IdleStuckStays && r.End.Is(lead.Log.End))
 	}
 	a.remote("known_leo", aNumber, "The follower's LEO as recorded by the leader, or unknown if the leader has no value", known)
-	a.remote("lag", aNumber, "The leader's LEO minus the follower's LEO as recorded by the leader", lag)
+	a.remote("lag", aNumber, "The number of records by which the follower is behind the leader, according to the leader", lag)
 	a.remote("caught_up", aTruth, "Whether the leader counts the follower as caught up", caughtUp)
 }
 
 // remote adds a term about a follower at a leader, by default the controller's.
 func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) {
 	a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
-	a.add(name, a.brokers[:1], typ, doc+". The argument is the follower, and the leader is the one in the controller's metadata.", func(s *kafka.State, x ask.Args) int {
+	a.add(name, a.brokers[:1], typ, doc+". This form takes only the follower, and uses the leader that the controller has elected.", func(s *kafka.State, x ask.Args) int {
 		l := s.Controller.Leader.Index()
 		switch {
 		case l >= 0:
@@ -242,7 +244,7 @@ func (a *asked) ofController() {
 			return set
 		}
 	}
-	a.add("true_leader", nil, one, "The elected leader, or none until that broker learns of its election.",
+	a.add("true_leader", nil, one, "The leader that the controller has elected. The value is none until that broker learns of its election.",
 		func(s *kafka.State, _ ask.Args) int {
 			l := s.Controller.Leader.Index()
 			if l < 0 || s.Brokers[l].Role != kafka.Leader || s.Brokers[l].Epoch != s.Controller.Epoch {
