@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"mc/internal/program"
 )
 
 // Meant is the variant that a name stands for.
@@ -68,11 +70,21 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 	if !ok {
 		return Meant{}, false
 	}
-	said, separator := "modeled as "+one.Of, ", but with these constants changed: "
+	var changes []string
 	for _, key := range slices.Sorted(maps.Keys(one.Set)) {
 		if one.Set[key] != NotThere {
-			said, separator = said+separator+key+"="+one.Set[key], ", "
+			changes = append(changes, key+"="+one.Set[key])
 		}
+	}
+	said := "modeled as " + one.Of
+	switch {
+	case len(changes) == 0:
+	case versionKey == "":
+		said += ", but with these constants changed: " + strings.Join(changes, ", ")
+	case len(changes) == 1:
+		said += fmt.Sprintf(program.Hint(" with 1 difference in behavior (see mc explain %s)"), name)
+	default:
+		said += fmt.Sprintf(program.Hint(" with %d differences in behavior (see mc explain %s)"), len(changes), name)
 	}
 	if one.Doc != "" {
 		said += "; " + one.Doc

@@ -18,7 +18,7 @@ func TestMatrixNamesTheRightCause(t *testing.T) {
 	for _, c := range []struct{ spec, column, want, wrong string }{
 		{"r13-kafka-10432-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
 		{"kafka-10778-search-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
-		{"kafka-15665-search-broken", "4.3", `KAFKA-19975,\s+Kafka\s+deliberately`, "setting of the scenario"},
+		{"kafka-15665-search-broken", "4.3", `(?s)4\.3,\s+Kafka\s+deliberately.*KAFKA-19975`, "the scenario sets"},
 		{"r09-kafka-2729-progress-silent-broken", "0.11", "(?i)violated|fail", "identify"},
 	} {
 		if out := matchOutput(t, []string{"matrix", c.spec, "--columns", c.column}, 0, c.want); strings.Contains(out, c.wrong) {

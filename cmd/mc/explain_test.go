@@ -96,9 +96,9 @@ func TestWordsLead(t *testing.T) {
 		"14704":                            `^r15-kafka-14704-broken: `,
 		"diverge_skips_hw":                 `^Specs whose result depends on this constant:\n(.*\n)*  \* r15-kafka-14704-broken: `,
 		"2.8":                              `^Version 2\.8 is modeled as version kip-497, with these changes:\n(.*\n)*In this version, \d+ scenarios of mc matrix show no violation `,
-		"on-fetch":                         `^truncation: a constant of the model kafka`,
-		"alterpartition":                   `^AlterPartition leader: an action of the model kafka$`,
-		"K13":                              `^no-uncommitted-exposure: a property of the model kafka \(invariant\)\n(.*\n)*Specs that show a violation of this property:$`,
+		"on-fetch":                         `^truncation: a constant of the kafka model`,
+		"alterpartition":                   `^AlterPartition leader: an action of the kafka model$`,
+		"K13":                              `^no-uncommitted-exposure: a property of the kafka model \(invariant\)\n(.*\n)*Specs that show a violation of this property:$`,
 		"kafkaspec/kip-279":                `^kafkaspec/kip-279: a model$`,
 		"fickle":                           `^fickle: a variant of two-phase commit$`,
 		"honest":                           `^Changes since fickle:\n(.*\n)*  \* changes_mind: off \(was on\)\. `,
@@ -123,7 +123,7 @@ func TestWordsLead(t *testing.T) {
 		"data loss":                        `mc explain committed-on-leader`,
 		"transactions":                     `mc\s+explain\s+transaction_markers`,
 		"retention":                        `mc explain retentions`,
-		"KIP-405":                          `^tiered storage: a term used in the model kafka$`,
+		"KIP-405":                          `^tiered storage: a term used in the kafka model$`,
 		"KAFKA-14010":                      `^kafka-14010-broken: `,
 	} {
 		a, found := l.Find(topic)

@@ -61,11 +61,11 @@ Each row of the tables checks one [property](properties.md) in one scenario. A s
 Each column is a Kafka release or a [protocol version](releases.md), newest first. The column 4.0-elr is Kafka 4.0 with eligible leader replicas enabled. Rows are grouped by the impact of a violation, worst first.
 The results come from checking the model, not from running Kafka. A property that holds here might fail with more brokers, records or faults.
 
-"Violated in 6" means that the counterexample has 6 steps. A number in brackets refers to a footnote.
+"Violated in 6 steps" means that the shortest trace that violates the property has 6 steps. A number in brackets refers to a footnote.
 The full legend, the footnotes and a description of each scenario follow the release tables.
 
-Most scenarios target one specific bug and are named after its ticket or KIP. Other bugs can violate the same property. A cell is bold if the targeted bug is at least one cause of the violation.
-To find the causes, ` + "`mc matrix --causes`" + ` enables fixes in the model until the violation disappears.
+Most scenarios test for one known bug and are named after its ticket or KIP. In some releases, a different bug violates the same property. A violation is not shown in bold if its cause is a different bug, a setting of the scenario, or unknown.
+` + "`mc matrix --causes`" + ` finds the cause of a violation by turning on fixes in the model until the violation disappears.
 
 - To compare two releases, run ` + "`mc matrix --recorded --columns 3.9,4.1 --changed`" + `.
 - To check your own specs against these releases, run ` + "`mc matrix --columns releases SPEC`" + `.

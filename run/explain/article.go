@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"mc/internal/pasted"
-	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/display"
 	"mc/run/registry"
 )
 
@@ -68,13 +68,7 @@ type Property struct {
 }
 
 // meaning is what it means to users that the property is decided.
-func (p *Property) meaning() string {
-	event := "Impact if violated: "
-	if p.Kind == model.Reachable.String() || p.Kind == model.ReachableStep.String() {
-		event = "Impact if reached: "
-	}
-	return event + wording.Impact(p.Model, p.Impact) + "."
-}
+func (p *Property) meaning() string { return display.Impact(p.Model, p.Kind, p.Impact) }
 
 // Fairness is a set of conditions of a model, with the scenarios that break a
 // claim under it.

@@ -25,7 +25,9 @@ type Protocol struct {
 	Hit     []Hit   `json:"hit,omitempty"`    // scenarios of the matrix that break their claim here
 	Spared  int     `json:"spared,omitempty"` // scenarios of the matrix that do not
 
-	model string
+	model   string
+	label   string   // the product whose release it is, if it is one
+	differs []string // how the release that the user named differs from Name
 }
 
 // Value is what a key is set to, and what it was or is elsewhere.
@@ -66,7 +68,7 @@ func (l *Library) protocols(topic string) (out []Protocol) {
 			if exact := meant.Set[v.VersionKey()]; exact != "" {
 				p.Hit, p.Spared = l.hits(one.Name, family.Name, func(c matrix.Cell) bool { return c.FixedIn(v, exact) })
 			}
-			p.Said = topic + ": " + meant.Said
+			p.Said, p.differs = topic+": "+meant.Said, differences(e, family, meant.Set[v.VersionKey()])
 			out = append(out, p)
 		}
 		for _, one := range v.All() {
@@ -78,11 +80,25 @@ func (l *Library) protocols(topic string) (out []Protocol) {
 	return out
 }
 
+// differences describes how a release that is not a preset differs from its preset.
+func differences(e registry.Entry, family model.Family, release string) (sentences []string) {
+	i := slices.IndexFunc(family.Also, func(one model.Variant) bool { return one.Name == release })
+	if i < 0 {
+		return nil
+	}
+	for _, c := range constants(e) {
+		if value, ok := family.Also[i].Set[c.Name]; ok && value != model.NotThere {
+			sentences = append(sentences, wording.Behavior(e.Name(), c.Name, value))
+		}
+	}
+	return sentences
+}
+
 func (l *Library) protocol(e registry.Entry, one model.Variant) Protocol {
 	v := e.Variants()
 	_, family, _ := v.Find(one.Name)
 	set := family.Name
-	p := Protocol{model: e.Name(), Name: one.Name, Kind: family.One, Subject: v.Subject, Doc: one.Doc, Changes: []Value{}}
+	p := Protocol{model: e.Name(), label: family.Label, Name: one.Name, Kind: family.One, Subject: v.Subject, Doc: one.Doc, Changes: []Value{}}
 	if before, ok := v.Before(one.Name); ok && one.Of == "" {
 		p.Since = before
 	} else if ok {

@@ -66,6 +66,9 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 func (a *Article) definitions(all bool) (parts []Article) {
 	wanted := func(name string) bool { return all || strings.EqualFold(name, a.name) }
 	for _, k := range a.Keys {
+		if len(a.Protocols) > 0 && slices.Contains(strings.Split(k.Range, " | "), a.name) && a.Protocols[0].label != "" {
+			continue // The summary of a release omits the constant that selects the release.
+		}
 		if wanted(k.Name) || wanted(wording.Constant(k.Model, k.Name)) {
 			parts = append(parts, Article{Keys: []Key{k}})
 		}
@@ -137,11 +140,11 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 func (t *writer) version(p *Protocol, withResults bool) {
 	t.protocolHead(p)
 	if p.Of != "" {
-		t.para("", fmt.Sprintf("Version %s is based on %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
+		t.para("", fmt.Sprintf("The model of version %s is based on protocol %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
 		asked, _, _ := strings.Cut(p.Said, ":")
-		t.para("", fmt.Sprintf(program.Hint("Version %s violates a property in %d of the %d bug scenarios that mc matrix checks."), cmp.Or(asked, p.Name), len(p.Hit), len(p.Hit)+p.Spared))
+		t.para("", fmt.Sprintf(program.Hint("Of the %d bug scenarios that mc matrix checks for version %s, %d show a violation."), len(p.Hit)+p.Spared, cmp.Or(asked, p.Name), len(p.Hit)))
 		if t.hints.Matrix != "" {
 			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(asked, p.Name))
 		}
@@ -190,6 +193,10 @@ func (l *Library) fix(s *Scenario, property string) string {
 			continue
 		}
 		v.Key = wording.Constant(s.Entry.Name(), v.Key)
+		if clause := wording.Behaviors.Setting(s.Entry.Name(), v.Key, v.Value); clause != "" {
+			settings, docs = append(settings, v.Key+"="+v.Value), append(docs, "With "+v.Key+"="+v.Value+", "+clause+".")
+			continue
+		}
 		label := v.Key
 		if v.Value == "on" || v.Value == "off" {
 			label = "When " + v.Key + " is on"

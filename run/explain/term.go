@@ -88,14 +88,14 @@ func asWords(words []string) (patterns []*regexp.Regexp) {
 // term says what a word is, or that the model leaves it out.
 func (t *writer) term(one Term) {
 	if one.LeftOut {
-		t.head(one.Name, "not covered by the model "+one.Model)
+		t.head(one.Name, "not covered by the "+one.Model+" model")
 		t.para("", one.Doc+" mc cannot find bugs in this area.")
 		return
 	}
 	if one.Model == "" {
 		t.head(one.Name, "a model checking term")
 	} else {
-		t.head(one.Name, "a term used in the model "+one.Model)
+		t.head(one.Name, "a term used in the "+one.Model+" model")
 	}
 	t.para("", one.Sentence)
 	if one.Sentence != "" && len(one.Also) > 0 {
@@ -108,7 +108,7 @@ func (t *writer) term(one Term) {
 		see = append(see, wording.Constant(one.Model, topic))
 	}
 	if len(see) > 0 {
-		t.para("", program.Hint("See mc explain ")+strings.Join(see, program.Hint(", mc explain "))+".")
+		t.para("", program.Hint("For more, run: mc explain ")+strings.Join(see, program.Hint(", or mc explain ")))
 	}
 	if t.short {
 		return
@@ -164,7 +164,8 @@ func (t *writer) scene(s *Scene) {
 		t.line("%s", line)
 	}
 	t.line("")
-	t.para("", s.Says+program.Hint(" (mc show ")+s.Spec+" prints the trace that leads to this state.)")
+	t.para("", s.Says)
+	t.para("", program.Hint("To see the steps that lead to this state, run: mc show ")+s.Spec)
 }
 
 // reference is a ticket or a proposal: one is as good as no other.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -51,11 +52,11 @@ func (t *writer) article(a *Article) {
 		t.key(&a.Keys[i])
 	}
 	for _, r := range a.Rules {
-		t.head(strings.Join(append([]string{r.Name}, r.Params...), " "), "an action of the model "+r.Model)
+		t.head(strings.Join(append([]string{r.Name}, r.Params...), " "), "an action of the "+r.Model+" model")
 		t.para("", withRef(r.Doc, r.Ref))
 	}
 	for _, p := range a.Properties {
-		t.head(strings.Join(append([]string{p.Name}, wording.Refs(p.Aliases)...), ", "), "a property of the model "+p.Model+" ("+display.Kind(p.Kind)+")")
+		t.head(strings.Join(append([]string{p.Name}, wording.Refs(p.Aliases)...), ", "), "a property of the "+p.Model+" model ("+display.Kind(p.Kind)+")")
 		t.para("", withRef(p.Doc, p.Ref))
 		if p.Impact != "" {
 			t.para("", p.meaning())
@@ -63,7 +64,7 @@ func (t *writer) article(a *Article) {
 		t.mentions("Specs that show a violation of this property:", p.Broken)
 	}
 	for _, f := range a.Fairness {
-		t.head(f.Name, "a fairness assumption of the model "+f.Model)
+		t.head(f.Name, "a fairness assumption of the "+f.Model+" model")
 		t.para("", f.Doc)
 		t.mentions("Specs with a violation under this assumption:", f.Broken)
 	}
@@ -210,13 +211,29 @@ func (t *writer) expected(indent, expects string) {
 }
 
 var verdictLabels = map[model.Verdict]string{
-	model.Holds: "Properties that hold", model.Violated: "Violated properties", model.Reached: "Reachable goals",
+	model.Holds: "Properties that hold", model.Violated: "Properties that this spec violates", model.Reached: "Reachable goals",
 }
 
 func (t *writer) values(modelName string, list []Value) {
 	for _, v := range list {
-		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", wording.Constant(modelName, v.Key), v.Value, v.Was, withRef(v.Doc, v.Ref))))
+		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", wording.Constant(modelName, v.Key), v.Value, v.Was, v.conditional())))
 	}
+}
+
+// conditional returns the constant's description, marked as conditional for an on/off constant.
+func (v Value) conditional() string {
+	if v.Value == "on" || v.Value == "off" {
+		return withRef(wording.WhenOn(v.Doc), v.Ref)
+	}
+	return withRef(v.Doc, v.Ref)
+}
+
+// described says what the system does with the value, or else describes the constant.
+func (v Value) described(modelName string) string {
+	if clause := wording.Behaviors.Setting(modelName, v.Key, v.Value); clause != "" {
+		return withRef(capital(clause)+".", v.Ref)
+	}
+	return v.conditional()
 }
 
 func withRef(doc, ref string) string {
@@ -226,12 +243,26 @@ func withRef(doc, ref string) string {
 	return doc + " (" + ref + ")"
 }
 
+// explainHint matches the pointer to the article, which the article itself omits.
+var explainHint = regexp.MustCompile(` \(see \S+ explain \S+\)`)
+
 // protocolHead names and describes a version, under the name that the user gave.
 func (t *writer) protocolHead(p *Protocol) {
 	asked, modeled, _ := strings.Cut(p.Said, ": ")
-	t.head(cmp.Or(asked, p.title()), article(versions.Kind(p.model, p.Kind))+" of "+p.Subject)
+	kind := article(versions.Kind(p.model, p.Kind)) + " of " + p.Subject
+	if p.label != "" {
+		kind = "a " + p.label + " " + p.Kind
+	}
+	t.head(cmp.Or(asked, p.title()), kind)
 	if modeled != "" {
-		t.para("", "Version "+asked+" is "+wording.Text(p.model, modeled)+".")
+		sentences := strings.NewReplacer("; assumed to behave", ", so mc assumes that it behaves", "; the ", ". The ").Replace(explainHint.ReplaceAllString(modeled, ""))
+		t.para("", "Version "+asked+" is "+wording.Text(p.model, sentences)+".")
+	}
+	if len(p.differs) > 0 {
+		t.para("", "Differences from "+p.Name+":")
+	}
+	for _, sentence := range p.differs {
+		t.para("  * ", sentence)
 	}
 	if p.Doc != "" && !strings.Contains(modeled, p.Doc) {
 		t.para("", capital(strings.TrimSuffix(p.Doc, "."))+".")
@@ -249,10 +280,7 @@ func (t *writer) protocol(p *Protocol) {
 		t.para("", "Changes since "+p.Since+":")
 	}
 	for _, v := range p.Changes {
-		doc := withRef(v.Doc, v.Ref)
-		if v.Value == "off" { // The description is of the value on.
-			doc = "When on: " + doc
-		}
+		doc := v.described(p.model)
 		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, doc))
 	}
 	if len(p.Hit) > 0 {
@@ -260,7 +288,7 @@ func (t *writer) protocol(p *Protocol) {
 	}
 	for _, h := range p.Hit {
 		t.para("  * ", h.Scenario+": "+strings.TrimSuffix(h.Title, "."))
-		t.para("    ", display.Steps(fmt.Sprintf("A %s is violated %d%s.", h.noun(), h.Length, h.supposing()))+wording.Text(p.model, h.cause(p.model)))
+		t.para("    ", display.Steps(fmt.Sprintf("A %s is violated %d%s.", h.noun(), h.Length, h.supposing(p.model)))+wording.Text(p.model, h.cause(p.model)))
 	}
 }
 
@@ -273,11 +301,11 @@ func (h *Hit) noun() string {
 }
 
 // supposing is the fairness of a claim about runs that go on for ever.
-func (h *Hit) supposing() string {
+func (h *Hit) supposing(modelName string) string {
 	if h.Fairness == "" {
 		return ""
 	}
-	return fmt.Sprintf(", under fairness assumption %q", h.Fairness)
+	return ", " + wording.Assuming(modelName, h.Fairness)
 }
 
 // cause says what breaks the claim that is not, or not only, what the scenario
@@ -336,8 +364,12 @@ func (h *Hit) whose() string {
 
 func (t *writer) key(k *Key) {
 	name := wording.Constant(k.Model, k.Name)
-	t.head(name, "a constant of the model "+k.Model)
-	t.para("", withRef(k.Doc, k.Ref))
+	t.head(name, "a constant of the "+k.Model+" model")
+	doc := k.Doc
+	if k.Range == (model.Constant{Switch: true}).Range() {
+		doc = wording.WhenOn(doc)
+	}
+	t.para("", withRef(doc, k.Ref))
 	t.para("", "Values: "+strings.ReplaceAll(k.Range, " | ", ", ")+".")
 	if name != k.Name {
 		t.para("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
@@ -410,7 +442,7 @@ func (t *writer) told(s *Told) {
 		t.para("", "Impact: "+wording.Impact(s.modelName(), s.Impact)+".")
 	}
 	if s.Fairness != "" {
-		t.para("", "Fairness assumption: "+s.Fairness+".")
+		t.para("", "mc checks liveness "+wording.Assuming(s.modelName(), s.Fairness)+".")
 	}
 	if len(s.Liveness) > 0 {
 		t.para("", "Related liveness properties that this spec does not check: "+strings.Join(s.Liveness, ", ")+".")

@@ -129,7 +129,7 @@ func listKind(s *suite.Suite, models registry.Models, f *Filter, kind string) (L
 			heading += ": " + wording.Family(r.Model, r.Family)
 		}
 		names := strings.Join(append([]string{r.Name}, wording.Refs(r.Aliases)...), ", ")
-		return heading, []string{"  " + names, r.notes(), withRef(r.Doc, r.Ref) + r.where()}
+		return heading, []string{"  " + names, r.notes(), withRef(r.Doc, r.Ref) + r.details() + r.where()}
 	})
 	out.Said = said
 	return out, err
@@ -154,16 +154,21 @@ func worstFirst(s *suite.Suite, of string, all []registry.Property) []registry.P
 // notes say what kind of property it is, and when it is asked.
 func (r *propertyRow) notes() string {
 	notes := display.Kind(r.Kind)
-	if r.Fairness != "" {
-		notes += fmt.Sprintf(", fairness assumption %q", r.Fairness)
-	}
 	if r.OnRequest {
 		notes += ", not checked by default"
 	}
-	if r.Impact != "" {
-		notes += ", impact: " + wording.Impact(r.Model, r.Impact)
-	}
 	return notes
+}
+
+// details gives, after a space, the property's default fairness assumption and its impact.
+func (r *propertyRow) details() (text string) {
+	if r.Fairness != "" {
+		text = " By default, mc checks this property " + wording.Assuming(r.Model, r.Fairness) + "."
+	}
+	if r.Impact != "" {
+		text += " " + display.Impact(r.Model, r.Kind, r.Impact)
+	}
+	return text
 }
 
 // where says in which scenarios it is violated.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/registry"
 )
@@ -26,6 +27,7 @@ type variantRow struct {
 type table struct {
 	*model.Variants
 	constants []model.Constant
+	model     string
 }
 
 // tables are those of models, each once; of the family of that name, or all.
@@ -40,7 +42,7 @@ func tables(models registry.Models, family string) (out []table, err error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, table{v, constants})
+		out = append(out, table{v, constants, e.Name()})
 	}
 	return out, nil
 }
@@ -92,29 +94,23 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 			}
 		}
 		if i > 0 && len(kept) > 0 {
-			name := strings.ToUpper(family.Name[:1]) + family.Name[1:]
 			p.heading("")
-			p.heading(name + ", each with the protocol version that it is based on and the constants that differ:")
+			p.heading(strings.ToUpper(family.Name[:1]) + family.Name[1:] + ", as mc models them:")
 		}
 		for _, row := range kept {
 			if i > 0 {
-				p.row(row.Name, basedOn(row.Of, t.changes(row)))
+				t.showBasedOn(p, row.Name, "protocol version "+row.Of, row.Changes, "")
 				continue
 			}
 			p.row(row.Name, row.Doc)
-			for _, line := range t.changes(row) {
-				p.row("", "  sets "+line)
+			if before, ok := t.Before(row.Name); ok && len(row.Changes) > 0 {
+				p.row("", "Changes since "+before+":")
 			}
+			t.showBehaviors(p, row.Changes)
 		}
 		for k, one := range family.Also {
-			if family.Versions && unchangedPatch(family.Also, k) {
-				continue
-			}
-			if meant, err := t.Resolve(one.Name); err == nil && *f == (Filter{}) {
-				for name := range one.Set {
-					meant.Said = strings.Replace(meant.Said, " "+name+"=", " "+t.display(name)+"=", 1)
-				}
-				p.row(one.Name, meant.Said)
+			if *f == (Filter{}) && (!family.Versions || !unchangedPatch(family.Also, k)) {
+				t.showBasedOn(p, one.Name, family.One+" "+one.Of, one.Set, one.Doc)
 			}
 		}
 		rows = append(rows, kept...)
@@ -122,12 +118,27 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 	return rows
 }
 
-// basedOn describes a release by its protocol version and the constants that differ.
-func basedOn(version string, changes []string) string {
-	if len(changes) == 0 {
-		return "protocol version " + version
+// showBasedOn describes a version by its differences from another.
+func (t table) showBasedOn(p *Page, name, base string, changes map[string]string, remark string) {
+	if remark != "" {
+		p.row(name, strings.ToUpper(remark[:1])+remark[1:]+".")
+		name = ""
 	}
-	return "protocol version " + version + ", but with these constants changed: " + strings.Join(changes, ", ")
+	if len(changes) == 0 {
+		p.row(name, "Behaves like "+base+".")
+		return
+	}
+	p.row(name, "Behaves like "+base+", with these differences:")
+	t.showBehaviors(p, changes)
+}
+
+// showBehaviors describes each setting that applies, one per row.
+func (t table) showBehaviors(p *Page, settings map[string]string) {
+	for _, c := range t.constants {
+		if value, ok := settings[c.Name]; ok && value != model.NotThere {
+			p.row("", "- "+wording.Behavior(t.model, c.Name, value))
+		}
+	}
 }
 
 // unchangedPatch reports whether versions[i] is a patch release that behaves like
@@ -235,7 +246,7 @@ func (t table) showAxes(p *Page, rows []axisRow) {
 	p.grid(grid)
 	p.heading("")
 	for _, r := range rows {
-		p.row(t.display(r.Name), r.Range+". "+withRef(r.Doc, r.Ref))
+		p.row(t.display(r.Name), r.Range+". "+withRef(r.described(), r.Ref))
 	}
 }
 

@@ -5,7 +5,9 @@ import (
 	"regexp"
 	"strings"
 
+	"mc/internal/program"
 	"mc/internal/wording"
+	"mc/model"
 	"mc/model/schedule"
 	"mc/run/registry"
 	"mc/traces/tell"
@@ -23,12 +25,24 @@ type constantRow struct {
 // cells are the values and the meaning of a constant as columns; a list of
 // names that would make a column too wide comes last.
 func (c constantRow) cells() (values, doc string) {
-	const wide = 50
+	const wide, many = 50, 30
 	if len(c.Range) <= wide {
-		return c.Range, c.Doc
+		return c.Range, c.described()
 	}
 	names := strings.Split(c.Range, " | ")
-	return fmt.Sprintf("%d choices", len(names)), c.Doc + " One of " + strings.Join(names, ", ") + "."
+	values = fmt.Sprintf("%d choices", len(names))
+	if len(names) > many {
+		return values, c.Doc + program.Hint(" To list the values, run: mc explain ") + c.Name
+	}
+	return values, c.Doc + " The values are " + strings.Join(names, ", ") + "."
+}
+
+// described returns the description, marked as conditional for an on/off constant.
+func (c constantRow) described() string {
+	if c.Range == (model.Constant{Switch: true}).Range() {
+		return wording.WhenOn(c.Doc)
+	}
+	return c.Doc
 }
 
 type modelRow struct {
@@ -144,7 +158,18 @@ type fairnessRow struct {
 }
 
 // perProcess matches a folded fairness condition: an action, then a list of arguments.
-var perProcess = regexp.MustCompile(`^(\w+ fairness of \w+)(?: \*| of)? (\w+, )`)
+var perProcess = regexp.MustCompile(`^(weak|strong) fairness of (\w+)(?: \*| of)? (\w+(?:, \w+)+)( while .*)?$`)
+
+// describeCondition says what a fairness condition requires of an action.
+func describeCondition(condition string) string {
+	m := perProcess.FindStringSubmatch(condition)
+	if m == nil {
+		return condition
+	}
+	enabled := map[string]string{"weak": "stays enabled", "strong": "is enabled infinitely often"}[m[1]]
+	who := m[3] + strings.Replace(m[4], " while it ", " that ", 1)
+	return fmt.Sprintf("The action %s eventually runs for each of %s, if the action %s (%s fairness).", m[2], who, enabled, m[1])
+}
 
 // listFairness lists what can be supposed of runs that go on for ever, for the
 // models that have more to suppose than nothing.
@@ -172,7 +197,7 @@ func listFairness(models registry.Models, f *Filter) (out Listing, err error) {
 		last = r.Model
 		out.Page.row("  "+r.Name, r.Doc)
 		for _, c := range tell.Folded(r.Conditions) {
-			out.Page.row("  ", "  "+perProcess.ReplaceAllString(c, "$1 for each of $2"))
+			out.Page.row("  ", "  "+describeCondition(c))
 		}
 	}
 	out.Rows, out.Left = rows, len(rows)

@@ -19,7 +19,13 @@ func (k Turned) String() string {
 	}
 	about := slices.Clone(words)
 	for _, spec := range k.Whose {
-		if name := display.Scenario(spec, nil); !slices.Contains(about, name) && !slices.Contains(about, "scenario "+name) {
+		name := display.Scenario(spec, nil)
+		// If a scenario's fixed counterpart uses a later release, every setting that the release
+		// changes counts as its fix. A setting's own tickets are therefore more reliable.
+		if strings.HasPrefix(name, "KAFKA-") && len(display.Refs(k.Refs)) > 0 {
+			continue
+		}
+		if !slices.Contains(about, "scenario "+name) {
 			about = append(about, "scenario "+name)
 		}
 	}
@@ -44,14 +50,9 @@ func (c *Closed) String() string {
 	case c.Within:
 		text += "; the search with this fix stopped at its state limit"
 	case len(c.Waits) > 0:
-		text += "; " + waiting(c.Waits)
+		text += "; " + footnote{}.waiting(c.Waits)
 	}
 	return text
-}
-
-// waiting says of the only runs that would break a claim what they wait for.
-func waiting(budgets []string) string {
-	return "progress stops only because the model reaches its bound " + strings.Join(budgets, " or ")
 }
 
 func listed(keys []Turned, last string) string {

@@ -23,9 +23,9 @@ func (v Violation) Description() string {
 	spec := v.Row.Spec
 	switch {
 	case v.Cell.Credit == Part:
-		return "The scenario " + spec.Name + " violates this property. Preventing the violation takes more than one fix."
+		return "The built-in spec " + spec.Name + " shows a violation of this property that no single fix prevents."
 	case v.Cell.Credit != Own:
-		return "The scenario " + spec.Name + " violates this property."
+		return "The built-in spec " + spec.Name + " shows a violation of this property."
 	}
 	var fixes []string
 	for _, k := range v.Cell.Closed.Keys {

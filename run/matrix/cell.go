@@ -153,17 +153,17 @@ func (c Cell) shown() string {
 func (c Cell) gloss() string {
 	switch {
 	case c.Stem > 0 && c.Turn == 0:
-		return " (the final state lasts forever)"
+		return " (the system is then stuck forever)"
 	case c.Stem > 0 && c.Turn == 1:
 		return " (the last step repeats forever)"
 	case c.Stem > 0:
 		return fmt.Sprintf(" (the last %d steps repeat forever)", c.Turn)
 	case c.Verdict == Bound && c.Depth > 0 && c.Reason == "":
-		return " (inconclusive: the search reached its state limit)"
+		return " (inconclusive: no violation found before the search hit its state limit)"
 	case c.Verdict == Bound:
 		return " (inconclusive)"
 	case c.Verdict == Waits:
-		return " (inconclusive: progress stops only at a bound of the model)"
+		return " (inconclusive: the model stalls only after it uses up a fault bound)"
 	}
 	return ""
 }

@@ -17,11 +17,15 @@ const (
 // credits in the order in which they are counted.
 var credits = []Credit{Own, Part, Other, Unowned, Scenario, Open}
 
-// words are what is said of so many cells.
+// words returns the format of a sentence about a number of violations.
 func (c Credit) words() string {
 	return map[Credit]string{
-		Own: "caused by the targeted bug", Part: "needing more than one fix", Other: "caused by a different bug", Scenario: "caused by a setting of the scenario",
-		Open: "with no known fix", Unowned: "in scenarios that specify no fix",
+		Own:      "The bug that the scenario tests for causes %s.",
+		Part:     "It takes more than one fix to prevent %s.",
+		Other:    "A bug that the scenario does not test for causes %s.",
+		Scenario: "A setting chosen by the scenario causes %s.",
+		Open:     "No fix is known for %s.",
+		Unowned:  "Scenarios that name no fix of their own account for %s.",
 	}[c]
 }
 

@@ -16,11 +16,9 @@ var (
 	unmetByScenario = regexp.MustCompile(`^this scenario requires ([^\s=]+)=(\S+), but (\S+) is (\S+)$`)
 )
 
-// footnote holds what a footnote's text depends on, other than the cell.
+// footnote writes the footnotes of one model's results.
 type footnote struct {
-	model string   // selects the descriptions of causes, fixes and features
-	rows  []string // the names of the scenarios that cite the footnote; empty if it is shown with its cell
-	table *Table   // names related scenarios; may be nil
+	model string // selects the descriptions of causes, fixes and features
 }
 
 // note returns the cell's footnote, or "" if it needs none. The footnote of a
@@ -41,9 +39,9 @@ func (f footnote) text(c Cell) string {
 	case c.Reason != "":
 		return f.notApplicable(c.Reason)
 	case len(c.Waits) > 0:
-		return "In " + f.subject() + ", " + waiting(c.Waits) + "."
+		return capital(f.waiting(c.Waits)) + "."
 	case c.Unattributed:
-		return "mc did not identify the cause of this violation. It may be unrelated to the bug that the scenario targets."
+		return "mc did not identify the cause of this violation. The cause may not be the bug that this scenario tests for."
 	case c.Credit == Open:
 		return "No fix is known for this violation. mc tried the fixes that the model offers, and none prevented the violation."
 	case c.Credit == Scenario, c.Credit == Part, c.Credit == Other, c.Credit == Unowned:
@@ -52,17 +50,12 @@ func (f footnote) text(c Cell) string {
 	return ""
 }
 
-// subject refers to the scenarios that cite the footnote, with a singular noun phrase.
-func (f footnote) subject() string {
-	switch len(f.rows) {
-	case 0:
-		return "this scenario"
-	case 1:
-		return "the scenario named " + f.rows[0]
-	case 2, 3:
-		return "each of the scenarios " + series(slices.Sorted(slices.Values(f.rows)), " and ")
+// waiting names the bounds that are the only reason why progress stops.
+func (f footnote) waiting(bounds []string) string {
+	if counts := wording.Counts(f.model, bounds); counts != nil {
+		return "progress stops only because the scenario allows no more than " + series(counts, " and ")
 	}
-	return "each scenario that cites this footnote"
+	return "progress stops only because the model reaches its bound " + strings.Join(bounds, " or ")
 }
 
 // notApplicable rewrites a stored reason as a footnote.
@@ -79,36 +72,34 @@ func (f footnote) notApplicable(reason string) string {
 		needed = append(needed, m[1]+"="+value)
 	}
 	if feature := wording.Features.Setting(f.model, m[1], m[2]); feature != "" {
-		return fmt.Sprintf("%s applies only to Kafka versions that %s.", capital(f.subject()), feature)
+		return "This scenario applies only to Kafka versions that " + feature + "."
 	}
-	return fmt.Sprintf("%s requires %s, but this version is modeled with %s=%s.", capital(f.subject()), series(needed, " or "), m[3], m[4])
+	return fmt.Sprintf("This scenario requires %s, but this version is modeled with %s=%s.", series(needed, " or "), m[3], m[4])
 }
 
-// cause relates a violation to the bug that the scenario targets.
-func (f footnote) cause(c Cell) string {
-	subject := capital(f.subject())
+// cause relates a violation to the bug that the scenario tests for.
+func (footnote) cause(c Cell) string {
 	switch c.Credit {
 	case Scenario:
 		var settings []string
 		for _, k := range c.Closed.Keys {
 			settings = append(settings, strings.TrimSuffix(k.Key+"="+k.Was, "="))
 		}
-		return subject + " sets the " + nounSeries("model constant", settings) +
-			". The violation comes from that choice, not from the way mc models the Kafka version."
+		return "This violation occurs only because the scenario sets " + series(settings, " and ") + "."
 	case Other:
-		return subject + " targets one specific bug, but this violation has a different cause."
+		return "This violation is not caused by the bug that the scenario tests for."
 	case Part:
-		return subject + " targets one specific bug, but fixing that bug alone does not prevent the violation."
+		return "Fixing the bug that this scenario tests for is not enough."
 	}
 	return ""
 }
 
-// seeTickets cites the tickets behind the settings, other than the row's own, after a space.
+// seeTickets cites the tickets behind the settings, after a space.
 func seeTickets(keys ...Turned) string {
 	var tickets []string
 	for _, k := range keys {
 		for _, ref := range display.Refs(k.Refs) {
-			if !k.Own && !slices.Contains(tickets, ref) {
+			if !slices.Contains(tickets, ref) {
 				tickets = append(tickets, ref)
 			}
 		}
@@ -126,6 +117,9 @@ func (c *Closed) fault(model string) string {
 		if cause := wording.Causes.Setting(model, c.Keys[0].Key, c.Keys[0].Value); cause != "" {
 			return " " + cause + "."
 		}
+		if behavior := wording.Behaviors.Setting(model, c.Keys[0].Key, c.Keys[0].Was); behavior != "" {
+			return " In this version, " + behavior + "."
+		}
 	}
 	return ""
 }
@@ -142,11 +136,11 @@ func (f footnote) changes(keys []Turned) string {
 	case len(fixes) == 0 || slices.Contains(fixes, ""):
 		return "To remove the violation, set the " + nounSeries("model constant", settings) + seeTickets(keys...) + "." + strings.Join(findings, "") + " "
 	case len(fixes) == 1:
-		return "To prevent the violation, " + fixes[0] + seeTickets(keys[0]) + ". To apply this fix in the model, set " + settings[0] + "." + findings[0] + " "
+		return "To prevent the violation, " + fixes[0] + seeTickets(keys[0]) + ". Model setting: " + settings[0] + "." + findings[0] + " "
 	}
-	text := fmt.Sprintf("The following %d changes together prevent the violation:\n", len(fixes))
+	text := fmt.Sprintf("Preventing the violation takes these %d changes together:\n", len(fixes))
 	for i, fix := range fixes {
-		text += fmt.Sprintf("%d. %s%s. To apply this change in the model, set %s.%s\n", i+1, capital(fix), seeTickets(keys[i]), settings[i], findings[i])
+		text += fmt.Sprintf("%d. %s%s. Model setting: %s.%s\n", i+1, capital(fix), seeTickets(keys[i]), settings[i], findings[i])
 	}
 	return text
 }
@@ -157,56 +151,28 @@ func (k Turned) findingSentences() string {
 	if !ok {
 		return ""
 	}
-	return fmt.Sprintf(" The setting %s is a proposed fix for a Kafka bug that mc found. The bug has no upstream ticket and is described in %s.", f.Fix(), f.Page)
+	return " This fix is only a proposal: mc found the bug, and Kafka has no ticket for it (see " + f.Page + ")."
 }
 
-// fix gives the changes that remove a violation, any caveat, and related scenarios.
+// fix gives the changes that remove a violation, and any caveat.
 func (f footnote) fix(c *Closed) string {
 	var more []string
 	for _, k := range c.Or {
 		if fix := wording.Fixes.Setting(f.model, k.Key, k.Value); fix != "" {
-			more = append(more, "Alternatively, "+fix+seeTickets(k)+". To apply that fix instead, set "+k.Key+"="+k.Value+"."+k.findingSentences())
+			more = append(more, "Alternatively, "+fix+seeTickets(k)+". Model setting: "+k.Key+"="+k.Value+"."+k.findingSentences())
 		} else {
 			more = append(more, "Alternatively, set "+k.String()+".")
 		}
 	}
 	switch {
 	case c.Replayed:
-		more = append(more, "The fix removes the shortest counterexample; longer ones may remain.")
+		more = append(more, "mc checked only that the fix removes the shortest counterexample, so longer counterexamples may remain.")
 	case c.Within:
-		more = append(more, "With the fix applied, mc found no violation, but the search reached its state limit before it had checked every state.")
+		more = append(more, "The fix is not fully verified: the search with the fix found no violation, but stopped at its state limit.")
 	case len(c.Waits) > 0:
-		more = append(more, "With the fix, "+waiting(c.Waits)+".")
-	}
-	switch related := f.related(c); len(related) {
-	case 0:
-	case 1:
-		more = append(more, "The scenario named "+related[0]+" shows a related failure.")
-	default:
-		more = append(more, "The scenarios named "+series(related, " and ")+" show related failures.")
+		more = append(more, "With the fix, "+f.waiting(c.Waits)+".")
 	}
 	return strings.TrimSpace(f.changes(c.Keys) + strings.Join(more, " "))
-}
-
-// related names the other scenarios whose fix includes one of the settings, unless the footnote cites their ticket.
-func (f footnote) related(c *Closed) (names []string) {
-	for _, k := range c.Keys {
-		for _, spec := range k.Whose {
-			name := display.Scenario(spec, nil)
-			if slices.Contains(display.Refs(k.Refs), name) {
-				continue
-			}
-			if f.table != nil {
-				if i := slices.IndexFunc(f.table.Rows, func(l Line) bool { return l.Spec == spec }); i >= 0 {
-					name = f.table.name(f.table.Rows[i])
-				}
-			}
-			if !slices.Contains(names, name) {
-				names = append(names, name)
-			}
-		}
-	}
-	return names
 }
 
 // nounSeries returns "scenario a" or "scenarios a and b".

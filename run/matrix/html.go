@@ -109,17 +109,17 @@ func (t *Table) heading() string {
 
 func (v *view) sheetRow(r Line, taken names) sheetRow {
 	label := v.Label(r)
-	out := sheetRow{ID: taken.free(label), Label: v.shownLabel(r), Title: wording.Title(r.Spec, r.Title), Claim: r.claim(), Impact: wording.Impact(wording.ModelOf(v.Impacts), r.Impact),
-		Within: v.aliased(r.within()), Refs: display.Refs(r.Refs)}
+	out := sheetRow{ID: taken.free(label), Label: v.shownLabel(r), Title: wording.Title(r.Spec, r.Title), Claim: v.claim(r), Impact: wording.Impact(wording.ModelOf(v.Impacts), r.Impact),
+		Within: v.within(r), Refs: display.Refs(r.Refs)}
 	for _, j := range v.order {
 		c := r.Cells[j]
-		cell := sheetCell{Class: class(c), Hover: v.aliased(hover(r, v.Columns[j], c)), Text: c.shown()}
-		cell.Note = 1 + slices.Index(v.notes, c.note())
+		cell := sheetCell{Class: class(c), Hover: v.aliased(v.hover(r, v.Columns[j], c)), Text: c.shown()}
+		cell.Note = 1 + slices.Index(v.notes, v.note(c))
 		if v.Parted && r.changed(j) {
 			cell.Class, cell.Mark = cell.Class+" moved", mark
 		}
 		if c.Length > 0 {
-			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, c.shown(), v.aliased(c.why()), c.Page, c.Again}
+			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, c.shown(), v.aliased(v.why(c)), c.Page, c.Again}
 			if cell.Link = c.Page; cell.Link == "" {
 				cell.Link = "#" + told.ID
 			}
@@ -131,9 +131,9 @@ func (v *view) sheetRow(r Line, taken names) sheetRow {
 }
 
 // why is what is known of what closes a cell.
-func (c Cell) why() string {
-	if note := c.note(); note != "" || c.Closed == nil {
-		return note
+func (v *view) why(c Cell) string {
+	if note := v.note(c); note != "" || c.Closed == nil {
+		return oneLine(note)
 	}
 	return c.Closed.String()
 }
@@ -156,17 +156,17 @@ func class(c Cell) string {
 }
 
 // hover is all that is known of a cell.
-func hover(r Line, c Column, cell Cell) string {
-	text := fmt.Sprintf("%s under %s: %s", r.claim(), c.Name, cell.shown())
+func (v *view) hover(r Line, c Column, cell Cell) string {
+	text := fmt.Sprintf("%s under %s: %s", v.claim(r), c.Name, cell.shown())
 	if cell.Reason != "" {
 		return text + ": " + cell.Reason
 	}
 	text = fmt.Sprintf("%s; %s states, depth %d", text, thousands(cell.States), cell.Depth)
 	if len(cell.Within) > 0 {
-		text += "; bounds: " + strings.Join(cell.Within, ", ")
+		text += "; bounds: " + v.bounds(cell.Within)
 	}
 	if len(cell.Waits) > 0 {
-		text += "; " + waiting(cell.Waits)
+		text += "; " + footnote{v.model()}.waiting(cell.Waits)
 	}
 	if cell.Closed != nil {
 		return text + "; " + cell.Closed.String()

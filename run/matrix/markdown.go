@@ -66,7 +66,7 @@ func (v *view) head(out *strings.Builder) {
 
 // row writes a row of a table.
 func (v *view) row(out *strings.Builder, r Line) {
-	fmt.Fprintf(out, "| %s | %s |", v.name(r), r.claim())
+	fmt.Fprintf(out, "| %s | %s |", v.name(r), v.claim(r))
 	for _, j := range v.order {
 		c, text := r.Cells[j], strings.ReplaceAll(v.cell(r, j), "*", "\\*")
 		if c.Verdict == Violated && !c.foreign() {
@@ -86,7 +86,7 @@ func (v *view) scenarios(out *strings.Builder) {
 	for _, r := range v.rows() {
 		others := slices.DeleteFunc(slices.Clone(display.Refs(r.Refs)), func(ref string) bool { return strings.HasPrefix(r.Title, ref+":") })
 		title := strings.ReplaceAll(wording.Title(r.Spec, strings.TrimSuffix(r.Title, "."))+refs(others), "|", "\\|")
-		fmt.Fprintf(out, "| %s | `%s` | %s | `%s` | %s |\n", v.name(r), r.Spec, title, r.Property, v.aliased(r.within()))
+		fmt.Fprintf(out, "| %s | `%s` | %s | `%s` | %s |\n", v.name(r), r.Spec, title, r.Property, v.within(r))
 	}
 }
 

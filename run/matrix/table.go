@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/bounded"
 	"mc/internal/jsonlimit"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/display"
 )
@@ -188,7 +189,7 @@ func (t *Table) Cell(spec, property, column string) (Cell, bool) {
 
 // within names the budgets that stopped a step in some column where nothing was
 // found: with larger ones the row may look otherwise.
-func (l Line) within() string {
+func (t *Table) within(l Line) string {
 	var all []string
 	for _, c := range l.Cells {
 		for _, budget := range c.Within {
@@ -197,18 +198,23 @@ func (l Line) within() string {
 			}
 		}
 	}
-	if len(all) == 0 {
-		return ""
+	return t.bounds(all)
+}
+
+// bounds describes bounds such as "kills <= 1", in words if the model has them.
+func (t *Table) bounds(list []string) string {
+	if counts := wording.Counts(t.model(), list); counts != nil {
+		return "each trace has at most " + series(counts, " and ")
 	}
-	return strings.Join(all, ", ")
+	return t.aliased(strings.Join(list, ", "))
 }
 
 // claim is the property, with the fairness that it is asked under.
-func (l Line) claim() string {
+func (t *Table) claim(l Line) string {
 	if l.Fairness == "" {
 		return l.Property
 	}
-	return fmt.Sprintf("%s, under fairness assumption %q", l.Property, l.Fairness)
+	return l.Property + ", " + wording.Assuming(t.model(), l.Fairness)
 }
 
 // ofRuns reports whether a row asks about runs that go on for ever.
@@ -254,7 +260,9 @@ func (t *Table) legend() (lines []string) {
 		{Violated, t.violatedLegend()},
 		{string(model.Reached), "reachable in n steps: the shortest trace to the goal has n steps."},
 		{string(model.Unreachable), "unreachable: an exhaustive search of the scenario did not reach the goal."},
-		{Waits, "waits: inconclusive. Progress stops only in traces that reach one of the model's bounds. A real cluster has no such bound and might continue. The cell's footnote names the bound."},
+		{Waits, "waits: the result is inconclusive. The model stops making progress, but only after it uses up a bound, such " +
+			"as the allowed number of timeouts. A real cluster has no such bound and might recover. The cell's footnote " +
+			"names the bound."},
 		{Bound, t.boundLegend()},
 		{NotApplicable, "n/a: the scenario does not apply to this version. The cell's footnote gives the reason."},
 	} {
@@ -268,7 +276,7 @@ func (t *Table) legend() (lines []string) {
 func (t *Table) holdsLegend() string {
 	text := "holds: an exhaustive search within the scenario's bounds found no violation."
 	if t.ofRuns() {
-		text += " A row that checks a liveness property also names the fairness assumption used."
+		text += " A liveness property holds only under the fairness assumption that is listed with its scenario."
 	}
 	return text
 }
@@ -276,14 +284,16 @@ func (t *Table) holdsLegend() string {
 func (t *Table) violatedLegend() string {
 	plain := "violated in n steps: the shortest counterexample has n steps."
 	if t.ofRuns() {
-		plain += " For a liveness property, \"n+m steps\" means n steps followed by a cycle of m steps that repeats forever. If m is 0, the system stays in its final state forever. A liveness counterexample is not always the shortest one."
+		plain += " For a liveness property, \"10+2 steps\" means 10 steps followed by 2 steps that repeat forever. \"10+0 " +
+			"steps\" means that the system is stuck forever after 10 steps. For a liveness property, a shorter " +
+			"counterexample may exist."
 	}
 	counts := t.Credits()
 	all, words := 0, []string{}
 	for _, credit := range credits {
 		n := counts[credit]
 		if all += n; n > 0 {
-			words = append(words, fmt.Sprintf("%d %s", n, credit.words()))
+			words = append(words, fmt.Sprintf(credit.words(), count(n, "violation")))
 		}
 	}
 	if all == 0 {
@@ -294,12 +304,16 @@ func (t *Table) violatedLegend() string {
 			return plain + " mc identified the cause of only some violations."
 		}
 	}
-	noun := "violations"
-	if all == 1 {
-		noun = "violation"
+	return fmt.Sprintf("%s A violation without a footnote is caused by the bug that its scenario tests for. The table has %s. %s",
+		plain, count(all, "violation"), strings.Join(words, " "))
+}
+
+// count returns a number with a noun in the singular or plural.
+func count(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
 	}
-	return fmt.Sprintf("%s If a violation has no footnote, its cause is the bug that the scenario targets. The table has %d %s: %s.",
-		plain, all, noun, strings.Join(words, ", "))
+	return fmt.Sprintf("%d %s", n, noun)
 }
 
 // Credits counts the violated cells by whose they are.
@@ -316,7 +330,8 @@ func (t *Table) Credits() map[Credit]int {
 }
 
 func (t *Table) boundLegend() string {
-	const schedules = "a scenario with a fixed sequence of steps: those steps do not violate the property; no other trace was checked."
+	const schedules = "a scenario with a fixed sequence of steps: those steps do not violate the property, but mc checked no other " +
+		"trace."
 	words, limits := "", t.limits()
 	if len(limits) == 0 {
 		return "bound, for " + schedules
@@ -330,7 +345,8 @@ func (t *Table) boundLegend() string {
 		}
 		words += thousands(n)
 	}
-	text := fmt.Sprintf("bound at depth n: inconclusive. The search found no violation before it reached the scenario's state limit (%s states). Any counterexample would need at least n steps.", words)
+	text := fmt.Sprintf("bound at depth n: the result is inconclusive. The search found no violation, but stopped at the scenario's "+
+		"limit of %s states. Any counterexample would need at least n steps.", words)
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
 		text += " For " + schedules
 	}

@@ -132,11 +132,11 @@ func (x *text) titles() {
 	for _, r := range x.rows() {
 		fmt.Fprintf(&x.out, "%s\n", x.shownLabel(r))
 		x.paragraph(gap, wording.Title(r.Spec, strings.TrimSuffix(r.Title, ".")))
-		x.paragraph(gap+"property: ", r.claim())
+		x.paragraph(gap+"property: ", x.claim(r))
 		if x.name(r) != r.Spec {
 			x.paragraph(gap+"spec: ", r.Spec)
 		}
-		if within := x.aliased(r.within()); within != "" {
+		if within := x.within(r); within != "" {
 			x.paragraph(gap+"search bounds: ", within)
 		}
 	}
@@ -179,11 +179,11 @@ type stretch struct {
 // said are the verdicts of a row, in the order in which its cells are read.
 func (v *view) said(r Line) (all []stretch) {
 	for _, j := range v.order {
-		text := noted(r.Cells[j], v.notes)
+		text := v.noted(r.Cells[j])
 		if slices.ContainsFunc(all, func(s stretch) bool { return s.text == text }) {
 			continue
 		}
-		where := v.where(func(k int) bool { return noted(r.Cells[k], v.notes) == text })
+		where := v.where(func(k int) bool { return v.noted(r.Cells[k]) == text })
 		all = append(all, stretch{text, r.Cells[j].gloss(), r.Cells[j].color(), where})
 	}
 	return all
@@ -235,9 +235,10 @@ func trimmed(text string) string {
 }
 
 // noted is a cell with the number of its note.
-func noted(c Cell, notes []string) string {
-	if c.note() == "" {
+func (v *view) noted(c Cell) string {
+	note := v.note(c)
+	if note == "" {
 		return c.shown()
 	}
-	return fmt.Sprintf("%s [%d]", c.shown(), slices.Index(notes, c.note())+1)
+	return fmt.Sprintf("%s [%d]", c.shown(), slices.Index(v.notes, note)+1)
 }

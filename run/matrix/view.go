@@ -129,7 +129,7 @@ func (v *view) rows() (all []Line) {
 func (v *view) numbered() (all []string) {
 	for _, r := range v.rows() {
 		for _, j := range v.order {
-			if note := r.Cells[j].note(); note != "" && !slices.Contains(all, note) {
+			if note := v.note(r.Cells[j]); note != "" && !slices.Contains(all, note) {
 				all = append(all, note)
 			}
 		}
@@ -140,7 +140,7 @@ func (v *view) numbered() (all []string) {
 // cell is a cell of a row as tables have it: with the number of its note, and a mark
 // if the table is to show what differs and it does.
 func (v *view) cell(l Line, j int) string {
-	text := noted(l.Cells[j], v.notes)
+	text := v.noted(l.Cells[j])
 	if v.Parted && l.changed(j) {
 		return text + mark
 	}
@@ -160,7 +160,7 @@ func (v *view) about() (lines []string) {
 	}
 	for _, c := range v.Columns {
 		if c.As != "" {
-			lines = append(lines, v.aliased(c.Doc)+".")
+			lines = append(lines, v.aliased(strings.Replace(c.Doc, ": modeled as ", " is modeled as ", 1))+".")
 		}
 	}
 	lines = append(lines, v.legend()...)
@@ -169,7 +169,7 @@ func (v *view) about() (lines []string) {
 		if v.Set != "" {
 			before = "the next older version, to its right"
 		}
-		lines = append(lines, "*: the result differs from "+before+".")
+		lines = append(lines, "*: the marked result differs from the result in "+before+".")
 	}
 	return lines
 }
@@ -193,6 +193,8 @@ func (v *view) differLegend() string {
 	text := fmt.Sprintf("%d of %d rows", differ, v.Alike+len(v.Rows)) + verb
 	if len(v.Columns) == 2 && differ > 0 {
 		text += ": " + v.ways()
+	} else {
+		text += " between versions"
 	}
 	if v.Alike == 1 {
 		text += fmt.Sprintf("; 1 row with the same result in %s is hidden", where)
@@ -241,7 +243,13 @@ func (v *view) recordedLegend() string {
 }
 
 // aliased renames the constants in generated text for display.
-func (t *Table) aliased(text string) string { return wording.Text(wording.ModelOf(t.Impacts), text) }
+func (t *Table) aliased(text string) string { return wording.Text(t.model(), text) }
+
+// model names the model whose wording the table uses, or is empty.
+func (t *Table) model() string { return wording.ModelOf(t.Impacts) }
+
+// note returns the footnote of a cell in the model's wording, with a line for each item of a list.
+func (t *Table) note(c Cell) string { return footnote{t.model()}.text(c) }
 
 // shownNotes returns the numbered notes for display, each on one line.
 func (v *view) shownNotes() []string {
@@ -254,20 +262,8 @@ func (v *view) shownNotes() []string {
 
 // noteTexts returns the numbered notes, with a line for each item of a list.
 func (v *view) noteTexts() (notes []string) {
-	cells, rows := map[string]Cell{}, map[string][]string{}
-	for _, r := range v.Rows {
-		name := v.name(r)
-		for _, c := range r.Cells {
-			note := c.note()
-			cells[note] = c
-			if !slices.Contains(rows[note], name) {
-				rows[note] = append(rows[note], name)
-			}
-		}
-	}
 	for _, note := range v.notes {
-		f := footnote{model: wording.ModelOf(v.Impacts), rows: rows[note], table: v.Table}
-		notes = append(notes, v.aliased(f.text(cells[note])))
+		notes = append(notes, v.aliased(note))
 	}
 	return notes
 }

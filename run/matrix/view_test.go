@@ -73,29 +73,11 @@ func meant(table *Table) shown {
 	for _, r := range table.Rows {
 		row := map[string]string{}
 		for j, c := range r.Cells {
-			who := citing(table, c)
-			row[table.Columns[j].Name] = strings.NewReplacer("this scenario", who, "This scenario", capital(who)).Replace(c.full())
+			row[table.Columns[j].Name] = c.full()
 		}
 		out[table.Label(r)] = row
 	}
 	return out
-}
-
-// citing is how a numbered footnote refers to the scenarios that have a cell with the same note as c.
-func citing(table *Table, c Cell) string {
-	specs := map[string]bool{}
-	for _, r := range table.Rows {
-		if slices.ContainsFunc(r.Cells, func(d Cell) bool { return d.note() == c.note() }) {
-			specs[r.Spec] = true
-		}
-	}
-	switch names := slices.Sorted(maps.Keys(specs)); len(names) {
-	case 1:
-		return "the scenario named " + names[0]
-	case 2, 3:
-		return "each of the scenarios " + series(names, " and ")
-	}
-	return "each scenario that cites this footnote"
 }
 
 // numbers of notes and marks behind a cell's text.
@@ -226,7 +208,7 @@ func asHTML(text string) shown {
 func claims(table *Table) shown {
 	out, all := shown{}, meant(table)
 	for _, r := range table.Rows {
-		out[r.Spec+"/"+r.claim()] = all[table.Label(r)]
+		out[r.Spec+"/"+table.claim(r)] = all[table.Label(r)]
 	}
 	return out
 }
@@ -254,13 +236,10 @@ func TestRenderersSayTheCells(t *testing.T) {
 		case "changed":
 			labels := map[string]string{}
 			for _, r := range table.Rows {
-				labels[r.Spec+"/"+r.claim()] = table.Label(r)
+				labels[r.Spec+"/"+table.claim(r)] = table.Label(r)
 			}
 			table.OnlyDiffering()
 			maps.DeleteFunc(wantClaims, func(claim string, _ map[string]string) bool { return !slices.Contains(differ, labels[claim]) })
-			for claim := range wantClaims {
-				wantClaims[claim] = claims(table)[claim] // footnotes name only the remaining scenarios
-			}
 			want = meant(table) // a label is shorter where there is nothing to tell apart
 			if len(want) != len(differ) || table.Alike != all-len(differ) {
 				t.Fatalf("%d rows and %d alike; those that differ are %q", len(want), table.Alike, differ)

@@ -23,6 +23,15 @@ func Kind(kind string) string {
 	return "liveness"
 }
 
+// Impact says in a sentence what it means to users if a property is violated or a goal is reached.
+func Impact(modelName, kind, impact string) string {
+	event := "Impact if violated: "
+	if kind == model.Reachable.String() || kind == model.ReachableStep.String() {
+		event = "Impact if reached: "
+	}
+	return event + wording.Impact(modelName, impact) + "."
+}
+
 var (
 	codePrefix = regexp.MustCompile(`^[rv]\d\d-`)
 	ticket     = regexp.MustCompile(`^kafka-(\d+)`)
