@@ -251,7 +251,7 @@ func TestAssessPage(t *testing.T) {
 			values = "`" + strings.Join(slices.Sorted(maps.Keys(s.Values)), "`, `") + "`"
 		}
 		if s.Either != nil {
-			s.Usual = "if the Kafka release supports this setting, mc checks the configuration with each value"
+			s.Usual = "None: mc assesses your configuration with both values, if your Kafka release has this setting."
 		}
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", strings.Join(s.Names, "`, `"), usually(s.Usual), values)
 	}
@@ -259,18 +259,21 @@ func TestAssessPage(t *testing.T) {
 	for _, s := range know.Idle {
 		fmt.Fprintf(&b, "| `%s` | %s |\n", strings.Join(s.Names, "`, `"), markProseCode(s.Why))
 	}
-	b.WriteString("\n## Faults\n\nThe `--survive` flag sets which faults can occur, and how often. " +
-		"Each row lists the names that the flag accepts for one fault.\n\n" +
-		"| Names of the fault | Default maximum number in one trace |\n|---|---|\n")
+	b.WriteString("\n## Faults\n\nThe `--survive` flag tells mc which faults to simulate, and how many of each. " +
+		"Each row describes one kind of fault; you can use any of its names with the flag.\n\n" +
+		"| Fault | Other names | Default maximum number in one trace |\n|---|---|---|\n")
 	for _, e := range know.Events {
-		names := append([]string{e.Name}, e.Also...)
+		names := slices.Clone(e.Also)
 		if e.All != "" {
 			names = append(names, e.All)
 		}
-		fmt.Fprintf(&b, "| %s | %d |\n", strings.Join(names, ", "), e.Usual)
+		for i, name := range names {
+			names[i] = "`" + name + "`"
+		}
+		fmt.Fprintf(&b, "| `%s` | %s | %d |\n", e.Name, strings.Join(names, ", "), e.Usual)
 	}
 	b.WriteString("\n## Risks\n\nmc searches for each of these risks. " +
-		"The last column gives the [property](properties.md) or the state predicate that detects the risk.\n\n" +
+		"The last column shows what mc checks to detect the risk: a named [property](properties.md), or a condition on the cluster's state.\n\n" +
 		"| Risk | Impact | Property or predicate checked |\n|---|---|---|\n")
 	for _, h := range know.Harms {
 		impact := h.Impact

@@ -47,7 +47,7 @@ func (k *Know) brokerSetup(release string, given []Given) (*Setup, error) {
 	s.Sources[releaseKey] = Source{From: version.Source(kafkaconfig.CommandLine)}
 	for name, source := range s.Sources {
 		if d := version.Default(name); source.Assumed && d != "" && d != s.Value(name) {
-			s.Sources[name] = Source{"assumed; Kafka's default is " + d, true}
+			s.Sources[name] = Source{"assumed by mc; Kafka's own default is " + d, true}
 		}
 	}
 	for _, g := range defaults {
@@ -58,7 +58,7 @@ func (k *Know) brokerSetup(release string, given []Given) (*Setup, error) {
 	}
 	if s.Controller == kafkaconfig.KRaft && version.Before(3, 9) && s.Value(kafkaconfig.Unclean) == "true" {
 		s.Warnings = append(s.Warnings, "KRaft ignores unclean.leader.election.enable before Kafka 3.9.0 (KAFKA-12670). "+
-			"The partition stays offline until an ISR member returns or an administrator elects a leader.")
+			"If all ISR members fail, the partition stays offline until one returns or an administrator elects a leader.")
 	}
 	return s, nil
 }
@@ -92,7 +92,7 @@ func (k *Know) setController(s *Setup, version kafkaconfig.Release, mode Given) 
 		if value != "" {
 			s.warnOfInput(fmt.Sprintf("Kafka %s has no %s mode (%s), so mc assesses it in %s mode.", s.Release, value, mode.Place, only))
 		}
-		s.Controller, s.Sources[name] = only, Source{From: "the only mode of Kafka " + s.Release}
+		s.Controller, s.Sources[name] = only, Source{From: "Kafka " + s.Release + " supports only this mode"}
 	case value != "":
 		s.Set[name], s.own[name] = value, value
 		_, err := k.Entry.Vocabulary(s.Set)

@@ -110,27 +110,27 @@ func TestKnownScenarios(t *testing.T) {
 			"1. Unclean leader election loses; Set unclean.leader.election.enable=false"},
 		{"3.4", "1 power failure, 3 session expiries", "last ISR member; KIP-966; Partition offline; Fixed in 4.0 with eligible"},
 		{"0.10.2", "2 session expiries, 1 lag timeout", "(KIP-101; Fixed in 0.11; Unclean leader; !KAFKA-13141; !KAFKA-13207; !KAFKA-13790"},
-		{"4.3 min.insync.replicas=1" + withELR, "1 power failure, 3 fences", "1. With min.insync.replicas=1; Set min.insync.replicas=2; !another way"},
-		{"3.9 controller=zookeeper", "1 lag timeout, 1 election, 1 power failure", "!forgets a pending; !KAFKA-18106"},
+		{"4.3 min.insync.replicas=1" + withELR, "1 power failure, 3 fences", "1. With min.insync.replicas=1; Set min.insync.replicas=2; !for a different reason"},
+		{"3.9 controller=zookeeper", "1 lag timeout, 1 election, 1 power failure", "!joining ISR member; !KAFKA-18106"},
 		{"3.7 controller=kraft" + unclean, "3 fences, 1 returning session", "!Unclean leader election loses"},
-		{"4.3" + withELR, "1 min ISR change, 2 fences, 1 lag timeout", "stale replica in the ELR (found by mc, no upstream ticket); !KAFKA-16540"},
+		{"4.3" + withELR, "1 min ISR change, 2 fences, 1 lag timeout", "stale replica become leader (found by mc, no upstream ticket); !KAFKA-16540"},
 		{"4.3 min.insync.replicas=3" + unclean + withELR, "", "1. Unclean leader election loses"},
 		{"3.7 controller=zookeeper" + unclean, "3 fences, 1 returning session", "Unclean leader election loses"},
 		{"3.7", "3 fences, 1 returning session, 1 admin unclean election", "An admin-requested unclean election"},
-		{"4.0 eligible.leader.replicas.version=0", "3 fences, 1 replaced disk", "replaced disk is elected; Set eligible.leader.replicas.version=1"},
-		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; the same faults can lose data in another way"},
+		{"4.0 eligible.leader.replicas.version=0", "3 fences, 1 replaced disk", "disk was replaced becomes leader; Set eligible.leader.replicas.version=1"},
+		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; The same faults can still lose data for a different reason"},
 		{"3.9 replication.factor=1 min.insync.replicas=1", "", "no redundancy; Set replication.factor=3"},
 		{"3.9 replication.factor=5 min.insync.replicas=3" + unclean, "", "Unclean leader election loses; last ISR member; re-elected leader"},
-		{"3.9 controller=zookeeper", "", "last ISR member; loses its log while its ISR expansion"},
+		{"3.9 controller=zookeeper", "", "last ISR member; loses its log while the request to add it to the ISR"},
 		{"3.9 acks=1" + unclean, "", "1. A leader change loses; Set acks=all; Unclean leader election loses"},
-		{"3.9 flush.messages=1", "", "!Settings to change; A follower applies a Fetch response"},
-		{"3.7", "1 disk failure, 1 election", "recreated empty"},
-		{"2.8.0", "", "diverged follower's fetch; fetcher truncates the log; does not advance after an ISR shrink; gets an error although"},
-		{"2.1.1 flush.messages=1", "", "Log recovery drops leader epoch 0"},
-		{"2.0", "", "joins the ISR by reaching a new leader's stale high watermark; last ISR member"},
-		{"4.3" + withELR, "2 power failures, 3 fences", "1. At least min.insync.replicas brokers lose power"},
+		{"3.9 flush.messages=1", "", "!Settings to change; A delayed Fetch response"},
+		{"3.7", "1 disk failure, 1 election", "creates an empty replica"},
+		{"2.8.0", "", "caught up although their logs have diverged; fetcher thread still truncates its log; stalls after the leader removes a slow follower; gets an error although"},
+		{"2.1.1 flush.messages=1", "", "forgets leader epoch 0"},
+		{"2.0", "", "lacks committed records joins the ISR right after a leader change; last ISR member"},
+		{"4.3" + withELR, "2 power failures, 3 fences", "1. Acknowledged records are lost when min.insync.replicas or more brokers lose power"},
 		{"4.0", "", "1. A power failure on the last ISR member; Assumed: eligible.leader.replicas.version=0"},
-		{"4.3", "", "With eligible.leader.replicas.version=0, data can be lost in a way that a configuration change prevents; this risk occurs: A power failure on the last"},
+		{"4.3", "", "eligible.leader.replicas.version=0 instead, it has a risk of data loss that you can remove by changing a setting; one more risk: A power failure on the last"},
 	} {
 		t.Run(c.cluster, func(t *testing.T) {
 			if i >= 3 {
@@ -145,11 +145,11 @@ func TestKnownScenarios(t *testing.T) {
 // A report without a loss must still point out unsafe settings.
 func TestNotesOnSettings(t *testing.T) {
 	for cluster, phrases := range map[string]string{
-		"min.insync.replicas=2":               "recommended; !only one copy; !An unclean; write 1 record or 2 records",
+		"min.insync.replicas=2":               "recommended; !only one copy; !An unclean; wrote 1 record or 2 records",
 		"min.insync.replicas=3":               "!recommended",
 		"min.insync.replicas=1":               "only one copy; !recommended",
 		"unclean.leader.election.enable=true": "An unclean leader election; !recommended",
-		"replication.factor=2":                "Three replicas avoid that; !recommended",
+		"replication.factor=2":                "A third replica avoids this outage; !recommended",
 	} {
 		a := assessCluster(t, "4.3"+withELR+" "+cluster, assess.Options{Survive: onlyFaults(t, "1 session expiry"), Brief: true})
 		expectPhrases(t, reportOf(t, a), "no acknowledged record is lost; "+phrases)
@@ -159,8 +159,8 @@ func TestNotesOnSettings(t *testing.T) {
 func TestDefaultAssessments(t *testing.T) {
 	testtier.FullOnly(t)
 	for cluster, phrases := range map[string]string{
-		"3.9":           "CAN BE LOST; Settings to change; at most 2 faults",
-		"4.3" + withELR: "No configuration change is recommended; No single fault; Raising min ISR; recommended settings; After crashes leave the ELR empty; at most 2 faults",
+		"3.9":           "CAN BE LOST; Settings to change; every combination of up to 2 faults",
+		"4.3" + withELR: "recommends no setting change; None of the faults listed below; Raising min.insync.replicas; recommended for durability; All eligible replicas crash; every combination of up to 2 faults",
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")

@@ -225,7 +225,7 @@ func (s *search) see(other *Finding) (Seen, error) {
 	case stopped(f.Runs):
 		return Seen{Runs: f.Runs, Why: s.answer.Limit}, nil
 	case s.guaranteeOf(f.harm) != nil && !s.exhaustive():
-		return Seen{Runs: f.Runs, Why: "not reproduced, but the search was not exhaustive"}, nil
+		return Seen{Runs: f.Runs, Why: "mc did not find the risk, but its search was not exhaustive"}, nil
 	}
 	return Seen{Runs: f.Runs}, nil
 }

@@ -1,11 +1,11 @@
 package assess
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
-	"strings"
 
 	"mc/internal/wording"
 	"mc/term"
@@ -18,13 +18,15 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 		title   string
 		changes []Change
 	}{{"Fixed", u.Closes}, {"Introduced", u.Opens}, {"Unchanged", u.Leaves}, {"Not decided", u.Unasked}}
-	var counts []string
-	for _, s := range sections {
-		own := slices.DeleteFunc(slices.Clone(s.changes), func(c Change) bool { return c.Under != nil })
-		counts = append(counts, itoa(len(own))+" "+strings.ToLower(s.title))
+	count := func(changes []Change) int {
+		return len(slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return c.Under != nil }))
 	}
-	t.headline(term.Bold, fmt.Sprintf("Risks in an upgrade from %s to %s with these settings: %s.", t.release(u.From), u.To[0].Release,
-		strings.Join(counts, ", ")), u.Expired, u.Limit)
+	headline := fmt.Sprintf("With the settings below, upgrading from %s to %s fixes %s, introduces %d and leaves %d unchanged.",
+		t.release(u.From), u.To[0].Release, quantity(count(u.Closes), "risk"), count(u.Opens), count(u.Leaves))
+	if n := count(u.Unasked); n > 0 {
+		headline += " mc could not tell how the upgrade affects " + quantity(n, "other risk") + "."
+	}
+	t.headline(term.Bold, headline, u.Expired, u.Limit)
 	t.setup(u.From)
 	for _, warning := range u.To[0].Warnings {
 		if !slices.Contains(u.From.Warnings, warning) {
@@ -33,12 +35,12 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 	}
 	t.faults(u.Survive)
 	if u.Searched > 0 {
-		t.field("Searched", "all runs that have at most "+quantity(u.Searched, "fault")+", and the known scenarios, in both releases")
+		t.field("Searched", "In both releases, mc tried "+upTo(u.Searched)+" and ran the known failure scenarios.")
 	} else if !u.Expired {
-		t.field("Searched", "only the known scenarios")
+		t.field("Searched", "mc ran only the known failure scenarios.")
 	}
 	if choice := u.To[0].choice; choice != nil {
-		t.field("Compared", u.To[0].Release+" with each value of "+choice.Names[0]+". "+choice.Ask)
+		t.field("Compared", "mc assessed "+u.To[0].Release+" with each value of "+choice.Names[0]+". "+choice.Ask)
 	}
 	for _, s := range sections {
 		if len(s.changes) > 0 {
@@ -60,20 +62,21 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 func (t *writer) change(u *Upgrade, c Change) {
 	t.line(" * %s%s", c.Title, citation(c.Refs, c.Origin))
 	for _, name := range slices.Sorted(maps.Keys(c.Under)) {
-		t.line("     This risk applies only with %s=%s, not with your settings.", wording.Constant(t.know.Model, name), c.Under[name])
+		condition := cmp.Or(t.know.Conditions[name+"="+c.Under[name]], "with "+wording.Constant(t.know.Model, name)+"="+c.Under[name])
+		t.line("     Your settings avoid this risk, which applies only %s.", condition)
 	}
 	alike := !slices.ContainsFunc(c.To, func(s Seen) bool { return s.text() != c.To[0].text() })
 	if alike && c.From.text() == c.To[0].text() {
-		t.line("     %s and %s: %s", u.From.name(), u.To[0].Release, c.From.text())
+		t.line("     In %s and %s, %s.", u.From.name(), u.To[0].Release, c.From.text())
 		return
 	}
-	t.line("     %s: %s", u.From.name(), c.From.text())
+	t.line("     In %s, %s.", u.From.name(), c.From.text())
 	if alike {
-		t.line("     %s: %s", u.To[0].Release, c.To[0].text())
+		t.line("     In %s, %s.", u.To[0].Release, c.To[0].text())
 		return
 	}
 	for i, to := range c.To {
-		t.line("     %s: %s", u.To[i].name(), to.text())
+		t.line("     In %s, %s.", u.To[i].name(), to.text())
 	}
 }
 
@@ -90,11 +93,11 @@ func (s *Setup) name() string {
 func (s *Seen) text() string {
 	switch {
 	case s.Found:
-		return "occurs with " + s.Events
+		return "this can happen after " + s.Events
 	case s.RuledOut != "":
-		return "not affected"
+		return "this risk does not apply"
 	case s.Why != "":
-		return s.Why
+		return "the result is unknown: " + s.Why
 	}
-	return "not found with these faults"
+	return "mc did not find this risk with the listed faults"
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"mc/model"
 )
@@ -141,9 +142,13 @@ func (k *Know) ruledOut(h *Harm, base map[string]string) string {
 	if h.Bug && !k.differs(base, h.Apart) {
 		return "this release does not have the bug"
 	}
-	return k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {
+	why := k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {
 		return slices.ContainsFunc(k.Events, func(e Event) bool { return slices.Contains(model.Speaks(need), e.Budget) })
 	}))
+	if text := k.Conditions[strings.TrimPrefix(why, "requires ")]; text != "" {
+		return "this risk applies only " + text
+	}
+	return why
 }
 
 // plain omits the constants that have their default value or no effect.

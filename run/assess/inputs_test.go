@@ -54,7 +54,7 @@ func TestSetups(t *testing.T) {
 	k := shippedKnow(t)
 	const three = "node.id=1 default.replication.factor=3 ssl.key.password=hunter2 "
 	for _, test := range []struct{ release, arguments, file, want string }{
-		{"", "", "", "release:{from:assumed,assumed:true}|min_insync_replicas:2|assumed; Kafka's default is 1"},
+		{"", "", "", "release:{from:assumed,assumed:true}|min_insync_replicas:2|assumed by mc; Kafka's own default is 1"},
 		{"0.10.2", "", "", "unclean_elections:1|controller:zookeeper"},
 		{"4.3", "", three, "min_insync_replicas:1|min.insync.replicas:{from:Kafka default,assumed:true}|{from:f:2,assumed:false}"},
 		{"", "min.insync.replicas=2", three + "min.insync.replicas=1", "min_insync_replicas:2|min.insync.replicas:{from:command line"},

@@ -31,10 +31,11 @@ type Configuration struct {
 
 	Guarantees []Guarantee       `yaml:"guarantees"` // the first one that applies decides the verdict
 	Derived    []Derived         `yaml:"derived"`
-	Internal   []string          `yaml:"internal"`  // bounds that are not faults; searches use their maximum
-	Workloads  []Workload        `yaml:"workloads"` // smallest first
-	Omitted    string            `yaml:"omitted"`   // what no search covers
-	Macros     map[string]string `yaml:"macros"`    // named steps for scenarios; $ is the argument
+	Internal   []string          `yaml:"internal"`   // bounds that are not faults; searches use their maximum
+	Workloads  []Workload        `yaml:"workloads"`  // smallest first
+	Omitted    string            `yaml:"omitted"`    // what no search covers
+	Macros     map[string]string `yaml:"macros"`     // named steps for scenarios; $ is the argument
+	Conditions map[string]string `yaml:"conditions"` // display text for the conditions of risks
 }
 
 // Guarantee is a property that detects the loss of acknowledged data.
@@ -84,7 +85,7 @@ type Event struct {
 	Plural string   `yaml:"plural"`
 	Also   []string `yaml:"also"`
 	All    string   `yaml:"all"`   // what as many as usual are together: a rolling restart
-	Means  string   `yaml:"means"` // defines a name that is not evident
+	Means  string   `yaml:"means"` // completes "A <name> ..." for a name that is not evident
 	Budget string   `yaml:"budget"`
 	Usual  int      `yaml:"usual"` // how many a cluster is asked to survive if nobody says
 	Weight int      `yaml:"weight"`

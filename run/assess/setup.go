@@ -132,7 +132,7 @@ func (k *Know) sort(s *Setup, g Given, values map[*Setting]Given) error {
 		s.Unknown = append(s.Unknown, g.Name)
 		return nil
 	}
-	return g.wrong("unknown setting %q%s (the assessment uses %s)", g.Name,
+	return g.wrong("unknown setting %q%s (supported settings: %s)", g.Name,
 		model.DidYouMean(g.Name, k.names()), strings.Join(k.firstNames(), ", "))
 }
 

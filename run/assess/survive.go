@@ -77,8 +77,8 @@ func (k *Know) counted(text string) (*Event, int, error) {
 	for i := range k.Events {
 		all = append(all, k.Events[i].words()...)
 	}
-	return nil, 0, &Mistake{fmt.Sprintf("unknown fault %q%s; give a count and one of: %s",
-		name, model.DidYouMean(name, all), strings.Join(k.eventNames(), ", "))}
+	return nil, 0, &Mistake{fmt.Sprintf("unknown fault %q%s; write a count and a kind of fault, as in \"2 %s\". The kinds are: %s",
+		name, model.DidYouMean(name, all), k.Events[0].plural(), strings.Join(k.eventNames(), ", "))}
 }
 
 // words are all that the event may be called.

@@ -24,7 +24,7 @@ func (a *Answer) JSON(w io.Writer) error {
 var sectionTitles = [...]string{
 	avoidableLosses: "Settings to change",
 	otherLosses:     "Other data loss",
-	upstreamBugs:    "Upstream bugs that no setting fixes",
+	upstreamBugs:    "Kafka bugs that no setting fixes",
 	otherRisks:      "Other risks",
 }
 
@@ -47,7 +47,7 @@ func (k *Know) Text(w io.Writer, a *Answer, paint term.Paint, width int) error {
 	}
 	for i := range a.Beyond {
 		if i == 0 {
-			t.heading(term.Bold, "Beyond these faults")
+			t.heading(term.Bold, "Risks that need faults other than those listed")
 		}
 		t.summary(len(a.Found)+i+1, &a.Beyond[i], true)
 	}
@@ -80,22 +80,22 @@ func (t *writer) verdict(a *Answer) {
 	case a.Expired:
 		text = "whether data can be lost is unknown."
 	case a.Verdict == NoLoss:
-		color, text, tolerated = term.Bold, "no acknowledged record is lost with these faults.", 0
+		color, text, tolerated = term.Bold, "no acknowledged record is lost under the faults listed below.", 0
 	default:
-		text = "no data loss found, but not every combination of these faults was searched."
+		text = "no data loss found, but mc did not try every combination of the faults listed below."
 	}
 	if a.otherValueLoses() && a.Verdict != AvoidableLoss {
-		text += fmt.Sprintf(" This result assumes %s. With %s, data can be lost in a way that a configuration change prevents.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
+		text += fmt.Sprintf(" This result assumes %s. If your cluster has %s instead, it has a risk of data loss that you can remove by changing a setting.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
 	}
 	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
 	var facts []string
 	if tolerated == 1 {
-		facts = append(facts, "No single fault from the list below loses data.")
+		facts = append(facts, "None of the faults listed below can lose data on its own.")
 	} else if tolerated > 1 {
-		facts = append(facts, fmt.Sprintf("No combination of %d faults from the list below loses data.", tolerated))
+		facts = append(facts, fmt.Sprintf("No combination of %d of the faults listed below can lose data.", tolerated))
 	}
 	if smallest != nil {
-		facts = append(facts, fmt.Sprintf("Data can be lost with %s: %s.", quantity(t.know.count(smallest.Takes), "fault"), smallest.Events))
+		facts = append(facts, fmt.Sprintf("Data can be lost after just %s.", smallest.Events))
 	}
 	if facts != nil {
 		t.line("%s", strings.Join(facts, " "))
@@ -109,18 +109,18 @@ func (t *writer) lossHeadline(a *Answer, smallest *Finding) string {
 	}
 	switch {
 	case a.Verdict == AvoidableLoss:
-		return text + ". A configuration change prevents at least one of the causes."
+		return text + ". You can remove at least one cause by changing a setting."
 	case !a.Expired && t.know.sectionOf(&a.Found[0]) == upstreamBugs:
-		return text + " through upstream bugs. No configuration change is recommended."
+		return text + " because of bugs in Kafka. mc recommends no setting change."
 	case !a.Expired:
-		return text + " in the cases below. No configuration change is recommended."
+		return text + " in the cases below. mc recommends no setting change."
 	}
 	return text + "."
 }
 
 func (t *writer) headline(color term.Color, text string, incomplete bool, limit string) {
 	if incomplete {
-		text = fmt.Sprintf("INCOMPLETE: %s. %s", limit, text)
+		text = fmt.Sprintf("INCOMPLETE: %s, so mc may have missed risks. %s", limit, text)
 	}
 	t.heading(color, text)
 }
@@ -149,25 +149,36 @@ func (t *writer) setup(s *Setup) {
 	var ignored []string
 	for _, idle := range s.Idle {
 		if len(s.Unknown) == 0 && len(s.Idle) <= 2 {
-			t.field("Not used", idle.Name+": "+idle.Why)
+			t.field("Not used", "mc ignored "+idle.Name+". "+idle.Why)
 		} else {
 			ignored = append(ignored, idle.Name)
 		}
 	}
 	if ignored = append(ignored, s.Unknown...); len(ignored) > 0 {
-		t.field("Not used", abridged(ignored, 2))
+		t.field("Not used", "mc ignored these settings: "+abridged(ignored, 2)+".")
 	}
 }
 
 // faults lists the fault limits, and defines the fault names that are not Kafka terms.
 func (t *writer) faults(limits Budgets) {
-	text := "up to " + t.know.said(limits)
+	text := "mc simulated up to " + t.know.said(limits) + "."
+	if t.know.count(limits) == 0 {
+		text = "mc simulated no faults."
+	}
 	for _, e := range t.know.Events {
 		if e.Means != "" && limits[e.Budget] > 0 {
-			text = strings.TrimSuffix(text, ".") + ". A " + e.Name + " is " + e.Means + "."
+			text += " A " + e.Name + " " + e.Means + "."
 		}
 	}
 	t.field("Faults", text)
+}
+
+// upTo describes all combinations of up to n faults.
+func upTo(n int) string {
+	if n == 1 {
+		return "each fault on its own"
+	}
+	return fmt.Sprintf("every combination of up to %d faults", n)
 }
 
 // extent says what was and was not searched.
@@ -178,26 +189,26 @@ func (t *writer) extent(a *Answer) {
 	for i, s := range a.Sweeps {
 		switch {
 		case s.Searched == total && i > 0 && a.Sweeps[i-1].Searched == total:
-			searched[len(searched)-1] += " or " + s.Workload
+			searched[len(searched)-1] = strings.TrimSuffix(searched[len(searched)-1], ".") + " or " + s.Workload + "."
 		case s.Searched == total:
-			searched = append(searched, "every combination of these faults, in runs that write "+s.Workload)
+			searched = append(searched, "mc tried every combination of these faults while clients wrote "+s.Workload+".")
 		case s.Searched > 0:
-			searched = append(searched, fmt.Sprintf("all runs that have at most %s and write %s", quantity(s.Searched, "fault"), s.Workload))
+			searched = append(searched, fmt.Sprintf("mc tried %s while clients wrote %s.", upTo(s.Searched), s.Workload))
 		}
 		if i == 0 && s.Searched < total {
-			omitted = append(omitted, fmt.Sprintf("other runs with %d or more faults", max(1, s.Searched+1)))
+			omitted = append(omitted, fmt.Sprintf("mc did not try every combination of %d or more faults.", max(1, s.Searched+1)))
 		}
 	}
 	if a.Scenarios > 0 {
-		searched = append(searched, quantity(a.Scenarios, "known scenario"))
+		searched = append(searched, "mc ran "+quantity(a.Scenarios, "known failure scenario")+".")
 	}
 	if len(a.Sweeps) == 0 {
-		searched = append(searched, quantity(len(a.Found)+len(a.Beyond)+len(a.Absent), "known risk"))
+		searched = append(searched, "mc looked for "+quantity(len(a.Found)+len(a.Beyond)+len(a.Absent), "known risk")+".")
 	}
-	t.field("Searched", cmp.Or(strings.Join(searched, "; "), "nothing"))
-	t.field("Not searched", strings.Join(append(omitted, cmp.Or(t.know.Omitted, "risks that mc does not know")), "; "))
+	t.field("Searched", cmp.Or(strings.Join(searched, " "), "nothing"))
+	t.field("Not searched", strings.Join(append(omitted, "The assessment leaves out "+cmp.Or(t.know.Omitted, "risks that mc does not know")+"."), " "))
 	if len(a.Unchecked) > 0 {
-		t.field("Not checked", quantity(len(a.Unchecked), "known risk")+", because "+a.Limit)
+		t.field("Not checked", "mc could not check "+quantity(len(a.Unchecked), "known risk")+", because "+a.Limit+".")
 	}
 	var bugs []string
 	byOrigin := map[string][]string{}
@@ -213,7 +224,8 @@ func (t *writer) extent(a *Answer) {
 		bugs = a.OnFile
 	}
 	if len(bugs) > 0 {
-		t.field("Other bugs", "This release has these bugs, but this assessment did not reproduce them: "+strings.Join(bugs, "; "))
+		t.field("Other bugs", "This release has other data-loss bugs that this assessment did not trigger. "+
+			program.Hint("To read about one, run mc explain with its name: ")+strings.Join(bugs, "; "))
 	}
 }
 
@@ -225,7 +237,7 @@ func (t *writer) otherValue(u *Upgrade) {
 	t.field("Assumed", u.From.chosen()+". "+u.From.choice.Ask)
 	for _, c := range slices.Concat(u.Opens, u.Unasked) {
 		if c.To[0].Found {
-			t.field("Otherwise", fmt.Sprintf("With %s, this risk occurs: %s (trigger: %s)", u.To[0].chosen(), c.Title, c.To[0].Events))
+			t.field("Otherwise", fmt.Sprintf("With %s, your cluster has one more risk: %s. Trigger: %s.", u.To[0].chosen(), c.Title, c.To[0].Events))
 		}
 	}
 }
@@ -238,7 +250,7 @@ func citation(refs []string, origin string) string {
 	return ""
 }
 
-var timing = map[Likely]string{Window: ", if a race condition occurs", Rare: ", if a rare race condition occurs"}
+var timing = map[Likely]string{Window: ", plus a race condition", Rare: ", plus a rare race condition"}
 
 func (t *writer) summary(n int, f *Finding, short bool) {
 	if short {
@@ -270,25 +282,25 @@ func (c *Closing) text() string {
 	case c.Variant != "":
 		return "Fixed in " + c.Variant + "."
 	case c.Cut:
-		return "Later releases were not checked."
+		return "mc did not check whether a later release fixes this."
 	}
-	return "No released fix."
+	return "No release has a fix."
 }
 
 func (r *Tested) text() string {
 	switch {
 	case r.Open:
-		return "Not checked: " + r.Name + "."
+		return "mc did not check whether " + r.Name + " helps."
 	case r.Proposed && r.Helps:
 		return "Proposed fix: " + r.Says + "."
 	case !r.Helps:
 		return "Does not help: " + r.Name + "."
 	case r.Optional:
-		return fmt.Sprintf("Optionally, set %s (%s).", r.Name, r.Says)
+		return fmt.Sprintf("For extra protection, set %s. %s", r.Name, sentence(r.Says))
 	case r.Partial:
-		return fmt.Sprintf("Set %s (%s). Even with this setting, the same faults can lose data in another way.", r.Name, r.Says)
+		return fmt.Sprintf("Set %s to prevent this. %s The same faults can still lose data for a different reason.", r.Name, sentence(r.Says))
 	}
-	return fmt.Sprintf("Set %s (%s).", r.Name, r.Says)
+	return fmt.Sprintf("Set %s to prevent this. %s", r.Name, sentence(r.Says))
 }
 
 // RiskText writes the details and the counterexample of one risk. n is the risk's
@@ -326,7 +338,7 @@ func (k *Know) RiskText(w io.Writer, a *Answer, n int, paint term.Paint, width i
 		}
 	}
 	if f.Command != "" {
-		t.heading(term.Bold, "To find a shortest trace with these faults:")
+		t.heading(term.Bold, "To search for the shortest counterexample with these faults, run:")
 		t.out.WriteString("  " + wording.Text(k.Model, f.Command) + "\n") // not wrapped, so that it can be copied
 	}
 	return t.flush(w)

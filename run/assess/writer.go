@@ -5,6 +5,8 @@ import (
 	"io"
 	"regexp"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"mc/term"
 )
@@ -61,6 +63,15 @@ func quantity(n int, noun string) string {
 		noun += "s"
 	}
 	return itoa(n) + " " + noun
+}
+
+// sentence capitalizes a clause and ends it with a period.
+func sentence(clause string) string {
+	if clause == "" {
+		return ""
+	}
+	first, size := utf8.DecodeRuneInString(clause)
+	return string(unicode.ToUpper(first)) + clause[size:] + "."
 }
 
 // abridged joins the first few items of a list and counts the rest.

@@ -34,7 +34,7 @@ settings:
   - names: [eligible.leader.replicas.version]
     variants: ["4.0", 4.0-elr, "4.1", "4.3"]
     either: ["1", "0"]
-    ask: This feature level is enabled by default only in clusters created with 4.1 or later, not in upgraded clusters. To see your value, run kafka-features.sh describe.
+    ask: The value 1 enables eligible leader replicas (ELR). It is the default only in clusters created with Kafka 4.1 or later, not in upgraded clusters. To see your value, run kafka-features.sh describe.
     values:
       "1": {}
       "0": {elr: "off", recovery: none}
@@ -51,29 +51,29 @@ settings:
 
 idle:
   - names: [offsets.topic.replication.factor, transaction.state.log.replication.factor, transaction.state.log.min.isr]
-    why: this setting applies only to an internal topic; to assess that topic, pass its values as replication.factor and min.insync.replicas
+    why: Settings of internal topics do not affect your own topics. To assess an internal topic, pass its values as replication.factor and min.insync.replicas.
   - names: [replica.lag.time.max.ms, broker.session.timeout.ms, zookeeper.session.timeout.ms, broker.heartbeat.interval.ms]
-    why: the model has no clock; use --survive to set how many times followers can time out and broker sessions can expire
+    why: mc does not model time. Use --survive to set how many follower timeouts and broker session expiries can occur.
   - names: [num.replica.fetchers, replica.fetch.max.bytes, replica.fetch.wait.max.ms, replica.fetch.min.bytes,
             replica.fetch.backoff.ms, num.io.threads, num.network.threads, log.flush.interval.ms,
             log.flush.scheduler.interval.ms, replica.high.watermark.checkpoint.interval.ms]
-    why: this setting affects only timing, and mc already checks events in every possible order
+    why: Settings that affect only timing make no difference, because mc tries events in every possible order.
   - names: [enable.idempotence, transactional.id, retries, delivery.timeout.ms, request.timeout.ms]
-    why: the assessment models a simple producer that sends one record at a time, without retries or transactions; see mc explain idempotence and mc explain transactions
+    why: The assessment models a producer that sends one record at a time, without retries or transactions. For details, run mc explain idempotence or mc explain transactions.
   - names: [log.retention.ms, log.retention.hours, log.retention.bytes, retention.ms, retention.bytes, cleanup.policy,
             log.cleanup.policy, remote.storage.enable, remote.log.storage.system.enable]
-    why: the assessment covers data loss in replication, not record deletion; see mc explain retention
+    why: The assessment looks for records lost during replication, not for records that Kafka deletes on purpose. For details, run mc explain retention.
   - names: [controlled.shutdown.enable, auto.leader.rebalance.enable, leader.imbalance.check.interval.seconds]
-    why: mc treats controlled shutdowns and leader changes as faults; use --survive to choose how many can occur
+    why: mc triggers controlled shutdowns and leader changes itself. Use --survive to choose how many can occur.
 
 events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}
-  - {name: kill, also: [process kill, crash, crashes, process crash, process crashes], budget: kills, usual: 2, means: a process crash}
+  - {name: process crash, plural: process crashes, also: [kill, process kill, crash, crashes], budget: kills, usual: 2}
   - {name: session expiry, plural: session expiries, also: [fence], budget: fences, usual: 3}
-  - {name: returning session, also: [late heartbeat], budget: unfences, usual: 1, means: a fenced broker that resumes heartbeats}
-  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: a planned leader election}
-  - {name: clean stop, also: [restart, shutdown, controlled shutdown], budget: clean_stops, usual: 3, all: rolling restart, means: a controlled shutdown}
-  - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2}
+  - {name: late heartbeat, also: [returning session], budget: unfences, usual: 1, means: unfences a broker}
+  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: is a planned election}
+  - {name: controlled shutdown, also: [clean stop, restart, shutdown], budget: clean_stops, usual: 3, all: rolling restart}
+  - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2, means: shrinks the ISR}
   - {name: disk replacement, also: [replaced disk, lost disk], budget: disk_replacements, weight: 2}
   - {name: log directory failure, also: [disk failure, disk error], budget: dir_failures}
   - {name: admin unclean election, also: [unclean election, manual unclean election, admin-requested unclean election], budget: admin_unclean_elections}
@@ -84,15 +84,33 @@ guarantees:
   - {property: acked-all-never-lost, set: {acks: all}}
   - {property: acked-one-lost, set: {acks: "1"}}
 
+# The conditions of the risks in harms.yml, worded to follow "this risk applies only".
+conditions:
+  replicas=1: with replication.factor=1
+  replicas>1: with a replication factor above 1
+  min_insync_replicas=1: with min.insync.replicas=1
+  min_insync_replicas>1: with min.insync.replicas above 1
+  acks=1: with acks=1
+  acks=all: with acks=all
+  unclean_elections: with unclean.leader.election.enable=true
+  unclean_elections=1: with unclean.leader.election.enable=true
+  unclean_setting_ignored=off: to clusters whose controller honors unclean.leader.election.enable
+  elr=on: if eligible leader replicas (ELR) are enabled
+  elr=off: if eligible leader replicas (ELR) are disabled
+  remote_storage=on: if tiered storage is enabled
+  strict_min_isr_hw=on: to Kafka 3.7 and later
+  truncation=high-watermark: to releases before Kafka 0.11, in which followers truncate to their high watermark
+  truncation=epoch-offset: to releases that have the KIP-101 fix but not the KIP-279 fix
+
 # Only the user's faults may bound a search.
 internal: [max_leader_epoch]
 derived:
   - {needs: [unclean_elections], set: {unclean_elections: "7"}}
   - {needs: [isr_update=alter-partition], set: {restart_before_fence: "on"}}
   - needs: [isr_update=zk-cas, kills or lossy_crashes or disk_replacements]
-    note: In this release, a crashed broker restarts only after a session expiry, which counts as a fault.
+    note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc counts that session expiry as a separate fault.
   - needs: ["replicas>2", min_insync_replicas=2, acks=all, unclean_elections=0, elr=on]
-    note: With ELR enabled, these are the recommended settings for durability.
+    note: These settings, with eligible leader replicas enabled, are recommended for durability.
   - {needs: [replicas=1], note: "With one replica, the partition has no redundancy."}
   # These notes appear even if the user's faults are too few to show the loss.
   - needs: ["replicas>1", min_insync_replicas=1]
@@ -100,12 +118,12 @@ derived:
   - needs: ["replicas>1", unclean_elections]
     note: An unclean leader election can lose acknowledged records without any disk or power failure.
   - needs: [replicas=2]
-    note: With two replicas, min.insync.replicas=2 rejects acks=all writes while one broker is down. Three replicas avoid that.
+    note: With two replicas and min.insync.replicas=2, the leader rejects acks=all writes while one broker is down. A third replica avoids this outage.
 
 workloads:
   - {name: 1 record}
   - {name: 2 records, set: {records: "2"}}
-omitted: more records, reassignments, retention, transactions
+omitted: larger workloads, partition reassignments, retention and transactions
 
 # Steps for the scenarios in harms.yml. Steps of brokers that do not exist are skipped.
 macros:
@@ -129,6 +147,6 @@ news:
   - key: elr
     value: "on"
     says:
-      - "The controller keeps a partition offline (OfflinePartitionsCount) until an eligible leader replica returns, instead of electing a broker that may have lost records"
-      - "The metric ElectionFromEligibleLeaderReplicasPerSec counts elections of eligible leader replicas"
-      - "min.insync.replicas can no longer be set per broker, because eligible leader replicas require the brokers and the controller to use the same value (KAFKA-16540)"
+      - "The controller no longer elects a broker that may have lost records while an eligible leader replica could still return. The partition stays offline in the meantime and counts toward OfflinePartitionsCount."
+      - "The metric ElectionFromEligibleLeaderReplicasPerSec counts how often the controller elects an eligible leader replica."
+      - "min.insync.replicas can no longer be set per broker (KAFKA-16540). With eligible leader replicas, all brokers and the controller must use the same value."

@@ -17,7 +17,7 @@
 # remedies:  settings or proposed fixes; mc checks each one against the counterexample.
 #            An optional remedy goes beyond the recommended configuration.
 - name: no-redundancy
-  title: With one replica, a power failure or a lost disk loses acknowledged records
+  title: With replication.factor=1, a power failure or a lost disk loses acknowledged records
   property: acked-all-never-lost
   needs: [replicas=1, lossy_crashes or disk_replacements]
   likely: always
@@ -27,8 +27,8 @@
   story: >-
     The partition has a single copy of each record. No other broker can restore a lost record.
   remedies:
-    - {set: {replicas: "3", min_insync_replicas: "2"}, needs: [replicas=1], name: replication.factor=3 with min.insync.replicas=2, says: existing topics need a reassignment}
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {replicas: "3", min_insync_replicas: "2"}, needs: [replicas=1], name: replication.factor=3 with min.insync.replicas=2, says: existing topics need a partition reassignment to gain replicas}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: unclean-election
   title: Unclean leader election loses acknowledged records
@@ -47,10 +47,11 @@
     All ISR members are unavailable, so the controller elects a replica outside the ISR. The new leader never received
     the latest records. The other replicas truncate those records when they become followers.
   shows:
-    - "UncleanLeaderElectionsPerSec > 0"
-    - "consumers see the latest offset decrease, and a follower logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
+    - "the metric UncleanLeaderElectionsPerSec rises above 0"
+    - "consumers see the latest offset decrease"
+    - "a follower logs 'Truncating to offset N' with N below its high watermark. Some releases do not warn about this truncation (KAFKA-19474)"
   remedies:
-    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition waits for an ISR member}
+    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition then stays offline until an ISR member returns}
 
 - name: admin-unclean-election
   title: An admin-requested unclean election loses acknowledged records
@@ -66,7 +67,7 @@
     records. The request overrides unclean.leader.election.enable=false.
 
 - name: back-before-it-was-fenced
-  title: A broker re-registers before it is fenced and stays in the ISR
+  title: A restarted broker stays in the ISR although it has lost records
   property: acked-all-never-lost
   likely: window
   refs: [R25, KAFKA-18106, KAFKA-18635]
@@ -76,16 +77,17 @@
   scenarios:
     - write, LossyCrash b1 | ReplaceDisk b1, Restart b1, Learn b1
   story: >-
-    A broker loses unflushed records in a power failure. It registers again after its old session expires but before the
-    controller fences it. The broker stays in the ISR and is elected without an acknowledged record.
+    A broker loses unflushed records in a power failure. It restarts and registers again just after its old session
+    expires, before the controller has fenced it. The broker therefore stays in the ISR, and becomes leader although it
+    lacks an acknowledged record.
   shows:
-    - "DUPLICATE_BROKER_REGISTRATION is harmless; the risk arises when a new registration succeeds before the broker is fenced"
+    - "the controller accepts a restarted broker's registration without fencing the broker first. A registration that fails with DUPLICATE_BROKER_REGISTRATION is harmless"
   apart: {rereg_removes_isr: "on"}
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: truncation-to-high-watermark
-  title: A follower truncates to a stale high watermark and is then elected
+  title: A follower truncates its log to an outdated high watermark and then becomes leader
   property: acked-all-never-lost
   bug: true
   likely: window
@@ -99,10 +101,10 @@
     - Produce b1 all, fetch b2, Fetch b2, sync b3, sync-rest, Elect b2, Elect b1, Learn b2, Elect b2 | Fence b1, Learn b2
   story: >-
     A follower's high watermark lags behind the leader's. After a restart or a leader change, the follower truncates to
-    that high watermark and deletes an acknowledged record. Electing that follower loses the record.
+    that high watermark and deletes an acknowledged record. If that follower becomes leader, the record is lost.
 
 - name: two-leaders-commit-different-records
-  title: The leader counts a diverged follower's fetch as replication progress
+  title: The leader counts a follower as caught up although their logs have diverged
   property: acked-all-never-lost
   set: {records: "2"}
   apart: {diverge_skips_state_update: "on"}
@@ -120,7 +122,7 @@
     - "a follower truncates below its high watermark; two consumers read different records at the same offset"
 
 - name: cut-by-a-fetcher-that-has-left
-  title: A replica fetcher truncates the log after its broker has become leader
+  title: A broker becomes leader, but its old fetcher thread still truncates its log
   set: {records: "2"}
   property: acked-all-never-lost
   likely: rare
@@ -138,7 +140,7 @@
     - "a broker logs 'Truncating partition ...' just after becoming leader of that partition"
 
 - name: recovery-forgets-an-epoch
-  title: Log recovery drops leader epoch 0, and a follower truncates acknowledged records
+  title: A restarted broker forgets leader epoch 0, so a follower truncates acknowledged records
   property: acked-all-never-lost
   apart: {recovery_keeps_epoch_zero: "on"}
   refs: [R13, KAFKA-10432]
@@ -156,7 +158,7 @@
     - "leader-epoch-checkpoint has no entry for epoch 0 after an unclean shutdown"
 
 - name: reelected-leader-keeps-beliefs
-  title: A re-elected leader uses stale follower offsets
+  title: A re-elected leader relies on outdated follower offsets
   property: acked-all-never-lost
   likely: rare
   apart: {reelection_resets_remotes: "on"}
@@ -168,17 +170,17 @@
     - write-without-b2, Elect b2, Learn b2, sync b3, Fence b2 | ShutDown b2 | Elect b1, Learn b1, sync b2,
       Elect b3 | Fence b1 | ShutDown b1, Learn b3
   story: >-
-    A broker stalls while leadership moves away from it and back; two seconds can be enough. Meanwhile, a follower
-    truncates its log. The re-elected leader still uses that follower's old offset and commits a record that the
-    follower no longer has. Electing that follower loses the record.
+    A broker pauses while leadership moves away from it and back. A pause of two seconds can be enough. Meanwhile, a
+    follower truncates its log. The re-elected leader still uses that follower's old offset and commits a record that
+    the follower no longer has. If that follower becomes leader, the record is lost.
   shows:
     - "broker N logs 'starts at leader epoch E ... Previous leader Some(N) and previous leader epoch was E-2'"
-    - "a follower then logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
+    - "a follower then logs 'Truncating to offset N' with N below its high watermark. Some releases do not warn about this truncation (KAFKA-19474)"
   remedies:
-    - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, proposed: true, says: "resets follower state on re-election; until then, avoid moving leadership back to an unresponsive broker"}
+    - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, proposed: true, says: "a re-elected leader should discard the follower offsets that it remembers. Until Kafka does so, avoid moving leadership back to an unresponsive broker"}
 
 - name: expansion-forgotten
-  title: The leader forgets a pending ISR expansion
+  title: The leader commits a record that a joining ISR member lacks
   property: acked-all-never-lost
   likely: rare
   apart: {equal_epoch_news: "off"}
@@ -191,16 +193,17 @@
     - lag b2+b3, Learn b2, Learn b3, Fetch b3, confirm, Produce b1 all, Fetch b2, SendExpand b1, Learn b1, sync b3,
       sync-rest, AlterPartition b1, Elect b2 | Fence b1 | ShutDown b1, Learn b2
   story: >-
-    A leader learns of each ISR change twice: from the AlterPartition response and from the metadata log. The second
-    update makes the leader discard a newer, pending ISR expansion, which the controller still accepts. The leader
-    commits a record without waiting for the joining replica. Electing that replica loses the record.
+    A leader learns of each ISR change twice: from the AlterPartition response and from the metadata log. Between those
+    two updates, the leader asks the controller to add a follower to the ISR. The second update makes the leader forget
+    that request, but the controller still accepts it. The leader commits a record without waiting for the joining
+    replica. If that replica becomes leader, the record is lost.
   shows:
-    - "the leader logs 'Ignoring failed ISR update' although the ISR changed; real clusters have shown this race, but no resulting data loss"
+    - "the leader logs 'Ignoring failed ISR update' although the ISR changed. This race has been seen in real clusters, but data loss from it has not"
   remedies:
-    - {set: {equal_epoch_news: "off"}, name: keep the pending ISR change, proposed: true, says: the leader ignores partition state that it already has}
+    - {set: {equal_epoch_news: "off"}, name: keep the pending ISR change, proposed: true, says: the leader should ignore a metadata update that it has already applied}
 
 - name: min-isr-raised
-  title: Raising min ISR puts a stale replica in the ELR
+  title: Raising min.insync.replicas lets a stale replica become leader
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -213,13 +216,14 @@
       drop b1, Learn b2
     - ChangeMinIsr 5 | ChangeMinIsr 4, write-without-b2, ProposeShrink b1 b2, confirm, leave-b2
   story: >-
-    The controller fills the ELR according to the new min.insync.replicas, while a leader with old metadata still
-    commits according to the old value. A replica that lacks an acknowledged record enters the ELR and is elected.
+    The controller uses the new min.insync.replicas to choose the eligible leader replicas (ELR). The leader has not
+    seen the change yet, and still commits records under the old value. A replica that lacks an acknowledged record
+    joins the ELR and becomes leader.
   remedies:
-    - {set: {fence_min_isr_change: "on"}, name: fence the change, proposed: true, says: a change of min.insync.replicas raises the partition epoch}
+    - {set: {fence_min_isr_change: "on"}, name: fence the change, proposed: true, says: the controller should increase the partition epoch when min.insync.replicas changes}
 
 - name: expansion-on-stale-high-watermark
-  title: A follower joins the ISR by reaching a new leader's stale high watermark
+  title: A follower that lacks committed records joins the ISR right after a leader change
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -230,11 +234,11 @@
     - lag b2, Produce b1 all, fetch b3, FetchEarly b3 | Fetch b3, sync-rest, Elect b3, Learn b3, Learn b2, Lookup b2,
       Fetch b2, Elect b2, Learn b2
   story: >-
-    A new leader's high watermark can be below the committed offset. A follower that reaches it joins the ISR without an
-    acknowledged record, and is then elected.
+    A new leader's high watermark can be lower than the previous leader's. A follower that reaches the lower high
+    watermark joins the ISR although it lacks an acknowledged record. That follower then becomes leader.
 
 - name: stale-fetch-response
-  title: A follower applies a Fetch response from an earlier leader epoch
+  title: A delayed Fetch response makes a follower truncate committed records
   property: committed-on-leader
   set: {acks: all}
   bug: true
@@ -250,7 +254,7 @@
     truncates a record that was committed in the meantime.
 
 - name: expansion-after-reboot
-  title: A broker loses its log while its ISR expansion is in flight
+  title: A follower loses its log while the request to add it to the ISR is in flight
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -265,10 +269,10 @@
     The leader asks the controller to add a follower to the ISR. The follower restarts without its records before the
     request arrives. The controller accepts the request and later elects the follower.
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: expansion-with-new-broker-epoch
-  title: A follower restarts during its ISR expansion and joins without its records
+  title: A follower restarts and loses records just before the leader asks to add it to the ISR
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -277,11 +281,11 @@
   spec: r20-kafka-15221-broken
   needs: [lossy_crashes or disk_replacements]
   story: >-
-    A follower restarts without its records after the leader has checked it. The leader's request carries the new broker
-    epoch, so the controller accepts it.
+    The leader sees that a follower has caught up. The follower then restarts and loses its records. The leader's
+    AlterPartition request carries the follower's new broker epoch, so the controller adds the follower to the ISR.
 
 - name: divergence-after-fast-elections
-  title: Logs diverge after fast leader changes
+  title: The replicas' logs diverge after several leader changes in quick succession
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -290,11 +294,11 @@
   spec: r03-kafka-6361-broken
   needs: [truncation=epoch-offset]
   story: >-
-    A follower asks for the end of an epoch that the leader never had. The follower truncates too little and keeps a
-    different record.
+    A follower asks for the end offset of a leader epoch that is not in the leader's log. The follower truncates too
+    little, and keeps a record that differs from the leader's.
 
 - name: unfenced-fetch
-  title: The leader accepts a fetch from another leader epoch
+  title: The leader accepts fetches from a follower that missed a leader change
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -302,11 +306,11 @@
   refs: [KIP-320, KAFKA-6880]
   spec: r04-kafka-6880-broken
   story: >-
-    A follower that missed a leader change keeps fetching without truncating. The leader counts its offset although the
-    logs differ.
+    A follower that missed a leader change keeps fetching without truncating. The leader counts that follower as caught
+    up although their logs differ.
 
 - name: fetch-session-without-epoch
-  title: A fetch session skips the leader epoch check
+  title: The leader detects an outdated leader epoch only on the first request of a fetch session
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -318,7 +322,7 @@
     keeps a diverged log.
 
 - name: missed-truncation
-  title: A follower skips truncation when its previous leader is re-elected
+  title: A follower fails to truncate its log when leadership moves away from a broker and back
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -326,10 +330,11 @@
   refs: [KAFKA-7164]
   spec: r06-kafka-7164-broken
   story: >-
-    A follower misses an epoch in which another broker led. It keeps records that the re-elected leader has replaced.
+    A follower does not notice that another broker was briefly the leader. The follower keeps records that the
+    re-elected leader has replaced.
 
 - name: epoch-not-cached
-  title: A new leader reports a wrong end offset for an earlier epoch
+  title: A new leader tells its followers to truncate to the wrong offset
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -341,7 +346,7 @@
     wrong offset.
 
 - name: fenced-together
-  title: A fenced broker stays in the ISR when two sessions expire together
+  title: When two brokers are fenced at the same time, one of them wrongly stays in the ISR
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -350,11 +355,11 @@
   spec: r17-kafka-13173-broken
   needs: ["fences>1"]
   story: >-
-    The controller computes both ISR changes from the same old state. The second change restores the broker that the
-    first one removed.
+    The controller computes both ISR changes from the same old state. The second change adds back the broker that the
+    first change removed.
 
 - name: fetch-without-epoch
-  title: A follower omits its last fetched epoch and misses a divergence
+  title: A Fetch request omits the last fetched epoch, so the leader cannot detect diverged logs
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -365,7 +370,7 @@
     After an empty response, a follower fetches without its last epoch. The leader cannot detect that the logs differ.
 
 - name: append-from-later-epoch
-  title: A follower appends records from a later leader epoch
+  title: A delayed fetch returns records from a newer leader epoch, and the follower's log diverges
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -377,7 +382,7 @@
     logs diverge.
 
 - name: replica-recreated-empty
-  title: A replica is recreated empty after a log directory failure
+  title: After a log directory fails, the broker creates an empty replica that stays in the ISR
   property: acked-all-never-lost
   bug: true
   likely: window
@@ -392,7 +397,7 @@
     acknowledged records.
 
 - name: append-after-disk-error
-  title: An append after a disk error corrupts the log
+  title: A broker keeps appending after a disk error and gives two records the same offset
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -403,7 +408,7 @@
     A failed append leaves a record in the segment file. The next record gets the same offset.
 
 - name: zombie-controller
-  title: A deposed controller overwrites the result of a leader election
+  title: A former controller that is still running overwrites the new controller's choice of leader
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -414,7 +419,7 @@
     Two controllers elect different leaders in the same epoch. One of the leaders later truncates acknowledged records.
 
 - name: gap-in-tiered-storage
-  title: An unclean election leaves a gap in tiered storage
+  title: After an unclean election, the new leader deletes records that never reached tiered storage
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -423,8 +428,8 @@
   spec: kafka-15241-search-broken
   needs: [remote_storage=on]
   story: >-
-    A new leader takes segments from another log history as already copied. It deletes local records that remote storage
-    lacks.
+    The new leader mistakes the previous leader's remote segments for copies of its own records. It then deletes local
+    records that were never uploaded.
 
 - name: min-isr-of-one
   title: With min.insync.replicas=1, the only copy of a record can be lost
@@ -441,23 +446,23 @@
     With min.insync.replicas=1, acks=all succeeds when the leader is the only ISR member. The leader loses its unflushed
     records in a power failure and is re-elected. The followers truncate their logs to match.
   shows:
-    - "UnderReplicatedPartitions > 0 before the loss; UnderMinIsrPartitionCount stays 0"
+    - "before the loss, UnderReplicatedPartitions is above 0 while UnderMinIsrPartitionCount stays at 0"
   remedies:
-    - {set: {min_insync_replicas: "2"}, needs: [min_insync_replicas=1, "replicas>1"], name: min.insync.replicas=2, says: acks=all then needs two copies}
-    - {set: {min_insync_replicas: "2", elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: [elr=off], name: min.insync.replicas=2 with eligible.leader.replicas.version=1, says: both settings are required}
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {min_insync_replicas: "2"}, needs: [min_insync_replicas=1, "replicas>1"], name: min.insync.replicas=2, says: the leader then acknowledges a record only when two brokers have it}
+    - {set: {min_insync_replicas: "2", elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: [elr=off], name: min.insync.replicas=2 with eligible.leader.replicas.version=1, says: neither setting is enough on its own}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: min-isr-lowered
-  title: After min.insync.replicas changes, one broker failure can lose a record
+  title: After you change min.insync.replicas, one broker failure can lose an acknowledged record
   property: acked-all-never-lost
   needs: [min_isr_changes, "min_insync_replicas>1", lossy_crashes or disk_replacements]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
   apart: {min_isr_changes: "0"}
   story: >-
-    A change of min.insync.replicas clears the ELR, and a lower value lets the leader acknowledge a record with fewer
-    copies. One broker that loses its log can then lose the record.
+    Changing min.insync.replicas clears the list of eligible leader replicas (ELR). A lower value also lets the leader
+    acknowledge a record with fewer copies. One broker that loses its log can then lose the record.
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: last-replica-loses-its-tail
   title: A power failure on the last ISR member loses acknowledged records
@@ -473,17 +478,18 @@
     - write, isolate, LossyCrash b1, reboot b1
     - evict-rest, evict b3, Produce b1 all, sync b2, evict b2, LossyCrash b1, reboot b1
   story: >-
-    The ISR shrinks to the leader. The leader then loses its unflushed records in a power failure. After restarting, it
-    is re-elected because it is the only ISR member. The followers truncate their copies of the lost records.
+    The ISR shrinks until it contains only the leader. The leader then loses its unflushed records in a power failure.
+    After restarting, that broker is re-elected because it is the only ISR member. The followers truncate their copies
+    of the lost records.
   shows:
-    - "UnderMinIsrPartitionCount > 0 and OfflinePartitionsCount > 0 before the loss"
-    - "after the loss, a follower logs 'Truncating to offset N' with N below its high watermark; some releases log no warning (KAFKA-19474)"
+    - "before the loss, the metrics UnderMinIsrPartitionCount and OfflinePartitionsCount are above 0"
+    - "after the loss, a follower logs 'Truncating to offset N' with N below its high watermark. Some releases do not warn about this truncation (KAFKA-19474)"
   remedies:
-    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: keeps complete replicas electable}
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: disk-replaced
-  title: A broker with a replaced disk is elected with an empty log
+  title: A broker whose disk was replaced becomes leader with an empty log
   property: acked-all-never-lost
   needs: [disk_replacements]
   apart: {disk_replacements: "0"}
@@ -493,10 +499,10 @@
     The last electable broker restarts with an empty disk. The controller elects it, and the followers truncate their
     logs to match. Flushing does not help.
   remedies:
-    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: keeps complete replicas electable}
+    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
 
 - name: unclean-shutdowns-empty-the-elr
-  title: After crashes leave the ELR empty, the controller re-elects a leader that lost power
+  title: All eligible replicas crash, so the controller re-elects a leader that has lost records
   property: acked-all-never-lost
   needs: [elr=on, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
@@ -504,16 +510,16 @@
   scenarios:
     - write, isolate, LossyCrash b1, Restart b1, Kill b2, Restart b2, Learn b1, Kill b3, Restart b3, Learn b1
   story: >-
-    The ELR tolerates min.insync.replicas - 1 unclean shutdowns. A process crash counts as one, although it loses no
-    records. When no eligible replica remains, the controller elects the last known leader, even if that broker lost
-    its unflushed records.
+    Eligible leader replicas (ELR) protect records only while fewer than min.insync.replicas brokers shut down
+    uncleanly. A process crash counts as an unclean shutdown, although it loses no records. When no eligible replica
+    remains, the controller elects the last known leader, even if that broker lost its unflushed records.
   shows:
-    - "OfflinePartitionsCount > 0, then UncleanLeaderElectionsPerSec > 0 although unclean election is off"
+    - "OfflinePartitionsCount rises above 0. UncleanLeaderElectionsPerSec then rises, although unclean leader election is disabled"
   remedies:
-    - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: crashes-leave-one-isr-member
-  title: Crashes leave one broker in the ISR, and that broker loses power
+  title: Crashes shrink the ISR to one broker, which then loses records in a power failure
   property: acked-all-never-lost
   needs: [elr=off, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
@@ -522,10 +528,10 @@
     Crashed replicas leave the ISR. The remaining member loses its unflushed records and is re-elected. Eligible leader
     replicas would not help, because a crashed replica is not eligible.
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: more-power-failures-than-elr-carries
-  title: At least min.insync.replicas brokers lose power
+  title: Acknowledged records are lost when min.insync.replicas or more brokers lose power
   property: acked-all-never-lost
   behind: [last-replica-loses-its-tail]
   spec: v17-two-lossy-crashes
@@ -536,14 +542,14 @@
     - write, evict-rest, drop b3, LossyCrash b2, LossyCrash b1, LossyCrash b3, Fence b2, Fence b1, Restart b3, Restart b2,
       Restart b1, Learn b1
   story: >-
-    Eligible leader replicas tolerate min.insync.replicas - 1 power failures. One more power failure can destroy the
-    last copy of a record. No replica is then eligible, so the controller elects the last known leader, even with
-    unclean.leader.election.enable=false.
+    Eligible leader replicas (ELR) protect records only while fewer than min.insync.replicas brokers lose power. Any
+    further power failure can destroy the last copy of a record. No replica is then eligible, so the controller elects
+    the last known leader, even with unclean.leader.election.enable=false.
   shows:
-    - "OfflinePartitionsCount > 0, then UncleanLeaderElectionsPerSec > 0 although unclean election is off"
+    - "OfflinePartitionsCount rises above 0. UncleanLeaderElectionsPerSec then rises, although unclean leader election is disabled"
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
-    - {set: {min_insync_replicas: "3"}, needs: [min_insync_replicas=1|2, "replicas>2"], name: min.insync.replicas=3, says: acks=all then needs three copies}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
+    - {set: {min_insync_replicas: "3"}, needs: [min_insync_replicas=1|2, "replicas>2"], name: min.insync.replicas=3, says: the leader then acknowledges a record only when three brokers have it}
 
 - name: leader-acknowledged-alone
   title: A leader change loses records acknowledged with acks=1
@@ -561,10 +567,10 @@
   shows:
     - "the former leader logs 'Truncating partition ...' (INFO) although the Produce request succeeded"
   remedies:
-    - {set: {acks: all}, name: acks=all, says: the leader responds only after every ISR member has the record}
+    - {set: {acks: all}, name: acks=all, says: the leader then responds only after every ISR member has the record}
 
 - name: every-copy-gone
-  title: Every copy of a committed record is lost
+  title: Every broker that has a committed record loses power before flushing it
   property: committed-somewhere
   refs: [R24, R34, V17]
   spec: v17-two-lossy-crashes
@@ -579,9 +585,9 @@
     Every replica that has the record loses power before flushing it. The record is lost regardless of which replica is
     elected next.
   shows:
-    - "OfflinePartitionsCount > 0; brokers log 'no clean shutdown file was found' at startup"
+    - "OfflinePartitionsCount is above 0, and brokers log 'no clean shutdown file was found' at startup"
   remedies:
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: read-then-gone
   title: A consumer reads a record that is later lost
@@ -598,8 +604,8 @@
   shows:
     - "consumers get OFFSET_OUT_OF_RANGE, or one consumer has read records that others never see"
   remedies:
-    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition waits for an ISR member}
-    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushes every batch, at a cost in throughput"}
+    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition then stays offline until an ISR member returns}
+    - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: written-but-not-shown
   title: Consumers cannot read new acks=1 records while the ISR is below min.insync.replicas
@@ -628,10 +634,10 @@
     Every replica that could be elected is unavailable. Clients cannot read or write until one of those replicas
     returns. Kafka waits by design, because an unclean leader election could lose records.
   shows:
-    - "OfflinePartitionsCount > 0; clients get LEADER_NOT_AVAILABLE"
+    - "OfflinePartitionsCount is above 0, and clients get LEADER_NOT_AVAILABLE"
 
 - name: refused
-  title: The leader rejects acks=all writes below min ISR
+  title: The leader rejects acks=all writes because the ISR is too small
   property: produce-refused
   needs: [acks=all]
   likely: always
@@ -640,10 +646,10 @@
   scenarios:
     - isolate
   story: >-
-    The ISR is below min.insync.replicas, so the leader returns NOT_ENOUGH_REPLICAS without appending. No records are
-    lost. Writes resume when enough followers have rejoined the ISR.
+    The ISR has fewer than min.insync.replicas members, so the leader returns NOT_ENOUGH_REPLICAS and does not append
+    the record. No records are lost. Writes resume when enough followers have rejoined the ISR.
   shows:
-    - "UnderMinIsrPartitionCount > 0; producers get NOT_ENOUGH_REPLICAS"
+    - "UnderMinIsrPartitionCount is above 0, and producers get NOT_ENOUGH_REPLICAS"
 
 - name: refused-after-it-was-written
   title: A producer gets an error although its record is committed
@@ -660,7 +666,7 @@
     - "producers get NOT_ENOUGH_REPLICAS_AFTER_APPEND"
 
 - name: high-watermark-stands-after-a-shrink
-  title: The high watermark does not advance after an ISR shrink
+  title: The high watermark stalls after the leader removes a slow follower from the ISR
   property: hw-raised-when-possible
   refs: [R16, KAFKA-13091]
   spec: r16-kafka-13091-broken
@@ -685,8 +691,9 @@
     - lag b2, Produce b1 1, Learn b2, Lookup b2, Fetch b2
     - lag b2+b3, Produce b1 1, Learn b2, Lookup b2, Fetch b2
   story: >-
-    The leader's log grows while the high watermark stalls, because the ISR is too small or has a slow member. A lagging
-    follower can join the ISR by reaching that high watermark. The leader then removes the follower for lagging, and the
-    cycle repeats. The ISR may meet min.insync.replicas only briefly.
+    The high watermark stalls because the ISR is too small or has a slow member, but the leader's log keeps growing. A
+    follower far behind the leader can still join the ISR, because it only has to reach the high watermark. The leader
+    then removes the follower for lagging, and the cycle repeats. As a result, the ISR may have min.insync.replicas
+    members only for short periods.
   shows:
     - "IsrShrinksPerSec and IsrExpandsPerSec rise together"
