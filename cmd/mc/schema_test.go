@@ -90,7 +90,7 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 	all := models()
 	for _, entry := range all {
 		if key := entry.Variants().Key(); key != "" {
-			properties[key] = text("The version of " + entry.Variants().Subject + " to model. You can also write this key inside the `set` section.")
+			properties[key] = text("The version of " + entry.Variants().Subject + " to model. This key is a shorthand for the constant of the same name under `set`.")
 		}
 	}
 	s := &jsonschema.Schema{
@@ -125,36 +125,36 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 	check := texts("The properties to check. With the value `none`, mc explores the states without checking any property. Default: the model's default properties.")
 	check.Type, check.Types = "", []string{"array", "string"}
 	return map[string]*jsonschema.Schema{
-		"name":     {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The spec's name: its file name without .yaml. Use lower-case letters, digits and hyphens."},
+		"name":     {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The name of the spec, which is its file name without the .yaml extension. Use lower-case letters, digits and hyphens."},
 		"formerly": texts("Former names of the spec, which still work on the command line."),
 		"title":    text("One sentence that states the expected result."),
 		"doc":      text("A longer description of the spec."),
-		"about":    text("The symptoms of the modeled problem in a real cluster, and how to diagnose it."),
-		"model":    text("The model to check: a name from mc list models, or the path of a TLA+ module. A path is relative to the spec file."),
-		"config":   text("The TLC configuration file of a TLA+ module. Default: Spec.cfg for the module Spec.tla."),
+		"about":    text("Text that describes how the spec's problem shows up in a real cluster, and how to diagnose it."),
+		"model":    text("The model to check. Give the name of a built-in model (see `mc list models`), or the path of a TLA+ module relative to the spec file."),
+		"config":   text("The TLC configuration file of a TLA+ module. Default: the .cfg file with the same name as the module."),
 		"library":  texts("More directories to search for the modules that a TLA+ module imports."),
-		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}. Put a TLA+ set in quotes, as in {Nodes: \"{a, b}\"}."},
-		"without":  texts("Actions to disable. An entry with arguments, such as `Elect b1`, disables the action only for those arguments."),
-		"init": {Type: "object", Description: "A custom initial state, written with the same keys that a script uses in its `expect:` blocks.", AdditionalProperties: &jsonschema.Schema{
+		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}. If a value is a TLA+ set, put it in quotes, as in `{Nodes: \"{a, b}\"}`."},
+		"without":  texts("Actions to disable. For example, `Elect` disables that action entirely, and `Elect b1` disables it only for broker b1."),
+		"init": {Type: "object", Description: "The state in which the search starts, if not the model's default. Describe the state with the keys listed for `expect:` in the script reference.", AdditionalProperties: &jsonschema.Schema{
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},
 		"check":  check,
-		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as `holds`. The value `{violated: 10}` expects a counterexample with 10 states."},
-		"never":  predicates("A predicate that must never be true, or a map from names to such predicates."),
-		"goal": predicates("A predicate that describes a state to reach; mc finds a shortest trace to that state. " +
+		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as `holds`. Write `{violated: 10}` to expect a violation whose counterexample has 10 states."},
+		"never":  predicates("A condition that must never be true, written as a predicate. To check several conditions, use a map from names to predicates."),
+		"goal": predicates("A condition that mc should try to reach, written as a predicate. mc finds a shortest trace that makes the condition true. " +
 			"For several goals, use a map from names to predicates."),
-		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Turns symmetry reduction on or off."},
+		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Set to `on` to shrink the search by merging states that differ only in the names of interchangeable nodes (symmetry reduction)."},
 		"limits": {Type: "object", AdditionalProperties: nothing(), Description: "Limits that stop the search early.", Properties: map[string]*jsonschema.Schema{
 			"time":   text("Time limit, such as 60s."),
 			"memory": text("Memory limit, such as 1GiB."),
 			"states": positive("Maximum number of distinct states. Unlike a time limit, a state limit gives the same result on every machine."),
 			"depth":  positive("Maximum search depth."),
 		}},
-		"liveness": {Type: "array", Description: "Liveness properties that are relevant to the spec but need a separate check. mc prints a reminder that these properties were not checked.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
-		"fairness": text("The fairness assumption for liveness properties, or none."),
-		"refs":     texts("Related KIPs and tickets."),
-		"steps":    {Type: "array", Description: "A script to run instead of a search. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
-		"clock": {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Timeouts and intervals for a script's " +
-			"simulated clock. The keys are lag, check, session, fetch_wait, checkpoint, request."},
+		"liveness": {Type: "array", Description: "Liveness properties that this spec does not check, but that matter for its scenario. mc reminds you to check them separately.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
+		"fairness": text("The fairness assumption for liveness checks, which says which actions must eventually run. Use `none` to assume no fairness."),
+		"refs":     texts("The KIPs and tickets that the spec is about."),
+		"steps":    {Type: "array", Description: "A script: a fixed sequence of steps that mc runs instead of searching. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
+		"clock": {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Makes a script simulate time, and sets its timeouts. " +
+			"The script reference explains the keys: `lag`, `check`, `session`, `fetch_wait`, `checkpoint` and `request`."},
 	}
 }
 

@@ -15,7 +15,7 @@ var update = flag.Bool("update", false, "rewrite docs/reference/assess-files.md"
 // pageText uses ~ for a backquote.
 const pageText = `# Files that mc assess reads
 
-~mc assess~ accepts any number of files that describe one cluster. The file name ~-~ means standard input. If topics have different settings, mc assesses each combination of settings separately.
+~mc assess~ accepts any number of files that describe one cluster. The file name ~-~ means standard input. If your topics have different settings, mc groups the topics that share the same settings and assesses each group separately.
 
 | Input | What mc reads |
 |---|---|
@@ -23,17 +23,17 @@ const pageText = `# Files that mc assess reads
 | Environment file, ~docker run~ command | ~KAFKA_*~ and ~KAFKA_CFG_*~ variables |
 | Docker Compose file, Kubernetes workload manifest | Image tags, environment variables, ~--override~ options, ConfigMaps and ~kafka-topics --create~ commands |
 | Strimzi, Confluent for Kubernetes | ~Kafka~ and ~KafkaTopic~ resources |
-| Helm values | Image tags, broker settings and the topics that the chart creates. mc does not know the chart's default values. |
+| Helm values | Image tags, broker settings and the topics that the chart creates. If your values file omits a setting, mc cannot see the default that the chart would apply. |
 | Amazon MSK | The JSON output of ~describe-cluster~ and ~describe-configuration-revision~ |
 | ~kafka-topics --describe~ | Each topic's replication factor and settings |
 | ~kafka-configs --describe~ | Topic, broker and cluster-wide settings; add ~--all~ to include static settings |
 | ~kafka-features describe~ | The Kafka release (major and minor version), the metadata version, and whether eligible leader replicas (ELR) are enabled |
 
-mc does not follow references from one file to another. If a file refers to a ~.env~ file or a mounted configuration file, pass that file too. mc reports an error if a file contains no Kafka settings. mc also reports an error for a value that it cannot parse, unless you override that setting on the command line.
+mc reads only the files that you pass. If one of them refers to a ~.env~ file or a mounted configuration file, pass that file too. mc reports an error if a file contains no Kafka settings. mc also reports an error for a value that it cannot parse, unless you override that setting on the command line.
 
 ## Precedence
 
-If a setting is defined in several places, mc uses the first value that it finds in this list:
+If a setting is defined in several places, the place that comes first in this list wins:
 
 1. A command-line argument
 2. The topic's configuration
@@ -42,22 +42,22 @@ If a setting is defined in several places, mc uses the first value that it finds
 5. A broker's static configuration, such as ~server.properties~
 6. The default value
 
-If brokers have different values for a setting, mc prints a warning and uses the value that is most likely to lose data.
+If brokers have different values for a setting, mc prints a warning and assesses the least safe value.
 
-mc assumes KRaft mode if the files set ~process.roles~, and ZooKeeper mode if they set ~zookeeper.connect~. If neither the arguments nor the files specify the Kafka release, mc infers it from ~metadata.version~ or ~inter.broker.protocol.version~. A cluster can run a new release with an older metadata or inter-broker protocol version. In that case, mc prints a warning and assesses the cluster as if it used the release's newest protocol version. However, mc treats ELR as disabled if the metadata version is older than 4.0.
+mc assumes KRaft mode if the files set ~process.roles~, and ZooKeeper mode if they set ~zookeeper.connect~. If neither the arguments nor the files specify the Kafka release, mc infers it from ~metadata.version~ or ~inter.broker.protocol.version~. A cluster can run a new release with an older metadata or inter-broker protocol version. mc warns about such a cluster, and assesses it as if the protocol version had been upgraded too. The one exception is eligible leader replicas (ELR), which mc treats as disabled if the metadata version is older than 4.0.
 
 ## Defaults
 
-If your files omit a setting, mc uses the default from the table below. The exception is the replication factor: if the files configure only topics or clients and do not state it, mc assumes 3 replicas.
+If your files omit a setting, mc uses the default from the table below. The replication factor is an exception. If your files contain no broker configuration and no replication factor, mc assumes 3 replicas.
 
-If you pass no files, mc [assumes](assess.md#settings) ~replication.factor=3~, ~min.insync.replicas=2~ and ~acks=all~ instead. The default for ~unclean.leader.election.enable~ depends on the Kafka release, whether or not you pass files.
+If you pass no files, mc [assumes](assess.md#settings) ~replication.factor=3~, ~min.insync.replicas=2~ and ~acks=all~. For ~unclean.leader.election.enable~, mc uses the default of your Kafka release, whether or not you pass files.
 
 | Setting | Kafka 0.10.2 | 0.11 to 2.8 | 3.0 and later | Amazon MSK clusters |
 |---|---|---|---|---|
 %s
 ## Vendor versions
 
-mc accepts versions such as ~v3.9.1~, ~3.7.x~, ~2.8.2.tiered~, ~4.1-IV1~ and ~7.6.1-ccs~. mc treats a version from 5.x to 8.x as a Confluent Platform version, and converts it to a Kafka release with the table below. To make mc read such a number as an Apache Kafka version, add the prefix ~kafka-~. To name a Confluent Platform version before 5.0, add the prefix ~cp-~, as in ~cp-4.1~. mc does not model fixes that a vendor has backported.
+mc accepts versions such as ~v3.9.1~, ~3.7.x~, ~2.8.2.tiered~, ~4.1-IV1~ and ~7.6.1-ccs~. mc treats a version from 5.x to 8.x as a Confluent Platform version, and converts it to a Kafka release with the table below. If you mean an Apache Kafka version in that range, add the prefix ~kafka-~, as in ~kafka-5.0~. To name a Confluent Platform version before 5.0, add the prefix ~cp-~, as in ~cp-4.1~. mc does not model fixes that a vendor has backported.
 
 | Confluent Platform | Kafka |
 |---|---|
