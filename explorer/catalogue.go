@@ -63,11 +63,11 @@ var stores = []Store{
 	{Name: StoreExact, Doc: "stores complete states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewExact(words, seed()) },
 		keep: store.NewSpilling, ranked: store.NewRanked},
-	{Name: StoreInterned, Doc: "stores shared parts of states once: less memory, slower", Whole: true, inParts: true,
+	{Name: StoreInterned, Doc: "saves memory by storing the common parts of states only once, but is slower", Whole: true, inParts: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewInterned(words, seed()) }},
-	{Name: StoreFP64, Doc: "keeps 64-bit fingerprints in memory and states on disk; a collision can hide a state", Files: true,
+	{Name: StoreFP64, Doc: "keeps states on disk and only their 64-bit hashes in memory, so a hash collision can hide a state", Files: true,
 		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 64, seed(), dir) }},
-	{Name: StoreFP128, Doc: "the same with 128-bit fingerprints", Files: true,
+	{Name: StoreFP128, Doc: "does the same with 128-bit hashes", Files: true,
 		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 128, seed(), dir) }},
 }
 
@@ -76,7 +76,7 @@ var searches = []Search{
 	{Name: BreadthFirst, Doc: "breadth-first; finds shortest traces", Shortest: true, Workers: true, Stores: true,
 		Spills: true, Resumes: true},
 	{Name: DepthFirst, Doc: "depth-first", frontier: frontier.NewStack},
-	{Name: Guided, Doc: "best heuristic score first", promising: true, frontier: frontier.NewPromising},
+	{Name: Guided, Doc: "starts with the states that seem closest to a violation", promising: true, frontier: frontier.NewPromising},
 }
 
 // seed is drawn for every set: no result depends on it, and nobody can choose

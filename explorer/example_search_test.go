@@ -63,9 +63,9 @@ func ExampleStores() {
 	}
 	// Output:
 	// exact: stores complete states; whole true, spills true
-	// interned: stores shared parts of states once: less memory, slower; whole true, spills false
-	// fp64: keeps 64-bit fingerprints in memory and states on disk; a collision can hide a state; whole false, spills false
-	// fp128: the same with 128-bit fingerprints; whole false, spills false
+	// interned: saves memory by storing the common parts of states only once, but is slower; whole true, spills false
+	// fp64: keeps states on disk and only their 64-bit hashes in memory, so a hash collision can hide a state; whole false, spills false
+	// fp128: does the same with 128-bit hashes; whole false, spills false
 }
 
 // What does not go together is refused, in parts: which option, and what

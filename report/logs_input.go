@@ -15,7 +15,7 @@ func (t *validated) input() {
 		t.line("Note: %s", caveat)
 	}
 	if command := t.Logs.Input.DumpCommand; command != "" {
-		t.line("The metadata log would add evidence. Dump it on a controller and add the output to the logs:")
+		t.line("For a more complete check, add the metadata log to the input. To dump it, run this on a controller:")
 		t.line("  %s", command)
 	}
 }
@@ -35,20 +35,24 @@ func (t *validated) cluster() {
 			clocks = append(clocks, fmt.Sprintf("node %d by %s", n.ID, -offset.Round(time.Second)))
 		}
 	}
-	parts := []string{"unknown release"}
+	text := "The logs come from an unknown release"
 	if in.Release != "" {
-		parts[0] = "release " + in.Release
+		text = "The logs come from release " + in.Release
 	}
+	var parts []string
 	if len(brokers) > 0 {
 		parts = append(parts, t.nodes("broker", brokers))
 	}
 	if len(controllers) > 0 {
 		parts = append(parts, t.nodes("controller", controllers))
 	}
-	if !in.First.IsZero() {
-		parts = append(parts, timestamp(in.First)+" to "+timestamp(in.Last))
+	if len(parts) > 0 {
+		text += " (" + strings.Join(parts, " and ") + ")"
 	}
-	t.line("Logs: %s.", strings.Join(parts, "; "))
+	t.line("%s.", text)
+	if !in.First.IsZero() {
+		t.line("They cover %s to %s.", timestamp(in.First), timestamp(in.Last))
+	}
 	if len(clocks) > 0 {
 		t.line("Times are adjusted for estimated clock differences: %s.", t.join(clocks, maxNames))
 	}

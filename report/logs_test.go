@@ -86,9 +86,9 @@ func TestLogsEscapeInput(t *testing.T) {
 func TestValidationWithoutPartitions(t *testing.T) {
 	stuck := &Seen{File: "a.log", Line: 4, Text: "raw", Says: "meaning"}
 	for want, v := range map[string]Validation{
-		"The trace violates no invariant.":    {Accepted: true},
-		"VIOLATED  safe at step 0: why":       {Accepted: true, Broken: []BrokenClaim{{Name: "safe", Witness: "why"}}},
-		"its memory limit after 1,200 states": {Cut: true, Full: true, Places: 1200},
+		"The trace violates no invariant.":        {Accepted: true},
+		"VIOLATED  safe, at step 0. Details: why": {Accepted: true, Broken: []BrokenClaim{{Name: "safe", Witness: "why"}}},
+		"its memory limit after 1,200 states":     {Cut: true, Full: true, Places: 1200},
 		"a.log:4  raw\n  The line says: meaning\n  After the longest matching trace, the model allows:\n    other\n": {Stuck: stuck, Could: []string{"other"}},
 	} {
 		var out strings.Builder

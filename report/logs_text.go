@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -99,7 +100,7 @@ func (t *validated) answer() {
 	case DataLost:
 		text, color = "DATA LOST in "+scope(l.withData(DataLost)), term.BoldRed
 		if unknown > 0 {
-			text += ", unknown in " + grouped(uint64(unknown))
+			text += "; the logs are inconclusive for " + grouped(uint64(unknown)) + " more"
 		}
 	case DataUnknown:
 		text, color = "UNKNOWN whether data was lost in "+scope(unknown), term.BoldAmber
@@ -136,7 +137,7 @@ func (t *validated) partition(p *Partition) {
 			text += " (" + quantity(r.Last-r.First+1, "offset") + ")"
 		}
 		if len(r.Brokers) > 0 {
-			text += ", previously on " + t.nodes("broker", r.Brokers)
+			text += ", previously stored on " + t.nodes("broker", r.Brokers)
 		}
 		t.line("  %s", text)
 		if r.Election != nil {
@@ -144,11 +145,14 @@ func (t *validated) partition(p *Partition) {
 		}
 		t.citations(r.Evidence)
 	})
-	t.list("  ", "violated invariant", len(p.Violated), 1, func(i int) {
-		t.line("  violated: %s", t.violation(p.Violated[i], p.Name == t.Logs.Traced))
-	})
-	if len(p.Violated) > 0 && p.Name == t.Logs.Traced {
+	traced := len(p.Violated) > 0 && p.Name == t.Logs.Traced
+	if traced {
 		t.legend("  ")
+	}
+	t.list("  ", "violated invariant", len(p.Violated), 1, func(i int) {
+		t.line("  violated invariant: %s", t.violation(p.Violated[i], p.Name == t.Logs.Traced))
+	})
+	if traced {
 		t.named(p.Violated[:t.limit(len(p.Violated), 1)])
 	}
 	if p.Conformance == Contradicted {
@@ -167,11 +171,19 @@ func (t *validated) removed(p *Partition) []RemovedRecords {
 	return slices.DeleteFunc(slices.Clone(p.Removed), func(r RemovedRecords) bool { return r.Routine && !t.style.Verbose })
 }
 
+// removals maps the JSON values of RemovedRecords.Class to display text.
+var removals = map[string]string{
+	"committed and lost":                 "committed records were lost at",
+	"truncated, possibly acknowledged":   "possibly acknowledged records were truncated at",
+	"truncated above the high watermark": "records above the high watermark were truncated at",
+}
+
 func (r *RemovedRecords) summary() string {
+	what := cmp.Or(removals[r.Class], r.Class+":")
 	if r.First == r.Last {
-		return fmt.Sprintf("%s: offset %d", r.Class, r.First)
+		return fmt.Sprintf("%s offset %d", what, r.First)
 	}
-	return fmt.Sprintf("%s: offsets %d to %d", r.Class, r.First, r.Last)
+	return fmt.Sprintf("%s offsets %d to %d", what, r.First, r.Last)
 }
 
 func (e *Election) summary() string {
@@ -239,13 +251,13 @@ func (t *validated) table() {
 		t.line(row, width, p.Name, p.Data, p.Conformance, note)
 	})
 	if l.withConformance(Explained) > 0 {
-		t.line("\"%s\" means that the model can reproduce the events in the logs.", Explained)
+		t.line("\"%s\" means that mc's model of the protocol can reproduce the logged events.", Explained)
 	}
 	if len(l.Partitions) > maxRows {
 		t.line("Data: %s. Conformance: %s.", tally(dataResults, l.withData), tally(conformances, l.withConformance))
 	}
 	if n := len(l.where(func(p *Partition) bool { return len(t.removed(p)) < len(p.Removed) })); n > 0 {
-		t.line("In %s, leader changes truncated records above the high watermark, which is normal.", quantity(n, "partition"))
+		t.line("In %s, brokers truncated uncommitted records after a leader change. This is normal.", quantity(n, "partition"))
 	}
 }
 
@@ -307,9 +319,15 @@ func (t *validated) nodes(role string, ids []int32) string {
 func (t *validated) legend(indent string) {
 	var entries []string
 	for _, n := range t.Logs.Legend {
-		entries = append(entries, n.Name+" = "+n.Is)
+		switch {
+		case strings.HasSuffix(n.Is, " "+n.Name): // such as "epoch 1" for "leader epoch 1"
+		case len(entries) == 0:
+			entries = append(entries, n.Name+" stands for "+n.Is)
+		default:
+			entries = append(entries, n.Name+" for "+n.Is)
+		}
 	}
 	if len(entries) > 0 {
-		t.line("%sIn the trace, %s.", indent, strings.Join(entries, "; "))
+		t.line("%sIn mc's trace of these events, %s.", indent, strings.Join(entries, ", "))
 	}
 }

@@ -142,11 +142,15 @@ func (t *validated) head() {
 
 // search describes the model and the trace that was found in it.
 func (t *validated) search() {
-	t.line("model %s%s", t.Model, under(t.Model, t.Constants))
+	if constants := under(t.Model, t.Constants); constants != "" {
+		t.line("mc ran the %s model with these constants%s", t.Model, constants)
+	} else {
+		t.line("mc ran the %s model.", t.Model)
+	}
 	for _, why := range t.Because {
 		t.line("%s", why)
 	}
-	t.line("The trace has %s. mc inferred %d of them, which no log line records.", plural(len(t.Course.Steps), "step"), t.Unseen)
+	t.line("The trace has %s. The logs do not show %d of these steps, so mc inferred them.", plural(len(t.Course.Steps), "step"), t.Unseen)
 	for _, note := range t.Notes {
 		t.line("Note: %s", note)
 	}
@@ -171,13 +175,13 @@ func (t *validated) broken() {
 // violation describes b. If traced is true, b refers to a step of t.Course.
 func (t *validated) violation(b BrokenClaim, traced bool) string {
 	text := b.Name
-	if b.Impact != "" {
-		text += " (" + wording.Impact(t.Model, b.Impact) + ")"
-	}
 	if traced {
-		text += fmt.Sprintf(" at step %d%s", b.Step, t.place(b.Step))
+		text += fmt.Sprintf(", at step %d%s", b.Step, t.place(b.Step))
 	}
-	return text + ": " + b.Witness
+	if b.Impact != "" {
+		text += ". Impact: " + wording.Impact(t.Model, b.Impact)
+	}
+	return text + ". Details: " + b.Witness
 }
 
 // place is the line that shows a step, if one does.
@@ -186,7 +190,7 @@ func (t *validated) place(step int) string {
 		return ""
 	}
 	s := t.Shown[step-1][0]
-	return fmt.Sprintf(", %s:%d", s.File, s.Line)
+	return fmt.Sprintf(" (%s:%d)", s.File, s.Line)
 }
 
 func (t *validated) stuck() {

@@ -267,7 +267,7 @@ func TestLong(t *testing.T) {
 // In this recording, two followers keep high watermark 1 while the new leader has 0.
 func TestOmittedHighWatermarkIsUnmodelled(t *testing.T) {
 	c := inspect(t, "testdata/unmodelled/d10-min-isr-raised-to-3-4.4.0.tar.gz")
-	if len(c.Gaps) != 0 || len(c.Unmodelled) != 1 || !strings.Contains(c.Unmodelled[0], "fetch session") {
+	if len(c.Gaps) != 0 || len(c.Unmodelled) != 1 || !strings.Contains(c.Unmodelled[0], "incremental Fetch response omits") {
 		t.Errorf("coverage: %+v", c)
 	}
 }

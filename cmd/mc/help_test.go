@@ -56,7 +56,7 @@ func TestHelpLayout(t *testing.T) {
 			t.Errorf("the overview omits %s", name)
 		}
 		page := helpOutput(t, shipped, "help "+name)
-		if !strings.Contains(page, "\nExamples\n") || !strings.Contains(page, "\nExit codes: 0") {
+		if !strings.Contains(page, "\nExamples\n") || !strings.Contains(page, "\nExit codes\n  0 ") {
 			t.Errorf("mc help %s lacks examples or exit codes", name)
 		}
 		pages = append(pages, page)
@@ -84,6 +84,14 @@ func TestHelpExamples(t *testing.T) {
 	testtier.FullOnly(t)
 	t.Chdir(t.TempDir())
 	t.Setenv("MC_CACHE", "off")
+	for name, text := range map[string]string{
+		"Spec.tla": "---- MODULE Spec ----\nVARIABLE on\nInit == on = FALSE\nNext == on' = ~on\n====\n",
+		"Spec.cfg": "INIT Init\nNEXT Next\n",
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
 	example := regexp.MustCompile(`(?m)^  mc (.*?)  `)
 	argument := regexp.MustCompile(`'([^']*)'|(\S+)`)
 	parseOnly := regexp.MustCompile(`^(explore|assess|matrix)| (SPEC|DIR|FILE)\b`)

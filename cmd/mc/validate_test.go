@@ -50,13 +50,13 @@ func TestValidateStockLogs(t *testing.T) {
 		return shellWords(m[1])
 	}
 	out := matchOutput(t, []string{"validate", "our logs.tar.gz"}, 12, `\Aour logs: DATA LOST in 1 of 8 partitions\n\norders\.v1-1$`,
-		`committed and lost: offsets 7266 to 8217 \(952 offsets\)`, `unclean election of broker 101 in leader epoch 12`,
+		`committed records were lost at offsets 7266 to 8217 \(952 offsets\)`, `unclean election of broker 101 in leader epoch 12`,
 		`controller\.log:119 `, `kafka-b/logs/state-change\.log:199 `, `kafka-b/logs/server\.log:5002 `,
-		`^orders\.v1-1 +lost +explained.*(\n\S+ +no loss seen +explained.*){7}`, `release 4\.1\.1; brokers 101, 102, 103; controller 1;`)
+		`^orders\.v1-1 +lost +explained.*(\n\S+ +no loss seen +explained.*){7}`, `release 4\.1\.1 \(brokers 101, 102, 103 and controller 1\)`)
 	if n := strings.Count(out, "\n"); n > 35 {
 		t.Errorf("the report has %d lines", n)
 	}
-	out = matchOutput(t, append(suggested(out), "--topic", "orders.v1", "--partition", "1", "--steps"), 12, `= broker 101`, `\(inferred\)$`)
+	out = matchOutput(t, append(suggested(out), "--topic", "orders.v1", "--partition", "1", "--steps"), 12, `for broker 101`, `\(inferred\)$`)
 	matchOutput(t, suggested(out), 0, `acked-all-never-lost`, `broker\s+101`)
 	matchOutput(t, []string{"replay", "trace.json"}, 0, `acked-all-never-lost`)
 	matchOutput(t, []string{"replay", "trace.json", "--as", "3.9"}, 0, `3\.9`)
@@ -98,7 +98,7 @@ func TestValidateExitCodes(t *testing.T) {
 		code    int
 		pattern string
 	}{
-		{stockLogs + " --topic click-stream", 0, `no loss seen +explained +loss not ruled out`},
+		{stockLogs + " --topic click-stream", 0, `no loss seen +explained +loss is still possible`},
 		{stockLogs + " --places 1", 12, `^orders\.v1-1 +lost +not checked`},
 		{stockLogs + " --places 1 --topic click-stream", 3, `INCOMPLETE(?s:.*)raise --places`},
 		{stockLogs + " --topic orders.v1 --partition 1 --until 2026-12-25T00:58:59", 0, `no data loss seen in orders\.v1-1 until 2026`},
@@ -106,7 +106,7 @@ func TestValidateExitCodes(t *testing.T) {
 		{healthy + " --json", 0, `"verdict":"accepted".*"broken":\[\].*"data":"no loss seen"`},
 		{healthy + " --places 1", 3, `raise --places`},
 		{healthy + " --memory 1KiB", 3, `raise --memory`},
-		{lossy, 12, `violated: acked-all-never-lost .* at step \d+, n2\.log:173`},
+		{lossy, 12, `violated invariant: acked-all-never-lost, at step \d+ \(n2\.log:173\)`},
 		{lossy + " --set reelection_resets_remotes=on", 12, `DATA LOST in t-0; the logs CONTRADICT(?s:.*)^  n1\.log:168 `},
 		{fenced, 12, `no data loss seen in t-0; an invariant is VIOLATED`},
 		{fenced + " --set last_known_leader_must_be_alive=on", 1, `CONTRADICT(?s:.*)^  metadata\.dump\.txt:\d+ .*\n  The line says: `},

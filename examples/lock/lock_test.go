@@ -118,7 +118,7 @@ func TestCommands(t *testing.T) {
 		{"explore --text peterson", 0, []string{"step 0>"}},
 		{"why bread", 2, []string{"unknown topic"}},
 		{"matrix specs --no-cache -q", 0, []string{"scenario    flag-first  turn-first           no-turn", "peterson    holds       violated in 6 steps  violated in 6 steps"}},
-		{"replay " + trace, 0, []string{"replayed: all 7 states match the current lock model"}},
+		{"replay " + trace, 0, []string{"Replay succeeded: the current lock model reproduces all 7 states"}},
 		{"replay " + trace + " --as flag-first", 0, []string{"flag-first"}},
 		{"show " + trace + " --format markdown", 0, []string{"exclusive"}},
 		{"show " + trace + " --format html", 0, []string{"<html"}},

@@ -85,6 +85,6 @@ func (r *Report) describeCrashes() {
 	if len(names) > maxNamed {
 		list += fmt.Sprintf(" and %d more", len(names)-maxNamed)
 	}
-	r.Caveats = append(r.Caveats, "The last in-sync replica crashed in "+list+". "+
-		"The result assumes that only the process failed. A machine failure could have lost acknowledged records.")
+	r.Caveats = append(r.Caveats, "The only in-sync replica of "+list+" crashed. "+
+		"mc assumes that only the broker process crashed. If the whole machine failed, acknowledged records may have been lost.")
 }

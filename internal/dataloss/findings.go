@@ -161,7 +161,7 @@ func describe(e *Event) string {
 		}
 		return fmt.Sprintf("The controller elects broker %d in an unclean election.", e.Leader)
 	case kafkalog.BecomeLeader:
-		return fmt.Sprintf("Broker %d leads epoch %d from offset %d with high watermark %d.", e.Node, e.LeaderEpoch, e.Offset, e.HighWatermark)
+		return fmt.Sprintf("Broker %d becomes leader in epoch %d, with log end offset %d and high watermark %d.", e.Node, e.LeaderEpoch, e.Offset, e.HighWatermark)
 	case kafkalog.BecomeFollower, kafkalog.ISRShrink:
 		return fmt.Sprintf("Broker %d has log end offset %d and high watermark %d.", e.Node, e.Offset, e.HighWatermark)
 	case kafkalog.Truncated, kafkalog.TruncationPlanned:

@@ -23,7 +23,7 @@ var (
 	gapNoLeader = Gap{"The logs do not show the partition's leader or replicas.",
 		"Collect state-change.log at INFO level from every broker, and the metadata log if the cluster uses KRaft."}
 	gapEpochs            = Gap{"Some leader epochs are missing from the logs.", collectAll}
-	gapPreviousLeader    = Gap{"A leader started alone in the ISR, and the logs do not show the previous leader.", collectAll}
+	gapPreviousLeader    = Gap{"A new leader was the only ISR member, and the logs do not show the previous leader.", collectAll}
 	gapUncleanNotCovered = Gap{"The brokers' logs do not cover an unclean election.", collectOlder}
 	gapEarlierElections  = Gap{"The brokers' logs start after the partition's last election.", collectOlder}
 	gapEventLimit        = Gap{
@@ -67,7 +67,7 @@ func gapWitness(id int32) Gap {
 }
 
 func gapOnlyReplica(id int32) Gap {
-	return Gap{fmt.Sprintf("Broker %d restarted without evidence of a clean shutdown, and the logs show no other replica.", id), compareRecords}
+	return Gap{fmt.Sprintf("Broker %d may have crashed before it restarted, and the logs show no other replica of the partition.", id), compareRecords}
 }
 
 func gapUnreplicatedTail(id int32) Gap {
@@ -108,8 +108,8 @@ func (r *Report) describeInput() {
 		break
 	}
 	r.Caveats = []string{
-		"Brokers do not log acknowledgements. With acks=1, any truncated record may have been acknowledged.",
-		"After a crash, the logged high watermark can be too low. The logs also cannot show the loss of unflushed records that only the crashed broker had.",
+		"Broker logs do not show which records were acknowledged. If producers use acks=1, any truncated record may have been acknowledged.",
+		"After a crash, a broker can log an outdated high watermark, which can hide a loss. If only the crashed broker had a record and had not flushed it, the logs cannot show that loss either.",
 	}
 	if !r.Metadata && !r.ZooKeeper {
 		r.DumpCommand = `kafka-dump-log.sh --cluster-metadata-decoder --files "$(ls ` + r.metadataDir() + `/__cluster_metadata-0/*.log | paste -sd, -)" > metadata.dump.txt`

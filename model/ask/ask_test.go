@@ -16,7 +16,7 @@ func TestComplaints(t *testing.T) {
 		want   string
 	}{
 		{"", 1, "expected a name"},
-		{"n(h1) >", 8, "expected a name, a number, ( or {, got the end"},
+		{"n(h1) >", 8, "expected a name, a number, ( or {, got the end of the expression"},
 		{"n(h1) > 1 and", 14, "expected a name"},
 		{"n(h1) < 1 < 2", 11, "cannot be chained"},
 		{"n(h1) 3", 7, `expected the end, or one of and, or, =, <, in, contains, got "3"`},

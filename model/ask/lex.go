@@ -34,7 +34,7 @@ type token struct {
 const (
 	aName   = "a name"
 	aNumber = "a number"
-	theEnd  = "the end"
+	theEnd  = "the end of the expression"
 )
 
 // spelled gives operators and key words their canonical spelling.

@@ -181,26 +181,22 @@ func (d *Diff) JSON(out io.Writer) error {
 }
 
 // words is a rule in a sentence: "occurs 12 times as often: taken 100 → 1,200 times (+1,100)".
-func (f Fired) words() string {
-	steps := fmt.Sprintf("taken %s → %s times (%s), finding %s → %s new states", thousands(f.Fired[0]), thousands(f.Fired[1]),
-		change(f.Fired[0], f.Fired[1]), thousands(f.New[0]), thousands(f.New[1]))
-	switch often := times(f.Fired[0], f.Fired[1]); {
-	case !f.Has[0]:
-		return fmt.Sprintf("exists only in the second model: taken %s, finding %s", counted(f.Fired[1], "time"), counted(f.New[1], "new state"))
-	case !f.Has[1]:
-		return fmt.Sprintf("exists only in the first model: taken %s, finding %s", counted(f.Fired[0], "time"), counted(f.New[0], "new state"))
-	case f.Fired[0] == 0:
-		return "occurs only in the second model: " + steps
-	case f.Fired[1] == 0:
-		return "occurs only in the first model: " + steps
-	case often != "":
-		return "occurs " + often + ": " + steps
+func (f Fired) words(names [2]string) string {
+	for i, has := range f.Has {
+		if !has {
+			return fmt.Sprintf("only %s has this action. It ran %s and led to %s.", names[1-i], counted(f.Fired[1-i], "time"), counted(f.New[1-i], "new state"))
+		}
 	}
-	return steps
+	difference := change(f.Fired[0], f.Fired[1])
+	if often := times(f.Fired[0], f.Fired[1]); often != "" {
+		difference += ", " + often
+	}
+	return fmt.Sprintf("this action ran %s in %s and %s in %s (%s). It led to %s and %s new states, respectively.", counted(f.Fired[0], "time"), names[0],
+		counted(f.Fired[1], "time"), names[1], difference, thousands(f.New[0]), thousands(f.New[1]))
 }
 
-// words is a change of verdict: "violated after 8 steps → holds".
-func (v Verdicts) words() string {
+// words is a change of verdict: "violated after 8 steps in A, but holds in B".
+func (v Verdicts) words(names [2]string) string {
 	word := func(i int) string {
 		switch {
 		case v.Verdicts[i] == "":
@@ -213,7 +209,7 @@ func (v Verdicts) words() string {
 	if v.Verdicts[0] == v.Verdicts[1] {
 		return fmt.Sprintf("%s; the trace length changed from %d to %d steps", v.Verdicts[0], max(v.Lengths[0]-1, 0), max(v.Lengths[1]-1, 0))
 	}
-	return word(0) + " → " + word(1)
+	return fmt.Sprintf("%s in %s, but %s in %s", word(0), names[0], word(1), names[1])
 }
 
 // words is a number in both.

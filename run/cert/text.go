@@ -121,8 +121,8 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 	if width <= 0 {
 		width = narrow
 	}
-	text := fmt.Sprintf("%s: %s in %s, result: %s; the certificate %s covers %s", f.Spec.Name, counted(f.States.Distinct, "state"),
-		counted(uint64(f.States.Depth), "search level"), f.Verdict, file, extent(f.Certifies))
+	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s covers %s.", f.Spec.Name, f.Verdict,
+		counted(f.States.Distinct, "state"), f.States.Depth, file, extent(f.Certifies))
 	for line := range term.Wrap("", text, width) {
 		if _, err := fmt.Fprintln(out, line); err != nil {
 			return err
@@ -137,17 +137,17 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 		width = narrow
 	}
 	var lines []string
-	compared := fmt.Sprintf("compared %s states in %s, their checksums, the counts of %s, and %s", thousands(again.States.Distinct),
-		counted(uint64(again.States.Depth), "level"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "verdict"))
+	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. The statistics of %s and the results of %s also match.",
+		again.States.Depth, counted(again.States.Distinct, "state"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "property check"))
 	if depth > 0 {
-		compared = fmt.Sprintf("compared the first %s of %d (%s states and their checksums); deeper levels were not verified", counted(uint64(depth), "level"),
-			f.States.Depth, thousands(again.States.Distinct))
+		compared = fmt.Sprintf("mc repeated the search to depth %d of %d and found the same %s. Deeper states were not verified.", depth,
+			f.States.Depth, counted(again.States.Distinct, "state"))
 	}
 	switch {
 	case len(differences) > 0:
 		lines = append(lines, fmt.Sprintf("%s: the results differ from the certificate", file))
 	default:
-		lines = append(lines, fmt.Sprintf("%s: the results match the certificate: %s", file, compared))
+		lines = append(lines, fmt.Sprintf("%s: the results match the certificate. %s", file, compared))
 	}
 	for _, d := range differences {
 		lines = append(lines, "  "+d)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mc/internal/wording"
 	"mc/run/registry"
@@ -25,12 +26,16 @@ type row struct {
 
 // countLabels maps the JSON names of counts to display text.
 var countLabels = map[string]string{
-	"states": "distinct states", "generated": "generated states", "depth": "search depth", "deadlocks": "states without a successor",
+	"states": "distinct states", "generated": "states generated, including duplicates", "depth": "search depth", "deadlocks": "states in which no action is possible",
 }
 
 // firstDifference describes the first depth at which two searches differ.
 func firstDifference(depth int, sizes [2]uint64) string {
-	return fmt.Sprintf("the models first differ at depth %d (number of states at that depth: %s)", depth, Count{Values: sizes}.words())
+	text := fmt.Sprintf("the models first differ at depth %d, where ", depth)
+	if sizes[0] == sizes[1] {
+		return text + "each has " + counted(sizes[0], "state")
+	}
+	return text + "the first has " + counted(sizes[0], "state") + " and the second has " + thousands(sizes[1])
 }
 
 // sections are all that is to be said.
@@ -52,7 +57,7 @@ func (d *Diff) sections() (all []section) {
 	add(s)
 	s = section{title: "Verdicts that differ"}
 	for _, p := range d.Properties {
-		s.rows = append(s.rows, row{name: p.Name, words: p.words()})
+		s.rows = append(s.rows, row{name: p.Name, words: p.words(d.Names)})
 	}
 	if len(s.rows) == 0 {
 		s = section{note: "All verdicts and trace lengths are the same."}
@@ -60,7 +65,7 @@ func (d *Diff) sections() (all []section) {
 	add(s)
 	s = section{title: "Actions that differ"}
 	for _, r := range d.Rules {
-		s.rows = append(s.rows, row{name: r.Name, words: r.words()})
+		s.rows = append(s.rows, row{name: r.Name, words: r.words(d.Names)})
 	}
 	if len(s.rows) == 0 {
 		s = section{note: "Each action is taken equally often in both models."}
@@ -86,7 +91,7 @@ func (d *Diff) levels() section {
 		return section{note: "Both models reach the same states at every depth."}
 	}
 	sums := firstDifference(d.Differs, d.Sizes)
-	s := section{title: "First depth at which the states differ", rows: []row{{name: "comparing complete states", words: sums}}}
+	s := section{title: "First depth at which the states differ", rows: []row{{name: "comparing all variables", words: sums}}}
 	if d.Apart == nil || d.Apart.Levels == nil {
 		return s
 	}
@@ -110,7 +115,11 @@ func (d *Diff) levels() section {
 			s.rows = append(s.rows, row{name: "only in " + d.Names[i], words: "no states"})
 			continue
 		}
-		one := row{name: "only in " + d.Names[i], words: counted(uint64(l.Only[i]), "state") + ", for example: " + c.State}
+		one := row{name: "only in " + d.Names[i], words: counted(uint64(l.Only[i]), "state") + " at that depth. These steps lead to such a state:"}
+		one.below = []string{"The resulting state is:"}
+		for part := range strings.SplitSeq(c.State, "; ") {
+			one.below = append(one.below, "- "+part)
+		}
 		for _, step := range c.Steps {
 			one.steps = append(one.steps, step.Title)
 		}
@@ -122,33 +131,35 @@ func (d *Diff) levels() section {
 // courses are the behaviours that one has and the other has not.
 func (d *Diff) courses(i int, all []registry.Course) section {
 	whose, other := d.Names[i], d.Names[1-i]
-	verb := []string{"removes", "adds"}[i]
-	s := section{title: fmt.Sprintf("Behaviors that %s %s", d.Names[1], verb)}
+	s := section{title: "Behaviors that only " + whose + " allows"}
 	slices.SortStableFunc(all, func(a, b registry.Course) int { return len(a.Steps) - len(b.Steps) })
 	for _, c := range all {
 		last := c.Steps[len(c.Steps)-1]
-		one := row{name: last.Action, words: fmt.Sprintf("in step %d of the trace below, %s; %s", len(c.Steps), last.Title, d.refused(other, &c))}
+		one := row{name: last.Action, words: fmt.Sprintf("%s allows step %d of the trace below, but %s", whose, len(c.Steps), d.refused(other, &c))}
 		for _, step := range c.Steps {
 			one.steps = append(one.steps, step.Title)
 		}
 		if len(c.Apart) > 0 {
-			one.below = append(one.below, fmt.Sprintf("The states already differ before the last step (%s versus %s):", whose, other))
+			one.below = append(one.below, "Before the last step, the two models are already in different states:")
 			for _, difference := range c.Apart {
+				if here, there, ok := strings.Cut(difference, " versus "); ok {
+					difference = fmt.Sprintf("%s in %s, but %s in %s", here, whose, there, other)
+				}
 				one.below = append(one.below, "- "+difference)
 			}
 		}
 		s.rows = append(s.rows, one)
 	}
 	a := d.Apart
-	looked := fmt.Sprintf("the traces of up to %s that both models allow (%s)", counted(uint64(a.Deepest), "step"), counted(uint64(a.Pairs), "pair")+" of states")
-	whole := "the comparison is exhaustive"
+	looked := fmt.Sprintf("mc ran both models side by side for up to %s and compared %s", counted(uint64(a.Deepest), "step"), counted(uint64(a.Pairs), "pair")+" of states")
+	whole := "The comparison is exhaustive"
 	if a.Cut {
-		whole = "the comparison stopped at its limit, so more actions may differ" + d.more()
+		whole = "The comparison stopped at its limit, so more actions may differ" + d.more()
 	}
 	if len(all) == 0 {
-		s.note = fmt.Sprintf("None found in %s; %s.", looked, whole)
+		s.note = fmt.Sprintf("None found. %s. %s.", looked, whole)
 	} else {
-		s.note = fmt.Sprintf("Each entry is a shortest trace that ends in a step allowed by only one of the models. mc compared %s; %s.", looked, whole)
+		s.note = fmt.Sprintf("Each trace above is a shortest one that leads to its last step. %s. %s.", looked, whole)
 	}
 	return s
 }
@@ -157,11 +168,11 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 func (d *Diff) refused(other string, c *registry.Course) string {
 	switch {
 	case c.Lacks:
-		return other + " has no action " + c.Rule
+		return other + " has no " + c.Rule + " action."
 	case len(c.Apart) == 0:
-		return other + " does not allow this step, although both models display the same state before it"
+		return other + " does not. Before that step, the two models show no visible difference."
 	}
-	return other + " does not allow this step"
+	return other + " does not."
 }
 
 // more is how to go further.

@@ -21,21 +21,21 @@ import (
 
 // assessCommand is mc assess.
 type assessCommand struct {
-	Settings []string `arg:"" optional:"" help:"Configuration settings such as min.insync.replicas=2 or acks=all, or configuration files: properties, Compose, Kubernetes, Helm or the output of admin tools."`
+	Settings []string `arg:"" optional:"" help:"Kafka settings, such as min.insync.replicas=2, or files that contain them. mc reads properties files, Docker Compose files, Kubernetes manifests, Helm values and the output of Kafka's admin tools."`
 
-	Release    string   `placeholder:"R" help:"Release to assess. Default: the release that the files name, or the newest."`
-	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode that the files name, or the release's default."`
+	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else the newest release."`
+	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the release's default mode."`
 	Factor     int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
-	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". For each kind of fault that you omit, mc uses its default limit. Add \"no kill\" to exclude process crashes, or \"nothing else\" to exclude all unlisted faults."`
+	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". mc also simulates a default number of each kind of fault that you do not list. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
 	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
 	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
-	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of risk N in the report."`
-	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. KIND is avoidable-loss (only data loss that a configuration change prevents) or loss (any data loss)."`
-	JSON       bool     `name:"json" help:"Print JSON (schema mc.assess/1, or mc.upgrade/1 with --compare), one line per topic configuration."`
+	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
+	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. With KIND set to loss, any data loss counts. With avoidable-loss, mc fails only if changing a setting would prevent the loss."`
+	JSON       bool     `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/1, or mc.upgrade/1 with --compare."`
 	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
 
 	Workers   int           `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`
-	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. Without a time limit, mc limits the total number of states in all searches. That limit is 60,000,000 or six times --max-states, whichever is larger."`
+	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. An assessment runs many searches. Without a time limit, mc stops when they have visited 60,000,000 states in total, or six times --max-states if that is more."`
 	MaxStates uint64        `placeholder:"N" help:"Maximum number of distinct states per search. Default: 10,000,000."`
 	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit per search, such as 4GiB."`
 }
@@ -103,7 +103,7 @@ func (c *assessCommand) Run(w *world) error {
 		worst = verdict.Worse(worst, code)
 	}
 	if worst == verdict.Inconclusive && !c.JSON {
-		fmt.Fprintln(w.prose, "To complete the search, list fewer faults in --survive, or raise --timeout, --max-states or --memory.")
+		fmt.Fprintln(w.prose, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
 	}
 	if worst != verdict.OK {
 		return ended{worst}
@@ -125,7 +125,7 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 	switch n := len(releases); {
 	case n == 0:
 	case n != 2:
-		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1; got %d", n)
+		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
 	case c.Release != "":
 		return nil, "", usage("--compare already selects the releases; remove --release %s", c.Release)
 	case c.Risk != 0 || c.FailOn != "":
@@ -161,7 +161,7 @@ func (c *assessCommand) assess(w *world, know *assess.Know, answer *assess.Answe
 	}
 	err = know.Text(w.prose, answer, w.colors, w.columns)
 	if err == nil && risks > 0 {
-		_, err = fmt.Fprintln(w.prose, "\nFor symptoms and a counterexample, repeat the command with --risk N.")
+		_, err = fmt.Fprintln(w.prose, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
 	}
 	return code, written(err)
 }

@@ -32,7 +32,7 @@ type benchCommand struct {
 	JSON  bool     `name:"json" help:"Print JSON with the measurements of every run (schema mc.bench/1)."`
 	Quiet bool     `short:"q" help:"Do not print progress on standard error."`
 
-	Profile string `placeholder:"FILE" help:"Write a CPU profile for go build -pgo to FILE instead of running the benchmarks."`
+	Profile string `placeholder:"FILE" help:"Instead of running the benchmarks, write a CPU profile to FILE for Go's profile-guided optimization (go build -pgo)."`
 
 	One string `hidden:"" help:"Run the named benchmark in this process and print the sample."`
 }

@@ -26,9 +26,9 @@ import (
 
 // certCommand is mc cert.
 type certCommand struct {
-	New    certNewCommand    `cmd:"" help:"Check a model and write a certificate: a JSON record of state counts, checksums and verdicts."`
+	New    certNewCommand    `cmd:"" help:"Check a model and save the results in a JSON file, called a certificate. The file holds state counts, checksums and verdicts."`
 	Verify certVerifyCommand `cmd:"" help:"Repeat a check that mc cert new recorded, and report whether the results changed."`
-	Diff   certDiffCommand   `cmd:"" help:"Compare the state counts, actions, verdicts and behaviors of two models or certificates."`
+	Diff   certDiffCommand   `cmd:"" help:"Show how two models, or two saved certificates, differ in their results and in the steps that they allow."`
 }
 
 // certRun is how a run for a certificate is made.
@@ -36,7 +36,7 @@ type certRun struct {
 	Workers int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB."`
 	Timeout form.Span   `placeholder:"D" help:"Time limit, such as 60s."`
-	Dir     string      `placeholder:"DIR" help:"Spill states to this directory when they exceed --memory. If the search stops early, repeat the command to continue it."`
+	Dir     string      `placeholder:"DIR" help:"Move states to this directory when they no longer fit in --memory. If the search stops early, repeat the command to continue it."`
 	Quiet   bool        `short:"q" help:"Do not print progress on standard error."`
 }
 
@@ -95,9 +95,9 @@ type certNewCommand struct {
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. With \"none\", the certificate records only state counts and checksums."`
 	variation
 	asking
-	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
-	Symmetry string `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
-	Store    string `placeholder:"NAME" help:"How to store visited states: ${stores}."`
+	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). Use \"none\" to assume no fairness."`
+	Symmetry string `placeholder:"on|off" help:"Shrink the search by treating two states as one if they differ only in the names of interchangeable nodes (symmetry reduction)."`
+	Store    string `placeholder:"NAME" help:"How to store visited states. ${stores}."`
 	MaxDepth int    `placeholder:"N" help:"Search only to depth N, and record that partial result."`
 	certRun
 	Output string `short:"o" placeholder:"FILE" help:"Write the certificate to this file instead of standard output."`
@@ -153,7 +153,7 @@ func stoppable() (context.Context, context.CancelFunc) {
 // certVerifyCommand is mc cert verify.
 type certVerifyCommand struct {
 	File string `arg:"" help:"A certificate written by mc cert new, or - for standard input."`
-	Spot int    `placeholder:"N" help:"Verify only the state counts and checksums up to depth N."`
+	Spot int    `placeholder:"N" help:"Run a quicker, partial check: compare only state counts and checksums, and stop at search depth N."`
 	certRun
 }
 
@@ -243,7 +243,7 @@ func certified(w *world, file string, f *cert.File) (plan, error) {
 
 // certDiffCommand is mc cert diff.
 type certDiffCommand struct {
-	A string `arg:"" help:"The baseline: a certificate, spec, model or protocol version. To set constants for the baseline only, add them after its name and quote the whole argument: \"MODEL NAME=VALUE\"."`
+	A string `arg:"" help:"The baseline: a certificate, spec, model or protocol version. To set a constant for the baseline only, write the argument in quotes as \"MODEL NAME=VALUE\"."`
 	B string `arg:"" help:"The certificate, spec, model or protocol version to compare with the baseline."`
 
 	Set       []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant in both models. Repeatable."`
@@ -258,7 +258,7 @@ type certDiffCommand struct {
 
 // Help is what the command says of itself beyond a sentence.
 func (c *certDiffCommand) Help() string {
-	return "Each difference in behavior is shown as a trace. Only one of the two models allows the last step of that trace. The exit code is 0 even if the models differ."
+	return "For each difference in behavior, mc prints a trace whose last step is possible in only one of the two models. The exit code is 0 even if the models differ."
 }
 
 // defaultPairs are followed where nothing else is said.

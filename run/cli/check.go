@@ -30,29 +30,29 @@ type checkCommand struct {
 	Workers   int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
 	MaxDepth  int         `placeholder:"N" help:"Stop the search at depth N."`
-	MaxStates uint64      `placeholder:"N" help:"Stop after more than N distinct states. The result covers only the depths that were searched completely."`
-	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. For a built-in spec, the time limit replaces the default limit on the number of states."`
+	MaxStates uint64      `placeholder:"N" help:"Stop once the search has found more than N distinct states. The result then applies only up to the last depth that mc searched completely."`
+	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. Built-in specs have a default limit on the number of states, which this flag removes."`
 	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool        `help:"Report how often each action was enabled, taken, or blocked by a limit on faults. Also report how often each property's precondition was true."`
+	Coverage  bool        `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property of the form \"if A, then B\", also report how often A was true."`
 	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
-	Minimize  bool        `help:"Among the shortest counterexamples, show the one that involves the fewest nodes (such as brokers) and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
+	Minimize  bool        `help:"Among the shortest counterexamples, show the one that involves the fewest brokers and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
 	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
-	Store     string      `placeholder:"NAME" help:"How to store visited states: ${stores}."`
-	Dir       string      `placeholder:"DIR" help:"Write checkpoints to DIR, and spill states there when they exceed --memory. mc cannot write checkpoints if it identifies states by fingerprint (--store fp64 or fp128)."`
+	Store     string      `placeholder:"NAME" help:"How to store visited states. ${stores}."`
+	Dir       string      `placeholder:"DIR" help:"Save the search's progress in DIR so that you can resume it. mc also moves states to DIR when they no longer fit in --memory. A search that uses --store fp64 or fp128 cannot be resumed."`
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
-	Widen     bool        `help:"Look for more violations. mc tries known bug scenarios, then repeats the search with more and more faults. It stops when every property is violated, at --timeout, or at --max-states (default: 30,000,000)."`
-	Strict    bool        `help:"Treat the verdicts holds-within-bounds (the search was partial) and vacuous (the property's precondition was never true) as failures."`
+	Widen     bool        `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc continues until it has violated every property or reached --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
+	Strict    bool        `help:"Fail if a property held only in a partial search (verdict holds-within-bounds). Also fail if a property held only because its precondition was never true (verdict vacuous)."`
 
 	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
 	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
-	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. If Go sources changed too, check all specs."`
+	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. If any Go source file has changed too, mc checks all specs."`
 
 	results
 
-	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. Formats: ${reports}."`
+	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. ${reports}."`
 	JSON    bool     `name:"json" help:"Print one JSON object per spec (schema mc.result/1)."`
-	Output  string   `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. If FILE is a directory (DIR/), mc writes a trace and an HTML report there for each failing spec."`
+	Output  string   `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace and an HTML report there for each failing spec."`
 	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
 	Full    bool     `help:"Print every step of the counterexample in detail."`
 	Verbose bool     `short:"v" help:"Also print action statistics, states per depth, memory use and the full counterexample."`

@@ -18,7 +18,7 @@ import (
 
 // explainCommand is mc explain.
 type explainCommand struct {
-	Topic string `arg:"" help:"A KIP, ticket, release, protocol version, constant, action, property, spec or term. Log lines, metrics, errors and Kafka settings also work." generic:"A protocol version, constant, action, property, spec, term or symptom."`
+	Topic string `arg:"" help:"A KIP, ticket, release, protocol version, constant, action, property, spec or term. You can also pass a log line, metric, error or Kafka setting." generic:"A protocol version, constant, action, property, spec, term or symptom."`
 	Full  bool   `help:"Print all details, related specs and traces instead of a summary."`
 
 	article
@@ -172,7 +172,7 @@ func (w *world) tellApart(names []string, plans []plan) {
 			}
 		}
 		if here != "" && len(others) > 0 {
-			fmt.Fprintf(w.err, "mc: %s resolves to %s; the name can also mean %s\n", p.spec.Name, here, strings.Join(others, ", and "))
+			fmt.Fprintf(w.err, "mc: %s is taken to mean %s. The name can also mean %s\n", p.spec.Name, here, strings.Join(others, ", and "))
 		}
 	}
 }

@@ -21,15 +21,15 @@ import (
 
 // exploreCommand is mc explore.
 type exploreCommand struct {
-	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. Omit it to choose in the browser."`
+	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. If you omit this argument, you can choose a spec in the browser."`
 
 	moduleFlags
 
 	Text    bool        `help:"Explore in the terminal instead of a browser."`
 	Port    int         `placeholder:"N" help:"Port to listen on at 127.0.0.1. Default: any free port."`
 	Open    bool        `default:"true" negatable:"" help:"Open the explorer in a browser. With --no-open, only print its URL."`
-	Output  string      `short:"o" placeholder:"PATH" help:"Export the explorer as a static site (a directory) or as one self-contained .html file."`
-	Engine  string      `placeholder:"FILE" help:"WebAssembly build of mc to include in the site that -o exports. Go's wasm_exec.js must be in the same directory as this file. Default: mc.wasm next to the executable."`
+	Output  string      `short:"o" placeholder:"PATH" help:"Export the browser interface to PATH, so that it runs without a server. PATH is a directory or a single .html file."`
+	Engine  string      `placeholder:"FILE" help:"The WebAssembly build of mc that -o includes in the export. Go's support file wasm_exec.js must be in the same directory as FILE. Default: mc.wasm next to the executable."`
 	Workers int         `placeholder:"N" help:"Number of parallel search workers. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit for each search, such as 4GiB."`
 	Worker  bool        `hidden:"" help:"Run as the explorer's web worker."`

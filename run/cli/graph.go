@@ -21,22 +21,22 @@ import (
 type graphCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Draw a model without a spec (see mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Highlight the states that violate these properties or reach these goals (comma-separated, or \"none\")."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations to highlight, or \"none\". For a reachability goal, mc highlights the states that reach it."`
 	variation
 	asking
 
-	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, - for standard input, or a built-in spec with a counterexample."`
+	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, or a built-in spec that produces a counterexample. Use - to read the trace from standard input."`
 	Steps     *int   `placeholder:"K" help:"With --around, include states up to K steps from the trace. Default: 1."`
-	MaxStates *int   `placeholder:"N" help:"Draw at most N states, in breadth-first order. The trace given with --around is drawn in full even if it has more states. Default: 200."`
+	MaxStates *int   `placeholder:"N" help:"Draw at most N states, in breadth-first order. With --around, mc always draws the whole trace, even if it has more than N states. Default: 200."`
 	Strict    bool   `help:"Exit with code 3 if --max-states leaves the graph incomplete."`
 
-	Format string `placeholder:"FORMAT" help:"Output format: dot, svg or json (schema mc.graph/1). Default: from the -o extension, otherwise dot."`
+	Format string `placeholder:"FORMAT" help:"Output format: dot, svg or json (schema mc.graph/1). By default, the extension of the -o file selects the format; without -o, the format is dot."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 }
 
 // Help is what the command says of itself beyond a sentence.
 func (c *graphCommand) Help() string {
-	return "The graph does not use symmetry reduction. States that violate a property are highlighted but do not change the exit code."
+	return "The graph shows every state separately, even states that symmetry reduction would merge. mc highlights the states that violate a property, but a violation does not make the command fail."
 }
 
 // What is drawn if nothing else is said, and the most that may be asked for.
@@ -186,9 +186,9 @@ func given(flag *int, otherwise int) int {
 
 // note says what lies beyond the drawing, and how to have more of it.
 func (c *graphCommand) note(g *graph.Graph) string {
-	beyond := fmt.Sprintf("%d successor states are not shown", g.Beyond)
+	beyond := fmt.Sprintf("%d more states, one step beyond the graph, are not shown", g.Beyond)
 	if g.Beyond == 1 {
-		beyond = "1 successor state is not shown"
+		beyond = "1 more state, one step beyond the graph, is not shown"
 	}
 	most := given(c.MaxStates, defaultDrawn)
 	switch {

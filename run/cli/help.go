@@ -51,11 +51,11 @@ func (w *world) printExitCodes() error {
 	for _, code := range exitTerms() {
 		p.row(code.Word, 3, code.Means)
 	}
-	p.paragraph("If the spec expects a violation and mc finds it, mc exits with 0. " +
-		"If several codes apply, mc returns the first applicable exit code in this order: 2, 74, 75, 12, 13, 11, 1, 3.")
-	p.paragraph("If mc cannot write to standard output, it exits with 74. A failure to write standard error is ignored. " +
-		"A run with --dir also exits with 74 if the operating system cannot provide more memory. " +
-		"To print any result reached before the failure, use mc run show DIR.")
+	p.paragraph("A spec can declare that a property should be violated. If mc finds that violation, it exits with 0. " +
+		"If several codes apply, errors take priority over violations, and violations over an inconclusive search. From highest to lowest priority, the main codes are 2, 74, 75, 12, 13, 11, 1 and 3.")
+	p.paragraph("If mc cannot write to standard output, it exits with 74. mc ignores failures to write to standard error. " +
+		"A search that saves its progress with --dir also exits with 74 if it runs out of system memory. " +
+		"To see what that search had found before it failed, use mc run show DIR.")
 	_, err := io.WriteString(w.out, p.String())
 	return written(err)
 }
@@ -117,7 +117,7 @@ func (p *helpPage) overview(root *kong.Node, text helpText) {
 			}
 		}
 	}
-	p.paragraph("More: mc help <command>, mc help exit-codes, mc --version")
+	p.paragraph("Run mc help <command> for a command's flags, mc help exit-codes for the exit codes, or mc --version.")
 }
 
 func (p *helpPage) command(c *kong.Node, text helpText) {
@@ -139,7 +139,7 @@ func (p *helpPage) command(c *kong.Node, text helpText) {
 		for _, child := range c.Children {
 			p.row(child.Path(), 12, child.Help)
 		}
-		p.paragraph("More: mc help " + c.Path() + " <command>, mc help exit-codes")
+		p.paragraph("Run mc help " + c.Path() + " <command> for a command's flags, or mc help exit-codes for the exit codes.")
 		return
 	}
 	if len(c.Positional) > 0 {
@@ -190,9 +190,9 @@ func (p *helpPage) flags(heading string, flags []*kong.Flag) {
 func (p *helpPage) exits(own map[verdict.Code]string) {
 	labels := maps.Clone(exitLabels)
 	maps.Copy(labels, own)
-	var parts []string
+	p.paragraph("Exit codes")
 	for _, code := range slices.Sorted(maps.Keys(labels)) {
-		parts = append(parts, fmt.Sprintf("%d %s", code, labels[code]))
+		p.row(fmt.Sprint(int(code)), 3, labels[code])
 	}
-	p.paragraph("Exit codes: " + strings.Join(parts, ", ") + ". Full list: mc help exit-codes")
+	p.paragraph("For all exit codes, run mc help exit-codes.")
 }

@@ -99,10 +99,10 @@ var genericExamples = map[string][]example{
 	"shard next":  {{"mc shard next --run DIR", "Print the remaining tasks, or nothing if the run has finished"}},
 	"shard do":    {{"mc shard do TASK --run DIR", "Run one task"}},
 	"shard show":  {{"mc shard show --run DIR", "Print the progress or the result"}},
-	"shard drive": {{"mc shard drive xargs", "Print a script that runs the tasks on this machine"}},
+	"shard drive": {{"mc shard drive xargs", "Print a script that runs all tasks on this machine with xargs"}},
 	"cert new":    {{"mc cert new SPEC -o cert.json", "Record the result of a check"}},
-	"cert verify": {{"mc cert verify FILE", "Confirm that the result has not changed"}},
-	"cert diff":   {{"mc cert diff FILE SPEC", "Compare a certificate with the current model"}},
+	"cert verify": {{"mc cert verify FILE", "Repeat the recorded check and confirm its result"}},
+	"cert diff":   {{"mc cert diff FILE SPEC", "Compare the recorded result with a new check of SPEC"}},
 	"bench":       {{"mc bench SPEC --runs 5", "Benchmark one spec"}},
 	"completion":  {{"mc completion bash", "Print the completion script for bash"}},
 	"licenses":    {{"mc licenses --text", "Print every license in full"}},
@@ -126,9 +126,9 @@ var flagGroups = []struct{ heading, names string }{
 var exitLabels = map[verdict.Code]string{verdict.OK: "success", verdict.Usage: "invalid input", verdict.IO: "I/O error"}
 
 var checkExits = map[verdict.Code]string{
-	verdict.OK: "all results as expected", verdict.Unmet: "expectation not met", verdict.Inconclusive: "inconclusive",
+	verdict.OK: "all results as expected", verdict.Unmet: "a result differs from what the spec expects", verdict.Inconclusive: "the search stopped before it reached a verdict",
 	verdict.Deadlock: "deadlock", verdict.Safety: "safety violation", verdict.Liveness: "liveness violation",
-	verdict.Fault: "model error", verdict.Interrupted: "interrupted",
+	verdict.Fault: "error in the model", verdict.Interrupted: "interrupted",
 }
 
 // commandExits adds to exitLabels, by command.
@@ -137,8 +137,8 @@ var commandExits = map[string]map[verdict.Code]string{
 	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Safety: "violation"},
 	"replay":      {verdict.Fault: "the trace does not match the model"},
 	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},
-	"matrix":      {verdict.Unmet: "a result differs from the recorded one (with --strict)"},
-	"validate":    {verdict.OK: "no loss seen", verdict.Unmet: "the logs contradict the model", verdict.Inconclusive: "unknown whether data was lost", verdict.Safety: "data loss or another violation"},
+	"matrix":      {verdict.Unmet: "a result differs from the precomputed result (with --strict)"},
+	"validate":    {verdict.OK: "the logs show no data loss", verdict.Unmet: "the logs show behavior that the model does not allow", verdict.Inconclusive: "the logs do not show whether data was lost", verdict.Safety: "data loss or another violation"},
 	"assess":      {verdict.Inconclusive: "a search stopped at a limit", verdict.Safety: "data can be lost (with --fail-on)"},
 	"learn check": {verdict.Unmet: "incorrect solution"},
 	"cert new":    {verdict.Inconclusive: "stopped at a limit"},

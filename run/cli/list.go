@@ -18,16 +18,16 @@ import (
 
 // listCommand is mc list.
 type listCommand struct {
-	What  string `arg:"" optional:"" help:"What to list: ${lists}."`
+	What  string `arg:"" optional:"" help:"What to list, such as specs, models, properties, actions or constants. To see all choices, run mc list without an argument."`
 	Model string `placeholder:"NAME" help:"List only entries for this model or TLA+ module."`
 
-	Kip     string `placeholder:"N" help:"List only entries related to this KIP, such as 966 or KIP-966." generic:"-"`
-	Ticket  string `placeholder:"TICKET" help:"List only entries related to this ticket, such as 7128 or KAFKA-7128." generic:"List only entries related to this ticket."`
-	Release string `placeholder:"VARIANT" help:"List only entries for this release. A spec is listed if it models the release or finds a violation in it. A property is listed if the release violates it. A constant is listed if the release has the behavior that the constant turns on."`
+	Kip     string `placeholder:"N" help:"List only entries that cite this KIP, such as 966 or KIP-966." generic:"-"`
+	Ticket  string `placeholder:"TICKET" help:"List only entries that cite this ticket, such as 7128 or KAFKA-7128." generic:"List only entries that cite this ticket."`
+	Release string `placeholder:"VARIANT" help:"List only entries for this release. For specs, mc lists those that model the release or find a violation in it. For properties, mc lists those that the release violates. For constants, mc lists those that are turned on in the release."`
 	Impact  string `placeholder:"IMPACT" help:"List only entries whose impact (the consequence for users) contains this text, such as \"record lost\"."`
-	Grep    string `placeholder:"REGEX" help:"List only entries whose name or description matches, ignoring case."`
+	Grep    string `placeholder:"REGEX" help:"List only entries whose name or description matches REGEX, ignoring case."`
 
-	All  bool `help:"List every spec. By default, output to a terminal has only a few introductory specs and a list of topics."`
+	All  bool `help:"List every spec. Without this flag, mc shows only a few introductory specs and a list of subjects when it prints to a terminal."`
 	JSON bool `name:"json" help:"Print one JSON array instead of text."`
 }
 

@@ -26,8 +26,8 @@ import (
 // commands is the command line of mc; each command is a file of its own.
 type commands struct {
 	Check    checkCommand    `cmd:"" help:"Check invariants and liveness properties."`
-	Simulate simulateCommand `cmd:"" help:"Run random traces (not exhaustive)."`
-	Replay   replayCommand   `cmd:"" help:"Re-run a trace, optionally on another protocol version."`
+	Simulate simulateCommand `cmd:"" help:"Look for violations in random executions instead of checking every state."`
+	Replay   replayCommand   `cmd:"" help:"Re-run a counterexample, optionally on another version of the protocol."`
 	Show     showCommand     `cmd:"" help:"Print or export a trace."`
 	Graph    graphCommand    `cmd:"" help:"Draw the state graph."`
 	Matrix   matrixCommand   `cmd:"" help:"Show which bugs affect which releases."`
@@ -35,12 +35,12 @@ type commands struct {
 	Explain  explainCommand  `cmd:"" help:"Describe a KIP, ticket, property or term." generic:"Describe a spec, action, property or term."`
 	Why      whyCommand      `cmd:"" help:"Explain a log line, metric or error."`
 	Explore  exploreCommand  `cmd:"" help:"Step through a model interactively."`
-	Learn    learnCommand    `cmd:"" help:"Take a lesson or check an exercise."`
+	Learn    learnCommand    `cmd:"" help:"Take a lesson on replication, or check your answer to an exercise."`
 	Assess   assessCommand   `cmd:"" help:"Find data-loss and availability risks."`
 	Validate validateCommand `cmd:"" help:"Check broker logs for data loss." generic:"Check logs against the model."`
 	Bench    benchCommand    `cmd:"" help:"Measure the model checker's speed and memory use."`
 	Shard    shardCommand    `cmd:"" help:"Distribute a search across processes or machines."`
-	Run      runCommand      `cmd:"" help:"Show or delete a saved run."`
+	Run      runCommand      `cmd:"" help:"Show or delete a search that was saved to disk."`
 	List     listCommand     `cmd:"" help:"List specs, models, properties, actions or constants."`
 
 	Licenses   licensesCommand   `cmd:"" help:"List third-party modules and their licenses."`
@@ -123,7 +123,15 @@ func (w *world) carryOut(args []string) (code verdict.Code) {
 		return w.finish(usage("%s", hint))
 	}
 	if wrong != nil && w.kept.err == nil {
-		fmt.Fprintf(w.err, "mc: %s; mc --help lists commands and flags\n", strings.TrimSuffix(wrong.Error(), "?"))
+		problem := wrong.Error()
+		if argument, ok := strings.CutPrefix(problem, `expected "<`); ok && !strings.HasPrefix(args[0], "-") {
+			name, _, _ := strings.Cut(argument, ">")
+			return w.finish(usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0]))
+		}
+		if !strings.HasSuffix(problem, "?") {
+			problem += "."
+		}
+		fmt.Fprintf(w.err, "mc: %s Run mc --help to list the commands and flags.\n", problem)
 		return verdict.Usage
 	}
 	if wrong != nil {

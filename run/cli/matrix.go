@@ -31,17 +31,17 @@ import (
 
 // matrixCommand is mc matrix.
 type matrixCommand struct {
-	Specs []string `arg:"" optional:"" name:"spec" help:"Spec files, directories or built-in spec names to use as rows. Default: the known bugs."`
+	Specs []string `arg:"" optional:"" name:"spec" help:"The specs to show as table rows: spec files, directories or names of built-in specs. Default: the known bugs."`
 
-	Columns   string `placeholder:"COLUMNS" help:"Versions to compare: releases, generations (protocol versions), or a list such as 3.9,4.1. By default, the columns are Kafka's protocol versions." generic:"Comma-separated protocol versions to compare (see mc list variants)."`
+	Columns   string `placeholder:"COLUMNS" help:"The Kafka versions to show as table columns, such as 3.9,4.1. Use \"releases\" for all Kafka releases. The default, \"generations\", shows one column for each version of the replication protocol." generic:"Comma-separated protocol versions to compare (see mc list variants)."`
 	Format    string `default:"text" placeholder:"FORMAT" help:"Output format: text, markdown, json or html."`
 	JSON      bool   `name:"json" help:"Short for --format json."`
-	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. With --format html, name a directory (DIR/) to also get an HTML report for each counterexample."`
-	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2000000, unless the scenario has its own limit."`
-	Causes    bool   `help:"Identify the cause of each violation by repeating the search with known fixes applied. This takes time. By default, mc only replays the shortest counterexample with each known fix."`
+	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. With --format html, FILE can be a directory name that ends in a slash. mc then also writes an HTML report for each counterexample."`
+	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2,000,000, unless the table row sets its own limit."`
+	Causes    bool   `help:"Identify the cause of each violation by repeating the search with known fixes applied. This takes time. By default, mc uses a quicker test: it replays the shortest counterexample with each known fix applied."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
 	Recorded  bool   `help:"Use the precomputed results shipped with mc. If a table cell has no precomputed result, mc computes it."`
-	Strict    bool   `help:"Fail if a result differs from the precomputed results shipped with mc."`
+	Strict    bool   `help:"Fail if a result differs from the precomputed result that ships with mc."`
 
 	results
 

@@ -14,7 +14,7 @@ import (
 
 // moduleFlags select the files of a TLA+ specification.
 type moduleFlags struct {
-	Config  string   `placeholder:"FILE" help:"TLC configuration file for a TLA+ module. Default: Spec.cfg for the module Spec.tla."`
+	Config  string   `placeholder:"FILE" help:"TLC configuration file for a TLA+ module. Default: the .cfg file with the same name as the module."`
 	Library []string `sep:"none" placeholder:"DIR" help:"Also search this directory for the modules that a TLA+ module imports. Repeatable."`
 }
 

@@ -266,9 +266,9 @@ func oneOf(flag, value string, known ...string) error {
 func storeHelp(stores []explorer.Store) string {
 	lines := make([]string, len(stores))
 	for i, s := range stores {
-		lines[i] = s.Name + " (" + s.Doc + ")"
+		lines[i] = fmt.Sprintf("%q %s", s.Name, s.Doc)
 	}
-	return strings.Join(lines, ", ") + ". Default: " + stores[0].Name
+	return strings.Join(lines, ". ") + ". Default: " + stores[0].Name
 }
 
 func searchHelp(searches []explorer.Search) string {

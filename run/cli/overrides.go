@@ -11,14 +11,14 @@ import (
 // variation are the flags that make another run of the same model.
 type variation struct {
 	moduleFlags
-	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a model constant (see mc list constants) or a supported setting, such as min.insync.replicas=2. For a TLA+ module, VALUE has the syntax of a configuration file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, VALUE has the syntax of a configuration file. Repeatable."`
-	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. Add arguments, as in \"Fetch b2\", to disable it only for those arguments. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
+	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a Kafka setting, such as min.insync.replicas=2, or a parameter of the model (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable."`
+	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. For example, \"Fetch\" disables all fetches, and \"Fetch b2\" disables only those of broker b2. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
 	Release string   `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)." generic:"Model the behavior of this release (see mc list variants)."`
 }
 
 // asking are the flags that ask for what the model has no property for.
 type asking struct {
-	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. Write 'NAME: PREDICATE' to report the result under NAME. To see the variables that a predicate can use, run mc list terms. Repeatable."`
+	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. To give the check a name in the output, write 'NAME: PREDICATE'. To see the variables that a predicate can use, run mc list terms. Repeatable."`
 	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Repeatable."`
 }
 
@@ -61,11 +61,11 @@ type overrides struct {
 	variation
 	asking
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
-	Deadlock   bool     `help:"Also check for deadlock: a state with no enabled action. A state also counts as a deadlock if the model's bounds block all remaining actions."`
-	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. TLC calls this flag -deadlock."`
-	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. N is the expected number of states in the counterexample, including the initial state. Repeatable."`
-	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness properties, or \"none\"."`
-	Symmetry   string   `placeholder:"on|off" help:"Symmetry reduction: treat states that differ only by a permutation of identifiers as one state."`
+	Deadlock   bool     `help:"Also check for deadlock: a state in which no action is possible. This includes states that are stuck only because they have reached a bound, such as the maximum number of records."`
+	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. This flag is the equivalent of TLC's -deadlock."`
+	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. Add :N to also require a counterexample of exactly N states, counting the initial state. Repeatable."`
+	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). Use \"none\" to assume no fairness."`
+	Symmetry   string   `placeholder:"on|off" help:"Shrink the search by treating two states as one if they differ only in the names of interchangeable nodes (symmetry reduction)."`
 }
 
 // words are the flags that change a run's inputs, as they were typed.

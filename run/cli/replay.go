@@ -25,7 +25,7 @@ import (
 
 // replayCommand is mc replay.
 type replayCommand struct {
-	Trace string `arg:"" help:"A trace file from mc check -o, the name of a built-in spec, or - for standard input."`
+	Trace string `arg:"" help:"A trace file written by mc check -o, or the name of a built-in spec. Use - to read the trace from standard input."`
 
 	elsewhere
 	moduleFlags
@@ -119,18 +119,18 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 	}
 	end := "the trace names no property"
 	if f.Property.Name != "" {
-		end = fmt.Sprintf("%s is %s in the last state, as recorded", f.Property.Name, f.Verdict)
+		end = fmt.Sprintf("%s is %s in the last state, as in the saved trace", f.Property.Name, f.Verdict)
 		if f.Loop != nil && f.Source != nil {
-			end = fmt.Sprintf("the behavior is fair and violates %s, as recorded", f.Property.Name)
+			end = fmt.Sprintf("the behavior is fair and violates %s, as in the saved trace", f.Property.Name)
 		} else if f.Loop != nil && f.Loop.Fairness != "" {
-			end = fmt.Sprintf("%s is %s under fairness assumption %q, as recorded", f.Property.Name, f.Verdict, f.Loop.Fairness)
+			end = fmt.Sprintf("%s is %s under fairness assumption %q, as in the saved trace", f.Property.Name, f.Verdict, f.Loop.Fairness)
 		}
 	}
-	matched := fmt.Sprintf("all %d states match", f.States())
+	matched := fmt.Sprintf("all %d states", f.States())
 	if f.States() == 1 {
-		matched = "the only state matches"
+		matched = "the trace's only state"
 	}
-	_, err := fmt.Fprintf(w.prose, "\nreplayed: %s the current %s model; %s\n", matched, f.Model, end)
+	_, err := fmt.Fprintf(w.prose, "\nReplay succeeded: the current %s model reproduces %s. Result: %s.\n", f.Model, matched, end)
 	return written(err)
 }
 
@@ -196,7 +196,7 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 
 // elsewhere are the flags that take a trace's schedule to other rules.
 type elsewhere struct {
-	As  string   `placeholder:"VARIANT" help:"Run the same steps on another protocol version, Kafka release, compatible model or TLA+ module, and compare the results." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
+	As  string   `placeholder:"VARIANT" help:"Run the trace's steps on another version and compare the results. The version can be a Kafka release, a protocol version such as kip-101, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
 	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
 }
 

@@ -95,7 +95,7 @@ func (c *replayCommand) replayChanged(w *world, f *traces.File) error {
 	if divergence.Kind == traces.NotBroken {
 		conclusion = "allows these steps, but they are not a counterexample"
 	}
-	_, err = fmt.Fprintf(w.prose, "\nThe changed specification %s: %s\nOther counterexamples may exist; run mc check to search for them.\n",
+	_, err = fmt.Fprintf(w.prose, "\nThe changed specification %s.\nReason: %s\nOther counterexamples may exist; run mc check to search for them.\n",
 		conclusion, ofTrace(divergence))
 	return written(err)
 }

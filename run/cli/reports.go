@@ -32,9 +32,9 @@ func reportHelp() string {
 		if f.File {
 			name += "=FILE"
 		}
-		all = append(all, name+" ("+f.Doc+")")
+		all = append(all, "The format "+name+" writes "+f.Doc)
 	}
-	return strings.Join(all, "; ")
+	return strings.Join(all, ". ")
 }
 
 // reportFiles are the files that reports go to.
@@ -54,7 +54,7 @@ func (c *checkCommand) reportsContradict() error {
 		format, known := pipeline.Find(name)
 		switch {
 		case !known:
-			return usage("--report: unknown format %q; use one of %s", name, reportHelp())
+			return usage("--report: unknown format %q. %s", name, reportHelp())
 		case format.File && file == "":
 			return usage("--report %s needs a file name; use --report %[1]s=FILE", name)
 		case !format.File && named:

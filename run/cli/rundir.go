@@ -151,11 +151,11 @@ func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) e
 	if c.JSON || c.Output != "" {
 		return usage("the run in %s is unfinished and has no result yet; resume it with: %s", c.Dir, goOn)
 	}
-	far := "no checkpoint yet"
+	far := "it has not written a checkpoint yet"
 	if !saved.Begun {
-		far = fmt.Sprintf("%s, depth %d, after %v", distinctStates(saved.States), saved.Depth, saved.Elapsed.Round(time.Millisecond))
+		far = fmt.Sprintf("it found %s and reached depth %d in %v", distinctStates(saved.States), saved.Depth, saved.Elapsed.Round(time.Millisecond))
 	}
-	_, err := fmt.Fprintf(w.prose, "%s contains an unfinished run: %s\nTo resume (raise any limit that stopped the run): %s\n", c.Dir, far, goOn)
+	_, err := fmt.Fprintf(w.prose, "The directory %s contains an unfinished run: %s.\nIf a limit stopped the run, raise that limit. To resume, run: %s\n", c.Dir, far, goOn)
 	return written(err)
 }
 
@@ -204,7 +204,7 @@ func ofRun(dir string, err error) error {
 	var nothing *explorer.NothingToResume
 	switch {
 	case errors.As(err, &nothing):
-		return usage("%s contains no saved run", nothing.Dir)
+		return usage("the directory %s contains no saved run", nothing.Dir)
 	case errors.Is(err, syscall.ENOTDIR):
 		return usage("%s is not a directory; name the directory passed to mc check --dir", dir)
 	}
@@ -282,10 +282,10 @@ func (c *checkCommand) goOn(out *report.Outcome, resume string) string {
 	}
 	for _, reason := range out.Cut.Reasons {
 		if reason.Kind == explorer.MaxDepth || reason.Kind == explorer.MaxStates {
-			return fmt.Sprintf("progress saved in %s: resume with --resume and a higher limit than %s", dir, reason)
+			return fmt.Sprintf("progress saved in the directory %s; to continue, add --resume and raise the limit (now %s)", dir, reason)
 		}
 	}
-	return fmt.Sprintf("progress saved in %s: resume with %s", dir, resume)
+	return fmt.Sprintf("progress saved in the directory %s; to continue, use %s", dir, resume)
 }
 
 // whatIsLeft tells a user who pressed Ctrl-C what became of the run.

@@ -26,7 +26,7 @@ import (
 // shardCommand is mc shard.
 type shardCommand struct {
 	Init shardInitCommand `cmd:"" help:"Create a distributed run in a directory that all machines can access."`
-	Next shardNextCommand `cmd:"" help:"Advance a distributed run: collect the results of finished tasks, run small tasks locally, and print a command for each remaining task."`
+	Next shardNextCommand `cmd:"" help:"Collect the results of finished tasks, and print a command for each task that remains. Small tasks run locally instead."`
 	Do   shardDoCommand   `cmd:"" help:"Run one task. Repeating a task, even concurrently, is safe."`
 	Show shardShowCommand `cmd:"" help:"Print the progress of a distributed run, or its result if it has finished."`
 
@@ -42,10 +42,10 @@ type shardInitCommand struct {
 	overrides
 
 	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
-	MaxStates uint64    `placeholder:"N" help:"Stop after more than N distinct states. The result covers only the depths that were searched completely."`
-	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks the limit before each level of the breadth-first search."`
+	MaxStates uint64    `placeholder:"N" help:"Stop once the search has found more than N distinct states. The result then applies only up to the last depth that mc searched completely."`
+	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks this limit only when the search moves on to the next depth."`
 	Continue  bool      `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool      `help:"Report how often each action was enabled, taken, or blocked by a limit on faults. Also report how often each property's precondition was true."`
+	Coverage  bool      `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property of the form \"if A, then B\", also report how often A was true."`
 	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
 }
 
@@ -77,7 +77,7 @@ func (c *shardInitCommand) Run(w *world) error {
 	if err := run.Init(); err != nil {
 		return shardFailed(p.spec.Name, err)
 	}
-	_, err = fmt.Fprintf(w.err, "mc: created the run in %s; list its tasks with mc shard next --run %[1]s, or get a scheduler script with mc shard drive\n", quoted(c.Dir))
+	_, err = fmt.Fprintf(w.err, "mc: created a distributed run in the directory %s. To list its tasks, run mc shard next --run %[1]s. To get a script for a job scheduler, run mc shard drive.\n", quoted(c.Dir))
 	return written(err)
 }
 
@@ -144,7 +144,7 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 // shardNextCommand is mc shard next.
 type shardNextCommand struct {
 	Dir         string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
-	Inline      uint64      `default:"2000000" placeholder:"N" help:"If a level of the breadth-first search has at most N states, explore it in this process instead of creating tasks."`
+	Inline      uint64      `default:"2000000" placeholder:"N" help:"If a search depth has at most N states, mc explores them in this process instead of creating tasks."`
 	Target      form.Span   `default:"30s" placeholder:"D" help:"Target duration of each task."`
 	Workers     int         `placeholder:"N" help:"Number of worker threads for the tasks that run locally. Default: one per CPU."`
 	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for the tasks that run locally, such as 4GiB. Default: up to 75% of the available memory."`
@@ -276,14 +276,14 @@ func howToContinue(dir string, s *explorer.Stand) string {
 // howFar is how far a run is, in a line.
 func howFar(s *explorer.Stand) string {
 	if s.Ended {
-		return fmt.Sprintf(program.Hint("the run has finished with %s at depth %d; mc shard show prints the result"), distinctStates(s.States), s.Depth)
+		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show"), distinctStates(s.States), s.Depth)
 	}
-	what := map[string]string{"expand": "expand", "judge": "check", "merge": "merge", "seek": "find the predecessors of a counterexample among"}[s.Work]
+	what := map[string]string{"expand": "explore", "judge": "check", "merge": "merge", "seek": "trace the counterexample back through"}[s.Work]
 	tasks := fmt.Sprintf("%d tasks remain", len(s.Tasks))
 	if len(s.Tasks) == 1 {
 		tasks = "1 task remains"
 	}
-	return fmt.Sprintf("%s to %s the states at depth %d; the search has found %s up to depth %d", tasks, what, s.Level, distinctStates(s.States), s.Depth)
+	return fmt.Sprintf("%s to %s the states at depth %d. So far, the search has found %s and reached depth %d", tasks, what, s.Level, distinctStates(s.States), s.Depth)
 }
 
 // distinctStates returns "1 distinct state" or "2 distinct states".
@@ -300,7 +300,7 @@ type shardDoCommand struct {
 	Dir     string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
 	Workers int         `default:"1" placeholder:"N" help:"Number of worker threads. Use one per CPU available to the task."`
 	Memory  report.Size `default:"2GiB" placeholder:"SIZE" help:"Memory limit for the task."`
-	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait for the file that describes the task to appear on shared storage."`
+	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait if the task's input file is not yet visible on shared storage."`
 }
 
 // Run does the task. What no retry cures is written down for mc shard next.

@@ -41,8 +41,8 @@ type simulateCommand struct {
 	Timeout   form.Span `placeholder:"D" help:"Time limit, such as 60s."`
 	Walk      *uint64   `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight    []string  `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
-	Swarm     bool      `help:"Vary the random walks (swarm testing). Each walk uses a random subset of the actions, with random probabilities. Each walk also limits how often some faults occur."`
-	KeepGoing bool      `help:"Keep simulating even after all properties are violated and all goals are reached, to collect statistics."`
+	Swarm     bool      `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. A walk may also get a random limit on how often each fault occurs."`
+	KeepGoing bool      `help:"Run all the walks, to collect statistics. By default, mc stops once it has violated every property and reached every goal."`
 	Workers   int       `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
@@ -53,7 +53,7 @@ type simulateCommand struct {
 
 // Help is what the command says of itself beyond a sentence.
 func (c *simulateCommand) Help() string {
-	return "A simulation can find violations but cannot prove that a property holds. Unnecessary steps are removed from each counterexample."
+	return "A simulation can find violations but cannot prove that a property holds. mc shortens each counterexample by removing the steps that the violation does not need."
 }
 
 // defaultWalks are taken where no limit is given.

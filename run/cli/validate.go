@@ -30,14 +30,14 @@ type validateCommand struct {
 	Until     string `placeholder:"TIME" help:"Ignore events after this time."`
 
 	Release string      `placeholder:"R" help:"Release that wrote the logs. Default: detected from the logs."`
-	Set     []string    `sep:"none" placeholder:"K=V" help:"Override a model constant that was inferred from the logs. Repeatable."`
-	Model   string      `placeholder:"NAME" help:"Model to check the logs against. Default: the first model that supports log validation."`
-	Places  int         `placeholder:"N" help:"Maximum number of states to visit while searching for traces that match the logs."`
-	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB, for checking logs that record every append and fetch. Default: up to 75% of the available memory."`
+	Set     []string    `sep:"none" placeholder:"K=V" help:"Set a model constant, overriding the value that mc inferred from the logs. Repeatable."`
+	Model   string      `placeholder:"NAME" help:"Model to check the logs against. By default, mc picks a built-in model that can read logs."`
+	Places  int         `placeholder:"N" help:"Maximum number of model states that mc visits while it tries to reproduce the logged events."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. It applies only to DEBUG and TRACE logs, for which mc checks every append and fetch. Default: up to 75% of the available memory."`
 
-	Verbose bool   `short:"v" help:"List all partitions, evidence and files."`
+	Verbose bool   `short:"v" help:"Print every partition, every log line used as evidence and every input file."`
 	Steps   bool   `help:"Print each step of the reconstructed trace with the log lines that match it."`
-	Output  string `short:"o" placeholder:"FILE" help:"Write the trace of the partition with the most serious result to this file, for mc show and mc replay."`
+	Output  string `short:"o" placeholder:"FILE" help:"Save the reconstructed history of the worst-affected partition as a trace file. You can open the file with mc show or mc replay."`
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.validate/1)."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
 }
@@ -190,7 +190,7 @@ func (c *validateCommand) hints(w *world, v *report.Validation) (lines []string)
 		for _, arg := range w.args[slices.Index(w.args, "validate")+1:] {
 			command += " " + quoted(arg)
 		}
-		lines = append(lines, "To save the model's explanation as a trace:", command)
+		lines = append(lines, "To save the events that mc reconstructed from the logs as a trace file, run:", command)
 	}
 	return lines
 }

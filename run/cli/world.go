@@ -163,7 +163,7 @@ func version() string {
 // vars are what the help texts refer to.
 func (w *world) vars() kong.Vars {
 	return kong.Vars{"program": program.Name(), "version": program.Name() + " " + version(),
-		"formats": strings.Join(render.Names(), ", "), "lists": strings.Join(w.listNames(), ", "),
+		"formats": strings.Join(render.Names(), ", "),
 		"shells":  strings.Join(manual.Shells(), ", "),
 		"reports": reportHelp(), "stores": storeHelp(explorer.Stores()), "searches": searchHelp(explorer.Searches())}
 }

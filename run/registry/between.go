@@ -127,7 +127,7 @@ func courses(m, other *core.System, all []between.Refusal[core.State]) []Course 
 // word is a value of a view that may be empty.
 func word(value string) string {
 	if value == "" {
-		return "nothing"
+		return "empty"
 	}
 	return value
 }

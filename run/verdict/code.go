@@ -40,22 +40,22 @@ var meanings = []struct {
 	says string
 }{
 	{OK, "every result was as expected"},
-	{Unmet, "a result differed from the expectation, and no more specific code applies"},
+	{Unmet, "a result differed from what the spec expects, and none of the codes below applies"},
 	{Usage, "invalid flag, spec or trace file"},
-	{Inconclusive, "inconclusive: the search stopped at a limit"},
+	{Inconclusive, "inconclusive: the search hit a limit, such as the time limit, before it reached a verdict"},
 	{Assumption, "an ASSUME of a TLA+ specification is false or cannot be evaluated"},
 	{Deadlock, "unexpected deadlock"},
-	{Safety, "unexpected violation of an invariant or action property"},
-	{Liveness, "unexpected violation of a liveness property, or of a TLA+ PROPERTY other than []P"},
+	{Safety, "unexpected violation of a safety property, such as an invariant"},
+	{Liveness, "unexpected violation of a liveness property, or of a TLA+ PROPERTY that is not a plain invariant"},
 	{Assertion, "an Assert in a TLA+ specification failed"},
-	{IO, "disk error, damaged run directory, or output that could not be written"},
-	{Fault, "error in the model, or a trace that does not match the model"},
+	{IO, "mc could not read or write a file, or the directory of a saved search is damaged"},
+	{Fault, "the model has an error, or a trace contains a step that the model does not allow"},
 	{InvariantFault, "an invariant of a TLA+ specification cannot be evaluated"},
 	{LivenessFault, "a PROPERTY or fairness condition of a TLA+ specification cannot be evaluated"},
 	{Interrupted, "interrupted; partial results are printed"},
 	{BadModule, "a TLA+ module has a syntax error or a semantic error"},
 	{BadConfig, "a TLC configuration is invalid, or the TLA+ specification uses an unsupported feature"},
-	{TooLarge, "a TLA+ specification exceeds a limit on size or nesting"},
+	{TooLarge, "a TLA+ specification is too large or too deeply nested for mc"},
 }
 
 // Codes are all codes in ascending order.

@@ -1,16 +1,17 @@
 # The parts of mc's help that are specific to Kafka. Examples are keyed by command.
 model: kafka
-summary: An explicit-state model checker for Kafka partition replication.
+summary: An explicit-state model checker for Kafka partition replication and TLA+ specifications.
 heading: Kafka
 examples:
   mc:
     - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
-    - {run: mc assess --release 3.9, does: List a release's risks}
+    - {run: mc assess --release 3.9, does: List the risks of running Kafka 3.9}
   check:
     - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
-    - {run: mc check kip-101-data-loss --release 3.9, does: Check another Kafka release}
+    - {run: mc check kip-101-data-loss --release 3.9, does: Run the same check on Kafka 3.9}
     - {run: mc check kip-101-data-loss --set min.insync.replicas=1, does: Change a Kafka setting}
-    - {run: "mc check kip-101-data-loss --never 'hw(f) falls'", does: Check that no follower's HW decreases}
+    - {run: "mc check kip-101-data-loss --never 'hw(f) falls'", does: Fail if a follower's high watermark falls}
+    - {run: mc check Spec.tla, does: Check a TLA+ module with its Spec.cfg}
   simulate:
     - {run: mc simulate kip-101-data-loss --walks 1000, does: Run 1000 random walks}
   list:
@@ -26,12 +27,12 @@ examples:
     - {run: mc graph --around kip-101-data-loss -o graph.svg, does: Draw the states near a counterexample}
   assess:
     - {run: mc assess --release 3.9 min.insync.replicas=2, does: List the risks of a configuration}
-    - {run: mc assess FILE --fail-on avoidable-loss, does: Fail if a setting allows data loss}
+    - {run: mc assess FILE --fail-on avoidable-loss, does: Fail if a setting in FILE risks data loss}
     - {run: mc assess --compare 3.9 4.1, does: Show how an upgrade changes the risks}
   why:
     - {run: mc why UnderMinIsrPartitionCount, does: Explain a broker metric}
   explain:
-    - {run: mc explain KIP-966, does: Describe the problem and its fix}
+    - {run: mc explain KIP-966, does: Describe KIP-966 and the problem that it solves}
   matrix:
     - {run: mc matrix --columns releases --recorded, does: Show the known bugs by release}
   validate:

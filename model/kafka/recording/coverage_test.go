@@ -75,7 +75,7 @@ func TestSettingsAndBrokerIDs(t *testing.T) {
 		t.Errorf("partition %q, legend %v", r.Partition, r.Legend)
 	}
 	l := r.Lines[0]
-	if says := r.Told(l.Stream, l.Fact); !strings.Contains(says, "leader 101, leader epoch 1, ISR [103,101]") || !strings.Contains(l.Text, `"leader":101`) {
+	if says := r.Told(l.Stream, l.Fact); !strings.Contains(says, "leader 101 (epoch 1), ISR [103,101]") || !strings.Contains(l.Text, `"leader":101`) {
 		t.Errorf("%q is described as %q", l.Text, says)
 	}
 }

@@ -93,7 +93,7 @@ func (d *folder) describe(stream int, f evidence.Fact) string {
 		if f[2] != int32(kafka.Nobody) {
 			leader = d.id(int(f[2]) - 1)
 		}
-		return fmt.Sprintf("%s: leader %s, leader epoch %s, ISR %s, ELR %s, last known ELR %s",
+		return fmt.Sprintf("%s; the partition now has leader %s (epoch %s), ISR %s, ELR %s and last known ELR %s",
 			d.subject(f), leader, number(f[3]), d.ids(f[4]), d.ids(f[5]), d.ids(f[6]))
 	}
 	return d.brokerName(d.broker(stream)) + " " + d.predicate(d.kind(stream), f)
@@ -106,14 +106,14 @@ func (d *folder) predicate(kind int, f evidence.Fact) string {
 		if f[0] == news {
 			return "applies a metadata update in leader epoch " + number(f[1])
 		}
-		role := map[int32]string{asLeader: "leads", asFollower: "follows"}[f[0]]
-		return fmt.Sprintf("%s in leader epoch %s from LEO %s with high watermark %s", role, number(f[1]), number(f[2]), number(f[3]))
+		role := map[int32]string{asLeader: "becomes leader", asFollower: "becomes a follower"}[f[0]]
+		return fmt.Sprintf("%s in epoch %s, with log end offset %s and high watermark %s", role, number(f[1]), number(f[2]), number(f[3]))
 	case appends:
-		return "appends offset " + number(f[0])
+		return "appends a record at offset " + number(f[0])
 	case raises:
 		return "advances its high watermark to " + number(f[0])
 	case proposes:
-		return map[int32]string{shrinks: "sends AlterPartition to remove " + d.ids(f[1]), expands: "sends AlterPartition to add " + d.ids(f[1]),
+		return map[int32]string{shrinks: "sends AlterPartition to remove " + d.ids(f[1]) + " from the ISR", expands: "sends AlterPartition to add " + d.ids(f[1]) + " to the ISR",
 			answered: "receives the AlterPartition response"}[f[0]]
 	case hears:
 		return "learns that it is unfenced"
@@ -125,7 +125,7 @@ func (d *folder) predicate(kind int, f evidence.Fact) string {
 		if f[0] == cut {
 			return "truncates its log to offset " + number(f[1])
 		}
-		return "has LEO " + number(f[1]) + " after a fetch response with high watermark " + number(f[3])
+		return "receives a Fetch response with high watermark " + number(f[3]) + "; its log end offset is now " + number(f[1])
 	}
 	return fmt.Sprintf("receives a fetch from %s at offset %s", d.brokerName(kind-records0), number(f[0]))
 }
@@ -145,7 +145,7 @@ func (d *folder) subject(f evidence.Fact) string {
 	case reconfigured:
 		return minIsrKey + " changes to " + number(f[7])
 	}
-	return "the partition changes"
+	return "the controller updates the metadata"
 }
 
 func number(v int32) string {

@@ -129,7 +129,7 @@ func (d *folder) screenFetches() {
 			}
 			unanswered[follower]++
 			if n > 0 {
-				d.meta.unsupported(l.File, l.Number, "a fetch session omits a high watermark that is lower than the follower's")
+				d.meta.unsupported(l.File, l.Number, "the leader's high watermark is below the follower's, and the incremental Fetch response omits it")
 			}
 		}
 	}

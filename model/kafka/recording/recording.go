@@ -237,9 +237,9 @@ func start(m *model.Model[kafka.State]) (s kafka.State, err error) {
 // release is the generation of the model that the brokers ran.
 func (d *folder) release(r *evidence.Recording[kafka.State]) error {
 	elr := d.meta.features["eligible.leader.replicas.version"] > 0
-	release, because := d.Release, "as requested"
+	release, because := d.Release, "you requested that release"
 	if release == "" {
-		release, because = d.Version, "config.json says version "+d.Version
+		release, because = d.Version, "config.json says that the brokers ran "+d.Version
 	}
 	if release == "" {
 		return errors.New("config.json: no version is recorded; specify the brokers' release, such as 4.1")
@@ -260,7 +260,7 @@ func (d *folder) release(r *evidence.Recording[kafka.State]) error {
 		r.Set["elr"], r.Set["recovery"] = "off", "none"
 		because += ", and the metadata log does not have eligible.leader.replicas.version=1"
 	}
-	r.Because = append(r.Because, "mc chose generation "+r.Set["generation"]+": "+because)
+	r.Because = append(r.Because, "mc modeled protocol version "+r.Set["generation"]+" because "+because+".")
 	return nil
 }
 

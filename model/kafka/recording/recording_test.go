@@ -40,7 +40,7 @@ func TestOpen(t *testing.T) {
 	if len(r.Lines) != 2 || r.Set["generation"] != "4.3" || r.Set["max_leader_epoch"] != "1" || r.Set["replicas"] != "2" {
 		t.Error(r.Lines, r.Set)
 	}
-	if said := r.Told(r.Lines[1].Stream, r.Lines[1].Fact); !strings.Contains(said, "broker 2 leads in leader epoch 1") {
+	if said := r.Told(r.Lines[1].Stream, r.Lines[1].Fact); !strings.Contains(said, "broker 2 becomes leader in epoch 1") {
 		t.Error(said)
 	}
 }
@@ -142,22 +142,22 @@ func TestBatches(t *testing.T) {
 	}{
 		"a leader's change, then another is unfenced": {
 			[]string{part(`"isr":[2]`), broker(3, fence)}, []string{part(`"isr":[2,1]`), broker(3, unfence)},
-			[]string{"the partition changes: leader 1, leader epoch 0, ISR [1,2]", "broker 3 is unfenced: leader 1, leader epoch 0, ISR [1,2]"}},
+			[]string{"the controller updates the metadata; the partition now has leader 1 (epoch 0), ISR [1,2]", "broker 3 is unfenced; the partition now has leader 1 (epoch 0), ISR [1,2]"}},
 		"one is unfenced, then a leader's change": {
 			[]string{part(`"isr":[2]`), broker(3, fence)}, []string{broker(3, unfence), part(`"isr":[2,1]`)},
-			[]string{"broker 3 is unfenced: leader 1, leader epoch 0, ISR [2]", "the partition changes: leader 1, leader epoch 0, ISR [1,2]"}},
+			[]string{"broker 3 is unfenced; the partition now has leader 1 (epoch 0), ISR [2]", "the controller updates the metadata; the partition now has leader 1 (epoch 0), ISR [1,2]"}},
 		"one is unfenced and elected": {
 			[]string{part(`"isr":[1],"leader":-1`), broker(1, fence)}, []string{broker(1, unfence), part(`"leader":1`)},
-			[]string{"broker 1 is unfenced: leader 1, leader epoch 2, ISR [1]"}},
+			[]string{"broker 1 is unfenced; the partition now has leader 1 (epoch 2), ISR [1]"}},
 		"two are fenced, of whom one leads": {
 			nil, []string{part(`"isr":[1,2]`), broker(3, fence), part(`"isr":[2],"leader":2`), broker(1, fence)},
-			[]string{"broker 3 is fenced: leader 1, leader epoch 0, ISR [1,2]", "broker 1 is fenced: leader 2, leader epoch 1, ISR [2]"}},
+			[]string{"broker 3 is fenced; the partition now has leader 1 (epoch 0), ISR [1,2]", "broker 1 is fenced; the partition now has leader 2 (epoch 1), ISR [2]"}},
 		"one stops, and leads no more": {
 			nil, []string{broker(1, stop), part(`"isr":[2,3],"leader":2`)},
-			[]string{"broker 1 starts a controlled shutdown: leader 2, leader epoch 1, ISR [2,3]"}},
+			[]string{"broker 1 starts a controlled shutdown; the partition now has leader 2 (epoch 1), ISR [2,3]"}},
 		"one registers and leaves the ELR": {
 			[]string{part(`"isr":[1,2],"eligibleLeaderReplicas":[3]`)}, []string{part(`"eligibleLeaderReplicas":[]`), register(3)},
-			[]string{"broker 3 registers: leader 1, leader epoch 0, ISR [1,2]"}},
+			[]string{"broker 3 registers; the partition now has leader 1 (epoch 0), ISR [1,2]"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := strings.Replace(strings.SplitAfter(dump, "baseOffset: 2")[0], "[1,2]", "[1,2,3]", 2)

@@ -38,7 +38,7 @@ func checkDetailed(q evidence.Query, logs *report.Logs, search detailedSearch) (
 		return nil, nil
 	}
 	skip := func(reason any) {
-		logs.Caveats = append(logs.Caveats, fmt.Sprintf("mc could not check every append and fetch: %v", reason))
+		logs.Caveats = append(logs.Caveats, fmt.Sprintf("mc could not check every append and fetch against the model. Reason: %v", reason))
 	}
 	o, err := q.Options()
 	var coverage *recording.Coverage
