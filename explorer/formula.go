@@ -161,7 +161,7 @@ func (s *search) livenessCaveat() string {
 		caveats = append(caveats, "merging states by "+strings.Join(names, " and ")+" is unsound for liveness and can hide a violation")
 	}
 	if s.total.Outside > 0 {
-		caveats = append(caveats, "behaviors that leave the constraint were not checked, so the constraint can hide a violation")
+		caveats = append(caveats, "mc did not check behaviors that go outside the constraint, and one of them could violate the property")
 	}
 	if slices.ContainsFunc(s.m.Rules, func(r core.Rule) bool { return r.Absent }) {
 		caveats = append(caveats, "fairness treats the disabled actions as enabled, which can hide a violation")

@@ -153,7 +153,7 @@ func TestCut(t *testing.T) {
 // is a mistake.
 func TestWords(t *testing.T) {
 	dir := t.TempDir()
-	in(t, dir, "never", false, nil, "--- FAIL: TestChild/arrives", "After the last step, the system stutters")
+	in(t, dir, "never", false, nil, "--- FAIL: TestChild/arrives", "After the last step, the system's state never changes again")
 	in(t, dir, "never", false, nil, "still violates the property; the search was skipped", "After the last step")
 	in(t, dir, "typo", false, nil, `names "whithin", which is not a property of the model`)
 	in(t, dir, "sound", true, []string{"-test.bench=Stairs", "-test.benchtime=1x"}, "states/s", "bytes/state")

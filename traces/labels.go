@@ -3,12 +3,15 @@ package traces
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"mc/model"
+	"mc/traces/internal/words"
 )
 
 // modelName is a name that a model may give a thing: a letter and a number.
-var modelName = regexp.MustCompile(`\b[a-z]\d+\b`)
+// The match includes the @ of diagram notation, as in r1@e0.
+var modelName = regexp.MustCompile(`\b[a-z]\d+\b@?`)
 
 // Label gives things other names than the model has for them ("r1" is
 // "ok-1"), wherever a reader sees them. The states stay as they are, so the
@@ -33,22 +36,34 @@ func (f *File) Label(labels map[string]string) {
 func (f *File) speakOf(why model.Witness) {
 	why.Records = slices.Clone(why.Records)
 	for i := range why.Records {
-		why.Records[i] = f.Labelled(why.Records[i])
+		why.Records[i] = f.labelledValue(why.Records[i])
 	}
 	f.Property.About = why
 	f.analysis = nil
 }
 
-// Labelled puts the labels into a text.
-func (f *File) Labelled(text string) string {
+// Labelled puts the labels into a sentence. It quotes a label that could be read as a word.
+func (f *File) Labelled(text string) string { return f.relabel(text, words.Name) }
+
+// labelledValue puts the labels into a value of a view, without quotes.
+func (f *File) labelledValue(text string) string {
+	return f.relabel(text, func(label string) string { return label })
+}
+
+func (f *File) relabel(text string, format func(label string) string) string {
 	if len(f.Labels) == 0 {
 		return text
 	}
 	return modelName.ReplaceAllStringFunc(text, func(word string) string {
-		if label, ok := f.Labels[word]; ok {
-			return label
+		name, diagram := strings.CutSuffix(word, "@")
+		switch label, ok := f.Labels[name]; {
+		case !ok:
+			return word
+		case diagram:
+			return label + "@"
+		default:
+			return format(label)
 		}
-		return word
 	})
 }
 
@@ -67,7 +82,7 @@ func (f *File) labelEvent(e *Event) {
 		e.Arrows[i].Text = f.Labelled(e.Arrows[i].Text)
 	}
 	for i := range e.Changes {
-		e.Changes[i].Before, e.Changes[i].After = f.Labelled(e.Changes[i].Before), f.Labelled(e.Changes[i].After)
+		e.Changes[i].Before, e.Changes[i].After = f.labelledValue(e.Changes[i].Before), f.labelledValue(e.Changes[i].After)
 	}
 	f.labelView(&e.View)
 }
@@ -76,13 +91,13 @@ func (f *File) labelView(v *model.View) {
 	for i := range v.Lanes {
 		lane := &v.Lanes[i]
 		for k := range lane.Fields {
-			lane.Fields[k].Value = f.Labelled(lane.Fields[k].Value)
+			lane.Fields[k].Value = f.labelledValue(lane.Fields[k].Value)
 		}
 		if lane.Log == nil {
 			continue
 		}
 		for k := range lane.Log.Cells {
-			lane.Log.Cells[k].Text = f.Labelled(lane.Log.Cells[k].Text)
+			lane.Log.Cells[k].Text = f.labelledValue(lane.Log.Cells[k].Text)
 		}
 	}
 }

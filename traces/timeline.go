@@ -2,14 +2,22 @@ package traces
 
 import (
 	"fmt"
-	"strings"
+
+	"mc/traces/internal/words"
 )
 
 // Words describes the moment in one line.
 func (m Moment) Words() string {
-	records := strings.Join(m.Records, ", ")
-	if n := len(m.Records); n > 4 {
-		records = fmt.Sprintf("%s to %s (%d records)", m.Records[0], m.Records[n-1], n)
+	names := make([]string, len(m.Records))
+	for i, r := range m.Records {
+		names[i] = words.Record(r)
+	}
+	records := "records " + words.List(names) + " are"
+	switch n := len(names); {
+	case n == 1:
+		records = "record " + names[0] + " is"
+	case n > 4:
+		records = fmt.Sprintf("%d records, %s to %s, are", n, names[0], names[n-1])
 	}
 	switch m.What {
 	case MomentCut:
@@ -17,7 +25,10 @@ func (m Moment) Words() string {
 	case MomentAcked:
 		return fmt.Sprintf("%s acknowledged to the producer", records)
 	}
-	return fmt.Sprintf("%s committed: below the high watermark of %s", records, m.Lane)
+	if m.Step == 0 {
+		return fmt.Sprintf("%s already committed, below %s's high watermark", records, m.Lane)
+	}
+	return fmt.Sprintf("%s committed when %s's high watermark advances", records, m.Lane)
 }
 
 // Wrong returns the step to look at first: the first truncation of a committed

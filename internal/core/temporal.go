@@ -119,7 +119,7 @@ func violation(c temporal.Conjunct, l *temporal.Lasso) string {
 	}
 	at := model.AfterStep(slices.Index(l.Values(c.Args[0]), false))
 	if body := c.Args[0]; body.Op == temporal.Or && len(body.Args) == 2 && body.Args[0].Op == temporal.Not && body.Args[1].Op == temporal.Eventually {
-		return text + ": the left side is true " + at + ", and the right side never follows"
+		return text + ". The formula's left side is true " + at + ", but its right side is never true from then on"
 	}
 	return text + ": it first fails " + at
 }

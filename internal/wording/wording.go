@@ -34,6 +34,12 @@ func Impact(model, name string) string { return cmp.Or(Impacts[model][name], nam
 // Family returns the heading of a property family.
 func Family(model, name string) string { return cmp.Or(Families[model][name], name) }
 
+// Fields holds the display text of the fields of a view whose names are abbreviated.
+var Fields = Table{}
+
+// Field returns the display text of a field of a view.
+func Field(model, name string) string { return cmp.Or(Fields[model][name], name) }
+
 // token matches a word or path, with the comparison or assigned value that follows it.
 var token = regexp.MustCompile(`([\w/-]+(?:\.\w+)*)(=[\w|-]+| <= |>\d)?`)
 

@@ -35,7 +35,7 @@ var heldKinds = []struct {
 		_, _, ok := x.newcomer(m[1], m[2])
 		return ok && m[3] != m[4] && x.after.Controller.Version.Value() == PartitionEpoch(number10(m[4]))
 	}},
-	{"cut", regexp.MustCompile(`^(b\d) does not truncate to its high watermark, which is (\d+)\. The leader's response will determine the truncation offset \(model constant truncation=`), heldCut},
+	{"cut", regexp.MustCompile(`^(b\d) does not truncate to its high watermark, which is (\d+)\. Instead, the leader's response will determine where b\d truncates\.`), heldCut},
 }
 
 func index(broker string) int { return number10(broker[1:]) - 1 }

@@ -176,35 +176,33 @@ func (p *Protocol) commitTurn(before, after *State, add addTurn) {
 	if is.End == was.End {
 		return
 	}
-	fresh := Log{End: is.End - was.End}
-	copy(fresh.Records[:], is.Records[was.End:is.End])
-	records, verb := strings.Trim(fresh.String(), "[]"), "is"
-	if fresh.End > 1 {
-		verb = "are"
-	}
+	records := recordNames(is.Records[was.End:is.End])
 	for l := range p.Brokers {
 		x := &after.Brokers[l]
 		if x.HW == before.Brokers[l].HW || x.Role != Leader || x.HW < is.End {
 			continue
 		}
-		add(model.Commit, fmt.Sprintf("%s %s committed by %s", records, verb, name(l)), p.doubts(after, l))
+		add(model.Commit, fmt.Sprintf("%s commits %s", name(l), records), p.doubts(after, l))
 		return
 	}
-	add(model.Commit, fmt.Sprintf("%s %s committed", records, verb), "")
+	add(model.Commit, "the partition commits "+records, "")
 }
 
 // doubts are what is not as it should be with a commitment of leader l.
-func (p *Protocol) doubts(s *State, l int) (how string) {
+func (p *Protocol) doubts(s *State, l int) string {
 	x, c := &s.Brokers[l], &s.Controller
+	var all []string
 	if dropped := p.droppedFollowers(s, l); dropped != 0 {
-		how += ", which no longer waits for " + dropped.joined(" and ")
+		all = append(all, " without waiting for "+dropped.joined(" and "))
 	} else if x.MinIsr < c.MinIsr && x.Isr.Len() < int(c.MinIsr) {
-		how += fmt.Sprintf(", which has not yet applied min.insync.replicas=%d", c.MinIsr)
+		all = append(all, fmt.Sprintf(" before it has applied min.insync.replicas=%d", c.MinIsr))
+	} else if !p.trueLeader(s, l) && c.Leader == Nobody {
+		all = append(all, fmt.Sprintf(" without knowing that the partition has no leader in epoch %d", c.Epoch))
 	} else if !p.trueLeader(s, l) {
-		how += fmt.Sprintf(", which does not know that %s leads epoch %d", c.Leader, c.Epoch)
+		all = append(all, fmt.Sprintf(" without knowing that %s is the leader in epoch %d", c.Leader, c.Epoch))
 	}
 	if n := x.Isr.Len(); n < p.KnownMinIsr(x) {
-		how += fmt.Sprintf(", with %d of %d required replicas in the ISR", n, p.KnownMinIsr(x))
+		all = append(all, fmt.Sprintf(" while its ISR has only %d of the %d required replicas", n, p.KnownMinIsr(x)))
 	}
 	lacks := Set(0)
 	for f := range p.Brokers {
@@ -213,7 +211,7 @@ func (p *Protocol) doubts(s *State, l int) (how string) {
 		}
 	}
 	if lacks != 0 {
-		how += fmt.Sprintf(", without a copy on ISR member %s", lacks.joined(" and "))
+		all = append(all, " without a copy on ISR member "+lacks.joined(" and "))
 	}
-	return how
+	return strings.Join(all, ", and")
 }

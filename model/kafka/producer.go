@@ -157,19 +157,19 @@ func (s *State) WaitingAt(b int) Values {
 func (p *Protocol) tellAck(args model.Args, before, after *State) story {
 	l, v := name(int(args[0])), Value(args[1])
 	if before.Outlived[v-1] != 0 {
-		return story{Title: fmt.Sprintf("%s acknowledges %s from its earlier term as leader", l, v),
-			Words: fmt.Sprintf("%s is leader again and its high watermark is %d. That satisfies the request for %s, which has"+
+		return story{Title: fmt.Sprintf("%s acknowledges record %s from its earlier term as leader", l, v),
+			Words: fmt.Sprintf("%s is leader again and its high watermark is %d. That satisfies the request for record %s, which has"+
 				" been waiting since the broker's earlier term.", l,
 				before.Brokers[args[0]].HW, v),
 			Arrows: []arrow{send(l, clientsLane, "ack "+v.String())}}
 	}
 	if after.Ghosts.AckedAll.Has(v) {
-		return story{Title: fmt.Sprintf("%s acknowledges %s", l, v), Words: fmt.Sprintf("%s's high watermark has passed %s, so "+
+		return story{Title: fmt.Sprintf("%s acknowledges record %s", l, v), Words: fmt.Sprintf("%s's high watermark has passed record %s, so "+
 			"the leader acknowledges the record to the producer.", l, v),
 			Arrows: []arrow{send(l, clientsLane, "ack "+v.String())}}
 	}
-	return story{Title: fmt.Sprintf("%s rejects %s after appending it", l, v),
-		Words: fmt.Sprintf("%s's high watermark has passed %s, but the ISR is now below min.insync.replicas. The producer "+
+	return story{Title: fmt.Sprintf("%s rejects record %s after appending it", l, v),
+		Words: fmt.Sprintf("%s's high watermark has passed record %s, but the ISR is now below min.insync.replicas. The producer "+
 			"gets NOT_ENOUGH_REPLICAS_AFTER_APPEND.", l, v),
 		Arrows: []arrow{send(l, clientsLane, "NOT_ENOUGH_REPLICAS_AFTER_APPEND")}}
 }
@@ -181,15 +181,15 @@ func (p *Protocol) tellRetry(args model.Args, before, after *State) story {
 	if after.Brokers[l].Log.End == x.Log.End {
 		does = fmt.Sprintf("%s detects the duplicate (DUPLICATE_SEQUENCE_NUMBER) and responds without appending it again", name(l))
 	}
-	return story{Title: fmt.Sprintf("the producer resends %s to %s", v, name(l)),
-		Words: fmt.Sprintf("The producer has no acknowledgment for %s and resends it with acks=%s; %s.", v, acksParam.Show(args[1]), does) +
+	return story{Title: fmt.Sprintf("the producer resends record %s to %s", v, name(l)),
+		Words: fmt.Sprintf("The producer has no acknowledgment for record %s and resends it with acks=%s; %s.", v, acksParam.Show(args[1]), does) +
 			hwWords(before, after, l),
 		Arrows: []arrow{send(clientsLane, name(l), produceMessage(v, acksParam.Show(args[1])))}}
 }
 
 func (p *Protocol) tellTimeout(args model.Args, _, _ *State) story {
 	l, v := name(int(args[0])), Value(args[1])
-	return story{Title: fmt.Sprintf("the Produce request for %s times out", v), Words: fmt.Sprintf("The Produce request for %s fails with "+
+	return story{Title: fmt.Sprintf("the Produce request for record %s times out", v), Words: fmt.Sprintf("The Produce request for record %s fails with "+
 		"REQUEST_TIMED_OUT. The timeout does not remove the record from the log.", v),
 		Arrows: []arrow{send(l, clientsLane, "REQUEST_TIMED_OUT")}}
 }

@@ -97,7 +97,7 @@ func (p *Protocol) tellRead(args model.Args, before, after *State) story {
 			"high watermark is %d.", name(b), x.HW)}
 	}
 	return story{Title: fmt.Sprintf("a consumer reads from %s", name(b)), Words: fmt.Sprintf("A consumer reads from %s up to high "+
-		"watermark %d and receives %s.", name(b), x.HW, &shown),
+		"watermark %d and receives %s.", name(b), x.HW, recordsWithEpochs(shown.Records[:shown.End])),
 		Arrows: []arrow{send(clientsLane, name(b), "Fetch"), send(name(b), clientsLane, fmt.Sprintf("records below offset %d", x.HW))}}
 }
 
@@ -117,7 +117,7 @@ func (p *Protocol) tellPoll(args model.Args, before, after *State) story {
 	default:
 		given := Log{End: is.Position - was.Position}
 		copy(given.Records[:], before.Brokers[args[0]].Log.Records[was.Position:is.Position])
-		s.Words = fmt.Sprintf("The consumer receives %s from %s and advances to offset %d.", &given, b, is.Position)
+		s.Words = fmt.Sprintf("The consumer receives %s from %s and advances to offset %d.", recordsWithEpochs(given.Records[:given.End]), b, is.Position)
 	}
 	return s
 }
@@ -137,7 +137,7 @@ func (p *Protocol) tellFinishRead(args model.Args, before, _ *State) story {
 		begun = "was at the log end"
 	}
 	return story{Title: fmt.Sprintf("a consumer finishes reading from %s", name(b)),
-		Words:  fmt.Sprintf("The consumer's read from %s started when the high watermark %s. The read returns %s.", name(b), begun, &shown),
+		Words:  fmt.Sprintf("The consumer's read from %s started when the high watermark %s. The read returns %s.", name(b), begun, recordsWithEpochs(shown.Records[:shown.End])),
 		Arrows: []arrow{send(name(b), clientsLane, "records")}}
 }
 

@@ -96,15 +96,7 @@ func cutWords(before, after *State, b int) string {
 	if is >= was {
 		return ""
 	}
-	var lost []string
-	for _, r := range before.Brokers[b].Log.Records[is:was] {
-		lost = append(lost, r.String())
-	}
-	noun := "records"
-	if len(lost) == 1 {
-		noun = "record"
-	}
-	return fmt.Sprintf(" %s truncates its log to offset %d, deleting %s %s.", name(b), is, noun, strings.Join(lost, ", "))
+	return fmt.Sprintf(" %s truncates its log to offset %d, deleting %s.", name(b), is, recordsWithEpochs(before.Brokers[b].Log.Records[is:was]))
 }
 
 // grownTitle adds to a step's title that a leader's high watermark rises.
@@ -115,7 +107,7 @@ func grownTitle(title string, before, after *State, l int) string {
 				return fmt.Sprintf("%s; %s commits %s", title, name(l), records)
 			}
 		}
-		return fmt.Sprintf("%s; %s advances its HW to %d", title, name(l), is)
+		return fmt.Sprintf("%s; %s advances its high watermark to %d", title, name(l), is)
 	}
 	return title
 }
@@ -135,9 +127,9 @@ func isrWords(before, after *State, l int) string {
 	case a.Isr != b.Isr:
 		return fmt.Sprintf(" The leader's ISR becomes %s.", a.Isr)
 	case a.Change.Kind == Expand && b.Change.Kind != Expand:
-		return fmt.Sprintf(" The leader sends AlterPartition to add %s to the ISR.", a.Change.Brokers)
+		return fmt.Sprintf(" The leader sends AlterPartition to add %s to the ISR.", a.Change.Brokers.joined(" and "))
 	case a.Change.Kind == ExpandDecided && b.Change.Kind == NoChange:
-		return fmt.Sprintf(" The leader decides to add %s to the ISR.", a.Change.Brokers)
+		return fmt.Sprintf(" The leader decides to add %s to the ISR.", a.Change.Brokers.joined(" and "))
 	}
 	return ""
 }
@@ -167,7 +159,7 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 	v := after.Used.Values()
 	x, acks := &before.Brokers[l], acksParam.Show(args[1])
 	if p.ReadsBeyondEnd {
-		return story{Title: fmt.Sprintf("%s writes %s", name(l), v),
+		return story{Title: fmt.Sprintf("%s writes record %s", name(l), v),
 			Words: fmt.Sprintf("A producer sends record %s with acks=%s to %s. The broker writes the record but has not advanced "+
 				"its log end offset yet.", v, acks, name(l)),
 			Arrows: []arrow{send(clientsLane, name(l), produceMessage(v, acks))}}
@@ -177,7 +169,7 @@ func (p *Protocol) tellProduce(args model.Args, before, after *State) story {
 		who = fmt.Sprintf("which still acts as the leader in epoch %d. %s appends", x.Epoch, name(l))
 	}
 	return story{
-		Title:  fmt.Sprintf("%s appends %s", name(l), v),
+		Title:  fmt.Sprintf("%s appends record %s", name(l), v),
 		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) + hwWords(before, after, l),
 		Arrows: []arrow{send(clientsLane, name(l), produceMessage(v, acks))},
 	}
@@ -199,7 +191,7 @@ func (p *Protocol) tellFetch(args model.Args, before, after *State) story {
 	}
 	return story{
 		Title: grownTitle(title, before, after, l),
-		Words: fmt.Sprintf("%s fetches from %s at offset %d. The response (%s) is in flight.", name(f), name(l), b.Log.End, p.responseProse(r)) +
+		Words: fmt.Sprintf("%s fetches from %s at offset %d. %[2]s's response, which %[4]s, is now in flight.", name(f), name(l), b.Log.End, p.responseClause(r)) +
 			isrWords(before, after, l) + hwWords(before, after, l),
 		Arrows: []arrow{send(name(f), name(l), fmt.Sprintf("Fetch (offset %d)", b.Log.End))},
 	}
@@ -210,8 +202,8 @@ func (p *Protocol) tellFetchWaits(args model.Args, before, after *State) story {
 	l := before.Brokers[f].Leader
 	return story{
 		Title: fmt.Sprintf("%s's waiting fetch completes", name(f)),
-		Words: fmt.Sprintf("%s's fetch was waiting at %s, which now sends the response (%s).",
-			name(f), l, p.responseProse(&after.Brokers[f].Response)),
+		Words: fmt.Sprintf("%s's fetch was waiting at %s. %[2]s now sends the response, which %[3]s.",
+			name(f), l, p.responseClause(&after.Brokers[f].Response)),
 	}
 }
 
@@ -220,18 +212,18 @@ func (p *Protocol) tellRespond(args model.Args, before, after *State) story {
 	b, r := &before.Brokers[f], &before.Brokers[f].Response
 	if p.stale(b, r) {
 		return story{Title: fmt.Sprintf("%s discards a stale response", name(f)),
-			Words: fmt.Sprintf("%s receives a stale response (%s) and discards it.", name(f), p.responseProse(r))}
+			Words: fmt.Sprintf("%s discards a stale response, which %s.", name(f), p.responseClause(r))}
 	}
 	title, from := fmt.Sprintf("%s receives the leader's response", name(f)), b.Leader
 	if p.cutsUnasked(b, r) {
 		from = r.From
 	}
-	words := fmt.Sprintf("%s processes the response from %s (%s).", name(f), from, p.responseProse(r))
+	words := fmt.Sprintf("%s processes %s's response, which %s.", name(f), from, p.responseClause(r))
 	if b.Role != Follower {
 		words += " The fetcher truncates the log even though it no longer owns the partition."
 	}
 	if n := after.Brokers[f].Log.End; n > before.Brokers[f].Log.End {
-		title = fmt.Sprintf("%s appends %s", name(f), recordWords(r))
+		title = fmt.Sprintf("%s appends %s", name(f), recordNames(r.Carried()))
 		words += fmt.Sprintf(" %s's log end offset is now %d.", name(f), n)
 		if hw := after.Brokers[f].HW; hw == before.Brokers[f].HW {
 			words += fmt.Sprintf(" Its high watermark stays at %d.", hw)
@@ -274,12 +266,12 @@ func (p *Protocol) tellLookup(args model.Args, before, after *State) story {
 	reply := "that " + answer
 	switch {
 	case !r.Epoch.Known():
-		reply = "that it does not know that epoch"
+		reply = "that it has no end offset for that epoch"
 	case p.Truncation == EpochOffset:
 		answer = fmt.Sprintf("end offset %d", r.End) // it does not name the epoch
 		reply = "with " + answer
 	}
-	words := fmt.Sprintf("%s sends OffsetsForLeaderEpoch to %s for epoch %d. %[2]s responds %[4]s.", name(f), b.Leader, e, reply) + cutWords(before, after, f)
+	words := fmt.Sprintf("%s sends OffsetsForLeaderEpoch to ask %s where epoch %d ends. %[2]s responds %[4]s.", name(f), b.Leader, e, reply) + cutWords(before, after, f)
 	if !p.SplitLookup && after.Brokers[f].Log.End == b.Log.End {
 		words += fmt.Sprintf(" %s truncates nothing, so its log still ends at offset %d.", name(f), b.Log.End)
 	}
@@ -289,7 +281,7 @@ func (p *Protocol) tellLookup(args model.Args, before, after *State) story {
 
 // lagWords are the facts on which a leader finds a follower out of sync.
 func lagWords(lead *Broker, lag Set) string {
-	words := fmt.Sprintf(" When it detects the lag, the leader has HW %d and LEO %d", lead.HW, lead.Log.End)
+	words := fmt.Sprintf(" At this point, the leader's high watermark is %d and its log end offset is %d", lead.HW, lead.Log.End)
 	for f := range MaxBrokers {
 		end := lead.Remotes[f].End
 		switch {
@@ -316,7 +308,7 @@ func (p *Protocol) tellShrink(args model.Args, before, after *State) story {
 	}
 	waits := "Until the controller confirms the shrink, the leader cannot commit records without "
 	if p.ShrinkEagerly {
-		waits = "Before the controller confirms the shrink, the leader already commits records without "
+		waits = "The leader does not wait for the controller's confirmation, and immediately commits records without "
 	}
 	verb := " is"
 	if Set(args[1]).Len() > 1 {
@@ -356,7 +348,7 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 		s.Words = fmt.Sprintf("%s receives the metadata update for partition epoch %d, which it already has from an "+
 			"AlterPartition response.", name(b), x.Version.Value())
 		if dropsExpansion(was, x) {
-			s.Title = fmt.Sprintf("a late metadata update makes %s drop its pending ISR expansion for %s", name(b), was.Change.Brokers.joined(" and "))
+			s.Title = fmt.Sprintf("a late metadata update makes %s forget that it is adding %s to the ISR", name(b), was.Change.Brokers.joined(" and "))
 		}
 		if was.Change.Kind != NoChange {
 			s.Words += fmt.Sprintf(" The leader discards its newer pending ISR change (%s).", was.Change)
@@ -421,6 +413,41 @@ func (p *Protocol) responseProse(r *Response) string {
 	default:
 		return "records " + strings.Replace(words, "..", " to ", 1)
 	}
+}
+
+// responseClause says what a response holds, as the predicate of a sentence.
+func (p *Protocol) responseClause(r *Response) string {
+	switch r.Kind {
+	case Diverging, DivergingApplied:
+		if !p.carriesHW(r) {
+			return "reports a log divergence (" + epochEnd(r) + ")"
+		}
+		return fmt.Sprintf("reports a log divergence (%s) and high watermark %d", epochEnd(r), r.HW)
+	case OutOfRange:
+		if p.asksRange {
+			return "reports OFFSET_OUT_OF_RANGE"
+		}
+		return fmt.Sprintf("reports OFFSET_OUT_OF_RANGE and the leader's log end offset %d", r.End)
+	case EpochEnd:
+		if !r.Epoch.Known() {
+			return "has no end offset for the requested epoch"
+		}
+		return "says that " + epochEnd(r)
+	case CutToHW:
+		return "makes the follower truncate to its high watermark"
+	case MovedToTier:
+		return "reports that the fetch offset has moved to remote storage"
+	case AskedLatest:
+		return "makes the follower request the leader's log start offset"
+	}
+	offsets := fmt.Sprintf("high watermark %d", shownHW(r.HW))
+	if p.takesStarts {
+		offsets = fmt.Sprintf("log start offset %d and %s", r.Start, offsets)
+	}
+	if records := recordNames(r.Carried()); records != "" {
+		return "carries " + records + " along with " + offsets
+	}
+	return "carries " + offsets + " but no records"
 }
 
 // setProse describes a set of brokers inside a sentence.

@@ -49,7 +49,7 @@ func (p *Protocol) tellAlterPartition(args model.Args, before, after *State) sto
 			Words: fmt.Sprintf("The controller receives an AlterPartition request from %s that it has already processed.", name(l)) + answerWords(p.Request(after, l).Answer)}
 	}
 	return story{Title: fmt.Sprintf("the controller %s ISR %s", answerVerb(p.Request(after, l).Answer), a.Isr),
-		Words: fmt.Sprintf("The controller processes %s's AlterPartition request for ISR %s, which carries %s.", name(l), a.Isr, builtOn(a)) + answerWords(p.Request(after, l).Answer) + leaderWords(before, after)}
+		Words: fmt.Sprintf("The controller processes %s's AlterPartition request to change the ISR to %s. The request is based on %s.", name(l), a.Isr, builtOn(a)) + answerWords(p.Request(after, l).Answer) + leaderWords(before, after)}
 }
 
 // answerWords says how the controller responds to an AlterPartition request.
@@ -75,7 +75,9 @@ func (p *Protocol) tellLateAlterPartition(_ model.Args, before, after *State) st
 func (p *Protocol) tellAnswer(args model.Args, before, after *State) story {
 	l := int(args[0])
 	a, was := p.Request(before, l), before.Brokers[l]
-	words := fmt.Sprintf("%s receives the controller's AlterPartition response (%s).", name(l), a.Answer)
+	words := fmt.Sprintf("%s receives the AlterPartition response, %s.", name(l), [...]string{"which is empty",
+		"in which the controller accepts the ISR change", "in which the controller rejects the ISR change with INELIGIBLE_REPLICA",
+		"in which the controller rejects the request as stale", "in which the controller accepts the ISR change and starts a new leader epoch"}[a.Answer])
 	if was.Request = after.Brokers[l].Request; after.Brokers[l] == was {
 		words += " The broker's state does not change."
 	}
@@ -210,30 +212,32 @@ func (p *Protocol) tellCrash(args model.Args, before, after *State) story {
 	if p.TornWrites {
 		return story{Title: name(b) + " loses power", Words: fmt.Sprintf("%s loses power.", name(b)) + tornWords(before, after, b)}
 	}
-	lost := fmt.Sprintf("%d of its %d records and now", was-is, was)
+	lost := fmt.Sprintf("%d of its %d records are lost, so its log now ends", was-is, was)
 	switch {
 	case was == is:
-		lost = "no records and still"
+		lost = "No records are lost, so its log still ends"
 	case was == 1:
-		lost = "its only record and now"
+		lost = "Its only record is lost, so its log now ends"
+	case was-is == 1:
+		lost = fmt.Sprintf("The last of its %d records is lost, so its log now ends", was)
 	}
-	words := fmt.Sprintf("%s loses power. Its log loses %s ends at offset %d.", name(b), lost, is)
+	words := fmt.Sprintf("%s loses power. %s at offset %d.", name(b), lost, is)
 	return story{Title: name(b) + " loses power", Words: words}
 }
 
 // tornWords says what a power failure has spoilt in this step.
 func tornWords(before, after *State, b int) string {
 	was, is := &before.Brokers[b].Log, &after.Brokers[b].Log
-	var spoilt []string
+	var spoilt []Record
 	for o := range is.End {
 		if was.Records[o] != is.Records[o] {
-			spoilt = append(spoilt, was.Records[o].String())
+			spoilt = append(spoilt, was.Records[o])
 		}
 	}
 	if len(spoilt) == 0 {
 		return " No records are corrupted."
 	}
-	return fmt.Sprintf(" These unflushed records are corrupted: %s.", strings.Join(spoilt, ", "))
+	return fmt.Sprintf(" The power failure corrupts the unflushed %s.", recordsWithEpochs(spoilt))
 }
 
 func (p *Protocol) tellLoadingCrash(args model.Args, before, after *State) story {
@@ -265,7 +269,7 @@ func (p *Protocol) tellLoadFails(args model.Args, _, after *State) story {
 func (p *Protocol) tellHalfAppend(args model.Args, before, after *State) story {
 	l := int(args[0])
 	v, at := after.Brokers[l].HalfRecord.Value(), before.Brokers[l].Log.End
-	words := fmt.Sprintf("%s writes %s to the segment file at offset %d but fails before advancing its log end offset. The "+
+	words := fmt.Sprintf("%s writes record %s to the segment file at offset %d but fails before advancing its log end offset. The "+
 		"producer gets an error.",
 		name(l), v, at)
 	if after.Brokers[l].Down() {
@@ -273,7 +277,7 @@ func (p *Protocol) tellHalfAppend(args model.Args, before, after *State) story {
 	} else {
 		words += " The log stays open for further appends."
 	}
-	return story{Title: fmt.Sprintf("%s fails to append %s", name(l), v), Words: words,
+	return story{Title: fmt.Sprintf("%s fails to append record %s", name(l), v), Words: words,
 		Arrows: []arrow{send(clientsLane, name(l), "Produce "+v.String()), send(name(l), clientsLane, "error")}}
 }
 
@@ -298,12 +302,14 @@ func (p *Protocol) whyElected(rule string, before, after *State) string {
 		return fmt.Sprintf(" %s was in the ISR %s when the deposed controller chose it.", l, was.Decided.Isr) + lackWords(after)
 	case rule == "Elect":
 		return fmt.Sprintf(" %s can be elected because it is in the ISR %s and is neither fenced nor shutting down.", l, c.Isr) + lackWords(after)
+	case claim == fromIsr && c.Isr.Len() == 1:
+		return fmt.Sprintf(" The controller chose %s because it is the only replica left in the ISR.", l) + lackWords(after)
 	case claim == fromIsr && (p.AnyLeader || p.preferred(c, p.Active(c)&c.Isr) == c.Leader):
 		return fmt.Sprintf(" The controller chose %s because it is %s in the ISR %s that is neither fenced nor shutting down.", l, one, c.Isr) + lackWords(after)
 	case claim == fromIsr:
 		return fmt.Sprintf(" %s can be elected because it is in the ISR %s.", l, c.Isr) + lackWords(after)
 	case claim == fromElr:
-		return fmt.Sprintf(" The controller chose %s because the ISR was empty and %[1]s was %[2]s in the ELR %[3]s that was neither fenced nor shutting down.",
+		return fmt.Sprintf(" The ISR was empty, so the controller chose from the ELR. %[1]s was %[2]s in the ELR %[3]s that was neither fenced nor shutting down.",
 			l, one, c.Elr|Of(c.Leader.Index())) + lackWords(after)
 	case claim == lastKnown && p.Recovery == RecoverLastLeader:
 		return fmt.Sprintf(" The controller chose %s because the ISR and ELR are empty and %[1]s is the last known leader.", l) + lackWords(after)
@@ -394,20 +400,19 @@ func (p *Protocol) claim(before, after *State) claim {
 // lackWords says which committed records the leader that was elected does not have.
 func lackWords(s *State) string {
 	l := s.Controller.Leader.Index()
-	if lacks := lacking(s, l); lacks != "" {
-		return fmt.Sprintf(" %s's log is missing committed data: %s.", name(l), lacks)
+	if lacks := lacking(s, l); lacks != nil {
+		return fmt.Sprintf(" %s's log lacks the committed %s.", name(l), recordsWithEpochs(lacks))
 	}
 	return ""
 }
 
 // lacking are the committed records that are not in the log of b.
-func lacking(s *State, b int) string {
+func lacking(s *State, b int) (lacks []Record) {
 	log, known := &s.Brokers[b].Log, &s.Ghosts.Committed
-	var lacks []string
 	for o := max(s.Ghosts.Deleted, s.Brokers[b].LocalStart()); o < known.End; o++ {
 		if o >= log.End || log.Records[o] != known.Records[o] {
-			lacks = append(lacks, known.Records[o].String())
+			lacks = append(lacks, known.Records[o])
 		}
 	}
-	return strings.Join(lacks, ", ")
+	return lacks
 }

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/model"
@@ -24,7 +25,7 @@ func (p *Protocol) tellStart(args model.Args, before, after *State) story {
 func (p *Protocol) tellEndMoves(args model.Args, before, after *State) story {
 	l := int(args[0])
 	return story{Title: grownTitle(fmt.Sprintf("%s advances its LEO to %d", name(l), after.Brokers[l].Log.End), before, after, l),
-		Words: fmt.Sprintf("%s advances its log end offset past %s, which was already in the segment file.", name(l),
+		Words: fmt.Sprintf("%s advances its log end offset past record %s, which was already in the segment file.", name(l),
 			after.Brokers[l].Log.Records[before.Brokers[l].Log.End].Value()) + hwWords(before, after, l)}
 }
 
@@ -89,8 +90,9 @@ func (p *Protocol) tellCopy(args model.Args, before, after *State) story {
 	s := story{Title: fmt.Sprintf("%s copies a segment to remote storage", name(l))}
 	for i := range after.Tier.Segments {
 		if before.Tier.Segments[i] != after.Tier.Segments[i] {
-			s.Words = fmt.Sprintf("%s believes that remote storage has its log up to offset %d, and copies the next segment (%s).",
-				name(l), p.CopiedUpTo(before, l), segmentWords(&after.Tier.Segments[i]))
+			segment := after.Tier.Segments[i][:]
+			s.Words = fmt.Sprintf("%s believes that remote storage has its log up to offset %d. %[1]s copies the next segment, which starts at offset %[3]d and holds %[4]s.",
+				name(l), p.CopiedUpTo(before, l), slices.IndexFunc(segment, func(r Record) bool { return r != 0 }), recordsWithEpochs(segment))
 		}
 	}
 	return s

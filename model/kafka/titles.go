@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -27,14 +28,14 @@ func hwTruncationTitle(title string, before, after *State, b int) string {
 	if records == "" {
 		return title
 	}
-	hw := "HW"
+	hw := "high watermark"
 	if end < before.Ghosts.Committed.End {
-		hw = "stale HW"
+		hw = "stale high watermark"
 	}
-	return fmt.Sprintf("%s truncates to its %s %d, deleting %s", name(b), hw, end, records)
+	return fmt.Sprintf("%s truncates to its %s (%d), deleting %s", name(b), hw, end, records)
 }
 
-// recordNames lists records by name, skipping deleted ones.
+// recordNames lists records by name, as in "records r1 and r2". It skips deleted ones.
 func recordNames(records []Record) string {
 	var names []string
 	for _, r := range records {
@@ -43,9 +44,42 @@ func recordNames(records []Record) string {
 		}
 	}
 	if n := len(names); n > 3 {
-		return names[0] + ".." + names[n-1]
+		return "records " + names[0] + " to " + names[n-1]
 	}
-	return strings.Join(names, ", ")
+	return recordList(names)
+}
+
+// recordsWithEpochs lists every record with its epoch, or says "no records".
+func recordsWithEpochs(records []Record) string {
+	records = slices.DeleteFunc(slices.Clone(records), func(r Record) bool { return r == 0 })
+	if len(records) == 0 {
+		return "no records"
+	}
+	epoch := records[0].Epoch()
+	mixed := slices.ContainsFunc(records, func(r Record) bool { return r.Epoch() != epoch })
+	var names []string
+	for _, r := range records {
+		name := r.Value().String()
+		if mixed {
+			name += fmt.Sprintf(" (epoch %d)", r.Epoch())
+		}
+		names = append(names, name)
+	}
+	if mixed {
+		return recordList(names)
+	}
+	return fmt.Sprintf("%s (written in epoch %d)", recordList(names), epoch)
+}
+
+func recordList(names []string) string {
+	switch last := len(names) - 1; last {
+	case -1:
+		return ""
+	case 0:
+		return "record " + names[0]
+	default:
+		return "records " + strings.Join(names[:last], ", ") + " and " + names[last]
+	}
 }
 
 // answerVerb describes the controller's decision on an AlterPartition request.

@@ -103,7 +103,7 @@ func (x toldStep) under(t *testing.T, change func(*Protocol)) (after State, enab
 var (
 	eligible = regexp.MustCompile(`(b\d) (?:can be elected )?because (.*?)\.( |$)`)
 	setIn    = regexp.MustCompile(`\{[^}]*\}`)
-	lacks    = regexp.MustCompile(`(b\d)'s log is missing committed data: ([^.]*)`)
+	lacks    = regexp.MustCompile(`(b\d)'s log lacks the committed ([^.]*)`)
 )
 
 // TestElectionsAreExplained holds that each step that makes somebody leader says why it
@@ -233,17 +233,20 @@ func (x toldStep) holdNobody(t *testing.T) {
 
 // missingOf are the committed records that are not where they were, counted by hand.
 func missingOf(s *State, b int) string {
-	var out []string
+	var out []Record
 	for o, r := range s.Ghosts.Committed.Records[:s.Ghosts.Committed.End] {
 		x := &s.Brokers[b]
 		if o < int(s.Ghosts.Deleted) || o < int(x.LocalStart()) {
 			continue
 		}
 		if o >= int(x.Log.End) || x.Log.Records[o] != r {
-			out = append(out, r.String())
+			out = append(out, r)
 		}
 	}
-	return strings.Join(out, ", ")
+	if out == nil {
+		return ""
+	}
+	return recordsWithEpochs(out)
 }
 
 func said(what *regexp.Regexp, words string, group int) string {
@@ -331,4 +334,21 @@ func alike(one, other string) int {
 		}
 	}
 	return 100 * n / len(words)
+}
+
+func TestRecordsInSentences(t *testing.T) {
+	a, b, c := NewRecord(0, 1), NewRecord(0, 2), NewRecord(1, 3)
+	for _, x := range []struct {
+		records           []Record
+		names, withEpochs string
+	}{
+		{nil, "", "no records"},
+		{[]Record{0, a}, "record r1", "record r1 (written in epoch 0)"},
+		{[]Record{a, b}, "records r1 and r2", "records r1 and r2 (written in epoch 0)"},
+		{[]Record{a, b, c}, "records r1, r2 and r3", "records r1 (epoch 0), r2 (epoch 0) and r3 (epoch 1)"},
+	} {
+		if names, withEpochs := recordNames(x.records), recordsWithEpochs(x.records); names != x.names || withEpochs != x.withEpochs {
+			t.Errorf("got %q and %q, want %q and %q", names, withEpochs, x.names, x.withEpochs)
+		}
+	}
 }

@@ -139,6 +139,5 @@ func (p *Protocol) cutHeld(before, after *State, b int) (about, words string) {
 	if is.Role != Follower || is.Leader == Nobody || is.Epoch == was.Epoch || is.Log.End <= is.HW || is.Log.End < was.Log.End {
 		return "", ""
 	}
-	axis := [...]string{HighWatermark: "high-watermark", EpochOffset: "epoch-offset", EpochPair: "epoch-pair", OnFetch: "on-fetch"}[p.Truncation]
-	return "the log of " + name(b), fmt.Sprintf("%s does not truncate to its high watermark, which is %d. The leader's response will determine the truncation offset (model constant truncation=%s).", name(b), is.HW, axis)
+	return "the log of " + name(b), fmt.Sprintf("%s does not truncate to its high watermark, which is %d. Instead, the leader's response will determine where %[1]s truncates.", name(b), is.HW)
 }

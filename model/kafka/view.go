@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -15,6 +16,18 @@ func (p *Protocol) view(s *State) model.View {
 		v.Lanes = append(v.Lanes, p.brokerLane(s, b))
 	}
 	return v
+}
+
+func init() {
+	labels := map[string]string{
+		"committed": "committed records", "acked": "acknowledged records", "fenced": "fenced brokers", "last known": "last known ELR",
+		"epochs": "epoch cache (epoch:start offset)", "epoch start": "epoch start offset", "log start": "log start offset",
+		"in flight": "response in flight", "pending": "pending ISR change", "waiting": "unacknowledged records",
+	}
+	for b := range MaxBrokers {
+		labels["LEO of "+name(b)] = "last known LEO of " + name(b)
+	}
+	wording.Fields["kafka"] = labels
 }
 
 // fields collects those that say something.
@@ -158,7 +171,7 @@ func (p *Protocol) leaderFields(x *Broker, b int, f *fields) {
 	f.addIf(x.Change.Kind != NoChange, "pending", x.Change)
 	f.addIf(x.Change.Kind != NoChange, "maximal ISR", p.MaximalIsr(x))
 	f.addIf(p.KeepsEpochStart, "epoch start", x.EpochStart)
-	f.addIf(x.Response.Kind != NoResponse, "in flight", p.responseWords(&x.Response))
+	f.addIf(x.Response.Kind != NoResponse, "in flight", p.responseProse(&x.Response))
 	f.addIf(x.Waiting != 0, "waiting", x.Waiting)
 	for r := range p.Brokers {
 		if r == b {
@@ -176,7 +189,7 @@ func (p *Protocol) followerFields(x *Broker, f *fields) {
 	f.addIf(x.Truncating, "phase", "truncating")
 	r := &x.Response
 	if r.Kind != NoResponse {
-		f.add("in flight", p.responseWords(r))
+		f.add("in flight", p.responseProse(r))
 	}
 }
 
@@ -244,13 +257,13 @@ func badge(x *Broker) string {
 	case x.Down():
 		return "down"
 	case x.Role == Leader:
-		return fmt.Sprintf("leader e%d", x.Epoch)
+		return fmt.Sprintf("leader (epoch %d)", x.Epoch)
 	case x.Role == Idle:
 		return "just started"
 	case x.Leader == Nobody:
-		return fmt.Sprintf("no leader e%d", x.Epoch)
+		return fmt.Sprintf("sees no leader (epoch %d)", x.Epoch)
 	}
-	return fmt.Sprintf("follower of %s e%d", x.Leader, x.Epoch)
+	return fmt.Sprintf("follower of %s (epoch %d)", x.Leader, x.Epoch)
 }
 
 // turns are what a step means for the run, whatever its rule.
@@ -274,28 +287,34 @@ type addTurn = func(kind model.TurnKind, words, cause string)
 // lostTurn is what b's log has no longer, and that b has stopped.
 func (p *Protocol) lostTurn(before, after *State, b int, add addTurn) {
 	was, is, known := &before.Brokers[b], &after.Brokers[b], &before.Ghosts.Committed
-	var gone []string
-	committed := false
+	var gone []Record
+	committed := 0
 	for o := max(was.LocalStart(), is.LocalStart()); o < was.Log.End; o++ {
 		if o >= is.Log.End || is.Log.Records[o] != was.Log.Records[o] {
-			gone = append(gone, was.Log.Records[o].String())
-			committed = committed || o < known.End && was.Log.Records[o] == known.Records[o]
+			gone = append(gone, was.Log.Records[o])
+			if o < known.End && was.Log.Records[o] == known.Records[o] {
+				committed++
+			}
 		}
 	}
-	records, stops := strings.Join(gone, ", "), is.Down() && !was.Down()
+	records, stops := recordNames(gone), is.Down() && !was.Down()
+	committedRecords := "committed " + records
+	if committed < len(gone) {
+		committedRecords = fmt.Sprintf("%s (%d of them committed)", records, committed)
+	}
 	switch {
 	case len(gone) > 0 && after.Used.DiskReplacements != before.Used.DiskReplacements:
 		add(model.Loss, fmt.Sprintf("%s loses %s", name(b), records), " with its disk")
 	case len(gone) > 0 && (stops || after.Used.LossyCrashes != before.Used.LossyCrashes):
-		add(model.Loss, fmt.Sprintf("%s loses %s", name(b), records), ", which it had not flushed")
-	case len(gone) > 0 && committed && p.Truncation == HighWatermark && is.Log.End == was.HW:
-		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), fmt.Sprintf(" (already committed) because its high watermark is still %d", was.HW))
-	case len(gone) > 0 && committed:
-		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), " (already committed)")
+		add(model.Loss, fmt.Sprintf("%s loses %s", name(b), records), ", which it had not flushed to disk")
+	case len(gone) > 0 && committed > 0 && p.Truncation == HighWatermark && is.Log.End == was.HW:
+		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), committedRecords), fmt.Sprintf(" because its own high watermark is still %d", was.HW))
+	case len(gone) > 0 && committed > 0:
+		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), committedRecords), " by truncating its log")
 	case len(gone) > 0 && p.Truncation == HighWatermark && is.Log.End == was.HW && p.overcounted(after, b):
-		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), " to match its high watermark, though the previous leader still counts that copy")
+		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), records), " by truncating to its high watermark, though the previous leader still counts that copy")
 	case len(gone) > 0:
-		add(model.Cut, fmt.Sprintf("%s truncates %s", name(b), records), "")
+		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), records), "")
 	case stops:
 		add(model.Failure, name(b)+" stops", "")
 	}
@@ -325,14 +344,14 @@ func (p *Protocol) controlTurn(before, after *State, add addTurn) {
 		add(model.Election, fmt.Sprintf("%s remains leader in epoch %d", c.Leader, c.Epoch), "")
 	default:
 		how := [...]string{fromElr: " from the ELR", lastKnown: " as the last known leader", unclean: " by unclean election"}[p.claim(before, after)]
-		cause := lacking(after, c.Leader.Index())
+		cause := recordNames(lacking(after, c.Leader.Index()))
 		switch {
 		case cause != "":
-			cause = ", though it lacks " + cause
+			cause = ", though it lacks committed " + cause
 		case p.claim(before, after) == unclean:
 			cause = ", though it was in neither the ISR nor the ELR"
 		}
-		add(model.Election, fmt.Sprintf("%s is elected in epoch %d%s", c.Leader, c.Epoch, how), cause)
+		add(model.Election, fmt.Sprintf("%s is elected leader in epoch %d%s", c.Leader, c.Epoch, how), cause)
 	}
 }
 
@@ -343,7 +362,7 @@ func (p *Protocol) beliefTurn(before, after *State, b int, add addTurn) {
 		return
 	}
 	if dropsExpansion(was, is) {
-		add(model.Belief, fmt.Sprintf("%s drops its pending ISR expansion for %s", name(b), was.Change.Brokers.joined(" and ")),
+		add(model.Belief, fmt.Sprintf("%s forgets that it is adding %s to the ISR", name(b), was.Change.Brokers.joined(" and ")),
 			", though it has already sent the AlterPartition request")
 	}
 	missed := was.Role == Leader && is.Epoch > was.Epoch+1
@@ -351,7 +370,7 @@ func (p *Protocol) beliefTurn(before, after *State, b int, add addTurn) {
 		add(model.Missed, fmt.Sprintf("%s becomes leader in epoch %d after missing epoch %d", name(b), is.Epoch, was.Epoch+1), ", whose metadata it never applied")
 	}
 	if v := after.Used.Values(); is.Log.End > was.Log.End && v > before.Used.Values() && !p.trueLeader(after, b) {
-		add(model.Belief, fmt.Sprintf("%s appends %s as the leader of epoch %d", name(b), v, is.Epoch),
+		add(model.Belief, fmt.Sprintf("%s appends record %s as the leader of epoch %d", name(b), v, is.Epoch),
 			fmt.Sprintf(", though the partition is already in epoch %d, led by %s", c.Epoch, c.Leader))
 	}
 	for f := range p.Brokers {
@@ -360,9 +379,9 @@ func (p *Protocol) beliefTurn(before, after *State, b int, add addTurn) {
 		}
 		kept := ""
 		if missed {
-			kept = "; the leader kept stale follower state from its earlier term"
+			kept = ". The leader kept that stale value from its earlier term"
 		}
-		add(model.Belief, fmt.Sprintf("%s believes that %s's LEO is %d", name(b), name(f), is.Remotes[f].End.Value()),
+		add(model.Belief, fmt.Sprintf("%s believes that %s's log end offset is %d", name(b), name(f), is.Remotes[f].End.Value()),
 			fmt.Sprintf(", though it is actually %d", after.Brokers[f].Log.End)+kept)
 	}
 }

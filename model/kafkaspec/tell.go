@@ -15,7 +15,7 @@ func tell(title, words string, arrows ...model.Arrow) model.Story {
 
 func tellElect(args model.Args, _, after *State) model.Story {
 	b := Broker(args[0])
-	return tell(fmt.Sprintf("controller elects %v in epoch %v", b, after.Epoch),
+	return tell(fmt.Sprintf("the controller elects %v in epoch %v", b, after.Epoch),
 		fmt.Sprintf("The controller elects %v in epoch %v, with ISR %v, and sends LeaderAndIsr.", b, after.Epoch, after.ISR))
 }
 
@@ -30,7 +30,7 @@ func tellShrink(args model.Args, before, after *State) model.Story {
 	default:
 		did = fmt.Sprintf("the ISR becomes %v under leader %v", after.ISR, after.Leader())
 	}
-	return tell(fmt.Sprintf("controller declares %v dead in epoch %v", b, after.Epoch),
+	return tell(fmt.Sprintf("the controller declares %v dead in epoch %v", b, after.Epoch),
 		fmt.Sprintf("The controller declares %v dead: in epoch %v %s.", b, after.Epoch, did))
 }
 
@@ -42,7 +42,7 @@ func request(to Broker, e Epoch) model.Arrow {
 func tellBecomeLeader(args model.Args, _, after *State) model.Story {
 	l, e := Broker(args[0]), Epoch(args[1])
 	title := fmt.Sprintf("%v becomes leader in epoch %v", l, e)
-	words := fmt.Sprintf("%s, with ISR %v; its log ends at %d, its high watermark is %d.",
+	words := fmt.Sprintf("%s, with ISR %v. Its log end offset is %d, and its high watermark is %d.",
 		title, after.Replicas[l].ISR, after.Replicas[l].End, after.Replicas[l].HighWatermark)
 	if e < after.Epoch {
 		words += fmt.Sprintf(" The controller is in epoch %v already.", after.Epoch)
@@ -54,7 +54,7 @@ func tellWrite(args model.Args, before, after *State) model.Story {
 	l := Broker(args[0])
 	r := &after.Replicas[l]
 	o := r.End - 1
-	title := fmt.Sprintf("%v writes %v at offset %d in epoch %v", l, r.Log.At(o), o, r.Epoch)
+	title := fmt.Sprintf("%v writes record %v at offset %d in epoch %v", l, r.Log.At(o), o, r.Epoch)
 	words := title + "."
 	if before.TrueLeader() != l {
 		words += fmt.Sprintf(" It does not know that the controller is in epoch %v already.", before.Epoch)
@@ -77,53 +77,53 @@ func tellRaise(args model.Args, _, after *State) model.Story {
 	l := Broker(args[0])
 	r := &after.Replicas[l]
 	title := fmt.Sprintf("%v raises its high watermark to %d", l, r.HighWatermark)
-	return tell(title, fmt.Sprintf("%s: in the leader's view, all members of the ISR %v have %v at offset %d. The record is committed.",
+	return tell(title, fmt.Sprintf("%s: in the leader's view, all members of the ISR %v have record %v at offset %d. The record is committed.",
 		title, r.ISR, r.Log.At(r.HighWatermark-1), r.HighWatermark-1))
 }
 
 func tellFollow(args model.Args, before, after *State) model.Story {
 	f, e := Broker(args[0]), Epoch(args[1])
-	title := fmt.Sprintf("%v becomes follower of %v in epoch %v", f, after.LeaderOf(f), e)
-	words := title + ", " + cut(&before.Replicas[f], &after.Replicas[f]) + "."
+	title := fmt.Sprintf("%v becomes a follower of %v in epoch %v", f, after.LeaderOf(f), e)
+	words := title + ". " + cut(f, &before.Replicas[f], &after.Replicas[f]) + "."
 	if to := after.Replicas[f].End; to < before.Replicas[f].End {
-		title += fmt.Sprintf(", truncates to %d", to)
+		title += fmt.Sprintf(" and truncates to offset %d", to)
 	}
 	return tell(title, words, request(f, e))
 }
 
 func tellTruncate(args model.Args, before, after *State) model.Story {
 	f := Broker(args[0])
-	did := cut(&before.Replicas[f], &after.Replicas[f])
-	return tell(fmt.Sprintf("%v has diverged, truncates to %d", f, after.Replicas[f].End),
-		fmt.Sprintf("%v fetches from %v, sees that its log has diverged, %s.", f, before.LeaderOf(f), did),
+	did := cut(f, &before.Replicas[f], &after.Replicas[f])
+	return tell(fmt.Sprintf("%v finds a log divergence and truncates to offset %d", f, after.Replicas[f].End),
+		fmt.Sprintf("%v fetches from %v and finds that their logs have diverged. %s.", f, before.LeaderOf(f), did),
 		model.Arrow{From: f.String(), To: before.LeaderOf(f).String(), Text: fmt.Sprintf("fetch at %d", before.Replicas[f].End)})
 }
 
 // cut words what became of a log that was truncated.
-func cut(before, after *Replica) string {
+func cut(b Broker, before, after *Replica) string {
 	if before.End == 0 {
-		return "with an empty log"
+		return fmt.Sprintf("%v's log is empty", b)
 	}
 	if before.End == after.End {
-		return fmt.Sprintf("keeps its log up to offset %d", after.End)
+		return fmt.Sprintf("%v keeps its log up to offset %d", b, after.End)
 	}
 	lost := make([]string, 0, MaxLogSize)
 	for o := after.End; o < before.End; o++ {
-		lost = append(lost, before.Log.At(o).String())
+		lost = append(lost, "record "+before.Log.At(o).String())
 	}
-	return fmt.Sprintf("truncates to %d and loses %s", after.End, strings.Join(lost, " and "))
+	return fmt.Sprintf("%v truncates its log to offset %d, deleting %s", b, after.End, strings.Join(lost, " and "))
 }
 
 func tellFetch(args model.Args, before, after *State) model.Story {
 	f := Broker(args[0])
 	l, r := after.LeaderOf(f), &after.Replicas[f]
 	o := r.End - 1
-	words := fmt.Sprintf("%v fetches at offset %d from %v, appends %v and sets its high watermark to %d",
+	words := fmt.Sprintf("%v fetches at offset %d from %v, appends record %v and sets its high watermark to %d",
 		f, o, l, r.Log.At(o), r.HighWatermark)
 	if r.HighWatermark < before.Replicas[f].HighWatermark {
 		words += fmt.Sprintf(", down from %d", before.Replicas[f].HighWatermark)
 	}
-	return tell(fmt.Sprintf("%v fetches %v at offset %d from %v", f, r.Log.At(o), o, l), words+".",
+	return tell(fmt.Sprintf("%v fetches record %v at offset %d from %v", f, r.Log.At(o), o, l), words+".",
 		model.Arrow{From: f.String(), To: l.String(), Text: fmt.Sprintf("fetch at %d", o)},
 		model.Arrow{From: l.String(), To: f.String(), Text: fmt.Sprintf("%v, HW %d", r.Log.At(o), before.Replicas[l].HighWatermark)})
 }

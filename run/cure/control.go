@@ -35,8 +35,8 @@ func controlled(models registry.Models, own registry.Entry, f *traces.File, foil
 		if cure == nil || broke(other, set, f, thorough(f)) > 0 {
 			continue
 		}
-		cure.Words = fmt.Sprintf("No %s fixes this by itself. With %s=%s, a search of up to %d states "+
-			"finds no violation. %s With that setting, the same trace %s",
+		cure.Words = fmt.Sprintf("No %s prevents this violation without a change of settings. With %s=%s, a search of up to %d states "+
+			"finds no violation. %s With that setting, the same steps %s",
 			versions.Kind(own.Name(), own.Variants().Families[0].One), c.Name, by, thorough(f), c.Prevents.Words, afterwards(cure.Words))
 		return cure, nil
 	}
@@ -45,7 +45,7 @@ func controlled(models registry.Models, own registry.Entry, f *traces.File, foil
 
 // afterwards is what becomes of a schedule, without under what.
 func afterwards(words string) string {
-	_, after, _ := strings.Cut(words, "the same trace ")
+	_, after, _ := strings.Cut(words, "the same steps ")
 	return after
 }
 

@@ -26,7 +26,7 @@ func Finding(own registry.Entry, f *traces.File) *traces.Cure {
 			continue // The fix does not apply with the other constants.
 		}
 		if cure := tell.Control(replay); cure != nil {
-			cure.Words = fmt.Sprintf("Cause: %s (%s; see %s). With the proposed fix %s, the same trace %s",
+			cure.Words = fmt.Sprintf("Cause: %s (%s; see %s). With the proposed fix %s, the same steps %s",
 				finding.Summary, wording.FoundByMC, finding.Page, finding.Fix(), afterwards(cure.Words))
 			return cure
 		}

@@ -21,7 +21,7 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 	t := newTeller(f, o)
 	t.wrap("", opening(f))
 	if f.Loop != nil && f.Property.Doc != "" && f.Source == nil {
-		t.wrap("", "Required: "+words.Sentence(f.Property.Doc))
+		t.wrap("", requirement(f))
 	}
 	if f.Source != nil {
 		t.behavior()
@@ -68,7 +68,7 @@ func (t *teller) story() (out []string) {
 		out = append(out, loss{l, t.f, true}.text())
 	}
 	if len(out) == 0 && t.f.Property.Doc != "" && t.f.Loop == nil && t.f.Source == nil {
-		out = append(out, "Property: "+words.Sentence(t.f.Property.Doc))
+		out = append(out, requirement(t.f))
 	}
 	return append(out, Why(t.f)...)
 }
@@ -94,8 +94,13 @@ func (t *teller) legend() {
 	if !views.HasLogs(t.f.Last().View) {
 		return
 	}
-	t.wrap("  ", fmt.Sprintf("(%s%s and HW: high watermark; LEO: log end offset; %s: removed record; %s: no record; %s: changed replica)",
-		exampleRecord(t.f), t.sign.hw, t.sign.cut, t.sign.none, t.sign.changed))
+	t.wrap("  ", t.legendText())
+}
+
+func (t *teller) legendText() string {
+	return fmt.Sprintf("Legend: %s%s is the high watermark (HW). LEO is the log end offset. "+
+		"%s marks a removed record, %s an empty offset, and %s a changed replica.",
+		exampleRecord(t.f), t.sign.hw, t.sign.cut, t.sign.none, t.sign.changed)
 }
 
 func exampleRecord(f *traces.File) string {
@@ -103,7 +108,7 @@ func exampleRecord(f *traces.File) string {
 		for _, lane := range f.Frame(i).View.Lanes {
 			for offset, c := range views.Log(lane).Cells {
 				if !views.Deleted(*lane.Log, offset) {
-					return fmt.Sprintf("%s: record %s, leader epoch %d; ", views.Record(c), c.Text, c.Epoch)
+					return fmt.Sprintf("%s is record %s, written in leader epoch %d. ", views.Record(c), words.Name(c.Text), c.Epoch)
 				}
 			}
 		}
@@ -138,8 +143,10 @@ func marks(f *traces.File, i, cause int) (out []string) {
 	case i < len(f.Steps):
 	case f.Property.Name == model.DeadlockName:
 		out = append(out, "deadlock")
-	case f.Loop != nil:
+	case f.Loop != nil && f.Source != nil:
 		out = append(out, "stuttering from here")
+	case f.Loop != nil:
+		out = append(out, "nothing changes after this step")
 	case f.Verdict == model.Violated:
 		out = append(out, "violation")
 	case f.Verdict == model.Reached:

@@ -6,7 +6,6 @@ import (
 
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // Chapter is the heading of a chapter: its steps and what happens in them.
@@ -71,11 +70,11 @@ func Why(f *traces.File) []string {
 			}
 		}
 		if len(here) > 0 {
-			causes = append(causes, fmt.Sprintf("%s (step %d)", strings.Join(here, ", and "), i+1))
+			causes = append(causes, fmt.Sprintf("In step %d, %s.", i+1, strings.Join(here, ". In the same step, ")))
 		}
 	}
 	if len(causes) == 0 {
 		return nil
 	}
-	return []string{words.Sentence("Why: " + strings.Join(causes[max(0, len(causes)-someCauses):], "; "))}
+	return []string{"Why: " + strings.Join(causes[max(0, len(causes)-someCauses):], " ")}
 }

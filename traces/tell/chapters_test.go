@@ -68,7 +68,7 @@ func TestWhy(t *testing.T) {
 	f.Steps[1].Turns = []model.Turn{{Words: "b1 missed epoch 1", Cause: ", and leads"}, {Words: "b1 counts on b2", Cause: ", which is empty"}}
 	f.Steps[2].Turns = []model.Turn{{Words: "r1 is committed"}}
 	f.Steps[3].Turns = []model.Turn{{Words: "b2 is elected", Cause: ", though it lacks r1"}}
-	want := "Why: b1 missed epoch 1, and leads, and b1 counts on b2, which is empty (step 2); b2 is elected, though it lacks r1 (step 4)."
+	want := "Why: In step 2, b1 missed epoch 1, and leads. In the same step, b1 counts on b2, which is empty. In step 4, b2 is elected, though it lacks r1."
 	if got := Why(f); len(got) != 1 || got[0] != want {
 		t.Errorf("told %q, want %q", got, want)
 	}

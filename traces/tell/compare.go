@@ -64,18 +64,18 @@ func (t *teller) pair(c *traces.Comparison, p *traces.Pair) {
 func (t *teller) sides(c *traces.Comparison, p *traces.Pair) {
 	here := Account(&c.File.Steps[p.Step-1])
 	if p.Other != nil && len(p.Extra) == 0 && Account(p.Other) == here {
-		t.wrap("      ", "both: "+here)
+		t.wrap("      ", "In both versions: "+here)
 		return
 	}
-	t.wrap("      ", c.Label(0)+": "+here)
+	t.wrap("      ", "Under "+side(c, 0)+": "+here)
 	for i := range p.Extra {
-		t.wrap("      ", c.Label(1)+", extra step first: "+Account(&p.Extra[i]))
+		t.wrap("      ", "Under "+side(c, 1)+", an extra step comes first: "+Account(&p.Extra[i]))
 	}
 	switch {
 	case p.Kind == traces.NotTaken:
-		t.wrap("      ", c.Label(1)+": the step is not enabled and is skipped.")
+		t.wrap("      ", "Under "+side(c, 1)+", this step is impossible, so the replay skips it.")
 	case p.Other != nil:
-		t.wrap("      ", c.Label(1)+": "+Account(p.Other))
+		t.wrap("      ", "Under "+side(c, 1)+": "+Account(p.Other))
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 
 func TestLessonSaysWhereTheTwoPart(t *testing.T) {
 	c := lossComparison(t)
-	for _, want := range []string{"diverge at step 6 (b2 restarts)", "Under kip-101: b2 comes back and asks the leader", "At offset 0, b2 has no record under hw-truncation but m0@e0 under kip-101", "is not violated under kip-101"} {
+	for _, want := range []string{"first differ in step 6 (b2 restarts)", "Under version kip-101: b2 comes back and asks the leader", "At offset 0, b2 has no record under version hw-truncation, but record m0 (epoch 0) under version kip-101", "is not violated under version kip-101"} {
 		if !strings.Contains(Lesson(c), want) {
 			t.Errorf("the lesson does not say %q:\n%s", want, Lesson(c))
 		}

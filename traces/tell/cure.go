@@ -3,9 +3,11 @@ package tell
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mc/traces"
 	"mc/traces/internal/views"
+	"mc/traces/internal/words"
 )
 
 // Cure says what the other rules make of the schedule, or nil if it breaks
@@ -22,7 +24,7 @@ func Cure(c *traces.Comparison, refs ...string) *traces.Cure {
 	for _, ref := range refs {
 		if slices.Contains(c.File.Spec.Refs, ref) {
 			out.Ref = ref
-			out.Words = fmt.Sprintf("Fixed by %s: under %s, the same trace %s", ref, out.Rules, instead(c))
+			out.Words = fmt.Sprintf("Fixed by %s: under %s, the same steps %s", ref, version(out.Rules), instead(c))
 			return out
 		}
 	}
@@ -39,7 +41,7 @@ func Control(c *traces.Comparison) *traces.Cure {
 		return nil
 	}
 	return &traces.Cure{Rules: c.Names[1], Step: c.Pairs[c.Parting].Step,
-		Words: fmt.Sprintf("Under %s, the same trace %s", c.Names[1], instead(c))}
+		Words: fmt.Sprintf("Under %s, the same steps %s", version(c.Names[1]), instead(c))}
 }
 
 // instead says what becomes of the schedule under the other rules: of the
@@ -47,19 +49,27 @@ func Control(c *traces.Comparison) *traces.Cure {
 func instead(c *traces.Comparison) string {
 	for _, l := range c.File.Analysis().Losses {
 		if l.Cut > 0 && keeps(c, l) {
-			what := fmt.Sprintf("offset %d (%s)", l.Offset, l.Records[0])
+			what := fmt.Sprintf("record %s", words.Name(l.Names[0]))
 			if n := len(l.Records); n > 1 {
-				what = fmt.Sprintf("offsets %d to %d (%s to %s)", l.Offset, l.Offset+n-1, l.Records[0], l.Records[n-1])
+				what = fmt.Sprintf("records %s to %s", words.Name(l.Names[0]), words.Name(l.Names[n-1]))
 			}
-			return fmt.Sprintf("keeps %s on %s in step %d.", what, l.From, l.Cut)
+			return fmt.Sprintf("no longer remove %s from %s in step %d.", what, l.From, l.Cut)
 		}
 	}
 	p := &c.Pairs[c.Parting]
 	if p.Kind == traces.NotTaken {
-		return fmt.Sprintf("cannot take step %d (%s).", p.Step, c.File.Title(p.Step))
+		return fmt.Sprintf("cannot all occur, because step %d (%s) is impossible.", p.Step, c.File.Title(p.Step))
 	}
-	return fmt.Sprintf("diverges at step %d and ends without violating %s. Step %d becomes: %s",
-		p.Step, c.File.Property.Name, p.Step, Account(p.Other))
+	return fmt.Sprintf("no longer violate %s. The first difference is in step %d, where %s",
+		c.File.Property.Name, p.Step, continued(Account(p.Other)))
+}
+
+// continued puts a leading article in lower case, so that text can continue a sentence.
+func continued(text string) string {
+	if first, rest, _ := strings.Cut(text, " "); first == "The" || first == "A" || first == "An" {
+		return strings.ToLower(first) + " " + rest
+	}
+	return text
 }
 
 // keeps reports that the replica has the lost records under the other rules

@@ -1,6 +1,7 @@
 package tell
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -14,7 +15,10 @@ func Supposed(f *traces.File) []string {
 	if f.Loop == nil || f.Loop.Fairness == "" {
 		return nil
 	}
-	return []string{"Fairness assumption: " + f.Loop.Fairness + "."}
+	if f.Loop.Fairness == "none" {
+		return []string{"The check assumes no fairness, so no action is required to happen."}
+	}
+	return []string{fmt.Sprintf("The check assumes that certain actions eventually happen (the fairness assumption named %q).", f.Loop.Fairness)}
 }
 
 // Evidence says of each condition of fairness how the run meets it, one sentence
@@ -24,25 +28,39 @@ func Evidence(f *traces.File) (out []string) {
 		return nil
 	}
 	var reasons []string // in the order of the conditions
-	of := map[string][]string{}
+	of, met := map[string][]string{}, map[string]bool{}
 	for _, e := range f.Loop.Evidence {
 		if of[e.Words] == nil {
 			reasons = append(reasons, e.Words)
 		}
 		of[e.Words] = append(of[e.Words], e.Condition)
+		met[e.Words] = e.Met
 	}
 	for _, reason := range reasons {
-		out = append(out, words.Sentence(capital(reason)+": "+strings.Join(brief(Folded(of[reason])), "; ")))
+		out = append(out, words.Sentence(verdictOn(reason, met[reason], len(of[reason]))+": "+strings.Join(brief(Folded(of[reason])), "; ")))
 	}
 	if f.Loop.Longer {
-		out = append(out, "The prefix is as short as possible, but a shorter cycle may exist.")
+		out = append(out, "The steps before the cycle are as few as possible, but a shorter cycle may exist.")
 	}
 	return out
 }
 
-// capital begins a sentence; reasons are told in plain letters.
-func capital(text string) string {
-	return strings.ToUpper(text[:min(1, len(text))]) + text[min(1, len(text)):]
+// verdictOn introduces n fairness conditions that the trace meets, or fails, for one reason.
+func verdictOn(reason string, met bool, n int) string {
+	subject, its := "This fairness condition is", "its action is"
+	if n > 1 {
+		subject, its = "These fairness conditions are", "their actions are"
+	}
+	verdict := "satisfied"
+	if !met {
+		verdict = "not satisfied"
+	}
+	for _, ofAction := range []string{"taken ", "enabled ", "not taken ", "not enabled ", "never enabled "} {
+		if strings.HasPrefix(reason, ofAction) {
+			return fmt.Sprintf("%s %s because %s %s", subject, verdict, its, reason)
+		}
+	}
+	return fmt.Sprintf("%s %s (%s)", subject, verdict, reason)
 }
 
 // brief says what is asked of runs only when it changes.

@@ -27,10 +27,10 @@ func ExampleText() {
 	_ = tell.Text(os.Stdout, f, tell.Options{Replay: "run it again"})
 	// Output:
 	// VIOLATED  dark
-	//   The lamp is off.
-	//   the lamp is on.
+	//   What should be true: The lamp is off.
+	//   What went wrong: the lamp is on.
 	//
-	//   model light. The trace has 1 step.
+	//   This trace comes from the model light. The trace has 1 step.
 	//
 	// initial state
 	//      lamp: is off

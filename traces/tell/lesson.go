@@ -1,10 +1,10 @@
 package tell
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/traces"
 	"mc/traces/internal/words"
 )
@@ -16,18 +16,20 @@ func Lesson(c *traces.Comparison) string { return lesson{c}.text() }
 // lesson draws the lesson of a comparison.
 type lesson struct{ *traces.Comparison }
 
+func (c lesson) side(i int) string { return side(c.Comparison, i) }
+
 func (c lesson) text() string {
 	if c.Parting < 0 {
-		return fmt.Sprintf("The steps have the same effect under %s as under %s. %s", c.Label(1), c.Label(0), c.ending())
+		return fmt.Sprintf("The steps have the same effect under %s as under %s. %s", c.side(1), c.side(0), c.ending())
 	}
 	p := &c.Pairs[c.Parting]
-	told := []string{fmt.Sprintf("The two versions agree through step %d and diverge at step %d (%s).", p.Step-1, p.Step,
+	told := []string{fmt.Sprintf("The two versions behave identically through step %d, and first differ in step %d (%s).", p.Step-1, p.Step,
 		c.File.Title(p.Step))}
 	if p.Step == 0 {
 		told = []string{"The two versions have different initial states."}
 	}
 	if p.Step == 1 {
-		told = []string{fmt.Sprintf("The two versions diverge at step 1 (%s).", c.File.Title(1))}
+		told = []string{fmt.Sprintf("The two versions first differ in step 1 (%s).", c.File.Title(1))}
 	}
 	var shared, own, other string
 	if p.Step > 0 {
@@ -43,7 +45,7 @@ func (c lesson) text() string {
 		told = append(told, "In both versions: "+shared)
 	}
 	if own != "" {
-		told = append(told, "Under "+c.Label(0)+": "+own)
+		told = append(told, "Under "+c.side(0)+": "+own)
 	}
 	told = append(told, c.otherWay(p, other)...)
 	if left := c.leftOut(c.Parting + 1); left != "" {
@@ -88,16 +90,16 @@ func by(e *traces.Event, rules string) string {
 // otherWay tells what the other rules do where the two part.
 func (c lesson) otherWay(p *traces.Pair, account string) (told []string) {
 	for i := range p.Extra {
-		told = append(told, fmt.Sprintf("Under %s, an extra step comes first: %s", c.Label(1), Account(&p.Extra[i])))
+		told = append(told, fmt.Sprintf("Under %s, an extra step comes first: %s", c.side(1), Account(&p.Extra[i])))
 	}
 	switch {
 	case p.Kind == traces.NotTaken && len(p.Enabled) > 0:
 		told = append(told, fmt.Sprintf("Under %s, that step is not enabled. Enabled actions: %s.",
-			c.Label(1), strings.Join(p.Enabled[:min(len(p.Enabled), 6)], ", ")))
+			c.side(1), strings.Join(p.Enabled[:min(len(p.Enabled), 6)], ", ")))
 	case p.Kind == traces.NotTaken:
-		told = append(told, fmt.Sprintf("Under %s, no action is enabled at that point.", c.Label(1)))
+		told = append(told, fmt.Sprintf("Under %s, no action is enabled at that point.", c.side(1)))
 	case account != "":
-		told = append(told, fmt.Sprintf("Under %s%s: %s", c.Label(1), by(p.Other, c.Label(1)), account))
+		told = append(told, fmt.Sprintf("Under %s%s: %s", c.side(1), by(p.Other, c.Label(1)), account))
 	}
 	if p.Kind == traces.Differs {
 		told = append(told, c.contrast(p.Changes))
@@ -120,17 +122,25 @@ func (c lesson) contrast(changes []traces.Change) string {
 	told := make([]string, 0, few)
 	for _, x := range ordered[:min(len(ordered), few)] {
 		if x.What == traces.RecordChanged {
-			told = append(told, fmt.Sprintf("At %s, %s has %s under %s but %s under %s.", x.Field, x.Lane,
-				cmp.Or(x.Before, "no record"), c.Label(0), cmp.Or(x.After, "no record"), c.Label(1)))
+			told = append(told, fmt.Sprintf("At %s, %s has %s under %s, but %s under %s.", x.Field, x.Lane,
+				recordOrNone(x.Before), c.side(0), recordOrNone(x.After), c.side(1)))
 			continue
 		}
 		told = append(told, fmt.Sprintf("%s %s is %s under %s but %s under %s.",
-			possessive(x.Lane), x.Field, words.OrNothing(x.Before), c.Label(0), words.OrNothing(x.After), c.Label(1)))
+			possessive(x.Lane), wording.Field(c.File.Model, x.Field), words.OrNothing(x.Before), c.side(0), words.OrNothing(x.After), c.side(1)))
 	}
 	if c.Pairs[c.Parting].Step == 0 {
 		return strings.Join(told, " ")
 	}
 	return "The states differ after that step. " + strings.Join(told, " ")
+}
+
+// recordOrNone describes a cell of a log inside a sentence.
+func recordOrNone(cell string) string {
+	if cell == "" || cell == "-" {
+		return "no record"
+	}
+	return "record " + words.Record(cell)
 }
 
 // possessive starts a sentence with a lane's name: "b2's", "The controller's", "The clients'".
@@ -167,13 +177,13 @@ func (c lesson) ending() string {
 	if name == "" {
 		return ""
 	}
-	side := func(i int) string {
+	verdict := func(i int) string {
 		if c.Broken[i] {
-			return fmt.Sprintf("is violated under %s: %s", c.Label(i), strings.TrimSuffix(c.Witness[i], "."))
+			return fmt.Sprintf("is violated under %s: %s", c.side(i), strings.TrimSuffix(c.Witness[i], "."))
 		}
-		return "is not violated under " + c.Label(i) + unharmed(c.Comparison, i)
+		return "is not violated under " + c.side(i) + unharmed(c.Comparison, i)
 	}
-	text := fmt.Sprintf("At the end of the trace, the property %s %s. The property %s.", name, side(0), side(1))
+	text := fmt.Sprintf("At the end of the trace, the property %s %s. The property %s.", name, verdict(0), verdict(1))
 	if c.Inconclusive() {
 		text += " The replay skipped steps, so it does not rule out a violation."
 	}

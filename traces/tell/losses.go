@@ -24,19 +24,13 @@ type loss struct {
 }
 
 func (l loss) text() string {
-	what, they, them := fmt.Sprintf("Record %s at offset %d was", l.Records[0], l.Offset), "it was", "it"
+	what, they, them := fmt.Sprintf("Record %s at offset %d was", words.Record(l.Records[0]), l.Offset), "the record was", "the record"
 	if n := len(l.Records); n > 1 {
-		what = fmt.Sprintf("Records %s to %s at offsets %d to %d were", l.Records[0], l.Records[n-1], l.Offset, l.Offset+n-1)
-		they, them = "they were", "them"
+		what = fmt.Sprintf("The %d records at offsets %d to %d, %s to %s, were", n, l.Offset, l.Offset+n-1,
+			words.Record(l.Records[0]), words.Record(l.Records[n-1]))
+		they, them = "the records were", "the records"
 	}
-	if !l.brief { // step titles stand between a pronoun and the records that it refers to
-		they, them = "the record was", "the record"
-		if len(l.Records) > 1 {
-			they, them = "the records were", "the records"
-		}
-	}
-	told := fmt.Sprintf("%s committed in step %d%s, when %s's high watermark advanced.", what, l.Committed,
-		l.title(l.Committed), l.By)
+	told := fmt.Sprintf("%s committed in step %d, when %s's high watermark advanced.", what, l.Committed, l.By)
 	if l.Committed == 0 {
 		told = fmt.Sprintf("%s committed in the initial state, below %s's high watermark.", what, l.By)
 	}
@@ -44,7 +38,7 @@ func (l loss) text() string {
 	end := len(l.f.Steps)
 	switch {
 	case l.Cut > 0:
-		told += fmt.Sprintf(" Step %d%s removed %s from %s.", l.Cut, l.title(l.Cut), them, l.From)
+		told += fmt.Sprintf(" %s lost %s in step %d%s.", l.From, them, l.Cut, l.title(l.Cut))
 		if !l.brief || len(Why(l.f)) == 0 {
 			told += l.whatItKnew(they)
 		}
@@ -61,7 +55,7 @@ func (l loss) text() string {
 		for i, c := range l.Also {
 			also[i] = fmt.Sprintf("%s in step %d", c.From, c.Step)
 		}
-		told += fmt.Sprintf(" Later %s removed from %s.", they, words.List(also))
+		told += fmt.Sprintf(" Later, %s also removed from %s.", they, words.List(also))
 	}
 	return told + l.whoHas(them)
 }
@@ -97,11 +91,11 @@ func (l loss) whatItKnew(they string) string {
 func (l loss) whoHas(them string) string {
 	switch len(l.Holders) {
 	case 0:
-		return " At the end no replica has " + them + "."
+		return " At the end of the trace, no replica has " + them + "."
 	case 1:
-		return fmt.Sprintf(" At the end only %s still has %s.", l.Holders[0], them)
+		return fmt.Sprintf(" At the end of the trace, only %s still has %s.", l.Holders[0], them)
 	}
-	return fmt.Sprintf(" At the end only %s still have %s.", words.List(l.Holders), them)
+	return fmt.Sprintf(" At the end of the trace, only %s still have %s.", words.List(l.Holders), them)
 }
 
 // title is the title of a step in brackets, unless steps have numbers only.

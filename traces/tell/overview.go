@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -17,7 +18,7 @@ func (t *teller) overview(c *traces.Comparison) {
 	t.wrap("", comparisonAnswer(c))
 	for i, witness := range c.Witness {
 		if witness != "" && (c.Broken[i] || c.File.Loop != nil) {
-			t.wrap("  ", c.Label(i)+": "+words.Sentence(witness))
+			t.wrap("  ", "Under "+side(c, i)+": "+words.Sentence(witness))
 		}
 	}
 	var skipped []string
@@ -27,7 +28,7 @@ func (t *teller) overview(c *traces.Comparison) {
 		}
 	}
 	if len(skipped) > 0 {
-		t.wrap("", fmt.Sprintf("Steps skipped because %s does not enable them: %s.", c.Label(1), words.List(skipped)))
+		t.wrap("", fmt.Sprintf("The replay skipped these steps, which are impossible under %s: %s.", side(c, 1), words.List(skipped)))
 	}
 	switch {
 	case c.Parting < 0:
@@ -35,7 +36,7 @@ func (t *teller) overview(c *traces.Comparison) {
 	case c.Parting == 0:
 		t.line("The two versions have different initial states.")
 	default:
-		t.line("The two versions diverge at step %d.", c.Parting)
+		t.line("The two versions first behave differently in step %d.", c.Parting)
 	}
 	last := &c.Pairs[len(c.Pairs)-1]
 	t.finalLogs(c, last.Frame.View)
@@ -44,13 +45,24 @@ func (t *teller) overview(c *traces.Comparison) {
 	}
 	rows := [][]string{{"Final differences", c.Label(0), c.Label(1)}}
 	for _, x := range last.Changes {
-		rows = append(rows, []string{"  " + x.Lane + " " + x.Field, words.OrNothing(x.Before), words.OrNothing(x.After)})
+		rows = append(rows, []string{"  " + x.Lane + " " + wording.Field(c.File.Model, x.Field), words.OrNothing(x.Before), words.OrNothing(x.After)})
 	}
 	t.table(rows)
 }
 
+// side names one side of a comparison inside a sentence.
+func side(c *traces.Comparison, i int) string { return version(c.Label(i)) }
+
+// version adds a noun to the name of a version. A setting such as replicas=3 needs none.
+func version(name string) string {
+	if strings.ContainsAny(name, "= ") {
+		return name
+	}
+	return "version " + name
+}
+
 func comparisonAnswer(c *traces.Comparison) string {
-	name, a, b, verb := c.File.Property.Name, c.Label(0), c.Label(1), "violate"
+	name, a, b, verb := c.File.Property.Name, side(c, 0), side(c, 1), "violate"
 	if c.File.Verdict == model.Reached {
 		verb = "reach"
 	}
@@ -85,7 +97,7 @@ func (t *teller) finalLogs(c *traces.Comparison, other model.View) {
 	}
 	if len(seen) > 0 {
 		t.table(rows)
-		t.wrap("  ", "("+exampleRecord(c.File)+t.sign.hw+": high watermark)")
+		t.wrap("  ", "Legend: "+exampleRecord(c.File)+t.sign.hw+" marks the high watermark.")
 	}
 }
 
@@ -137,13 +149,13 @@ func (t *teller) briefPair(c *traces.Comparison, p *traces.Pair) {
 		notes = append(notes, "first difference")
 	}
 	if p.Kind == traces.NotTaken {
-		notes = append(notes, "not enabled under "+c.Label(1))
+		notes = append(notes, "impossible under "+side(c, 1))
 	}
 	t.titleLine(p.Step, notes)
 	switch {
 	case p.Step == c.Parting || len(p.Extra) > 0:
 		t.sides(c, p)
 	case p.Other != nil && p.Other.Title != c.File.Title(p.Step):
-		t.wrap("      ", c.Label(1)+": "+p.Other.Title)
+		t.wrap("      ", "Under "+side(c, 1)+": "+p.Other.Title)
 	}
 }

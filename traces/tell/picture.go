@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -15,6 +16,10 @@ import (
 // changes lists what a step changed, a lane a line. What the picture of the
 // logs shows is left to it.
 func (t *teller) changes(changes []traces.Change) {
+	if views.HasLogs(t.f.Last().View) {
+		t.replicaChanges(changes)
+		return
+	}
 	lane, told := "", []string(nil)
 	flush := func() {
 		if len(told) > 0 {
@@ -39,6 +44,31 @@ func (t *teller) changes(changes []traces.Change) {
 		told = append(told, c.Field+" "+t.beforeAfter(c))
 	}
 	flush()
+}
+
+// replicaChanges lists the changes of a model with logs. Each has its own line, because
+// the values are phrases that would run together.
+func (t *teller) replicaChanges(changes []traces.Change) {
+	for _, c := range changes {
+		what := owned(c.Lane) + " " + wording.Field(t.f.Model, c.Field) + ": "
+		switch {
+		case c.What == traces.RecordChanged:
+		case c.Before == "":
+			t.wrap("     ", what+"now "+t.paint(term.Bold, c.After))
+		case c.After == "":
+			t.wrap("     ", what+t.paint(term.Bold, "cleared")+" (was "+c.Before+")")
+		default:
+			t.wrap("     ", what+t.beforeAfter(c))
+		}
+	}
+}
+
+// owned is the possessive of a lane's name: "b2's", "clients'".
+func owned(lane string) string {
+	if strings.HasSuffix(lane, "s") {
+		return lane + "'"
+	}
+	return lane + "'s"
 }
 
 // beforeAfter is a change in short: of a long list only what came and went.
@@ -241,7 +271,8 @@ func (t *teller) parts(x *Explanation) {
 	if len(x.Parts) == 0 {
 		return
 	}
-	t.line("     before  after  the last step (%s)", x.Last)
+	t.line("     Is each of the property's conditions true before and after the last step?")
+	t.line("     before  after  condition")
 	for _, c := range x.Parts {
 		t.line("     %s     %s    %s", t.yes(c.Before), t.yes(c.After), c.Text)
 	}
@@ -274,7 +305,7 @@ func (t *teller) ending() string {
 	p := t.f.Property
 	ref := ""
 	if p.Ref != "" && t.f.Source == nil { // The witness of a TLA+ invariant includes its location.
-		ref = " (property source: " + p.Ref + ")"
+		ref = " (the property is based on " + p.Ref + ")"
 	}
 	switch t.f.Verdict {
 	case model.Violated:

@@ -32,23 +32,37 @@ func Heading(f *traces.File) string {
 // property, what breaks it, which records were lost where and when, why, and what
 // closes it.
 func Summary(f *traces.File) []string {
-	out := append([]string{words.Sentence(Heading(f))}, Finding(f)...)
+	heading := words.Sentence(Heading(f))
+	if f.Source == nil && f.Spec.Title == "" && f.Property.Doc != "" {
+		heading = requirement(f)
+	}
+	out := append([]string{heading}, Finding(f)...)
 	return slices.Concat(out, Losses(f), Why(f), Closed(f))
 }
 
 // Finding is the property in words, unless those are the heading, what breaks
 // it, how the run goes on if it does not end, and what is supposed of such runs.
 func Finding(f *traces.File) (out []string) {
-	texts := []string{f.Property.Doc, f.Property.Witness}
-	if f.Source != nil {
-		texts = texts[1:] // A TLA+ property has no description of its own.
+	fresh := func(text string) bool { return text != "" && words.Sentence(text) != words.Sentence(Heading(f)) }
+	if f.Source == nil && fresh(f.Property.Doc) { // A TLA+ property has no description of its own.
+		out = append(out, requirement(f))
 	}
-	for _, text := range texts {
-		if text != "" && words.Sentence(text) != words.Sentence(Heading(f)) {
-			out = append(out, words.Sentence(text))
+	if witness := words.Sentence(f.Property.Witness); fresh(witness) {
+		if f.Source == nil && f.Verdict == model.Violated {
+			witness = "What went wrong: " + witness
 		}
+		out = append(out, witness)
 	}
 	return append(append(out, Loop(f)...), Supposed(f)...)
+}
+
+// requirement is the property's description, labeled so that it is not read as a fact about the trace.
+func requirement(f *traces.File) string {
+	label := "Property: "
+	if f.Verdict == model.Violated {
+		label = "What should be true: "
+	}
+	return label + words.Sentence(f.Property.Doc)
 }
 
 // Loop says where a run that goes on for ever goes back to.
@@ -56,8 +70,10 @@ func Loop(f *traces.File) []string {
 	switch l := f.Loop; {
 	case l == nil:
 		return nil
-	case l.Stays():
+	case l.Stays() && f.Source != nil:
 		return []string{"After the last step, the system stutters: its state never changes again."}
+	case l.Stays():
+		return []string{"After the last step, the system's state never changes again."}
 	case l.To == 0:
 		return []string{fmt.Sprintf("The next step (%s) returns to the initial state%s. This cycle repeats forever.", l.Title, but(l))}
 	default:
@@ -82,40 +98,50 @@ func Closed(f *traces.File) (out []string) {
 	return out
 }
 
-// Origin is where a trace comes from, in one sentence.
+// Origin says where a trace comes from, with which constants, and how long it is.
 func Origin(f *traces.File) string {
-	return strings.Join(append(source(f), settings(f)...), ", ") + ". " + length(f)
+	text := source(f)
+	if all := settings(f); all != nil {
+		text += " Constants: " + strings.Join(all, ", ") + "."
+	}
+	if len(f.Without) > 0 {
+		text += " Disabled actions: " + strings.Join(f.Without, ", ") + "."
+	}
+	return text + " " + length(f)
 }
 
 // Source names spec and model, and how long the trace is.
-func Source(f *traces.File) string { return strings.Join(source(f), ", ") + ". " + length(f) }
+func Source(f *traces.File) string { return source(f) + " " + length(f) }
 
 // Settings are the constants and what was taken out of the model.
-func Settings(f *traces.File) string { return strings.Join(settings(f), ", ") }
+func Settings(f *traces.File) string {
+	parts := settings(f)
+	for _, rule := range f.Without {
+		parts = append(parts, "action "+rule+" disabled")
+	}
+	return strings.Join(parts, ", ")
+}
 
-func source(f *traces.File) (parts []string) {
-	if f.Spec.Name != "" {
-		parts = append(parts, f.Spec.Name)
+func source(f *traces.File) string {
+	switch f.Spec.Name {
+	case "":
+		return "This trace comes from the model " + f.Model + "."
+	case f.Model:
+		return "This trace comes from the spec " + f.Spec.Name + "."
 	}
-	if f.Model != f.Spec.Name {
-		parts = append(parts, "model "+f.Model)
-	}
-	return parts
+	return "This trace comes from the spec " + f.Spec.Name + ", which uses the model " + f.Model + "."
 }
 
 func settings(f *traces.File) (parts []string) {
 	for _, name := range slices.Sorted(maps.Keys(f.Constants)) {
 		switch value := f.Constants[name]; {
 		case f.Source == nil:
-			parts = append(parts, wording.Constant(f.Model, name)+" "+value)
+			parts = append(parts, wording.Constant(f.Model, name)+"="+value)
 		case strings.HasPrefix(value, "<-"):
 			parts = append(parts, name+" "+value)
 		case value != name: // A model value that stands for itself needs no mention.
 			parts = append(parts, name+" = "+value)
 		}
-	}
-	for _, rule := range f.Without {
-		parts = append(parts, "without "+rule)
 	}
 	return parts
 }

@@ -161,8 +161,7 @@ func (t *teller) start() {
 	t.picture(0)
 	if t.cols > 0 {
 		t.line("")
-		t.wrap("     ", "Legend: each record appears as name@epoch under its offset; "+t.sign.hw+" is the replica's high watermark; "+
-			t.sign.cut+" marks a record removed in this step; "+t.sign.changed+" marks a replica that changed.")
+		t.wrap("     ", t.legendText())
 	}
 	t.line("")
 }
