@@ -131,7 +131,7 @@ func (t *writer) setup() {
 		return
 	}
 	if t.Subject.Setup != "" && !o.bounded() && !t.style.Verbose {
-		t.wrap("", t.Subject.Setup+" (other constants: -v)")
+		t.wrap("", t.Subject.Setup+" (-v shows more)")
 		return
 	}
 	t.labeled("model " + o.Model + under(o.Model, o.Constants))
@@ -177,14 +177,14 @@ func (t *writer) propertyRows() {
 func (p *Property) result(modelName, note string) string {
 	text := cmp.Or(strings.TrimPrefix(specialVerdicts[p.noun()][p.Verdict], "script "), string(p.Verdict))
 	if p.Trace != nil {
-		text += after(p.Trace) + forEver(p.Trace.Loop) + p.widerBounds(modelName)
+		text += after(p.Trace) + forEver(p.Trace) + p.widerBounds(modelName)
 	}
 	text += p.impact(modelName)
 	if counted := p.counted(); counted != "" {
 		text += "; " + counted
 	}
 	if p.Fairness != "" {
-		text += fmt.Sprintf(", under fairness assumption %q", p.Fairness)
+		text += fmt.Sprintf(", assuming the fairness conditions named %q", p.Fairness)
 	}
 	text += p.without(modelName) + p.waiver()
 	if note != "" {

@@ -40,7 +40,7 @@ func (r *Report) caveats() (text string) {
 		text = "; cause: a bug " + wording.FoundByMC
 	case o.Verdict == model.Violated:
 	case len(r.Beyond) > 0:
-		text = "; " + plural(len(r.Beyond), "known violation") + " beyond the bounds"
+		text = "; other bounds or settings lead to " + plural(len(r.Beyond), "known violation")
 	case r.WideningStopped:
 		text = "; the search with wider bounds stopped at a limit"
 	}
@@ -74,7 +74,7 @@ func (t *writer) beyond() {
 	if len(t.Fixed) > 0 {
 		t.printf("\n")
 		t.labeled("Fixes that work in this version: " + strings.Join(t.Fixed, ", ") +
-			". An exhaustive search of each fix's scenario found no violation.")
+			". For each fix, mc exhaustively searched a scenario that triggers the original bug, and found no violation.")
 	}
 	if len(t.Beyond) == 0 {
 		return
@@ -84,17 +84,17 @@ func (t *writer) beyond() {
 	var more []string
 	for i, v := range t.Beyond {
 		if i >= detailed && !t.style.Verbose {
-			more = append(more, v.Spec+" ("+v.Property+")")
+			more = append(more, v.Spec+" (violates "+v.Property+")")
 			continue
 		}
 		text := v.Property + ": " + v.Description
 		if v.Unconfirmed {
-			text += " mc has not confirmed this violation with your protocol settings."
+			text += " mc found this violation with other protocol settings, and has not reproduced it with yours."
 		}
 		t.row("* ", text)
 		t.printf("    %s\n", v.Command)
 	}
 	if more != nil {
-		t.row("* ", with("Also "+strings.Join(more, ", "), t.Advice.Rules))
+		t.row("* ", with("Specs that show further violations: "+strings.Join(more, ", "), t.Advice.Rules))
 	}
 }

@@ -1,11 +1,13 @@
 package report
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 
 	"mc/internal/wording"
+	"mc/model"
 )
 
 // known says which failures on record the violations are, those that are the
@@ -26,26 +28,42 @@ func (o *Outcome) known() (lines []string) {
 		for _, k := range p.Known {
 			words = append(words, wording.Text(o.Model, k.String()))
 		}
-		subject, more := "the violation of "+listed(names)+" matches ", ". It also matches "
+		subject, more := "the violation of "+listed(names)+" matches ", ". The violation also matches "
 		if len(names) > 1 {
-			subject, more = "the violations of "+listed(names)+" match ", ". They also match "
+			subject, more = "the violations of "+listed(names)+" match ", ". The violations also match "
+		}
+		if len(names) > 3 && len(names) == o.violations() {
+			subject = fmt.Sprintf("all %d violations match ", len(names))
 		}
 		lines = append(lines, "known bug: "+subject+strings.Join(words, more))
 	}
 	return lines
 }
 
+// violations counts the violated properties.
+func (o *Outcome) violations() (n int) {
+	for _, p := range o.Properties {
+		if p.Verdict == model.Violated {
+			n++
+		}
+	}
+	return n
+}
+
 // String names the failure, and what closes it.
 func (k Known) String() string {
 	keys := assignments(k.Keys)
 	if f, ok := wording.FindingFixedBy(strings.Join(keys, " ")); ok {
-		return "a Kafka bug (" + wording.FoundByMC + " or fix): " + f.Summary + " (see " + f.Page + "). To check the rest of the protocol, apply the proposed fix by setting " + f.Fix()
+		return "a Kafka bug (" + wording.FoundByMC + " or fix). In that bug, " + f.Summary + " (see " + f.Page + "). To check the rest of the protocol, apply the proposed fix by setting " + f.Fix()
 	}
-	text := "the bug in " + listed(k.Specs)
+	text, specs := "a known bug", "The spec %s reproduces"
 	if refs := wording.Refs(k.Refs); len(refs) > 0 {
-		text += " (" + strings.Join(refs, ", ") + ")"
+		text = "the bug described in " + listed(refs)
 	}
-	return text + ", which is fixed by " + listed(keys)
+	if len(k.Specs) > 1 {
+		specs = "The specs %s reproduce"
+	}
+	return fmt.Sprintf("%s. "+specs+" that bug, and setting %s fixes it", text, listed(k.Specs), listed(keys))
 }
 
 func assignments(keys []Key) (list []string) {

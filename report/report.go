@@ -171,7 +171,7 @@ func (r *Report) Unfired() (names []string) {
 func (r *Report) Warnings() (lines []string) {
 	lines = r.cuts()
 	if names := r.Unfired(); len(names) > 0 {
-		lines = append(lines, "actions that were never enabled: "+r.few(names))
+		lines = append(lines, "these actions were never possible in any explored state: "+r.few(names))
 	}
 	for _, p := range r.Outcome.Properties {
 		if p.Verdict == model.Vacuous && p.Witness != "" {
@@ -223,7 +223,7 @@ func (r *Report) limit() string {
 func (r *Report) cuts() (lines []string) {
 	cut := r.Outcome.Cut
 	for _, reason := range cut.Reasons {
-		line := fmt.Sprintf("search stopped by %s: the successors of %d states were not explored", cause(reason), cut.Frontier)
+		line := fmt.Sprintf("search stopped by %s: %d states were found but not yet explored", cause(reason), cut.Frontier)
 		if n := r.Outcome.Run.Beyond; n > 0 {
 			line += fmt.Sprintf("; the counts omit %d states found at the next, unfinished depth", n)
 		}
@@ -236,7 +236,7 @@ func (r *Report) cuts() (lines []string) {
 		lines = append(lines, line)
 	}
 	if cut.Constraint > 0 {
-		lines = append(lines, fmt.Sprintf("the state constraint excluded %s; their successors were not explored", plural(cut.Constraint, "generated state")))
+		lines = append(lines, fmt.Sprintf("the state constraint excluded %s, so the search did not continue from there", plural(cut.Constraint, "generated state")))
 	}
 	return lines
 }

@@ -60,8 +60,8 @@ func TestText(t *testing.T) {
 		"  e  vacuous\n",
 		"5,000 states generated, 1,200 distinct, depth 7; incomplete search\n",
 		"takes 10.0 bytes with storage overhead",
-		"warning: search stopped by max-depth 7: the successors of 300 states were not explored\n",
-		"warning: the state constraint excluded 12 generated states; their successors were not explored\n",
+		"warning: search stopped by max-depth 7: 300 states were found but not yet explored\n",
+		"warning: the state constraint excluded 12 generated states, so the search did not continue from there\n",
 		"warning: e holds vacuously: its premise was never true\n",
 	} {
 		if !strings.Contains(out.String(), want) {
@@ -107,13 +107,13 @@ func TestLine(t *testing.T) {
 func TestUnfired(t *testing.T) {
 	r := cutRun()
 	r.Outcome.Exhaustive, r.Outcome.Cut = true, explorer.Cut{}
-	if got := strings.Join(r.Warnings(), "\n"); !strings.HasPrefix(got, "actions that were never enabled: Read\n") {
+	if got := strings.Join(r.Warnings(), "\n"); !strings.HasPrefix(got, "these actions were never possible in any explored state: Read\n") {
 		t.Errorf("warnings: %s", got)
 	}
 	for _, name := range []string{"A", "B", "C", "D", "E", "F"} {
 		r.Outcome.Actions = append(r.Outcome.Actions, explorer.ActionCount{Rule: name})
 	}
-	if got := strings.Join(r.Warnings(), "\n"); !strings.Contains(got, "actions that were never enabled: Read, A, B, C, D, E and 1 more actions (-v lists them)") {
+	if got := strings.Join(r.Warnings(), "\n"); !strings.Contains(got, "these actions were never possible in any explored state: Read, A, B, C, D, E and 1 more actions (-v lists them)") {
 		t.Errorf("warnings: %s", got)
 	}
 }
@@ -153,9 +153,9 @@ func TestJSON(t *testing.T) {
 // own.
 func TestMemoryAdvice(t *testing.T) {
 	for kind, want := range map[explorer.ReasonKind]string{
-		explorer.Memory: "search stopped by memory 512 bytes: the successors of 9 states were not explored; " +
+		explorer.Memory: "search stopped by memory 512 bytes: 9 states were found but not yet explored; " +
 			"the counts omit 4 states found at the next, unfinished depth; spill",
-		explorer.SystemMemory: "search stopped by system memory at 512 bytes: the successors of 9 states were not explored; " +
+		explorer.SystemMemory: "search stopped by system memory at 512 bytes: 9 states were found but not yet explored; " +
 			"the counts omit 4 states found at the next, unfinished depth; limit",
 	} {
 		r := &Report{Outcome: &Outcome{Cut: explorer.Cut{Frontier: 9, Reasons: []explorer.Reason{{Kind: kind, Limit: 512}}},

@@ -162,16 +162,18 @@ func (t *walks) properties() {
 		p := &t.Properties[i]
 		said := p.Word()
 		if p.Found {
-			said += fmt.Sprintf(" in random walk %d at step %d; trace shortened to %s (a shorter one may exist)", p.Walk, p.Step,
-				plural(len(p.Trace.Steps), "step"))
+			said += fmt.Sprintf(" at step %d of random walk %d", p.Step, p.Walk)
 			if p.Expected {
-				said += "; as expected"
+				said += ", as expected"
 			}
 		}
-		if p.Witness != "" {
-			said += ": " + p.Witness
-		}
 		fmt.Fprintf(tab, "%s\t%s\n", p.Name, said)
+		if p.Witness != "" {
+			fmt.Fprintf(tab, "\t%s\n", p.Witness)
+		}
+		if p.Found {
+			fmt.Fprintf(tab, "\tmc shortened the trace to %s, but a shorter trace may exist\n", plural(len(p.Trace.Steps), "step"))
+		}
 	}
 	tab.Flush()
 	if len(t.Properties) > 0 {
@@ -194,9 +196,9 @@ func (t *walks) coverage() {
 	}
 	t.printf("\n")
 	if t.Ended > 0 {
-		t.printf("%s ended in a state with no enabled action", plural(t.Ended, "walk"))
+		t.printf("%s ended early because no step was possible", plural(t.Ended, "walk"))
 		if t.Constrained {
-			t.printf(", or at a constraint")
+			t.printf(" or a constraint stopped the walk")
 		}
 		t.printf("\n")
 	}

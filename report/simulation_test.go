@@ -23,7 +23,7 @@ func TestSimulation(t *testing.T) {
 		{text.String(), "safe   no violation found\n"},
 		{text.String(), "lives  not checked: simulation cannot decide liveness; use mc check\n"},
 		{text.String(), "\n1 walk of at most 1 step, seed 0; 1 step in total, "},
-		{text.String(), " per second; interrupted\n1 walk ended in a state with no enabled action\n"},
+		{text.String(), " per second; interrupted\n1 walk ended early because no step was possible\n"},
 		{object.String(), `"ended_by_clock":false,"interrupted":true,`},
 		{object.String(), `{"name":"safe","kind":"always","found":false,"expected":false}`},
 		{object.String(), `{"name":"lives","kind":"leads-to","undecided":true,"expected":false}`},

@@ -189,7 +189,7 @@ func (t *writer) counts() {
 		t.printf("states are counted %s\n", o.Forgets)
 	}
 	if t.style.Verbose || o.Exhaustive && o.Deadlocks > 0 {
-		t.printf("Each state has %d to %d successor states (%.2f on average); %s without a successor\n",
+		t.printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s\n",
 			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, plural(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
@@ -212,14 +212,17 @@ func (t *writer) counts() {
 }
 
 // forEver says where a run goes on for ever, if it does.
-func forEver(l *traces.Loop) string {
-	switch {
+func forEver(f *traces.File) string {
+	switch l := f.Loop; {
 	case l == nil:
 		return ""
-	case l.Stays():
+	case l.Stays() && f.Source != nil:
 		return ", then stuttering"
+	case l.Stays():
+		return ", followed by no further change"
+	default:
+		return fmt.Sprintf(", with an endless cycle that starts at step %d", l.To+1)
 	}
-	return fmt.Sprintf(", cycling from step %d", l.To+1)
 }
 
 func plural[N int | uint64](n N, word string) string {
