@@ -84,7 +84,7 @@ func TestSearchResults(t *testing.T) {
 	p := laptop(t, h, "run", spec(lossSpec))
 	p.click(`[data-action="seek"]`, "Find data loss")
 	p.until("a trace is found", `() => document.querySelector('[data-sought="found"]')`)
-	p.wantText("[data-way-step]", "b2 truncates to its stale HW 0")
+	p.wantText("[data-way-step]", "b2 truncates to its stale high watermark (0)")
 	p.refuseText("[data-way-step]", "Learn b2")
 	p.click(`[data-action="check"]`, "")
 	p.until("the check is done", `() => document.querySelector("[data-checked]")`)

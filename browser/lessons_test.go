@@ -70,7 +70,7 @@ func TestLessons(t *testing.T) {
 			diagrams  []string
 			solutions []solution
 		}{
-			{"kip-101", 3, []string{"epoch cache 0:0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
+			{"kip-101", 3, []string{"epoch cache (epoch:start offset) 0:0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
 				replaceEach("__", "3", "2", "3", "2"),
 				addSteps("fetch: b2", "elect: b2", "elect: b1", "learn: b2", "elect: b2", "learn: b2")}},
 			{"kip-497", 3, []string{"maximal ISR {b1, b2}", "pending ISR change", "AlterPartition"}, []solution{
@@ -161,7 +161,7 @@ func TestLessonNotation(t *testing.T) {
 	p.wantText("[data-legend]", "high watermark")
 
 	p.to(h, "lesson", page("kip-966", "7"))
-	p.wantText(`[data-lane="b3"]`, "own view: follower of b1 e0 controller's view: leader")
+	p.wantText(`[data-lane="b3"]`, "own view: follower of b1 (epoch 0) controller's view: leader")
 	p.wantAligned("[data-lane]")
 	p.to(h, "worlds", spec("lesson-kip-966"))
 	p.click(`[data-action="schedule"]`, "")

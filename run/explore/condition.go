@@ -24,13 +24,13 @@ func conditionText(constants []model.Constant, condition string) string {
 		case hasLeast:
 			state = "above " + least
 		case hasValues:
-			state = "`" + strings.ReplaceAll(values, "|", "` or `") + "`"
+			state = `"` + strings.ReplaceAll(values, "|", `" or "`) + `"`
 		case c.Switch:
-			state = "`on`"
+			state = "turned on"
 		case len(c.Choices) > 0:
-			state = "not `" + c.Choices[0] + "`"
+			state = `not "` + c.Choices[0] + `"`
 		}
 		clauses = append(clauses, "`"+cmp.Or(c.Alias, name)+"` is "+state)
 	}
-	return strings.Join(clauses, " or ")
+	return strings.Join(clauses, ", or if ")
 }

@@ -126,7 +126,7 @@ func (p *place) constants() ([]Constant, error) {
 		one := constant(c, values[c.Name])
 		_, one.Given = given[c.Name]
 		if c.NotThere {
-			one.Idle = "does not apply to the selected version and settings"
+			one.Idle = "has no effect with the selected version and settings"
 		} else if unmet := model.Unmet(list, resolved, c.Needs); len(unmet) > 0 {
 			one.Idle = "has an effect only if " + conditionText(list, unmet[0])
 		}

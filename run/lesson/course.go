@@ -2,7 +2,6 @@ package lesson
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -177,17 +176,21 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 		labels = []string{"with " + c.Label(0), "with " + c.Label(1)}
 		intro += fmt.Sprintf(", one %s and one %s.", labels[0], labels[1])
 	} else {
-		intro += fmt.Sprintf(", one %s and one %s. mc's names for these two versions of the protocol are %s and %s, respectively.",
-			labels[0], labels[1], c.Label(0), c.Label(1))
+		intro += fmt.Sprintf(", one %s and one %s. The run %[1]s uses %[3]s, and the run %[2]s uses %[4]s.",
+			labels[0], labels[1], rulesName(c.Label(0)), rulesName(c.Label(1)))
 	}
 	p.Paragraphs = append(p.Paragraphs, intro)
 	for i := max(p.From, 1); i <= p.Until; i++ {
 		s := Step{Number: i, Label: "In both runs", Words: tell.Account(&whole.Steps[i-1]), Other: elsewhere(&whole.Steps[i-1], &c.Pairs[i])}
 		if s.Other != "" {
 			s.Label, s.OtherLabel = capitalize(labels[0]), capitalize(labels[1])
-			const nothing = "Nothing else happens in this step."
-			shared, own, other := tell.Factor(s.Words, s.Other)
-			s.Shared, s.Words, s.Other = shared, cmp.Or(own, nothing), cmp.Or(other, nothing)
+			s.Shared, s.Words, s.Other = tell.Factor(s.Words, s.Other)
+			switch {
+			case s.Other == "":
+				s.Label, s.OtherLabel = "Only "+labels[0], ""
+			case s.Words == "":
+				s.Label, s.Words, s.OtherLabel, s.Other = "Only "+labels[1], s.Other, "", ""
+			}
 		}
 		p.Steps = append(p.Steps, s)
 	}
@@ -203,10 +206,18 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 	return p.draw(width, l.diagrams(c, p.Until, labels)...)
 }
 
+// rulesName names one side of a comparison for a reader who does not know mc's names.
+func rulesName(label string) string {
+	if strings.Contains(label, "=") {
+		return "the setting " + label
+	}
+	return `the protocol version that mc calls "` + label + `"`
+}
+
 // elsewhere is what other rules made of a step, if that is not the same.
 func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
-		return "The protocol does not allow this step, so the run skips it."
+		return "This step is impossible, so the run skips it."
 	}
 	if p.Other == nil || tell.Account(p.Other) == tell.Account(own) {
 		return ""

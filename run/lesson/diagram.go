@@ -50,7 +50,7 @@ func termDiagram(f *traces.File, names []string) *Diagram {
 	}
 	d := selection.diagram(f, len(f.Steps))
 	if len(f.Steps) > 0 {
-		d.Caption, d.Arrows = `Example: the state after the step "`+f.Title(len(f.Steps))+`"`, nil
+		d.Caption, d.Arrows = "Example state (last step: "+f.Title(len(f.Steps))+")", nil
 	}
 	return &d
 }
@@ -108,11 +108,11 @@ func (d *Diagram) text(width int) ([]string, error) {
 	}
 	for _, lane := range d.View.Lanes {
 		for _, field := range lane.Fields {
-			add("%s at %s: %s%s", field.Name, lane.Name, field.Value, d.previous(lane.Name, field.Name))
+			add("%s's %s: %s%s", lane.Name, field.Name, field.Value, d.previous(lane.Name, field.Name))
 		}
 	}
 	for _, a := range d.Arrows {
-		add("message %s → %s: %s", a.From, a.To, a.Text)
+		add("message from %s to %s: %s", a.From, a.To, a.Text)
 	}
 	return out, nil
 }

@@ -139,7 +139,7 @@ func (g *grader) unfilled() bool {
 	for i, s := range g.spec.Steps {
 		for _, w := range s.Expect {
 			if slices.Contains(w.Values, blank) {
-				g.say("Replace the blank (__) for %s with a number.", seen(i+1, w))
+				g.say("The value for %s is still blank (__). Replace the blank with a number.", seen(i+1, w))
 			}
 		}
 	}
@@ -148,7 +148,7 @@ func (g *grader) unfilled() bool {
 
 // seen names what is expected of a step.
 func seen(step int, w schedule.Want) string {
-	return strings.TrimSpace(fmt.Sprintf("%s of %s", w.Key, w.Of)) + fmt.Sprintf(" after step %d", step)
+	return strings.TrimPrefix(fmt.Sprintf("%s's %q after step %d", w.Of, w.Key, step), "'s ")
 }
 
 // otherSystem says that the file is of another system than the task: of other

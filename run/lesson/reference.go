@@ -41,15 +41,15 @@ func (e *Exercise) Reference() []string {
 	if e.Kind == Setting {
 		return []string{program.Hint(`Change or add constants under the key "set". Run "mc list constants" to list the constants, or "mc explain NAME" to read about one.`)}
 	}
-	out := []string{"Write each step as `- COMMAND: ARGUMENT`. To give several arguments, write `- COMMAND: {NAME: VALUE, ...}`. " +
+	out := []string{"Write each step as a YAML list item of the form `- COMMAND: ARGUMENT`. For several arguments, use the form `- COMMAND: {NAME: VALUE, ...}`. " +
 		program.Hint("To list all step commands, run `mc list commands` in a terminal.")}
 	for _, c := range e.commands {
 		text := "`" + c.Name + "`: " + c.Doc
 		switch args := strings.Fields(c.Usage); {
 		case len(args) == 1:
-			text += " The command's argument is `" + args[0] + "`."
+			text += ` The command takes one argument, named "` + args[0] + `".`
 		case len(args) > 1:
-			text += " The command's arguments are `" + strings.Join(args[:len(args)-1], "`, `") + "` and `" + args[len(args)-1] + "`."
+			text += ` The command takes the arguments "` + strings.Join(args[:len(args)-1], `", "`) + `" and "` + args[len(args)-1] + `".`
 		}
 		out = append(out, text)
 	}

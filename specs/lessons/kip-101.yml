@@ -6,11 +6,11 @@ about: >-
   records. KIP-101 uses the leader epoch cache to find the truncation offset instead.
 words: [high watermark, ISR, leader epoch, epoch cache, truncation]
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be
   stale.
 show:
-  - {field: epochs, label: epoch cache}
+  - {field: epochs, label: "epoch cache (epoch:start offset)"}
   - {field: ISR, lane: controller}
 scenes:
   - title: The leader commits a record
@@ -25,13 +25,13 @@ scenes:
     from: 5
     until: 6
     predict:
-      question: b2 now becomes a follower of b1 again. What does b2's log contain afterward?
+      question: The controller now tells the restarted b2 to follow b1. What does b2's log contain afterward?
       answer: >-
-        b2's log is empty. b2 truncates to its own high watermark, which is still 0, and so deletes the committed record a.
+        b2's log is empty. b2 truncates to its own high watermark, which is still 0, and so deletes the committed record "a".
       after: 7
       sees: leo(b2) = 0 and hw(b1) = 1
   - title: The follower truncates to its high watermark
-    text: b2 deletes the committed record a from its log. The record is not lost yet, because b2 could fetch it from b1 again.
+    text: b2 deletes the committed record "a" from its log. The record is not lost yet, because b2 could fetch it from b1 again.
     run: lesson-kip-101
     from: 7
     until: 7
@@ -50,14 +50,14 @@ scenes:
   - title: The same steps with KIP-101
     text: >-
       With KIP-101, each replica keeps an epoch cache, which stores the start offset of each leader epoch. A follower
-      truncates only after the leader has answered its OffsetsForLeaderEpoch request. In the run with KIP-101, b1's session expires before b2 sends that request. b2 therefore never truncates its log, and it keeps record a.
+      truncates only after the leader has answered its OffsetsForLeaderEpoch request. In the run with KIP-101, b1's session expires before b2 sends that request. b2 therefore never truncates its log, and it keeps record "a".
     run: lesson-kip-101
     against: {as: kip-101, labels: [without KIP-101, with KIP-101]}
     from: 7
     until: 9
   - title: The OffsetsForLeaderEpoch exchange
     text: >-
-      This section and the next two follow a new trace with KIP-101, in which leader b1 stays available after b2 restarts. b2 asks b1 for the end offset of epoch 0, the latest
+      This section and the next two show a new trace with KIP-101. This time, leader b1 stays available after b2 restarts. b2 asks b1 for the end offset of epoch 0, the latest
       epoch in b2's leader epoch cache. Epoch 0 is still the current epoch, so b1 returns its log end offset, 1. b2 has
       no records to truncate.
     run: lesson-kip-101-fixed
@@ -65,7 +65,7 @@ scenes:
     until: 8
   - title: The epoch cache records a leader change
     text: >-
-      b1 appends record b, but loses leadership before b2 replicates that record. The new leader b2 appends record c at
+      b1 appends record "b", but loses leadership before b2 replicates that record. The new leader b2 appends record "c" at
       the same offset and adds epoch 1 to its epoch cache.
     run: lesson-kip-101-fixed
     from: 9
@@ -75,12 +75,12 @@ scenes:
         b1 sends OffsetsForLeaderEpoch for epoch 0. Which offset does b2 return, and which record does b1 delete?
       answer: >-
         b2 returns offset 1, because epoch 1 starts at that offset in b2's epoch cache. b1 deletes the uncommitted
-        record b and keeps the committed record a.
+        record "b" and keeps the committed record "a".
       after: 15
       sees: leo(b1) = 1 and leo(b2) = 2
   - title: The old leader truncates only the uncommitted record
     text: >-
-      b1 deletes record b and keeps the committed record a, so KIP-101 works in this trace. However, KIP-101 leaves one weakness. The OffsetsForLeaderEpoch response contains an end offset, but does not say which leader epoch ends there. The KIP-279 lesson shows how this omission lets two logs diverge.
+      b1 deletes record "b" and keeps the committed record "a", so KIP-101 works in this trace. However, KIP-101 leaves one weakness. The OffsetsForLeaderEpoch response contains an end offset, but does not say which leader epoch ends there. The KIP-279 lesson shows how this omission lets two logs diverge.
     run: lesson-kip-101-fixed
     from: 15
     until: 15
@@ -90,7 +90,7 @@ exercises:
     task: >-
       The steps in the exercise file write three records and restart follower b2. The brokers use the protocol from
       before KIP-101. Replace each blank (__) in the file with the offset that you expect at that point. In the file,
-      leo is the log end offset, and hw is the high watermark.
+      "leo" is the log end offset, and "hw" is the high watermark.
     commands: [produce, fetch, replicate, kill, restart, learn]
     start: |
       model: kafka

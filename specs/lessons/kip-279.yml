@@ -6,30 +6,30 @@ about: >-
   changes, a follower can therefore keep records that the leader does not have.
 words: [leader epoch, epoch cache, truncation, divergence]
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be
   stale.
 show:
-  - {field: epochs, label: epoch cache}
+  - {field: epochs, label: "epoch cache (epoch:start offset)"}
   - {field: ISR, lane: controller}
 scenes:
   - title: b2 becomes leader
     text: >-
-      b1 has records a and b. b2 is in the ISR and has only record a. The controller elects b2, which then appends
-      record x.
+      b1 has records "a" and "b". b2 is in the ISR and has only record "a". The controller elects b2, which then appends
+      record "x".
     run: lesson-kip-279
     until: 7
-  - title: b1 is re-elected without having seen epoch 1
+  - title: b1 is re-elected before it learns that b2 was leader
     run: lesson-kip-279
     from: 8
     until: 11
     predict:
       question: >-
         b2 asks leader b1 for the end offset of epoch 1. b1's epoch cache has only epochs 0 and 2, so b1 returns the
-        start offset of epoch 2. Which records does b2 keep?
+        offset at which epoch 2 starts. Which records does b2 keep?
       answer: >-
-        b2 keeps records a and x, because b1 returns offset 2 and b2's log already ends there. The logs still differ at
-        offset 1, where b2 has record x and b1 has record b.
+        b2 keeps records "a" and "x", because b1 returns offset 2 and b2's log already ends there. The logs still differ at
+        offset 1, where b2 has record "x" and b1 has record "b".
       after: 12
       sees: leo(b2) = 2 and leo(b1) = 3 and not truncating(b2)
   - title: The divergence goes undetected
@@ -39,7 +39,7 @@ scenes:
     predict:
       question: b2 now fetches from offset 3. Which records does b1 commit, and what happens if b2 then becomes leader?
       answer: >-
-        b1 commits all three of its records, although b2 never received record b. When b2 becomes leader, record b is
+        b1 commits all three of its records, although b2 never received record "b". When b2 becomes leader, record "b" is
         lost.
       after: 17
       sees: role(b2) = leader and hw(b1) = 3 and leo(b2) = 3
@@ -51,7 +51,7 @@ scenes:
     until: 17
   - title: The same steps with KIP-279
     text: >-
-      With KIP-279, a leader that receives an OffsetsForLeaderEpoch request looks for the requested epoch in its epoch cache. If the requested epoch is missing, the leader uses the closest earlier epoch. The leader returns the epoch that it used, together with that epoch's end offset. The follower looks up where the returned epoch ends in its own log. The follower then truncates to its own end offset for that epoch or to the leader's, whichever is lower. If the returned epoch is not in the follower's epoch
+      With KIP-279, a leader that receives an OffsetsForLeaderEpoch request looks for the requested epoch in its epoch cache. If the requested epoch is missing, the leader uses the closest earlier epoch. The leader returns the epoch that it used, together with that epoch's end offset. The follower looks up where the returned epoch ends in its own log. The follower now has two end offsets for that epoch, its own and the leader's, and truncates to the lower one. If the returned epoch is not in the follower's epoch
       cache, the follower repeats the request with an earlier epoch.
     run: lesson-kip-279
     against: {as: kip-279, labels: [without KIP-279, with KIP-279]}
@@ -77,7 +77,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the model constants that the exercise file sets, the leader can wrongly believe that a follower has the leader's records.
+      With the settings (model constants) in the exercise file, the leader can wrongly believe that a follower has the leader's records.
       That belief violates the invariant remote-prefix-matches. Change one constant so that the invariant holds in every
       state.
     start: |
@@ -102,7 +102,7 @@ exercises:
     kind: numbers
     task: >-
       In the exercise file, leadership moves from b1 to b2 and back to b1, with the KIP-279 fix enabled. Replace each
-      blank (__) in the file with the offset that you expect at that point. In the file, leo is the log end offset.
+      blank (__) in the file with the offset that you expect at that point. In the file, "leo" is the log end offset.
     commands: [produce, replicate, elect, learn, lookup]
     start: |
       model: kafka

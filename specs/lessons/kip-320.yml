@@ -6,14 +6,14 @@ about: >-
   that follower's fetch requests.
 words: [log, high watermark, leader epoch, fencing]
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be
   stale.
 show:
-  - {field: epochs, label: epoch cache}
+  - {field: epochs, label: "epoch cache (epoch:start offset)"}
   - {field: ISR, lane: controller}
 scenes:
-  - title: One of two followers replicates a record
+  - title: Only one of the two followers replicates a record
     text: >-
       The partition has three replicas and min.insync.replicas=1. b2 replicates record "old" from b1, but b3 does not.
     run: lesson-kip-320
@@ -63,8 +63,8 @@ exercises:
     kind: schedule
     most: 17
     task: >-
-      Add steps to the exercise file so that two replicas have different records at an offset below both high
-      watermarks. Such a difference violates the invariant log-matching-below-hw. Your steps must not let b2 learn of any leader epoch after epoch 0. The
+      Add steps to the exercise file so that two replicas have different records at the same offset. That offset must be below
+      the high watermarks of both replicas. Such a difference violates the invariant log-matching-below-hw. Throughout your steps, b2 must stay in leader epoch 0. The
       file may have at most 17 steps, including the steps that it already contains.
     commands: [produce, fetch, respond, elect, learn, lookup]
     start: |
@@ -97,7 +97,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the model constants that the exercise file sets, two replicas can have different records below their high watermarks. That
+      With the settings (model constants) in the exercise file, two replicas can have different records below their high watermarks. That
       difference violates the invariant log-matching-below-hw. Change one constant so that the invariant holds in every
       state.
     start: |

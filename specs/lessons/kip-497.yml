@@ -6,7 +6,7 @@ about: >-
   controller. Until the response arrives, the leader cannot know whether the controller has the old ISR or the new ISR.
 words: [ISR, high watermark, AlterPartition, maximal ISR]
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
   maximal ISR equals the ISR. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
   follower according to its own metadata, which can be stale.
@@ -14,7 +14,7 @@ show:
   - {field: ISR}
   - {field: maximal ISR}
   - {field: pending, label: pending ISR change}
-  - {field: AlterPartition}
+  - {field: AlterPartition, label: AlterPartition in flight}
 scenes:
   - title: The leader requests an ISR shrink
     text: >-
@@ -23,7 +23,7 @@ scenes:
     run: lesson-kip-497
     until: 2
     predict:
-      question: Only b1 has record a. When can b1 commit the record without b2?
+      question: Only b1 has record "a". When can b1 commit the record without b2?
       answer: >-
         b1 can commit the record once it learns that the controller accepted the shrink. Until then, the controller
         might still elect b2.
@@ -39,7 +39,7 @@ scenes:
     from: 5
     until: 7
     predict:
-      question: The ISR is still {b1}. If b1 appends record b now, does the high watermark advance?
+      question: The ISR is still {b1}. If b1 appends record "b" now, does the high watermark advance?
       answer: >-
         No. The high watermark waits for every member of the maximal ISR, because the controller may already have added
         b2.
@@ -54,7 +54,7 @@ scenes:
     until: 9
   - title: Without the maximal ISR, a record is lost
     text: >-
-      This section starts a new trace and adds a deliberate bug by setting the model constant shrink_eagerly=on. With the bug, leader b1 stops waiting for b2 as soon as it asks the controller to remove b2 from the ISR.
+      This section starts a new trace and adds a deliberate bug to the protocol. With the bug, leader b1 commits records without b2 as soon as b1 asks the controller to remove b2 from the ISR.
       mc checks the property committed-on-leader, which requires the leader to have every committed record.
     run: lesson-kip-497-eager-shrink
     against: {set: {shrink_isr_before_confirmation: "off"}, labels: [with the bug, without the bug]}

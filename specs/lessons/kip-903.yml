@@ -6,7 +6,7 @@ about: >-
   controller accepts the request, so a replica without the committed records joins the ISR.
 words: [ISR, high watermark, AlterPartition, maximal ISR, broker epoch]
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
   maximal ISR equals the ISR. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
   follower according to its own metadata, which can be stale.
@@ -14,12 +14,12 @@ show:
   - {field: ISR}
   - {field: maximal ISR}
   - {field: pending, label: pending ISR change}
-  - {field: AlterPartition}
+  - {field: AlterPartition, label: AlterPartition in flight}
 scenes:
   - title: The follower leaves the ISR
     text: >-
-      The partition has two replicas and min.insync.replicas=1. b2's session expires, and b1 commits the record as the
-      only ISR member.
+      The partition has two replicas and min.insync.replicas=1. b2's session expires, so b1 becomes the only ISR member
+      and commits record "a" on its own.
     run: lesson-kip-903
     until: 5
   - title: The follower loses power during ISR expansion
@@ -41,7 +41,7 @@ scenes:
     predict:
       question: >-
         b1's session expires before b2 fetches again. Which broker becomes leader, and what happens to the record?
-      answer: b2 becomes leader without the record. The only remaining copy is on b1, which will delete it when it becomes a follower of b2.
+      answer: b2 becomes leader without the record. Only b1 still has the record, and b1 will delete that copy on becoming a follower of b2.
       after: 12
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
   - title: The record is lost
@@ -61,7 +61,7 @@ scenes:
     until: 12
   - title: What KIP-903 does not fix
     text: >-
-      Before KIP-966, the last ISR member stays in the ISR even if it fails. This section shows a new trace with three replicas. In steps 1 to 7, all three received record a, and leader b1 committed it. Leader b1 now becomes the last ISR member and loses power before it has flushed the record.
+      Before KIP-966, the ISR is never empty, so its last member stays in the ISR even after failing. This section shows a new trace with three replicas. In steps 1 to 7, all three received record "a", and leader b1 committed it. Leader b1 now becomes the last ISR member and loses power before it has flushed the record.
     run: lesson-kip-966
     from: 8
     until: 12
@@ -71,11 +71,11 @@ scenes:
       after: 13
       sees: leader = b1 and leo(b1) = 0 and leo(b2) = 1
 exercises:
-  - title: Make the controller reject the expansion
+  - title: Make the controller reject the ISR expansion
     kind: setting
     most: 2
     task: >-
-      With the model constants that the exercise file sets, a follower can join the ISR with an empty log and become leader. The new
+      With the settings (model constants) in the exercise file, a follower can join the ISR with an empty log and become leader. The new
       leader then lacks a committed record, which violates the invariant committed-on-leader. Change one or two
       constants so that the invariant holds in every state.
     start: |

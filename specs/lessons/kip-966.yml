@@ -6,18 +6,18 @@ about: >-
   committed records. This problem affects all releases before Kafka 4.0. It also affects later releases unless ELR is enabled.
 words: [ISR, min.insync.replicas, ELR, acknowledged]
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower
   according to its own metadata, which can be stale.
 show:
   - {field: leader, lane: controller}
   - {field: ISR, lane: controller}
   - {field: ELR}
-  - {field: fenced}
+  - {field: fenced, label: fenced brokers}
 scenes:
   - title: All three replicas have a committed record
     text: >-
-      The partition has three replicas and min.insync.replicas=2. ELR is disabled. In steps 1 to 5, which are not shown, leader b1 appended record a and both followers replicated it.
+      The partition has three replicas and min.insync.replicas=2. ELR is disabled. In steps 1 to 5, which are not shown, leader b1 appended record "a" and both followers replicated it.
     run: lesson-kip-966
     from: 6
     until: 7
@@ -41,7 +41,7 @@ scenes:
     text: >-
       The lesson now repeats the same failures with ELR enabled, starting when b2's session expires (step 8). Without
       b2, the ISR still has two members, which satisfies min.insync.replicas=2. The leader can commit new records
-      without b2, so b2 would not be safe to elect.
+      without b2, so electing b2 later could lose those records.
     run: lesson-kip-966-fixed
     from: 8
     until: 8
@@ -71,7 +71,7 @@ scenes:
         stays offline until b3 reconnects.
       after: 13
       sees: elr = {b3} and leader != b1
-  - title: The election without and with ELR
+  - title: Comparing the election without and with ELR
     text: >-
       Without ELR, the controller elects b1, whose log is empty. With ELR, the controller elects b3, which has the record. In the run with ELR, b3 has not yet learned of its election after step 15, so the diagram still labels b3 as a follower.
     run: lesson-kip-966
@@ -80,7 +80,7 @@ scenes:
     until: 15
   - title: What KIP-966 does not fix
     text: >-
-      With min.insync.replicas=2, a committed record may have only two copies. In this new trace, b3 is fenced, so only b1 and b2 have record a. Neither broker has flushed the record to disk.
+      With min.insync.replicas=2, a committed record may have only two copies. In this new trace, b3 is fenced, so only b1 and b2 have record "a". Neither broker has flushed the record to disk.
     run: lesson-two-power-failures
     from: 6
     until: 7
@@ -127,9 +127,9 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the model constants that the exercise file sets, two power failures can destroy every copy of a committed record. That
+      With the settings (model constants) in the exercise file, two power failures can destroy every copy of a committed record. That
       loss violates the invariant committed-somewhere. Change one constant so that the invariant holds in every state.
-      The constants that you may change include min_insync_replicas.
+      In this exercise, you are allowed to change min_insync_replicas.
     start: |
       model: kafka
       generation: kip-966

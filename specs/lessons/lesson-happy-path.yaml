@@ -1,6 +1,6 @@
 name: lesson-happy-path
 title: "A committed record survives a leader failover"
-about: The introductory lesson uses this script.
+about: The introductory lesson (mc learn) plays the fixed sequence of steps in this spec.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -5,7 +5,7 @@ about: >-
   This lesson defines five terms that the other lessons use. The lesson then follows one record through replication and
   a leader failover.
 legend: >-
-  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record a, written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
+  The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower
   according to its own metadata, which can be stale.
 show:
@@ -19,7 +19,7 @@ scenes:
     until: 5
     predict:
       question: All three logs contain the record. Is the record committed?
-      answer: Not yet. The leader learns that a follower has the record only when that follower fetches from offset 1.
+      answer: Not yet. The leader learns that a follower has the record only when that follower fetches from the next offset, which is 1.
       after: 5
       sees: hw(b1) = 0 and leo(b2) = 1 and leo(b3) = 1
   - title: The leader commits and acknowledges the record

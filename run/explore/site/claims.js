@@ -70,9 +70,9 @@ function claimOf(claim, about, setting, open, seek) {
       ' ',
       claim.decided && claim.impact && chip(impactLabel(claim.impact), weight(claim.impact, setting.lost)),
     ),
-    el('p', {}, descriptionOf(about, setting)),
+    el('p', {}, state === 'violated' && about.doc && !setting.module && 'What should be true: ', descriptionOf(about, setting)),
     claim.witness && el('p', { class: 'witness' }, witnessText(claim.witness, setting)),
-    parts.length > 0 && el('p', { class: 'dim' }, 'The property depends on these conditions:'),
+    parts.length > 0 && el('p', { class: 'dim' }, 'The property depends on the answers to these questions about the current state:'),
     parts.length > 0 &&
       el(
         'ul',
@@ -81,9 +81,8 @@ function claimOf(claim, about, setting, open, seek) {
           el(
             'li',
             { 'data-part': String(p.holds), class: p.holds ? 'yes' : 'no' },
-            el('b', {}, p.holds ? 'True here:' : 'False here:'),
-            ' ',
-            p.text,
+            `Is it true that ${p.text}? `,
+            el('b', {}, p.holds ? 'Yes.' : 'No.'),
           ),
         ),
       ),
@@ -120,7 +119,7 @@ function moreOf(more, seek) {
             action(
               'seek',
               { 'data-claim-name': c.name, onclick: () => seek([c.name]) },
-              `Find a trace that ${c.goal ? 'reaches' : 'violates'} ${c.name}`,
+              `Find a trace that ${c.goal ? 'reaches the goal' : 'violates the property'} ${c.name}`,
             ),
         ),
       ),

@@ -75,7 +75,7 @@ function constantFinder(app, place) {
       'div',
       { class: 'constant' },
       el('strong', { class: 'name' }, `${c.label || c.name}: ${c.value}`),
-      el('p', {}, prose(constantText({ doc: c.doc })), c.kind === 'choice' && prose(` The allowed values are \`${c.choices.join('`, `')}\`.`)),
+      el('p', {}, prose(constantText({ doc: c.doc })), c.kind === 'choice' && ` The allowed values are "${c.choices.join('", "')}".`),
     );
   app.ask({ op: 'place', place }).then(
     (setting) => show(list, setting.constants.map(row)),

@@ -21,7 +21,7 @@ const turnLabels = new Map([
 ]);
 
 const fieldLabels = new Map([
-  ['epochs', 'epoch cache'],
+  ['epochs', 'epoch cache (epoch:start offset)'],
   ['in flight', 'response in flight'],
   ['pending', 'pending ISR change'],
 ]);
@@ -51,9 +51,9 @@ export function constantText(c) {
   const benefit = c.prevents?.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase());
   const refs = publicRefs(c.ref?.split(', ')).join(', ');
   return [
-    c.doc.replace(/\bWith (?=`[\w-]+`,)/g, 'With the value '),
+    c.doc.replace(/\bWith `([\w-]+)`,/g, 'With the value "$1",').replace(/\bWhen off\b/g, 'When this constant is off'),
     c.idle && `This constant ${c.idle}.`,
-    benefit && !c.idle && `Setting this constant to \`${c.by}\` has a benefit: ${benefit}`,
+    benefit && !c.idle && `With \`${c.label || c.name}=${c.by}\`, ${benefit}`,
     refs && `See ${refs}.`,
   ]
     .filter(Boolean)

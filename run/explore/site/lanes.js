@@ -35,7 +35,7 @@ export function legendOf(view) {
     { class: 'legend', 'data-legend': true },
     'Each colored box is a record, and @e0 means that the record was written in leader epoch 0. ',
     'The vertical bar marks the high watermark (HW), and LEO is the log end offset. ',
-    'The mark ▸ points to a participant that the step changed, and × marks a record that the step deleted. ',
+    'The mark ▸ points to a broker or other component that the last step changed, and × marks a record that the last step deleted. ',
     "A broker's own view of its role can lag behind the controller's view.",
   );
 }

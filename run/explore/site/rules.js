@@ -68,10 +68,10 @@ function groupsOfRules(setting) {
   const live = all.filter((c) => !c.idle);
   const ruled = live.filter((c) => c.kind !== 'number');
   return [
-    ['Bounds set for this spec', live.filter((c) => c.kind === 'number' && (c.given || c.value !== c.default)), true],
+    ['Search bounds that this spec sets', live.filter((c) => c.kind === 'number' && (c.given || c.value !== c.default)), true],
     ['Protocol options', ruled, false],
     ['Other bounds', live.filter((c) => c.kind === 'number' && !c.given && c.value === c.default), false],
-    ['No effect in this configuration', all.filter((c) => c.idle), false],
+    ['Constants with no effect under the current settings', all.filter((c) => c.idle), false],
   ];
 }
 
