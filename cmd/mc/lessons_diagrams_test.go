@@ -13,9 +13,9 @@ func TestLessonDiagrams(t *testing.T) {
 	t.Parallel()
 	book := lessons(t)
 	for name, wanted := range map[string][]string{
-		"kip-101": {"epoch cache at b2: 0:0", "message b2 → b1: OffsetsForLeaderEpoch", "message b1 → b2: OffsetsForLeaderEpoch"},
-		"kip-497": {"ISR at b1: {b1}", "maximal ISR at b1: {b1, b2}", "pending ISR change at b1: ", "AlterPartition at controller: "},
-		"kip-966": {"ISR at controller: {b1, b3}", "ELR at controller: {}", "ELR at controller: {b3} (was {})"},
+		"kip-101": {"b2's epoch cache (epoch:start offset): 0:0", "message from b2 to b1: OffsetsForLeaderEpoch", "message from b1 to b2: OffsetsForLeaderEpoch"},
+		"kip-497": {"b1's ISR: {b1}", "b1's maximal ISR: {b1, b2}", "b1's pending ISR change: ", "controller's AlterPartition in flight: "},
+		"kip-966": {"controller's ISR: {b1, b3}", "controller's ELR: {}", "controller's ELR: {b3} (was {})"},
 	} {
 		l, ok := book.Find(name)
 		if !ok {

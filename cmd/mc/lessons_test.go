@@ -28,10 +28,10 @@ type answer struct {
 // as they come to mind.
 var answers = []answer{
 	{exercise: "kip-101-exercise-1", numbers: "3 2 3 2"},
-	{exercise: "kip-101-exercise-1", numbers: "3 3 3 2", says: "hw of b2 after step 5 is wrong"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 2 2", says: "leo of b2 after step 7 is wrong"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 3 3", says: "leo of b2 after step 8 is wrong"},
-	{exercise: "kip-101-exercise-1", numbers: "3 2 3 __", says: "Replace the blank (__) for leo of b2 after step 8"},
+	{exercise: "kip-101-exercise-1", numbers: "3 3 3 2", says: "b2's \"hw\" after step 5 is wrong"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 2 2", says: "b2's \"leo\" after step 7 is wrong"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 3 3", says: "b2's \"leo\" after step 8 is wrong"},
+	{exercise: "kip-101-exercise-1", numbers: "3 2 3 __", says: "b2's \"leo\" after step 8 is still blank (__)"},
 
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b2; elect b2; learn b2"},
 	{exercise: "kip-101-exercise-2", steps: "fetch b2; elect b2; learn b2; elect b1; learn b1; learn b2; elect b2; learn b2", says: "allows at most 10 steps"},
@@ -46,13 +46,13 @@ var answers = []answer{
 	{exercise: "kip-279-exercise-1", set: "unclean_elections=0", says: "defines the scenario"},
 	{exercise: "kip-279-exercise-1", set: "truncation=high-watermark", says: "is still violated"},
 	{exercise: "kip-279-exercise-1", set: "strict_min_isr_hw=on", says: "has no effect on the shortest counterexample"},
-	{exercise: "kip-279-exercise-1", says: "No constant has changed"},
+	{exercise: "kip-279-exercise-1", says: "does not change any constant"},
 
 	{exercise: "kip-279-exercise-2", numbers: "4 3 3 1"},
-	{exercise: "kip-279-exercise-2", numbers: "5 3 3 1", says: "leo of b1 after step 6"},
-	{exercise: "kip-279-exercise-2", numbers: "4 2 3 1", says: "leo of b2 after step 6"},
-	{exercise: "kip-279-exercise-2", numbers: "4 3 1 1", says: "leo of b2 after step 10"},
-	{exercise: "kip-279-exercise-2", numbers: "4 3 3 3", says: "leo of b2 after step 11"},
+	{exercise: "kip-279-exercise-2", numbers: "5 3 3 1", says: "b1's \"leo\" after step 6"},
+	{exercise: "kip-279-exercise-2", numbers: "4 2 3 1", says: "b2's \"leo\" after step 6"},
+	{exercise: "kip-279-exercise-2", numbers: "4 3 1 1", says: "b2's \"leo\" after step 10"},
+	{exercise: "kip-279-exercise-2", numbers: "4 3 3 3", says: "b2's \"leo\" after step 11"},
 
 	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3; fetch b2; respond b2"},
 	{exercise: "kip-320-exercise-1", steps: "learn b3; learn b1; lookup b1; produce to=b3 values=new; fetch b1; respond b1; elect b1; learn b1; learn b3; lookup b3; fetch b3; fetch b2", says: "Which replica still has an old high watermark"},

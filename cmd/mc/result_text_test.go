@@ -30,7 +30,7 @@ func TestResultTextFitsOneScreen(t *testing.T) {
 	text := resultText(t, "mc check kip-101-data-loss", verdict.OK,
 		`^kip-101-data-loss: 2 invariants violated, as expected \(exit 0\)\n`, `violated after 9 steps`,
 		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
-		`r1@e0: record r1, leader epoch 0`, `Fixed by KIP-101: mc replay kip-101-data-loss --as kip-101\n`,
+		`r1@e0 is record r1, written in leader epoch 0`, `Fixed by KIP-101: mc replay kip-101-data-loss --as kip-101\n`,
 		`22,108 states generated, 8,442 distinct`)
 	if n := strings.Count(text, "\n"); n > 45 {
 		t.Errorf("%d lines, want at most 45:\n%s", n, text)
@@ -59,7 +59,7 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 		}
 		headline := `The same steps violate .*but\snot\sunder`
 		if args == "kip-279" { // The fix disables the last step, so the replay must report the skip.
-			headline = `These steps violate .*inconclusive.*kip-320 does not enable them: 11\.`
+			headline = `These steps violate .*inconclusive.*impossible under version kip-320: 11\.`
 		}
 		resultText(t, fix[2], verdict.OK, `(?s)^`+headline+`.*Final logs.*Final differences.*Steps:`)
 	}
@@ -67,6 +67,6 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 
 func TestResultTextStatesLimits(t *testing.T) {
 	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
-		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: records <= 1`, `not explored: `,
+		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: the search reached the limit records <= 1`, `not explored: `,
 		`disabled actions: Elect`, `incomplete search`)
 }

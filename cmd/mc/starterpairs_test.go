@@ -18,7 +18,7 @@ func TestStarterPairs(t *testing.T) {
 	for _, s := range specsIn(t, ".") {
 		specs[s.Name] = s
 	}
-	for kip, mechanism := range map[string]string{"kip-101": "under kip-101", "kip-966": "ELR"} {
+	for kip, mechanism := range map[string]string{"kip-101": "under version kip-101", "kip-966": "ELR"} {
 		t.Run(kip, func(t *testing.T) {
 			loss, fixed := specs[kip+"-data-loss"], specs[kip+"-fixed"]
 			if loss == nil || fixed == nil || loss.Steps != nil || fixed.Steps != nil || !slices.Equal(loss.Check, fixed.Check) {
@@ -45,7 +45,7 @@ func TestStarterPairs(t *testing.T) {
 			}
 			run("check", "-q", loss.Name, fixed.Name)
 			out := strings.Join(strings.Fields(run("replay", loss.Name, "--as", kip)), " ")
-			for _, want := range []string{mechanism, "The same steps violate committed-on-leader under ", ", but not under " + kip + "."} {
+			for _, want := range []string{mechanism, "The same steps violate committed-on-leader under ", ", but not under version " + kip + "."} {
 				if !strings.Contains(out, want) {
 					t.Errorf("the replay lacks %q:\n%s", want, out)
 				}

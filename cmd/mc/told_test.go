@@ -92,11 +92,11 @@ func TestToldCourses(t *testing.T) {
 }
 
 var (
-	whatAndWhen = regexp.MustCompile(`Record (\S+) at offset (\d+) was committed in step (\d+)( \(.*?\))?, when (b\d)'s high watermark advanced\.`)
-	cutNow      = regexp.MustCompile(`\. Step (\d+) \((.*?)\) removed the record from (b\d)\.`)
-	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+) \((.*?)\)\. The loss becomes visible in step (\d+) \((.*?)\)`)
-	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The loss becomes visible in step (\d+) \((.*?)\)`)
-	closing     = regexp.MustCompile(`^(Fixed by (\S+): |No version fixes this by itself\. With (\S+)=(\S+), a search of up to \d+ states finds no violation|Cause: .*found by mc, no upstream ticket.* With the proposed fix )`)
+	whatAndWhen = regexp.MustCompile(`Record (\S+ \(epoch \d+\)) at offset (\d+) was committed in step (\d+), when (b\d)'s high watermark advanced\.`)
+	cutNow      = regexp.MustCompile(`\. (b\d) lost the record in step (\d+) \((.*?)\)\. `)
+	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+) \((.*?)\)\. The loss becomes visible in step (\d+) \((.*?)\)\. `)
+	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The loss becomes visible in step (\d+) \((.*?)\)\. `)
+	closing     = regexp.MustCompile(`^(Fixed by (\S+): |No version prevents this violation without a change of settings\. With (\S+)=(\S+), a search of up to \d+ states finds no violation|Cause: .*found by mc, no upstream ticket.* With the proposed fix )`)
 )
 
 // TestSummaryHasTheFour reads the summaries alone, as somebody does who has no more time:
@@ -115,7 +115,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 			}
 			holdLoss(t, f, summary[i])
 			why := slices.IndexFunc(summary, func(s string) bool { return strings.HasPrefix(s, "Why: ") })
-			if why < 0 || !strings.Contains(summary[why], "(step ") {
+			if why < 0 || !strings.Contains(summary[why], "In step ") {
 				t.Errorf("nothing says why:\n%s", strings.Join(summary, "\n"))
 			}
 			end := summary[len(summary)-1]
@@ -142,19 +142,19 @@ func holdLoss(t *testing.T, f *traces.File, sentence string) {
 	has := func(step int, lane string) (bool, int) {
 		for _, l := range f.Frame(step).View.Lanes {
 			if l.Name == lane && l.Log != nil {
-				there := offset < len(l.Log.Cells) && m[1] == fmt.Sprintf("%s@e%d", l.Log.Cells[offset].Text, l.Log.Cells[offset].Epoch)
+				there := offset < len(l.Log.Cells) && strings.ReplaceAll(m[1], `"`, "") == fmt.Sprintf("%s (epoch %d)", l.Log.Cells[offset].Text, l.Log.Cells[offset].Epoch)
 				return there, l.Log.HighWatermark
 			}
 		}
 		return false, 0
 	}
-	if there, hw := has(committed, m[5]); !there || hw <= offset {
+	if there, hw := has(committed, m[4]); !there || hw <= offset {
 		t.Errorf("%s is not committed there: %s", m[1], sentence)
 	}
 	if c := cutNow.FindStringSubmatch(sentence); c != nil {
-		before, _ := has(number(c[1])-1, c[3])
-		after, _ := has(number(c[1]), c[3])
-		if !before || after || !strings.HasPrefix(c[2], f.Title(number(c[1]))) {
+		before, _ := has(number(c[2])-1, c[1])
+		after, _ := has(number(c[2]), c[1])
+		if !before || after || !strings.HasPrefix(c[3], f.Title(number(c[2]))) {
 			t.Errorf("%s is not cut there: %s", m[1], sentence)
 		}
 	} else if c := cutBefore.FindStringSubmatch(sentence); c != nil {

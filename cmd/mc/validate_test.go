@@ -69,7 +69,7 @@ func TestValidatedLossesOnOtherReleases(t *testing.T) {
 	for logs, withELR := range map[string]string{
 		stockLogs: "under both",
 		recordings + "stock/p02-automatic-unclean-election-zookeeper-3.6.2.tar.gz": "under both",
-		recordings + "stock/p04-last-replica-loses-its-tail-4.0.0.tar.gz":          "under 4.3 is inconclusive",
+		recordings + "stock/p04-last-replica-loses-its-tail-4.0.0.tar.gz":          `under version 4.3 is\sinconclusive`,
 	} {
 		matchOutput(t, []string{"validate", logs, "-o", trace}, 12)
 		for release, want := range map[string]string{"0.11": "under both", "2.6": "under both", "3.2": "under both",
