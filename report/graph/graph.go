@@ -112,7 +112,9 @@ func laneText(l model.Lane) string {
 		said = append(said, logText(l.Log))
 	}
 	for _, f := range l.Fields {
-		said = append(said, f.Name+" "+orNothing(f.Value))
+		if l.Log == nil || f.Name != "HW" { // logText includes the high watermark.
+			said = append(said, f.Name+" "+orNothing(f.Value))
+		}
 	}
 	text := strings.Join(said, ", ")
 	if l.Name == "state" {
