@@ -175,7 +175,7 @@ func describeViolated(t *testing.T, s *specfile.Spec) (sentences []string) {
 			t.Fatalf("%s: there is no property %s", s.Name, name)
 		}
 		rule, _, _ := strings.Cut(strings.TrimSuffix(m.Properties[i].Doc, "."), ". ")
-		sentences = append(sentences, fmt.Sprintf("%s the [property](properties.md) `%s`, which requires that %s.", lead, name, strings.ToLower(rule[:1])+rule[1:]))
+		sentences = append(sentences, fmt.Sprintf("%s the [property](properties.md) `%s`, which says that %s.", lead, name, strings.ToLower(rule[:1])+rule[1:]))
 		lead = "The bug also violates"
 	}
 	return sentences
