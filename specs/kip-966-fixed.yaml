@@ -5,9 +5,9 @@ about: >-
   removal leaves the ISR smaller than min.insync.replicas. A broker that restarts after a power failure is removed
   from both the ISR and the ELR, so the partition waits for a replica that has every committed record. The spec uses 3
   replicas and 1 record, and allows 1 power failure and 3 expired sessions. It excludes lag timeouts, unclean leader
-  elections and planned leader changes. A fenced broker returns only by restarting. Outside these bounds, records can
-  still be lost: see v17-two-lossy-crashes and docs/findings.md. This spec and kip-966-data-loss both disable an
-  unrelated bug, KAFKA-18991.
+  elections and planned leader changes. It assumes that a fenced broker must restart to return. Outside these bounds,
+  records can still be lost: see v17-two-lossy-crashes and docs/findings.md. This spec and kip-966-data-loss both
+  assume that the unrelated bug KAFKA-18991 is fixed.
 model: kafka
 generation: 4.0-elr
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,

@@ -97,7 +97,7 @@ func complete(t *testing.T, f failure, s *specfile.Spec) {
 	if !slices.Contains(s.Refs, f.id) || len(s.Refs) > 1 && !slices.Contains(s.Refs[1:], titleTicket(s)) {
 		t.Errorf("%s must list %s in its refs and start its title with its ticket", s.Name, f.id)
 	}
-	if !strings.Contains(s.About, "In a cluster") {
+	if !strings.Contains(s.About, "What operators see") {
 		t.Errorf("%s does not say where to look in a cluster", s.Name)
 	}
 	if len(s.Check) == 0 && s.Steps == nil {

@@ -119,9 +119,9 @@ func describeBug(t *testing.T, f failure, affected string) bugEntry {
 		t.Fatalf("%s has no specs", f.id)
 	}
 	s := f.specs[0]
-	e := bugEntry{Title: strings.TrimSuffix(s.Title, " (script)"), About: strings.TrimSpace(s.Doc + " " + s.About), Affected: affected}
+	e := bugEntry{Title: strings.TrimSuffix(s.Title, " (scripted example)"), About: strings.TrimSpace(s.Doc + " " + s.About), Affected: affected}
 	if fixed := f.sibling(s, "fixed"); fixed != nil {
-		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " In a cluster")
+		e.Fix, _, _ = strings.Cut(strings.TrimSpace(fixed.Doc+" "+fixed.About), " What operators see")
 		e.Fix = sameScenario.ReplaceAllString(e.Fix, "The fix was released in Kafka")
 		e.Fix = twoReplicas.ReplaceAllString(e.Fix, "mc confirms this fix for two replicas.")
 		e.Fix = strings.NewReplacer("This spec", "The spec "+fixed.Name, "This script", "The spec "+fixed.Name).Replace(e.Fix)
@@ -250,7 +250,7 @@ var bugIdentifier = regexp.MustCompile(` ([a-z][a-z0-9-]*-(?:broken|fixed)\b|[a-
 
 // bugMarkdown formats a spec's plain-text description for the page.
 func bugMarkdown(text string) string {
-	text = strings.Replace(text, " In a cluster", "\n\nSymptoms in a real cluster", 1)
+	text = strings.Replace(text, " What operators see", "\n\nSymptoms in a real cluster", 1)
 	return bugIdentifier.ReplaceAllString(text, " `${1}`")
 }
 

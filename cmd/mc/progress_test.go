@@ -47,7 +47,7 @@ func (all progress) tell(s *specfile.Spec, claim string) bool {
 func TestProgressSpecs(t *testing.T) {
 	all := allProgress(t)
 	for _, s := range all {
-		if s.Fairness == "" || !strings.Contains(s.About, "In a cluster") {
+		if s.Fairness == "" || !strings.Contains(s.About, "What operators see") {
 			t.Errorf("%s does not say under which fairness it asks, or what is to be seen in a cluster", s.Name)
 		}
 		for _, claim := range s.Check {

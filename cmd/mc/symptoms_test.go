@@ -223,7 +223,7 @@ func TestLeftOutIsSaid(t *testing.T) {
 }
 
 // inCluster is what a spec says that a cluster shows.
-var inCluster = regexp.MustCompile(`In a cluster[^:.]*: (.*)`)
+var inCluster = regexp.MustCompile(`What operators see[^:.]*: (.*)`)
 
 // TestSentencesAreFound holds that what the specs say of clusters leads to them,
 // typed as it stands: to a topic with the spec, or to a symptom that names one.

@@ -126,9 +126,9 @@ func TestKnownScenarios(t *testing.T) {
 		{"3.9 flush.messages=1", "", "!Settings to change; A delayed Fetch response"},
 		{"3.7", "1 disk failure, 1 election", "creates an empty replica"},
 		{"2.8.0", "", "caught up although their logs have diverged; fetcher thread still truncates its log; stalls after the leader removes a slow follower; gets an error although"},
-		{"2.1.1 flush.messages=1", "", "forgets leader epoch 0"},
+		{"2.1.1 flush.messages=1", "", "drops epoch 0 from the leader epoch cache"},
 		{"2.0", "", "lacks committed records joins the ISR right after a leader change; last ISR member"},
-		{"4.3" + withELR, "2 power failures, 3 fences", "1. Acknowledged records are lost when min.insync.replicas or more brokers lose power"},
+		{"4.3" + withELR, "2 power failures, 3 fences", "1. Acknowledged records are lost when the number of power failures reaches min.insync.replicas"},
 		{"4.0", "", "1. A power failure on the last ISR member; Assumed: eligible.leader.replicas.version=0"},
 		{"4.3", "", "eligible.leader.replicas.version=0 instead, it has a risk of data loss that you can remove by changing a setting; one more risk: A power failure on the last"},
 	} {
@@ -160,7 +160,7 @@ func TestDefaultAssessments(t *testing.T) {
 	testtier.FullOnly(t)
 	for cluster, phrases := range map[string]string{
 		"3.9":           "CAN BE LOST; Settings to change; every combination of up to 2 faults",
-		"4.3" + withELR: "recommends no setting change; None of the faults listed below; Raising min.insync.replicas; recommended for durability; All eligible replicas crash; every combination of up to 2 faults",
+		"4.3" + withELR: "recommends no setting change; None of the faults listed below; Raising min.insync.replicas; recommended for durability; every eligible leader replica crashed; every combination of up to 2 faults",
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")

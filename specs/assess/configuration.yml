@@ -70,10 +70,10 @@ events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}
   - {name: process crash, plural: process crashes, also: [kill, process kill, crash, crashes], budget: kills, usual: 2}
   - {name: session expiry, plural: session expiries, also: [fence], budget: fences, usual: 3}
-  - {name: late heartbeat, also: [returning session], budget: unfences, usual: 1, means: unfences a broker}
-  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: is a planned election}
+  - {name: late heartbeat, also: [returning session], budget: unfences, usual: 1, means: comes from a fenced broker and unfences it}
+  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: "is a planned change of leader, such as a preferred leader election"}
   - {name: controlled shutdown, also: [clean stop, restart, shutdown], budget: clean_stops, usual: 3, all: rolling restart}
-  - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2, means: shrinks the ISR}
+  - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2, means: removes a slow follower from the ISR}
   - {name: disk replacement, also: [replaced disk, lost disk], budget: disk_replacements, weight: 2}
   - {name: log directory failure, also: [disk failure, disk error], budget: dir_failures}
   - {name: admin unclean election, also: [unclean election, manual unclean election, admin-requested unclean election], budget: admin_unclean_elections}
@@ -110,7 +110,7 @@ derived:
   - needs: [isr_update=zk-cas, kills or lossy_crashes or disk_replacements]
     note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc counts that session expiry as a separate fault.
   - needs: ["replicas>2", min_insync_replicas=2, acks=all, unclean_elections=0, elr=on]
-    note: These settings, with eligible leader replicas enabled, are recommended for durability.
+    note: The assessed configuration has eligible leader replicas enabled and is recommended for durability.
   - {needs: [replicas=1], note: "With one replica, the partition has no redundancy."}
   # These notes appear even if the user's faults are too few to show the loss.
   - needs: ["replicas>1", min_insync_replicas=1]
@@ -147,6 +147,6 @@ news:
   - key: elr
     value: "on"
     says:
-      - "The controller no longer elects a broker that may have lost records while an eligible leader replica could still return. The partition stays offline in the meantime and counts toward OfflinePartitionsCount."
+      - "The controller now waits for an eligible leader replica to return, instead of electing a broker that may have lost records. The partition stays offline in the meantime and counts toward OfflinePartitionsCount."
       - "The metric ElectionFromEligibleLeaderReplicasPerSec counts how often the controller elects an eligible leader replica."
       - "min.insync.replicas can no longer be set per broker (KAFKA-16540). With eligible leader replicas, all brokers and the controller must use the same value."

@@ -77,11 +77,11 @@
   scenarios:
     - write, LossyCrash b1 | ReplaceDisk b1, Restart b1, Learn b1
   story: >-
-    A broker loses unflushed records in a power failure. It restarts and registers again just after its old session
-    expires, before the controller has fenced it. The broker therefore stays in the ISR, and becomes leader although it
+    A broker loses unflushed records in a power failure. Its session expires, but the controller takes a moment to fence it. In that moment, the restarted broker
+    registers again. The broker therefore stays in the ISR, and becomes leader although it
     lacks an acknowledged record.
   shows:
-    - "the controller accepts a restarted broker's registration without fencing the broker first. A registration that fails with DUPLICATE_BROKER_REGISTRATION is harmless"
+    - "the controller accepts a restarted broker's registration without fencing the broker first. The error DUPLICATE_BROKER_REGISTRATION is not a sign of this bug"
   apart: {rereg_removes_isr: "on"}
   remedies:
     - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
@@ -140,7 +140,7 @@
     - "a broker logs 'Truncating partition ...' just after becoming leader of that partition"
 
 - name: recovery-forgets-an-epoch
-  title: A restarted broker forgets leader epoch 0, so a follower truncates acknowledged records
+  title: Log recovery drops epoch 0 from the leader epoch cache, so a follower truncates acknowledged records
   property: acked-all-never-lost
   apart: {recovery_keeps_epoch_zero: "on"}
   refs: [R13, KAFKA-10432]
@@ -180,7 +180,7 @@
     - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, proposed: true, says: "a re-elected leader should discard the follower offsets that it remembers. Until Kafka does so, avoid moving leadership back to an unresponsive broker"}
 
 - name: expansion-forgotten
-  title: The leader commits a record that a joining ISR member lacks
+  title: The leader commits a record without waiting for a follower that is joining the ISR
   property: acked-all-never-lost
   likely: rare
   apart: {equal_epoch_news: "off"}
@@ -194,8 +194,8 @@
       sync-rest, AlterPartition b1, Elect b2 | Fence b1 | ShutDown b1, Learn b2
   story: >-
     A leader learns of each ISR change twice: from the AlterPartition response and from the metadata log. Between those
-    two updates, the leader asks the controller to add a follower to the ISR. The second update makes the leader forget
-    that request, but the controller still accepts it. The leader commits a record without waiting for the joining
+    two updates, the leader asks the controller to add a follower to the ISR. The second update clears the leader's
+    pending ISR change, but the controller still accepts the request. The leader commits a record without waiting for the joining
     replica. If that replica becomes leader, the record is lost.
   shows:
     - "the leader logs 'Ignoring failed ISR update' although the ISR changed. This race has been seen in real clusters, but data loss from it has not"
@@ -502,7 +502,7 @@
     - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
 
 - name: unclean-shutdowns-empty-the-elr
-  title: All eligible replicas crash, so the controller re-elects a leader that has lost records
+  title: A leader loses records in a power failure, and is re-elected because every eligible leader replica crashed
   property: acked-all-never-lost
   needs: [elr=on, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
@@ -510,8 +510,8 @@
   scenarios:
     - write, isolate, LossyCrash b1, Restart b1, Kill b2, Restart b2, Learn b1, Kill b3, Restart b3, Learn b1
   story: >-
-    Eligible leader replicas (ELR) protect records only while fewer than min.insync.replicas brokers shut down
-    uncleanly. A process crash counts as an unclean shutdown, although it loses no records. When no eligible replica
+    Eligible leader replicas (ELR) protect records only while the number of unclean shutdowns is below
+    min.insync.replicas. A process crash counts as an unclean shutdown, although it loses no records. When no eligible replica
     remains, the controller elects the last known leader, even if that broker lost its unflushed records.
   shows:
     - "OfflinePartitionsCount rises above 0. UncleanLeaderElectionsPerSec then rises, although unclean leader election is disabled"
@@ -531,7 +531,7 @@
     - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: more-power-failures-than-elr-carries
-  title: Acknowledged records are lost when min.insync.replicas or more brokers lose power
+  title: Acknowledged records are lost when the number of power failures reaches min.insync.replicas
   property: acked-all-never-lost
   behind: [last-replica-loses-its-tail]
   spec: v17-two-lossy-crashes
@@ -542,8 +542,8 @@
     - write, evict-rest, drop b3, LossyCrash b2, LossyCrash b1, LossyCrash b3, Fence b2, Fence b1, Restart b3, Restart b2,
       Restart b1, Learn b1
   story: >-
-    Eligible leader replicas (ELR) protect records only while fewer than min.insync.replicas brokers lose power. Any
-    further power failure can destroy the last copy of a record. No replica is then eligible, so the controller elects
+    Eligible leader replicas (ELR) protect records only while the number of power failures is below
+    min.insync.replicas. Any further power failure can destroy the last copy of a record. No replica is then eligible, so the controller elects
     the last known leader, even with unclean.leader.election.enable=false.
   shows:
     - "OfflinePartitionsCount rises above 0. UncleanLeaderElectionsPerSec then rises, although unclean leader election is disabled"
@@ -693,7 +693,7 @@
   story: >-
     The high watermark stalls because the ISR is too small or has a slow member, but the leader's log keeps growing. A
     follower far behind the leader can still join the ISR, because it only has to reach the high watermark. The leader
-    then removes the follower for lagging, and the cycle repeats. As a result, the ISR may have min.insync.replicas
-    members only for short periods.
+    then removes the follower for lagging, and the cycle repeats. As a result, the ISR can keep falling back below
+    min.insync.replicas.
   shows:
     - "IsrShrinksPerSec and IsrExpandsPerSec rise together"

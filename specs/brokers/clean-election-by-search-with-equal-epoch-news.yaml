@@ -1,10 +1,10 @@
 name: clean-election-by-search-with-equal-epoch-news
-title: Data loss when a leader forgets its ISR expansion request, even though every election is clean
+title: Data loss when a leader stops waiting for a follower joining the ISR, even without unclean elections
 about: >-
-  This spec repeats clean-election-by-search and enables a bug of real brokers that the other spec disables. The
+  This spec repeats clean-election-by-search and also models a bug of real brokers that the other spec leaves out. The
   leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
-  ISR, which makes the leader forget its request. The controller still adds the follower, but the leader commits
-  records without waiting for that follower. See docs/findings.md.
+  ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the leader
+  commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 2, unclean_elections: 0, reads: 2, reply_hw: after}

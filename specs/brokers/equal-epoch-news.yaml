@@ -1,10 +1,10 @@
 name: equal-epoch-news
-title: Data loss when a late metadata update makes the leader forget its ISR expansion request (script)
+title: Data loss when a leader stops waiting for a follower joining the ISR (scripted example)
 about: >-
   The leader receives the AlterPartition response for an ISR shrink, and then requests that the follower be added
-  back. The metadata update for the shrink arrives later, on another thread. The leader applies the update and forgets
-  its request to add the follower, although the request is still in flight. It commits a record without the follower.
-  The controller then adds the follower to the ISR and elects it. No broker stops, no session expires, and
+  back. The metadata update for the shrink arrives later, on another thread. The leader applies the update and clears
+  its pending ISR change, although the request to add the follower is still in flight. It commits a record without the
+  follower. The controller then adds the follower to the ISR and elects it. No broker stops, no session expires, and
   min.insync.replicas is 2.
 model: kafka
 generation: kip-966

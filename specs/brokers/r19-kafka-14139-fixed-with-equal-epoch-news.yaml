@@ -1,10 +1,10 @@
 name: r19-kafka-14139-fixed-with-equal-epoch-news
-title: Data loss when a leader forgets its ISR expansion request, even with the KAFKA-14139 fix
+title: Data loss when a leader stops waiting for a follower joining the ISR (the KAFKA-14139 fix does not help)
 about: >-
-  This spec repeats r19-kafka-14139-fixed and enables a bug of real brokers that the other spec disables. The leader
-  asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current ISR,
-  which makes the leader forget its request. The controller still adds the follower, but the leader commits records
-  without waiting for that follower. See docs/findings.md.
+  This spec repeats r19-kafka-14139-fixed and also models a bug of real brokers that the other spec leaves out. The
+  leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
+  ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the leader
+  commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

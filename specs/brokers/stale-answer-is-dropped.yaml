@@ -1,5 +1,5 @@
 name: stale-answer-is-dropped
-title: "KAFKA-18991: the record survives when the follower discards a stale Fetch response (script)"
+title: "KAFKA-18991: the record survives when the follower discards a stale Fetch response (scripted example)"
 about: >-
   Since 3.9.1, 4.0.1 and 4.1, a follower discards a Fetch response if the leader epoch has changed since it sent the
   request.

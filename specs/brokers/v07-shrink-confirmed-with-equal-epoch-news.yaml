@@ -1,10 +1,10 @@
 name: v07-shrink-confirmed-with-equal-epoch-news
-title: Data loss when a leader forgets its ISR expansion request, even if the controller must confirm every ISR shrink
+title: Data loss when a leader stops waiting for a follower joining the ISR (2 replicas, no broker restarts)
 about: >-
-  This spec repeats v07-shrink-confirmed and enables a bug of real brokers that the other spec disables. The leader
-  asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current ISR,
-  which makes the leader forget its request. The controller still adds the follower, but the leader commits records
-  without waiting for that follower. See docs/findings.md.
+  This spec repeats v07-shrink-confirmed and also models a bug of real brokers that the other spec leaves out. The
+  leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
+  ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the leader
+  commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,10 +1,10 @@
 name: v08-diverging-fetch-ignored-with-equal-epoch-news
-title: Data loss when a leader forgets its ISR expansion request, even with the KAFKA-13141 fix
+title: Data loss when a leader stops waiting for a follower joining the ISR (the KAFKA-13141 fix does not help)
 about: >-
-  This spec repeats v08-diverging-fetch-ignored and enables a bug of real brokers that the other spec disables. The
-  leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
-  ISR, which makes the leader forget its request. The controller still adds the follower, but the leader commits
-  records without waiting for that follower. See docs/findings.md.
+  This spec repeats v08-diverging-fetch-ignored and also models a bug of real brokers that the other spec leaves out.
+  The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's
+  current ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the
+  leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 2, lag_timeouts: 15,

@@ -1,10 +1,10 @@
 name: v09-diverging-answer-hides-with-equal-epoch-news
-title: Consumers can read uncommitted records when a leader forgets its ISR expansion request
+title: Consumers can read uncommitted records when a leader stops waiting for a follower joining the ISR
 about: >-
-  This spec repeats v09-diverging-answer-hides and enables a bug of real brokers that the other spec disables. The
-  leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
-  ISR, which makes the leader forget its request. The controller still adds the follower, but the leader commits
-  records without waiting for that follower. See docs/findings.md.
+  This spec repeats v09-diverging-answer-hides and also models a bug of real brokers that the other spec leaves out.
+  The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's
+  current ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the
+  leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 15,

@@ -1,10 +1,10 @@
 name: v16-elr-with-strict-min-isr-with-equal-epoch-news
-title: Data loss when a leader forgets its ISR expansion request, even with eligible leader replicas (KIP-966)
+title: Data loss when a leader stops waiting for a follower joining the ISR, even with eligible leader replicas
 about: >-
-  This spec repeats v16-elr-with-strict-min-isr and enables a bug of real brokers that the other spec disables. The
-  leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
-  ISR, which makes the leader forget its request. The controller still adds the follower, but the leader commits
-  records without waiting for that follower. See docs/findings.md.
+  This spec repeats v16-elr-with-strict-min-isr and also models a bug of real brokers that the other spec leaves out.
+  The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's
+  current ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the
+  leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 name: v18-expand-at-epoch-start-with-equal-epoch-news
-title: Data loss when a leader forgets its ISR expansion request, even with the KAFKA-7128 fix
+title: Data loss when a leader stops waiting for a follower joining the ISR (the KAFKA-7128 fix does not help)
 about: >-
-  This spec repeats v18-expand-at-epoch-start and enables a bug of real brokers that the other spec disables. The
-  leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current
-  ISR, which makes the leader forget its request. The controller still adds the follower, but the leader commits
-  records without waiting for that follower. See docs/findings.md.
+  This spec repeats v18-expand-at-epoch-start and also models a bug of real brokers that the other spec leaves out.
+  The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's
+  current ISR, and the leader wrongly clears its pending ISR change. The controller still adds the follower, but the
+  leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

@@ -1,10 +1,10 @@
 name: what-always-holds-with-equal-epoch-news
-title: A leader that forgets its ISR expansion request does not know that the controller added the follower to the ISR
+title: The controller adds a follower to the ISR after the leader has stopped waiting for that follower
 about: >-
-  This spec repeats what-always-holds and enables a bug of real brokers that the other spec disables. The leader asks
-  the controller to add a follower to the ISR. A late metadata update then repeats the leader's current ISR, which
-  makes the leader forget its request. The controller still adds the follower, but the leader commits records without
-  waiting for that follower. See docs/findings.md.
+  This spec repeats what-always-holds and also models a bug of real brokers that the other spec leaves out. The leader
+  asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current ISR, and
+  the leader wrongly clears its pending ISR change. The controller still adds the follower, but the leader commits
+  records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfences: 2, lag_timeouts: 2, max_leader_epoch: 2, reply_hw: after}

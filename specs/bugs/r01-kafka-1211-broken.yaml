@@ -4,10 +4,11 @@
 name: r01-kafka-1211-broken
 title: "KAFKA-1211: data loss when a follower truncates to a stale high watermark and is elected"
 about: >-
-  A follower has a committed record, but its own high watermark has not passed the record yet. On restart, the follower
-  truncates its log to that stale high watermark. If the leader fails before the follower fetches the record again, the
-  follower becomes leader without the record. In a cluster: right after a restart, a broker logs a truncation below the
-  leader's high watermark. Consumers then report offsets out of range, or read different records at the same offset.
+  A follower has a committed record, but its own high watermark has not passed the record yet. On restart, the
+  follower truncates its log to that stale high watermark. If the leader fails before the follower fetches the record
+  again, the follower becomes leader without the record. What operators see: right after a restart, a broker logs a
+  truncation below the leader's high watermark. Consumers then report offsets out of range, or read different records
+  at the same offset.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 0, lag_timeouts: 0,

@@ -2,8 +2,8 @@ name: r01-kafka-1211-fixed
 title: "KAFKA-1211: truncation by leader epoch keeps committed records after a restart"
 about: >-
   With KIP-101, the follower sends OffsetsForLeaderEpoch to learn where its last epoch ends in the leader's log. The
-  response shows that the leader also has the committed record, so the follower keeps the record. In a cluster: since
-  0.11, every partition has a leader-epoch-checkpoint file, and truncation log lines name an epoch.
+  response shows that the leader also has the committed record, so the follower keeps the record. What operators see:
+  since 0.11, every partition has a leader-epoch-checkpoint file, and truncation log lines name an epoch.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 0, lag_timeouts: 0,

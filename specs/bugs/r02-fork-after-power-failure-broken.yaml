@@ -4,11 +4,11 @@ name: r02-fork-after-power-failure-broken
 formerly: [r02-kip-101-fork-broken]
 title: "KIP-101: permanent log divergence after a power failure, without leader epochs"
 about: >-
-  Both replicas go down. One replica loses its last record in a power failure. That replica restarts first, becomes leader and writes a
-  different record at the same offset. The other replica restarts and truncates only to its high watermark, so it
-  keeps the original record. The logs now differ permanently, and neither broker detects it. In a cluster: replicas
-  have equal sizes and log end offsets but different records. The kafka-replica-verification tool reports the
-  mismatch. Consumers read different records after the next leader change.
+  Both replicas go down. One replica loses its last record in a power failure. That replica restarts first, becomes
+  leader and writes a different record at the same offset. The other replica restarts and truncates only to its high
+  watermark, so it keeps the original record. The logs now differ permanently, and neither broker detects it. What
+  operators see: replicas have equal sizes and log end offsets but different records. The kafka-replica-verification
+  tool reports the mismatch. Consumers read different records after the next leader change.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1}

@@ -4,8 +4,8 @@ title: "KIP-101: logs converge after a power failure, although the unflushed rec
 about: >-
   With KIP-101, leader epochs reveal that the two records differ. The follower truncates the original record, so the
   logs match again. KIP-101 does not prevent the loss of the original record. With min.insync.replicas=1, the ISR can
-  shrink to one broker, and that broker is re-elected even if a power failure has destroyed some of its records. In a
-  cluster: the broker that restarted last logs a truncation below its high watermark.
+  shrink to one broker, and that broker is re-elected even if a power failure has destroyed some of its records. What
+  operators see: the broker that restarted last logs a truncation below its high watermark.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1}

@@ -4,7 +4,7 @@ title: "KAFKA-6361: log divergence after fast leader failovers, because truncati
 about: >-
   A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader responds with the offset
   at which its own next epoch starts, and the follower truncates to that offset. However, the two logs can already
-  differ at lower offsets. The follower keeps records that the leader never had, and resumes fetching. In a cluster:
+  differ at lower offsets. The follower keeps records that the leader never had, and resumes fetching. What operators see:
   after several unclean leader elections on Kafka 0.11 or 1.x, followers catch up without logging a truncation. The
   replicas' leader-epoch-checkpoint files differ.
 model: kafka

@@ -5,7 +5,7 @@ about: >-
   response contains that epoch and its end offset. The follower looks up where the same epoch ends in its own log, and
   truncates to the lower of the two end offsets. The follower repeats the request until the leader returns an epoch
   that both logs contain. This spec uses two replicas. With three replicas, a re-elected leader can still trust an
-  outdated follower offset, which is a separate bug (see the spec r03-kafka-6361-three-broken). In a cluster: a
+  outdated follower offset, which is a separate bug (see the spec r03-kafka-6361-three-broken). What operators see: a
   follower truncates in several rounds after one leader change.
 model: kafka
 generation: kip-320

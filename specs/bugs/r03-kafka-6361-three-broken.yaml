@@ -3,8 +3,8 @@ title: "KAFKA-6361: with the fix and 3 replicas, a re-elected leader can still t
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last
   offset that it saw from a follower, although that follower has since truncated its log. KIP-279 cannot help, because
-  it only changes the OffsetsForLeaderEpoch response. In a cluster: leadership leaves a broker and returns before the
-  broker notices, and a follower truncates in between.
+  it only changes the OffsetsForLeaderEpoch response. What operators see: leadership leaves a broker and returns
+  before the broker notices, and a follower truncates in between.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -1,9 +1,9 @@
 name: r03-kafka-6361-three-fixed
-title: "KAFKA-6361: three replicas' logs match if a re-elected leader also discards its old follower offsets"
+title: "KAFKA-6361: with the fix, 3 replicas' logs match if a re-elected leader discards cached follower offsets"
 about: >-
   With KIP-279, followers find the offset where the logs diverge. This spec adds a proposed fix that no release has: a
-  re-elected leader discards the follower offsets that it saw in its earlier epoch. In a cluster: no sign of this
-  appears in logs or metrics.
+  re-elected leader discards the follower offsets that it saw in its earlier epoch. What operators see: no sign of
+  this in logs or metrics.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

@@ -5,9 +5,9 @@ about: >-
   A broker loses leadership, truncates its uncommitted records, and becomes leader again. A follower that missed both
   leader changes still has the records that the leader truncated. The follower's Fetch request carries no leader
   epoch, so the leader cannot tell that the follower is stale and accepts the request. The response carries the
-  leader's high watermark, so the follower treats its divergent records as committed. In a cluster: a broker falls
-  behind on metadata updates after a long GC pause or network outage. Kafka releases before 2.1 log no error when the
-  logs diverge.
+  leader's high watermark, so the follower treats its divergent records as committed. What operators see: a broker is
+  slow to apply metadata updates after a long GC pause or network outage, which can trigger this bug. Kafka releases
+  before 2.1 log no error when the logs diverge.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

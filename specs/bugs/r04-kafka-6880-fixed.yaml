@@ -2,9 +2,9 @@ name: r04-kafka-6880-fixed
 title: "KAFKA-6880: logs match when the leader rejects fetches with an old leader epoch (KIP-320)"
 about: >-
   With KIP-320, Fetch and OffsetsForLeaderEpoch requests carry the follower's current leader epoch. The leader rejects
-  a request whose epoch differs from the leader's epoch. A stale follower must first receive the new metadata and truncate. In a
-  cluster: the fetcher logs FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH after a leader change. These errors are
-  expected.
+  a request whose epoch differs from the leader's epoch. A stale follower must first receive the new metadata and
+  truncate. What operators see: the fetcher logs FENCED_LEADER_EPOCH or UNKNOWN_LEADER_EPOCH after a leader change.
+  These errors are expected.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,8 +1,9 @@
 name: r05-kafka-7128-fixed
 title: "KAFKA-7128: ISR expansion is safe if the follower must first reach the start of the leader's epoch"
 about: >-
-  With the fix, a follower must also reach the start offset of the leader's epoch to join the ISR. A follower that has reached that offset has every record that earlier leaders committed. In a cluster: after a leader change, a follower
-  rejoins the ISR only when it has every record that the leader had when elected.
+  With the fix, a follower must also reach the start offset of the leader's epoch to join the ISR. A follower that has
+  reached that offset has every record that earlier leaders committed. What operators see: after a leader change, a
+  follower rejoins the ISR only when it has every record that the leader had when elected.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

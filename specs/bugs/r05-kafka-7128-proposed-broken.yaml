@@ -1,12 +1,12 @@
 # The counterexample is as long as that of v18-expand-below-epoch-start.
 name: r05-kafka-7128-proposed-broken
-title: "KAFKA-7128: data loss when an AlterPartition request adds a follower that lacks committed records to the ISR"
+title: "KAFKA-7128: data loss when a follower joins the ISR through AlterPartition while missing committed records"
 about: >-
   A new leader's high watermark can be below the previous leader's high watermark until the followers fetch. A
   follower that reaches this stale high watermark joins the ISR although it lacks committed records. If that follower
-  is then elected leader, the records are lost. In a cluster: right after a leader change, the leader logs "Expanding
-  ISR" (since 2.7, "ISR updated") for a broker that still lags. The lag shows in that broker's MaxLag metric or log
-  end offset.
+  is then elected leader, the records are lost. What operators see: right after a leader change, the leader logs
+  "Expanding ISR" (since 2.7, "ISR updated") for a broker that still lags. The lag shows in that broker's MaxLag
+  metric or log end offset.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

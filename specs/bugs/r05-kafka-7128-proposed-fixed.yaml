@@ -2,7 +2,7 @@ name: r05-kafka-7128-proposed-fixed
 title: "KAFKA-7128: ISR expansion by AlterPartition is safe if the follower must first reach the start of the leader's epoch"
 about: >-
   The controller does not know the followers' offsets, so only the leader can check them. With the fix, the
-  leader requests an ISR expansion only after the follower reaches the leader epoch start offset. In a cluster:
+  leader requests an ISR expansion only after the follower reaches the leader epoch start offset. What operators see:
   after a leader change, "ISR updated" adds only brokers that have caught up.
 model: kafka
 generation: kip-497

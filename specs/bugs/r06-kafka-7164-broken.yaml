@@ -5,8 +5,8 @@ title: "KAFKA-7164: log divergence when a follower skips truncation after its le
 about: >-
   Leadership moves to another broker and back. A follower misses the first change, so it sees the same leader as
   before, only with a newer epoch. Because the leader is the same broker, the follower skips truncation. The leader
-  truncated its own log between the elections, so the logs now diverge. In a cluster: after two quick leader changes,
-  a follower logs no truncation and no "starting fetcher" line for the second change.
+  truncated its own log between the elections, so the logs now diverge. What operators see: after two quick leader
+  changes, a follower logs no truncation and no "starting fetcher" line for the second change.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

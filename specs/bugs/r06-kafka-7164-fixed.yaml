@@ -4,8 +4,8 @@ name: r06-kafka-7164-fixed
 title: "KAFKA-7164: logs match when followers check for truncation in every new leader epoch"
 about: >-
   With the fix, a follower pauses fetching whenever the leader epoch changes, even if the same broker is still leader.
-  The follower sends OffsetsForLeaderEpoch before it fetches again. In a cluster: the fetcher restarts for each leader
-  epoch.
+  The follower sends OffsetsForLeaderEpoch before it fetches again. What operators see: the fetcher restarts for each
+  leader epoch.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -4,7 +4,7 @@ about: >-
   A new leader does not add its epoch to the leader epoch cache until it appends a record. Until then, a follower's
   last epoch can be newer than every epoch in the leader's cache. When the follower asks where that epoch ends
   (OffsetsForLeaderEpoch), the leader cannot answer. The follower falls back to truncating to its own high watermark,
-  which can delete committed records (see KAFKA-1211). In a cluster: after back-to-back elections on an idle
+  which can delete committed records (see KAFKA-1211). What operators see: after back-to-back elections on an idle
   partition, a broker that supports leader epochs truncates to its high watermark.
 model: kafka
 generation: kip-320

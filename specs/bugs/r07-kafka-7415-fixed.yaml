@@ -4,8 +4,8 @@ about: >-
   With the fix, a new leader immediately records in its epoch cache that its epoch starts at the current log end
   offset. The leader also removes any cache entries that conflict with the new entry. The leader can then answer every
   OffsetsForLeaderEpoch request. This spec uses two replicas. With three replicas, a separate bug in leader
-  re-election can still make a follower truncate a committed record (see the spec r07-kafka-7415-three-broken). In a
-  cluster: the leader-epoch-checkpoint file changes at every election, even on an idle partition.
+  re-election can still make a follower truncate a committed record (see the spec r07-kafka-7415-three-broken). What
+  operators see: the leader-epoch-checkpoint file changes at every election, even on an idle partition.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -3,8 +3,8 @@ title: "KAFKA-7415: with the fix and 3 replicas, a committed record can still be
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last
   offset that it saw from a follower, although that follower has since truncated its log. The leader commits a record
-  that this follower lacks, and another ISR member then truncates the record. In a cluster: leadership leaves a broker
-  and returns before the broker notices, and a follower truncates in between.
+  that this follower lacks, and another ISR member then truncates the record. What operators see: leadership leaves a
+  broker and returns before the broker notices, and a follower truncates in between.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

@@ -1,9 +1,9 @@
 name: r07-kafka-7415-three-fixed
-title: "KAFKA-7415: three replicas truncate safely if a re-elected leader also discards its old follower offsets"
+title: "KAFKA-7415: with the fix, 3 replicas truncate safely if a re-elected leader discards cached follower offsets"
 about: >-
   With the fix for KAFKA-7415, the leader can answer every OffsetsForLeaderEpoch request. This spec adds a proposed
-  fix that no release has: a re-elected leader discards the follower offsets that it saw in its earlier epoch. In a
-  cluster: no sign of this appears in logs or metrics.
+  fix that no release has: a re-elected leader discards the follower offsets that it saw in its earlier epoch. What
+  operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

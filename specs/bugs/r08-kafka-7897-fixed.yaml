@@ -4,8 +4,8 @@ about: >-
   Upgrading to message format 0.11 or later avoids the bug, because each record then carries its leader epoch. The
   epoch cache is then complete, and followers truncate at the right offset. This spec uses two replicas. With three
   replicas, a separate bug in leader re-election can still make a follower truncate a committed record (see the spec
-  r07-kafka-7415-three-broken). In a cluster: raise the message format to 0.11 or later. Since 3.0, brokers write no
-  older format.
+  r07-kafka-7415-three-broken). What operators see: these truncations stop once the message format is 0.11 or later.
+  Since 3.0, brokers write no older format.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

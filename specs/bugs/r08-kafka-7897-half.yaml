@@ -3,7 +3,7 @@ title: "KAFKA-7897: followers still truncate committed records if an old message
 about: >-
   The released fix disables the epoch cache for old message formats, so followers truncate to their high
   watermark. This avoids the excess truncation but brings back KAFKA-1211: a follower deletes a committed record
-  above its stale high watermark. In a cluster: as in KAFKA-1211, a follower logs a truncation below the
+  above its stale high watermark. What operators see: as in KAFKA-1211, a follower logs a truncation below the
   leader's high watermark.
 model: kafka
 generation: kip-320

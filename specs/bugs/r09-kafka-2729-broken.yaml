@@ -5,8 +5,8 @@ about: >-
   A broker briefly loses its ZooKeeper session. The controller updates the partition state in ZooKeeper, but the
   leader is never notified. The leader's cached version number for that state (zkVersion) is now out of date, so
   ZooKeeper rejects all of the leader's later ISR updates. The leader therefore cannot remove a failed follower from
-  the ISR, and the high watermark stops advancing. In a cluster: the leader repeatedly logs "Cached zkVersion ... not
-  equal to that in zookeeper, skip updating ISR". UnderReplicatedPartitions stays above zero until the broker
+  the ISR, and the high watermark stops advancing. What operators see: the leader repeatedly logs "Cached zkVersion
+  ... not equal to that in zookeeper, skip updating ISR". UnderReplicatedPartitions stays above zero until the broker
   restarts.
 model: kafka
 generation: hw-truncation

@@ -1,8 +1,9 @@
 name: r09-kafka-2729-fixed
 title: "KAFKA-2729: a leader with stale partition state always gets a metadata update (KIP-497)"
 about: >-
-  With KIP-497, only the controller changes the ISR. A leader with stale metadata receives the current partition state from the controller, and then requests the ISR change again. In a cluster: FailedIsrUpdatesPerSec returns to zero
-  without intervention.
+  With KIP-497, only the controller changes the ISR. A leader with stale metadata receives the current partition state
+  from the controller, and then requests the ISR change again. What operators see: FailedIsrUpdatesPerSec returns to
+  zero without intervention.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

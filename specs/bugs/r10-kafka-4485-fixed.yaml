@@ -4,7 +4,7 @@ about: >-
   With the fix, a follower counts as caught up if it has every record that the leader had at the time of the
   follower's previous fetch. The leader also waits for a caught-up follower before advancing the high watermark, even
   if that follower is not yet in the ISR. The follower can therefore reach the high watermark, and it joins the ISR
-  after two fetches. In a cluster: the ISR expands while writes continue.
+  after two fetches. What operators see: the ISR expands while writes continue.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, idle_stuck_stays: on, reply_hw: after}

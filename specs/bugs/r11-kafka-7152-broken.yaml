@@ -3,7 +3,7 @@ title: "KAFKA-7152: an ISR shrink removes a follower that has every record but f
 about: >-
   The leader treats a follower as lagging if the follower has not fetched recently, without comparing their offsets.
   On an idle partition, a follower that fetches slowly leaves the ISR although it has every record. The follower
-  rejoins the ISR at its next fetch. In a cluster: IsrShrinksPerSec and IsrExpandsPerSec rise for partitions without
+  rejoins the ISR at its next fetch. What operators see: IsrShrinksPerSec and IsrExpandsPerSec rise for partitions without
   traffic.
 model: kafka
 generation: kip-279

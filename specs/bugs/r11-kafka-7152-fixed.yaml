@@ -2,7 +2,7 @@ name: r11-kafka-7152-fixed
 title: "KAFKA-7152: a follower at the leader's log end offset stays in the ISR"
 about: >-
   With the fix, a follower at the leader's log end offset stays in the ISR, however rarely it fetches. Such a follower
-  leaves the ISR only if its broker session expires. In a cluster: the ISR of an idle partition shrinks only when a
+  leaves the ISR only if its broker session expires. What operators see: the ISR of an idle partition shrinks only when a
   broker is down.
 model: kafka
 generation: kip-279

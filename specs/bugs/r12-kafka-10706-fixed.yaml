@@ -2,8 +2,8 @@ name: r12-kafka-10706-fixed
 title: "KAFKA-10706: the truncation loop ends when empty epochs are removed from the epoch cache"
 about: >-
   With the fix, a follower truncates its epoch cache even when it has no records to remove. Each truncation then
-  removes at least one epoch from the follower's cache, so the loop ends. In a cluster: a follower logs at most a few
-  truncations after a leader change.
+  removes at least one epoch from the follower's cache, so the loop ends. What operators see: a follower logs at most
+  a few truncations after a leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0,

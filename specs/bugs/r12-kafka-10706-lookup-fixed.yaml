@@ -2,7 +2,7 @@ name: r12-kafka-10706-lookup-fixed
 title: "KAFKA-10706: the OffsetsForLeaderEpoch loop ends when the epoch cache is truncated"
 about: >-
   With the backported fix, each OffsetsForLeaderEpoch response lowers the follower's latest epoch until it
-  reaches an epoch that the leader also has. In a cluster: the partition leaves the truncating state.
+  reaches an epoch that the leader also has. What operators see: the partition leaves the truncating state.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -6,8 +6,8 @@ about: >-
   After an unclean shutdown, the broker rebuilds its epoch cache from the log but skips epoch 0. If all records in the
   log are from epoch 0, the rebuilt cache is empty. If the broker becomes leader, it cannot tell its followers where
   epoch 0 ends. If the broker becomes a follower, it falls back to truncating to its high watermark. This truncation
-  can delete committed records, even flushed ones (see KAFKA-1211). In a cluster: the leader-epoch-checkpoint file of
-  a recovered partition lacks the line for epoch 0.
+  can delete committed records, even flushed ones (see KAFKA-1211). What operators see: the leader-epoch-checkpoint
+  file of a recovered partition lacks the line for epoch 0.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 0,

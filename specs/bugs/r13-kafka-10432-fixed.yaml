@@ -1,8 +1,8 @@
 name: r13-kafka-10432-fixed
 title: "KAFKA-10432: committed records survive when log recovery restores every epoch"
 about: >-
-  With the fix, the rebuilt epoch cache has an entry for every epoch in the log, including epoch 0. In a
-  cluster: compare leader-epoch-checkpoint with the first batch of the first segment.
+  With the fix, the rebuilt epoch cache has an entry for every epoch in the log, including epoch 0. What operators
+  see: leader-epoch-checkpoint includes the epoch of the first batch of the first segment.
 model: kafka
 generation: kip-320
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 0,

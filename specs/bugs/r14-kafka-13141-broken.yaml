@@ -4,8 +4,8 @@ title: "KAFKA-13141: data loss when the leader counts a follower's divergent rec
 about: >-
   The leader tells a follower with a divergent log to truncate. However, the leader also counts all records below that
   follower's fetch offset as replicated. The leader can then commit records that the follower does not have. If that
-  follower is elected later, it can commit its own divergent records at the same offsets. In a cluster (2.8.0 only): the
-  leader's high watermark advances at the moment a follower logs a truncation.
+  follower is elected later, it can commit its own divergent records at the same offsets. What operators see (2.8.0
+  only): the leader's high watermark advances at the moment a follower logs a truncation.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -4,7 +4,7 @@ about: >-
   With the fix, the leader does not record the fetch offset of a follower whose log has diverged. The leader resumes
   tracking the follower's progress after the follower has truncated its log. This spec uses two replicas. With three
   replicas, a separate bug in leader re-election can still lose a committed record (see the spec
-  r14-kafka-13141-three-broken). In a cluster: no sign of this appears in logs or metrics. The follower's reported lag
+  r14-kafka-13141-three-broken). What operators see: no sign of this in logs or metrics. The follower's reported lag
   is unchanged until its next fetch.
 model: kafka
 generation: kip-497

@@ -1,10 +1,10 @@
 name: r14-kafka-13141-three-broken
-title: "KAFKA-13141: with the fix and 3 replicas, a different bug causes data loss after a leader is re-elected"
+title: "KAFKA-13141: the fix does not prevent data loss when a re-elected leader trusts outdated follower offsets"
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last
   offset that it saw from a follower, although that follower has since truncated its log. The leader commits a record
   that this follower lacks. The fix for KAFKA-13141 cannot help, because the stale offset came from an earlier, valid
-  fetch. In a cluster: leadership leaves a broker and returns before the broker notices, and a follower truncates in
+  fetch. What operators see: leadership leaves a broker and returns before the broker notices, and a follower truncates in
   between.
 model: kafka
 generation: kip-497

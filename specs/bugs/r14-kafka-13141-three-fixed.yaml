@@ -1,9 +1,9 @@
 name: r14-kafka-13141-three-fixed
-title: "KAFKA-13141: records survive on 3 replicas if a re-elected leader also discards its old follower offsets"
+title: "KAFKA-13141: with the fix, 3 replicas lose no data if a re-elected leader discards cached follower offsets"
 about: >-
   With the fix for KAFKA-13141, the leader does not record the offset of a diverging fetch. This spec adds a proposed
-  fix that no release has: a re-elected leader discards the follower offsets that it saw in its earlier epoch. In a
-  cluster: no sign of this appears in logs or metrics.
+  fix that no release has: a re-elected leader discards the follower offsets that it saw in its earlier epoch. What
+  operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,

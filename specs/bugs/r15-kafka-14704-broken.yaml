@@ -4,7 +4,7 @@ title: "KAFKA-14704: a follower exposes uncommitted records just before it trunc
 about: >-
   A Fetch response that tells a follower to truncate also carries the leader's high watermark. The follower adopts that
   high watermark before it truncates. The follower's divergent records are now below its high watermark, so consumers
-  can read them until the follower truncates. In a cluster: consumers with client.rack (fetch from follower) read a
+  can read them until the follower truncates. What operators see: consumers with client.rack (fetch from follower) read a
   record that later disappears from the partition.
 model: kafka
 generation: kip-497

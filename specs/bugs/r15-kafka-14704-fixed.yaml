@@ -2,8 +2,8 @@ name: r15-kafka-14704-fixed
 title: "KAFKA-14704: uncommitted records stay hidden when a diverging follower truncates first"
 about: >-
   With the fix, a follower ignores the high watermark in a Fetch response that reports divergence. The follower
-  truncates first, and updates its high watermark from the next Fetch response. In a cluster: no sign of this appears
-  in logs or metrics.
+  truncates first, and updates its high watermark from the next Fetch response. What operators see: no sign of this in
+  logs or metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 1,

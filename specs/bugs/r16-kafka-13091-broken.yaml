@@ -3,7 +3,7 @@ title: "KAFKA-13091: the high watermark does not advance after an ISR shrink"
 about: >-
   The controller confirms that a lagging follower has left the ISR. A record can now be committed because all
   remaining ISR members have it, but the leader does not recompute the high watermark. Producers wait until the next
-  fetch or write. In a cluster (2.7 to 3.0): on partitions with little traffic, Produce requests with acks=all reach
+  fetch or write. What operators see (2.7 to 3.0): on partitions with little traffic, Produce requests with acks=all reach
   request.timeout.ms right after "ISR updated".
 model: kafka
 generation: kip-497

@@ -1,7 +1,7 @@
 name: r16-kafka-13091-fixed
 title: "KAFKA-13091: the high watermark advances as soon as an ISR shrink is confirmed"
 about: >-
-  With the fix, the leader also recomputes the high watermark when the ISR changes. In a cluster: waiting
+  With the fix, the leader also recomputes the high watermark when the ISR changes. What operators see: waiting
   Produce requests complete when the ISR changes.
 model: kafka
 generation: kip-497

@@ -3,7 +3,7 @@ title: "KAFKA-13916: a late fetch triggers an ISR expansion that adds a fenced b
 about: >-
   The leader does not know that the controller has fenced a follower. A delayed fetch from that follower arrives, so the
   leader asks to add the follower back to the ISR. The controller accepts the request. If the leader then fails, an
-  unavailable broker can be elected. In a cluster: an "ISR updated" log line shows a broker joining during its
+  unavailable broker can be elected. What operators see: an "ISR updated" log line shows a broker joining during its
   controlled shutdown, or after its session has expired.
 model: kafka
 generation: kip-903

@@ -2,8 +2,8 @@ name: r18-kafka-13916-fixed
 title: "KAFKA-13916: fenced and shutting-down brokers cannot join the ISR (KIP-841)"
 about: >-
   With KIP-841, the leader does not add a broker to the ISR if it knows that the broker is fenced or shutting down. If
-  a leader does try to add such a broker, the controller returns INELIGIBLE_REPLICA. In a cluster: INELIGIBLE_REPLICA
-  in the leader's log is expected.
+  a leader does try to add such a broker, the controller returns INELIGIBLE_REPLICA. What operators see: the leader
+  may log INELIGIBLE_REPLICA, which is expected.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -1,10 +1,10 @@
 # The counterexample is as long as that of v11-lost-disk-joins.
 name: r19-kafka-14139-broken
-title: "KAFKA-14139: data loss when a follower loses its disk while an ISR expansion is adding it to the ISR"
+title: "KAFKA-14139: data loss when a follower loses its disk while joining the ISR"
 about: >-
   The leader sends AlterPartition to add a caught-up follower to the ISR. While the request is in flight, the
   follower loses its disk and registers again. The controller adds the empty replica to the ISR, and later
-  elects it. In a cluster: a broker restarts with an empty log directory and joins an ISR seconds later, before it
+  elects it. What operators see: a broker restarts with an empty log directory and joins an ISR seconds later, before it
   can have copied any data.
 model: kafka
 generation: kip-497

@@ -2,7 +2,7 @@ name: r19-kafka-14139-fixed
 title: "KAFKA-14139: broker epochs keep a replica that lost its disk out of the ISR (KIP-903)"
 about: >-
   With KIP-903, each follower sends its broker epoch in its Fetch requests. The leader includes these epochs in
-  AlterPartition. The controller rejects the request if a broker epoch is stale. In a cluster: the leader gets
+  AlterPartition. The controller rejects the request if a broker epoch is stale. What operators see: the leader gets
   INELIGIBLE_REPLICA after a follower restarts with a new disk.
 model: kafka
 generation: kip-903

@@ -4,8 +4,8 @@ about: >-
   The leader sees that a follower has caught up, and a moment later builds the AlterPartition request to add it to the
   ISR. In between, the follower restarts with an empty log and fetches once. The leader puts the broker epoch from
   that new fetch into the request. The controller sees an up-to-date broker epoch, so it does not notice the restart
-  and adds the empty replica to the ISR. In a cluster: a follower restarts with an empty log during an ISR expansion.
-  The follower still joins the ISR, although the controller checks broker epochs (KIP-903).
+  and adds the empty replica to the ISR. What operators see: a follower restarts with an empty log during an ISR
+  expansion. The follower still joins the ISR, although the controller checks broker epochs (KIP-903).
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -2,8 +2,8 @@ name: r20-kafka-15221-fixed
 title: "KAFKA-15221: ISR expansion is safe if the leader takes a follower's offset and broker epoch from the same fetch"
 about: >-
   With the fix, the leader reads the follower's offset and broker epoch under one lock, so both come from the same
-  fetch. The leader also rejects a fetch if its broker epoch differs from the one in the cluster metadata. In a
-  cluster: no sign of this appears in logs or metrics.
+  fetch. The leader also rejects a fetch if its broker epoch differs from the one in the cluster metadata. What
+  operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,

@@ -1,9 +1,9 @@
 name: r21-kafka-15021-broken
-title: "KAFKA-15021: controlled shutdown stalls the high watermark and bumps the leader epoch"
+title: "KAFKA-15021: a follower's controlled shutdown delays commits, and also bumps the leader epoch needlessly"
 about: >-
   A follower that is shutting down has left the ISR, but the leader still considers it caught up. The leader does not
   advance the high watermark without that follower until replica.lag.time.max.ms has passed, so Produce requests time
-  out. Each ISR shrink also bumps the leader epoch, which restarts fetching on all followers. In a cluster: acks=all
+  out. Each ISR shrink also bumps the leader epoch, which restarts fetching on all followers. What operators see: acks=all
   requests time out during rolling restarts, and each restart raises the leader epoch by one even if the leader stays
   the same.
 model: kafka

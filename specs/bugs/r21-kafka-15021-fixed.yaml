@@ -2,7 +2,7 @@ name: r21-kafka-15021-fixed
 title: "KAFKA-15021: controlled shutdown causes no high watermark stall and no extra leader epoch"
 about: >-
   With the fix, the high watermark no longer waits for a follower that is not allowed to rejoin the ISR, such as one
-  that is shutting down. The fix also keeps the leader epoch unchanged when the ISR shrinks. In a cluster (3.6):
+  that is shutting down. The fix also keeps the leader epoch unchanged when the ISR shrinks. What operators see (3.6):
   rolling restarts cause no timeouts, and the leader epoch rises only when leadership moves.
 model: kafka
 generation: kip-497

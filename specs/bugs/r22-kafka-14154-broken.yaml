@@ -3,7 +3,7 @@ title: "KAFKA-14154: an ISR change is stuck after a stale controller returns FEN
 about: >-
   The leader sends AlterPartition to a controller that has been replaced or is lagging, and gets FENCED_LEADER_EPOCH.
   The leader assumes that its own metadata is stale and waits for an update, but no newer metadata exists. The
-  leader's ISR change stays pending and blocks all later ISR changes. In a cluster: the leader logs
+  leader's ISR change stays pending and blocks all later ISR changes. What operators see: the leader logs
   FENCED_LEADER_EPOCH around a controller failover, and that partition's ISR never changes again.
 model: kafka
 generation: kip-497

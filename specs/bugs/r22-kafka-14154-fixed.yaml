@@ -3,7 +3,7 @@ title: "KAFKA-14154: the leader retries an ISR change after a stale controller r
 about: >-
   With the fix, a controller recognizes that it is out of date when a request carries newer epochs than it knows. The
   controller then returns NOT_CONTROLLER. The leader retries with the active controller. mc's model of the fix omits
-  this retry, and simply sends every request to the active controller. In a cluster: the leader logs NOT_CONTROLLER
+  this retry, and simply sends every request to the active controller. What operators see: the leader logs NOT_CONTROLLER
   and a retry.
 model: kafka
 generation: kip-497

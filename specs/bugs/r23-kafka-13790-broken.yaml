@@ -4,8 +4,8 @@ about: >-
   A metadata update changes the ISR or the replica assignment, but not the leader epoch. The leader wrongly discards
   what it knows about its followers' progress. The leader also acts as if its epoch had only started at the current
   log end offset. A follower must reach the start of the leader's epoch to join the ISR, so followers that are
-  slightly behind are kept out. In a cluster: after a reassignment or config change, followers without lag stay out of
-  the ISR until the next write or leader change.
+  slightly behind are kept out. What operators see: after a reassignment or config change, followers without lag stay
+  out of the ISR until the next write or leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -2,8 +2,8 @@ name: r23-kafka-13790-fixed
 title: "KAFKA-13790: the epoch start offset changes only with a new leader epoch"
 about: >-
   With the fix, the leader resets its followers' progress and its epoch start offset only when the leader epoch
-  changes. A metadata update within the same leader epoch therefore no longer keeps followers out of the ISR. In a
-  cluster: no sign of this appears in logs or metrics.
+  changes. A metadata update within the same leader epoch therefore no longer keeps followers out of the ISR. What
+  operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -5,7 +5,7 @@ title: "KIP-966: data loss when the only ISR member commits records and then los
 about: >-
   The followers leave the ISR, and the leader keeps committing records as the last replica standing. The leader then
   loses its unflushed records in a power failure. That broker restarts and is elected because it is the only ISR
-  member. The followers then truncate their copies of the lost records. In a cluster: UnderMinIsrPartitionCount is
+  member. The followers then truncate their copies of the lost records. What operators see: UnderMinIsrPartitionCount is
   above zero, and the last ISR member has a power failure or a forced stop. Healthy brokers then log truncations.
 model: kafka
 generation: kip-903

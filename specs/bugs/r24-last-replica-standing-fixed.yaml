@@ -5,8 +5,8 @@ about: >-
   With KIP-966, the leader commits no records while the ISR is smaller than min.insync.replicas. If a replica's
   removal makes the ISR that small, the replica therefore still has every committed record. The controller tracks such
   replicas as eligible leader replicas (ELR). After a broker's unclean shutdown, the controller removes that broker
-  from both the ISR and the ELR. In a cluster: kafka-topics --describe shows Elr and LastKnownElr. The partition waits
-  for an eligible replica instead of electing the one that lost its log.
+  from both the ISR and the ELR. What operators see: kafka-topics --describe shows Elr and LastKnownElr. The partition
+  waits for an eligible replica instead of electing the one that lost its log.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,

@@ -1,11 +1,11 @@
 # The counterexample is as long as that of v14-strict-min-isr-alone.
 name: r24-last-replica-standing-half
 formerly: [r24-kip-966-half]
-title: "KIP-966: without eligible leader replicas, blocking commits below min.insync.replicas does not prevent data loss"
+title: "KIP-966: data loss is still possible if Kafka only stops committing records while the ISR is too small"
 about: >-
   In Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas, so the last ISR
   member cannot commit alone. That broker is still elected after a power failure, so records committed earlier can be
-  lost. In a cluster: as before 3.7, healthy brokers truncate after the last ISR member restarts.
+  lost. What operators see: as before 3.7, healthy brokers truncate after the last ISR member restarts.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,

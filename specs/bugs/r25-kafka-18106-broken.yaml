@@ -1,10 +1,10 @@
 name: r25-kafka-18106-broken
 title: "KAFKA-18106: data loss when a broker loses its log and re-registers before it is fenced"
 about: >-
-  A broker crashes and loses its log. Its session expires, but the controller takes a moment to fence it. In that moment, the restarted broker registers again.
-  The controller records the new broker epoch and leaves the partition unchanged. The broker stays in the ISR despite
-  its empty log, and can even remain leader. In a cluster: a broker restarts abruptly before the controller fences it, and
-  the ISR never shrinks.
+  A broker crashes and loses its log. Its session expires, but the controller takes a moment to fence it. In that
+  moment, the restarted broker registers again. The controller records the new broker epoch and leaves the partition
+  unchanged. The broker stays in the ISR despite its empty log, and can even remain leader. What operators see: a
+  broker restarts abruptly before the controller fences it, and the ISR never shrinks.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

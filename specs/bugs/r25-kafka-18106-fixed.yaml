@@ -1,8 +1,8 @@
 name: r25-kafka-18106-fixed
-title: "KAFKA-18106: records survive if the controller removes a broker from the ISR and ELR after an unclean shutdown"
+title: "KAFKA-18106: records survive if the controller treats a broker as out of sync after an unclean shutdown"
 about: >-
-  With the fix, the controller removes the restarted broker from the ISR as soon as the broker registers. The broker must catch up
-  to rejoin. In a cluster: each unclean restart causes an ISR shrink and an ISR expansion.
+  With the fix, the controller removes the restarted broker from the ISR as soon as the broker registers. The broker
+  must catch up to rejoin. What operators see: each unclean restart causes an ISR shrink and an ISR expansion.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,

@@ -3,8 +3,8 @@ title: "KAFKA-19522: the controller elects the last known leader while that brok
 about: >-
   The ISR and the eligible leader replicas (ELR) are both empty, because every replica had an unclean shutdown. The
   controller falls back to electing the partition's most recent leader (the last known leader), without checking that
-  this broker is running. In a cluster: the topic description lists a fenced broker in both the Leader and LastKnownElr
-  fields until that broker returns.
+  this broker is running. What operators see: the topic description lists a fenced broker in both the Leader and
+  LastKnownElr fields until that broker returns.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 3, fences: 3, unfences: 0, lag_timeouts: 0,

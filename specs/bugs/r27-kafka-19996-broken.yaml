@@ -1,11 +1,11 @@
 # No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: r27-kafka-19996-broken
-title: "KAFKA-19996: a lagging follower joins the ISR because the high watermark stops when the ISR is too small"
+title: "KAFKA-19996: a lagging follower joins the ISR because it only has to reach a high watermark that has stalled"
 about: >-
   Since Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. A follower
   that reaches this frozen high watermark joins the ISR, however far it is behind the log end offset. The leader then
   removes the follower from the ISR for lagging, and the cycle repeats. No committed record is lost, but the ISR keeps
-  falling back below min.insync.replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on
+  falling back below min.insync.replicas. What operators see: IsrExpandsPerSec and IsrShrinksPerSec rise together on
   partitions with acks=1 traffic and a slow follower.
 model: kafka
 generation: kip-966

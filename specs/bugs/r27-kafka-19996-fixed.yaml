@@ -1,12 +1,12 @@
 name: r27-kafka-19996-fixed
-title: "KAFKA-19996: before Kafka 3.7, a lagging follower can join the ISR only if another replica is just as far behind"
+title: "KAFKA-19996: before Kafka 3.7, a small ISR does not stall the high watermark and let a lagging follower join"
 about: >-
   Releases before Kafka 3.7 do not have this problem, because their high watermark keeps advancing while the ISR is
   smaller than min.insync.replicas. The high watermark waits only for ISR members and for followers that were recently
   caught up. A lagging follower therefore stays below the high watermark and cannot join the ISR. The exception is
   when another slow replica holds the high watermark back. However, letting the high watermark advance again would not
   be a safe fix. A leader that is alone in the ISR could again commit records and then lose them in a power failure
-  (KIP-966). In a cluster: as in releases before 3.7, the high watermark advances below min.insync.replicas.
+  (KIP-966). What operators see: as in releases before 3.7, the high watermark advances below min.insync.replicas.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,

@@ -1,11 +1,11 @@
 # The violation needs a third, slow replica. With two replicas, a follower at the high watermark of a leader
 # that is alone in the ISR has every record.
 name: r27-kafka-4313-control
-title: "KAFKA-4313: in every release, a lagging follower can join the ISR if a slow member holds the high watermark back"
+title: "KAFKA-4313: a follower can join the ISR far behind the leader, because it need only match the slowest member"
 about: >-
   A follower joins the ISR when it reaches the high watermark. If a slow ISR member holds the high watermark
   back, the follower can join far behind the log end offset. Kafka has behaved this way since 2016,
-  independently of KAFKA-19996, and durability is no worse for it. In a cluster: a follower with a large lag in
+  independently of KAFKA-19996, and durability is no worse for it. What operators see: a follower with a large lag in
   records counts as in sync while another follower is slow.
 model: kafka
 generation: kip-966

@@ -1,11 +1,11 @@
 name: r28-kafka-15608-broken
-title: "KAFKA-15608: a move between log directories drops the current epoch from the epoch cache"
+title: "KAFKA-15608: moving a leader's log to another directory drops an epoch cache entry that followers need"
 about: >-
   A leader's log moves to another directory before any record is written in the current epoch. The epoch cache in the
   new directory has no entry for the current epoch. Without that entry, the leader cannot tell followers where the
   previous epoch ends. A follower's fetch can therefore fail with an out-of-range error. The follower repeats the same
-  fetch until a new record restores the cache entry. In a cluster: after an intra-broker move (alterReplicaLogDirs), a
-  follower gets OFFSET_OUT_OF_RANGE or unknown-epoch errors on an idle partition.
+  fetch until a new record restores the cache entry. What operators see: after an intra-broker move
+  (alterReplicaLogDirs), a follower gets OFFSET_OUT_OF_RANGE or unknown-epoch errors on an idle partition.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 0, unfences: 0,

@@ -1,8 +1,8 @@
 name: r28-kafka-15608-fixed
-title: "KAFKA-15608: the epoch cache stays complete after a move between log directories"
+title: "KAFKA-15608: with the fix, the epoch cache stays complete when a replica moves to another log directory"
 about: >-
-  With the fix, the moved log keeps its whole epoch cache, including an epoch that has no records yet. In a
-  cluster: leader-epoch-checkpoint in the new directory ends with the current epoch.
+  With the fix, the moved log keeps its whole epoch cache, including an epoch that has no records yet. What operators
+  see: leader-epoch-checkpoint in the new directory ends with the current epoch.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 0, unfences: 0,

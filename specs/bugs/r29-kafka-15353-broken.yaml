@@ -3,8 +3,8 @@ title: "KAFKA-15353: a retried AlterPartition request has an empty ISR, which th
 about: >-
   When the leader rebuilds an AlterPartition request to retry it, a bug empties the ISR list in the request. The
   controller stores the empty ISR, because it does not check that the ISR contains the leader. The partition then has
-  a leader and no ISR. In a cluster: the leader logs "ISR updated to" with an empty list. The leader rejects acks=all
-  writes because the ISR is too small, although all brokers are up.
+  a leader and no ISR. What operators see: the leader logs "ISR updated to" with an empty list. The leader rejects
+  acks=all writes because the ISR is too small, although all brokers are up.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1,

@@ -6,8 +6,8 @@ about: >-
   normally harmless, because logs diverge only at a leader change, and each leader change makes the follower send the
   epoch again. Now suppose that the leader is deposed, truncates its log and is re-elected. A second bug (KAFKA-18991)
   lets the follower process a delayed, empty Fetch response that was sent before these leader changes. The follower's
-  next request again omits the epoch, so the leader cannot detect that the logs diverge. In a cluster: a follower logs
-  no truncation after two quick leader changes, although the leader lacks its last records.
+  next request again omits the epoch, so the leader cannot detect that the logs diverge. What operators see: a
+  follower logs no truncation after two quick leader changes, although the leader lacks its last records.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

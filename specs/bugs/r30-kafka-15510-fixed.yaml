@@ -2,7 +2,7 @@ name: r30-kafka-15510-fixed
 title: "KAFKA-15510: logs match when every fetch carries the last fetched epoch"
 about: >-
   With the fix, every Fetch request carries the last epoch in the follower's log, even after an empty response.
-  In a cluster: no sign of this appears in logs or metrics.
+  What operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

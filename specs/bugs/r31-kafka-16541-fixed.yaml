@@ -2,7 +2,7 @@ name: r31-kafka-16541-fixed
 title: "KAFKA-16541: the epoch cache matches the log when recovery truncates the cache"
 about: >-
   With the fix, a starting broker drops epoch cache entries at or beyond the recovered log end offset. Leftover
-  entries in the leader epoch checkpoint file are therefore harmless. In a cluster: recovery rewrites
+  entries in the leader epoch checkpoint file are therefore harmless. What operators see: recovery rewrites
   leader-epoch-checkpoint.
 model: kafka
 generation: kip-320

@@ -3,7 +3,7 @@ title: "KAFKA-16540: records survive when leader and controller agree on min.ins
 about: >-
   With the fix, min.insync.replicas must be a topic or cluster-wide config when eligible leader replicas (ELR) are
   enabled. The leader and the controller therefore use the same value. The controller also clears the ELR whenever
-  min.insync.replicas changes. In a cluster: kafka-configs --describe --all shows a single source for the setting.
+  min.insync.replicas changes. What operators see: kafka-configs --describe --all shows a single source for the setting.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, acks: "1", fences: 3, unfences: 2, lag_timeouts: 0,

@@ -3,11 +3,11 @@
 name: r32-kafka-16540-raised-control
 title: Data loss when min.insync.replicas is raised just before an ISR shrink
 about: >-
-  An operator raises min.insync.replicas. A follower then leaves the ISR, and the controller lists it as an
-  eligible leader replica. The leader receives both changes together but applies the smaller ISR first. Using
-  the old minimum, it commits a record that the eligible replica lacks. No release fixes this bug, and it has no
-  upstream ticket. docs/findings.md describes the loss on real clusters. In a cluster: change min.insync.replicas with
-  kafka-configs --alter only while the cluster is quiet.
+  An operator raises min.insync.replicas. A follower then leaves the ISR, and the controller lists it as an eligible
+  leader replica. The leader receives both changes together but applies the smaller ISR first. Using the old minimum,
+  it commits a record that the eligible replica lacks. No release fixes this bug, and it has no upstream ticket.
+  docs/findings.md describes the loss on real clusters. What operators see: the loss follows a change of
+  min.insync.replicas with kafka-configs --alter. Make that change only while the cluster is quiet.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, records: 1, min_isr_changes: 1, fences: 3, unfences: 1,

@@ -3,7 +3,7 @@ title: "KIP-106: data loss from unclean leader election after a leader is isolat
 about: >-
   An isolated leader shrinks the ISR to itself and keeps acknowledging acks=all writes. When the leader fails, an
   unclean leader election picks a broker outside the ISR. Every record that the isolated leader acknowledged after
-  shrinking the ISR is lost. In a cluster: UnderReplicatedPartitions rises, and then UncleanLeaderElectionsPerSec is
+  shrinking the ISR is lost. What operators see: UnderReplicatedPartitions rises, and then UncleanLeaderElectionsPerSec is
   above zero.
 model: kafka
 generation: hw-truncation

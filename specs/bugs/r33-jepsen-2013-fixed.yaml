@@ -2,7 +2,7 @@ name: r33-jepsen-2013-fixed
 title: "KIP-106: acknowledged records survive with unclean leader election off (Jepsen 2013)"
 about: >-
   With unclean leader election disabled (the default since 0.11), the partition stays offline until the last ISR
-  member returns. With min.insync.replicas=2, the isolated leader would have rejected the writes. In a cluster:
+  member returns. With min.insync.replicas=2, the isolated leader would have rejected the writes. What operators see:
   OfflinePartitionsCount is above zero.
 model: kafka
 generation: hw-truncation

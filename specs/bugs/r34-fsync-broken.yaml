@@ -4,7 +4,7 @@ about: >-
   With min.insync.replicas=1, the leader can commit records as the only ISR member. The leader then loses its
   unflushed records in a power failure, restarts and is elected again. The followers then truncate their logs to match
   the leader's shorter log. No Kafka release prevents this loss, because min.insync.replicas=1 lets a committed record
-  exist on only one broker. In a cluster: with min.insync.replicas=1, a leader's log end offset goes back after its
+  exist on only one broker. What operators see: with min.insync.replicas=1, a leader's log end offset goes back after its
   machine loses power.
 model: kafka
 generation: kip-966

@@ -4,7 +4,7 @@ about: >-
   With log.flush.interval.messages=1, acknowledged records survive a power failure, at the cost of one flush per
   append. You can also prevent the loss by setting min.insync.replicas=2 and enabling eligible leader replicas
   (KIP-966). Flushing does not help if a bug makes a follower truncate committed records. Two such bugs are KAFKA-1211
-  (before Kafka 0.11) and KAFKA-10432 (Kafka 2.1.1 to 2.6.0). In a cluster: the flush rate equals the append rate.
+  (before Kafka 0.11) and KAFKA-10432 (Kafka 2.1.1 to 2.6.0). What operators see: the flush rate equals the append rate.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,

@@ -6,8 +6,8 @@ about: >-
   retries by idempotent and transactional producers. mc checks whether replication alone, without retries, could cause
   such anomalies. mc finds that consumed records never change, and that replicas have the same records below their
   high watermarks. The specs retry-broken and retry-fixed cover producer retries, with idempotence disabled and
-  enabled respectively. mc does not model producer epochs. In a cluster: consumers see duplicates or shifted offsets.
-  Investigate producer IDs and transactions first.
+  enabled respectively. mc does not model producer epochs. What operators see: consumers see duplicates or shifted
+  offsets. Investigate producer IDs and transactions first.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 1, fences: 1, unfences: 1, lag_timeouts: 1,

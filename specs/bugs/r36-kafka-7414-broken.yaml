@@ -4,7 +4,7 @@ about: >-
   A broker shuts itself down if it finds, as a follower, that its log is longer than the leader's. This check is meant
   to prevent data loss after an unclean leader election. However, a follower's log can also be longer after a clean
   election, because the follower may hold uncommitted records. The broker then halts after every restart. No committed
-  record is lost. In a cluster: a broker keeps stopping, with "log truncation is not allowed" in its last log lines.
+  record is lost. What operators see: a broker keeps stopping, with "log truncation is not allowed" in its last log lines.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

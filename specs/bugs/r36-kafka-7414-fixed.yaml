@@ -1,7 +1,7 @@
 name: r36-kafka-7414-fixed
 title: "KAFKA-7414: a follower with a longer log than the leader's truncates and keeps running"
 about: >-
-  With the fix, the follower truncates to the leader's log end offset and resumes fetching. In a cluster: the
+  With the fix, the follower truncates to the leader's log end offset and resumes fetching. What operators see: the
   follower logs an out-of-range offset and a truncation.
 model: kafka
 generation: hw-truncation

@@ -4,7 +4,7 @@ title: "KAFKA-7414: a follower halts after its leader loses records in a power f
 about: >-
   The only ISR member loses an unflushed record in a power failure, restarts and becomes leader. A follower that
   was down still has the record, so its log is longer than the leader's. The follower halts, and halts again
-  after every restart. In a cluster: after a power failure in a whole rack, the brokers that lost no data keep
+  after every restart. What operators see: after a power failure in a whole rack, the brokers that lost no data keep
   stopping.
 model: kafka
 generation: kip-101

@@ -1,9 +1,9 @@
 # The script version of r36-kafka-7414-power-broken, following the report in KAFKA-3410.
 name: r36-kafka-7414-schedule-broken
-title: "KAFKA-7414: a restarted follower halts after its leader's power failure (script)"
+title: "KAFKA-7414: a restarted follower halts after its leader's power failure (scripted example)"
 about: >-
   Broker b2 crashes with a complete log. Broker b1 loses power and becomes leader again with an empty log. After
-  restarting, b2 halts at its first fetch. In a cluster: a broker that has just started logs "Halting because
+  restarting, b2 halts at its first fetch. What operators see: a broker that has just started logs "Halting because
   log truncation is not allowed" and stops.
 model: kafka
 generation: kip-101

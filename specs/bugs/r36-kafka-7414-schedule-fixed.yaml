@@ -1,8 +1,8 @@
 name: r36-kafka-7414-schedule-fixed
-title: "KAFKA-7414: a restarted follower truncates the record that its leader lost (script)"
+title: "KAFKA-7414: a restarted follower truncates the record that its leader lost (scripted example)"
 about: >-
   Leader b1 has lost a record in a power failure. With the fix, follower b2 truncates to b1's log end offset and
-  keeps running. In a cluster: the follower logs a truncation and does not halt.
+  keeps running. What operators see: the follower logs a truncation and does not halt.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1, out_of_range: truncate}

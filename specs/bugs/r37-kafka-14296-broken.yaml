@@ -3,7 +3,7 @@ title: "KAFKA-14296: a broker in controlled shutdown keeps acting as leader and 
 about: >-
   A broker in controlled shutdown stops reading metadata before it stops serving clients, so it never learns that
   leadership has moved. The broker keeps accepting acks=1 writes. These records are lost when the broker restarts as a
-  follower. Requests with acks=all cannot complete. In a cluster: during a controlled shutdown, Produce requests
+  follower. Requests with acks=all cannot complete. What operators see: during a controlled shutdown, Produce requests
   succeed on the old leader seconds after the controller moved leadership.
 model: kafka
 generation: kip-497

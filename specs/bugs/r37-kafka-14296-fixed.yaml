@@ -2,8 +2,8 @@ name: r37-kafka-14296-fixed
 title: "KAFKA-14296: with the fix, a broker in controlled shutdown learns that it is no longer the leader"
 about: >-
   With the fix, the broker keeps reading metadata until it no longer leads any partition. The broker therefore learns
-  that leadership has moved, and responds to producers with NOT_LEADER_OR_FOLLOWER. In a cluster: producers switch to
-  the new leader within one metadata refresh.
+  that leadership has moved, and responds to producers with NOT_LEADER_OR_FOLLOWER. What operators see: producers
+  switch to the new leader within one metadata refresh.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, acks: "1", track_acks: with-hw, clean_stops: 1,

@@ -5,7 +5,7 @@ title: "KIP-207: without the fix, the latest offset goes backward after a leader
 about: >-
   A follower's high watermark lags behind the leader's, so a follower that becomes leader can start with an outdated
   high watermark. The new leader reports this high watermark to clients as the latest offset, although the previous
-  leader may have reported a higher one. In a cluster: right after a leader change, consumer lag turns negative, or
+  leader may have reported a higher one. What operators see: right after a leader change, consumer lag turns negative, or
   offset lookups (GetOffsetShell, seekToEnd) return a lower offset than before.
 model: kafka
 generation: kip-320

@@ -4,7 +4,7 @@ formerly: [r38-kip-207-fixed]
 title: "KIP-207: the latest offset never goes backward, because a new leader delays reporting it"
 about: >-
   With KIP-207, a new leader responds with OFFSET_NOT_AVAILABLE until its high watermark reaches its epoch start
-  offset. The client retries. In a cluster (2.2): clients briefly get OFFSET_NOT_AVAILABLE after a leader
+  offset. The client retries. What operators see (2.2): clients briefly get OFFSET_NOT_AVAILABLE after a leader
   change.
 model: kafka
 generation: kip-320

@@ -2,7 +2,7 @@ name: r39-kafka-9807-fixed
 title: "KAFKA-9807: consumers see only committed records if the broker decides in advance where a read ends"
 about: >-
   With the fix, the broker decides at the start of a read where the read will end, and ignores records appended later.
-  In a cluster: no sign of this appears in logs or metrics.
+  What operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 2, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -5,8 +5,8 @@ title: "KIP-106: data loss from unclean leader election, despite min.insync.repl
 about: >-
   Both in-sync brokers become unreachable. Unclean leader election, the default before 0.11, makes the out-of-sync
   third broker leader. When the other two brokers return, they truncate to match the new leader's log. The
-  min.insync.replicas setting does not help, because the ISR was large enough when the records were acknowledged. In a
-  cluster: UncleanLeaderElectionsPerSec is above zero, and returning brokers truncate thousands of records.
+  min.insync.replicas setting does not help, because the ISR was large enough when the records were acknowledged. What
+  operators see: UncleanLeaderElectionsPerSec is above zero, and returning brokers truncate thousands of records.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, lag_timeouts: 0,

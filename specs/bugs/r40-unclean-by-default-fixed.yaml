@@ -2,7 +2,7 @@ name: r40-unclean-by-default-fixed
 title: "KIP-106: with unclean leader election off, the partition goes offline and keeps its records"
 about: >-
   With unclean.leader.election.enable=false, the partition stays offline until an in-sync broker returns. No
-  committed record is lost. In a cluster: OfflinePartitionsCount is above zero.
+  committed record is lost. What operators see: OfflinePartitionsCount is above zero.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, lag_timeouts: 0,

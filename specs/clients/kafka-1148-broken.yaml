@@ -2,7 +2,7 @@ name: kafka-1148-broken
 title: "KAFKA-1148: a leader that becomes a follower leaves producers waiting until they time out"
 about: >-
   Leader b1 appends a record and loses leadership before the record is committed. b1 never responds to the waiting
-  Produce request, so the request times out. In a cluster (before 0.10.0): after every leader change, acks=all
+  Produce request, so the request times out. What operators see (before 0.10.0): after every leader change, acks=all
   producers stall for request.timeout.ms although the new leader is available.
 model: kafka
 generation: "0.10.2"

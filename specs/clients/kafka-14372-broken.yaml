@@ -2,7 +2,7 @@ name: kafka-14372-broken
 title: "KAFKA-14372: a consumer is repeatedly redirected to an out-of-sync follower"
 about: >-
   The consumer is in the same rack as b3, which has stopped fetching and left the ISR. The leader keeps choosing b3 as
-  the preferred read replica, so the consumer receives no new records. In a cluster (2.4 to 3.3.1): consumers with
+  the preferred read replica, so the consumer receives no new records. What operators see (2.4 to 3.3.1): consumers with
   client.rack stall and their lag grows, while other consumers of the partition keep reading.
 model: kafka
 generation: "3.3"

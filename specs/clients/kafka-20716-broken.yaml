@@ -3,9 +3,9 @@ title: "KAFKA-20716: unclean leader election leaves a hanging transaction"
 about: >-
   Follower b2 has a transactional record, but leaves the ISR before it copies the marker that ends the transaction.
   Leader b1 commits the marker without b2, so the transaction coordinator considers the transaction complete. After an
-  unclean leader election, the transaction is still open on the new leader b2. In a cluster (all releases since 0.11):
-  consumers with isolation.level=read_committed stall at the last stable offset while the high watermark advances. An
-  operator must abort the transaction with kafka-transactions.sh.
+  unclean leader election, the transaction is still open on the new leader b2. What operators see (all releases since
+  0.11): consumers with isolation.level=read_committed stall at the last stable offset while the high watermark
+  advances. An operator must abort the transaction with kafka-transactions.sh.
 model: kafka
 generation: "3.6"
 set: {controller: zookeeper,

@@ -4,7 +4,7 @@ about: >-
   Leader b1 appends a record, loses leadership and truncates the record. The Produce request for that record keeps
   waiting for the high watermark to pass the record's offset. Later, b1 becomes leader again and commits a different
   record at the same offset. The high watermark has now passed that offset, so b1 acknowledges the first record, which
-  no longer exists. In a cluster (before 0.10.0): leadership moves to another broker and back within the request
+  no longer exists. What operators see (before 0.10.0): leadership moves to another broker and back within the request
   timeout. Afterward, a record that was acknowledged with acks=all is missing from every broker.
 model: kafka
 generation: "0.10.2"

@@ -1,11 +1,11 @@
 name: kafka-725-broken
 title: "KAFKA-725: a new leader's stale high watermark resets a consumer's offset"
 about: >-
-  A consumer has read every committed record from leader b1. Follower b2 has the same records, but its high watermark is
-  still lower than b1's when it becomes leader. The consumer's offset is above that high watermark, so b2 rejects the
-  offset as out of range. No record was lost. In a cluster (development builds before 0.10.0): after a leader change,
-  consumers reset their offsets. The consumers reread records if auto.offset.reset=earliest, and skip records if
-  auto.offset.reset=latest.
+  A consumer has read every committed record from leader b1. Follower b2 has the same records, but its high watermark
+  is still lower than b1's when it becomes leader. The consumer's offset is above that high watermark, so b2 rejects
+  the offset as out of range. No record was lost. What operators see (development builds before 0.10.0): after a
+  leader change, consumers reset their offsets. The consumers reread records if auto.offset.reset=earliest, and skip
+  records if auto.offset.reset=latest.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, read_above_hw_is_error: on}

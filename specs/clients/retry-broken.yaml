@@ -2,7 +2,7 @@ name: retry-broken
 title: "KIP-98: without idempotence, a retry after a lost response duplicates a record"
 about: >-
   A record is committed, but the Produce response does not reach the producer. After a leader change, the producer
-  retries and the new leader appends the record again. No acknowledged record is lost. In a cluster: with
+  retries and the new leader appends the record again. No acknowledged record is lost. What operators see: with
   enable.idempotence=false, consumers read duplicate records at two offsets after a leader change or a lost
   connection.
 model: kafka

@@ -2,8 +2,8 @@ name: kafka-13207-broken
 title: "KAFKA-13207: data loss when a replica fetcher truncates the log after its broker became leader"
 about: >-
   Follower b1 receives a Fetch response that tells it to truncate to offset 0. Before the fetcher thread truncates, b1
-  becomes leader again and commits the record at offset 0. The fetcher thread then truncates the committed record. In
-  a cluster (2.8.0): a broker that has just become leader logs a truncation, and its log is shorter than its
+  becomes leader again and commits the record at offset 0. The fetcher thread then truncates the committed record.
+  What operators see (2.8.0): a broker that has just become leader logs a truncation, and its log is shorter than its
   followers' logs.
 model: kafka
 generation: "2.8"

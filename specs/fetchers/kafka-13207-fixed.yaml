@@ -2,7 +2,7 @@ name: kafka-13207-fixed
 title: "KAFKA-13207: with the fix, a replica fetcher does not truncate a partition it no longer owns"
 about: >-
   This spec runs the same scenario as kafka-13207-broken with the fix from Kafka 2.8.1 and 3.0. With the fix, the
-  fetcher takes a lock and truncates only if it is still responsible for the partition. In a cluster: a leader never
+  fetcher takes a lock and truncates only if it is still responsible for the partition. What operators see: a leader never
   logs a truncation.
 model: kafka
 generation: "2.8"

@@ -1,5 +1,5 @@
 name: kafka-13207-search-broken
-title: "KAFKA-13207: data loss when a broker becomes leader and then obeys an old instruction to truncate its log"
+title: "KAFKA-13207: data loss when a broker becomes leader but its old fetcher thread still truncates the log"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-13207-broken describes
   the bug and replays one example.

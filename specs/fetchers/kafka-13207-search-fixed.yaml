@@ -1,5 +1,5 @@
 name: kafka-13207-search-fixed
-title: "KAFKA-13207: with the fix, a new leader ignores an old instruction to truncate, which prevents data loss"
+title: "KAFKA-13207: with the fix, a new leader's old fetcher thread leaves the log alone, which prevents data loss"
 about: This spec runs the same scenario as kafka-13207-search-broken with the fix from Kafka 2.8.1 and 3.0.
 model: kafka
 generation: "2.8"

@@ -2,9 +2,9 @@ name: kafka-14010-broken
 title: "KAFKA-14010: a failed AlterPartition retry leaves an ISR shrink pending forever"
 about: >-
   b1 asks the controller to remove b2 from the ISR and receives a retriable error. b1 cannot enqueue the retry because
-  the first request still occupies the queue. The ISR change stays pending, and the high watermark keeps waiting for b2.
-  In a cluster (2.7 to 3.0): the leader logs "Retrying" and then "Failed to enqueue ISR change state", and the ISR does
-  not change until the next leader epoch.
+  the first request still occupies the queue. The ISR change stays pending, and the high watermark keeps waiting for
+  b2. What operators see (2.7 to 3.0): the leader logs "Retrying" and then "Failed to enqueue ISR change state", and
+  the ISR does not change until the next leader epoch.
 model: kafka
 generation: "2.8"
 set: {replicas: 2, min_insync_replicas: 1}

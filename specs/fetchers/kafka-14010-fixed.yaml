@@ -2,7 +2,7 @@ name: kafka-14010-fixed
 title: "KAFKA-14010: with the fix, the leader resends AlterPartition after a retriable error"
 about: >-
   This spec runs the same scenario as kafka-14010-broken with the fix from Kafka 3.2.1 and 3.3. With the fix, the
-  leader removes the failed request from the queue first, so it can enqueue the retry. In a cluster: the leader logs
+  leader removes the failed request from the queue first, so it can enqueue the retry. What operators see: the leader logs
   "Retrying", and the ISR changes.
 model: kafka
 generation: "3.3"

@@ -4,9 +4,9 @@ about: >-
   Follower b2 has an empty epoch cache, so it cannot truncate by leader epoch. Its fetcher thread prepares to truncate
   to the high watermark instead. b2 then becomes leader, which removes the partition from the fetcher. The fetcher
   thread cannot find the partition and dies. When b2 later becomes a follower again, it has no fetcher thread to
-  replicate the partition. In a cluster (2.1.1 only): ReplicaFetcherThread throws NullPointerException during a leader
-  election. Afterward, every partition that the thread was fetching is under-replicated. All these partitions have the
-  same leader, because each fetcher thread reads from one broker.
+  replicate the partition. What operators see (2.1.1 only): ReplicaFetcherThread throws NullPointerException during a
+  leader election. Afterward, every partition that the thread was fetching is under-replicated. All these partitions
+  have the same leader, because each fetcher thread reads from one broker.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, truncation_of_removed_kills_thread: on}

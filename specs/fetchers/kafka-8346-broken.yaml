@@ -2,9 +2,9 @@ name: kafka-8346-broken
 title: "KAFKA-8346: an error in one partition stops the replica fetcher thread for healthy partitions"
 about: >-
   Follower b2 fetches several partitions with one fetcher thread. An error in one partition kills the thread. b2 stops
-  fetching a healthy partition too, and stays out of that partition's ISR until the leader changes or b2 restarts. In
-  a cluster (up to 2.2): ReplicaFetcherThread logs "Error due to" with a stack trace, and partitions that have the
-  same leader stay under-replicated.
+  fetching a healthy partition too, and stays out of that partition's ISR until the leader changes or b2 restarts.
+  What operators see (up to 2.2): ReplicaFetcherThread logs "Error due to" with a stack trace, and partitions that
+  have the same leader stay under-replicated.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1}

@@ -1,9 +1,9 @@
 name: kafka-8346-fixed
-title: "KAFKA-8346: with the fix, a replica fetcher keeps fetching when another partition fails"
+title: "KAFKA-8346: with the fix, when one partition fails, the replica fetcher keeps fetching the others"
 about: >-
   With KIP-461, the fetcher thread survives and stops fetching only the failed partition. Fetching resumes when that
-  partition's leader epoch changes. In a cluster (2.3): FailedPartitionsCount is above 0, and the other partitions stay
-  in sync.
+  partition's leader epoch changes. What operators see (2.3): FailedPartitionsCount is above 0, and the other
+  partitions stay in sync.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, thread_dies_with_partition: off}

@@ -2,7 +2,7 @@ name: kafka-8346-own-partition
 title: "KAFKA-8346: even with the fix, a failed partition is not fetched until the next leader epoch"
 about: >-
   With KIP-461, b2 stops fetching the partition in which the error occurred. A metadata update within the same leader
-  epoch does not resume fetching. In a cluster (2.3): FailedPartitionsCount is 1 until a leader election.
+  epoch does not resume fetching. What operators see (2.3): FailedPartitionsCount is 1 until a leader election.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, thread_dies_with_partition: off}

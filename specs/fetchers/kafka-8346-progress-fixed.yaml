@@ -1,5 +1,5 @@
 name: kafka-8346-progress-fixed
-title: "KAFKA-8346: with the fix, a follower catches up despite an error in another partition"
+title: "KAFKA-8346: with the fix, an error in one partition does not stop a follower from catching up on the others"
 about: This spec runs the same scenario as kafka-8346-progress-broken with the fix from Kafka 2.3.
 model: kafka
 generation: "2.1"

@@ -1,5 +1,5 @@
 name: kafka-8346-search-broken
-title: "KAFKA-8346: an error in another partition can kill the replica fetcher thread"
+title: "KAFKA-8346: an error in one partition can kill a replica fetcher thread that many partitions share"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-8346-broken describes
   the bug and replays one example.

@@ -1,5 +1,5 @@
 name: kafka-8346-search-fixed
-title: "KAFKA-8346: with the fix, an error in another partition never kills the fetcher thread"
+title: "KAFKA-8346: with the fix, an error in one partition never kills the shared replica fetcher thread"
 about: This spec runs the same scenario as kafka-8346-search-broken with the fix from Kafka 2.3.
 model: kafka
 generation: "2.1"

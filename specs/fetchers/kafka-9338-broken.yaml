@@ -5,7 +5,7 @@ about: >-
   and keeps using its fetch session from epoch 0. The leader should reject a fetch from an old epoch, but it checks
   the epoch only on a session's first request. b1 therefore accepts the fetch and returns its high watermark. b3 still
   has the record that b1 truncated. b3 adopts b1's high watermark, which is past that record's offset, so b3 treats
-  the record as committed. In a cluster (2.1 to 2.4): followers that missed a leader change keep fetching without
+  the record as committed. What operators see (2.1 to 2.4): followers that missed a leader change keep fetching without
   errors. The expected FENCED_LEADER_EPOCH error is missing from Fetch responses, except after a broker restart.
   OffsetsForLeaderEpoch responses still carry the error.
 model: kafka

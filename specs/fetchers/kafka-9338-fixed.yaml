@@ -2,8 +2,8 @@ name: kafka-9338-fixed
 title: "KAFKA-9338: with the fix, the leader rejects a stale leader epoch within a fetch session"
 about: >-
   This spec runs the same scenario as kafka-9338-broken with the fix from Kafka 2.5. With the fix, the leader rejects
-  b3's fetches until b3 learns the current leader epoch and truncates the divergent record. In a cluster: the fetcher
-  logs FENCED_LEADER_EPOCH after a leader change.
+  b3's fetches until b3 learns the current leader epoch and truncates the divergent record. What operators see: the
+  fetcher logs FENCED_LEADER_EPOCH after a leader change.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, session_forgets_epoch: off}

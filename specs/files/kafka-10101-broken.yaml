@@ -2,10 +2,10 @@ name: kafka-10101-broken
 title: "KAFKA-10101: data loss when log recovery advances the recovery point without flushing"
 about: >-
   The recovery point is the offset below which a broker assumes that its log is safely on disk. After a process crash,
-  b2 moves its recovery point past a record that it has not flushed. A power failure then corrupts that record. The next
-  log recovery does not check the record because it is below the recovery point. b2 appears caught up, joins the ISR and
-  becomes leader with the corrupt record. In a cluster (up to 2.7): a broker crashes and soon afterward loses power. The
-  broker rejoins the ISR, but returns CORRUPT_MESSAGE once it becomes leader.
+  b2 moves its recovery point past a record that it has not flushed. A power failure then corrupts that record. The
+  next log recovery does not check the record because it is below the recovery point. b2 appears caught up, joins the
+  ISR and becomes leader with the corrupt record. What operators see (up to 2.7): a broker crashes and soon afterward
+  loses power. The broker rejoins the ISR, but returns CORRUPT_MESSAGE once it becomes leader.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, torn_writes: on}

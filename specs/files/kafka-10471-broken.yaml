@@ -3,7 +3,7 @@ title: "KAFKA-10471: a power failure during log loading is mistaken for a clean 
 about: >-
   b2 shuts down cleanly and then loses power while loading its logs at the next startup. The clean shutdown file still
   exists because the broker deletes it only after loading. At the following startup, b2 finds the file and skips log
-  recovery, so it uses a time index that the power failure corrupted. In a cluster (up to 2.7): no log recovery runs
+  recovery, so it uses a time index that the power failure corrupted. What operators see (up to 2.7): no log recovery runs
   after a crash. The corrupt time index reports timestamp 0 for a segment, so retention treats the segment as expired
   and deletes it.
 model: kafka

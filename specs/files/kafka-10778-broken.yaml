@@ -3,7 +3,7 @@ title: "KAFKA-10778: data loss when the leader reuses the offset of a failed app
 about: >-
   Leader b1 writes a record to its log file, but a disk error stops b1 from advancing its log end offset. Before the
   log goes offline, b1 appends a second record at the same offset and acknowledges it. After a restart, the log
-  contains the first record instead of the acknowledged one. In a cluster (1.0 to 2.7): one producer gets
+  contains the first record instead of the acknowledged one. What operators see (1.0 to 2.7): one producer gets
   KAFKA_STORAGE_ERROR, and another producer's acknowledged record is missing after the restart.
 model: kafka
 generation: "2.1"

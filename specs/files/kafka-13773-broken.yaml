@@ -1,10 +1,10 @@
 name: kafka-13773-broken
 title: "KAFKA-13773: data loss when a failed startup writes a clean shutdown file"
 about: >-
-  A power failure corrupts a record on b2. The next startup fails because the disk is full, but b2 still writes a clean
-  shutdown file. b2 later starts without log recovery, joins the ISR and becomes leader with the corrupt record. In a
-  cluster (2.8 to 3.2.0): the broker logs "Error while loading log dir", restarts without "Recovering unflushed
-  segment", and then returns CORRUPT_MESSAGE.
+  A power failure corrupts a record on b2. The next startup fails because the disk is full, but b2 still writes a
+  clean shutdown file. b2 later starts without log recovery, joins the ISR and becomes leader with the corrupt record.
+  What operators see (2.8 to 3.2.0): the broker logs "Error while loading log dir", restarts without "Recovering
+  unflushed segment", and then returns CORRUPT_MESSAGE.
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, torn_writes: on}

@@ -2,7 +2,7 @@ name: kafka-16234-broken
 title: "KAFKA-16234: data loss when a log directory fails and the replica is recreated empty"
 about: >-
   One of b2's log directories fails, and b2 creates an empty replica in another directory. The controller does not know
-  of the failure yet, so b2 stays in the ISR. When b1 is fenced, b2 becomes leader with an empty log. In a cluster
+  of the failure yet, so b2 stays in the ISR. When b1 is fenced, b2 becomes leader with an empty log. What operators see
   (3.7.0 with several log directories): after "Stopping serving logs in dir", the partition appears in another directory
   with a log that starts at offset 0.
 model: kafka

@@ -3,9 +3,9 @@ title: "KAFKA-6604: a lost high watermark checkpoint moves the latest offset bac
 about: >-
   A broker rewrites the high watermark checkpoint file with only the partitions that it currently hosts. After a
   restart, b2 rewrites the file before it knows all its partitions. One partition's saved high watermark is lost and
-  defaults to 0. b2 becomes leader and reports 0 as the latest offset, although the previous leader had reported 1. In
-  a cluster (with ZooKeeper): a broker logs "No checkpointed highwatermark is found for partition" for an existing
-  replica. Consumers reset their offsets after OFFSET_OUT_OF_RANGE errors.
+  defaults to 0. b2 becomes leader and reports 0 as the latest offset, although the previous leader had reported 1.
+  What operators see (with ZooKeeper): a broker logs "No checkpointed highwatermark is found for partition" for an
+  existing replica. Consumers reset their offsets after OFFSET_OUT_OF_RANGE errors.
 model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}

@@ -1,11 +1,11 @@
 name: kafka-851-broken
 title: "KAFKA-851: data loss when a follower loses its high watermark checkpoint and truncates to 0"
 about: >-
-  After a restart, b2 rewrites its high watermark checkpoint file before it knows all its partitions. The new file omits
-  the high watermark of a partition that b2 has not learned of yet. The missing high watermark defaults to 0, so b2
-  truncates its whole log while still in the ISR. When b1 is fenced, b2 becomes leader without the committed record. In
-  a cluster (prerelease 0.8, on every restart): the file replication-offset-checkpoint shrinks, and followers copy their
-  logs again from offset 0.
+  After a restart, b2 rewrites its high watermark checkpoint file before it knows all its partitions. The new file
+  omits the high watermark of a partition that b2 has not learned of yet. The missing high watermark defaults to 0, so
+  b2 truncates its whole log while still in the ISR. When b1 is fenced, b2 becomes leader without the committed
+  record. What operators see (prerelease 0.8, on every restart): the file replication-offset-checkpoint shrinks, and
+  followers copy their logs again from offset 0.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on}

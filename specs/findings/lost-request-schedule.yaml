@@ -1,6 +1,6 @@
 # The script version of lost-request-is-not-sent-again.
 name: lost-request-schedule
-title: "KAFKA-14010: an ISR change stays pending after its AlterPartition request is lost (script)"
+title: "KAFKA-14010: an ISR change stays pending after its AlterPartition request is lost (scripted example)"
 model: kafka
 generation: "3.1"
 set: {replicas: 2, min_insync_replicas: 1, lost_answers: 1}

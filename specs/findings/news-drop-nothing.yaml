@@ -1,6 +1,6 @@
 # The proposed fix for news-drop-an-expansion.
 name: news-drop-nothing
-title: ISR expansion is safe if the leader ignores metadata updates that repeat its current partition epoch
+title: ISR expansion is safe if the leader ignores metadata updates that repeat an ISR change it has already applied
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 1,

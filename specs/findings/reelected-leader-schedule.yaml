@@ -2,7 +2,7 @@
 # election onward. isr-recorded-sound detects this at once; remote-leo-sound skips b2 while b2 is in the
 # previous epoch.
 name: reelected-leader-schedule
-title: Data loss when a re-elected leader trusts follower offsets from its earlier epoch (script)
+title: Data loss when a re-elected leader trusts follower offsets from its earlier epoch (scripted example)
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, track_acks: with-hw}

@@ -1,5 +1,5 @@
 name: kafka-18723-broken
-title: "KAFKA-18723: replicating a record from a future epoch, later than the leader's, causes log divergence and data loss"
+title: "KAFKA-18723: log divergence and data loss when a follower copies a record stamped with a future leader epoch"
 about: >-
   b1 is leader in epoch 1, but its log has a record marked epoch 2, for example from a restored directory or a corrupt
   batch. b2 copies that record. b3 becomes leader in epoch 2 and appends a different record at the same offset. b2's

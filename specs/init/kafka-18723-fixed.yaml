@@ -1,5 +1,5 @@
 name: kafka-18723-fixed
-title: "KAFKA-18723: with the fix, a follower does not append a record whose epoch is newer than the leader's"
+title: "KAFKA-18723: with the fix, a follower skips a fetched record that is stamped with a future leader epoch"
 about: >-
   This spec runs the same scenario as kafka-18723-broken with the fix from Kafka 4.1. b2 skips the invalid record and
   later copies the record that b3 appends in epoch 2.

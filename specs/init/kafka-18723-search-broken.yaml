@@ -1,5 +1,5 @@
 name: kafka-18723-search-broken
-title: "KAFKA-18723: a record whose epoch is newer than the leader's can cause log divergence"
+title: "KAFKA-18723: logs can diverge if a follower copies a record that is stamped with a future leader epoch"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-18723-broken describes
   the bug and replays one example.

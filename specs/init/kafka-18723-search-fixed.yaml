@@ -1,5 +1,5 @@
 name: kafka-18723-search-fixed
-title: "KAFKA-18723: with the fix, a record whose epoch is newer than the leader's causes no log divergence"
+title: "KAFKA-18723: with the fix, a record stamped with a future leader epoch causes no log divergence"
 about: This spec runs the same scenario as kafka-18723-search-broken with the fix from Kafka 4.1.
 model: kafka
 generation: "4.1"

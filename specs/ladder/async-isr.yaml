@@ -1,5 +1,5 @@
 name: async-isr
-title: "KIP-497: every ISR member reaches the high watermark, even though ISR changes are asynchronous (TLA+ port)"
+title: "KIP-497: every ISR member reaches the high watermark despite asynchronous ISR changes (ported from TLA+)"
 model: kafkaspec/async-isr
 set: {replicas: 3, max_offset: 2, max_version: 3}
 check: [ValidHighWatermark, TypeOkIntended]

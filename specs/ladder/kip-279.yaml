@@ -1,5 +1,5 @@
 name: kip-279
-title: "KIP-279: an ISR expansion adds a follower that lacks committed records (TLA+ port)"
+title: "KIP-279: an ISR expansion adds a follower that lacks committed records (ported from TLA+)"
 model: kafkaspec/kip-279
 set: {replicas: 3, log_size: 1, max_records: 1, max_leader_epoch: 1}
 check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]

@@ -1,5 +1,5 @@
 name: kip-320-first-try
-title: "KIP-320: in an early design, a leader commits records unsafely after a fetch from an old epoch (TLA+ port)"
+title: "KIP-320: in an early design, a fetch from an old epoch makes the leader commit unsafely (ported from TLA+)"
 model: kafkaspec/kip-320-first-try
 set: {replicas: 3, log_size: 1, max_records: 1, max_leader_epoch: 2}
 check: [WeakIsr, StrongIsr, LeaderInIsrIntended, TypeOk]

@@ -63,7 +63,7 @@ scenes:
     run: lesson-kip-101-fixed
     from: 7
     until: 8
-  - title: The epoch cache records a leader change
+  - title: The new leader adds an entry to its epoch cache
     text: >-
       b1 appends record "b", but loses leadership before b2 replicates that record. The new leader b2 appends record "c" at
       the same offset and adds epoch 1 to its epoch cache.

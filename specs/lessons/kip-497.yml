@@ -1,14 +1,14 @@
 name: kip-497
 place: 5
-title: AlterPartition and the maximal ISR (KIP-497)
+title: Committing records while an ISR change is pending (KIP-497)
 about: >-
   Since Kafka 2.7, a leader changes the ISR by sending an AlterPartition request (originally AlterIsr) to the
   controller. Until the response arrives, the leader cannot know whether the controller has the old ISR or the new ISR.
 words: [ISR, high watermark, AlterPartition, maximal ISR]
 legend: >-
   The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
-  the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
-  maximal ISR equals the ISR. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
+  the log end offset. The maximal ISR is the ISR plus any follower that the leader has asked to add.
+  The diagrams show it only while an ISR change is pending. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
   follower according to its own metadata, which can be stale.
 show:
   - {field: ISR}
@@ -20,6 +20,8 @@ scenes:
     text: >-
       The partition has two replicas and min.insync.replicas=1. b2 lags, so b1 asks the controller to remove b2 from the
       ISR. While the request is pending, b2 stays in the maximal ISR, which is the union of the current ISR and the requested ISR.
+      The request carries the partition epoch, a version number that rises with every leader or ISR change. The controller
+      rejects a request whose partition epoch is out of date.
     run: lesson-kip-497
     until: 2
     predict:

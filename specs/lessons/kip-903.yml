@@ -7,8 +7,8 @@ about: >-
 words: [ISR, high watermark, AlterPartition, maximal ISR, broker epoch]
 legend: >-
   The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
-  the log end offset. The diagrams show the maximal ISR only while an ISR change is pending. At all other times, the
-  maximal ISR equals the ISR. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
+  the log end offset. The maximal ISR is the ISR plus any follower that the leader has asked to add.
+  The diagrams show it only while an ISR change is pending. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or
   follower according to its own metadata, which can be stale.
 show:
   - {field: ISR}

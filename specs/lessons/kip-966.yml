@@ -95,7 +95,7 @@ exercises:
     most: 13
     task: >-
       ELR is disabled, and all three replicas have a committed record. Add steps to the exercise file so that the leader
-      lacks that record after one power failure. The command mc learn check also replays your steps with ELR enabled (KIP-966). In that replay, the leader must still have the record. You may add at most 6 steps.
+      lacks that record after one power failure. When your answer is checked, your steps are also replayed with ELR enabled (KIP-966). In that replay, the leader must still have the record. You may add at most 6 steps.
     commands: [fence, unfence, crash, restart, learn]
     start: |
       model: kafka

@@ -1,6 +1,6 @@
 name: lesson-happy-path
 title: "A committed record survives a leader failover"
-about: The introductory lesson (mc learn) plays the fixed sequence of steps in this spec.
+about: This spec is a fixed sequence of steps, which the introductory lesson walks through.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,6 +1,6 @@
 name: lesson-kip-101-fixed
 title: "KIP-101: with OffsetsForLeaderEpoch, followers keep the committed record and truncate an uncommitted one"
-about: The KIP-101 lesson (mc learn) plays the fixed sequence of steps in this spec.
+about: This spec is a fixed sequence of steps, which the KIP-101 lesson walks through.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}

@@ -1,6 +1,6 @@
 name: lesson-kip-101
 title: "KIP-101: a follower truncates to its high watermark, becomes leader and loses a committed record"
-about: The KIP-101 lesson (mc learn) plays the fixed sequence of steps in this spec.
+about: This spec is a fixed sequence of steps, which the KIP-101 lesson walks through.
 model: kafka
 generation: hw-truncation
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}

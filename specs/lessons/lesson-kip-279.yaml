@@ -1,6 +1,6 @@
 name: lesson-kip-279
 title: "KIP-279: logs diverge after two quick leader changes, and a committed record is lost"
-about: The KIP-279 lesson (mc learn) plays the fixed sequence of steps in this spec.
+about: This spec is a fixed sequence of steps, which the KIP-279 lesson walks through.
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 2}

@@ -1,6 +1,6 @@
 name: lesson-kip-320
 title: "KIP-320: the leader accepts a fetch from an old leader epoch, and a committed record is lost"
-about: The KIP-320 lesson (mc learn) plays the fixed sequence of steps in this spec.
+about: This spec is a fixed sequence of steps, which the KIP-320 lesson walks through.
 model: kafka
 generation: kip-279
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,6 +1,6 @@
 name: lesson-kip-497-eager-shrink
-title: "KIP-497: a leader that applies an ISR shrink before the controller confirms it loses a committed record"
-about: The KIP-497 lesson (mc learn) plays the fixed sequence of steps in this spec. The constant shrink_isr_before_confirmation adds a deliberate bug to the model.
+title: "KIP-497: a committed record is lost if the leader shrinks the ISR without waiting for the controller"
+about: This spec is a fixed sequence of steps, which the KIP-497 lesson walks through. The constant shrink_isr_before_confirmation adds a deliberate bug to the model.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, shrink_isr_before_confirmation: on, shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}

@@ -1,6 +1,6 @@
 name: lesson-kip-497
-title: "KIP-497: the high watermark waits for the maximal ISR during an ISR shrink and an ISR expansion"
-about: The KIP-497 lesson (mc learn) plays the fixed sequence of steps in this spec.
+title: "KIP-497: while an ISR change is pending, the high watermark waits for both the old and the new ISR"
+about: This spec is a fixed sequence of steps, which the KIP-497 lesson walks through.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}

@@ -1,6 +1,6 @@
 name: lesson-kip-903
 title: "KIP-903: a follower loses its log during ISR expansion, and a committed record is lost"
-about: The KIP-903 lesson (mc learn) plays the fixed sequence of steps in this spec.
+about: This spec is a fixed sequence of steps, which the KIP-903 lesson walks through.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, restart_before_fence: on,

@@ -1,6 +1,6 @@
 name: lesson-kip-966-fixed
-title: "KIP-966: the controller elects an ELR member, and the committed record survives a power failure"
-about: The KIP-966 lesson (mc learn) plays the fixed sequence of steps in this spec.
+title: "KIP-966: the controller elects an eligible leader replica, so the committed record survives a power failure"
+about: This spec is a fixed sequence of steps, which the KIP-966 lesson walks through.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,6 +1,6 @@
 name: lesson-kip-966
-title: "KIP-966: the last ISR member loses power and is re-elected without a committed record"
-about: The KIP-966 lesson (mc learn) plays the fixed sequence of steps in this spec.
+title: "KIP-966: the last ISR member loses a committed record in a power failure and is then re-elected"
+about: This spec is a fixed sequence of steps, which the KIP-966 lesson walks through.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2}

@@ -1,6 +1,6 @@
 name: lesson-two-power-failures
-title: "KIP-966: two power failures destroy both copies of a committed record, even with ELR"
-about: The KIP-966 lesson (mc learn) plays the fixed sequence of steps in this spec.
+title: "KIP-966: two power failures destroy both copies of a committed record, even with eligible leader replicas"
+about: This spec is a fixed sequence of steps, which the KIP-966 lesson walks through.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}

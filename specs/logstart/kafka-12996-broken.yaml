@@ -5,7 +5,7 @@ about: >-
   offset 2, which is below b1's log start offset of 3. A leader that runs Kafka 2.7 or 2.8.0 checks for log divergence
   before it checks that the fetch offset is in range. b1 therefore responds that the logs diverge, and the response
   carries log start offset 3. b2 tries to raise its own log start offset to 3, which is past the end of its log. The
-  attempt fails, and b2 stops replicating the partition. In a cluster: the follower logs "Cannot increment the log
+  attempt fails, and b2 stops replicating the partition. What operators see: the follower logs "Cannot increment the log
   start offset to 3 ... since it is larger than the high watermark 2". The follower marks the partition as failed
   until the next leader epoch.
 model: kafka

@@ -4,7 +4,7 @@ about: >-
   After an unclean leader election, leader b2 has one record and follower b1 has three. b1's fetch fails with an
   out-of-range error, so b1 asks for the leader's log end offset. Before responding, b2 appends three more records,
   which makes its log longer than b1's. b1 sees that it is not ahead of the leader, and wrongly concludes that it must
-  be behind the leader's log start offset. b1 therefore deletes its entire log and starts over. In a cluster (0.8.2
+  be behind the leader's log start offset. b1 therefore deletes its entire log and starts over. What operators see (0.8.2
   and 0.9.0.0): the follower logs "Replica ... is out of range ... reset to offset 0" and copies the whole partition
   again.
 model: kafka

@@ -2,9 +2,10 @@ name: kafka-2477-broken
 title: "KAFKA-2477: a follower reads past the leader's log end offset and then deletes its own log"
 about: >-
   Leader b1 has written a record to the segment file, but has not yet advanced its log end offset. Follower b2 fetches
-  the record at that moment. b2 is now ahead of the leader's log end offset, so its next fetch is out of range. A second bug in the same releases (KAFKA-2143)
-  then makes b2 delete its entire log while still in the ISR. In a cluster (0.8.2): a follower with no lag
-  occasionally logs "Replica ... out of range" and makes a full copy of the partition.
+  the record at that moment. b2 is now ahead of the leader's log end offset, so its next fetch is out of range. A
+  second bug in the same releases (KAFKA-2143) then makes b2 delete its entire log while still in the ISR. What
+  operators see (0.8.2): a follower with no lag occasionally logs "Replica ... out of range" and makes a full copy of
+  the partition.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, reads_beyond_end: on, range_questions: in-steps, out_of_range_empties_log: on}

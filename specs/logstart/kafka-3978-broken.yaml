@@ -5,7 +5,7 @@ about: >-
   checkpoints its high watermark. b2 restarts with high watermark 0, below its log start offset, and becomes leader.
   Offset 0 is no longer in b2's log, so b2 replaces its high watermark with the placeholder value -1. Follower b1 adopts
   -1 as its own high watermark. When b1 next truncates to its high watermark, the negative offset kills its fetcher
-  thread. In a cluster (up to 1.0.1): the broker logs "Cannot truncate to a negative offset (-1)" in
+  thread. What operators see (up to 1.0.1): the broker logs "Cannot truncate to a negative offset (-1)" in
   ReplicaFetcherThread or during a state change.
 model: kafka
 generation: "0.10.2"

@@ -5,7 +5,7 @@ about: >-
   offset and the high watermark to follower b2 in the next Fetch response. b2 cannot move its log start offset past its
   high watermark, so its fetcher thread dies. In Kafka 0.10.2 and earlier, retention can also delete uncommitted
   records. The fetcher thread survives in those releases, because their Fetch responses do not carry the log start
-  offset. In a cluster (0.11.0.0): ReplicaFetcherThread logs "Cannot increment the log start offset ... since it is
+  offset. What operators see (0.11.0.0): ReplicaFetcherThread logs "Cannot increment the log start offset ... since it is
   larger than the high watermark" once, and partitions become under-replicated.
 model: kafka
 generation: "0.11"

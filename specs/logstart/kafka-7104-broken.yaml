@@ -5,7 +5,7 @@ about: >-
   records before the leader sends the response. The response still carries only the first record, so b2's log end
   offset and high watermark cannot exceed 1. In Kafka 1.0.1 and 1.1.0, the response also carries the leader's new log
   start offset, 2, which b2 tries to adopt. b2 cannot move its log start offset past its high watermark, so its
-  fetcher thread dies. In a cluster: ReplicaFetcherThread logs "Cannot increment the log start offset to 2 ... since
+  fetcher thread dies. What operators see: ReplicaFetcherThread logs "Cannot increment the log start offset to 2 ... since
   it is larger than the high watermark 1". The error recurs whenever a broker restarts while records are being
   deleted.
 model: kafka

@@ -1,11 +1,11 @@
 name: kafka-1382-broken
-title: "KAFKA-1382: a leader's zkVersion stays stale after a lost ZooKeeper response (script)"
+title: "KAFKA-1382: a leader's zkVersion stays stale after a lost ZooKeeper response (scripted example)"
 about: >-
   Leader b1 removes b2 from the ISR. ZooKeeper applies the write, but the connection drops before the response. The
   client library retries, and ZooKeeper rejects the retry because the version has changed. b1 never refreshes its
-  cached version number (zkVersion), so all its later ISR updates fail. The high watermark keeps waiting for b2. In a
-  cluster (before 0.8.2): the leader repeatedly logs "Cached zkVersion not equal to that in zookeeper, skip updating
-  ISR", although no other node changed the partition state.
+  cached version number (zkVersion), so all its later ISR updates fail. The high watermark keeps waiting for b2. What
+  operators see (before 0.8.2): the leader repeatedly logs "Cached zkVersion not equal to that in zookeeper, skip
+  updating ISR", although no other node changed the partition state.
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 1, isr_news_lost: on, cas_retry_sees_own_write: on}

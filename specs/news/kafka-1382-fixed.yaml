@@ -1,5 +1,5 @@
 name: kafka-1382-fixed
-title: "KAFKA-1382: a leader recognizes its own ZooKeeper write on retry (script)"
+title: "KAFKA-1382: a leader recognizes its own ZooKeeper write on retry (scripted example)"
 about: >-
   Since 0.8.2, a leader whose write is rejected reads the partition state from ZooKeeper. If ZooKeeper already holds
   the intended ISR change, the leader treats the write as successful and updates its cached zkVersion. The fix makes a

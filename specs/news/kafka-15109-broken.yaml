@@ -1,11 +1,11 @@
 name: kafka-15109-broken
-title: "KAFKA-15109: a leader misses an ISR shrink during KRaft migration and is stuck (script)"
+title: "KAFKA-15109: a leader misses an ISR shrink during KRaft migration and is stuck (scripted example)"
 about: >-
   During a migration to KRaft (KIP-866), ZooKeeper-mode brokers ignore LeaderAndIsr requests that do not raise the
   leader epoch. The KRaft controller removes the fenced follower b2 from the ISR without raising the leader epoch.
   Leader b1 ignores the change, so its high watermark waits for b2 forever. The controller rejects b1's AlterPartition
-  requests because they carry a stale partition epoch. Only development builds before 3.6.0 had this bug. In a
-  cluster: the leader logs "INVALID_UPDATE_VERSION" at every lag check, and the high watermark stops advancing.
+  requests because they carry a stale partition epoch. Only development builds before 3.6.0 had this bug. What
+  operators see: the leader logs "INVALID_UPDATE_VERSION" at every lag check, and the high watermark stops advancing.
 model: kafka
 generation: "3.6"
 set: {replicas: 2, min_insync_replicas: 1, zk_mode_brokers: on, migration_shrink_keeps_leader_epoch: on}

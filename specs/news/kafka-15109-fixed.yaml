@@ -1,5 +1,5 @@
 name: kafka-15109-fixed
-title: "KAFKA-15109: during KRaft migration, the leader learns of an ISR shrink if the leader epoch also increases (script)"
+title: "KAFKA-15109: during KRaft migration, an epoch bump tells the leader about an ISR shrink (scripted example)"
 about: >-
   With the fix, every ISR shrink raises the leader epoch while ZooKeeper-mode brokers are registered.
 model: kafka

@@ -1,10 +1,10 @@
 name: kafka-6082-broken
-title: "KAFKA-6082: a zombie controller causes two leaders in one epoch and data loss (script)"
+title: "KAFKA-6082: a zombie controller causes two leaders in one epoch and data loss (scripted example)"
 about: >-
-  A controller chooses b2 as leader, but pauses before writing to ZooKeeper. A new controller elects b3, which commits a
-  record while b2 is outside the ISR. The old controller resumes and writes its decision. b2 and b3 now both act as
-  leader in the same leader epoch, and b2 lacks the committed record. In a cluster: ActiveControllerCount briefly shows
-  two active controllers, after a long pause or an expired ZooKeeper session.
+  A controller chooses b2 as leader, but pauses before writing to ZooKeeper. A new controller elects b3, which commits
+  a record while b2 is outside the ISR. The old controller resumes and writes its decision. b2 and b3 now both act as
+  leader in the same leader epoch, and b2 lacks the committed record. What operators see: ActiveControllerCount
+  briefly shows two active controllers, after a long pause or an expired ZooKeeper session.
 model: kafka
 generation: "2.0"
 set: {replicas: 3, min_insync_replicas: 1}

@@ -1,5 +1,5 @@
 name: kafka-6082-fixed
-title: "KAFKA-6082: ZooKeeper rejects a zombie controller's write, and the record survives (script)"
+title: "KAFKA-6082: ZooKeeper rejects a zombie controller's write, so the record survives (scripted example)"
 about: >-
   Since 2.1, every controller write is conditional on the controller epoch in ZooKeeper. A controller that has
   been replaced can no longer write.

@@ -4,7 +4,7 @@ about: >-
   A lagging follower leaves the ISR and never fetches again. If both followers do so, the ISR is below
   min.insync.replicas and pending records correctly stay uncommitted. If only one does, the high watermark can
   still stall. When the follower's lag timeout expires, the leader does not recompute the high watermark until
-  the next append. The partition keeps a leader, and every ISR change completes. In a cluster: a broker's
+  the next append. The partition keeps a leader, and every ISR change completes. What operators see: a broker's
   fetcher thread has died while the broker still sends heartbeats.
 model: kafka
 generation: kip-966

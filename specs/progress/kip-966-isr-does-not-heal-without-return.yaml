@@ -1,9 +1,9 @@
 name: kip-966-isr-does-not-heal-without-return
-title: "KIP-966: the partition stays online even if a fenced broker never returns"
+title: "KIP-966: if a fenced broker never returns, the ISR stays short of a replica but the partition stays online"
 about: >-
   One broker is fenced and may never return. The partition keeps a leader, and its high watermark advances. The
   lost broker never catches up. If it was the leader, its last Produce requests get no response. For two session
-  expiries, see kip-966-isr-does-not-heal-without-second-return. In a cluster: a machine is lost permanently.
+  expiries, see kip-966-isr-does-not-heal-without-second-return. What operators see: a machine is lost permanently.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -4,8 +4,8 @@ about: >-
   A fenced follower returns and is eligible to join the ISR, so the high watermark waits for it. The follower is then
   fenced again. The ISR does not change, so the leader does not recompute the high watermark until the next append.
   The partition keeps a leader, and running followers join the ISR. This spec allows no lag timeouts, and that limit
-  can leave an ISR change pending. mc therefore reports holds-within-bounds for the property pending-resolves. In a
-  cluster: a broker repeatedly loses its session, and Produce requests time out on an idle partition.
+  can leave an ISR change pending. mc therefore reports holds-within-bounds for the property pending-resolves. What
+  operators see: a broker repeatedly loses its session, and Produce requests time out on an idle partition.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

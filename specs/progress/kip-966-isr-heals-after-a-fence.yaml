@@ -2,7 +2,7 @@ name: kip-966-isr-heals-after-a-fence
 title: "KIP-966: a broker whose session expired rejoins the ISR if it comes back and followers keep fetching"
 about: >-
   One broker's session expires and is renewed. Eventually the partition has a leader and a full ISR, all high
-  watermarks advance, and producers get their responses. In a cluster (4.1 with ELR): the ISR shrinks once and
+  watermarks advance, and producers get their responses. What operators see (4.1 with ELR): the ISR shrinks once and
   expands once.
 model: kafka
 generation: kip-966

@@ -1,8 +1,8 @@
 name: kip-966-isr-heals-after-a-lag
 title: "KIP-966: a follower that was removed for lagging rejoins the ISR if every follower keeps fetching"
 about: >-
-  A follower lags, leaves the ISR, fetches again and rejoins, for every order of requests and responses. In a
-  cluster (4.1 with ELR): the ISR shrinks once and expands once.
+  A follower lags, leaves the ISR, fetches again and rejoins, for every order of requests and responses. What
+  operators see (4.1 with ELR): the ISR shrinks once and expands once.
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

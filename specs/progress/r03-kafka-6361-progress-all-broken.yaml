@@ -2,7 +2,7 @@ name: r03-kafka-6361-progress-all-broken
 title: "KAFKA-6361: log divergence is permanent, although the follower keeps fetching"
 about: >-
   After truncation, the follower still has a record that the leader never had. Both logs have the same length,
-  so every Fetch response is empty and the logs never converge. In a cluster: two replicas have different
+  so every Fetch response is empty and the logs never converge. What operators see: two replicas have different
   segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-320

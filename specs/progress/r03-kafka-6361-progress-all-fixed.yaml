@@ -2,7 +2,7 @@ name: r03-kafka-6361-progress-all-fixed
 title: "KAFKA-6361: every follower eventually matches the leader's log (KIP-279)"
 about: >-
   With KIP-279, the OffsetsForLeaderEpoch response includes the epoch, so the follower truncates where the logs
-  diverge. Every follower that keeps fetching eventually matches the leader. In a cluster: followers truncate
+  diverge. Every follower that keeps fetching eventually matches the leader. What operators see: followers truncate
   after each unclean leader election, and the replicas agree.
 model: kafka
 generation: kip-320

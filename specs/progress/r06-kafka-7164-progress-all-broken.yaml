@@ -2,7 +2,7 @@ name: r06-kafka-7164-progress-all-broken
 title: "KAFKA-7164: log divergence is permanent after a follower skips truncation"
 about: >-
   The follower skips truncation when the same leader gets a new epoch, and keeps a diverging record. Both logs
-  have the same length, so every Fetch response is empty and the logs never converge. In a cluster: two replicas
+  have the same length, so every Fetch response is empty and the logs never converge. What operators see: two replicas
   have different segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-320

@@ -1,8 +1,8 @@
 name: r06-kafka-7164-progress-all-fixed
 title: "KAFKA-7164: a follower that checks for truncation in every epoch eventually catches up"
 about: >-
-  With the fix, the follower finds its truncation offset in every new leader epoch before it fetches. In a
-  cluster: the follower logs a truncation after the second leader change.
+  With the fix, the follower finds its truncation offset in every new leader epoch before it fetches. What operators
+  see: the follower logs a truncation after the second leader change.
 model: kafka
 generation: kip-320
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -2,7 +2,7 @@ name: r09-kafka-2729-progress-all-fixed
 title: "KAFKA-2729: a caught-up follower rejoins the ISR if the leader gets every metadata update"
 about: >-
   With the fix, the leader receives every ISR change as a metadata update. A follower that returns and fetches
-  eventually rejoins the ISR. In a cluster: an ISR expansion follows every shrink caused by a brief session
+  eventually rejoins the ISR. What operators see: an ISR expansion follows every shrink caused by a brief session
   loss.
 model: kafka
 generation: kip-497

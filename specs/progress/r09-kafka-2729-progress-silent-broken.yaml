@@ -3,7 +3,7 @@ title: "KAFKA-2729: with a stale zkVersion, writes wait forever for a follower t
 about: >-
   The controller removes a follower from the ISR without notifying the leader. The follower renews its session but
   never fetches again. The leader waits for it, and cannot remove it because the cached zkVersion is stale. The spec's
-  two properties hold if the follower is assumed to resume fetching. In a cluster: the leader logs "Cached zkVersion
+  two properties hold if the follower is assumed to resume fetching. What operators see: the leader logs "Cached zkVersion
   ... skip updating ISR", and acks=all producers time out.
 model: kafka
 generation: hw-truncation

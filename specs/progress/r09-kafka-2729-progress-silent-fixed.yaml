@@ -1,8 +1,8 @@
 name: r09-kafka-2729-progress-silent-fixed
-title: "KAFKA-2729: with the fix, writes complete although a removed follower stops fetching"
+title: "KAFKA-2729: with the fix, writes complete even if a follower leaves the ISR and stops fetching"
 about: >-
   A follower may stop fetching after it leaves the ISR. The leader always learns of the removal, so the high
-  watermark advances without that follower. In a cluster: the ISR shrinks once, and producers get their
+  watermark advances without that follower. What operators see: the ISR shrinks once, and producers get their
   responses.
 model: kafka
 generation: kip-497

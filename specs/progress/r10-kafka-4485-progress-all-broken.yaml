@@ -1,10 +1,10 @@
 name: r10-kafka-4485-progress-all-broken
-title: "KAFKA-4485: a follower never rejoins the ISR while one record is written per fetch"
+title: "KAFKA-4485: a follower never rejoins the ISR if a new record always arrives before its next fetch"
 about: >-
   The leader is the only ISR member, and appends one record between any two fetches. The follower keeps fetching but
   never reaches the log end offset, which violates the property fetcher-joins-isr. The property joins-isr holds,
   because it covers only followers that have every record. To detect the cycle, mc ignores old, fully replicated
-  records when it compares states. In a cluster: a partition with small constant writes stays in
+  records when it compares states. What operators see: a partition with small constant writes stays in
   UnderReplicatedPartitions until the producer pauses.
 model: kafka
 generation: hw-truncation

@@ -3,7 +3,7 @@ title: "KAFKA-4485: a follower that keeps up eventually rejoins the ISR, even if
 about: >-
   With the fix, a follower is caught up if it has every record that the leader had at the previous fetch. The
   high watermark waits for that follower, so it can join the ISR. This spec lets one fetch return all
-  outstanding records; a slower follower would correctly stay out. In a cluster: the ISR expands while writes
+  outstanding records; a slower follower would correctly stay out. What operators see: the ISR expands while writes
   continue.
 model: kafka
 generation: hw-truncation

@@ -3,7 +3,7 @@ title: "KAFKA-7152: endless ISR flapping on an idle partition with a slow follow
 about: >-
   A follower of an idle partition fetches slowly. Each lag timeout removes it from the ISR, and its next fetch adds it
   back. Each cycle raises the partition epoch by two. To recognize the cycle, mc ignores this increase when it
-  compares states. In a cluster: IsrShrinksPerSec and IsrExpandsPerSec rise together on partitions without traffic.
+  compares states. What operators see: IsrShrinksPerSec and IsrExpandsPerSec rise together on partitions without traffic.
 model: kafka
 generation: kip-279
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,

@@ -2,7 +2,7 @@ name: r11-kafka-7152-progress-all-fixed
 title: "KAFKA-7152: the ISR eventually stops changing on an idle partition"
 about: >-
   With the fix, a follower at the leader's log end offset stays in sync, however rarely it fetches. A follower
-  that lacks a record can leave the ISR, but stays once it has rejoined. In a cluster: the ISR of an idle
+  that lacks a record can leave the ISR, but stays once it has rejoined. What operators see: the ISR of an idle
   partition shrinks only when a broker is down.
 model: kafka
 generation: kip-279

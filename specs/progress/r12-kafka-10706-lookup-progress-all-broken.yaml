@@ -2,7 +2,7 @@ name: r12-kafka-10706-lookup-progress-all-broken
 title: "KAFKA-10706: an endless OffsetsForLeaderEpoch loop blocks replication and writes"
 about: >-
   The OffsetsForLeaderEpoch response removes no record and no epoch cache entry, so the follower repeats the request.
-  The repeated request changes nothing, so the counterexample stays in its last state forever. In a cluster: a
+  The repeated request changes nothing, so the counterexample stays in its last state forever. What operators see: a
   partition stays in the truncating state while its fetcher is busy.
 model: kafka
 generation: kip-320

@@ -3,7 +3,7 @@ title: "KAFKA-10706: an endless loop of diverging fetches blocks replication and
 about: >-
   Each Fetch response reports divergence in an epoch that has no records. The follower has nothing to truncate,
   and repeats the same fetch. It stays in the ISR without catching up, so the high watermark and the producers
-  wait forever. In a cluster: the follower logs "Truncating to ... has no effect" many times a second, and the
+  wait forever. What operators see: the follower logs "Truncating to ... has no effect" many times a second, and the
   fetcher's MaxLag grows.
 model: kafka
 generation: kip-497

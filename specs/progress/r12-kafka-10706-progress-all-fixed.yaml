@@ -2,8 +2,8 @@ name: r12-kafka-10706-progress-all-fixed
 title: "KAFKA-10706: the follower eventually leaves the truncation loop and catches up"
 about: >-
   With the fix, the follower truncates its epoch cache even if it removes no record. Each response from the leader
-  then lowers the latest epoch in the follower's cache until it reaches an epoch that the leader also has. In a
-  cluster: the follower truncates at most once for each leader change.
+  then lowers the latest epoch in the follower's cache until it reaches an epoch that the leader also has. What
+  operators see: the follower truncates at most once for each leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -1,9 +1,9 @@
 name: r16-kafka-13091-progress-all-broken
-title: "KAFKA-13091: even with the bug, writes complete if the removed follower fetches again"
+title: "KAFKA-13091: even with the bug, writes complete if a follower that left the ISR fetches again"
 about: >-
   This spec assumes that every follower eventually fetches. That hides the bug, because the removed follower's next
   fetch makes the leader recompute the high watermark. The spec r16-kafka-13091-progress-silent-broken lets the
-  follower stop fetching. In a cluster: Produce requests are delayed but do not time out.
+  follower stop fetching. What operators see: Produce requests are delayed but do not time out.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,

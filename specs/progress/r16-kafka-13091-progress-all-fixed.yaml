@@ -1,7 +1,7 @@
 name: r16-kafka-13091-progress-all-fixed
 title: "KAFKA-13091: with the fix, writes complete when every follower keeps fetching"
 about: >-
-  The liveness properties of this spec hold with or without the fix. In a cluster: an ISR shrink does not delay
+  The liveness properties of this spec hold with or without the fix. What operators see: an ISR shrink does not delay
   Produce requests.
 model: kafka
 generation: kip-497

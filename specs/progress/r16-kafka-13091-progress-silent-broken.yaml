@@ -3,7 +3,7 @@ title: "KAFKA-13091: writes hang after an ISR shrink if the removed follower nev
 about: >-
   After an ISR shrink, all remaining members have the record. The leader recomputes the high watermark only when
   a follower makes progress or a producer writes. The producer therefore waits until the removed follower
-  fetches. In a cluster (2.7 to 3.0): on partitions with little traffic, acks=all requests time out right after
+  fetches. What operators see (2.7 to 3.0): on partitions with little traffic, acks=all requests time out right after
   "ISR updated".
 model: kafka
 generation: kip-497

@@ -1,8 +1,8 @@
 name: r16-kafka-13091-progress-silent-fixed
 title: "KAFKA-13091: writes complete after an ISR shrink, even if the removed follower never fetches"
 about: >-
-  With the fix, the leader recomputes the high watermark when the controller confirms the ISR shrink. In a
-  cluster: producers get their responses as soon as the leader logs "ISR updated".
+  With the fix, the leader recomputes the high watermark when the controller confirms the ISR shrink. What operators
+  see: producers get their responses as soon as the leader logs "ISR updated".
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,

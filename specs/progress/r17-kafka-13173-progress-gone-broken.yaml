@@ -3,7 +3,7 @@ title: "KAFKA-13173: a fenced broker stays leader forever after two sessions exp
 about: >-
   The second ISR change undoes the first, so a fenced broker is leader although another ISR member is running.
   The controller holds no election, because the metadata shows a leader. The partition is unavailable until the
-  fenced broker returns. In a cluster: after a rack failure, clients cannot reach the leader while
+  fenced broker returns. What operators see: after a rack failure, clients cannot reach the leader while
   OfflinePartitionsCount is 0.
 model: kafka
 generation: kip-903

@@ -2,7 +2,7 @@ name: r17-kafka-13173-progress-gone-fixed
 title: "KAFKA-13173: a running broker eventually becomes leader after two sessions expire together"
 about: >-
   With the fix, the controller fences one broker at a time. If the ISR has an unfenced member, the partition
-  gets a leader even if the fenced brokers never return. In a cluster: leadership moves off the failed rack.
+  gets a leader even if the fenced brokers never return. What operators see: leadership moves off the failed rack.
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -3,7 +3,7 @@ title: "KAFKA-13916: even with a fenced broker in the ISR, writes complete if al
 about: >-
   The liveness properties of this spec hold with or without the fix. A fenced broker can join the ISR and be elected,
   but the partition recovers when that broker returns. The spec r18-kafka-13916-broken detects the bug with an
-  invariant. In a cluster: OfflinePartitionsCount is above zero until the broker returns.
+  invariant. What operators see: OfflinePartitionsCount is above zero until the broker returns.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

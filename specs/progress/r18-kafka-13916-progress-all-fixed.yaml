@@ -2,7 +2,7 @@ name: r18-kafka-13916-progress-all-fixed
 title: "KAFKA-13916: with the fix, the partition recovers and writes complete if all brokers return"
 about: >-
   The liveness properties of this spec hold with or without the fix. The fix changes only how soon the partition
-  has a working leader. In a cluster: no partition has a fenced leader.
+  has a working leader. What operators see: no partition has a fenced leader.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -3,7 +3,7 @@ title: "KAFKA-13916: without the fix, a write hangs if a follower outside the IS
 about: >-
   The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the
   follower's lag timeout expires, the leader does not recompute the high watermark until the next append.
-  KIP-841 does not change this. In a cluster: a Produce request times out on an idle partition, and the next
+  KIP-841 does not change this. What operators see: a Produce request times out on an idle partition, and the next
   append commits its record.
 model: kafka
 generation: kip-903

@@ -3,7 +3,7 @@ title: "KAFKA-15021: even with the bug, writes eventually complete during a cont
 about: >-
   The liveness properties of this spec hold with or without the fix. The bug causes only a delay, and liveness
   properties do not measure time. The spec r21-kafka-15021-broken detects the unnecessary wait with a safety property.
-  In a cluster: each restart raises acks=all latency to as much as replica.lag.time.max.ms.
+  What operators see: each restart raises acks=all latency to as much as replica.lag.time.max.ms.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1, lag_timeouts:

@@ -1,7 +1,7 @@
 name: r21-kafka-15021-progress-all-fixed
 title: "KAFKA-15021: with the fix, writes eventually complete during a controlled shutdown"
 about: >-
-  The liveness properties of this spec hold with or without the fix. The fix only removes a delay. In a cluster:
+  The liveness properties of this spec hold with or without the fix. The fix only removes a delay. What operators see:
   latency stays normal during a rolling restart.
 model: kafka
 generation: kip-497

@@ -1,9 +1,9 @@
 name: r21-kafka-15021-progress-silent-broken
-title: "KAFKA-15021: without the fix, the high watermark stalls if a removed follower stops fetching"
+title: "KAFKA-15021: without the fix, the high watermark stalls if a follower leaves the ISR and stops fetching"
 about: >-
   The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the
   follower's lag timeout expires, the leader does not recompute the high watermark until the next append. The
-  fix for KAFKA-15021 does not change this. In a cluster: a Produce request times out on an idle partition, and
+  fix for KAFKA-15021 does not change this. What operators see: a Produce request times out on an idle partition, and
   the next append commits its record.
 model: kafka
 generation: kip-497

@@ -1,9 +1,9 @@
 name: r21-kafka-15021-progress-silent-fixed
-title: "KAFKA-15021: despite the fix, the high watermark stalls if a removed follower stops fetching"
+title: "KAFKA-15021: despite the fix, the high watermark stalls if a follower leaves the ISR and stops fetching"
 about: >-
   A follower is unfenced and eligible to join the ISR, so the high watermark waits for it. The follower never
   fetches. When the follower's lag timeout expires, the leader does not recompute the high watermark until the
-  next append. In a cluster: a Produce request times out on an idle partition, and the next append commits its
+  next append. What operators see: a Produce request times out on an idle partition, and the next append commits its
   record.
 model: kafka
 generation: kip-497

@@ -2,7 +2,7 @@ name: r22-kafka-14154-progress-all-broken
 title: "KAFKA-14154: an ISR change never completes after a stale controller rejects it"
 about: >-
   A stale controller rejects AlterPartition with FENCED_LEADER_EPOCH. The leader waits for a newer leader epoch,
-  which does not exist. The ISR change stays pending forever. In a cluster: the partition's ISR does not change
+  which does not exist. The ISR change stays pending forever. What operators see: the partition's ISR does not change
   until the leader restarts.
 model: kafka
 generation: kip-497

@@ -2,7 +2,7 @@ name: r22-kafka-14154-progress-all-fixed
 title: "KAFKA-14154: an ISR change completes when the leader retries with the active controller"
 about: >-
   With the fix, a stale controller returns NOT_CONTROLLER, and the leader sends AlterPartition to the active
-  controller. In a cluster: the leader logs one retry and then "ISR updated".
+  controller. What operators see: the leader logs one retry and then "ISR updated".
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

@@ -3,7 +3,7 @@ title: "KAFKA-13790: even with the bug, a follower rejoins the ISR once writes s
 about: >-
   The liveness properties of this spec hold with or without the fix. Each metadata update moves the epoch start offset
   to the leader's log end offset. That keeps a follower out only while writes continue, and this spec bounds the
-  number of writes. The spec r23-kafka-13790-broken detects the moving offset directly. In a cluster: under steady
+  number of writes. The spec r23-kafka-13790-broken detects the moving offset directly. What operators see: under steady
   load, a follower at the high watermark stays out of the ISR.
 model: kafka
 generation: kip-497

@@ -2,7 +2,7 @@ name: r23-kafka-13790-progress-all-fixed
 title: "KAFKA-13790: with the fix, a follower that keeps fetching rejoins the ISR"
 about: >-
   With the fix, only a new leader epoch moves the epoch start offset. This spec bounds the number of writes, so
-  its properties also hold without the fix. In a cluster: the follower joins the ISR at its first fetch past the
+  its properties also hold without the fix. What operators see: the follower joins the ISR at its first fetch past the
   epoch start offset.
 model: kafka
 generation: kip-497

@@ -4,7 +4,7 @@ about: >-
   The controller elects the last known leader while it is down. This spec assumes that every broker returns, so the
   partition recovers with or without the fix. The spec r26-kafka-19522-broken detects the bug with an invariant. The
   spec's limits on session expiries and leader epochs can stop the controller from fencing a dead broker. mc therefore
-  reports holds-within-bounds for the property offline-heals. In a cluster: OfflinePartitionsCount is 0 while no
+  reports holds-within-bounds for the property offline-heals. What operators see: OfflinePartitionsCount is 0 while no
   broker serves the partition.
 model: kafka
 generation: kip-966

@@ -1,8 +1,8 @@
 name: r26-kafka-19522-progress-all-fixed
 title: "KAFKA-19522: with the fix, the partition recovers when the last known leader returns"
 about: >-
-  The partition waits for the last known leader with or without the fix, so the verdicts are the same. In a
-  cluster: OfflinePartitionsCount is above zero until that broker returns.
+  The partition waits for the last known leader with or without the fix, so the verdicts are the same. What operators
+  see: OfflinePartitionsCount is above zero until that broker returns.
 model: kafka
 generation: kip-966
 set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 2, fences: 3, unfences: 3, lag_timeouts: 0,

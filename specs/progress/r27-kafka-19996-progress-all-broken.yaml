@@ -6,7 +6,7 @@ about: >-
   log. A slow follower joins at the frozen high watermark, is removed for lagging, and joins again. Each cycle adds
   one record and two partition epochs, which mc ignores when it compares states. The checked property allows the ISR
   to keep changing, but a lagging follower must not keep rejoining. The verdict is the same with 3 or 4 records, and
-  with three replicas. In a cluster: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with acks=1
+  with three replicas. What operators see: IsrExpandsPerSec and IsrShrinksPerSec rise together on partitions with acks=1
   traffic and a slow follower.
 model: kafka
 generation: kip-966

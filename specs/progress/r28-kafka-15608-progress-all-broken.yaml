@@ -4,7 +4,7 @@ about: >-
   The leader loses its current epoch cache entry in a move between log directories, and rejects every fetch as out of
   range. In this spec, the follower only retries the fetch. With the constant out_of_range=truncate, the follower
   truncates its log and recovers. A follower with an extra record never matches the leader's log. A follower that was
-  fenced never rejoins the ISR. In a cluster: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between
+  fenced never rejoins the ISR. What operators see: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between
   log directories.
 model: kafka
 generation: kip-497

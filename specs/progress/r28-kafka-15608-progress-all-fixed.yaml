@@ -2,7 +2,7 @@ name: r28-kafka-15608-progress-all-fixed
 title: "KAFKA-15608: followers catch up and rejoin the ISR after a log directory move"
 about: >-
   With the fix, the leader keeps its epoch cache entry and can report where the logs diverge. The follower
-  truncates if necessary and joins the ISR. In a cluster: the follower logs one truncation after the move.
+  truncates if necessary and joins the ISR. What operators see: the follower logs one truncation after the move.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 1, unfences: 1, lag_timeouts: 0,

@@ -1,8 +1,8 @@
 name: r29-kafka-15353-progress-all-fixed
 title: "KAFKA-15353: an ISR change completes when the AlterPartition retry is unchanged"
 about: >-
-  With the fix, a retried AlterPartition request carries the same ISR as the original. In a cluster: no sign of
-  this appears in logs or metrics.
+  With the fix, a retried AlterPartition request carries the same ISR as the original. What operators see: no sign of
+  this in logs or metrics.
 model: kafka
 generation: kip-903
 set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1, lag_timeouts:

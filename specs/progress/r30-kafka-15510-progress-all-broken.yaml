@@ -3,7 +3,7 @@ title: "KAFKA-15510: log divergence is permanent when fetches omit the last fetc
 about: >-
   After a delayed empty response from an earlier leader epoch (KAFKA-18991), the follower's fetches carry no last
   fetched epoch. The leader therefore does not check them for divergence. Both
-  logs have the same length, so every Fetch response is empty and the logs never converge. In a cluster: two
+  logs have the same length, so every Fetch response is empty and the logs never converge. What operators see: two
   replicas have different segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-497

@@ -2,7 +2,7 @@ name: r30-kafka-15510-progress-all-fixed
 title: "KAFKA-15510: a follower that always sends its last epoch eventually matches the leader"
 about: >-
   With the fix, the leader checks every fetch for divergence, and the follower truncates where the logs differ.
-  In a cluster: the follower logs a truncation after the leader change.
+  What operators see: the follower logs a truncation after the leader change.
 model: kafka
 generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,

@@ -4,7 +4,7 @@ about: >-
   The leader loses a record in a power failure. The follower keeps the record, fetches beyond the leader's log end
   offset, and halts after every restart. This violates the property broker-recovers, which requires every broker to
   stay up eventually. The property follower-catches-up holds only because this spec writes one record. With two
-  records, the logs can diverge permanently, with or without the fix. In a cluster: a broker in a restart loop logs
+  records, the logs can diverge permanently, with or without the fix. What operators see: a broker in a restart loop logs
   "log truncation is not allowed" before each exit.
 model: kafka
 generation: kip-101

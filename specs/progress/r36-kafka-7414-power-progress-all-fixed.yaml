@@ -3,7 +3,7 @@ title: "KAFKA-7414: a follower truncates and stays up after its leader has lost 
 about: >-
   Since 2.1, a follower with a longer log truncates, so both brokers eventually stay up. The record is lost, which
   min.insync.replicas=1 allows. The property follower-catches-up holds only because this spec writes one record. With
-  two records, the logs can diverge permanently, with or without the fix. In a cluster: the broker that lost no data
+  two records, the logs can diverge permanently, with or without the fix. What operators see: the broker that lost no data
   logs a truncation.
 model: kafka
 generation: kip-101

@@ -5,7 +5,7 @@ about: >-
   property. Recovery holds only within bounds, because the halted broker needs a session expiry before it can return.
   The spec r36-kafka-7414-broken detects the halt itself, and r36-kafka-7414-power-progress-all-broken shows an
   endless restart loop. The property follower-catches-up holds only because this spec writes one record. With two
-  records, the logs can diverge permanently, with or without the fix. In a cluster: the broker needs one manual
+  records, the logs can diverge permanently, with or without the fix. What operators see: the broker needs one manual
   restart.
 model: kafka
 generation: hw-truncation

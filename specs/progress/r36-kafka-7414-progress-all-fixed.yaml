@@ -2,7 +2,7 @@ name: r36-kafka-7414-progress-all-fixed
 title: "KAFKA-7414: a follower with a longer log truncates and catches up without a restart"
 about: >-
   With the fix, the follower truncates instead of halting. The property follower-catches-up holds only because this
-  spec writes one record. With two records, the logs can diverge permanently, with or without the fix. In a cluster:
+  spec writes one record. With two records, the logs can diverge permanently, with or without the fix. What operators see:
   the follower logs a truncation and does not restart.
 model: kafka
 generation: hw-truncation

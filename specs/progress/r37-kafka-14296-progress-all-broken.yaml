@@ -2,8 +2,8 @@ name: r37-kafka-14296-progress-all-broken
 title: "KAFKA-14296: even with the bug, producers stop waiting when the old leader's process exits"
 about: >-
   This spec assumes that a broker in controlled shutdown eventually exits. The liveness properties of this spec hold
-  with or without the fix. The spec r37-kafka-14296-progress-lingers-broken covers a broker that does not exit. In a
-  cluster: the producers' connections close when the process exits.
+  with or without the fix. The spec r37-kafka-14296-progress-lingers-broken covers a broker that does not exit. What
+  operators see: the producers' connections close when the process exits.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, track_acks: with-hw, clean_stops: 1, fences: 0,

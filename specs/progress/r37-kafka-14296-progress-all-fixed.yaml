@@ -1,8 +1,8 @@
 name: r37-kafka-14296-progress-all-fixed
 title: "KAFKA-14296: with the fix, controlled shutdown completes and producers get responses"
 about: >-
-  The liveness properties of this spec hold with or without the fix. In a cluster: no sign of this appears in
-  logs or metrics.
+  The liveness properties of this spec hold with or without the fix. What operators see: no sign of this in logs or
+  metrics.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, track_acks: with-hw, clean_stops: 1, fences: 0,

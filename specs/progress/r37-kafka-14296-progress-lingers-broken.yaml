@@ -3,7 +3,7 @@ title: "KAFKA-14296: writes hang on the old leader for as long as its shutdown t
 about: >-
   A broker in controlled shutdown does not know that leadership has moved. It accepts an acks=all write and waits for
   followers that now fetch from the new leader. In this spec, the broker process never exits, so the property
-  shutdown-completes is violated on purpose. In a cluster: Produce requests hang on a broker that is slow to shut
+  shutdown-completes is violated on purpose. What operators see: Produce requests hang on a broker that is slow to shut
   down.
 model: kafka
 generation: kip-497

@@ -2,7 +2,7 @@ name: r37-kafka-14296-progress-lingers-fixed
 title: "KAFKA-14296: with the fix, producers get responses even if the shutdown never completes"
 about: >-
   With the fix, the broker learns that it is no longer the leader, and responds with NOT_LEADER_OR_FOLLOWER. In this
-  spec, the broker process never exits, so the property shutdown-completes is violated on purpose. In a cluster:
+  spec, the broker process never exits, so the property shutdown-completes is violated on purpose. What operators see:
   producers switch to the new leader within one metadata refresh.
 model: kafka
 generation: kip-497

@@ -3,7 +3,7 @@ title: "KAFKA-1097: ISR expansion adds back a replica that a reassignment remove
 about: >-
   A reassignment removes broker b3 from the partition. Leader b1 learns the new ISR but not the new replica
   assignment. b3 is still fetching, so b1 adds b3 back to the ISR. After b3 stops fetching, the high watermark stalls
-  until b1 removes b3 for lagging. In a cluster (before 0.8.1): after a reassignment with little traffic, the ISR
+  until b1 removes b3 for lagging. What operators see (before 0.8.1): after a reassignment with little traffic, the ISR
   contains a broker that is not among the replicas.
 model: kafka
 generation: "0.10.2"

@@ -2,7 +2,7 @@ name: kafka-1097-fixed
 title: "KAFKA-1097: with the fix, a replica that a reassignment removed stays out of the ISR"
 about: >-
   This spec runs the same scenario as kafka-1097-broken with the fix from Kafka 0.8.1. With the fix, the leader learns
-  the replica assignment together with the ISR, even without a new leader epoch. In a cluster: the removed replica
+  the replica assignment together with the ISR, even without a new leader epoch. What operators see: the removed replica
   keeps fetching harmlessly until it receives StopReplica.
 model: kafka
 generation: "0.10.2"

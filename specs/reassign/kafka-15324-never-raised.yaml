@@ -3,7 +3,7 @@ title: "KAFKA-15324: a removed replica stays out of the ISR even if the reassign
 about: >-
   KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The
   AlterPartition response gives the leader the new ISR but not the new assignment. The removed replica b3 fetches again,
-  so the leader requests an ISR expansion, which the controller rejects. In a cluster: INELIGIBLE_REPLICA or
+  so the leader requests an ISR expansion, which the controller rejects. What operators see: INELIGIBLE_REPLICA or
   INVALID_REQUEST would appear briefly after a reassignment.
 model: kafka
 generation: "3.6"

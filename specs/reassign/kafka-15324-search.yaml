@@ -1,9 +1,10 @@
 name: kafka-15324-search
-title: "KAFKA-15324: mc finds no data loss in a small cluster if reassignments do not raise the leader epoch"
+title: "KAFKA-15324: a small cluster loses no data even if reassignments do not raise the leader epoch"
 about: >-
-  KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The
-  invariants hold because the controller admits only assigned replicas to the ISR. Two unrelated bugs are disabled: a
-  metadata update that discards a pending ISR expansion, and stale follower state on a re-elected leader.
+  KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged.
+  The invariants hold because the controller admits only assigned replicas to the ISR. The spec assumes that two
+  unrelated bugs are fixed: a metadata update that discards a pending ISR expansion, and stale follower state on a
+  re-elected leader.
 model: kafka
 generation: "3.6"
 set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,

@@ -2,9 +2,10 @@ name: kafka-15665-broken
 title: "KAFKA-15665: a reassignment completes early and leaves the ISR below min.insync.replicas"
 about: >-
   The partition is reassigned from replicas [b1, b2, b3] to [b3, b4] while b3 is out of the ISR. Up to Kafka 3.7,
-  KRaft completes a reassignment as soon as the added replicas are in the ISR. When b4 catches up, the controller therefore removes b1 and b2 without waiting for b3. That leaves b4 as the only ISR member, so
-  acks=all writes are rejected. In a cluster: producers get NotEnoughReplicas, or the partition goes offline, just
-  after a reassignment is reported as complete.
+  KRaft completes a reassignment as soon as the added replicas are in the ISR. When b4 catches up, the controller
+  therefore removes b1 and b2 without waiting for b3. That leaves b4 as the only ISR member, so acks=all writes are
+  rejected. What operators see: producers get NotEnoughReplicas, or the partition goes offline, just after a
+  reassignment is reported as complete.
 model: kafka
 generation: "3.7"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2}

@@ -2,8 +2,8 @@ name: kafka-15665-fixed
 title: "KAFKA-15665: with the fix, a reassignment waits until all target replicas are in the ISR"
 about: >-
   This spec runs the same scenario as kafka-15665-broken with the fix from Kafka 3.8. With the fix, the reassignment
-  does not remove b1 and b2 until b3 has rejoined the ISR. In a cluster: the reassignment stays in progress while any
-  target replica lags.
+  does not remove b1 and b2 until b3 has rejoined the ISR. What operators see: the reassignment stays in progress
+  while any target replica lags.
 model: kafka
 generation: "3.7"
 set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, completes_when_added_joined: off}

@@ -3,7 +3,7 @@ title: "KAFKA-16121: during KRaft migration, a replica added by reassignment nev
 about: >-
   During a migration to KRaft, brokers in ZooKeeper mode ignore LeaderAndIsr requests that do not increase the leader
   epoch. The KRaft controller adds b3 to the assignment without a new leader epoch. Leader b1 does not learn that b3 is
-  a replica, so b3 copies the log but cannot join the ISR. In a cluster: a reassignment makes no progress during a
+  a replica, so b3 copies the log but cannot join the ISR. What operators see: a reassignment makes no progress during a
   migration.
 model: kafka
 generation: "2.1"

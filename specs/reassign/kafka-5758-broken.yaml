@@ -3,8 +3,9 @@ title: "KAFKA-5758: one reassigned partition makes a follower's whole Fetch requ
 about: >-
   Follower b2 fetches several partitions from one leader. A reassignment moves one partition off b2, but b2 keeps
   including that partition in its Fetch requests. The leader fails the entire request each time, so b2's other
-  partitions stop replicating too. In a cluster (up to 0.11): the leader logs "Leader ... failed to record follower
-  ... position ... since the replica is not recognized to be one of the assigned replicas". The ISRs of unrelated partitions shrink during a reassignment.
+  partitions stop replicating too. What operators see (up to 0.11): the leader logs "Leader ... failed to record
+  follower ... position ... since the replica is not recognized to be one of the assigned replicas". The ISRs of
+  unrelated partitions shrink during a reassignment.
 model: kafka
 generation: "0.11"
 set: {replicas: 2, min_insync_replicas: 1}

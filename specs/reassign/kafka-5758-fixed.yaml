@@ -2,7 +2,7 @@ name: kafka-5758-fixed
 title: "KAFKA-5758: with the fix, a reassigned partition does not fail the rest of a Fetch request"
 about: >-
   This spec runs the same scenario as kafka-5758-broken with the fix from Kafka 1.0. With the fix, a reassigned
-  partition no longer makes the rest of the Fetch request fail. In a cluster: one partition gets an error, and the
+  partition no longer makes the rest of the Fetch request fail. What operators see: one partition gets an error, and the
   other partitions stay in sync.
 model: kafka
 generation: "0.11"

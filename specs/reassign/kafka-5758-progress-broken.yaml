@@ -1,5 +1,5 @@
 name: kafka-5758-progress-broken
-title: "KAFKA-5758: a follower that misses StopReplica for another partition never catches up"
+title: "KAFKA-5758: a follower that misses StopReplica for one partition never catches up on the others"
 about: >-
   This spec checks whether the bug can block progress forever. The spec kafka-5758-broken describes the bug and
   replays one example. The StopReplica request for the other partition is lost, so all of b2's Fetch requests fail.

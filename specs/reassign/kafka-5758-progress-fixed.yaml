@@ -1,5 +1,5 @@
 name: kafka-5758-progress-fixed
-title: "KAFKA-5758: a follower catches up once it receives StopReplica for the other partition"
+title: "KAFKA-5758: a follower catches up on its remaining partitions once it gets StopReplica for a reassigned one"
 about: >-
   This spec repeats kafka-5758-progress-broken, but the StopReplica request eventually reaches b2. With the fix in Kafka
   1.0, b2 does not have to wait for that request.

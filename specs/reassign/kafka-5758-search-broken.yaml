@@ -1,5 +1,5 @@
 name: kafka-5758-search-broken
-title: "KAFKA-5758: reassigning another partition can block replication of a healthy partition"
+title: "KAFKA-5758: reassigning one partition can block the replication of other, healthy partitions"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-5758-broken describes
   the bug and replays one example.

@@ -1,5 +1,5 @@
 name: kafka-5758-search-fixed
-title: "KAFKA-5758: with the fix, reassigning another partition never blocks replication"
+title: "KAFKA-5758: with the fix, reassigning one partition never blocks the replication of others"
 about: This spec runs the same scenario as kafka-5758-search-broken with the fix from Kafka 1.0.
 model: kafka
 generation: "0.11"

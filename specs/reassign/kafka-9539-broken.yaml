@@ -1,11 +1,11 @@
 name: kafka-9539-broken
 title: "KAFKA-9539: data loss when a delayed StopReplica request deletes an in-sync replica"
 about: >-
-  A reassignment removes b3, but the StopReplica request is delayed. A second reassignment adds b3 back, and b3 rejoins
-  the ISR. The delayed StopReplica request then reaches b3. The request carries no leader epoch, so b3 cannot tell that
-  the request is stale. b3 deletes its log while it is in the ISR. If b3 is then elected, committed records are lost. In
-  a cluster (up to 2.5): a partition is reassigned away from a broker and quickly back. Afterward, that broker is in the
-  ISR but has no log for the partition.
+  A reassignment removes b3, but the StopReplica request is delayed. A second reassignment adds b3 back, and b3
+  rejoins the ISR. The delayed StopReplica request then reaches b3. The request carries no leader epoch, so b3 cannot
+  tell that the request is stale. b3 deletes its log while it is in the ISR. If b3 is then elected, committed records
+  are lost. What operators see (up to 2.5): a partition is reassigned away from a broker and quickly back. Afterward,
+  that broker is in the ISR but has no log for the partition.
 model: kafka
 generation: "2.1"
 set: {replicas: 3, min_insync_replicas: 1, unassigned_fetch: answered}

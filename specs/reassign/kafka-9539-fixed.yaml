@@ -1,7 +1,7 @@
 name: kafka-9539-fixed
 title: "KAFKA-9539: with the fix, a broker ignores a StopReplica request with a stale leader epoch"
 about: >-
-  KIP-570 adds the leader epoch to the StopReplica request, so a broker can recognize a stale request. In a cluster
+  KIP-570 adds the leader epoch to the StopReplica request, so a broker can recognize a stale request. What operators see
   (2.6): the broker logs "Ignoring StopReplica request ... since its associated leader epoch is smaller than the
   current leader epoch".
 model: kafka

@@ -1,5 +1,5 @@
 name: v14-strict-min-isr-alone
-title: "KAFKA-15583: blocking commits below min.insync.replicas does not prevent data loss without eligible leader replicas"
+title: "KAFKA-15583: pausing commits while the ISR is too small is not enough to prevent data loss"
 model: kafka
 generation: kip-903
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 3,

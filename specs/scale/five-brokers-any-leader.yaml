@@ -2,7 +2,7 @@
 # replica order). With "next_leader: any", all brokers but the initial leader are interchangeable, so one stored
 # state represents up to 24 states.
 name: five-brokers-any-leader
-title: "KIP-966: 5 brokers lose no committed records when up to 2 sessions expire (uses symmetry reduction)"
+title: "KIP-966: 5 brokers lose no committed records when up to 2 sessions expire"
 model: kafka
 generation: "4.3"
 set: {next_leader: any, replicas: 5, min_insync_replicas: 3, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

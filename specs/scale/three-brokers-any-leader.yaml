@@ -1,7 +1,7 @@
 # five-brokers-any-leader with three brokers. three-brokers-each-somebody is the same check without symmetry
 # reduction.
 name: three-brokers-any-leader
-title: "KIP-966: 3 brokers lose no committed records when up to 2 sessions expire (uses symmetry reduction)"
+title: "KIP-966: 3 brokers lose no committed records when up to 2 sessions expire"
 model: kafka
 generation: "4.3"
 set: {next_leader: any, replicas: 3, min_insync_replicas: 2, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

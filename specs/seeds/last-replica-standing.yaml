@@ -1,5 +1,5 @@
 name: last-replica-standing
-title: "KIP-966: without ELR, a power failure on the last ISR member causes data loss"
+title: "KIP-966: without eligible leader replicas, a power failure on the last ISR member causes data loss"
 about: >-
   All three replicas have a committed record, and min.insync.replicas is 2. b2 and b3 leave the ISR but keep the record.
   b1 loses the record in a power failure and is re-elected because it is the only ISR member. b2 and b3 then truncate

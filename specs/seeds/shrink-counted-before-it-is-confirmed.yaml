@@ -1,5 +1,5 @@
 name: shrink-counted-before-it-is-confirmed
-title: A leader that applies an ISR shrink before the controller confirms it commits a record that an ISR member lacks
+title: A leader can commit a record that an ISR member lacks if it shrinks the ISR without the controller's approval
 about: >-
   Kafka prevents this with the maximal ISR, which includes a leaving follower until the controller confirms the shrink.
   The spec v06-shrink-eagerly finds the same bug by model checking.

@@ -1,5 +1,5 @@
 name: what-always-holds-of-three
-title: mc finds no safety violation with three replicas, eligible leader replicas enabled and one power failure
+title: The safety checks pass with three replicas, eligible leader replicas enabled and one power failure
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 1, reply_hw: after,

@@ -1,5 +1,5 @@
 name: what-always-holds
-title: mc finds no safety violation with two replicas and one process crash
+title: The safety checks pass with two replicas and one process crash
 about: >-
   Each epoch has at most one leader, and the leader is in the ISR. Logs match below the high watermark. The leader never
   overestimates a follower's log end offset. A leader's high watermark never decreases, and does not advance while the

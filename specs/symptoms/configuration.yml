@@ -15,7 +15,7 @@ entries:
     next: >-
       Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas
       unblocks producers immediately. However, changing the setting does not by itself commit the records that were already waiting.
-      On an idle partition, the high watermark does not advance until the next write.
+      If the partition is idle, those records stay uncommitted until the next write.
     see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, R24, R32, R34]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]

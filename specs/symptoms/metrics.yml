@@ -71,8 +71,8 @@ entries:
       several possible causes. The follower's fetcher thread may have died. Under continuous writes, the follower may
       always be slightly behind, so the leader never counts it as caught up. ZooKeeper, if the cluster uses it, may be
       rejecting the leader's ISR updates because the leader's cached partition state (zkVersion) is outdated. Finally, a
-      bug can make the leader raise the offset that a follower must reach to rejoin the ISR (KAFKA-13790). That offset
-      is the start of the current leader epoch, which the bug moves forward on metadata updates.
+      follower can rejoin only after it reaches the start offset of the current leader epoch. The bug KAFKA-13790 wrongly
+      moves that offset forward on metadata updates.
     releases: >-
       All releases have this metric. Up to 0.10.1, continuous writes can keep a follower out of the ISR. Up to 2.2, an
       error in one partition can kill the follower's fetcher thread. Up to 2.6, an outdated zkVersion can block the

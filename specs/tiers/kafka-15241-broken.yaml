@@ -4,7 +4,7 @@ about: >-
   Leader b1 uploads offsets 0 to 2 to remote storage. Follower b2 has only the record at offset 0, but wins an unclean
   leader election. b2 then commits different records at offsets 1 and 2. In Kafka 3.6, b2 does not upload its new
   records, because remote storage already covers offsets 1 and 2. Local retention then deletes the only copies of b2's
-  new records. In a cluster: consumers and followers that read those offsets from remote storage get
+  new records. What operators see: consumers and followers that read those offsets from remote storage get
   "OffsetOutOfRangeException", and the records no longer exist anywhere.
 model: kafka
 generation: "3.6"

@@ -1,9 +1,11 @@
 name: kafka-16146-broken
 title: "KAFKA-16146: with tiered storage, a restart resets the log start offset to 0"
 about: >-
-  Retention deletes all three records of a partition from local and remote storage. The log start offset becomes 3, which is also where the first local segment begins. When these two offsets are equal, Kafka 3.6 and 3.7 omit the log start offset from
-  the checkpoint file. After a restart, even a clean one, the broker finds no checkpoint entry and resets the log
-  start offset to 0. In a cluster: ListOffsets returns offsets that were deleted long ago, and reading them fails.
+  Retention deletes all three records of a partition from local and remote storage. The log start offset becomes 3,
+  which is also where the first local segment begins. When these two offsets are equal, Kafka 3.6 and 3.7 omit the log
+  start offset from the checkpoint file. After a restart, even a clean one, the broker finds no checkpoint entry and
+  resets the log start offset to 0. What operators see: ListOffsets returns offsets that were deleted long ago, and
+  reading them fails.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1}

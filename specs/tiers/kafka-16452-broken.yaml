@@ -4,8 +4,9 @@ about: >-
   All records are in remote storage, and b2's local log starts at offset 3. b2 crashes before it checkpoints its high
   watermark, so it restarts with a high watermark of 0. b2 then becomes leader. In Kafka 3.6 and 3.7, a leader can
   advance its high watermark only if it finds the current high watermark's offset in a local segment. Offset 0 is only
-  in remote storage, so every fetch fails. In a cluster: the leader logs "OffsetOutOfRangeException: Received request
-  for offset 0 ... but we only have log segments upto". Followers never catch up, and acks=all requests time out.
+  in remote storage, so every fetch fails. What operators see: the leader logs "OffsetOutOfRangeException: Received
+  request for offset 0 ... but we only have log segments upto". Followers never catch up, and acks=all requests time
+  out.
 model: kafka
 generation: "3.7"
 set: {replicas: 2, min_insync_replicas: 1, checkpoints: 1, restart_before_fence: on}
