@@ -77,7 +77,7 @@ func TestBroken(t *testing.T) {
 		}
 	}
 	fails("--- FAIL: TestPeterson/exclusive", "violated after 6 steps: p1 and p2 are both inside",
-		"At most one process is in the critical section.", "order turn-first", "6  Enter p1",
+		"At most one process is in the critical section.", "order=turn-first", "6  Enter p1",
 		"--- FAIL: TestPeterson/both-inside", "reachable after 6 steps, expected unreachable",
 		"saved in testdata/mc/TestPeterson/exclusive.json; the next test run replays this trace first", "artifact: left/TestPeterson/exclusive/trace.html")
 	fails("the trace saved in testdata/mc/TestPeterson/exclusive.json still violates the property; the search was skipped")
