@@ -121,8 +121,8 @@ func (c *formulaCheck) counterexample(f *fate, p *graph.Problem, cores *fair.Cor
 		return &ModelError{c.s.m.Name, "the counterexample to " + c.s.m.WholeName(f.p) + " cannot be reproduced: " + why}
 	}
 	merging := strings.Join(c.s.reductions(), " and ")
-	f.open = "the search found a cycle that violates the property, but that cycle exists only because of " + merging +
-		"; check the property without " + merging
+	f.open = "the search found a cycle that violates the property, but the cycle may not be real, because " + merging +
+		" makes mc treat different states as one; check the property without " + merging
 	return nil
 }
 

@@ -256,7 +256,7 @@ func (r *round) breaks(p *Property[raw]) (bool, string) {
 	case LeadsTo:
 		for i := 0; i <= last; i++ {
 			if s := r.lasso.state(i); p.From(s) && r.meets(p.To, min(i, from)) < 0 {
-				return true, AfterStep(i) + ", the property requires the system to make progress, but that progress never comes"
+				return true, AfterStep(i) + ", the property waits for an outcome that never happens"
 			}
 		}
 		return false, "the required outcome follows"
@@ -276,9 +276,9 @@ func (r *round) lacks(wanted func(*raw) bool, from int, again string) (bool, str
 	case met >= 0:
 		return false, "the condition is true " + AfterStep(met) + again
 	case from == 0:
-		return true, "the system never makes the progress that the property requires"
+		return true, "the outcome that the property waits for never happens"
 	}
-	return true, AfterStep(from) + ", the system never makes the progress that the property requires"
+	return true, AfterStep(from) + ", the outcome that the property waits for never happens"
 }
 
 // meets is the first state of the run, from the given one on, that is wanted; -1 if

@@ -82,9 +82,9 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 	case versionKey == "":
 		said += ", but with these constants changed: " + strings.Join(changes, ", ")
 	case len(changes) == 1:
-		said += fmt.Sprintf(program.Hint(" with 1 difference in behavior (see mc explain %s)"), name)
+		said += fmt.Sprintf(program.Hint(" plus 1 change in behavior (see mc explain %s)"), name)
 	default:
-		said += fmt.Sprintf(program.Hint(" with %d differences in behavior (see mc explain %s)"), len(changes), name)
+		said += fmt.Sprintf(program.Hint(" plus %d changes in behavior (see mc explain %s)"), len(changes), name)
 	}
 	if one.Doc != "" {
 		said += "; " + one.Doc
@@ -106,7 +106,7 @@ func (f *Family) known(name, versionKey string) (Meant, bool) {
 // assumed resolves an unknown version as a known one, and says why.
 func (f *Family) assumed(known, versionKey, why string) Meant {
 	m, _ := f.known(known, versionKey)
-	m.Said = strings.TrimSuffix(why+"; assumed to behave like "+known+", which is "+m.Said, ", which is ")
+	m.Said = strings.TrimSuffix(why+", so mc treats it as "+known+", which is "+m.Said, ", which is ")
 	return m
 }
 
@@ -135,7 +135,7 @@ func (f *Family) version(name, versionKey string) (Meant, error) {
 	}
 	one, _ := parts(last)
 	if slices.Compare(given, one) > 0 {
-		return f.assumed(last, versionKey, "newer than any modeled release"), nil
+		return f.assumed(last, versionKey, "newer than any release that mc knows"), nil
 	}
 	one, _ = parts(first)
 	if slices.Compare(given, one) < 0 {

@@ -190,7 +190,7 @@ func symptomPage(t *testing.T, l *explain.Library) []byte {
 
 // singularKinds name a single topic of each kind that explainAdvice lists.
 var singularKinds = map[string]string{"Kafka versions": "Kafka version", "model constants": "model constant",
-	"model actions": "model action", "model properties": "model property", "glossary terms": "glossary term", "symptoms": "entry"}
+	"model actions": "model action", "model properties": "model property", "glossary terms": "glossary term", "symptoms": "symptom"}
 
 // explainAdvice points to the related topics other than specs, grouped by kind.
 func explainAdvice(related map[string][]string) string {

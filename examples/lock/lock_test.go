@@ -116,7 +116,7 @@ func TestCommands(t *testing.T) {
 		{"why counter is 41 and should be 42", 0, []string{"an observation\nSource: the application.", "This indicates a problem.", "check turn-first"}},
 		{"why one process in the critical section", 0, []string{"exclusive"}},
 		{"explore --text peterson", 0, []string{"step 0>"}},
-		{"why bread", 2, []string{"unknown topic"}},
+		{"why bread", 2, []string{"no explanation for"}},
 		{"matrix specs --no-cache -q", 0, []string{"scenario    flag-first  turn-first           no-turn", "peterson    holds       violated in 6 steps  violated in 6 steps"}},
 		{"replay " + trace, 0, []string{"Replay succeeded: the current lock model reproduces all 7 states"}},
 		{"replay " + trace + " --as flag-first", 0, []string{"flag-first"}},

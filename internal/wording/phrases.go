@@ -31,7 +31,7 @@ func Behavior(model, name, value string) string {
 // Assuming describes a fairness assumption in a phrase that can follow a verdict or a property.
 func Assuming(model, fairness string) string {
 	if clause := Assumptions[model][fairness]; clause != "" {
-		return fmt.Sprintf("assuming that %s (fairness: %s)", clause, fairness)
+		return fmt.Sprintf("assuming that %s (--fairness %s)", clause, fairness)
 	}
 	return fmt.Sprintf("under fairness assumption %q", fairness)
 }

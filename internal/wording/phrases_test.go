@@ -15,7 +15,7 @@ func TestPhrases(t *testing.T) {
 		{Behavior("test", "kills", "1"), "crashes=1"},
 		{strings.Join(Counts("test", []string{"kills <= 1", "kills <= 2"}), ", "), "1 crash, 2 crashes"},
 		{strings.Join(Counts("test", []string{"kills <= 1", "other <= 2"}), ", "), ""},
-		{Assuming("test", "all"), "assuming that nodes restart (fairness: all)"},
+		{Assuming("test", "all"), "assuming that nodes restart (--fairness all)"},
 		{Assuming("test", "none"), `under fairness assumption "none"`},
 		{WhenOn("A node restarts."), "When on, a node restarts."},
 		{WhenOn("Enables restarts."), "Enables restarts."},

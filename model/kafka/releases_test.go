@@ -185,7 +185,7 @@ func TestImpossibleSelections(t *testing.T) {
 func TestUnknownVersionsAreAssumed(t *testing.T) {
 	for name, like := range map[string]string{"3.9.17": "3.9.2", "0.11.0.9": "0.11.0.3", "4.4.1": "4.4", "4.10": "4.4", "5.0.0": "4.4"} {
 		meant, err := Variants.Resolve(name)
-		if err != nil || meant.Set[versionKey] != like || !strings.Contains(meant.Said, "assumed to behave like "+like) {
+		if err != nil || meant.Set[versionKey] != like || !strings.Contains(meant.Said, "so mc treats it as "+like) {
 			t.Errorf("%s: %+v, %v", name, meant, err)
 		}
 	}

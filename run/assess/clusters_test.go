@@ -110,7 +110,7 @@ func TestKnownScenarios(t *testing.T) {
 			"1. Unclean leader election loses; Set unclean.leader.election.enable=false"},
 		{"3.4", "1 power failure, 3 session expiries", "last ISR member; KIP-966; Partition offline; Fixed in 4.0 with eligible"},
 		{"0.10.2", "2 session expiries, 1 lag timeout", "(KIP-101; Fixed in 0.11; Unclean leader; !KAFKA-13141; !KAFKA-13207; !KAFKA-13790"},
-		{"4.3 min.insync.replicas=1" + withELR, "1 power failure, 3 fences", "1. With min.insync.replicas=1; Set min.insync.replicas=2; !for a different reason"},
+		{"4.3 min.insync.replicas=1" + withELR, "1 power failure, 3 fences", "1. With min.insync.replicas=1; Set min.insync.replicas=2; !in another way"},
 		{"3.9 controller=zookeeper", "1 lag timeout, 1 election, 1 power failure", "!joining ISR member; !KAFKA-18106"},
 		{"3.7 controller=kraft" + unclean, "3 fences, 1 returning session", "!Unclean leader election loses"},
 		{"4.3" + withELR, "1 min ISR change, 2 fences, 1 lag timeout", "stale replica become leader (found by mc, no upstream ticket); !KAFKA-16540"},
@@ -118,7 +118,7 @@ func TestKnownScenarios(t *testing.T) {
 		{"3.7 controller=zookeeper" + unclean, "3 fences, 1 returning session", "Unclean leader election loses"},
 		{"3.7", "3 fences, 1 returning session, 1 admin unclean election", "An admin-requested unclean election"},
 		{"4.0 eligible.leader.replicas.version=0", "3 fences, 1 replaced disk", "disk was replaced becomes leader; Set eligible.leader.replicas.version=1"},
-		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; The same faults can still lose data for a different reason"},
+		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; The same faults can still lose data in another way"},
 		{"3.9 replication.factor=1 min.insync.replicas=1", "", "no redundancy; Set replication.factor=3"},
 		{"3.9 replication.factor=5 min.insync.replicas=3" + unclean, "", "Unclean leader election loses; last ISR member; re-elected leader"},
 		{"3.9 controller=zookeeper", "", "last ISR member; loses its log while the request to add it to the ISR"},
@@ -130,7 +130,7 @@ func TestKnownScenarios(t *testing.T) {
 		{"2.0", "", "lacks committed records joins the ISR right after a leader change; last ISR member"},
 		{"4.3" + withELR, "2 power failures, 3 fences", "1. Acknowledged records are lost when the number of power failures reaches min.insync.replicas"},
 		{"4.0", "", "1. A power failure on the last ISR member; Assumed: eligible.leader.replicas.version=0"},
-		{"4.3", "", "eligible.leader.replicas.version=0 instead, it has a risk of data loss that you can remove by changing a setting; one more risk: A power failure on the last"},
+		{"4.3", "", "eligible.leader.replicas.version=0 instead, your cluster has a data-loss risk that a setting change would remove; one more risk: A power failure on the last"},
 	} {
 		t.Run(c.cluster, func(t *testing.T) {
 			if i >= 3 {
@@ -160,7 +160,7 @@ func TestDefaultAssessments(t *testing.T) {
 	testtier.FullOnly(t)
 	for cluster, phrases := range map[string]string{
 		"3.9":           "CAN BE LOST; Settings to change; every combination of up to 2 faults",
-		"4.3" + withELR: "recommends no setting change; None of the faults listed below; Raising min.insync.replicas; recommended for durability; every eligible leader replica crashed; every combination of up to 2 faults",
+		"4.3" + withELR: "recommends no setting change; A single fault of any kind listed below; Raising min.insync.replicas; recommended settings for durability; every eligible leader replica crashed; every combination of up to 2 faults",
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")

@@ -63,7 +63,7 @@ func (t *writer) change(u *Upgrade, c Change) {
 	t.line(" * %s%s", c.Title, citation(c.Refs, c.Origin))
 	for _, name := range slices.Sorted(maps.Keys(c.Under)) {
 		condition := cmp.Or(t.know.Conditions[name+"="+c.Under[name]], "with "+wording.Constant(t.know.Model, name)+"="+c.Under[name])
-		t.line("     Your settings avoid this risk, which applies only %s.", condition)
+		t.line("     Your settings avoid this risk. The results below apply only %s.", condition)
 	}
 	alike := !slices.ContainsFunc(c.To, func(s Seen) bool { return s.text() != c.To[0].text() })
 	if alike && c.From.text() == c.To[0].text() {

@@ -85,12 +85,12 @@ func (t *writer) verdict(a *Answer) {
 		text = "no data loss found, but mc did not try every combination of the faults listed below."
 	}
 	if a.otherValueLoses() && a.Verdict != AvoidableLoss {
-		text += fmt.Sprintf(" This result assumes %s. If your cluster has %s instead, it has a risk of data loss that you can remove by changing a setting.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
+		text += fmt.Sprintf(" This result assumes %s. With %s instead, your cluster has a data-loss risk that a setting change would remove.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
 	}
 	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
 	var facts []string
 	if tolerated == 1 {
-		facts = append(facts, "None of the faults listed below can lose data on its own.")
+		facts = append(facts, "A single fault of any kind listed below cannot lose data.")
 	} else if tolerated > 1 {
 		facts = append(facts, fmt.Sprintf("No combination of %d of the faults listed below can lose data.", tolerated))
 	}
@@ -161,7 +161,7 @@ func (t *writer) setup(s *Setup) {
 
 // faults lists the fault limits, and defines the fault names that are not Kafka terms.
 func (t *writer) faults(limits Budgets) {
-	text := "mc simulated up to " + t.know.said(limits) + "."
+	text := "Each simulated run had at most " + t.know.said(limits) + "."
 	if t.know.count(limits) == 0 {
 		text = "mc simulated no faults."
 	}
@@ -225,7 +225,7 @@ func (t *writer) extent(a *Answer) {
 	}
 	if len(bugs) > 0 {
 		t.field("Other bugs", "This release has other data-loss bugs that this assessment did not trigger. "+
-			program.Hint("To read about one, run mc explain with its name: ")+strings.Join(bugs, "; "))
+			program.Hint("For details, run mc explain with one of these names: ")+strings.Join(bugs, "; "))
 	}
 }
 
@@ -250,7 +250,7 @@ func citation(refs []string, origin string) string {
 	return ""
 }
 
-var timing = map[Likely]string{Window: ", plus a race condition", Rare: ", plus a rare race condition"}
+var timing = map[Likely]string{Window: ", with unlucky timing", Rare: ", with very unlucky timing"}
 
 func (t *writer) summary(n int, f *Finding, short bool) {
 	if short {
@@ -298,7 +298,7 @@ func (r *Tested) text() string {
 	case r.Optional:
 		return fmt.Sprintf("For extra protection, set %s. %s", r.Name, sentence(r.Says))
 	case r.Partial:
-		return fmt.Sprintf("Set %s to prevent this. %s The same faults can still lose data for a different reason.", r.Name, sentence(r.Says))
+		return fmt.Sprintf("Set %s to prevent this. %s This removes only this risk: the same faults can still lose data in another way.", r.Name, sentence(r.Says))
 	}
 	return fmt.Sprintf("Set %s to prevent this. %s", r.Name, sentence(r.Says))
 }

@@ -121,7 +121,7 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 	if width <= 0 {
 		width = narrow
 	}
-	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s covers %s.", f.Spec.Name, f.Verdict,
+	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
 		counted(f.States.Distinct, "state"), f.States.Depth, file, extent(f.Certifies))
 	for line := range term.Wrap("", text, width) {
 		if _, err := fmt.Fprintln(out, line); err != nil {
@@ -137,7 +137,7 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 		width = narrow
 	}
 	var lines []string
-	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. The statistics of %s and the results of %s also match.",
+	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. The run counts of %s and the results of %s also match.",
 		again.States.Depth, counted(again.States.Distinct, "state"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "property check"))
 	if depth > 0 {
 		compared = fmt.Sprintf("mc repeated the search to depth %d of %d and found the same %s. Deeper states were not verified.", depth,

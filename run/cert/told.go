@@ -33,7 +33,7 @@ var countLabels = map[string]string{
 func firstDifference(depth int, sizes [2]uint64) string {
 	text := fmt.Sprintf("the models first differ at depth %d, where ", depth)
 	if sizes[0] == sizes[1] {
-		return text + "each has " + counted(sizes[0], "state")
+		return text + "each has " + counted(sizes[0], "state") + ", but not the same ones"
 	}
 	return text + "the first has " + counted(sizes[0], "state") + " and the second has " + thousands(sizes[1])
 }
@@ -135,7 +135,7 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 	slices.SortStableFunc(all, func(a, b registry.Course) int { return len(a.Steps) - len(b.Steps) })
 	for _, c := range all {
 		last := c.Steps[len(c.Steps)-1]
-		one := row{name: last.Action, words: fmt.Sprintf("%s allows step %d of the trace below, but %s", whose, len(c.Steps), d.refused(other, &c))}
+		one := row{name: last.Action, words: fmt.Sprintf("%s allows this action (step %d of the trace below), but %s", whose, len(c.Steps), d.refused(other, &c))}
 		for _, step := range c.Steps {
 			one.steps = append(one.steps, step.Title)
 		}
@@ -170,7 +170,7 @@ func (d *Diff) refused(other string, c *registry.Course) string {
 	case c.Lacks:
 		return other + " has no " + c.Rule + " action."
 	case len(c.Apart) == 0:
-		return other + " does not. Before that step, the two models show no visible difference."
+		return other + " does not. Up to that step, the displayed state is the same in both models."
 	}
 	return other + " does not."
 }

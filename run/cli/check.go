@@ -41,12 +41,12 @@ type checkCommand struct {
 	Dir       string      `placeholder:"DIR" help:"Save the search's progress in DIR so that you can resume it. mc also moves states to DIR when they no longer fit in --memory. A search that uses --store fp64 or fp128 cannot be resumed."`
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
-	Widen     bool        `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc continues until it has violated every property or reached --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
+	Widen     bool        `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
 	Strict    bool        `help:"Fail if a property held only in a partial search (verdict holds-within-bounds). Also fail if a property held only because its precondition was never true (verdict vacuous)."`
 
 	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
 	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
-	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. If any Go source file has changed too, mc checks all specs."`
+	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. Models are written in Go, so a change to any Go file makes mc check all specs."`
 
 	results
 

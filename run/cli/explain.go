@@ -59,7 +59,7 @@ func (c *article) tell(w *world, topic string, full bool) error {
 		return usage("unknown message: mc does not know it and cannot tell whether it indicates a problem; to check broker logs for data loss, pass them to mc validate")
 	}
 	if !found {
-		return usage("unknown topic %q%s; find topics with mc list specs|properties|actions|constants|glossary, or pass a log line, metric or error to mc why", topic, l.Suggest(topic))
+		return usage("no explanation for %q%s; for valid names, run mc list specs|properties|actions|constants|glossary. For a log line, metric or error, run mc why TEXT", topic, l.Suggest(topic))
 	}
 	for _, sense := range w.several(topic) {
 		article.Senses = append(article.Senses, explain.Sense{Is: sense.Is, Ask: commandFor(sense)})
@@ -172,7 +172,7 @@ func (w *world) tellApart(names []string, plans []plan) {
 			}
 		}
 		if here != "" && len(others) > 0 {
-			fmt.Fprintf(w.err, "mc: %s is taken to mean %s. The name can also mean %s\n", p.spec.Name, here, strings.Join(others, ", and "))
+			fmt.Fprintf(w.err, "mc: using %[2]s. The name %[1]s can also mean %[3]s\n", p.spec.Name, here, strings.Join(others, ", and "))
 		}
 	}
 }

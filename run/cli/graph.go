@@ -186,9 +186,9 @@ func given(flag *int, otherwise int) int {
 
 // note says what lies beyond the drawing, and how to have more of it.
 func (c *graphCommand) note(g *graph.Graph) string {
-	beyond := fmt.Sprintf("%d more states, one step beyond the graph, are not shown", g.Beyond)
+	beyond := fmt.Sprintf("the next step leads to %d more states that are not drawn", g.Beyond)
 	if g.Beyond == 1 {
-		beyond = "1 more state, one step beyond the graph, is not shown"
+		beyond = "the next step leads to 1 more state that is not drawn"
 	}
 	most := given(c.MaxStates, defaultDrawn)
 	switch {

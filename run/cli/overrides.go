@@ -12,7 +12,7 @@ import (
 type variation struct {
 	moduleFlags
 	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a Kafka setting, such as min.insync.replicas=2, or a parameter of the model (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable."`
-	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. For example, \"Fetch\" disables all fetches, and \"Fetch b2\" disables only those of broker b2. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
+	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. For example, \"Fetch\" disables all fetches, and \"Fetch b2\" disables only the fetches that broker b2 sends. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
 	Release string   `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)." generic:"Model the behavior of this release (see mc list variants)."`
 }
 

@@ -121,7 +121,7 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 	if f.Property.Name != "" {
 		end = fmt.Sprintf("%s is %s in the last state, as in the saved trace", f.Property.Name, f.Verdict)
 		if f.Loop != nil && f.Source != nil {
-			end = fmt.Sprintf("the behavior is fair and violates %s, as in the saved trace", f.Property.Name)
+			end = fmt.Sprintf("the trace meets the fairness assumptions and still violates %s", f.Property.Name)
 		} else if f.Loop != nil && f.Loop.Fairness != "" {
 			end = fmt.Sprintf("%s is %s under fairness assumption %q, as in the saved trace", f.Property.Name, f.Verdict, f.Loop.Fairness)
 		}
@@ -191,7 +191,7 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 	if out.Script != nil {
 		return out.Script.Trace, nil
 	}
-	return nil, usage("%s has no trace, because it violates no property and reaches no goal; see mc check %[1]s", name)
+	return nil, usage("%s has no trace, because its search finds no counterexample or example; see mc check %[1]s", name)
 }
 
 // elsewhere are the flags that take a trace's schedule to other rules.

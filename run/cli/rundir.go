@@ -155,7 +155,7 @@ func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) e
 	if !saved.Begun {
 		far = fmt.Sprintf("it found %s and reached depth %d in %v", distinctStates(saved.States), saved.Depth, saved.Elapsed.Round(time.Millisecond))
 	}
-	_, err := fmt.Fprintf(w.prose, "The directory %s contains an unfinished run: %s.\nIf a limit stopped the run, raise that limit. To resume, run: %s\n", c.Dir, far, goOn)
+	_, err := fmt.Fprintf(w.prose, "The directory %s contains an unfinished run: %s.\nIf a limit stopped the run, first raise that limit in the command below.\nTo resume, run: %s\n", c.Dir, far, goOn)
 	return written(err)
 }
 

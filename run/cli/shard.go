@@ -26,7 +26,7 @@ import (
 // shardCommand is mc shard.
 type shardCommand struct {
 	Init shardInitCommand `cmd:"" help:"Create a distributed run in a directory that all machines can access."`
-	Next shardNextCommand `cmd:"" help:"Collect the results of finished tasks, and print a command for each task that remains. Small tasks run locally instead."`
+	Next shardNextCommand `cmd:"" help:"Collect the results of finished tasks, and print a command for each task that remains. If a task is small, mc runs it directly and prints no command for it."`
 	Do   shardDoCommand   `cmd:"" help:"Run one task. Repeating a task, even concurrently, is safe."`
 	Show shardShowCommand `cmd:"" help:"Print the progress of a distributed run, or its result if it has finished."`
 
@@ -144,7 +144,7 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 // shardNextCommand is mc shard next.
 type shardNextCommand struct {
 	Dir         string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
-	Inline      uint64      `default:"2000000" placeholder:"N" help:"If a search depth has at most N states, mc explores them in this process instead of creating tasks."`
+	Inline      uint64      `default:"2000000" placeholder:"N" help:"If the next level of the search has at most N states, explore them in this process and create no tasks."`
 	Target      form.Span   `default:"30s" placeholder:"D" help:"Target duration of each task."`
 	Workers     int         `placeholder:"N" help:"Number of worker threads for the tasks that run locally. Default: one per CPU."`
 	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for the tasks that run locally, such as 4GiB. Default: up to 75% of the available memory."`
@@ -279,11 +279,11 @@ func howFar(s *explorer.Stand) string {
 		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show"), distinctStates(s.States), s.Depth)
 	}
 	what := map[string]string{"expand": "explore", "judge": "check", "merge": "merge", "seek": "trace the counterexample back through"}[s.Work]
-	tasks := fmt.Sprintf("%d tasks remain", len(s.Tasks))
+	tasks := fmt.Sprintf("%d tasks are left", len(s.Tasks))
 	if len(s.Tasks) == 1 {
-		tasks = "1 task remains"
+		tasks = "1 task is left"
 	}
-	return fmt.Sprintf("%s to %s the states at depth %d. So far, the search has found %s and reached depth %d", tasks, what, s.Level, distinctStates(s.States), s.Depth)
+	return fmt.Sprintf("%s, which will %s the states at depth %d. So far, the search has found %s and reached depth %d", tasks, what, s.Level, distinctStates(s.States), s.Depth)
 }
 
 // distinctStates returns "1 distinct state" or "2 distinct states".

@@ -42,7 +42,7 @@ type simulateCommand struct {
 	Walk      *uint64   `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight    []string  `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
 	Swarm     bool      `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. A walk may also get a random limit on how often each fault occurs."`
-	KeepGoing bool      `help:"Run all the walks, to collect statistics. By default, mc stops once it has violated every property and reached every goal."`
+	KeepGoing bool      `help:"Run all the walks, to collect statistics. By default, mc stops once it has found a counterexample or example for every property."`
 	Workers   int       `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`

@@ -31,9 +31,9 @@ type validateCommand struct {
 
 	Release string      `placeholder:"R" help:"Release that wrote the logs. Default: detected from the logs."`
 	Set     []string    `sep:"none" placeholder:"K=V" help:"Set a model constant, overriding the value that mc inferred from the logs. Repeatable."`
-	Model   string      `placeholder:"NAME" help:"Model to check the logs against. By default, mc picks a built-in model that can read logs."`
+	Model   string      `placeholder:"NAME" help:"Model to check the logs against. By default, mc uses its built-in Kafka model."`
 	Places  int         `placeholder:"N" help:"Maximum number of model states that mc visits while it tries to reproduce the logged events."`
-	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. It applies only to DEBUG and TRACE logs, for which mc checks every append and fetch. Default: up to 75% of the available memory."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit for the detailed check of DEBUG and TRACE logs, such as 4GiB. Default: up to 75% of the available memory."`
 
 	Verbose bool   `short:"v" help:"Print every partition, every log line used as evidence and every input file."`
 	Steps   bool   `help:"Print each step of the reconstructed trace with the log lines that match it."`

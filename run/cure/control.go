@@ -35,7 +35,7 @@ func controlled(models registry.Models, own registry.Entry, f *traces.File, foil
 		if cure == nil || broke(other, set, f, thorough(f)) > 0 {
 			continue
 		}
-		cure.Words = fmt.Sprintf("No %s prevents this violation without a change of settings. With %s=%s, a search of up to %d states "+
+		cure.Words = fmt.Sprintf("A newer %s alone does not prevent this violation; a setting must change. With %s=%s, a search of up to %d states "+
 			"finds no violation. %s With that setting, the same steps %s",
 			versions.Kind(own.Name(), own.Variants().Families[0].One), c.Name, by, thorough(f), c.Prevents.Words, afterwards(cure.Words))
 		return cure, nil

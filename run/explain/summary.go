@@ -9,7 +9,6 @@ import (
 
 	"mc/internal/program"
 	"mc/internal/wording"
-	"mc/internal/wording/versions"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 )
@@ -140,7 +139,7 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 func (t *writer) version(p *Protocol, withResults bool) {
 	t.protocolHead(p)
 	if p.Of != "" {
-		t.para("", fmt.Sprintf("The model of version %s is based on protocol %s %s.", p.Name, versions.Kind(p.model, p.OfKind), p.Of))
+		t.para("", fmt.Sprintf("mc builds its model of %s on its model of the %s design.", p.Name, p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
 		asked, _, _ := strings.Cut(p.Said, ":")
@@ -163,7 +162,7 @@ func (t *writer) example(a *Article, s *Scenario) {
 	t.para("          ", opening(told.About))
 	t.para("Impact:   ", wording.Impact(s.Entry.Name(), told.Impact))
 	if s.Spec.Script() == nil {
-		t.para("Expected: ", strings.ReplaceAll(display.Steps(s.expects()), ", ", "; "))
+		t.para("Result:   ", strings.ReplaceAll(display.Steps(s.expects()), ", ", "; "))
 	}
 	if violates {
 		t.para("Fix:      ", a.library.fix(s, property))
@@ -189,7 +188,7 @@ func (l *Library) fix(s *Scenario, property string) string {
 	var settings, docs []string
 	for _, v := range difference(s, other) {
 		if v.Key == s.Entry.Variants().Key() {
-			settings = append(settings, "protocol version "+v.Value)
+			settings = append(settings, "mc's model of "+v.Value)
 			continue
 		}
 		v.Key = wording.Constant(s.Entry.Name(), v.Key)
@@ -197,11 +196,11 @@ func (l *Library) fix(s *Scenario, property string) string {
 			settings, docs = append(settings, v.Key+"="+v.Value), append(docs, "With "+v.Key+"="+v.Value+", "+clause+".")
 			continue
 		}
-		label := v.Key
+		doc := v.Key + ": " + v.Doc
 		if v.Value == "on" || v.Value == "off" {
-			label = "When " + v.Key + " is on"
+			doc = "The setting " + v.Key + " works as follows. " + wording.WhenOn(v.Doc)
 		}
-		settings, docs = append(settings, v.Key+"="+v.Value), append(docs, label+": "+v.Doc)
+		settings, docs = append(settings, v.Key+"="+v.Value), append(docs, doc)
 	}
 	if settings == nil {
 		return ""
@@ -233,7 +232,7 @@ func releases(t *matrix.Table, row *matrix.Line) string {
 	}
 	return sentence("The model shows this problem", affected) +
 		sentence("An exhaustive search of this scenario finds no violation", passing) +
-		sentence("A different bug violates the same property", other) +
+		sentence("The scenario still fails, because of a different bug,", other) +
 		sentence("The search was inconclusive", undecided)
 }
 

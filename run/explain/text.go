@@ -7,6 +7,7 @@ import (
 	"io"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"mc/internal/program"
@@ -56,7 +57,11 @@ func (t *writer) article(a *Article) {
 		t.para("", withRef(r.Doc, r.Ref))
 	}
 	for _, p := range a.Properties {
-		t.head(strings.Join(append([]string{p.Name}, wording.Refs(p.Aliases)...), ", "), "a property of the "+p.Model+" model ("+display.Kind(p.Kind)+")")
+		name := p.Name
+		if aliases := wording.Refs(p.Aliases); len(aliases) > 0 {
+			name += " (also called " + strings.Join(aliases, ", ") + ")"
+		}
+		t.head(name, "a property of the "+p.Model+" model ("+display.Kind(p.Kind)+")")
 		t.para("", withRef(p.Doc, p.Ref))
 		if p.Impact != "" {
 			t.para("", p.meaning())
@@ -212,6 +217,7 @@ func (t *writer) expected(indent, expects string) {
 
 var verdictLabels = map[model.Verdict]string{
 	model.Holds: "Properties that hold", model.Violated: "Properties that this spec violates", model.Reached: "Reachable goals",
+	model.HoldsWithinBounds: "Properties that hold as far as the search bounds let mc check",
 }
 
 func (t *writer) values(modelName string, list []Value) {
@@ -255,7 +261,7 @@ func (t *writer) protocolHead(p *Protocol) {
 	}
 	t.head(cmp.Or(asked, p.title()), kind)
 	if modeled != "" {
-		sentences := strings.NewReplacer("; assumed to behave", ", so mc assumes that it behaves", "; the ", ". The ").Replace(explainHint.ReplaceAllString(modeled, ""))
+		sentences := strings.NewReplacer("; the ", ". The ").Replace(explainHint.ReplaceAllString(modeled, ""))
 		t.para("", "Version "+asked+" is "+wording.Text(p.model, sentences)+".")
 	}
 	if len(p.differs) > 0 {
@@ -273,9 +279,9 @@ func (t *writer) protocol(p *Protocol) {
 	t.protocolHead(p)
 	switch {
 	case p.Of != "" && len(p.Changes) == 0:
-		t.para("", "Version "+p.Name+" is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+".")
+		t.para("", "mc models "+p.Name+" in the same way as "+p.Of+".")
 	case p.Of != "":
-		t.para("", "Version "+p.Name+" is modeled as "+versions.Kind(p.model, p.OfKind)+" "+p.Of+", with these changes:")
+		t.para("", "mc models "+p.Name+" by applying these changes to "+p.Of+":")
 	case p.Since != "" && len(p.Changes) > 0:
 		t.para("", "Changes since "+p.Since+":")
 	}
@@ -284,7 +290,7 @@ func (t *writer) protocol(p *Protocol) {
 		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, doc))
 	}
 	if len(p.Hit) > 0 {
-		t.para("", fmt.Sprintf(program.Hint("In this version, %d scenarios of mc matrix show no violation within their bounds. These scenarios violate a property:"), p.Spared))
+		t.para("", fmt.Sprintf(program.Hint("In this version, %d of the known bug scenarios show no violation (see mc matrix). The following scenarios do show one:"), p.Spared))
 	}
 	for _, h := range p.Hit {
 		t.para("  * ", h.Scenario+": "+strings.TrimSuffix(h.Title, "."))
@@ -375,21 +381,25 @@ func (t *writer) key(k *Key) {
 		t.para("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
 	}
 	if p := k.Prevents; p != nil {
-		t.para("", fmt.Sprintf("With %s=%s: %s", name, p.By, p.Words))
+		t.para("", fmt.Sprintf("Effect of %s=%s: %s", name, p.By, p.Words))
 	}
 	if k.Default != "" {
 		t.para("", "Default: "+k.Default+".")
 	}
 	for i, c := range k.Families {
-		title := "Value in each " + versions.Kind(k.Model, c.Family.One) + ": "
+		title := "In each modeled " + versions.Kind(k.Model, c.Family.One) + ", the value is "
 		if i > 0 {
-			title = capital(c.Family.Name) + " that override the value of their base " + versions.Kind(k.Model, c.Of) + ": "
+			title = "Some " + c.Family.Name + " set their own value: "
 		}
 		t.para("", inEach(title, c.Values))
 	}
 	t.mentions("Specs whose result depends on this constant:", k.Decides)
 	if !t.short || len(k.Decides) == 0 {
-		t.mentions("Other specs that override this constant:", k.Varied)
+		title := "Specs that set this constant:"
+		if len(k.Decides) > 0 {
+			title = "Other specs that set this constant:"
+		}
+		t.mentions(title, k.Varied)
 	}
 }
 
@@ -408,7 +418,7 @@ func inEach(title string, list []Value) string {
 		versions[v.Value] = append(versions[v.Value], v.Key)
 	}
 	for i, value := range values {
-		values[i] = value + " in " + strings.Join(versions[value], ", ")
+		values[i] = strconv.Quote(value) + " for " + strings.Join(versions[value], ", ")
 	}
 	return title + strings.Join(values, "; ") + "."
 }

@@ -168,7 +168,7 @@ func describeCondition(condition string) string {
 	}
 	enabled := map[string]string{"weak": "stays enabled", "strong": "is enabled infinitely often"}[m[1]]
 	who := m[3] + strings.Replace(m[4], " while it ", " that ", 1)
-	return fmt.Sprintf("The action %s eventually runs for each of %s, if the action %s (%s fairness).", m[2], who, enabled, m[1])
+	return fmt.Sprintf("For each of %s: if the action %s %s, it eventually runs (%s fairness).", who, m[2], enabled, m[1])
 }
 
 // listFairness lists what can be supposed of runs that go on for ever, for the

@@ -23,15 +23,15 @@ func (v Violation) Description() string {
 	spec := v.Row.Spec
 	switch {
 	case v.Cell.Credit == Part:
-		return "The built-in spec " + spec.Name + " shows a violation of this property that no single fix prevents."
+		return "Preventing this violation takes several fixes together. To see it, check the built-in spec " + spec.Name + "."
 	case v.Cell.Credit != Own:
-		return "The built-in spec " + spec.Name + " shows a violation of this property."
+		return "To see a violation of this property, check the built-in spec " + spec.Name + "."
 	}
 	var fixes []string
 	for _, k := range v.Cell.Closed.Keys {
 		fixes = append(fixes, Turned{Key: k.Key, Value: k.Value, Refs: k.Refs}.String())
 	}
-	return spec.Title + ". To prevent this violation, set " + wording.Text(v.Entry.Name(), series(fixes, " and ")) + "."
+	return spec.Title + ". In the model, the fix is " + wording.Text(v.Entry.Name(), series(fixes, " and ")) + "."
 }
 
 // Violations returns the recorded violations of some properties under the protocol that

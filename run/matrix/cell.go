@@ -153,17 +153,17 @@ func (c Cell) shown() string {
 func (c Cell) gloss() string {
 	switch {
 	case c.Stem > 0 && c.Turn == 0:
-		return " (the system is then stuck forever)"
+		return fmt.Sprintf(" (the system is stuck forever after %s)", count(c.Stem-1, "step"))
 	case c.Stem > 0 && c.Turn == 1:
 		return " (the last step repeats forever)"
 	case c.Stem > 0:
 		return fmt.Sprintf(" (the last %d steps repeat forever)", c.Turn)
 	case c.Verdict == Bound && c.Depth > 0 && c.Reason == "":
-		return " (inconclusive: no violation found before the search hit its state limit)"
+		return fmt.Sprintf(" (inconclusive: the search hit its state limit %s deep, with no violation found)", count(c.Depth, "step"))
 	case c.Verdict == Bound:
 		return " (inconclusive)"
 	case c.Verdict == Waits:
-		return " (inconclusive: the model stalls only after it uses up a fault bound)"
+		return " (inconclusive: the system gets stuck only because the scenario limits how often an event can happen)"
 	}
 	return ""
 }

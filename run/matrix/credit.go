@@ -20,12 +20,12 @@ var credits = []Credit{Own, Part, Other, Unowned, Scenario, Open}
 // words returns the format of a sentence about a number of violations.
 func (c Credit) words() string {
 	return map[Credit]string{
-		Own:      "The bug that the scenario tests for causes %s.",
-		Part:     "It takes more than one fix to prevent %s.",
-		Other:    "A bug that the scenario does not test for causes %s.",
-		Scenario: "A setting chosen by the scenario causes %s.",
-		Open:     "No fix is known for %s.",
-		Unowned:  "Scenarios that name no fix of their own account for %s.",
+		Own:      "In %s, the cause is the bug named in the row.",
+		Part:     "In %s, several fixes are needed together.",
+		Other:    "In %s, the cause is a different bug.",
+		Scenario: "In %s, the cause is the scenario's configuration.",
+		Open:     "In %s, no fix is known.",
+		Unowned:  "In %s, mc cannot tell whether the bug named in the row is the cause.",
 	}[c]
 }
 

@@ -53,9 +53,9 @@ func (f footnote) text(c Cell) string {
 // waiting names the bounds that are the only reason why progress stops.
 func (f footnote) waiting(bounds []string) string {
 	if counts := wording.Counts(f.model, bounds); counts != nil {
-		return "progress stops only because the scenario allows no more than " + series(counts, " and ")
+		return "the system gets stuck only because the scenario allows no more than " + series(counts, " and ")
 	}
-	return "progress stops only because the model reaches its bound " + strings.Join(bounds, " or ")
+	return "the system gets stuck only because the model reaches its bound " + strings.Join(bounds, " or ")
 }
 
 // notApplicable rewrites a stored reason as a footnote.
@@ -136,11 +136,11 @@ func (f footnote) changes(keys []Turned) string {
 	case len(fixes) == 0 || slices.Contains(fixes, ""):
 		return "To remove the violation, set the " + nounSeries("model constant", settings) + seeTickets(keys...) + "." + strings.Join(findings, "") + " "
 	case len(fixes) == 1:
-		return "To prevent the violation, " + fixes[0] + seeTickets(keys[0]) + ". Model setting: " + settings[0] + "." + findings[0] + " "
+		return "To prevent the violation, " + fixes[0] + seeTickets(keys[0]) + ". In the model, this fix is " + settings[0] + "." + findings[0] + " "
 	}
 	text := fmt.Sprintf("Preventing the violation takes these %d changes together:\n", len(fixes))
 	for i, fix := range fixes {
-		text += fmt.Sprintf("%d. %s%s. Model setting: %s.%s\n", i+1, capital(fix), seeTickets(keys[i]), settings[i], findings[i])
+		text += fmt.Sprintf("%d. %s%s. In the model, this fix is %s.%s\n", i+1, capital(fix), seeTickets(keys[i]), settings[i], findings[i])
 	}
 	return text
 }
@@ -159,7 +159,7 @@ func (f footnote) fix(c *Closed) string {
 	var more []string
 	for _, k := range c.Or {
 		if fix := wording.Fixes.Setting(f.model, k.Key, k.Value); fix != "" {
-			more = append(more, "Alternatively, "+fix+seeTickets(k)+". Model setting: "+k.Key+"="+k.Value+"."+k.findingSentences())
+			more = append(more, "Alternatively, "+fix+seeTickets(k)+". In the model, this fix is "+k.Key+"="+k.Value+"."+k.findingSentences())
 		} else {
 			more = append(more, "Alternatively, set "+k.String()+".")
 		}

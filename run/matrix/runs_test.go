@@ -99,7 +99,7 @@ func TestCauseOfRuns(t *testing.T) {
 		"named by runs alone": {holes: []hole{{"c"}}, own: a, text: "violated 2+2", credit: Other,
 			closed: "the violation disappears if you set c=on (T-c, scenario stops)"},
 		"the protocol of its spec": {holes: []hole{{"f"}}, own: a, set: keys{"f": "on"}, text: "violated 2+2", credit: Other,
-			closed: "the violation disappears if you set f=on (T-f); progress stops only because the model reaches its bound ropes <= 1"},
+			closed: "the violation disappears if you set f=on (T-f); the system gets stuck only because the model reaches its bound ropes <= 1"},
 		"open": {holes: []hole{{"x"}}, own: a, text: "violated 2+2", credit: Open},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -184,7 +184,7 @@ func TestCellsOfRuns(t *testing.T) {
 		"turns":  {p: report.Property{Verdict: model.Violated, Trace: lasso(10, 9, "Ask")}, text: "violated 10+1"},
 		"around": {p: report.Property{Verdict: model.Violated, Trace: lasso(13, 8, "Ask")}, text: "violated 9+5"},
 		"waits": {p: report.Property{Verdict: model.HoldsWithinBounds, Waits: []string{"fences <= 0", "kills <= 1"}},
-			text: "waits", note: "Progress stops only because the model reaches its bound fences <= 0 or kills <= 1."},
+			text: "waits", note: "The system gets stuck only because the model reaches its bound fences <= 0 or kills <= 1."},
 		"cut": {p: report.Property{Verdict: model.Inconclusive, Witness: "not all states were expanded"}, cut: cut, text: "bound 5"},
 		"no memory": {p: report.Property{Verdict: model.Inconclusive, Witness: "memory has no room"},
 			text: "bound 5", note: "memory has no room"},

@@ -276,7 +276,7 @@ func (t *Table) legend() (lines []string) {
 func (t *Table) holdsLegend() string {
 	text := "holds: an exhaustive search within the scenario's bounds found no violation."
 	if t.ofRuns() {
-		text += " A liveness property holds only under the fairness assumption that is listed with its scenario."
+		text += " A liveness result relies on an assumption, such as that failed nodes come back. Each scenario's description states its assumption."
 	}
 	return text
 }
@@ -304,7 +304,7 @@ func (t *Table) violatedLegend() string {
 			return plain + " mc identified the cause of only some violations."
 		}
 	}
-	return fmt.Sprintf("%s A violation without a footnote is caused by the bug that its scenario tests for. The table has %s. %s",
+	return fmt.Sprintf("%s A violation without a footnote is caused by the bug named in its row. The table has %s. %s",
 		plain, count(all, "violation"), strings.Join(words, " "))
 }
 
@@ -345,8 +345,8 @@ func (t *Table) boundLegend() string {
 		}
 		words += thousands(n)
 	}
-	text := fmt.Sprintf("bound at depth n: the result is inconclusive. The search found no violation, but stopped at the scenario's "+
-		"limit of %s states. Any counterexample would need at least n steps.", words)
+	text := fmt.Sprintf("bound at depth n: the search was n steps deep when it reached the scenario's limit of %s states. "+
+		"It found no violation, so the result is inconclusive. Any counterexample would need at least n steps.", words)
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
 		text += " For " + schedules
 	}

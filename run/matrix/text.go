@@ -101,7 +101,7 @@ func (x *text) listing() {
 	for _, j := range x.order {
 		names = append(names, x.Columns[j].Name)
 	}
-	fmt.Fprintf(&x.out, "Results for %s:\n", strings.Join(names, ", "))
+	fmt.Fprintf(&x.out, "The results below cover these versions: %s.\n", strings.Join(names, ", "))
 	x.each(func(r Line) {
 		fmt.Fprintf(&x.out, "%s\n", x.paint.Text(term.Bold, x.shownLabel(r)))
 		for _, s := range x.said(r) {

@@ -100,9 +100,12 @@ func (v *view) heading(l Line) string {
 		words = append(words, "impact not specified")
 	}
 	if l.Fairness != "" {
-		words = append(words, forEver)
+		if words == nil {
+			return capital(forEver)
+		}
+		words = append(words, "("+forEver+")")
 	}
-	return capital(strings.Join(words, ": "))
+	return capital(strings.Join(words, " "))
 }
 
 // capital is text with a large first letter.

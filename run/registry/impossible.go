@@ -206,7 +206,7 @@ func (c *course) usedUp(spent model.Budgets) string {
 	case n == 0:
 		return "the bound " + words[0] + " has been reached"
 	default:
-		return "the bounds " + strings.Join(words[:n], ", ") + " and " + words[n] + " have been reached"
+		return "the bounds " + strings.Join(words[:n], ", ") + " and " + words[n] + " do not allow this action"
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording/versions"
 	"mc/model"
 	"mc/run/specfile"
 )
@@ -81,11 +82,11 @@ func variant(of string, v *model.Variants, name string) []Sense {
 		return nil
 	}
 	one, family, _ := v.Find(v.Names()[i])
-	sense := Sense{Is: "the " + family.One + " " + one.Name + " of " + v.Subject, Model: cmp.Or(one.Model, of)}
+	sense := Sense{Is: "the " + versions.Kind(of, family.One) + " " + one.Name + " of " + v.Subject, Model: cmp.Or(one.Model, of)}
 	if v.Key() != "" {
 		sense.Set = v.Key() + "=" + one.Name
 	}
-	sense.Is += " (" + strings.TrimSuffix("model "+sense.Model+", "+sense.Set, ", ") + ")"
+	sense.Is += " (model " + sense.Model + ")"
 	return []Sense{sense}
 }
 

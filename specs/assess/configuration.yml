@@ -110,7 +110,7 @@ derived:
   - needs: [isr_update=zk-cas, kills or lossy_crashes or disk_replacements]
     note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc counts that session expiry as a separate fault.
   - needs: ["replicas>2", min_insync_replicas=2, acks=all, unclean_elections=0, elr=on]
-    note: The assessed configuration has eligible leader replicas enabled and is recommended for durability.
+    note: These are the recommended settings for durability. Eligible leader replicas are already enabled.
   - {needs: [replicas=1], note: "With one replica, the partition has no redundancy."}
   # These notes appear even if the user's faults are too few to show the loss.
   - needs: ["replicas>1", min_insync_replicas=1]
