@@ -157,7 +157,7 @@ func TestLessonNotation(t *testing.T) {
 	p.wantText("[data-legend]", "×", "▸")
 
 	p.to(h, "lesson", page("words", "1"))
-	p.wantText("[data-diagram]", "last known LEO of b2")
+	p.wantText("[data-diagram]", "view of b2's LEO")
 	p.wantText("[data-legend]", "high watermark")
 
 	p.to(h, "lesson", page("kip-966", "7"))

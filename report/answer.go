@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -184,7 +185,11 @@ func (p *Property) result(modelName, note string) string {
 		text += "; " + counted
 	}
 	if p.Fairness != "" {
-		text += fmt.Sprintf(", assuming the fairness conditions named %q", p.Fairness)
+		if assumed := wording.Assumptions[modelName][p.Fairness]; assumed != "" {
+			text += fmt.Sprintf(", assuming that %s (--fairness %s)", assumed, p.Fairness)
+		} else {
+			text += fmt.Sprintf(", assuming the fairness conditions named %q", p.Fairness)
+		}
 	}
 	text += p.without(modelName) + p.waiver()
 	if note != "" {

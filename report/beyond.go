@@ -40,7 +40,7 @@ func (r *Report) caveats() (text string) {
 		text = "; cause: a bug " + wording.FoundByMC
 	case o.Verdict == model.Violated:
 	case len(r.Beyond) > 0:
-		text = "; other bounds or settings lead to " + plural(len(r.Beyond), "known violation")
+		text = "; outside this search: " + plural(len(r.Beyond), "known violation")
 	case r.WideningStopped:
 		text = "; the search with wider bounds stopped at a limit"
 	}
@@ -89,12 +89,12 @@ func (t *writer) beyond() {
 		}
 		text := v.Property + ": " + v.Description
 		if v.Unconfirmed {
-			text += " mc found this violation with other protocol settings, and has not reproduced it with yours."
+			text += " This violation is confirmed only for a different configuration."
 		}
 		t.row("* ", text)
 		t.printf("    %s\n", v.Command)
 	}
 	if more != nil {
-		t.row("* ", with("Specs that show further violations: "+strings.Join(more, ", "), t.Advice.Rules))
+		t.row("* ", with("More violations, by spec: "+strings.Join(more, ", "), t.Advice.Rules))
 	}
 }

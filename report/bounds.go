@@ -61,16 +61,16 @@ func (o *Outcome) bounds() string {
 		switch {
 		case b.Limit == 0:
 		case b.Stopped > 0:
-			binding = append(binding, "the search reached the limit "+limit+" in "+plural(b.Stopped, "state"))
+			binding = append(binding, fmt.Sprintf("the limit %s blocked a step in %d of the explored states", limit, b.Stopped))
 		case b.Jointly > 0:
-			binding = append(binding, fmt.Sprintf("the search reached the limit %s only where it also reached the limit on %s", limit,
+			binding = append(binding, fmt.Sprintf("the limit %s blocked only steps that the limit on %s also blocked", limit,
 				wording.Condition(o.Model, strings.Join(b.With, " or "))))
 		default:
 			silent = append(silent, wording.Constant(o.Model, b.Constant))
 		}
 	}
 	if len(binding) == 0 {
-		binding = []string{"the search reached none of the limits"}
+		binding = []string{"no limit blocked a step"}
 	}
 	text := strings.Join(binding, "; ")
 	if len(silent) > 0 {
@@ -82,9 +82,9 @@ func (o *Outcome) bounds() string {
 // never is as much of it as the run has seen.
 func (o *Outcome) never() string {
 	if len(o.Cut.Reasons) > 0 {
-		return "limits that the search has not reached so far"
+		return "limits that have blocked no step so far"
 	}
-	return "limits that the search never reached"
+	return "limits that did not restrict the search"
 }
 
 // leftOut names what budgets of 0 leave out.

@@ -22,7 +22,7 @@ func TestBounds(t *testing.T) {
 	for what, is := range map[string]struct{ got, want string }{
 		"headline": {o.within(), " within the bounds below"},
 		"binding":  {strings.Join(o.Binding(), " and "), "kills <= 1 and epochs <= 2"},
-		"bounds":   {o.bounds(), "the search reached the limit kills <= 1 in 12 states; the search reached the limit epochs <= 2 only where it also reached the limit on kills; limits that the search never reached: reads"},
+		"bounds":   {o.bounds(), "the limit kills <= 1 blocked a step in 12 of the explored states; the limit epochs <= 2 blocked only steps that the limit on kills also blocked; limits that did not restrict the search: reads"},
 		"left out": {o.leftOut(), "no crashes"},
 	} {
 		if is.got != is.want {
@@ -30,11 +30,11 @@ func TestBounds(t *testing.T) {
 		}
 	}
 	o.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxDepth, Limit: 3}}
-	if !strings.HasSuffix(o.bounds(), "; limits that the search has not reached so far: reads") {
+	if !strings.HasSuffix(o.bounds(), "; limits that have blocked no step so far: reads") {
 		t.Errorf("a cut run: %q", o.bounds())
 	}
 	o.Cut.Reasons, o.Budgets = nil, o.Budgets[2:]
-	if got, want := o.bounds()+o.within(), "the search reached none of the limits; limits that the search never reached: reads"; got != want {
+	if got, want := o.bounds()+o.within(), "no limit blocked a step; limits that did not restrict the search: reads"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	if got := o.boundsByName()["crashes"]; got.LeftOut != "no crashes" || got.Limit != 0 {

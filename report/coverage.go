@@ -16,7 +16,7 @@ func (t *writer) coverage() {
 	o := t.Outcome
 	t.printf("\ncoverage of %s", plural(o.States.Distinct, "state"))
 	if n := o.Cut.Frontier; n > 0 {
-		t.printf(", of which the search explored %d", o.States.Distinct-min(n, o.States.Distinct))
+		t.printf(" found, %d of them explored", o.States.Distinct-min(n, o.States.Distinct))
 	}
 	t.printf(" (%s)\n", t.extent())
 	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
@@ -67,7 +67,7 @@ func (o *Outcome) covered() (lines []string) {
 		lines = append(lines, fmt.Sprintf("how often each property's precondition was true: %s", strings.Join(premises, ", ")))
 	}
 	if len(silent) > 0 && o.bounds() == "" { // which would have said so
-		lines = append(lines, "limits that were never reached "+o.seen()+": "+strings.Join(silent, ", "))
+		lines = append(lines, "limits that blocked no step "+o.seen()+": "+strings.Join(silent, ", "))
 	}
 	return lines
 }

@@ -30,11 +30,11 @@ func TestCoverageText(t *testing.T) {
 	w.coverage()
 	text := w.out.String()
 	for _, want := range []string{
-		"coverage of 9 states, of which the search explored 7 (stopped early: all properties decided)",
+		"coverage of 9 states found, 7 of them explored (stopped once every property had a result)",
 		"Go 7 5 4 0 1..3", "Wait 0 0 0 3 -", "Stop 1 0 1 0 2",
 		"actions that were never taken because a bound blocked them: Wait",
 		"how often each property's precondition was true: safe in 6 states",
-		"limits that were never reached in the explored states: kills <= 2",
+		"limits that blocked no step in the explored states: kills <= 2",
 	} {
 		lines := strings.Split(text, "\n")
 		if !slices.ContainsFunc(lines, func(l string) bool { return strings.Join(strings.Fields(l), " ") == want }) {

@@ -63,7 +63,7 @@ func (k Known) String() string {
 	if len(k.Specs) > 1 {
 		specs = "The specs %s reproduce"
 	}
-	return fmt.Sprintf("%s. "+specs+" that bug, and setting %s fixes it", text, listed(k.Specs), listed(keys))
+	return fmt.Sprintf("%s. "+specs+" that bug. In the model, %s fixes it", text, listed(k.Specs), listed(keys))
 }
 
 func assignments(keys []Key) (list []string) {

@@ -25,7 +25,7 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	o := r.Outcome
 	size := fmt.Sprintf("%s, %.1fs", plural(o.States.Distinct, "state"), o.Run.Seconds)
 	if sc := o.Script; sc != nil {
-		size = plural(sc.Steps, "script step") + ", " + plural(sc.Actions, "model action")
+		size = plural(sc.Steps, "scripted step") + ", run as " + plural(sc.Actions, "model action")
 	}
 	if r.Cached {
 		size += ", cached"

@@ -130,8 +130,10 @@ func (t *walks) printf(format string, args ...any) { fmt.Fprintf(&t.out, format,
 
 func (t *walks) head() {
 	word := t.style.paint(term.BoldAmber, "nothing found (simulation is not exhaustive)")
-	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found }) {
-		word = t.style.paint(term.BoldGreen, "found an expected violation or goal")
+	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found && !p.Kind.IsGoal() }) {
+		word = t.style.paint(term.BoldGreen, "found a violation, as expected")
+	} else if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found }) {
+		word = t.style.paint(term.BoldGreen, "reached a goal state")
 	}
 	if t.Broken() {
 		word = t.style.paint(term.BoldRed, string(model.Violated))

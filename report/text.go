@@ -157,7 +157,7 @@ func (t *writer) properties() {
 		t.printf("no property was checked\n")
 	}
 	if names := t.Outcome.undecidedNames(); names != nil {
-		t.labeled(with("Not decided, because "+explorer.StoppedAtFirst+": "+strings.Join(names, ", "), t.Advice.Continue))
+		t.labeled(with("No result for "+listed(names)+", because "+explorer.StoppedAtFirst, t.Advice.Continue))
 	}
 	for _, line := range append(t.Outcome.known(), t.Outcome.unharmed()...) {
 		t.labeled(line)
@@ -189,11 +189,11 @@ func (t *writer) counts() {
 		t.printf("states are counted %s\n", o.Forgets)
 	}
 	if t.style.Verbose || o.Exhaustive && o.Deadlocks > 0 {
-		t.printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s\n",
+		t.printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s.\n",
 			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, plural(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
-		t.printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs\n",
+		t.printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs.\n",
 			o.Run.Store, o.Run.CollisionProbability, plural(o.Run.Workers, "worker"), o.Run.Seconds)
 	}
 	if g := o.Graph; g != nil && t.style.Verbose {
@@ -201,7 +201,7 @@ func (t *writer) counts() {
 		t.printf("liveness graph: %d edges, %s, %.1f bytes each, %.2fs\n", g.Edges, kept, g.PerEdge(), g.Elapsed.Seconds())
 	}
 	if t.style.Verbose {
-		t.printf("Each state is encoded in %d bits (%d bytes) and takes %.1f bytes with storage overhead; peak memory %s\n",
+		t.printf("Each state is encoded in %d bits, padded to %d bytes, and takes %.1f bytes with storage overhead; peak memory %s\n",
 			o.Run.PackedBits, o.Run.PackedBytes, o.Run.BytesPerState(o.States.Distinct), Size(o.Run.PeakMemory))
 		t.printf("%s\n", o.Run.allowance())
 		if f := o.Run.Files; f != nil && f.States > 0 {
@@ -221,7 +221,7 @@ func forEver(f *traces.File) string {
 	case l.Stays():
 		return ", followed by no further change"
 	default:
-		return fmt.Sprintf(", with an endless cycle that starts at step %d", l.To+1)
+		return fmt.Sprintf(", which then repeat forever from step %d", l.To+1)
 	}
 }
 
@@ -245,7 +245,7 @@ func (t *writer) extent() string {
 	case len(cut.Reasons) > 0 || cut.Constraint > 0:
 		return "incomplete search"
 	}
-	return "stopped early: all properties decided"
+	return "stopped once every property had a result"
 }
 
 // rules is the table of rules: how often each fired, and how many states it

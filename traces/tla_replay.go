@@ -188,7 +188,7 @@ func (r *variableReplay) describe(d *Divergence, recorded map[string]string, s c
 		listed = append(listed, fmt.Sprintf("%s is %s in the specification but %s in the trace",
 			c.Field, term.Clip(c.After, maxWidth), term.Clip(c.Before, maxWidth)))
 	}
-	d.Detail += ": " + strings.Join(listed, "; ")
+	d.Detail += ", in which " + strings.Join(listed, "; ")
 }
 
 // partOf returns the name by which m knows a property that path violates. A TLA+

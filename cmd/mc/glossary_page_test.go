@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/internal/testtier"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/explain"
 )
@@ -140,7 +141,11 @@ func TestPicturesShowTheirFields(t *testing.T) {
 			}
 			text := strings.Join(strings.Fields(strings.Join(scene.Lines, " ")), " ")
 			for _, field := range one.Picture.Fields {
-				if !strings.Contains(text, field+" ") {
+				label := wording.Field("kafka", field)
+				if field == "broker epoch of" {
+					label = "registered broker epoch for"
+				}
+				if !strings.Contains(text, label+" ") {
 					t.Errorf("the picture of %s has no %s:\n%s", one.Names[0], field, strings.Join(scene.Lines, "\n"))
 				}
 			}

@@ -30,7 +30,7 @@ func TestResultTextFitsOneScreen(t *testing.T) {
 	text := resultText(t, "mc check kip-101-data-loss", verdict.OK,
 		`^kip-101-data-loss: 2 invariants violated, as expected \(exit 0\)\n`, `violated after 9 steps`,
 		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
-		`r1@e0 is record r1, written in leader epoch 0`, `Fixed by KIP-101: mc replay kip-101-data-loss --as kip-101\n`,
+		`r1@e0 is record r1, written in leader epoch 0`, `Fixed by KIP-101\. To see the fix, run: mc replay kip-101-data-loss --as kip-101\n`,
 		`22,108 states generated, 8,442 distinct`)
 	if n := strings.Count(text, "\n"); n > 45 {
 		t.Errorf("%d lines, want at most 45:\n%s", n, text)
@@ -50,7 +50,7 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 	for _, args := range []string{"kip-101-data-loss", "kip-101-data-loss -o saved.json", "kip-101-data-loss --set kills=1", "kip-279"} {
 		var out bytes.Buffer
 		code := mc(strings.Fields("check "+args), &out, &bytes.Buffer{})
-		fix := regexp.MustCompile(`Fixed by \S+: (?:(mc check .*); )?(mc replay .*)`).FindStringSubmatch(out.String())
+		fix := regexp.MustCompile(`Fixed by \S+\. To see the fix, run: (?:(mc check .*); )?(mc replay .*)`).FindStringSubmatch(out.String())
 		if fix == nil {
 			t.Fatalf("%s: no fix command in\n%s", args, &out)
 		}
@@ -67,6 +67,6 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 
 func TestResultTextStatesLimits(t *testing.T) {
 	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
-		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: the search reached the limit records <= 1`, `not explored: `,
+		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: the limit records <= 1 blocked a step`, `not explored: `,
 		`disabled actions: Elect`, `incomplete search`)
 }

@@ -28,14 +28,14 @@ func (c *catalogue) clientFamily() {
 	c.step("ack-implies-copies", []string{"K25"}, "KAFKA-15583",
 		"When the leader acknowledges an acks=all record, at least min.insync.replicas brokers must have that record. "+
 			"Stopped brokers that have the record count too. The property does not apply after a power failure. To check "+
-			"this property, make the model track acknowledgments (set `track_acks` to `with-hw` or `separate`).",
+			"this property, turn on acknowledgment tracking, for example with `track_acks=with-hw`.",
 		c.ackCopies).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff && c.p.StrictMinIsrHW)
 	c.step("ack-is-own-record", nil, "KAFKA-2960",
 		"A leader must not acknowledge an acks=all write unless the written record is committed. It is not enough that "+
-			"some other record was committed at the same offset. To check this property, make the model track "+
-			"acknowledgments (set `track_acks` to `with-hw` or `separate`).",
+			"some other record was committed at the same offset. To check this property, turn on acknowledgment "+
+			"tracking, for example with `track_acks=with-hw`.",
 		c.ackOfRecord).Premise = acked
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())
@@ -44,7 +44,7 @@ func (c *catalogue) clientFamily() {
 	}
 	c.always("wait-belongs-to-leader", nil, "KAFKA-1148",
 		"A broker must not keep Produce requests waiting after it loses leadership or moves to a new leader epoch. To "+
-			"check this property, make the model track acknowledgments (set `track_acks` to `with-hw` or `separate`).", c.waitsLead).Premise = waits
+			"check this property, turn on acknowledgment tracking, for example with `track_acks=with-hw`.", c.waitsLead).Premise = waits
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())
 	again := func(s *State) bool { return s.Used.Retries > 0 }
@@ -61,8 +61,8 @@ func (c *catalogue) clientFamily() {
 	c.promisedIf(c.p.Idempotence)
 	c.goal("after-append-reachable", []string{"K26"}, "",
 		"mc searches for a state in which a Produce request fails after its record was appended "+
-			"(NOT_ENOUGH_REPLICAS_AFTER_APPEND). To check this property, make the model track acknowledgments (set "+
-			"`track_acks` to `with-hw` or `separate`).",
+			"(NOT_ENOUGH_REPLICAS_AFTER_APPEND). To check this property, turn on acknowledgment tracking, for example "+
+			"with `track_acks=with-hw`.",
 		func(s *State) bool { return s.Ghosts.AfterAppend })
 	c.needs(acksKept, acksAllSent)
 	c.goal("produce-refused", nil, "",
@@ -71,8 +71,8 @@ func (c *catalogue) clientFamily() {
 	c.needs(acksAllSent)
 	c.goal("acked-one-lost", nil, "KAFKA-14296",
 		"mc searches for a state in which the current leader lacks a record that was acknowledged with acks=1. Kafka "+
-			"does not guarantee durability for acks=1. To check this property, make the model track acknowledgments (set "+
-			"`track_acks` to `with-hw` or `separate`).", c.ackedOneLost)
+			"does not guarantee durability for acks=1. To check this property, turn on acknowledgment tracking, for example "+
+			"with `track_acks=with-hw`.", c.ackedOneLost)
 	c.needs(acksKept, "acks=1|any")
 }
 

@@ -40,7 +40,7 @@ func (c *catalogue) ackedNeverLost(s *State) error {
 	if lost == 0 {
 		return nil
 	}
-	return wrong("leader %s is missing %s, which the producer saw acknowledged with acks=all", name(l), lost)
+	return wrong("leader %s is missing records that were acknowledged with acks=all: %s", name(l), lost)
 }
 
 func (c *catalogue) keepsCommitted(before *State, _ model.Action, after *State) error {
@@ -55,7 +55,7 @@ func (c *catalogue) keepsCommitted(before *State, _ model.Action, after *State) 
 			continue
 		}
 		if agree(before, b) {
-			return wrong("%s truncates committed records from a log that had not diverged: its LEO drops from %d to %d, below the committed end offset (%d)",
+			return wrong("%s truncates committed records from a log that had not diverged: its LEO drops from %d to %d, but it should be at least %d",
 				name(b), was.End, is, committed.End)
 		}
 	}
@@ -104,13 +104,13 @@ func (c *catalogue) committedOnLeader(s *State) error {
 
 func (c *catalogue) committedParts(s *State) []model.Part {
 	l, ok := c.trueLeader(s)
-	parts := []model.Part{{Text: "the elected leader knows that it is the leader", Holds: ok}}
+	parts := []model.Part{{Text: "the elected leader has learned of its election", Holds: ok}}
 	if ok {
 		_, lost := missing(s, l)
 		parts = append(parts,
-			model.Part{Text: fmt.Sprintf("%s's LEO (%d) has reached the end of the committed records (offset %d)", name(l), s.Brokers[l].Log.End, s.Ghosts.Committed.End),
+			model.Part{Text: fmt.Sprintf("%s's LEO (%d) must reach the end of the committed records (offset %d)", name(l), s.Brokers[l].Log.End, s.Ghosts.Committed.End),
 				Holds: s.Brokers[l].Log.End >= s.Ghosts.Committed.End},
-			model.Part{Text: fmt.Sprintf("%s has every committed record", name(l)), Holds: !lost})
+			model.Part{Text: fmt.Sprintf("%s must have every committed record", name(l)), Holds: !lost})
 	}
 	return parts
 }

@@ -21,7 +21,7 @@ func (c *catalogue) controllerFamily() {
 			"leader epoch increases, the partition epoch must increase too.", c.epochsMonotone)
 	c.step("epoch-bumped-only-when-needed", []string{"K29"}, "KAFKA-15021",
 		"The controller must not raise the leader epoch without a reason. The valid reasons are a leader change, the "+
-			"partition going offline, the removal of a replica, and the start or end of a reassignment.", c.bumpNeeded)
+			"partition going offline, the removal of a replica from the assignment, and the start or end of a reassignment.", c.bumpNeeded)
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",
 		"The controller must reject an ISR change unless it comes from the current leader and carries the current "+
@@ -29,8 +29,8 @@ func (c *catalogue) controllerFamily() {
 			"member is stale.", c.staleRejected)
 	c.promisedIf(c.p.EligibleBrokerEpoch && c.p.ApCarriesSenderBrokerEpoch)
 	ends := c.step("reassignment-ends-in-sync", nil, "KAFKA-15665",
-		"When a reassignment completes, all remaining replicas must be in the ISR. Kafka 4.3 and later guarantee this "+
-			"property only for reassignments that lower the replication factor.", c.endsInSync)
+		"When a reassignment completes, all remaining replicas must be in the ISR. Kafka 4.3 relaxed this rule, and "+
+			"enforces it only for reassignments that lower the replication factor.", c.endsInSync)
 	ends.Premise = func(s *State) bool { return s.Used.Reassignments > 0 }
 	c.request(ends)
 	c.needs("reassignments")

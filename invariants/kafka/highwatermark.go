@@ -16,7 +16,7 @@ func (c *catalogue) hwFamily() {
 		"Every running replica that is in the leader's ISR, or is joining it, must have a log that reaches the "+
 			"leader's high watermark. The property does not apply after a power failure.",
 		func(s *State) error {
-			return c.excuseLossy(s, c.hwWithin(s, "in the ISR or joining it", c.maximalIsr))
+			return c.excuseLossy(s, c.hwWithin(s, "counted as in sync by the leader", c.maximalIsr))
 		}).Parts = c.hwParts
 	c.always("hw-within-controller-isr", []string{"K03c"}, "KIP-497",
 		"Every running replica that the controller lists in the ISR must have a log that reaches the current leader's "+
@@ -74,7 +74,7 @@ func (c *catalogue) hwWithin(s *State, what any, members func(*State, int) kafka
 func (c *catalogue) reach(s *State, members kafka.Set, end kafka.Offset, whose, what any) error {
 	for f := range c.p.Brokers {
 		if b := &s.Brokers[f]; members.Has(f) && !b.Down() && b.Log.End < end {
-			return wrong("%s is %d, but %s's LEO is %d, although %s is %s", whose, end, name(f), b.Log.End, string(name(f)), what)
+			return wrong("%s is %d, but %s has LEO %d and is %s", whose, end, name(f), b.Log.End, what)
 		}
 	}
 	return nil
@@ -98,7 +98,7 @@ func (c *catalogue) hwWithinLocal(s *State) error {
 		if c.p.Reassigns {
 			isr &= c.p.Replicas(&s.Controller)
 		}
-		if err := c.reach(s, isr, x.HW, hwOf(l), "in that leader's ISR"); err != nil {
+		if err := c.reach(s, isr, x.HW, hwOf(l), "in "+name(l)+"'s copy of the ISR"); err != nil {
 			return c.excuseUnclean(s, c.excuseLossy(s, err))
 		}
 	}
@@ -129,7 +129,7 @@ func (c *catalogue) strongIsr(s *State) error {
 
 func (c *catalogue) hwParts(s *State) []model.Part {
 	l, ok := c.trueLeader(s)
-	parts := []model.Part{{Text: "the elected leader knows that it is the leader", Holds: ok}}
+	parts := []model.Part{{Text: "the elected leader has learned of its election", Holds: ok}}
 	if !ok {
 		return parts
 	}
@@ -137,7 +137,7 @@ func (c *catalogue) hwParts(s *State) []model.Part {
 	for f := range c.p.Brokers {
 		if isr.Has(f) {
 			parts = append(parts, model.Part{
-				Text:  fmt.Sprintf("the LEO of %s (%d) has reached the high watermark (%d)", name(f), s.Brokers[f].Log.End, hw),
+				Text:  fmt.Sprintf("%s's LEO (%d) must reach the leader's high watermark (%d)", name(f), s.Brokers[f].Log.End, hw),
 				Holds: s.Brokers[f].Log.End >= hw})
 		}
 	}

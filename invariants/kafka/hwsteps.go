@@ -14,9 +14,9 @@ func (c *catalogue) hwStepFamily() {
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark must never decrease within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"Every record below a leader's high watermark must be committed. A new leader's high watermark may be stale at "+
-			"first. Once the high watermark reaches the first offset of the leader's epoch, it must cover every committed "+
-			"record, unless there was an unclean election.", c.hwBehindCommitted)
+		"A leader's high watermark must never run ahead of the records that the cluster has committed. A new leader's "+
+			"high watermark may lag at first. The lag must end when the high watermark reaches the first offset of the "+
+			"leader's epoch. After an unclean election, the lag may continue.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
 		"A replica's high watermark must never exceed its log end offset.", c.hwWithinLog)
@@ -86,7 +86,7 @@ func (c *catalogue) hwBehindCommitted(s *State) error {
 		return nil
 	}
 	if x := &s.Brokers[l]; x.EpochStart <= x.HW && x.HW != end {
-		return c.excuseUnclean(s, wrong("leader %s's high watermark (%d) has reached its epoch start offset (%d), but the committed end offset is %d",
+		return c.excuseUnclean(s, wrong("leader %s's high watermark (%d) should be current, because its epoch starts at offset %d, but %d is the end of the committed records",
 			name(l), x.HW, x.EpochStart, end))
 	}
 	return nil

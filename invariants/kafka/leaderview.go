@@ -24,7 +24,7 @@ func (c *catalogue) leaderViewFamily() {
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
 		"Every broker that the controller lists in the ISR must be in the current leader's own ISR, or be joining it. "+
-			"The same must be true of every ELR member, so that the leader cannot commit records that an ELR member lacks. "+
+			"The leader must also wait for every eligible leader replica (ELR member) before it commits a record. "+
 			"ELR members are not checked while the leader's ISR is smaller than min.insync.replicas, because the leader "+
 			"then commits nothing.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
@@ -107,7 +107,7 @@ func (c *catalogue) isrWithinMaximal(s *State) error {
 	}
 	x, maximal := &s.Brokers[l], c.maximalIsr(s, l)
 	if isr := s.Controller.Isr; !isr.Subset(maximal) {
-		return wrong("the %s's ISR is %s, but %s's maximal ISR is only %s", controller, isr, name(l), maximal)
+		return wrong("the %s's ISR is %s, but %s counts only %s as in sync or joining the ISR", controller, isr, name(l), maximal)
 	}
 	if elr := s.Controller.Elr; x.Isr.Len() >= c.p.KnownMinIsr(x) && !elr.Subset(maximal) {
 		return wrong("the ELR %s is not within %s's maximal ISR %s, though the leader's ISR meets min.insync.replicas", elr, name(l), maximal)

@@ -29,10 +29,9 @@ func (c *catalogue) livenessFamily() {
 	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "A leader must not wait forever for an ISR change to complete.", nonePending)
 	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "A leader must not keep Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"Leaders must eventually stop adding lagging followers to the ISR. Adding a lagging follower is allowed if the "+
-			"leader is already waiting for an equally slow or slower replica before it commits. This property is meant for "+
-			"`hw_waits_for_caught_up=on`. With that setting, a leader does not commit a record until caught-up followers "+
-			"outside the ISR have it too.",
+		"Leaders must eventually stop adding lagging followers to the ISR. The leader may add such a follower if commits "+
+			"already wait for another replica that is at least as far behind. Check this property when "+
+			"leaders also wait for caught-up followers outside the ISR before they commit (`hw_waits_for_caught_up=on`).",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
 	c.request(c.add(model.CeasingStep("isr-settles", "The ISR must eventually stop changing.", isrChanges), nil, "KAFKA-7152"))

@@ -10,16 +10,16 @@ func (c *catalogue) logStartFamily() {
 	c.family = "where logs begin"
 	c.step("log-start-within-hw", nil, "KAFKA-5634",
 		"A broker must never advance its log start offset past its high watermark. The property exempts a follower "+
-			"that deletes its whole log to resume at a later offset. To check this property, enable record deletion (set "+
-			"`deletes` or `retentions` above 0).", c.startWithinHW)
+			"that deletes its whole log to resume at a later offset. To check this property, allow record deletion, for "+
+			"example with `deletes=1` or `retentions=1`.", c.startWithinHW)
 	c.ofStarts(c.p.RetentionStopsAtHW)
 	c.always("hw-not-below-log-start", nil, "KAFKA-3978",
-		"A replica's high watermark must never be below its log start offset. To check this property, enable record "+
-			"deletion (set `deletes` or `retentions` above 0).", c.hwNotBelowStart)
+		"A replica's high watermark must never be below its log start offset. To check this property, allow record "+
+			"deletion, for example with `deletes=1` or `retentions=1`.", c.hwNotBelowStart)
 	c.ofStarts(c.p.RetentionStopsAtHW && c.p.HWStaysAboveStart)
 	c.always("log-start-within-log", nil, "KAFKA-7104",
-		"A replica's log start offset must never exceed its log end offset. To check this property, enable record "+
-			"deletion (set `deletes` or `retentions` above 0).", c.startWithinLog)
+		"A replica's log start offset must never exceed its log end offset. To check this property, allow record "+
+			"deletion, for example with `deletes=1` or `retentions=1`.", c.startWithinLog)
 	c.ofStarts(true)
 	c.step("full-truncation-needed", nil, "KAFKA-2143, KAFKA-2477",
 		"After an out-of-range error, a follower must not delete its whole log unless its log ends before the leader's "+

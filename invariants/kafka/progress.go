@@ -24,10 +24,8 @@ func (c *catalogue) progressFamily() {
 			"`hw-advances` is weaker: it checks only that the high watermark never stalls forever.",
 		c.raisedWhenPossible))
 	c.request(c.always("hw-waits-only-for-eligible", nil, "KAFKA-15021",
-		"A broker that is fenced or shutting down must not keep the current leader's high watermark from advancing. "+
-			"The property exempts brokers that are still in the ISR or are joining it. This property is meant for "+
-			"`hw_waits_for_caught_up=on`. With that setting, a leader does not commit a record until caught-up followers "+
-			"outside the ISR have it too. The liveness property `produce-answered` checks that Produce requests eventually "+
+		"The leader must not delay commits for a fenced or stopping broker that is neither in the ISR nor joining it. Check this property when "+
+			"leaders also wait for caught-up followers outside the ISR before they commit (`hw_waits_for_caught_up=on`). The liveness property `produce-answered` checks that Produce requests eventually "+
 			"get a response.", c.waitsForEligible))
 	c.request(c.step("epoch-start-fixed", nil, "KAFKA-13790",
 		"A leader must never change the offset at which its current epoch starts. A follower can join the ISR only "+
@@ -37,14 +35,13 @@ func (c *catalogue) progressFamily() {
 		"A leader must not add a follower to the ISR unless the follower caught up with the leader within the last "+
 			"replica.lag.time.max.ms. Kafka does not guarantee this property if the partition has more than one follower. "+
 			"One slow ISR member can keep the high watermark far behind the leader's log end offset. A lagging follower "+
-			"can then reach the high watermark and join the ISR. This property is meant for `hw_waits_for_caught_up=on`. "+
-			"With that setting, a leader does not commit a record until caught-up followers outside the ISR have it too.", c.newcomerCaughtUp))
+			"can then reach the high watermark and join the ISR. Check this property when leaders also wait for caught-up "+
+			"followers outside the ISR before they commit (`hw_waits_for_caught_up=on`).", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"A leader must not slow down commits by adding a lagging follower to the ISR. Adding a lagging follower is "+
-			"allowed if the leader is already waiting for an equally slow or slower replica before it commits. mc does not "+
-			"check this property while an update of the leader's high watermark is overdue. This property is meant for "+
-			"`hw_waits_for_caught_up=on`. With that setting, a leader does not commit a record until caught-up followers "+
-			"outside the ISR have it too. The liveness property `isr-stabilises` checks that leaders eventually stop "+
+		"A leader must not slow down commits by adding a lagging follower to the ISR. The leader may add such a "+
+			"follower if commits already wait for another replica that is at least as far behind. mc skips the "+
+			"check if the leader could advance its high watermark but has not yet done so. Check this property when "+
+			"leaders also wait for caught-up followers outside the ISR before they commit (`hw_waits_for_caught_up=on`). The liveness property `isr-stabilises` checks that leaders eventually stop "+
 			"adding lagging followers to the ISR.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",
 		"A leader must never remove a follower from the ISR if the leader knows that the follower has replicated every "+

@@ -19,7 +19,7 @@ func (c *catalogue) readerFamily() {
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"The consumer must not skip any record before its current position. Only records below the current leader's "+
+		"The consumer must have read every record below its current offset. Only records below the current leader's "+
 			"high watermark are checked. The property does not apply after an unclean election. To check this property, "+
 			"add a consumer to the model with `consumer=on`.", c.readerMissesNothing).Premise = moved
 	has()
@@ -35,8 +35,8 @@ func (c *catalogue) readerFamily() {
 func (c *catalogue) transactionFamily() {
 	c.family = "what clients see"
 	c.always("open-has-owner", nil, "KAFKA-20716",
-		"A transaction must never hang. If the last stable offset is below the high watermark, some transaction must "+
-			"be in progress or awaiting its end marker. To check this property, enable transactions (set "+
+		"A transaction must never hang. If a transaction is open in the log, the coordinator must still be running it "+
+			"or be about to write its end marker. To check this property, enable transactions (set "+
 			"`transaction_markers` above 0).", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
 	c.needs("markers", acksKept)
 	c.promisedIf(c.p.Transactional())

@@ -23,7 +23,7 @@ func init() {
 		ackedOneLost:  "data loss with acks=1",
 		unavailable:   "unavailability",
 		refused:       "rejected writes",
-		delayed:       "delays or stale offsets",
+		delayed:       "slow replication or stale reported offsets",
 		inside:        "inconsistent internal state",
 	}
 	wording.Assumptions["kafka"] = map[string]string{
@@ -53,29 +53,37 @@ func describeSetup(values map[string]string) string {
 		_, feature, _ := strings.Cut(version, "-")
 		version = strings.TrimSuffix(exact+"-"+feature, "-")
 	}
+	product := "Kafka"
 	if !unicode.IsDigit(rune(version[0])) {
-		version = withRelease(version, values)
+		var approximate bool
+		if version, approximate = withRelease(version, values); approximate {
+			product = "Roughly Kafka"
+		}
 	} else if len(kafka.Controllers(version)) > 1 {
 		version += map[string]string{kafka.ZooKeeper: " in ZooKeeper mode", kafka.KRaft: " in KRaft mode"}[values["controller"]]
 	}
-	return fmt.Sprintf("Kafka %s, replication.factor=%s, min.insync.replicas=%s", version, values["replicas"], values["min_insync_replicas"])
+	return fmt.Sprintf("%s %s, replication.factor=%s, min.insync.replicas=%s", product, version, values["replicas"], values["min_insync_replicas"])
 }
 
 // withRelease names a protocol version with the release that is closest to it. The
 // release is marked as approximate if one of its differences can affect a run with these values.
-func withRelease(version string, values map[string]string) string {
+func withRelease(version string, values map[string]string) (text string, approximate bool) {
 	based := slices.DeleteFunc(slices.Clone(kafka.Releases), func(v model.Variant) bool { return v.Of != version })
 	if len(based) == 0 {
-		return "protocol " + version
+		return "protocol " + version, false
 	}
 	closest := slices.MinFunc(based, func(a, b model.Variant) int { return len(a.Set) - len(b.Set) })
+	text = closest.Name
+	if strings.HasPrefix(version, "kip-") {
+		text += " (with " + strings.ToUpper(version) + ")"
+	}
 	// The values come from a model that was built, so they are valid.
 	constants, _ := kafka.Template.Constants(nil)
 	resolved, _ := model.Resolve(constants, values)
 	for _, c := range constants {
 		if closest.Set[c.Name] != "" && len(model.Unmet(constants, resolved, c.Needs)) == 0 {
-			return "~" + closest.Name + " (" + version + ")"
+			return text, true
 		}
 	}
-	return closest.Name + " (" + version + ")"
+	return text, false
 }

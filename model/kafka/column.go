@@ -92,8 +92,7 @@ func spread(cells string) []string {
 var prevents = map[string]model.Prevention{
 	"unclean_elections": {By: "0", Words: "A replica that lacks committed records cannot be elected; the partition stays " +
 		"offline instead (unclean.leader.election.enable=false)."},
-	"truncation": {By: "on-fetch", Words: "A follower cannot delete committed records because of a stale high watermark, or " +
-		"keep records that its leader never had."},
+	"truncation": {By: "on-fetch", Words: "A follower cannot delete too many records after a leader change, and cannot keep records that the leader never had."},
 	"fence_fetch": {By: "on", Words: "A deposed leader cannot serve a follower that is in another leader epoch, or count its " +
 		"fetch offset."},
 	"fence_lookup": {By: "on", Words: "A follower cannot get its truncation offset from a leader in a different leader epoch."},
@@ -118,26 +117,25 @@ var prevents = map[string]model.Prevention{
 	"eligible_broker_epoch": {By: "on", Words: "A broker that restarted with an empty disk cannot join the ISR based on a " +
 		"fetch from before the restart."},
 	"hw_ignores_ineligible": {By: "on", Words: "A broker that is fenced or shutting down cannot block commits forever."},
-	"shrink_bumps_leader_epoch": {By: "on", Words: "A leader that has not learned of an ISR shrink cannot commit with the old ISR, " +
-		"because its epoch is fenced."},
-	"rereg_removes_isr": {By: "on", Words: "A broker that lost records and restarted before its session expired cannot be " +
-		"elected as an ISR member."},
+	"shrink_bumps_leader_epoch": {By: "on", Words: "After the controller removes a replica from the ISR, the leader cannot keep " +
+		"committing with its outdated copy of the ISR."},
+	"rereg_removes_isr":   {By: "on", Words: "A broker that lost records in a crash cannot stay in the ISR by restarting quickly."},
 	"fence_one_at_a_time": {By: "on", Words: "When two brokers fail together, one of them cannot remain in the ISR or be elected."},
 	"strict_min_isr_hw": {By: "on", Words: "A leader cannot commit a record that fewer than min.insync.replicas replicas are " +
 		"known to have."},
-	"elr":                             {By: "on", Words: "The last ISR member cannot be elected after losing records while an eligible replica still has them."},
+	"elr":                             {By: "on", Words: "A power failure on the last ISR member cannot destroy records that an eligible leader replica still has."},
 	"clean_shutdown_detection":        {By: "on", Words: "A rolling restart cannot leave the partition without an eligible leader."},
-	"recovery":                        {By: "last-leader", Words: "A partition with an empty ISR and ELR cannot stay offline after its last leader returns."},
+	"recovery":                        {By: "last-leader", Words: "Losing every eligible leader cannot cause a permanent outage, because the last leader is re-elected when it returns."},
 	"last_known_leader_must_be_alive": {By: "on", Words: "An unavailable broker cannot become leader."},
 	"shrink_eagerly": {By: "off", Words: "A record cannot be committed before it reaches every ISR member that the controller" +
 		" may still elect."},
 	"split_expand": {By: "off", Words: "A leader cannot ask to add a follower to the ISR based on an outdated check."},
-	"fetch_waits":  {By: "off", Words: "A fetch response cannot include changes made after the request arrived."},
+	"fetch_waits":  {By: "off", Words: "A Fetch response cannot include records that were appended after the request arrived."},
 	"split_lookup": {By: "off", Words: "A follower cannot apply an OffsetsForLeaderEpoch response from an earlier leader epoch."},
-	"caught_up_by_previous_fetch": {By: "on", Words: "A follower that is always one batch behind a busy " +
-		"leader cannot be kept out of the ISR."},
-	"hw_waits_for_caught_up": {By: "on", Words: "A leader that is alone in the ISR cannot keep outrunning a follower that is " +
-		"trying to rejoin."},
+	"caught_up_by_previous_fetch": {By: "on", Words: "A busy leader cannot mistake a follower that is only " +
+		"one batch behind for a lagging follower."},
+	"hw_waits_for_caught_up": {By: "on", Words: "The high watermark cannot keep moving ahead of a follower that is trying to rejoin " +
+		"the ISR."},
 	"lag_clock_of_isr_only": {By: "on", Words: "After an election, the high watermark cannot wait for a replica that stopped " +
 		"fetching long ago."},
 	"recovery_keeps_epoch_zero": {By: "on", Words: "After a power failure, a follower cannot fall back to high-watermark " +
@@ -213,7 +211,7 @@ var prevents = map[string]model.Prevention{
 	"reassignment_raises_epoch":      {By: "removals", Words: "A removed replica cannot count toward commits in the following leader epoch."},
 	"completes_when_added_joined":    {By: "off", Words: "A reassignment cannot complete with fewer in-sync replicas than its target."},
 	"completes_with_lagging_replica": {By: "on", Words: "A lagging replica that stays assigned cannot block the move of another replica."},
-	"unclean_setting_ignored":        {By: "off", Words: "A partition with unclean election enabled cannot stay offline while a replica is available."},
+	"unclean_setting_ignored":        {By: "off", Words: "The controller cannot ignore unclean.leader.election.enable=true and leave the partition offline."},
 	"unassigned_fetch": {By: "refused", Words: "A broker outside the assignment cannot count as a follower or fail fetches of" +
 		" other partitions."},
 	"leader_keeps_old_assignment": {By: "off", Words: "A leader cannot wait for a removed replica or add it to the ISR."},
@@ -221,7 +219,7 @@ var prevents = map[string]model.Prevention{
 	"stop_replica_without_epoch":  {By: "off", Words: "A stale request cannot delete a replica that was added back."},
 	"fetch_from_follower":         {By: "off", Words: "A consumer cannot read from a replica that is lagging or about to truncate."},
 	"preferred_may_lag":           {By: "off", Words: "A consumer cannot be sent to a follower that never catches up."},
-	"out_of_range": {By: "truncate", Words: "One partition whose log is longer than the leader's cannot halt the broker " +
-		"on every restart."},
+	"out_of_range": {By: "truncate", Words: "A broker cannot get stuck in a crash loop just because it has more records than " +
+		"the leader."},
 	"single_controller": {By: "on", Words: "A deposed controller cannot make a leader stop sending ISR changes permanently."},
 }

@@ -48,8 +48,8 @@ var options = []setting{
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
 		"Selects where the consumer resumes reading after an out-of-range error.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
-		"Tracks which brokers restarted after a power failure and have not caught up yet. Turn this constant on to "+
-			"check the property `unclean-restart-excluded`.").needing("lossy_crashes or loading_crashes or disk_replacements"),
+		"Tracks which brokers restarted after a power failure and have not caught up yet. The property "+
+			"`unclean-restart-excluded` needs this tracking.").needing("lossy_crashes or loading_crashes or disk_replacements"),
 	toggle("restart_before_fence", func(p *Protocol) *bool { return &p.RestartBeforeFence },
 		"A broker may restart before its session expires.").needing(restarts + " or out_of_range=halt"),
 	toggle("torn_writes", func(p *Protocol) *bool { return &p.TornWrites },
@@ -264,13 +264,13 @@ var budgets = []allowance{
 		func(u *Used) *uint8 { return &u.CleanStops }, 0, 15, "Maximum number of controlled shutdowns. In a controlled shutdown, the controller moves leadership away from a broker before the broker stops."),
 	limited("fences", "expired sessions", func(p *Protocol) *budget { return &p.fenceBudget },
 		func(u *Used) *uint8 { return &u.Fences }, 1, 15, "Maximum number of times that a broker's session expires, which makes the controller fence the broker."),
-	limited("unfences", "unfenced brokers", func(p *Protocol) *budget { return &p.unfenceBudget },
+	limited("unfences", "recoveries from an expired session", func(p *Protocol) *budget { return &p.unfenceBudget },
 		func(u *Used) *uint8 { return &u.Unfences }, 1, 15,
 		"Maximum number of times that a fenced broker resumes heartbeats without restarting.").
 		unless(func(p *Protocol) bool { return p.unfenceBudget.limit >= p.fenceBudget.limit && !p.cleanBudget.some() }),
-	limited("elections", "planned leader elections", func(p *Protocol) *budget { return &p.electBudget },
-		func(u *Used) *uint8 { return &u.Elections }, 0, 15, "Maximum number of planned leader elections (elections not "+
-			"caused by a failure).").
+	limited("elections", "operator-triggered elections", func(p *Protocol) *budget { return &p.electBudget },
+		func(u *Used) *uint8 { return &u.Elections }, 0, 15, "Maximum number of leader elections that no failure causes, "+
+			"such as preferred leader elections.").
 		unless(func(p *Protocol) bool { return p.electBudget.limit >= uint8(p.maxLeaderEpoch) }),
 	limited("unclean_elections", "unclean elections", func(p *Protocol) *budget { return &p.uncleanBudget },
 		func(u *Used) *uint8 { return &u.UncleanElections }, 0, 15,
@@ -282,13 +282,13 @@ var budgets = []allowance{
 	limited("reassignments", "reassignments", func(p *Protocol) *budget { return &p.reassignBudget },
 		func(u *Used) *uint8 { return &u.Reassignments }, 0, MaxBrokers,
 		"Maximum number of partition reassignments. By default, each reassignment removes one replica and adds none. "+
-			"With `reassignment=process`, a reassignment can also add replicas."),
+			"To add replicas too, turn on multi-step reassignments (`reassignment=process`)."),
 	limited("cancels", "canceled reassignments", func(p *Protocol) *budget { return &p.cancelBudget },
 		func(u *Used) *uint8 { return &u.Cancels }, 0, MaxBrokers,
 		"Maximum number of reassignments canceled while in progress.").needing(asProcess),
 	limited("lag_timeouts", "lagging followers", func(p *Protocol) *budget { return &p.lagBudget },
 		func(u *Used) *uint8 { return &u.LagTimeouts }, 1, Unbounded,
-		"Maximum number of times that a follower exceeds replica.lag.time.max.ms. The value 15 means that there is no limit.").
+		"Maximum number of times that a follower exceeds replica.lag.time.max.ms. The highest value, 15, is special and means unlimited.").
 		unless(func(p *Protocol) bool { return p.lagBudget.limit == Unbounded }).
 		inComparisons(fmt.Sprint(Unbounded), "2"), // without idle_stuck_stays, uncounted ones never end
 	limited("checkpoints", "high watermark checkpoints", func(p *Protocol) *budget { return &p.checkpointBudget },
@@ -297,14 +297,13 @@ var budgets = []allowance{
 			"broker restarts with the high watermark that it last saved."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of early checkpoints. In an early checkpoint, a restarted broker rewrites its high watermark "+
-			"file before it receives the partition's metadata. If `checkpoint_drops_unhosted` is on, an early checkpoint "+
-			"erases the partition's saved high watermark.").
+		"Maximum number of times that a restarted broker rewrites its high watermark checkpoint file before it receives "+
+			"the partition's metadata. If `checkpoint_drops_unhosted` is on, that rewrite erases the partition's saved high watermark.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of times that a broker flushes its log to disk. Flushed records survive a power failure.").
 		needing("lossy_crashes or loading_crashes"),
-	limited("loading_crashes", "power failures while loading", func(p *Protocol) *budget { return &p.loadingBudget },
+	limited("loading_crashes", "power failures during startup", func(p *Protocol) *budget { return &p.loadingBudget },
 		func(u *Used) *uint8 { return &u.LoadingCrashes }, 0, 15,
 		"Maximum number of power failures that hit a broker while it loads its logs at startup.").
 		needing(restarts + " or out_of_range=halt"),
@@ -362,7 +361,7 @@ var budgets = []allowance{
 	limited("disk_replacements", "disk replacements", func(p *Protocol) *budget { return &p.diskBudget },
 		func(u *Used) *uint8 { return &u.DiskReplacements }, 0, 15,
 		"Maximum number of times that a broker gets an empty disk. The broker loses all its records, including flushed "+
-			"ones. Properties that mc stops checking after a power failure are also not checked after a disk replacement."),
+			"ones. Properties treat a disk replacement like a power failure."),
 }
 
 // The budgets of the model: two bounds, then the rows of budgets.

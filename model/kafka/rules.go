@@ -110,7 +110,7 @@ func (p *Protocol) replicationRules() []draft {
 	return []draft{
 		r("Produce", "", "A broker that acts as leader appends a record from a producer.",
 			p.produce, p.tellProduce, leader, acksParam).needs(p.records > 0),
-		r("EndMoves", "KAFKA-2477", "A leader advances its log end offset past a record that it wrote in an earlier step.",
+		r("EndMoves", "KAFKA-2477", "A leader finishes a two-step append: the record is already written, and now the log end offset advances.",
 			p.endMoves, p.tellEndMoves, leader).needs(p.records > 0 && p.ReadsBeyondEnd),
 		r("Fetch", "", "A follower sends a Fetch request, and the leader records the follower's fetch offset.",
 			p.fetch, p.tellFetch, follower),
@@ -172,8 +172,8 @@ func (p *Protocol) isrRules() []draft {
 			p.shrinkUnheard, p.tellShrinkUnheard, leader, lagging).fault().needs(byLeader && p.CasRetrySeesOwnWrite && p.lostBudget.some()).of(lags),
 		r("ProposeShrink", "KIP-497", "A leader sends AlterPartition to remove lagging followers from the ISR.",
 			p.proposeShrink, p.tellShrink, leader, lagging).counterpart("Shrink").needs(byController).of(lags),
-		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR lags for longer than replica.lag.time.max.ms. The leader no longer waits for that "+
-			"follower to replicate a record before committing it.",
+		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR lags for longer than replica.lag.time.max.ms. The leader stops counting that "+
+			"follower as caught up, so the follower can no longer delay commits.",
 			p.lagQuietly, p.tellLagTimeout, leader, follower).fault().needs(p.HWWaitsForCaughtUp).of(lags),
 		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition to add a follower to the ISR. The leader checked in an earlier step that the "+
 			"follower may join.",

@@ -19,13 +19,14 @@ const (
 const noVersion = "none"
 
 var versionConstant = model.Constant{Name: versionKey, Choices: versionChoices(),
-	Doc: "The exact Kafka release. mc sets this constant automatically when you select a release. To reproduce results " +
-		"from older mc builds, which modeled some Kafka releases incorrectly, set this constant to `" + uncorrected + "`."}
+	Doc: "The exact Kafka release. mc sets this constant automatically when you select a release. With `none`, mc applies " +
+		"no release-specific behavior. " +
+		"The special value `" + uncorrected + "` is only for reproducing the results of older mc builds."}
 
 var controllerConstant = model.Constant{Name: controllerKey, Choices: []string{ZooKeeper, KRaft},
 	Spelled: map[string]string{"zk": ZooKeeper, "ZK": ZooKeeper, "ZooKeeper": ZooKeeper, "Zookeeper": ZooKeeper,
 		"ZOOKEEPER": ZooKeeper, "KRaft": KRaft, "Kraft": KRaft, "KRAFT": KRaft},
-	Doc: "The controller mode. Kafka 2.8 to 3.9 support both modes. The default is `zookeeper` up to 3.0 and `kraft` from 3.1."}
+	Doc: "The controller mode. Kafka 2.8 to 3.9 support both modes. If you select a release, the default is `zookeeper` up to Kafka 3.0 and `kraft` from Kafka 3.1."}
 
 func versionChoices() []string {
 	choices := []string{noVersion, uncorrected}

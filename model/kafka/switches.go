@@ -131,7 +131,8 @@ var Columns = []Column{
 	axis("recovery", func(p *Protocol) *Recovery { return &p.Recovery },
 		"none | last-leader | balanced | aggressive", "none none none none none none last-leader",
 		"KIP-966",
-		"Selects how the controller chooses a leader when the ISR and ELR are both empty. With `last-leader`, the "+
+		"Selects how the controller chooses a leader when the ISR and ELR are both empty. With `none`, the "+
+			"controller waits for an unclean election. With `last-leader`, the "+
 			"controller elects the partition's most recent leader. With `balanced`, the controller waits for all former "+
 			"ELR members to return, and elects the one whose log is most up to date. With `aggressive`, the controller "+
 			"elects the most up-to-date former ELR member that is already back, without waiting for the others. The "+
@@ -181,8 +182,8 @@ var Columns = []Column{
 		needing(needsEpochs, restarts+" or out_of_range=halt"),
 	flag("cache_without_batch_epochs", func(p *Protocol) *bool { return &p.CacheWithoutBatchEpochs },
 		"--  off off off off off off", "KAFKA-7897",
-		"Records carry no leader epoch, as in message formats before 0.11. A broker then adds an entry to its leader "+
-			"epoch cache only when it is elected.").when(needsEpochs),
+		"Records carry no leader epoch, as in message formats before 0.11. A broker's leader epoch cache therefore "+
+			"grows only when that broker becomes leader.").when(needsEpochs),
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
 		"A broker's high watermark checkpoint omits any partition for which the broker has not received metadata. If a "+
@@ -238,9 +239,8 @@ var Columns = []Column{
 		"on", "KAFKA-9807, KAFKA-9835",
 		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the high "+
 			"watermark in one step and the records in a later step. The consumer can then receive uncommitted records that "+
-			"were appended between the two steps. This race occurs only if the whole log is committed when the fetch "+
-			"starts. In that case, the broker reads to the end of the segment file instead of stopping at the high "+
-			"watermark.").needing("reads"),
+			"were appended between the two steps. If the high watermark equaled the log end offset in the first step, "+
+			"the broker reads to the end of the segment file. Only that case causes the race.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
 		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the "+
@@ -289,8 +289,8 @@ var Columns = []Column{
 		when(needsOnFetch).needing(starts),
 	flag("out_of_range_empties_log", func(p *Protocol) *bool { return &p.OutOfRangeEmptiesLog },
 		"off", "KAFKA-2143",
-		"A follower deletes its entire log after an OFFSET_OUT_OF_RANGE error, even if its log overlaps the leader's. "+
-			"A follower that is still ahead of the leader after the error does not delete its entire log.").needing("range_questions=in-steps or " + starts),
+		"After an OFFSET_OUT_OF_RANGE error, a follower asks for the leader's log end offset. Unless the follower is "+
+			"ahead of that offset, it deletes its entire log, even if the two logs overlap.").needing("range_questions=in-steps or " + starts),
 	remoteStorage, copiedIgnoresLineage, hwPositionMustBeLocal, startCheckpointSkipsAligned,
 	flag("reads_beyond_end", func(p *Protocol) *bool { return &p.ReadsBeyondEnd },
 		"off", "KAFKA-2477",
@@ -355,8 +355,8 @@ var Columns = []Column{
 	either("alter_requests", func(p *Protocol) *bool { return &p.OneRequest },
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
-		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each broker can have one request "+
-			"in flight. The cluster can also have one leftover request from a broker that has stopped. With `one`, the "+
+		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each running broker can have one "+
+			"request in flight, and all stopped brokers together can have one more. With `one`, the "+
 			"whole cluster can have only one request in flight.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
@@ -368,9 +368,9 @@ var Columns = []Column{
 	either("reassignment_requests", func(p *Protocol) *bool { return &p.AnyReassignment },
 		"simple | any", "simple", "KIP-455",
 		"Selects which reassignments an operator can request. With `simple`, only one reassignment runs at a time, and "+
-			"replicas are always listed in broker order. With `any`, the operator can list the replicas in any order, "+
-			"which sets their priority in elections. With `any`, a new reassignment can also replace one in progress. mc "+
-			"selects `any` automatically when it replays a script that adds replicas or lists the target replicas.").
+			"the new replica list is always sorted by broker ID. With `any`, the operator can list the replicas in any order, "+
+			"which sets their priority in elections. With `any`, a new reassignment can also replace one in progress. If a "+
+			"spec's scripted steps add replicas or give a new replica list, mc uses the value `any`.").
 		ofScenario().needing(asProcess),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",

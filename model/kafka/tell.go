@@ -370,7 +370,7 @@ func (p *Protocol) tellLearn(args model.Args, before, after *State) story {
 		s.Words = fmt.Sprintf("%s learns that min.insync.replicas is %d. The setting has no effect on a follower.", name(b), x.MinIsr)
 	case x.Leader == Nobody:
 		s.Title = fmt.Sprintf("%s learns that the partition has no leader", name(b))
-		s.Words = fmt.Sprintf("%s learns that the partition has no leader in epoch %d. The broker keeps its log.", name(b), x.Epoch)
+		s.Words = fmt.Sprintf("%s learns that the partition has no leader in epoch %d. %[1]s does not truncate its log.", name(b), x.Epoch)
 	default:
 		s.Title = cutTitle(fmt.Sprintf("%s follows %s in epoch %d", name(b), x.Leader, x.Epoch), before, after, b)
 		s.Words = fmt.Sprintf("%s becomes a follower of %s in leader epoch %d.", name(b), x.Leader, x.Epoch)

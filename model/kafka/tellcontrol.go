@@ -49,7 +49,7 @@ func (p *Protocol) tellAlterPartition(args model.Args, before, after *State) sto
 			Words: fmt.Sprintf("The controller receives an AlterPartition request from %s that it has already processed.", name(l)) + answerWords(p.Request(after, l).Answer)}
 	}
 	return story{Title: fmt.Sprintf("the controller %s ISR %s", answerVerb(p.Request(after, l).Answer), a.Isr),
-		Words: fmt.Sprintf("The controller processes %s's AlterPartition request to change the ISR to %s. The request is based on %s.", name(l), a.Isr, builtOn(a)) + answerWords(p.Request(after, l).Answer) + leaderWords(before, after)}
+		Words: fmt.Sprintf("The controller processes %s's AlterPartition request to change the ISR to %s. The request is valid only if the partition's metadata is still at %s.", name(l), a.Isr, builtOn(a)) + answerWords(p.Request(after, l).Answer) + leaderWords(before, after)}
 }
 
 // answerWords says how the controller responds to an AlterPartition request.
@@ -309,8 +309,8 @@ func (p *Protocol) whyElected(rule string, before, after *State) string {
 	case claim == fromIsr:
 		return fmt.Sprintf(" %s can be elected because it is in the ISR %s.", l, c.Isr) + lackWords(after)
 	case claim == fromElr:
-		return fmt.Sprintf(" The ISR was empty, so the controller chose from the ELR. %[1]s was %[2]s in the ELR %[3]s that was neither fenced nor shutting down.",
-			l, one, c.Elr|Of(c.Leader.Index())) + lackWords(after)
+		return fmt.Sprintf(" The ISR was empty, so the controller chose from the ELR. %s was in the ELR %s and was neither fenced nor shutting down.",
+			l, c.Elr|Of(c.Leader.Index())) + lackWords(after)
 	case claim == lastKnown && p.Recovery == RecoverLastLeader:
 		return fmt.Sprintf(" The controller chose %s because the ISR and ELR are empty and %[1]s is the last known leader.", l) + lackWords(after)
 	case claim == lastKnown:

@@ -20,8 +20,8 @@ var (
 			"keeps serving fetches, so the high watermark can advance.").when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 	startCheckpointSkipsAligned = flag("start_checkpoint_skips_aligned", func(p *Protocol) *bool { return &p.StartCheckpointSkipsAligned },
 		"--  --  --  --  --  on  off", "KAFKA-16146",
-		"A broker leaves its log start offset out of the checkpoint file, unless that offset is past the start of its "+
-			"first local segment. With tiered storage, a broker that restarts without a saved value resets its log start "+
+		"A broker saves its log start offset in log-start-offset-checkpoint only if that offset is above the base offset "+
+			"of its first local segment. With tiered storage, a broker that restarts without a saved value resets its log start "+
 			"offset to 0.").
 		when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 )

@@ -22,10 +22,11 @@ func init() {
 	labels := map[string]string{
 		"committed": "committed records", "acked": "acknowledged records", "fenced": "fenced brokers", "last known": "last known ELR",
 		"epochs": "epoch cache (epoch:start offset)", "epoch start": "epoch start offset", "log start": "log start offset",
-		"in flight": "response in flight", "pending": "pending ISR change", "waiting": "unacknowledged records",
+		"in flight": "incoming response", "pending": "pending ISR change", "waiting": "unacknowledged records",
 	}
 	for b := range MaxBrokers {
-		labels["LEO of "+name(b)] = "last known LEO of " + name(b)
+		labels["broker epoch of "+name(b)] = "registered broker epoch for " + name(b)
+		labels["LEO of "+name(b)] = "view of " + name(b) + "'s LEO"
 	}
 	wording.Fields["kafka"] = labels
 }
@@ -349,7 +350,7 @@ func (p *Protocol) controlTurn(before, after *State, add addTurn) {
 		case cause != "":
 			cause = ", though it lacks committed " + cause
 		case p.claim(before, after) == unclean:
-			cause = ", though it was in neither the ISR nor the ELR"
+			cause = ", though it was neither in the ISR nor an eligible leader replica"
 		}
 		add(model.Election, fmt.Sprintf("%s is elected leader in epoch %d%s", c.Leader, c.Epoch, how), cause)
 	}
@@ -362,7 +363,7 @@ func (p *Protocol) beliefTurn(before, after *State, b int, add addTurn) {
 		return
 	}
 	if dropsExpansion(was, is) {
-		add(model.Belief, fmt.Sprintf("%s forgets that it is adding %s to the ISR", name(b), was.Change.Brokers.joined(" and ")),
+		add(model.Belief, fmt.Sprintf("%s stops tracking its request to add %s to the ISR", name(b), was.Change.Brokers.joined(" and ")),
 			", though it has already sent the AlterPartition request")
 	}
 	missed := was.Role == Leader && is.Epoch > was.Epoch+1

@@ -185,7 +185,7 @@ var advice = report.Advice{
 	Script:   "use -v to print the trace or -o to save it",
 	Traces:   "to see a counterexample, check one spec or add -v",
 	Replay:   again,
-	Continue: "use --continue to decide them",
+	Continue: "use --continue to check the rest",
 	Whole:    whole,
 }
 

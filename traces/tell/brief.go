@@ -81,7 +81,7 @@ func (t *teller) fix() {
 	case t.o.Compare == "":
 		t.wrap("", wording.Text(t.f.Model, c.Words))
 	case c.Ref != "":
-		t.line("Fixed by %s: %s", c.Ref, t.o.Compare)
+		t.line("Fixed by %s. To see the fix, run: %s", c.Ref, t.o.Compare)
 		t.wrap("  ", strings.Replace(wording.Text(t.f.Model, c.Words), "Fixed by "+c.Ref+": under", "Under", 1))
 	default:
 		t.wrap("", wording.Text(t.f.Model, c.Words))

@@ -37,7 +37,7 @@ func Evidence(f *traces.File) (out []string) {
 		met[e.Words] = e.Met
 	}
 	for _, reason := range reasons {
-		out = append(out, words.Sentence(verdictOn(reason, met[reason], len(of[reason]))+": "+strings.Join(brief(Folded(of[reason])), "; ")))
+		out = append(out, words.Sentence(verdictOn(strings.Join(brief(Folded(of[reason])), "; "), reason, met[reason], len(of[reason]))))
 	}
 	if f.Loop.Longer {
 		out = append(out, "The steps before the cycle are as few as possible, but a shorter cycle may exist.")
@@ -46,21 +46,21 @@ func Evidence(f *traces.File) (out []string) {
 }
 
 // verdictOn introduces n fairness conditions that the trace meets, or fails, for one reason.
-func verdictOn(reason string, met bool, n int) string {
-	subject, its := "This fairness condition is", "its action is"
+func verdictOn(conditions, reason string, met bool, n int) string {
+	its := "That action is"
 	if n > 1 {
-		subject, its = "These fairness conditions are", "their actions are"
+		its = "Those actions are"
 	}
-	verdict := "satisfied"
+	verdict := "satisfies"
 	if !met {
-		verdict = "not satisfied"
+		verdict = "does not satisfy"
 	}
 	for _, ofAction := range []string{"taken ", "enabled ", "not taken ", "not enabled ", "never enabled "} {
 		if strings.HasPrefix(reason, ofAction) {
-			return fmt.Sprintf("%s %s because %s %s", subject, verdict, its, reason)
+			return fmt.Sprintf("The trace %s %s. %s %s", verdict, conditions, its, reason)
 		}
 	}
-	return fmt.Sprintf("%s %s (%s)", subject, verdict, reason)
+	return fmt.Sprintf("The trace %s %s (%s)", verdict, conditions, reason)
 }
 
 // brief says what is asked of runs only when it changes.

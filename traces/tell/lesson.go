@@ -26,7 +26,7 @@ func (c lesson) text() string {
 	told := []string{fmt.Sprintf("The two versions behave identically through step %d, and first differ in step %d (%s).", p.Step-1, p.Step,
 		c.File.Title(p.Step))}
 	if p.Step == 0 {
-		told = []string{"The two versions have different initial states."}
+		told = []string{"The two runs start from different states."}
 	}
 	if p.Step == 1 {
 		told = []string{fmt.Sprintf("The two versions first differ in step 1 (%s).", c.File.Title(1))}

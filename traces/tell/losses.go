@@ -103,7 +103,7 @@ func (l loss) title(step int) string {
 	if l.brief {
 		return ""
 	}
-	return " (" + l.f.Title(step) + ")"
+	return ", when " + l.f.Title(step)
 }
 
 // Moment is a moment as a line of a timeline.

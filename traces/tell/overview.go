@@ -34,7 +34,7 @@ func (t *teller) overview(c *traces.Comparison) {
 	case c.Parting < 0:
 		t.line("Every step has the same effect in both versions.")
 	case c.Parting == 0:
-		t.line("The two versions have different initial states.")
+		t.line("The two runs start from different states.")
 	default:
 		t.line("The two versions first behave differently in step %d.", c.Parting)
 	}

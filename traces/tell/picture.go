@@ -54,9 +54,9 @@ func (t *teller) replicaChanges(changes []traces.Change) {
 		switch {
 		case c.What == traces.RecordChanged:
 		case c.Before == "":
-			t.wrap("     ", what+"now "+t.paint(term.Bold, c.After))
+			t.wrap("     ", what+t.paint(term.Bold, c.After)+" (new)")
 		case c.After == "":
-			t.wrap("     ", what+t.paint(term.Bold, "cleared")+" (was "+c.Before+")")
+			t.wrap("     ", what+t.paint(term.Bold, "none")+" (before this step: "+c.Before+")")
 		default:
 			t.wrap("     ", what+t.beforeAfter(c))
 		}
@@ -271,7 +271,7 @@ func (t *teller) parts(x *Explanation) {
 	if len(x.Parts) == 0 {
 		return
 	}
-	t.line("     Is each of the property's conditions true before and after the last step?")
+	t.line("     The property's conditions, and whether each was met before and after the last step:")
 	t.line("     before  after  condition")
 	for _, c := range x.Parts {
 		t.line("     %s     %s    %s", t.yes(c.Before), t.yes(c.After), c.Text)
@@ -305,7 +305,7 @@ func (t *teller) ending() string {
 	p := t.f.Property
 	ref := ""
 	if p.Ref != "" && t.f.Source == nil { // The witness of a TLA+ invariant includes its location.
-		ref = " (the property is based on " + p.Ref + ")"
+		ref = " (the property is based on " + p.Ref + ")."
 	}
 	switch t.f.Verdict {
 	case model.Violated:

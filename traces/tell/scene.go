@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/views"
@@ -19,7 +20,7 @@ func Scene(w io.Writer, f *traces.File, fields []string, o Options) error {
 	now := f.Frame(last).View
 	before := f.Frame(max(last-1, 0)).View
 	if last > 0 {
-		t.line("after: %s", f.Title(last))
+		t.line("State after %s:", f.Title(last))
 	}
 	if views.HasLogs(now) {
 		t.replicas(before, now, func(lane string) bool {
@@ -48,9 +49,13 @@ func (t *teller) named(now, before model.Lane, wanted []string) {
 		if i := slices.IndexFunc(before.Fields, func(one model.Field) bool { return one.Name == f.Name }); i >= 0 {
 			was = before.Fields[i].Value
 		}
-		text := f.Name + " = " + t.value(f.Value)
+		label := wording.Field(t.f.Model, f.Name)
+		if strings.HasPrefix(label, "view of ") {
+			label = f.Name // The line already says whose view this is.
+		}
+		text := label + " = " + t.value(f.Value)
 		if was != f.Value {
-			text = f.Name + " = " + t.value(was) + " " + t.sign.to + " " + t.value(f.Value)
+			text += " (was " + t.value(was) + ")"
 		}
 		told = append(told, text)
 	}

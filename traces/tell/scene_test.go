@@ -21,7 +21,7 @@ func TestScene(t *testing.T) {
 			t.Fatal(err)
 		}
 		lines := strings.Split(strings.TrimSuffix(scene.String(), "\n"), "\n")
-		if want := "after: " + f.Title(len(f.Steps)); lines[0] != want {
+		if want := "State after " + f.Title(len(f.Steps)) + ":"; lines[0] != want {
 			t.Errorf("it begins %q, want %q", lines[0], want)
 		}
 		if len(lines) < 2 || !strings.Contains(story.String(), strings.Join(lines[1:], "\n")) {

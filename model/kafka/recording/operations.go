@@ -129,7 +129,7 @@ func (d *folder) screenFetches() {
 			}
 			unanswered[follower]++
 			if n > 0 {
-				d.meta.unsupported(l.File, l.Number, "the leader's high watermark is below the follower's, and the incremental Fetch response omits it")
+				d.meta.unsupported(l.File, l.Number, "an incremental Fetch response omits the leader's lower high watermark, which mc does not model")
 			}
 		}
 	}

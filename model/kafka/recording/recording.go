@@ -260,7 +260,7 @@ func (d *folder) release(r *evidence.Recording[kafka.State]) error {
 		r.Set["elr"], r.Set["recovery"] = "off", "none"
 		because += ", and the metadata log does not have eligible.leader.replicas.version=1"
 	}
-	r.Because = append(r.Because, "mc modeled protocol version "+r.Set["generation"]+" because "+because+".")
+	r.Because = append(r.Because, "mc used the model of version "+r.Set["generation"]+" because "+because+".")
 	return nil
 }
 

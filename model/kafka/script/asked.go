@@ -100,7 +100,7 @@ func (a *asked) ofBrokers() {
 	a.of("checkpoint", aNumber, "The high watermark in the broker's replication-offset-checkpoint file.",
 		func(b *kafka.Broker) int { return int(b.Checkpoint) })
 	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) })
-	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle or down.", roleOf)
+	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle (running, with neither role) or down.", roleOf)
 	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
 	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) })
 	a.of("truncating", aTruth, "Whether the broker must send OffsetsForLeaderEpoch before fetching.",
@@ -124,8 +124,8 @@ func (a *asked) ofLeaders() {
 	a.of("maximal_isr", a.set(a.broker), "The broker's ISR plus the followers that it has asked to add. For a broker that is not acting as leader, the "+
 		"value is `unknown`.",
 		leading(a.p.MaximalIsr))
-	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink or decided. The value `decided` means that the leader "+
-		"has decided to expand the ISR but has not sent the request yet.", func(b *kafka.Broker) int { return int(b.Change.Kind) })
+	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink, or decided (an expansion whose request the leader has "+
+		"not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) })
 	a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(b.EpochStart) })
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) })
@@ -221,7 +221,7 @@ func (a *asked) ofController() {
 	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() })
 	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) })
 	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) })
-	a.at("last_known", brokers, "The brokers in the controller's LastKnownElr field. That field lists former eligible leader replicas, or the partition's most recent leader.", func(c *kafka.Controller) int { return int(c.LastKnown) })
+	a.at("last_known", brokers, "The controller's fallback leaders for when the ISR and ELR are both empty (Kafka's LastKnownElr field).", func(c *kafka.Controller) int { return int(c.LastKnown) })
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) })
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })
@@ -278,9 +278,9 @@ func (a *asked) ofClients() {
 		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) })
 	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll })
 	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne })
-	ghosts("refused_after_append", "The records that were appended but whose Produce request failed.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked })
+	ghosts("refused_after_append", "The records that the leader appended, although the producer received an error.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked })
 	all := 1<<len(a.record.Names) - 1
-	a.add("all_records", nil, a.set(a.record), "All records that can be produced.", func(*kafka.State, ask.Args) int { return all })
+	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all })
 }
 
 // kept are the terms that mean the same whatever offsets and partition epochs are

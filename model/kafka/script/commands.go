@@ -25,9 +25,9 @@ var commands []command
 
 func init() {
 	commands = []command{
-		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The `values` argument gives the records names that later steps can use. The `count` argument sets the number of records.", produce},
+		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The `values` argument assigns a name to each record, for use in later steps. The `count` argument sets the number of records.", produce},
 		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. The `values` argument names the record.", halfAppended},
-		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. With `early: yes`, the leader builds its response before that advance, so the response carries the old high watermark. With `parked: yes`, the leader responds to a Fetch request that was already waiting when the `freeze` command paused the follower.", fetch},
+		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. If the `early` argument is `yes`, the response still carries the old high watermark. If the `parked` argument is `yes`, the leader answers an older request that the follower sent before it was paused.", fetch},
 		{"respond", "follower", "A follower processes the response that the leader sent to it.", each("Respond", running)},
 		{"replicate", "follower rounds", "Each listed follower sends a Fetch request and processes the response. The `rounds` argument sets the number of repetitions (default: 1).", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},

@@ -97,7 +97,7 @@ var controllerSights = []sight{
 	{"partition_epoch", nobody, "The partition epoch in the controller's metadata.", asWord, ofController(func(c *kafka.Controller) string { return fmt.Sprint(c.Version.Int()) })},
 	{"isr", nobody, "The ISR in the controller's metadata.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Isr.String() })},
 	{"elr", nobody, "The eligible leader replicas.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Elr.String() })},
-	{"last_known", nobody, "The brokers in the controller's LastKnownElr field. That field lists former eligible leader replicas, or the partition's most recent leader.", asBrokers, ofController(func(c *kafka.Controller) string { return c.LastKnown.String() })},
+	{"last_known", nobody, "The controller's fallback leaders for when the ISR and ELR are both empty (Kafka's LastKnownElr field).", asBrokers, ofController(func(c *kafka.Controller) string { return c.LastKnown.String() })},
 	{"replicas", nobody, "The brokers in the partition's replica assignment.", asBrokers, func(x *Player, _ int) string { return x.p.Replicas(&x.Now().Controller).String() }},
 	{"adding", nobody, "The replicas that the current reassignment adds.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Adding.String() })},
 	{"removing", nobody, "The replicas that the current reassignment removes.", asBrokers, ofController(func(c *kafka.Controller) string { return c.Removing.String() })},
@@ -127,7 +127,7 @@ var clientSights = []sight{
 	{"conflict", nobody, "Whether two leaders have committed different records at one offset.", asWord, func(x *Player, _ int) string { return yes(x.Now().Ghosts.Conflict) }},
 	{"acked", nobody, "The records that were sent with acks=all and have been acknowledged.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedAll)) }},
 	{"acked_by_leader", nobody, "The records that were sent with acks=1 and have been acknowledged.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedOne)) }},
-	{"refused_after_append", nobody, "The records that were appended but whose Produce request failed.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
+	{"refused_after_append", nobody, "The records that the leader appended, although the producer received an error.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
 	{"consumed", nobody, "The records that consumers have received.", asRecords, func(x *Player, _ int) string {
 		c := &x.Now().Ghosts.Consumed
 		return listed(x.labels.ofLog(c.Records[:c.End]))

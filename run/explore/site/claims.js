@@ -72,7 +72,7 @@ function claimOf(claim, about, setting, open, seek) {
     ),
     el('p', {}, state === 'violated' && about.doc && !setting.module && 'What should be true: ', descriptionOf(about, setting)),
     claim.witness && el('p', { class: 'witness' }, witnessText(claim.witness, setting)),
-    parts.length > 0 && el('p', { class: 'dim' }, 'The property depends on the answers to these questions about the current state:'),
+    parts.length > 0 && el('p', { class: 'dim' }, 'The property depends on these conditions:'),
     parts.length > 0 &&
       el(
         'ul',
@@ -81,8 +81,8 @@ function claimOf(claim, about, setting, open, seek) {
           el(
             'li',
             { 'data-part': String(p.holds), class: p.holds ? 'yes' : 'no' },
-            `Is it true that ${p.text}? `,
-            el('b', {}, p.holds ? 'Yes.' : 'No.'),
+            `Condition: ${p.text}. `,
+            el('b', {}, p.holds ? 'Met.' : 'Not met.'),
           ),
         ),
       ),

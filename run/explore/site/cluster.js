@@ -248,7 +248,7 @@ function findingsOf(s, { answer, opens }) {
     listOf('Risks that do not apply to this configuration', answer.skipped, (n) =>
       el('p', {}, n.name, el('span', { class: 'dim line' }, prose(sentence(n.why)))),
     ),
-    listOf('Known data-loss bugs in this release that this assessment did not reproduce', answer.on_file, (name) =>
+    listOf('Other known data-loss bugs in this release, not ruled out by this assessment', answer.on_file, (name) =>
       el('p', {}, el('a', { href: addressOf({ ...emptyState('run'), place: { spec: name } }) }, name)),
     ),
   ];

@@ -9,7 +9,7 @@ const impactLabels = new Map([
   ['acks=1 record lost', 'data loss with acks=1'],
   ['unavailable', 'unavailability'],
   ['refused', 'rejected writes'],
-  ['slow', 'delays or stale offsets'],
+  ['slow', 'slow replication or stale reported offsets'],
   ['internal only', 'inconsistent internal state'],
 ]);
 
@@ -22,7 +22,7 @@ const turnLabels = new Map([
 
 const fieldLabels = new Map([
   ['epochs', 'epoch cache (epoch:start offset)'],
-  ['in flight', 'response in flight'],
+  ['in flight', 'incoming response'],
   ['pending', 'pending ISR change'],
 ]);
 
@@ -38,7 +38,7 @@ export function publicRefs(refs) {
 
 // fieldLabel names a field of a replica. A leader's "LEO of b2" is only what b2 last reported.
 export function fieldLabel(name) {
-  return fieldLabels.get(name) || name.replace(/^LEO of /, 'last known LEO of ');
+  return fieldLabels.get(name) || name.replace(/^LEO of (.*)/, "view of $1's LEO");
 }
 
 // turnLabel names the kind of a key event in a trace.

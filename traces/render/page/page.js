@@ -86,7 +86,7 @@ function parts(s) {
   const word = p => p.holds ? 'yes' : 'no';
   const rows = (s.parts || []).map((p, i) => el('tr', {},
     el('td', { class: p.holds ? 'good' : 'bad' }, before[i] && before[i].holds !== p.holds ? el('s', {}, word(before[i])) : '', word(p)), el('td', {}, p.text)));
-  $('parts').replaceChildren(...rows.length ? [el('h2', {}, "Is each of the property's conditions true in this state?"), el('div', { class: 'card parts' }, el('table', {}, el('tbody', {}, ...rows)))] : []);
+  $('parts').replaceChildren(...rows.length ? [el('h2', {}, "The property's conditions, and whether this state meets each"), el('div', { class: 'card parts' }, el('table', {}, el('tbody', {}, ...rows)))] : []);
 }
 
 function elsewhere(s) {
