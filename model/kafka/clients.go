@@ -18,7 +18,7 @@ func (p *Protocol) produce(s *State, out *steps) {
 	for todo := p.withRole(s, Leader); todo != 0; todo = todo.rest() {
 		l := todo.lowest()
 		x := &s.Brokers[l]
-		if x.Half != 0 || p.Idempotence && p.Sequence(&x.Log, Value(s.Used.Records+1)) != InSequence {
+		if x.Half != 0 || p.Idempotence && p.Sequence(&x.Log, s.Used.Values()+1) != InSequence {
 			continue
 		}
 		for acks := p.firstAcks; acks <= p.lastAcks; acks++ {

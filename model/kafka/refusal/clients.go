@@ -89,7 +89,7 @@ func noProduce(v *view, a model.Args) string {
 	if why := acksNotSent(v, a[1]); why != "" {
 		return why
 	}
-	if why := outOfSequence(v, l, kafka.Value(v.s.Used.Records+1)); why != "" {
+	if why := outOfSequence(v, l, v.s.Used.Values()+1); why != "" {
 		return why
 	}
 	if a[1] == kafka.AcksAll {

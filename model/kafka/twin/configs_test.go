@@ -206,3 +206,14 @@ func (r run) noteValues(values map[string]int) {
 		}
 	}
 }
+
+// TestIdempotentTransactions checks that a transaction marker does not block
+// the next record of an idempotent producer.
+func TestIdempotentTransactions(t *testing.T) {
+	r := run{name: "idempotent transactions", width: 50, depth: 25, set: map[string]string{
+		"generation": "3.6", "replicas": "2", "min_insync_replicas": "1", "fences": "0", "lag_timeouts": "0",
+		"records": "2", "markers": "1", "idempotence": "on", "track_acks": "with-hw"}}
+	if fired := r.compare(t).fired; fired["WriteMarker"] == 0 {
+		t.Errorf("no marker was written: %v", fired)
+	}
+}
