@@ -260,6 +260,11 @@ func (d *folder) release(r *evidence.Recording[kafka.State]) error {
 		r.Set["elr"], r.Set["recovery"] = "off", "none"
 		because += ", and the metadata log does not have eligible.leader.replicas.version=1"
 	}
+	if chosen, given := d.Set["generation"]; given && chosen != r.Set["generation"] {
+		// The recorded patch release belongs to the generation that the user replaced.
+		delete(r.Set, kafka.Variants.VersionKey())
+		r.Set["generation"], because = chosen, "you set the constant generation"
+	}
 	r.Because = append(r.Because, "mc used the model of version "+r.Set["generation"]+" because "+because+".")
 	return nil
 }

@@ -222,6 +222,11 @@ func TestOptions(t *testing.T) {
 	if got := c.Check(t.Context(), report, p).Best().Constants; got["generation"] != "4.3" || got["kills"] != "9" {
 		t.Errorf("constants = %v", got)
 	}
+	// The logs come from 4.1.1, which is not a patch release of generation 4.3.
+	c, report, p = stock(t, Options{Set: map[string]string{"generation": "4.3"}})
+	if r := c.Check(t.Context(), report, p); r.Verdict != Explained || r.Best().Constants["generation"] != "4.3" {
+		t.Errorf("with generation=4.3: %s", describe(r))
+	}
 }
 
 func TestStockClusters(t *testing.T) {

@@ -24,6 +24,10 @@ type scenario struct {
 func (s scenario) with(set map[string]string, assumed ...string) scenario {
 	merged := map[string]string{}
 	maps.Copy(merged, s.constants)
+	if generation, given := set["generation"]; given && generation != merged["generation"] {
+		// A patch release belongs to one generation.
+		delete(merged, kafka.Variants.VersionKey())
+	}
 	maps.Copy(merged, set)
 	s.constants, s.assumed = merged, slices.Concat(s.assumed, assumed)
 	return s
