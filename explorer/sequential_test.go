@@ -335,12 +335,14 @@ func TestSequentialSurvivesDiskFailure(t *testing.T) {
 		m, disk, random := randomInterpreted(5*seed, 300), runstest.NewMemory(), rand.New(rand.NewPCG(seed, 2))
 		opt := m.inDirectory(&runstest.Faulty{Disk: disk, At: 20 + random.Int64N(150), Stuck: true}, 2, seed%2 == 0)
 		opt.Checkpoint = 1
-		if _, _, err := m.search(opt); err == nil {
+		_, _, err := m.search(opt)
+		if err == nil {
 			t.Fatalf("%+v: the search ignores a broken disk", m)
 		}
 		disk.Crash(random)
 		opt = m.inDirectory(disk, 2, seed%3 == 0)
-		opt.Resume = true
+		// If the disk failed before the first manifest was durable, there is no run to resume.
+		opt.Resume = !strings.Contains(err.Error(), "starting the run")
 		m.expect(t, opt, m.reference())
 	}
 }

@@ -63,6 +63,7 @@ func TestNeedsAreNeeded(t *testing.T) {
 
 // meeting is a value with which a condition is met.
 func meeting(need string) (name, value string) {
+	need, _, _ = strings.Cut(need, " or ")
 	name, values, some := strings.Cut(need, "=")
 	if some {
 		return name, values[strings.LastIndexAny(values, "|")+1:]

@@ -106,7 +106,7 @@ func onRecord(t *testing.T, release string) (found []shown) {
 // blame for; a generation has what its specs expect besides.
 func TestFailuresOfARelease(t *testing.T) {
 	e, _ := shipped.Models.Find("kafka")
-	for release, more := range map[string]bool{"2.8": false, "3.7": false, "3.6": true} {
+	for release, more := range map[string]bool{"2.8": false, "3.7": false, "3.6": false, "4.3": true} {
 		if release != "3.7" && !testtier.Full() {
 			continue
 		}

@@ -198,7 +198,7 @@ func grounds() (list []ground) {
 		"unfences": "1", "unclean_elections": "1", "range_questions": "in-steps"})
 	// A leader that was elected uncleanly finds copies of its predecessor's records.
 	copies := maps.Clone(quiet)
-	maps.Copy(copies, map[string]string{"generation": "3.6", "records": "3", "max_leader_epoch": "2", "fences": "2",
+	maps.Copy(copies, map[string]string{"generation": "3.6", "controller": "zookeeper", "records": "3", "max_leader_epoch": "2", "fences": "2",
 		"unfences": "1", "unclean_elections": "1", "copies": "2", "fetch_records": "1"})
 	return append(list, ground{longer, 60000}, ground{copies, 60000})
 }
