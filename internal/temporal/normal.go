@@ -66,11 +66,25 @@ func (n *normalizer) convert(f *Formula, negated bool) *Formula {
 	case And, Or:
 		return n.junction(op, args)
 	case Always, Eventually:
-		if inner := args[0].Op; inner == True || inner == False || inner == op {
+		if args[0].Op == op || ignoresPrefix(args[0]) {
 			return args[0]
 		}
 	}
 	return n.intern(op, f.Atom, args...)
+}
+
+// ignoresPrefix reports whether f, in normal form, has the same value on every suffix
+// of a behavior. []f and <>f are then equivalent to f.
+func ignoresPrefix(f *Formula) bool {
+	switch f.Op {
+	case True, False, Weak, Strong:
+		return true
+	case Always, Eventually:
+		return f.Args[0].Op == duals[f.Op]
+	case And, Or:
+		return !slices.ContainsFunc(f.Args, func(arg *Formula) bool { return !ignoresPrefix(arg) })
+	}
+	return false
 }
 
 // junction returns a flat And or Or without constant or repeated operands.

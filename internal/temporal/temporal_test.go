@@ -147,3 +147,12 @@ func TestLargeFormulasAreRefused(t *testing.T) {
 		t.Errorf("NewTableau returned %v", err)
 	}
 }
+
+func TestRedundantOperatorsNeedNoTableau(t *testing.T) {
+	often := New(Always, New(Eventually, atom(State, 0)))
+	stable := New(Eventually, New(Always, atom(State, 1)))
+	cases, err := Cases(New(Always, New(Eventually, New(And, New(Eventually, often), stable))))
+	if err != nil || len(cases) != 1 || len(cases[0].Rest) != 0 || len(cases[0].Often) != 1 || len(cases[0].Stable) != 1 {
+		t.Errorf("Cases returned %+v, %v", cases, err)
+	}
+}

@@ -186,7 +186,7 @@ func TestRandomPropertiesOfTLC(t *testing.T) {
 // TLC rejects most formulas with nested actions. If such a property holds, no short lasso
 // may violate it by the definitions. A counterexample is verified by its replay.
 func TestNestedActionsAgainstAllShortLassos(t *testing.T) {
-	seeds, holding := 60, 0
+	seeds, holding, inconclusive := 60, 0, 0
 	if testtier.Full() {
 		seeds = 2000
 	}
@@ -195,10 +195,20 @@ func TestNestedActionsAgainstAllShortLassos(t *testing.T) {
 		path := writeModule(t, body, "SPECIFICATION Spec PROPERTY Prop CHECK_DEADLOCK FALSE")
 		sys := must(tla.Load(path, tla.Options{})).System()
 		parts := sys.Parts("Prop")
-		if p := parts[len(parts)-1]; p.Kind.Temporal() && propertyResult(t, path, tla.Options{}) != "violated" {
+		if !parts[len(parts)-1].Kind.Temporal() {
+			continue
+		}
+		switch propertyResult(t, path, tla.Options{}) {
+		case "violated":
+		case "inconclusive": // The tableau exceeds its limit.
+			inconclusive++
+		default:
 			holding++
 			requireNoShortCounterexample(t, path, 4)
 		}
+	}
+	if inconclusive > seeds/200 {
+		t.Errorf("%d of %d properties are inconclusive", inconclusive, seeds)
 	}
 	if holding < seeds/5 {
 		t.Errorf("only %d of %d properties hold", holding, seeds)
