@@ -276,9 +276,9 @@ func (r *round) lacks(wanted func(*raw) bool, from int, again string) (bool, str
 	case met >= 0:
 		return false, "the condition is true " + AfterStep(met) + again
 	case from == 0:
-		return true, "the outcome that the property waits for never happens"
+		return true, "the event that the property requires never happens"
 	}
-	return true, AfterStep(from) + ", the outcome that the property waits for never happens"
+	return true, AfterStep(from) + ", the event that the property requires never happens"
 }
 
 // meets is the first state of the run, from the given one on, that is wanted; -1 if

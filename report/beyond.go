@@ -40,7 +40,7 @@ func (r *Report) caveats() (text string) {
 		text = "; cause: a bug " + wording.FoundByMC
 	case o.Verdict == model.Violated:
 	case len(r.Beyond) > 0:
-		text = "; outside this search: " + plural(len(r.Beyond), "known violation")
+		text = "; other bounds or settings have " + plural(len(r.Beyond), "known violation")
 	case r.WideningStopped:
 		text = "; the search with wider bounds stopped at a limit"
 	}
@@ -89,12 +89,12 @@ func (t *writer) beyond() {
 		}
 		text := v.Property + ": " + v.Description
 		if v.Unconfirmed {
-			text += " This violation is confirmed only for a different configuration."
+			text += " mc has seen this violation with similar settings, but has not confirmed it with yours."
 		}
 		t.row("* ", text)
 		t.printf("    %s\n", v.Command)
 	}
 	if more != nil {
-		t.row("* ", with("More violations, by spec: "+strings.Join(more, ", "), t.Advice.Rules))
+		t.row("* ", with("These specs show more violations: "+strings.Join(more, ", "), t.Advice.Rules))
 	}
 }

@@ -219,9 +219,9 @@ func forEver(f *traces.File) string {
 	case l.Stays() && f.Source != nil:
 		return ", then stuttering"
 	case l.Stays():
-		return ", followed by no further change"
+		return "; the system is then stuck forever"
 	default:
-		return fmt.Sprintf(", which then repeat forever from step %d", l.To+1)
+		return fmt.Sprintf("; the trace then loops back to step %d and repeats forever", l.To+1)
 	}
 }
 

@@ -27,7 +27,7 @@ func TestSummaryCommands(t *testing.T) {
 		"explain KIP-966":                          {"Problem:", "Fix:", "no violation in 4.0-elr, 4.1", "Run it:   mc check kip-966-data-loss", "--full"},
 		"explain kip-101":                          {"mc check kip-101-data-loss"},
 		"explain counterexample":                   {"trace.json"},
-		"explain 3.9":                              {"on its model of the kip-903 design", "Differences from 3.7:", "(unclean_setting_ignored=off)", "!kafka_version"},
+		"explain 3.9":                              {"is protocol version kip-903 with some changes", "Differences from 3.7:", "(unclean_setting_ignored=off)", "!kafka_version"},
 		"explain invariant":                        {"every reachable state"},
 		"list invariants --model two-phase-commit": {"consistent", "!all-commit", "!final-is-final"},
 		"list actions --model die-hard":            {"FillSmall"},

@@ -92,7 +92,7 @@ func TestArticlesAreReadable(t *testing.T) {
 func TestWordsLead(t *testing.T) {
 	l := library(t)
 	for topic, says := range map[string]string{
-		"KAFKA-14704":                      `^In each modeled version, the value is .*; "off"\sfor kip-497;\s(.*\n)*r15-kafka-14704-broken: `,
+		"KAFKA-14704":                      `^The value depends on the version: .*; "off"\sfor\skip-497;\s(.*\n)*r15-kafka-14704-broken: `,
 		"14704":                            `^r15-kafka-14704-broken: `,
 		"diverge_skips_hw":                 `^Specs whose result depends on this constant:\n(.*\n)*  \* r15-kafka-14704-broken: `,
 		"2.8":                              `^mc models 2\.8 by applying these changes to kip-497:\n(.*\n)*In this version, \d+ of the known bug scenarios show no violation `,
@@ -102,7 +102,7 @@ func TestWordsLead(t *testing.T) {
 		"kafkaspec/kip-279":                `^kafkaspec/kip-279: a model$`,
 		"fickle":                           `^fickle: a variant of two-phase commit$`,
 		"honest":                           `^Changes since fickle:\n(.*\n)*  \* changes_mind: off \(was on\)\. `,
-		"changes_mind":                     `^In each modeled variant, the value is "on" for fickle; "off" for honest\.$`,
+		"changes_mind":                     `^The value depends on the variant: "on" for fickle; "off" for honest\.$`,
 		"kip-320-first-try":                `^kip-320-first-try: a version of the published TLA\+ models of Kafka.s replication$`,
 		"Cached zkVersion":                 `^Example specs .*:\n  \* r09-kafka-2729-broken\b`,
 		"log truncation is not allowed":    `^Example specs .*:\n  \* r36-kafka-7414-broken\b`,

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -123,7 +124,7 @@ func TestInterruptSaves(t *testing.T) {
 	bound := testtier.Pick("max_leader_epoch=1", "max_leader_epoch=2")
 	counts := testtier.Pick("102,220 states generated, 39,619 distinct, depth 22", "1,929,154 states generated, 737,794 distinct, depth 26")
 	args := []string{"check", "-q", "--model", "kafkaspec/kip-320", "--set", bound, "--check", "none", "--dir", dir, "--checkpoint", "1ms"}
-	want := "mc: interrupted, progress saved in the directory " + dir + "; to continue, use mc " + strings.Join(args, " ") + " --resume\n"
+	want := "mc: interrupted, progress saved in the directory " + strconv.Quote(dir) + "; to continue, use mc " + strings.Join(args, " ") + " --resume\n"
 	if got := terminateAfterCheckpoint(t, dir, args); got != want {
 		t.Errorf("said %q, want %q", got, want)
 	}

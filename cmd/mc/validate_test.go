@@ -98,7 +98,7 @@ func TestValidateExitCodes(t *testing.T) {
 		code    int
 		pattern string
 	}{
-		{stockLogs + " --topic click-stream", 0, `no loss seen +explained +loss is still possible`},
+		{stockLogs + " --topic click-stream", 0, `no loss seen +explained +the only ISR member crashed, so a loss may not show`},
 		{stockLogs + " --places 1", 12, `^orders\.v1-1 +lost +not checked`},
 		{stockLogs + " --places 1 --topic click-stream", 3, `INCOMPLETE(?s:.*)raise --places`},
 		{stockLogs + " --topic orders.v1 --partition 1 --until 2026-12-25T00:58:59", 0, `no data loss seen in orders\.v1-1 until 2026`},

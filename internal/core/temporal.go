@@ -113,13 +113,13 @@ func violation(c temporal.Conjunct, l *temporal.Lasso) string {
 		e := evidence(c, l)
 		return fmt.Sprintf("%s is violated (%s): the action is %s", e.Condition, c.Ref, e.Words)
 	}
-	text := fmt.Sprintf("%s is false%s (%s)", c.Text, c.Where, c.Ref)
+	text := fmt.Sprintf("the formula `%s` is false%s (%s)", c.Text, c.Where, c.Ref)
 	if c.Op != temporal.Always {
 		return text
 	}
 	at := model.AfterStep(slices.Index(l.Values(c.Args[0]), false))
 	if body := c.Args[0]; body.Op == temporal.Or && len(body.Args) == 2 && body.Args[0].Op == temporal.Not && body.Args[1].Op == temporal.Eventually {
-		return text + ". The formula's left side is true " + at + ", but its right side is never true from then on"
+		return text + ". Its first condition is true " + at + ", but the second condition never follows"
 	}
 	return text + ": it first fails " + at
 }

@@ -16,7 +16,7 @@ func (c *catalogue) hwFamily() {
 		"Every running replica that is in the leader's ISR, or is joining it, must have a log that reaches the "+
 			"leader's high watermark. The property does not apply after a power failure.",
 		func(s *State) error {
-			return c.excuseLossy(s, c.hwWithin(s, "counted as in sync by the leader", c.maximalIsr))
+			return c.excuseLossy(s, c.hwWithin(s, "in the leader's maximal ISR", c.maximalIsr))
 		}).Parts = c.hwParts
 	c.always("hw-within-controller-isr", []string{"K03c"}, "KIP-497",
 		"Every running replica that the controller lists in the ISR must have a log that reaches the current leader's "+

@@ -169,7 +169,7 @@ func init() {
 		"power_failures":             {"power failure", "power failures"},
 		"controlled_shutdowns":       {"controlled shutdown", "controlled shutdowns"},
 		"session_expirations":        {"broker session expiration", "broker session expirations"},
-		"session_recoveries":         {"unfencing of a broker", "unfencings of a broker"},
+		"session_recoveries":         {"return of a fenced broker", "returns of a fenced broker"},
 		"planned_elections":          {"operator-triggered election", "operator-triggered elections"},
 		"unclean_elections":          {"unclean election", "unclean elections"},
 		"min_isr_changes":            {"change of min.insync.replicas", "changes of min.insync.replicas"},

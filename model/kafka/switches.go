@@ -239,8 +239,7 @@ var Columns = []Column{
 		"on", "KAFKA-9807, KAFKA-9835",
 		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the high "+
 			"watermark in one step and the records in a later step. The consumer can then receive uncommitted records that "+
-			"were appended between the two steps. If the high watermark equaled the log end offset in the first step, "+
-			"the broker reads to the end of the segment file. Only that case causes the race.").needing("reads"),
+			"were appended between the two steps. This race requires a log with no uncommitted records when the fetch starts.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
 		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the "+
@@ -375,8 +374,8 @@ var Columns = []Column{
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
 		"Selects which type of controller runs reassignments. With `zookeeper`, the controller completes a reassignment "+
-			"in a separate step and sends StopReplica to the removed replicas. With `kraft`, the controller completes a "+
-			"reassignment as part of an ISR change. KRaft brokers learn the new assignment from the metadata log.").needing(asProcess),
+			"some time after the new replicas join the ISR. The controller then sends StopReplica to the removed replicas. "+
+			"With `kraft`, the reassignment completes in the same update that adds the last new replica to the ISR. KRaft brokers learn the new assignment from the metadata log.").needing(asProcess),
 	axis("reassignment_raises_epoch", func(p *Protocol) *EpochRises { return &p.EpochRises },
 		"always | removals | never", "always always always always removals removals removals", "KAFKA-15324",
 		"Selects when a reassignment raises the leader epoch. With `always`, the epoch increases when the reassignment "+

@@ -130,7 +130,7 @@ func TestKnownScenarios(t *testing.T) {
 		{"2.0", "", "lacks committed records joins the ISR right after a leader change; last ISR member"},
 		{"4.3" + withELR, "2 power failures, 3 fences", "1. Acknowledged records are lost when the number of power failures reaches min.insync.replicas"},
 		{"4.0", "", "1. A power failure on the last ISR member; Assumed: eligible.leader.replicas.version=0"},
-		{"4.3", "", "eligible.leader.replicas.version=0 instead, your cluster has a data-loss risk that a setting change would remove; one more risk: A power failure on the last"},
+		{"4.3", "", "eligible.leader.replicas.version=0 instead, your cluster can lose data in a way that you could prevent by changing a setting; one more risk: A power failure on the last"},
 	} {
 		t.Run(c.cluster, func(t *testing.T) {
 			if i >= 3 {

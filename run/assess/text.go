@@ -85,7 +85,7 @@ func (t *writer) verdict(a *Answer) {
 		text = "no data loss found, but mc did not try every combination of the faults listed below."
 	}
 	if a.otherValueLoses() && a.Verdict != AvoidableLoss {
-		text += fmt.Sprintf(" This result assumes %s. With %s instead, your cluster has a data-loss risk that a setting change would remove.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
+		text += fmt.Sprintf(" This result assumes %s. With %s instead, your cluster can lose data in a way that you could prevent by changing a setting.", a.Upgrade.From.chosen(), a.Upgrade.To[0].chosen())
 	}
 	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
 	var facts []string
@@ -199,7 +199,10 @@ func (t *writer) extent(a *Answer) {
 			omitted = append(omitted, fmt.Sprintf("mc did not try every combination of %d or more faults.", max(1, s.Searched+1)))
 		}
 	}
-	if a.Scenarios > 0 {
+	switch {
+	case a.Scenarios > 0 && len(searched) == 1 && a.Sweeps[0].Searched > 1 && a.Sweeps[0].Searched < total:
+		searched[0] = fmt.Sprintf("mc tried %s and %s with %s.", quantity(a.Scenarios, "known scenario"), upTo(a.Sweeps[0].Searched), a.Sweeps[0].Workload)
+	case a.Scenarios > 0:
 		searched = append(searched, "mc ran "+quantity(a.Scenarios, "known failure scenario")+".")
 	}
 	if len(a.Sweeps) == 0 {
@@ -298,7 +301,7 @@ func (r *Tested) text() string {
 	case r.Optional:
 		return fmt.Sprintf("For extra protection, set %s. %s", r.Name, sentence(r.Says))
 	case r.Partial:
-		return fmt.Sprintf("Set %s to prevent this. %s This removes only this risk: the same faults can still lose data in another way.", r.Name, sentence(r.Says))
+		return fmt.Sprintf("Set %s to prevent this. %s Even with that setting, the same faults can cause a different kind of data loss.", r.Name, sentence(r.Says))
 	}
 	return fmt.Sprintf("Set %s to prevent this. %s", r.Name, sentence(r.Says))
 }

@@ -137,7 +137,7 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 		width = narrow
 	}
 	var lines []string
-	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. The run counts of %s and the results of %s also match.",
+	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. mc also compared how often %s ran and the results of %s, and found no difference.",
 		again.States.Depth, counted(again.States.Distinct, "state"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "property check"))
 	if depth > 0 {
 		compared = fmt.Sprintf("mc repeated the search to depth %d of %d and found the same %s. Deeper states were not verified.", depth,

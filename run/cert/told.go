@@ -33,7 +33,7 @@ var countLabels = map[string]string{
 func firstDifference(depth int, sizes [2]uint64) string {
 	text := fmt.Sprintf("the models first differ at depth %d, where ", depth)
 	if sizes[0] == sizes[1] {
-		return text + "each has " + counted(sizes[0], "state") + ", but not the same ones"
+		return text + "their sets of " + counted(sizes[0], "state") + " are not identical"
 	}
 	return text + "the first has " + counted(sizes[0], "state") + " and the second has " + thousands(sizes[1])
 }
@@ -65,7 +65,7 @@ func (d *Diff) sections() (all []section) {
 	add(s)
 	s = section{title: "Actions that differ"}
 	for _, r := range d.Rules {
-		s.rows = append(s.rows, row{name: r.Name, words: r.words(d.Names)})
+		s.rows = append(s.rows, row{name: fmt.Sprintf("Action %q", r.Name), words: r.words(d.Names)})
 	}
 	if len(s.rows) == 0 {
 		s = section{note: "Each action is taken equally often in both models."}
@@ -135,7 +135,7 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 	slices.SortStableFunc(all, func(a, b registry.Course) int { return len(a.Steps) - len(b.Steps) })
 	for _, c := range all {
 		last := c.Steps[len(c.Steps)-1]
-		one := row{name: last.Action, words: fmt.Sprintf("%s allows this action (step %d of the trace below), but %s", whose, len(c.Steps), d.refused(other, &c))}
+		one := row{name: fmt.Sprintf("Action %q", last.Action), words: fmt.Sprintf("%s allows step %d of the trace below, but %s", whose, len(c.Steps), d.refused(other, &c))}
 		for _, step := range c.Steps {
 			one.steps = append(one.steps, step.Title)
 		}
@@ -159,7 +159,7 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 	if len(all) == 0 {
 		s.note = fmt.Sprintf("None found. %s. %s.", looked, whole)
 	} else {
-		s.note = fmt.Sprintf("Each trace above is a shortest one that leads to its last step. %s. %s.", looked, whole)
+		s.note = fmt.Sprintf("Each trace above is as short as possible. %s. %s.", looked, whole)
 	}
 	return s
 }

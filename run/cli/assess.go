@@ -30,7 +30,7 @@ type assessCommand struct {
 	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
 	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
 	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
-	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. With KIND set to loss, any data loss counts. With avoidable-loss, mc fails only if changing a setting would prevent the loss."`
+	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. Use --fail-on loss to fail on every data-loss risk. Use --fail-on avoidable-loss to fail only on risks that a setting change would remove."`
 	JSON       bool     `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/1, or mc.upgrade/1 with --compare."`
 	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
 

@@ -155,7 +155,7 @@ func (c *runShowCommand) progress(w *world, saved *explorer.SavedRun, n *note) e
 	if !saved.Begun {
 		far = fmt.Sprintf("it found %s and reached depth %d in %v", distinctStates(saved.States), saved.Depth, saved.Elapsed.Round(time.Millisecond))
 	}
-	_, err := fmt.Fprintf(w.prose, "The directory %s contains an unfinished run: %s.\nIf a limit stopped the run, first raise that limit in the command below.\nTo resume, run: %s\n", c.Dir, far, goOn)
+	_, err := fmt.Fprintf(w.prose, "The directory %q contains an unfinished run: %s.\nIf a limit stopped the run, first raise that limit in the command below.\nTo resume, run: %s\n", c.Dir, far, goOn)
 	return written(err)
 }
 
@@ -204,7 +204,7 @@ func ofRun(dir string, err error) error {
 	var nothing *explorer.NothingToResume
 	switch {
 	case errors.As(err, &nothing):
-		return usage("the directory %s contains no saved run", nothing.Dir)
+		return usage("the directory %q contains no saved run", nothing.Dir)
 	case errors.Is(err, syscall.ENOTDIR):
 		return usage("%s is not a directory; name the directory passed to mc check --dir", dir)
 	}
@@ -282,10 +282,10 @@ func (c *checkCommand) goOn(out *report.Outcome, resume string) string {
 	}
 	for _, reason := range out.Cut.Reasons {
 		if reason.Kind == explorer.MaxDepth || reason.Kind == explorer.MaxStates {
-			return fmt.Sprintf("progress saved in the directory %s; to continue, add --resume and raise the limit (now %s)", dir, reason)
+			return fmt.Sprintf("progress saved in the directory %q; to continue, add --resume and raise the limit (now %s)", dir, reason)
 		}
 	}
-	return fmt.Sprintf("progress saved in the directory %s; to continue, use %s", dir, resume)
+	return fmt.Sprintf("progress saved in the directory %q; to continue, use %s", dir, resume)
 }
 
 // whatIsLeft tells a user who pressed Ctrl-C what became of the run.

@@ -139,7 +139,7 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 func (t *writer) version(p *Protocol, withResults bool) {
 	t.protocolHead(p)
 	if p.Of != "" {
-		t.para("", fmt.Sprintf("mc builds its model of %s on its model of the %s design.", p.Name, p.Of))
+		t.para("", fmt.Sprintf("In mc, version %s is protocol version %s with some changes.", p.Name, p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
 		asked, _, _ := strings.Cut(p.Said, ":")
@@ -188,7 +188,7 @@ func (l *Library) fix(s *Scenario, property string) string {
 	var settings, docs []string
 	for _, v := range difference(s, other) {
 		if v.Key == s.Entry.Variants().Key() {
-			settings = append(settings, "mc's model of "+v.Value)
+			settings = append(settings, "version "+v.Value)
 			continue
 		}
 		v.Key = wording.Constant(s.Entry.Name(), v.Key)
@@ -198,7 +198,7 @@ func (l *Library) fix(s *Scenario, property string) string {
 		}
 		doc := v.Key + ": " + v.Doc
 		if v.Value == "on" || v.Value == "off" {
-			doc = "The setting " + v.Key + " works as follows. " + wording.WhenOn(v.Doc)
+			doc = strings.Replace(wording.WhenOn(v.Doc), "When on,", "When "+v.Key+" is on,", 1)
 		}
 		settings, docs = append(settings, v.Key+"="+v.Value), append(docs, doc)
 	}

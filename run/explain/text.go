@@ -182,7 +182,7 @@ func (t *writer) mentions(title string, list []Mention) {
 	}
 	t.line("%s", title)
 	for _, m := range list {
-		t.para("  * ", m.Name+": "+strings.TrimSuffix(m.Title, "."))
+		t.para("  * ", m.Name+": "+strings.TrimSuffix(m.Title, ".")+".")
 		t.expected("    ", m.Expects)
 	}
 }
@@ -217,7 +217,7 @@ func (t *writer) expected(indent, expects string) {
 
 var verdictLabels = map[model.Verdict]string{
 	model.Holds: "Properties that hold", model.Violated: "Properties that this spec violates", model.Reached: "Reachable goals",
-	model.HoldsWithinBounds: "Properties that hold as far as the search bounds let mc check",
+	model.HoldsWithinBounds: "Properties with no violation in a partial search",
 }
 
 func (t *writer) values(modelName string, list []Value) {
@@ -246,7 +246,7 @@ func withRef(doc, ref string) string {
 	if ref = wording.Ref(ref); ref == "" {
 		return doc
 	}
-	return doc + " (" + ref + ")"
+	return strings.TrimSuffix(doc, ".") + " (" + ref + ")."
 }
 
 // explainHint matches the pointer to the article, which the article itself omits.
@@ -387,7 +387,7 @@ func (t *writer) key(k *Key) {
 		t.para("", "Default: "+k.Default+".")
 	}
 	for i, c := range k.Families {
-		title := "In each modeled " + versions.Kind(k.Model, c.Family.One) + ", the value is "
+		title := "The value depends on the " + versions.Kind(k.Model, c.Family.One) + ": "
 		if i > 0 {
 			title = "Some " + c.Family.Name + " set their own value: "
 		}

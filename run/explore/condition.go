@@ -19,18 +19,19 @@ func conditionText(constants []model.Constant, condition string) string {
 		if i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name }); i >= 0 {
 			c = constants[i]
 		}
-		state := "above 0"
+		name = "`" + cmp.Or(c.Alias, name) + "`"
+		clause := "you set " + name + " above 0"
 		switch {
 		case hasLeast:
-			state = "above " + least
+			clause = "you set " + name + " above " + least
 		case hasValues:
-			state = `"` + strings.ReplaceAll(values, "|", `" or "`) + `"`
+			clause = "you set " + name + ` to "` + strings.ReplaceAll(values, "|", `" or "`) + `"`
 		case c.Switch:
-			state = "turned on"
+			clause = "you turn on " + name
 		case len(c.Choices) > 0:
-			state = `not "` + c.Choices[0] + `"`
+			clause = "you change " + name + ` from "` + c.Choices[0] + `"`
 		}
-		clauses = append(clauses, "`"+cmp.Or(c.Alias, name)+"` is "+state)
+		clauses = append(clauses, clause)
 	}
 	return strings.Join(clauses, ", or if ")
 }

@@ -9,10 +9,10 @@ import (
 func TestConditionText(t *testing.T) {
 	constants := []model.Constant{{Name: "kills", Alias: "crashes"}, {Name: "sync", Switch: true}, {Name: "mode", Choices: []string{"none", "a", "b"}}}
 	for condition, want := range map[string]string{
-		"kills or sync": "`crashes` is above 0, or if `sync` is turned on",
-		"kills>2":       "`crashes` is above 2",
-		"mode=a|b":      "`mode` is \"a\" or \"b\"",
-		"mode":          "`mode` is not \"none\"",
+		"kills or sync": "you set `crashes` above 0, or if you turn on `sync`",
+		"kills>2":       "you set `crashes` above 2",
+		"mode=a|b":      "you set `mode` to \"a\" or \"b\"",
+		"mode":          "you change `mode` from \"none\"",
 	} {
 		if got := conditionText(constants, condition); got != want {
 			t.Errorf("%s: got %q, want %q", condition, got, want)

@@ -149,6 +149,9 @@ func withRef(doc, ref string) string {
 	if ref = wording.Ref(ref); ref == "" {
 		return doc
 	}
+	if sentence, ok := strings.CutSuffix(doc, "."); ok {
+		return sentence + " (" + ref + ")."
+	}
 	return doc + " (" + ref + ")"
 }
 
@@ -166,9 +169,9 @@ func describeCondition(condition string) string {
 	if m == nil {
 		return condition
 	}
-	enabled := map[string]string{"weak": "stays enabled", "strong": "is enabled infinitely often"}[m[1]]
+	enabled := map[string]string{"weak": "stays possible", "strong": "is possible infinitely often"}[m[1]]
 	who := m[3] + strings.Replace(m[4], " while it ", " that ", 1)
-	return fmt.Sprintf("For each of %s: if the action %s %s, it eventually runs (%s fairness).", who, m[2], enabled, m[1])
+	return fmt.Sprintf("The action %q must eventually run if it %s (%s fairness), for each of %s.", m[2], enabled, m[1], who)
 }
 
 // listFairness lists what can be supposed of runs that go on for ever, for the

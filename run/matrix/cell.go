@@ -2,6 +2,7 @@ package matrix
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"mc/explorer"
@@ -149,21 +150,19 @@ func (c Cell) shown() string {
 	return c.Text()
 }
 
-// gloss explains, after a space, a cell that needs the legend. It is empty for other cells.
-func (c Cell) gloss() string {
+// spelled is the cell in words that need no legend.
+func (c Cell) spelled() string {
 	switch {
 	case c.Stem > 0 && c.Turn == 0:
-		return fmt.Sprintf(" (the system is stuck forever after %s)", count(c.Stem-1, "step"))
-	case c.Stem > 0 && c.Turn == 1:
-		return " (the last step repeats forever)"
+		return "violated, because the system is stuck forever after " + count(c.Stem-1, "step")
 	case c.Stem > 0:
-		return fmt.Sprintf(" (the last %d steps repeat forever)", c.Turn)
+		return fmt.Sprintf("violated, because the system enters an endless %d-step loop after %s", c.Turn, count(c.Stem-1, "step"))
 	case c.Verdict == Bound && c.Depth > 0 && c.Reason == "":
-		return fmt.Sprintf(" (inconclusive: the search hit its state limit %s deep, with no violation found)", count(c.Depth, "step"))
+		return "inconclusive, because the search reached its state limit at depth " + strconv.Itoa(c.Depth)
 	case c.Verdict == Bound:
-		return " (inconclusive)"
+		return c.shown() + " (inconclusive)"
 	case c.Verdict == Waits:
-		return " (inconclusive: the system gets stuck only because the scenario limits how often an event can happen)"
+		return "inconclusive, because the system gets stuck only at one of the scenario's limits"
 	}
-	return ""
+	return c.shown()
 }

@@ -345,8 +345,8 @@ func (t *Table) boundLegend() string {
 		}
 		words += thousands(n)
 	}
-	text := fmt.Sprintf("bound at depth n: the search was n steps deep when it reached the scenario's limit of %s states. "+
-		"It found no violation, so the result is inconclusive. Any counterexample would need at least n steps.", words)
+	text := fmt.Sprintf("bound at depth n: inconclusive, because the search stopped early without finding a violation. "+
+		"Any counterexample would need at least n steps. Each scenario has its own limit, which is %s states.", words)
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
 		text += " For " + schedules
 	}

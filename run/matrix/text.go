@@ -105,7 +105,7 @@ func (x *text) listing() {
 	x.each(func(r Line) {
 		fmt.Fprintf(&x.out, "%s\n", x.paint.Text(term.Bold, x.shownLabel(r)))
 		for _, s := range x.said(r) {
-			fmt.Fprintf(&x.out, "  %s: %s%s\n", strings.Join(s.where, ", "), x.paint.Text(s.color, s.text), s.gloss)
+			fmt.Fprintf(&x.out, "  %s: %s%s\n", strings.Join(s.where, ", "), x.paint.Text(s.color, s.spelled), s.note)
 		}
 	})
 }
@@ -170,10 +170,11 @@ var itemNumber = regexp.MustCompile(`^\d+\. `)
 
 // stretch is a verdict with the columns that have it.
 type stretch struct {
-	text  string
-	gloss string
-	color term.Color
-	where []string // "3.1 to 4.0"
+	text    string // as in a grid, with the footnote mark
+	spelled string // in words that need no legend
+	note    string // the footnote mark after a space, if any
+	color   term.Color
+	where   []string // "3.1 to 4.0"
 }
 
 // said are the verdicts of a row, in the order in which its cells are read.
@@ -184,7 +185,8 @@ func (v *view) said(r Line) (all []stretch) {
 			continue
 		}
 		where := v.where(func(k int) bool { return v.noted(r.Cells[k]) == text })
-		all = append(all, stretch{text, r.Cells[j].gloss(), r.Cells[j].color(), where})
+		c := r.Cells[j]
+		all = append(all, stretch{text, c.spelled(), strings.TrimPrefix(text, c.shown()), c.color(), where})
 	}
 	return all
 }

@@ -134,6 +134,15 @@ func asTable(text string) (columns []string, rows shown, order []string) {
 	return columns, rows, order
 }
 
+// spellings map the words of a listing to the short form of a grid.
+var spellings = map[*regexp.Regexp]string{
+	regexp.MustCompile(`violated, because the system is stuck forever after (\d+) steps?`):                  "violated in $1+0 steps",
+	regexp.MustCompile(`violated, because the system enters an endless (\d+)-step loop after (\d+) steps?`): "violated in $2+$1 steps",
+	regexp.MustCompile(`inconclusive, because the search reached its state limit at depth`):                 "bound at depth",
+	regexp.MustCompile(`inconclusive, because the system gets stuck only at one of the scenario's limits`):  "waits",
+	regexp.MustCompile(` \(inconclusive\)`):                                                                 "",
+}
+
 // asListing reads the text in which each row says where its verdicts are.
 func asListing(text string, columns []string) shown {
 	rows, notes := shown{}, notesIn(unwrapped(text), noteInText)
@@ -148,7 +157,9 @@ func asListing(text string, columns []string) shown {
 			rows[label] = map[string]string{}
 		}
 		where, cell, _ := strings.Cut(strings.TrimSpace(line), ": ")
-		cell, _, _ = strings.Cut(cell, " (") // the gloss
+		for words, short := range spellings {
+			cell = words.ReplaceAllString(cell, short)
+		}
 		for name := range strings.SplitSeq(where, ", ") {
 			from, to, some := strings.Cut(name, " to ")
 			if !some {

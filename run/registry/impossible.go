@@ -195,18 +195,18 @@ func (c *course) usedUp(spent model.Budgets) string {
 	var words []string
 	for i, b := range c.m.Budgets {
 		if spent.Has(i) {
-			words = append(words, fmt.Sprintf("%s <= %d", wording.Constant(c.m.Name, b.Constant), b.Limit))
+			words = append(words, fmt.Sprintf("%s=%d", wording.Constant(c.m.Name, b.Constant), b.Limit))
 		}
 	}
 	switch n := len(words) - 1; {
 	case n < 0:
 		return ""
 	case n == 0 && c.m.Budgets[spent.First()].Limit == 0:
-		return "the bound " + words[0] + " disables this action"
+		return "the setting " + words[0] + " disables this action"
 	case n == 0:
-		return "the bound " + words[0] + " has been reached"
+		return "this action would exceed the limit set by " + words[0]
 	default:
-		return "the bounds " + strings.Join(words[:n], ", ") + " and " + words[n] + " do not allow this action"
+		return "this action would exceed the limits set by " + strings.Join(words[:n], ", ") + " and " + words[n]
 	}
 }
 

@@ -84,9 +84,9 @@ func TestImpossible(t *testing.T) {
 	take("Fill 3")
 	see("Fill 1:  []") // it is full
 	take("Empty")
-	see("Fill 2: the bound well <= 4 has been reached [well]", "Empty:  []")
+	see("Fill 2: this action would exceed the limit set by well=4 [well]", "Empty:  []")
 	take("Fill 1")
-	see("Fill 1: the bound well <= 4 has been reached [well]")
+	see("Fill 1: this action would exceed the limit set by well=4 [well]")
 	if first := s.Impossible()[0]; first.Rule != "Fill" || first.Doc != "Pour water into the jug." {
 		t.Errorf("%+v", first)
 	}
@@ -164,7 +164,7 @@ func possibleWithMore(t *rapid.T, entry registry.Entry, set map[string]string, w
 		more[name] = value
 	}
 	for _, name := range what.Spent {
-		_, limit, _ := strings.Cut(what.Why[strings.Index(what.Why, wording.Constant(entry.Name(), name)+" <= "):], " <= ")
+		_, limit, _ := strings.Cut(what.Why[strings.Index(what.Why, wording.Constant(entry.Name(), name)+"="):], "=")
 		var n int
 		fmt.Sscan(limit, &n)
 		more[name] = fmt.Sprint(n + 1)

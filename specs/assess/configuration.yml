@@ -70,8 +70,8 @@ events:
   - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}
   - {name: process crash, plural: process crashes, also: [kill, process kill, crash, crashes], budget: kills, usual: 2}
   - {name: session expiry, plural: session expiries, also: [fence], budget: fences, usual: 3}
-  - {name: late heartbeat, also: [returning session], budget: unfences, usual: 1, means: comes from a fenced broker and unfences it}
-  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: "is a planned change of leader, such as a preferred leader election"}
+  - {name: late heartbeat, also: [returning session], budget: unfences, usual: 1, means: unfences a fenced broker}
+  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: "is a planned leader election"}
   - {name: controlled shutdown, also: [clean stop, restart, shutdown], budget: clean_stops, usual: 3, all: rolling restart}
   - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2, means: removes a slow follower from the ISR}
   - {name: disk replacement, also: [replaced disk, lost disk], budget: disk_replacements, weight: 2}
@@ -110,7 +110,7 @@ derived:
   - needs: [isr_update=zk-cas, kills or lossy_crashes or disk_replacements]
     note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc counts that session expiry as a separate fault.
   - needs: ["replicas>2", min_insync_replicas=2, acks=all, unclean_elections=0, elr=on]
-    note: These are the recommended settings for durability. Eligible leader replicas are already enabled.
+    note: These are the recommended settings for durability in this release.
   - {needs: [replicas=1], note: "With one replica, the partition has no redundancy."}
   # These notes appear even if the user's faults are too few to show the loss.
   - needs: ["replicas>1", min_insync_replicas=1]

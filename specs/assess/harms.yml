@@ -180,7 +180,7 @@
     - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, proposed: true, says: "a re-elected leader should discard the follower offsets that it remembers. Until Kafka does so, avoid moving leadership back to an unresponsive broker"}
 
 - name: expansion-forgotten
-  title: The leader commits a record without waiting for a follower that is joining the ISR
+  title: The leader stops waiting for a follower that joins the ISR
   property: acked-all-never-lost
   likely: rare
   apart: {equal_epoch_news: "off"}
@@ -502,7 +502,7 @@
     - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
 
 - name: unclean-shutdowns-empty-the-elr
-  title: A leader loses records in a power failure, and is re-elected because every eligible leader replica crashed
+  title: After every eligible leader replica crashed, the controller elects a broker that lost records
   property: acked-all-never-lost
   needs: [elr=on, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]

@@ -1,6 +1,6 @@
 # The counterexamples are as long as those of v08-diverging-fetch-counted, and need only one session expiry.
 name: r14-kafka-13141-broken
-title: "KAFKA-13141: data loss when the leader counts a follower's divergent records as replicated"
+title: "KAFKA-13141: data loss when the leader mistakes a follower's divergent records for copies of its own"
 about: >-
   The leader tells a follower with a divergent log to truncate. However, the leader also counts all records below that
   follower's fetch offset as replicated. The leader can then commit records that the follower does not have. If that

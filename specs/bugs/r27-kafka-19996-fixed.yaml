@@ -1,5 +1,5 @@
 name: r27-kafka-19996-fixed
-title: "KAFKA-19996: before Kafka 3.7, a small ISR does not stall the high watermark and let a lagging follower join"
+title: "KAFKA-19996: before Kafka 3.7, the high watermark keeps advancing, so a lagging follower cannot join the ISR"
 about: >-
   Releases before Kafka 3.7 do not have this problem, because their high watermark keeps advancing while the ISR is
   smaller than min.insync.replicas. The high watermark waits only for ISR members and for followers that were recently

@@ -1,6 +1,6 @@
 # "lag_timeouts: 15" means unlimited.
 name: v08-diverging-fetch-counted
-title: "KAFKA-13141: data loss when a deposed leader counts a follower's divergent records as replicated"
+title: "KAFKA-13141: data loss when a deposed leader mistakes a follower's divergent records for copies of its own"
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 2, lag_timeouts: 15,

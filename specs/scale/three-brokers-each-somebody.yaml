@@ -1,6 +1,6 @@
 # three-brokers-any-leader without symmetry reduction. The verdicts are the same.
 name: three-brokers-each-somebody
-title: "KIP-966: 3 brokers lose no committed records when up to 2 sessions expire (slower search, same result)"
+title: "KIP-966: 3 brokers lose no committed records when up to 2 sessions expire (without symmetry reduction)"
 model: kafka
 generation: "4.3"
 set: {next_leader: any, replicas: 3, min_insync_replicas: 2, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,

@@ -60,7 +60,7 @@ func instead(c *traces.Comparison) string {
 	if p.Kind == traces.NotTaken {
 		return fmt.Sprintf("cannot all occur, because step %d (%s) is impossible.", p.Step, c.File.Title(p.Step))
 	}
-	return fmt.Sprintf("no longer violate %s. Step %d is the first to change, and now %s",
+	return fmt.Sprintf("no longer violate %s. The outcome first changes in step %d. In that step, %s",
 		c.File.Property.Name, p.Step, continued(Account(p.Other)))
 }
 

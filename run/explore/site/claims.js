@@ -118,8 +118,8 @@ function moreOf(more, seek) {
           c.asked &&
             action(
               'seek',
-              { 'data-claim-name': c.name, onclick: () => seek([c.name]) },
-              `Find a trace that ${c.goal ? 'reaches the goal' : 'violates the property'} ${c.name}`,
+              { 'data-claim-name': c.name, title: c.name, onclick: () => seek([c.name]) },
+              `Find a trace that ${c.goal ? 'reaches this goal' : 'violates this property'}`,
             ),
         ),
       ),

@@ -18,6 +18,8 @@ const turnLabels = new Map([
   ['belief', 'stale state'],
   ['cut', 'truncation'],
   ['failure', 'fault'],
+  ['election', 'leader change'],
+  ['loss', 'data loss'],
 ]);
 
 const fieldLabels = new Map([

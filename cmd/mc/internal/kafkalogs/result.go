@@ -34,7 +34,7 @@ var conformances = map[windows.Verdict]report.Conformance{
 func partitionOf(p *dataloss.Partition) report.Partition {
 	out := report.Partition{Name: p.Name(), Topic: p.Topic, Index: p.Index, Replicas: p.Replicas, Data: dataResults[p.Verdict]}
 	if p.CrashedAlone {
-		out.Condition = "loss is still possible: the only ISR member crashed"
+		out.Condition = "the only ISR member crashed, so a loss may not show in the logs"
 	}
 	for _, f := range p.Findings {
 		removed := report.RemovedRecords{Class: string(f.Class), Routine: f.Class == dataloss.Uncommitted,
