@@ -33,9 +33,9 @@ type checkCommand struct {
 	MaxStates uint64      `placeholder:"N" help:"Stop once the search has found more than N distinct states. The result then applies only up to the last depth that mc searched completely."`
 	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. Built-in specs have a default limit on the number of states, which this flag removes."`
 	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool        `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property of the form \"if A, then B\", also report how often A was true."`
+	Coverage  bool        `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property with a precondition, also report how often the precondition was true."`
 	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
-	Minimize  bool        `help:"Among the shortest counterexamples, show the one that involves the fewest brokers and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
+	Minimize  bool        `help:"If several counterexamples are equally short, show the one with the fewest brokers and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
 	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
 	Store     string      `placeholder:"NAME" help:"How to store visited states. ${stores}."`
 	Dir       string      `placeholder:"DIR" help:"Save the search's progress in DIR so that you can resume it. mc also moves states to DIR when they no longer fit in --memory. A search that uses --store fp64 or fp128 cannot be resumed."`
@@ -75,6 +75,7 @@ func (p plan) bare() bool { return p.spec.Name == p.spec.Model && p.spec.Hash ==
 
 // Run checks the specs, several at a time.
 func (c *checkCommand) Run(w *world) error {
+	defer collectOften(uint64(c.Memory))()
 	c.dropUnusedCheckpoint(w)
 	if err := c.contradictions(); err != nil {
 		return err
