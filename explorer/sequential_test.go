@@ -341,8 +341,12 @@ func TestSequentialSurvivesDiskFailure(t *testing.T) {
 		}
 		disk.Crash(random)
 		opt = m.inDirectory(disk, 2, seed%3 == 0)
-		// If the disk failed before the first manifest was durable, there is no run to resume.
-		opt.Resume = !strings.Contains(err.Error(), "starting the run")
+		// If the disk failed while the first manifest was written, there may be no run to resume.
+		opt.Resume = true
+		if strings.Contains(err.Error(), "starting the run") {
+			_, _, err = m.search(opt)
+			opt.Resume = !errors.As(err, new(*explorer.NothingToResume))
+		}
 		m.expect(t, opt, m.reference())
 	}
 }
