@@ -5,8 +5,7 @@ about: >-
   power failure, and ends up as the last ISR member. When it restarts, the controller elects it, although another
   broker still has the record. min.insync.replicas=2 does not prevent the loss. The spec kip-966-fixed enables ELR.
   Both specs use 3 replicas and 1 record, and allow 1 power failure and 3 expired sessions. They exclude lag timeouts,
-  unclean leader elections and planned leader changes. They assume that a fenced broker must restart to return, and
-  that the unrelated bug KAFKA-18991 is fixed.
+  unclean leader elections and planned leader changes. In both specs, a fenced broker can return only by restarting, and the unrelated bug KAFKA-18991 is fixed.
 model: kafka
 generation: "4.0"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,

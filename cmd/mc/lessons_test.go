@@ -86,7 +86,7 @@ var answers = []answer{
 
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1; learn b1"},
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; restart b1; learn b1"},
-	{exercise: "kip-966-exercise-1", steps: "fence b2; crash b1; fence b1; restart b1; learn b1", says: "While b2 or b3 is in the ISR"},
+	{exercise: "kip-966-exercise-1", steps: "fence b2; crash b1; fence b1; restart b1; learn b1", says: "First get followers b2 and b3 out of the ISR"},
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3", says: "Which fault destroys"},
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1", says: "make b1 the leader again"},
 

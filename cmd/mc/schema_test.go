@@ -149,7 +149,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 			"states": positive("Maximum number of distinct states. Unlike a time limit, a state limit gives the same result on every machine."),
 			"depth":  positive("Maximum search depth."),
 		}},
-		"liveness": {Type: "array", Description: "Liveness properties that this spec does not check, but that matter for its scenario. mc reminds you to check them separately.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
+		"liveness": {Type: "array", Description: "Liveness properties that are relevant to this spec but that it does not check. mc reminds you to check them separately.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
 		"fairness": text("The fairness assumption for liveness checks, which says which actions must eventually run. Use `none` to assume no fairness."),
 		"refs":     texts("The KIPs and tickets that the spec is about."),
 		"steps":    {Type: "array", Description: "A script: a fixed sequence of steps that mc runs instead of searching. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},

@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/wording"
 	"mc/run/explain"
 )
 
@@ -177,7 +178,7 @@ func symptomPage(t *testing.T, l *explain.Library) []byte {
 		item("Advice", markProseCode(plainCell(s.Next)))
 		item("Alternative search terms for `mc why`", codeList(s.Words[1:]))
 		related := relatedTopics(t, l, s.See)
-		item("More detail", explainAdvice(related))
+		item("Related topics for `mc explain`", explainAdvice(related))
 		if specs := related["example specs"]; specs != nil {
 			body.WriteString("* **Example specs:**\n")
 			for _, name := range specs {
@@ -192,7 +193,7 @@ func symptomPage(t *testing.T, l *explain.Library) []byte {
 var singularKinds = map[string]string{"Kafka versions": "Kafka version", "model constants": "model constant",
 	"model actions": "model action", "model properties": "model property", "glossary terms": "glossary term", "symptoms": "symptom"}
 
-// explainAdvice points to the related topics other than specs, grouped by kind.
+// explainAdvice points to the related topics other than specs, each with its kind.
 func explainAdvice(related map[string][]string) string {
 	var groups []string
 	for _, kind := range topicKinds {
@@ -200,19 +201,18 @@ func explainAdvice(related map[string][]string) string {
 		if names == nil || kind == "example specs" {
 			continue
 		}
-		list := codeList(names)
-		if last := len(names) - 1; last > 0 {
-			list = codeList(names[:last]) + " or " + codeList(names[last:])
+		for _, name := range names {
+			if kind == "model constants" {
+				name = wording.Constant("kafka", name)
+			}
+			item := "`" + name + "`"
+			if noun := singularKinds[kind]; noun != "" {
+				item += " (" + noun + ")"
+			}
+			groups = append(groups, item)
 		}
-		if noun := singularKinds[kind]; noun != "" {
-			list = "the " + noun + " " + list
-		}
-		groups = append(groups, list)
 	}
-	if groups == nil {
-		return ""
-	}
-	return "Run `mc explain` on " + strings.Join(groups, ", or on ") + "."
+	return strings.Join(groups, ", ")
 }
 
 // specTitle returns a spec's title as the end of a list item, or "" if name is not a spec.

@@ -33,8 +33,7 @@ func (c *catalogue) clientFamily() {
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.TrackAcks != kafka.AcksOff && c.p.StrictMinIsrHW)
 	c.step("ack-is-own-record", nil, "KAFKA-2960",
-		"A leader must not acknowledge an acks=all write unless the written record is committed. It is not enough that "+
-			"some other record was committed at the same offset. To check this property, turn on acknowledgment "+
+		"A leader must not acknowledge an acks=all write unless the written record is committed. The property is violated if a different record was committed at that offset. To check this property, turn on acknowledgment "+
 			"tracking, for example with `track_acks=with-hw`.",
 		c.ackOfRecord).Premise = acked
 	c.needs(acksKept, acksAllSent)

@@ -9,14 +9,12 @@ import (
 func (c *catalogue) hwStepFamily() {
 	c.family = "how the high watermark moves"
 	c.step("hw-within-recorded", []string{"K03a"}, "KIP-497",
-		"A leader must never advance its high watermark past the fetch offset of a follower that is in the ISR or "+
-			"joining it.", c.raisedWithinRecorded)
+		"A leader must never commit a record that a follower in its maximal ISR has not fetched.", c.raisedWithinRecorded)
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark must never decrease within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
 		"A leader's high watermark must never run ahead of the records that the cluster has committed. A new leader's "+
-			"high watermark may lag at first. The lag must end when the high watermark reaches the first offset of the "+
-			"leader's epoch. After an unclean election, the lag may continue.", c.hwBehindCommitted)
+			"high watermark may lag at first. Once the high watermark reaches the first offset of the leader's epoch, it must cover every committed record. The property does not require this after an unclean election.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",
 		"A replica's high watermark must never exceed its log end offset.", c.hwWithinLog)

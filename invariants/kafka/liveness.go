@@ -29,9 +29,7 @@ func (c *catalogue) livenessFamily() {
 	c.eachAgain("pending-resolves", "L4", "KAFKA-14154", "A leader must not wait forever for an ISR change to complete.", nonePending)
 	c.eachAgain("produce-answered", "L5", "KAFKA-13091", "A leader must not keep Produce requests waiting forever.", noneWaits)
 	c.add(model.CeasingStep("isr-stabilises",
-		"Leaders must eventually stop adding lagging followers to the ISR. The leader may add such a follower if commits "+
-			"already wait for another replica that is at least as far behind. Check this property when "+
-			"leaders also wait for caught-up followers outside the ISR before they commit (`hw_waits_for_caught_up=on`).",
+		"Leaders must eventually stop adding lagging followers to the ISR. As an exception, a lagging follower may join if an even slower or equally slow replica already delays commits. This property matters only with `hw_waits_for_caught_up=on`, which makes leaders wait for followers outside the ISR.",
 		c.joinsBehind), []string{"L6"}, "KAFKA-19996")
 	c.request(&c.list[len(c.list)-1])
 	c.request(c.add(model.CeasingStep("isr-settles", "The ISR must eventually stop changing.", isrChanges), nil, "KAFKA-7152"))

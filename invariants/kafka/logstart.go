@@ -9,8 +9,7 @@ import (
 func (c *catalogue) logStartFamily() {
 	c.family = "where logs begin"
 	c.step("log-start-within-hw", nil, "KAFKA-5634",
-		"A broker must never advance its log start offset past its high watermark. The property exempts a follower "+
-			"that deletes its whole log to resume at a later offset. To check this property, allow record deletion, for "+
+		"A broker must never advance its log start offset past its high watermark. As an exception, a follower may delete its whole log and resume at the leader's log start offset. To check this property, allow record deletion, for "+
 			"example with `deletes=1` or `retentions=1`.", c.startWithinHW)
 	c.ofStarts(c.p.RetentionStopsAtHW)
 	c.always("hw-not-below-log-start", nil, "KAFKA-3978",

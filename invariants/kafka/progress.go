@@ -19,13 +19,11 @@ func (c *catalogue) progressFamily() {
 		"Whenever a leader's metadata is stale, an update from the controller must be on its way to that leader.", c.staleLeaderHasNews))
 	c.request(c.step("hw-raised-when-possible", nil, "KAFKA-13091",
 		"A leader must advance its high watermark as far as possible whenever its ISR, its log or a follower's offset "+
-			"changes. The leader need not recompute the high watermark when a follower times out or a broker is fenced. It "+
-			"also need not do so when an ISR change is rejected or min.insync.replicas changes. The liveness property "+
+			"changes. The leader need not recompute the high watermark when a follower times out or a broker is fenced. A rejected ISR change or a new min.insync.replicas does not require a new high watermark either. The liveness property "+
 			"`hw-advances` is weaker: it checks only that the high watermark never stalls forever.",
 		c.raisedWhenPossible))
 	c.request(c.always("hw-waits-only-for-eligible", nil, "KAFKA-15021",
-		"The leader must not delay commits for a fenced or stopping broker that is neither in the ISR nor joining it. Check this property when "+
-			"leaders also wait for caught-up followers outside the ISR before they commit (`hw_waits_for_caught_up=on`). The liveness property `produce-answered` checks that Produce requests eventually "+
+		"The leader must not delay commits for a fenced or stopping broker that is neither in the ISR nor joining it. This property matters only with `hw_waits_for_caught_up=on`, which makes leaders wait for followers outside the ISR. The liveness property `produce-answered` checks that Produce requests eventually "+
 			"get a response.", c.waitsForEligible))
 	c.request(c.step("epoch-start-fixed", nil, "KAFKA-13790",
 		"A leader must never change the offset at which its current epoch starts. A follower can join the ISR only "+
@@ -35,13 +33,9 @@ func (c *catalogue) progressFamily() {
 		"A leader must not add a follower to the ISR unless the follower caught up with the leader within the last "+
 			"replica.lag.time.max.ms. Kafka does not guarantee this property if the partition has more than one follower. "+
 			"One slow ISR member can keep the high watermark far behind the leader's log end offset. A lagging follower "+
-			"can then reach the high watermark and join the ISR. Check this property when leaders also wait for caught-up "+
-			"followers outside the ISR before they commit (`hw_waits_for_caught_up=on`).", c.newcomerCaughtUp))
+			"can then reach the high watermark and join the ISR. This property matters only with `hw_waits_for_caught_up=on`, which makes leaders wait for followers outside the ISR.", c.newcomerCaughtUp))
 	c.request(c.step("newcomer-not-alone-behind", nil, "KAFKA-19996",
-		"A leader must not slow down commits by adding a lagging follower to the ISR. The leader may add such a "+
-			"follower if commits already wait for another replica that is at least as far behind. mc skips the "+
-			"check if the leader could advance its high watermark but has not yet done so. Check this property when "+
-			"leaders also wait for caught-up followers outside the ISR before they commit (`hw_waits_for_caught_up=on`). The liveness property `isr-stabilises` checks that leaders eventually stop "+
+		"A leader must not slow down commits by adding a lagging follower to the ISR. As an exception, a lagging follower may join if an even slower or equally slow replica already delays commits. mc does not check this property while the leader's high watermark is due to advance. This property matters only with `hw_waits_for_caught_up=on`, which makes leaders wait for followers outside the ISR. The liveness property `isr-stabilises` checks that leaders eventually stop "+
 			"adding lagging followers to the ISR.", c.newcomerNotAlone))
 	c.request(c.step("removes-only-laggards", nil, "KAFKA-7152",
 		"A leader must never remove a follower from the ISR if the leader knows that the follower has replicated every "+
@@ -51,8 +45,7 @@ func (c *catalogue) progressFamily() {
 			"request. The liveness property `follower-catches-up` checks that followers eventually catch up with the "+
 			"leader.", c.divergenceShrinks))
 	c.request(c.always("fetcher-alive", nil, "KAFKA-8346, KAFKA-8012, KAFKA-5758",
-		"A follower must keep fetching as long as its leader is running and both are in the same leader epoch. The "+
-			"property exempts a follower that is about to receive newer metadata. The liveness property "+
+		"A follower must keep fetching as long as its leader is running and both are in the same leader epoch. The property does not apply to a follower whose metadata is out of date. The liveness property "+
 			"`follower-catches-up` checks that followers eventually catch up with the leader.", c.fetcherAlive))
 	c.request(c.step("nobody-halts", nil, "KAFKA-7414, KAFKA-3410",
 		"A broker must never halt itself. It may stop only because of a process crash, a power failure or a shutdown. "+

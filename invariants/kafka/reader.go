@@ -19,8 +19,7 @@ func (c *catalogue) readerFamily() {
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"The consumer must have read every record below its current offset. Only records below the current leader's "+
-			"high watermark are checked. The property does not apply after an unclean election. To check this property, "+
+		"The consumer must have read every record below its current offset. mc checks this property only for records below the current leader's high watermark. The property does not apply after an unclean election. To check this property, "+
 			"add a consumer to the model with `consumer=on`.", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",

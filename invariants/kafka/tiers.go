@@ -14,14 +14,12 @@ func (c *catalogue) tierFamily() {
 			"remote storage (set `remote_segment_copies` above 0).", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",
-		"Every record at or above the log start offset must be on the leader's disk or in remote storage. The "+
-			"remote copy must have the same leader epoch as the original. To check this property, enable uploads to remote "+
+		"Every record at or above the log start offset must be on the leader's disk or in remote storage. A record in remote storage counts only if it has the leader epoch that the leader expects at that offset. To check this property, enable uploads to remote "+
 			"storage (set `remote_segment_copies` above 0).",
 		c.noHole)
 	c.ofTiers()
 	c.always("hw-position-known", nil, "KAFKA-16452",
-		"With tiered storage, a leader must serve fetches even if a stale high watermark points to a segment that is only "+
-			"in remote storage. To check this property, set the constants `remote_segment_copies`, `retentions` and `checkpoints` "+
+		"With tiered storage, a leader must serve fetches even if its high watermark is at an offset that is no longer on its local disk. To check this property, set the constants `remote_segment_copies`, `retentions` and `checkpoints` "+
 			"above 0.", c.hwPosition)
 	c.ofTiers()
 	c.step("log-start-monotone", nil, "KAFKA-16146",

@@ -219,7 +219,6 @@ var prevents = map[string]model.Prevention{
 	"stop_replica_without_epoch":  {By: "off", Words: "A stale request cannot delete a replica that was added back."},
 	"fetch_from_follower":         {By: "off", Words: "A consumer cannot read from a replica that is lagging or about to truncate."},
 	"preferred_may_lag":           {By: "off", Words: "A consumer cannot be sent to a follower that never catches up."},
-	"out_of_range": {By: "truncate", Words: "A broker cannot get stuck in a crash loop just because it has more records than " +
-		"the leader."},
-	"single_controller": {By: "on", Words: "A deposed controller cannot make a leader stop sending ISR changes permanently."},
+	"out_of_range":                {By: "truncate", Words: "Having more records than the leader cannot make a follower exit at every start."},
+	"single_controller":           {By: "on", Words: "A deposed controller cannot make a leader stop sending ISR changes permanently."},
 }

@@ -40,7 +40,7 @@ var options = []setting{
 			"`kept`, the model keeps the exact values of epochs and offsets. With `renumbered`, the model maps partition "+
 			"epochs to small numbers and preserves their order. With `sliding`, the model renumbers partition epochs and "+
 			"also discards old records. The model discards a record once every replica's high watermark has passed it. "+
-			"Discarded records no longer count toward the `records` limit, so producers can keep writing."),
+			"The limit on the number of records ignores discarded records, so producers can keep writing."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
 		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same "+
 			"rack as the last broker (b3 in a cluster of three). If fetching from followers is enabled, the consumer "+
@@ -288,7 +288,7 @@ var budgets = []allowance{
 		"Maximum number of reassignments canceled while in progress.").needing(asProcess),
 	limited("lag_timeouts", "lagging followers", func(p *Protocol) *budget { return &p.lagBudget },
 		func(u *Used) *uint8 { return &u.LagTimeouts }, 1, Unbounded,
-		"Maximum number of times that a follower exceeds replica.lag.time.max.ms. The highest value, 15, is special and means unlimited.").
+		"Maximum number of times that a follower exceeds replica.lag.time.max.ms. The value 15 means no limit.").
 		unless(func(p *Protocol) bool { return p.lagBudget.limit == Unbounded }).
 		inComparisons(fmt.Sprint(Unbounded), "2"), // without idle_stuck_stays, uncounted ones never end
 	limited("checkpoints", "high watermark checkpoints", func(p *Protocol) *budget { return &p.checkpointBudget },
@@ -297,8 +297,7 @@ var budgets = []allowance{
 			"broker restarts with the high watermark that it last saved."),
 	limited("early_checkpoints", "checkpoints before a partition is hosted", func(p *Protocol) *budget { return &p.earlyBudget },
 		func(u *Used) *uint8 { return &u.EarlyCheckpoints }, 0, 15,
-		"Maximum number of times that a restarted broker rewrites its high watermark checkpoint file before it receives "+
-			"the partition's metadata. If `checkpoint_drops_unhosted` is on, that rewrite erases the partition's saved high watermark.").
+		"Maximum number of early checkpoints. In an early checkpoint, a restarted broker rewrites its high watermark checkpoint file before it knows its partitions. If `checkpoint_drops_unhosted` is on, that rewrite erases the partition's saved high watermark.").
 		needing("checkpoints"),
 	limited("flushes", "flushes", func(p *Protocol) *budget { return &p.flushBudget },
 		func(u *Used) *uint8 { return &u.Flushes }, 0, 15, "Maximum number of times that a broker flushes its log to disk. Flushed records survive a power failure.").
@@ -361,7 +360,7 @@ var budgets = []allowance{
 	limited("disk_replacements", "disk replacements", func(p *Protocol) *budget { return &p.diskBudget },
 		func(u *Used) *uint8 { return &u.DiskReplacements }, 0, 15,
 		"Maximum number of times that a broker gets an empty disk. The broker loses all its records, including flushed "+
-			"ones. Properties treat a disk replacement like a power failure."),
+			"ones. Any property that makes an exception for power failures makes the same exception for disk replacements."),
 }
 
 // The budgets of the model: two bounds, then the rows of budgets.

@@ -230,7 +230,7 @@ func historySection(t *testing.T) string {
 	out := "\n## Release history\n\nEach row describes a bug or an older design, and names the Kafka releases that " +
 		"have it. The column *Changed in* names the release that removed the behavior. If the fix was " +
 		"backported, that column names the first fixed release of each branch. Branches that were created after the fix have it " +
-		"too. If two rows apply to the same constant and release, the row that comes first wins.\n\nThe " +
+		"too. If two rows set the same constant for the same release, mc uses the first row.\n\nThe " +
 		"column *Source* cites the Kafka commits or code that the row is based on. Each commit is listed with " +
 		"the first release that contains it. For releases up to 3.8, the rows were " +
 		"checked against the git tags of apache/kafka. For 3.7.2 and for 3.9.0 through 4.3.1, they were checked " +

@@ -136,7 +136,7 @@ var History = []Behavior{
 		Since: "3.5.0", Until: []string{"3.5.2", "3.6.0"},
 		Source: "commits 6f55160175 (3.5.2), bee6c41ff8 (3.6.0); AlterPartitionRequest.Builder.build",
 		Note: "The bug occurs only if brokers send AlterPartition requests older than version 3, for example during a " +
-			"rolling upgrade. When it models an affected release, mc assumes that brokers send these older requests."},
+			"rolling upgrade. For the affected releases, mc assumes that brokers send such old requests."},
 	{Constant: "eligible_not_fenced", Value: "off", Otherwise: "on", Ref: "KIP-841, KAFKA-14140",
 		Until:  []string{"3.3.0"},
 		Source: "commit f83d95d9a2 (3.3.0) for KRaft; commit af40e11978 (3.3.0) for ZooKeeper"},

@@ -135,8 +135,7 @@ var Columns = []Column{
 			"controller waits for an unclean election. With `last-leader`, the "+
 			"controller elects the partition's most recent leader. With `balanced`, the controller waits for all former "+
 			"ELR members to return, and elects the one whose log is most up to date. With `aggressive`, the controller "+
-			"elects the most up-to-date former ELR member that is already back, without waiting for the others. The "+
-			"`balanced` and `aggressive` strategies come from the KIP-966 proposal, not from a Kafka release."),
+			"elects the most up-to-date former ELR member that is already back, without waiting for the others. KIP-966 proposes the `balanced` and `aggressive` strategies, but no Kafka release has them."),
 	flag("last_known_leader_must_be_alive", func(p *Protocol) *bool { return &p.LastKnownLeaderMustBeAlive },
 		"--  --  --  --  --  --  on", "KAFKA-19522",
 		"The controller does not re-elect the partition's last known leader while that broker is fenced or shutting "+
@@ -182,8 +181,7 @@ var Columns = []Column{
 		needing(needsEpochs, restarts+" or out_of_range=halt"),
 	flag("cache_without_batch_epochs", func(p *Protocol) *bool { return &p.CacheWithoutBatchEpochs },
 		"--  off off off off off off", "KAFKA-7897",
-		"Records carry no leader epoch, as in message formats before 0.11. A broker's leader epoch cache therefore "+
-			"grows only when that broker becomes leader.").when(needsEpochs),
+		"Records carry no leader epoch, as in message formats before 0.11. A broker then adds an entry to its leader epoch cache only when it becomes leader.").when(needsEpochs),
 	flag("checkpoint_drops_unhosted", func(p *Protocol) *bool { return &p.CheckpointDropsUnhosted },
 		"on  on  on  on  off off off", "KAFKA-851, KAFKA-6604",
 		"A broker's high watermark checkpoint omits any partition for which the broker has not received metadata. If a "+
@@ -354,8 +352,7 @@ var Columns = []Column{
 	either("alter_requests", func(p *Protocol) *bool { return &p.OneRequest },
 		"per-leader | one", "-- -- -- -- per-leader per-leader per-leader",
 		"",
-		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each running broker can have one "+
-			"request in flight, and all stopped brokers together can have one more. With `one`, the "+
+		"Limits how many AlterPartition requests can be in flight. With `per-leader`, each running broker can have one request in flight. One more request can be left over from a broker that has stopped. With `one`, the "+
 			"whole cluster can have only one request in flight.").when(needsAlter).ofScenario(),
 	either("reassignment", func(p *Protocol) *bool { return &p.Reassigns },
 		"at-once | process", "at-once",
@@ -368,8 +365,7 @@ var Columns = []Column{
 		"simple | any", "simple", "KIP-455",
 		"Selects which reassignments an operator can request. With `simple`, only one reassignment runs at a time, and "+
 			"the new replica list is always sorted by broker ID. With `any`, the operator can list the replicas in any order, "+
-			"which sets their priority in elections. With `any`, a new reassignment can also replace one in progress. If a "+
-			"spec's scripted steps add replicas or give a new replica list, mc uses the value `any`.").
+			"which sets their priority in elections. With `any`, a new reassignment can also replace one in progress. mc selects `any` automatically for a script that adds or reorders replicas.").
 		ofScenario().needing(asProcess),
 	axis("reassigned_by", func(p *Protocol) *Mover { return &p.MovedBy },
 		"zookeeper | kraft", "zookeeper zookeeper zookeeper zookeeper kraft kraft kraft", "KIP-631",
@@ -387,8 +383,7 @@ var Columns = []Column{
 		when("reassigned_by=kraft").needing(asProcess),
 	flag("completes_with_lagging_replica", func(p *Protocol) *bool { return &p.CompletesWithLaggingReplica },
 		"--  --  --  --  off off off", "KAFKA-19975",
-		"A reassignment completes as soon as the added replicas are in the ISR. As an exception, a reassignment that "+
-			"lowers the replication factor waits until all target replicas are in the ISR.").
+		"A reassignment completes as soon as the added replicas are in the ISR. A reassignment that lowers the replication factor always waits until all target replicas are in the ISR.").
 		when("reassigned_by=kraft").needing(asProcess),
 	flag("unclean_setting_ignored", func(p *Protocol) *bool { return &p.UncleanSettingIgnored },
 		"off", "KAFKA-12670",

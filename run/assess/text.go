@@ -161,7 +161,7 @@ func (t *writer) setup(s *Setup) {
 
 // faults lists the fault limits, and defines the fault names that are not Kafka terms.
 func (t *writer) faults(limits Budgets) {
-	text := "Each simulated run had at most " + t.know.said(limits) + "."
+	text := "mc allowed up to " + t.know.said(limits) + "."
 	if t.know.count(limits) == 0 {
 		text = "mc simulated no faults."
 	}

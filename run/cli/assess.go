@@ -26,7 +26,7 @@ type assessCommand struct {
 	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else the newest release."`
 	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the release's default mode."`
 	Factor     int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
-	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Kinds of fault that you do not list keep their default counts. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
+	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". mc also allows a default number of every fault that you do not list. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
 	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
 	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
 	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
@@ -35,7 +35,7 @@ type assessCommand struct {
 	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
 
 	Workers   int           `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`
-	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. Without one, the assessment stops after 60,000,000 states in total. That total rises to six times --max-states if that is larger."`
+	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. Without one, the assessment stops after 60,000,000 states in total. If you set --max-states above 10,000,000, the total limit is six times your value."`
 	MaxStates uint64        `placeholder:"N" help:"Maximum number of distinct states per search. Default: 10,000,000."`
 	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit per search, such as 4GiB."`
 }

@@ -27,7 +27,7 @@ type benchCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"Specs to benchmark. Each spec is measured with one worker thread and again with two. Default: the built-in benchmarks."`
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant in the benchmarked specs. Repeatable."`
 	Runs  int      `default:"3" placeholder:"N" help:"Number of runs per benchmark, each in a new process. The report shows medians. Default: 3."`
-	Large bool     `help:"Include the largest models. Each needs about 30 seconds and 3 GB of memory."`
+	Large bool     `help:"Include the largest models. Each of those benchmarks needs about 30 seconds and 3 GB of memory."`
 	Only  string   `placeholder:"TEXT" help:"Run only the benchmarks whose name contains TEXT."`
 	JSON  bool     `name:"json" help:"Print JSON with the measurements of every run (schema mc.bench/1)."`
 	Quiet bool     `short:"q" help:"Do not print progress on standard error."`

@@ -21,7 +21,7 @@ import (
 type graphCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Draw a model without a spec (see mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations to highlight, or \"none\". For a reachability goal, mc highlights the states that reach it."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations to highlight, or \"none\". If a property is a goal to reach, mc highlights the states that satisfy it."`
 	variation
 	asking
 
@@ -36,7 +36,7 @@ type graphCommand struct {
 
 // Help is what the command says of itself beyond a sentence.
 func (c *graphCommand) Help() string {
-	return "The graph shows every state separately, even states that symmetry reduction would merge. mc highlights the states that violate a property, but a violation does not make the command fail."
+	return "The graph shows every state, including states that differ only in node names. mc highlights the states that violate a property, but a violation does not make the command fail."
 }
 
 // What is drawn if nothing else is said, and the most that may be asked for.

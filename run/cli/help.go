@@ -54,7 +54,7 @@ func (w *world) printExitCodes() error {
 	p.paragraph("A spec can declare that a property should be violated. If mc finds that violation, it exits with 0. " +
 		"If several codes apply, errors take priority over violations, and violations over an inconclusive search. From highest to lowest priority, the main codes are 2, 74, 75, 12, 13, 11, 1 and 3.")
 	p.paragraph("If mc cannot write to standard output, it exits with 74. mc ignores failures to write to standard error. " +
-		"A search that saves its progress with --dir also exits with 74 if it runs out of system memory. " +
+		"mc also exits with 74 if a search that uses --dir runs out of system memory. " +
 		"To see what that search had found before it failed, use mc run show DIR.")
 	_, err := io.WriteString(w.out, p.String())
 	return written(err)

@@ -38,7 +38,7 @@ type matrixCommand struct {
 	JSON      bool   `name:"json" help:"Short for --format json."`
 	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. With --format html, FILE can be a directory name that ends in a slash. mc then also writes an HTML report for each counterexample."`
 	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2,000,000, unless the table row sets its own limit."`
-	Causes    bool   `help:"Identify the cause of each violation by repeating the search with known fixes applied. This takes time. By default, mc uses a quicker test: it replays the shortest counterexample with each known fix applied."`
+	Causes    bool   `help:"Identify the cause of each violation by repeating the search with known fixes applied. This takes time. Without this flag, mc only replays each counterexample with the known fixes, which is faster."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
 	Recorded  bool   `help:"Use the precomputed results shipped with mc. If a table cell has no precomputed result, mc computes it."`
 	Strict    bool   `help:"Fail if a result differs from the precomputed result that ships with mc."`

@@ -43,9 +43,9 @@ type shardInitCommand struct {
 
 	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
 	MaxStates uint64    `placeholder:"N" help:"Stop once the search has found more than N distinct states. The result then applies only up to the last depth that mc searched completely."`
-	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks this limit only when the search moves on to the next depth."`
+	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks this limit only between depths, so the search can run longer."`
 	Continue  bool      `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool      `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property of the form \"if A, then B\", also report how often A was true."`
+	Coverage  bool      `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property with a precondition, also report how often the precondition was true."`
 	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
 }
 
@@ -144,7 +144,7 @@ func begun(w *world, dir string) (*checkCommand, plan, error) {
 // shardNextCommand is mc shard next.
 type shardNextCommand struct {
 	Dir         string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
-	Inline      uint64      `default:"2000000" placeholder:"N" help:"If the next level of the search has at most N states, explore them in this process and create no tasks."`
+	Inline      uint64      `default:"2000000" placeholder:"N" help:"Do not create tasks when at most N states are waiting to be explored; explore those states in this process."`
 	Target      form.Span   `default:"30s" placeholder:"D" help:"Target duration of each task."`
 	Workers     int         `placeholder:"N" help:"Number of worker threads for the tasks that run locally. Default: one per CPU."`
 	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for the tasks that run locally, such as 4GiB. Default: up to 75% of the available memory."`
@@ -298,7 +298,7 @@ func distinctStates(n uint64) string {
 type shardDoCommand struct {
 	Task    string      `arg:"" help:"A task name printed by mc shard next."`
 	Dir     string      `name:"run" required:"" placeholder:"DIR" help:"The run directory created by mc shard init."`
-	Workers int         `default:"1" placeholder:"N" help:"Number of worker threads. Use one per CPU available to the task."`
+	Workers int         `default:"1" placeholder:"N" help:"Number of worker threads. Use one thread per CPU."`
 	Memory  report.Size `default:"2GiB" placeholder:"SIZE" help:"Memory limit for the task."`
 	Wait    form.Span   `default:"60s" placeholder:"D" help:"How long to wait if the task's input file is not yet visible on shared storage."`
 }

@@ -24,12 +24,12 @@ import (
 // showCommand is mc show.
 type showCommand struct {
 	Trace  string `arg:"" help:"A trace file written by mc check -o, or a spec that produces a counterexample. Use - to read the trace from standard input."`
-	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. The script format is a YAML file that replays the same steps. The itf format is JSON for TLA+ tools such as Apalache. The sequence format is a Mermaid diagram. The cluster format is a script that runs the trace on a real cluster. By default, the extension of the -o file selects the format; without -o, the format is text."`
+	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. The format \"script\" is a YAML file that replays the same steps. The format \"itf\" is JSON for TLA+ tools such as Apalache. The format \"sequence\" is a Mermaid sequence diagram. The format \"cluster\" lists operations that reproduce the trace on a real cluster. By default, the extension of the -o file selects the format; without -o, the format is text."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 
 	Minimize bool        `help:"Search for a simpler counterexample: one that violates the same property with fewer steps, brokers or faults." generic:"Search for a counterexample to the same property with fewer steps, nodes and faults."`
 	Memory   report.Size `placeholder:"SIZE" help:"Memory limit for --minimize, such as 512MiB. Default: up to 75% of the available memory."`
-	Alone    bool        `help:"In the HTML report, show only this trace. By default, the report also shows how the same steps play out once the bug is fixed."`
+	Alone    bool        `help:"Leave the comparison with the fixed protocol out of the HTML report. By default, the report also shows how the same steps play out once the bug is fixed."`
 
 	elsewhere
 }

@@ -41,8 +41,8 @@ type simulateCommand struct {
 	Timeout   form.Span `placeholder:"D" help:"Time limit, such as 60s."`
 	Walk      *uint64   `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight    []string  `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
-	Swarm     bool      `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. A walk may also get a random limit on how often each fault occurs."`
-	KeepGoing bool      `help:"Run all the walks, to collect statistics. By default, mc stops once it has found a counterexample or example for every property."`
+	Swarm     bool      `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. Some walks also allow fewer faults than the spec does."`
+	KeepGoing bool      `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers   int       `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`

@@ -232,7 +232,7 @@ func releases(t *matrix.Table, row *matrix.Line) string {
 	}
 	return sentence("The model shows this problem", affected) +
 		sentence("An exhaustive search of this scenario finds no violation", passing) +
-		sentence("The scenario still fails, because of a different bug,", other) +
+		sentence("A different bug violates the same property", other) +
 		sentence("The search was inconclusive", undecided)
 }
 

@@ -319,13 +319,13 @@ func (h *Hit) supposing(modelName string) string {
 func (h *Hit) cause(modelName string) string {
 	switch h.Credit {
 	case matrix.Part:
-		return " In this version, fixing the bug in the title does not prevent the violation." + h.otherFixes(modelName)
+		return " In this version, the violation remains even after that bug is fixed." + h.otherFixes(modelName)
 	case matrix.Other:
-		return " In this version, the violation has a different cause than the bug in the title." + h.otherFixes(modelName)
+		return " In this version, a different bug causes the violation." + h.otherFixes(modelName)
 	case matrix.Scenario:
 		return " In this version, the violation comes from " + h.Blame + h.whose() + "."
 	case matrix.Open:
-		return " No later version in the model prevents this violation."
+		return " No later Kafka version prevents this violation."
 	}
 	return ""
 }

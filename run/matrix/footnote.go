@@ -87,9 +87,9 @@ func (footnote) cause(c Cell) string {
 		}
 		return "This violation occurs only because the scenario sets " + series(settings, " and ") + "."
 	case Other:
-		return "This violation is not caused by the bug that the scenario tests for."
+		return "This violation is not caused by the bug named in the table row."
 	case Part:
-		return "Fixing the bug that this scenario tests for is not enough."
+		return "The property is still violated after the bug named in this table row is fixed."
 	}
 	return ""
 }

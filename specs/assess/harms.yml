@@ -77,11 +77,10 @@
   scenarios:
     - write, LossyCrash b1 | ReplaceDisk b1, Restart b1, Learn b1
   story: >-
-    A broker loses unflushed records in a power failure. Its session expires, but the controller takes a moment to fence it. In that moment, the restarted broker
-    registers again. The broker therefore stays in the ISR, and becomes leader although it
+    A broker loses unflushed records in a power failure. The broker's session expires, but the controller does not fence the broker immediately. Before it is fenced, the broker restarts and registers again. The broker therefore stays in the ISR, and becomes leader although it
     lacks an acknowledged record.
   shows:
-    - "the controller accepts a restarted broker's registration without fencing the broker first. The error DUPLICATE_BROKER_REGISTRATION is not a sign of this bug"
+    - "the controller accepts a restarted broker's registration without fencing the broker first. If the controller instead rejects the registration (DUPLICATE_BROKER_REGISTRATION), the bug did not occur"
   apart: {rereg_removes_isr: "on"}
   remedies:
     - {set: {fsync_each_write: "on"}, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
@@ -140,7 +139,7 @@
     - "a broker logs 'Truncating partition ...' just after becoming leader of that partition"
 
 - name: recovery-forgets-an-epoch
-  title: Log recovery drops epoch 0 from the leader epoch cache, so a follower truncates acknowledged records
+  title: A follower truncates too far because a log recovery bug left its leader epoch cache incomplete
   property: acked-all-never-lost
   apart: {recovery_keeps_epoch_zero: "on"}
   refs: [R13, KAFKA-10432]
@@ -310,7 +309,7 @@
     up although their logs differ.
 
 - name: fetch-session-without-epoch
-  title: The leader detects an outdated leader epoch only on the first request of a fetch session
+  title: A follower with an outdated leader epoch can keep fetching through an open fetch session
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -370,7 +369,7 @@
     After an empty response, a follower fetches without its last epoch. The leader cannot detect that the logs differ.
 
 - name: append-from-later-epoch
-  title: A delayed fetch returns records from a newer leader epoch, and the follower's log diverges
+  title: A follower's log diverges because it appends records from a leader epoch that it does not know yet
   property: acked-all-never-lost
   bug: true
   likely: rare
@@ -419,7 +418,7 @@
     Two controllers elect different leaders in the same epoch. One of the leaders later truncates acknowledged records.
 
 - name: gap-in-tiered-storage
-  title: After an unclean election, the new leader deletes records that never reached tiered storage
+  title: After an unclean election, the new leader skips uploading some records and then deletes them locally
   property: acked-all-never-lost
   bug: true
   likely: rare

@@ -1,5 +1,5 @@
 name: restart-at-once-by-search
-title: "KIP-966: eligible leader replicas have every committed record if a restart and re-registration are one step"
+title: "KIP-966: eligible leader replicas have every committed record if brokers register as soon as they restart"
 about: >-
   This spec repeats restart-in-steps-by-search with one change: a broker starts and registers with the controller in a
   single step.

@@ -1,6 +1,6 @@
 # The counterexample is as long as that of v21-offset-only-lookup, and needs only three leader epochs.
 name: r03-kafka-6361-broken
-title: "KAFKA-6361: log divergence after fast leader failovers, because truncation stops too early"
+title: "KAFKA-6361: after two quick leader changes, a follower truncates too little and its log diverges"
 about: >-
   A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader responds with the offset
   at which its own next epoch starts, and the follower truncates to that offset. However, the two logs can already

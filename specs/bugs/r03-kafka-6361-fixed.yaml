@@ -1,5 +1,5 @@
 name: r03-kafka-6361-fixed
-title: "KAFKA-6361: two replicas' logs match if the OffsetsForLeaderEpoch response names an epoch as well as an offset"
+title: "KAFKA-6361: with the fix, the logs of two replicas no longer diverge"
 about: >-
   With KIP-279, a leader that lacks the requested epoch falls back to the closest earlier epoch in its log. The
   response contains that epoch and its end offset. The follower looks up where the same epoch ends in its own log, and

@@ -1,5 +1,5 @@
 name: r03-kafka-6361-three-fixed
-title: "KAFKA-6361: with the fix, 3 replicas' logs match if a re-elected leader discards cached follower offsets"
+title: "KAFKA-6361: with three replicas, the fix works only if a re-elected leader forgets old follower offsets"
 about: >-
   With KIP-279, followers find the offset where the logs diverge. This spec adds a proposed fix that no release has: a
   re-elected leader discards the follower offsets that it saw in its earlier epoch. What operators see: no sign of

@@ -1,7 +1,7 @@
 # reelection_resets_remotes is on to disable a different bug (see reelected-leader-keeps-remotes), which
 # violates remote-prefix-matches with or without this fix.
 name: r06-kafka-7164-broken
-title: "KAFKA-7164: log divergence when a follower skips truncation after its leader is re-elected"
+title: "KAFKA-7164: logs diverge because a follower does not truncate when the same leader is re-elected"
 about: >-
   Leadership moves to another broker and back. A follower misses the first change, so it sees the same leader as
   before, only with a newer epoch. Because the leader is the same broker, the follower skips truncation. The leader

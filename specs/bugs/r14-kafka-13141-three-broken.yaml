@@ -1,5 +1,5 @@
 name: r14-kafka-13141-three-broken
-title: "KAFKA-13141: the fix does not prevent data loss when a re-elected leader trusts outdated follower offsets"
+title: "KAFKA-13141: even with the fix, a re-elected leader can lose data by trusting outdated follower offsets"
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last
   offset that it saw from a follower, although that follower has since truncated its log. The leader commits a record

@@ -1,5 +1,5 @@
 name: r20-kafka-15221-broken
-title: "KAFKA-15221: data loss when the leader misses a follower's restart during ISR expansion and adds an empty replica"
+title: "KAFKA-15221: data loss when a follower restarts with an empty log just as the leader adds it to the ISR"
 about: >-
   The leader sees that a follower has caught up, and a moment later builds the AlterPartition request to add it to the
   ISR. In between, the follower restarts with an empty log and fetches once. The leader puts the broker epoch from

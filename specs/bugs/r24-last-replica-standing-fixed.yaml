@@ -2,8 +2,7 @@ name: r24-last-replica-standing-fixed
 formerly: [r24-kip-966-fixed]
 title: "KIP-966: eligible leader replicas keep records safe when the last ISR member loses power"
 about: >-
-  With KIP-966, the leader commits no records while the ISR is smaller than min.insync.replicas. If a replica's
-  removal makes the ISR that small, the replica therefore still has every committed record. The controller tracks such
+  With KIP-966, the leader commits no records while the ISR is smaller than min.insync.replicas. A replica that leaves such a small ISR therefore keeps having every committed record. The controller tracks such
   replicas as eligible leader replicas (ELR). After a broker's unclean shutdown, the controller removes that broker
   from both the ISR and the ELR. What operators see: kafka-topics --describe shows Elr and LastKnownElr. The partition
   waits for an eligible replica instead of electing the one that lost its log.

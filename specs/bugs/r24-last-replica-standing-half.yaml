@@ -1,7 +1,7 @@
 # The counterexample is as long as that of v14-strict-min-isr-alone.
 name: r24-last-replica-standing-half
 formerly: [r24-kip-966-half]
-title: "KIP-966: data loss is still possible if Kafka only stops committing records while the ISR is too small"
+title: "KIP-966: pausing commits while the ISR is too small does not by itself prevent data loss"
 about: >-
   In Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas, so the last ISR
   member cannot commit alone. That broker is still elected after a power failure, so records committed earlier can be

@@ -1,8 +1,7 @@
 name: r25-kafka-18106-broken
 title: "KAFKA-18106: data loss when a broker loses its log and re-registers before it is fenced"
 about: >-
-  A broker crashes and loses its log. Its session expires, but the controller takes a moment to fence it. In that
-  moment, the restarted broker registers again. The controller records the new broker epoch and leaves the partition
+  A broker crashes and loses its log. The broker's session expires, but the controller does not fence the broker immediately. Before it is fenced, the broker restarts and registers again. The controller records the new broker epoch and leaves the partition
   unchanged. The broker stays in the ISR despite its empty log, and can even remain leader. What operators see: a
   broker restarts abruptly before the controller fences it, and the ISR never shrinks.
 model: kafka

@@ -1,6 +1,6 @@
 # No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: r27-kafka-19996-broken
-title: "KAFKA-19996: a lagging follower joins the ISR because it only has to reach a high watermark that has stalled"
+title: "KAFKA-19996: when the high watermark stalls, a lagging follower can reach it and join the ISR"
 about: >-
   Since Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. A follower
   that reaches this frozen high watermark joins the ISR, however far it is behind the log end offset. The leader then

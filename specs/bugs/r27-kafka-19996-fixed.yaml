@@ -3,8 +3,7 @@ title: "KAFKA-19996: before Kafka 3.7, the high watermark keeps advancing, so a 
 about: >-
   Releases before Kafka 3.7 do not have this problem, because their high watermark keeps advancing while the ISR is
   smaller than min.insync.replicas. The high watermark waits only for ISR members and for followers that were recently
-  caught up. A lagging follower therefore stays below the high watermark and cannot join the ISR. The exception is
-  when another slow replica holds the high watermark back. However, letting the high watermark advance again would not
+  caught up. A lagging follower therefore stays below the high watermark and cannot join the ISR. The follower can still join if another slow replica keeps the high watermark low. However, letting the high watermark advance again would not
   be a safe fix. A leader that is alone in the ISR could again commit records and then lose them in a power failure
   (KIP-966). What operators see: as in releases before 3.7, the high watermark advances below min.insync.replicas.
 model: kafka

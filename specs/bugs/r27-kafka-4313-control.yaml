@@ -1,7 +1,7 @@
 # The violation needs a third, slow replica. With two replicas, a follower at the high watermark of a leader
 # that is alone in the ISR has every record.
 name: r27-kafka-4313-control
-title: "KAFKA-4313: a follower can join the ISR far behind the leader, because it need only match the slowest member"
+title: "KAFKA-4313: a lagging follower can join the ISR if a slow ISR member keeps the high watermark low"
 about: >-
   A follower joins the ISR when it reaches the high watermark. If a slow ISR member holds the high watermark
   back, the follower can join far behind the log end offset. Kafka has behaved this way since 2016,

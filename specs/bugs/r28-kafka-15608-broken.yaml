@@ -1,5 +1,5 @@
 name: r28-kafka-15608-broken
-title: "KAFKA-15608: moving a leader's log to another directory drops an epoch cache entry that followers need"
+title: "KAFKA-15608: followers cannot fetch after the leader moves its log to another disk and loses an epoch entry"
 about: >-
   A leader's log moves to another directory before any record is written in the current epoch. The epoch cache in the
   new directory has no entry for the current epoch. Without that entry, the leader cannot tell followers where the

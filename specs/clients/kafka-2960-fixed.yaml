@@ -1,5 +1,5 @@
 name: kafka-2960-fixed
-title: "KAFKA-2960: with the fix, a former leader returns an error to waiting producers, which prevents data loss"
+title: "KAFKA-2960: with the fix, a former leader fails its pending writes instead of acknowledging lost records"
 about: >-
   This spec runs the same scenario as kafka-2960-broken with the fix from Kafka 0.10.0. With the fix, b1 returns
   NOT_LEADER_OR_FOLLOWER when it becomes a follower, and the producer resends the record to the new leader.

@@ -1,5 +1,5 @@
 name: kafka-9338-search-broken
-title: "KAFKA-9338: a stale fetch session can cause log divergence below the high watermark"
+title: "KAFKA-9338: logs can diverge because fetch sessions skip the leader epoch check"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-9338-broken describes
   the bug and replays one example. The fault bounds are the same as in r04-kafka-6880-fixed.

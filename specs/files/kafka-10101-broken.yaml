@@ -1,5 +1,5 @@
 name: kafka-10101-broken
-title: "KAFKA-10101: data loss when log recovery advances the recovery point without flushing"
+title: "KAFKA-10101: data loss when log recovery marks unflushed records as flushed"
 about: >-
   The recovery point is the offset below which a broker assumes that its log is safely on disk. After a process crash,
   b2 moves its recovery point past a record that it has not flushed. A power failure then corrupts that record. The

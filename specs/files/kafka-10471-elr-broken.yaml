@@ -1,5 +1,5 @@
 name: kafka-10471-elr-broken
-title: "KAFKA-10471: without the fix, a broker that loses power during startup would wrongly stay eligible to lead"
+title: "KAFKA-10471: a broker that loses power during startup wrongly stays eligible to lead"
 about: >-
   This spec adds the bug to Kafka 4.1; no release behaves this way. b2 shuts down cleanly, becomes an eligible leader
   replica (ELR), and loses power while loading its logs. The clean shutdown file still exists, so b2 registers as if it

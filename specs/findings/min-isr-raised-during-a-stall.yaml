@@ -1,6 +1,6 @@
 # The steps of brokers/cluster/testdata/min-isr-raised.driver; see docs/findings.md.
 name: min-isr-raised-during-a-stall
-title: Data loss when the leader learns of an ISR shrink and a higher min.insync.replicas at the same time
+title: Data loss when one metadata update both shrinks the ISR and raises min.insync.replicas
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 1}

@@ -132,7 +132,7 @@ exercises:
     musts:
       - ask: size(committed) > 0
         is: reachable
-        hint: The record is not committed yet. Which request makes the leader advance its high watermark?
+        hint: The record is not committed yet. The leader commits it only after the follower fetches a second time.
       - claim: committed-on-leader
         is: violated
         hint: >-

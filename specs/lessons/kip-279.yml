@@ -78,7 +78,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the settings (model constants) in the exercise file, the leader can wrongly believe that a follower has the leader's records.
+      With the configuration in the exercise file, the leader can wrongly believe that a follower has the leader's records.
       That belief violates the invariant remote-prefix-matches. Change one constant so that the invariant holds in every
       state.
     start: |

@@ -97,7 +97,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the settings (model constants) in the exercise file, two replicas can have different records below their high watermarks. That
+      With the configuration in the exercise file, two replicas can have different records below their high watermarks. That
       difference violates the invariant log-matching-below-hw. Change one constant so that the invariant holds in every
       state.
     start: |

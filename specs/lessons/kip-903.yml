@@ -75,7 +75,7 @@ exercises:
     kind: setting
     most: 2
     task: >-
-      With the settings (model constants) in the exercise file, a follower can join the ISR with an empty log and become leader. The new
+      With the configuration in the exercise file, a follower can join the ISR with an empty log and become leader. The new
       leader then lacks a committed record, which violates the invariant committed-on-leader. Change one or two
       constants so that the invariant holds in every state.
     start: |

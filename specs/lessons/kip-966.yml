@@ -111,7 +111,7 @@ exercises:
       - ask: isr = {b1}
         is: reachable
         hint: >-
-          While b2 or b3 is in the ISR, the controller can elect a broker that has the record. How does a broker leave
+          First get followers b2 and b3 out of the ISR. Otherwise, the controller elects one of them, and the record survives. How does a broker leave
           the ISR?
       - ask: leo(b1) = 0 and size(committed) > 0
         is: reachable
@@ -127,7 +127,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the settings (model constants) in the exercise file, two power failures can destroy every copy of a committed record. That
+      With the configuration in the exercise file, two power failures can destroy every copy of a committed record. That
       loss violates the invariant committed-somewhere. Change one constant so that the invariant holds in every state.
       In this exercise, you are allowed to change min_insync_replicas.
     start: |

@@ -2,8 +2,7 @@ name: kafka-1382-fixed
 title: "KAFKA-1382: a leader recognizes its own ZooKeeper write on retry (scripted example)"
 about: >-
   Since 0.8.2, a leader whose write is rejected reads the partition state from ZooKeeper. If ZooKeeper already holds
-  the intended ISR change, the leader treats the write as successful and updates its cached zkVersion. The fix makes a
-  lost response harmless, so mc models the fix by never losing a ZooKeeper response. This fix does not help if the
+  the intended ISR change, the leader treats the write as successful and updates its cached zkVersion. With the fix, a lost response has no effect, so the fixed model simply never loses a ZooKeeper response. This fix does not help if the
   controller has changed the partition state in the meantime (KAFKA-2729).
 model: kafka
 generation: "0.10.2"

@@ -1,5 +1,5 @@
 name: kip-966-isr-does-not-heal-without-return
-title: "KIP-966: if a fenced broker never returns, the ISR stays short of a replica but the partition stays online"
+title: "KIP-966: if a fenced broker never returns, the partition stays online but under-replicated"
 about: >-
   One broker is fenced and may never return. The partition keeps a leader, and its high watermark advances. The
   lost broker never catches up. If it was the leader, its last Produce requests get no response. For two session

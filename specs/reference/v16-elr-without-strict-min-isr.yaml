@@ -1,5 +1,5 @@
 name: v16-elr-without-strict-min-isr
-title: "KIP-966: electing an eligible leader replica causes data loss if an ISR below min.insync.replicas can still commit"
+title: "KIP-966: eligible leader replicas can lose data if the leader keeps committing below min.insync.replicas"
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,

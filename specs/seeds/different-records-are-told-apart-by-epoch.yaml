@@ -1,5 +1,5 @@
 name: different-records-are-told-apart-by-epoch
-title: "KIP-101: epoch-based truncation repairs log divergence, but not data loss from a power failure"
+title: "KIP-101: after a power failure, the logs match again, but the lost record stays lost"
 about: >-
   This script repeats different-records-at-one-offset with KIP-101. b2 truncates its diverging record, so the logs match
   again. The invariant is still violated because two different records were committed at offset 0.

@@ -1,5 +1,5 @@
 name: where-a-follower-cuts
-title: A follower truncates to its own end offset for an epoch if that is lower than the leader's
+title: If an epoch ends at different offsets on leader and follower, the follower truncates to the lower offset
 about: >-
   Epoch 0 is longer in the leader's log than in the follower's. The follower also has records from epoch 1, which the
   leader never had. The follower truncates to the end of its own epoch 0 and fetches again.

@@ -1,5 +1,5 @@
 name: kafka-16452-search-broken
-title: "KAFKA-16452: a high watermark below the local log start offset can make fetches fail"
+title: "KAFKA-16452: with tiered storage, fetches fail if the high watermark is below the first offset on disk"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec kafka-16452-broken describes
   the bug and replays one example.

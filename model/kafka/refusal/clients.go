@@ -58,7 +58,7 @@ var _ = explain(map[string]reason{
 func lacksReplicas(v *view, l int) string {
 	x := v.broker(l)
 	if n := v.p.KnownMinIsr(x); x.Isr.Len() < n {
-		return fmt.Sprintf("NOT_ENOUGH_REPLICAS: %d of %d required replicas in the ISR, %s", x.Isr.Len(), n, x.Isr)
+		return fmt.Sprintf("NOT_ENOUGH_REPLICAS: the ISR has size %d, but min.insync.replicas is %d (the ISR is %s)", x.Isr.Len(), n, x.Isr)
 	}
 	return ""
 }

@@ -154,7 +154,7 @@ func (a *asked) ofLeaders() {
 // remote adds a term about a follower at a leader, by default the controller's.
 func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) {
 	a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
-	a.add(name, a.brokers[:1], typ, doc+". This form takes only the follower, and uses the leader that the controller has elected.", func(s *kafka.State, x ask.Args) int {
+	a.add(name, a.brokers[:1], typ, doc+". If you name only the follower, mc uses the leader that the controller has elected.", func(s *kafka.State, x ask.Args) int {
 		l := s.Controller.Leader.Index()
 		switch {
 		case l >= 0:
@@ -244,7 +244,7 @@ func (a *asked) ofController() {
 			return set
 		}
 	}
-	a.add("true_leader", nil, one, "The leader that the controller has elected. The value is none until that broker learns of its election.",
+	a.add("true_leader", nil, one, "The leader that the controller has elected. The value is `none` until the elected broker learns that it is the leader.",
 		func(s *kafka.State, _ ask.Args) int {
 			l := s.Controller.Leader.Index()
 			if l < 0 || s.Brokers[l].Role != kafka.Leader || s.Brokers[l].Epoch != s.Controller.Epoch {

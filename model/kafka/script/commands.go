@@ -27,7 +27,7 @@ func init() {
 	commands = []command{
 		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The `values` argument assigns a name to each record, for use in later steps. The `count` argument sets the number of records.", produce},
 		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. The `values` argument names the record.", halfAppended},
-		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. If the `early` argument is `yes`, the response still carries the old high watermark. If the `parked` argument is `yes`, the leader answers an older request that the follower sent before it was paused.", fetch},
+		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. With `early: yes`, the response carries the high watermark from before this fetch. With `parked: yes`, the leader answers a Fetch request that the follower sent before its process was paused.", fetch},
 		{"respond", "follower", "A follower processes the response that the leader sent to it.", each("Respond", running)},
 		{"replicate", "follower rounds", "Each listed follower sends a Fetch request and processes the response. The `rounds` argument sets the number of repetitions (default: 1).", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
@@ -36,7 +36,7 @@ func init() {
 
 		{"shrink", "follower leader", "The leader removes a lagging follower from the ISR, through AlterPartition or a ZooKeeper write.", shrink},
 		{"lag-out", "follower leader", "A follower outside the ISR lags for longer than replica.lag.time.max.ms, so the leader stops treating that follower as caught up.", lagOut},
-		{"send-expand", "leader", "The leader sends the AlterPartition request to add a follower to the ISR. Use this command when the spec makes deciding to add a follower and sending the request two separate steps.", each("SendExpand", running)},
+		{"send-expand", "leader", "The leader sends the AlterPartition request to add a follower to the ISR. You need this command only with `two_step_isr_expansion=on`.", each("SendExpand", running)},
 		{"alter-partition", "leader", "The controller handles a leader's AlterPartition request. You can omit the `leader` argument if only one request is in flight.", ofRequest("AlterPartition", kafka.Requested)},
 		{"answer", "leader", "The leader receives the AlterPartition response.", answer},
 		{"lose-answer", "leader", "The AlterPartition request or its response is lost.", ofRequest("LoseAnswer", kafka.Requested, kafka.Answered)},
@@ -52,7 +52,7 @@ func init() {
 		{"min-isr", "to", "An operator sets min.insync.replicas to the value of the `to` argument.", minIsr},
 
 		{"kill", "broker", "A broker process crashes without losing data.", each("Kill", anyhow)},
-		{"crash", "broker keeps", "A broker suffers a power failure and loses unflushed records. The `keeps` argument says how many records survive in the broker's log.", crash},
+		{"crash", "broker keeps", "A broker suffers a power failure and loses unflushed records. With `keeps: N`, the first N records survive in the broker's log.", crash},
 		{"stop", "broker", "A broker completes its controlled shutdown.", each("Stop", running)},
 		{"replace-disk", "broker", "A broker gets an empty disk. A running broker crashes first.", each("ReplaceDisk", anyhow)},
 		{"restart", "broker", "A broker starts and registers.", restart},

@@ -29,6 +29,8 @@ func formerWording(message string) string {
 // rewordings pairs formats that take the same arguments in the same order.
 // Longer formats come first, because they may contain shorter ones.
 var rewordings = []struct{ current, former string }{
+	{"NOT_ENOUGH_REPLICAS: the ISR has size %d, but min.insync.replicas is %d (the ISR is %s)",
+		"NOT_ENOUGH_REPLICAS: %d of %d required replicas in the ISR, %s"},
 	{"a partial loss needs two unflushed records, but the log is durable up to offset %d and ends at %d",
 		"up to %d of its log is safe, which ends at %d: there is nothing of which a part could be lost"},
 	{"OFFSET_OUT_OF_RANGE: the follower keeps retrying offset %d, but %s's log spans offsets %d to %d",

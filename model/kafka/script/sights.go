@@ -58,7 +58,7 @@ var brokerSights = []sight{
 	{"copied", broker, "The offset up to which the broker believes that its log has been copied to remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
 	{"reads_remote", broker, "The records that the broker can read from remote storage but no longer has on disk.", asRecords, readsRemote},
 	{"flushed", broker, "The offset up to which the broker's log is flushed to disk.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.Flushed) })},
-	{"recovery_point", broker, "The broker's recovery point, which is the offset at which log recovery starts. The key is meaningful only in specs that model a wrong recovery point, such as those for KAFKA-10101.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
+	{"recovery_point", broker, "The broker's recovery point, which is the offset at which log recovery starts. Use this key only with bugs that set a wrong recovery point, such as KAFKA-10101.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
 	{"marker", broker, "Whether the broker has the marker file that a clean shutdown writes.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
 	{"index_torn", broker, "Whether the broker's time index has undetected corruption.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
 	{"half_append", broker, "The record that a failed append left in the broker's log file (see the `half-append` command). The value is the record's name, or `none`.", asRecords, ofBroker(halfAppend)},

@@ -105,7 +105,7 @@ function moreOf(more, seek) {
   return el(
     'details',
     { class: 'more' },
-    el('summary', {}, `Optional properties, checked only on request (${more.length})`),
+    el('summary', {}, `More properties that you can check (${more.length})`),
     el(
       'ul',
       {},
