@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
@@ -134,6 +135,10 @@ func (t *writer) setup() {
 	if t.Subject.Setup != "" && !o.bounded() && !t.style.Verbose {
 		t.wrap("", t.Subject.Setup+" (-v shows more)")
 		return
+	}
+	if t.Subject.Setup != "" {
+		t.wrap("", t.Subject.Setup+".")
+		t.wrap("", program.Hint("The model's constants follow. To look one up, run mc explain NAME."))
 	}
 	t.labeled("model " + o.Model + under(o.Model, o.Constants))
 	for _, line := range [][2]string{

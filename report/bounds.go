@@ -58,12 +58,15 @@ func (o *Outcome) bounds() string {
 	var binding, silent []string
 	for _, b := range o.Budgets {
 		limit := wording.Text(o.Model, limited(b))
+		counts := wording.Counts(o.Model, []string{limited(b)})
 		switch {
 		case b.Limit == 0:
+		case b.Stopped > 0 && counts != nil:
+			binding = append(binding, fmt.Sprintf("each trace has at most %s (%s hit this limit)", counts[0], plural(b.Stopped, "state")))
 		case b.Stopped > 0:
 			binding = append(binding, fmt.Sprintf("the limit %s blocked a step in %d of the explored states", limit, b.Stopped))
 		case b.Jointly > 0:
-			binding = append(binding, fmt.Sprintf("the limit %s blocked only steps that the limit on %s also blocked", limit,
+			binding = append(binding, fmt.Sprintf("the limit %s has no effect unless you also raise %s", limit,
 				wording.Condition(o.Model, strings.Join(b.With, " or "))))
 		default:
 			silent = append(silent, wording.Constant(o.Model, b.Constant))

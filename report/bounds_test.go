@@ -22,7 +22,7 @@ func TestBounds(t *testing.T) {
 	for what, is := range map[string]struct{ got, want string }{
 		"headline": {o.within(), " within the bounds below"},
 		"binding":  {strings.Join(o.Binding(), " and "), "kills <= 1 and epochs <= 2"},
-		"bounds":   {o.bounds(), "the limit kills <= 1 blocked a step in 12 of the explored states; the limit epochs <= 2 blocked only steps that the limit on kills also blocked; limits that did not restrict the search: reads"},
+		"bounds":   {o.bounds(), "the limit kills <= 1 blocked a step in 12 of the explored states; the limit epochs <= 2 has no effect unless you also raise kills; limits that did not restrict the search: reads"},
 		"left out": {o.leftOut(), "no crashes"},
 	} {
 		if is.got != is.want {

@@ -81,7 +81,7 @@ var answers = []answer{
 	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1; fence b1; restart b1; learn b1"},
 	{exercise: "kip-903-exercise-2", steps: "do: Learn b1; do: LossyCrash b1; do: Fence b1; do: Restart b1; do: Learn b1"},
 	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1", says: "What must happen before the controller can elect b1"},
-	{exercise: "kip-903-exercise-2", steps: "crash b1; fence b1; restart b1; learn b1", says: "Does b1 know that b2 has left"},
+	{exercise: "kip-903-exercise-2", steps: "crash b1; fence b1; restart b1; learn b1", says: "Check whether b1 has learned that b2 left"},
 	{exercise: "kip-903-exercise-2", steps: "learn b1; fence b1", says: "b1 still has the record"},
 
 	{exercise: "kip-966-exercise-1", steps: "fence b2; fence b3; crash b1; fence b1; restart b1; learn b1"},

@@ -29,7 +29,7 @@ func TestPatchReleasesOmitFixedBugs(t *testing.T) {
 	for _, command := range []string{"list specs --release", "explain --full"} {
 		for release, affected := range map[string]bool{"3.4": true, "3.4.1": false, "2.7": false} {
 			got := strings.Join(strings.Fields(traceCommand(t, 0, append(strings.Fields(command), release)...)), " ")
-			if strings.Contains(got, "a follower exposes uncommitted records just before") != affected {
+			if strings.Contains(got, "consumers that fetch from a follower can read records") != affected {
 				t.Errorf("mc %s %s: want KAFKA-14704 listed: %t\n%s", command, release, affected, got)
 			}
 		}

@@ -67,6 +67,6 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 
 func TestResultTextStatesLimits(t *testing.T) {
 	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
-		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: the limit records <= 1 blocked a step`, `not explored: `,
+		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: each trace has at most 1 record \(\d+ states hit this limit\)`, `not explored: `,
 		`disabled actions: Elect`, `incomplete search`)
 }

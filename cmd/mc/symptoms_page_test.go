@@ -182,7 +182,7 @@ func symptomPage(t *testing.T, l *explain.Library) []byte {
 		if specs := related["example specs"]; specs != nil {
 			body.WriteString("* **Example specs:**\n")
 			for _, name := range specs {
-				fmt.Fprintf(&body, "  * `%s`%s\n", name, specTitle(l, name))
+				fmt.Fprintf(&body, "  * %s(run `mc check %s`)\n", specTitle(l, name), name)
 			}
 		}
 	}
@@ -219,7 +219,7 @@ func explainAdvice(related map[string][]string) string {
 func specTitle(l *explain.Library, name string) string {
 	for _, s := range l.Scenarios {
 		if s.Spec.Name == name {
-			return " — " + plainCell(s.Spec.Title)
+			return plainCell(s.Spec.Title) + " "
 		}
 	}
 	return ""

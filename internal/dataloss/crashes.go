@@ -86,5 +86,5 @@ func (r *Report) describeCrashes() {
 		list += fmt.Sprintf(" and %d more", len(names)-maxNamed)
 	}
 	r.Caveats = append(r.Caveats, "The only in-sync replica of "+list+" crashed. "+
-		"mc assumes that only the broker process crashed. If the whole machine failed, acknowledged records may have been lost.")
+		"mc assumes that the machine kept running, so no unflushed records were lost. If the machine lost power, acknowledged records may have been lost.")
 }

@@ -109,7 +109,7 @@ func (r *Report) describeInput() {
 	}
 	r.Caveats = []string{
 		"Broker logs do not show which records were acknowledged. If producers use acks=1, any truncated record may have been acknowledged.",
-		"After a crash, a broker can report an outdated high watermark, so mc may miss a loss. If only the crashed broker had a record and had not flushed it, the logs cannot show that loss either.",
+		"After a crash, a broker can report an outdated high watermark, so mc may miss a loss. The logs also cannot show the loss of an unflushed record that existed only on the crashed broker.",
 	}
 	if !r.Metadata && !r.ZooKeeper {
 		r.DumpCommand = `kafka-dump-log.sh --cluster-metadata-decoder --files "$(ls ` + r.metadataDir() + `/__cluster_metadata-0/*.log | paste -sd, -)" > metadata.dump.txt`

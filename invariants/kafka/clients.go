@@ -19,15 +19,14 @@ func (c *catalogue) clientFamily() {
 	c.needs("reads")
 	c.promisedIf(reads)
 	c.always("latest-offset-monotone", []string{"K12b"}, "KIP-207",
-		"The latest offset returned to clients must never decrease. Kafka can violate this property while a replaced "+
-			"leader still answers clients. To check this property, enable consumer reads (set `reads` above 0).", c.latestMonotone)
+		"The latest offset returned to clients must never decrease. Kafka does not always guarantee this property, because a former leader can still answer clients. To check this property, enable consumer reads (set `reads` above 0).", c.latestMonotone)
 	c.list[len(c.list)-1].Premise = func(s *State) bool { return s.Ghosts.Latest > 0 }
 	c.needs("reads")
 	c.promisedIf(false)
 	acked := func(s *State) bool { return s.Ghosts.AckedAll != 0 }
 	c.step("ack-implies-copies", []string{"K25"}, "KAFKA-15583",
 		"When the leader acknowledges an acks=all record, at least min.insync.replicas brokers must have that record. "+
-			"Stopped brokers that have the record count too. The property does not apply after a power failure. To check "+
+			"Stopped brokers that have the record count too. mc stops checking this property once any broker loses power. To check "+
 			"this property, turn on acknowledgment tracking, for example with `track_acks=with-hw`.",
 		c.ackCopies).Premise = acked
 	c.needs(acksKept, acksAllSent)
@@ -42,7 +41,7 @@ func (c *catalogue) clientFamily() {
 		return slices.ContainsFunc(s.Brokers[:c.p.Brokers], func(b kafka.Broker) bool { return b.Waiting != 0 })
 	}
 	c.always("wait-belongs-to-leader", nil, "KAFKA-1148",
-		"A broker must not keep Produce requests waiting after it loses leadership or moves to a new leader epoch. To "+
+		"A broker must answer its pending Produce requests as soon as its leader epoch ends. To "+
 			"check this property, turn on acknowledgment tracking, for example with `track_acks=with-hw`.", c.waitsLead).Premise = waits
 	c.needs(acksKept, acksAllSent)
 	c.promisedIf(c.p.KeepsWaits())

@@ -11,8 +11,7 @@ import (
 func (c *catalogue) committedFamily() {
 	c.family = "committed offsets are never lost"
 	c.always("committed-on-leader", []string{"committed-never-lost", "K01a"}, "KIP-101, KIP-966",
-		"The current leader must have every committed record. A record counts as committed once any leader's high "+
-			"watermark has passed it, even if that leader has already been replaced.",
+		"The current leader must have every committed record. A record counts as committed once the high watermark of any current or former leader has passed it.",
 		c.committedOnLeader).Parts = c.committedParts
 	c.always("acked-all-never-lost", []string{"K01c"}, "",
 		"The current leader must have every record that was acknowledged with acks=all. Records sent with acks=1 are "+
@@ -25,8 +24,8 @@ func (c *catalogue) committedFamily() {
 	c.always("committed-stable", []string{"K01d", "K02"}, "KAFKA-13141",
 		"Two leaders must never commit different records at the same offset.", c.committedStable)
 	c.step("never-truncates-committed", []string{"K27"}, "KIP-101",
-		"A running ISR or ELR member must never truncate committed records. mc does not check replicas whose logs have "+
-			"already diverged from the committed records. The property does not apply after an unclean election.",
+		"A running replica must never truncate committed records while it is in sync or eligible to lead. mc does not check replicas whose logs have "+
+			"already diverged from the committed records. mc stops checking this property once an unclean election happens.",
 		c.keepsCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords())
 }
@@ -104,7 +103,7 @@ func (c *catalogue) committedOnLeader(s *State) error {
 
 func (c *catalogue) committedParts(s *State) []model.Part {
 	l, ok := c.trueLeader(s)
-	parts := []model.Part{{Text: "the elected leader has learned of its election", Holds: ok}}
+	parts := []model.Part{{Text: "the new leader knows that it was elected", Holds: ok}}
 	if ok {
 		_, lost := missing(s, l)
 		parts = append(parts,

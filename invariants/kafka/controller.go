@@ -11,17 +11,15 @@ func (c *catalogue) controllerFamily() {
 	c.always("leader-in-isr", []string{"K17"}, "KAFKA-15353",
 		"The leader must be in the ISR, and every ISR member must be an assigned replica.", c.leaderInIsr)
 	c.always("isr-non-empty", []string{"K18"}, "KIP-966",
-		"The ISR must never be empty, except when ELR is enabled and the partition has no leader.", c.isrNonEmpty)
+		"The ISR must never be empty, except in a leaderless partition that uses eligible leader replicas.", c.isrNonEmpty)
 	c.always("fenced-not-in-isr", []string{"K19"}, "KIP-841",
-		"The ISR must not contain a fenced broker. As an exception, when ELR is disabled, the last ISR member may stay "+
-			"in the ISR even if it is fenced.", c.fencedNotInIsr)
+		"The ISR must not contain a fenced broker. The only exception is the last ISR member, in clusters without eligible leader replicas.", c.fencedNotInIsr)
 	c.promisedIf(c.p.EligibleNotFenced && c.p.FenceOneAtATime)
 	c.step("epochs-monotone", []string{"K28"}, "",
 		"Leader epochs and partition epochs must never decrease on the controller or on a running broker. Whenever the "+
 			"leader epoch increases, the partition epoch must increase too.", c.epochsMonotone)
 	c.step("epoch-bumped-only-when-needed", []string{"K29"}, "KAFKA-15021",
-		"The controller must not raise the leader epoch without a reason. The valid reasons are a leader change, the "+
-			"partition going offline, the removal of a replica from the assignment, and the start or end of a reassignment.", c.bumpNeeded)
+		"The controller must raise the leader epoch only for a leader change or a reassignment. Losing the leader counts as a leader change.", c.bumpNeeded)
 	c.promisedIf(!c.p.ShrinkBumpsLeaderEpoch)
 	c.step("stale-proposal-rejected", []string{"K30"}, "KIP-497, KIP-903",
 		"The controller must reject an ISR change unless it comes from the current leader and carries the current "+
@@ -29,8 +27,7 @@ func (c *catalogue) controllerFamily() {
 			"member is stale.", c.staleRejected)
 	c.promisedIf(c.p.EligibleBrokerEpoch && c.p.ApCarriesSenderBrokerEpoch)
 	ends := c.step("reassignment-ends-in-sync", nil, "KAFKA-15665",
-		"When a reassignment completes, all remaining replicas must be in the ISR. Kafka 4.3 relaxed this rule, and "+
-			"enforces it only for reassignments that lower the replication factor.", c.endsInSync)
+		"When a reassignment completes, all remaining replicas must be in the ISR. Since Kafka 4.3, this property is guaranteed only for reassignments that lower the replication factor.", c.endsInSync)
 	ends.Premise = func(s *State) bool { return s.Used.Reassignments > 0 }
 	c.request(ends)
 	c.needs("reassignments")

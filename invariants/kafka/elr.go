@@ -6,15 +6,14 @@ import "cmp"
 func (c *catalogue) elrFamily() {
 	c.family = "eligible leader replicas"
 	c.always("elr-well-formed", []string{"K20"}, "KIP-966",
-		"A broker must never be in both the ISR and the ELR. While the ISR has at least min.insync.replicas members, "+
-			"the ELR must be empty. The controller's list of fallback leaders (LastKnownElr) must also be empty while the "+
-			"ISR is that large.", c.elrWellFormed)
+		"A broker must never be both in the ISR and an eligible leader replica (ELR). While the ISR has at least min.insync.replicas members, "+
+			"the ELR must be empty. The last known ELR (LastKnownElr in Kafka) must then be empty too.", c.elrWellFormed)
 	c.promisedIf(c.p.Elr)
 	c.always("elr-complete", []string{"K21"}, "KIP-966",
-		"A running member of the ELR must have every committed record.", c.elrComplete)
+		"Every running eligible leader replica (ELR) must have every committed record.", c.elrComplete)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("unclean-restart-excluded", []string{"K22"}, "KIP-903, KIP-966",
-		"After a power failure, a restarted broker must stay out of the ISR and ELR until it catches up. A broker has "+
+		"After a power failure, a restarted broker must not count as in sync or eligible to lead until it catches up. A broker has "+
 			"caught up when its log reaches both the leader's high watermark and the first offset of the current leader "+
 			"epoch. To check this property, enable restart tracking with `track_restarts=on`.",
 		c.uncleanExcluded)

@@ -14,28 +14,25 @@ func (c *catalogue) hwFamily() {
 	c.family = "the high watermark never exceeds an ISR member's LEO"
 	c.always("hw-within-maximal-isr", []string{"hw-within-isr", "K03b"}, "KIP-497",
 		"Every running replica that is in the leader's ISR, or is joining it, must have a log that reaches the "+
-			"leader's high watermark. The property does not apply after a power failure.",
+			"leader's high watermark. mc stops checking this property once any broker loses power.",
 		func(s *State) error {
-			return c.excuseLossy(s, c.hwWithin(s, "in the leader's maximal ISR", c.maximalIsr))
+			return c.excuseLossy(s, c.hwWithin(s, "in the ISR or being added to it", c.maximalIsr))
 		}).Parts = c.hwParts
 	c.always("hw-within-controller-isr", []string{"K03c"}, "KIP-497",
 		"Every running replica that the controller lists in the ISR must have a log that reaches the current leader's "+
 			"high watermark.",
 		func(s *State) error { return c.hwWithin(s, phrase{"in the %s's ISR", controller}, controllerIsr) })
 	c.always("hw-within-eligible", []string{"K03d"}, "KIP-966",
-		"While the partition has a leader, the log of every running ISR or ELR member must extend to the last "+
-			"committed record. The property does not apply after an unclean election.", c.hwWithinEligible)
+		"While the partition has a leader, every running replica that could be elected must have a log that reaches the last committed record. mc stops checking this property once an unclean election happens.", c.hwWithinEligible)
 	c.promisedIf(c.p.Elr && c.p.StrictMinIsrHW)
 	c.always("hw-within-local-isr", []string{"K03e", "weak-isr"}, "KIP-320",
 		"Every running replica that a leader considers in sync must have a log that reaches that leader's high "+
 			"watermark. This property also applies to a replaced leader that still acts as leader. Replicas that a "+
-			"reassignment has removed are not checked. The property does not apply after a power failure or an unclean "+
-			"election.",
+			"reassignment has removed are not checked. mc stops checking this property once any broker loses power or an unclean election happens.",
 		c.hwWithinLocal)
 	c.promisedIf(c.fenced())
 	c.always("strong-isr", []string{"K03f"}, "KIP-320",
-		"Every running replica that the controller lists in the ISR must have all the records below a leader's high "+
-			"watermark. This property also applies to a replaced leader that still acts as leader.", c.strongIsr)
+		"Every running replica in the controller's ISR must have the same records as the leader, up to the leader's high watermark. This property also applies to a replaced leader that still acts as leader.", c.strongIsr)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && !c.p.UncleanPossible())
 }
 
@@ -85,7 +82,7 @@ func (c *catalogue) hwWithinEligible(s *State) error {
 		return nil
 	}
 	eligible := s.Controller.Isr | s.Controller.Elr
-	return c.excuseUnclean(s, c.reach(s, eligible, s.Ghosts.Committed.End, "the end offset of the committed records", "in the ISR or ELR"))
+	return c.excuseUnclean(s, c.reach(s, eligible, s.Ghosts.Committed.End, "the highest high watermark so far", "in the ISR or ELR"))
 }
 
 func (c *catalogue) hwWithinLocal(s *State) error {
@@ -129,7 +126,7 @@ func (c *catalogue) strongIsr(s *State) error {
 
 func (c *catalogue) hwParts(s *State) []model.Part {
 	l, ok := c.trueLeader(s)
-	parts := []model.Part{{Text: "the elected leader has learned of its election", Holds: ok}}
+	parts := []model.Part{{Text: "the new leader knows that it was elected", Holds: ok}}
 	if !ok {
 		return parts
 	}

@@ -13,7 +13,7 @@ func (c *catalogue) hwStepFamily() {
 	c.step("leader-hw-monotone", []string{"K08"}, "",
 		"A leader's high watermark must never decrease within one leader epoch.", c.leaderHwMonotone)
 	c.always("leader-hw-behind-committed", []string{"K09"}, "KIP-207",
-		"A leader's high watermark must never run ahead of the records that the cluster has committed. A new leader's "+
+		"A leader's high watermark must never cover a record that is not committed. A new leader's "+
 			"high watermark may lag at first. Once the high watermark reaches the first offset of the leader's epoch, it must cover every committed record. The property does not require this after an unclean election.", c.hwBehindCommitted)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && c.p.CommitBy == kafka.AnyLeader)
 	c.always("follower-hw-within-log", []string{"K10"}, "",

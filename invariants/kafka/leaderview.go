@@ -9,24 +9,20 @@ import (
 func (c *catalogue) leaderViewFamily() {
 	c.family = "what a leader believes"
 	c.always("remote-leo-sound", []string{"K05"}, "KAFKA-13141",
-		"A leader must never overestimate the log end offset of a follower that is in the same leader epoch. The "+
-			"property does not apply after a power failure.", c.remoteSound)
+		"A leader must never overestimate the log end offset of a follower that is in the same leader epoch. mc stops checking this property once any broker loses power.", c.remoteSound)
 	c.promisedIf(c.fenced())
 	c.always("isr-recorded-sound", nil, "KAFKA-13141",
 		"The current leader must never overestimate the log end offset of a replica that is in the ISR or joining it. "+
-			"The property applies even if the replica and the leader are in different leader epochs. The property does not "+
-			"apply after a power failure.", c.isrRecordedSound)
+			"The property applies even if the replica and the leader are in different leader epochs. mc stops checking this property once any broker loses power.", c.isrRecordedSound)
 	c.promisedIf(c.fenced())
 	c.always("remote-prefix-matches", []string{"K05b"}, "KIP-279, KIP-320",
-		"Once the leader records a follower's fetch offset, the two logs must be identical below that offset. mc "+
-			"checks only followers that are in the same leader epoch as the leader. The property does not apply after a "+
-			"power failure.", c.remotePrefix)
+		"If the leader believes that a follower has replicated up to some offset, their logs must be identical below that offset. mc "+
+			"checks only followers that are in the same leader epoch as the leader. mc stops checking this property once any broker loses power.", c.remotePrefix)
 	c.promisedIf(c.fenced())
 	c.always("isr-within-maximal", []string{"K06"}, "KIP-497",
 		"Every broker that the controller lists in the ISR must be in the current leader's own ISR, or be joining it. "+
 			"The leader must also wait for every eligible leader replica (ELR member) before it commits a record. "+
-			"ELR members are not checked while the leader's ISR is smaller than min.insync.replicas, because the leader "+
-			"then commits nothing.", c.isrWithinMaximal)
+			"That second rule does not apply while the ISR is below min.insync.replicas, because the leader then commits nothing.", c.isrWithinMaximal)
 	c.step("single-pending", []string{"K07"}, "KIP-497",
 		"A leader must have at most one pending ISR change.", c.singlePending)
 	c.always("one-leader-per-epoch", []string{"K16"}, "",

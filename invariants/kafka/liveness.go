@@ -19,7 +19,7 @@ var liveness = []string{
 func (c *catalogue) livenessFamily() {
 	c.family = "progress"
 	c.again("offline-heals", "L1", "KAFKA-13173",
-		"If some ISR or ELR member is running and unfenced, the partition must eventually have a working leader. A "+
+		"If a replica that could be elected is running and unfenced, the partition must eventually have a working leader. A "+
 			"working leader is one that is running, is not fenced and knows the current leader epoch.", c.led)
 	c.eachAgain("follower-catches-up", "L2", "",
 		"As long as the partition has a leader, every running follower must eventually learn the leader's epoch and "+

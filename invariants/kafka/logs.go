@@ -14,8 +14,7 @@ func (c *catalogue) logFamily() {
 	c.promisedIf(c.fenced() && c.p.DivergeSkipsHW && !c.p.LosesStoredRecords())
 	c.always("epoch-cache-matches-log", []string{"K14"}, "KAFKA-7415, KAFKA-10706",
 		"Each replica's leader epoch cache must agree with its log. The cache entries must be sorted by epoch and "+
-			"start offset. Each entry must hold the offset of the first record in its epoch. For an epoch without records, "+
-			"the entry must hold the offset at which the epoch began. The cache must have an entry for the epoch of the "+
+			"start offset. Each entry must hold the offset of the first record in its epoch. If an epoch has no records, its entry must hold the log end offset from when the epoch began. The cache must have an entry for the epoch of the "+
 			"log's last record. A leader's cache must also have an entry for its current epoch.",
 		c.cacheMatches)
 	c.promisedIf(c.fenced())

@@ -14,17 +14,16 @@ func (c *catalogue) readerFamily() {
 	}
 	moved := func(s *State) bool { return s.Reader.Position > 0 }
 	c.step("reader-not-reset", nil, "KAFKA-725, KIP-207",
-		"The consumer's position must never move backward. The property does not apply after an unclean election. To "+
+		"The consumer's position must never move backward. mc stops checking this property once an unclean election happens. To "+
 			"check this property, add a consumer to the model with `consumer=on`.",
 		c.readerNotReset).Premise = moved
 	has()
 	c.always("reader-misses-nothing", nil, "KIP-320",
-		"The consumer must have read every record below its current offset. mc checks this property only for records below the current leader's high watermark. The property does not apply after an unclean election. To check this property, "+
+		"The consumer must never skip a record. mc checks this property only for records below the current leader's high watermark. mc stops checking this property once an unclean election happens. To check this property, "+
 			"add a consumer to the model with `consumer=on`.", c.readerMissesNothing).Premise = moved
 	has()
 	c.step("preferred-in-sync", nil, "KAFKA-14372",
-		"A leader must not redirect the consumer to a follower outside the ISR. The leader must also know that the "+
-			"chosen replica has every record up to the consumer's fetch offset. To check this property, add a consumer to "+
+		"A leader must not redirect the consumer to a follower outside the ISR. The leader may also choose only a follower that is known to have reached the consumer's offset. To check this property, add a consumer to "+
 			"the model with `consumer=on`.", c.preferredInSync).Premise = func(s *State) bool { return s.Reader.From != kafka.Nobody }
 	c.needs("reader=on", "fetch_from_follower=on")
 	c.promisedIf(c.p.HasReader && c.p.FetchFromFollower)
@@ -34,8 +33,7 @@ func (c *catalogue) readerFamily() {
 func (c *catalogue) transactionFamily() {
 	c.family = "what clients see"
 	c.always("open-has-owner", nil, "KAFKA-20716",
-		"A transaction must never hang. If a transaction is open in the log, the coordinator must still be running it "+
-			"or be about to write its end marker. To check this property, enable transactions (set "+
+		"A transaction must never hang. The coordinator must know about every transaction that is still open in the log. To check this property, enable transactions (set "+
 			"`transaction_markers` above 0).", c.openHasOwner).Premise = func(s *State) bool { return s.Txn != 0 }
 	c.needs("markers", acksKept)
 	c.promisedIf(c.p.Transactional())

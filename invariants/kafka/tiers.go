@@ -10,7 +10,7 @@ func (c *catalogue) tierFamily() {
 	c.family = "where logs begin"
 	c.always("remote-matches-committed", nil, "KIP-405",
 		"Each record that the current leader reads from remote storage must match the record that was committed at the "+
-			"same offset. The property does not apply after an unclean election. To check this property, enable uploads to "+
+			"same offset. mc stops checking this property once an unclean election happens. To check this property, enable uploads to "+
 			"remote storage (set `remote_segment_copies` above 0).", c.remoteMatches)
 	c.ofTiers()
 	c.always("history-has-no-hole", nil, "KAFKA-15241",

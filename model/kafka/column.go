@@ -101,7 +101,7 @@ var prevents = map[string]model.Prevention{
 	"truncate_every_epoch_bump": {By: "on", Words: "A follower cannot keep records that its leader deleted between two terms as leader."},
 	"expand_needs_leso": {By: "on", Words: "A replica that lacks committed records cannot join the ISR by reaching a new " +
 		"leader's stale high watermark."},
-	"idle_stuck_stays": {By: "on", Words: "A fully caught-up follower cannot be removed from the ISR just for not fetching."},
+	"idle_stuck_stays": {By: "on", Words: "A follower that has every record cannot be removed from the ISR for lagging."},
 	"cache_trunc_on_noop": {By: "on", Words: "A stale entry for an epoch without records cannot survive and produce wrong " +
 		"epoch end offsets."},
 	"isr_update": {By: "alter-partition", Words: "A leader cannot change the ISR without the controller's approval, or get " +
@@ -129,11 +129,10 @@ var prevents = map[string]model.Prevention{
 	"last_known_leader_must_be_alive": {By: "on", Words: "An unavailable broker cannot become leader."},
 	"shrink_eagerly": {By: "off", Words: "A record cannot be committed before it reaches every ISR member that the controller" +
 		" may still elect."},
-	"split_expand": {By: "off", Words: "A leader cannot ask to add a follower to the ISR based on an outdated check."},
-	"fetch_waits":  {By: "off", Words: "A Fetch response cannot include records that were appended after the request arrived."},
-	"split_lookup": {By: "off", Words: "A follower cannot apply an OffsetsForLeaderEpoch response from an earlier leader epoch."},
-	"caught_up_by_previous_fetch": {By: "on", Words: "A busy leader cannot mistake a follower that is only " +
-		"one batch behind for a lagging follower."},
+	"split_expand":                {By: "off", Words: "A leader cannot ask to add a follower to the ISR based on an outdated check."},
+	"fetch_waits":                 {By: "off", Words: "A Fetch response cannot wait for new records to arrive."},
+	"split_lookup":                {By: "off", Words: "A follower cannot apply an OffsetsForLeaderEpoch response from an earlier leader epoch."},
+	"caught_up_by_previous_fetch": {By: "on", Words: "A follower that is only one batch behind a busy leader cannot be treated as lagging."},
 	"hw_waits_for_caught_up": {By: "on", Words: "The high watermark cannot keep moving ahead of a follower that is trying to rejoin " +
 		"the ISR."},
 	"lag_clock_of_isr_only": {By: "on", Words: "After an election, the high watermark cannot wait for a replica that stopped " +
@@ -179,11 +178,10 @@ var prevents = map[string]model.Prevention{
 		"of the other partitions from that leader."},
 	"log_start_replicated": {By: "on", Words: "A follower cannot keep records that a client deleted and serve them after " +
 		"becoming leader."},
-	"retention_stops_at_hw": {By: "on", Words: "Retention cannot delete a record that is not committed yet."},
-	"hw_stays_above_start":  {By: "on", Words: "A broker cannot lead with a high watermark that points before its first record."},
-	"reply_start":           {By: "with-records", Words: "Deleting records during a fetch cannot make a follower receive data below its new log start offset."},
-	"divergence_before_range": {By: "off", Words: "A follower that is behind the leader's log start offset cannot be given a " +
-		"truncation offset that it fails to apply."},
+	"retention_stops_at_hw":    {By: "on", Words: "Retention cannot delete a record that is not committed yet."},
+	"hw_stays_above_start":     {By: "on", Words: "A broker cannot lead with a high watermark that points before its first record."},
+	"reply_start":              {By: "with-records", Words: "Deleting records during a fetch cannot make a follower receive data below its new log start offset."},
+	"divergence_before_range":  {By: "off", Words: "A follower that is behind the leader's log start offset cannot get stuck on an impossible truncation."},
 	"out_of_range_empties_log": {By: "off", Words: "A follower cannot discard committed records that it would then have to copy again."},
 	"remote_storage":           {By: "off", Words: "Records cannot be lost or duplicated by a move to remote storage."},
 	"copied_ignores_lineage":   {By: "off", Words: "A segment uploaded by a deposed leader cannot count as a copy of different records."},
@@ -191,14 +189,12 @@ var prevents = map[string]model.Prevention{
 		"remote storage."},
 	"start_checkpoint_skips_aligned": {By: "off", Words: "Deleted records cannot reappear after a restart."},
 	"reads_beyond_end":               {By: "off", Words: "A follower cannot receive a record that lies beyond its leader's log end offset."},
-	"same_epoch_keeps_state": {By: "on", Words: "A metadata update cannot stall the high watermark by resetting follower " +
-		"state in the middle of an epoch."},
-	"equal_epoch_news": {By: "off", Words: "A leader cannot forget a pending ISR change that the controller goes on to accept."},
-	"reelection_resets_remotes": {By: "on", Words: "A leader cannot commit based on a stale fetch offset from a follower that" +
-		" has since truncated."},
+	"same_epoch_keeps_state":         {By: "on", Words: "An ISR change cannot stall the high watermark or keep caught-up replicas out of the ISR."},
+	"equal_epoch_news":               {By: "off", Words: "A leader cannot forget a pending ISR change that the controller goes on to accept."},
+	"reelection_resets_remotes":      {By: "on", Words: "A leader cannot commit a record that a follower fetched earlier but has since deleted."},
 	"fence_min_isr_change": {By: "on", Words: "A leader cannot use an outdated min.insync.replicas to commit a record that an " +
 		"eligible leader replica lacks."},
-	"isr_news_lost":                       {By: "off", Words: "A leader cannot be stuck with an ISR that the controller has changed."},
+	"isr_news_lost":                       {By: "off", Words: "A leader cannot keep using an outdated ISR forever."},
 	"deposed_controller_writes":           {By: "off", Words: "A delayed write from an earlier election cannot overwrite a newer election."},
 	"cas_retry_sees_own_write":            {By: "off", Words: "A leader cannot commit using an ISR that it has already replaced in ZooKeeper."},
 	"zk_mode_brokers":                     {By: "off", Words: "A leader cannot miss an ISR change that happens within its leader epoch."},

@@ -16,8 +16,7 @@ var sizes = []setting{
 	bound("min_insync_replicas", func(p *Protocol) *int { return &p.MinIsr }, 2, 1, MaxBrokers,
 		"Minimum ISR size at which the leader accepts acks=all writes."),
 	bound("broker_min_insync_replicas", func(p *Protocol) *int { return &p.BrokerMinIsr }, 0, 0, MaxBrokers,
-		"Gives the brokers a different min.insync.replicas than the controller, as in KAFKA-16540. With the value 0, "+
-			"the brokers use the controller's value."),
+		"Overrides min.insync.replicas on the brokers only, so that they disagree with the controller (KAFKA-16540). With the value 0, the brokers use the same min.insync.replicas as the controller."),
 	bound("records", func(p *Protocol) *uint8 { return &p.records }, 1, 0, Capacity,
 		"Maximum number of records that producers send."),
 	bound("fetch_records", func(p *Protocol) *Offset { return &p.fetchRecords }, 1, 1, Capacity,
@@ -28,27 +27,25 @@ var sizes = []setting{
 
 // options are the choices that are no part of any protocol.
 var options = []setting{
-	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks setting of Produce requests. With `any`, each request can use any of the three settings.").
+	choice("acks", "all", "all | 1 | 0 | any", (*Protocol).acceptAcks, "The acks setting of Produce requests. With `any`, each request can use acks=all, acks=1 or acks=0.").
 		spelled("-1", "all"),
 	choice("track_acks", "off", "off | with-hw | separate", func(p *Protocol, v int) { p.TrackAcks = TrackAcks(v) },
 		"Selects how the model tracks acknowledgments of acks=all writes. With `off`, the model does not track "+
-			"acknowledgments. With `with-hw`, the leader commits and acknowledges a write in a single step. With "+
+			"acknowledgments. With `with-hw`, the leader acknowledges a write in the same step that advances the high watermark. With "+
 			"`separate`, the leader commits a write in one step and acknowledges the write in a later step."),
 	choice("numbers", "kept", "kept | renumbered | sliding", func(p *Protocol, v int) { p.Numbers = Numbers(v) },
 		"Selects whether the model renumbers partition epochs and offsets to keep them small. Without renumbering, "+
-			"endless writes or ISR changes produce infinitely many states, and a liveness check cannot finish. With "+
-			"`kept`, the model keeps the exact values of epochs and offsets. With `renumbered`, the model maps partition "+
-			"epochs to small numbers and preserves their order. With `sliding`, the model renumbers partition epochs and "+
-			"also discards old records. The model discards a record once every replica's high watermark has passed it. "+
+			"endless writes or ISR changes produce infinitely many states, and a liveness check cannot finish. With `kept`, the model does not renumber epochs or offsets. With `renumbered`, the model maps partition "+
+			"epochs to small numbers and preserves their order. With `sliding`, the model renumbers partition epochs and also forgets the oldest records. The model discards a record once every replica's high watermark has passed it. "+
 			"The limit on the number of records ignores discarded records, so producers can keep writing."),
 	toggle("reader", func(p *Protocol) *bool { return &p.HasReader },
-		"Adds a consumer that polls the partition and remembers the next offset to read. The consumer is in the same "+
+		"Adds one consumer to the model, which polls the partition and tracks its own offset. The consumer is in the same "+
 			"rack as the last broker (b3 in a cluster of three). If fetching from followers is enabled, the consumer "+
 			"prefers to read from the broker in its rack."),
 	choice("auto_offset_reset", "earliest", "earliest | latest", func(p *Protocol, v int) { p.ResetToLatest = v == 1 },
 		"Selects where the consumer resumes reading after an out-of-range error.").needing("reader=on"),
 	toggle("track_restarts", func(p *Protocol) *bool { return &p.TrackRestarts },
-		"Tracks which brokers restarted after a power failure and have not caught up yet. The property "+
+		"Makes the model record which brokers are still catching up after a power failure. The property "+
 			"`unclean-restart-excluded` needs this tracking.").needing("lossy_crashes or loading_crashes or disk_replacements"),
 	toggle("restart_before_fence", func(p *Protocol) *bool { return &p.RestartBeforeFence },
 		"A broker may restart before its session expires.").needing(restarts + " or out_of_range=halt"),
@@ -274,8 +271,7 @@ var budgets = []allowance{
 		unless(func(p *Protocol) bool { return p.electBudget.limit >= uint8(p.maxLeaderEpoch) }),
 	limited("unclean_elections", "unclean elections", func(p *Protocol) *budget { return &p.uncleanBudget },
 		func(u *Used) *uint8 { return &u.UncleanElections }, 0, 15,
-		"Maximum number of unclean elections, in which the controller elects a broker that is in neither the ISR nor "+
-			"the ELR. A value above 0 enables unclean leader election.").
+		"Maximum number of unclean elections, in which the controller elects a broker that may lack committed records. A value above 0 enables unclean leader election.").
 		unless(func(p *Protocol) bool { return p.uncleanBudget.limit >= uint8(p.maxLeaderEpoch) }).needing("unclean_setting_ignored=off"),
 	limited("min_isr_changes", "changes of min.insync.replicas", func(p *Protocol) *budget { return &p.minIsrBudget },
 		func(u *Used) *uint8 { return &u.MinIsrChanges }, 0, 15, "Maximum number of times that an operator changes min.insync.replicas."),
@@ -318,13 +314,13 @@ var budgets = []allowance{
 			"ZooKeeper's response to an ISR write can also be lost, and counts toward this limit.").needing(needsAlter + " or cas_retry_sees_own_write=on"),
 	limited("controller_failovers", "controller failovers", func(p *Protocol) *budget { return &p.failoverBudget },
 		func(u *Used) *uint8 { return &u.Failovers }, 0, 15,
-		"Maximum number of controller failovers that interrupt a leader election. In such a failover, the controller "+
+		"Maximum number of times that the controller fails over in the middle of a leader election. In such a failover, the controller "+
 			"is replaced before it writes the election result to ZooKeeper.").needing(needsZk),
 	limited("log_swaps", "moves between log directories", func(p *Protocol) *budget { return &p.swapBudget },
 		func(u *Used) *uint8 { return &u.LogSwaps }, 0, 15, "Maximum number of times that a broker moves its replica to another of its log directories.").
 		needing("swap_keeps_epoch=off"),
 	limited("reads", "consumers", func(p *Protocol) *budget { return &p.readBudget },
-		func(u *Used) *uint8 { return &u.Reads }, 0, 15, "Maximum number of consumer reads and latest-offset queries, counted together."),
+		func(u *Used) *uint8 { return &u.Reads }, 0, 15, "Maximum total number of consumer reads and ListOffsets requests."),
 	limited("produce_timeouts", "produce timeouts", func(p *Protocol) *budget { return &p.timeoutBudget },
 		func(u *Used) *uint8 { return &u.ProduceTimeouts }, 0, 15, "Maximum number of acks=all requests that time out."),
 	limited("retries", "producer retries", func(p *Protocol) *budget { return &p.retryBudget },
@@ -336,8 +332,7 @@ var budgets = []allowance{
 		needing("track_acks=with-hw|separate"),
 	limited("fetcher_failures", "fetcher failures", func(p *Protocol) *budget { return &p.failureBudget },
 		func(u *Used) *uint8 { return &u.FetcherFailures }, 0, 15,
-		"Maximum number of errors in replica fetcher threads. The error can occur on any partition that the thread "+
-			"fetches, not only on the partition that mc models."),
+		"Maximum number of errors in replica fetcher threads. Errors on other partitions that share the fetcher thread count too."),
 	limited("deletes", "deleted records", func(p *Protocol) *budget { return &p.deleteBudget },
 		func(u *Used) *uint8 { return &u.Deletes }, 0, 15, "Maximum number of DeleteRecords requests. A request can "+
 			"delete only records below the high watermark.").
@@ -347,8 +342,7 @@ var budgets = []allowance{
 		"Maximum number of times that retention deletes a broker's oldest records."),
 	limited("copies", "copies to remote storage", func(p *Protocol) *budget { return &p.copyBudget },
 		func(u *Used) *uint8 { return &u.Copies }, 0, maxCopies,
-		"Maximum number of segments copied to remote storage. If this limit is above 0, local retention and remote "+
-			"retention run as separate steps.").needing("remote_storage"),
+		"Maximum number of segments copied to remote storage. If this limit is above 0, retention deletes local segments and remote segments separately.").needing("remote_storage"),
 	limited("controller_errors", "controller errors", func(p *Protocol) *budget { return &p.errorBudget },
 		func(u *Used) *uint8 { return &u.ControllerErrors }, 0, 15,
 		"Maximum number of AlterPartition requests that fail with a retriable error.").

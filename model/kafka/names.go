@@ -160,7 +160,7 @@ var glossary = []model.Term{
 		See:      []string{"min_insync_replicas", "strict_min_isr_hw", "append-needs-min-isr"},
 		Sentence: "The min.insync.replicas setting is the smallest ISR size at which the leader accepts acks=all writes.",
 		Picture:  picture("min-insync-replicas", "The ISR has 1 member, but min.insync.replicas is 2. The leader therefore rejected record \"b\", which was sent with acks=all and is not in any log. The leader accepted record \"c\", which was sent with acks=1. Since Kafka 3.7, the high watermark does not advance while the ISR is too small, so consumers cannot read record \"c\" yet.", "ISR", "ELR"),
-		Doc:      "The constant min_insync_replicas sets this minimum for the controller and the brokers. The constant broker_min_insync_replicas gives the brokers a different minimum from the controller's.",
+		Doc:      "The constant min_insync_replicas sets this minimum for the controller and the brokers. To model brokers that disagree with the controller about the minimum, also set broker_min_insync_replicas.",
 	},
 	{Names: []string{"acks", "acks=1", "acks=all", "acks=0", "acks=-1"},
 		See:      []string{"acks-one-lost-acks-all-kept", "track_acks"},

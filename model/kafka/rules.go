@@ -128,8 +128,7 @@ func (p *Protocol) replicationRules() []draft {
 		r("OtherFails", "KAFKA-8346", "A follower's fetcher thread dies from an error on another partition.",
 			p.otherFails, p.tellFailure, follower).fault().needs(p.failureBudget.some() && p.ThreadDiesWithPartition),
 		r("OtherLeaves", "KAFKA-5758", "A reassignment moves an unrelated partition off a follower. The follower's Fetch requests include that "+
-			"partition until the follower learns of the reassignment. The leader rejects those requests for all "+
-			"partitions, so the follower also stops replicating the partition that mc models.",
+			"partition until the follower learns of the reassignment. The leader fails each of those requests entirely, so the follower stops replicating its other partitions too.",
 			p.otherLeaves, p.tellOther("another partition is moved off %s", "%s does not know that it no longer hosts "+
 				"another partition. Its Fetch requests to %s still include that partition and fail."), follower).fault().needs(p.starves()),
 		r("OtherStopped", "KAFKA-5758", "A follower learns that an unrelated partition was reassigned to another broker, and stops fetching that partition.",
@@ -175,8 +174,7 @@ func (p *Protocol) isrRules() []draft {
 		r("LagTimeout", "KAFKA-4485", "A follower outside the ISR lags for longer than replica.lag.time.max.ms. The leader stops counting that "+
 			"follower as caught up, so the follower can no longer delay commits.",
 			p.lagQuietly, p.tellLagTimeout, leader, follower).fault().needs(p.HWWaitsForCaughtUp).of(lags),
-		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition to add a follower to the ISR. The leader checked in an earlier step that the "+
-			"follower may join.",
+		r("SendExpand", "KAFKA-15221", "A leader sends AlterPartition to add a follower to the ISR. The leader decided to add the follower in an earlier step.",
 			p.sendExpand, p.tellSendExpand, leader).needs(byController && p.SplitExpand),
 		r("AlterPartition", "KIP-497", "The controller accepts or rejects an AlterPartition request.",
 			p.alterPartition, p.tellAlterPartition, leader).elects(p).needs(byController),

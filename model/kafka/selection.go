@@ -19,8 +19,7 @@ const (
 const noVersion = "none"
 
 var versionConstant = model.Constant{Name: versionKey, Choices: versionChoices(),
-	Doc: "The exact Kafka release. mc sets this constant automatically when you select a release. With `none`, mc applies " +
-		"no release-specific behavior. " +
+	Doc: "The exact Kafka release. mc sets this constant automatically when you select a release. With `none`, mc models the protocol version without the bugs and fixes of any specific release. " +
 		"The special value `" + uncorrected + "` is only for reproducing the results of older mc builds."}
 
 var controllerConstant = model.Constant{Name: controllerKey, Choices: []string{ZooKeeper, KRaft},

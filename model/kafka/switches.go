@@ -67,8 +67,7 @@ var Columns = []Column{
 			"entries in the epoch cache.").when(needsEpochs),
 	flag("truncate_every_epoch_bump", func(p *Protocol) *bool { return &p.TruncateEveryEpochBump },
 		"--  off off on  on  on  on", "KAFKA-7164",
-		"A follower checks whether it must truncate its log in every new leader epoch, even if the same broker is "+
-			"still leader.").when(needsEpochs),
+		"A follower compares its log with the leader's in every new leader epoch, even if the leader is the same broker.").when(needsEpochs),
 	flag("expand_needs_leso", func(p *Protocol) *bool { return &p.ExpandNeedsLeso },
 		"off off off on  on  on  on", "KAFKA-7128",
 		"A follower may join the ISR only after it reaches both the high watermark and the offset at which the "+
@@ -113,7 +112,7 @@ var Columns = []Column{
 		"Every ISR shrink raises the leader epoch."),
 	flag("rereg_removes_isr", func(p *Protocol) *bool { return &p.ReregRemovesIsr },
 		"--  --  --  --  off off on", "KAFKA-18106",
-		"The controller removes a broker from the ISR and ELR if that broker re-registers after an unclean shutdown.").when(needsAlter).needing(restarts),
+		"A broker that registers after an unclean shutdown is removed from the ISR and from the eligible leader replicas.").when(needsAlter).needing(restarts),
 	flag("fence_one_at_a_time", func(p *Protocol) *bool { return &p.FenceOneAtATime },
 		"--  --  --  --  on  on  on", "KAFKA-13173",
 		"The controller fences brokers one at a time, even if their sessions expire together.").when(needsAlter).needing("fences>1"),
@@ -131,11 +130,9 @@ var Columns = []Column{
 	axis("recovery", func(p *Protocol) *Recovery { return &p.Recovery },
 		"none | last-leader | balanced | aggressive", "none none none none none none last-leader",
 		"KIP-966",
-		"Selects how the controller chooses a leader when the ISR and ELR are both empty. With `none`, the "+
-			"controller waits for an unclean election. With `last-leader`, the "+
+		"Selects how the controller chooses a leader when the ISR and the eligible leader replicas (ELR) are both empty. With `none`, the partition stays offline until an unclean election. With `last-leader`, the "+
 			"controller elects the partition's most recent leader. With `balanced`, the controller waits for all former "+
-			"ELR members to return, and elects the one whose log is most up to date. With `aggressive`, the controller "+
-			"elects the most up-to-date former ELR member that is already back, without waiting for the others. KIP-966 proposes the `balanced` and `aggressive` strategies, but no Kafka release has them."),
+			"ELR members to return, and elects the one whose log is most up to date. With `aggressive`, the controller does not wait, and elects the most up-to-date former ELR member that is running. KIP-966 proposes the `balanced` and `aggressive` strategies, but no Kafka release has them."),
 	flag("last_known_leader_must_be_alive", func(p *Protocol) *bool { return &p.LastKnownLeaderMustBeAlive },
 		"--  --  --  --  --  --  on", "KAFKA-19522",
 		"The controller does not re-elect the partition's last known leader while that broker is fenced or shutting "+
@@ -159,8 +156,7 @@ var Columns = []Column{
 		"The leader commits a record only after recently caught-up followers have it, even if they are outside the ISR."),
 	flag("lag_clock_of_isr_only", func(p *Protocol) *bool { return &p.LagClockOfIsrOnly },
 		"off off off off off on on", "",
-		"A re-elected leader resets the replica lag timers of ISR members only. When off, the leader resets every "+
-			"follower's lag timer.").
+		"A re-elected leader resets the replica lag timers of ISR members only. When off, the leader resets every follower's lag timer.").
 		needing("hw_waits_for_caught_up", "caught_up_by_previous_fetch", "max_leader_epoch>1"),
 	flag("recovery_keeps_epoch_zero", func(p *Protocol) *bool { return &p.RecoveryKeepsEpochZero },
 		"--  off off off on  on  on", "KAFKA-10432",
@@ -221,8 +217,7 @@ var Columns = []Column{
 		needing("retries"),
 	flag("wait_checked_on_demotion", func(p *Protocol) *bool { return &p.WaitCheckedOnDemotion },
 		"on", "KAFKA-1148, KAFKA-2960",
-		"A leader that becomes a follower answers its pending Produce requests with NOT_LEADER_OR_FOLLOWER. When off, "+
-			"the requests stay pending and can succeed if the broker becomes leader again. Kafka kept such requests "+
+		"A leader that becomes a follower answers its pending Produce requests with NOT_LEADER_OR_FOLLOWER. When off, those Produce requests keep waiting, and can succeed if the broker becomes leader again. Kafka kept such requests "+
 			"pending before 0.10.").
 		needing("track_acks=with-hw|separate"),
 	flag("offset_not_available", func(p *Protocol) *bool { return &p.OffsetNotAvailable },
@@ -237,16 +232,14 @@ var Columns = []Column{
 		"on", "KAFKA-9807, KAFKA-9835",
 		"A consumer fetch reads the high watermark and the records atomically. When off, the broker reads the high "+
 			"watermark in one step and the records in a later step. The consumer can then receive uncommitted records that "+
-			"were appended between the two steps. This race requires a log with no uncommitted records when the fetch starts.").needing("reads"),
+			"were appended between the two steps. The consumer is exposed only if every record was committed when its fetch started.").needing("reads"),
 	flag("drop_stale_lookups", func(p *Protocol) *bool { return &p.DropStaleLookups },
 		"--  on  on  on  --  --  --", "KAFKA-7786",
-		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the "+
-			"follower accepts the stale response as long as its leader and its fetch offset are unchanged.").when(needsLookup).needing("split_lookup").
+		"A follower discards an in-flight OffsetsForLeaderEpoch response when the leader epoch changes. When off, the follower accepts the stale response unless its leader or its fetch offset has changed.").when(needsLookup).needing("split_lookup").
 		splitFrom("drop_stale_responses"),
 	flag("drop_stale_fetches", func(p *Protocol) *bool { return &p.DropStaleFetches },
 		"on on on on off off on", "KAFKA-18991",
-		"A follower discards a fetch response from another leader epoch. When off, the follower accepts the stale "+
-			"response as long as its leader and its fetch offset are unchanged.").splitFrom("drop_stale_responses"),
+		"A follower discards a fetch response from another leader epoch. When off, the follower accepts the stale response unless its leader or its fetch offset has changed.").splitFrom("drop_stale_responses"),
 	flag("removed_partition_is_cut", func(p *Protocol) *bool { return &p.RemovedPartitionIsCut },
 		"--  --  --  --  off off off", "KAFKA-13207",
 		"A replica fetcher thread can still truncate the log after its broker becomes the partition's leader.").when(needsOnFetch),
@@ -255,14 +248,13 @@ var Columns = []Column{
 		"A follower does not append fetched records from a leader epoch that it has not learned about yet.").when(needsEpochs),
 	flag("session_forgets_epoch", func(p *Protocol) *bool { return &p.SessionForgetsEpoch },
 		"--  --  --  off off off off", "KAFKA-9338",
-		"A fetch session does not store the leader epoch, so the leader checks the epoch only on the session's first request.").when("fence_fetch=on"),
+		"The leader checks a follower's leader epoch only on the first request of each fetch session.").when("fence_fetch=on"),
 	flag("thread_dies_with_partition", func(p *Protocol) *bool { return &p.ThreadDiesWithPartition },
 		"on  on  on  on  off off off", "KAFKA-8346, KIP-461",
-		"An error on one partition kills the whole fetcher thread. When off, only that partition stops fetching, until "+
-			"the next leader epoch.").needing("fetcher_failures"),
+		"An error on one partition kills the whole fetcher thread. When off, the thread stops fetching only the failed partition, until the next leader epoch.").needing("fetcher_failures"),
 	flag("truncation_of_removed_kills_thread", func(p *Protocol) *bool { return &p.TruncationOfRemovedKillsThread },
 		"--  off off off off off off", "KAFKA-8012",
-		"A fetcher thread dies if it tries to truncate a partition that the broker has just removed from that thread. "+
+		"A fetcher thread crashes if it truncates a partition that it has just stopped fetching. "+
 			"This bug affects only truncation to the high watermark, not truncation based on leader epochs.").when(needsEpochs),
 	flag("log_start_replicated", func(p *Protocol) *bool { return &p.LogStartReplicated },
 		"off on  on  on  on  on  on", "KIP-107",
@@ -286,36 +278,31 @@ var Columns = []Column{
 		when(needsOnFetch).needing(starts),
 	flag("out_of_range_empties_log", func(p *Protocol) *bool { return &p.OutOfRangeEmptiesLog },
 		"off", "KAFKA-2143",
-		"After an OFFSET_OUT_OF_RANGE error, a follower asks for the leader's log end offset. Unless the follower is "+
-			"ahead of that offset, it deletes its entire log, even if the two logs overlap.").needing("range_questions=in-steps or " + starts),
+		"A follower can needlessly delete its entire log after an OFFSET_OUT_OF_RANGE error. The follower does so whenever its log is not longer than the leader's.").needing("range_questions=in-steps or " + starts),
 	remoteStorage, copiedIgnoresLineage, hwPositionMustBeLocal, startCheckpointSkipsAligned,
 	flag("reads_beyond_end", func(p *Protocol) *bool { return &p.ReadsBeyondEnd },
 		"off", "KAFKA-2477",
 		"A follower can fetch a newly written record before the leader updates its log end offset.").needing("records"),
 	flag("same_epoch_keeps_state", func(p *Protocol) *bool { return &p.SameEpochKeepsState },
 		"on", "KAFKA-13790",
-		"The leader keeps its recorded follower offsets and its epoch start offset when a metadata update leaves the "+
-			"leader epoch unchanged."),
+		"The leader resets its followers' progress only in a new leader epoch, not on every metadata update."),
 	flag("equal_epoch_news", func(p *Protocol) *bool { return &p.EqualEpochNews },
 		"-- -- -- -- on on on", "",
-		"A leader reapplies partition state from a metadata update, even if it already received that state in an "+
-			"AlterPartition response. Reapplying the state makes the leader forget any pending ISR change. This behavior "+
+		"A leader applies a metadata update even if an AlterPartition response already delivered the same ISR. Applying the update clears any ISR change that the leader has requested since. This behavior "+
 			"is a Kafka bug that can lose records (found by mc, no upstream ticket).").when(needsAlter),
 	flag("reelection_resets_remotes", func(p *Protocol) *bool { return &p.ReelectionResetsRemotes },
 		"off", "",
-		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The "+
-			"old offsets can be wrong if the followers truncated their logs under another leader in the meantime. "+
+		"A leader discards its recorded follower offsets in every new leader epoch, even if it was already leader. The old offsets are wrong if another broker led in between and the followers truncated their logs. "+
 			"Discarding the offsets is a proposed fix that is not in any Kafka release."),
 	flag("fence_min_isr_change", func(p *Protocol) *bool { return &p.FenceMinIsrChange },
 		"off", "",
-		"Every change of min.insync.replicas increments the partition epoch if ELR is enabled. If one metadata update "+
-			"changes both min.insync.replicas and the partition, the leader applies the new min.insync.replicas first. "+
+		"Every change of min.insync.replicas increments the partition epoch if ELR is enabled. If one metadata update changes both min.insync.replicas and the ISR, the leader applies min.insync.replicas first. "+
 			"This behavior is a proposed fix that is not in any Kafka release.").
 		needing("min_isr_changes", "elr"),
 	flag("isr_news_lost", func(p *Protocol) *bool { return &p.IsrNewsLost },
 		"off off off off --  --  --", "KAFKA-2729",
-		"A ZooKeeper-mode leader is not notified when the controller changes the ISR without raising the leader epoch. "+
-			"The leader keeps its stale ISR even after ZooKeeper rejects one of its writes.").when(needsZk).ofScenario(),
+		"A leader in ZooKeeper mode can miss an ISR change that the controller makes. "+
+			"The leader does not refresh its stale ISR, even when ZooKeeper rejects the leader's next ISR update.").when(needsZk).ofScenario(),
 	flag("deposed_controller_writes", func(p *Protocol) *bool { return &p.DeposedControllerWrites },
 		"on  on  on  off --  --  --", "KAFKA-6082",
 		"A deposed controller can overwrite its successor's election result. When off, ZooKeeper rejects the write.").when(needsZk).needing("controller_failovers"),
@@ -333,8 +320,7 @@ var Columns = []Column{
 		when(needsAlter).ofScenario(),
 	flag("migration_shrink_keeps_leader_epoch", func(p *Protocol) *bool { return &p.MigrationShrinkKeepsEpoch },
 		"--  --  --  --  off off off", "KAFKA-15109",
-		"An ISR shrink does not raise the leader epoch during a migration from ZooKeeper to KRaft. When off, every shrink raises the "+
-			"epoch so that ZooKeeper-mode brokers apply the smaller ISR.").
+		"An ISR shrink does not raise the leader epoch during a migration from ZooKeeper to KRaft. When off, every ISR shrink raises the leader epoch, which makes ZooKeeper-mode brokers apply it.").
 		when("zk_mode_brokers=on"),
 	flag("deaf_while_stopping", func(p *Protocol) *bool { return &p.DeafWhileStopping },
 		"--  --  --  --  off off off", "KAFKA-13858, KAFKA-14296",
@@ -342,7 +328,7 @@ var Columns = []Column{
 	axis("proposal_after_error", func(p *Protocol) *AfterError { return &p.OnError },
 		"again | dropped | stuck", "--  --  --  --  dropped again again",
 		"KAFKA-14010",
-		"Selects how a leader handles a retriable AlterPartition error. With `again`, the leader resends the request. "+
+		"Selects how a leader handles a retriable AlterPartition error. With `again`, the leader resends the AlterPartition request. "+
 			"With `dropped`, the leader abandons the ISR change. With `stuck`, the leader keeps waiting and never resends the"+
 			" request.").
 		when(needsAlter).needing("controller_errors"),
@@ -374,8 +360,7 @@ var Columns = []Column{
 			"With `kraft`, the reassignment completes in the same update that adds the last new replica to the ISR. KRaft brokers learn the new assignment from the metadata log.").needing(asProcess),
 	axis("reassignment_raises_epoch", func(p *Protocol) *EpochRises { return &p.EpochRises },
 		"always | removals | never", "always always always always removals removals removals", "KAFKA-15324",
-		"Selects when a reassignment raises the leader epoch. With `always`, the epoch increases when the reassignment "+
-			"starts and when it ends. With `removals`, the epoch increases only when a replica is removed. With `never`, "+
+		"Selects when a reassignment raises the leader epoch. With `always`, the leader epoch increases when the reassignment starts and when it ends. With `removals`, the leader epoch increases only when a replica is removed. With `never`, "+
 			"a reassignment leaves the leader epoch unchanged (a proposed change to Kafka).").needing(asProcess),
 	flag("completes_when_added_joined", func(p *Protocol) *bool { return &p.CompletesWhenAddedJoined },
 		"--  --  --  --  on  on  off", "KAFKA-15665",
@@ -391,8 +376,7 @@ var Columns = []Column{
 			"the constant `admin_unclean_elections` is above 0.").needing("unclean_elections"),
 	axis("unassigned_fetch", func(p *Protocol) *StrangerFetch { return &p.Strangers },
 		"fails | answered | refused", "fails fails answered answered answered refused refused", "KAFKA-5758",
-		"Selects how a leader handles a fetch from a broker that is not an assigned replica. With `fails`, the Fetch "+
-			"request fails for all its partitions. With `answered`, the leader responds but does not record the fetch offset."+
+		"Selects how a leader handles a fetch from a broker that is not an assigned replica. With `fails`, the leader fails the whole Fetch request, including its other partitions. With `answered`, the leader returns records but does not track that broker's progress."+
 			" With `refused`, the leader returns UNKNOWN_LEADER_EPOCH.").
 		needing(asProcess),
 	flag("leader_keeps_old_assignment", func(p *Protocol) *bool { return &p.LeaderKeepsOldAssignment },
@@ -400,8 +384,7 @@ var Columns = []Column{
 		"The leader keeps using the old replica list after a reassignment removes replicas.").needing(asProcess),
 	flag("controller_checks_replicas", func(p *Protocol) *bool { return &p.ControllerChecksReplicas },
 		"--  --  --  --  on  on  on", "KAFKA-15324",
-		"The controller rejects an ISR that includes a broker outside the assignment. When off, the controller "+
-			"skips this check, but still rejects requests with a stale epoch.").
+		"The controller rejects an ISR that includes a broker outside the assignment. When off, the controller accepts such an ISR unless the request has a stale epoch.").
 		when(needsAlter).needing(asProcess),
 	flag("stop_replica_without_epoch", func(p *Protocol) *bool { return &p.StopReplicaWithoutEpoch },
 		"on  on  on  on  --  --  --", "KAFKA-9539, KIP-570",
@@ -417,8 +400,7 @@ var Columns = []Column{
 	either("metadata", func(p *Protocol) *bool { return &p.AnyNewer },
 		"newest | any-newer", "newest", "",
 		"Selects how a broker catches up when it is several metadata updates behind. With `newest`, the broker skips "+
-			"to the controller's latest state. With `any-newer`, the broker may also apply only some of the updates and "+
-			"remain behind.").ofScenario(),
+			"to the controller's latest state. With `any-newer`, the broker may stop at an intermediate update, so its metadata can stay out of date.").ofScenario(),
 	flag("fetch_from_follower", func(p *Protocol) *bool { return &p.FetchFromFollower },
 		"off", "KIP-392",
 		"Consumers may read from followers.").ofScenario().needing("reads or reader=on"),
@@ -437,7 +419,7 @@ var Columns = []Column{
 		"after | before | either", "either",
 		"KAFKA-7104",
 		"Selects whether a fetch response carries the high watermark from before or after the leader processed the "+
-			"fetch. With `either`, mc explores both possibilities for every fetch.").ofScenario(),
+			"fetch. With `either`, mc tries both the old and the new high watermark for every fetch.").ofScenario(),
 	axis("out_of_range", func(p *Protocol) *RangeAnswer { return &p.OutOfRange },
 		"truncate | retry | halt", "halt halt halt truncate truncate truncate truncate",
 		"KAFKA-7414",
@@ -447,8 +429,7 @@ var Columns = []Column{
 	either("range_questions", func(p *Protocol) *bool { return &p.RangeInSteps },
 		"at-once | in-steps", "at-once",
 		"KAFKA-2143",
-		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With "+
-			"`at-once`, the follower learns both offsets directly from the Fetch response. With `in-steps`, the follower "+
+		"Selects how a follower learns the leader's log start and end offsets after OFFSET_OUT_OF_RANGE. With `at-once`, the follower learns both offsets from the error response itself. With `in-steps`, the follower "+
 			"sends a ListOffsets request for each offset. If DeleteRecords or retention is enabled, the follower always "+
 			"sends ListOffsets requests, as with `in-steps`.").ofScenario(),
 	either("epoch_cache", func(p *Protocol) *bool { return &p.DerivedCache },

@@ -6,8 +6,7 @@ var nextLeader = either("next_leader", func(p *Protocol) *bool { return &p.AnyLe
 	"in-order | any", "in-order", "",
 	"Selects which eligible replica the controller elects. With `in-order`, the controller elects the first "+
 		"eligible replica in the assignment, as Kafka does. With `any`, the controller may elect any eligible replica. "+
-		"The value `any` makes the brokers interchangeable, so mc can skip states that differ only in broker names "+
-		"(symmetry reduction).").ofScenario()
+		"With `any`, the search can be faster, because mc can skip states that differ only in broker names.").ofScenario()
 
 // asymmetric says why the brokers of a run are not interchangeable; "" if they are. That
 // runs start with b1 as leader is no reason: a run from a start with other names is a run

@@ -12,16 +12,14 @@ var (
 		when(needsEpochs).needing("copies")
 	copiedIgnoresLineage = flag("copied_ignores_lineage", func(p *Protocol) *bool { return &p.CopiedIgnoresLineage },
 		"--  --  --  --  --  on  off", "KAFKA-15241",
-		"A broker resumes uploading at the end of the remote log, even if its own log has diverged from the remote "+
-			"log. If the local and remote logs have diverged, some local records are never uploaded.").when("remote_storage=on").needing("copies")
+		"A new leader uploads only offsets beyond the end of the remote log, even if its own earlier records differ. If the local and remote logs have diverged, some local records are never uploaded.").when("remote_storage=on").needing("copies")
 	hwPositionMustBeLocal = flag("hw_position_must_be_local", func(p *Protocol) *bool { return &p.HWPositionMustBeLocal },
 		"--  --  --  --  --  on  off", "KAFKA-16452",
 		"A leader fails every fetch while its high watermark is below its local log start offset. When off, the leader "+
 			"keeps serving fetches, so the high watermark can advance.").when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 	startCheckpointSkipsAligned = flag("start_checkpoint_skips_aligned", func(p *Protocol) *bool { return &p.StartCheckpointSkipsAligned },
 		"--  --  --  --  --  on  off", "KAFKA-16146",
-		"A broker saves its log start offset in log-start-offset-checkpoint only if that offset is above the base offset "+
-			"of its first local segment. With tiered storage, a broker that restarts without a saved value resets its log start "+
+		"A broker does not checkpoint its log start offset unless that offset is past the start of its first local segment. With tiered storage, a broker that restarts without a saved value resets its log start "+
 			"offset to 0.").
 		when("remote_storage=on").needing("copies", "retentions", "checkpoints")
 )

@@ -16,8 +16,8 @@ func AsyncIsr() model.Template[AsyncState] {
 		Constants: func(map[string]string) ([]model.Constant, error) {
 			return []model.Constant{
 				{Name: "replicas", Doc: "Number of replicas. The leader is b1.", Default: "3", Min: 2, Max: MaxReplicas},
-				{Name: "max_offset", Doc: "Maximum length of the leader's log. The search does not continue from states that exceed this length.", Default: "2", Min: 1, Max: MaxAsyncOffset},
-				{Name: "max_version", Doc: "Maximum ISR version on the controller. The search does not continue from states that exceed this version.", Default: "2", Min: 1, Max: MaxVersion},
+				{Name: "max_offset", Doc: "Maximum length of the leader's log. The search stops exploring once the log is longer.", Default: "2", Min: 1, Max: MaxAsyncOffset},
+				{Name: "max_version", Doc: "Maximum number of ISR changes that the controller accepts. The search stops exploring beyond that number.", Default: "2", Min: 1, Max: MaxVersion},
 			}, nil
 		},
 		New: newAsync,

@@ -191,7 +191,7 @@ func (f Fired) words(names [2]string) string {
 	if often := times(f.Fired[0], f.Fired[1]); often != "" {
 		difference += ", " + often
 	}
-	return fmt.Sprintf("it ran %s in %s and %s in %s (%s). It reached %s new states in the first search and %s in the second.", counted(f.Fired[0], "time"), names[0],
+	return fmt.Sprintf("it ran %s in %s and %s in %s (%s). Of those runs, %s and %s led to a state not seen before.", counted(f.Fired[0], "time"), names[0],
 		counted(f.Fired[1], "time"), names[1], difference, thousands(f.New[0]), thousands(f.New[1]))
 }
 

@@ -170,7 +170,7 @@ func (d *Diff) refused(other string, c *registry.Course) string {
 	case c.Lacks:
 		return other + " has no " + c.Rule + " action."
 	case len(c.Apart) == 0:
-		return other + " does not. Up to that step, the displayed state is the same in both models."
+		return other + " does not. Before that step, both models appear to be in the same state."
 	}
 	return other + " does not."
 }

@@ -91,12 +91,12 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 // certNewCommand is mc cert new.
 type certNewCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Record the results of a model without using a spec (see mc list models)."`
-	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. With \"none\", the certificate records only state counts and checksums."`
+	Model string   `placeholder:"NAME" help:"Use a built-in model with its default settings instead of a spec file (see mc list models)."`
+	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. With \"none\", mc checks no property and records only state counts and checksums."`
 	variation
 	asking
-	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). Use \"none\" to assume no fairness."`
-	Symmetry string `placeholder:"on|off" help:"Shrink the search by treating two states as one if they differ only in the names of interchangeable nodes (symmetry reduction)."`
+	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). With \"none\", no action is required to run."`
+	Symmetry string `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 	Store    string `placeholder:"NAME" help:"How to store visited states. ${stores}."`
 	MaxDepth int    `placeholder:"N" help:"Search only to depth N, and record that partial result."`
 	certRun
@@ -153,7 +153,7 @@ func stoppable() (context.Context, context.CancelFunc) {
 // certVerifyCommand is mc cert verify.
 type certVerifyCommand struct {
 	File string `arg:"" help:"A certificate written by mc cert new, or - for standard input."`
-	Spot int    `placeholder:"N" help:"Run a quicker, partial check: compare only state counts and checksums, and stop at search depth N."`
+	Spot int    `placeholder:"N" help:"Verify the search only to depth N, which is quicker but does not check the verdicts."`
 	certRun
 }
 

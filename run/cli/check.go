@@ -23,18 +23,18 @@ import (
 // checkCommand is mc check.
 type checkCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files, or the name of a built-in spec (see mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Check a model without a spec (see mc list models)."`
+	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
 	overrides
 
 	Workers   int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory    report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
 	MaxDepth  int         `placeholder:"N" help:"Stop the search at depth N."`
-	MaxStates uint64      `placeholder:"N" help:"Stop once the search has found more than N distinct states. The result then applies only up to the last depth that mc searched completely."`
+	MaxStates uint64      `placeholder:"N" help:"Stop once the search has found more than N distinct states. mc then reports how many steps deep it searched completely."`
 	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. Built-in specs have a default limit on the number of states, which this flag removes."`
 	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
 	Coverage  bool        `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property with a precondition, also report how often the precondition was true."`
-	Digests   bool        `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
+	Digests   bool        `help:"Compute one checksum per search depth, for comparing two searches. Add -v or --json to print the checksums."`
 	Minimize  bool        `help:"If several counterexamples are equally short, show the one with the fewest brokers and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
 	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
 	Store     string      `placeholder:"NAME" help:"How to store visited states. ${stores}."`
@@ -42,7 +42,7 @@ type checkCommand struct {
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
 	Widen     bool        `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
-	Strict    bool        `help:"Fail if a property held only in a partial search (verdict holds-within-bounds). Also fail if a property held only because its precondition was never true (verdict vacuous)."`
+	Strict    bool        `help:"Fail if a property was checked only in part (verdict holds-within-bounds). Also fail if a property was never tested, because its precondition was never true."`
 
 	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
 	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`

@@ -20,7 +20,7 @@ import (
 // graphCommand is mc graph.
 type graphCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
-	Model string   `placeholder:"NAME" help:"Draw a model without a spec (see mc list models)."`
+	Model string   `placeholder:"NAME" help:"Draw a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations to highlight, or \"none\". If a property is a goal to reach, mc highlights the states that satisfy it."`
 	variation
 	asking
@@ -186,9 +186,9 @@ func given(flag *int, otherwise int) int {
 
 // note says what lies beyond the drawing, and how to have more of it.
 func (c *graphCommand) note(g *graph.Graph) string {
-	beyond := fmt.Sprintf("the next step leads to %d more states that are not drawn", g.Beyond)
+	beyond := fmt.Sprintf("omits %d neighboring states", g.Beyond)
 	if g.Beyond == 1 {
-		beyond = "the next step leads to 1 more state that is not drawn"
+		beyond = "omits 1 neighboring state"
 	}
 	most := given(c.MaxStates, defaultDrawn)
 	switch {
@@ -199,5 +199,5 @@ func (c *graphCommand) note(g *graph.Graph) string {
 	case g.Cut:
 		return fmt.Sprintf("the graph reached its maximum size of %d states, and %s", len(g.Nodes), beyond)
 	}
-	return fmt.Sprintf("%s; use --steps %d to draw more", beyond, given(c.Steps, 1)+1)
+	return fmt.Sprintf("the graph %s; use --steps %d to draw more", beyond, given(c.Steps, 1)+1)
 }

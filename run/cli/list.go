@@ -23,7 +23,7 @@ type listCommand struct {
 
 	Kip     string `placeholder:"N" help:"List only entries that cite this KIP, such as 966 or KIP-966." generic:"-"`
 	Ticket  string `placeholder:"TICKET" help:"List only entries that cite this ticket, such as 7128 or KAFKA-7128." generic:"List only entries that cite this ticket."`
-	Release string `placeholder:"VARIANT" help:"List only entries for this release. For specs, mc lists those that model the release or find a violation in it. For properties, mc lists those that the release violates. For switches (on/off model settings), mc lists those that are on in the release."`
+	Release string `placeholder:"VARIANT" help:"List only entries for this release. For specs, mc lists those that model the release or find a violation in it. For properties, mc lists those that the release violates. For on/off settings of the model, mc lists those that are on in that release."`
 	Impact  string `placeholder:"IMPACT" help:"List only entries whose impact (the consequence for users) contains this text, such as \"record lost\"."`
 	Grep    string `placeholder:"REGEX" help:"List only entries whose name or description matches REGEX, ignoring case."`
 

@@ -61,11 +61,11 @@ type overrides struct {
 	variation
 	asking
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
-	Deadlock   bool     `help:"Also check for deadlock: a state in which no action is possible. This includes states that are stuck only because they have reached a bound, such as the maximum number of records."`
+	Deadlock   bool     `help:"Also check for deadlock: a state in which no action is possible. A state also counts as a deadlock if only a bound, such as the maximum number of records, blocks its actions."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. This flag is the equivalent of TLC's -deadlock."`
 	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. To require a counterexample of exactly N states, write violated:N. Repeatable."`
-	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). Use \"none\" to assume no fairness."`
-	Symmetry   string   `placeholder:"on|off" help:"Shrink the search by treating two states as one if they differ only in the names of interchangeable nodes (symmetry reduction)."`
+	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). With \"none\", no action is required to run."`
+	Symmetry   string   `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 }
 
 // words are the flags that change a run's inputs, as they were typed.

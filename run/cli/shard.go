@@ -36,17 +36,17 @@ type shardCommand struct {
 // shardInitCommand is mc shard init.
 type shardInitCommand struct {
 	Spec  string `arg:"" optional:"" help:"A spec file or the name of a built-in spec (see mc list specs)."`
-	Model string `placeholder:"NAME" help:"Check a model without a spec (see mc list models)."`
+	Model string `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Dir   string `name:"run" required:"" placeholder:"DIR" help:"Directory for the run. It must be empty or not exist yet."`
 
 	overrides
 
 	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
-	MaxStates uint64    `placeholder:"N" help:"Stop once the search has found more than N distinct states. The result then applies only up to the last depth that mc searched completely."`
+	MaxStates uint64    `placeholder:"N" help:"Stop once the search has found more than N distinct states. mc then reports how many steps deep it searched completely."`
 	Timeout   form.Span `placeholder:"D" help:"Limit on the total time spent searching, such as 3h; idle time does not count. mc checks this limit only between depths, so the search can run longer."`
 	Continue  bool      `help:"Keep searching after a violation, and count all states or steps that violate each property."`
 	Coverage  bool      `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property with a precondition, also report how often the precondition was true."`
-	Digests   bool      `help:"Compute a checksum of the states at each depth, for comparing runs. Add -v or --json to print the checksums."`
+	Digests   bool      `help:"Compute one checksum per search depth, for comparing two searches. Add -v or --json to print the checksums."`
 }
 
 // check is the check that is carried out in tasks.
@@ -151,9 +151,9 @@ type shardNextCommand struct {
 	Program     string      `default:"${program}" placeholder:"NAME" help:"Name or path of this program on the machines that run the tasks."`
 	TaskMemory  report.Size `placeholder:"SIZE" help:"Memory limit for each task."`
 	TaskWorkers int         `placeholder:"N" help:"Number of worker threads for each task."`
-	MaxDepth    int         `placeholder:"N" help:"Replace the run's depth limit. If the run stopped at the old limit, a higher limit resumes it."`
-	MaxStates   uint64      `placeholder:"N" help:"Replace the run's state limit. If the run stopped at the old limit, a higher limit resumes it."`
-	Timeout     form.Span   `placeholder:"D" help:"Replace the run's limit on total search time. If the run stopped at the old limit, a higher limit resumes it."`
+	MaxDepth    int         `placeholder:"N" help:"Change the maximum search depth for this run. If the run stopped at the old limit, a higher limit resumes it."`
+	MaxStates   uint64      `placeholder:"N" help:"Change the maximum number of states for this run. If the run stopped at the old limit, a higher limit resumes it."`
+	Timeout     form.Span   `placeholder:"D" help:"Change the time limit for this run. If the run stopped at the old limit, a higher limit resumes it."`
 	Quiet       bool        `short:"q" help:"Do not print progress on standard error."`
 }
 

@@ -29,7 +29,7 @@ import (
 // simulateCommand is mc simulate.
 type simulateCommand struct {
 	Spec       string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
-	Model      string   `placeholder:"NAME" help:"Simulate a model without a spec (see mc list models)."`
+	Model      string   `placeholder:"NAME" help:"Simulate a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says."`
 	variation

@@ -236,7 +236,7 @@ func (l *Library) shownName(f Found) string {
 }
 
 // kindNames are the displayed names of the kinds whose own names say too little.
-var kindNames = map[string]string{"phrase": "troubleshooting entry"}
+var kindNames = map[string]string{"log line": "Kafka log message", "phrase": "troubleshooting entry"}
 
 // symptom tells a symptom in full. A guess omits the verdict.
 func (t *writer) symptom(s *Symptom, match Match) {

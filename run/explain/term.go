@@ -108,7 +108,7 @@ func (t *writer) term(one Term) {
 		see = append(see, wording.Constant(one.Model, topic))
 	}
 	if len(see) > 0 {
-		t.para("", program.Hint("For more, run: mc explain ")+strings.Join(see, program.Hint(", or mc explain ")))
+		t.para("", program.Hint("Related topics for mc explain: ")+strings.Join(see, ", "))
 	}
 	if t.short {
 		return

@@ -182,7 +182,8 @@ func (t *writer) mentions(title string, list []Mention) {
 	}
 	t.line("%s", title)
 	for _, m := range list {
-		t.para("  * ", m.Name+": "+strings.TrimSuffix(m.Title, ".")+".")
+		t.para("  * ", strings.TrimSuffix(m.Title, ".")+".")
+		t.line("    Spec: %s", m.Name)
 		t.expected("    ", m.Expects)
 	}
 }
@@ -246,7 +247,7 @@ func withRef(doc, ref string) string {
 	if ref = wording.Ref(ref); ref == "" {
 		return doc
 	}
-	return strings.TrimSuffix(doc, ".") + " (" + ref + ")."
+	return strings.TrimSuffix(doc, ".") + ". See " + ref + "."
 }
 
 // explainHint matches the pointer to the article, which the article itself omits.
@@ -293,7 +294,8 @@ func (t *writer) protocol(p *Protocol) {
 		t.para("", fmt.Sprintf(program.Hint("In this version, %d of the known bug scenarios show no violation (see mc matrix). The following scenarios do show one:"), p.Spared))
 	}
 	for _, h := range p.Hit {
-		t.para("  * ", h.Scenario+": "+strings.TrimSuffix(h.Title, "."))
+		t.para("  * ", strings.TrimSuffix(h.Title, ".")+".")
+		t.line("    Scenario: %s", h.Scenario)
 		t.para("    ", display.Steps(fmt.Sprintf("A %s is violated %d%s.", h.noun(), h.Length, h.supposing(p.model)))+wording.Text(p.model, h.cause(p.model)))
 	}
 }
@@ -458,7 +460,7 @@ func (t *writer) told(s *Told) {
 		t.para("", "Related liveness properties that this spec does not check: "+strings.Join(s.Liveness, ", ")+".")
 	}
 	if s.Twin != nil {
-		t.para("", "For comparison, see the spec "+s.Twin.Name+".")
+		t.para("", "The spec "+s.Twin.Name+" checks the same scenario with different settings.")
 		t.expected("  ", s.Twin.Expects)
 		t.para("", "Differences from the spec "+s.Twin.Name+":")
 		t.values(s.modelName(), s.Twin.Differs)

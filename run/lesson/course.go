@@ -217,7 +217,7 @@ func rulesName(label string) string {
 // elsewhere is what other rules made of a step, if that is not the same.
 func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
-		return "The protocol does not allow this step to succeed, so the run skips it."
+		return "The protocol forbids that action, so nothing happens in this step."
 	}
 	if p.Other == nil || tell.Account(p.Other) == tell.Account(own) {
 		return ""

@@ -149,8 +149,8 @@ func withRef(doc, ref string) string {
 	if ref = wording.Ref(ref); ref == "" {
 		return doc
 	}
-	if sentence, ok := strings.CutSuffix(doc, "."); ok {
-		return sentence + " (" + ref + ")."
+	if strings.HasSuffix(doc, ".") {
+		return doc + " See " + ref + "."
 	}
 	return doc + " (" + ref + ")"
 }

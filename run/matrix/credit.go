@@ -23,7 +23,7 @@ func (c Credit) words() string {
 		Own:      "In %s, the cause is the bug named in the row.",
 		Part:     "In %s, several fixes are needed together.",
 		Other:    "In %s, the cause is a different bug.",
-		Scenario: "In %s, the cause is the scenario's configuration.",
+		Scenario: "In %s, the cause is a setting that the scenario chooses, such as unclean leader election.",
 		Open:     "In %s, no fix is known.",
 		Unowned:  "In %s, mc cannot tell whether the bug named in the row is the cause.",
 	}[c]

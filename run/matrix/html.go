@@ -70,7 +70,7 @@ func (t *Table) HTML(w io.Writer) error {
 	for i := range v.notes {
 		taken[fmt.Sprint("note-", i+1)] = true
 	}
-	s := sheet{Title: t.heading(), Newest: t.Set != "", About: v.about(), Notes: v.shownNotes(), Span: 1 + len(v.Columns),
+	s := sheet{Title: t.heading(), Newest: t.Set != "", About: v.about(false), Notes: v.shownNotes(), Span: 1 + len(v.Columns),
 		CSS: template.CSS(pageCSS), Style: digest(pageCSS)}
 	for _, j := range v.order {
 		s.Columns = append(s.Columns, v.Columns[j])

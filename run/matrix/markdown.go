@@ -33,7 +33,7 @@ func (t *Table) Markdown(w io.Writer) error {
 		}
 	}
 	out.WriteString("\n")
-	for _, line := range v.about() {
+	for _, line := range v.about(false) {
 		if word, rest, named := strings.Cut(line, ": "); named {
 			line = "**" + strings.ReplaceAll(word, "*", "\\*") + "**: " + rest
 		}

@@ -247,23 +247,28 @@ func (t *Table) limits() (out []uint64) {
 	return out
 }
 
-// legend is a sentence for each verdict that the table has.
-func (t *Table) legend() (lines []string) {
+// legend is a sentence for each verdict that the table has. If the cells are spelled
+// out, it omits their short forms.
+func (t *Table) legend(spelled bool) (lines []string) {
 	has := map[string]bool{}
 	for _, r := range t.Rows {
 		for _, c := range r.Cells {
 			has[c.Verdict] = true
 		}
 	}
+	waits := "waits: the result is inconclusive. The model stops making progress, but only after it uses up a bound"
+	if spelled {
+		waits = "A result is inconclusive if the model stops making progress only after it uses up a bound"
+	}
 	for _, l := range [][2]string{
 		{Holds, t.holdsLegend()},
-		{Violated, t.violatedLegend()},
+		{Violated, t.violatedLegend(spelled)},
 		{string(model.Reached), "reachable in n steps: the shortest trace to the goal has n steps."},
 		{string(model.Unreachable), "unreachable: an exhaustive search of the scenario did not reach the goal."},
-		{Waits, "waits: the result is inconclusive. The model stops making progress, but only after it uses up a bound, such " +
+		{Waits, waits + ", such " +
 			"as the allowed number of timeouts. A real cluster has no such bound and might recover. The cell's footnote " +
 			"names the bound."},
-		{Bound, t.boundLegend()},
+		{Bound, t.boundLegend(spelled)},
 		{NotApplicable, "n/a: the scenario does not apply to this version. The cell's footnote gives the reason."},
 	} {
 		if has[l[0]] {
@@ -281,12 +286,14 @@ func (t *Table) holdsLegend() string {
 	return text
 }
 
-func (t *Table) violatedLegend() string {
+func (t *Table) violatedLegend(spelled bool) string {
 	plain := "violated in n steps: the shortest counterexample has n steps."
-	if t.ofRuns() {
+	if t.ofRuns() && !spelled {
 		plain += " For a liveness property, \"10+2 steps\" means 10 steps followed by 2 steps that repeat forever. \"10+0 " +
-			"steps\" means that the system is stuck forever after 10 steps. For a liveness property, a shorter " +
-			"counterexample may exist."
+			"steps\" means that the system is stuck forever after 10 steps."
+	}
+	if t.ofRuns() {
+		plain += " For a liveness property, a shorter counterexample may exist."
 	}
 	counts := t.Credits()
 	all, words := 0, []string{}
@@ -329,7 +336,7 @@ func (t *Table) Credits() map[Credit]int {
 	return counts
 }
 
-func (t *Table) boundLegend() string {
+func (t *Table) boundLegend(spelled bool) string {
 	const schedules = "a scenario with a fixed sequence of steps: those steps do not violate the property, but mc checked no other " +
 		"trace."
 	words, limits := "", t.limits()
@@ -347,6 +354,9 @@ func (t *Table) boundLegend() string {
 	}
 	text := fmt.Sprintf("bound at depth n: inconclusive, because the search stopped early without finding a violation. "+
 		"Any counterexample would need at least n steps. Each scenario has its own limit, which is %s states.", words)
+	if spelled {
+		text = fmt.Sprintf("A search is inconclusive if it visits %s states, depending on the scenario, without finding a violation.", words)
+	}
 	if slices.ContainsFunc(t.Rows, func(l Line) bool { return l.Script }) {
 		text += " For " + schedules
 	}

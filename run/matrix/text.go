@@ -29,7 +29,7 @@ func (t *Table) Text(w io.Writer, style report.Style) error {
 		x.listing()
 		x.out.WriteString("\n")
 	}
-	for _, line := range x.about() {
+	for _, line := range x.about(!x.fits()) {
 		fmt.Fprintln(term.Fold(&x.out, cmp.Or(x.width, proseWidth)), line)
 	}
 	x.footnotes()

@@ -154,7 +154,7 @@ func (v *view) cell(l Line, j int) string {
 const mark = " *"
 
 // about are sentences on the table as a whole.
-func (v *view) about() (lines []string) {
+func (v *view) about(spelled bool) (lines []string) {
 	if v.Alike > 0 || v.Parted && len(v.Columns) > 1 && len(v.Rows) > 1 {
 		lines = append(lines, v.differLegend())
 	}
@@ -166,7 +166,7 @@ func (v *view) about() (lines []string) {
 			lines = append(lines, v.aliased(strings.Replace(c.Doc, ": modeled as ", " is modeled as ", 1))+".")
 		}
 	}
-	lines = append(lines, v.legend()...)
+	lines = append(lines, v.legend(spelled)...)
 	if v.Parted && slices.ContainsFunc(v.Rows, Line.differs) {
 		before := "the column to its left"
 		if v.Set != "" {

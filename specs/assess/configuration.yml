@@ -108,7 +108,7 @@ derived:
   - {needs: [unclean_elections], set: {unclean_elections: "7"}}
   - {needs: [isr_update=alter-partition], set: {restart_before_fence: "on"}}
   - needs: [isr_update=zk-cas, kills or lossy_crashes or disk_replacements]
-    note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc counts that session expiry as a separate fault.
+    note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc therefore counts each restart as a crash plus a session expiry.
   - needs: ["replicas>2", min_insync_replicas=2, acks=all, unclean_elections=0, elr=on]
     note: These are the recommended settings for durability in this release.
   - {needs: [replicas=1], note: "With one replica, the partition has no redundancy."}

@@ -518,7 +518,7 @@
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: crashes-leave-one-isr-member
-  title: Crashes shrink the ISR to one broker, which then loses records in a power failure
+  title: The ISR shrinks to one broker after crashes, and that broker then loses records in a power failure
   property: acked-all-never-lost
   needs: [elr=off, lossy_crashes, kills or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
@@ -569,7 +569,7 @@
     - {set: {acks: all}, name: acks=all, says: the leader then responds only after every ISR member has the record}
 
 - name: every-copy-gone
-  title: Every broker that has a committed record loses power before flushing it
+  title: A committed record is lost when all brokers that have it lose power before flushing
   property: committed-somewhere
   refs: [R24, R34, V17]
   spec: v17-two-lossy-crashes

@@ -1,5 +1,5 @@
 name: equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (scripted example)
+title: Data loss when the high watermark does not wait for a new ISR member (scripted example)
 about: >-
   The leader receives the AlterPartition response for an ISR shrink, and then requests that the follower be added
   back. The metadata update for the shrink arrives later, on another thread. The leader applies the update and clears

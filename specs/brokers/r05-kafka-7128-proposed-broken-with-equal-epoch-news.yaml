@@ -1,5 +1,5 @@
 name: r05-kafka-7128-proposed-broken-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower rejoining the ISR (a separate bug from KAFKA-7128)
+title: Data loss when the high watermark does not wait for a returning ISR member (a separate bug from KAFKA-7128)
 about: >-
   This spec runs the same scenario as r05-kafka-7128-proposed-broken and also models a bug of real brokers that the
   other spec leaves out. The leader asks the controller to add a follower to the ISR. A late metadata update then

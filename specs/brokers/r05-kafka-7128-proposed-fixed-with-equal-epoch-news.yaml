@@ -1,5 +1,5 @@
 name: r05-kafka-7128-proposed-fixed-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower rejoining the ISR (the KAFKA-7128 fix does not help)
+title: Data loss when the high watermark does not wait for a returning ISR member (the KAFKA-7128 fix does not help)
 about: >-
   This spec repeats r05-kafka-7128-proposed-fixed and also models a bug of real brokers that the other spec leaves
   out. The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

@@ -1,5 +1,5 @@
 name: r15-kafka-14704-fixed-with-equal-epoch-news
-title: Uncommitted reads when a leader stops waiting for a follower joining the ISR (separate from KAFKA-14704)
+title: Consumers read uncommitted records when the high watermark does not wait for a new ISR member (separate from KAFKA-14704)
 about: >-
   This spec repeats r15-kafka-14704-fixed and also models a bug of real brokers that the other spec leaves out. The
   leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current

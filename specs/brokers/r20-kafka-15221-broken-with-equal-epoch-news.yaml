@@ -1,5 +1,5 @@
 name: r20-kafka-15221-broken-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (a separate bug from KAFKA-15221)
+title: Data loss when the high watermark does not wait for a new ISR member (a separate bug from KAFKA-15221)
 about: >-
   This spec runs the same scenario as r20-kafka-15221-broken and also models a bug of real brokers that the other spec
   leaves out. The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the

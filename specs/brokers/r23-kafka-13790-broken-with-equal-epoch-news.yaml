@@ -1,5 +1,5 @@
 name: r23-kafka-13790-broken-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (a separate bug from KAFKA-13790)
+title: Data loss when the high watermark does not wait for a new ISR member (a separate bug from KAFKA-13790)
 about: >-
   This spec runs the same scenario as r23-kafka-13790-broken and also models a bug of real brokers that the other spec
   leaves out. The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the

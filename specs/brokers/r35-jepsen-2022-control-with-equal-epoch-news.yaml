@@ -1,5 +1,5 @@
 name: r35-jepsen-2022-control-with-equal-epoch-news
-title: Consumers read different records at one offset after a leader stops waiting for a follower joining the ISR
+title: Consumers read different records at one offset when the high watermark does not wait for a new ISR member
 about: >-
   This spec repeats r35-jepsen-2022-control and also models a bug of real brokers that the other spec leaves out. The
   leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current

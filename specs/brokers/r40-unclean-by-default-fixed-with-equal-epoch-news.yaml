@@ -1,5 +1,5 @@
 name: r40-unclean-by-default-fixed-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (3 replicas, no unclean elections)
+title: Data loss when the high watermark does not wait for a new ISR member (3 replicas, no unclean elections)
 about: >-
   This spec repeats r40-unclean-by-default-fixed and also models a bug of real brokers that the other spec leaves out.
   The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

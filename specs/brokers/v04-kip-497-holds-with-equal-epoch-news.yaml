@@ -1,5 +1,5 @@
 name: v04-kip-497-holds-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (2 replicas, one restart allowed)
+title: Data loss when the high watermark does not wait for a new ISR member (2 replicas, one restart allowed)
 about: >-
   This spec repeats v04-kip-497-holds and also models a bug of real brokers that the other spec leaves out. The leader
   asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's current ISR, and

@@ -1,5 +1,5 @@
 name: v05-sender-epoch-not-checked-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (leader's broker epoch not checked)
+title: Data loss when the high watermark does not wait for a new ISR member (leader's broker epoch not checked)
 about: >-
   This spec repeats v05-sender-epoch-not-checked and also models a bug of real brokers that the other spec leaves out.
   The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

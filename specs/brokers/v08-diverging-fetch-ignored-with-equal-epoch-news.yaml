@@ -1,5 +1,5 @@
 name: v08-diverging-fetch-ignored-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR (the KAFKA-13141 fix does not help)
+title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-13141 fix does not help)
 about: >-
   This spec repeats v08-diverging-fetch-ignored and also models a bug of real brokers that the other spec leaves out.
   The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

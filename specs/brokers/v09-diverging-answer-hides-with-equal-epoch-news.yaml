@@ -1,5 +1,5 @@
 name: v09-diverging-answer-hides-with-equal-epoch-news
-title: Consumers can read uncommitted records when a leader stops waiting for a follower joining the ISR
+title: Consumers can read uncommitted records when the high watermark does not wait for a new ISR member
 about: >-
   This spec repeats v09-diverging-answer-hides and also models a bug of real brokers that the other spec leaves out.
   The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

@@ -1,5 +1,5 @@
 name: v16-elr-with-strict-min-isr-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR, even with eligible leader replicas
+title: Data loss when the high watermark does not wait for a new ISR member, even with eligible leader replicas
 about: >-
   This spec repeats v16-elr-with-strict-min-isr and also models a bug of real brokers that the other spec leaves out.
   The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

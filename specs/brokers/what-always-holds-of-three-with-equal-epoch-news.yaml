@@ -1,5 +1,5 @@
 name: what-always-holds-of-three-with-equal-epoch-news
-title: Data loss when a leader stops waiting for a follower joining the ISR, even with min.insync.replicas=2
+title: Data loss when the high watermark does not wait for a new ISR member, even with min.insync.replicas=2
 about: >-
   This spec repeats what-always-holds-of-three and also models a bug of real brokers that the other spec leaves out.
   The leader asks the controller to add a follower to the ISR. A late metadata update then repeats the leader's

@@ -1,6 +1,6 @@
 # The counterexample is as long as that of v09-diverging-answer-shows.
 name: r15-kafka-14704-broken
-title: "KAFKA-14704: a follower exposes uncommitted records just before it truncates them"
+title: "KAFKA-14704: consumers that fetch from a follower can read records that it is about to truncate"
 about: >-
   A Fetch response that tells a follower to truncate also carries the leader's high watermark. The follower adopts that
   high watermark before it truncates. The follower's divergent records are now below its high watermark, so consumers

@@ -1,6 +1,6 @@
 # The bug of news-drop-an-expansion in a release whose ISR shrinks raise the leader epoch; see docs/findings.md.
 name: expansion-dropped-in-3-5
-title: Data loss in Kafka 3.5 when a leader stops waiting for the second of two followers that join the ISR
+title: Data loss in Kafka 3.5 when a leader adds two followers to the ISR and commits without the second
 model: kafka
 generation: "3.5"
 set: {replicas: 3, min_insync_replicas: 2}

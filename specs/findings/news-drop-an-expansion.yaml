@@ -2,7 +2,7 @@
 # arrives before the metadata update for that shrink. The update makes the leader drop an ISR expansion that it
 # requested in between.
 name: news-drop-an-expansion
-title: Data loss when a late metadata update makes the leader stop waiting for a follower that is joining the ISR
+title: Data loss when a late metadata update makes the leader commit without a follower that it is adding to the ISR
 model: kafka
 generation: "4.3"
 set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 1,

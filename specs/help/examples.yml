@@ -10,7 +10,7 @@ examples:
     - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
     - {run: mc check kip-101-data-loss --release 3.9, does: Run the same check on Kafka 3.9}
     - {run: mc check kip-101-data-loss --set min.insync.replicas=1, does: Change a Kafka setting}
-    - {run: "mc check kip-101-data-loss --never 'hw(f) falls'", does: Fail if the HW of any follower (f) falls}
+    - {run: "mc check kip-101-data-loss --never 'hw(f) falls'", does: Fail if any follower f lowers its HW}
     - {run: mc check Spec.tla, does: Check a TLA+ module with its Spec.cfg}
   simulate:
     - {run: mc simulate kip-101-data-loss --walks 1000, does: Run 1000 random walks}

@@ -79,7 +79,7 @@ exercises:
     most: 1
     task: >-
       With the configuration in the exercise file, the leader can wrongly believe that a follower has the leader's records.
-      That belief violates the invariant remote-prefix-matches. Change one constant so that the invariant holds in every
+      The invariant remote-prefix-matches is then violated. Change one constant so that the invariant holds in every
       state.
     start: |
       model: kafka

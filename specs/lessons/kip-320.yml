@@ -81,8 +81,7 @@ exercises:
       - ask: size(committed) = 0 and epoch(b2) = 0 and epoch(b1) > 0
         is: reachable
         hint: >-
-          b1 must learn of a new leader epoch while b2 stays in epoch 0. Which broker must b1 follow before b1 becomes
-          leader again?
+          b1 must learn of a new leader epoch while b2 stays in epoch 0. Before b1 becomes leader again, it must follow another broker for a while.
       - ask: hw(leader) > 0 and epoch(leader) > 1
         is: reachable
         hint: No record is committed in epoch 2 or later yet. Which ISR members have not fetched from the new leader?

@@ -31,7 +31,7 @@ scenes:
     until: 9
     predict:
       question: The AlterPartition request is still in flight. Will the controller accept it?
-      answer: Yes. The request does not show that b2 has restarted since its fetch. b2 joins the ISR with an empty log.
+      answer: Yes. b2 has restarted, but the controller cannot see that from the request. b2 joins the ISR with an empty log.
       after: 10
       sees: b2 in isr and leo(b2) = 0
   - title: An ISR member has an empty log
@@ -103,7 +103,7 @@ exercises:
     most: 8
     task: >-
       This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps to the exercise file so that the
-      leader lacks a committed record. Your steps must not add a replica to the ISR. The file may have at most 8 steps, including the steps that it already contains.
+      leader lacks a committed record. No replica may join the ISR during your steps. The file may have at most 8 steps, including the steps that it already contains.
     commands: [learn, fence, unfence, crash, restart]
     start: |
       model: kafka
@@ -116,7 +116,7 @@ exercises:
     musts:
       - ask: size(committed) > 0
         is: reachable
-        hint: The record is not committed yet. Does b1 know that b2 has left the ISR?
+        hint: The record is not committed yet. Check whether b1 has learned that b2 left the ISR.
       - ask: size(committed) > 0 and leo(b1) = 0
         is: reachable
         hint: b1 still has the record. Which fault destroys unflushed records?

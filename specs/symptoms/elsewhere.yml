@@ -121,7 +121,7 @@ entries:
     by: controllers
     is: left out
     means: >-
-      mc's model replaces the KRaft quorum with a single controller that never loses metadata. To imitate a controller failover, the model can let a former controller reject a leader's AlterPartition request.
+      mc's model replaces the KRaft quorum with a single controller that never loses metadata. The model imitates one effect of a controller failover: a leader's AlterPartition request can be wrongly rejected.
     releases: since 2.8
     left_out: replication of the metadata log, and controller elections
     next: For the effects of a controller change on a partition, run mc why controller failover.

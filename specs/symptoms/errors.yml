@@ -62,8 +62,7 @@ entries:
       the records were deleted, usually by retention. If the offset is above the log end offset, the leader lacks
       records that the follower or consumer has already read.
     releases: >-
-      All releases return this error. Development builds before 0.10.0 also returned it to a consumer that was ahead of
-      a new leader's high watermark (KAFKA-725). That bug lost no records.
+      All releases return this error. Development builds before 0.10.0 also returned this error if a consumer was ahead of a new leader's high watermark (KAFKA-725). That bug lost no records.
     next: >-
       Compare the requested offset with the leader's log start and end offsets. If the requested offset is above the log end offset, look for an
       unclean leader election or a power failure.

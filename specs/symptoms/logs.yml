@@ -74,8 +74,7 @@ entries:
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand
       instead, search each broker's server log for "Truncating to offset N". Then look up the high watermark that the
-      broker had just before it truncated. The broker's state-change.log shows that value in the partition's preceding
-      "Follower ... starts at" line. If the truncation offset N is below that high watermark, the broker deleted
+      broker had just before it truncated. You can find that high watermark in state-change.log, in the partition's previous "Follower ... starts at" line. If the truncation offset N is below that high watermark, the broker deleted
       committed records. This manual check can miss lost records, because a follower's high watermark can lag behind the
       leader's, especially after a restart.
     see: [R40, truncation, KIP-101, KIP-279, KIP-320, where-a-follower-cuts]
@@ -144,8 +143,7 @@ entries:
     means: >-
       A follower has rejoined the ISR. This line rarely indicates a problem. However, older releases have bugs that can
       add a follower to the ISR even though it is fenced or lacks committed records. If such a follower becomes leader,
-      committed records can be lost. A separate bug makes the leader request an empty ISR (KAFKA-15353). The sign of
-      that bug is an "ISR updated to" log line that lists no brokers.
+      committed records can be lost. A separate bug makes the leader request an empty ISR (KAFKA-15353). With KAFKA-15353, the leader logs an "ISR updated to" line that lists no brokers.
     releases: >-
       Up to 2.0.0, a follower could join the ISR without all committed records. Before 3.3, a broker could join the ISR
       while fenced or shutting down. Before 3.5, a broker could be added to the ISR just after it had restarted with an
@@ -197,8 +195,7 @@ entries:
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. To check by hand
       instead, search each broker's server log for "Truncating to offset N". Then look up the high watermark that the
-      broker had just before it truncated. The broker's state-change.log shows that value in the partition's preceding
-      "Follower ... starts at" line. If the truncation offset N is below that high watermark, the broker deleted
+      broker had just before it truncated. You can find that high watermark in state-change.log, in the partition's previous "Follower ... starts at" line. If the truncation offset N is below that high watermark, the broker deleted
       committed records. This manual check can miss lost records, because a follower's high watermark can lag behind the
       leader's, especially after a restart. Do not rely on Kafka to warn you, because some releases truncate committed
       records without logging a warning (KAFKA-19474).

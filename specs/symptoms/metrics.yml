@@ -70,9 +70,7 @@ entries:
       down. If the value stays above 0 with all brokers running, a follower is failing to rejoin the ISR. There are
       several possible causes. The follower's fetcher thread may have died. Under continuous writes, the follower may
       always be slightly behind, so the leader never counts it as caught up. ZooKeeper, if the cluster uses it, may be
-      rejecting the leader's ISR updates because the leader's cached partition state (zkVersion) is outdated. Finally, a
-      follower can rejoin only after it reaches the start offset of the current leader epoch. The bug KAFKA-13790 wrongly
-      moves that offset forward on metadata updates.
+      rejecting the leader's ISR updates because the leader's cached partition state (zkVersion) is outdated. Finally, the follower may be unable to reach the start offset of the current leader epoch, which it needs to rejoin. With the bug KAFKA-13790, each metadata update moves the epoch's start offset forward.
     releases: >-
       All releases have this metric. Up to 0.10.1, continuous writes can keep a follower out of the ISR. Up to 2.2, an
       error in one partition can kill the follower's fetcher thread. Up to 2.6, an outdated zkVersion can block the

@@ -107,7 +107,7 @@ func noShrink(v *view, a model.Args) string {
 	f := bits.TrailingZeros8(uint8(who)) // the first that is to blame
 	if !lead.Isr.Has(f) {
 		v.absurd = lag.Len() > 1
-		return fmt.Sprintf("%s is not in its ISR %s", name(f), lead.Isr)
+		return fmt.Sprintf("%s is already outside the leader's ISR, which is %s", name(f), lead.Isr)
 	}
 	if why := mayNotShrink(v, l); why != "" {
 		return why

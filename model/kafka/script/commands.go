@@ -25,11 +25,11 @@ var commands []command
 
 func init() {
 	commands = []command{
-		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. The `values` argument assigns a name to each record, for use in later steps. The `count` argument sets the number of records.", produce},
-		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. The `values` argument names the record.", halfAppended},
+		{"produce", "to acks values count", "A producer sends records to a broker (default: the leader) with acks=all, 1 or 0. Use `values` to give the records names for later steps. Use `count` to set the number of records.", produce},
+		{"half-append", "to values", "The leader writes a record to its log file, but the append then fails. Use `values` to give the record a name for later steps.", halfAppended},
 		{"fetch", "follower early parked", "A follower sends a Fetch request and the leader handles it. Handling the request can advance the leader's high watermark. With `early: yes`, the response carries the high watermark from before this fetch. With `parked: yes`, the leader answers a Fetch request that the follower sent before its process was paused.", fetch},
 		{"respond", "follower", "A follower processes the response that the leader sent to it.", each("Respond", running)},
-		{"replicate", "follower rounds", "Each listed follower sends a Fetch request and processes the response. The `rounds` argument sets the number of repetitions (default: 1).", replicate},
+		{"replicate", "follower rounds", "Each listed follower sends a Fetch request and processes the response. Use `rounds` to repeat the exchange (default: once).", replicate},
 		{"lookup", "follower", "A follower sends OffsetsForLeaderEpoch and truncates its log.", each("Lookup", running)},
 		{"learn", "broker", "A broker receives the latest metadata.", each("Learn", running)},
 		{"settle", "", "All running brokers keep fetching and applying metadata until the state stops changing.", settle},

@@ -29,6 +29,8 @@ func formerWording(message string) string {
 // rewordings pairs formats that take the same arguments in the same order.
 // Longer formats come first, because they may contain shorter ones.
 var rewordings = []struct{ current, former string }{
+	{"%s is already outside the leader's ISR, which is %s",
+		"%s is not in its ISR %s"},
 	{"NOT_ENOUGH_REPLICAS: the ISR has size %d, but min.insync.replicas is %d (the ISR is %s)",
 		"NOT_ENOUGH_REPLICAS: %d of %d required replicas in the ISR, %s"},
 	{"a partial loss needs two unflushed records, but the log is durable up to offset %d and ends at %d",

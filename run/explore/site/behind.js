@@ -48,7 +48,7 @@ export function behindOf(s) {
     ),
     answer.parting >= 0 &&
       !list.some((d) => d.parts) &&
-      el('p', {}, 'No single constant causes the difference between the two versions. Several of the constants below cause it together.'),
+      el('p', {}, 'The two versions differ in several constants, and no single one explains the different result. The result changes only when several of the constants below change together.'),
     list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
     switchList(
       list.filter((d) => !d.idle),

@@ -36,7 +36,7 @@ export function legendOf(view) {
     'Each colored box is a record, and @e0 means that the record was written in leader epoch 0. ',
     'The vertical bar marks the high watermark (HW), and LEO is the log end offset. ',
     'The mark ▸ points to a broker or other component that the last step changed, and × marks a record that the last step deleted. ',
-    "A broker's own view of its role can lag behind the controller's view.",
+    "A broker can still consider itself leader or follower after the controller has changed its role.",
   );
 }
 

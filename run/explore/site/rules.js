@@ -68,10 +68,10 @@ function groupsOfRules(setting) {
   const live = all.filter((c) => !c.idle);
   const ruled = live.filter((c) => c.kind !== 'number');
   return [
-    ['Search bounds that this spec sets', live.filter((c) => c.kind === 'number' && (c.given || c.value !== c.default)), true],
+    ['Limits on records and faults in this spec', live.filter((c) => c.kind === 'number' && (c.given || c.value !== c.default)), true],
     ['Protocol options', ruled, false],
     ['Other bounds', live.filter((c) => c.kind === 'number' && !c.given && c.value === c.default), false],
-    ['Constants with no effect under the current settings', all.filter((c) => c.idle), false],
+    ['Constants that have no effect with the current settings', all.filter((c) => c.idle), false],
   ];
 }
 

@@ -94,7 +94,7 @@ function groupOfSubjects(name, subjects, usual, open) {
   );
 }
 
-const kindLabels = { lesson: 'Lesson', spec: 'Spec', model: 'Model' };
+const kindLabels = { lesson: 'Lesson', model: 'Model' };
 
 function subjectOf(s, usual) {
   const target =
@@ -116,7 +116,7 @@ function subjectOf(s, usual) {
       el(
         'span',
         { class: 'sub' },
-        `${s.script ? 'Script' : kindLabels[s.kind]}: `,
+        s.kind === 'spec' ? `To run this ${s.script ? 'script' : 'spec'} in a terminal: mc check ` : `${kindLabels[s.kind]}: `,
         el('span', { class: 'name' }, s.name),
         s.kind === 'spec' && s.model !== usual && ` · Model: ${s.model}`,
         publicRefs(s.refs).length > 0 && ` · See ${publicRefs(s.refs).join(', ')}`,
