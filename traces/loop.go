@@ -15,6 +15,11 @@ type Loop struct {
 	Action string `json:"action,omitempty"` // the step that leads back; empty if nothing is taken any more
 	Title  string `json:"title,omitempty"`  // that step in a few words
 
+	// In a TLA+ trace, Ref is the source line of that step and View shows the state after it.
+	// Under a VIEW, that state can differ from state To.
+	Ref  string      `json:"ref,omitempty"`
+	View *model.View `json:"view,omitempty"`
+
 	// Adds is what one turn adds to numbers that the model forgets when it tells states
 	// apart: the step leads back but for that. It is empty if nothing is added.
 	Adds string `json:"adds,omitempty"`
@@ -51,6 +56,11 @@ func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {
 	}
 	if f.Loop, err = closing(m, lasso); err != nil {
 		return nil, err
+	}
+	if m.Source != nil {
+		if err := closeSourceLoop(m, lasso, f); err != nil {
+			return nil, err
+		}
 	}
 	if m.Start != nil {
 		defer f.Label(m.Start.Labels)
@@ -92,7 +102,7 @@ func closing(m *executor, lasso *core.Lasso) (*Loop, error) {
 	}
 	out := &Loop{To: lasso.Loop}
 	if m.Source != nil {
-		return out, closeSourceLoop(m, lasso, out)
+		return out, nil // closeSourceLoop finds the step.
 	}
 	last, to := lasso.Last().Ptr(), stateAt(&lasso.Path, lasso.Loop).Ptr()
 	for _, step := range m.successors(last) {

@@ -103,7 +103,7 @@ func (e *Event) setLabel(label core.Label) {
 }
 
 // applyAlias replaces the views of f by the model's ALIAS. As in TLC, primed variables
-// refer to the next state, and the last state is its own successor.
+// refer to the next state, and the last state is its own successor unless a cycle follows.
 func applyAlias(m *executor, f *File, path *core.Path) {
 	if m.Source.Alias == nil {
 		return
@@ -131,8 +131,8 @@ func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why
 	return broken, why, ""
 }
 
-// closeSourceLoop names the step that closes a TLA+ lasso, unless the lasso stutters.
-func closeSourceLoop(m *executor, lasso *core.Lasso, out *Loop) error {
+// closeSourceLoop records in f the step that closes a TLA+ lasso, unless the lasso stutters.
+func closeSourceLoop(m *executor, lasso *core.Lasso, f *File) error {
 	if lasso.Loop == len(lasso.Steps) {
 		return nil
 	}
@@ -140,6 +140,14 @@ func closeSourceLoop(m *executor, lasso *core.Lasso, out *Loop) error {
 	if err != nil || !found {
 		return cmp.Or(err, fmt.Errorf("traces: no step leads from the last state to state %d", lasso.Loop))
 	}
-	out.Action, out.Title = m.Text(step.Action), m.Text(step.Action)
+	after := m.Describe(step.After.Ptr())
+	if alias := m.Source.Alias; alias != nil {
+		n := len(f.Steps)
+		f.Frame(n).View = alias(lasso.Last().Ptr(), step.After.Ptr())
+		f.Steps[n-1].Changes = Diff(f.Frame(n-1).View, f.Frame(n).View)
+		after = alias(step.After.Ptr(), lasso.Steps[lasso.Loop].After.Ptr())
+	}
+	label := m.Source.Label(step.Action)
+	f.Loop.Action, f.Loop.Title, f.Loop.Ref, f.Loop.View = label.Text, label.Text, label.Location, &after
 	return nil
 }

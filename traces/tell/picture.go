@@ -238,6 +238,9 @@ func (t *teller) cellText(log fold.Pair, c textColumn) string {
 
 // end says how the run goes on, if it does, and what is violated.
 func (t *teller) end() {
+	if t.closingStep() {
+		t.line("")
+	}
 	for _, sentence := range Loop(t.f) {
 		t.wrap("     ", sentence)
 		t.line("")

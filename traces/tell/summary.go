@@ -74,6 +74,12 @@ func Loop(f *traces.File) []string {
 		return []string{"After the last step, the system stutters: its state never changes again."}
 	case l.Stays():
 		return []string{"After the last step, the system's state never changes again."}
+	case f.Source != nil:
+		target := "the initial state"
+		if l.To > 0 {
+			target = fmt.Sprint("the state after step ", l.To)
+		}
+		return []string{fmt.Sprintf("Step %d (%s) returns to %s, so steps %d to %[1]d repeat forever.", f.States(), l.Title, target, l.To+1)}
 	case l.To == 0:
 		return []string{fmt.Sprintf("The next step (%s) returns to the initial state%s. This cycle repeats forever.", l.Title, but(l))}
 	default:

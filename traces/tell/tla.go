@@ -29,8 +29,9 @@ func (t *teller) variables(v model.View) {
 }
 
 // action prints step i of a TLA+ trace: the action, its source line and what it changed.
-func (t *teller) action(i int, marks []string) {
-	e := &t.f.Steps[i-1]
+func (t *teller) action(i int, marks []string) { t.numbered(i, &t.f.Steps[i-1], marks) }
+
+func (t *teller) numbered(i int, e *traces.Event, marks []string) {
 	title := strings.Join(tlatext.Lines(term.Visible(e.Title), t.o.Width-5), "\n     ")
 	suffix := t.paint(term.Dim, "   at "+term.Visible(e.Ref))
 	if e.Aside {
@@ -50,6 +51,17 @@ func (t *teller) behavior() {
 	for i := 1; i < t.f.States(); i++ {
 		t.action(i, marks(t.f, i, 0))
 	}
+	t.closingStep()
+}
+
+// closingStep prints the step that closes the cycle of a TLA+ trace, and reports whether there is one.
+func (t *teller) closingStep() bool {
+	l := t.f.Loop
+	if l == nil || l.View == nil {
+		return false
+	}
+	t.numbered(t.f.States(), &traces.Event{Title: l.Title, Ref: l.Ref, Changes: traces.Diff(t.f.Last().View, *l.View)}, []string{"cycle ends"})
+	return true
 }
 
 // lastState prints all variables at the end of a TLA+ trace, whose steps show only changes.
