@@ -45,7 +45,7 @@ func (w *worker) explain(name string, before, s core.Ptr) (reason, at string) {
 	if n := len(failure.Path); n > 0 && failure.Path[n-1] != name {
 		where += ", in " + failure.Path[n-1]
 	}
-	return fmt.Sprintf("%s%s (%s)", prefix, falseConjunct(w.heap(), failure), where), at
+	return fmt.Sprintf("%s%s (%s)%s", prefix, falseConjunct(w.heap(), failure), where, w.mappedValues(failure.Expr, state, next)), at
 }
 
 // falseAssumption returns the error for a false assumption, with the constants that it uses.

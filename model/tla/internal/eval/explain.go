@@ -12,6 +12,7 @@ import (
 // Failure identifies the part of a formula that makes it false.
 type Failure struct {
 	Span  source.Span
+	Expr  *ir.Expr // the expression at Span
 	Path  []string // the definitions that lead to Span, outermost first
 	Bound []Named  // the witnesses of the universal quantifiers on the way, and the parameters in scope
 }
@@ -43,7 +44,7 @@ func (m *Machine) Explain(f *Formula, s, t State) (Failure, error) {
 			n = operand
 		}
 		failure.addBound(m.boundValues(u, last.scope))
-		failure.Span = last.scope.expr.Span
+		failure.Expr, failure.Span = last.scope.expr, last.scope.expr.Span
 		for c := last.scope.calls; c != nil; c = c.caller {
 			failure.Path = append(failure.Path, c.call.Def.Name)
 		}
