@@ -49,7 +49,11 @@ func (s *search) checkSequentialSupport() error {
 }
 
 func unsupported(m *core.System, feature, remedy string) error {
-	return &Unsupported{fmt.Sprintf("%s does not support %s; %s", feature, m.Name, remedy)}
+	name := m.Name
+	if m.Source != nil {
+		name = "the TLA+ module " + name
+	}
+	return &Unsupported{fmt.Sprintf("%s does not support %s; %s", feature, name, remedy)}
 }
 
 // Unsupported reports an option that cannot be used with the model.

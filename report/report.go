@@ -236,7 +236,11 @@ func (r *Report) cuts() (lines []string) {
 		lines = append(lines, line)
 	}
 	if cut.Constraint > 0 {
-		lines = append(lines, fmt.Sprintf("the state constraint excluded %s, so the search did not continue from there", plural(cut.Constraint, "generated state")))
+		constraint := "the state constraint"
+		if r.Outcome.Module != nil { // TLA+ also has action constraints.
+			constraint = "the constraints"
+		}
+		lines = append(lines, fmt.Sprintf("%s excluded %s, so the search did not continue from there", constraint, plural(cut.Constraint, "generated state")))
 	}
 	return lines
 }

@@ -138,6 +138,9 @@ func (t *walks) head() {
 	if t.Broken() {
 		word = t.style.paint(term.BoldRed, string(model.Violated))
 	}
+	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Undecided() }) {
+		word += "; liveness was not checked"
+	}
 	t.printf("%s: %s\n", t.style.paint(term.Bold, t.Subject.Name), word)
 	if taken := t.Subject.taken(); taken != "" {
 		t.printf("%s\n", wording.Text(t.Model, taken))
@@ -173,7 +176,7 @@ func (t *walks) properties() {
 		if p.Witness != "" {
 			fmt.Fprintf(tab, "\t%s\n", p.Witness)
 		}
-		if p.Found {
+		if p.Found && len(p.Trace.Steps) > 0 {
 			fmt.Fprintf(tab, "\tmc shortened the trace to %s, but a shorter trace may exist\n", plural(len(p.Trace.Steps), "step"))
 		}
 	}

@@ -3,6 +3,7 @@ package registry
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/model"
@@ -49,6 +50,8 @@ func withTrace(m *core.System, job Job, constants map[string]string, err error) 
 	}
 	out := &EvaluationError{Err: failure.Err, Violated: failure.Violated}
 	if failure.Path != nil {
+		cause, _, _ := strings.Cut(failure.Err.Error(), "\n")
+		job.Spec.Title = "This trace ends in an error at " + cause
 		// The error matters more than its trace, so a trace that cannot be recorded is omitted.
 		out.Trace, _ = traces.RecordSystem(m, failure.Path, traces.Meta{
 			MC: job.Version, Spec: job.Spec, Constants: constants, Without: job.Without, Verdict: model.Inconclusive})
