@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"sync"
 
 	"mc/internal/core"
 )
@@ -108,19 +109,41 @@ func appendArray(out []byte, v reflect.Value) (_ []byte, err error) {
 func appendStruct(out []byte, v reflect.Value) (_ []byte, err error) {
 	out = append(out, '{')
 	first := true
-	for i := range v.NumField() {
-		name := v.Type().Field(i).Name
-		if name == "_" || v.Type().Field(i).Tag.Get("trace") == "omitzero" && v.Field(i).IsZero() {
+	for _, f := range encodedFields(v.Type()) {
+		if f.omitZero && v.Field(f.index).IsZero() {
 			continue // traces that are older than the field are of the same states
 		}
 		if !first {
 			out = append(out, ',')
 		}
 		first = false
-		out = append(strconv.AppendQuote(out, name), ':')
-		if out, err = appendValue(out, v.Field(i)); err != nil {
+		if out, err = appendValue(append(out, f.key...), v.Field(f.index)); err != nil {
 			return nil, err
 		}
 	}
 	return append(out, '}'), nil
+}
+
+// encodedField is a struct field that appendStruct writes.
+type encodedField struct {
+	index    int
+	key      string // the quoted name and a colon
+	omitZero bool
+}
+
+var fieldsByType sync.Map // reflect.Type to []encodedField
+
+// encodedFields caches the fields of t, because a state repeats each struct many times.
+func encodedFields(t reflect.Type) []encodedField {
+	if fields, ok := fieldsByType.Load(t); ok {
+		return fields.([]encodedField)
+	}
+	var fields []encodedField
+	for i := range t.NumField() {
+		if f := t.Field(i); f.Name != "_" {
+			fields = append(fields, encodedField{i, strconv.Quote(f.Name) + ":", f.Tag.Get("trace") == "omitzero"})
+		}
+	}
+	fieldsByType.Store(t, fields)
+	return fields
 }
