@@ -12,6 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/lazyregexp"
 	"mc/internal/wording"
 	"mc/run/explain"
 )
@@ -124,7 +125,7 @@ var sectionIntros = map[string]string{
 var originLabels = map[string]string{"error code": "Reported by", "file": "Location", "log line": "Logged by", "metric": "Reported by"}
 
 // proseCode matches a code span, or text that belongs in one.
-var proseCode = regexp.MustCompile(strings.Join([]string{
+var proseCode = lazyregexp.New(strings.Join([]string{
 	"`[^`]*`",
 	`\bmc why [\w ]+`,
 	`\bmc explain [\w-]+`,

@@ -3,9 +3,10 @@ package kafkaconfig
 import (
 	"cmp"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
+
+	"mc/internal/lazyregexp"
 )
 
 // container is a Compose service or a container of a Kubernetes pod.
@@ -21,10 +22,10 @@ type container struct {
 }
 
 var (
-	brokerImage    = regexp.MustCompile(`(?:^|/)(kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)(?::([^@/]*))?(?:@.*)?$`)
-	startsBroker   = regexp.MustCompile(`kafka-server-start|docker/run|kafka/run\.sh|start-kafka`)
-	configArgument = regexp.MustCompile(`kafka-server-start\S*\s+\S+\.properties`)
-	mountedConfig  = regexp.MustCompile(`(server|kafka|broker)[\w.-]*\.properties|/mnt/shared/config|/kafka/config/?(:|$)`)
+	brokerImage    = lazyregexp.New(`(?:^|/)(kafka|kafka-native|cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)(?::([^@/]*))?(?:@.*)?$`)
+	startsBroker   = lazyregexp.New(`kafka-server-start|docker/run|kafka/run\.sh|start-kafka`)
+	configArgument = lazyregexp.New(`kafka-server-start\S*\s+\S+\.properties`)
+	mountedConfig  = lazyregexp.New(`(server|kafka|broker)[\w.-]*\.properties|/mnt/shared/config|/kafka/config/?(:|$)`)
 )
 
 func isService(n *node) bool {

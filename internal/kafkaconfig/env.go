@@ -3,11 +3,11 @@ package kafkaconfig
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"mc/internal/bounded"
+	"mc/internal/lazyregexp"
 )
 
 // envFile is a list of environment variables.
@@ -20,11 +20,11 @@ type envFile struct {
 }
 
 var (
-	envLine       = regexp.MustCompile(`^(?:(?:export|ENV|declare -x|-|.*(?:-e|--env))\s+|Environment=)?["']?[A-Z][A-Z0-9_]*\s*(=|: )`)
-	envAssignment = regexp.MustCompile(`(?:^|[\s"'=])([A-Z][A-Z0-9_]*)(?:\s+=\s*|=|:\s+)("[^"]*"|'[^']*'|[^\s"';]*)`)
-	variable      = regexp.MustCompile(`\$\$|\$(\w+)|\$\{(\w+)(?:(:?[-?])([^{}]*))?\}`)
+	envLine       = lazyregexp.New(`^(?:(?:export|ENV|declare -x|-|.*(?:-e|--env))\s+|Environment=)?["']?[A-Z][A-Z0-9_]*\s*(=|: )`)
+	envAssignment = lazyregexp.New(`(?:^|[\s"'=])([A-Z][A-Z0-9_]*)(?:\s+=\s*|=|:\s+)("[^"]*"|'[^']*'|[^\s"';]*)`)
+	variable      = lazyregexp.New(`\$\$|\$(\w+)|\$\{(\w+)(?:(:?[-?])([^{}]*))?\}`)
 	envSeparators = strings.NewReplacer("___", "-", "__", "_", "_", ".")
-	plainPrefix   = regexp.MustCompile(`(^|/)(apache|confluentinc|wurstmeister)/`)
+	plainPrefix   = lazyregexp.New(`(^|/)(apache|confluentinc|wurstmeister)/`)
 )
 
 // envSetting returns the setting that a variable such as KAFKA_LOG_DIRS defines.

@@ -3,16 +3,17 @@ package kafkaconfig
 import (
 	"cmp"
 	"encoding/base64"
-	"regexp"
 	"slices"
 	"strings"
+
+	"mc/internal/lazyregexp"
 )
 
 var (
 	// otherComponent matches the squashed keys of sections that do not configure brokers.
-	otherComponent = regexp.MustCompile(`^(cp)?(kafka)?(zookeeper|connect|schemaregistry|mirrormaker2?|ksql(db|server)?|rest(proxy)?|controlcenter|` +
+	otherComponent = lazyregexp.New(`^(cp)?(kafka)?(zookeeper|connect|schemaregistry|mirrormaker2?|ksql(db|server)?|rest(proxy)?|controlcenter|` +
 		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata|annotations|description)$`)
-	otherKind = regexp.MustCompile(`^(Secret|CustomResourceDefinition|PrometheusRule|(Kafka)?(Connect|Connector|MirrorMaker2?|Bridge|User|RestProxy)|SchemaRegistry|ControlCenter|KsqlDB)$`)
+	otherKind = lazyregexp.New(`^(Secret|CustomResourceDefinition|PrometheusRule|(Kafka)?(Connect|Connector|MirrorMaker2?|Bridge|User|RestProxy)|SchemaRegistry|ControlCenter|KsqlDB)$`)
 )
 
 // readYAML reads Compose files, Kubernetes resources and Helm values.

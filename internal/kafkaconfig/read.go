@@ -12,10 +12,11 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf16"
+
+	"mc/internal/lazyregexp"
 )
 
 // Model is the name of the model that these settings configure.
@@ -171,9 +172,9 @@ func unrecognized(file string) error {
 }
 
 var (
-	yamlLine = regexp.MustCompile(`(?m)\A\s*(\{\s*"|\[\s*\{)|^(apiVersion|kind):|^ *["']?[\w.-]+["']?:[ \t]*([|>&][\w+-]*)?[ \t]*(#.*)?\n(\s*#.*\n)*\n*[ -]`)
+	yamlLine = lazyregexp.New(`(?m)\A\s*(\{\s*"|\[\s*\{)|^(apiVersion|kind):|^ *["']?[\w.-]+["']?:[ \t]*([|>&][\w+-]*)?[ \t]*(#.*)?\n(\s*#.*\n)*\n*[ -]`)
 	// Text that was copied from a web page or a terminal has these characters.
-	colorCode = regexp.MustCompile(`\x1b\[[0-9;]*[mK]`)
+	colorCode = lazyregexp.New(`\x1b\[[0-9;]*[mK]`)
 	cleaner   = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\ufeff", "", "\u200b", "", "\u00a0", " ")
 )
 

@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"mc/internal/lazyregexp"
 )
 
 // Release is an Apache Kafka version. The zero value is an unknown version.
@@ -21,10 +22,10 @@ type Release struct {
 }
 
 var (
-	versionPattern = regexp.MustCompile(`^(?:(?:apache|amazon)[ -])?(kafka|cp|confluent(?:[ -]platform)?|msk)?[ _-]?v?(\d{1,4}(?:\.\d{1,4})+)([-+_. ].*)?$`)
+	versionPattern = lazyregexp.New(`^(?:(?:apache|amazon)[ -])?(kafka|cp|confluent(?:[ -]platform)?|msk)?[ _-]?v?(\d{1,4}(?:\.\d{1,4})+)([-+_. ].*)?$`)
 	// Archives and images put the version of Scala or Strimzi before that of Kafka.
-	packagePrefix   = regexp.MustCompile(`^(?:(?:kafka_)?2\.1[0-3]-|[\w.]+-kafka-)`)
-	confluentSuffix = regexp.MustCompile(`-(ccs|ce)\b`)
+	packagePrefix   = lazyregexp.New(`^(?:(?:kafka_)?2\.1[0-3]-|[\w.]+-kafka-)`)
+	confluentSuffix = lazyregexp.New(`-(ccs|ce)\b`)
 )
 
 // confluentBranches maps Confluent Platform to Kafka. From 7.0, the major versions differ by four.

@@ -3,10 +3,11 @@ package kafkaconfig
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"mc/internal/lazyregexp"
 )
 
 // Names of the settings in a Group.
@@ -48,10 +49,10 @@ var (
 
 	synonyms = map[string]string{defaultFactor: Factor, topicFlush: Flush, "message.format.version": messageFormat, "request.required.acks": Acks}
 
-	brokerName = regexp.MustCompile(`^(log\.(retention|segment|flush|cleaner|cleanup|message|roll)\.|num\.(partitions|io|network|replica|recovery)|replica\.|` +
+	brokerName = lazyregexp.New(`^(log\.(retention|segment|flush|cleaner|cleanup|message|roll)\.|num\.(partitions|io|network|replica|recovery)|replica\.|` +
 		`offsets\.topic\.|transaction\.state\.|inter\.broker\.|auto\.(create|leader)\.|delete\.topic\.|zookeeper\.connect$|default\.replication\.factor$)`)
-	dottedName = regexp.MustCompile(`^[a-z][a-z0-9]*(\.[a-z0-9_-]+)+$|^(listeners|retries)$`)
-	plainValue = regexp.MustCompile(`^[\w.$-]{1,200}$`)
+	dottedName = lazyregexp.New(`^[a-z][a-z0-9]*(\.[a-z0-9_-]+)+$|^(listeners|retries)$`)
+	plainValue = lazyregexp.New(`^[\w.$-]{1,200}$`)
 	separators = strings.NewReplacer(".", "", "_", "", "-", "")
 )
 

@@ -2,17 +2,18 @@ package kafkaconfig
 
 import (
 	"path/filepath"
-	"regexp"
 	"strings"
+
+	"mc/internal/lazyregexp"
 )
 
 var (
 	// mention matches the settings that must never be overlooked, but not longer names that end in them.
-	mention = regexp.MustCompile(`(?i)(?:^|[^\w.-]|\bkafka[_.](?:cfg_)?)(min[._-]?in[._-]?sync[._-]?replicas|default[._-]?replication[._-]?factor|unclean[._-]?leader[._-]?election[._-]?enable)\b`)
+	mention = lazyregexp.New(`(?i)(?:^|[^\w.-]|\bkafka[_.](?:cfg_)?)(min[._-]?in[._-]?sync[._-]?replicas|default[._-]?replication[._-]?factor|unclean[._-]?leader[._-]?election[._-]?enable)\b`)
 
-	assignment   = regexp.MustCompile(`^([a-z][\w.-]*)\s*[=:]\s*(.*)$`)
-	overrideFlag = regexp.MustCompile(`--override[=\s]+["']?([\w.]+)=["']?([^\s"';]*)`)
-	topicFlag    = regexp.MustCompile(`--(topic|replication-factor|config)[=\s]+["']?([^\s"';]+)`)
+	assignment   = lazyregexp.New(`^([a-z][\w.-]*)\s*[=:]\s*(.*)$`)
+	overrideFlag = lazyregexp.New(`--override[=\s]+["']?([\w.]+)=["']?([^\s"';]*)`)
+	topicFlag    = lazyregexp.New(`--(topic|replication-factor|config)[=\s]+["']?([^\s"';]+)`)
 )
 
 // readProperties reads the properties of a broker, a topic or a producer.

@@ -2,18 +2,19 @@ package kafkaconfig
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"mc/internal/lazyregexp"
 )
 
 var (
-	toolLine = regexp.MustCompile(`(?i)^(Topic\s*:.*\sPartition(Count)?\s*:|Feature\s*:.*Version|((All|Dynamic|Default) )?configs for .* are|\S+=.*\ssensitive=(true|false))`)
+	toolLine = lazyregexp.New(`(?i)^(Topic\s*:.*\sPartition(Count)?\s*:|Feature\s*:.*Version|((All|Dynamic|Default) )?configs for .* are|\S+=.*\ssensitive=(true|false))`)
 
-	toolField    = regexp.MustCompile(`(?i)(?:^|\s)((?:Adding |Removing )?[a-z]+) ?:`)
-	configHeader = regexp.MustCompile(`(?i)^(?:(All|Dynamic|Default) )?configs for ([\w-]+)[ :]*(.*?) are:?(.*)$`)
-	configPair   = regexp.MustCompile(`([\w.]+)=([^,\s]*)`)
-	toolFailure  = regexp.MustCompile(`^(Error while executing|Exception in thread)`)
+	toolField    = lazyregexp.New(`(?i)(?:^|\s)((?:Adding |Removing )?[a-z]+) ?:`)
+	configHeader = lazyregexp.New(`(?i)^(?:(All|Dynamic|Default) )?configs for ([\w-]+)[ :]*(.*?) are:?(.*)$`)
+	configPair   = lazyregexp.New(`([\w.]+)=([^,\s]*)`)
+	toolFailure  = lazyregexp.New(`^(Error while executing|Exception in thread)`)
 )
 
 // configSources describes the sources that kafka-configs lists as synonyms. A default

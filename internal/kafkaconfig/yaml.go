@@ -3,7 +3,6 @@ package kafkaconfig
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/goccy/go-yaml/token"
 
 	"mc/internal/bounded"
+	"mc/internal/lazyregexp"
 	"mc/internal/yamllimit"
 )
 
@@ -66,8 +66,8 @@ func (n *node) items() []*node {
 func (n *node) as(name string) Property { return Property{name, n.text, n.place()} }
 
 var (
-	documentStart = regexp.MustCompile(`(?m)^---( |$)`)
-	templateLine  = regexp.MustCompile(`(?m)^[^#"'\n]*\{[{%]`)
+	documentStart = lazyregexp.New(`(?m)^---( |$)`)
+	templateLine  = lazyregexp.New(`(?m)^[^#"'\n]*\{[{%]`)
 )
 
 // converter turns the parser's syntax tree into nodes.
