@@ -3,6 +3,8 @@ package main
 import (
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // Kafka 3.5 includes KIP-903. Its implementation introduced KAFKA-15221.
@@ -15,12 +17,12 @@ func TestFixIsMissingFromTheRelease(t *testing.T) {
 }
 
 func TestMatrixNamesTheRightCause(t *testing.T) {
-	for _, c := range []struct{ spec, column, want, wrong string }{
+	for _, c := range testtier.Sample([]struct{ spec, column, want, wrong string }{
 		{"r13-kafka-10432-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
 		{"kafka-10778-search-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
 		{"kafka-15665-search-broken", "4.3", `(?s)4\.3,\s+Kafka\s+deliberately.*KAFKA-19975`, "the scenario sets"},
 		{"r09-kafka-2729-progress-silent-broken", "0.11", "(?i)violated|fail", "identify"},
-	} {
+	}, 2) {
 		if out := matchOutput(t, []string{"matrix", c.spec, "--columns", c.column}, 0, c.want); strings.Contains(out, c.wrong) {
 			t.Errorf("%s in %s: the output contains %q:\n%s", c.spec, c.column, c.wrong, out)
 		}

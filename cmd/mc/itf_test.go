@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/cure"
 	"mc/run/registry"
@@ -24,7 +25,7 @@ func TestITFExports(t *testing.T) {
 	for _, entry := range models() {
 		t.Run(entry.Name(), func(t *testing.T) { checkITFExports(t, sampleRun(t, entry)) })
 	}
-	for _, kind := range []string{"kafka-search", "kafka-script", "goal", "init", "loop"} {
+	for _, kind := range testtier.Sample([]string{"kafka-search", "kafka-script", "goal", "init", "loop"}, 3) {
 		t.Run(kind, func(t *testing.T) {
 			text, err := os.ReadFile("../../testdata/released/f4025b4/traces/" + kind + ".json")
 			if err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime/debug"
 	"strconv"
 	"testing"
 
@@ -22,7 +23,7 @@ func TestMain(m *testing.M) {
 		os.Setenv("MC_CACHE", "off") // what is tested is run
 	}
 	os.Setenv("GOMAXPROCS", childProcs)
-	testscript.Main(m, map[string]func(){
+	testscript.Main(rareCollections{m}, map[string]func(){
 		"mc-announcing": announcingMain,
 		"mc": func() {
 			code := mc(os.Args[1:], os.Stdout, os.Stderr)
@@ -30,6 +31,17 @@ func TestMain(m *testing.M) {
 			os.Exit(int(code))
 		},
 	})
+}
+
+// rareCollections runs the tests with fewer garbage collections. Each command in the
+// quick tier leaves much garbage and little live data. Child processes are not affected.
+type rareCollections struct{ *testing.M }
+
+func (m rareCollections) Run() int {
+	if !testtier.Full() {
+		debug.SetGCPercent(800)
+	}
+	return m.M.Run()
 }
 
 // TestScripts runs the stories in testdata: what a user types, and what comes

@@ -108,7 +108,7 @@ func TestFirstReleaseTraces(t *testing.T) {
 			for _, format := range testtier.Sample([]string{"text", "html", "itf", "markdown", "dot", "sequence"}, 1) {
 				traceCommand(t, 0, "show", file, "--format", format)
 			}
-		} else if testtier.Full() || i%20 == 0 {
+		} else if testtier.Full() || i%40 == 0 {
 			traceCommand(t, 0, "replay", file)
 			traceCommand(t, 0, "show", file, "--format", "itf")
 			if filepath.Base(base) == "r30-kafka-15510-broken" { // the corrected model has no violation here

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // TestReleaseCases checks specs whose verdicts follow from Kafka's release history.
@@ -26,8 +28,9 @@ func expectOutput(t *testing.T, code int, command, want string) {
 
 // TestPatchReleasesOmitFixedBugs checks the commands that use a preset's recorded results.
 func TestPatchReleasesOmitFixedBugs(t *testing.T) {
-	for _, command := range []string{"list specs --release", "explain --full"} {
-		for release, affected := range map[string]bool{"3.4": true, "3.4.1": false, "2.7": false} {
+	for _, command := range testtier.Sample([]string{"list specs --release", "explain --full"}, 1) {
+		for _, release := range testtier.Sample([]string{"3.4", "3.4.1", "2.7"}, 2) {
+			affected := release == "3.4"
 			got := strings.Join(strings.Fields(traceCommand(t, 0, append(strings.Fields(command), release)...)), " ")
 			if strings.Contains(got, "consumers that fetch from a follower can read records") != affected {
 				t.Errorf("mc %s %s: want KAFKA-14704 listed: %t\n%s", command, release, affected, got)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 	"mc/term"
 )
@@ -47,7 +48,7 @@ func TestResultTextFitsOneScreen(t *testing.T) {
 
 func TestResultTextFixCommandRuns(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, args := range []string{"kip-101-data-loss", "kip-101-data-loss -o saved.json", "kip-101-data-loss --set kills=1", "kip-279"} {
+	for _, args := range testtier.Sample([]string{"kip-101-data-loss", "kip-101-data-loss -o saved.json", "kip-101-data-loss --set kills=1", "kip-279"}, 2) {
 		var out bytes.Buffer
 		code := mc(strings.Fields("check "+args), &out, &bytes.Buffer{})
 		fix := regexp.MustCompile(`Fixed by \S+\. To see the fix, run: (?:(mc check .*); )?(mc replay .*)`).FindStringSubmatch(out.String())
