@@ -174,7 +174,7 @@ func (s *search) expandRanked() (err error) {
 	switch first, halted := q.first.Load(), s.pass.checkOnly.Load(); {
 	case first != nil:
 		var partial store.Level
-		if first.expanding && !halted {
+		if first.expanding && (!halted || s.reachedStateLimit()) {
 			if partial, _, err = q.set.EndLevel(); err != nil {
 				return err
 			}
@@ -187,6 +187,13 @@ func (s *search) expandRanked() (err error) {
 		s.cover()
 	}
 	return err
+}
+
+// reachedStateLimit reports whether the limit on states halted the search, and the set is intact.
+// The states discovered so far must then be checked before an expansion ends the search.
+func (s *search) reachedStateLimit() bool {
+	why, _ := s.pass.reason()
+	return why.Kind == MaxStates && s.sequential.set.Err() == nil && !s.pass.aborted.Load()
 }
 
 // visitLevel divides a level among the workers. The cost of a state varies by orders

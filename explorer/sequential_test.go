@@ -302,6 +302,26 @@ func (m interpreted) inDirectory(d runs.Disk, workers int, spill bool) explorer.
 	return opt
 }
 
+// A search that reaches its state limit and a violation together reports the reference's violation.
+func TestSequentialViolationAtStateLimit(t *testing.T) {
+	for _, seed := range append([]uint64{72}, testtier.Pick(nil, []uint64{1, 2, 6, 7, 11, 12, 17, 22, 27, 32})...) {
+		m, found := randomInterpreted(seed, 3000), false
+		want := m.reference()
+		for limit := uint64(5); limit < testtier.Pick[uint64](100, 200); limit++ {
+			for _, opt := range []explorer.Options{m.options(1), m.inDirectory(runstest.NewMemory(), 3, false)} {
+				opt.MaxStates = limit
+				got, _, err := m.search(opt)
+				if found = found || got.Cause != ""; err != nil || got.Cause != "" && !cmp.Equal(want, got) {
+					t.Fatalf("%+v, limit %d, %d workers: %v\n%s", m, limit, opt.Workers, err, cmp.Diff(want, got))
+				}
+			}
+		}
+		if seed == 72 && !found {
+			t.Errorf("%+v: no limit lets the search reach the violation", m)
+		}
+	}
+}
+
 func TestSequentialResume(t *testing.T) {
 	for seed := range testtier.Pick[uint64](5, 200) {
 		m, disk, random := randomInterpreted(seed, 3000), runstest.NewMemory(), rand.New(rand.NewPCG(seed, 1))
