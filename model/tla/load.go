@@ -48,6 +48,10 @@ type Options struct {
 	// and the path of the module may be empty.
 	DefinitionsOnly bool
 
+	// TemporalActions accepts a temporal formula as INIT or NEXT, as TLC does. Evaluating
+	// such a formula is an error.
+	TemporalActions bool
+
 	// Invariants and Postconditions list expressions to check in addition. They are evaluated in the scope
 	// of the root module, and the text of each is its name.
 	Invariants, Postconditions []string
@@ -78,7 +82,7 @@ func Load(path string, o Options) (*Spec, error) {
 	began := time.Now()
 	o.Library, o.Set, o.Check = slices.Clone(o.Library), maps.Clone(o.Set), slices.Clone(o.Check)
 	o.Warn = onlyOnce(o.Warn)
-	selected := resolve.Options{Module: path, DefinitionsOnly: o.DefinitionsOnly, Config: o.Config, RequireConfig: o.RequireConfig, Library: o.Library, Set: o.Set, Check: definitionNames(o.Check),
+	selected := resolve.Options{Module: path, DefinitionsOnly: o.DefinitionsOnly, TemporalActions: o.TemporalActions, Config: o.Config, RequireConfig: o.RequireConfig, Library: o.Library, Set: o.Set, Check: definitionNames(o.Check),
 		Invariants: o.Invariants, Postconditions: o.Postconditions,
 		CyclicOverrides: strings.EqualFold(o.Runtime.Properties["tlc2.tool.impl.SpecProcessor.allowCyclicRedefinitions"], "true"),
 		Cancelled:       func() bool { return o.Context != nil && o.Context.Err() != nil }}

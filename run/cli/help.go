@@ -149,7 +149,9 @@ func (p *helpPage) command(c *kong.Node, text helpText) {
 		p.row(a.Summary(), flagWidth, a.Help)
 	}
 	p.groupedFlags(c.Flags)
-	p.exits(commandExits[c.Path()])
+	if c.Path() != "tlc" { // Its description lists TLC's codes.
+		p.exits(commandExits[c.Path()])
+	}
 }
 
 func (p *helpPage) groupedFlags(all []*kong.Flag) {

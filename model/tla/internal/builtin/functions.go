@@ -13,7 +13,11 @@ func keysOf(h *heap, f val) []val { return h.Elements(h.Domain(f)) }
 
 func image(h *heap, f val) val { return h.Set(h.Values(f)...) }
 
+// isInjective also accepts a set of records. As in TLC, it then compares the fields' sets.
 func isInjective(h *heap, f val) val {
+	if fields := h.FieldSets(f); fields != nil {
+		f = h.Tuple(fields...)
+	}
 	return value.Bool(h.Cardinality(image(h, f)) == len(h.Items(f)))
 }
 

@@ -19,8 +19,12 @@ func (b *modelBuilder) behavior() {
 		at, subject, remedy = name.Span, name.Name, specificationForm
 		b.split(b.named("SPECIFICATION", name), b.root, 0)
 	} else {
-		spec.Init = b.optional("INIT", ir.ActionLevel, cfg.Init)
-		spec.Next = b.optional("NEXT", ir.ActionLevel, cfg.Next)
+		limit := ir.ActionLevel
+		if b.loader.TemporalActions {
+			limit = ir.TemporalLevel
+		}
+		spec.Init = b.optional("INIT", limit, cfg.Init)
+		spec.Next = b.optional("NEXT", limit, cfg.Next)
 	}
 	switch {
 	case spec.Init != nil && spec.Next != nil:

@@ -51,6 +51,8 @@ type Options struct {
 	// DefinitionsOnly loads a model without assumptions, properties or behavior. The default
 	// configuration is then optional, and a constant needs a value only if it is evaluated.
 	DefinitionsOnly bool
+	// TemporalActions accepts a temporal formula as INIT or NEXT.
+	TemporalActions bool
 	// Invariants and Postconditions list expressions that are checked in addition. The text of each is its name.
 	Invariants, Postconditions []string
 	// CyclicOverrides lets the body of a replacement refer to the definition that it replaces.

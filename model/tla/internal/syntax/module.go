@@ -17,7 +17,7 @@ func (p *parser) module() *Module {
 			panic(source.Errorf(source.Syntax, t.Span, "module %s is not closed", m.Name.Name).
 				WithRemedy("end the module with a line of at least four equals signs (====)"))
 		case p.accept(separator):
-		case p.accept("USE"), p.accept("HIDE"):
+		case p.at("USE"), p.at("HIDE"):
 			p.facts()
 		default:
 			m.Units = append(m.Units, p.unit())

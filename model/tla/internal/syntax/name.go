@@ -95,6 +95,7 @@ func (p *parser) label(left Token, head Expr) Expr {
 	if !ok {
 		panic(source.Errorf(source.Syntax, head.Where(), "a label cannot be a qualified name"))
 	}
+	p.allowLabel(name.Span)
 	l := &Label{Name: name.Op}
 	for _, arg := range name.Args {
 		param, ok := arg.(*Apply)

@@ -128,11 +128,28 @@ func TestErrors(t *testing.T) {
 		{`a == 1 EXTENDS M`, "2:8", "directly after the module header"},
 		{`a == b * l :: c + d`, "2:10", "label changes"},
 		{`THEOREM a <1>1. b`, "3:1", "<1> QED"},
+		{`HIDE a, TRUE`, "2:9", "only the name of a theorem"},
+		{`THEOREM a <1>1. HIDE b = c <1> QED`, "2:22", "only the name of a theorem"},
+		{`THEOREM ASSUME ASSUME NEW x, l :: x PROVE x PROVE a`, "2:30", "nested ASSUME"},
+		{`THEOREM ASSUME ASSUME NEW x PROVE l :: x PROVE a`, "2:35", "nested ASSUME"},
 		{`---- MODULE N ----`, "3:5", "module T is not closed"},
 	} {
 		_, err := Parse(moduleFile(test.text))
 		if err == nil || !strings.HasPrefix(err.Error(), "T.tla:"+test.at+": syntax error") || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: want %q at %s, got %v", test.text, test.want, test.at, err)
+		}
+	}
+}
+
+func TestValidFactsAndLabels(t *testing.T) {
+	for _, text := range []string{
+		`HIDE a, I!b, c(1), MODULE M DEF +, d`,
+		`USE TRUE, a = b`,
+		`THEOREM a <1>1. b <1>2. HIDE <1>1 <1> QED`,
+		`THEOREM ASSUME NEW x, k :: x, ASSUME l :: x, NEW y \in m :: x PROVE y, n :: x PROVE o :: x`,
+	} {
+		if _, err := Parse(moduleFile(text)); err != nil {
+			t.Errorf("%s: %v", text, err)
 		}
 	}
 }

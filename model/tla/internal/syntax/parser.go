@@ -15,6 +15,7 @@ type parser struct {
 
 	bullet       Token        // of the innermost list item; zero outside lists
 	inProof      bool         // step names are expressions only in proofs
+	assume       assumeScope  // restricts labels
 	lastOperator *operator    // the most recent operator, for checking labels
 	notBound     map[int]bool // positions at which tryBound has failed
 	reread       int          // tokens that tryBound has given back

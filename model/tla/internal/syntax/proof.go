@@ -12,6 +12,12 @@ import (
 // which is greater than the level of the statement that they prove.
 const theoremLevel = -1
 
+// An assumeScope describes the ASSUME ... PROVE statements around the cursor.
+type assumeScope struct {
+	depth       int
+	hidesLabels bool // a nested statement has declared a name
+}
+
 // statement parses an expression or an ASSUME ... PROVE.
 func (p *parser) statement() Expr {
 	p.enter()
@@ -19,6 +25,7 @@ func (p *parser) statement() Expr {
 	first := p.peek()
 	if p.ahead(1).Text == "::" && p.ahead(2).Text == "ASSUME" {
 		name := p.ident()
+		p.allowLabel(name.Span)
 		p.next()
 		body := p.statement()
 		return &Label{Span: p.since(first), Name: name, Body: body}
@@ -26,6 +33,8 @@ func (p *parser) statement() Expr {
 	if !p.accept("ASSUME") {
 		return p.expr()
 	}
+	defer func(outer assumeScope) { p.assume = outer }(p.assume)
+	p.assume.depth++
 	assumptions := commaList(p, p.hypothesis)
 	p.expectFor(first, "PROVE")
 	goal := p.expr()
@@ -47,7 +56,15 @@ func (p *parser) hypothesis() Expr {
 		n.Set = p.expr()
 	}
 	n.Span = p.since(first)
+	p.assume.hidesLabels = p.assume.depth > 1
 	return n
+}
+
+// allowLabel rejects a label to which nothing could refer.
+func (p *parser) allowLabel(name source.Span) {
+	if p.assume.hidesLabels {
+		panic(source.Errorf(source.Syntax, name, "a label cannot follow a declaration of a nested ASSUME").WithRemedy("remove the label"))
+	}
 }
 
 // optionalProof parses the proof, if any, of a statement at the given level.
@@ -57,7 +74,7 @@ func (p *parser) optionalProof(level int) {
 	explicit := p.accept("PROOF")
 	switch t := p.peek(); {
 	case p.accept("OBVIOUS"), p.accept("OMITTED"):
-	case p.accept("BY"):
+	case p.at("BY"):
 		p.facts()
 	case t.Kind == StepName && t.Text[1] == '*' && (explicit || level == theoremLevel):
 		p.steps(level + 1)
@@ -99,7 +116,7 @@ func (p *parser) steps(level int) {
 
 func (p *parser) step() (takesProof bool) {
 	switch first := p.peek(); {
-	case p.accept("USE"), p.accept("HIDE"):
+	case p.at("USE"), p.at("HIDE"):
 		p.facts()
 	case p.at("INSTANCE"):
 		p.instance(first, &Instance{})
@@ -133,19 +150,37 @@ func (p *parser) step() (takesProof bool) {
 	return false
 }
 
-// facts parses what follows BY, USE or HIDE.
+// facts parses BY, USE or HIDE with its facts and definitions.
 func (p *parser) facts() {
+	namesOnly := p.next().Text == "HIDE"
 	fact := func() Node {
 		if p.accept("MODULE") {
 			return p.word()
 		}
-		return p.argument()
+		first, e := p.peek(), p.argument()
+		if namesOnly && !isFactName(first, e) {
+			panic(source.Errorf(source.Syntax, e.Where(), "HIDE accepts only the name of a theorem, an assumption or a step").
+				WithRemedy("remove this fact, or write DEF before the name of a definition"))
+		}
+		return e
 	}
 	p.accept("ONLY")
 	if t := p.ahead(0); t.Kind == StepName || t.Text == "MODULE" || !endsArgument(t) {
 		commaList(p, fact)
 	}
-	if p.accept("DEF") {
+	if namesOnly = false; p.accept("DEF") {
 		commaList(p, fact)
 	}
+}
+
+// isFactName reports whether e, which starts with the given token, can name a fact.
+func isFactName(first Token, e Expr) bool {
+	if a, ok := e.(*Apply); ok && a.Op.Start > first.Span.Start {
+		return false
+	}
+	switch first.Kind {
+	case StepName, NumberLiteral, DecimalLiteral, StringLiteral: // SANY accepts a literal.
+		return true
+	}
+	return first.Kind == Identifier && first.Text != "TRUE" && first.Text != "FALSE"
 }

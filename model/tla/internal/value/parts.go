@@ -35,6 +35,14 @@ func (h *Heap) PowerSetBase(set Value) Value {
 	return h.Items(set)[0]
 }
 
+// FieldSets returns S and T if set is the symbolic set [a: S, b: T], and otherwise nil.
+func (h *Heap) FieldSets(set Value) []Value {
+	if !h.is(set, kindProduct) || h.node(set).domain == None {
+		return nil
+	}
+	return h.Items(set)
+}
+
 // Factors returns the set for each key, if set is a symbolic set of all functions on
 // keys with values in those sets. Otherwise it returns nil. Keys must be canonical.
 func (h *Heap) Factors(set, keys Value) []Value {

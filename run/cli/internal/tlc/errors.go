@@ -52,7 +52,11 @@ func (r *run) printError(err error) int {
 func describeError(e *tla.Error, details *core.SourceError, property string) (code int, heading string) {
 	switch exit := verdict.Code(e.ExitCode()); {
 	case e.Kind == tla.AssumptionFailed:
-		return codeAssumptionFalse, fmt.Sprintf("Assumption %s is false.\n", location(details.Range))
+		at := details.Range // of the false conjunct, which may be in another definition
+		if n := len(details.Related); n > 0 {
+			at = details.Related[n-1]
+		}
+		return codeAssumptionFalse, fmt.Sprintf("Assumption %s is false.\n", location(at))
 	case e.Kind == tla.Unsupported:
 		return codeUnsupported, ""
 	case exit == verdict.BadModule:

@@ -37,6 +37,8 @@ var exitCodes = []struct {
 	{`x = 0 \/ Head(<<>>) > x`, "SPECIFICATION Spec INVARIANT Formula", "", 76},
 	{`[][<<1>>[x] > 0]_x`, "SPECIFICATION Spec PROPERTY Formula", "", 75},
 	{`[]<>(<<1, 1>>[x + 1] > 0)`, "SPECIFICATION Spec PROPERTY Formula", "", 255},
+	{`[][Next]_x`, "INIT Init NEXT Formula", "", 75},
+	{`x = 0 /\ x > 0`, "INIT Formula NEXT Spec", "", 0},
 	{`x' > x`, "SPECIFICATION Spec INVARIANT Formula", "", 76},
 	{`TRUE`, "SPECIFICATION Spec INVARIANT Always Never", "", 151},
 	{`Spec /\ Always /\ Never`, "SPECIFICATION Formula", "", 151},
