@@ -22,6 +22,8 @@ const (
 	budgetShare = 4
 	// largeLevel is the size of a level that is too large to risk on an untried Program.
 	largeLevel = 20_000
+	// longChain is the ratio of stored states to a level at which the same holds for their conversion.
+	longChain  = 20_000
 	tableBytes = 32 << 20 // for each worker
 )
 
@@ -39,6 +41,7 @@ type recoder struct {
 
 	began, levelBegan time.Time
 	frontier          uint64        // of the previous level
+	visited           uint64        // the states before that level
 	perState          time.Duration // the cost of a state to the original System
 	cost              time.Duration // of the last compilation
 	reviewAt          time.Duration // the duration of the search at the next review
@@ -59,11 +62,12 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	}
 	previous, now := r.current, time.Now()
 	elapsed := now.Sub(r.began)
-	if previous == nil && r.frontier > 0 {
-		r.perState = now.Sub(r.levelBegan) / time.Duration(r.frontier)
+	visited := p.States - p.Frontier // A narrow search passes many levels between two calls.
+	if previous == nil && r.frontier > 0 && visited > r.visited {
+		r.perState = now.Sub(r.levelBegan) / time.Duration(visited-r.visited)
 	}
 	budget := r.remaining(p, elapsed) / budgetShare
-	r.levelBegan, r.frontier = now, p.Frontier
+	r.levelBegan, r.frontier, r.visited = now, p.Frontier, visited
 	switch {
 	case r.stress > 0:
 		if previous == nil || previous.misfits.Load() > 0 && p.States%2 == 0 {
@@ -131,7 +135,7 @@ func (r *recoder) compile(p core.Progress, budget time.Duration, accept func(*fl
 
 // adopt makes c the current compilation, unless it fails a trial.
 func (r *recoder) adopt(p core.Progress, c *compilation, budget time.Duration) {
-	timed := p.Frontier >= largeLevel && r.stress == 0
+	timed := (p.Frontier >= largeLevel || p.States/p.Frontier >= longChain) && r.stress == 0
 	if !timed {
 		budget = 0
 	}
@@ -195,8 +199,9 @@ func (r *recoder) recoding(from, to *compilation) *core.Recoding {
 	}
 	return &core.Recoding{System: to.system(), NewConverter: func() func(a, b core.Ptr) {
 		old, w := from.newWorker(nil), to.newWorker(nil)
+		converter := w.machine.NewConverter(old.program.Layout())
 		return func(a, b core.Ptr) {
-			w.convert(func() { w.machine.Convert(w.packed(b), old.program.Layout(), old.packed(a)) })
+			w.convert(func() { converter.Convert(w.packed(b), old.packed(a)) })
 		}
 	}}
 }

@@ -59,19 +59,6 @@ func (t *transfer) copy(from, to *eval.Shape) bool {
 	return true
 }
 
-// Convert sets state to the encoding of a state that has another layout.
-func (m *Machine) Convert(state []uint64, from *Layout, old []uint64) {
-	m.heap.Reset()
-	clear(state)
-	t := transfer{heap: m.heap, from: from, to: m.program.layout, source: old, target: state, end: len(from.fields)}
-	switch {
-	case !Fits(old):
-		m.Encode(state, Misfit(m.heap, old[0]))
-	case !t.all():
-		m.encodeMisfit(state, transform(from.variables, func(shape *eval.Shape) value.Value { return from.build(m.heap, shape, old) }))
-	}
-}
-
 // maxImageWords limits the total size of the images of a state.
 const maxImageWords = 1024
 
