@@ -4,21 +4,27 @@ package explorer
 // that tasks need no other files, and later edits of the originals do not affect the run.
 
 import (
+	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"path/filepath"
 	"slices"
 
 	"mc/explorer/internal/runs"
+	"mc/internal/bounded"
 	"mc/internal/core"
 )
+
+func copyName(f core.SourceFile) string { return cmp.Or(f.Copy, filepath.Base(f.Path)) }
 
 // sourceNames returns the names of the copies of the source files.
 func (s *search) sourceNames() (names []string, err error) {
 	digests := map[string]string{}
 	for _, f := range s.sources() {
-		name := filepath.Base(f.Path)
+		name := copyName(f)
 		if other, taken := digests[name]; !taken {
 			digests[name], names = f.Digest, append(names, name)
 		} else if other != f.Digest {
@@ -38,16 +44,31 @@ func (r *sharded) copySources() error {
 		return err
 	}
 	for _, source := range r.s.sources() {
-		f, err := disk.Create(filepath.Join(dir, filepath.Base(source.Path)))
+		f, err := disk.Create(filepath.Join(dir, copyName(source)))
 		if err != nil {
 			return err
 		}
-		_, err = f.Write([]byte(source.Text))
-		if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+		if err = errors.Join(writeSource(f, source), f.Sync(), f.Close()); err != nil {
 			return err
 		}
 	}
 	return disk.SyncDir(dir)
+}
+
+// writeSource writes the content that the model has read.
+func writeSource(w io.Writer, source core.SourceFile) error {
+	if source.Copy == "" {
+		_, err := io.WriteString(w, source.Text)
+		return err
+	}
+	data, err := bounded.ReadFile(source.Path, core.MaxDataFile)
+	if err == nil && fmt.Sprintf("%x", sha256.Sum256(data)) != source.Digest {
+		err = fmt.Errorf("%q changed while mc read it; try again", source.Path)
+	}
+	if err == nil {
+		_, err = w.Write(data)
+	}
+	return err
 }
 
 // removeSources removes the copies that a manifest lists, and their directory unless it

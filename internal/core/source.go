@@ -106,10 +106,18 @@ func (s *Source) AllFiles() (files []SourceFile, environment map[string]string) 
 // MaxShown is the length of the longest value that Source.Variables does not abbreviate.
 const MaxShown = 1 << 20
 
-// SourceFile is a file with its content and the SHA-256 digest of that content.
-type SourceFile struct{ Path, Digest, Text string }
+// MaxDataFile limits the bytes of a file that a model reads.
+const MaxDataFile = 256 << 20
 
-// SourceDir is the subdirectory of a sharded run that holds a copy of each SourceFile, under its base name.
+// SourceFile is a file with its content and the SHA-256 digest of that content.
+type SourceFile struct {
+	Path, Digest, Text string
+	// Copy is set for a data file, which has no Text. It is the name of the file in SourceDir.
+	Copy string
+}
+
+// SourceDir is the subdirectory of a sharded run that holds a copy of each SourceFile. A module
+// or a configuration keeps its base name.
 const SourceDir = "modules"
 
 // Label identifies one instance of an action.

@@ -244,3 +244,27 @@ func TestResumeAfterOutgrowingMemory(t *testing.T) {
 		t.Errorf("-memory +disk\n%s", diff)
 	}
 }
+
+func TestCopyRefusesChangedDataFile(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write := func(name, text string) {
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("T.tla", "---- MODULE T ----\nEXTENDS Json\nVARIABLE x\nN == JsonDeserialize(\"n.json\")\nInit == x = N\nNext == x' = x\n====")
+	write("T.cfg", "INIT Init NEXT Next")
+	write("n.json", "[1]")
+	spec, err := Load("T.tla", Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	sys := spec.System()
+	if _, err := sys.NewCopy(); err != nil {
+		t.Fatal(err)
+	}
+	write("n.json", "[2]")
+	if _, err := sys.NewCopy(); err == nil || !strings.Contains(err.Error(), "n.json has changed") {
+		t.Errorf("got %v, want an error about the changed file", err)
+	}
+}

@@ -161,7 +161,7 @@ func (s *Spec) dataFiles() (files []core.SourceFile) {
 	inputs, _ := s.runtime.Inputs()
 	for _, in := range inputs {
 		if in.Digest != "" {
-			files = append(files, core.SourceFile{Path: in.Path, Digest: in.Digest})
+			files = append(files, core.SourceFile{Path: in.Path, Digest: in.Digest, Copy: in.Copy})
 		}
 	}
 	return files

@@ -3,11 +3,13 @@ package tla
 // This file lets a search move states between tables of values, and discard a table.
 
 import (
-	"cmp"
+	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 
 	"mc/internal/core"
+	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/value"
 )
@@ -17,14 +19,14 @@ func (s *Spec) unportable() string {
 	if s.effects != nil {
 		return s.effects.Reason
 	}
-	if effects, _ := s.program.Uses(); effects == 0 {
-		return ""
+	if _, cause := effectsOf(append(codeOf(s.postconditions), s.alias)...); cause != "" {
+		return cause
 	}
-	if inputs, _ := s.runtime.Inputs(); len(inputs) > 0 {
-		return "the data file " + source.Escape(inputs[0].Path)
+	// The remaining operators occur only in constants and assumptions.
+	if effects, _ := s.program.Uses(); effects&^(effect.Read|effect.Print) != 0 {
+		return "an operator that has an effect, is random or reads an environment variable"
 	}
-	_, cause := effectsOf(append(codeOf(s.postconditions), s.alias)...)
-	return cmp.Or(cause, "an operator that has an effect, is random or reads its environment")
+	return ""
 }
 
 // newCopy compiles s again, with an empty table of values. The copy does not check the
@@ -43,6 +45,12 @@ func (s *Spec) newCopy() (*core.System, error) {
 	}
 	if err := c.compile(func() bool { return false }); err != nil {
 		return nil, publicError(err)
+	}
+	known := s.dataFiles()
+	for _, f := range c.dataFiles() {
+		if !slices.Contains(known, f) {
+			return nil, fmt.Errorf("the data file %s has changed during the search; start the search again", source.Escape(f.Path))
+		}
 	}
 	loaded.Store(true)
 	c.runtime.EndLoading()

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,17 +16,19 @@ import (
 
 	"mc/internal/bounded"
 	"mc/internal/builtin"
+	"mc/internal/core"
 	"mc/internal/fileguard"
 	"mc/model/tla/internal/value"
 )
 
 // maxFileBytes limits a file that an operator reads.
-const maxFileBytes = 256 << 20
+const maxFileBytes = core.MaxDataFile
 
 // Input is a file that the model has read.
 type Input struct {
 	Path   string
 	Digest string // of the content, in hexadecimal; empty if the file does not exist
+	Copy   string // the name of its copy in a sharded run
 
 	counted bool // only CSVRecords has read it
 }
@@ -51,10 +54,10 @@ type readKey struct {
 	args [4]val
 }
 
-// Inputs returns the files that were read, sorted by path, and a digest of each environment variable that was read.
+// Inputs returns the files that were read, sorted by the model's names for them, and a digest of each environment variable that was read.
 func (r *Runtime) Inputs() ([]Input, map[string]string) {
 	defer r.lock()()
-	return slices.SortedFunc(slices.Values(r.inputs), func(a, b Input) int { return strings.Compare(a.Path, b.Path) }), maps.Clone(r.variables)
+	return slices.SortedFunc(slices.Values(r.inputs), func(a, b Input) int { return strings.Compare(a.Copy, b.Copy) }), maps.Clone(r.variables)
 }
 
 // Logs returns the files that ndJsonDeserialize has read.
@@ -89,8 +92,7 @@ func (c *Call) parse(path string, convert func(path string, data []byte, err err
 	poll := h.Poll // The size limit bounds the work, and an interrupted read would be repeated.
 	defer func() { h.Poll = poll }()
 	h.Poll = nil
-	path = c.find(path)
-	data, err := c.read(path)
+	path, data, err := c.read(path)
 	v = h.Intern(convert(path, data, err))
 	defer c.lock()()
 	if !c.Mutates {
@@ -99,9 +101,18 @@ func (c *Call) parse(path string, convert func(path string, data []byte, err err
 	return v
 }
 
-// find returns the path of a file to read. As in TLC, a path is relative to the working
-// directory. If no file is there, it may be relative to the root module.
+// copyName returns the name under which a sharded run keeps a file, beside the root module.
+func copyName(path string) string { return url.QueryEscape(path) + ".mc-input" }
+
+// find returns the path of a file to read, or that of its copy. As in TLC, a path is relative
+// to the working directory. If no file is there, it may be relative to the root module.
 func (r *Runtime) find(path string) string {
+	if len(r.Sources) > 0 && !r.Mutates {
+		copied := filepath.Join(filepath.Dir(r.Sources[0]), copyName(path))
+		if _, err := os.Stat(copied); err == nil {
+			return copied
+		}
+	}
 	if _, err := os.Stat(path); r.Mutates || filepath.IsAbs(path) || !errors.Is(err, fs.ErrNotExist) || len(r.Sources) == 0 {
 		return path
 	}
@@ -112,8 +123,9 @@ func (r *Runtime) find(path string) string {
 	return path
 }
 
-// read returns the content of a file, and records it as an input unless the model wrote it.
-func (c *Call) read(path string) (data []byte, err error) {
+// read returns the path and content of a file, and records it as an input unless the model wrote it.
+func (c *Call) read(name string) (path string, data []byte, err error) {
+	path = c.find(name)
 	counted := c.op == "CSV!CSVRecords"
 	if counted && c.Mutates && fileguard.Check(path) == nil {
 		fileguard.AllowUpdate(path) // Models count the records of a file before they append to it.
@@ -127,7 +139,7 @@ func (c *Call) read(path string) (data []byte, err error) {
 	} else {
 		data, err = bounded.ReadFile(path, maxFileBytes)
 	}
-	in := Input{Path: path, counted: counted}
+	in := Input{Path: path, Copy: copyName(name), counted: counted}
 	if err == nil {
 		in.Digest = digest(data)
 	}
@@ -140,7 +152,7 @@ func (c *Call) read(path string) (data []byte, err error) {
 		in.counted = counted && c.inputs[i].counted
 		c.inputs[i] = in
 	}
-	return data, err
+	return path, data, err
 }
 
 // failOn reports an error in reading or writing a file.
