@@ -11,7 +11,7 @@ import (
 
 // where tells where a course stands: what happened from a step on, what can be done
 // next, and what its claims say.
-func (p *place) where(steps []string, from int) (*At, error) {
+func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 	p.Lock()
 	defer p.Unlock()
 	halt, err := p.follow(steps)
@@ -21,7 +21,9 @@ func (p *place) where(steps []string, from int) (*At, error) {
 	last, skipped := p.session.Steps(), 0
 	from = min(max(from, 0), last)
 	if p.isModule() { // Only the description of a Go model's step depends on earlier steps.
-		skipped = max(from-1, 0)
+		if skipped = max(from-1, 0); brief {
+			skipped = max(skipped, last-2)
+		}
 	}
 	f, err := p.session.Since(skipped, traces.Meta{Constants: p.spec.Constants(), Without: p.spec.Without})
 	if err != nil {
@@ -37,6 +39,9 @@ func (p *place) where(steps []string, from int) (*At, error) {
 		if err != nil {
 			return nil, err
 		}
+		if event.Brief && i == 0 {
+			event.View, event.Brief = p.session.InitialView(), false
+		}
 		at.Steps = append(at.Steps, event)
 	}
 	for _, c := range p.claims {
@@ -50,11 +55,17 @@ func (p *place) where(steps []string, from int) (*At, error) {
 	return at, nil
 }
 
-// event is the last of the named steps with the state after it. The file omits the skipped first steps.
+// event is the last of the named steps with the state after it. The file omits the
+// skipped first steps, whose events are brief.
 func (p *place) event(f *traces.File, skipped int, names []string) (Event, error) {
 	i := len(names)
 	e := Event{Title: f.Title(0), View: f.Start.View}
-	if i > 0 {
+	switch {
+	case i <= skipped && skipped > 0:
+		if e.View, e.Brief = (model.View{}), true; i > 0 {
+			e.Name, e.Title = names[i-1], names[i-1]
+		}
+	case i > 0:
 		e = told(&f.Steps[i-skipped-1])
 		e.Name, e.View = names[i-1], f.Frame(i-skipped).View
 	}
@@ -119,6 +130,9 @@ func (p *place) distinctTitle(e registry.Enabled, all []registry.Enabled) string
 			continue
 		}
 		if other.Rule != e.Rule || len(e.Args) != len(params) || len(other.Args) != len(params) || slices.Equal(other.Args, e.Args) {
+			if strings.HasPrefix(e.Name, e.Title) { // The name only adds a number.
+				return e.Name
+			}
 			return e.Title + " (" + e.Name + ")"
 		}
 		for i, arg := range e.Args {

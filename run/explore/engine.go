@@ -103,7 +103,7 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	case AskPlace:
 		return e.setting(p)
 	case AskAt:
-		return p.where(q.Steps, q.From)
+		return p.where(q.Steps, q.From, q.Brief)
 	case askWatch:
 		return p.watch(ctx, q)
 	case AskSeek:

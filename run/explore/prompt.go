@@ -234,7 +234,7 @@ func (x *prompt) refused() error {
 
 // claims says which claims are broken, and which goals reached.
 func (x *prompt) claims() error {
-	at, err := x.p.where(x.course, len(x.course))
+	at, err := x.p.where(x.course, len(x.course), false)
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ type Question struct {
 	Place Place    `json:"place"`
 	Steps []string `json:"steps,omitempty"` // the course: names of steps, as Choice has them
 	From  int      `json:"from,omitempty"`  // at: the first step that is told; those before are known
+	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full
 
 	Impacts    []string `json:"impacts,omitempty"`    // seek: any claim that means one of these
 	Properties []string `json:"properties,omitempty"` // seek: or one of these
@@ -211,6 +212,7 @@ type Event struct {
 	Turns  []Turn        `json:"turns,omitempty"`
 	Broken []ClaimHere   `json:"broken,omitempty"` // claims that are broken after this step, or by it
 
+	Brief   bool            `json:"brief,omitempty"` // only Name, Title and Broken are set
 	View    model.View      `json:"view"`
 	Changes []traces.Change `json:"changes,omitempty"`
 }

@@ -52,11 +52,23 @@ func (s *Session) Course(f *traces.File) (_ []string, err error) {
 // StartOf returns the number of the initial state in which a trace of this model starts.
 func (s *Session) StartOf(f *traces.File) (_ int, err error) {
 	defer s.c.entry.guard(&err)
-	r, err := traces.ReplaySystem(s.c.m, f)
+	path, err := s.c.replay(f)
 	if err != nil {
 		return 0, err
 	}
-	return slices.Index(s.c.starts, r.Path.Start), nil
+	return slices.Index(s.c.starts, path.Start), nil
+}
+
+// replay returns the path of a trace. It remembers the latest one, because a long replay takes seconds.
+func (c *course) replay(f *traces.File) (core.Path, error) {
+	if c.replayed != f {
+		r, err := traces.ReplaySystem(c.m, f)
+		if err != nil {
+			return core.Path{}, err
+		}
+		c.replayed, c.replayedPath = f, r.Path
+	}
+	return c.replayedPath, nil
 }
 
 // Err returns the error, if any, of evaluating the actions in the present state.
@@ -192,13 +204,13 @@ func (c *course) namesOf(path core.Path) (names []string) {
 }
 
 func (c *course) ofTrace(f *traces.File) ([]string, error) {
-	r, err := traces.ReplaySystem(c.m, f)
+	path, err := c.replay(f)
 	if err != nil {
 		return nil, err
 	}
-	names := c.namesOf(r.Path)
-	if r.Path.Start == c.path.Start {
-		c.known, c.knownNames = r.Path.Steps, slices.Clone(names)
+	names := c.namesOf(path)
+	if path.Start == c.path.Start {
+		c.known, c.knownNames = path.Steps, slices.Clone(names)
 	}
 	return names, nil
 }

@@ -6,6 +6,7 @@ import (
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/schedule"
+	"mc/traces"
 )
 
 // Session is one course through a model, taken action by action by whoever
@@ -117,6 +118,9 @@ type course struct {
 	// The steps of the longest path that follow has taken from this start, and their names.
 	known      []core.Transition
 	knownNames []string
+
+	replayed     *traces.File // the latest trace that was opened
+	replayedPath core.Path
 
 	whyNot  schedule.Refuses[core.Raw] // nil: the model's language knows no reasons
 	can     map[model.Action]bool

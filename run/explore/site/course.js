@@ -38,15 +38,17 @@ export function stepsOf(node) {
 export function learn(node, answer, from) {
   const path = pathOf(node);
   answer.steps.forEach((event, i) => {
-    if (path[from + i]) path[from + i].event = event;
+    const step = path[from + i];
+    if (step && !(step.event && event.brief)) step.event = event;
   });
   node.at = { possible: answer.possible, impossible: answer.impossible, claims: answer.claims, failure: answer.failure };
 }
 
-// unknownFrom is the first step of a path of which nothing is known yet.
+// unknownFrom is the first step of a path that must be requested to show its end. A brief
+// event is enough for all but the last two steps.
 export function unknownFrom(node) {
   const path = pathOf(node);
-  const i = path.findIndex((n) => !n.event);
+  const i = path.findIndex((n) => !n.event || (n.event.brief && n.depth >= node.depth - 1));
   return i < 0 ? path.length - 1 : i;
 }
 

@@ -162,7 +162,7 @@ async function locate(s, state) {
   let ahead = null;
   if (!node.at) {
     ahead = await foresee(s, state, tree);
-    const answer = await s.app.ask({ op: 'at', place: state.place, steps: stepsOf(node), from: unknownFrom(node) });
+    const answer = await s.app.ask({ op: 'at', place: state.place, steps: stepsOf(node), from: unknownFrom(node), brief: true });
     halt = answer.halt || null;
     if (halt) {
       const stuck = branch(tree, state.steps.slice(0, halt.step));
@@ -179,7 +179,7 @@ async function locate(s, state) {
 async function foresee(s, state, tree) {
   const end = branch(tree, state.steps);
   if (end.event || end.depth <= state.at) return null;
-  const answer = await s.app.ask({ op: 'at', place: state.place, steps: state.steps, from: unknownFrom(end) });
+  const answer = await s.app.ask({ op: 'at', place: state.place, steps: state.steps, from: unknownFrom(end), brief: true });
   const reached = answer.halt ? branch(tree, state.steps.slice(0, answer.halt.step - 1)) : end;
   learn(reached, answer, reached.depth + 1 - answer.steps.length);
   return answer.halt;
