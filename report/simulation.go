@@ -268,6 +268,7 @@ type simulation struct {
 	Properties []walked        `json:"properties"`
 	Taking     map[string]rule `json:"rules"`
 	Never      []string        `json:"never_taken,omitempty"`
+	Stale      bool            `json:"stale_translation,omitempty"`
 }
 
 type walked struct {
@@ -293,7 +294,7 @@ type rule struct {
 func (s *Simulation) JSON(w io.Writer) error {
 	out := simulation{Schema: SimulationSchema, Spec: s.Subject.Name, Model: s.Model, Asked: s.Subject.Asked, Taken: s.Subject.Taken,
 		Constants: map[string]any{}, Seed: s.Seed, Swarm: s.Swarm, Walks: s.Walks, WalkDepth: s.Depth, Steps: s.Steps, Ended: s.Ended,
-		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never()}
+		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never(), Stale: s.Stale}
 	for _, c := range s.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}
