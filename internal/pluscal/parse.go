@@ -57,6 +57,9 @@ func (p *parser) unexpected(want string) {
 	if want == `";"` && (t.text == ":=" || t.text == ":") {
 		hint = "; a semicolon is probably missing after the previous statement"
 	}
+	if t.text == "==" {
+		hint = "; put a definition in a define block or below the algorithm, and assign with :="
+	}
 	if want == `";"` && p.last.text == "}" && hint == "" {
 		hint = `; PlusCal needs a semicolon after the "}" of a statement if another statement follows`
 	}

@@ -16,6 +16,8 @@ type Prepared struct {
 	// Stale is empty, unless the module's own translation does not match the
 	// algorithm. It then says how the two differ.
 	Stale string
+	// Invalid is set if the translation is stale because the algorithm has an error.
+	Invalid bool
 	// Termination reports whether the module has the option of that name.
 	Termination bool
 
@@ -61,7 +63,7 @@ func Prepare(text string) (*Prepared, error) {
 	// An existing translation may have been made with the option -label.
 	r, err := Translate(text, Options{AddLabels: translated})
 	if err != nil && translated {
-		return &Prepared{Text: text, Stale: "the algorithm has an error at " + err.Error()}, nil
+		return &Prepared{Text: text, Stale: "the algorithm has an error at " + err.Error(), Invalid: true}, nil
 	} else if err != nil {
 		return nil, err
 	}

@@ -135,7 +135,7 @@ func (w *world) evaluatorOf(file string, f *traces.File) (*core.System, *express
 	sys := registry.Module(entry).System()
 	replayed, err := traces.ReplaySystem(sys, f)
 	if err != nil && (replayed == nil || replayed.Path.Start == core.State{} || len(replayed.Path.Steps) < len(f.Steps)) {
-		return nil, nil, refused(file, err)
+		return nil, nil, refused(file, fmt.Errorf("%w; restore the module that recorded the trace, or record a new trace", err))
 	}
 	e := expression.New(sys, true)
 	e.States = expression.StatesOf(replayed.Path)
@@ -198,7 +198,8 @@ func (e *evaluation) printValue(ctx context.Context, x *core.Expression, step in
 }
 
 const replHelp = `Type a TLA+ expression, or a definition such as Double(n) == 2 * n.
-An incomplete line continues on the next one. The up arrow recalls earlier lines.
+An incomplete line continues on the next one. The up arrow recalls earlier lines,
+and Ctrl-C discards a line or stops an evaluation.
   :step N     evaluate after step N of the trace; :step all evaluates in every state
   :quit       exit, as does Ctrl-D
 `
@@ -212,6 +213,10 @@ func (e *evaluation) loop(in *repl.Reader) error {
 	var failure error
 	for more := true; more; {
 		line, err := in.Line(e.prompt(entry))
+		if err == repl.ErrDiscarded {
+			entry = ""
+			continue
+		}
 		if more = err == nil && strings.TrimSpace(line) != ":quit"; err != nil && err != io.EOF {
 			return usage("cannot read standard input: %v", err)
 		}

@@ -132,6 +132,7 @@ var checkExits = map[verdict.Code]string{
 	verdict.OK: "all results as expected", verdict.Unmet: "a result differs from what the spec expects", verdict.Inconclusive: "the search stopped before it reached a verdict",
 	verdict.Deadlock: "deadlock", verdict.Safety: "safety violation", verdict.Liveness: "liveness violation",
 	verdict.Fault: "error in the model", verdict.Interrupted: "interrupted",
+	verdict.InvariantFault: "a TLA+ invariant has no value", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration",
 }
 
 // commandExits adds to exitLabels, by command.
@@ -139,7 +140,7 @@ var commandExits = map[string]map[verdict.Code]string{
 	"check": checkExits, "run show": checkExits, "shard show": checkExits,
 	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Safety: "violation"},
 	"replay":      {verdict.Fault: "the trace does not match the model"},
-	"eval":        {verdict.Inconclusive: "stopped at a limit", verdict.Fault: "the expression has no value"},
+	"eval":        {verdict.Inconclusive: "stopped at a limit", verdict.Fault: "the expression has no value", verdict.BadModule: "error in the expression or a module", verdict.BadConfig: "error in a TLC configuration"},
 	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},
 	"matrix":      {verdict.Unmet: "a result differs from the precomputed result (with --strict)"},
 	"validate":    {verdict.OK: "the logs show no data loss", verdict.Unmet: "the logs show behavior that the model does not allow", verdict.Inconclusive: "data is at risk, or the logs do not show whether data was lost", verdict.Safety: "data loss or another violation"},

@@ -196,7 +196,7 @@ func (c *shardNextCommand) Run(w *world) error {
 		return notNext(ctx, p.spec.Name, err)
 	}
 	if !c.Quiet {
-		fmt.Fprintln(w.err, "mc: "+cmp.Or(howToContinue(c.Dir, stand), howFar(stand)))
+		fmt.Fprintln(w.err, "mc: "+cmp.Or(howToContinue(c.Dir, stand), howFar(c.Dir, stand)))
 	}
 	for _, task := range stand.Tasks {
 		if _, err := fmt.Fprintln(w.out, c.line(dir, task)); err != nil {
@@ -284,9 +284,9 @@ func howToContinue(dir string, s *explorer.Stand) string {
 }
 
 // howFar is how far a run is, in a line.
-func howFar(s *explorer.Stand) string {
+func howFar(dir string, s *explorer.Stand) string {
 	if s.Ended {
-		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show"), distinctStates(s.States), s.Depth)
+		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show --run %s"), distinctStates(s.States), s.Depth, quoted(dir))
 	}
 	what := map[string]string{"expand": "explore", "judge": "check", "merge": "merge", "seek": "trace the counterexample back through"}[s.Work]
 	tasks := fmt.Sprintf("%d tasks are left", len(s.Tasks))
@@ -387,9 +387,9 @@ func (c *shardShowCommand) show(w *world, unfinished error) error {
 	}
 	if !stand.Ended {
 		if c.JSON || c.Output != "" {
-			return usage("the run in %s is unfinished and has no result yet: %s", c.Dir, howFar(stand))
+			return usage("the run in %s is unfinished and has no result yet: %s", c.Dir, howFar(c.Dir, stand))
 		}
-		if _, err := fmt.Fprintln(w.prose, howFar(stand)); err != nil {
+		if _, err := fmt.Fprintln(w.prose, howFar(c.Dir, stand)); err != nil {
 			return written(err)
 		}
 		return unfinished

@@ -118,7 +118,7 @@ func (r *resolver) refuseGoFeatures() {
 	}{
 		{"steps", "replay a saved trace instead", spec.Steps != nil || spec.Clock != nil},
 		{"init", "edit the initial predicate instead", spec.Init != nil},
-		{"fairness", "put the fairness conditions in the SPECIFICATION", spec.Fairness != ""},
+		{"fairness", "put the fairness conditions in the SPECIFICATION, or write fair before a PlusCal process", spec.Fairness != ""},
 		{"liveness", "list the property under PROPERTY in the configuration", spec.Liveness != nil},
 	} {
 		if key.given {

@@ -31,7 +31,8 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 		t.wrap("  ", sentence)
 	}
 	if f.Source != nil && f.Loop != nil && len(f.Loop.Evidence) == 0 {
-		t.wrap("  ", "The specification has no fairness conditions, so any of its behaviors can stop or repeat a cycle.")
+		t.wrap("  ", "The specification has no fairness conditions, so any of its behaviors can stop or repeat a cycle. "+
+			"To assume progress, add a condition such as WF_vars(Next), or write fair before a PlusCal process.")
 	}
 	t.legend()
 	t.line("")

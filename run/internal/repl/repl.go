@@ -17,17 +17,34 @@ const maxLine = 1 << 20
 type Reader struct {
 	in       *os.File
 	terminal *term.Terminal // nil unless input and output are a terminal
+	keyboard keyboard
 	scanner  *bufio.Scanner
+}
+
+// ErrDiscarded reports that the user abandoned a line with Ctrl-C.
+var ErrDiscarded = errors.New("the line was discarded")
+
+// keyboard turns Ctrl-C into the end of a line. A term.Terminal would take it for the end of the input.
+type keyboard struct {
+	in        *bufio.Reader
+	discarded bool
+}
+
+// Read returns one byte at a time, so that Ctrl-C affects only the line that it ends.
+func (k *keyboard) Read(p []byte) (int, error) {
+	const ctrlC = 3
+	n, err := k.in.Read(p[:min(1, len(p))])
+	if n == 1 && p[0] == ctrlC {
+		p[0], k.discarded = '\r', true
+	}
+	return n, err
 }
 
 // NewReader returns a Reader of in that writes prompts to out.
 func NewReader(in *os.File, out io.Writer) *Reader {
 	r := &Reader{in: in}
 	if file, ok := out.(*os.File); ok && term.IsTerminal(int(in.Fd())) && term.IsTerminal(int(file.Fd())) {
-		r.terminal = term.NewTerminal(struct {
-			io.Reader
-			io.Writer
-		}{in, out}, "")
+		r.edit(in, out)
 		return r
 	}
 	r.scanner = bufio.NewScanner(in)
@@ -35,10 +52,19 @@ func NewReader(in *os.File, out io.Writer) *Reader {
 	return r
 }
 
+// edit turns on line editing.
+func (r *Reader) edit(in io.Reader, out io.Writer) {
+	r.keyboard.in = bufio.NewReader(in)
+	r.terminal = term.NewTerminal(struct {
+		io.Reader
+		io.Writer
+	}{&r.keyboard, out}, "")
+}
+
 // Interactive reports whether a person types the lines.
 func (r *Reader) Interactive() bool { return r.terminal != nil }
 
-// Line returns the next line, or io.EOF. The terminal is in raw mode only during the call,
+// Line returns the next line, ErrDiscarded or io.EOF. The terminal is in raw mode only during the call,
 // so Ctrl-C raises its signal at other times.
 func (r *Reader) Line(prompt string) (string, error) {
 	if r.terminal == nil {
@@ -61,6 +87,15 @@ func (r *Reader) Line(prompt string) (string, error) {
 	if width, height, err := term.GetSize(fd); err == nil && width > 0 {
 		_ = r.terminal.SetSize(width, height) // ReadLine reports a failure to write.
 	}
+	return r.editedLine(prompt)
+}
+
+func (r *Reader) editedLine(prompt string) (string, error) {
 	r.terminal.SetPrompt(prompt)
-	return r.terminal.ReadLine()
+	r.keyboard.discarded = false
+	line, err := r.terminal.ReadLine()
+	if err == nil && r.keyboard.discarded {
+		return "", ErrDiscarded
+	}
+	return line, err
 }

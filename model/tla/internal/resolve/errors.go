@@ -2,8 +2,10 @@ package resolve
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"mc/model"
 	"mc/model/tla/internal/source"
@@ -81,6 +83,11 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	if later := findOperator(b.module.tree, name.Name); later != nil {
 		return d.WithNote(later.Name.Span, "the definition comes later").WithRemedy("move the definition before its first use")
 	}
+	if later := findVariable(b.module.tree, name.Name); later != nil && len(b.loader.algorithms) > 0 {
+		return d.WithRemedy("move this below the algorithm and its translation, or into the algorithm's define block")
+	} else if later != nil {
+		return d.WithNote(later.Span, "the declaration comes later").WithRemedy("move the declaration before its first use")
+	}
 	if s := b.loader.localDefinition(name.Name); s != nil {
 		return d.WithNote(s.span, "the definition in module %s is LOCAL", s.module.name)
 	}
@@ -89,7 +96,25 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 			return d.WithRemedy("add %s to EXTENDS", library)
 		}
 	}
+	if len(b.loader.algorithms) == 0 && unmarkedAlgorithm().MatchString(b.module.tree.Text()) {
+		return d.WithRemedy("if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm")
+	}
 	return d.WithRemedy("%s", suggestion(name.Name, b.scope.names()))
+}
+
+var unmarkedAlgorithm = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`\(\*[\s*]*-?(fair\s+)?algorithm\s+\w+\s*(\{|(variables?|begin|process|fair)\b)`)
+})
+
+func findVariable(tree *syntax.Module, name string) *syntax.Ident {
+	for _, unit := range tree.Units {
+		if v, ok := unit.(*syntax.Variables); ok {
+			if i := slices.IndexFunc(v.Names, func(id syntax.Ident) bool { return id.Name == name }); i >= 0 {
+				return &v.Names[i]
+			}
+		}
+	}
+	return nil
 }
 
 func findOperator(tree *syntax.Module, name string) *syntax.OperatorDef {

@@ -30,6 +30,8 @@ type loader struct {
 	sources    []ir.Source
 	warnings   []ir.Warning
 	algorithms map[*source.File]algorithm // the PlusCal algorithms, by the user's file
+
+	configMissing bool // the configuration is the default one of an algorithm
 }
 
 func newLoader(options Options) *loader {

@@ -220,6 +220,10 @@ func (b *modelBuilder) checkConstants() {
 				d.WithNote(name.Span, "the configuration sets %s, which the module does not declare", name.Name)
 			}
 		}
+		if b.loader.configMissing && len(s.params) == 0 {
+			d.Message = "the constant " + s.name + " has no value, because " + b.cfg.File.Name + " does not exist"
+			panic(d.WithRemedy("create that file with the lines SPECIFICATION Spec and CONSTANT %s = value", s.name))
+		}
 		if len(s.params) > 0 {
 			panic(d.WithRemedy("add CONSTANT %s <- Definition to %s", s.name, b.cfg.File.Name))
 		}

@@ -43,7 +43,11 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 	}
 	l.algorithms[file] = algorithm{*p, at}
 	if p.Stale != "" {
-		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, run mc translate %s", p.Stale, file.Name)
+		first := ""
+		if p.Invalid {
+			first = "correct the algorithm and "
+		}
+		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, %srun mc translate %s", p.Stale, first, file.Name)
 	}
 	tree, err := syntax.Parse(file.Translated(p.Text, p.Locate))
 	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
@@ -88,7 +92,9 @@ func (l *loader) noteStaleTranslations(err *error) {
 	}
 	for _, w := range l.warnings {
 		if a := l.algorithms[w.Span.File]; a.Stale != "" && a.at == w.Span {
-			d.WithNote(w.Span, "%s", w.Message)
+			if d.WithNote(w.Span, "%s", w.Message); strings.HasPrefix(d.Remedy, "did you mean") {
+				d.Remedy = "" // The name is more likely new than misspelled.
+			}
 		}
 	}
 }
@@ -100,6 +106,7 @@ func (l *loader) algorithmConfig() *config.Config {
 	if !ok || l.RequireConfig {
 		return nil
 	}
+	l.configMissing = true
 	text := "SPECIFICATION Spec"
 	if a.Termination {
 		text += " PROPERTY Termination"
