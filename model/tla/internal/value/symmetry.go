@@ -6,7 +6,8 @@ import (
 )
 
 const (
-	symmetryCacheBits = 16
+	// A Permuter has small caches until it first finds a least image.
+	smallCacheBits, symmetryCacheBits = 12, 16
 	// internAfter is the number of requests after which an image is interned.
 	// Interning every image would multiply the table by the size of the group.
 	internAfter = 3
@@ -27,8 +28,8 @@ type Permuter struct {
 	ties       []uint32 // scratch space
 	key        []byte   // scratch space
 
-	images *[1 << symmetryCacheBits]cachedImage
-	minima *[1 << symmetryCacheBits]minimum
+	images []cachedImage
+	minima *[1 << symmetryCacheBits]minimum // nil until the first call of Least
 }
 
 type cachedImage struct {
@@ -49,9 +50,7 @@ func symmetrySlot(v Value, n uint32) uint32 {
 
 // NewPermuter returns a Permuter that uses the arena of h.
 func (h *Heap) NewPermuter(g *Group) *Permuter {
-	p := &Permuter{heap: h, group: g, images: new([1 << symmetryCacheBits]cachedImage)}
-	p.resetCosets()
-	return p
+	return &Permuter{heap: h, group: g, images: make([]cachedImage, 1<<smallCacheBits)}
 }
 
 func (p *Permuter) resetCosets() {
@@ -63,7 +62,10 @@ func (p *Permuter) resetCosets() {
 // Least sets dst to the lexicographically least image of state under the
 // group, which is the representative that TLC uses. dst may be state.
 func (p *Permuter) Least(dst, state []Value) {
-	if p.cosetWords > maxCosetWords {
+	if p.minima == nil {
+		p.images = make([]cachedImage, 1<<symmetryCacheBits)
+	}
+	if p.minima == nil || p.cosetWords > maxCosetWords {
 		p.resetCosets()
 	}
 	var coset uint32
@@ -154,7 +156,7 @@ func (p *Permuter) Image(permutation int, v Value) Value {
 // image returns the image of a canonical value. The result may be a temporary.
 func (p *Permuter) image(perm uint32, v Value, depth int) Value {
 	h := p.heap
-	slot := &p.images[symmetrySlot(v, perm)]
+	slot := &p.images[int(symmetrySlot(v, perm))&(len(p.images)-1)]
 	if v.isNode() && slot.value == v && slot.perm == perm && slot.image != None {
 		return slot.image
 	}
