@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"mc/explorer/internal/runs"
+	"mc/internal/core"
 )
 
 // manifestSummary is what run.json holds in every version.
@@ -127,6 +128,9 @@ func (s *search) recompute(ctx context.Context) error {
 	stop := s.watch(ctx)
 	err := s.run()
 	stop()
+	if _, failed := err.(*core.Failure); failed && s.opt.migration.staged != nil && !s.opt.migration.saved.finished {
+		err = nil // The resumed search checks the last level again, and may end before this error.
+	}
 	switch {
 	case err != nil:
 		return err

@@ -326,6 +326,19 @@ func TestSequentialViolationAtStateLimit(t *testing.T) {
 	}
 }
 
+// The last saved level of this model has a violation and, after it, an evaluation error.
+func TestMigrationKeepsTheFirstEvent(t *testing.T) {
+	m, disk := randomInterpreted(187, 3000), runstest.NewMemory()
+	opt := m.inDirectory(disk, 1, false)
+	opt.MaxStates = 20
+	if _, r, err := m.search(opt); err != nil || r.Checkpoint == "" {
+		t.Fatalf("the search saved no checkpoint: %v", err)
+	}
+	opt = opt.AsBuild("new", "", "")
+	opt.MaxStates, opt.Resume = 0, true
+	m.expect(t, opt, m.reference())
+}
+
 func TestSequentialResume(t *testing.T) {
 	for seed := range testtier.Pick[uint64](5, 200) {
 		m, disk, random := randomInterpreted(seed, 3000), runstest.NewMemory(), rand.New(rand.NewPCG(seed, 1))
