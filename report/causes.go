@@ -34,9 +34,11 @@ type Cause struct {
 	Trace   *traces.File   `json:"-"`
 }
 
-// Grouped reports whether the text lists causes instead of properties.
+// Grouped reports whether the text lists causes instead of properties. Counts of
+// violations belong to properties, so a search that has them is not grouped.
 func (r *Report) Grouped() bool {
-	return len(r.Causes) > 0 && (r.TracePrinted || r.Outcome.violations() > 1)
+	counted := slices.ContainsFunc(r.Outcome.Properties, func(p Property) bool { return p.Breaks != nil })
+	return len(r.Causes) > 0 && (r.TracePrinted || r.Outcome.violations() > 1 && !counted)
 }
 
 // causeHeadings has the heading for each kind of cause.

@@ -55,7 +55,8 @@ var (
 	committedNeverLost = []string{"committed offsets never lost", "committed records never lost", "committed messages never lost",
 		"committed data never lost"}
 	hwWithinIsr = []string{"HW never exceeds any ISR LEO", "HW never exceeds the LEO of any ISR member",
-		"high watermark never exceeds any ISR member's LEO", "high watermark never exceeds the log end offset of any in-sync replica"}
+		"high watermark never exceeds any ISR member's LEO", "high watermark never exceeds the LEO of any ISR member",
+		"high watermark never exceeds the log end offset of any in-sync replica"}
 )
 
 // describeSetup summarizes the main constants as Kafka settings.

@@ -109,7 +109,8 @@ func (x *Index) understood(question []word) (tokens []asked, parts []string) {
 		}
 		for _, part := range w.parts {
 			a := asked{part, true, 1}
-			if near := x.near(part); near != "" {
+			// A name of two parts counts as misspelled only if it resembles a known name as a whole.
+			if near := x.near(part); near != "" && (w.whole == "" || len(w.parts) != 2 || x.near(w.whole) != "") {
 				a = asked{near, true, guessed}
 			}
 			if a.token[0] == '=' && len(x.postings[a.token]) == 0 {

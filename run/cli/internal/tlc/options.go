@@ -128,7 +128,7 @@ var supported = []option{
 	{"-dump", "FILE", "Write the states. -dump dot[,actionlabels,colorize,constrained,strict] FILE writes the graph.", (*options).setGraphDump},
 	{"-dumpTrace", "json FILE", "Write the counterexample. The binary format tlc is accepted but not written.", (*options).addTraceDump},
 	{"-generateSpecTE", "", "Print a warning, because mc writes no trace specification.", enable(func(o *options) *bool { return &o.traceSpec })},
-	{"-help -h", "", "Print this list.", enable(func(o *options) *bool { return &o.help })},
+	{"-help -h --help", "", "Print this list.", enable(func(o *options) *bool { return &o.help })},
 
 	{names: "-modelcheck -cleanup -gzip -terse -view -debug -noGenerateSpecTE -noTE -noGenerateSpecTEBin -noTEBin"},
 	{names: "-fp -fpbits -fpmem -maxSetSize -aril -teSpecOutDir", values: "VALUE"},
