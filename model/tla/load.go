@@ -48,9 +48,9 @@ type Options struct {
 	// and the path of the module may be empty.
 	DefinitionsOnly bool
 
-	// TemporalActions accepts a temporal formula as INIT or NEXT, as TLC does. Evaluating
-	// such a formula is an error.
-	TemporalActions bool
+	// LikeTLC omits two checks that TLC lacks. A temporal formula as INIT or NEXT is an error
+	// only when it is evaluated, and a simulation skips the initial predicate of a PROPERTY.
+	LikeTLC bool
 
 	// Invariants and Postconditions list expressions to check in addition. They are evaluated in the scope
 	// of the root module, and the text of each is its name.
@@ -82,7 +82,7 @@ func Load(path string, o Options) (*Spec, error) {
 	began := time.Now()
 	o.Library, o.Set, o.Check = slices.Clone(o.Library), maps.Clone(o.Set), slices.Clone(o.Check)
 	o.Warn = onlyOnce(o.Warn)
-	selected := resolve.Options{Module: path, DefinitionsOnly: o.DefinitionsOnly, TemporalActions: o.TemporalActions, Config: o.Config, RequireConfig: o.RequireConfig, Library: o.Library, Set: o.Set, Check: definitionNames(o.Check),
+	selected := resolve.Options{Module: path, DefinitionsOnly: o.DefinitionsOnly, TemporalActions: o.LikeTLC, Config: o.Config, RequireConfig: o.RequireConfig, Library: o.Library, Set: o.Set, Check: definitionNames(o.Check),
 		Invariants: o.Invariants, Postconditions: o.Postconditions,
 		CyclicOverrides: strings.EqualFold(o.Runtime.Properties["tlc2.tool.impl.SpecProcessor.allowCyclicRedefinitions"], "true"),
 		Cancelled:       func() bool { return o.Context != nil && o.Context.Err() != nil }}

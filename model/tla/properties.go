@@ -57,6 +57,11 @@ func (s *Spec) compileProperties(m *eval.Machine) error {
 		if err != nil {
 			return errorIn(propertyRole, err)
 		}
+		if s.options.LikeTLC && s.options.Runtime.Simulate && parts.Initial != nil {
+			if parts.Initial = nil; s.options.Warn != nil {
+				s.options.Warn(warning(f.Use, "as in TLC, a simulation does not check the initial predicate of "+f.Name))
+			}
+		}
 		first := len(s.parts)
 		add := func(kind string, present bool, conjuncts []*eval.Formula) {
 			if present {

@@ -136,7 +136,7 @@ func (r *run) load(ctx context.Context) error {
 
 // adjust applies the options that affect the loading of a specification.
 func (r *run) adjust(ctx context.Context, o *tla.Options) {
-	o.RequireConfig, o.TemporalActions = true, true
+	o.RequireConfig, o.LikeTLC = true, true
 	o.Context, o.Invariants = ctx, r.invariants
 	for _, name := range r.postconditions {
 		module, operator, _ := strings.Cut(name, "!")
