@@ -10,7 +10,9 @@ package explorer
 
 import (
 	"bytes"
+	"runtime/debug"
 	"slices"
+	"time"
 
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
@@ -81,6 +83,11 @@ func (s *search) recode() error {
 		s.total.Add(&w.x.Tally)
 	}
 	s.workers = []*worker{newRankedWorker(s)}
+	// The old workers' caches are garbage, and the new workers may never cause a collection.
+	const repaysCollection = 50 * time.Millisecond
+	if time.Since(s.started) > repaysCollection && q.set.Len() >= 1000 {
+		debug.FreeOSMemory()
+	}
 	s.committed()
 	return nil
 }
