@@ -150,6 +150,7 @@ func TestReaders(t *testing.T) {
 		{"1e999999", "JsonDeserialize(F)", "too large"},
 		{strings.Repeat("[", 20_000), "JsonDeserialize(F)", "exceeded max depth"},
 		{"1#x\r\n2#y\r\n", `<<CSVRecords(F), CSVRead(<<"a", "b">>, "#", F)[2].b, CSVRecords("absent")>>`, `<<2, "y", 0>>`},
+		{"1#x\r2#y\r\r \n", `CSVRead(<<"a", "b">>, "#", F)`, `<<[a |-> "1", b |-> "x"], [a |-> "2", b |-> "y"]>>`},
 		{"1#x\n2\n", `CSVRead(<<"a", "b">>, "#", F)`, "data:2: expected 2 fields, but found 1"},
 		{"text", `Deserialize(F, [format |-> "TXT", charset |-> "UTF-8"]).stdout`, `"text"`},
 		{"\x07\x00\x02\x05\x00\x00\x00\x01\x01\x00\x00\x00\x09\x1a\x00\x01", "IODeserialize(F, FALSE)", "<<{9}, {9}>>"},

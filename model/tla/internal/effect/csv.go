@@ -14,13 +14,15 @@ import (
 	"mc/model/tla/internal/value"
 )
 
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+
 // csvLines returns the lines of a file. A missing file has none.
 func csvLines(path string, data []byte, err error) (lines []string) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		failOn(err, "read", path)
 	}
-	for line := range strings.Lines(string(bounded.TrimBOM(data))) {
-		if lines = append(lines, strings.TrimRight(line, "\r\n")); len(lines) > value.MaxElements {
+	for line := range strings.Lines(lineEnds.Replace(string(bounded.TrimBOM(data)))) {
+		if lines = append(lines, strings.TrimSuffix(line, "\n")); len(lines) > value.MaxElements {
 			value.FailAs(value.Limit, "%s has more than %d lines", path, value.MaxElements)
 		}
 	}
@@ -43,6 +45,9 @@ func csvRead(c *Call) val {
 		for n, line := range csvLines(path, data, err) {
 			fields := separator.Split(line, len(columns)+1)
 			if len(fields) < len(columns) {
+				if strings.TrimSpace(line) == "" {
+					continue
+				}
 				value.Fail("%s:%d: expected %d fields, but found %d", path, n+1, len(columns), len(fields))
 			}
 			base := h.Begin()
