@@ -232,7 +232,7 @@ function findingsOf(s, { answer, opens }) {
       answer.searches
         .filter((one) => one.faults_searched > 0)
         .map((one) => el('p', {}, `mc tried its known failure scenarios. mc also searched every combination of up to ${counted(one.faults_searched, 'fault')}, with a workload of ${one.workload}.`)),
-      (answer.notes || []).map((note) => el('p', {}, note)),
+      (answer.notes || []).filter((note) => !cluster.warnings?.includes(note)).map((note) => el('p', {}, note)),
       (cluster.no_part || []).map((n) => el('p', { class: 'dim' }, `${n.name}: ${n.why}`)),
       cluster.as &&
         el(
