@@ -313,7 +313,16 @@ func TestStressOutput(t *testing.T) {
 		if found[left]++; left == "" {
 			continue
 		}
-		for _, args := range [][]string{{"run", "show", dir, "--json"}, append(v.command(file), "--dir", dir, "--resume", "--timeout", "1ns")} {
+		// A resumed run needs no time for the search. The diagnosis shares the time limit, so this run omits it.
+		copied := filepath.Join(root, "copy")
+		if err := os.CopyFS(copied, os.DirFS(dir)); err != nil {
+			t.Fatal(err)
+		}
+		code, out, said := runTo(t, append(v.command(filepath.Join(root, "copy.json")), "--dir", copied, "--resume", "--timeout", "1ns"))
+		if code != want.code || !cmp.Equal(want.result["states"], plain(t, out)["states"]) {
+			t.Fatalf("%s: without time, the resumed run exits with %d: %s%s", left, code, out, said)
+		}
+		for _, args := range [][]string{{"run", "show", dir, "--json"}, append(v.command(file), "--dir", dir, "--resume")} {
 			code, out, said := runTo(t, args)
 			if code != want.code {
 				t.Fatalf("%v: exit code %d, want %d: %s", args, code, want.code, said)
