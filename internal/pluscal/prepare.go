@@ -52,6 +52,18 @@ func Find(text string) (offset int, translated bool) {
 	return strings.LastIndex(text[:start], "--"), translated
 }
 
+var unmarkedPattern = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`\(\*[\s*]*-?(fair\s+)?algorithm\s+\w+\s*(\{|(variables?|begin|process|fair)\b)`)
+})
+
+// MarkerHint returns a remedy if a comment looks like an algorithm without its two hyphens, and otherwise "".
+func MarkerHint(text string) string {
+	if at, _ := Find(text); at >= 0 || !unmarkedPattern().MatchString(text) {
+		return ""
+	}
+	return "if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm"
+}
+
 // Prepare translates a module that has no translation, and otherwise compares the
 // module's translation with a fresh one. The lines of text must end in "\n". The
 // error is ErrNoAlgorithm, or an *Error if the module has no translation.

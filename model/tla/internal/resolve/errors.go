@@ -2,11 +2,10 @@ package resolve
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
+	"mc/internal/pluscal"
 	"mc/model"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"
@@ -96,15 +95,11 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 			return d.WithRemedy("add %s to EXTENDS", library)
 		}
 	}
-	if len(b.loader.algorithms) == 0 && unmarkedAlgorithm().MatchString(b.module.tree.Text()) {
-		return d.WithRemedy("if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm")
+	if hint := pluscal.MarkerHint(b.module.tree.Text()); hint != "" {
+		return d.WithRemedy("%s", hint)
 	}
 	return d.WithRemedy("%s", suggestion(name.Name, b.scope.names()))
 }
-
-var unmarkedAlgorithm = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`\(\*[\s*]*-?(fair\s+)?algorithm\s+\w+\s*(\{|(variables?|begin|process|fair)\b)`)
-})
 
 func findVariable(tree *syntax.Module, name string) *syntax.Ident {
 	for _, unit := range tree.Units {
