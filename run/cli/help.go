@@ -149,8 +149,13 @@ func (p *helpPage) command(c *kong.Node, text helpText) {
 		p.row(a.Summary(), flagWidth, a.Help)
 	}
 	p.groupedFlags(c.Flags)
-	if c.Path() != "tlc" { // Its description lists TLC's codes.
+	if c.Path() != "tlc" {
 		p.exits(commandExits[c.Path()])
+		return
+	}
+	p.paragraph("Exit codes")
+	for _, exit := range tlcExits {
+		p.row(exit[0], 3, exit[1])
 	}
 }
 

@@ -22,11 +22,12 @@ type tlcCommand struct {
 	Java bool `hidden:"" help:"Treat the arguments as those of java. The launcher uses this flag."`
 }
 
-// Help describes the exit codes, which are not mc's own.
-func (c *tlcCommand) Help() string {
-	return "The exit codes are TLC's: 0 no error, 10 false assumption, 11 deadlock, 12 safety violation, 13 liveness violation, " +
-		"14 failed Assert, 75 to 77 evaluation error, 150 error in a module, 151 error in the configuration, 153 out of memory, " +
-		"1 invalid command line, 255 any other error."
+// tlcExits lists the exit codes of mc tlc, which are TLC's.
+var tlcExits = [][2]string{
+	{"0", "no error"}, {"1", "invalid command line"}, {"10", "false assumption"}, {"11", "deadlock"},
+	{"12", "safety violation"}, {"13", "liveness violation"}, {"14", "failed Assert"},
+	{"75", "evaluation error; also 76 and 77"}, {"150", "error in a module"}, {"151", "error in the configuration"},
+	{"153", "out of memory"}, {"255", "any other error"},
 }
 
 // separateTLCArguments inserts "--" after the flags of mc tlc, so that the parser leaves TLC's arguments alone.
