@@ -25,7 +25,7 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 			skipped = max(skipped, last-2)
 		}
 	}
-	f, err := p.session.Since(skipped, traces.Meta{Constants: p.spec.Constants(), Without: p.spec.Without})
+	f, err := p.session.Between(skipped, last, traces.Meta{Constants: p.spec.Constants(), Without: p.spec.Without})
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,11 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 			return nil, err
 		}
 		if event.Brief && i == 0 {
-			event.View, event.Brief = p.session.InitialView(), false
+			initial, err := p.session.Between(0, 0, traces.Meta{})
+			if err != nil {
+				return nil, err
+			}
+			event.View, event.Brief = initial.Start.View, false
 		}
 		at.Steps = append(at.Steps, event)
 	}

@@ -47,7 +47,7 @@ func (p *place) isModule() bool { return specfile.IsModule(p.spec.Model) }
 // recorded trace names the false conjunct of a TLA+ invariant; other models keep plain.
 func (p *place) witness(property, plain string) string {
 	if p.isModule() && plain != "" {
-		if f, err := p.session.Since(max(p.session.Steps()-1, 0), traces.Meta{Property: property, Verdict: model.Violated}); err == nil {
+		if f, err := p.session.Between(max(p.session.Steps()-1, 0), p.session.Steps(), traces.Meta{Property: property, Verdict: model.Violated}); err == nil {
 			return f.Property.Witness
 		}
 	}

@@ -9,19 +9,16 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/stateview"
-	"mc/model"
 	"mc/run/internal/expression"
 	"mc/traces"
 )
 
-// Since returns the trace without its first n steps. It is for mc's own packages.
-func (s *Session) Since(n int, meta traces.Meta) (_ *traces.File, err error) {
+// Between returns the part of the trace from state first to state last.
+// It is for mc's own packages.
+func (s *Session) Between(first, last int, meta traces.Meta) (_ *traces.File, err error) {
 	defer s.c.entry.guard(&err)
-	return traces.RecordSystem(s.c.m, &core.Path{Start: s.c.prefix(n).Last(), Steps: s.c.path.Steps[n:]}, meta)
+	return traces.RecordSystem(s.c.m, &core.Path{Start: s.c.prefix(first).Last(), Steps: s.c.path.Steps[first:last]}, meta)
 }
-
-// InitialView describes the first state of the trace. It is for mc's own packages.
-func (s *Session) InitialView() model.View { return s.c.m.Describe(s.c.path.Start.Ptr()) }
 
 // Watch evaluates a TLA+ expression after each step of the trace, starting at step from.
 // It is for mc's own packages.
