@@ -204,7 +204,8 @@ func checkout(t *testing.T) string {
 
 // goTest runs go test with the words of a line of an exercise.
 func goTest(dir, words string) ([]byte, error) {
-	cmd := exec.Command("go", append([]string{"test"}, strings.Fields(words)...)...)
+	// Only the outer test has a timeout, so that a slow machine cannot fail an exercise.
+	cmd := exec.Command("go", append([]string{"test", "-timeout=0"}, strings.Fields(words)...)...)
 	cmd.Dir = dir
 	cmd.Env = append(os.Environ(), "GOFLAGS=-trimpath") // what is not changed need not be compiled again
 	return cmd.CombinedOutput()
