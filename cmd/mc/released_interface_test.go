@@ -55,11 +55,8 @@ func TestReleasedJSONKeys(t *testing.T) {
 			if err := json.Unmarshal(text, &old); err != nil {
 				t.Fatal(err)
 			}
-			present := typedKeys("", current, map[string]bool{})
-			for key := range typedKeys("", old, map[string]bool{}) {
-				if !present[key] {
-					t.Errorf("%s: the output no longer has %s", file, key)
-				}
+			for _, key := range missingKeys(old, current) {
+				t.Errorf("%s: the output no longer has %s", file, key)
 			}
 		}
 	}
@@ -77,6 +74,17 @@ func TestTraceWithFormerNamesReplays(t *testing.T) {
 	}
 	successfulOutput(t, "replay", file)
 	successfulOutput(t, "replay", file, "--set", "drop_stale_responses=off")
+}
+
+// missingKeys returns the keys of the JSON document old that current lacks or has with another type.
+func missingKeys(old, current any) (missing []string) {
+	present := typedKeys("", current, map[string]bool{})
+	for key := range typedKeys("", old, map[string]bool{}) {
+		if !present[key] {
+			missing = append(missing, key)
+		}
+	}
+	return missing
 }
 
 // typedKeys adds the path and type of every value in a JSON document to keys.

@@ -6,6 +6,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +21,7 @@ func runWithFixtures(t *testing.T, script, programs string) {
 	testscript.Run(t, testscript.Params{
 		Files:               []string{filepath.Join("testdata", "saved-runs", script)},
 		RequireExplicitExec: true,
-		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"exits": exits},
+		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"exits": exits, "keeps-keys": keepsKeys, "same-messages": sameMessages},
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("MC_CACHE", "off")
 			env.Setenv("GOMAXPROCS", childProcs)
@@ -30,6 +32,34 @@ func runWithFixtures(t *testing.T, script, programs string) {
 }
 
 func TestReleasedRunDirectories(t *testing.T) { runWithFixtures(t, "released.txt", "") }
+
+func TestRelease7e01eacc(t *testing.T) { runWithFixtures(t, "released-7e01eacc.txt", "") }
+
+// keepsKeys implements "keeps-keys OLD NEW". It requires every key of the JSON file OLD in NEW.
+func keepsKeys(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: keeps-keys OLD NEW")
+	}
+	var old, current any
+	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[0])), &old))
+	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[1])), &current))
+	if missing := missingKeys(old, current); len(missing) > 0 {
+		ts.Fatalf("%s lacks these keys of %s: %q", args[1], args[0], missing)
+	}
+}
+
+// sameMessages implements "same-messages OLD NEW". It requires that two outputs of
+// mc tlc -tool have the same message codes in the same order.
+func sameMessages(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: same-messages OLD NEW")
+	}
+	start := regexp.MustCompile(`STARTMSG \d+:\d+`)
+	old, current := start.FindAllString(ts.ReadFile(args[0]), -1), start.FindAllString(ts.ReadFile(args[1]), -1)
+	if len(old) == 0 || !slices.Equal(old, current) {
+		ts.Fatalf("the messages are %q, want %q", current, old)
+	}
+}
 
 // sourceEdit replaces the first occurrence of a text in a source file.
 type sourceEdit struct{ file, old, new string }
