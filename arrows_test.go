@@ -94,8 +94,8 @@ var layers = [][]string{
 	{"mc/traces", "mc/explorer"}, // beside each other: neither knows the other
 	{"mc/term"},
 	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small", "mc/model/tla"},
-	{"mc/model/ask"},     // which scripts have words for
-	{"mc/internal/core"}, // the untyped form of a model
+	{"mc/model/ask"}, // which scripts have words for
+	{"mc/internal/core", "mc/internal/conclude"}, // the untyped form of a model, and the rule for verdicts
 	{"mc/model"},
 	{"mc/internal"}, // utilities that know nothing of models
 }

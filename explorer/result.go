@@ -15,6 +15,10 @@ type Result[S comparable] struct {
 	Exhaustive bool // every reachable state of the model was visited
 	Properties []PropertyResult[S]
 
+	// Complete says that the search ended because no state was left to expand, or because the
+	// model ended it. Unlike Exhaustive, it is true even if a constraint excluded states.
+	Complete bool
+
 	// FirstViolated names the violated safety property with the shortest trace, if any.
 	FirstViolated string
 
