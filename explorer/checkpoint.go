@@ -78,7 +78,7 @@ func (s *search) restore(c *checkpoint) error {
 		return err
 	}
 	for i := range s.decisions {
-		s.workers[0].x.Finds[i] = c.Finds[i].restored()
+		s.workers[0].c.Finds[i] = c.Finds[i].restored()
 	}
 	if err := s.compareSizes(); err != nil {
 		return err
@@ -124,8 +124,8 @@ func (s *search) due() bool {
 func (s *search) save(work *store.Work) error {
 	c := checkpoint{Run: s.digest(), Note: s.opt.Note, Counts: s.counts(), Sizes: s.sizes, Sealed: s.sealed, Elapsed: time.Since(s.started)}
 	for _, w := range s.workers {
-		s.total.Add(&w.x.Tally)
-		w.x.Tally.Reset()
+		s.total.Add(&w.c.Tally)
+		w.c.Tally.Reset()
 	}
 	c.Total, c.ByDepth = s.total, s.byDepth
 	if work == nil {
@@ -134,7 +134,7 @@ func (s *search) save(work *store.Work) error {
 	for i, d := range s.decisions {
 		c.Claims = append(c.Claims, d.saved())
 		best := s.best(i)
-		s.workers[0].x.Finds[i] = best
+		s.workers[0].c.Finds[i] = best
 		c.Finds = append(c.Finds, savedOf(best))
 	}
 	defer s.progress.does("saving")()

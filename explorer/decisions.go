@@ -101,8 +101,8 @@ func (s *search) settled() bool {
 // best is the find, of all workers, that decides property i in this level.
 func (s *search) best(i int) (best expand.Find) {
 	for _, w := range s.workers {
-		best.Merge(&w.x.Finds[i])
-		w.x.Finds[i].At = expand.Nowhere
+		best.Merge(&w.c.Finds[i])
+		w.c.Finds[i].At = expand.Nowhere
 	}
 	return best
 }

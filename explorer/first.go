@@ -74,7 +74,7 @@ func (s *search) resolve(partial *store.RankRange) error {
 		}
 		first = cmp.Or(q.first.Load(), first)
 	}
-	copy(s.workers[0].x.Finds, finds)
+	copy(s.workers[0].c.Finds, finds)
 	open := s.opt.KeepGoing || len(s.decisions) == 0
 	for i, d := range s.decisions {
 		open = open || d.Length == 0 && finds[i].At == expand.Nowhere

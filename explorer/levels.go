@@ -223,7 +223,7 @@ func (s *search) relieve() error {
 // rebreak notes the properties that a restored level has decided already.
 func (s *search) rebreak() {
 	for i := range s.decisions {
-		s.decides(i, s.workers[0].x.Finds[i].At)
+		s.decides(i, s.workers[0].c.Finds[i].At)
 	}
 }
 
@@ -241,8 +241,8 @@ func (s *search) reserve(depth int) error {
 // collect makes a level of what the workers found.
 func (s *search) collect(workers []*worker) error {
 	for _, w := range workers {
-		s.total.Add(&w.x.Tally)
-		w.x.Tally.Reset()
+		s.total.Add(&w.c.Tally)
+		w.c.Tally.Reset()
 	}
 	if s.keeper != nil && s.keeper.External() {
 		defer s.progress.does("merging")()

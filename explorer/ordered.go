@@ -201,7 +201,7 @@ func (d *ordered) Add(b *store.Batch) {
 		d.x.Tally.Created[b.Rules[0]]++
 	}
 	d.found = number
-	d.x.JudgeFound()
+	d.x.CheckState(d.x.Found())
 	d.found = d.at
 	d.push(number)
 }

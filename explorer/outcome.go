@@ -19,8 +19,8 @@ import (
 func (s *search) forget(depth int) {
 	s.keepLevelsUpTo(depth)
 	for _, w := range s.workers {
-		s.total.Add(&w.x.Tally)
-		w.x.Tally.Reset()
+		s.total.Add(&w.c.Tally)
+		w.c.Tally.Reset()
 	}
 	judged := s.total
 	s.total = s.sealed.Clone()
@@ -71,6 +71,7 @@ func (s *search) distinct() uint64 {
 func (s *search) result() (*Result[core.State], error) {
 	r := &Result[core.State]{
 		Exhaustive:  s.whole && s.total.Outside == 0 && !s.strict.exited(),
+		Complete:    s.whole,
 		Cut:         s.cut,
 		Deadlocks:   s.total.Deadlocks,
 		OutDegree:   outDegree(&s.total),

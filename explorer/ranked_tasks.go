@@ -67,7 +67,7 @@ type visitor struct {
 // visit is the state of a visitor during one task.
 type visit struct {
 	task *visitTask
-	x    *expand.Expander
+	x    *expand.FIFOExpander
 	in   *shards.FrontierReader
 	out  *shards.FrontierWriter
 	rest []uint64 // the positions of the slice that are still to be visited
@@ -232,13 +232,13 @@ func (w *visitor) run() {
 		w.codec = w.m.NewCodec()
 	}
 	o := t.s.expanderOptions(t.s.m)
-	o.Model, o.Stop, o.Offer = w.m, t.aborted, w.offer
-	w.x = expand.New(o, w)
+	o.Model, o.Stop = w.m, t.aborted
+	w.x = expand.NewFIFO(o, expand.Output{Offer: w.offer, Decided: w.Decided})
 	w.x.Begin(t.s.open)
 	if t.level == 0 {
 		w.at = event{expanding: true, rank: store.Root}
 		w.out.Start(0)
-		w.noteError(w.x.StartRanked())
+		w.noteError(w.x.Start())
 	}
 	for more := t.level > 0; more && w.err == nil; {
 		w.noteError(w.x.Guard(func() { more = w.visitStates() }))
@@ -287,11 +287,11 @@ func (w *visitor) visitStates() bool {
 		if w.values.Add(w.digest); t.s.opt.Sums {
 			w.sum.Add(sum.OfBytes(w.digest))
 		}
-		if w.x.LoadRanked(&state[0], w.at.rank); !q.endsBefore(w.at) {
-			w.x.Judge()
+		if w.x.Load(&state[0], w.at.rank); !q.endsBefore(w.at) {
+			w.x.Check()
 		}
 		if w.at.expanding = true; t.expands && !q.endsBefore(w.at) {
-			w.x.ExpandRanked()
+			w.x.Expand()
 		}
 		if w.err = w.x.Err(); t.full() {
 			t.paused.Store(true)
@@ -319,9 +319,6 @@ func (w *visitor) offer(key, state []uint64, rule uint16) {
 
 // trail returns the trail of the state being visited.
 func (w *visitor) trail() trail { return trail{w.link.Key, uint64(w.task.level), w.link.Parent} }
-
-// Add implements expand.Sink. Successors go to offer instead.
-func (w *visitor) Add(*store.Batch) {}
 
 // Decided records a find, and ends the search at a violation if the options ask for that.
 func (w *visitor) Decided(i int, at expand.Where) {

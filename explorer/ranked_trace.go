@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"mc/explorer/internal/expand"
-	"mc/explorer/internal/store"
 	"mc/internal/core"
 )
 
@@ -90,12 +89,6 @@ func (s *search) unrepeatable() error {
 	return &ModelError{s.m.Name, "a step of the search cannot be repeated; the model must give the same successors every time"}
 }
 
-// discard is an expand.Sink that ignores everything.
-type discard struct{}
-
-func (discard) Add(*store.Batch)          {}
-func (discard) Decided(int, expand.Where) {}
-
 // reproduce returns the error of a failure, with its trace.
 func (s *search) reproduce(f *failure) error {
 	states, err := s.replayKeys(f.Keys, nil)
@@ -103,20 +96,20 @@ func (s *search) reproduce(f *failure) error {
 		return err
 	}
 	o := s.expanderOptions(s.m)
-	o.Stop, o.Offer = nil, func(_, _ []uint64, _ uint16) {}
+	o.Stop = nil
 	o.Model.SetInterrupt(nil)
 	for i, d := range s.decisions {
 		o.Decisions[i] = &expand.Decision{Property: d.Property, Length: f.Lengths[i]}
 	}
-	x := expand.New(o, discard{})
+	x := expand.NewFIFO(o, expand.Output{Offer: func(_, _ []uint64, _ uint16) {}, Decided: func(int, expand.Where) {}})
 	x.Begin(expand.Open(o.Decisions, s.counts()))
 	if len(states) == 0 {
-		err = x.StartRanked()
+		err = x.Start()
 	} else {
 		err = x.Guard(func() {
-			x.LoadRanked(&states[len(states)-1][0], 0)
-			x.Judge()
-			x.ExpandRanked()
+			x.Load(&states[len(states)-1][0], 0)
+			x.Check()
+			x.Expand()
 		})
 	}
 	if err == nil {

@@ -80,7 +80,7 @@ func (s *search) recode() error {
 		q.restore = q.recoder.Restore()
 	}
 	for _, w := range s.workers {
-		s.total.Add(&w.x.Tally)
+		s.total.Add(&w.c.Tally)
 	}
 	s.workers = []*worker{newRankedWorker(s)}
 	// The old workers' caches are garbage, and the new workers may never cause a collection.
@@ -171,7 +171,7 @@ func (s *search) pathTo(rank uint64) ([][]uint64, error) {
 // restoreFinds converts the finds that the worker has made since the last call.
 func (w *rankedWorker) restoreFinds() (err error) {
 	for _, i := range w.newFinds {
-		f := &w.x.Finds[i]
+		f := &w.c.Finds[i]
 		if f.State, err = w.s.original(f.State); err != nil {
 			return err
 		}

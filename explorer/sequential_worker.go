@@ -15,6 +15,7 @@ const maxRankedPortion = 1024
 type rankedWorker struct {
 	_ [16]uint64 // avoids false sharing between workers
 	*worker
+	x         *expand.FIFOExpander
 	writer    *store.RankedWriter
 	at        event         // the work in progress
 	rest      store.Portion // the states of the portion that are still to be visited
@@ -29,8 +30,8 @@ func newRankedWorker(s *search) *worker {
 	w := &worker{s: s, buf: make([]uint64, maxRankedPortion*s.packer.Words())}
 	w.ranked = &rankedWorker{worker: w, writer: s.sequential.set.Writer()}
 	o := s.expanderOptions(s.sequential.system)
-	o.Ranked, o.CheapKeys = w.ranked.writer, s.sequential.restore != nil && !s.opt.Symmetry
-	w.x = expand.New(o, w.ranked)
+	w.ranked.x = expand.NewFIFO(o, expand.Output{Writer: w.ranked.writer, Decided: w.ranked.Decided, CheapKeys: s.sequential.restore != nil && !s.opt.Symmetry})
+	w.c = &w.ranked.x.Checker
 	return w
 }
 
@@ -40,7 +41,7 @@ func (w *rankedWorker) start() bool {
 	w.at = event{expanding: true, rank: store.Root}
 	w.writer.Start(store.Portion{})
 	defer w.writer.Finish()
-	err := w.x.StartRanked()
+	err := w.x.Start()
 	w.noteError(err)
 	return err == nil
 }
@@ -86,12 +87,12 @@ func (w *rankedWorker) visitStates() {
 		if q.endsBefore(event{rank: rank}) {
 			return
 		}
-		x.LoadRanked(&w.left[len(w.left)-n*int(w.rest.To-rank)], rank)
+		x.Load(&w.left[len(w.left)-n*int(w.rest.To-rank)], rank)
 		w.at.rank, w.at.expanding = rank, false
 		w.rest.From++
-		x.Judge()
+		x.Check()
 		if w.at.expanding = true; !pass.checkOnly.Load() && !q.endsBefore(event{rank: rank, expanding: true}) {
-			x.ExpandRanked()
+			x.Expand()
 		}
 	}
 }

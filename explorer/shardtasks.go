@@ -201,7 +201,7 @@ func (r *sharded) expandAll(w *taskWorker, judge bool) error {
 			}
 			for ; len(states) > 0 && w.x.Err() == nil; states = states[n:] {
 				w.x.Load(states)
-				w.x.Judge()
+				w.x.Check()
 				if !judge {
 					w.x.Expand(false)
 				}

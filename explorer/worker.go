@@ -14,6 +14,7 @@ type worker struct {
 	out     store.Writer
 	ranked  *rankedWorker // replaces out in sequential order
 	x       *expand.Expander
+	c       *expand.Checker
 	buf     []uint64 // a portion of the frontier
 	left    []uint64 // of it: the states that have not been visited yet
 	before  uint64   // states that this worker has added and shown
@@ -25,6 +26,7 @@ type worker struct {
 func newWorker(s *search) *worker {
 	w := &worker{s: s, out: s.set.Writer(len(s.m.Rules)), buf: make([]uint64, maxPortion*s.packer.Words())}
 	w.x = s.expander(w, false)
+	w.c = &w.x.Checker
 	return w
 }
 
@@ -93,11 +95,12 @@ func (w *worker) end() {
 
 // run takes portions of the level until none are left or a pause is called.
 func (w *worker) run() {
-	w.x.Begin(w.s.open)
 	if w.ranked != nil {
+		w.ranked.x.Begin(w.s.open)
 		w.ranked.visitPortions()
 		return
 	}
+	w.x.Begin(w.s.open)
 	defer w.s.meeting.leave()
 	err := w.x.Guard(w.expandAll)
 	for err == core.ErrAbandoned { // the others are still to be judged
@@ -142,7 +145,7 @@ func (w *worker) expand() {
 		state := w.left[:n]
 		w.left = w.left[n:]
 		w.x.Load(state)
-		w.x.Judge()
+		w.x.Check()
 		if !w.s.pass.checkOnly.Load() {
 			w.x.Expand(false)
 		}

@@ -1,13 +1,13 @@
-// Package expand is what all searches have in common: a state is unpacked,
-// judged and expanded; its successors are judged as steps, brought to their
-// representative, packed and held against the constraint. What becomes of
-// those that are left is the affair of the search, which is the expander's
-// Sink.
+// Package expand generates successors and checks properties for every search.
 //
-// A search makes an Expander for each of its goroutines, all for the same
-// Decisions. It calls Begin with the properties that are open, Start for the
-// initial states, then Load, Judge and Expand for a state at a time, and Flush
-// when it wants what is on its way.
+// A [Checker] evaluates the invariants, the goals, the action properties and deadlock. An
+// [Expander] and a [FIFOExpander] each add successor generation and the constraints to
+// a Checker. The first passes packed normal forms to its search, and the second passes real
+// states with their keys. The search decides only where those states go.
+//
+// A search creates one expander for each of its goroutines, all for the same Decisions. It
+// calls Begin with the open properties and Start for the initial states. It then calls Load,
+// Check and Expand for one state at a time.
 //
 // # Checks and limits
 //

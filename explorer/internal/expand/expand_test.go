@@ -108,7 +108,7 @@ func TestExpanderAgreesWithTheModel(t *testing.T) {
 			packed := make([]uint64, c.packer.Words())
 			c.packer.Pack(&packed[0], unsafe.Pointer(in), 1)
 			c.x.Load(packed)
-			c.x.Judge()
+			c.x.Check()
 			c.x.Expand(false)
 		}
 		c.x.Flush()

@@ -1,0 +1,185 @@
+package expand
+
+// This file passes successors to a search in FIFO order.
+//
+// Invariants:
+//   - The search receives each state as the model produced it. Symmetry affects only
+//     the key, which is the view of the canonical state.
+//   - An expander visits states in rank order, so its first find is its earliest.
+//   - The checks of a successor follow TLC's order: the constraints, the key, the
+//     invariants if a constraint fails, and the action properties.
+
+import (
+	"math/bits"
+	"slices"
+	"unsafe"
+
+	"mc/explorer/internal/store"
+	"mc/internal/core"
+	"mc/model"
+)
+
+// Output says where a FIFOExpander sends its results.
+type Output struct {
+	// Writer receives the successors, unless Offer is set.
+	Writer *store.RankedWriter
+	Offer  func(key, state []uint64, rule uint16)
+	// Decided is called when a property has a new find.
+	Decided func(property int, at Where)
+	// CheapKeys says that computing a key and the state constraint is faster than caching them.
+	CheapKeys bool
+}
+
+// FIFOExpander expands unpacked states on behalf of one goroutine.
+type FIFOExpander struct {
+	_ [16]uint64 // avoids false sharing between workers
+	generator
+	out    Output
+	link   uint64   // to the current state, without a rule
+	padded []uint64 // a copy of the successor, if the size of a state is not a whole number of words
+	keyed  bool
+
+	// recent is a direct-mapped cache of offered states, each after its hash. Siblings
+	// often share successors, and a repeated state needs no key or state constraint.
+	recent []uint64
+	shift  int
+	_      [16]uint64
+}
+
+// NewFIFO returns a FIFOExpander.
+func NewFIFO(o Options, out Output) *FIFOExpander {
+	const cacheWords = 1 << 15
+	x, m := &FIFOExpander{out: out}, o.Model
+	x.init(o, m.NewBatchStepper(o.Reduction, store.BatchSize, x.gathered), KeepEarliest, out.Decided)
+	x.keyed = x.steps.Reduces() || m.Key != nil
+	if m.Size() != 8*m.Words() {
+		x.padded = apart(m.Words())
+	}
+	if (x.keyed || m.Within != nil) && !out.CheapKeys {
+		n := bits.Len(uint(cacheWords / (1 + m.Words())))
+		x.recent, x.shift = make([]uint64, (1+m.Words())<<n), 64-n
+	}
+	return x
+}
+
+// Begin sets the properties to check from now on. It selects the fastest function that
+// does all that they require of a successor.
+func (x *FIFOExpander) Begin(open *Roster) {
+	if x.roster == open {
+		return
+	}
+	x.Checker.Begin(open)
+	x.steps.WithArgs(len(open.steps) > 0)
+	if x.out.Offer != nil || x.keyed || x.padded != nil || x.m.Within != nil || x.m.ActionConstraint != nil || len(open.steps) > 0 || open.counts.Coverage {
+		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(a, s) })
+		return
+	}
+	x.steps.Receive(func(a model.Action, s core.Ptr) {
+		x.out.Writer.Add(unsafe.Pointer(s), nil, x.link|uint64(a.Rule))
+		x.countSuccessor(a.Rule)
+	})
+}
+
+// Load sets the current state. The expander does not copy it.
+func (x *FIFOExpander) Load(state *uint64, rank uint64) {
+	x.in, x.rank = core.PtrOf(state), rank
+	x.steps.SetCurrent(x.in)
+}
+
+// Start offers the initial states. Its errors are those of Guard.
+func (x *FIFOExpander) Start() error {
+	x.rank, x.link = store.Root, store.Link(store.Root, 0)
+	return x.modelError(x.steps.Initial(func(st *core.Step) {
+		if x.stop.Load() {
+			x.Abandon()
+		}
+		x.Tally.Generated++
+		x.offerState(0, st.State)
+	}))
+}
+
+// Expand offers the successors of the current state.
+func (x *FIFOExpander) Expand() {
+	x.link, x.visits = store.Link(x.rank, 0), x.visits+1
+	if !x.m.HasNext() {
+		successors := x.steps.Gather()
+		x.steps.Flush()
+		x.endGather(successors)
+		return
+	}
+	before := x.Tally.Generated
+	x.steps.Next()
+	x.countConjuncts()
+	x.CheckExpanded(x.in, int(x.Tally.Generated-before))
+}
+
+// gathered receives the successors of a model without a NextFunc.
+func (x *FIFOExpander) gathered(actions []model.Action) {
+	x.count(actions)
+	for i, a := range actions {
+		x.offerStep(a, x.steps.At(i))
+	}
+	if len(actions) == store.BatchSize && x.stop.Load() {
+		x.Abandon()
+	}
+}
+
+// receive takes a successor from a NextFunc.
+func (x *FIFOExpander) receive(a model.Action, s core.Ptr) {
+	if x.padded != nil {
+		x.m.Copy(core.PtrOf(&x.padded[0]), s)
+		s = core.PtrOf(&x.padded[0])
+	}
+	if x.roster.counts.Coverage {
+		x.cover(a.Rule)
+	}
+	x.offerStep(a, s)
+	x.countSuccessor(a.Rule)
+}
+
+// countSuccessor also obeys Options.Stop, because a state can have endless successors.
+func (x *FIFOExpander) countSuccessor(rule uint16) {
+	x.Tally.Fired[rule]++
+	x.Tally.Generated++
+	if x.Tally.Generated%store.BatchSize == 0 && x.stop.Load() {
+		x.Abandon()
+	}
+}
+
+func (x *FIFOExpander) offerStep(a model.Action, after core.Ptr) {
+	x.steps.Select(after)
+	x.offerState(a.Rule, after)
+	if len(x.roster.steps) > 0 {
+		x.CheckStep(x.in, a, after)
+	}
+	x.steps.Select(nil)
+}
+
+func (x *FIFOExpander) offerState(rule uint16, s core.Ptr) {
+	var entry, state []uint64
+	var hash uint64
+	repeated := false
+	if x.recent != nil {
+		state = x.m.WordsOf(s)
+		hash = store.Hash(state, 0) | 1 // An empty entry matches no state.
+		entry = x.recent[int(hash>>x.shift)*(1+len(state)):][:1+len(state)]
+		repeated = entry[0] == hash && slices.Equal(entry[1:], state)
+	}
+	switch {
+	case !repeated && x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && !x.steps.Allows(s):
+		x.CheckExcluded(s)
+	case !repeated:
+		switch {
+		case x.out.Offer != nil:
+			x.out.Offer(x.steps.Identity(s), x.m.WordsOf(s), rule)
+		case x.keyed:
+			x.out.Writer.Add(unsafe.Pointer(unsafe.SliceData(x.steps.Identity(s))), unsafe.Pointer(s), x.link|uint64(rule))
+		default:
+			x.out.Writer.Add(unsafe.Pointer(s), unsafe.Pointer(s), x.link|uint64(rule))
+		}
+		if entry != nil {
+			entry[0] = hash
+			copy(entry[1:], state)
+		}
+	}
+}
