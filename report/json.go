@@ -1,12 +1,12 @@
 package report
 
 import (
-	"bytes"
 	"encoding/json"
 	"io"
 	"strconv"
 
 	"mc/explorer"
+	"mc/internal/jsonsplice"
 	"mc/model"
 	"mc/traces"
 )
@@ -130,24 +130,24 @@ type outDegree struct {
 
 // JSON writes the result as one line.
 func (r *Report) JSON(w io.Writer) error {
-	out, err := r.result()
+	var encoder jsonsplice.Encoder
+	out, err := r.result(&encoder)
 	if err != nil {
 		return err
 	}
-	return json.NewEncoder(w).Encode(out)
+	return encoder.Encode(w, out)
 }
 
-// sealed is a trace as its file has it, or nil.
-func sealed(t *traces.File) (json.RawMessage, error) {
+// inlineTrace returns the value that makes encoder write t, or nil if t is nil.
+func inlineTrace(encoder *jsonsplice.Encoder, t *traces.File) (json.RawMessage, error) {
 	if t == nil {
 		return nil, nil
 	}
-	var text bytes.Buffer
-	err := t.Write(&text)
-	return text.Bytes(), err
+	write, err := t.Inline()
+	return encoder.Placeholder(write), err
 }
 
-func (r *Report) result() (out result, err error) {
+func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 	o := r.Outcome
 	out = result{
 		Schema: Schema, Spec: r.Subject.Name, Model: o.Model, Module: o.Module, Constants: map[string]any{},
@@ -195,12 +195,12 @@ func (r *Report) result() (out result, err error) {
 		q := property{Name: p.Name, Kind: p.KindText(), Verdict: p.Verdict, Impact: p.Impact, Known: p.Known, Diagnosis: p.Diagnosis, Wider: p.Wider,
 			Note: r.Findings[i].Note, Lacks: p.Lacks, Witness: p.Witness, Asked: p.Asked, Fairness: p.Fairness,
 			TraceLength: p.States(), Counted: countedOf(p.Breaks), Waived: p.Waived}
-		if q.Trace, err = sealed(o.withFormerNames(p.Trace)); err != nil {
+		if q.Trace, err = inlineTrace(encoder, o.withFormerNames(p.Trace)); err != nil {
 			return out, err
 		}
 		out.Properties = append(out.Properties, q)
 	}
-	out.Trace, err = sealed(o.withFormerNames(r.firstTrace()))
+	out.Trace, err = inlineTrace(encoder, o.withFormerNames(r.firstTrace()))
 	return out, err
 }
 

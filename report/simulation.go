@@ -10,6 +10,7 @@ import (
 	"text/tabwriter"
 
 	"mc/explorer/simulate"
+	"mc/internal/jsonsplice"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
@@ -292,6 +293,7 @@ type rule struct {
 
 // JSON writes it as one object, mc.simulation/1.
 func (s *Simulation) JSON(w io.Writer) error {
+	var encoder jsonsplice.Encoder
 	out := simulation{Schema: SimulationSchema, Spec: s.Subject.Name, Model: s.Model, Asked: s.Subject.Asked, Taken: s.Subject.Taken,
 		Constants: map[string]any{}, Seed: s.Seed, Swarm: s.Swarm, Walks: s.Walks, WalkDepth: s.Depth, Steps: s.Steps, Ended: s.Ended,
 		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never(), Stale: s.Stale}
@@ -308,7 +310,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 			one.Walk, one.Step, one.TraceLength = &p.Walk, p.Step, p.Trace.States()
 		}
 		var err error
-		if one.Trace, err = sealed(p.Trace); err != nil {
+		if one.Trace, err = inlineTrace(&encoder, p.Trace); err != nil {
 			return err
 		}
 		out.Properties = append(out.Properties, one)
@@ -318,7 +320,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 			out.Taking[r.Name] = rule{r.Fired, r.Walks}
 		}
 	}
-	return json.NewEncoder(w).Encode(out)
+	return encoder.Encode(w, out)
 }
 
 // rounded is a rate in three figures.

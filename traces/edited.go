@@ -6,6 +6,7 @@ package traces
 import (
 	"bytes"
 	"crypto/sha256"
+	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -31,6 +32,10 @@ type editedFile struct {
 type editedFrame struct {
 	Parts []model.Part `json:"parts,omitempty"`
 	Edits frameEdits   `json:"edits"`
+
+	// State and View appear only in the output of Inline.
+	State json.RawMessage `json:"state,omitempty"`
+	View  *model.View     `json:"view,omitempty"`
 }
 
 type editedStep struct {
@@ -67,11 +72,11 @@ func (e *editedFile) sum() string {
 func (f *File) sealEdited() (*editedFile, error) {
 	edits := f.allEdits()
 	f.Schema = schemaEdited
-	out := &editedFile{File: *f, Start: editedFrame{f.Start.Parts, edits[0]}, Steps: make([]editedStep, len(f.Steps))}
+	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {
 		e, s := &f.Steps[i], &out.Steps[i]
 		*s = editedStep{Rule: e.Rule, Ref: e.Ref, Args: e.Args, Params: e.Params, Action: e.Action, Title: e.Title, Words: e.Words,
-			Arrows: e.Arrows, Aside: e.Aside, editedFrame: editedFrame{e.Parts, edits[i+1]}}
+			Arrows: e.Arrows, Aside: e.Aside, editedFrame: editedFrame{Parts: e.Parts, Edits: edits[i+1]}}
 		if f.Source == nil && !slices.EqualFunc(e.Changes, Diff(f.Frame(i).View, e.View), Change.saysTheSame) {
 			s.Changes = append([]Change{}, e.Changes...)
 		}
@@ -114,6 +119,7 @@ func parseEdited(text []byte) (*File, error) {
 	if err := decodeStrict(text, &e); err != nil {
 		return nil, err
 	}
+	inline := e.removeInlineFields()
 	for i, s := range e.Steps {
 		if s.Sum != s.sum() {
 			return nil, damagedStep(i + 1)
@@ -127,6 +133,9 @@ func parseEdited(text []byte) (*File, error) {
 	}
 	f, err := e.expand()
 	if err != nil {
+		return nil, err
+	}
+	if err := f.verifyInlineFields(inline); err != nil {
 		return nil, err
 	}
 	return f, f.complete()

@@ -8,6 +8,7 @@ import (
 	"os"
 	"reflect"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,8 +112,9 @@ func TestEditsLoseNothing(t *testing.T) {
 				if elided := f.Steps[0].State == nil; elided != (memory == 2000 && name != "Go") {
 					t.Fatalf("states elided: %v", elided)
 				}
-				text, itf := rendered(t, f, "json"), rendered(t, f, "itf")
-				for _, text := range [][]byte{text, resorted(t, text), itf, resorted(t, itf)} {
+				text, itf, inline := rendered(t, f, "json"), rendered(t, f, "itf"), inlined(t, f)
+				compareInline(t, want, inline)
+				for _, text := range [][]byte{text, resorted(t, text), itf, resorted(t, itf), inline, resorted(t, inline)} {
 					got := read(t, text)
 					compareTraces(t, want, got)
 					if _, err := traces.ReplaySystem(sys, got); err != nil || got.Schema != "mc.trace/6" || got.Verify() != nil {
@@ -124,6 +126,39 @@ func TestEditsLoseNothing(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func inlined(t *testing.T, f *traces.File) []byte {
+	t.Helper()
+	write, err := f.Inline()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var text bytes.Buffer
+	if err := write(&text); err != nil {
+		t.Fatal(err)
+	}
+	return text.Bytes()
+}
+
+// compareInline checks that a reader that ignores the edits finds every state and change.
+func compareInline(t *testing.T, want *traces.File, inline []byte) {
+	t.Helper()
+	var got traces.File
+	if err := json.Unmarshal(inline, &got); err != nil || len(got.Steps) != len(want.Steps) {
+		t.Fatalf("%d steps: %v", len(got.Steps), err)
+	}
+	text := func(f *traces.File) []byte {
+		steps := slices.Clone(f.Steps)
+		for i := range steps {
+			steps[i].Sum = ""
+		}
+		text, _ := json.Marshal([]any{f.Start, steps})
+		return text
+	}
+	if !bytes.Equal(text(&got), text(want)) {
+		t.Fatalf("got\n%s\nwant\n%s", text(&got), text(want))
 	}
 }
 
@@ -151,6 +186,11 @@ func TestDamagedEditsAreRefused(t *testing.T) {
 	traces.SetThresholds(t, 0, 0)
 	_, f := moduleTrace(t, "")
 	text, itf := string(rendered(t, f, "json")), string(rendered(t, f, "itf"))
+	inline := string(inlined(t, f))
+	afterStart := func(old, new string) string {
+		start, steps, _ := strings.Cut(inline, `"steps":[`)
+		return start + `"steps":[` + strings.Replace(steps, old, new, 1)
+	}
 	firstCopy := regexp.MustCompile(`\[\d+,\d+\]`).FindString(text)
 	forged := func(old, new string) string {
 		return string(traces.Reseal(t, []byte(strings.Replace(text, old, new, 1))))
@@ -168,6 +208,9 @@ func TestDamagedEditsAreRefused(t *testing.T) {
 		{string(traces.Reseal(t, []byte(bomb+"]}"))), "exceeds the limit"},
 		{strings.Replace(itf, `{"#bigint":"7"}`, `{"#bigint":"8"}`, 1), "does not match its index and checksum"},
 		{itf[:strings.LastIndex(itf, ",\n")] + "]}", "has 12 states"},
+		{afterStart(`"after":"`, `"after":"1`), "do not match its edits"},
+		{afterStart(`"value":"`, `"value":"1`), "do not match its edits"},
+		{afterStart(`},"state":{`, `},"state":{"extra":"1",`), "do not match its edits"},
 		{itf[:len(itf)-50], "ends too early"},
 	} {
 		if _, err := render.Read(strings.NewReader(c[0])); err == nil || !strings.Contains(err.Error(), c[1]) {

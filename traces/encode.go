@@ -16,9 +16,13 @@ import (
 // files can be compared line by line. It sets the schema and the checksums in f, and
 // writes nothing that Read would refuse.
 func (f *File) Write(w io.Writer) error {
-	encode, err := f.seal()
+	edited, err := f.seal()
 	if err != nil {
 		return err
+	}
+	encode := f.encode
+	if edited != nil {
+		encode = edited.encode
 	}
 	text, err := encode()
 	if err == nil && len(text) > maxTraceFile {
@@ -38,8 +42,8 @@ func (f *File) Seal() error {
 	return err
 }
 
-// seal also returns the encoder for the format that it chose.
-func (f *File) seal() (encode func() ([]byte, error), err error) {
+// seal also returns f as mc.trace/6 if it chose that format, and nil otherwise.
+func (f *File) seal() (*editedFile, error) {
 	f.Schema = f.schema()
 	if err := f.complete(); err != nil {
 		return nil, unreadable(err)
@@ -49,13 +53,13 @@ func (f *File) seal() (encode func() ([]byte, error), err error) {
 		if err != nil {
 			return nil, unreadable(err)
 		}
-		return edited.encode, nil
+		return edited, nil
 	}
 	for i := range f.Steps {
 		f.Steps[i].Sum = f.Steps[i].sum()
 	}
 	f.Checksum = f.sum()
-	return f.encode, nil
+	return nil, nil
 }
 
 func unreadable(err error) error {

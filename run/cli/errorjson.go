@@ -3,14 +3,13 @@ package cli
 // This file reports errors as JSON.
 
 import (
-	"bytes"
-	"encoding/json"
 	"errors"
 	"reflect"
 	"slices"
 	"strings"
 
 	"mc/internal/errorjson"
+	"mc/internal/jsonsplice"
 	"mc/model/tla"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -37,17 +36,17 @@ func (w *world) printErrorJSON(spec string, code verdict.Code, err error) {
 	if !w.json || w.kept.err != nil {
 		return
 	}
+	var encoder jsonsplice.Encoder
 	d := errorjson.Document{Schema: errorjson.Schema, Spec: spec, ExitCode: int(code), Error: err.Error(), Causes: causesOf(err)}
 	if e, ok := errors.AsType[*registry.EvaluationError](err); ok && e.Trace != nil {
-		var trace bytes.Buffer
-		if e.Trace.Write(&trace) == nil {
-			d.Trace = trace.Bytes()
+		if write, err := e.Trace.Inline(); err == nil {
+			d.Trace = encoder.Placeholder(write)
 		}
 		if own, ok := errors.AsType[*moduleError](err); ok && d.Trace != nil {
 			d.Error = strings.Replace(d.Error, own.trace, "", 1)
 		}
 	}
-	_ = json.NewEncoder(w.out).Encode(d) // Main reports a failure of standard output.
+	_ = encoder.Encode(w.out, d) // Main reports a failure of standard output.
 }
 
 // causesOf lists the errors in err that have a place.

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -31,15 +32,51 @@ func TestLongTraceIsSmallAndReplays(t *testing.T) {
 	}
 	for _, n := range lengths {
 		workspace(t, growingLog(n))
-		stdout, _ := runLine(t, verdict.Safety, "check Log.tla --json -o t.json")
-		if size := len(readText(t, "t.json")); size > 250*n || len(stdout) > 600*n {
-			t.Errorf("%d steps: the trace has %d bytes and the result %d", n, size, len(stdout))
+		runLine(t, verdict.Safety, "check Log.tla -q -o t.json")
+		if size := len(readText(t, "t.json")); size > 250*n {
+			t.Errorf("%d steps: the trace has %d bytes", n, size)
 		}
 		runLine(t, verdict.OK, "show t.json -o t.itf.json")
 		for _, file := range []string{"t.json", "t.itf.json"} {
-			stdout, _ = runLine(t, verdict.OK, "replay "+file)
+			stdout, _ := runLine(t, verdict.OK, "replay "+file)
 			wantText(t, stdout, fmt.Sprintf("reproduces all %d states", n+1), `log' = Append(log, [id |-> 150, op |-> "put"])`)
 		}
+	}
+}
+
+// Readers of release 989233c4 need the state, view and changes of each step, and readers
+// of 7e01eacc need the edits.
+func TestLargeTraceInResultHasAllFields(t *testing.T) {
+	const steps = 170
+	workspace(t, growingLog(steps))
+	for _, line := range []string{"check Log.tla --json", "simulate Log.tla --json --walks 1 --depth 200"} {
+		stdout, _ := runLine(t, verdict.Safety, line)
+		var result struct {
+			Properties []struct{ Trace json.RawMessage }
+		}
+		var trace struct {
+			Schema string
+			Steps  []map[string]json.RawMessage
+		}
+		if err := json.Unmarshal([]byte(stdout), &result); err != nil || strings.Count(stdout, "\n") != 1 {
+			t.Fatalf("%s: the result is not one line of JSON: %v", line, err)
+		}
+		text := result.Properties[0].Trace
+		if err := json.Unmarshal(text, &trace); err != nil || trace.Schema != "mc.trace/6" || len(trace.Steps) != steps {
+			t.Fatalf("%s: %s with %d steps: %v", line, trace.Schema, len(trace.Steps), err)
+		}
+		for i, step := range trace.Steps {
+			for _, key := range []string{"state", "view", "changes"} {
+				wantText(t, string(step[key]), fmt.Sprintf(` %d, op `, i))
+			}
+			if step["edits"] == nil {
+				t.Fatalf("%s: step %d has no edits", line, i+1)
+			}
+		}
+		if err := os.WriteFile("t.json", text, 0o666); err != nil {
+			t.Fatal(err)
+		}
+		runLine(t, verdict.OK, "replay t.json")
 	}
 }
 
