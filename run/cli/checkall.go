@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -84,7 +85,8 @@ func (c *checking) takeAgain() error {
 		}
 		name, judged := s.Trace.Property.Name, verdict.Judge(out, nil, c.Strict)
 		for _, p := range c.plans {
-			if e := p.spec.Expect[name]; p.spec.Name == s.Trace.Spec.Name && e.Verdict == model.Violated {
+			ofSpec := p.spec.Name == s.Trace.Spec.Name || slices.Contains(p.spec.Formerly, s.Trace.Spec.Name)
+			if e := p.spec.Expect[name]; ofSpec && e.Verdict == model.Violated {
 				judged = verdict.Judge(out, map[string]specfile.Expectation{name: {Verdict: out.Verdict}}, c.Strict)
 			}
 		}

@@ -64,9 +64,10 @@ func (c *article) tell(w *world, topic string, full bool) error {
 	for _, sense := range w.several(topic) {
 		article.Senses = append(article.Senses, explain.Sense{Is: sense.Is, Ask: commandFor(sense)})
 	}
-	for _, told := range article.Scenarios {
+	for i, told := range article.Scenarios {
 		if slices.Contains(told.Formerly, topic) {
 			w.Renamed(topic, told.Name)
+			article.Scenarios[i].Name = topic
 		}
 	}
 	if !full && !c.JSON {

@@ -40,7 +40,7 @@ func (w *world) nominalPath(r *pipeline.Result) string {
 	if r.File != "" {
 		return filepath.Base(r.File)
 	}
-	if file, builtIn := w.Specs.Path(r.Name); builtIn {
+	if file, builtIn := w.Specs.Path(w.Specs.Current(r.Name)); builtIn {
 		return w.Specs.Shown(file)
 	}
 	return ""

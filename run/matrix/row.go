@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -40,10 +41,14 @@ type Row struct {
 	// that do; nil: those in which a twin differs.
 	Own map[string]string
 
+	former     string // the former name by which the user selected the spec, or ""
 	curated    bool   // the row is in CuratedFile
 	aboutBug   bool   // the row's cells say whether its bug affects each version
 	unreleased string // see Choice.Unreleased
 }
+
+// shownName returns the spec's name for output. Spec always has the current name.
+func (r *Row) shownName() string { return cmp.Or(r.former, r.Spec.Name) }
 
 // DefaultStates is the limit of a row that gives none.
 const DefaultStates = 2_000_000

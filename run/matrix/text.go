@@ -131,7 +131,7 @@ func (x *text) each(row func(Line)) {
 func (x *text) titles() {
 	for _, r := range x.rows() {
 		fmt.Fprintf(&x.out, "%s\n", x.shownLabel(r))
-		x.paragraph(gap, wording.Title(r.Spec, strings.TrimSuffix(r.Title, ".")))
+		x.paragraph(gap, wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
 		x.paragraph(gap+"property: ", x.claim(r))
 		if x.name(r) != r.Spec {
 			x.paragraph(gap+"spec: ", r.Spec)

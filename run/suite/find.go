@@ -17,6 +17,9 @@ import (
 // it, a spec that comes with the program, or all of those that are about a case
 // (R05), a ticket (KAFKA-7128) or a proposal (KIP-101). Of a directory in which
 // some specs are wrong it gives the others beside the error.
+//
+// A spec that is found by a former name or path has that name, so that all output uses
+// it. [Specs.Current] returns the name under which tables and catalogs list the spec.
 func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	info, err := os.Stat(name)
 	switch {
@@ -30,7 +33,7 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 		return one(specfile.Read(name))
 	}
 	if file, ok := s.Path(name); ok {
-		return one(s.Specs.Parse(file))
+		return one(s.parseAs(name, file))
 	}
 	if found, err := s.about(name); err != nil || len(found) > 0 {
 		return found, err
@@ -42,7 +45,11 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 		return one(spec, nil)
 	}
 	if file, ok := s.renamedFile(name); ok {
-		return one(specfile.Read(file))
+		spec, err := specfile.Read(file)
+		if err == nil {
+			spec.Name = nameOf(filepath.Base(name))
+		}
+		return one(spec, err)
 	}
 	if strings.ContainsAny(name, "/\\.") {
 		return nil, specfile.Unreadable(name, err)
@@ -60,6 +67,16 @@ func (s *Suite) Path(name string) (string, bool) {
 		s.Renamed(name, nameOf(file))
 	}
 	return file, ok
+}
+
+// parseAs reads the embedded file that Path returned for name. If name is a former
+// name of the spec, the spec gets that name.
+func (s *Suite) parseAs(name, file string) (*specfile.Spec, error) {
+	spec, err := s.Specs.Parse(file)
+	if err == nil && slices.Contains(spec.Formerly, name) {
+		spec.Name = name
+	}
+	return spec, err
 }
 
 // renamedFile returns the current path of a built-in spec's file in a checkout or a
@@ -146,5 +163,5 @@ func (s *Suite) Embedded(name string) (*specfile.Spec, error) {
 	if !ok {
 		return nil, fmt.Errorf("there is no built-in spec %q%s", name, model.Nearest(name, s.Specs.Names()))
 	}
-	return s.Specs.Parse(file)
+	return s.parseAs(name, file)
 }

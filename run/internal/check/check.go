@@ -149,6 +149,13 @@ func (c *Checker) search(ctx context.Context, q Request) (*report.Outcome, error
 // diagnose names the fix of each counterexample. Reading the fixes of the known scenarios
 // takes time, so they are candidates only if the spec does not announce the result.
 func (c *Checker) diagnose(ctx context.Context, q Request, out *report.Outcome, unexpected bool) error {
+	// Bugs list their specs by current name, and the traces have the name that the user gave.
+	for _, p := range out.Properties {
+		if f := p.Trace; f != nil && slices.Contains(q.Spec.Formerly, f.Spec.Name) {
+			defer func(given string) { f.Spec.Name = given }(f.Spec.Name)
+			f.Spec.Name = c.Suite.Specs.Current(f.Spec.Name)
+		}
+	}
 	applies := func(p report.Property) bool { return diagnose.Applies(&p) }
 	if !unexpected && !q.Modified || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || !slices.ContainsFunc(out.Properties, applies) {
 		return diagnose.Explain(ctx, c.Suite.Models, q.Entry, out, nil, q.Job.Options)

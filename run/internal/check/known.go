@@ -85,7 +85,7 @@ func inRequestedRelease(q Request, s matrix.Story) matrix.Story {
 
 // unmodifiedBuiltin reports whether q checks a built-in spec with its own constants.
 func (c *Checker) unmodifiedBuiltin(q Request) bool {
-	if _, exists := c.Suite.Specs.Path(q.Spec.Name); !exists || q.Modified {
+	if _, exists := c.Suite.Specs.Path(c.Suite.Specs.Current(q.Spec.Name)); !exists || q.Modified {
 		return false
 	}
 	builtin, err := c.Suite.Embedded(q.Spec.Name)
