@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/internal/testtier"
 	"mc/model/evidence"
 	"mc/model/kafka/recording"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/kafkaconfig"
+	"mc/internal/kafka/kafkaconfig"
 )
 
 // brokerSetup is Setup for Kafka. It adds vendor versions, the controller mode and

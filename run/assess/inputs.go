@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"mc/internal/kafkaconfig"
+	"mc/internal/kafka/kafkaconfig"
 )
 
 // releaseKey is the key of the release in Setup.Sources.

@@ -1,6 +1,6 @@
 package assess
 
-import "mc/internal/kafkaconfig"
+import "mc/internal/kafka/kafkaconfig"
 
 // Properties parses a Java properties file and returns its settings in file
 // order, each with its line number. If a name occurs twice, the last value applies.

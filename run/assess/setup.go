@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/kafkaconfig"
+	"mc/internal/kafka/kafkaconfig"
 	"mc/model"
 )
 

@@ -30,7 +30,7 @@ func assessInputs(t *testing.T, in assess.Inputs, faults string) (answers []*ass
 
 func fixture(t *testing.T, name string) assess.Inputs {
 	t.Helper()
-	data, err := os.ReadFile("../../internal/kafkaconfig/testdata/" + name)
+	data, err := os.ReadFile("../../internal/kafka/kafkaconfig/testdata/" + name)
 	if err != nil {
 		t.Fatal(err)
 	}

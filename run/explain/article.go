@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/pasted"
+	"mc/internal/kafka/pasted"
 	"mc/model"
 	"mc/run/internal/display"
 	"mc/run/registry"

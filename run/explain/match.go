@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/pasted"
+	"mc/internal/kafka/pasted"
 )
 
 // Match says how an article was found, and so how far the reader can trust it.

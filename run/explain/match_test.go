@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"mc/internal/pasted"
+	"mc/internal/kafka/pasted"
 	"mc/run/suite"
 )
 

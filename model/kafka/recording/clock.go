@@ -3,7 +3,7 @@ package recording
 import (
 	"fmt"
 
-	"mc/internal/logbundle"
+	"mc/internal/kafka/logbundle"
 )
 
 // Times in a recording are milliseconds since midnight UTC of the day on which

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/kafkalog"
 	"mc/model/evidence"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/logbundle"
+	"mc/internal/kafka/logbundle"
 	"mc/model/evidence"
 	"mc/model/kafka"
 )

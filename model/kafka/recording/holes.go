@@ -7,8 +7,8 @@ import (
 	"sort"
 	"strings"
 
-	"mc/internal/kafkalog"
-	"mc/internal/logbundle"
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
 	"mc/model/evidence"
 )
 

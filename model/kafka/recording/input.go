@@ -12,8 +12,8 @@ import (
 	"strings"
 
 	"mc/internal/bounded"
-	"mc/internal/kafkalog"
-	"mc/internal/logbundle"
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
 	"mc/model/kafka"
 )
 

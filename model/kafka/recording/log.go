@@ -6,8 +6,8 @@ import (
 	"math"
 	"strings"
 
-	"mc/internal/kafkalog"
-	"mc/internal/logbundle"
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
 	"mc/model/evidence"
 )
 

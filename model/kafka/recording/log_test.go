@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/kafkalog"
-	"mc/internal/logbundle"
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
 )
 
 // TestSlips: a process was silent where a line and the one above it say so, unless the line's

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/kafkalog"
 	"mc/model/evidence"
 	"mc/model/kafka"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model"
 	"mc/model/kafka"
 )

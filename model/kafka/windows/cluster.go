@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 )
 
 const (

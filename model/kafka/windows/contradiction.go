@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 )
 
 // contradiction looks for statements that no Kafka cluster can make together.

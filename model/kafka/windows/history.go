@@ -6,8 +6,8 @@ import (
 	"slices"
 	"sort"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 )
 
 type observationKind uint8

@@ -3,7 +3,7 @@ package windows
 import (
 	"slices"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model/kafka"
 )
 

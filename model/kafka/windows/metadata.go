@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 )
 
 const unknown = kafkalog.Unknown

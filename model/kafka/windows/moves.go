@@ -3,7 +3,7 @@ package windows
 import (
 	"slices"
 
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/kafkalog"
 	"mc/model/kafka"
 )
 

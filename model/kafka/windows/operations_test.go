@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 )
 
 // script builds the events of a partition by hand.

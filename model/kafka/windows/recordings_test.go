@@ -11,8 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 	"mc/internal/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/evidence"

@@ -3,7 +3,7 @@ package windows
 import (
 	"fmt"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model"
 	"mc/model/evidence"
 	"mc/model/kafka"

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model/kafka"
 )
 

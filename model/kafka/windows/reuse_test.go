@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 )
 
 // A search of every window is the reference. Omitted events give windows that

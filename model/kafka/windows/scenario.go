@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/kafkaconfig"
+	"mc/internal/kafka/kafkaconfig"
 	"mc/model/kafka"
 )
 

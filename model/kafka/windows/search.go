@@ -5,7 +5,7 @@ import (
 	"hash/maphash"
 	"slices"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model"
 	"mc/model/kafka"
 )

@@ -5,8 +5,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 	"mc/model/kafka"
 )
 

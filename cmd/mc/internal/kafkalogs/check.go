@@ -13,7 +13,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model/evidence"
 	"mc/model/kafka/windows"
 	"mc/report"

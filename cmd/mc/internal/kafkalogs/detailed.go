@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"slices"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/model/evidence"
 	"mc/model/kafka/recording"
 	"mc/report"

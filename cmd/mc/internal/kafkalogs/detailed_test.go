@@ -3,7 +3,7 @@ package kafkalogs
 import (
 	"testing"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/report"
 )
 

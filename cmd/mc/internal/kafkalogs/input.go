@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/dataloss"
-	"mc/internal/kafkalog"
+	"mc/internal/kafka/dataloss"
+	"mc/internal/kafka/kafkalog"
 	"mc/model/evidence"
 	"mc/report"
 )

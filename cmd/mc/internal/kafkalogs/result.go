@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/dataloss"
+	"mc/internal/kafka/dataloss"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/windows"

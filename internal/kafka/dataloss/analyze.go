@@ -1,0 +1,162 @@
+// Package dataloss finds lost records in the logs of a Kafka cluster.
+//
+// At INFO level, a broker logs its log end offset and high watermark whenever
+// it enters a leader epoch. Two observations prove that committed records were
+// lost:
+//
+//   - A replica truncates its log below its own high watermark.
+//   - A leader starts below a high watermark from an earlier leader epoch.
+//
+// Neither rule compares the clocks of different nodes. The absence of both
+// proves little, because a logged high watermark can be stale and a broker that
+// never returns never truncates. A partition is therefore Unknown unless the
+// logs cover all its replicas and elections, and account for the previous
+// leader's records after every election that could have lost some.
+//
+// Logs that end during an incident show neither observation yet. If no leader
+// is serving at the end, survivors.go compares the replicas' logs with the
+// highest high watermark. Records that no replica has are Lost. Records that
+// only a stopped or ineligible replica has are AtRisk.
+package dataloss
+
+import (
+	"cmp"
+	"context"
+	"io/fs"
+	"slices"
+
+	"mc/internal/kafka/logbundle"
+)
+
+// Options select the partitions and the period to report.
+type Options struct {
+	Topic     string // empty for all topics
+	Partition *int32 // nil for all partitions
+	// Since and Until are each empty, a date, a time of day, or a date and a
+	// time with an optional zone. Lines outside the period still serve as
+	// evidence for events within it.
+	Since, Until string
+	// Release overrides the release that the logs show.
+	Release string
+	// Progress, if not nil, receives the number of bytes read.
+	Progress func(done, total int64)
+}
+
+func (o Options) selects(k partitionKey) bool {
+	return (o.Topic == "" || o.Topic == k.topic) && (o.Partition == nil || *o.Partition == k.index)
+}
+
+// Analyze reads files, folders and archives and gives a verdict for each
+// selected partition. Input that mentions no partition is not an error, but
+// input with two cluster ids is.
+func Analyze(ctx context.Context, paths []string, o Options) (*Report, error) {
+	return newInput(o).analyze(ctx, func(h logbundle.Handler) ([]*logbundle.File, error) { return logbundle.Read(ctx, paths, h) })
+}
+
+// AnalyzeFS is like Analyze for all files of fsys.
+func AnalyzeFS(ctx context.Context, fsys fs.FS, o Options) (*Report, error) {
+	return newInput(o).analyze(ctx, func(h logbundle.Handler) ([]*logbundle.File, error) { return logbundle.ReadFS(ctx, fsys, h) })
+}
+
+func (in *input) analyze(ctx context.Context, read func(logbundle.Handler) ([]*logbundle.File, error)) (*Report, error) {
+	since, until, err := parsePeriod(in.options.Since, in.options.Until)
+	if err != nil {
+		return nil, err
+	}
+	files, err := read(logbundle.Handler{Line: in.reader.Add, End: in.endFile, Binary: in.binary, Progress: in.options.Progress})
+	if err != nil {
+		return nil, err
+	}
+	if err := in.identity.conflict; err != nil {
+		return nil, err
+	}
+	in.storeMetadata()
+	in.addNoticedPartitions()
+	in.attributeStreams()
+	in.alignClocks()
+	r := &Report{in: in, Files: files, Metadata: in.hasMetadata}
+	r.describeNodes()
+	if err := r.setPeriod(since, until); err != nil {
+		return nil, err
+	}
+	r.readSettings()
+	r.findSilentNodes()
+	r.describeInput()
+
+	var buffer []Event
+	for key, list := range in.store.partitions {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
+		r.Topics = append(r.Topics, key.topic)
+		if in.options.selects(key) {
+			p := &Partition{Topic: key.topic, Index: key.index, Incomplete: list.dropped, events: list}
+			buffer = in.store.decode(list, buffer)
+			r.judge(p, buffer)
+			r.Partitions = append(r.Partitions, p)
+		}
+	}
+	slices.Sort(r.Topics)
+	r.Topics = slices.Compact(r.Topics)
+	slices.SortFunc(r.Partitions, func(a, b *Partition) int {
+		return cmp.Or(cmp.Compare(a.Topic, b.Topic), cmp.Compare(a.Index, b.Index))
+	})
+	r.describeCrashes()
+	return r, nil
+}
+
+var classOrder = []Class{Committed, Possible, Uncommitted}
+
+// judge sets the findings, gaps and verdict of p.
+func (r *Report) judge(p *Partition, events []Event) {
+	lost := false
+	histories := incarnations(orderByNode(events))
+	current := -1 // the incarnation at the end of the period
+	for i, history := range histories {
+		if slices.ContainsFunc(history, func(e *Event) bool { return r.overlaps(e.at, 0) && (i == 0 || !e.mayBeReplayed()) }) {
+			current = i
+		}
+	}
+	for i, history := range histories {
+		t := newTimeline(r, p, history)
+		t.findLosses()
+		t.checkCoverage()
+		if i == current {
+			t.checkSurvivors()
+		}
+		p.Shortened = append(p.Shortened, t.shortenedLogs()...)
+		if !lost && (i == 0 || len(t.replicas) > 0) {
+			p.incarnation, p.Replicas = i, t.replicasAt(t.lastEpoch())
+		}
+		for _, f := range t.mergedFindings() {
+			p.Findings = append(p.Findings, f)
+			lost = lost || f.Class == Committed
+			if f.Class == Possible {
+				p.addGap(gapPossible)
+			}
+		}
+	}
+	slices.SortStableFunc(p.Findings, func(a, b Finding) int {
+		return slices.Index(classOrder, a.Class) - slices.Index(classOrder, b.Class)
+	})
+	if p.Incomplete {
+		p.addGap(gapEventLimit)
+	} else if len(events) == 0 {
+		p.addGap(gapNoLeader)
+	}
+	p.Gaps = append(p.Gaps, r.Gaps...)
+	switch {
+	case lost:
+		p.Verdict = Lost
+	case p.Risk != nil:
+		p.Verdict = AtRisk
+	case len(p.Gaps) > 0:
+		p.Verdict = Unknown
+	default:
+		p.Verdict = NoLossSeen
+	}
+	p.advise()
+	if p.Verdict == Unknown && r.in.messages <= maxExcerpt && !slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.Class == Possible }) {
+		p.observe(events, r.in.notices)
+	}
+}

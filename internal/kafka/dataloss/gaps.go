@@ -1,0 +1,180 @@
+package dataloss
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
+)
+
+const (
+	maxGaps        = 20 // for one partition
+	collectAll     = "Collect server.log and state-change.log from every broker, with their rotated files."
+	collectOlder   = "Collect the brokers' older rotated logs, or select a later period."
+	compareRecords = "Check whether the partition still has every record that was acknowledged to a producer."
+)
+
+var (
+	gapPossible = Gap{"Records were removed, and the logs do not show whether they were committed.", compareRecords}
+	gapNoLeader = Gap{"The logs do not show the partition's leader or replicas.",
+		"Collect state-change.log at INFO level from every broker, and the metadata log if the cluster uses KRaft."}
+	gapOffline    = Gap{"The partition has no leader, and the logs do not show which replica was in sync.", collectAll}
+	gapAssignment = Gap{"The logs do not show the partition's assignment. A replica that was never in the logged ISR may have some of the records.",
+		"Run kafka-topics.sh --describe, and preserve the disk of any other replica."}
+	gapWarning = Gap{"A broker truncated below its high watermark. That proves a loss, except in Kafka 2.8.0 to 3.4.0 (KAFKA-14704).",
+		"Specify the release if it is another one. Otherwise collect state-change.log from every broker."}
+	gapUntimed           = Gap{"Some lines have no timestamp, so the logs cannot rule out a loss.", collectAll}
+	gapLegacy            = Gap{"The logs come from a release before 3.0, whose messages cannot rule out a loss.", compareRecords}
+	gapEpochs            = Gap{"Some leader epochs are missing from the logs.", collectAll}
+	gapPreviousLeader    = Gap{"A new leader was the only ISR member, and the logs do not show the previous leader.", collectAll}
+	gapUncleanNotCovered = Gap{"The brokers' logs do not cover an unclean election.", collectOlder}
+	gapEarlierElections  = Gap{"The brokers' logs start after the partition's last election.", collectOlder}
+	gapEventLimit        = Gap{
+		fmt.Sprintf("Events were dropped at the limit of %d for one partition or %d MiB for all.", maxListEvents, maxStoredBytes>>20),
+		"Select one topic, or check fewer files at a time."}
+	gapInputLimit = Gap{
+		fmt.Sprintf("The input exceeds a limit: %d partitions, %d metadata records, %d cluster events or %d log sources.", maxPartitions, maxMetadataRecords, maxListEvents, maxStreams),
+		"Check fewer files at a time."}
+	gapPeriod = Gap{"The logs have no lines in the selected period.", "Collect the logs of that period, or select another period."}
+)
+
+func (p *Partition) addGap(g Gap) {
+	if len(p.Gaps) < maxGaps && !slices.Contains(p.Gaps, g) {
+		p.Gaps = append(p.Gaps, g)
+	}
+}
+
+func collectFrom(id int32) string {
+	return fmt.Sprintf("Collect server.log and state-change.log from broker %d, with their rotated files.", id)
+}
+
+func gapBroker(id int32) Gap {
+	return Gap{fmt.Sprintf("The input has no INFO lines from broker %d.", id), collectFrom(id)}
+}
+
+func gapServerLog(id int32) Gap {
+	return Gap{fmt.Sprintf("The input has only the state changes of broker %d, which do not show truncations.", id), collectFrom(id)}
+}
+
+func gapElection(id int32) Gap {
+	return Gap{fmt.Sprintf("The logs of broker %d do not show its offsets at an election.", id), collectFrom(id)}
+}
+
+func gapTruncation(id int32) Gap {
+	return Gap{fmt.Sprintf("Broker %d truncated its log, and its high watermark at that time is not in the logs.", id), collectFrom(id)}
+}
+
+func gapWitness(id int32) Gap {
+	return Gap{fmt.Sprintf("A new leader may lack committed records, and the logs do not show which records broker %d had.", id),
+		fmt.Sprintf("Collect the later logs of broker %d. If it is still down, copy its data directory first, because a restart truncates its log.", id)}
+}
+
+func gapOnlyReplica(id int32) Gap {
+	return Gap{fmt.Sprintf("Broker %d may have crashed before it restarted, and the logs show no other replica of the partition.", id), compareRecords}
+}
+
+func gapUnreplicatedTail(id int32) Gap {
+	return Gap{fmt.Sprintf("Broker %d was the only in-sync replica when it crashed, and the crash shortened some of its logs.", id), compareRecords}
+}
+
+func gapDamaged(id int32) Gap {
+	return Gap{fmt.Sprintf("Broker %d became leader with an empty or corrupt log.", id), compareRecords}
+}
+
+func gapShortened(id int32) Gap {
+	return Gap{fmt.Sprintf("Broker %d restarted with an empty or damaged log. The logs do not show how many records it had, and any that no other replica has are lost.", id), compareRecords}
+}
+
+func gapCrashedInOutage(id int32) Gap {
+	return Gap{fmt.Sprintf("Broker %d was in sync when it crashed, and the logs end before another replica confirms that its log is complete.", id),
+		"Copy the data directories of the other replicas, and collect the logs again after the election."}
+}
+
+func gapDown(ids []int32) Gap {
+	return Gap{fmt.Sprintf("No replica is running, and the logs cannot show what is on the disk of %s.", brokerList(ids)),
+		"Collect the logs again after the restart."}
+}
+
+func gapUnrecognized(e *Event) Gap {
+	return Gap{fmt.Sprintf("%s:%d resembles a truncation or leader change, but its format is unknown.", e.File, e.Line),
+		"Read that line, and use the log files as Kafka wrote them if you have them."}
+}
+
+func gapUnattributed(e *Event) Gap {
+	return Gap{fmt.Sprintf("%s does not show which broker wrote it.", e.File), "Put the logs of each broker in a separate folder."}
+}
+
+// describeInput sets the gaps and caveats that apply to all partitions.
+func (r *Report) describeInput() {
+	r.checkFiles()
+	if r.Legacy = r.in.legacy; r.Legacy {
+		r.Gaps = append(r.Gaps, gapLegacy)
+	}
+	if r.in.overflow {
+		r.Gaps = append(r.Gaps, gapInputLimit)
+	}
+	if !r.First.IsZero() && !r.overlaps(r.First.UnixMilli(), r.Last.UnixMilli()) {
+		r.Gaps = append(r.Gaps, gapPeriod)
+	}
+	for _, e := range r.in.nodeEvents {
+		if e.Kind != kafkalog.Unrecognized && !e.isUnclean() || !r.overlaps(e.at, e.at) {
+			continue
+		}
+		g := gapUnrecognized(e)
+		if e.Kind != kafkalog.Unrecognized {
+			g = Gap{fmt.Sprintf("%s has an unclean election for a topic that no other file names.", e.File), collectAll}
+		}
+		r.Gaps = append(r.Gaps, g)
+		break
+	}
+	r.Caveats = []string{
+		"Broker logs do not show which records were acknowledged. If producers use acks=1, any truncated record may have been acknowledged.",
+		"After a crash, a broker can report an outdated high watermark, so mc may miss a loss. The logs also cannot show the loss of an unflushed record that existed only on the crashed broker.",
+	}
+	if r.clusterStopped {
+		r.Caveats = append(r.Caveats, "The logs end with a shutdown of all nodes, and cannot show later changes to their disks.")
+	}
+	if !r.Metadata && !r.ZooKeeper && !r.Legacy {
+		r.DumpCommand = `kafka-dump-log.sh --cluster-metadata-decoder --files "$(ls ` + r.metadataDir() + `/__cluster_metadata-0/*.log | paste -sd, -)" > metadata.dump.txt`
+	}
+}
+
+func (r *Report) checkFiles() {
+	const maxNamed = 3
+	count := 0
+	for _, f := range r.Files {
+		var reason string
+		switch {
+		case f.Err != nil:
+			reason = fmt.Sprintf("%s was not read completely: %v.", f.Name, f.Err)
+		case f.Kind == logbundle.Log && f.Damaged > 0:
+			reason = fmt.Sprintf("%s has damaged lines.", f.Name)
+		default:
+			continue
+		}
+		if count++; count <= maxNamed {
+			r.Gaps = append(r.Gaps, Gap{reason, "Collect the file again, or leave it out if Kafka did not write it."})
+		}
+	}
+	if count > maxNamed {
+		r.Gaps = append(r.Gaps, Gap{fmt.Sprintf("In total, %d files were not read completely.", count), "Collect those files again."})
+	}
+}
+
+// plainPath matches the paths that need no quoting in a shell.
+var plainPath = regexp.MustCompile(`^/[\w./-]+$`)
+
+// metadataDir returns a controller's metadata directory, or a placeholder.
+func (r *Report) metadataDir() string {
+	for _, n := range r.Nodes {
+		value := cmp.Or(n.Config["metadata.log.dir"], n.Config["log.dirs"], n.Config["log.dir"])
+		if dir, _, _ := strings.Cut(strings.Trim(value, "[]"), ","); n.Controller && plainPath.MatchString(dir) {
+			return dir
+		}
+	}
+	return "LOG_DIR"
+}

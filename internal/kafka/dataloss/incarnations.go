@@ -1,0 +1,98 @@
+package dataloss
+
+import (
+	"cmp"
+	"slices"
+
+	"mc/internal/kafka/kafkalog"
+)
+
+// segment is a run of one node's events that belong to one incarnation of a topic.
+type segment struct {
+	events   []*Event
+	topicID  string
+	first    *Event // the first event with a leader epoch
+	maxEpoch int32
+	// advanced is the time of the first leader epoch above 0.
+	advanced    int64
+	deleted     bool
+	previous    *segment // on the same node
+	incarnation int
+}
+
+// startsEmpty reports whether e may be the first state of a new topic.
+func (e *Event) startsEmpty() bool {
+	return e.isRole() && e.Offset == 0 || e.Kind == kafkalog.PartitionCreated && e.TopicID == ""
+}
+
+func (s *segment) endsBefore(e *Event) bool {
+	return e.TopicID != "" && s.topicID != "" && e.TopicID != s.topicID ||
+		s.first != nil && (e.Kind == kafkalog.LogCreated && !e.Future || s.deleted && e.isRestart()) ||
+		e.startsEmpty() && e.LeaderEpoch == 0 && s.maxEpoch > 0
+}
+
+// recreates reports whether the node's leader epochs start again with s.
+func (s *segment) recreates() bool {
+	return s.previous != nil && s.first != nil && s.first.startsEmpty() &&
+		(s.first.LeaderEpoch < s.previous.maxEpoch || s.first.LeaderEpoch == 0 && s.previous.deleted)
+}
+
+func segments(events []*Event) []*segment {
+	var all []*segment
+	var s *segment
+	start := 0
+	for i, e := range events {
+		if sameNode := i > 0 && events[i-1].Node == e.Node; !sameNode || s.endsBefore(e) {
+			next := &segment{}
+			if sameNode {
+				next.previous = s
+			}
+			s, start, all = next, i, append(all, next)
+		}
+		s.events = events[start : i+1]
+		s.topicID = cmp.Or(s.topicID, e.TopicID)
+		s.deleted = s.deleted || e.Kind == kafkalog.LogDeleted && !e.Future
+		if s.first == nil && e.LeaderEpoch >= 0 {
+			s.first = e
+		}
+		if s.maxEpoch == 0 && e.LeaderEpoch > 0 {
+			s.advanced = e.at
+		}
+		s.maxEpoch = max(s.maxEpoch, e.LeaderEpoch)
+	}
+	return all
+}
+
+// incarnations splits events, which are sorted by node, wherever the topic was
+// deleted and created again. Topic ids decide where the messages have them.
+// Otherwise a new incarnation shows as an empty log in a lower leader epoch.
+func incarnations(events []*Event) [][]*Event {
+	all := segments(events)
+	ordered := slices.Clone(all)
+	slices.SortStableFunc(ordered, func(a, b *segment) int { return cmp.Compare(a.events[0].at, b.events[0].at) })
+	byID := map[string]int{}
+	latest, latestID, advanced := -1, "", int64(0)
+	for _, s := range ordered {
+		if i, ok := byID[s.topicID]; ok {
+			s.incarnation = i
+			continue
+		}
+		// The new topic may be on other brokers than the deleted one.
+		lateStart := s.first != nil && s.first.startsEmpty() && s.first.LeaderEpoch == 0 && advanced != 0 && s.first.at > advanced+minSkew
+		if latest < 0 || s.topicID != "" && latestID != "" || lateStart && s.topicID == "" || s.recreates() && s.previous.incarnation == latest {
+			latest, latestID, advanced = latest+1, "", 0
+		}
+		s.incarnation = latest
+		if s.deleted {
+			advanced = cmp.Or(advanced, s.advanced)
+		}
+		if s.topicID != "" {
+			byID[s.topicID], latestID = latest, s.topicID
+		}
+	}
+	result := make([][]*Event, latest+1)
+	for _, s := range all {
+		result[s.incarnation] = append(result[s.incarnation], s.events...)
+	}
+	return result
+}

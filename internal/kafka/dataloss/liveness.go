@@ -1,0 +1,138 @@
+package dataloss
+
+import (
+	"math"
+	"slices"
+	"sort"
+
+	"mc/internal/kafka/kafkalog"
+)
+
+const (
+	// A fetcher repeats its connection error at least this often, in milliseconds.
+	retryInterval = 30 * second
+	// Nodes that stop within this time, in milliseconds, stop together.
+	shutdownWindow = 60 * second
+)
+
+// endOfPeriod returns the time at which the state of the cluster is judged.
+func (r *Report) endOfPeriod() int64 {
+	if r.Until.IsZero() {
+		return math.MaxInt64
+	}
+	return r.Until.UnixMilli()
+}
+
+// noteUnreachable keeps the last time at which a fetcher could not reach its leader.
+func (s *stream) noteUnreachable(leader int32, at int64) {
+	const maxLeaders = 1000
+	if s.unreachable == nil {
+		s.unreachable = map[int32]int64{}
+	}
+	if leader >= 0 && len(s.unreachable) < maxLeaders {
+		s.unreachable[leader] = max(s.unreachable[leader], at)
+	}
+}
+
+// findSilentNodes marks the nodes that logged nothing after the controller
+// fenced them or a follower failed to reach them.
+func (r *Report) findSilentNodes() {
+	in, end := r.in, r.endOfPeriod()
+	suspected := map[int32]int64{}
+	for _, s := range in.store.streams {
+		for id, at := range s.unreachable {
+			if at -= s.offset; at <= end && at+retryInterval >= min(end, r.Last.UnixMilli()) {
+				suspected[id] = max(suspected[id], at)
+			}
+		}
+	}
+	for _, e := range in.nodeEvents {
+		switch {
+		case e.at > end:
+		case e.Kind == kafkalog.BrokerFenced:
+			suspected[e.Broker] = max(suspected[e.Broker], e.at)
+		case e.Kind == kafkalog.BrokerUnfenced && suspected[e.Broker] <= e.at+minSkew:
+			delete(suspected, e.Broker)
+		case e.Kind == kafkalog.Started && suspected[e.Node] <= e.at+minSkew:
+			delete(suspected, e.Node)
+		}
+	}
+	first, last := int64(math.MaxInt64), int64(0)
+	r.clusterStopped = len(in.nodes) > 0
+	for id, n := range in.nodes {
+		n.silent = n.lastNamed > 0 && suspected[id] >= n.lastNamed
+		if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
+			first, last = min(first, e.at), max(last, e.at)
+		} else {
+			r.clusterStopped = false
+		}
+	}
+	r.clusterStopped = r.clusterStopped && last-first <= shutdownWindow
+}
+
+// downSince returns the time since which a broker's replica has been closed, or
+// math.MaxInt64 if the logs suggest that it is open. The replica may be nil.
+func (t *timeline) downSince(id int32, r *replica) int64 {
+	n := t.report.in.nodes[id]
+	if n == nil {
+		return math.MaxInt64
+	}
+	var opened, active *Event
+	if r != nil && r.lastOpening() != nil {
+		opened, active = r.lastOpening().last, r.lastOpening().last
+	}
+	if r != nil && r.lastRole() != nil && r.lastRole().notBefore(active) {
+		active = r.lastRole().Event
+	}
+	switch e := latestAt(n.lifecycle, t.report.endOfPeriod()); {
+	case e != nil && e.Kind != kafkalog.Starting && e.notBefore(opened):
+		return e.at
+	case e != nil && e.Kind == kafkalog.Starting && !active.notBefore(e):
+		return e.at // The broker has not loaded the log yet.
+	case n.silent:
+		return n.lastNamed
+	}
+	return math.MaxInt64
+}
+
+// closedWith reports whether e gives the final log end offset of a broker that
+// is still stopped at the given time. Closing a log writes a producer snapshot.
+func (in *input) closedWith(e *Event, at int64) bool {
+	n := in.nodes[e.Node]
+	if n == nil || e.Kind != kafkalog.LogEndSeen {
+		return false
+	}
+	stopped := false
+	for _, x := range slices.Backward(n.lifecycle) {
+		switch {
+		case x.at > at:
+		case x.Kind == kafkalog.Starting:
+			return false
+		case x.Kind == kafkalog.Stopped:
+			stopped = true
+		case e.notBefore(x):
+			return stopped
+		}
+	}
+	return false
+}
+
+// startOfKind returns a broker's last message of the given kind about a log
+// directory between two times, or nil. A message without a directory applies to all.
+func (in *input) startOfKind(id int32, kind kafkalog.Kind, dir string, from, to int64) *Event {
+	n := in.nodes[id]
+	if n == nil {
+		return nil
+	}
+	last := sort.Search(len(n.starts), func(i int) bool { return n.starts[i].at > to })
+	for _, e := range slices.Backward(n.starts[max(0, last-maxScan):last]) {
+		if e.at < from {
+			break
+		}
+		// One empty directory says nothing about a log whose directory is unknown.
+		if e.Kind == kind && (e.Dir == "" || e.Dir == dir || dir == "" && kind != kafkalog.EmptyStart) {
+			return e
+		}
+	}
+	return nil
+}

@@ -1,0 +1,218 @@
+package dataloss
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"sort"
+	"strconv"
+	"strings"
+	"time"
+
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
+)
+
+// node is a Node with the details that the verdicts need.
+type node struct {
+	Node
+	serverLogs []*stream
+	// stopped reports that the log ends with a shutdown.
+	stopped  bool
+	configAt int64
+	starts   []*Event // how each start found the log directories
+	versions []*Event
+	// lifecycle holds the node's Starting, Stopping and Stopped events.
+	lifecycle []*Event
+	// silent reports that the node seems to have crashed after its last line.
+	silent bool
+	// lastNamed is the time of the last line that names the node. The first lines
+	// of a new process do not.
+	lastNamed int64
+}
+
+// attributeStreams decides which node wrote the lines that name none. It tries
+// the rest of the source, then the sources with the same prefix, the rotations
+// of the same file, and the folder. The first group that names any node decides.
+// If that group names several nodes, the lines stay unattributed.
+func (in *input) attributeStreams() {
+	type group struct {
+		source            *source
+		prefix, dir, stem string
+	}
+	groups := func(s *stream) []group {
+		dir, name := path.Split(s.file.Name)
+		stem, _, _ := strings.Cut(name, ".log")
+		if s.source.name != "" {
+			return []group{{source: s.source}, {prefix: s.source.name, dir: dir + "/"}, {prefix: s.source.name}}
+		}
+		return []group{{source: s.source}, {dir: dir, stem: stem}, {dir: dir}}
+	}
+	owners := map[group]int32{}
+	for _, s := range in.store.streams {
+		id := s.node
+		if id == unknown {
+			id = configuredID(s.config)
+		}
+		if id == unknown {
+			continue
+		}
+		for _, g := range groups(s) {
+			if owner, ok := owners[g]; ok && owner != id {
+				owners[g] = unknown
+			} else {
+				owners[g] = id
+			}
+		}
+	}
+	for _, s := range in.store.streams {
+		if s.node != unknown || s.metadata {
+			continue
+		}
+		for _, g := range groups(s) {
+			if owner, ok := owners[g]; ok {
+				s.node = owner
+				break
+			}
+		}
+	}
+}
+
+func configuredID(config map[string]string) int32 {
+	for _, name := range []string{"node.id", "broker.id"} {
+		if id, err := strconv.ParseInt(config[name], 10, 32); err == nil && id >= 0 {
+			return int32(id)
+		}
+	}
+	return unknown
+}
+
+// widen extends the interval from first to last to include the lines of s.
+func (s *stream) widen(first, last *time.Time) {
+	if s.clock == logbundle.NoClock {
+		return
+	}
+	if t := timeOf(s.first - s.offset); first.IsZero() || t.Before(*first) {
+		*first = t
+	}
+	if t := timeOf(s.last - s.offset); t.After(*last) {
+		*last = t
+	}
+}
+
+// describeNodes sets the nodes, the release and the times of the report.
+func (r *Report) describeNodes() {
+	in := r.in
+	in.nodes = map[int32]*node{}
+	for _, s := range in.store.streams {
+		if s.node == unknown {
+			continue
+		}
+		n := in.nodes[s.node]
+		if n == nil {
+			n = &node{Node: Node{ID: s.node}}
+			in.nodes[s.node] = n
+		}
+		n.Broker, n.Controller = n.Broker || s.broker, n.Controller || s.controller
+		if s != s.source.anonymous && s.clock != logbundle.NoClock {
+			n.lastNamed = max(n.lastNamed, s.last-s.offset)
+		}
+		if s.server {
+			n.serverLogs = append(n.serverLogs, s)
+		}
+		if len(s.config) > 0 && s.configAt >= n.configAt {
+			n.Config, n.configAt = s.config, s.configAt
+		}
+		// Other programs' logs in a node's folder say nothing about the period.
+		if len(s.source.streams) > 0 || s.server {
+			if s.clock > logbundle.TimeOfDay {
+				n.ClockOffset = time.Duration(s.offset) * time.Millisecond
+			}
+			s.widen(&n.First, &n.Last)
+			s.widen(&r.First, &r.Last)
+		}
+	}
+	r.readNodeEvents()
+	if r.Release == "" && in.hasMetadata {
+		r.Release = in.recordedRelease
+	}
+	for _, id := range slices.Sorted(maps.Keys(in.nodes)) {
+		n := in.nodes[id]
+		r.Nodes = append(r.Nodes, n.Node)
+		if n.Broker && !n.First.IsZero() && (in.brokersFrom == 0 || n.First.UnixMilli() < in.brokersFrom) {
+			in.brokersFrom = n.First.UnixMilli()
+		}
+	}
+}
+
+func (r *Report) readNodeEvents() {
+	in := r.in
+	for _, e := range in.nodeEvents {
+		e.locate()
+	}
+	slices.SortStableFunc(in.nodeEvents, byTime)
+	in.nodeEvents = dropDuplicates(in.nodeEvents)
+	in.deletedTopics = map[string]bool{}
+	for _, e := range in.nodeEvents {
+		n := in.nodes[e.Node]
+		switch e.Kind {
+		case kafkalog.TopicDeleted:
+			in.deletedTopics[e.TopicID] = e.TopicID != ""
+		case kafkalog.CleanStart, kafkalog.UncleanStart, kafkalog.EmptyStart:
+			if n != nil {
+				n.starts = append(n.starts, e)
+			}
+		case kafkalog.Starting, kafkalog.Stopping, kafkalog.Stopped:
+			if n != nil {
+				n.stopped, n.lifecycle = e.Kind != kafkalog.Starting, append(n.lifecycle, e)
+			}
+		case kafkalog.Version:
+			if len(e.stream.source.streams) == 0 {
+				continue // a client's log
+			}
+			if n != nil {
+				n.Release, n.versions = e.Value, append(n.versions, e)
+			}
+			if !slices.Contains(r.Releases, e.Value) && len(r.Releases) < maxScan {
+				r.Releases = append(r.Releases, e.Value)
+			}
+			if n == nil || n.Broker || r.Release == "" {
+				r.Release = e.Value
+			}
+		}
+	}
+}
+
+// latestAt returns the last of the sorted events that is not after at, or nil.
+func latestAt(events []*Event, at int64) *Event {
+	if i := sort.Search(len(events), func(i int) bool { return events[i].at > at }); i > 0 {
+		return events[i-1]
+	}
+	return nil
+}
+
+// startBefore returns the last start before a role if it has the given kind, or else nil.
+func (in *input) startBefore(r *role, kind kafkalog.Kind) *Event {
+	n := in.nodes[r.Node]
+	if n == nil {
+		return nil
+	}
+	if start := latestAt(n.starts, r.at); start != nil && start.Kind == kind && (r.previous == nil || start.at >= r.previous.at) {
+		return start
+	}
+	return nil
+}
+
+// hasServerLogAt reports whether a node's server.log files cover the time of e.
+func (in *input) hasServerLogAt(e *Event) bool {
+	n := in.nodes[e.Node]
+	return n != nil && slices.ContainsFunc(n.serverLogs, func(s *stream) bool {
+		return s.source == e.stream.source || s.first-s.offset-minSkew <= e.at && e.at <= s.last-s.offset+minSkew
+	})
+}
+
+// shutDownAround reports whether a node's log ends with a shutdown near the given time.
+func (in *input) shutDownAround(id int32, at int64) bool {
+	n := in.nodes[id]
+	return n != nil && n.stopped && n.Last.Sub(timeOf(at)).Abs() < 30*time.Second
+}

@@ -1,0 +1,94 @@
+package dataloss
+
+import (
+	"strings"
+
+	"mc/internal/kafka/kafkalog"
+)
+
+const minISRSetting = "min.insync.replicas"
+
+// scope is what a dynamic setting applies to: a topic, a broker or the cluster.
+type scope struct {
+	topic    string
+	broker   int32
+	features bool
+}
+
+// noteCreation keeps the settings of a new log. In ZooKeeper mode, no other
+// message gives the settings that a topic was created with.
+func (in *input) noteCreation(e *Event) {
+	if last := in.creations[e.Topic]; last == nil && len(in.creations) < maxListEvents {
+		in.creations[e.Topic] = new(*e)
+	} else if last != nil && last.at < e.at {
+		*last = *e
+	}
+}
+
+// readSettings replays the configuration changes up to the end of the period.
+func (r *Report) readSettings() {
+	r.settings = map[scope]map[string]string{}
+	r.minISRRaised = map[string]int64{}
+	for topic, e := range r.in.creations {
+		if e.locate(); r.overlaps(e.at, 0) {
+			r.settings[scope{topic: topic, broker: unknown}] = e.Settings()
+		}
+	}
+	logged := map[scope]string{} // min.insync.replicas after the latest change
+	for _, e := range r.in.nodeEvents {
+		if !r.overlaps(e.at, 0) {
+			break
+		}
+		s := scope{e.Topic, e.Broker, e.Kind == kafkalog.FeatureChanged}
+		switch e.Kind {
+		case kafkalog.ConfigReplaced:
+			r.settings[s] = e.Settings()
+		case kafkalog.ConfigChanged, kafkalog.FeatureChanged:
+			if r.settings[s] == nil {
+				r.settings[s] = map[string]string{}
+			}
+			r.settings[s][e.Name] = e.Value
+		default:
+			continue
+		}
+		old := logged[s]
+		if logged[s] = r.settings[s][minISRSetting]; logged[s] != old && (old == "1" || old == "") {
+			r.minISRRaised[e.Topic] = e.at
+		}
+	}
+	connect, _ := r.Setting("", "zookeeper.connect")
+	roles, _ := r.Setting("", "process.roles")
+	r.ZooKeeper = connect != "" && strings.Trim(roles, "[]") == ""
+}
+
+// Setting returns the value of a setting for a topic, or the level of a feature,
+// at the end of the period. It follows Kafka's order of precedence. If brokers
+// disagree, the lowest id decides.
+func (r *Report) Setting(topic, name string) (string, bool) {
+	layers := []map[string]string{r.settings[scope{broker: unknown, features: true}], r.settings[scope{topic: topic, broker: unknown}]}
+	var brokers, others []map[string]string
+	for _, n := range r.Nodes {
+		layers = append(layers, r.settings[scope{broker: n.ID}])
+		if n.Broker {
+			brokers = append(brokers, n.Config)
+		} else {
+			others = append(others, n.Config)
+		}
+	}
+	layers = append(layers, r.settings[scope{broker: unknown}])
+	for _, layer := range append(append(layers, brokers...), others...) {
+		if value := layer[name]; value != "" && value != "null" {
+			return value, true
+		}
+	}
+	return "", false
+}
+
+// acknowledgedAlone reports whether the logged settings may have let a single
+// replica acknowledge acks=all writes after the given time. Operators often
+// raise min.insync.replicas after an incident, so the final value is not enough.
+func (r *Report) acknowledgedAlone(topic string, since int64) bool {
+	value, _ := r.Setting(topic, minISRSetting)
+	// Kafka's default is 1, so an unknown value rules nothing out.
+	return value == "1" || value == "" || max(r.minISRRaised[topic], r.minISRRaised[""]) > since+minSkew
+}
