@@ -16,6 +16,7 @@ import (
 	"mc/explorer"
 	"mc/model"
 	"mc/model/tla"
+	"mc/model/tla/internal/flattest"
 	"mc/traces"
 )
 
@@ -58,6 +59,32 @@ func TestCorpus(t *testing.T) {
 	}
 }
 
+var auditedStates = flag.Int("audited", 300, "the number of states of each model that TestCorpusAudit compares")
+
+func TestCorpusAudit(t *testing.T) {
+	root, total, audited, others := corpusDir(t), flattest.Counts{}, 0, 0
+	for _, name := range []string{"kafka", "examples"} {
+		for _, row := range readJSON[struct{ Rows []corpusRow }](t, "testdata/corpus/"+name+".json").Rows {
+			t.Run(name+"/"+row.ID, func(t *testing.T) {
+				spec, err := tla.Load(filepath.Join(root, row.Repo, row.Module), row.options(t, root))
+				if e, ok := errors.AsType[*tla.Error](err); ok && e.Kind == tla.Unsupported && row.Tier == 4 || err == nil && spec.System().NewRecoder == nil {
+					others++
+					t.Skip("mc never compiles this model")
+				} else if err != nil {
+					t.Fatal(err)
+				}
+				counts, err := flattest.Audit(spec.System(), *auditedStates)
+				if total.Add(counts); err != nil {
+					t.Error(err)
+				}
+				audited++
+				t.Logf("%+v", counts)
+			})
+		}
+	}
+	t.Logf("%d models were audited, and mc never compiles %d others: %+v", audited, others, total)
+}
+
 func (row corpusRow) options(t testing.TB, root string) tla.Options {
 	if row.Cfg == "" {
 		return tla.Options{Config: strings.TrimSuffix(writeSpec(t, "Row", "", row.Config), ".tla") + ".cfg"}
@@ -85,7 +112,7 @@ func BenchmarkCorpus(b *testing.B) {
 	}
 }
 
-var corpusModes = flag.String("modes", "default,off", "how the corpus tests compile: a list of default, off and always")
+var corpusModes = flag.String("modes", "default,off", "how the corpus tests compile: a list of default, off, always and faults")
 
 // checkRow compares the results of one worker and of two with the row.
 func checkRow(t *testing.T, row corpusRow, module string, o tla.Options) {
@@ -107,8 +134,11 @@ func checkRowIn(t *testing.T, mode string, row corpusRow, module string, o tla.O
 		options := optionsFor(spec, workers)
 		options.MaxStates = 0
 		sys := spec.System()
-		if mode == "always" {
-			sys = tla.Stressed(sys, 100)
+		switch mode {
+		case "always":
+			sys = flattest.Compiled(sys, 100)
+		case "faults":
+			sys = flattest.WithFaults(sys, uint64(workers), new(flattest.Switches))
 		}
 		r, err := explorer.CheckSystem(t.Context(), sys, options)
 		if err != nil {

@@ -16,14 +16,20 @@ var structuredGrammar = map[string][]string{
 	"Proc": {"?p", "?p", "a", "lead", "<Msg>.to", "IF <Test> THEN <Proc> ELSE <Proc>", `CHOOSE $p \in Procs : <test> \/ $p = c`},
 	"Int": {"?i", "count[?p]", "node[?p].n", "node[<Proc>].n", "count[<Proc>]", "(<Int> + 1) % 3", "Cardinality(<Procs>) % 3", "Len(<Seq>) % 3",
 		"<Msg>.n", "IF <Test> THEN <Int> ELSE <Int>", "CASE <Test> -> 1 [] <Test> -> <Int> [] OTHER -> 0", "<Count>[<Proc>]", "Sum(count, <Procs>) % 3",
-		"Sum(<Count>, Procs) % 3", "Sum(<Count>, {?p})", `[<<$p, $i>> \in Procs \X (0..2) |-> <int>][<<<Proc>, <Int>>>]`, "LET $i == <Int> IN $i * $i % 3", "IF <Seq> = <<>> THEN 0 ELSE node[?p].log[1]"},
+		"Sum(<Count>, Procs) % 3", "Sum(<Count>, {?p})", `[<<$p, $i>> \in Procs \X (0..2) |-> <int>][<<<Proc>, <Int>>>]`, "LET $i == <Int> IN $i * $i % 3", "IF <Seq> = <<>> THEN 0 ELSE node[?p].log[1]",
+		"Updated(<Int>, <Proc>)[<Proc>]", "Shares(<Depth>)[<Proc>]"},
+	"Depth": {"0", "1", "?i"},
 	"Procs": {"Procs", "node[?p].peers", "{?p}", "node[<Proc>].peers", `<Procs> \cup <Procs>`, `<Procs> \ {<Proc>}`, `Procs \ <Procs>`, `<Procs> \cap <Procs>`,
 		`{$p \in <Procs> : <test>}`, `{$m.to : $m \in <Msgs>}`, "DOMAIN count"},
-	"Ints":  {"seen", "0..2", "{?i}", "1..<Int>", `seen \cup {<Int>}`, `<Ints> \ <Ints>`, `{$i \in <Ints> : <test>}`, `{count[$p] : $p \in <Procs>}`},
-	"Msg":   {"?m", "?m", "[to |-> ?p, n |-> ?i]", "[to |-> <Proc>, n |-> <Int>]", "[?m EXCEPT !.n = <Int>]"},
-	"Msgs":  {"msgs", "msgs", "{?m}", `msgs \cup {<Msg>}`, `msgs \ {<Msg>}`, `(msgs \ {<Msg>}) \cup {<Msg>}`, `{$m \in msgs : <test>}`, `{[to |-> $p, n |-> <int>] : $p \in <Procs>}`},
-	"Seq":   {"node[?p].log", "node[?p].log", "<<?i>>", "node[<Proc>].log", "SubSeq(Append(<Seq>, <Int>), 1, 1)", "IF <Seq> # <<>> THEN Tail(node[?p].log) ELSE <<0, 1>>"},
-	"Count": {"count", "[count EXCEPT ![?p] = ?i]", `[$p \in Procs |-> node[$p].n]`, "[<Count> EXCEPT ![<Proc>] = (@ + <Int>) % 3]", `[$p \in Procs |-> <int>]`, "[count EXCEPT ![<Proc>] = 0, ![<Proc>] = <Int>]", "(<Proc> :> <Int>) @@ count"},
+	"Ints": {"seen", "0..2", "{?i}", "1..<Int>", `seen \cup {<Int>}`, `<Ints> \ <Ints>`, `{$i \in <Ints> : <test>}`, `{count[$p] : $p \in <Procs>}`},
+	"Msg":  {"?m", "?m", "[to |-> ?p, n |-> ?i]", "[to |-> <Proc>, n |-> <Int>]", "[?m EXCEPT !.n = <Int>]"},
+	"Msgs": {"msgs", "msgs", "{?m}", `msgs \cup {<Msg>}`, `msgs \ {<Msg>}`, `(msgs \ {<Msg>}) \cup {<Msg>}`, `{$m \in msgs : <test>}`, `{[to |-> $p, n |-> <int>] : $p \in <Procs>}`},
+	"Seq":  {"node[?p].log", "node[?p].log", "<<?i>>", "node[<Proc>].log", "SubSeq(Append(<Seq>, <Int>), 1, 1)", "IF <Seq> # <<>> THEN Tail(node[?p].log) ELSE <<0, 1>>"},
+	"Count": {"count", "[count EXCEPT ![?p] = ?i]", `[$p \in Procs |-> node[$p].n]`, "[<Count> EXCEPT ![<Proc>] = (@ + <Int>) % 3]", `[$p \in Procs |-> <int>]`, "[count EXCEPT ![<Proc>] = 0, ![<Proc>] = <Int>]", "(<Proc> :> <Int>) @@ count",
+		"Updated(<Int>, ?p)", "Updated(count[?p], <Proc>)", "[count EXCEPT ![First] = <Int>, ![?p] = (@ + 1) % 3]"},
+	"Risk": {"2 \\div (2 - count[?p]) > 0", `Assert(<Int> < 2, "large")`, "Head(node[?p].log) = 0", "6 \\div <Int> > 2", `<Test> \/ <Risk>`, `\A $i \in {0, 1} \cup <Ints> : $i = 0 \/ $i = 2 /\ <risk>`,
+		`\A $p \in Procs : IF $p = ?p THEN <risk> ELSE <test>`, `?p \in {?p} \cup {$p \in node[<Proc>].peers : <risk>}`, `ENABLED (<SetCount> /\ <Risk>)`},
+	"Dead": {`<SetCount> /\ Off`, `\E $p \in Procs : <setCount> /\ Off /\ <setNode>`, `(<SetCount> /\ Off) \/ (<SetRest> /\ Off)`, `IF <Test> THEN <Dead> ELSE <Dead>`, `<Risk> /\ <Dead>`},
 	"Node": {"node", "[node EXCEPT ![?p].n = ?i]", `[node EXCEPT ![?p].peers = @ \cup {?p}]`, "[<Node> EXCEPT ![<Proc>].peers = <Procs>, ![<Proc>].n = <Int>]", "[node EXCEPT ![<Proc>].log = <Seq>]",
 		`[node EXCEPT ![<Proc>].peers = @ \ <Procs>]`, "[<Node> EXCEPT ![<Proc>] = [n |-> <Int>, peers |-> <Procs>, log |-> <Seq>]]", "[node EXCEPT ![<Proc>] = node[<Proc>]]",
 		`[$p \in Procs |-> IF <test> THEN node[$p] ELSE [node[$p] EXCEPT !.n = <int>]]`, "IF <Test> THEN <Node> ELSE <Node>"},
@@ -38,7 +44,8 @@ var structuredGrammar = map[string][]string{
 		`msgs' = <Msgs> /\ lead' \in <Procs> /\ seen' = seen`, `seen' \in SUBSET <Ints> /\ UNCHANGED <<msgs, lead>>`, `msgs' = <Msgs> /\ seen' = <Ints> /\ lead' = (IF <Test> THEN <Proc> ELSE <Odd>)`},
 	"Odd": {"Nobody", "Nobody", "Nobody", "Nobody", "1", `"a"`, "{}"},
 	"Action": {`<SetCount> /\ <SetNode> /\ <SetRest>`, `<Test> /\ <SetCount> /\ <SetNode> /\ <SetRest>`, `<Test> /\ <Test> /\ <SetCount> /\ <SetRest> /\ <SetNode>`, `\E $p \in Procs : <action>`, `\E $p \in <Procs> : <action>`,
-		`\E $m \in msgs : <test> /\ <action>`, `\E $m \in [to : Procs, n : 0..1] : <test> /\ <action>`, `\E $i \in <Ints> : <action>`, `<Action> \/ <Action>`, `<Action> /\ <Step>`},
+		`\E $m \in msgs : <test> /\ <action>`, `\E $m \in [to : Procs, n : 0..1] : <test> /\ <action>`, `\E $i \in <Ints> : <action>`, `<Action> \/ <Action>`, `<Action> /\ <Step>`,
+		`<Action> \/ (<Risk> /\ <Dead>)`, `<Action> \/ (<Test> /\ <Risk> /\ <Action>)`, `<SetCount> /\ <SetNode> /\ \E $m \in msgs : <test> /\ <setRest>`, `<SetCount> /\ <SetNode> /\ \E $i \in seen : $i # ?i /\ <setRest>`},
 	"Step": {"count'[?p] >= count[?p]", "UNCHANGED node", `msgs \subseteq msgs'`, "count' = <Count>", "node' = <Node>", "msgs' = <Msgs>", "seen' = <Ints>", `<Step> \/ <Step>`, `<Test> /\ <Step>`, `\E $p \in <Procs> : <step>`,
 		"(<Count>)' = <Count>", "(<Procs>)' = <Procs>", "(<Test>)'", "UNCHANGED <Count>", `[$p \in Procs |-> node[$p].n]' = [[$p \in Procs |-> node[$p].n] EXCEPT ![<Proc>] = <Int>]`,
 		`[$p \in Procs |-> <int>]' = [[$p \in Procs |-> <int>] EXCEPT ![?p] = <Int>]`, "<<<Count>, <Int>>>' = <<<Count>, <Int>>>", "<Node> # <Node>"},
@@ -83,6 +90,8 @@ func pickName(r *rand.Rand, kind byte, names []string) string {
 func structuredSpec(seed int) (module, config string) {
 	r := rand.New(rand.NewPCG(uint64(seed), 50))
 	derive := func(symbol string, names ...string) string { return deriveStructured(r, symbol, 1+r.IntN(4), names) }
+	key := func() string { return []string{"a", "First", "First", "b", "p"}[r.IntN(5)] }
+	update := fmt.Sprintf("[count EXCEPT ![%s] = %d, ![%s] = (@ + 1) %% 3]", key(), r.IntN(3), key())
 	module = `---- MODULE Test ----
 EXTENDS Integers, Sequences, FiniteSets, TLC
 CONSTANTS a, b, c, Nobody
@@ -91,6 +100,11 @@ Procs == {a, b, c}
 vars == <<node, count, msgs, seen, lead>>
 RECURSIVE Sum(_, _)
 Sum(f, s) == IF s = {} THEN 0 ELSE LET e == CHOOSE e \in s : TRUE IN f[e] + Sum(f, s \ {e})
+Off == FALSE
+First == a
+RECURSIVE Updated(_, _), Shares(_)
+Updated(k, p) == IF k <= 0 THEN ` + update + ` ELSE Updated(k - 1, p)
+Shares(k) == IF k = 0 THEN [p \in Procs |-> 2 \div (3 - count[p] - node[p].n)] ELSE Shares(k - 1)
 Init == /\ node \in {[p \in Procs |-> [n |-> k, peers |-> {p}, log |-> <<>>]] : k \in 0..1} /\ count = [p \in Procs |-> 0]
         /\ msgs \in {{}, {[to |-> b, n |-> 1]}} /\ seen = {0} /\ lead \in {a, b}
 Symmetry == Permutations(Procs)

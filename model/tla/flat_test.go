@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -14,6 +15,7 @@ import (
 	"mc/explorer/simulate"
 	"mc/internal/core"
 	"mc/internal/testtier"
+	"mc/model/tla/internal/flattest"
 )
 
 var (
@@ -47,163 +49,97 @@ func eachStructuredSpec(t *testing.T, quick, full int, test func(seed int, load 
 	}
 }
 
-// Stressed returns a System whose searches always compile, from a sample of the given size.
-func Stressed(sys *core.System, sample int) *core.System {
-	return sys.Edit(func(sys *core.System) {
-		if newRecoder := sys.NewRecoder; newRecoder != nil {
-			sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder {
-				recoder := newRecoder(original, r).(*recoder)
-				recoder.Stress(sample)
-				return recoder
-			}
+// TestAuditOfRandomSpecifications compares single states, so it continues after errors and violations.
+func TestAuditOfRandomSpecifications(t *testing.T) {
+	var total flattest.Counts
+	eachStructuredSpec(t, 30, 500, func(_ int, load func(Options) *Spec) {
+		counts, err := flattest.Audit(load(Options{}).System(), 40)
+		if total.Add(counts); err != nil {
+			t.Error(err)
 		}
 	})
+	if t.Logf("%+v", total); 3*total.GivenUp > 2*total.Compared || total.TooLarge > total.Layouts/10 {
+		t.Error("the compiled models gave up too often for a useful comparison")
+	}
 }
 
-// someStates returns up to limit reachable states, both shallow and deep. It ignores errors.
-func someStates(sys *core.System, limit int) (states []core.State) {
-	known := map[core.State]bool{}
-	add := func(st *core.Step) {
-		if s := sys.State(st.State); !known[s] {
-			known[s], states = true, append(states, s)
+// searchResult lists the counts, traces, warnings and errors of a search, with the faults of a seed unless counts is nil.
+func searchResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches) (lines []string) {
+	var warnings []string
+	spec := load(Options{NoCompile: counts == nil, Warn: func(text string) { warnings = append(warnings, text) }})
+	o := explorer.Options{Workers: 1, Check: spec.Checks(), Symmetry: spec.Symmetry() != "", KeepGoing: true, MaxStates: 300}
+	if counts != nil {
+		o.Workers += seed / 2 % 2
+	}
+	if seed%2 == 0 {
+		o.Check = []string{}
+	}
+	sys := flattest.WithFaults(spec.System(), uint64(seed), counts)
+	r, err := explorer.CheckSystem(t.Context(), sys, o)
+	if err != nil {
+		return []string{err.Error()}
+	}
+	lines = []string{fmt.Sprint(r.Verdict, r.States)}
+	for _, p := range r.Properties {
+		lines = append(lines, fmt.Sprint(p.Name, p.Verdict))
+		for i := 0; p.Path != nil && i < len(p.Path.Steps); i++ {
+			lines = append(lines, sys.Render(p.Path.Steps[i].After.Ptr()))
 		}
 	}
-	stepper := sys.NewStepper(core.Exact)
-	_ = stepper.Initial(add)
-	for i := 0; i < len(states) && len(states) < limit; i++ {
-		_ = stepper.Successors(states[i].Ptr(), add)
-		last := states[len(states)-1]
-		_ = stepper.Successors(last.Ptr(), add)
+	if len(r.Cut.Reasons) == 0 {
+		lines = append(lines, slices.Sorted(slices.Values(warnings))...)
 	}
-	return states[:min(limit, len(states))]
+	return lines
 }
 
-// observations lists all that a search can learn from sys about a state, including errors.
-func observations(sys *core.System, s *Spec, state core.Ptr) (lines []string) {
-	stepper := sys.NewStepper(core.Exact)
-	note := func(evaluate func() any) {
-		err := stepper.Guard(func() { lines = append(lines, fmt.Sprint(evaluate())) })
-		if err != nil {
-			lines = append(lines, firstLine(err))
-		}
+// simulationResult is searchResult for a simulation.
+func simulationResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches) (lines []string) {
+	spec := load(Options{NoCompile: counts == nil})
+	o := simulate.Options{Walks: 6 * simulate.Round, Depth: 6, Workers: 1, KeepGoing: true, Check: spec.Checks()}
+	if counts != nil {
+		o.Workers += seed % 2
 	}
-	var successors []core.State
-	note(func() any {
-		return sys.NewStepper(core.Exact).Successors(state, func(st *core.Step) {
-			lines, successors = append(lines, fmt.Sprintf("%d %x", st.Action.Rule, sys.Digest(st.State, nil))), append(successors, sys.State(st.State))
-		}) != nil
-	})
-	note(func() any { return stepper.Within(state) })
-	note(func() any { return sys.Parts("Inv")[0].State(state) })
-	for atom := 0; s.liveness != nil && atom < len(s.liveness.states); atom++ {
-		note(func() any { return sys.Temporal.State(atom, state) })
+	sys := flattest.WithFaults(spec.System(), uint64(seed), counts)
+	r, err := simulate.WalkSystem(t.Context(), sys, o)
+	if err != nil {
+		return []string{err.Error()}
 	}
-	for _, next := range successors[:min(len(successors), 8)] {
-		note(func() any { return sys.Parts("Steps")[0].Step(state, core.Transition{}.Action, next.Ptr()) })
-		note(func() any { return sys.ActionConstraint == nil || sys.ActionConstraint(state, next.Ptr()) })
-		for atom := 0; s.liveness != nil && atom < len(s.liveness.steps); atom++ {
-			note(func() any { return sys.Temporal.Step(atom, state, next.Ptr()) })
+	lines = []string{fmt.Sprint(r.Rules, r.Steps, r.Ended)}
+	for _, p := range r.Properties {
+		if lines = append(lines, fmt.Sprint(p.Name, p.Found, p.Walk, p.Step, p.Loop, p.Witness)); p.Found {
+			lines = append(lines, sys.Render(p.Short.Last().Ptr()))
 		}
 	}
 	return lines
 }
 
-// TestFlatStatesEqualTheEvaluator compares single states, so it continues after errors and violations.
-func TestFlatStatesEqualTheEvaluator(t *testing.T) {
-	var visited, givenUp int64
-	eachStructuredSpec(t, 12, 500, func(seed int, load func(Options) *Spec) {
-		spec := load(Options{})
-		original, reduction := spec.System(), core.ReductionFor(spec.Symmetry() != "")
-		states := someStates(original, 60)
-		r := spec.newRecoder(original, reduction).(*recoder)
-		r.Stress([]int{10, 60, 60}[seed%3])
-		n := uint64(len(states))
-		recoding := r.Recode(core.Progress{States: n, Frontier: n, State: func(rank uint64, to core.Ptr) { original.Copy(to, states[rank].Ptr()) }})
-		if recoding == nil {
-			t.Errorf("the model was not compiled: %s", r.Notes())
-			return
+func TestFaultsChangeNoSearch(t *testing.T) { checkFaults(t, 30, 500, searchResult) }
+
+func TestFaultsChangeNoSimulation(t *testing.T) { checkFaults(t, 12, 200, simulationResult) }
+
+func checkFaults(t *testing.T, quick, full int, result func(*testing.T, func(Options) *Spec, int, *flattest.Switches) []string) {
+	var counts flattest.Switches
+	eachStructuredSpec(t, quick, full, func(seed int, load func(Options) *Spec) {
+		if diff := cmp.Diff(result(t, load, seed, nil), result(t, load, seed, &counts)); diff != "" {
+			t.Errorf("-evaluator +faults\n%s", diff)
 		}
-		compiled, encode := recoding.System, recoding.NewConverter()
-		steppers, keys := [2]*core.Stepper{original.NewStepper(reduction), compiled.NewStepper(reduction)}, [2][]string{}
-		for _, state := range states {
-			packed := compiled.New()
-			encode(state.Ptr(), packed)
-			got := observations(compiled, spec, packed) // This comes first, so that it meets each warning first.
-			if diff := cmp.Diff(observations(original, spec, state.Ptr()), got); diff != "" {
-				t.Errorf("in %s\n-evaluator +compiled\n%s", original.Render(state.Ptr()), diff)
-				return
-			}
-			var classes [2]int
-			for i, s := range []core.Ptr{original.Clone(state.Ptr()), packed} {
-				key := ""
-				_ = steppers[i].Guard(func() { key = fmt.Sprint(steppers[i].Identity(s)) })
-				keys[i] = append(keys[i], key)
-				classes[i] = slices.Index(keys[i], key)
-			}
-			if classes[0] != classes[1] {
-				t.Errorf("the evaluator identifies %s with state %d, and the compiled model with state %d", original.Render(state.Ptr()), classes[0], classes[1])
-			}
-		}
-		visited, givenUp = visited+int64(n), givenUp+r.current.givenUp.Load()
 	})
-	if t.Logf("the evaluator expanded %d of %d states", givenUp, visited); 3*givenUp > 2*visited {
-		t.Error("the compiled models gave up too often for a useful comparison")
+	if t.Logf("%+v", counts); *structuredCount == 0 && min(counts.ToCompiled, counts.ToOtherLayout, counts.ToEvaluator) == 0 {
+		t.Error("some kind of switch never occurred")
 	}
 }
 
-// TestSearchesWithWideningLayouts compares whole searches: their counts, traces, warnings and errors.
-func TestSearchesWithWideningLayouts(t *testing.T) {
-	eachStructuredSpec(t, 8, 300, func(seed int, load func(Options) *Spec) {
-		search := func(o Options, workers int) (lines []string) {
-			var warnings []string
-			o.Warn = func(text string) { warnings = append(warnings, text) }
-			spec := load(o)
-			sys, checks := Stressed(spec.System(), 1+seed%7), spec.Checks()
-			if seed%2 == 0 {
-				checks = []string{}
-			}
-			r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: workers, Check: checks, Symmetry: spec.Symmetry() != "", KeepGoing: true, MaxStates: 300})
-			if err != nil {
-				return []string{err.Error()}
-			}
-			lines = []string{fmt.Sprint(r.Verdict, r.States)}
-			for _, p := range r.Properties {
-				lines = append(lines, fmt.Sprint(p.Name, p.Verdict))
-				for i := 0; p.Path != nil && i < len(p.Path.Steps); i++ {
-					lines = append(lines, sys.Render(p.Path.Steps[i].After.Ptr()))
-				}
-			}
-			if len(r.Cut.Reasons) == 0 {
-				lines = append(lines, slices.Sorted(slices.Values(warnings))...)
-			}
-			return lines
-		}
-		if diff := cmp.Diff(search(Options{NoCompile: true}, 1), search(Options{}, 1+seed/2%2)); diff != "" {
-			t.Errorf("-evaluator +compiled\n%s", diff)
-		}
-	})
-}
-
-func TestSimulationIsTheSameOnFlatStates(t *testing.T) {
-	eachStructuredSpec(t, 6, 200, func(seed int, load func(Options) *Spec) {
-		var results [2][]string
-		for i := range results {
-			spec := load(Options{NoCompile: i == 0})
-			sys := Stressed(spec.System(), 10)
-			r, err := simulate.WalkSystem(t.Context(), sys, simulate.Options{Walks: 4 * simulate.Round, Depth: 6, Workers: 1 + i, KeepGoing: true, Check: spec.Checks()})
-			if err != nil {
-				results[i] = []string{err.Error()}
-				continue
-			}
-			results[i] = []string{fmt.Sprint(r.Rules, r.Steps, r.Ended)}
-			for _, p := range r.Properties {
-				if results[i] = append(results[i], fmt.Sprint(p.Name, p.Found, p.Walk, p.Step, p.Loop, p.Witness)); p.Found {
-					results[i] = append(results[i], sys.Render(p.Short.Last().Ptr()))
-				}
-			}
-		}
-		if diff := cmp.Diff(results[0], results[1]); diff != "" {
-			t.Errorf("-evaluator +compiled\n%s", diff)
+// TestTrial checks the comparison that a search makes before it uses a Program.
+func TestTrial(t *testing.T) {
+	eachStructuredSpec(t, 3, 50, func(_ int, load func(Options) *Spec) {
+		spec := load(Options{})
+		sys := spec.System()
+		initial := sys.New()
+		sys.Init(func(s core.Ptr) { sys.Copy(initial, s) })
+		p := core.Progress{States: 1, Frontier: 1, State: func(_ uint64, to core.Ptr) { sys.Copy(to, initial) }}
+		r := spec.newRecoder(sys, core.Exact).(*recoder)
+		if r.compile(p, time.Hour, nil); r.current == nil {
+			t.Errorf("the model was not compiled: %s", r.Notes())
 		}
 	})
 }
@@ -231,7 +167,7 @@ func TestLargeValuesAreChunked(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		sys := Stressed(spec.System(), 100)
+		sys := flattest.Compiled(spec.System(), 100)
 		r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1 + i, Check: spec.Checks(), KeepGoing: true})
 		if err != nil {
 			t.Fatal(err)

@@ -12,6 +12,7 @@ import (
 	"mc/explorer"
 	"mc/internal/core"
 	"mc/model"
+	"mc/model/tla/internal/flattest"
 )
 
 // TestAttemptsAgreeWithNext compares the observed relation with the one that a search uses.
@@ -76,7 +77,7 @@ CONSTANT P = {a, b} INIT Init NEXT Next
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := explorer.CheckSystem(t.Context(), Stressed(spec.System(), 100), explorer.Options{Workers: workers, Check: spec.Checks(), Coverage: true})
+		r, err := explorer.CheckSystem(t.Context(), flattest.Compiled(spec.System(), 100), explorer.Options{Workers: workers, Check: spec.Checks(), Coverage: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -97,4 +98,22 @@ CONSTANT P = {a, b} INIT Init NEXT Next
 			t.Errorf("%d workers: %s\n%s", workers, r.Coverage.ConjunctsOmitted, diff)
 		}
 	}
+}
+
+// someStates returns up to limit reachable states, both shallow and deep. It ignores errors.
+func someStates(sys *core.System, limit int) (states []core.State) {
+	known := map[core.State]bool{}
+	add := func(st *core.Step) {
+		if s := sys.State(st.State); !known[s] {
+			known[s], states = true, append(states, s)
+		}
+	}
+	stepper := sys.NewStepper(core.Exact)
+	_ = stepper.Initial(add)
+	for i := 0; i < len(states) && len(states) < limit; i++ {
+		_ = stepper.Successors(states[i].Ptr(), add)
+		last := states[len(states)-1]
+		_ = stepper.Successors(last.Ptr(), add)
+	}
+	return states[:min(limit, len(states))]
 }

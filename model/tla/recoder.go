@@ -37,7 +37,6 @@ type recoder struct {
 	layouts   int
 	refusal   string // why the search uses the original System
 	final     bool   // the search will not compile again
-	stress    int    // see Stress
 
 	began, levelBegan time.Time
 	frontier          uint64        // of the previous level
@@ -50,10 +49,6 @@ type recoder struct {
 func (s *Spec) newRecoder(original *core.System, r core.Reduction) core.Recoder {
 	return &recoder{spec: s, original: original, reduction: r, began: time.Now(), perState: 10 * time.Microsecond}
 }
-
-// Stress makes a search compile from its first level with a sample of the given size, widen
-// the layout after about every other level with a misfit, and keep every Program. It is for tests.
-func (r *recoder) Stress(sample int) { r.stress = sample }
 
 // Recode implements core.Recoder.
 func (r *recoder) Recode(p core.Progress) *core.Recoding {
@@ -69,10 +64,6 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	budget := r.remaining(p, elapsed) / budgetShare
 	r.levelBegan, r.frontier, r.visited = now, p.Frontier, visited
 	switch {
-	case r.stress > 0:
-		if previous == nil || previous.misfits.Load() > 0 && p.States%2 == 0 {
-			r.compile(p, 0, nil)
-		}
 	case previous == nil:
 		if p.States >= minCompiledStates && budget >= max(minBudget, 2*r.cost) {
 			r.compile(p, budget, nil)
@@ -109,17 +100,13 @@ func (r *recoder) remaining(p core.Progress, elapsed time.Duration) time.Duratio
 // If accept is not nil, it must also accept the layout.
 func (r *recoder) compile(p core.Progress, budget time.Duration, accept func(*flat.Layout) bool) {
 	began := time.Now()
-	if r.sampler == nil {
-		r.sampler = r.newSampler()
-	}
-	expired := func() bool { return r.stress == 0 && time.Since(began) > budget }
-	var program *flat.Program
+	var c *compilation
 	err := eval.Catch(func() {
-		layout := r.sampler.layout(p, r.current, budget/4)
+		layout := r.sample(p, effortWithin(budget/4, p), flat.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*flat.MaxWords))
 		} else if accept == nil || accept(layout) {
-			program = flat.Compile(r.spec.program, layout, flat.Options{Predicates: r.spec.predicates(), Symmetry: r.symmetry(), TableBytes: tableBytes, Cancelled: expired})
+			c = r.newCompilation(layout, func() bool { return time.Since(began) > budget })
 		}
 	})
 	switch {
@@ -127,21 +114,33 @@ func (r *recoder) compile(p core.Progress, budget time.Duration, accept func(*fl
 		r.cost, r.refusal = 2*budget, "compiling would have taken longer than it saves"
 	case err != nil:
 		r.stop(firstLine(err))
-	case program != nil:
+	case c != nil:
 		r.cost = time.Since(began)
-		r.adopt(p, &compilation{spec: r.spec, original: r.original, reduction: r.reduction, program: program}, budget)
+		r.adopt(p, c, budget)
 	}
+}
+
+// sample extends the sample of the states, and returns a layout for it or nil.
+func (r *recoder) sample(p core.Progress, e effort, v flat.Variation) *flat.Layout {
+	if r.sampler == nil {
+		r.sampler = r.newSampler()
+	}
+	return r.sampler.layout(p, r.current, e, v)
+}
+
+// newCompilation compiles the model for a layout. It panics like flat.Compile, and cancelled may be nil.
+func (r *recoder) newCompilation(layout *flat.Layout, cancelled func() bool) *compilation {
+	o := flat.Options{Predicates: r.spec.predicates(), Symmetry: r.symmetry(), TableBytes: tableBytes, Cancelled: cancelled}
+	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, program: flat.Compile(r.spec.program, layout, o)}
 }
 
 // adopt makes c the current compilation, unless it fails a trial.
 func (r *recoder) adopt(p core.Progress, c *compilation, budget time.Duration) {
-	timed := (p.Frontier >= largeLevel || p.States/p.Frontier >= longChain) && r.stress == 0
+	timed := p.Frontier >= largeLevel || p.States/p.Frontier >= longChain
 	if !timed {
 		budget = 0
 	}
 	switch outcome := r.sampler.trial(p, r.current, c, budget/16); {
-	case outcome.differs && r.stress > 0:
-		panic("the compiled model and the evaluator give different successors")
 	case outcome.differs:
 		r.stop("the compiled model gave other successors than the evaluator; please report this")
 	case outcome.slower && timed:
@@ -186,6 +185,10 @@ func (r *recoder) symmetry() *value.Group {
 // recoding returns the conversion between two compilations, where nil stands for the original System.
 func (r *recoder) recoding(from, to *compilation) *core.Recoding {
 	switch {
+	case from == nil && to == nil:
+		return &core.Recoding{System: r.original, NewConverter: func() func(a, b core.Ptr) {
+			return func(a, b core.Ptr) { r.original.Copy(b, a) }
+		}}
 	case to == nil:
 		return &core.Recoding{System: r.original, NewConverter: func() func(a, b core.Ptr) {
 			w := from.newWorker(nil)

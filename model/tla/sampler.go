@@ -3,7 +3,6 @@ package tla
 // This file samples the states of a search, to infer a layout and to try a compiled Program.
 
 import (
-	"cmp"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -20,7 +19,7 @@ type sampler struct {
 	system   *core.System // of worker
 	profile  *flat.Profile
 	random   *rand.Rand
-	deadline time.Time
+	deadline time.Time // zero if there is none
 }
 
 func (r *recoder) newSampler() *sampler {
@@ -30,7 +29,7 @@ func (r *recoder) newSampler() *sampler {
 		s.system.Key, s.system.KeyWords = nil, 0
 	}
 	// An evaluation beyond the first violation may never end.
-	s.system.SetInterrupt(func() bool { return r.stress == 0 && time.Since(s.deadline) > minBudget })
+	s.system.SetInterrupt(func() bool { return !s.deadline.IsZero() && time.Since(s.deadline) > minBudget })
 	s.profile = flat.NewProfile(s.worker.heap(), len(r.spec.resolved.Variables), r.symmetry())
 	return s
 }
@@ -55,9 +54,22 @@ func (s *sampler) reader(p core.Progress, c *compilation) func(rank uint64) eval
 	}
 }
 
-// layout extends the sample for at most about the given time, and returns a layout for it or nil.
-func (s *sampler) layout(p core.Progress, c *compilation, budget time.Duration) *flat.Layout {
-	const stored, walkLength, minSteps = 128, 100, 500
+// An effort limits the extension of a sample.
+type effort struct {
+	stored   uint64    // about half the number of states that are taken from the search
+	steps    uint64    // of random walks
+	deadline time.Time // zero if there is none
+}
+
+// effortWithin returns the effort for a search that can afford the given time.
+func effortWithin(budget time.Duration, p core.Progress) effort {
+	const stored, minSteps = 128, 500
+	return effort{stored, max(minSteps, p.States/64), time.Now().Add(budget)}
+}
+
+// layout extends the sample, and returns a layout for it or nil.
+func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Variation) *flat.Layout {
+	const walkLength = 100
 	read, previous := s.reader(p, c), (*flat.Layout)(nil)
 	inFrontier := func() eval.State { return read(p.States - 1 - s.random.Uint64N(p.Frontier)) }
 	var starts []eval.State
@@ -67,14 +79,13 @@ func (s *sampler) layout(p core.Progress, c *compilation, budget time.Duration) 
 	for _, state := range append(starts, inFrontier()) {
 		s.profile.Observe(state)
 	}
-	s.deadline = time.Now().Add(budget)
-	for rank := uint64(0); rank < p.States; rank += 1 + s.random.Uint64N(1+p.States/uint64(cmp.Or(s.recoder.stress, stored))) {
+	s.deadline = e.deadline
+	for rank := uint64(0); rank < p.States; rank += 1 + s.random.Uint64N(1+p.States/e.stored) {
 		s.profile.Observe(read(rank))
 	}
 	// Random walks reach values that the search will meet only much later.
-	steps, stress := max(minSteps, p.States/64), uint64(s.recoder.stress)
 	var state eval.State
-	for step := uint64(0); step+1 < stress || step < steps && time.Now().Before(s.deadline); step++ {
+	for step := uint64(0); step < e.steps && (s.deadline.IsZero() || time.Now().Before(s.deadline)); step++ {
 		if state == nil || step%walkLength == 0 {
 			if state = inFrontier(); len(starts) > 0 && s.random.IntN(2) == 0 {
 				state = starts[s.random.IntN(len(starts))]
@@ -82,7 +93,7 @@ func (s *sampler) layout(p core.Progress, c *compilation, budget time.Duration) 
 		}
 		state = s.step(state)
 	}
-	return s.profile.Layout(previous)
+	return s.profile.Layout(previous, v)
 }
 
 // step observes the successors of a state. It returns a random one within the constraints, or nil.

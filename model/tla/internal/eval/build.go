@@ -206,7 +206,8 @@ func (l *lowerer) junction(s scope, n node) *node {
 	switch {
 	case len(n.args) == 0:
 		return l.constant(s, neutral)
-	case len(n.args) == 1 && n.args[0].isBoolean(), n.op == ir.And && n.args[0].is(value.False):
+	case len(n.args) == 1 && n.args[0].isBoolean(),
+		n.op == ir.And && n.args[0].is(value.False) && n.index != everyInstance: // There, another instance may come first.
 		return n.args[0]
 	}
 	return l.add(s, n)

@@ -61,7 +61,7 @@ func (l *lowerer) dispatch(e *ir.Expr, s scope) *node {
 			func() *node { return l.and(s, l.lower(e.Args[1], s)) },
 			func() *node { return l.constant(s, value.True) })
 	case ir.If, ir.Case:
-		return l.cases(e.Args, s)
+		return l.unassignable(s, l.cases(e.Args, s))
 	case ir.NotEq:
 		return l.operation(s, ir.Not, l.operation(s, ir.Eq, l.lowerAll(e.Args, s)...))
 	case ir.NotIn:

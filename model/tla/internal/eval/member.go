@@ -63,7 +63,7 @@ func (g *generator) isLazy(n *node) bool {
 	switch n.op {
 	case ir.SetFilter:
 		base := n.args[0]
-		c.lazy = base.pathLength == 0 && !g.lowerer.isExplicit(base)
+		c.lazy = !base.isPartOfState() && !g.lowerer.isExplicit(base)
 	case ir.Union, ir.Intersect, ir.Difference, ir.PowerSet, ir.Product, ir.RecordSet, opOuter:
 		operands = n.args
 	case ir.If, ir.FunctionSet:

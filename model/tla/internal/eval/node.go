@@ -26,6 +26,7 @@ const (
 	opMembers                       // the elements of val whose conditions in args are true
 	opProbe                         // the conjunct args[0] of an observed unit
 	opJoin                          // the large value that is split into the chunks args[0]
+	opWhole                         // the value of args[0], which is evaluated in full and is never assigned
 	opFail                          // the error text, of class index
 )
 

@@ -359,7 +359,30 @@ func (l *lowerer) inlineRecursion(def *ir.Def, s scope) *node {
 		l.inlinedAt = l.lowered
 	}
 	defer func() { l.inlining-- }()
-	return l.lower(def.Body, s)
+	n := l.lower(def.Body, s)
+	// A call evaluates its whole result, even if only one key or element is needed.
+	if g := l.newGenerator(cacheNothing); g.isRule(n) && !n.infiniteFunction || g.isLazy(n) {
+		return l.operation(s, opWhole, n)
+	}
+	return l.unassignable(s, n)
+}
+
+// unassignable returns n, which replaces a conditional or a recursive call. Specialization
+// must not turn those into primed variables that an action can assign.
+func (l *lowerer) unassignable(s scope, n *node) *node {
+	if l.splitting != nil && n.isVolatile() && (n.op == ir.Tuple || slices.Contains(l.shapes, n.shape)) {
+		return l.operation(s, opWhole, n)
+	}
+	return n
+}
+
+// isPartOfState reports whether n is a path, or what a path becomes when its variable is split.
+func (n *node) isPartOfState() bool {
+	part := n
+	for part.op == ir.Apply {
+		part = part.args[0]
+	}
+	return n.pathLength > 0 || part.shape != nil || part.op == opParts
 }
 
 // parts generates an opParts.

@@ -34,6 +34,11 @@ func (p *Program) isComplete(at place) bool {
 	return !at.enabled && at.count == len(p.layout.variables)
 }
 
+// isPredicate reports whether package eval takes the instances of the \A t in ascending order, as in a predicate.
+func (p *Program) isPredicate(t *eval.Term, at place) bool {
+	return p.isComplete(at) || at.enabled && !t.IsPrimed()
+}
+
 // A continuation compiles what follows a part of an action, once for each place.
 type continuation func(place) operation
 
@@ -74,7 +79,7 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 			return sequence(append(ops, p.predicate(t, sc))...)
 		case t.Kind() == eval.NamedAction:
 			at.action, list = t.Action(), slices.Concat(t.Args(), list)
-		case fixed && !(t.IsUniversal() && p.isComplete(at)):
+		case fixed && !(t.IsUniversal() && p.isPredicate(t, at)):
 			list = slices.Concat(conjuncts, list)
 		case !t.IsPrimed():
 			ops = append(ops, p.guard(t, &list, sc, at))

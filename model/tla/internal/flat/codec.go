@@ -12,12 +12,12 @@ func (p *Program) addCodecs() {
 	l := p.layout
 	for _, shape := range l.variables {
 		own := l.region(shape, currentBase)
-		p.decoders = append(p.decoders, p.newLookup(own, 1, func(m *Machine, result []uint64) {
+		p.decoders = append(p.decoders, p.newConversion(own, 1, func(m *Machine, result []uint64) {
 			result[0] = uint64(m.heap.Intern(l.build(m.heap, shape, m.registers[currentBase:])))
 		}))
 		// The result has a word for each register of the variable, and then one for a misfit.
 		encoder := write{target: own}
-		encoder.lookup = p.newLookup(region{{boundBase, 1<<handleBits - 1}}, len(own)+1, func(m *Machine, result []uint64) {
+		encoder.lookup = p.newConversion(region{{boundBase, 1<<handleBits - 1}}, len(own)+1, func(m *Machine, result []uint64) {
 			var state [MaxWords]uint64
 			if !l.put(m.heap, shape, value.Value(m.registers[boundBase]), state[:]) {
 				result[len(own)] = misfit
@@ -31,7 +31,8 @@ func (p *Program) addCodecs() {
 
 // Decode sets the variables to those of a packed state.
 func (m *Machine) Decode(variables eval.State, state []uint64) {
-	if m.load(state); m.failed {
+	m.begin()
+	if m.load(state); m.failed() {
 		copy(variables, Misfit(m.heap, state[0]))
 		return
 	}
@@ -48,7 +49,7 @@ func (m *Machine) Decode(variables eval.State, state []uint64) {
 // Encode sets state to the encoding of the variables.
 func (m *Machine) Encode(state []uint64, variables eval.State) {
 	m.heap.Reset()
-	m.failed = false
+	m.begin()
 	clear(state)
 	for i, v := range variables {
 		m.encode(state, i, v)
@@ -105,7 +106,7 @@ func (m *Machine) Key(key []uint64, v *View, state []uint64) {
 		return
 	}
 	m.heap.Reset()
-	m.failed = false
+	m.begin()
 	clear(key)
 	all := Misfit(m.heap, state[0])
 	for _, i := range v.variables {

@@ -66,7 +66,7 @@ func (m *Machine) NewConverter(from *Layout) *Converter {
 
 func (c *Converter) addLookup(reads region, pieces []piece) {
 	to := c.machine.program.layout
-	l := c.machine.program.newLookup(reads, to.Words, func(m *Machine, result []uint64) {
+	l := c.machine.program.newConversion(reads, to.Words, func(m *Machine, result []uint64) {
 		for _, p := range pieces {
 			m.heap.Reset()
 			t := transfer{heap: m.heap, from: c.from, to: to, source: m.registers[currentBase:], target: result, first: p.first, end: p.end}
@@ -86,7 +86,7 @@ func (c *Converter) Convert(state, old []uint64) {
 		m.Encode(state, Misfit(m.heap, old[0]))
 		return
 	}
-	m.failed = false
+	m.begin()
 	copy(m.registers[currentBase:], old)
 	clear(state)
 	for i := range c.lookups {

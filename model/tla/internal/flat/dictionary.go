@@ -16,10 +16,11 @@ type dictionary struct {
 	mu      sync.Mutex
 	size    int
 	refused bool
+	faults  Faults
 }
 
-func newDictionary(bits int) *dictionary {
-	return &dictionary{values: make([]atomic.Uint32, 1<<bits), index: make([]atomic.Uint64, 2<<bits)}
+func newDictionary(bits int, faults Faults) *dictionary {
+	return &dictionary{values: make([]atomic.Uint32, 1<<bits), index: make([]atomic.Uint64, 2<<bits), faults: faults}
 }
 
 // find returns the entry of the index in which v is or belongs.
@@ -36,6 +37,9 @@ func (d *dictionary) find(v value.Value) (_ *atomic.Uint64, content uint64) {
 func (d *dictionary) code(v value.Value) (_ uint64, fits bool) {
 	if _, content := d.find(v); content != 0 {
 		return uint64(uint32(content)), true
+	}
+	if d.faults.refuses(v) {
+		return 0, false
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -53,7 +53,7 @@ func (p *Program) input(in eval.Input, sc *scope) input {
 // evaluate passes the value of e to use. The Machine fails if the evaluation fails or use returns false.
 func (m *Machine) evaluate(e evaluation, use func(value.Value) bool) {
 	c := e()
-	if m.failed = m.failed || c == nil; m.failed {
+	if m.require(c != nil); m.failed() {
 		return
 	}
 	m.inputs, m.misses = m.inputs[:0], m.misses+1
@@ -64,9 +64,5 @@ func (m *Machine) evaluate(e evaluation, use func(value.Value) bool) {
 			m.inputs = append(m.inputs, in.field.get(m.registers[in.register:]))
 		}
 	}
-	var work int64
-	if m.speculating {
-		work = speculativeWork
-	}
-	m.failed = !m.evaluator.Evaluate(c.code, m.inputs, work, use)
+	m.require(m.evaluator.Evaluate(c.code, m.inputs, m.workLimit(), use))
 }

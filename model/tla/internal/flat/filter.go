@@ -60,7 +60,9 @@ func (p *Program) alternatives(list []alternative, guards []operation, op operat
 			for _, op := range last.alternatives {
 				list = p.alternatives(list, guards, op)
 			}
-			return list
+			if len(last.alternatives) > 0 { // Otherwise no alternative would evaluate the guards, which can fail.
+				return list
+			}
 		case *branch:
 			if _, isGuard := p.guards[last]; !isGuard && p.isCheapGuard(last.condition) {
 				negated := negate(last.condition)

@@ -31,6 +31,7 @@ type Layout struct {
 	dictionaries map[*position]*dictionary
 	nextBit      int
 	spare        int // the bits that each dictionary has beyond its needs
+	faults       Faults
 }
 
 // A field is a range of bits within one word.
@@ -39,21 +40,25 @@ type field struct {
 	mask        uint64      // of the bits, in place
 	dictionary  *dictionary // nil for a bit of a set, and for a handle
 	isBit       bool
+	isChunked   bool // the handle is a result of Heap.Split
 	variable    int
 	weight      float32 // about the logarithm of the number of values
 }
 
 // Layout returns a layout that fits the observed states, or nil if a state would be too large.
 // It also has room for the values that did not fit the previous layout, which may be nil.
-func (p *Profile) Layout(previous *Layout) *Layout {
+func (p *Profile) Layout(previous *Layout, v Variation) *Layout {
 	if previous != nil {
 		for at, d := range previous.dictionaries {
 			at.demand = max(at.demand, d.demand())
 		}
 	}
-	plans := transform(p.variables, p.plan)
+	var plans []*plan
+	for i, at := range p.variables {
+		plans = append(plans, p.plan(at, v.formOf(i)))
+	}
 	arrange := func(spare int) *Layout {
-		l := &Layout{nextBit: 1, spare: spare, dictionaries: map[*position]*dictionary{}}
+		l := &Layout{nextBit: 1, spare: spare, faults: v.Faults, dictionaries: map[*position]*dictionary{}}
 		for i, pl := range plans {
 			l.variables = append(l.variables, l.place(p.heap, pl, i))
 		}
@@ -100,6 +105,7 @@ func (l *Layout) place(h *value.Heap, pl *plan, variable int) *eval.Shape {
 		}
 	case pl.kind == eval.Chunked:
 		shape.Parts = append(shape.Parts, l.place(h, &plan{bits: handleBits}, variable))
+		l.fields[shape.Field].isChunked = true
 		l.chunked = l.chunked.union(l.region(shape, currentBase)).union(l.region(shape, nextBase))
 	case pl.hasHandles():
 		shape = leaf(field{weight: narrow}, handleBits)
@@ -110,7 +116,7 @@ func (l *Layout) place(h *value.Heap, pl *plan, variable int) *eval.Shape {
 			width, weight = 1, 1
 		}
 		if l.dictionaries[pl.at] == nil {
-			l.dictionaries[pl.at] = newDictionary(width)
+			l.dictionaries[pl.at] = newDictionary(width, l.faults)
 		}
 		return leaf(field{dictionary: l.dictionaries[pl.at], weight: weight}, width)
 	}
@@ -151,6 +157,16 @@ func (f *field) get(state []uint64) value.Value {
 		return value.Bool(code != 0)
 	}
 	return value.Value(code)
+}
+
+// comparable reports whether the values that f stands for in two states can be compared.
+func (f *field) comparable(h *value.Heap, one, other []uint64) bool {
+	a, b := f.get(one), f.get(other)
+	if f.isChunked {
+		h.Reset()
+		a, b = h.Join(a), h.Join(b)
+	}
+	return h.Comparable(a, b)
 }
 
 // build returns the value of a shape, which may be a temporary.

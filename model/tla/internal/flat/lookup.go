@@ -22,7 +22,7 @@ type lookup struct {
 	id            int // in Machine.tables
 	keySize       int // in words; 0 if the region is too large for a key
 	stride        int // the words of a key and its result
-	// fill computes a result, which is zero on entry. It may set Machine.failed.
+	// fill computes a result, which is zero on entry. It may give up.
 	fill func(m *Machine, result []uint64)
 	// cheap is set if fill costs little more than a lookup, so that a table needs many hits.
 	cheap bool
@@ -51,8 +51,17 @@ type table struct {
 // noEntries is the content of a table that has never had an entry.
 var noEntries = make([]uint64, maxKeyWords+maxImageWords)
 
-// newLookup returns a lookup whose results have the given number of words.
+// newLookup returns a lookup for an operation. Its results have the given number of words.
 func (p *Program) newLookup(key region, words int, fill func(*Machine, []uint64)) lookup {
+	l := p.newConversion(key, words, fill)
+	if faults := p.layout.faults; faults.Lookups > 0 {
+		return faults.inject(l)
+	}
+	return l
+}
+
+// newConversion is newLookup for a change of encoding, which never gives up.
+func (p *Program) newConversion(key region, words int, fill func(*Machine, []uint64)) lookup {
 	l := lookup{id: int(p.lookups.Add(1)) - 1, fill: fill}
 	used := []uint64{occupied}
 	for pending := slices.Clone(key); len(pending) > 0; pending = pending[1:] {
@@ -147,7 +156,7 @@ func (l *lookup) find(m *Machine) []uint64 {
 			return entry[len(key):]
 		}
 	}
-	if m.failed {
+	if m.failed() {
 		return noEntries[:l.stride-len(key)]
 	}
 	result := m.reserve(l.stride - len(key))
@@ -155,7 +164,7 @@ func (l *lookup) find(m *Machine) []uint64 {
 	m.release(result)
 	if t := &m.tables[l.id]; t.bypass > 0 {
 		t.bypass--
-	} else if !m.failed && len(key) > 0 && (t.hasRoom() || l.makeRoom(m, t)) {
+	} else if !m.failed() && len(key) > 0 && (t.hasRoom() || l.makeRoom(m, t)) {
 		entry := t.entry(key, l.stride)
 		copy(entry[copy(entry, key):], result)
 		t.count++

@@ -19,8 +19,8 @@ type Machine struct {
 	registers [registers]uint64
 	next      []uint64 // the registers of the next state
 	tables    []table
-	failed    bool // the Machine has given up on the state
 	stack     []uint64
+	attempt
 
 	out *Successors
 
@@ -35,8 +35,8 @@ type Machine struct {
 	specialized    []operation   // the first stands for any operation once the Machine has failed
 	tableBytes     int
 	iterations     int
-	states, misses int64 // that the Program has not yet counted
-	speculating    bool  // package eval might not evaluate the term at hand
+	states, misses int64  // that the Program has not yet counted
+	fills          uint64 // see Faults.inject
 	cancelled      func() bool
 }
 
@@ -62,7 +62,7 @@ func (m *Machine) addTables() {
 	}
 }
 
-// load starts the work on a state.
+// load sets the current state. The Machine gives up if that does not fit the layout.
 func (m *Machine) load(state []uint64) {
 	if len(m.lists) > maxListWords || len(m.specialized) > maxListWords {
 		m.forget()
@@ -70,7 +70,8 @@ func (m *Machine) load(state []uint64) {
 	for i, word := range state[:len(m.next)] {
 		m.registers[uint8(currentBase+i)] = word
 	}
-	m.failed, m.stack = !Fits(state), m.stack[:0]
+	m.stack = m.stack[:0]
+	m.require(Fits(state))
 }
 
 // Successors lists the steps from one state.
@@ -86,11 +87,12 @@ func (m *Machine) Next(state []uint64, out *Successors) bool {
 	if m.out != out {
 		m.out = out
 	}
-	if m.load(state); !m.failed {
+	m.begin()
+	if m.load(state); !m.failed() {
 		m.restoreNext(state[:len(m.next)])
 		m.program.next.run(m)
 	}
-	if m.states++; m.failed {
+	if m.states++; m.failed() {
 		m.misses++
 	}
 	if m.states == 64 {
@@ -98,21 +100,22 @@ func (m *Machine) Next(state []uint64, out *Successors) bool {
 		m.program.misses.Add(m.misses)
 		m.states, m.misses = 0, 0
 	}
-	return !m.failed
+	return !m.failed()
 }
 
 // Holds evaluates a predicate on a step. The next state is nil for a state predicate.
 func (m *Machine) Holds(p *Predicate, state, next []uint64) (holds, ok bool) {
+	m.begin()
 	if m.load(state); next != nil {
 		m.restoreNext(next[:len(m.next)])
-		m.failed = m.failed || !Fits(next)
+		m.require(Fits(next))
 	} else if p.primed {
 		return false, false
 	}
-	if holds = !m.failed && p.code.run(m); m.failed {
+	if holds = !m.failed() && p.code.run(m); m.failed() {
 		m.misses++
 	}
-	return holds, !m.failed
+	return holds, !m.failed()
 }
 
 // reserve returns zeroed words, which the caller must release in reverse order.
@@ -148,17 +151,8 @@ func (m *Machine) restoreNext(saved []uint64) {
 
 // spend accounts for one iteration of a loop, and reports whether m has given up.
 func (m *Machine) spend() bool {
-	if m.iterations++; m.iterations%pollInterval == 0 && m.cancelled() {
-		m.failed = true
+	if m.iterations++; m.iterations%pollInterval == 0 {
+		m.require(!m.cancelled())
 	}
-	return m.failed
-}
-
-// speculate runs an operation that package eval might not run. Its failure does not fail m.
-func (m *Machine) speculate(run func()) (succeeded bool) {
-	outer := m.speculating
-	m.speculating = true
-	run()
-	succeeded, m.failed, m.speculating = !m.failed, false, outer
-	return succeeded
+	return m.failed()
 }

@@ -83,7 +83,7 @@ func (s *source) elements(m *Machine) []value.Value {
 		return m.lists[at>>32:][:uint32(at)]
 	}
 	elements, isSet := m.heap.Explicit(s.field.get(m.registers[:]))
-	m.failed = m.failed || !isSet
+	m.require(isSet)
 	return elements
 }
 
@@ -188,7 +188,7 @@ type matches struct {
 }
 
 func (e *matches) run(m *Machine) bool {
-	if m.failed {
+	if m.failed() {
 		return false
 	}
 	other := uint8(currentBase)
@@ -204,17 +204,16 @@ func (e *matches) run(m *Machine) bool {
 			}
 			m.release(saved)
 		}()
-		if e.writes.run(m); m.failed {
-			m.failed = false
+		if !m.try(func() { e.writes.run(m) }) {
 			return e.general.run(m)
 		}
 	}
 	equal, layout := true, m.program.layout
 	for _, p := range e.part {
 		// Values that differ must also be comparable.
-		for differing := (m.registers[nextBase+p.register] ^ m.registers[other+p.register]) & p.mask; differing != 0 && !m.failed; {
+		for differing := (m.registers[nextBase+p.register] ^ m.registers[other+p.register]) & p.mask; differing != 0 && !m.failed(); {
 			f := &layout.fields[layout.owners[p.register][bits.TrailingZeros64(differing)]]
-			m.failed = !f.isBit && !m.heap.Comparable(f.get(m.registers[nextBase:]), f.get(m.registers[other:]))
+			m.require(f.isBit || f.comparable(m.heap, m.registers[nextBase:], m.registers[other:]))
 			equal, differing = false, differing&^f.mask
 		}
 	}
@@ -278,8 +277,8 @@ func (e *emit) run(m *Machine) bool {
 		m.out.States = append(m.out.States, word)
 	}
 	m.out.Actions = append(m.out.Actions, e.action)
-	m.failed = m.failed || len(m.out.States) > maxSuccessorWords
-	return m.failed
+	m.require(len(m.out.States) <= maxSuccessorWords)
+	return m.failed()
 }
 
 type enabled struct{ action operation }
@@ -300,7 +299,7 @@ type fallback struct {
 }
 
 func (f *fallback) run(m *Machine) bool {
-	if m.failed = true; !f.reached.Load() {
+	if m.require(false); !f.reached.Load() {
 		f.reached.Store(true)
 	}
 	return false

@@ -32,7 +32,8 @@ func (p *Program) selectElements(l *loop, reads region) operation {
 			start := len(m.selected)
 			collect.run(m)
 			m.lists, result[0] = append(m.lists, m.selected[start:]...), uint64(len(m.lists))<<32|uint64(len(m.selected)-start)
-			m.selected, m.failed = m.selected[:start], m.failed || len(m.lists) > 2*maxListWords
+			m.selected = m.selected[:start]
+			m.require(len(m.lists) <= 2*maxListWords)
 		})}
 		l = &loop{set: selected, register: l.register, body: l.body, writes: true}
 		guard = &function{func(m *Machine) bool { return len(selected.elements(m)) > 0 }}

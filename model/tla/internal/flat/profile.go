@@ -109,7 +109,7 @@ func (p *Profile) observe(at *position, v value.Value, depth int) {
 }
 
 // universe returns the possible elements of a position that is worth splitting into bits, or None.
-func (p *Profile) universe(at *position) value.Value {
+func (p *Profile) universe(at *position, form Form) value.Value {
 	const few = 8
 	var elements []value.Value
 	recent := 0
@@ -120,7 +120,7 @@ func (p *Profile) universe(at *position) value.Value {
 	}
 	// If the second half of the sample still found many elements, the sample has missed others.
 	n := len(elements)
-	if n == 0 || n > maxElements || n > few && (n > elementsPerEntry*at.largest || len(at.values) < n || recent > 2+n/10) {
+	if !form.splitsSets() || n == 0 || n > maxElements || form != Bits && n > few && (n > elementsPerEntry*at.largest || len(at.values) < n || recent > 2+n/10) {
 		return value.None
 	}
 	slices.SortFunc(elements, p.heap.Order)
@@ -145,18 +145,18 @@ type plan struct {
 // hasHandles reports whether a leaf holds handles instead of codes.
 func (pl *plan) hasHandles() bool { return pl.bits == handleBits }
 
-func (p *Profile) plan(at *position) *plan {
+func (p *Profile) plan(at *position, form Form) *plan {
 	if len(at.elements) <= maxElements {
 		addImages(p, at.elements)
 	}
-	if keys := p.universe(at); keys != value.None {
+	if keys := p.universe(at, form); keys != value.None {
 		return &plan{kind: eval.Subset, keys: keys, at: at, bits: len(at.elements)}
 	}
-	if at.keys != value.None {
+	if at.keys != value.None && form.splitsFunctions() {
 		pl := &plan{kind: eval.Function, keys: at.keys, at: at}
 		for i := range p.heap.Items(at.keys) {
 			if i < len(at.parts) {
-				pl.parts = append(pl.parts, p.plan(at.parts[i]))
+				pl.parts = append(pl.parts, p.plan(at.parts[i], form))
 			} else {
 				pl.parts = append(pl.parts, pl.parts[0])
 			}
@@ -165,6 +165,9 @@ func (p *Profile) plan(at *position) *plan {
 		if pl.bits <= maxVariableCost {
 			return pl
 		}
+	}
+	if pl := form.leaf(at); pl != nil {
+		return pl
 	}
 	if at.longest > minChunked && max(len(at.values), at.demand) > fewLarge {
 		return &plan{kind: eval.Chunked, at: at, bits: handleBits}

@@ -79,7 +79,7 @@ func (p *Program) addSymmetry(group *value.Group) {
 			reads, weight = reads.with(currentBase+f.word, f.mask), weight+f.weight
 		}
 		end := end
-		p.images = append(p.images, p.newLookup(reads, words, func(m *Machine, result []uint64) {
+		p.images = append(p.images, p.newConversion(reads, words, func(m *Machine, result []uint64) {
 			if m.permuter == nil {
 				m.permuter = m.heap.NewPermuter(group)
 			}
@@ -98,7 +98,8 @@ func (p *Program) addSymmetry(group *value.Group) {
 // Representative sets key to the least encoding among the images of a state under
 // Options.Symmetry. It reports false, for all those images alike, if one does not fit.
 func (m *Machine) Representative(key, state []uint64) bool {
-	if m.load(state); m.failed || len(m.program.images) == 0 {
+	m.begin()
+	if m.load(state); m.failed() || len(m.program.images) == 0 {
 		return false
 	}
 	m.images = append(m.images[:0], m.program.images[0].words(m)...)

@@ -18,6 +18,7 @@ import (
 	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
+	"mc/model/tla/internal/flattest"
 )
 
 var (
@@ -73,20 +74,6 @@ func graphFacts(sys *core.System) (facts []string, err error) {
 	return facts, err
 }
 
-// stressed returns a Recoder that compiles at once, from so small a sample that it must widen its layout.
-func stressed(r core.Recoder, sample int) core.Recoder {
-	r.(interface{ Stress(sample int) }).Stress(sample)
-	return r
-}
-
-// compiled returns sys with flat states, whose layout comes from random walks.
-func compiled(sys *core.System) *core.System {
-	initial := sys.New()
-	sys.Init(func(s core.Ptr) { sys.Copy(initial, s) })
-	progress := core.Progress{States: 1, Frontier: 1, State: func(_ uint64, to core.Ptr) { sys.Copy(to, initial) }}
-	return stressed(sys.NewRecoder(sys, core.Exact), 30).Recode(progress).System
-}
-
 // verdictFacts returns the verdict of a search for each check.
 func verdictFacts(t *testing.T, sys *core.System, checks []string) (facts []string, err error) {
 	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1, Check: checks, KeepGoing: true, Memory: explorer.NoLimit})
@@ -107,7 +94,7 @@ func verdictFacts(t *testing.T, sys *core.System, checks []string) (facts []stri
 }
 
 // observed returns the facts on which the optimized, the plain and the flat code of mc agree.
-func observed(t *testing.T, path string) ([]string, error) {
+func observed(t *testing.T, path string, seed int) ([]string, error) {
 	spec, err := tla.Load(path, tla.Options{})
 	if err != nil {
 		return nil, err
@@ -117,28 +104,20 @@ func observed(t *testing.T, path string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	others := map[string]*core.System{"plain": spec.System().Labelled()}
-	if len(facts) > 0 {
-		others["flat"] = compiled(spec.System())
+	plain, err := graphFacts(spec.System().Labelled())
+	if diff := cmp.Diff(distinct(facts), distinct(plain)); err != nil || diff != "" {
+		return nil, fmt.Errorf("%v: -optimized +plain:\n%s", err, diff)
 	}
-	for name, sys := range others {
-		other, err := graphFacts(sys)
-		if diff := cmp.Diff(distinct(facts), distinct(other)); err != nil || diff != "" {
-			return nil, fmt.Errorf("%v: -optimized +%s:\n%s", err, name, diff)
-		}
+	if _, err := flattest.Audit(spec.System(), 100); err != nil {
+		return nil, err
 	}
 	verdicts, err := verdictFacts(t, spec.System(), spec.Checks())
 	if err != nil {
 		return nil, err
 	}
-	widening, err := verdictFacts(t, spec.System().Edit(func(sys *core.System) {
-		newRecoder := sys.NewRecoder
-		sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder {
-			return stressed(newRecoder(original, r), 1)
-		}
-	}), spec.Checks())
-	if diff := cmp.Diff(verdicts, widening); err != nil || diff != "" {
-		return nil, fmt.Errorf("%v: -optimized +flat:\n%s", err, diff)
+	faulty, err := verdictFacts(t, flattest.WithFaults(spec.System(), uint64(seed), new(flattest.Switches)), spec.Checks())
+	if diff := cmp.Diff(verdicts, faulty); err != nil || diff != "" {
+		return nil, fmt.Errorf("%v: -optimized +faults:\n%s", err, diff)
 	}
 	return distinct(append(facts, verdicts[:len(verdicts)-1]...)), nil
 }
@@ -150,7 +129,7 @@ func TestRandomSpecifications(t *testing.T) {
 	counts := map[string]int{}
 	for seed := first; seed < end && counts["disagreements"] < 3; seed++ {
 		spec := generate(seed)
-		got, err := observed(t, write(t, dir, spec, checks))
+		got, err := observed(t, write(t, dir, spec, checks), seed)
 		if e, ok := errors.AsType[*tla.Error](err); ok && (e.Kind == tla.LimitExceeded || strings.Contains(e.Message, "changes during a recursion")) {
 			// docs/limitations.md states these limits.
 			t.Logf("seed %d: %s", seed, e.Message)

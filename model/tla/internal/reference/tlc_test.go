@@ -22,7 +22,7 @@ func TestRandomSpecificationsOfTLC(t *testing.T) {
 	first, end := seeds(40, 200)
 	for seed := first + first%2; seed < end; seed += 2 {
 		liveness := properties[1+seed/2%2]
-		facts := must(observed(t, write(t, dir, generate(seed), "INVARIANT Inv PROPERTIES Step "+liveness)))
+		facts := must(observed(t, write(t, dir, generate(seed), "INVARIANT Inv PROPERTIES Step "+liveness), seed))
 		tlc := exec.Command(command[0], append(command[1:], "-continue", "-noGenerateSpecTE", "-cleanup", rootModule)...)
 		tlc.Dir = dir
 		output, _ := tlc.CombinedOutput() // The output tells whether TLC failed.

@@ -4,9 +4,9 @@ import "slices"
 
 // The functions in this file take values apart for a compiler. They never fail.
 
-// Comparable reports whether Equal accepts a and b, which must be canonical.
+// Comparable reports whether Equal accepts a and b, whose items must be canonical.
 func (h *Heap) Comparable(a, b Value) bool {
-	return Distinct(a, b) || !h.compare(a, b, 0).incomparable()
+	return a == b || Distinct(a, b) || !h.compare(a, b, 0).incomparable()
 }
 
 // ComparableWithAll reports whether x is comparable with every element of an explicit set.

@@ -4,10 +4,9 @@ import "slices"
 
 // The functions in this file answer common cases quickly and never fail.
 
-// Distinct reports whether two different handles certainly represent values
-// that are comparable and unequal.
+// Distinct reports whether two handles certainly represent values that are comparable and unequal.
 func Distinct(a, b Value) bool {
-	return likeImmediates(a, b) || a.isImmediateModel() || b.isImmediateModel()
+	return a != b && (likeImmediates(a, b) || a.isImmediateModel() || b.isImmediateModel())
 }
 
 // Explicit returns the elements of s if it is a KindSet.

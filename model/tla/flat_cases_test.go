@@ -1,0 +1,58 @@
+package tla_test
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"mc/explorer"
+	"mc/model"
+	"mc/model/tla"
+	"mc/model/tla/internal/flattest"
+)
+
+// TestCompiledSearchesFindViolations checks modules whose first line gives TLC's exit code.
+func TestCompiledSearchesFindViolations(t *testing.T) {
+	for _, name := range []string{"AtFrame", "DeadGuard", "LostWrite"} {
+		path := "testdata/compiler/" + name + ".tla"
+		spec := must(tla.Load(path, tla.Options{}))
+		options, code := optionsFor(spec, 2), 0
+		options.MaxStates = 0
+		r, err := explorer.CheckSystem(t.Context(), flattest.Compiled(spec.System(), 1000), options)
+		if e, ok := errors.AsType[*tla.Error](err); ok {
+			code = e.ExitCode()
+		} else if must(r, err).Verdict == model.Violated {
+			code = 12
+		}
+		if want, _, _ := strings.Cut(string(must(os.ReadFile(path))), "\n"); fmt.Sprint(`\* expect: exit `, code) != want {
+			t.Errorf("%s: got exit %d, want %s", name, code, want)
+		}
+	}
+}
+
+// TestCompiledCodeKeepsErrors audits actions whose error a simplification could drop.
+func TestCompiledCodeKeepsErrors(t *testing.T) {
+	const module = `VARIABLES f, s, n; Off == FALSE; Bad(k) == 1 \div (k - k) > 0; ` +
+		`RECURSIVE Fn(_), Set(_), Var(_); Fn(k) == IF k = 0 THEN [i \in 1..2 |-> 1 \div (2 - i + f[1])] ELSE Fn(k - 1); ` +
+		`Set(k) == IF k = 0 THEN {i \in 1..(n + 2) : i = 1 \/ Bad(n)} ELSE Set(k - 1); Var(k) == IF k = 0 THEN n ELSE Var(k - 1); ` +
+		`Init == f \in [1..2 -> 0..1] /\ s \in [1..20 -> {{}}] \cup {[i \in 1..20 |-> {3, 4}]} /\ n \in 0..1; Next == UNCHANGED <<f, s>> /\ `
+	for name, action := range map[string]string{
+		"guard before disabled alternatives": `((Bad(n) /\ \E i \in 1..2 : n' = i /\ Off) \/ n' = n)`,
+		"guard before a disabled branch":     `((IF Bad(n) THEN \E i \in {1, 2} : n' = i /\ Off ELSE \E i \in {1, 2} : n' = 0 /\ Off) \/ n' = n)`,
+		"order of instances in ENABLED":      `n' = n /\ ENABLED (n' = n /\ \A i \in {1, 2, 3} : IF i = 2 THEN Bad(n) ELSE f[1] + i < 3)`,
+		"order of instances in a guard":      `(\A i \in {1, 2, 5} \cup s[1] : IF i = 1 THEN TRUE ELSE i # 2 /\ Bad(n)) /\ n' = n`,
+		"function from a recursion":          `n' = Fn(1)[1]`,
+		"set from a recursion":               `n' = n /\ 1 \in Set(1)`,
+		"variable from a recursion":          `Var(1)' = 0`,
+		"variable from a condition":          `(IF DOMAIN f = {1, 2} THEN n' ELSE 0) = 0`,
+		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,
+		"chunks of different types":          `n' = n /\ ENABLED (n' = n /\ s' = 1..100 /\ s' = s)`,
+	} {
+		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+action, ""), tla.Options{})).System(), 100)
+		if err != nil || counts.Errors == 0 {
+			t.Errorf("%s: %+v: %v", name, counts, err)
+		}
+	}
+}

@@ -1,0 +1,115 @@
+// Package flattest has the two test modes of the compiler in package flat. [Audit] compares
+// compiled code with the evaluator state by state. [WithFaults] makes a whole search or
+// simulation give up and change its encoding at random points.
+//
+// Both modes take the System of a TLA+ model. Neither depends on elapsed time.
+package flattest
+
+import (
+	"math/rand/v2"
+
+	"mc/internal/core"
+	"mc/model/tla/internal/flat"
+)
+
+// recoder is the Recoder of a TLA+ model, with the methods that take its decisions for it.
+type recoder interface {
+	core.Recoder
+	CompileNow(p core.Progress, stored, steps int, v flat.Variation) (*core.Recoding, error)
+	EvaluateNow() *core.Recoding
+	GivenUp() int
+}
+
+// A decision is the body of Recoder.Recode.
+type decision func(recoder, core.Progress) *core.Recoding
+
+type directed struct {
+	recoder
+	decide decision
+}
+
+func (d directed) Recode(p core.Progress) *core.Recoding {
+	if p.Frontier == 0 {
+		return nil
+	}
+	return d.decide(d.recoder, p)
+}
+
+// direct returns a System in which each search follows its own result of newDecision.
+func direct(sys *core.System, newDecision func() decision) *core.System {
+	return sys.Edit(func(sys *core.System) {
+		if newRecoder := sys.NewRecoder; newRecoder != nil {
+			sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder {
+				return directed{newRecoder(original, r).(recoder), newDecision()}
+			}
+		}
+	})
+}
+
+// Compiled returns a System whose searches compile at their first level, after random walks with
+// the given number of steps. They compile again whenever the Program has given up on half of the states.
+func Compiled(sys *core.System, steps int) *core.System {
+	return direct(sys, func() decision {
+		compiled := false
+		return func(r recoder, p core.Progress) *core.Recoding {
+			if compiled && 2*uint64(r.GivenUp()) < p.States {
+				return nil
+			}
+			recoding, err := r.CompileNow(p, steps, steps, flat.Variation{})
+			if err != nil && !compiled {
+				panic(err)
+			}
+			compiled = true
+			return recoding
+		}
+	})
+}
+
+// Switches counts the changes of encoding.
+type Switches struct{ ToCompiled, ToOtherLayout, ToEvaluator int }
+
+// WithFaults returns a System whose searches and simulations switch between the evaluator and
+// compiled code at random. Each layout has random forms, and its lookups, writes and dictionaries
+// give up at random. The seed determines the choices. The searches add to counts, so they must not overlap.
+func WithFaults(sys *core.System, seed uint64, counts *Switches) *core.System {
+	const eager = 8 // compilations, after which further ones become ever rarer
+	return direct(sys, func() decision {
+		random, compiled, compilations := rand.New(rand.NewPCG(seed, 58)), false, 0
+		return func(r recoder, p core.Progress) *core.Recoding {
+			switch {
+			case random.IntN(1<<max(0, compilations-eager)) > 0, compiled && random.IntN(2) == 0:
+				return nil
+			case compiled && random.IntN(2) == 0:
+				compiled = false
+				counts.ToEvaluator++
+				return r.EvaluateNow()
+			}
+			compilations++
+			sample := 1 << random.IntN(7)
+			recoding, err := r.CompileNow(p, sample, sample, randomVariation(random, len(sys.Source.Names)))
+			switch {
+			case err != nil: // The chosen forms can exceed a limit.
+			case compiled:
+				counts.ToOtherLayout++
+			default:
+				compiled = true
+				counts.ToCompiled++
+			}
+			return recoding
+		}
+	})
+}
+
+func randomVariation(random *rand.Rand, variables int) flat.Variation {
+	v := flat.Variation{Forms: make([]flat.Form, variables), Faults: flat.Faults{
+		Seed:    random.Uint64(),
+		Lookups: []float64{0.002, 0.02, 0.1}[random.IntN(3)],
+		Values:  []float64{0, 0.02, 0.1}[random.IntN(3)],
+	}}
+	for i := range v.Forms {
+		if random.IntN(2) == 0 {
+			v.Forms[i] = flat.Form(random.IntN(flat.Forms))
+		}
+	}
+	return v
+}

@@ -1,0 +1,95 @@
+package flattest
+
+// This file lists all that a search can learn from a System about one state.
+
+import (
+	"fmt"
+	"strconv"
+
+	"mc/internal/core"
+	"mc/internal/temporal"
+)
+
+// A fact is one result of a System, in a form that does not depend on the encoding.
+type fact struct {
+	subject   string
+	index     int        // of the action, property or atom
+	successor core.State // in the original encoding; zero for a fact about the state alone
+	result    string
+}
+
+type observation struct {
+	facts    []fact
+	identity string // depends on the encoding
+	failed   bool   // some fact is an error
+}
+
+// observe evaluates everything in a state. The function restore converts a state to the original encoding.
+func observe(sys *core.System, r core.Reduction, state core.State, restore func(core.State) core.State) (o observation) {
+	stepper, s := sys.NewStepper(core.Exact), state.Ptr()
+	var successor core.State
+	note := func(subject string, index int, evaluate func() bool) {
+		f := fact{subject: subject, index: index, successor: successor}
+		if err := stepper.Guard(func() { f.result = strconv.FormatBool(evaluate()) }); err != nil {
+			f.result, o.failed = err.Error(), true
+		}
+		o.facts = append(o.facts, f)
+	}
+	var steps []core.Transition
+	if err := stepper.Successors(s, func(st *core.Step) {
+		steps = append(steps, core.Transition{Action: st.Action, After: sys.State(st.State)})
+	}); err != nil {
+		o.facts, o.failed = append(o.facts, fact{subject: "error after successors", index: len(steps), result: err.Error()}), true
+	}
+	stateAtoms, stepAtoms := countAtoms(sys.Temporal)
+	note("constraint", 0, func() bool { return sys.Within == nil || sys.Within(s) })
+	for i, p := range sys.Properties {
+		note(p.Name, i, func() bool { return (p.State == nil || p.State(s) == nil) && (p.Goal == nil || !p.Goal(s)) })
+	}
+	for atom := range stateAtoms {
+		note("state atom", atom, func() bool { return sys.Temporal.State(atom, s) })
+	}
+	note("identity", 0, func() bool {
+		o.identity = fmt.Sprint(sys.NewStepper(r).Identity(sys.Clone(s)))
+		return true
+	})
+	for _, step := range steps {
+		next := step.After.Ptr()
+		successor = restore(step.After)
+		note("successor by action", int(step.Action.Rule), func() bool { return sys.ActionConstraint == nil || sys.ActionConstraint(s, next) })
+		note("constraint", 0, func() bool { return sys.Within == nil || sys.Within(next) })
+		for i, p := range sys.Properties {
+			if p.Step != nil {
+				note(p.Name, i, func() bool { return p.Step(s, step.Action, next) == nil })
+			}
+		}
+		for atom := range stepAtoms {
+			note("step atom", atom, func() bool { return sys.Temporal.Step(atom, s, next) })
+		}
+	}
+	return o
+}
+
+// countAtoms returns the numbers of atoms in the formulas of t, which may be nil.
+func countAtoms(t *core.Temporal) (states, steps int) {
+	if t == nil {
+		return 0, 0
+	}
+	var visit func(*temporal.Formula)
+	visit = func(f *temporal.Formula) {
+		switch f.Op {
+		case temporal.State:
+			states = max(states, f.Atom+1)
+		case temporal.Step:
+			steps = max(steps, f.Atom+1)
+		}
+		for _, arg := range f.Args {
+			visit(arg)
+		}
+	}
+	visit(temporal.All(t.Fairness))
+	for _, conjuncts := range t.Properties {
+		visit(temporal.All(conjuncts))
+	}
+	return states, steps
+}
