@@ -51,7 +51,7 @@ func TestReleasedSpecNames(t *testing.T) {
 func TestFormerNameAppearsInOutput(t *testing.T) {
 	const kafka7128 = "r05-kafka-7128-broken"
 	cases := [][2]string{
-		{"r16-kafka-13091-broken", "check NAME --json -o out/ --report junit=r.xml --report sarif=r.sarif"},
+		{"r05-kafka-7128-fixed", "check NAME --set isr_join_needs_epoch_start=off --json -o out/ --report junit=r.xml --report sarif=r.sarif"},
 		{kafka7128, "matrix NAME --recorded --columns 2.0,4.1 --json"},
 		{"news-drop-an-expansion", "matrix NAME --recorded --columns 3.9,4.1 --format markdown"},
 		{"news-drop-an-expansion", "matrix NAME --columns 4.1 --strict -o out/"},
@@ -89,7 +89,7 @@ func TestFormerNameAppearsInOutput(t *testing.T) {
 		got, want := output(former), output(current)
 		// The spec's file and the lists of specs that show a known bug keep the current name.
 		references := regexp.MustCompile(former + `|/` + current + `\.yaml|"specs":\[[^]]*\]`)
-		if !strings.Contains(got, former) || strings.Contains(references.ReplaceAllString(got, ""), current+`"`) {
+		if !strings.Contains(got, former) || strings.Contains(references.ReplaceAllString(got, ""), current) {
 			t.Errorf("%s: the output does not use the name %s", c[1], former)
 		}
 		anonymous := strings.NewReplacer(former, "NAME", current, "NAME").Replace
