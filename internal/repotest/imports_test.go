@@ -1,5 +1,4 @@
-// Package mc holds the tests that span the whole module.
-package mc
+package repotest
 
 import (
 	"bytes"
@@ -47,8 +46,8 @@ var testOnly = []string{
 	"github.com/cockroachdb/datadriven", "github.com/google/jsonschema-go",
 }
 
-// TestArrows holds the direction of imports that the design gives.
-func TestArrows(t *testing.T) {
+// TestImportDirection checks that imports follow the layers of the design.
+func TestImportDirection(t *testing.T) {
 	all := list(t)
 	for _, p := range all {
 		if !ours(p.ImportPath) {
@@ -62,9 +61,8 @@ func TestArrows(t *testing.T) {
 	}
 }
 
-// TestHomes holds that a third-party module is imported only where it is at
-// home.
-func TestHomes(t *testing.T) {
+// TestThirdPartyImports checks that only the packages listed in homes import a third-party module.
+func TestThirdPartyImports(t *testing.T) {
 	all := list(t)
 	for _, p := range all {
 		if !ours(p.ImportPath) {
@@ -79,6 +77,23 @@ func TestHomes(t *testing.T) {
 			m := module(all, imported)
 			if m != "" && !slices.Contains(testOnly, m) && !atHome(p.ImportPath, homes[m]) {
 				t.Errorf("the tests of %s import %s, which is neither a test library nor at home there", p.ImportPath, imported)
+			}
+		}
+	}
+}
+
+// TestKafkaReaders checks that in the packages that serve every model, only the commands
+// that read Kafka's own files import the readers for them.
+func TestKafkaReaders(t *testing.T) {
+	for _, p := range list(t) {
+		path := p.ImportPath
+		isGeneric := slices.ContainsFunc(generic, func(dir string) bool { return within(path, "mc/"+dir) })
+		if !isGeneric || path == "mc/run/assess" || path == "mc/run/explain" {
+			continue
+		}
+		for _, imported := range p.Imports {
+			if within(imported, "mc/internal/kafka") {
+				t.Errorf("%s imports %s", path, imported)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package mc
+package repotest
 
 import (
 	"fmt"
@@ -54,7 +54,7 @@ func brokenLinks(t *testing.T, root fs.FS) (broken []string) {
 		if entry.IsDir() && (file == ".git" || file == "testdata/released" || entry.Name() == "node_modules") {
 			return fs.SkipDir
 		}
-		if !entry.Type().IsRegular() || file == "links_test.go" {
+		if !entry.Type().IsRegular() || file == "internal/repotest/links_test.go" {
 			return nil
 		}
 		data, err := fs.ReadFile(root, file)
