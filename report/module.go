@@ -3,6 +3,8 @@ package report
 // This file words what is specific to a TLA+ specification.
 
 import (
+	"fmt"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,16 +33,37 @@ type Module struct {
 
 	// Stale lists the modules whose PlusCal translation does not match their algorithm.
 	Stale []string `json:"stale_translations,omitempty"`
+
+	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
+	TranslationWarnings []TranslationWarning `json:"translation_warnings,omitempty"`
 }
 
-const staleCaveat = "; the PlusCal translation is stale"
+// TranslationWarning is a line of a PlusCal algorithm that the translator gives another meaning.
+type TranslationWarning struct {
+	File    string `json:"file"`
+	Line    int    `json:"line"`
+	Message string `json:"message"`
+}
 
-// staleness qualifies a verdict about a translation that does not match its algorithm.
-func (o *Outcome) staleness() string {
-	if o.Module != nil && len(o.Module.Stale) > 0 {
-		return staleCaveat
+// translationCaveat qualifies a verdict about a translation that may not match its algorithm.
+func translationCaveat(stale bool, warnings []TranslationWarning) (text string) {
+	if len(warnings) > 0 {
+		text = fmt.Sprintf("; warning: the PlusCal translation changes the algorithm's meaning at %s:%d", filepath.Base(warnings[0].File), warnings[0].Line)
 	}
-	return ""
+	if len(warnings) > 1 {
+		text += " and " + plural(len(warnings)-1, "other place")
+	}
+	if stale {
+		text += "; the PlusCal translation is stale"
+	}
+	return text
+}
+
+func (o *Outcome) translationCaveat() string {
+	if o.Module == nil {
+		return ""
+	}
+	return translationCaveat(len(o.Module.Stale) > 0, o.Module.TranslationWarnings)
 }
 
 // onlyAssumptions reports whether the model has no states to search.

@@ -45,6 +45,8 @@ type Simulation struct {
 	Stale       bool // a PlusCal translation does not match its algorithm
 	Constrained bool // a constraint can also end a walk
 
+	TranslationWarnings []TranslationWarning // as in Module
+
 	Again  func(walk uint64) string // the command that takes a walk again; nil: it is not said
 	Replay string                   // how the steps of the trace that is told are taken again
 }
@@ -144,9 +146,7 @@ func (t *walks) head() {
 	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Undecided() }) {
 		word += "; liveness was not checked"
 	}
-	if t.Stale {
-		word += staleCaveat
-	}
+	word += translationCaveat(t.Stale, t.TranslationWarnings)
 	t.printf("%s: %s\n", t.style.paint(term.Bold, t.Subject.Name), word)
 	if taken := t.Subject.taken(); taken != "" {
 		t.printf("%s\n", taken)
@@ -270,6 +270,8 @@ type simulation struct {
 	Taking     map[string]rule `json:"rules"`
 	Never      []string        `json:"never_taken,omitempty"`
 	Stale      bool            `json:"stale_translation,omitempty"`
+
+	TranslationWarnings []TranslationWarning `json:"translation_warnings,omitempty"`
 }
 
 type walked struct {
@@ -297,6 +299,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 	out := simulation{Schema: SimulationSchema, Spec: s.Subject.Name, Model: s.Model, Asked: s.Subject.Asked, Taken: s.Subject.Taken,
 		Constants: map[string]any{}, Seed: s.Seed, Swarm: s.Swarm, Walks: s.Walks, WalkDepth: s.Depth, Steps: s.Steps, Ended: s.Ended,
 		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never(), Stale: s.Stale}
+	out.TranslationWarnings = s.TranslationWarnings
 	for _, c := range s.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}

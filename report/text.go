@@ -190,7 +190,7 @@ func (r *Report) Said(i int) string {
 	if p.foundByMC() {
 		said += "; cause: a bug " + wording.FoundByMC
 	}
-	return said + p.asked() + r.beyondOf(p.Name) + r.Outcome.staleness()
+	return said + p.asked() + r.beyondOf(p.Name) + r.Outcome.translationCaveat()
 }
 
 func (t *writer) counts() {

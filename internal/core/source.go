@@ -18,6 +18,9 @@ type Source struct {
 	Stale   []string          // the files whose PlusCal translation does not match their algorithm
 	Set     map[string]string // the constants that override the configuration
 
+	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
+	TranslationWarnings []SourceWarning
+
 	// Inputs returns the data files that the model has read so far, and a digest of each
 	// environment variable that it has read.
 	Inputs func() ([]SourceFile, map[string]string)
@@ -114,6 +117,13 @@ type SourceFile struct {
 	Path, Digest, Text string
 	// Copy is set for a data file, which has no Text. It is the name of the file in SourceDir.
 	Copy string
+}
+
+// SourceWarning is a warning about a line of a source file.
+type SourceWarning struct {
+	File    string
+	Line    int
+	Message string
 }
 
 // SourceDir is the subdirectory of a sharded run that holds a copy of each SourceFile. A module

@@ -11,6 +11,7 @@ type emitter struct {
 	writer
 	alg          *algorithm
 	opts         Options
+	checker      *checker
 	needsPC      bool
 	canTerminate bool
 
@@ -212,7 +213,7 @@ func (g *emitter) stmt(s *stmt, changed changes) {
 		g.write("Assert(")
 		g.expr(e)
 		g.write(", ")
-		message := fmt.Sprintf(`"%s%v.")`, assertionFailure, s.at)
+		message := fmt.Sprintf(`"%s%v.")`, AssertionFailure, s.at)
 		if g.col+len(message) >= g.opts.LineWidth {
 			g.newline(left + len("Assert("))
 		}
@@ -250,7 +251,8 @@ func (g *emitter) stmt(s *stmt, changed changes) {
 	}
 }
 
-const assertionFailure = "Failure of assertion at "
+// AssertionFailure starts the message of an assert statement. The statement's position follows.
+const AssertionFailure = "Failure of assertion at "
 
 // branches writes the blocks of an if or either statement. Each block leaves
 // unchanged the variables that only the other blocks assign.
@@ -336,6 +338,7 @@ func (g *emitter) equation(parts []assignment, before changes) {
 // operand writes the right side of = or \in, in parentheses if it may need them.
 func (g *emitter) operand(e expr) {
 	if !mayBindLoosely(e) {
+		g.checker.checkOperand(e)
 		g.expr(e)
 		return
 	}

@@ -120,13 +120,15 @@ type stmt struct {
 	target  string  // the label of a goto
 	blocks  []block // the branches or the body
 
-	hasLabels bool // some block contains a label
+	captures  []capture // the names that macro arguments replaced, although they may not be parameters
+	hasLabels bool      // some block contains a label
 }
 
 // assignment is one part of a multiple assignment: name selector := value.
 type assignment struct {
 	name     string
 	at       Place
+	nameAt   Pos // where the name is written, which can be an argument of a macro call
 	selector expr
 	value    expr
 }

@@ -15,6 +15,7 @@
 //  1. The parser builds a syntax tree and expands macros. It does not parse TLA+
 //     expressions, but keeps their tokens and layout.
 //  2. addLabels applies the label rules, and rename makes all names distinct.
+//     The checker then finds the constructs whose meaning pcal.trans changes.
 //  3. lower turns each label into an action that assigns to pc and stack.
 //  4. The emitter writes the declarations, Init, the actions, Next and Spec.
 //

@@ -1,10 +1,25 @@
 package pluscal
 
-import "slices"
+import (
+	"slices"
+	"sort"
+)
 
 type macro struct {
+	name   string
+	pos    Pos
 	params map[string]int // the position of each parameter
 	body   block
+}
+
+// capture is a name that an argument replaced, although the name is bound in the macro's
+// body or is written in another macro. pcal.trans expands inner macros first, and ignores scopes.
+type capture struct {
+	name  string
+	pos   Pos
+	bound bool // by a with statement or in its expression
+	macro *macro
+	call  Pos
 }
 
 // expand returns the statements that replace a macro call.
@@ -16,7 +31,7 @@ func (p *parser) expand(call *stmt) []*stmt {
 	if len(call.args) != len(m.params) {
 		fail(call.at, "the macro %s has %d parameter(s), but this call has %d argument(s)", call.name, len(m.params), len(call.args))
 	}
-	return expansion{m, call, p.budget}.block(m.body, p.depth).stmts
+	return expansion{macro: m, call: call, budget: p.budget, starts: p.macroStarts}.block(m.body, p.depth).stmts
 }
 
 // expansion copies the body of a macro, with the arguments of one call in place of the parameters.
@@ -24,6 +39,8 @@ type expansion struct {
 	*macro
 	call   *stmt
 	budget *budget
+	starts []int   // as in parser
+	withs  []*stmt // the with statements around the current statement that bind the name of a parameter
 }
 
 func (x expansion) argument(param string) expr {
@@ -33,10 +50,44 @@ func (x expansion) argument(param string) expr {
 	return nil
 }
 
-func (x expansion) expr(e expr) expr {
+// macroAt returns a number that identifies the macro in which a position lies.
+func (x expansion) macroAt(at Pos) int { return sort.SearchInts(x.starts, at.Offset+1) }
+
+// replacement returns the argument that replaces a name in the expression e of s, or nil, and records a capture.
+func (x expansion) replacement(s *stmt, e expr, name string, at Pos) expr {
+	arg := x.argument(name)
+	if arg == nil {
+		return nil
+	}
+	home := x.macroAt(at)
+	foreign := home != x.macroAt(x.pos)
+	bound := slices.ContainsFunc(x.withs, func(with *stmt) bool { return with.name == name && x.macroAt(with.at.Pos) == home })
+	switch {
+	case !foreign && !bound:
+	case arg.is(name):
+		return nil // The name keeps its position, because a further expansion can still capture it.
+	case len(s.captures) < maxWarnings:
+		s.captures = append(slices.Clip(s.captures), capture{name, at, bound || e.binds(name), x.macro, x.call.at.Pos})
+	}
+	return arg
+}
+
+// binds reports whether the expression seems to introduce a name.
+func (e expr) binds(name string) bool {
+	for i, t := range e {
+		if t.text == name && (binders[e.text(i-1)] || (e.text(i-1) == "[" || e.text(i-1) == "{" || e.text(i-1) == ":") && e.text(i+1) == `\in`) {
+			return true
+		}
+	}
+	return false
+}
+
+var binders = set(`\A \E \forall \exists ∀ ∃ CHOOSE LAMBDA LET`)
+
+func (x expansion) expr(s *stmt, e expr) expr {
 	x.budget.spend(len(e), x.call.at)
 	return e.substitute(func(t item) expr {
-		arg := x.argument(t.text)
+		arg := x.replacement(s, e, t.text, t.pos)
 		x.budget.spend(len(arg), x.call.at)
 		if len(arg) > 1 && len(e) > 1 {
 			return concat(symbol("("), arg, symbol(")"))
@@ -55,19 +106,23 @@ func (x expansion) block(b block, depth int) block {
 		s := *original
 		s.at.Call = x.call.at.Pos
 		s.args, s.assigns, s.blocks = slices.Clone(s.args), slices.Clone(s.assigns), nil
-		s.mapExprs(x.expr)
+		s.mapExprs(func(e expr) expr { return x.expr(&s, e) })
 		for i := range s.assigns {
 			a := &s.assigns[i]
 			a.at.Call = s.at.Call
-			if arg := x.argument(a.name); arg != nil {
+			if arg := x.replacement(&s, nil, a.name, a.nameAt); arg != nil {
 				if arg[0].kind != tokWord {
 					fail(a.at, "the macro assigns to its parameter %s, so the argument must be a variable", a.name)
 				}
-				a.name, a.selector = arg[0].text, concat(arg.tail(), a.selector)
+				a.name, a.nameAt, a.selector = arg[0].text, arg[0].pos, concat(arg.tail(), a.selector)
 			}
 		}
+		body := x
+		if s.kind == withStmt && x.argument(s.name) != nil {
+			body.withs = append(slices.Clip(x.withs), original)
+		}
 		for _, inner := range original.blocks {
-			s.blocks = append(s.blocks, x.block(inner, depth+1))
+			s.blocks = append(s.blocks, body.block(inner, depth+1))
 		}
 		out.stmts = append(out.stmts, &s)
 	}

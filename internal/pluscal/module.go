@@ -1,6 +1,7 @@
 package pluscal
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"sync"
@@ -18,35 +19,38 @@ type Result struct {
 	Renamed bool
 	// UsesDefault reports whether the translation declares the constant defaultInitValue.
 	UsesDefault bool
-	// Edited reports whether the previous translation does not match its own checksum.
-	Edited bool
+	// Handwritten reports whether the translation replaced text that no checksum proves to be generated.
+	Handwritten bool
+	// Warnings lists the places where the translation changes the meaning of the algorithm.
+	Warnings []Warning
 
 	lines   []string // the translation
 	origins [][]origin
-	start   int    // the offset of the translation in Text
-	sum     string // the algorithm's checksum
+	start   int // the offset of the translation in Text
 	fair    bool
 }
 
 // Translate translates the algorithm in the text of a module. The error is
 // ErrNoAlgorithm or an *Error.
-func Translate(text string, opts Options) (*Result, error) {
-	start, fair := findAlgorithm(text)
+func Translate(text string, opts Options) (*Result, error) { return translateFrom(text, 0, opts) }
+
+// translateFrom ignores any algorithm and translation before the offset from.
+func translateFrom(text string, from int, opts Options) (*Result, error) {
+	start, fair := findAlgorithm(text, from)
 	if start < 0 {
 		return nil, ErrNoAlgorithm
 	}
-	r := &Result{fair: fair}
-	m := splitModule(text)
-	err := r.translate(m, text, start, opts)
+	m := splitModule(text, from)
+	r := &Result{fair: fair, Handwritten: !m.isGenerated()}
 	// Reported positions count the lines of the old translation.
-	correct := func(p *Place) {
-		for _, pos := range []*Pos{&p.Pos, &p.Call} {
-			if m.end != "" && start > len(m.before) && pos.Offset >= start {
-				pos.Line += len(m.translation)
-			}
+	line := func(pos Pos) int {
+		if m.end != "" && start > len(m.before) && pos.Offset >= start {
+			return pos.Line + len(m.translation)
 		}
+		return pos.Line
 	}
-	if e, ok := err.(*Error); ok {
+	correct := func(p *Place) { p.Line, p.Call.Line = line(p.Pos), line(p.Call) }
+	if e, ok := r.translate(m, text, start, opts, line).(*Error); ok {
 		correct(&e.Place)
 		for i := range e.Others {
 			correct(&e.Others[i])
@@ -56,13 +60,17 @@ func Translate(text string, opts Options) (*Result, error) {
 	for i := range r.AddedLabels {
 		correct(&r.AddedLabels[i].At)
 	}
+	for i, w := range r.Warnings {
+		r.Warnings[i].Line = line(w.Pos)
+	}
+	r.Warnings = append(draftWarning(text), r.Warnings...)
 	return r, nil
 }
 
 // translate translates the algorithm whose name starts at the given offset.
-func (r *Result) translate(m module, text string, start int, opts Options) (err error) {
+func (r *Result) translate(m module, text string, start int, opts Options, line func(Pos) int) (err error) {
 	defer catch(&err)
-	m.checkMarkers()
+	m.checkMarkers(text, start)
 	r.Options = opts.inModule(text)
 	a := &algorithm{pos: positionOf(text, strings.LastIndex(text[:start], "--")), fair: r.fair, gotos: map[string]bool{}, version: r.Options.Version}
 	var spent budget
@@ -77,91 +85,31 @@ func (r *Result) translate(m module, text string, start int, opts Options) (err 
 	}
 
 	r.AddedLabels = addLabels(a, r.Options, &spent)
+	c := newChecker(a, line, &spent)
 	comments := rename(a, &spent)
-	for _, u := range a.units() {
-		u.body.splitSteps()
-	}
 	if a.main == nil {
 		closeCalls(a, &spent)
 	}
 	applyFairnessOption(a, r.Options.Fairness)
-	g := emitter{alg: a, opts: r.Options}
+	c.check(text[:start], r.Options.Fairness)
+	for _, u := range a.units() {
+		u.body.splitSteps()
+	}
+	g := emitter{alg: a, opts: r.Options, checker: c}
 	g.needsPC, g.canTerminate = controlFlow(a)
 	lower(a, g.needsPC, &spent)
 	g.translation(comments)
 
-	if sums := checksumPattern().FindStringSubmatch(m.begin); sums != nil && sums[2] != "" && len(m.translation) > 0 {
-		r.Edited = sums[2] != checksum(strings.Join(m.translation, ""))
-	}
 	r.Renamed, r.UsesDefault = len(comments) > 0, a.usesDefault
-	r.lines, r.origins, r.sum = g.lines, g.origins, algorithmChecksum(a)
-	head := m.before + withChecksums(m.begin, r.sum, checksum(strings.Join(g.lines, "")))
+	r.lines, r.origins, r.Warnings = g.lines, g.origins, c.result()
+	head := m.before + withChecksums(m.begin, algorithmChecksum(a), checksum(strings.Join(g.lines, "")))
 	r.start, r.Text = len(head), head+strings.Join(g.lines, m.eol)+m.eol+m.end+m.after
 	return nil
 }
 
-// module is the text of a module, divided at the lines that enclose the translation.
-type module struct {
-	before, begin string
-	translation   []string
-	end, after    string
-	eol           string
-}
-
-func isMarker(line, word string) bool {
-	_, rest, found := strings.Cut(line, word+" ")
-	return found && strings.HasPrefix(strings.TrimLeft(rest, " "), "TRANSLATION")
-}
-
-func splitModule(text string) module {
-	m := module{before: text, eol: "\n"}
-	if i := strings.IndexByte(text, '\n'); i > 0 && text[i-1] == '\r' {
-		m.eol = "\r\n"
-	}
-	offset := 0
-	for line := range strings.Lines(text) {
-		switch {
-		case m.begin == "":
-			if isMarker(line, "BEGIN") {
-				m.before, m.begin, m.after = text[:offset], line, text[offset+len(line):]
-			}
-		case isMarker(line, "END"):
-			m.end, m.after = line, text[offset+len(line):]
-			return m
-		default:
-			m.translation = append(m.translation, strings.TrimRight(line, "\r\n"))
-		}
-		offset += len(line)
-	}
-	return m
-}
-
-func (m *module) checkMarkers() {
-	if m.begin != "" && m.end == "" {
-		failAt(positionOf(m.before, len(m.before)), `no "\* END TRANSLATION" line follows this line; add one after the translation`)
-	}
-}
-
-// insertMarkers makes room for a first translation after the comment that
-// contains the algorithm. The algorithm ends at the given offset.
-func (m *module) insertMarkers(offset int) {
-	text := m.before
-	n := commentEnd(text[offset:])
-	if n < 0 {
-		failAt(positionOf(text, offset), `no "*)" follows the algorithm; put the algorithm in a comment, between "(*" and "*)"`)
-	}
-	offset += n
-	line, after, _ := strings.Cut(text[offset:], "\n")
-	if strings.TrimSpace(line) != "" {
-		failAt(positionOf(text, offset), `text follows the "*)" that ends the algorithm's comment; move it to the next line`)
-	}
-	m.before, m.after = text[:offset]+strings.TrimSuffix(line, "\r")+m.eol, after
-	m.begin, m.end = `\* BEGIN TRANSLATION (chksum(pcal) = "0" /\ chksum(tla) = "0")`+m.eol, `\* END TRANSLATION `+m.eol
-}
-
-// findAlgorithm returns the offset after the first "--algorithm" or "--fair", or -1.
-func findAlgorithm(text string) (start int, fair bool) {
-	for rest, found := text, true; found; {
+// findAlgorithm returns the offset after the first "--algorithm" or "--fair" from an offset onwards, or -1.
+func findAlgorithm(text string, from int) (start int, fair bool) {
+	for rest, found := text[from:], true; found; {
 		_, rest, found = strings.Cut(rest, "--")
 		rest = strings.TrimLeft(rest, "-")
 		if after, ok := strings.CutPrefix(rest, "algorithm"); ok {
@@ -174,26 +122,36 @@ func findAlgorithm(text string) (start int, fair bool) {
 	return -1, false
 }
 
+var headerPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`----[ \t]*MODULE`) })
+
+// hiddenAlgorithm returns the offset of the module's header and that of the algorithm in the
+// module, if text above the header hides that algorithm from pcal.trans. Otherwise both are 0.
+func hiddenAlgorithm(text string) (header, inner int) {
+	first, _ := findAlgorithm(text, 0)
+	at := headerPattern().FindStringIndex(text)
+	if first < 0 || at == nil || at[0] < first {
+		return 0, 0
+	}
+	if inner, _ = findAlgorithm(text, at[1]); inner < 0 || !algorithmPattern().MatchString(text[inner:]) {
+		return 0, 0
+	}
+	return at[0], inner
+}
+
+// draftWarning reports an algorithm above the module that pcal.trans translates instead of the module's own.
+func draftWarning(text string) []Warning {
+	first, _ := findAlgorithm(text, 0)
+	_, inner := hiddenAlgorithm(text)
+	if inner == 0 || !algorithmPattern().MatchString(text[first:]) {
+		return nil
+	}
+	return []Warning{{positionOf(text, strings.LastIndex(text[:first], "--")), fmt.Sprintf(
+		"the PlusCal translator writes the translation of this algorithm, which is above the module, and not of the algorithm at line %d; remove this algorithm or its two hyphens",
+		positionOf(text, inner).Line)}}
+}
+
 func positionOf(text string, offset int) Pos {
 	s := newScanner(text)
 	s.advance(offset)
 	return s.pos
-}
-
-var checksumPattern = sync.OnceValue(func() *regexp.Regexp {
-	const value = `\s*(?:=\s*"(\w*)"|\\in\s*STRING)\s*`
-	return regexp.MustCompile(`(?i)TRANSLATION\s*\(\s*ch(?:ec)?ksum\(p(?:lus)?cal\)` + value + `/\\\s*ch(?:ec)?ksum\(tla\+?\)` + value + `\)`)
-})
-
-// withChecksums updates the checksums that a BEGIN TRANSLATION line has. It adds
-// none, because removing a checksum is how users turn off the TLA+ tools' warnings.
-func withChecksums(line, algorithm, translation string) string {
-	m := checksumPattern().FindStringSubmatchIndex(line)
-	if m != nil && m[4] >= 0 {
-		line = line[:m[4]] + translation + line[m[5]:]
-	}
-	if m != nil && m[2] >= 0 {
-		line = line[:m[2]] + algorithm + line[m[3]:]
-	}
-	return line
 }

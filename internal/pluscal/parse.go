@@ -14,6 +14,8 @@ type parser struct {
 	unit   *unit // the procedure or process being read; nil in a macro
 	macros map[string]*macro
 	budget *budget
+
+	macroStarts []int // the offset of each macro's definition, in ascending order
 }
 
 // reserved holds the words and symbols that end an expression.
@@ -206,7 +208,7 @@ func (p *parser) macro() {
 	if p.macros[name.text] != nil {
 		failAt(name.pos, "the macro %s is defined twice; rename one of the two", name.text)
 	}
-	m := &macro{params: map[string]int{}}
+	m := &macro{name: name.text, pos: name.pos, params: map[string]int{}}
 	p.list(func() {
 		t := p.name("the name of a parameter")
 		if _, ok := m.params[t.text]; ok {
@@ -215,7 +217,7 @@ func (p *parser) macro() {
 		m.params[t.text] = len(m.params)
 	})
 	m.body = p.body("macro")
-	p.macros[name.text] = m
+	p.macros[name.text], p.macroStarts = m, append(p.macroStarts, m.pos.Offset)
 }
 
 func (p *parser) procedure() {

@@ -217,7 +217,7 @@ func (p *parser) target() string {
 
 func (p *parser) assignment() assignment {
 	t := p.name("the name of a variable")
-	a := assignment{name: t.text, at: Place{Pos: t.pos}, selector: p.tokensOfExpr()}
+	a := assignment{name: t.text, at: Place{Pos: t.pos}, nameAt: t.pos, selector: p.tokensOfExpr()}
 	if !p.accept(":=", "≔") {
 		if a.selector.text(0) == "=" {
 			failAt(a.selector[0].pos, `an assignment uses ":=", not "="`)

@@ -20,6 +20,8 @@ type Prepared struct {
 	Invalid bool
 	// Termination reports whether the module has the option of that name.
 	Termination bool
+	// Warnings are those of a fresh translation.
+	Warnings []Warning
 
 	start, end int // the translation's range in Text
 	shift      int // the number of bytes that Text has more than the input
@@ -38,18 +40,26 @@ var algorithmPattern = sync.OnceValue(func() *regexp.Regexp {
 // the module has a translation. Without a translation, prose that only mentions
 // "--algorithm" does not count as an algorithm.
 func Find(text string) (offset int, translated bool) {
-	start, _ := findAlgorithm(text)
-	if start < 0 {
-		return -1, false
-	}
-	translated = slices.ContainsFunc(splitModule(text).translation, func(line string) bool {
+	_, offset, translated = find(text)
+	return offset, translated
+}
+
+// find also returns the offset from which the text is to be translated. It skips an algorithm above the
+// module in favor of the module's own, unless the module has a translation, which pcal.trans made from the former.
+func find(text string) (from, offset int, translated bool) {
+	from, _ = hiddenAlgorithm(text)
+	translated = slices.ContainsFunc(splitModule(text, from).translation, func(line string) bool {
 		line = strings.TrimSpace(line)
 		return line != "" && !strings.HasPrefix(line, `\*`) && !strings.HasPrefix(line, "(*") && !strings.HasPrefix(line, "====")
 	})
-	if !translated && !algorithmPattern().MatchString(text[start:]) {
-		return -1, false
+	if translated && splitModule(text, 0).before == splitModule(text, from).before && draftWarning(text) != nil {
+		from = 0
 	}
-	return strings.LastIndex(text[:start], "--"), translated
+	start, _ := findAlgorithm(text, from)
+	if start < 0 || !translated && !algorithmPattern().MatchString(text[start:]) {
+		return 0, -1, false
+	}
+	return from, strings.LastIndex(text[:start], "--"), translated
 }
 
 var unmarkedPattern = sync.OnceValue(func() *regexp.Regexp {
@@ -64,60 +74,67 @@ func MarkerHint(text string) string {
 	return "if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm"
 }
 
+// Comparer describes the first difference in meaning between a module's own translation
+// and a fresh one, or returns "". It needs the parser of TLA+, which this package cannot import.
+type Comparer func(stored, fresh string) string
+
 // Prepare translates a module that has no translation, and otherwise compares the
 // module's translation with a fresh one. The lines of text must end in "\n". The
 // error is ErrNoAlgorithm, or an *Error if the module has no translation.
-func Prepare(text string) (*Prepared, error) {
-	at, translated := Find(text)
+func Prepare(text string, compare Comparer) (*Prepared, error) {
+	from, at, translated := find(text)
 	if at < 0 {
 		return nil, ErrNoAlgorithm
 	}
 	// An existing translation may have been made with the option -label.
-	r, err := Translate(text, Options{AddLabels: translated})
+	r, err := translateFrom(text, from, Options{AddLabels: translated})
 	if err != nil && translated {
 		return &Prepared{Text: text, Stale: "the algorithm has an error at " + err.Error(), Invalid: true}, nil
 	} else if err != nil {
 		return nil, err
 	}
-	fresh, _ := definitions(r.lines)
-	p := &Prepared{Text: r.Text, Termination: r.Options.Termination, start: r.start, shift: len(r.Text) - len(text)}
-	lines, stored := r.lines, fresh
+	p := &Prepared{Text: r.Text, Termination: r.Options.Termination, Warnings: r.Warnings, start: r.start, shift: len(r.Text) - len(text)}
+	checked := r.translation()
 	if translated {
-		m := splitModule(text)
-		p.Text, p.start, p.shift, lines = text, len(m.before)+len(m.begin), 0, m.translation
-		if stored, err = definitions(lines); err != nil {
-			p.Stale = "the translation is not valid TLA+"
-		} else if !r.checksumsMatch(m, text) {
-			if p.Stale = difference(stored, fresh); strings.HasSuffix(p.Stale, " Spec") {
-				p.Stale += fairnessOption(text, stored)
-			}
+		m := splitModule(text, from)
+		p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, strings.Join(m.translation, "\n")
+		if p.Stale = compare(checked, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
+			p.Stale += missingOption(text, from, checked, compare)
 		}
 	}
-	p.end = p.start + len(strings.Join(lines, "\n"))
+	p.end = p.start + len(checked)
+	stored, _ := definitions(checked)
+	fresh, _ := definitions(r.translation())
 	p.link(stored, fresh, r)
 	return p, nil
 }
 
-// checksumsMatch reports whether the checksums prove that neither the algorithm nor
-// its translation has changed, even if another version or other options made the translation.
-// The checksums cover neither a fair algorithm nor an options statement.
-func (r *Result) checksumsMatch(m module, text string) bool {
-	sums := checksumPattern().FindStringSubmatch(m.begin)
-	_, options := optionsStatement(text)
-	return sums != nil && !r.fair && options < 0 && sums[1] == r.sum && sums[2] != "" && !r.Edited
+func (r *Result) translation() string { return strings.Join(r.lines, "\n") }
+
+// missingOption names the option, if any, with which the algorithm has the stored
+// translation. The user either passed it to pcal.trans or has since edited the module.
+func missingOption(text string, from int, stored string, compare Comparer) string {
+	for _, name := range []string{"wf", "sf", "wfNext", "nof", "noDoneDisjunct"} {
+		opts := Options{AddLabels: true}
+		_, _ = opts.Set([]string{name}) // The name is valid.
+		if r, err := translateFrom(text, from, opts); err == nil && compare(stored, r.translation()) == "" {
+			return fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
+		}
+	}
+	return ""
 }
 
 // definition is a declaration or definition in a translation.
 type definition struct {
 	tokens []token
-	// key is the same for definitions that differ only in ways that cannot change a verdict.
+	// key is the same for definitions that have the same tokens, apart from the differences between versions of pcal.trans.
 	key string
 }
 
 // definitions splits a translation before each token that starts a line.
-func definitions(lines []string) (defs []definition, err error) {
+func definitions(translation string) (defs []definition, err error) {
 	defer catch(&err)
-	for _, t := range newScanner(strings.Join(lines, "\n")).all() {
+	for _, t := range newScanner(translation).all() {
 		if t.pos.Col == 1 || len(defs) == 0 {
 			defs = append(defs, definition{})
 		}
@@ -127,13 +144,10 @@ func definitions(lines []string) (defs []definition, err error) {
 	for i := range defs {
 		defs[i].key = keyOf(defs[i].tokens)
 	}
-	// Before version 1.9, pcal.trans wrote the definition of Terminating inside Next.
-	return slices.DeleteFunc(defs, func(d definition) bool {
-		return d.key == `Terminating == pc = "Done" /\ UNCHANGED vars` ||
-			d.key == `Terminating == /\ \A self \in ProcSet : pc [ self ] = "Done" 16 /\ UNCHANGED vars`
-	}), nil
+	return defs, nil
 }
 
+// Before version 1.9, pcal.trans wrote the definition of Terminating inside Next.
 var inlineTerminating = strings.NewReplacer(
 	`( pc = "Done" /\ UNCHANGED vars )`, "Terminating",
 	`( ( \A self \in ProcSet : pc [ self ] = "Done" ) /\ UNCHANGED vars )`, "Terminating")
@@ -143,12 +157,10 @@ func keyOf(tokens []token) string {
 	var words []string
 	for i, t := range tokens {
 		switch {
-		case strings.HasPrefix(t.text, `"`+assertionFailure):
-			t.text = assertionFailure // The line number moves with every edit above the algorithm.
+		case strings.HasPrefix(t.text, `"`+AssertionFailure):
+			t.text = AssertionFailure // The line number moves with every edit above the algorithm.
 		case t.kind == tokWord && i > 0 && tokens[i-1].text == "UNCHANGED" && t.text != "vars":
 			words, t.text = words[:len(words)-1], t.text+" ' = "+t.text // Versions differ in which form they use.
-		case i > 0 && t.pos.Line > tokens[i-1].pos.Line && name != "Next" && strings.Contains(`/\ \/ ∧ ∨`, t.text):
-			words = append(words, fmt.Sprint(t.pos.Col)) // The column of a bullet is significant.
 		}
 		words = append(words, t.text)
 	}
@@ -156,38 +168,6 @@ func keyOf(tokens []token) string {
 		slices.Sort(words[1:]) // Before version 1.12, pc came last.
 	}
 	return inlineTerminating.Replace(strings.Join(words, " "))
-}
-
-// difference describes the first difference between two translations, or returns "".
-func difference(stored, fresh []definition) string {
-	for i, d := range fresh {
-		if i < len(stored) && stored[i].key == d.key {
-			continue
-		}
-		switch name := d.tokens[0].text; name {
-		case "CONSTANT", "VARIABLE", "VARIABLES", "vars":
-			return "the algorithm and the translation declare different variables"
-		default:
-			return "the algorithm and the translation differ at " + name
-		}
-	}
-	if len(stored) > len(fresh) {
-		return "the algorithm and the translation differ at " + stored[len(fresh)].tokens[0].text
-	}
-	return ""
-}
-
-// fairnessOption names the option, if any, with which the algorithm has the stored
-// translation. The user either passed it to pcal.trans or has since removed "fair".
-func fairnessOption(text string, stored []definition) string {
-	for _, f := range []Fairness{WeakFairness, StrongFairness, FairNext, NoFairness} {
-		if r, err := Translate(text, Options{AddLabels: true, Fairness: f}); err == nil {
-			if fresh, _ := definitions(r.lines); difference(stored, fresh) == "" {
-				return fmt.Sprintf(" (to keep the translation's fairness, add the comment (* PlusCal options (%s) *))", f)
-			}
-		}
-	}
-	return ""
 }
 
 // link finds the source of each token of the checked translation. A definition

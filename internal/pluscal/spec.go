@@ -182,6 +182,7 @@ func (g *emitter) initialValue(v *variable, u *unit) {
 	}
 	switch {
 	case u.id != nil && !u.isSet:
+		g.checker.checkOperand(v.value)
 		g.expr(v.value)
 		return
 	case !g.takesSelf(u):

@@ -37,7 +37,7 @@ func goldenModules(t testing.TB) map[string]string {
 }
 
 func withoutTranslation(text string) string {
-	m := splitModule(text)
+	m := splitModule(text, 0)
 	return m.before + m.after
 }
 
@@ -199,7 +199,7 @@ func FuzzTranslate(f *testing.F) {
 	}
 	f.Add(inModule(`{ macro m(a) { a[1] := a } variable x; { m(x.f) } }`))
 	f.Fuzz(func(t *testing.T, text string) {
-		if p, err := Prepare(text); err == nil {
+		if p, err := Prepare(text, compareText); err == nil {
 			for i := 0; i < len(p.Text); i += 7 {
 				if from, to := p.Locate(i, min(i+9, len(p.Text))); from < 0 || from > to || to > len(text) {
 					t.Fatalf("offset %d is located at %d to %d", i, from, to)
@@ -214,7 +214,7 @@ func FuzzTranslate(f *testing.F) {
 		if err != nil || strings.Count(r.Text, "TRANSLATION") != 2 || strings.Contains(text, "PlusCal") || strings.Count(r.Text, "--") != strings.Count(text, "--") {
 			return
 		}
-		if again, err := Translate(r.Text, Options{AddLabels: true}); splitModule(text).begin == "" && (err != nil || again.Text != r.Text) {
+		if again, err := Translate(r.Text, Options{AddLabels: true}); splitModule(text, 0).begin == "" && (err != nil || again.Text != r.Text) {
 			t.Fatalf("a second translation differs: %v", err)
 		}
 	})

@@ -103,6 +103,9 @@ func (w *worker) source() *core.Source {
 		if f.Stale {
 			out.Stale = append(out.Stale, f.Path)
 		}
+		for _, w := range f.TranslationWarnings {
+			out.TranslationWarnings = append(out.TranslationWarnings, core.SourceWarning{File: f.Path, Line: w.Span.Position().Line, Message: w.Message})
+		}
 	}
 	for _, v := range s.resolved.Variables {
 		out.Names = append(out.Names, v.Name)

@@ -9,11 +9,7 @@ import (
 // annotations are the commands by which a step of GitHub's runners marks lines:
 // https://docs.github.com/actions, "Workflow commands".
 func annotations(w io.Writer, s *Suite) error {
-	all, _ := s.claims()
-	for _, c := range all {
-		if c.state == met {
-			continue
-		}
+	for _, c := range s.findings() {
 		level, place := "error", ""
 		if c.state == open {
 			level = "warning"

@@ -118,11 +118,8 @@ func sarif(w io.Writer, s *Suite) error {
 	run := sarifRun{Tool: sarifTool{sarifDriver{Name: name, Version: version, Rules: []sarifRule{}}},
 		ColumnKind: "unicodeCodePoints", Results: []sarifResult{}}
 	rules := map[string]int{}
-	all, count := s.claims()
-	for _, c := range all {
-		if c.state == met {
-			continue
-		}
+	_, count := s.claims()
+	for _, c := range s.findings() {
 		id, doc := c.rule()
 		index, known := rules[id]
 		if !known {
@@ -144,6 +141,8 @@ func (c claim) rule() (id, doc string) {
 	switch {
 	case c.state == failed:
 		return notChecked, "A spec could not be checked."
+	case c.name == translationRule:
+		return c.name, "A PlusCal translation has the same meaning as its algorithm."
 	case c.name == "":
 		return "explored", "The search visits every reachable state."
 	case c.trace != nil && c.trace.Property.Doc != "":

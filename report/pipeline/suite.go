@@ -3,6 +3,7 @@ package pipeline
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"mc/report"
@@ -169,6 +170,33 @@ func (c claim) story() string {
 	_ = tell.Text(&out, c.trace, tell.Options{Width: 100, Expected: c.state == met, Unicode: true})
 	return term.Visible(out.String())
 }
+
+// findings are the claims that are not as expected, followed by a warning for each doubt about a
+// PlusCal translation. They serve the formats that omit the other claims, and so their caveats.
+func (s *Suite) findings() []claim {
+	all, _ := s.claims()
+	all = slices.DeleteFunc(all, func(c claim) bool { return c.state == met })
+	for i := range s.Results {
+		r := &s.Results[i]
+		if r.Report == nil || r.Report.Outcome.Module == nil {
+			continue
+		}
+		warn := func(file string, line int, text string) {
+			c := claim{of: r, suite: s, name: translationRule, file: r.File, state: open, said: term.Visible(text)}
+			c.moveTo(file, line)
+			all = append(all, c)
+		}
+		for _, w := range r.Report.Outcome.Module.TranslationWarnings {
+			warn(w.File, w.Line, w.Message)
+		}
+		for _, file := range r.Report.Outcome.Module.Stale {
+			warn(file, 0, "the PlusCal translation is stale")
+		}
+	}
+	return all
+}
+
+const translationRule = "pluscal-translation"
 
 // tally counts claims by state.
 type tally [failed + 1]int

@@ -48,6 +48,7 @@ type simulateCommand struct {
 	Swarm     bool        `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. Some walks also allow fewer faults than the spec does."`
 	KeepGoing bool        `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers   int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
+	Strict    bool        `help:"Fail if a PlusCal translation is stale or changes the algorithm's meaning."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
@@ -108,6 +109,8 @@ func (c *simulateCommand) Run(w *world) error {
 		return ended{verdict.Interrupted}
 	case s.Cut && s.Steps == 0:
 		return &limitError{errors.New("the time limit ended before the first step"), "--timeout"}
+	case c.Strict && (s.Stale || len(s.TranslationWarnings) > 0):
+		return ended{verdict.Inconclusive}
 	}
 	return nil
 }

@@ -52,13 +52,19 @@ func (c *translateCommand) translate(w *world, path string) error {
 	case err != nil:
 		return err
 	}
+	place := func(at pluscal.Pos) string {
+		column := 1 + utf8.RuneCountInString(text[strings.LastIndexByte(text[:at.Offset], '\n')+1:at.Offset])
+		return fmt.Sprintf("%s:%d:%d", path, at.Line, column)
+	}
 	r, err := pluscal.Translate(text, pluscal.Options{})
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
-		column := 1 + utf8.RuneCountInString(text[strings.LastIndexByte(text[:e.Offset], '\n')+1:e.Offset])
-		message := fmt.Sprintf("%s:%d:%d: syntax error: %s\n  %s", path, e.Line, column, e.Msg, e.Note())
+		message := fmt.Sprintf("%s: syntax error: %s\n  %s", place(e.Pos), e.Msg, e.Note())
 		return &codedError{errors.New(strings.TrimSpace(message)), verdict.BadModule}
 	} else if err != nil {
 		return usage("%s: %v", path, err)
+	}
+	for _, warning := range r.Warnings {
+		fmt.Fprintf(w.err, "mc: warning: %s: %s\n", place(warning.Pos), warning.Msg)
 	}
 	if r.Options.ReportLabels {
 		for _, l := range r.AddedLabels {
@@ -72,18 +78,25 @@ func (c *translateCommand) translate(w *world, path string) error {
 	case c.Check:
 		fmt.Fprintf(w.out, "%s: the translation is not up to date; run %s translate %s\n", path, program.Name(), quoted(path))
 		return ended{verdict.Unmet}
-	case r.Edited:
-		backup := strings.TrimSuffix(path, filepath.Ext(path)) + ".old"
-		if err := fileguard.WriteBytes(backup, []byte(text)); err != nil {
-			return written(err)
+	case r.Handwritten:
+		if err := fileguard.Writable(path); err != nil {
+			return notUpdated(path, err)
 		}
-		fmt.Fprintf(w.out, "%s: the old translation was edited after it was generated; saved a copy as %s\n", path, backup)
+		backup, err := fileguard.Backup(path, strings.TrimSuffix(path, filepath.Ext(path)), []byte(text))
+		if err != nil {
+			return notUpdated(path, fmt.Errorf("its old translation may contain edits, and saving a copy failed: %w", err))
+		}
+		fmt.Fprintf(w.out, "%s: the old translation was edited or has no checksum; saved a copy as %s\n", path, backup)
 	}
-	if err := fileguard.WriteBytes(path, []byte(r.Text)); err != nil {
-		return written(err)
+	if err := fileguard.Update(path, []byte(r.Text)); err != nil {
+		return notUpdated(path, err)
 	}
 	fmt.Fprintf(w.out, "%s: wrote the translation\n", path)
 	return nil
+}
+
+func notUpdated(path string, err error) error {
+	return written(fmt.Errorf("cannot update %s: %w", path, err))
 }
 
 // sameLines ignores spaces at the ends of lines, which the translator writes and many editors remove.

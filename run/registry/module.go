@@ -2,6 +2,7 @@ package registry
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -40,9 +41,11 @@ type EvaluationError struct {
 
 	// Violated names the properties that were found violated before the error.
 	Violated []string
+
+	notes string
 }
 
-func (e *EvaluationError) Error() string { return e.Err.Error() }
+func (e *EvaluationError) Error() string { return e.Err.Error() + e.notes }
 
 func (e *EvaluationError) Unwrap() error { return e.Err }
 
@@ -53,7 +56,7 @@ func withTrace(m *core.System, job Job, constants map[string]string, err error) 
 	if !ok {
 		return err
 	}
-	out := &EvaluationError{Err: failure.Err, Violated: failure.Violated}
+	out := &EvaluationError{Err: failure.Err, Violated: failure.Violated, notes: translationNotes(m)}
 	if p, known := m.Property(failure.Property); known {
 		out.Property, out.Part = m.WholeName(p), m.PartKind(p)
 	}
@@ -70,6 +73,29 @@ func withTrace(m *core.System, job Job, constants map[string]string, err error) 
 	return out
 }
 
+func translationWarnings(m *core.System) (warnings []report.TranslationWarning) {
+	if m.Source != nil {
+		for _, w := range m.Source.TranslationWarnings {
+			warnings = append(warnings, report.TranslationWarning(w))
+		}
+	}
+	return warnings
+}
+
+// translationNotes returns lines for an error that a PlusCal translation may have caused.
+func translationNotes(m *core.System) (notes string) {
+	if m.Source == nil {
+		return ""
+	}
+	for _, w := range m.Source.TranslationWarnings {
+		notes += fmt.Sprintf("\n  %s:%d: warning: %s", w.File, w.Line, w.Message)
+	}
+	for _, file := range m.Source.Stale {
+		notes += fmt.Sprintf("\n  %s: warning: the PlusCal translation is stale", file)
+	}
+	return notes
+}
+
 // describeModule returns what a report says about a TLA+ specification, or nil for another model.
 func (e *entry) describeModule(system *core.System, job Job) *report.Module {
 	s := e.module
@@ -78,7 +104,7 @@ func (e *entry) describeModule(system *core.System, job Job) *report.Module {
 	}
 	m := &report.Module{Path: s.Files()[0], Config: s.Config(), Assumptions: s.Assumptions(), NoBehavior: !s.HasBehavior(),
 		View: s.View(), Constraints: slices.Concat(s.Constraints(), s.ActionConstraints()), Skipped: s.Skipped(),
-		Stale: system.Source.Stale}
+		Stale: system.Source.Stale, TranslationWarnings: translationWarnings(system)}
 	if s.ChecksDeadlock() && !slices.Contains(job.Options.Check, model.DeadlockName) {
 		m.Skipped = append(m.Skipped, model.DeadlockName)
 	}

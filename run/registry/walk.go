@@ -29,6 +29,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 		Walks: r.Walks, Steps: r.Steps, Ended: r.Ended, Depth: o.Depth, Cut: r.Cut, Interrupted: r.Interrupted, Seconds: r.Elapsed.Seconds(), Workers: r.Workers}
 	out.Unshortened = m.Effects != nil
 	out.Stale = m.Source != nil && len(m.Source.Stale) > 0
+	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
 	for i := range r.Properties {
 		p, err := walked(m, &r.Properties[i], job, notable(settings))

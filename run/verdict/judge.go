@@ -26,7 +26,12 @@ type Judgement struct {
 func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict bool) Judgement {
 	var j Judgement
 	limited := len(out.Cut.Reasons) > 0
-	stale := strict && out.Module != nil && len(out.Module.Stale) > 0
+	doubt := ""
+	if m := out.Module; strict && m != nil && len(m.Stale) > 0 {
+		doubt = "in the stale translation"
+	} else if strict && m != nil && len(m.TranslationWarnings) > 0 {
+		doubt = "in a translation that changes the algorithm's meaning"
+	}
 	for i := range out.Properties {
 		p := &out.Properties[i]
 		var f Finding
@@ -35,13 +40,13 @@ func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict b
 		} else {
 			f = Finding{Code: unexpected(p, limited, strict)}
 		}
-		if stale && f.Code == OK {
-			f = Finding{Inconclusive, "in the stale translation"}
+		if doubt != "" && f.Code == OK {
+			f = Finding{Inconclusive, doubt}
 		}
 		j.Findings = append(j.Findings, f)
 		j.Code = Worse(j.Code, f.Code)
 	}
-	if len(out.Properties) == 0 && (limited || stale || strict && out.Verdict != model.Holds) {
+	if len(out.Properties) == 0 && (limited || doubt != "" || strict && out.Verdict != model.Holds) {
 		j.Code = Inconclusive
 	}
 	j.Expected = j.Code == OK

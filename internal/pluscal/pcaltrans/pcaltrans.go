@@ -110,7 +110,7 @@ func run(args []string, stdout io.Writer) error {
 		return err
 	}
 	if r.Text != text {
-		if err := fileguard.WriteBytes(path, []byte(r.Text)); err != nil {
+		if err := fileguard.Update(path, []byte(r.Text)); err != nil {
 			return err
 		}
 	}
@@ -139,6 +139,9 @@ func printProgress(stdout io.Writer, r *pluscal.Result) {
 	fmt.Fprintln(stdout, "Parsing completed.")
 	if r.Renamed {
 		fmt.Fprintln(stdout, "Warning: symbols were renamed.")
+	}
+	for _, w := range r.Warnings {
+		fmt.Fprintf(stdout, "Warning: at line %d, %s.\n", w.Line, w.Msg)
 	}
 	fmt.Fprintln(stdout, "Translation completed.")
 }
@@ -173,7 +176,7 @@ func writeConfig(path string, r *pluscal.Result, stdout io.Writer) error {
 	if r.UsesDefault {
 		head += "CONSTANT defaultInitValue = defaultInitValue" + eol
 	}
-	if err := fileguard.WriteBytes(path, []byte(head+kept)); err != nil {
+	if err := fileguard.Update(path, []byte(head+kept)); err != nil {
 		return err
 	}
 	fmt.Fprintf(stdout, "New file %s written.\n", path)

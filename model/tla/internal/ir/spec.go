@@ -81,6 +81,9 @@ type Source struct {
 	Digest string // hexadecimal SHA-256 of the decoded text with LF line ends
 	File   *source.File
 	Stale  bool // the PlusCal translation does not match the algorithm
+
+	// TranslationWarnings lists the places where the PlusCal translation changes the algorithm's meaning.
+	TranslationWarnings []Warning
 }
 
 // Warning reports input that TLC accepts but that is probably a mistake.

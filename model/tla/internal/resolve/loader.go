@@ -70,7 +70,7 @@ func (l *loader) read(path string, class source.Class, at source.Span) *source.F
 func (l *loader) record(module string, file *source.File) {
 	digest := fmt.Sprintf("%x", sha256.Sum256([]byte(file.Text)))
 	l.sources = append(l.sources, ir.Source{Module: module, Path: file.Name, Digest: digest, File: file,
-		Stale: l.algorithms[file].Stale != ""})
+		Stale: l.algorithms[file].Stale != "", TranslationWarnings: l.algorithms[file].faults})
 }
 
 func withoutExtension(path string) string { return strings.TrimSuffix(path, filepath.Ext(path)) }

@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/pluscal"
 	"mc/model/tla/internal/config"
+	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"
 )
@@ -16,7 +17,8 @@ import (
 // algorithm is the PlusCal algorithm of a module.
 type algorithm struct {
 	pluscal.Prepared
-	at source.Span
+	doubts []ir.Warning // all warnings about the translation
+	faults []ir.Warning // the places where the translation changes the meaning
 }
 
 // parse parses a module. If the module has an algorithm and no translation,
@@ -33,7 +35,7 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 			return tree
 		}
 	}
-	p, err := pluscal.Prepare(file.Text)
+	p, err := pluscal.Prepare(file.Text, compareTranslations)
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
 		d := source.Errorf(source.Syntax, spanAt(file, e.Offset), "%s", e.Msg)
 		if note := e.Note(); note != "" {
@@ -41,14 +43,19 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 		}
 		panic(d)
 	}
-	l.algorithms[file] = algorithm{*p, at}
-	if p.Stale != "" {
-		first := ""
-		if p.Invalid {
-			first = "correct the algorithm and "
-		}
-		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, %srun mc translate %s", p.Stale, first, file.Name)
+	first := len(l.warnings)
+	for _, w := range p.Warnings {
+		l.warn(spanAt(file, w.Offset), "%s", w.Msg)
 	}
+	if p.Stale != "" {
+		before := ""
+		if p.Invalid {
+			before = "correct the algorithm and "
+		}
+		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, %srun mc translate %s", p.Stale, before, file.Name)
+	}
+	doubts := slices.Clone(l.warnings[first:])
+	l.algorithms[file] = algorithm{*p, doubts, doubts[:len(p.Warnings)]}
 	tree, err := syntax.Parse(file.Translated(p.Text, p.Locate))
 	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
 		blameExpression(d)
@@ -84,14 +91,14 @@ func hasOwnBehavior(tree *syntax.Module) bool {
 	})
 }
 
-// noteStaleTranslations, when deferred, adds a likely cause to an error.
-func (l *loader) noteStaleTranslations(err *error) {
+// noteTranslations, when deferred, adds a likely cause to an error.
+func (l *loader) noteTranslations(err *error) {
 	d, ok := errors.AsType[*source.Diagnostic](*err)
 	if !ok {
 		return
 	}
 	for _, w := range l.warnings {
-		if a := l.algorithms[w.Span.File]; a.Stale != "" && a.at == w.Span {
+		if slices.Contains(l.algorithms[w.Span.File].doubts, w) {
 			if d.WithNote(w.Span, "%s", w.Message); strings.HasPrefix(d.Remedy, "did you mean") {
 				d.Remedy = "" // The name is more likely new than misspelled.
 			}

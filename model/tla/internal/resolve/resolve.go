@@ -72,7 +72,7 @@ func Load(options Options) (*ir.Spec, error) {
 // LoadWithScope is like Load, and also returns the Scope for further expressions.
 func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	l := newLoader(options)
-	defer l.noteStaleTranslations(&err)
+	defer l.noteTranslations(&err)
 	defer catch(&err)
 	root := l.loadRoot()
 	invariants, postconditions := l.defineExpressions(root, options.Invariants), l.defineExpressions(root, options.Postconditions)

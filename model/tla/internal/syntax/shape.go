@@ -18,19 +18,28 @@ func Shape(n Node, visit func(name string)) string {
 	return w.String()
 }
 
+// NormalShape is the Shape of a node in which normalize has replaced each expression.
+func NormalShape(n Node, normalize func(Expr) Expr) string {
+	w := shapeWriter{normalize: normalize}
+	w.value(reflect.ValueOf(n))
+	return w.String()
+}
+
 type shapeWriter struct {
 	strings.Builder
-	visit func(string)
+	visit     func(string)
+	normalize func(Expr) Expr
 }
 
 func (w *shapeWriter) value(v reflect.Value) {
+	if v.Type() == reflect.TypeFor[source.Span]() {
+		return
+	}
 	if v.IsZero() {
 		w.WriteByte('-')
 		return
 	}
 	switch x := v.Interface().(type) {
-	case source.Span:
-		return
 	case *big.Int, string, int, bool:
 		fmt.Fprintf(w, "%q", fmt.Sprint(x))
 		return
@@ -39,8 +48,13 @@ func (w *shapeWriter) value(v reflect.Value) {
 			w.visit(x.Name)
 		}
 	case Expr:
+		if w.normalize != nil {
+			x = w.normalize(x)
+			v = reflect.ValueOf(x)
+		}
 		if op, items := junctionItems(x); len(items) == 1 {
-			v = reflect.ValueOf(&items[0]).Elem()
+			w.value(reflect.ValueOf(items[0]))
+			return
 		} else if items != nil {
 			w.WriteString(op)
 			v = reflect.ValueOf(items)
