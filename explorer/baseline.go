@@ -48,28 +48,29 @@ func (s *search) jobMismatch(b *baseline) string {
 	}
 	// Older builds omitted Counts when the system ran out of memory.
 	saved := expand.Counts{Breaks: b.Counts.Breaks || len(b.Sealed.Breaks) > 0, Coverage: b.Counts.Coverage || len(b.Sealed.Enabled) > 0}
-	return counted(saved, s.counts())
+	return countsMismatch(saved, s.counts())
 }
 
 const modelChanged = "the model or its constants have changed: "
 
 // levelMismatch compares the newest level with the baseline, so that a changed
 // model is refused at the first level that differs.
-func (s *search) levelMismatch(b *baseline) string {
-	if i := len(s.sizes) - 1; i >= 0 && i < len(b.Sizes) && s.sizes[i] != b.Sizes[i] {
-		return fmt.Sprintf(modelChanged+"level %d had %d states and now has %d", i+1, b.Sizes[i], s.sizes[i])
+func (l *levelCounts) levelMismatch(b *baseline) string {
+	if i := len(l.sizes) - 1; i >= 0 && i < len(b.Sizes) && l.sizes[i] != b.Sizes[i] {
+		return fmt.Sprintf(modelChanged+"level %d had %d states and now has %d", i+1, b.Sizes[i], l.sizes[i])
 	}
 	return ""
 }
 
 // resultMismatch compares a completed recomputation with the baseline.
-func (s *search) resultMismatch(b *baseline) string {
-	if differs := s.levelMismatch(b); differs != "" {
+func (l *levelCounts) resultMismatch(b *baseline) string {
+	s := l.s
+	if differs := l.levelMismatch(b); differs != "" {
 		return differs
 	}
 	depth := len(b.Sizes)
-	if len(s.sizes) < depth || b.whole && (!s.whole || len(s.sizes) > depth) {
-		return fmt.Sprintf(modelChanged+"the search reached depth %d and now reaches %d", depth, len(s.sizes))
+	if len(l.sizes) < depth || b.whole && (!s.record.Complete || len(l.sizes) > depth) {
+		return fmt.Sprintf(modelChanged+"the search reached depth %d and now reaches %d", depth, len(l.sizes))
 	}
 	for i, claim := range b.Claims {
 		var d *decision
@@ -87,8 +88,8 @@ func (s *search) resultMismatch(b *baseline) string {
 			return fmt.Sprintf(modelChanged+"property %s has a different result in the saved levels", d.Property.Name)
 		}
 	}
-	sameRules := b.Origin != nil || len(b.Sealed.Fired) == len(s.sealed.Fired)
-	if sameRules && len(s.sizes) == depth && !slices.Equal(firings(b.Sealed.Fired), firings(s.sealed.Fired)) {
+	sameRules := b.Origin != nil || len(b.Sealed.Fired) == len(l.sealed.Fired)
+	if sameRules && len(l.sizes) == depth && !slices.Equal(firings(b.Sealed.Fired), firings(l.sealed.Fired)) {
 		return modelChanged + "the saved levels have different transitions"
 	}
 	return ""

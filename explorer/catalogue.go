@@ -24,8 +24,8 @@ type Store struct {
 	open    func(words int, dir string) (store.Set, error)
 	keep    func(store.SpillOptions) (*store.Spilling, error) // with a directory, if the store spills
 
-	// ranked replaces open and keep for a search in sequential order. It may be nil.
-	ranked func(store.RankedOptions) (*store.Ranked, error)
+	// fifo replaces open and keep for a search in FIFO order. It may be nil.
+	fifo func(store.RankedOptions) (*store.Ranked, error)
 }
 
 // Search describes an order in which states are visited. Searches lists them.
@@ -62,7 +62,7 @@ const (
 var stores = []Store{
 	{Name: StoreExact, Doc: "stores complete states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewExact(words, seed()) },
-		keep: store.NewSpilling, ranked: store.NewRanked},
+		keep: store.NewSpilling, fifo: store.NewRanked},
 	{Name: StoreInterned, Doc: "saves memory by storing the common parts of states only once, but is slower", Whole: true, inParts: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewInterned(words, seed()) }},
 	{Name: StoreFP64, Doc: "keeps states on disk and only their 64-bit hashes in memory, so a hash collision can hide a state", Files: true,

@@ -1,16 +1,15 @@
 package explorer
 
+// This file prepares a search and chooses its engine.
+
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"sync"
 	"time"
 
 	"mc/explorer/internal/expand"
-	"mc/explorer/internal/pack"
-	"mc/explorer/internal/runs"
-	"mc/explorer/internal/store"
+	"mc/explorer/internal/limit"
+	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -29,102 +28,63 @@ func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core
 	if err != nil {
 		return nil, err
 	}
-	defer s.close()
-	if err := s.migrate(ctx); err != nil {
+	e, err := newEngine(s)
+	if err != nil {
 		return nil, err
 	}
-	err = s.explore(ctx)
+	defer e.close()
+	if err := e.explore(ctx); err != nil {
+		return nil, err
+	}
+	return e.result()
+}
+
+// An engine decides the order in which states are visited, and how they are stored. It
+// leaves everything else to shared code: expand.Checker checks states and steps,
+// limit.Control applies the limits, search.checkLiveness builds the state graph, and
+// search.conclude gives the verdicts.
+type engine interface {
+	// explore visits the states and decides the properties.
+	explore(ctx context.Context) error
+	// result builds the counterexamples and the result of a successful call of explore.
+	result() (*Result[core.State], error)
+	// close frees the states.
+	close()
+}
+
+// newEngine returns the engine that can check the model with the options.
+func newEngine(s *search) (engine, error) {
+	order := searchNamed(s.opt.Search)
+	merges := s.m.Key != nil || s.opt.Symmetry
 	switch {
-	case err != nil:
-		s.abandon()
-		return nil, err
-	case s.keeper != nil:
-		return s.conclude()
+	case s.m.Effects != nil:
+		return newStrictSearch(s, order)
+	case order.frontier == nil:
+		return newBreadthFirst(s)
+	case s.m.Source != nil && (merges || s.m.Temporal != nil): // depthFirst keeps neither real states nor steps.
+		return newStrictSearch(s, order)
 	}
-	return s.result()
+	return newDepthFirst(s, order)
 }
 
-// explore visits the states and decides the properties.
-func (s *search) explore(ctx context.Context) (err error) {
-	defer s.watch(ctx)()
-	if s.strict != nil {
-		return s.strict.run(ctx)
-	}
-	if s.searching = true; s.ordered != nil {
-		err = s.ordered.run()
-	} else {
-		err = s.run()
-	}
-	if s.searching = false; err != nil {
-		return err
-	}
-	s.secure()
-	return s.decideRuns(ctx)
-}
-
-// search is one run of Check.
+// search holds what all engines have in common: the job, its limits and its findings.
 type search struct {
 	m         *core.System
 	opt       Options
-	packer    *pack.Packer
 	decisions []*decision    // the properties to decide, in order
 	open      *expand.Roster // those that are not decided yet
 
-	total     expand.Tally
-	started   time.Time
-	deadline  time.Time // if there is a timeout
-	progress  progress
-	pass      pass
-	cut       Cut
-	searching bool   // more states may be expanded
-	whole     bool   // the frontier ran empty
-	beyond    uint64 // states that were seen behind the last complete level
+	limits   limit.Control // replaces the limits in opt
+	progress progress
+	started  time.Time
 
-	ordered    *ordered    // the search, if it is not level by level
-	strict     *strict     // the search, if it is in strict order
-	sequential *sequential // set if the levels are in sequential order
-
-	// What a search level by level works with.
-	visited visited
-	set     store.Set // nil in sequential order
-	workers []*worker
-	levels  []store.Level // nil in sequential order and in a sharded run
-	sizes   []uint64
-	summed  int          // of sizes, the first
-	sum     uint64       // of these
-	sealed  expand.Tally // total as of the last complete level
-	byDepth []atDepth    // what rules did in each of these, for coverage
-	work    portions
-	meeting meeting
-	running sync.WaitGroup
-
-	memory   uint64    // that the states may take; 0 is no limit
-	copied   stateCopy // the states once more, for a set that has no numbers
+	total    expand.Tally
+	cut      Cut
+	record   conclude.Record
 	graphUse *GraphUse
-
-	keeper     keeper          // the set, if the run has a directory
-	spilling   *store.Spilling // the keeper, unless the order is sequential
-	overflow   *overflow       // the keeper, if a search in sequential order can continue from files
-	metered    *runs.Metered   // of which this is the disk
-	unlock     func()
-	owns       bool // the directory is this run's
-	naming     bool // the manifest in it names files
-	resumed    *resumption
-	ended      *ending       // with which the run began, if its search was over before
-	levelsLost error         // why a search that is over could not keep its levels
-	saved      time.Time     // the last checkpoint
-	saveTime   time.Duration // how long that checkpoint took
-	everSaved  bool
-	superseded []string // see origin.Superseded
 }
 
-// visited is what all sets of states have in common.
-type visited interface {
-	Bytes() uint64
-	Omission() float64
-	Free()
-}
-
+// newSearch validates the model and the options, and selects the properties.
 func newSearch(m *core.System, opt Options) (*search, error) {
 	m = m.ForWorker()
 	if err := sound(m); err != nil {
@@ -145,6 +105,7 @@ func newSearch(m *core.System, opt Options) (*search, error) {
 		return nil, err
 	}
 	s := &search{m: m, opt: opt, started: time.Now()}
+	s.limits.Limits = limit.Limits{MaxDepth: opt.MaxDepth, MaxStates: opt.MaxStates, Timeout: opt.Timeout, Memory: opt.Memory}
 	for _, p := range props {
 		d := &decision{}
 		d.Property = p
@@ -156,51 +117,9 @@ func newSearch(m *core.System, opt Options) (*search, error) {
 	if err := s.checkSequentialSupport(); err != nil {
 		return nil, err
 	}
-	s.memory = opt.Memory
-	if len(s.temporal()) > 0 {
-		s.memory = (opt.Memory + 1) / 2 // the rest is for the graph
-	}
 	s.limitValues(0)
-	s.pass.keepGoing = opt.KeepGoing
 	s.total.Init(len(m.Rules), len(m.Budgets), len(s.decisions), s.counts())
-	s.packer = pack.ForMask(m.Mask())
-	if s.needsStrictOrder() {
-		return s, s.openStrict()
-	}
-	if order := searchNamed(opt.Search); order.frontier != nil {
-		s.ordered, err = newOrdered(s, order)
-		return s, err
-	}
-	if m.Sequential() {
-		return s, s.openRanked()
-	}
-	if err := s.openStore(); err != nil {
-		return nil, err
-	}
-	s.visited = s.set
-	for range opt.Workers {
-		s.workers = append(s.workers, newWorker(s))
-	}
 	return s, nil
-}
-
-// openStore makes the set of seen states and chooses the packing that suits it.
-func (s *search) openStore() (err error) {
-	kept := storeNamed(s.opt.Store)
-	if kept.inParts && s.packer.Words() > 1 { // one word is its own number
-		s.packer = pack.ForMaskInParts(s.m.Mask())
-	} else if kept.inParts {
-		kept = storeNamed(StoreExact)
-	}
-	if kept.keep != nil && s.opt.Dir != "" {
-		return s.openKeeper(func(o store.SpillOptions) (_ keeper, err error) {
-			s.spilling, err = kept.keep(o)
-			s.set = s.spilling
-			return s.spilling, err
-		})
-	}
-	s.set, err = kept.open(s.packer.Words(), s.opt.Dir)
-	return err
 }
 
 func because(reason string) string {
@@ -210,67 +129,40 @@ func because(reason string) string {
 	return ": " + reason
 }
 
+// checkSequentialSupport refuses the options that no engine supports for a sequential model.
+func (s *search) checkSequentialSupport() error {
+	switch {
+	case !s.m.Sequential():
+	case storeNamed(s.opt.Store).fifo == nil:
+		return unsupported(s.m, "the "+s.opt.Store+" store", "use the exact store, with a run directory if memory is short")
+	case s.opt.Result != "" && !s.m.Portable():
+		return unshardable(s.m)
+	case len(s.temporal()) > 0 && s.m.Temporal == nil:
+		return unsupported(s.m, "liveness checking", "remove the model's view")
+	}
+	return nil
+}
+
 func (s *search) reduction() core.Reduction { return core.ReductionFor(s.opt.Symmetry) }
 
-// expander makes one whose successors go to sink, one at a time or many.
-func (s *search) expander(sink expand.Sink, each bool) *expand.Expander {
-	o := s.expanderOptions(s.m)
-	o.Each = each
-	return expand.New(o, sink)
+// counts returns what the search counts in addition to states and steps.
+func (s *search) counts() expand.Counts {
+	return expand.Counts{Breaks: s.opt.Continue, Coverage: s.opt.Coverage}
 }
 
-// expanderOptions returns the options of an expander with a new worker context.
+// expanderOptions returns the options of an expander with a new worker context of m.
 func (s *search) expanderOptions(m *core.System) expand.Options {
+	return expand.Options{Model: s.newWorker(m), Reduction: s.reduction(), Decisions: s.shared(), Counts: s.counts(),
+		Stop: &s.limits.CheckOnly, Fault: s.fault}
+}
+
+// newWorker returns a worker context of m whose evaluations end when the search is aborted.
+func (s *search) newWorker(m *core.System) *core.System {
 	m = m.ForWorker()
 	if m.SetInterrupt != nil {
-		m.SetInterrupt(s.pass.aborted.Load)
+		m.SetInterrupt(s.limits.Aborted.Load)
 	}
-	return expand.Options{
-		Model: m, Packer: s.packer, Reduction: s.reduction(), Decisions: s.shared(),
-		Counts: s.counts(),
-		Stop:   &s.pass.checkOnly,
-		Fault:  func(detail string) error { return &ModelError{s.m.Name, detail} },
-	}
+	return m
 }
 
-// start adds the initial states.
-func (s *search) start(x *expand.Expander) error {
-	x.Begin(s.open)
-	err := x.Guard(func() {
-		x.Start()
-		x.Flush()
-	})
-	if err = cmp.Or(err, x.Err()); s.m.HasNext() {
-		return err // As in TLC, such a model may have no initial state.
-	}
-	if err == nil && x.Tally.Generated == 0 {
-		return &ModelError{s.m.Name, "Init produces no initial state, so there is nothing to explore"}
-	}
-	if err == nil && x.Tally.Outside == x.Tally.Generated {
-		return &ModelError{s.m.Name, "no initial state satisfies the state constraint, so there is nothing to explore"}
-	}
-	return err
-}
-
-// used is the memory for all that is kept of states.
-func (s *search) used() uint64 {
-	if s.ordered != nil || s.strict != nil {
-		return s.progress.memory.Load()
-	}
-	return s.visited.Bytes()
-}
-
-func (s *search) close() {
-	if s.m.LimitValues != nil {
-		s.m.LimitValues(0) // Traces need some memory after the search has used all of it.
-	}
-	if s.ordered != nil {
-		s.ordered.free()
-	}
-	if s.visited != nil {
-		s.visited.Free()
-	}
-	if s.unlock != nil {
-		s.unlock()
-	}
-}
+func (s *search) fault(detail string) error { return &ModelError{s.m.Name, detail} }

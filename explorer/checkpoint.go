@@ -1,55 +1,81 @@
 package explorer
 
+// This file defines the manifest of a run directory. The field names are a stored format.
+
 import (
 	"time"
 
+	"mc/explorer/internal/distinct"
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/limit"
+	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
 )
 
-// defaultCheckpoint is how often a run with a directory is saved.
-const defaultCheckpoint = time.Minute
-
-// checkpoint is what resuming needs, beside the states themselves.
+// checkpoint holds everything that resuming needs, except the states.
 type checkpoint struct {
-	Run     string  // see identity
+	Run     string  // see search.identity
 	Note    string  // see Options.Note
 	Origin  *origin `json:",omitempty"`
 	Counts  expand.Counts
-	Begun   bool    // there is nothing yet but the directory
-	Ended   *ending // the search has come to its end
+	Begun   bool    // the run has saved nothing yet
+	Ended   *ending // set once the search is over
 	Sizes   []uint64
-	Total   expand.Tally // with what was done of the last level
-	Sealed  expand.Tally // without
-	ByDepth []atDepth    // of the levels that were expanded, for coverage
+	Total   expand.Tally // includes the work on the last level
+	Sealed  expand.Tally // excludes that work
+	ByDepth []atDepth    // by expanded level, for coverage
 	Claims  []savedDecision
-	Finds   []savedFind // of the level at hand
+	Finds   []savedFind // in the last level
 	Store   store.Saved
-	Tasks   *savedTasks `json:",omitempty"` // replaces Store and Finds once a search in sequential order has outgrown memory
+	Tasks   *savedTasks `json:",omitempty"` // replaces Store and Finds once a search in FIFO order has outgrown memory
 	Elapsed time.Duration
 }
 
-// counts is what this search counts that not every search does.
-func (s *search) counts() expand.Counts {
-	return expand.Counts{Breaks: s.opt.Continue, Coverage: s.opt.Coverage}
+// ending is the part of a result that the rest of a checkpoint lacks.
+type ending struct {
+	Whole     bool
+	KeepGoing bool
+	AtFirst   bool `json:",omitempty"` // the search stopped at its first violation
+	Beyond    uint64
+	Frontier  uint64
+	Reasons   []savedReason
+
+	// Rebuilt says that Paths has the states of each property's trace, or none for a
+	// property without one. Until then, the directory keeps the levels.
+	Rebuilt bool
+	Paths   [][][]uint64
+	Sums    []string `json:",omitempty"` // see Options.Sums
+
+	// Hashed says that a search in FIFO order identified states by their fingerprints.
+	// Each of Paths then holds the arguments of search.replayKeys.
+	Hashed  bool              `json:",omitempty"`
+	Failure *failure          `json:",omitempty"` // the error that ended such a search
+	Values  distinct.Sketches `json:",omitempty"` // of its variables
 }
 
-// counted says what a saved run counts and this one is not to, or the other way
-// round: neither can go on where the other stopped. It is empty if both count the
-// same.
-func counted(saved, asked expand.Counts) string {
-	for what, counts := range map[string][2]bool{
-		"all violations": {saved.Breaks, asked.Breaks},
-		"coverage":       {saved.Coverage, asked.Coverage},
-	} {
-		switch {
-		case counts[0] && !counts[1]:
-			return "the saved run counts " + what + ", but this run does not"
-		case counts[1] && !counts[0]:
-			return "the saved run does not count " + what + ", but this run does"
-		}
+// savedReason is a Reason without its text form.
+type savedReason struct {
+	Kind  ReasonKind
+	Limit uint64
+}
+
+func (r savedReason) limit() limit.Reason {
+	return limit.Reason{Kind: limit.Kind(r.Kind), Limit: r.Limit}
+}
+
+func saveReasons(reasons []Reason) (saved []savedReason) {
+	for _, r := range reasons {
+		saved = append(saved, savedReason(r))
 	}
-	return ""
+	return saved
+}
+
+func restoreCut(frontier uint64, saved []savedReason) Cut {
+	cut := Cut{Frontier: frontier}
+	for _, r := range saved {
+		cut.Reasons = append(cut.Reasons, Reason(r))
+	}
+	return cut
 }
 
 type savedDecision struct {
@@ -70,117 +96,100 @@ func (f savedFind) restored() expand.Find {
 	return expand.Find{At: expand.Where(f.At), State: f.State, Rank: f.Rank}
 }
 
-// restore brings the search back to where c was made.
-func (s *search) restore(c *checkpoint) error {
-	s.take(c)
-	frontier, from, err := s.restoreLevels(c.Store)
-	if err != nil {
-		return err
-	}
-	for i := range s.decisions {
-		s.workers[0].c.Finds[i] = c.Finds[i].restored()
-	}
-	if err := s.compareSizes(); err != nil {
-		return err
-	}
-	s.resumed = &resumption{frontier: frontier, from: from}
-	return nil
+// header returns the part of a checkpoint that identifies the run.
+func (s *search) header() checkpoint {
+	return checkpoint{Run: s.digest(), Note: s.opt.Note, Origin: s.origin(), Counts: s.counts()}
 }
 
-// restoreLevels sets s.levels, and returns the frontier with its first unexpanded portion.
-func (s *search) restoreLevels(saved store.Saved) (frontier store.Level, from int, err error) {
-	if s.sequential != nil {
-		rest, err := s.sequential.set.Restore(saved, s.lastRanks().Portion)
-		return &rest, 0, err
-	}
-	writers := make([]store.Writer, len(s.workers))
-	for i, w := range s.workers {
-		writers[i] = w.out
-	}
-	s.levels, frontier, from, err = s.spilling.Restore(saved, writers)
-	return frontier, from, err
-}
-
-// resumption is the level in the middle of which a restored search goes on.
-type resumption struct {
-	frontier store.Level
-	from     int
-}
-
-// due tells whether it is time for a checkpoint.
-func (s *search) due() bool {
-	interval := s.opt.Checkpoint
-	if interval == 0 {
-		interval = defaultCheckpoint
-		if s.sequential != nil { // Saving a spilled set reads all of its states.
-			interval = max(interval, 10*s.saveTime)
-		}
-	}
-	return s.keeper != nil && time.Since(s.saved) >= interval
-}
-
-// save writes a checkpoint. In the middle of a level, work tells where that
-// stands; between levels it is nil.
-func (s *search) save(work *store.Work) error {
-	c := checkpoint{Run: s.digest(), Note: s.opt.Note, Counts: s.counts(), Sizes: s.sizes, Sealed: s.sealed, Elapsed: time.Since(s.started)}
-	for _, w := range s.workers {
-		s.total.Add(&w.c.Tally)
-		w.c.Tally.Reset()
-	}
-	c.Total, c.ByDepth = s.total, s.byDepth
-	if work == nil {
-		c.Sealed = s.total
-	}
-	for i, d := range s.decisions {
-		c.Claims = append(c.Claims, d.saved())
-		best := s.best(i)
-		s.workers[0].c.Finds[i] = best
-		c.Finds = append(c.Finds, savedOf(best))
-	}
-	defer s.progress.does("saving")()
-	began := time.Now()
-	var err error
-	if c.Store, err = s.keeper.Save(work); err != nil {
-		return s.unsaved("saving the run", err)
-	}
-	if err = s.writeCheckpoint(&c); err != nil {
-		return s.unsaved("saving the run", err)
-	}
-	s.keeper.Written(c.Store)
-	s.saveTime = time.Since(began)
-	s.saved, s.everSaved, s.naming = time.Now(), true, true
-	return nil
-}
-
-// saveSealed writes a checkpoint of the complete levels, if some of the next are
-// missing.
-func (s *search) saveSealed() (err error) {
-	if s.spilling == nil || !s.pass.missing.Load() {
-		return nil
-	}
-	// A resumed search checks the last level again, so nothing found in it is saved.
-	c := checkpoint{Run: s.digest(), Note: s.opt.Note, Counts: s.counts(), Sizes: s.sizes, Total: s.sealed, Sealed: s.sealed, ByDepth: s.byDepth,
-		Finds: make([]savedFind, len(s.decisions)), Elapsed: time.Since(s.started)}
+// checkpoint returns the current position of the search, without its states. Every
+// manifest and every plan is derived from it.
+func (l *levelCounts) checkpoint() *checkpoint {
+	s := l.s
+	c := s.header()
+	c.Sizes, c.Total, c.Sealed, c.ByDepth, c.Elapsed = l.sizes, s.total.Clone(), l.sealed.Clone(), l.byDepth, time.Since(s.started)
 	for _, d := range s.decisions {
-		claim := d.saved()
-		if depth := len(s.sizes); d.Length > depth || d.Length == depth && d.Find.At == expand.AtState {
-			claim = savedDecision{Premise: claim.Premise}
-		}
-		c.Claims = append(c.Claims, claim)
+		c.Claims = append(c.Claims, savedDecision{d.Length, savedOf(d.Find), d.Premise.Load()})
 	}
-	if c.Store, err = s.keeper.SaveLevels(len(s.sizes)); err == nil {
-		c.Store.External = s.keeper.External()
-		err = s.writeCheckpoint(&c)
+	return &c
+}
+
+// finalCheckpoint is checkpoint for a search that has ended.
+func (l *levelCounts) finalCheckpoint() *checkpoint {
+	s, c := l.s, l.checkpoint()
+	c.Sealed = c.Total
+	c.Ended = &ending{Whole: s.record.Complete, KeepGoing: s.opt.KeepGoing, AtFirst: s.stoppedAtFirst(), Beyond: l.beyond,
+		Frontier: s.cut.Frontier, Reasons: saveReasons(s.cut.Reasons)}
+	return c
+}
+
+// resultCheckpoint is finalCheckpoint with the states of the traces, so that it needs no levels.
+func (l *levelCounts) resultCheckpoint(sums []string) *checkpoint {
+	c := l.finalCheckpoint()
+	c.Ended.Rebuilt, c.Ended.Sums = true, sums
+	for _, d := range l.s.decisions {
+		c.Ended.Paths = append(c.Ended.Paths, d.states)
 	}
-	if err != nil {
-		return s.unsaved("saving the run", err)
+	return c
+}
+
+// restoreCounts is the inverse of checkpoint.
+func (l *levelCounts) restoreCounts(c *checkpoint) {
+	l.setSizes(c.Sizes)
+	l.s.total, l.sealed, l.byDepth = c.Total, c.Sealed, c.ByDepth
+	for i, d := range l.s.decisions {
+		d.Length, d.Find = c.Claims[i].Length, c.Claims[i].Find.restored()
+		d.Premise.Store(c.Claims[i].Premise)
 	}
-	s.keeper.Written(c.Store)
-	s.saved, s.everSaved, s.naming = time.Now(), true, true
+}
+
+// inconsistent describes a manifest or plan whose checksum is right but whose parts do not fit together.
+const inconsistent = "its contents are inconsistent"
+
+// checkSameRun refuses a checkpoint, read from path, that belongs to another run than the header does.
+func checkSameRun(c, header *checkpoint, path string) error {
+	if c.Run != header.Run {
+		return &runs.Foreign{Path: path, What: "it was saved for another model, spec, set of properties or version"}
+	}
+	if differs := countsMismatch(c.Counts, header.Counts); differs != "" {
+		return &runs.Foreign{Path: path, What: differs}
+	}
 	return nil
 }
 
-// unsaved tells what a run that cannot go on leaves behind.
-func (s *search) unsaved(doing string, err error) error {
-	return &DiskError{Doing: doing, Err: err, Saved: s.everSaved}
+// countsMismatch describes a count that only one of two runs keeps, or returns "". Neither
+// run can continue the other.
+func countsMismatch(saved, asked expand.Counts) string {
+	what, was := "all violations", saved.Breaks
+	if saved.Breaks == asked.Breaks {
+		what, was = "coverage", saved.Coverage
+	}
+	switch {
+	case saved == asked:
+		return ""
+	case was:
+		return "the saved run counts " + what + ", but this run does not"
+	}
+	return "the saved run does not count " + what + ", but this run does"
+}
+
+// fits reports whether the lists of a checkpoint have the lengths that this search needs.
+func (s *search) fits(c *checkpoint) bool {
+	if c.Tasks != nil {
+		return true // sharded.restore checks the plan.
+	}
+	if len(c.Claims) != len(s.decisions) || !s.total.Alike(&c.Total) || !s.total.Alike(&c.Sealed) || !s.fitsCoverage(c) {
+		return false
+	}
+	switch e := c.Ended; {
+	case e == nil:
+		return len(c.Sizes) > 0 && len(c.Sizes) == c.Store.Depth() && len(c.Finds) == len(s.decisions)
+	case !e.Rebuilt && (len(c.Sizes) > 0 || c.Store.Ranked != nil):
+		return len(c.Sizes) == c.Store.Depth()
+	}
+	for i, claim := range c.Claims {
+		if len(c.Ended.Paths) != len(c.Claims) || claim.Length > 0 && len(c.Ended.Paths[i]) == 0 {
+			return false
+		}
+	}
+	return c.Store.Depth() == 0
 }

@@ -209,7 +209,7 @@ func (c *claim) lasso(found *fair.Lasso) (*core.Lasso, error) {
 	for _, number := range slices.Concat(found.Stem, found.Loop) {
 		states = append(states, c.s.m.WordsOf(c.g.State(number)))
 	}
-	path, err := c.s.replay(states)
+	path, err := c.s.replayNormal(states)
 	switch {
 	case overflowed(err): // The search normalizes counters, but the counterexample does not.
 		return nil, &ModelError{c.s.m.Name, fmt.Sprintf("%s is violated, but its counterexample overflows the state encoding: %s",

@@ -53,22 +53,8 @@ type PremiseCoverage struct {
 // atDepth is what rules did in the states of one level.
 type atDepth struct{ Fired, New []uint64 }
 
-// cover notes what rules did in the level that was just expanded: what was
-// counted since the last one.
-func (s *search) cover() {
-	if !s.opt.Coverage {
-		return
-	}
-	var at atDepth
-	for i := range s.m.Rules {
-		at.Fired = append(at.Fired, s.total.Fired[i]-s.sealed.Fired[i])
-		at.New = append(at.New, uint64(s.total.Created[i]-s.sealed.Created[i]))
-	}
-	s.byDepth = append(s.byDepth, at)
-}
-
 // coverage puts together what was counted, if it was.
-func (s *search) coverage() *Coverage {
+func (s *search) coverage(byDepth []atDepth) *Coverage {
 	if !s.opt.Coverage {
 		return nil
 	}
@@ -76,7 +62,7 @@ func (s *search) coverage() *Coverage {
 	for i := range s.m.Rules {
 		rule := &s.m.Rules[i]
 		r := RuleCoverage{Rule: rule.Name, Absent: rule.Absent, Enabled: s.total.Enabled[i], Stopped: s.total.Held[i]}
-		for level, at := range s.byDepth {
+		for level, at := range byDepth {
 			r.Fired, r.New = append(r.Fired, at.Fired[i]), append(r.New, at.New[i])
 			if at.Fired[i] > 0 {
 				r.Last = level + 1

@@ -28,6 +28,26 @@ func modelError(err error) error {
 	return err
 }
 
+// Unsupported reports an option that cannot be used with the model.
+type Unsupported struct{ Detail string }
+
+func (e *Unsupported) Error() string { return "explorer: " + e.Detail }
+
+func unsupported(m *core.System, feature, remedy string) error {
+	name := m.Name
+	if m.Source != nil {
+		name = "the TLA+ module " + name
+	}
+	return &Unsupported{fmt.Sprintf("%s does not support %s; %s", feature, name, remedy)}
+}
+
+func unshardable(m *core.System) error {
+	if m.Unportable != "" {
+		return unsupported(m, "a sharded run", "it uses "+m.Unportable+", so check it in one process")
+	}
+	return unsupported(m, "a sharded run", "check the model in one process, with a run directory if memory is short")
+}
+
 // Damaged says that a file of a run directory is not what was written.
 type Damaged = runs.Damaged
 

@@ -46,20 +46,24 @@ func (o Options) AsBuild(id, source, platform string) Options {
 // RunOutOfMemory runs a search with one worker, to which the system refuses
 // memory at the given expansion. It reports whether that stopped the search.
 func RunOutOfMemory[S comparable](m *model.Model[S], opt Options, at int) (stopped bool, err error) {
-	var s *search
+	var b *breadthFirst
 	failing := *m
 	failing.Rules = slices.Clone(m.Rules)
 	failing.Rules[0].Expand = func(state *S, out *model.Steps[S]) {
-		if at--; at == 0 && s != nil {
-			s.noRoom(&mem.Refused{}, 0)
+		if at--; at == 0 && b != nil {
+			b.store.(*packedLevels).haltIfNoRoom(&mem.Refused{})
 		}
 		m.Rules[0].Expand(state, out)
 	}
-	if s, err = newSearch(core.Of(&failing), opt); err != nil {
+	s, err := newSearch(core.Of(&failing), opt)
+	if err == nil {
+		b, err = newBreadthFirst(s)
+	}
+	if err != nil {
 		return false, err
 	}
-	defer s.close()
-	err = s.run()
+	defer b.close()
+	err = b.visitLevels()
 	return s.cut.By(SystemMemory), err
 }
 

@@ -19,11 +19,13 @@ import (
 type formulaCheck struct {
 	s      *search
 	g      *graph.Graph
+	source behaviorSource
+	m      *core.System // see behaviorSource.evaluator
 	starts []uint32
 }
 
 // decideFormulas decides the given properties.
-func (s *search) decideFormulas(g *graph.Graph, fates []*fate) error {
+func (s *search) decideFormulas(g *graph.Graph, source behaviorSource, fates []*fate) error {
 	fairness := temporal.All(s.m.Temporal.Fairness)
 	fairCases, err := temporal.Cases(fairness)
 	if err != nil {
@@ -38,11 +40,16 @@ func (s *search) decideFormulas(g *graph.Graph, fates []*fate) error {
 		all = append(all, cases[i]...)
 	}
 	if err := g.Label(&graph.Questions{Atoms: temporal.AtomsOf(all)}); err != nil {
-		return s.atomFailure(err)
+		if failure, ok := errors.AsType[*graph.AtomError](err); ok {
+			return source.traceFailure(failure.Err, failure.Rank)
+		}
+		return err
 	}
-	c := &formulaCheck{s: s, g: g}
-	for rank := range min(s.sizes[0], g.States.Top()) {
-		c.starts = append(c.starts, uint32(rank))
+	c := &formulaCheck{s: s, g: g, source: source, m: source.evaluator()}
+	for number := range uint32(min(source.initialStates(), g.States.Top())) {
+		if g.Expanded(number) {
+			c.starts = append(c.starts, number)
+		}
 	}
 	for i, f := range fates {
 		if err := c.decide(f, cases[i]); err != nil {
@@ -50,19 +57,6 @@ func (s *search) decideFormulas(g *graph.Graph, fates []*fate) error {
 		}
 	}
 	return c.qualify(fates, fairCases)
-}
-
-// atomFailure adds the trace to an evaluation error.
-func (s *search) atomFailure(err error) error {
-	failure, ok := errors.AsType[*graph.AtomError](err)
-	if !ok {
-		return err
-	}
-	states, err := s.pathTo(failure.Rank)
-	if err != nil {
-		return err
-	}
-	return s.traced(failure.Err, states)
 }
 
 // solve returns the problem of a case and the sets of states in which it has cycles.
@@ -107,7 +101,7 @@ func (c *formulaCheck) counterexample(f *fate, p *graph.Problem, cores *fair.Cor
 	if found != nil {
 		lasso, repeats, err := c.realize(p, found)
 		if why = "one of its steps is not enabled"; err == nil {
-			got, err := c.s.assess(f.p, lasso)
+			got, err := c.assess(f.p, lasso)
 			if err != nil {
 				return err
 			}
@@ -118,8 +112,12 @@ func (c *formulaCheck) counterexample(f *fate, p *graph.Problem, cores *fair.Cor
 			}
 		}
 	}
+	if !c.g.Merges() && c.m.Effects != nil { // A repeated evaluation can give another result.
+		f.open = "the search found a cycle that violates the property, but could not confirm it"
+		return nil
+	}
 	if !c.g.Merges() {
-		return &ModelError{c.s.m.Name, "the counterexample to " + c.s.m.WholeName(f.p) + " cannot be reproduced: " + why}
+		return c.s.disagreement("the counterexample to "+c.s.m.WholeName(f.p)+" cannot be reproduced", why)
 	}
 	merging := strings.Join(c.s.reductions(), " and ")
 	f.unconfirmed = true
@@ -142,7 +140,7 @@ func (s *search) reductions() (names []string) {
 // qualify notes why the absence of a counterexample proves less than the property.
 func (c *formulaCheck) qualify(fates []*fate, fairCases []temporal.Case) error {
 	s := c.s
-	noFair := s.whole && !slices.ContainsFunc(fates, func(f *fate) bool { return f.broken != nil })
+	noFair := s.record.Complete && !s.record.Exited && !slices.ContainsFunc(fates, func(f *fate) bool { return f.broken != nil })
 	for i := 0; i < len(fairCases) && noFair; i++ {
 		p, err := c.g.Problem(&fairCases[i], c.starts)
 		if err != nil {
@@ -167,7 +165,7 @@ func (s *search) livenessCaveat() string {
 	if s.total.Outside > 0 {
 		caveats = append(caveats, "mc did not check behaviors that go outside the constraint, and one of them could violate the property")
 	}
-	if s.strict.exited() {
+	if s.record.Exited {
 		caveats = append(caveats, "the specification ended the search, and an unexplored behavior could violate the property")
 	}
 	if slices.ContainsFunc(s.m.Rules, func(r core.Rule) bool { return r.Absent }) {

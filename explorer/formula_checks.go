@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"math/bits"
 	"slices"
-	"time"
 
 	"mc/internal/core"
 )
@@ -32,22 +31,34 @@ func (d *decision) violatedEarly() bool {
 	return slices.ContainsFunc(d.fates, func(f *fate) bool { return f.early })
 }
 
-// checkPeriodically looks for counterexamples among the first states, so that a large
-// or infinite model gets an answer. It runs after a level, and depends only on counts.
-func (s *search) checkPeriodically() error {
-	if s.m.Temporal == nil || s.opt.KeepGoing || s.opt.migration != nil || s.settled() {
-		return nil
+// checksLivenessEarly reports whether the search should look for counterexamples before it
+// ends, so that a large or infinite model gets an answer.
+func (s *search) checksLivenessEarly() bool {
+	return s.m.Temporal != nil && !s.opt.KeepGoing && s.opt.migration == nil && !s.settled() && len(s.temporal()) > 0
+}
+
+// earlyCheckDue reports whether the level that was just added calls for an early check, and
+// on how many states. The answer depends only on counts.
+func (l *levelCounts) earlyCheckDue() (states uint64, due bool) {
+	first, expanded := cmp.Or(l.s.opt.firstCheck, firstCheck), l.distinct()-l.lastSize()
+	round := bits.Len64(l.distinct() / first)
+	if round == bits.Len64(expanded/first) || !l.s.checksLivenessEarly() {
+		return 0, false
 	}
-	first, states := cmp.Or(s.opt.firstCheck, firstCheck), s.distinct()
-	expanded := states - s.sizes[len(s.sizes)-1]
-	round := bits.Len64(states / first)
+	return min(expanded, first<<(round-1)/checkedShare), true
+}
+
+// checkLivenessEarly looks for counterexamples among the states that were expanded first.
+// It keeps only those that are certain.
+func (s *search) checkLivenessEarly(source graphSource, states uint64) error {
 	open := slices.DeleteFunc(s.temporal(), func(f *fate) bool { return f.early })
-	if round == bits.Len64(expanded/first) || len(open) == 0 {
+	if len(open) == 0 {
 		return nil
 	}
-	err := s.decideOnFirst(context.Background(), min(expanded, first<<(round-1)/checkedShare), open)
+	err := s.decideOnGraph(source, states, open, s.limits.Halted)
 	for _, f := range open {
-		if f.early = f.broken != nil && !f.unconfirmed; !f.early {
+		f.early = f.broken != nil && !f.unconfirmed
+		if !f.early {
 			*f = fate{p: f.p, part: f.part, fairness: f.fairness}
 		}
 	}
@@ -56,20 +67,18 @@ func (s *search) checkPeriodically() error {
 
 // decideUnreduced repeats the search without SYMMETRY and VIEW, which can both hide a
 // cycle and create one. If that search ends in time, its verdicts replace the others.
-func (s *search) decideUnreduced(ctx context.Context, fates []*fate) error {
-	fates = slices.DeleteFunc(fates, func(f *fate) bool { return !f.unconfirmed && (f.broken != nil || !s.whole) })
+// The arguments are the depth and the memory of the first search.
+func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) error {
+	fates := slices.DeleteFunc(s.temporal(), func(f *fate) bool { return !f.unconfirmed && (f.broken != nil || !s.record.Complete) })
 	if s.m.Temporal == nil || s.reductions() == nil || len(fates) == 0 {
 		return nil
 	}
 	defer s.progress.does("checking liveness without SYMMETRY and VIEW")()
-	limit := cmp.Or(s.opt.maxUnreduced, maxUnreduced)
-	depth := max(minUnreducedDepth, unreducedDepthFactor*len(s.sizes))
-	o := Options{Workers: s.opt.Workers, MaxDepth: min(depth, cmp.Or(s.opt.MaxDepth, depth)), MaxStates: min(limit, cmp.Or(s.opt.MaxStates, limit)), Memory: NoLimit}
-	if s.opt.Timeout > 0 {
-		o.Timeout = max(1, time.Until(s.deadline)+s.m.LoadTime)
-	}
-	if s.opt.Memory > 0 {
-		o.Memory = max(1, s.opt.Memory-min(s.opt.Memory, s.storeBytes()))
+	states, depth := cmp.Or(s.opt.maxUnreduced, maxUnreduced), max(minUnreducedDepth, unreducedDepthFactor*depth)
+	o := Options{Workers: s.opt.Workers, MaxDepth: min(depth, cmp.Or(s.limits.MaxDepth, depth)), MaxStates: min(states, cmp.Or(s.limits.MaxStates, states)),
+		Memory: cmp.Or(memoryBeside(s.limits.Memory, s.withoutValues(bytes)), NoLimit), rehearsal: true}
+	if s.limits.Timeout > 0 {
+		o.Timeout = max(1, s.limits.TimeLeft()+s.m.LoadTime)
 	}
 	for _, f := range fates {
 		o.Check = append(o.Check, f.p.Name)
@@ -78,18 +87,22 @@ func (s *search) decideUnreduced(ctx context.Context, fates []*fate) error {
 	if err != nil {
 		return err
 	}
-	defer exact.close()
+	e, err := newEngine(exact)
+	if err != nil {
+		return err
+	}
+	defer e.close()
 	var failure *core.Failure
-	if err := exact.explore(ctx); err != nil && !errors.As(err, &failure) {
+	if err := e.explore(ctx); err != nil && !errors.As(err, &failure) {
 		return err
 	}
 	for i, result := range exact.temporal() {
-		note := fmt.Sprintf("; a search without the reduction found no violation before it stopped at %d states", exact.distinct())
+		note := fmt.Sprintf("; a search without the reduction found no violation before it stopped at %d states", exact.total.Expanded+exact.cut.Frontier)
 		if failure != nil {
 			note = "; a search without the reduction ended in an evaluation error"
 		}
 		switch f := fates[i]; {
-		case result.broken != nil || failure == nil && exact.whole && result.open == "":
+		case result.broken != nil || failure == nil && exact.record.Complete && result.open == "":
 			result.p, result.early = f.p, false
 			*f = *result
 		case f.open != "":

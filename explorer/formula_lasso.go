@@ -20,12 +20,12 @@ const maxRounds = 64
 // it began in. Further rounds follow until a real state repeats. If none does, as with a
 // counter outside the VIEW, the result repeats only the VIEW, and repeats is false.
 func (c *formulaCheck) realize(p *graph.Problem, found *fair.Lasso) (_ *core.Lasso, repeats bool, _ error) {
-	g := c.s.m.NewStepper(c.s.reduction())
-	start, err := c.state(p.State(found.Stem[0]))
+	g := c.m.NewStepper(c.s.reduction())
+	start, err := c.source.storedState(p.State(found.Stem[0]))
 	if err != nil {
 		return nil, false, err
 	}
-	path := &core.Path{Start: c.s.m.State(start)}
+	path := &core.Path{Start: start}
 	if err := c.follow(g, path, p, found.Stem); err != nil {
 		return nil, false, err
 	}
@@ -51,15 +51,6 @@ func (c *formulaCheck) realize(p *graph.Problem, found *fair.Lasso) (_ *core.Las
 	return lasso(starts[0], starts[1]), false, nil
 }
 
-// state returns a state of the graph in the original encoding.
-func (c *formulaCheck) state(rank uint32) (core.Ptr, error) {
-	words, err := c.s.original(c.g.Model.WordsOf(c.g.State(rank)))
-	if err != nil {
-		return nil, err
-	}
-	return core.PtrOf(&words[0]), nil
-}
-
 // follow extends a path, which ends in the first of the nodes, through the others.
 func (c *formulaCheck) follow(g *core.Stepper, path *core.Path, p *graph.Problem, nodes []uint32) error {
 	for i, node := range nodes[1:] {
@@ -67,28 +58,29 @@ func (c *formulaCheck) follow(g *core.Stepper, path *core.Path, p *graph.Problem
 		if from == to && !c.g.Merges() {
 			continue // Only the tableau node changes.
 		}
-		target, err := c.state(to)
-		if err != nil {
-			return err
-		}
-		var key []uint64
-		if err := g.Guard(func() { key = slices.Clone(g.Identity(target)) }); err != nil {
-			return err
-		}
-		before := path.Last().Ptr()
-		err = c.s.appendStep(g, path, func(st *core.Step) bool {
-			return !c.s.m.Equal(st.State, before) && slices.Equal(g.Identity(st.State), key)
-		})
-		if err != nil && (err != errNoStep || from != to) {
+		if err := c.source.appendEdge(g, path, from, to); err != nil && (err != errNoStep || from != to) {
 			return err
 		}
 	}
+	c.m.Effects.Confirm(path, "")
 	return nil
 }
 
+// appendStepLike extends a path by the first step that changes its last state to one with the key of target.
+func (s *search) appendStepLike(g *core.Stepper, path *core.Path, target core.Ptr) error {
+	var key []uint64
+	if err := g.Guard(func() { key = slices.Clone(g.Identity(target)) }); err != nil {
+		return err
+	}
+	before := path.Last().Ptr()
+	return s.appendStep(g, path, func(st *core.Step) bool {
+		return !s.m.Equal(st.State, before) && slices.Equal(g.Identity(st.State), key)
+	})
+}
+
 // assess evaluates a property and the fairness of the specification on a lasso.
-func (s *search) assess(p *core.Property, lasso *core.Lasso) (got *model.Assessment, err error) {
-	if failure := s.m.NewStepper(core.Exact).Guard(func() { got, err = s.m.Assess(p, nil, lasso) }); failure != nil {
+func (c *formulaCheck) assess(p *core.Property, lasso *core.Lasso) (got *model.Assessment, err error) {
+	if failure := c.m.NewStepper(core.Exact).Guard(func() { got, err = c.m.Assess(p, nil, lasso) }); failure != nil {
 		return nil, failure
 	}
 	return got, err

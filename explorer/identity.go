@@ -31,7 +31,7 @@ type origin struct {
 
 func (s *search) origin() *origin {
 	o := &origin{Build: s.build(), Model: s.m.Name, Identity: s.opt.Identity, Symmetry: s.opt.Symmetry,
-		Constants: s.opt.Constants, Defaults: s.opt.Check == nil, Superseded: s.superseded}
+		Constants: s.opt.Constants, Defaults: s.opt.Check == nil}
 	for _, r := range s.m.Rules {
 		if !r.Absent {
 			o.Rules = append(o.Rules, r.Name)

@@ -2,8 +2,6 @@ package explorer
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,9 +11,7 @@ import (
 
 	"mc/explorer/internal/fair"
 	"mc/explorer/internal/graph"
-	"mc/explorer/internal/store"
 	"mc/internal/core"
-	"mc/internal/temporal"
 	"mc/model"
 )
 
@@ -91,16 +87,10 @@ func (s *search) suppose() error {
 		for _, one := range d.Property.Instances() {
 			d.fates = append(d.fates, &fate{p: &one, part: len(d.Property.Each) > 0, fairness: f})
 		}
-		switch order := searchNamed(s.opt.Search); {
-		case s.opt.Symmetry && d.Property.Kind != model.TemporalFormula: // As in TLC, a formula gets a caveat instead.
+		if s.opt.Symmetry && d.Property.Kind != model.TemporalFormula { // As in TLC, a formula gets a caveat instead.
 			return fmt.Errorf("explorer: %s is a liveness property, and symmetry reduction is unsound "+
 				"for liveness; run with symmetry off, or omit the property",
 				d.Property.Name)
-		case s.needsStrictOrder():
-		case order.frontier != nil && s.m.Temporal != nil:
-			return unsupported(s.m, order.Name+" search", "use "+BreadthFirst+" search for the liveness property "+s.m.WholeName(d.Property))
-		case order.frontier != nil:
-			return fmt.Errorf("explorer: %s is a liveness property, which %s search cannot check; use %s, or omit the property", d.Property.Name, order.Name, BreadthFirst)
 		}
 	}
 	return nil
@@ -130,124 +120,6 @@ func (s *search) supposed(p *core.Property) (*core.Fairness, error) {
 		return nil, &ModelError{s.m.Name, fmt.Sprintf("%s defines fairness %q with different conditions than the model does; rename the assumption, or use the model's", p.Name, name)}
 	}
 	return f, nil
-}
-
-// decideRuns decides the claims about runs.
-func (s *search) decideRuns(ctx context.Context) error {
-	claims := s.temporal()
-	if len(claims) == 0 || len(s.sizes) == 0 || s.settled() {
-		return nil
-	}
-	for _, f := range claims {
-		f.early = false // The search is over, and the whole graph may have a shorter counterexample.
-	}
-	expanded := s.distinct()
-	if !s.whole {
-		expanded -= s.sizes[len(s.sizes)-1]
-	}
-	if err := s.decideOnFirst(ctx, expanded, claims); err != nil {
-		return err
-	}
-	return s.decideUnreduced(ctx, claims)
-}
-
-// decideOnFirst decides properties on the graph of the states that were expanded first.
-func (s *search) decideOnFirst(ctx context.Context, states uint64, claims []*fate) error {
-	defer s.progress.does("checking liveness")()
-	started := time.Now()
-	g, err := s.graph(ctx, states)
-	defer s.freeCopy()
-	if err == nil {
-		defer g.Free()
-		err = s.decideOn(g, claims)
-		s.graphUse = &GraphUse{Edges: g.Edges(), Kept: g.Kept(), Bytes: g.Bytes(), Elapsed: time.Since(started)}
-	}
-	why := ""
-	switch {
-	case errors.Is(err, graph.ErrStopped):
-		why = "the search stopped before the liveness check"
-	case errors.Is(err, temporal.ErrTooComplex):
-		why = err.Error()
-	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, core.ErrMemory), refused(err):
-		why = "not enough memory for the state graph; raise the memory limit to check this property"
-	default:
-		return err
-	}
-	for _, f := range claims {
-		if f.broken == nil {
-			f.open = why
-		}
-	}
-	return nil
-}
-
-func (s *search) decideOn(g *graph.Graph, claims []*fate) error {
-	if s.m.Temporal != nil {
-		return s.decideFormulas(g, claims)
-	}
-	for _, group := range grouped(claims) {
-		if err := group.decide(s, g); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// graph prepares the graph of the states that were expanded. For a search in sequential
-// order, it has only the given number of states.
-func (s *search) graph(ctx context.Context, states uint64) (*graph.Graph, error) {
-	levels := s.levels
-	if !s.whole && s.sequential == nil {
-		levels = levels[:len(levels)-1]
-	}
-	left := uint64(0)
-	if s.opt.Memory > 0 {
-		left = max(1, s.opt.Memory-min(s.opt.Memory, s.visited.Bytes()))
-	}
-	o := graph.Options{
-		Model: s.m, Packer: s.packer, Levels: levels, Steps: s.total.Generated, Workers: len(s.workers), Memory: left,
-		Stop: func() bool {
-			return ctx.Err() != nil || s.pass.aborted.Load() || (s.whole || s.searching) && s.pass.halted()
-		},
-		Fault: func(detail string) error { return &ModelError{s.m.Name, detail} },
-	}
-	switch exact, own := s.set.(*store.Exact); {
-	case s.m.Temporal != nil:
-		index, err := s.sequential.set.Index(states, left)
-		if err != nil {
-			return nil, err
-		}
-		o.States, s.copied, o.Workers, o.Reduction = index, index, s.opt.Workers, s.reduction()
-		o.Model, o.Levels = s.sequential.system, []store.Level{index.Level()}
-	case own:
-		o.States = exact
-	default:
-		exact, levels, err := store.Copy(levels, s.packer.Words(), left)
-		if err != nil {
-			return nil, err
-		}
-		o.States, s.copied, o.Levels = exact, exact, levels
-	}
-	if s.copied != nil && left > 0 {
-		o.Memory = max(1, left-min(left, s.copied.Bytes()))
-	}
-	if s.m.NewWorker != nil && s.m.Temporal == nil {
-		o.Workers = 1 // The properties and fairness conditions use the context of s.m.
-	}
-	return graph.New(o)
-}
-
-// stateCopy is a copy of the visited states that a state graph needs.
-type stateCopy interface {
-	Bytes() uint64
-	Free()
-}
-
-func (s *search) freeCopy() {
-	if s.copied != nil {
-		s.copied.Free()
-		s.copied = nil
-	}
 }
 
 // group are claims under the same fairness that one labelling serves.
@@ -372,71 +244,6 @@ func together(workers, n int, do func(i int) error) error {
 		}
 	}
 	return cmp.Or(errs...)
-}
-
-// tell words the verdict of a claim about runs: the worst of what it is made of.
-func (d *decision) tell(r *PropertyResult[core.State], exhaustive, whole bool) {
-	if d.Property.Kind != model.TemporalFormula { // The fairness of a specification has no name.
-		r.Fairness = d.fates[0].fairness.Name
-	}
-	worst := -1
-	for _, f := range d.fates {
-		one := PropertyResult[core.State]{}
-		f.tell(&one, exhaustive, whole)
-		if one.Verdict == model.Holds && d.Property.Premise != nil && !d.Premise.Load() {
-			one.Verdict = model.Vacuous
-		}
-		rank := slices.Index(severity, one.Verdict)
-		if rank > worst || rank == worst && shorter(one.Run, r.Run) {
-			worst, r.Verdict, r.Witness, r.Run, r.Excuse = rank, one.Verdict, one.Witness, one.Run, one.Excuse
-		}
-	}
-}
-
-// severity are the verdicts on claims about runs, the one that is worst of several
-// last. One that says nothing is better than one that holds: it takes all to be
-// vacuous.
-var severity = []model.Verdict{model.Vacuous, model.Holds, model.HoldsWithinBounds, model.Inconclusive, model.Violated}
-
-// shorter reports whether a run is shorter than another; no run is none.
-func shorter(r, than *RunResult[core.State]) bool {
-	if r == nil || than == nil {
-		return false
-	}
-	a, b := r.Lasso, than.Lasso
-	return a.Loop < b.Loop || a.Loop == b.Loop && len(a.Steps) < len(b.Steps)
-}
-
-// tell words the verdict. What was found in a part of the states is a run all the
-// same; what was not found there says nothing.
-func (f *fate) tell(r *PropertyResult[core.State], exhaustive, whole bool) {
-	r.Run, r.Excuse = f.broken, f.excused
-	switch {
-	case f.broken != nil:
-		r.Verdict, r.Witness = model.Violated, f.witness
-	case f.open != "":
-		r.Verdict, r.Witness = model.Inconclusive, f.open
-	case !whole:
-		r.Verdict, r.Witness = model.Inconclusive, "the search is incomplete; the explored states contain no violation"
-	case f.excused != nil:
-		r.Verdict, r.Witness = model.HoldsWithinBounds, f.excused.String()
-	case f.noFair:
-		r.Verdict, r.Witness = model.Vacuous, "no behavior satisfies the fairness assumption"
-		if f.unsound != "" {
-			r.Witness = "no explored behavior satisfies the fairness assumption; " + f.unsound
-		}
-	case f.unsound != "":
-		r.Verdict, r.Witness = model.HoldsWithinBounds, f.unsound
-	case f.vacuous:
-		r.Verdict, r.Witness = model.Vacuous, "its triggering condition never occurs"
-	case exhaustive:
-		r.Verdict = model.Holds
-	default:
-		r.Verdict = model.HoldsWithinBounds
-	}
-	if f.part && r.Witness != "" {
-		r.Witness = f.p.Name + ": " + r.Witness
-	}
 }
 
 // String says why a claim holds only within bounds.

@@ -1,8 +1,9 @@
 package explorer
 
+// This file makes a run that another build has saved resumable by this build.
+
 import (
 	"context"
-	"encoding/hex"
 	"errors"
 	"io/fs"
 	"math"
@@ -53,142 +54,114 @@ type migration struct {
 	staged *checkpoint // replaces the manifest once it is verified
 }
 
-// migrate makes a run that another build saved resumable by this one. It
-// recomputes the saved levels next to the old files, compares the results and
-// then replaces the manifest in one rename. No old state or verdict is reused,
+// changedModel reports that recomputing a saved run gave other results.
+type changedModel struct{ difference string }
+
+func (e *changedModel) Error() string { return e.difference }
+
+// migrate recomputes the levels that another build saved next to the old files, compares
+// the results and then replaces the manifest in one rename. No old state or verdict is reused,
 // so a change that the comparison misses cannot make the result wrong.
-func (s *search) migrate(ctx context.Context) error {
-	if s.keeper == nil {
+func (b *breadthFirst) migrate(ctx context.Context) error {
+	s, dir := b.s, b.dir
+	if dir == nil {
 		return nil
 	}
-	old, err := readSummary(s.opt.disk, s.opt.Dir)
+	old, err := readSummary(dir.disk, dir.path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
 		return err
 	case old.sharded():
-		return &Foreign{Path: s.manifest(), What: "the directory holds a sharded run"}
+		return dir.foreign("the directory holds a sharded run")
 	case !s.opt.Resume:
-		return &Occupied{Dir: s.opt.Dir, Ended: old.Ended != nil}
+		return &Occupied{Dir: dir.path, Ended: old.Ended != nil}
 	}
 	if old.Origin != nil {
-		s.superseded = slices.DeleteFunc(old.Origin.Superseded, func(run string) bool { return run == s.digest() })
+		dir.superseded = slices.DeleteFunc(old.Origin.Superseded, func(run string) bool { return run == s.digest() })
 	}
 	if old.Run != s.digest() {
 		if differs := s.jobMismatch(&old.baseline); differs != "" {
-			return &Foreign{Path: s.manifest(), What: differs}
+			return dir.foreign(differs)
 		}
-		s.superseded = append(s.superseded, old.Run)
+		dir.superseded = append(dir.superseded, old.Run)
 		if len(old.Sizes) == 0 {
-			err = s.writeBegun()
+			err = dir.writeBegun()
 		} else {
-			err = s.replaceLevels(ctx, old)
+			err = b.replaceLevels(ctx, old)
 		}
 		if changed, ok := errors.AsType[*changedModel](err); ok {
-			err = s.restart(old, changed)
+			err = dir.restart(old.Run, changed.difference)
 		}
 		if err != nil {
 			return err
 		}
 		s.started = time.Now()
 	}
-	return s.removeSuperseded()
+	return dir.removeSuperseded()
 }
 
 // replaceLevels recomputes a saved run in a second search and commits it.
-func (s *search) replaceLevels(ctx context.Context, old *manifestSummary) error {
-	s.announceMigration(s.opt.Dir, &old.baseline)
-	opt := s.opt
+func (b *breadthFirst) replaceLevels(ctx context.Context, old *manifestSummary) error {
+	b.s.announceMigration(b.dir.path, &old.baseline)
+	opt := b.s.opt
 	opt.MaxDepth, opt.MaxStates, opt.Timeout, opt.Checkpoint = old.depth(), 0, 0, math.MaxInt64
 	opt.KeepGoing = old.whole || !old.finished
-	opt.migration = &migration{saved: &old.baseline}
-	again, err := newSearch(s.m, opt)
+	opt.disk, opt.migration = b.dir.disk, &migration{saved: &old.baseline}
+	s, err := newSearch(b.s.m, opt)
+	if err != nil {
+		return err
+	}
+	again, err := newBreadthFirst(s)
 	if err != nil {
 		return err
 	}
 	defer again.close()
-	again.superseded, again.everSaved = s.superseded, true
+	again.dir.everSaved = true
 	if err := again.recompute(ctx); err != nil {
-		_ = again.keeper.Clear() // The next attempt sweeps what remains.
+		_ = again.dir.keeper.Clear() // The next attempt sweeps what remains.
 		return err
 	}
-	if s.sequential != nil {
-		s.sequential.set.AssumeSideLoaded()
-	}
-	opt.migration.staged.Elapsed = old.Elapsed
-	return s.writeCheckpoint(opt.migration.staged)
+	b.recomputed, opt.migration.staged.Elapsed = true, old.Elapsed
+	return b.dir.write(opt.migration.staged)
 }
 
 // recompute searches to the saved depth and stages a verified checkpoint.
-func (s *search) recompute(ctx context.Context) error {
-	if err := s.keeper.Sweep(); err != nil {
+func (b *breadthFirst) recompute(ctx context.Context) error {
+	s, m := b.s, b.s.opt.migration
+	if err := b.dir.keeper.Sweep(); err != nil {
 		return err
 	}
-	stop := s.watch(ctx)
-	err := s.run()
+	stop := s.watch(ctx, b.measure)
+	err := b.visitLevels()
 	stop()
-	if _, failed := err.(*core.Failure); failed && s.opt.migration.staged != nil && !s.opt.migration.saved.finished {
+	if _, failed := err.(*core.Failure); failed && m.staged != nil && !m.saved.finished {
 		err = nil // The resumed search checks the last level again, and may end before this error.
 	}
 	switch {
 	case err != nil:
 		return err
 	case ctx.Err() != nil:
-		return migrationStopped(s.opt.Dir, ctx.Err())
+		return migrationStopped(b.dir.path, ctx.Err())
 	case s.cut.By(SystemMemory) || s.cut.By(Memory):
-		return migrationStopped(s.opt.Dir, syscall.ENOMEM)
+		return migrationStopped(b.dir.path, syscall.ENOMEM)
 	}
-	if differs := s.resultMismatch(s.opt.migration.saved); differs != "" {
+	if differs := b.resultMismatch(m.saved); differs != "" {
 		return &changedModel{differs}
 	}
-	if s.opt.migration.staged == nil { // The search ended before its depth limit.
-		return s.keepLevels()
+	if m.staged == nil { // The search ended before its depth limit.
+		return b.dir.saveLevels(b.finalCheckpoint())
 	}
 	return nil
 }
 
 // verifyLevel ends a migration whose newest level differs from the saved one.
-func (s *search) verifyLevel() error {
-	if m := s.opt.migration; m != nil {
-		if differs := s.levelMismatch(m.saved); differs != "" {
+func (b *breadthFirst) verifyLevel() error {
+	if m := b.s.opt.migration; m != nil {
+		if differs := b.levelMismatch(m.saved); differs != "" {
 			return &changedModel{differs}
 		}
 	}
 	return nil
-}
-
-// writeCheckpoint replaces the manifest. During a migration it only stages c.
-func (s *search) writeCheckpoint(c *checkpoint) error {
-	c.Origin = s.origin()
-	if m := s.opt.migration; m != nil {
-		c.Total, c.Sealed = c.Total.Clone(), c.Sealed.Clone()
-		m.staged = c
-		return nil
-	}
-	return runs.WriteManifest(s.opt.disk, s.manifest(), c)
-}
-
-// removeSuperseded deletes the state files that a migration has replaced.
-func (s *search) removeSuperseded() error {
-	if len(s.superseded) == 0 {
-		return nil
-	}
-	// The process that renamed the manifest may have ended before making that durable.
-	if err := s.opt.disk.SyncDir(s.opt.Dir); err != nil {
-		return err
-	}
-	there, err := runs.Look(s.opt.disk, s.opt.Dir)
-	if err != nil {
-		return err
-	}
-	for _, f := range there.Files {
-		if slices.Contains(s.superseded, hex.EncodeToString(f.Run[:])) {
-			if err := s.opt.disk.Remove(filepath.Join(s.opt.Dir, f.Name)); err != nil {
-				return err
-			}
-		}
-	}
-	s.superseded = nil
-	return s.opt.disk.SyncDir(s.opt.Dir)
 }

@@ -101,6 +101,7 @@ type Options struct {
 	limit                    MemoryLimit // that Memory is
 	build                    *build.Info // nil is the running program
 	migration                *migration  // set while a saved run is recomputed
+	rehearsal                bool        // the search repeats another one, so a model's effects must stay within its worker
 
 	_ struct{}
 }
@@ -123,6 +124,13 @@ type Progress struct {
 func (o Options) Shortest() bool {
 	order := searchNamed(o.Search)
 	return order != nil && order.Shortest
+}
+
+func (o Options) diskOrOS() runs.Disk {
+	if o.disk == nil {
+		return runs.OS{}
+	}
+	return o.disk
 }
 
 func (o Options) warn(message string) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs"
 )
 
@@ -20,8 +21,8 @@ type shardLimits struct {
 // It returns the new contents of run.json if they have changed.
 func (r *sharded) loadLimits() (changed *about, err error) {
 	var a about
-	o := &r.s.opt
-	if err := runs.ReadSummary(o.disk, filepath.Join(r.dir, aboutFile), &a); err != nil {
+	o := &r.s.limits
+	if err := runs.ReadSummary(r.folder.Disk, filepath.Join(r.dir, aboutFile), &a); err != nil {
 		return nil, err
 	}
 	l := shardLimits{
@@ -38,29 +39,30 @@ func (r *sharded) loadLimits() (changed *about, err error) {
 
 // stopAt halts the search at a limit and records where it can continue. The
 // newest level must be complete and not yet checked.
-func (r *sharded) stopAt(why Reason) {
-	if r.s.pass.halted() {
+func (r *sharded) stopAt(why limit.Reason) {
+	if r.s.limits.Halted() {
 		return
 	}
 	at := r.saved()
 	at.Origin, at.Sealed = nil, at.Total.Clone()
 	r.resume = &at
-	r.s.halt(why)
+	r.s.limits.Halt(why)
 }
 
 // resumable reports whether a limit stopped the search with work left.
 func (r *sharded) resumable() bool { return r.resume != nil && !r.s.over() }
 
-// usage returns the limit that stopped a resumable search, at its current
-// value, and how much of it the search has used.
-func (r *sharded) usage() (limit Reason, used uint64) {
-	switch why, _ := r.s.pass.reason(); why.Kind {
-	case MaxDepth:
-		return Reason{MaxDepth, uint64(r.s.opt.MaxDepth)}, uint64(len(r.resume.Sizes))
-	case MaxStates:
-		return Reason{MaxStates, r.s.opt.MaxStates}, totalStates(r.resume.Sizes)
+// usage returns how much a resumable search has used of the limit that stopped it, and
+// whether that reaches the current value of the limit.
+func (r *sharded) usage() (used uint64, reached bool) {
+	limits, at := &r.s.limits, r.resume
+	switch why, _ := limits.Reason(); why.Kind {
+	case limit.Depth:
+		return uint64(len(at.Sizes)), limits.TooDeep(len(at.Sizes))
+	case limit.States:
+		return totalStates(at.Sizes), limits.TooMany(totalStates(at.Sizes))
 	}
-	return Reason{Timeout, uint64(r.s.opt.Timeout)}, uint64(r.resume.Worked)
+	return uint64(at.Worked), limits.TooLate(at.Worked)
 }
 
 // reopen continues a stopped search whose limit has been raised. It returns the
@@ -69,7 +71,7 @@ func (r *sharded) reopen(p *plan) (*plan, error) {
 	if !r.resumable() {
 		return p, nil
 	}
-	if l, used := r.usage(); l.Limit > 0 && (used > l.Limit || used == l.Limit && l.Kind != MaxStates) {
+	if _, reached := r.usage(); reached {
 		return p, nil
 	}
 	next := &plan{Number: p.Number + 1, Level: len(r.resume.Sizes), Segments: p.Segments, Search: *r.resume}

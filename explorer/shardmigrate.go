@@ -73,8 +73,9 @@ func (r *sharded) migrate(ctx context.Context, extra int) error {
 	if err != nil {
 		return err
 	}
-	defer s.close()
-	m := shardMigration{old: old, files: map[string]bool{}, sharded: newSharded(s, r.dir)}
+	defer s.unlimitValues()
+	s.limits.Limits = r.s.limits.Limits
+	m := shardMigration{old: old, files: map[string]bool{}, sharded: openSharded(s, r.dir)}
 	m.inline, m.began = r.inline, time.Now()
 	if err := m.recompute(ctx, extra); err != nil {
 		m.removeExcept(nil)
@@ -100,28 +101,28 @@ type shardMigration struct {
 }
 
 func (m *shardMigration) recompute(ctx context.Context, extra int) (err error) {
-	s, saved, limits := m.s, &m.old.Search, m.s.opt
-	s.opt.MaxDepth, s.opt.MaxStates, s.opt.Timeout = 0, 0, 0
-	if m.at, err = m.initial(m.old.Number); err != nil {
+	s, saved, limits := m.s, &m.old.Search, m.s.limits.Limits
+	s.limits.MaxDepth, s.limits.MaxStates, s.limits.Timeout = 0, 0, 0
+	if m.at, err = m.tasks.begin(m.old.Number); err != nil {
 		return err
 	}
 	m.files = m.at.Files()
 	if err := m.advance(ctx, saved.depth()); err != nil {
 		return err
 	}
-	if differs := s.resultMismatch(&saved.baseline); differs != "" {
+	if differs := m.resultMismatch(&saved.baseline); differs != "" {
 		return m.foreign(differs)
 	}
 	if m.at.Work == shards.Ended {
 		return nil
 	}
-	s.opt, m.worked = limits, saved.Worked
+	s.limits.Limits, m.worked = limits, saved.Worked
 	if why := saved.Why; why != nil { // Stop where the saved run stopped.
 		extra = 1
 		if why.Kind == MaxStates {
-			s.opt.MaxStates, s.opt.Timeout = why.Limit, 0
+			s.limits.MaxStates, s.limits.Timeout = why.Limit, 0
 		} else {
-			m.stopAt(Reason(*why))
+			m.stopAt(why.limit())
 		}
 	}
 	if m.at, err = m.expansion(m.at); err != nil {
@@ -133,7 +134,7 @@ func (m *shardMigration) recompute(ctx context.Context, extra int) (err error) {
 // advance performs tasks until the search has ended or is about to expand a level.
 func (m *shardMigration) advance(ctx context.Context, level int) (err error) {
 	for p := m.at; p.Work != shards.Ended && (p.Work != shards.Expand || p.Level < level); p = m.at {
-		if differs := m.s.levelMismatch(&m.old.Search.baseline); differs != "" {
+		if differs := m.levelMismatch(&m.old.Search.baseline); differs != "" {
 			return m.foreign(differs)
 		}
 		done := make([]*report, len(p.Tasks))
@@ -158,7 +159,7 @@ func (m *shardMigration) advance(ctx context.Context, level int) (err error) {
 func (m *shardMigration) removeExcept(needed map[string]bool) {
 	for name := range m.files {
 		if !needed[name] {
-			_ = m.s.opt.disk.Remove(filepath.Join(m.dir, name)) // A later plan sweeps what remains.
+			_ = m.folder.Disk.Remove(filepath.Join(m.dir, name)) // A later plan sweeps what remains.
 		}
 	}
 	m.files = maps.Clone(needed)

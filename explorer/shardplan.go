@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/limit"
+	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
@@ -93,7 +95,7 @@ func (r *sharded) prepare(ctx context.Context) (*plan, error) {
 		return nil, err
 	}
 	if changed != nil {
-		if err := runs.WriteManifest(r.s.opt.disk, filepath.Join(r.dir, aboutFile), changed); err != nil {
+		if err := runs.WriteManifest(r.folder.Disk, filepath.Join(r.dir, aboutFile), changed); err != nil {
 			return nil, err
 		}
 	}
@@ -171,33 +173,29 @@ func (r *sharded) discard(p, next *plan, kept map[string]bool) {
 	needed := next.Files()
 	for name := range p.Files() {
 		if !needed[name] && !kept[name] {
-			_ = r.s.opt.disk.Remove(filepath.Join(r.dir, name)) // Sweep will find it
+			_ = r.folder.Disk.Remove(filepath.Join(r.dir, name)) // Sweep will find it
 		}
 	}
 }
 
-// result is the outcome of a run that has ended.
+// result returns the checkpoint that holds the result of a run that has ended.
 func (r *sharded) result() *checkpoint {
-	s := r.s
 	keepTraces(r.paths)
-	c := s.atEnd()
-	c.Ended.Rebuilt, c.Elapsed, c.Origin = true, r.worked, s.origin()
-	for _, d := range s.decisions {
-		c.Ended.Paths = append(c.Ended.Paths, d.states)
+	var sums []string
+	for _, one := range r.sums[:min(len(r.sums), len(r.sizes))] {
+		sums = append(sums, one.String())
 	}
-	for _, one := range r.sums[:min(len(r.sums), len(s.sizes))] {
-		c.Ended.Sums = append(c.Ended.Sums, one.String())
-	}
-	c.Ended.Hashed, c.Ended.Failure, c.Ended.Values = r.folder.Ranked, r.ranked.Failure, r.ranked.Values
+	c, own := r.resultCheckpoint(sums), r.tasks.ownState()
+	c.Elapsed, c.Ended.Hashed, c.Ended.Failure, c.Ended.Values = r.worked, own.Format != 0, own.Failure, own.Values
 	return c
 }
 
 // end writes the result, and removes the states unless the run can continue.
 func (r *sharded) end(p *plan, known bool) error {
-	s, c, path := r.s, r.result(), filepath.Join(r.dir, resultFile)
+	c, path := r.result(), filepath.Join(r.dir, resultFile)
 	// A new final plan replaces the result of an earlier stop at a limit.
-	if there, _ := runs.Sniff(s.opt.disk, path); !there || !known {
-		if err := runs.WriteManifest(s.opt.disk, path, c); err != nil {
+	if there, _ := runs.Sniff(r.folder.Disk, path); !there || !known {
+		if err := runs.WriteManifest(r.folder.Disk, path, c); err != nil {
 			return err
 		}
 	}
@@ -212,32 +210,20 @@ func (r *sharded) end(p *plan, known bool) error {
 	return r.folder.Sweep(p.Number+1, p.Files())
 }
 
-// follow takes up what the tasks of a plan have found, and plans what comes next.
+// follow adds the reports of a plan to the search, and returns the next plan.
 func (r *sharded) follow(p *plan, done []*report) (*plan, error) {
 	r.worked += busyTime(done)
 	switch p.Work {
 	case shards.Merge:
-		return r.merged(p, done)
-	case shards.Seek:
-		if r.folder.Ranked {
-			return r.traced(p, done[0])
-		}
-		found := make([][][]uint64, len(done))
-		at := passing(r.paths, p.Level)
-		for i, one := range done {
-			if found[i] = one.Search.Least; len(found[i]) != len(at) {
-				return nil, &runs.Damaged{Path: r.dir, What: "the traces in a task report do not match the plan"}
-			}
-		}
-		if err := r.s.extend(p.Level, at, found); err != nil {
+		if err := r.creditRules(done); err != nil {
 			return nil, err
 		}
-		return r.seeking(&plan{Number: p.Number + 1, Segments: p.Segments}), nil
+		r.measure(1, done, time.Second)
+		return r.tasks.merged(p, done)
+	case shards.Seek:
+		return r.tasks.traced(p, done)
 	}
-	if r.folder.Ranked {
-		return r.visited(p, done)
-	}
-	return r.expanded(p, done)
+	return r.tasks.visited(p, done)
 }
 
 // addReports adds up the counts of expansions, and returns the best find for each property.
@@ -259,94 +245,40 @@ func (r *sharded) addReports(done []*report) ([]expand.Find, error) {
 	return best, nil
 }
 
-// expanded takes up what was found in the states of a level.
-func (r *sharded) expanded(p *plan, done []*report) (*plan, error) {
-	s := r.s
-	next := &plan{Number: p.Number + 1, Level: p.Level, Segments: p.Segments}
-	best, err := r.addReports(done)
-	if err != nil {
-		return nil, err
-	}
-	for _, one := range done {
-		next.Candidates = append(next.Candidates, one.Parts...)
-	}
-	r.measure(0, done)
-	latest := s.decideBy(p.Level, func(i int) expand.Find { return best[i] })
-	if p.Work == shards.Judge || s.settled() && latest <= p.Level {
-		s.forget(p.Level)
-		next.Candidates = nil
-		return r.ending(next), nil
-	}
-	next.Work, next.Level = shards.Merge, p.Level+1
-	next.Tasks, err = r.cut(next.Candidates, "", r.each(p.Last().States(), 2*r.rates[1]))
-	next.Search = r.saved()
-	return next, err
-}
-
-// measure notes how many states a second reports tell of.
-func (r *sharded) measure(rate int, done []*report) {
+// measure updates a rate of shardSearch.Rates, if the tasks ran for at least the given time.
+func (r *sharded) measure(rate int, done []*report, least time.Duration) {
 	states, seconds := 0.0, 0.0
 	for _, one := range done {
 		states, seconds = states+float64(one.States), seconds+one.Seconds
 	}
-	if seconds > 1 || r.folder.Ranked && rate == 0 && seconds > leastMeasured.Seconds() {
+	if seconds > least.Seconds() {
 		r.rates[rate] = states / seconds
 	}
 }
 
-// merged takes up a level that was made.
-func (r *sharded) merged(p *plan, done []*report) (*plan, error) {
-	s := r.s
+// creditRules counts the new states of a merge by rule.
+func (r *sharded) creditRules(done []*report) error {
+	created := r.s.total.Created
 	for _, one := range done {
-		if len(one.Created) != len(s.total.Created) {
-			return nil, &runs.Damaged{Path: r.dir, What: "the actions in a task report do not match the model"}
+		if len(one.Created) != len(created) {
+			return &runs.Damaged{Path: r.dir, What: "the actions in a task report do not match the model"}
 		}
 		for i, n := range one.Created {
-			s.total.Created[i] += n
+			created[i] += n
 		}
 	}
-	r.measure(1, done)
-	next := r.add(p, done)
-	if r.ranked.Pending != nil {
-		s.keepLevelsUpTo(p.Level - 1)
-		return r.checkingPartial(next)
-	}
-	s.cover()
-	if s.opt.MaxStates > 0 && s.distinct() > s.opt.MaxStates {
-		r.stopAt(Reason{MaxStates, s.opt.MaxStates})
-		s.forget(p.Level - 1)
-		return r.ending(next), nil
-	}
-	s.sealed = s.total.Clone()
-	least := uint64(1 << 16)
-	switch {
-	case s.settled() && r.folder.Ranked && s.opt.Sums && next.Last().States() > 0: // Only a visit can add up the states.
-		next.Work = shards.Judge
-		return r.visiting(next)
-	case s.settled():
-		return r.ending(next), nil
-	case r.folder.Ranked:
-		least = 1 << 22 // Visits are slow enough to pay for larger files.
-	}
-	segments, err := r.folder.Fold(shards.Attempt{Plan: p.Number}, next.Segments, max(r.inline.States, least))
-	if err != nil {
-		return nil, err
-	}
-	next.Segments = segments
-	return r.expansion(next)
+	return nil
 }
 
-// add adds a level that was made, and begins a plan with it.
-func (r *sharded) add(p *plan, made []*report) *plan {
-	s := r.s
+// addMerged adds the level that the tasks of p have merged, and begins the next plan with it.
+func (r *sharded) addMerged(p *plan, done []*report) *plan {
 	g := shards.Segment{From: p.Level, Levels: 1}
-	for _, one := range made {
+	for _, one := range done {
 		g.Parts = append(g.Parts, shards.OfKind(one.Parts, "")...)
 	}
-	r.takeFrontier(p, made)
-	s.sizes = append(s.sizes, g.States())
-	if r.sums = append(r.sums, sumOf(made)); !s.opt.Sums {
-		r.sums = nil
+	r.addLevel(g.States())
+	if r.s.opt.Sums {
+		r.sums = append(r.sums, sumOf(done))
 	}
 	return &plan{Number: p.Number + 1, Level: p.Level, Segments: append(slices.Clone(p.Segments), g)}
 }
@@ -358,32 +290,49 @@ func sumOf(reports []*report) (all sum.Sum) {
 	return all
 }
 
-// expansion plans to expand the newest level, unless the search ends with it.
-func (r *sharded) expansion(p *plan) (*plan, error) {
-	s := r.s
-	if g := p.Last(); g.States() == 0 {
-		p.Segments = p.Segments[:len(p.Segments)-1]
-		return r.ending(p), nil
+// sealLevel counts the newest level as complete. If the level exceeds the state limit,
+// sealLevel drops it, halts the search and reports false.
+func (r *sharded) sealLevel() bool {
+	r.cover()
+	if limits := &r.s.limits; limits.TooMany(r.distinct()) {
+		r.stopAt(limits.At(limit.States))
+		r.dropAfter(len(r.sizes) - 1)
+		return false
 	}
-	switch {
-	case s.opt.MaxDepth > 0 && p.Level >= s.opt.MaxDepth:
-		r.stopAt(Reason{MaxDepth, uint64(s.opt.MaxDepth)})
-	case s.opt.Timeout > 0 && r.worked >= s.opt.Timeout:
-		r.stopAt(Reason{Timeout, uint64(s.opt.Timeout)})
-	}
-	p.Work = shards.Expand
-	if s.pass.halted() {
-		p.Work = shards.Judge
-	}
-	if r.folder.Ranked {
-		return r.visiting(p)
-	}
-	p.Tasks = shards.CutLevel(p.Last().Parts, r.each(p.Last().States(), r.rates[0]))
-	p.Search = r.saved()
-	return p, nil
+	r.seal()
+	return true
 }
 
-// each is how many states a task is to have, of so many.
+// foldAndExpand is expansion after levels with fewer than the given states have been moved to shared files.
+func (r *sharded) foldAndExpand(p *plan, least uint64) (*plan, error) {
+	segments, err := r.folder.Fold(shards.Attempt{Plan: p.Number - 1}, p.Segments, max(r.inline.States, least))
+	if err != nil {
+		return nil, err
+	}
+	p.Segments = segments
+	return r.expansion(p)
+}
+
+// expansion plans to expand the newest level, unless the search ends with it.
+func (r *sharded) expansion(p *plan) (*plan, error) {
+	limits := &r.s.limits
+	switch {
+	case p.Last().States() == 0:
+		p.Segments = p.Segments[:len(p.Segments)-1]
+		return r.ending(p), nil
+	case limits.TooDeep(p.Level):
+		r.stopAt(limits.At(limit.Depth))
+	case limits.TooLate(r.worked):
+		r.stopAt(limits.At(limit.Time))
+	}
+	p.Work = shards.Expand
+	if limits.Halted() {
+		p.Work = shards.Judge
+	}
+	return r.tasks.planVisits(p)
+}
+
+// each returns the number of states per task, given the states of all tasks and their rate.
 func (r *sharded) each(states uint64, rate float64) uint64 {
 	if states <= r.inline.States {
 		return math.MaxUint64 >> 1
@@ -394,30 +343,23 @@ func (r *sharded) each(states uint64, rate float64) uint64 {
 	return max(1, uint64(rate*cmp.Or(r.inline.Target, 30*time.Second).Seconds()))
 }
 
-// ending plans what is left when no state is to be expanded any more: paths.
-func (r *sharded) ending(p *plan) *plan {
-	r.s.finish()
-	if r.paths, _ = r.s.traces(); r.folder.Ranked {
-		return r.tracing(p)
-	}
-	return r.seeking(p)
+// cut divides the records of the parts of one kind into tasks.
+func (r *sharded) cut(list []shards.Part, kind shards.Kind, each uint64) ([]shards.Task, error) {
+	open, err := r.folder.Open(shards.OfKind(list, kind))
+	defer parts.Close(open)
+	return r.folder.CutKeys(open, each), err
 }
 
-// seeking plans to find the next states of paths, or that there is nothing to be done.
-func (r *sharded) seeking(p *plan) *plan {
-	next := &plan{Number: p.Number, Segments: p.Segments, Work: shards.Ended}
-	for _, t := range r.paths {
-		next.Level = max(next.Level, t.next)
-	}
-	if next.Level > 0 {
-		g := next.Of(next.Level)
-		next.Work = shards.Seek
-		next.Tasks = []shards.Task{{States: g.States()}} // if levels share it
-		if !g.Shared() {
-			next.Tasks = shards.CutLevel(g.Parts, r.each(g.States(), r.rates[0]))
-		}
-	}
-	next.Search = r.saved()
-	next.Search.Ending = true
-	return next
+// ending plans to find the traces of a search that expands no more states.
+func (r *sharded) ending(p *plan) *plan {
+	r.finish()
+	r.paths, _ = r.s.partialTraces()
+	return r.tasks.planTraces(p)
+}
+
+// finalPlan completes a plan that follows the last visit.
+func (r *sharded) finalPlan(p *plan) *plan {
+	p.Search = r.saved()
+	p.Search.Ending = true
+	return p
 }

@@ -134,7 +134,7 @@ type shardSearch struct {
 
 	Origin *origin       `json:",omitempty"`
 	Worked time.Duration `json:",omitempty"` // time during which tasks were running
-	Ranked rankedSearch  `json:",omitzero"`
+	Ranked fifoSearch    `json:",omitzero"`
 	Resume *shardSearch  `json:",omitempty"` // the search just before a limit stopped it
 }
 
@@ -152,7 +152,7 @@ type shardReport struct {
 	Sum      sum.Sum
 	Least    [][]uint64 // by path that passes the level
 
-	// Only a search in sequential order has these.
+	// Only a search in FIFO order has these.
 	First  *savedEvent       `json:",omitempty"`
 	Values distinct.Sketches `json:",omitempty"`
 
@@ -165,33 +165,59 @@ type (
 	report = shards.Report[shardReport]
 )
 
-// sharded is the one implementation of Shards.
+// sharded implements Shards. It publishes plans and collects reports, and leaves the
+// representation of states to its taskKind.
 type sharded struct {
-	s      *search
+	levelCounts
+	tasks  taskKind
 	dir    string
 	folder shards.Folder
 	inline Inline
-	paths  []*rebuilt // once the search is over
+	paths  []*partialTrace // once the search is over
 	sums   []sum.Sum
 	began  time.Time
 	rates  [2]float64
 	worked time.Duration
 	resume *shardSearch
-
-	// Only a search in sequential order uses these.
-	ranked   rankedSearch
-	visitors *visitors
 }
 
-// newSharded returns the run of a search in a directory.
-func newSharded(s *search, dir string) *sharded {
-	r := &sharded{s: s, dir: dir, folder: shards.Folder{Disk: s.opt.disk, Dir: dir, Run: s.identity(), Words: s.packer.Words()}}
+// A taskKind plans and performs the tasks of a sharded run. It is packedTasks for a model in
+// Go, and fifoTasks for a search in FIFO order. Each method that receives the reports of a
+// plan returns the next plan.
+type taskKind interface {
+	// begin builds level 1, and returns the plan that follows the one with the given number.
+	begin(after int) (*plan, error)
+
+	// A visit checks a part of the last level, and expands it unless the work is shards.Judge.
+	planVisits(p *plan) (*plan, error)
+	visit(p *plan, task int) (*report, error)
+	visited(p *plan, done []*report) (*plan, error)
+
+	// A merge turns successors into a part of the next level. After it, the function
+	// added returns the digest of the new states.
+	prepareMerge(o *shards.MergeOptions) (added func() sum.Sum, err error)
+	merged(p *plan, done []*report) (*plan, error)
+
+	// The last tasks find the states of the traces.
+	planTraces(p *plan) *plan
+	trace(p *plan, task int) (*report, error)
+	traced(p *plan, done []*report) (*plan, error)
+
+	// Plans store the state of the taskKind. It is the zero value for packedTasks.
+	ownState() fifoSearch
+	restoreOwnState(fifoSearch)
+}
+
+func newSharded(s *search, tasks taskKind, folder shards.Folder) *sharded {
+	return &sharded{levelCounts: levelCounts{s: s}, tasks: tasks, dir: folder.Dir, folder: folder}
+}
+
+// openSharded returns the run of a search in a directory.
+func openSharded(s *search, dir string) *sharded {
 	if s.m.Sequential() {
-		r.folder.Words, r.folder.Ranked = shards.LevelWords, true
-		r.ranked.Format, r.rates[0] = shards.RankedFormat, guessedVisitRate
-		r.visitors = &visitors{memory: r.memory() - min(r.memory()/2, uint64(s.m.SideData.Bytes())), aborted: &s.pass.aborted}
+		return newFIFOTasks(s, dir).sharded
 	}
-	return r
+	return newPackedTasks(s, dir).sharded
 }
 
 // NewShards makes a search of m in tasks, in a directory. Options.Dir and Resume have no
@@ -212,25 +238,22 @@ func NewShardsSystem(m *core.System, dir string, opt Options) (Shards, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.opt.disk == nil {
-		s.opt.disk = runs.OS{}
-	}
 	for _, d := range s.decisions {
 		if d.Property.Kind.Temporal() {
-			s.close()
+			s.unlimitValues()
 			return nil, &Unsupported{fmt.Sprintf("%s is a liveness property, which needs the complete state graph "+
 				"on one machine; check it without sharding, or choose other properties", m.WholeName(d.Property))}
 		}
 	}
-	return newSharded(s, dir), nil
+	return openSharded(s, dir), nil
 }
 
 // Close gives back what the search has of memory.
-func (r *sharded) Close() { r.s.close() }
+func (r *sharded) Close() { r.s.unlimitValues() }
 
 // lock keeps others from planning; tasks are done without it.
 func (r *sharded) lock() (unlock func(), err error) {
-	if _, real := r.s.opt.disk.(runs.OS); !real {
+	if _, real := r.folder.Disk.(runs.OS); !real {
 		return func() {}, nil
 	}
 	return lock(r.dir, r.s.opt.warn)
@@ -238,7 +261,7 @@ func (r *sharded) lock() (unlock func(), err error) {
 
 // Init implements Shards.
 func (r *sharded) Init() error {
-	disk := r.s.opt.disk
+	disk := r.folder.Disk
 	sources, err := r.s.sourceNames()
 	if err != nil {
 		return err
@@ -269,7 +292,7 @@ func (r *sharded) Init() error {
 		return fmt.Errorf("explorer: cannot copy the source files to the run directory: %w", err)
 	}
 	r.began = time.Now()
-	p, err := r.initial(0)
+	p, err := r.tasks.begin(0)
 	if err == nil {
 		_, err = shards.Write(r.folder, p)
 	}
@@ -278,16 +301,16 @@ func (r *sharded) Init() error {
 
 // admit accepts a directory that is empty or holds only what an interrupted Init left.
 func (r *sharded) admit() error {
-	there, err := runs.Look(r.s.opt.disk, r.dir)
+	there, err := runs.Look(r.folder.Disk, r.dir)
 	if err != nil {
 		return fmt.Errorf("explorer: the run directory cannot be read: %w", err)
 	}
 	names := append(slices.DeleteFunc(there.Foreign, shards.FromInit), fileNames(there.Files)...)
 	if there.Manifest {
-		if m, err := readSummary(r.s.opt.disk, r.dir); err != nil || !m.sharded() {
+		if m, err := readSummary(r.folder.Disk, r.dir); err != nil || !m.sharded() {
 			names = append(names, aboutFile)
 		} else {
-			names = withoutSources(r.s.opt.disk, r.dir, m.Sources, names)
+			names = withoutSources(r.folder.Disk, r.dir, m.Sources, names)
 		}
 	}
 	if len(names) > 0 {
@@ -296,50 +319,14 @@ func (r *sharded) admit() error {
 	return nil
 }
 
-// initial builds level 1 and returns the plan that follows plan number after.
-func (r *sharded) initial(after int) (*plan, error) {
-	s := r.s
-	s.open = s.roster()
-	if r.folder.Ranked {
-		return r.initialRanked(after)
-	}
-	first := shards.Attempt{Plan: after}
-	w := &taskWorker{gathered: r.folder.Gather(first, 1<<24)}
-	w.x = s.expander(w, false)
-	if err := s.start(w.x); err != nil {
-		return nil, err
-	}
-	found, err := w.gathered.End()
-	if err != nil {
-		return nil, err
-	}
-	s.total.Add(&w.x.Tally)
-	at := &plan{Number: after, Work: shards.Merge, Level: 1, Candidates: found, Tasks: []shards.Task{{}}}
-	level, err := r.merge(at, 0)
-	if err != nil {
-		return nil, err
-	}
-	next := r.add(at, []*report{level})
-	r.discard(at, next, nil)
-	s.decideBy(0, func(i int) expand.Find { return w.x.Finds[i] })
-	s.sealed = s.total.Clone()
-	return r.expansion(next)
-}
-
-// saved is what a plan says of the search.
+// saved returns the position of the search, for a plan.
 func (r *sharded) saved() shardSearch {
-	s := r.s
-	c := shardSearch{Counts: s.counts(), Sizes: s.sizes, Total: s.total.Clone(), Sealed: s.sealed.Clone(), ByDepth: s.byDepth, Sums: r.sums,
-		Whole: s.whole, Began: r.began, Rates: r.rates, Origin: s.origin(), Worked: r.worked, Resume: r.resume, Ranked: r.ranked}
-	for _, d := range s.decisions {
-		c.Claims = append(c.Claims, d.saved())
-	}
-	if why, halted := s.pass.reason(); halted {
-		c.Why = &savedReason{why.Kind, why.Limit}
-	}
-	c.Cut.Frontier = s.cut.Frontier
-	for _, why := range s.cut.Reasons {
-		c.Cut.Reasons = append(c.Cut.Reasons, savedReason(why))
+	s, at := r.s, r.checkpoint()
+	c := shardSearch{Counts: at.Counts, Sizes: at.Sizes, Total: at.Total, Sealed: at.Sealed, ByDepth: at.ByDepth, Claims: at.Claims, Origin: at.Origin,
+		Sums: r.sums, Whole: s.record.Complete, Cut: savedCut{s.cut.Frontier, saveReasons(s.cut.Reasons)},
+		Began: r.began, Rates: r.rates, Worked: r.worked, Resume: r.resume, Ranked: r.tasks.ownState()}
+	if why, halted := s.limits.Reason(); halted {
+		c.Why = new(savedReason(reasonOf(why)))
 	}
 	for _, t := range r.paths {
 		c.Backs, c.Nexts = append(c.Backs, t.back), append(c.Nexts, t.next)
@@ -347,48 +334,36 @@ func (r *sharded) saved() shardSearch {
 	return c
 }
 
-// restore takes over what a plan says of the search.
+// restore is the inverse of saved.
 func (r *sharded) restore(p *plan) error {
 	s, c := r.s, &p.Search
-	bad := func(what string) error {
+	damaged := func(what string) error {
 		return &runs.Damaged{Path: filepath.Join(r.dir, fmt.Sprintf("plan %d", p.Number)), What: what}
 	}
-	if differs := counted(c.Counts, s.counts()); differs != "" {
+	if differs := countsMismatch(c.Counts, s.counts()); differs != "" {
 		return &runs.Foreign{Path: r.dir, What: differs}
 	}
 	if len(c.Claims) != len(s.decisions) || !s.total.Alike(&c.Total) || !s.total.Alike(&c.Sealed) || len(c.Sizes) == 0 && !c.Ending {
-		return bad("its contents are inconsistent")
+		return damaged(inconsistent)
 	}
-	if c.Ranked.Format != r.ranked.Format {
-		return &runs.Foreign{Path: r.dir, What: fmt.Sprintf("its states have format %d, but this program reads format %d", c.Ranked.Format, r.ranked.Format)}
+	if format := r.tasks.ownState().Format; c.Ranked.Format != format {
+		return &runs.Foreign{Path: r.dir, What: fmt.Sprintf("its states have format %d, but this program reads format %d", c.Ranked.Format, format)}
 	}
-	if r.ranked = c.Ranked; r.folder.Ranked {
-		r.forgetVisits()
-	}
-	s.sizes, s.total, s.sealed, s.byDepth, s.whole = c.Sizes, c.Total, c.Sealed, c.ByDepth, c.Whole
-	s.summed, s.sum = 0, 0
-	for i, d := range s.decisions {
-		d.Length, d.Find = c.Claims[i].Length, c.Claims[i].Find.restored()
-		d.Premise.Store(c.Claims[i].Premise)
-	}
-	r.sums, r.began, r.rates, r.paths = c.Sums, c.Began, c.Rates, nil
-	r.worked, r.resume = c.Worked, c.Resume
-	s.cut, s.pass.halt = Cut{}, false
-	s.pass.checkOnly.Store(false)
+	r.tasks.restoreOwnState(c.Ranked)
+	r.restoreCounts(&checkpoint{Sizes: c.Sizes, Total: c.Total, Sealed: c.Sealed, ByDepth: c.ByDepth, Claims: c.Claims})
+	r.sums, r.began, r.rates, r.worked, r.resume, r.paths = c.Sums, c.Began, c.Rates, c.Worked, c.Resume, nil
+	s.record.Complete, s.cut, s.open = c.Whole, Cut{}, s.roster()
+	s.limits.Reset()
 	if c.Why != nil {
-		s.halt(Reason(*c.Why))
+		s.limits.Halt(c.Why.limit())
 	}
-	s.open = s.roster()
 	if !c.Ending {
 		return nil
 	}
-	s.cut = Cut{Frontier: c.Cut.Frontier}
-	for _, why := range c.Cut.Reasons {
-		s.cut.Reasons = append(s.cut.Reasons, Reason(why))
-	}
-	r.paths, _ = s.traces()
+	s.cut = restoreCut(c.Cut.Frontier, c.Cut.Reasons)
+	r.paths, _ = s.partialTraces()
 	if len(c.Backs) != len(r.paths) || len(c.Nexts) != len(r.paths) {
-		return bad("its traces do not match its properties")
+		return damaged("its traces do not match its properties")
 	}
 	for i, t := range r.paths {
 		t.back, t.next = c.Backs[i], c.Nexts[i]
@@ -432,12 +407,13 @@ func (r *sharded) Stand() (*Stand, error) {
 
 // stand tells of a plan, and the tasks of it that are meant.
 func (r *sharded) stand(p *plan, meant func(task int) bool) *Stand {
-	st := &Stand{Work: string(p.Work), Level: p.Level, States: r.s.distinct(), Depth: len(r.s.sizes)}
+	st := &Stand{Work: string(p.Work), Level: p.Level, States: r.distinct(), Depth: len(r.sizes)}
 	if p.Work == shards.Ended {
 		st.Ended, st.Result = true, filepath.Join(r.dir, resultFile)
 		if r.resumable() {
-			st.Stopped, _ = r.s.pass.reason()
-			_, st.Used = r.usage()
+			why, _ := r.s.limits.Reason()
+			st.Stopped = reasonOf(why)
+			st.Used, _ = r.usage()
 		}
 		return st
 	}

@@ -36,7 +36,7 @@ func (s *search) sourceNames() (names []string, err error) {
 
 // copySources writes the source files to stable storage.
 func (r *sharded) copySources() error {
-	disk, dir := r.s.opt.disk, filepath.Join(r.dir, core.SourceDir)
+	disk, dir := r.folder.Disk, filepath.Join(r.dir, core.SourceDir)
 	if len(r.s.sources()) == 0 {
 		return nil
 	}

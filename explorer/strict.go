@@ -2,13 +2,20 @@ package explorer
 
 // This file searches in strict order: one worker calls each function of the model once, at
 // the point where TLC calls it. A model with effects needs that order, because it can
-// observe the search. The order also serves a depth-first search with a VIEW or liveness.
+// observe the search. The engine stores real states and can record its steps, so it also
+// serves a depth-first or guided search of a TLA+ model with SYMMETRY, a VIEW or liveness.
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
+	"sync/atomic"
 	"time"
 
+	"mc/explorer/internal/expand"
+	"mc/explorer/internal/frontier"
+	"mc/explorer/internal/limit"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -16,219 +23,223 @@ import (
 // As in TLC, System.Periodic is first called after three seconds, and then once a minute.
 const firstPeriod, period = 3 * time.Second, time.Minute
 
-// strict is a search in strict order. It keeps its states in memory.
-type strict struct {
-	s      *search
-	g      *core.Stepper
-	status *core.Status
-	set    *core.Set
-	levels []int32 // by state
+// cannotExpandTwice is the restriction of a search that found a shorter path and could not use it.
+const cannotExpandTwice = "the search may have skipped states within the depth limit, because it cannot expand " +
+	"a state of a model with effects twice; use breadth-first search"
 
-	waiting   []int32      // the queue, or the stack of a depth-first search
-	abandoned uint64       // states that left the queue without a complete expansion
-	deepest   int          // the first state of the deepest level
-	graph     *strictGraph // nil without a liveness property
+// strictSearch is the engine for strict order. It keeps its states in memory.
+type strictSearch struct {
+	s        *search
+	stepper  *core.Stepper
+	checker  *expand.Checker
+	status   *core.Status
+	frontier frontier.Frontier
+	score    func(core.Ptr) int
+	graph    *recordedGraph // nil without a liveness property
+	shown    atomic.Uint64  // the memory in progress reports
 
-	current   int          // the state being expanded, or -1 during Init
-	action    model.Action // of the successor being checked
-	enabledIn []int        // by rule, the last state in which it had a step, plus one
+	set     *core.Set
+	depths  []int32  // by state
+	marks   []uint8  // by state; see the marks of depthFirst
+	sizes   []uint64 // by depth
+	deepest int      // the first state at the greatest depth
+
+	tooDeep, abandoned uint64 // states that left the frontier without a complete expansion
+
+	current   int        // the state being expanded, or -1 during Init
+	step      *core.Step // the successor being checked, or nil
+	offered   uint64     // successors so far, including those of repeated expansions
+	enabledIn []int      // by rule, the last state in which it had a step, plus one
 }
 
-// needsStrictOrder reports whether no other search can check the model with the options.
-func (s *search) needsStrictOrder() bool {
-	return s.m.Effects != nil || s.m.Source != nil && s.opt.Search == DepthFirst && (s.m.Key != nil || s.m.Temporal != nil)
+func newStrictSearch(s *search, order *Search) (*strictSearch, error) {
+	if err := s.checkStrictSupport(order); err != nil {
+		return nil, err
+	}
+	s.limitCaches()
+	q := &strictSearch{s: s, stepper: s.m.NewStepper(s.reduction()), status: new(core.Status), score: s.scoring(order),
+		frontier: frontier.NewPromising(), // With equal scores, this frontier is a FIFO queue.
+		current:  -1, enabledIn: make([]int, len(s.m.Rules))}
+	if order.frontier != nil {
+		q.frontier = order.frontier()
+	}
+	q.checker = expand.NewChecker(s.m, q.stepper, s.shared(), s.counts(), expand.KeepFirst, q.decided)
+	keyed := *s.m
+	if q.stepper.Reduces() {
+		keyed.Key = func(state core.Ptr, key []uint64) { copy(key, q.stepper.Identity(state)) }
+		keyed.KeyWords = s.keyWords(s.m)
+	}
+	q.set = keyed.NewSet()
+	if len(s.temporal()) > 0 {
+		q.graph = newRecordedGraph(q)
+	}
+	return q, nil
 }
 
-func (s *search) openStrict() error {
-	subject := "a depth-first search"
+func (s *search) checkStrictSupport(order *Search) error {
+	subject, option := "a "+order.Name+" search", ""
 	if e := s.m.Effects; e != nil {
 		subject = "a model that depends on the order of the search (" + e.Reason + ")"
 	}
-	for _, option := range []struct {
-		name  string
-		given bool
-	}{{"a run directory", s.opt.Dir != ""}, {"per-level digests", s.opt.Sums}, {Guided + " search", s.opt.Search == Guided}} {
-		if option.given {
-			return &Unsupported{option.name + " cannot be used for " + subject + "; omit that option"}
-		}
-	}
-	if s.m.LimitCaches != nil {
-		s.m.LimitCaches(int64(s.opt.Memory / cacheShare))
-	}
-	q := &strict{s: s, g: s.m.NewStepper(s.reduction()), status: new(core.Status), current: -1, enabledIn: make([]int, len(s.m.Rules))}
-	keyed := *s.m
-	if q.g.Reduces() {
-		keyed.Key = func(state core.Ptr, key []uint64) { copy(key, q.g.Identity(state)) }
-		if s.m.Key == nil {
-			keyed.KeyWords = s.m.Words()
-		}
-	}
-	if q.set = keyed.NewSet(); len(s.temporal()) > 0 {
-		q.graph = newStrictGraph(q)
-	}
-	s.strict, s.visited, s.opt.Workers = q, q, 1
-	return nil
-}
-
-// Bytes returns the memory of the states, their values and their graph.
-func (q *strict) Bytes() uint64 {
-	bytes := q.set.Bytes() + 4*uint64(cap(q.levels)+cap(q.waiting)) + q.graph.bytes()
-	if side := q.s.m.SideData; side != nil {
-		bytes += uint64(side.Bytes())
-	}
-	return bytes
-}
-
-// Omission returns 0, because the states are stored whole.
-func (q *strict) Omission() float64 { return 0 }
-
-// Free does nothing, because the states are on the heap.
-func (q *strict) Free() {}
-
-// exited reports whether the model ended a search that had states left. The receiver may be nil.
-func (q *strict) exited() bool { return q != nil && q.status.Exit && q.s.cut.Frontier > 0 }
-
-// run visits the states and decides the properties.
-func (q *strict) run(ctx context.Context) error {
-	s := q.s
-	if s.m.SetInterrupt != nil {
-		s.m.SetInterrupt(s.pass.aborted.Load)
-	}
-	if s.m.Effects != nil {
-		q.status = s.m.Begin()
-	}
-	err := q.explore(ctx)
-	q.status.Live = false
-	if s.abortIfFull(err); err != nil && !errors.Is(err, core.ErrAbandoned) && !s.pass.aborted.Load() {
-		return q.traced(err)
-	}
-	s.cut.Frontier = uint64(len(q.waiting)) + q.abandoned
-	if reason, halted := s.pass.reason(); halted && (s.cut.Frontier > 0 || err != nil) {
-		s.cut.Reasons = append(s.cut.Reasons, reason)
-	} else if err == nil && q.abandoned > 0 {
-		s.cut.Reasons = append(s.cut.Reasons, Reason{MaxDepth, uint64(s.opt.MaxDepth)})
-	}
-	// Like a constraint, an exit is part of the model and not a limit.
-	s.whole = err == nil && s.cut.Reasons == nil && (s.cut.Frontier == 0 || q.status.Exit)
-	var deepest *core.Path
-	if q.set.Len() > 0 {
-		deepest = new(q.set.Path(q.deepest))
-	}
-	s.m.Effects.End(*q.status, deepest)
-	if q.graph == nil || s.settled() {
+	switch {
+	case s.opt.Dir != "":
+		option = "a run directory"
+	case s.opt.Sums:
+		option = "per-level digests"
+	case order.promising && s.m.Effects != nil: // The scores would be further evaluations.
+		option = order.Name + " search"
+	default:
 		return nil
 	}
-	return q.graph.decide(ctx)
+	return &Unsupported{option + " cannot be used for " + subject + "; omit that option"}
 }
 
-func (q *strict) explore(ctx context.Context) error {
+func (q *strictSearch) close() {
+	q.s.unlimitValues()
+	q.frontier.Free()
+}
+
+// bytes returns the memory of the states, their values and their steps.
+func (q *strictSearch) bytes() uint64 {
+	return q.set.Bytes() + uint64(4*cap(q.depths)+cap(q.marks)) + 8*q.frontier.Len() + q.graph.recordBytes() + q.s.valueBytes()
+}
+
+func (q *strictSearch) explore(ctx context.Context) error {
 	s := q.s
+	defer s.watch(ctx, func(p *Progress) { p.Memory = q.shown.Load() })()
+	if s.m.SetInterrupt != nil {
+		s.m.SetInterrupt(s.limits.Aborted.Load)
+	}
+	switch {
+	case s.m.Effects == nil:
+	case s.opt.rehearsal:
+		q.status = s.m.Rehearse()
+	default:
+		q.status = s.m.Begin()
+	}
+	err := q.visitStates()
+	q.status.Live = false
+	s.total.Set(&q.checker.Tally)
+	s.abortIfFull(err)
+	if err != nil && !errors.Is(err, core.ErrAbandoned) && !s.limits.Aborted.Load() {
+		return q.traceFailure(err)
+	}
+	s.noteUnexpanded(q.frontier.Len()+q.abandoned, q.tooDeep)
+	if err != nil && s.cut.Frontier == 0 { // Init was abandoned.
+		s.noteHalt()
+	}
+	// Like a constraint, an exit is part of the model and not a limit.
+	s.record.Exited = q.status.Exit && s.cut.Frontier > 0
+	s.record.Complete = err == nil && s.cut.Reasons == nil && (s.cut.Frontier == 0 || q.status.Exit)
+	if !s.opt.rehearsal {
+		var deepest *core.Path
+		if q.set.Len() > 0 {
+			deepest = new(q.set.Path(q.deepest))
+		}
+		s.m.Effects.End(*q.status, deepest)
+	}
+	return s.checkLiveness(ctx, q.graph, s.total.Expanded, len(q.sizes))
+}
+
+func (q *strictSearch) visitStates() error {
+	s := q.s
+	s.open = s.roster()
+	q.checker.Begin(s.open)
 	q.focus(-1)
-	if err := q.g.Initial(q.offer); err != nil {
+	if err := q.stepper.Initial(q.offer); err != nil {
 		return err
 	}
-	due := time.Now().Add(firstPeriod)
-	for len(q.waiting) > 0 && !q.status.Exit && !s.settled() && q.withinLimits() {
+	due, nextCheck := time.Now().Add(firstPeriod), cmp.Or(s.opt.firstCheck, firstCheck)
+	for q.frontier.Len() > 0 && !q.status.Exit && !s.settled() && q.withinLimits() {
 		if s.m.Periodic != nil && time.Now().After(due) {
 			if err := s.m.Periodic(); err != nil {
 				return err
 			}
 			due = time.Now().Add(period)
 		}
-		if q.current = q.take(); s.opt.MaxDepth > 0 && int(q.levels[q.current]) >= s.opt.MaxDepth {
-			q.abandoned++
-			continue
-		}
-		if err := q.expand(); err != nil {
+		number, _ := q.frontier.Pop()
+		q.status.Queue--
+		if err := q.visit(int(number)); err != nil {
 			q.abandoned++
 			return err
 		}
-		if err := q.graph.checkPeriodically(ctx); err != nil {
-			return err
+		// Each early check uses all expanded states, so the intervals must grow quickly.
+		if states := q.checker.Tally.Expanded; states >= nextCheck && s.checksLivenessEarly() {
+			nextCheck *= 4
+			s.total.Set(&q.checker.Tally)
+			if err := s.checkLivenessEarly(q.graph, states); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
-// take removes the next state from the queue.
-func (q *strict) take() (n int) {
-	if last := len(q.waiting) - 1; q.s.opt.Search == DepthFirst {
-		n, q.waiting = int(q.waiting[last]), q.waiting[:last]
-	} else {
-		n, q.waiting = int(q.waiting[0]), q.waiting[1:]
+// withinLimits reports whether the search may continue, and updates its progress.
+func (q *strictSearch) withinLimits() bool {
+	const maxStates = 1<<30 - 1 // half of what a core.Set can number, so that the current state's successors fit
+	s, states, bytes := q.s, uint64(q.set.Len()), q.bytes()
+	s.progress.states.Store(states)
+	s.progress.generated.Store(q.checker.Tally.Generated)
+	s.progress.frontier.Store(q.status.Queue)
+	s.progress.depth.Store(int64(len(q.sizes)))
+	q.shown.Store(bytes)
+	s.limitValues(s.withoutValues(bytes))
+	s.limits.HaltIfTooMany(states)
+	if states >= maxStates {
+		s.limits.Halt(limit.Reason{Kind: limit.States, Limit: maxStates})
 	}
-	q.status.Queue--
-	return n
+	s.limits.HaltIfFull(bytes, s.stateMemory())
+	return !s.limits.CheckOnly.Load()
 }
 
-// withinLimits reports whether the search may continue, and updates its progress.
-func (q *strict) withinLimits() bool {
-	const maxStates = 1<<31 - 1 // of a core.Set
-	s, states := q.s, uint64(q.set.Len())
-	s.progress.states.Store(states)
-	s.progress.generated.Store(s.total.Generated)
-	s.progress.frontier.Store(q.status.Queue)
-	s.progress.depth.Store(int64(len(s.sizes)))
-	s.progress.memory.Store(q.Bytes())
-	s.limitValues(s.storeBytes())
-	switch {
-	case s.opt.MaxStates > 0 && states > s.opt.MaxStates:
-		s.halt(Reason{MaxStates, s.opt.MaxStates})
-	case states >= maxStates/2:
-		s.halt(Reason{MaxStates, maxStates / 2})
-	case s.opt.Memory > 0 && q.Bytes() > s.memory:
-		s.halt(Reason{Memory, s.opt.Memory})
+// visit expands a state, unless it is too deep.
+func (q *strictSearch) visit(n int) error {
+	if q.s.limits.TooDeep(int(q.depths[n])) {
+		q.marks[n] = tooDeep
+		q.tooDeep++
+		return nil
 	}
-	return !s.pass.checkOnly.Load()
+	q.current, q.checker.Again = n, q.marks[n] == waitingAgain
+	q.marks[n] = expanded
+	q.focus(n)
+	before := q.offered
+	if err := q.stepper.Successors(q.set.At(n), q.offer); err != nil || q.checker.Again {
+		return err
+	}
+	q.step = nil
+	return q.stepper.Guard(func() {
+		q.checker.CheckExpanded(q.set.At(n), int(q.offered-before))
+		q.graph.endRow()
+	})
 }
 
 // focus tells the model that it evaluates state n, or the initial predicate if n is -1.
-func (q *strict) focus(n int) {
+func (q *strictSearch) focus(n int) {
 	st := q.status
-	if st.Level, st.Action, st.Predecessors = 0, -1, q.beforeCurrent; n < 0 {
+	st.Level, st.Action, st.Predecessors = 0, -1, q.predecessors
+	if n < 0 {
 		return
 	}
-	st.Level = int(q.levels[n])
+	st.Level = int(q.depths[n])
 	if parent, a := q.set.Parent(n); parent >= 0 {
 		st.Action = int(a.Rule)
 	}
 }
 
-// beforeCurrent returns the predecessors of the state in focus, which is the current state or its successor.
-func (q *strict) beforeCurrent() (states []core.State) {
+// predecessors returns the states before the one in focus, which is the current state or its successor.
+func (q *strictSearch) predecessors() (states []core.State) {
 	for _, n := range q.set.Chain(q.current)[:max(0, q.status.Level-1)] {
 		states = append(states, q.s.m.State(q.set.At(n)))
 	}
 	return states
 }
 
-func (q *strict) expand() error {
-	s, t := q.s, &q.s.total
-	before := t.Generated
-	q.focus(q.current)
-	if err := q.g.Successors(q.set.At(q.current), q.offer); err != nil {
-		return err
-	}
-	n := int(t.Generated - before)
-	t.Expanded, t.SumOut, t.MaxOut = t.Expanded+1, t.SumOut+uint64(n), max(t.MaxOut, n)
-	if t.MinOut < 0 || n < t.MinOut {
-		t.MinOut = n
-	}
-	if n == 0 {
-		t.Deadlocks++
-		for _, d := range s.decisions {
-			if d.Property.Kind == model.Deadlock {
-				q.violate(d, nil, "")
-			}
-		}
-	}
-	return q.g.Guard(q.graph.endRow)
-}
-
 // offer receives an initial state or a successor. It checks the constraints, the invariants
-// if the state is new, and then the properties of steps.
-func (q *strict) offer(st *core.Step) {
-	s, status, initial := q.s, q.status, q.current < 0
+// if the state is new, and then the action properties.
+func (q *strictSearch) offer(st *core.Step) {
+	status, initial := q.status, q.current < 0
+	q.step = st
 	q.count(st.Action)
 	level, action, successorAction := status.Level, status.Action, int(st.Action.Rule)
 	if initial {
@@ -238,122 +249,143 @@ func (q *strict) offer(st *core.Step) {
 	onStep := func() { status.Level, status.Action = level, action }
 
 	onSuccessor()
-	within := q.g.Within(st.State)
+	within := q.stepper.Within(st.State)
 	onStep()
-	within = within && (initial || q.g.Allows(st.State))
+	within = within && (initial || q.stepper.Allows(st.State))
 	onSuccessor()
-	n, fresh := -1, true
+	n, waits := -1, false
 	if within {
-		n, fresh = q.add(st)
+		n, waits = q.add(st, level+1)
 	} else {
-		s.total.Outside++
+		q.checker.CheckExcluded(st.State)
 	}
-	if fresh {
-		q.check(model.OfStates, st, within)
+	onStep()
+	if !initial {
+		q.checker.CheckStep(q.set.At(q.current), st.Action, st.State)
 	}
-	if onStep(); !initial {
-		q.check(model.OfSteps, st, true)
+	if waits {
+		q.push(n)
 	}
-	if within && fresh {
-		q.waiting = append(q.waiting, int32(n))
-		status.Queue++
-	}
-	if s.total.Generated%1024 == 0 && !q.withinLimits() { // A state can have endless successors.
-		q.g.Abandon()
+	if q.offered%1024 == 0 && !q.withinLimits() { // A state can have endless successors.
+		q.stepper.Abandon()
 	}
 }
 
-func (q *strict) count(a model.Action) {
-	t := &q.s.total
+func (q *strictSearch) count(a model.Action) {
+	t := &q.checker.Tally
+	q.offered++
+	if q.checker.Again {
+		return
+	}
 	t.Generated++
-	if q.action, q.status.Generated = a, t.Generated; q.current < 0 {
+	q.status.Generated = t.Generated
+	if q.current < 0 {
 		q.status.Initial++
 		return
 	}
-	if t.Fired[a.Rule]++; q.s.opt.Coverage && q.enabledIn[a.Rule] != q.current+1 {
+	t.Fired[a.Rule]++
+	if q.s.opt.Coverage && q.enabledIn[a.Rule] != q.current+1 {
 		q.enabledIn[a.Rule] = q.current + 1
 		t.Enabled[a.Rule]++
 	}
 }
 
-// add returns the number of a successor, and whether it is new.
-func (q *strict) add(st *core.Step) (n int, fresh bool) {
-	s, level := q.s, q.status.Level
-	if n, fresh = q.set.Add(st.State, q.current, st.Action); q.current >= 0 {
+// add stores a state and checks it, if it is new. It returns the number of the state, and
+// whether the state must enter the frontier.
+func (q *strictSearch) add(st *core.Step, depth int) (n int, waits bool) {
+	n, fresh := q.set.Add(st.State, q.current, st.Action)
+	if q.current >= 0 && !q.checker.Again {
 		q.graph.addEdge(n, st)
 	}
 	if !fresh {
-		return n, false
+		return n, q.s.limits.MaxDepth > 0 && depth < int(q.depths[n]) && q.shortenPath(n, st, depth)
 	}
 	if q.current >= 0 {
-		s.total.Created[st.Action.Rule]++
+		q.checker.Tally.Created[st.Action.Rule]++
 	}
-	if q.levels = append(q.levels, int32(level)); level > len(s.sizes) {
-		s.sizes, q.deepest = append(s.sizes, 0), n
+	q.depths, q.marks = append(q.depths, int32(depth)), append(q.marks, waiting)
+	if depth > len(q.sizes) {
+		q.sizes, q.deepest = append(q.sizes, 0), n
 	}
-	s.sizes[level-1]++
-	q.status.Distinct, q.status.Diameter = uint64(q.set.Len()), uint64(len(s.sizes))
+	q.sizes[depth-1]++
+	q.status.Distinct, q.status.Diameter = uint64(q.set.Len()), uint64(len(q.sizes))
+	q.checker.CheckState(st.State)
 	return n, true
 }
 
-// check evaluates the properties of states or of steps. It abandons the expansion if the search is decided.
-func (q *strict) check(subject model.Subject, st *core.Step, within bool) {
-	s := q.s
-	for i, d := range s.decisions {
-		if d.Property.Kind.Subject() != subject || d.Length > 0 && !s.opt.Continue {
-			continue
-		}
-		var violated bool
-		var why error
-		if subject == model.OfStates {
-			violated, why = q.g.DecidedIn(d.Property, st.State)
-		} else {
-			violated, why = q.g.DecidedBy(d.Property, q.set.At(q.current), st.Action, st.State)
-		}
-		switch {
-		case !violated:
-			continue
-		case s.opt.Continue && within:
-			s.total.Breaks[i]++
-		case s.opt.Continue:
-			s.total.Astray[i]++
-		}
-		if q.violate(d, st.State, model.AsWitness(why).Text); s.settled() {
-			q.g.Abandon()
-		}
+// shortenPath moves state n to the lesser depth at which a step has reached it. It reports
+// whether the state must return to the frontier.
+func (q *strictSearch) shortenPath(n int, st *core.Step, depth int) (waits bool) {
+	same := q.s.m.Equal(st.State, q.set.At(n))
+	if q.s.m.Effects != nil && (q.marks[n] == expanded || !same) {
+		q.s.record.Restriction = cannotExpandTwice
+		return false
+	}
+	// A step to another state with the same key does not lead to the stored state, which
+	// therefore keeps its parent. Such a parent can be deeper than its child.
+	if same && !slices.Contains(q.set.Chain(q.current), n) {
+		q.set.SetParent(n, q.current, st.Action)
+	}
+	q.sizes[q.depths[n]-1]--
+	q.sizes[depth-1]++
+	q.depths[n] = int32(depth)
+	switch q.marks[n] {
+	case tooDeep:
+		q.tooDeep--
+		q.marks[n] = waiting
+	case expanded:
+		q.marks[n] = waitingAgain
+	default:
+		return false // The state is still in the frontier.
+	}
+	return true
+}
+
+func (q *strictSearch) push(n int) {
+	if err := q.frontier.Push(uint64(n), q.score(q.set.At(n))); err != nil {
+		q.s.haltIfNoRoom(err, q.bytes()) // A frontier has no other errors.
+		q.stepper.Abandon()
+	}
+	q.status.Queue++
+}
+
+// decided records the trace of a find. It abandons the expansion if the search is settled.
+func (q *strictSearch) decided(i int, _ expand.Where) {
+	s, d := q.s, q.s.decisions[i]
+	var successor core.Ptr
+	if q.step != nil {
+		successor = q.step.State
+	}
+	d.path, d.Find.Rank = q.pathTo(successor), q.offered
+	d.Length = len(d.path.Steps) + 1
+	if why := q.checker.Why; why != nil {
+		d.witness = model.AsWitness(why).Text
+	}
+	s.m.Effects.Confirm(d.path, d.Property.Name)
+	if successor != nil && s.settled() {
+		q.stepper.Abandon()
 	}
 }
 
-// violate records the first violation of a property, in the current state or in its successor.
-func (q *strict) violate(d *decision, successor core.Ptr, witness string) {
-	if d.Length == 0 {
-		d.path, d.witness, d.Find.Rank = q.pathTo(successor), witness, q.s.total.Generated
-		d.Length = len(d.path.Steps) + 1
-		q.s.m.Effects.Confirm(d.path, d.Property.Name)
-	}
-}
-
-// pathTo returns the path to the current state, and on to the successor unless that is nil.
-func (q *strict) pathTo(successor core.Ptr) *core.Path {
+// pathTo returns the path to the current state, and on to its successor unless that is nil.
+func (q *strictSearch) pathTo(successor core.Ptr) *core.Path {
 	if q.current < 0 {
 		return &core.Path{Start: q.s.m.State(successor)}
 	}
 	path := q.set.Path(q.current)
 	if successor != nil {
-		path.Steps = append(path.Steps, core.Transition{Action: q.action, After: q.s.m.State(successor)})
+		path.Steps = append(path.Steps, core.Transition{Action: q.step.Action, After: q.s.m.State(successor)})
 	}
 	return &path
 }
 
-// traced adds the path and the earlier violations to an evaluation error.
-func (q *strict) traced(err error) error {
+// traceFailure adds the path and the earlier violations to an evaluation error.
+func (q *strictSearch) traceFailure(err error) error {
 	failure, ok := err.(*core.Failure)
 	if !ok {
 		return modelError(err)
 	}
-	for _, d := range q.s.violated() {
-		failure.Violated = append(failure.Violated, q.s.m.WholeName(d.Property))
-	}
+	q.s.addViolations(failure)
 	if failure.Path == nil && (q.current >= 0 || !failure.Successor.IsZero()) {
 		failure.Path = q.pathTo(failure.Successor.Ptr())
 	}
@@ -361,4 +393,15 @@ func (q *strict) traced(err error) error {
 		q.s.m.Effects.Confirm(failure.Path, "")
 	}
 	return failure
+}
+
+func (q *strictSearch) result() (*Result[core.State], error) {
+	s, sizes, states := q.s, q.sizes, uint64(q.set.Len())
+	for len(sizes) > 0 && sizes[len(sizes)-1] == 0 { // Shorter paths have emptied these depths.
+		sizes = sizes[:len(sizes)-1]
+	}
+	r := &Result[core.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * s.m.Words(), PackedBits: 8 * s.m.Size(),
+		States: States{Distinct: states, Depth: len(sizes), Levels: sizes}}
+	r.Values = s.sampleValues(s.m, states, func(n uint64) ([]uint64, error) { return s.m.WordsOf(q.set.At(int(n))), nil })
+	return s.conclude(r, nil), nil
 }

@@ -26,21 +26,18 @@ type VariableCount struct {
 // maxSample bounds the time that counting takes after a search in memory has stopped.
 const maxSample = 100_000
 
+// wantsValues reports whether the result should have VariableCounts.
+func (s *search) wantsValues() bool {
+	return len(s.cut.Reasons) > 0 && s.m.Source != nil && len(s.m.Source.Names) > 0
+}
+
 // countValues returns the counts of a search that a limit has stopped, and otherwise nil.
-func (s *search) countValues() *VariableCounts {
-	if len(s.cut.Reasons) == 0 || s.m.Source == nil || len(s.m.Source.Names) == 0 {
+// The sample is the number of examined states, or zero if all were examined.
+func (s *search) countValues(values distinct.Sketches, sample uint64) *VariableCounts {
+	if !s.wantsValues() || len(values) != len(s.m.Source.Names) {
 		return nil
 	}
-	var values distinct.Sketches
-	counts := new(VariableCounts)
-	if s.hashed() {
-		values = s.ended.Values
-	} else {
-		values, counts.Sample = s.sampleValues()
-	}
-	if len(values) == 0 || len(values) != len(s.m.Source.Names) {
-		return nil
-	}
+	counts := &VariableCounts{Sample: sample}
 	for i, name := range s.m.Source.Names {
 		n, estimated := values.Count(i)
 		counts.Variables = append(counts.Variables, VariableCount{name, n, estimated})
@@ -49,26 +46,19 @@ func (s *search) countValues() *VariableCounts {
 	return counts
 }
 
-// sampleValues examines evenly spaced states. It returns their number if it skips any.
+// sampleValues is countValues for evenly spaced states of m, which read returns by number.
 // A state that cannot be read ends the sample, because the result matters more than this hint.
-func (s *search) sampleValues() (values distinct.Sketches, sample uint64) {
-	m, states := s.m, uint64(0)
-	var read func(number uint64) ([]uint64, error)
-	if q := s.sequential; q != nil {
-		m, states = q.system, s.distinct()
-		read = func(rank uint64) (state []uint64, err error) {
-			state, _, err = q.set.State(rank)
-			return state, err
-		}
-	} else if s.ordered != nil {
-		states = s.ordered.set.Len()
-		read = func(number uint64) ([]uint64, error) { return s.ordered.set.State(number), nil }
+func (s *search) sampleValues(m *core.System, states uint64, read func(number uint64) ([]uint64, error)) *VariableCounts {
+	if !s.wantsValues() {
+		return nil
 	}
-	if m = m.ForWorker(); m.Digest == nil || m.LimitValues == nil {
-		return nil, 0
+	if m = m.ForWorker(); m.Digest == nil {
+		return nil
 	}
-	m.LimitValues(0)
+	s.unlimitValues()
+	var values distinct.Sketches
 	var digest []byte
+	var sample uint64
 	for n := min(states, maxSample); sample < n; sample++ {
 		state, err := read(sample*(states/n) + sample*(states%n)/n)
 		if err != nil {
@@ -78,7 +68,7 @@ func (s *search) sampleValues() (values distinct.Sketches, sample uint64) {
 		values.Add(digest)
 	}
 	if sample == states {
-		return values, 0
+		sample = 0
 	}
-	return values, sample
+	return s.countValues(values, sample)
 }

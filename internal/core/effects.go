@@ -17,7 +17,8 @@ import (
 
 // Status is what one worker of a model can observe of a search.
 type Status struct {
-	Live bool // a search is calling, and has set the other fields
+	Live      bool // a search is calling, and has set the other fields
+	Rehearsal bool // that search repeats another one, so it must change nothing outside the worker
 
 	// These fields describe the state that the model evaluates. For a step, that is its first state.
 	Level        int            // 1 for an initial state, and 0 before there is a state
@@ -223,6 +224,9 @@ func (sys *System) recallViolations(p *Property) {
 			}
 			return original.State(s)
 		}
+	}
+	if original.Goal != nil {
+		p.Goal = func(s Ptr) bool { return !sys.status.Live && confirmed(State{}, s) || original.Goal(s) }
 	}
 	if original.Step != nil {
 		p.Step = func(before Ptr, a model.Action, after Ptr) error {

@@ -2,6 +2,12 @@ package core
 
 // This file lets a model change the encoding of its states during a search.
 
+import "errors"
+
+// ErrRecoding reports that the original System does not confirm a counterexample, which a
+// search may have found in another encoding.
+var ErrRecoding = errors.New("the compiled model and the evaluator disagree, which is a bug in mc")
+
 // A Recoder chooses how the states of one search are encoded. Every encoding gives the
 // same successors in the same order, and the same verdicts and errors.
 type Recoder interface {

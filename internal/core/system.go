@@ -92,8 +92,9 @@ type System struct {
 
 	// Effects is set if the functions of the model have effects or observe the search.
 	// Begin then starts a search on this worker, and returns the Status that the search must update.
-	Effects *Effects
-	Begin   func() *Status
+	// Rehearse is Begin for a second search, whose effects must stay within the worker.
+	Effects         *Effects
+	Begin, Rehearse func() *Status
 	// Periodic, if set, is called now and then by a search with Effects. Its error ends the search.
 	Periodic func() error
 

@@ -143,7 +143,7 @@ func (s *Spec) isCompilable() bool {
 }
 
 func (w *worker) addEffects(sys *core.System) {
-	sys.Begin = w.context().Begin
+	sys.Begin, sys.Rehearse = w.context().Begin, w.context().Rehearse
 	sys.SetEffects(w.spec.effects, &w.context().Status)
 	for _, f := range w.spec.periodic {
 		sys.Periodic = func() error {

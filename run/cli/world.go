@@ -96,6 +96,9 @@ func failed(spec string, err error) error {
 	if own := asModuleError(err); own != nil {
 		return own
 	}
+	if errors.Is(err, core.ErrRecoding) {
+		return coded(err, fmt.Errorf("%s: %s; run with --no-compile", spec, worded(err)))
+	}
 	return coded(err, fmt.Errorf("%s: %s", spec, worded(err)))
 }
 

@@ -50,12 +50,12 @@ func (f Folder) CutKeys(candidates []*parts.Part, each uint64) (tasks []Task) {
 
 // keysOf returns views of parts without the words that do not identify a record.
 func (f Folder) keysOf(list []*parts.Part) []*parts.Part {
-	if !f.Ranked {
+	if f.form.keyWords == 0 {
 		return list
 	}
 	views := make([]*parts.Part, len(list))
 	for i, p := range list {
-		views[i] = p.Prefix(fingerprintWords)
+		views[i] = p.Prefix(f.form.keyWords)
 	}
 	return views
 }

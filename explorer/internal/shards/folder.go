@@ -20,7 +20,31 @@ type Folder struct {
 	Run   [16]byte // digest of all that who works on it must have in common
 	Words int      // of a state
 
-	Ranked bool // the search is in sequential order; see frontier.go
+	form form // only a Folder that merges or reads plans needs one
+}
+
+// form describes the records of a run.
+type form struct {
+	candidates Kind // of the parts that a merge reads
+	words      int  // of a candidate
+	keyWords   int  // the prefix of a record that identifies it; 0 means the whole record
+
+	// sift finds the new states among the candidates from lo to the last of the bounds.
+	sift func(f Folder, a Attempt, memory uint64, sieve *parts.Sieve, lo []uint64, bounds [][]uint64) ([]Part, error)
+
+	// alwaysSeeks says that every run ends with a plan to seek, even a run without a level.
+	alwaysSeeks bool
+}
+
+// PackedFolder returns the Folder of a run whose records are packed states of the given size.
+func PackedFolder(disk runs.Disk, dir string, run [16]byte, words int) Folder {
+	return Folder{Disk: disk, Dir: dir, Run: run, Words: words, form: form{words: words, sift: siftPacked}}
+}
+
+// FIFOFolder returns the Folder of a search in FIFO order; see frontier.go.
+func FIFOFolder(disk runs.Disk, dir string, run [16]byte) Folder {
+	return Folder{Disk: disk, Dir: dir, Run: run, Words: LevelWords,
+		form: form{candidates: Keys, words: kindWords[Keys], keyWords: fingerprintWords, sift: siftFIFO, alwaysSeeks: true}}
 }
 
 func (f Folder) path(name string) string { return filepath.Join(f.Dir, name) }

@@ -29,11 +29,7 @@ type Merged struct {
 // Merge keeps of the candidates in the range of a task those that no level in the
 // segments has.
 func (f Folder) Merge(a Attempt, task *Task, candidates []Part, segments []Segment, o MergeOptions) (*Merged, error) {
-	words := f.Words
-	if f.Ranked {
-		candidates, words = OfKind(candidates, Keys), kindWords[Keys]
-	}
-	found, err := f.Open(candidates)
+	found, err := f.Open(OfKind(candidates, f.form.candidates))
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +39,7 @@ func (f Folder) Merge(a Attempt, task *Task, candidates []Part, segments []Segme
 		return nil, err
 	}
 	defer parts.Close(seen)
-	atATime := max(1<<12, o.Memory/uint64(o.Workers)/3/uint64(8*(words+1)))
+	atATime := max(1<<12, o.Memory/uint64(o.Workers)/3/uint64(8*(f.form.words+1)))
 	bounds := append(splitters(f.keysOf(found), max(uint64(o.Workers), 2*task.States/atATime), task.Lo, task.Hi), task.Hi)
 	sieves, made, errs := make([]*parts.Sieve, o.Workers), make([][]Part, o.Workers), make([]error, o.Workers)
 	var wg sync.WaitGroup
@@ -56,13 +52,7 @@ func (f Folder) Merge(a Attempt, task *Task, candidates []Part, segments []Segme
 			sieves[i].Each = o.Each()
 		}
 		first := lo
-		wg.Go(func() {
-			if f.Ranked {
-				made[i], errs[i] = siftRanked(sieves[i], first, mine, f.gatherKind(a, Order, o.Memory/uint64(o.Workers)/4))
-			} else {
-				made[i], errs[i] = sift(sieves[i], first, mine)
-			}
-		})
+		wg.Go(func() { made[i], errs[i] = f.form.sift(f, a, o.Memory/uint64(o.Workers), sieves[i], first, mine) })
 		if len(mine) > 0 {
 			lo = mine[len(mine)-1]
 		}
@@ -96,8 +86,13 @@ func sift(sieve *parts.Sieve, lo []uint64, bounds [][]uint64) ([]Part, error) {
 	return []Part{kept}, err
 }
 
-// siftRanked is sift for a search in sequential order. It also writes the positions of the new states.
-func siftRanked(sieve *parts.Sieve, lo []uint64, bounds [][]uint64, order *Gatherer) ([]Part, error) {
+func siftPacked(_ Folder, _ Attempt, _ uint64, sieve *parts.Sieve, lo []uint64, bounds [][]uint64) ([]Part, error) {
+	return sift(sieve, lo, bounds)
+}
+
+// siftFIFO is sift for a search in FIFO order. It also writes the positions of the new states.
+func siftFIFO(f Folder, a Attempt, memory uint64, sieve *parts.Sieve, lo []uint64, bounds [][]uint64) ([]Part, error) {
+	order := f.gatherKind(a, Order, memory/4)
 	var record [LevelWords]uint64
 	sieve.CandidateWords, sieve.KeyWords = kindWords[Keys], fingerprintWords
 	sieve.Keep = func(candidate []uint64) []uint64 {

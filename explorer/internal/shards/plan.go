@@ -97,7 +97,7 @@ func Read[T any](f Folder, number int) (*Plan[T], error) {
 	if p.Run != fmt.Sprintf("%x", f.Run) {
 		return nil, &runs.Foreign{Path: path, What: "it was created for another model, spec, set of properties or version"}
 	}
-	if p.Number != number || len(p.Segments) == 0 && p.Work != Ended && (p.Work != Seek || !f.Ranked) {
+	if p.Number != number || len(p.Segments) == 0 && p.Work != Ended && (p.Work != Seek || !f.form.alwaysSeeks) {
 		return nil, &runs.Damaged{Path: path, What: "its contents are inconsistent"}
 	}
 	return &p, nil

@@ -116,6 +116,14 @@ func (w *Worker) Begin() *core.Status {
 	return &w.Status
 }
 
+// Rehearse is Begin for a search that repeats an earlier one. Postconditions still read the
+// registers of the earlier search.
+func (w *Worker) Rehearse() *core.Status {
+	defer w.lock()()
+	w.own, w.Status = w.initial.clone(), core.Status{Live: true, Rehearsal: true, Action: -1}
+	return &w.Status
+}
+
 // registers returns the registers of w. Outside a search, they start as a copy of those of
 // the latest search. The caller must hold the lock.
 func (w *Worker) registers() *registers {
@@ -131,7 +139,7 @@ func (w *Worker) registers() *registers {
 // acts reports whether the call may change anything outside its worker.
 func (c *Call) acts() bool {
 	defer c.lock()()
-	return !c.Quiet && (c.Status.Live || !c.loaded)
+	return !c.Quiet && (c.Status.Live && !c.Status.Rehearsal || !c.loaded)
 }
 
 // registers holds the state that operators keep between calls.

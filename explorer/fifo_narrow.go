@@ -4,7 +4,7 @@ package explorer
 // levels can cost more than their states, so one portion extends over many such levels.
 //
 // Invariants:
-//   - A portion passes a level only if search.run would do nothing but count it.
+//   - A portion passes a level only if breadthFirst.visitLevel would do nothing but count it.
 //   - The last level that the portion visits is completed like any other.
 
 import (
@@ -17,15 +17,16 @@ import (
 // firstNarrowDepth is the depth from which portions extend over levels.
 const firstNarrowDepth = 256
 
-// narrowLimit returns the number of states up to which a portion may extend over levels,
-// given how many states it may visit.
-func (s *search) narrowLimit(visits uint64) uint64 {
-	if len(s.sizes) < cmp.Or(s.opt.firstNarrowDepth, firstNarrowDepth) || s.counts().Breaks || s.counts().Coverage ||
-		s.opt.migration != nil || !s.m.HasNext() || s.sequential.level != s.lastRanks() {
+// limitOfNarrowLevels returns the number of states up to which a portion may extend over
+// levels, given how many states it may visit.
+func (f *fifoLevels) limitOfNarrowLevels(visits uint64) uint64 {
+	s := f.s
+	if len(f.sizes) < cmp.Or(s.opt.firstNarrowDepth, firstNarrowDepth) || s.counts().Breaks || s.counts().Coverage ||
+		s.opt.migration != nil || !s.m.HasNext() || f.visiting != f.lastLevel() {
 		return 0
 	}
-	states := s.distinct()
-	limit := min(states+visits, cmp.Or(s.opt.MaxStates, NoLimit))
+	states := f.distinct()
+	limit := states + visits
 	if s.m.Temporal != nil {
 		first := cmp.Or(s.opt.firstCheck, firstCheck)
 		limit = min(limit, first<<bits.Len64(states/first)-1)
@@ -35,19 +36,19 @@ func (s *search) narrowLimit(visits uint64) uint64 {
 
 // extendPortion completes the level that the worker has visited and adds the next level
 // to its portion, if that is allowed.
-func (w *rankedWorker) extendPortion() bool {
-	s, q := w.s, w.s.sequential
-	if w.found || q.first.Load() != nil || s.pass.checkOnly.Load() || s.pass.pause.Load() || len(s.sizes)+1 == s.opt.MaxDepth {
+func (w *fifoWorker) extendPortion() bool {
+	s, f := w.s, w.levels
+	if w.found || f.first.Load() != nil || s.limits.CheckOnly.Load() || s.limits.Pause.Load() || s.limits.TooDeep(len(f.sizes)+1) {
 		return false
 	}
 	const mostStates = 64
 	next := store.Portion{From: w.rest.To, To: w.writer.Flush()}
-	if next.To <= next.From || next.To > min(q.narrowLimit, next.From+mostStates) {
+	if next.To <= next.From || next.To > min(f.narrowLimit, next.From+mostStates) || s.limits.TooMany(next.To) {
 		return false
 	}
-	w.left = w.writer.Extend(next, s.total.Created, w.buf)
+	w.states = w.writer.Extend(next, s.total.Created, w.buf)
 	w.rest, w.generated = next, w.generated+w.x.Tally.Generated
 	s.total.Absorb(&w.x.Tally)
-	s.addLevel(next.To - next.From)
+	f.addLevel(next.To - next.From)
 	return true
 }

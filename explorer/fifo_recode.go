@@ -1,10 +1,10 @@
 package explorer
 
-// This file lets a search in sequential order change the encoding of its states
+// This file lets a search in FIFO order change the encoding of its states
 // (see core.Recoder).
 //
 // Invariants:
-//   - The set, the workers, the state graph and search.packer use the current encoding.
+//   - The set, the workers and the state graph use the current encoding.
 //   - Decisions, traces, lassos and sums use the original encoding, as do the
 //     workers' finds while no worker runs.
 
@@ -14,17 +14,21 @@ import (
 	"slices"
 	"time"
 
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
 )
 
-// encoding is the form in which a search in sequential order holds its states.
+// encoding is the form in which a search in FIFO order holds its states.
 type encoding struct {
-	system   *core.System   // search.m or an equivalent of it
-	restore  *core.Recoding // nil if states need no conversion
-	restorer *converter     // for the goroutine of the search; created on first use
+	system    *core.System // search.m or an equivalent of it
+	packer    *pack.Packer
+	restoring *core.Recoding // nil if states need no conversion
+	restorer  *converter     // for the goroutine of the search; created on first use
 }
+
+func newEncoding(m *core.System) encoding { return encoding{system: m, packer: unpacked(m)} }
 
 // keyWords returns the size of the keys of m, or 0 if a state is its own key.
 func (s *search) keyWords(m *core.System) int {
@@ -34,61 +38,58 @@ func (s *search) keyWords(m *core.System) int {
 	return m.KeyWords
 }
 
-// unpacked returns the packer of a search in sequential order, which stores states as they are.
+// unpacked returns the packer of a search in FIFO order, which stores states as they are.
 func unpacked(m *core.System) *pack.Packer {
 	return pack.ForMask(bytes.Repeat([]byte{0xff}, 8*m.Words()))
 }
 
 // startRecoder asks the model for a Recoder, if the search can use one.
-func (s *search) startRecoder() {
-	q := s.sequential
-	if s.m.NewRecoder == nil || s.opt.Dir != "" || s.m.Temporal == nil && len(s.temporal()) > 0 {
+func (f *fifoLevels) startRecoder() {
+	s := f.s
+	if s.m.NewRecoder == nil || f.dir != nil {
 		return
 	}
-	q.recoder = s.m.NewRecoder(s.m, s.reduction())
-	q.copyState = func(rank uint64, to core.Ptr) {
-		state, _, _ := q.set.State(rank) // Reading from memory cannot fail.
-		q.system.Copy(to, core.PtrOf(&state[0]))
+	f.recoder = s.m.NewRecoder(s.m, s.reduction())
+	f.copyState = func(rank uint64, to core.Ptr) {
+		state, _, _ := f.set.State(rank) // Reading from memory cannot fail.
+		f.system.Copy(to, core.PtrOf(&state[0]))
 	}
 }
 
 // recode changes the encoding before the last level is expanded, if the Recoder wants that.
-func (s *search) recode() error {
-	q := s.sequential
-	if q.recoder == nil || s.pass.checkOnly.Load() {
+func (f *fifoLevels) recode() error {
+	s := f.s
+	if f.recoder == nil || s.limits.CheckOnly.Load() {
 		return nil
 	}
-	next := q.recoder.Recode(core.Progress{States: q.set.Len(), Frontier: s.sizes[len(s.sizes)-1], Workers: s.opt.Workers, State: q.copyState})
+	next := f.recoder.Recode(core.Progress{States: f.set.Len(), Frontier: f.lastSize(), Workers: s.opt.Workers, State: f.copyState})
 	if next == nil {
 		return nil
 	}
 	words, keyWords := next.System.Words(), s.keyWords(next.System)
-	if !q.set.Fits(words, keyWords) {
-		s.halt(Reason{Memory, s.opt.Memory})
+	if !f.set.Fits(words, keyWords) {
+		s.limits.HaltAt(limit.Memory)
 		return nil
 	}
-	if s.m.LimitValues != nil {
-		s.m.LimitValues(0) // A conversion cannot stop halfway.
-	}
-	from := q.system.Words()
-	err := q.set.Repack(words, keyWords, func() store.Converter { return s.newConverter(next, from).withKeys })
+	s.unlimitValues() // A conversion cannot stop halfway.
+	from := f.system.Words()
+	err := f.set.Repack(words, keyWords, func() store.Converter { return s.newConverter(next, from).withKeys })
 	if err != nil {
 		return modelError(err)
 	}
-	q.encoding, s.packer = encoding{system: next.System}, unpacked(next.System)
+	f.encoding = newEncoding(next.System)
 	if next.System != s.m {
-		q.restore = q.recoder.Restore()
+		f.restoring = f.recoder.Restore()
 	}
-	for _, w := range s.workers {
-		s.total.Add(&w.c.Tally)
-	}
-	s.workers = []*worker{newRankedWorker(s)}
+	f.collectCounts()
+	f.workers, f.checkers = nil, nil
+	f.addWorker()
 	// The old workers' caches are garbage, and the new workers may never cause a collection.
 	const repaysCollection = 50 * time.Millisecond
-	if time.Since(s.started) > repaysCollection && q.set.Len() >= 1000 {
+	if time.Since(s.started) > repaysCollection && f.set.Len() >= 1000 {
 		debug.FreeOSMemory()
 	}
-	s.committed()
+	f.applyLimits()
 	return nil
 }
 
@@ -134,45 +135,56 @@ func (c *converter) withKeys(old []uint64) (keys, states []uint64, err error) {
 }
 
 // newRestorer returns a converter to the original encoding, or nil if none is needed.
-func (s *search) newRestorer() *converter {
-	q := s.sequential
-	if q == nil || q.restore == nil {
+func (f *fifoLevels) newRestorer() *converter {
+	if f.restoring == nil {
 		return nil
 	}
-	return s.newConverter(&core.Recoding{System: s.m, NewConverter: q.restore.NewConverter}, q.system.Words())
+	return f.s.newConverter(&core.Recoding{System: f.s.m, NewConverter: f.restoring.NewConverter}, f.system.Words())
 }
 
 // original returns a state of the current encoding in the original one.
-func (s *search) original(state []uint64) ([]uint64, error) {
-	q := s.sequential
-	if q == nil || q.restore == nil {
+func (f *fifoLevels) original(state []uint64) ([]uint64, error) {
+	if f.restoring == nil {
 		return state, nil
 	}
-	if q.restorer == nil {
-		q.restorer = s.newRestorer()
+	if f.restorer == nil {
+		f.restorer = f.newRestorer()
 	}
-	if s.m.LimitValues != nil {
-		s.m.LimitValues(0) // A trace must not fail for lack of memory.
-		defer s.limitValues(s.storeBytes())
-	}
-	state, err := q.restorer.apply(state)
+	f.s.unlimitValues() // A trace must not fail for lack of memory.
+	defer f.s.limitValues(f.s.withoutValues(f.bytes()))
+	state, err := f.restorer.apply(state)
 	return slices.Clone(state), modelError(err)
 }
 
+func (f *fifoLevels) newReader() levelReader {
+	restorer, words := f.newRestorer(), f.s.m.Words()
+	buf := make([]uint64, maxPortion*f.packer.Words())
+	return func(level store.Level, portion store.Portion, visit func(core.Ptr)) error {
+		states, err := level.Read(portion, buf)
+		if err == nil && restorer != nil {
+			states, err = restorer.apply(states)
+		}
+		for ; len(states) > 0 && err == nil; states = states[words:] {
+			visit(core.PtrOf(&states[0]))
+		}
+		return err
+	}
+}
+
 // pathTo returns the states from an initial state to the given rank, in the original encoding.
-func (s *search) pathTo(rank uint64) ([][]uint64, error) {
-	states, err := s.sequential.set.Path(rank)
+func (f *fifoLevels) pathTo(rank uint64) ([][]uint64, error) {
+	states, err := f.set.Path(rank)
 	for i := 0; i < len(states) && err == nil; i++ {
-		states[i], err = s.original(states[i])
+		states[i], err = f.original(states[i])
 	}
 	return states, err
 }
 
 // restoreFinds converts the finds that the worker has made since the last call.
-func (w *rankedWorker) restoreFinds() (err error) {
+func (w *fifoWorker) restoreFinds() (err error) {
 	for _, i := range w.newFinds {
-		f := &w.c.Finds[i]
-		if f.State, err = w.s.original(f.State); err != nil {
+		f := &w.x.Finds[i]
+		if f.State, err = w.levels.original(f.State); err != nil {
 			return err
 		}
 	}

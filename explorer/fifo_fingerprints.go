@@ -29,13 +29,10 @@ type failure struct {
 	Lengths []int    // of the decisions before the level of the state
 }
 
-// hashed reports whether the search identified states by their fingerprints.
-func (s *search) hashed() bool { return s.ended != nil && s.ended.Hashed }
-
-// unhash replaces the fingerprints of the traces by states. It returns the error that ended the search, if any.
-func (s *search) unhash() (err error) {
-	s.m.LimitValues(0)
-	if f := s.ended.Failure; f != nil {
+// unhash replaces the fingerprints of the traces by states. If a failure ended the search, unhash returns its error.
+func (s *search) unhash(f *failure) (err error) {
+	s.unlimitValues()
+	if f != nil {
 		return s.reproduce(f)
 	}
 	for _, d := range s.decisions {
@@ -115,5 +112,5 @@ func (s *search) reproduce(f *failure) error {
 	if err == nil {
 		return s.unrepeatable()
 	}
-	return s.traced(err, states)
+	return s.traceFailure(err, states, s.replayReal)
 }

@@ -1,6 +1,6 @@
 package explorer
 
-// This file continues a search in sequential order after it has outgrown memory. The search
+// This file continues a search in FIFO order after it has outgrown memory. The search
 // converts its complete levels to the files of a sharded run, and performs the tasks of that
 // run itself. Its checkpoints then hold a plan and the reports of the finished tasks.
 //
@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
@@ -34,45 +35,49 @@ type savedTasks struct {
 	Done []*report // of the first tasks of the plan
 }
 
-// overflow is the keeper of a search that can outgrow memory.
-type overflow struct {
+// fifoFiles is the keeper of fifoLevels. It adds the files of tasks to those of the set.
+type fifoFiles struct {
 	*store.Ranked
 	folder    shards.Folder
 	migrating bool            // the files of other builds must stay
 	named     map[string]bool // the task files of the last checkpoint
 	visitors  atomic.Pointer[visitors]
 
-	// largeConstants says that memory has no room for a copy of the model.
-	largeConstants bool
+	// maxValueBytes is the size of the values at which the search moves to disk. The values in
+	// memory cannot be freed, so they may take only a part of it. Zero means that the search cannot move.
+	maxValueBytes uint64
 }
 
-// openOverflow returns the keeper of a set, which is the set itself if the search cannot continue from files.
-func (s *search) openOverflow(set *store.Ranked) keeper {
-	if s.opt.Dir == "" || !s.m.Portable() || len(s.temporal()) > 0 {
-		return set
+// openFiles returns the keeper of the set, and gives it to the run directory if there is one.
+func (f *fifoLevels) openFiles() *fifoFiles {
+	const mostValueBytes = 4 << 30 // The table of values cannot grow much further.
+	s, memory := f.s, f.s.limits.Memory
+	files := &fifoFiles{Ranked: f.set, migrating: s.opt.migration != nil}
+	if f.dir == nil {
+		return files
 	}
-	s.overflow = &overflow{Ranked: set, folder: shards.Folder{Disk: s.opt.disk, Dir: s.opt.Dir}, migrating: s.opt.migration != nil,
-		largeConstants: s.opt.Memory > 0 && uint64(s.m.SideData.Bytes()) > s.opt.Memory/4}
-	s.visited = s.overflow
-	return s.overflow
+	files.folder, f.dir.keeper, f.dir.slowSaves = shards.Folder{Disk: f.dir.disk, Dir: f.dir.path}, files, true
+	// Tasks evaluate a copy of the model, so memory must have room for its constants twice.
+	if f.canUseTasks() && (memory == 0 || s.valueBytes() <= memory/4) {
+		files.maxValueBytes = min(cmp.Or(memory/3, mostValueBytes), mostValueBytes)
+	}
+	return files
 }
 
-// outgrown reports whether the search should continue from files. The values in memory
-// cannot be freed, so they may take only a part of it.
-func (s *search) outgrown() bool {
-	const mostValueBytes = 4 << 30
-	if s.overflow == nil || s.overflow.largeConstants || len(s.sizes) == 0 {
-		return false
-	}
-	limit := min(cmp.Or(s.opt.Memory/3, mostValueBytes), mostValueBytes)
-	return (s.overflow.Ranked.External() || uint64(s.m.SideData.Bytes()) > limit) && !s.pass.checkOnly.Load() && !s.pass.halted()
+// canUseTasks reports whether the search can do without its table of values.
+func (f *fifoLevels) canUseTasks() bool { return f.s.m.Portable() && len(f.s.temporal()) == 0 }
+
+// outgrown reports whether the search should continue from files.
+func (f *fifoLevels) outgrown() bool {
+	most, limits := f.files.maxValueBytes, &f.s.limits
+	return most > 0 && len(f.sizes) > 0 && (f.set.External() || f.s.valueBytes() > most) && !limits.CheckOnly.Load() && !limits.Halted()
 }
 
 // External implements keeper.
-func (o *overflow) External() bool { return o.Ranked.External() || o.visitors.Load() != nil }
+func (o *fifoFiles) External() bool { return o.Ranked.External() || o.visitors.Load() != nil }
 
-// Bytes implements visited.
-func (o *overflow) Bytes() uint64 {
+// Bytes returns the memory of the set and of the tasks.
+func (o *fifoFiles) Bytes() uint64 {
 	if v := o.visitors.Load(); v != nil {
 		return o.Ranked.Bytes() + v.bytes.Load()
 	}
@@ -80,7 +85,7 @@ func (o *overflow) Bytes() uint64 {
 }
 
 // Sweep implements keeper.
-func (o *overflow) Sweep() error {
+func (o *fifoFiles) Sweep() error {
 	if o.migrating {
 		return o.Ranked.Sweep()
 	}
@@ -88,7 +93,7 @@ func (o *overflow) Sweep() error {
 }
 
 // Clear implements keeper.
-func (o *overflow) Clear() error {
+func (o *fifoFiles) Clear() error {
 	for name := range o.named {
 		_ = o.folder.Disk.Remove(filepath.Join(o.folder.Dir, name)) // Sweep reports what remains.
 	}
@@ -96,18 +101,22 @@ func (o *overflow) Clear() error {
 	return errors.Join(o.Ranked.Clear(), o.Sweep())
 }
 
-// runTasks completes the search from files. Without a saved position, it starts at the last complete level.
-func (s *search) runTasks(saved *savedTasks) error {
-	opt := s.opt
-	opt.Dir, opt.Resume, opt.Checkpoint, opt.Timeout, opt.migration = "", false, 0, 0, nil
-	inner, err := newSearch(s.m, opt)
+// continueOnDisk completes the search from files. Without a saved position, it starts at
+// the last complete level.
+func (f *fifoLevels) continueOnDisk(saved *savedTasks) error {
+	if !f.canUseTasks() {
+		return f.dir.damaged(inconsistent)
+	}
+	opt := f.s.opt
+	opt.Dir, opt.Resume, opt.Checkpoint, opt.Timeout, opt.migration, opt.disk = "", false, 0, 0, nil, f.dir.disk
+	inner, err := newSearch(f.s.m, opt)
 	if err != nil {
 		return err
 	}
-	defer inner.close()
-	t := &taskRun{outer: s, sharded: newSharded(inner, s.opt.Dir), began: time.Now()}
-	t.visitors.aborted = &s.pass.aborted
-	s.overflow.visitors.Store(t.visitors)
+	defer inner.unlimitValues()
+	t := &taskRun{outer: f, fifoTasks: newFIFOTasks(inner, f.dir.path), began: time.Now()}
+	t.visitors.aborted = &f.s.limits.Aborted
+	f.files.visitors.Store(t.visitors)
 	t.setTarget()
 	if saved == nil {
 		err = t.convert()
@@ -122,22 +131,19 @@ func (s *search) runTasks(saved *savedTasks) error {
 	} else if _, foreign := errors.AsType[*runs.Foreign](err); foreign {
 		return err
 	} else if err != nil {
-		return s.unsaved("searching on disk", err)
+		return f.dir.failed("searching on disk", err)
 	}
-	if why, halted := inner.pass.reason(); halted {
-		s.halt(why)
+	if why, halted := inner.limits.Reason(); halted {
+		f.s.limits.Halt(why)
 	}
-	c := t.result()
-	c.Elapsed = 0
-	defer func() { s.naming, s.summed, s.sum = true, 0, 0 }()
-	return s.restoreEnd(c)
+	return f.restoreEnd(t.result())
 }
 
 // taskRun performs all tasks of a run on behalf of a search with a directory.
 type taskRun struct {
-	*sharded
+	*fifoTasks
 	savedTasks
-	outer *search
+	outer *fifoLevels
 	began time.Time
 }
 
@@ -149,17 +155,17 @@ func (t *taskRun) setTarget() {
 
 func (t *taskRun) resumeAt(saved *savedTasks) (err error) {
 	if saved.Plan == nil || len(saved.Done) > len(saved.Plan.Tasks) {
-		return &runs.Damaged{Path: t.outer.manifest(), What: "its contents are inconsistent"}
+		return t.outer.dir.damaged(inconsistent)
 	}
 	t.savedTasks = *saved
-	t.outer.overflow.named = t.files()
-	if err := t.outer.overflow.Sweep(); err != nil {
+	t.outer.files.named = t.files()
+	if err := t.outer.files.Sweep(); err != nil {
 		return err
 	}
 	if err := t.restore(t.Plan); err != nil {
 		return err
 	}
-	t.outer.progress.restored.Store(t.s.distinct())
+	t.outer.s.progress.restored.Store(t.distinct())
 	if t.Plan.Work == shards.Ended {
 		t.Plan, err = t.reopen(t.Plan)
 	}
@@ -175,20 +181,20 @@ func (at *savedTasks) files() map[string]bool {
 
 // run performs plans until the search ends or is halted, and saves its last position.
 func (t *taskRun) run() error {
-	s := t.outer
+	s, dir := t.outer.s, t.outer.dir
 	for t.Plan.Work != shards.Ended {
-		if why, halted := s.pass.reason(); halted && t.Plan.Work != shards.Seek {
+		if why, halted := s.limits.Reason(); halted && t.Plan.Work != shards.Seek {
 			return t.interrupt(why)
 		}
 		if m := s.opt.migration; m != nil {
-			if differs := t.s.levelMismatch(m.saved); differs != "" {
-				return &Foreign{Path: s.manifest(), What: differs}
+			if differs := t.levelMismatch(m.saved); differs != "" {
+				return dir.foreign(differs)
 			}
 		}
 		if err := t.step(); err != nil {
 			return err
 		}
-		if s.due() {
+		if dir.due() {
 			if err := t.save(); err != nil {
 				return err
 			}
@@ -199,19 +205,19 @@ func (t *taskRun) run() error {
 
 // step performs the next task, or makes the next plan.
 func (t *taskRun) step() error {
-	s, p := t.outer, t.Plan
+	s, p := t.outer.s, t.Plan
 	if len(t.Done) == len(p.Tasks) {
 		t.setTarget()
 		next, err := t.follow(p, t.Done)
 		if err != nil {
 			return err
 		}
-		t.discard(p, next, s.overflow.named)
+		t.discard(p, next, t.outer.files.named)
 		t.savedTasks = savedTasks{Plan: next}
 		return nil
 	}
-	s.showLevels(t.s.sizes)
-	s.progress.states.Store(t.s.distinct())
+	s.progress.showLevels(t.sizes)
+	s.progress.states.Store(t.distinct())
 	if p.Work == shards.Merge {
 		defer s.progress.does("merging")()
 	}
@@ -219,7 +225,7 @@ func (t *taskRun) step() error {
 	s.progress.generated.Add(t.visitors.generated.Swap(0))
 	switch {
 	case errors.Is(err, core.ErrMemory):
-		s.halt(Reason{Memory, s.opt.Memory})
+		s.limits.HaltAt(limit.Memory)
 	case err == nil:
 		t.Done = append(t.Done, made)
 	case err != errAborted:
@@ -229,32 +235,34 @@ func (t *taskRun) step() error {
 }
 
 // interrupt saves the position, and then ends the search with what is known there.
-func (t *taskRun) interrupt(why Reason) error {
+func (t *taskRun) interrupt(why limit.Reason) error {
 	if err := t.save(); err != nil {
 		return err
 	}
 	s, p := t.s, t.Plan
-	s.pass.halt, s.pass.why = true, why
-	next, end := &plan{Number: p.Number + 1, Segments: p.Segments}, t.ranked.Pending
+	s.limits.Reset()
+	s.limits.Halt(why)
+	next, end := &plan{Number: p.Number + 1, Segments: p.Segments}, t.state.Pending
 	switch {
 	case end != nil:
 		next = t.endingAt(next, end)
 	case p.Work == shards.Merge:
-		s.forget(p.Level - 1)
+		t.dropAfter(p.Level - 1)
 		next = t.ending(next)
 	default:
 		end, err := t.combine(p, t.Done)
 		if err != nil {
 			return err
 		}
-		s.sequential.unchecked.Store(len(t.Done) < len(p.Tasks))
+		t.unchecked.Store(len(t.Done) < len(p.Tasks))
 		next = t.endingAt(next, end)
 	}
-	made, err := t.trace(next)
+	made, err := t.trace(next, 0)
 	if err == nil {
-		t.Plan, err = t.traced(next, made)
+		t.Plan, err = t.traced(next, []*report{made})
 	}
-	if t.Done = nil; err == nil && s.over() {
+	t.Done = nil
+	if err == nil && s.over() {
 		return t.save()
 	}
 	return err
@@ -262,56 +270,55 @@ func (t *taskRun) interrupt(why Reason) error {
 
 // save writes a checkpoint: the result if the search is over, and otherwise the position.
 func (t *taskRun) save() error {
-	s, inner := t.outer, t.s
-	defer s.progress.does("saving")()
-	c, named := &checkpoint{Run: s.digest(), Note: s.opt.Note, Counts: s.counts(), Sizes: inner.sizes, Total: inner.total, Sealed: inner.sealed,
-		Tasks: &savedTasks{t.Plan, t.Done}}, t.files()
-	for _, d := range inner.decisions {
-		c.Claims = append(c.Claims, d.saved())
-	}
-	if t.Plan.Work == shards.Ended && inner.over() {
+	f := t.outer
+	defer f.s.progress.does("saving")()
+	c, named := t.checkpoint(), t.files()
+	c.Tasks = &savedTasks{t.Plan, t.Done}
+	if t.Plan.Work == shards.Ended && t.s.over() {
 		c, named = t.result(), nil
 	}
-	c.Elapsed = time.Since(s.started)
-	if err := s.writeCheckpoint(c); err != nil {
+	c.Elapsed = time.Since(f.s.started)
+	if err := f.dir.commit(c, true); err != nil {
 		return err
 	}
-	s.overflow.named, s.saved, s.everSaved, s.naming = named, time.Now(), true, true
-	return errors.Join(s.overflow.Ranked.Clear(), s.overflow.Sweep())
+	f.files.named = named
+	return errors.Join(f.set.Clear(), f.files.Sweep())
 }
 
 // convert writes the complete levels of the outer search to files, and frees their memory.
 func (t *taskRun) convert() (err error) {
-	s, inner, set := t.outer, t.s, t.outer.sequential.set
+	f, s := t.outer, t.outer.s
 	defer s.progress.does("writing to disk")()
-	s.workers, s.resumed = nil, nil
+	f.workers, f.checkers, f.resumed = nil, nil, false
 	debug.FreeOSMemory()
 	codec := s.m.NewCodec()
-	out := t.folder.NewFrontierWriter(shards.Attempt{}, s.opt.Memory/16)
+	out := t.folder.NewFrontierWriter(shards.Attempt{}, s.limits.Memory/16)
 	out.Start(0)
 	sums, err := t.writeLevels(out, codec)
 	found, unwritten := out.End()
 	if err = cmp.Or(err, unwritten); err != nil {
 		return err
 	}
+	c := f.checkpoint()
+	c.Total = c.Sealed.Clone() // The tasks repeat the work on the last level.
 	for i, d := range s.decisions {
-		to := inner.decisions[i]
-		to.Premise.Store(d.Premise.Load())
-		if to.Length = d.Length; d.Length > 0 {
-			if to.Find, err = hashedFind(set, codec, d); err != nil {
+		if d.Length > 0 {
+			find, err := hashedFind(f.set, codec, d)
+			if err != nil {
 				return err
 			}
+			c.Claims[i].Find = savedOf(find)
 		}
 	}
-	if err := set.Forget(); err != nil {
+	if err := f.set.Forget(); err != nil {
 		return err
 	}
-	depth := len(s.sizes)
-	next, err := t.mergeAtOnce(0, depth, found)
+	next, err := t.mergeAtOnce(0, len(f.sizes), found)
 	if err != nil {
 		return err
 	}
-	inner.sizes, inner.total, inner.sealed, inner.byDepth, t.sums = s.sizes, s.sealed.Clone(), s.sealed.Clone(), s.byDepth, sums
+	t.restoreCounts(c)
+	t.sums = sums
 	if t.Plan, err = t.expansion(next); err != nil {
 		return err
 	}
@@ -321,11 +328,11 @@ func (t *taskRun) convert() (err error) {
 // writeLevels writes the keys of all complete levels, and the states of the last one.
 // It returns the sums of the levels, if the options ask for them.
 func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sums []sum.Sum, err error) {
-	s := t.outer
-	states, parents := s.sequential.set.NewCursor(), s.sequential.set.NewCursor()
+	f, s := t.outer, t.outer.s
+	states, parents := f.set.NewCursor(), f.set.NewCursor()
 	rank, lastParent, parentKey := uint64(0), store.Root, uint64(0)
 	var digest []byte
-	for level, size := range s.sizes {
+	for level, size := range f.sizes {
 		var total sum.Sum
 		for end := rank + size; rank < end && out.Err() == nil; rank++ {
 			key, state, parent, err := states.Read(rank)
@@ -339,13 +346,13 @@ func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sum
 				}
 				lastParent, parentKey = parent, codec.Fingerprint(key)[0]
 			}
-			if level == len(s.sizes)-1 {
+			if level == len(f.sizes)-1 {
 				out.Add(codec, state, codec.Fingerprint(key), parent, parentKey, -1)
 			} else {
 				out.AddExpanded(codec.Fingerprint(key), parentKey)
 			}
 			digest = s.m.Digest(core.PtrOf(&state[0]), digest[:0])
-			if t.ranked.Values.Add(digest); s.opt.Sums {
+			if t.state.Values.Add(digest); s.opt.Sums {
 				total.Add(sum.OfBytes(digest))
 			}
 		}

@@ -1,6 +1,6 @@
 package explorer
 
-// This file performs the tasks that check and expand states in sequential order from files
+// This file performs the tasks that check and expand states in FIFO order from files
 // (see shards/frontier.go). A sharded run and a search that has outgrown memory both use it.
 //
 // Invariants:
@@ -34,6 +34,7 @@ type visitors struct {
 	memory  uint64       // for all tasks, without the values of the original model
 	aborted *atomic.Bool // ends a task
 	workers []*visitor
+	first   firstEvent
 
 	model     *core.System // the current copy, or nil
 	threshold atomic.Int64 // the bytes of values at which the copy is replaced; 0 until a state was visited
@@ -95,8 +96,8 @@ type visitTask struct {
 }
 
 // forgetVisits prepares for tasks that need not follow the previous ones.
-func (r *sharded) forgetVisits() {
-	r.s.sequential.first.Store(nil)
+func (r *fifoTasks) forgetVisits() {
+	r.visitors.first.Store(nil)
 	for _, w := range r.visitors.workers {
 		w.filter = nil
 	}
@@ -104,15 +105,15 @@ func (r *sharded) forgetVisits() {
 
 // visit performs a task that checks or expands a part of the frontier. At level 0, it
 // generates the initial states.
-func (r *sharded) visit(p *plan, i int) (*report, error) {
+func (r *fifoTasks) visit(p *plan, i int) (*report, error) {
 	s, v := r.s, r.visitors
 	a := shards.Attempt{Plan: p.Number, Task: i}
 	t := &visitTask{visitors: v, s: s, level: p.Level, expands: p.Work == shards.Expand, slices: 1}
 	var err error
-	if t.positions, err = r.folder.Positions(r.ranked.Frontier, &p.Tasks[i]); err != nil {
+	if t.positions, err = r.folder.Positions(r.state.Frontier, &p.Tasks[i]); err != nil {
 		return nil, err
 	}
-	if pending := r.ranked.Pending; pending != nil {
+	if pending := r.state.Pending; pending != nil {
 		n, _ := slices.BinarySearch(t.positions, pending.First.Next)
 		t.positions = t.positions[:n]
 	}
@@ -128,7 +129,7 @@ func (r *sharded) visit(p *plan, i int) (*report, error) {
 		if n := 1 << (bits.Len64(entries) - 1); n > len(w.filter) {
 			w.filter = make([][2]uint64, n)
 		}
-		w.visit = visit{task: t, finds: make([]expand.Find, len(s.decisions)), in: r.folder.NewFrontierReader(r.ranked.Frontier, s.m.Words()),
+		w.visit = visit{task: t, finds: make([]expand.Find, len(s.decisions)), in: r.folder.NewFrontierReader(r.state.Frontier, s.m.Words()),
 			out: r.folder.NewFrontierWriter(a, v.gatherBytes()/uint64(len(workers)))}
 		w.tally.Init(len(s.m.Rules), len(s.m.Budgets), len(s.decisions), s.counts())
 	}
@@ -200,25 +201,16 @@ func (v *visitors) full() bool {
 // report ends the visits and combines their results.
 func (t *visitTask) report(a shards.Attempt, workers []*visitor) (*report, error) {
 	s := t.s
-	made := &report{Attempt: a, States: uint64(len(t.positions))}
-	made.Search.Tally.Init(len(s.m.Rules), len(s.m.Budgets), len(s.decisions), s.counts())
-	best := make([]expand.Find, len(s.decisions))
+	made := s.newReport(a, uint64(len(t.positions)))
 	var failed error
 	for _, w := range workers {
 		list, err := w.out.End()
 		failed, made.Parts = cmp.Or(failed, err), append(made.Parts, list...)
-		made.Search.Tally.Add(&w.tally)
+		made.Search.add(&w.tally, w.finds)
 		made.Search.Sum.Add(w.sum)
 		made.Search.Values = distinct.Union(made.Search.Values, w.values)
 		made.Search.First = earlier(made.Search.First, w.first)
-		for i := range best {
-			best[i].Merge(&w.finds[i])
-		}
 		w.visit = visit{}
-	}
-	for i, d := range s.decisions {
-		made.Search.Finds = append(made.Search.Finds, savedOf(best[i]))
-		made.Search.Premises = append(made.Search.Premises, d.Premise.Load())
 	}
 	return made, failed
 }
@@ -243,7 +235,8 @@ func (w *visitor) run() {
 	for more := t.level > 0; more && w.err == nil; {
 		w.noteError(w.x.Guard(func() { more = w.visitStates() }))
 	}
-	if w.err = cmp.Or(w.err, w.out.Err()); w.err != nil {
+	w.err = cmp.Or(w.err, w.out.Err())
+	if w.err != nil {
 		t.paused.Store(true)
 	}
 	w.out.Flush()
@@ -266,7 +259,7 @@ func (w *visitor) takeSlice() bool {
 
 // visitStates visits a few states, and reports whether the worker should continue.
 func (w *visitor) visitStates() bool {
-	t, q, generated := w.task, w.task.s.sequential, w.x.Tally.Generated
+	t, generated := w.task, w.x.Tally.Generated
 	for range 256 {
 		if t.aborted.Load() {
 			w.err = errAborted
@@ -275,7 +268,7 @@ func (w *visitor) visitStates() bool {
 			return false
 		}
 		w.at, w.rest = event{rank: w.rest[0]}, w.rest[1:]
-		if q.endsBefore(w.at) && !t.s.opt.Sums {
+		if t.first.precedes(w.at) && !t.s.opt.Sums {
 			w.rest = nil
 			return false
 		}
@@ -287,13 +280,16 @@ func (w *visitor) visitStates() bool {
 		if w.values.Add(w.digest); t.s.opt.Sums {
 			w.sum.Add(sum.OfBytes(w.digest))
 		}
-		if w.x.Load(&state[0], w.at.rank); !q.endsBefore(w.at) {
+		w.x.Load(&state[0], w.at.rank)
+		if !t.first.precedes(w.at) {
 			w.x.Check()
 		}
-		if w.at.expanding = true; t.expands && !q.endsBefore(w.at) {
+		w.at.expanding = true
+		if t.expands && !t.first.precedes(w.at) {
 			w.x.Expand()
 		}
-		if w.err = w.x.Err(); t.full() {
+		w.err = w.x.Err()
+		if t.full() {
 			t.paused.Store(true)
 		}
 	}
@@ -322,12 +318,12 @@ func (w *visitor) trail() trail { return trail{w.link.Key, uint64(w.task.level),
 
 // Decided records a find, and ends the search at a violation if the options ask for that.
 func (w *visitor) Decided(i int, at expand.Where) {
-	s, to := w.task.s, w.trail()
+	to := w.trail()
 	if at == expand.Outside {
 		to = to.withExcluded(w.codec.Fingerprint(w.x.Finds[i].State))
 	}
 	w.finds[i].Merge(&expand.Find{At: at, State: to, Rank: w.at.rank})
-	if s.opt.StopAtFirst && !s.decisions[i].Property.Kind.IsGoal() {
+	if w.task.s.stopsAt(i) {
 		w.endSearch(false)
 		w.x.Abandon()
 	}
@@ -348,5 +344,5 @@ func (w *visitor) noteError(err error) {
 
 func (w *visitor) endSearch(failed bool) {
 	w.first = earlier(w.first, &savedEvent{Expanding: w.at.expanding, Rank: w.at.rank, Failed: failed, Trail: w.trail(), Next: w.out.Next()})
-	w.task.s.sequential.record(&event{expanding: w.at.expanding, rank: w.at.rank})
+	w.task.first.offer(&event{expanding: w.at.expanding, rank: w.at.rank})
 }

@@ -1,7 +1,7 @@
 package explorer
 
-// This file plans the tasks of a search in sequential order. It applies the rules of
-// first.go across plans, so the search ends at the same event as in memory.
+// This file plans the tasks of a search in FIFO order. It applies the rules of
+// fifo_events.go across plans, so the search ends at the same event as in memory.
 
 import (
 	"slices"
@@ -9,13 +9,13 @@ import (
 
 	"mc/explorer/internal/distinct"
 	"mc/explorer/internal/expand"
-	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
+	"mc/explorer/internal/sum"
 )
 
-// rankedSearch is the part of a plan that only a search in sequential order has.
-type rankedSearch struct {
+// fifoSearch is the part of a plan that only a search in FIFO order has.
+type fifoSearch struct {
 	Format   int               // shards.RankedFormat
 	Frontier []shards.Part     `json:",omitempty"`
 	Values   distinct.Sketches `json:",omitempty"`
@@ -53,8 +53,35 @@ type pendingEnd struct {
 	Finds []savedFind
 }
 
-// initialRanked builds level 1 and returns the plan that follows plan number after.
-func (r *sharded) initialRanked(after int) (*plan, error) {
+// fifoTasks is the taskKind for a search in FIFO order.
+type fifoTasks struct {
+	*sharded
+	state    fifoSearch
+	visitors *visitors
+}
+
+func newFIFOTasks(s *search, dir string) *fifoTasks {
+	s.limitCaches()
+	t := &fifoTasks{state: fifoSearch{Format: shards.RankedFormat}}
+	t.sharded = newSharded(s, t, shards.FIFOFolder(s.opt.diskOrOS(), dir, s.identity()))
+	t.rates[0] = guessedVisitRate
+	t.visitors = &visitors{memory: t.memory() - min(t.memory()/2, s.valueBytes()), aborted: &s.limits.Aborted}
+	return t
+}
+
+func (r *fifoTasks) ownState() fifoSearch { return r.state }
+
+func (r *fifoTasks) restoreOwnState(state fifoSearch) {
+	r.state = state
+	r.forgetVisits()
+}
+
+func (r *fifoTasks) prepareMerge(o *shards.MergeOptions) (added func() sum.Sum, err error) {
+	o.Memory = r.visitors.mergeBytes()
+	return func() sum.Sum { return sum.Sum{} }, nil // Only a visit can add up the states.
+}
+
+func (r *fifoTasks) begin(after int) (*plan, error) {
 	r.forgetVisits()
 	at := &plan{Number: after, Work: shards.Expand, Tasks: []shards.Task{{}}}
 	found, err := r.visit(at, 0)
@@ -69,8 +96,9 @@ func (r *sharded) initialRanked(after int) (*plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.s.sealed = r.s.total.Clone(); end.First != nil {
-		r.ranked.Pending = end
+	r.seal()
+	if end.First != nil {
+		r.state.Pending = end
 		return r.checkingPartial(next)
 	}
 	r.decide(end)
@@ -78,7 +106,7 @@ func (r *sharded) initialRanked(after int) (*plan, error) {
 }
 
 // mergeAtOnce makes a level of the first candidates of a run, in one task.
-func (r *sharded) mergeAtOnce(after, level int, found []shards.Part) (*plan, error) {
+func (r *fifoTasks) mergeAtOnce(after, level int, found []shards.Part) (*plan, error) {
 	at := &plan{Number: after, Work: shards.Merge, Level: level, Candidates: found, Tasks: []shards.Task{{}}}
 	for _, p := range shards.OfKind(found, shards.Keys) {
 		at.Tasks[0].States += p.Records
@@ -87,47 +115,37 @@ func (r *sharded) mergeAtOnce(after, level int, found []shards.Part) (*plan, err
 	if err != nil {
 		return nil, err
 	}
-	next := r.add(at, []*report{made})
+	next := r.addMerged(at, []*report{made})
+	r.takeFrontier(at, []*report{made})
 	next.Search = r.saved()
 	r.discard(at, next, nil)
 	return next, nil
 }
 
 // takeFrontier makes the level that a plan has merged the frontier.
-func (r *sharded) takeFrontier(p *plan, made []*report) {
-	if !r.folder.Ranked {
-		return
-	}
-	r.ranked.Frontier = shards.OfKind(p.Candidates, shards.Blocks)
+func (r *fifoTasks) takeFrontier(p *plan, made []*report) {
+	r.state.Frontier = shards.OfKind(p.Candidates, shards.Blocks)
 	for _, one := range made {
-		r.ranked.Frontier = append(r.ranked.Frontier, shards.OfKind(one.Parts, shards.Order)...)
+		r.state.Frontier = append(r.state.Frontier, shards.OfKind(one.Parts, shards.Order)...)
 	}
 }
 
-// cut divides the records of the parts of one kind into tasks.
-func (r *sharded) cut(list []shards.Part, kind shards.Kind, each uint64) ([]shards.Task, error) {
-	open, err := r.folder.Open(shards.OfKind(list, kind))
-	defer parts.Close(open)
-	return r.folder.CutKeys(open, each), err
-}
-
-// visiting completes a plan that visits the frontier.
-func (r *sharded) visiting(p *plan) (_ *plan, err error) {
-	r.s.sequential.first.Store(nil)
+func (r *fifoTasks) planVisits(p *plan) (_ *plan, err error) {
+	r.visitors.first.Store(nil)
 	r.s.open = r.s.roster()
-	p.Tasks, err = r.cut(r.ranked.Frontier, shards.Order, min(r.each(p.Last().States(), r.rates[0]), r.visitors.taskStates()))
+	p.Tasks, err = r.cut(r.state.Frontier, shards.Order, min(r.each(p.Last().States(), r.rates[0]), r.visitors.taskStates()))
 	p.Search = r.saved()
 	return p, err
 }
 
 // checkingPartial plans to check the states that precede the pending event.
-func (r *sharded) checkingPartial(p *plan) (*plan, error) {
+func (r *fifoTasks) checkingPartial(p *plan) (*plan, error) {
 	p.Work = shards.Judge
-	return r.visiting(p)
+	return r.planVisits(p)
 }
 
 // combine adds up the reports of visits, and returns the finds that a single worker would have.
-func (r *sharded) combine(p *plan, done []*report) (*pendingEnd, error) {
+func (r *fifoTasks) combine(p *plan, done []*report) (*pendingEnd, error) {
 	s, end := r.s, &pendingEnd{Level: p.Level}
 	best, err := r.addReports(done)
 	if err != nil {
@@ -135,7 +153,7 @@ func (r *sharded) combine(p *plan, done []*report) (*pendingEnd, error) {
 	}
 	for _, one := range done {
 		end.First = earlier(end.First, one.Search.First)
-		r.ranked.Values = distinct.Union(r.ranked.Values, one.Search.Values)
+		r.state.Values = distinct.Union(r.state.Values, one.Search.Values)
 	}
 	for i, d := range s.decisions {
 		if end.First != nil && end.First.event().before(d.eventOf(best[i])) {
@@ -149,34 +167,53 @@ func (r *sharded) combine(p *plan, done []*report) (*pendingEnd, error) {
 	return end, nil
 }
 
-// visited takes up the visits of a level, and plans what follows.
-func (r *sharded) visited(p *plan, done []*report) (*plan, error) {
+func (r *fifoTasks) visited(p *plan, done []*report) (*plan, error) {
 	s, next := r.s, &plan{Number: p.Number + 1, Level: p.Level, Segments: p.Segments}
 	end, err := r.combine(p, done)
 	if err != nil {
 		return nil, err
 	}
-	r.measure(0, done)
-	switch pending := r.ranked.Pending; {
+	r.measure(0, done, leastMeasured)
+	switch pending := r.state.Pending; {
 	case pending != nil:
 		return r.endingAt(next, pending.after(end, s.decisions)), nil
 	case end.First != nil && end.First.Expanding:
-		r.ranked.Pending = end
+		r.state.Pending = end
 	case end.First != nil || p.Work == shards.Judge:
 		return r.endingAt(next, end), nil
 	default:
 		if latest := r.decide(end); s.settled() && latest <= p.Level {
-			s.forget(p.Level)
+			r.dropAfter(p.Level)
 			return r.ending(next), nil
 		}
 	}
 	for _, one := range done {
 		next.Candidates = append(next.Candidates, one.Parts...)
 	}
-	next.Work, next.Level, r.ranked.Frontier = shards.Merge, p.Level+1, nil
-	next.Tasks, err = r.cut(next.Candidates, shards.Keys, r.each(s.sizes[p.Level-1], 2*r.rates[1]))
+	next.Work, next.Level, r.state.Frontier = shards.Merge, p.Level+1, nil
+	next.Tasks, err = r.cut(next.Candidates, shards.Keys, r.each(r.sizes[p.Level-1], 2*r.rates[1]))
 	next.Search = r.saved()
 	return next, err
+}
+
+func (r *fifoTasks) merged(p *plan, done []*report) (*plan, error) {
+	const leastFile = 1 << 22 // states; visits are slow enough to pay for large files
+	next := r.addMerged(p, done)
+	r.takeFrontier(p, done)
+	if r.state.Pending != nil {
+		r.setSizes(r.sizes[:p.Level-1])
+		return r.checkingPartial(next)
+	}
+	switch {
+	case !r.sealLevel():
+		return r.ending(next), nil
+	case !r.s.settled():
+		return r.foldAndExpand(next, leastFile)
+	case r.s.opt.Sums && next.Last().States() > 0: // Only a visit can add up the states.
+		next.Work = shards.Judge
+		return r.planVisits(next)
+	}
+	return r.ending(next), nil
 }
 
 // after returns the end of the search, given the checks of the partial level. That level
@@ -198,13 +235,13 @@ func (e *pendingEnd) after(partial *pendingEnd, decisions []*decision) *pendingE
 }
 
 // decide closes the properties that have finds, and returns the length of the longest trace.
-func (r *sharded) decide(end *pendingEnd) int {
-	return r.s.decideBy(end.Level, func(i int) expand.Find { return end.Finds[i].restored() })
+func (r *fifoTasks) decide(end *pendingEnd) int {
+	return r.s.decide(end.Level, func(i int) expand.Find { return end.Finds[i].restored() })
 }
 
 // endingAt ends the search in a level that is not counted as expanded. An error of the
 // model is reported unless every property was decided before it.
-func (r *sharded) endingAt(p *plan, end *pendingEnd) *plan {
+func (r *fifoTasks) endingAt(p *plan, end *pendingEnd) *plan {
 	s, f := r.s, &failure{}
 	for _, d := range s.decisions {
 		f.Lengths = append(f.Lengths, d.Length)
@@ -212,34 +249,32 @@ func (r *sharded) endingAt(p *plan, end *pendingEnd) *plan {
 	r.decide(end)
 	open := s.opt.KeepGoing || len(s.decisions) == 0 || slices.ContainsFunc(s.decisions, func(d *decision) bool { return d.Length == 0 })
 	if end.First != nil && end.First.Failed && open {
-		f.Trail, r.ranked.Failure = end.First.Trail, f
+		f.Trail, r.state.Failure = end.First.Trail, f
 	}
-	if r.ranked.Pending, s.sequential.truncated = nil, end.Level == 0; end.Level > 0 {
-		s.forget(end.Level)
+	r.state.Pending, r.truncated = nil, end.Level == 0
+	if end.Level > 0 {
+		r.dropAfter(end.Level)
 	}
 	return r.ending(p)
 }
 
-// tracing plans the last task of a search, which follows the links of its traces.
-func (r *sharded) tracing(p *plan) *plan {
-	next := &plan{Number: p.Number, Segments: p.Segments, Work: shards.Seek, Level: len(r.s.sizes), Tasks: []shards.Task{{}}, Search: r.saved()}
-	next.Search.Ending = true
-	return next
+// planTraces plans one task, which follows the links of all traces.
+func (r *fifoTasks) planTraces(p *plan) *plan {
+	return r.finalPlan(&plan{Number: p.Number, Segments: p.Segments, Work: shards.Seek, Level: len(r.sizes), Tasks: []shards.Task{{}}})
 }
 
 // trails returns the ends of the traces, and of the path to the error if there is one.
-func (r *sharded) trails() (list []trail) {
+func (r *fifoTasks) trails() (list []trail) {
 	for _, t := range r.paths {
 		list = append(list, t.d.Find.State)
 	}
-	if f := r.ranked.Failure; f != nil {
+	if f := r.state.Failure; f != nil {
 		list = append(list, f.Trail)
 	}
 	return list
 }
 
-// trace performs the task of tracing.
-func (r *sharded) trace(p *plan) (*report, error) {
+func (r *fifoTasks) trace(p *plan, _ int) (*report, error) {
 	made := &report{Attempt: shards.Attempt{Plan: p.Number}}
 	for _, t := range r.trails() {
 		keys, err := r.folder.Ancestors(p.Segments, t.level(), t.key())
@@ -251,19 +286,18 @@ func (r *sharded) trace(p *plan) (*report, error) {
 	return made, nil
 }
 
-// traced takes up the report of trace and ends the run.
-func (r *sharded) traced(p *plan, made *report) (*plan, error) {
-	keys := made.Search.Least
+func (r *fifoTasks) traced(p *plan, done []*report) (*plan, error) {
+	keys := done[0].Search.Least
 	if len(keys) != len(r.trails()) {
 		return nil, &runs.Damaged{Path: r.dir, What: "the traces in a task report do not match the plan"}
 	}
 	for i, t := range r.paths {
 		t.back, t.next = [][]uint64{trail(t.d.Find.State).excluded(), keys[i]}, 0
 	}
-	if f := r.ranked.Failure; f != nil {
-		r.ranked.Failure = &failure{Trail: f.Trail, Lengths: f.Lengths, Keys: keys[len(r.paths)]}
+	if f := r.state.Failure; f != nil {
+		r.state.Failure = &failure{Trail: f.Trail, Lengths: f.Lengths, Keys: keys[len(r.paths)]}
 	}
-	return r.seeking(&plan{Number: p.Number + 1, Segments: p.Segments}), nil
+	return r.finalPlan(&plan{Number: p.Number + 1, Segments: p.Segments, Work: shards.Ended}), nil
 }
 
 // The initial guess of the states that one worker visits in a second, and the time

@@ -1,0 +1,48 @@
+package explorer
+
+// This file divides a level among workers.
+
+import (
+	"runtime"
+	"sync/atomic"
+
+	"mc/explorer/internal/store"
+)
+
+// maxPortion is the largest number of states that a worker takes at a time.
+const maxPortion = 1024
+
+// portions is a queue of the parts of one level. Workers call take concurrently.
+type portions struct {
+	level store.Level
+	list  []store.Portion
+	next  atomic.Int64
+}
+
+// fill cuts a level into portions, of which the given number are already done. With about
+// 32 portions for each worker, the workers finish at nearly the same time.
+func (p *portions) fill(level store.Level, done, workers int) {
+	p.set(store.Work{Level: level, List: level.Cut(min(maxPortion, max(16, level.Size()/uint64(32*workers)))), Done: done})
+}
+
+func (p *portions) set(w store.Work) {
+	p.level, p.list = w.Level, w.List
+	p.next.Store(int64(w.Done))
+}
+
+// position returns how far the work has come. No worker may be running.
+func (p *portions) position() store.Work {
+	return store.Work{Level: p.level, List: p.list, Done: int(min(p.next.Load(), int64(len(p.list))))}
+}
+
+// take returns the next portion, if there is one.
+func (p *portions) take() (store.Portion, bool) {
+	if runtime.GOOS == "js" {
+		runtime.Gosched() // A browser has one thread, which must also report progress and notice the timeout.
+	}
+	i := p.next.Add(1) - 1
+	if i >= int64(len(p.list)) {
+		return store.Portion{}, false
+	}
+	return p.list[i], true
+}

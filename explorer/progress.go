@@ -1,0 +1,42 @@
+package explorer
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// progress holds the counters of Options.Progress. Workers update them concurrently.
+type progress struct {
+	states, generated, frontier atomic.Uint64
+	previous                    atomic.Uint64 // the size of the level before the frontier
+	depth                       atomic.Int64
+
+	restored atomic.Uint64 // the states that a resumed run began with
+	doing    atomic.Value  // a string: the activity, unless the search is expanding states
+}
+
+// showLevels notes that the search is expanding the last of the given levels.
+func (p *progress) showLevels(sizes []uint64) {
+	p.depth.Store(int64(len(sizes)))
+	p.frontier.Store(sizes[len(sizes)-1])
+	if len(sizes) > 1 {
+		p.previous.Store(sizes[len(sizes)-2])
+	}
+}
+
+// does names the activity of the search until done is called.
+func (p *progress) does(activity string) (done func()) {
+	p.doing.Store(activity)
+	return func() { p.doing.Store("") }
+}
+
+// snapshot returns a report, given the states in the previous report and the time since then.
+func (p *progress) snapshot(before uint64, since time.Duration) Progress {
+	r := Progress{States: p.states.Load(), Generated: p.generated.Load(), Depth: int(p.depth.Load()), Frontier: p.frontier.Load()}
+	r.Doing, _ = p.doing.Load().(string)
+	r.Rate = float64(r.States-min(r.States, max(before, p.restored.Load()))) / since.Seconds()
+	if previous := p.previous.Load(); previous > 0 {
+		r.Growth = float64(r.Frontier) / float64(previous)
+	}
+	return r
+}
