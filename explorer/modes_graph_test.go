@@ -89,7 +89,8 @@ func (g testGraph) goModel() *core.System {
 	})
 }
 
-// tlaModel returns the testGraph as a TLA+ specification, which also has the liveness property Live.
+// tlaModel returns the testGraph as a TLA+ specification, with two more properties. Live is a liveness
+// property, and Defined cannot be evaluated in the states that violate Inv.
 func (g testGraph) tlaModel(t *testing.T, key keying, effect bool) *core.System {
 	set := func(elements any) string {
 		return strings.NewReplacer("[[", "{<<", "]]", ">>}", "] [", ">>, <<", "[", "{", "]", "}", " ", ", ").Replace(fmt.Sprint(elements))
@@ -106,8 +107,9 @@ Con == %s
 Inv == x # %d
 Step == [][x # %d \/ x' # %d]_vars
 Live == <>(x = %d)
+Defined == x = %[4]d => <<>>[1]
 View == x`, set(g.edges), set(g.initial), constraint, g.bad, g.badStep[0], g.badStep[1], g.goal)
-	config := "SPECIFICATION Spec CONSTRAINT Con INVARIANT Inv PROPERTIES Step Live " + [...]string{"", "VIEW vars", "VIEW View"}[key]
+	config := "SPECIFICATION Spec CONSTRAINT Con INVARIANTS Inv Defined PROPERTIES Step Live " + [...]string{"", "VIEW vars", "VIEW View"}[key]
 	return loadModule(t, body, config, tla.Predicate{Name: "Goal", Goal: true, Text: fmt.Sprint("x = ", g.goal)}).System()
 }
 

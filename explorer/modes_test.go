@@ -8,7 +8,9 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -147,13 +149,15 @@ func (t trial) options(o explorer.Options) explorer.Options {
 	return o
 }
 
-func (t trial) check(o explorer.Options) (r *explorer.Result[core.State]) {
-	var err error
+func (t trial) try(o explorer.Options) (*explorer.Result[core.State], error) {
 	if t.run == nil {
-		r, err = explorer.CheckSystem(t.Context(), t.load(), t.options(o))
-	} else {
-		r, err = t.run(t.T, t.load, t.options(o))
+		return explorer.CheckSystem(t.Context(), t.load(), t.options(o))
 	}
+	return t.run(t.T, t.load, t.options(o))
+}
+
+func (t trial) check(o explorer.Options) *explorer.Result[core.State] {
+	r, err := t.try(o)
 	if err != nil {
 		t.Fatalf("%+v with key %d: %v", t.graph, t.key, err)
 	}
@@ -230,25 +234,56 @@ func (t trial) checkLiveness() {
 	}
 }
 
+// checkFirstViolation stops at the first violation, after which no other property may hold.
+func (t trial) checkFirstViolation() {
+	lengths := t.graph.simpleSearch(t.key, 0).lengths
+	r := t.check(explorer.Options{Check: []string{"Inv", "Step"}, StopAtFirst: true, Sums: t.search == "" && !t.effect})
+	if violated := lengths["Inv"]+lengths["Step"] > 0; (r.Verdict == model.Violated) != violated || (r.Sums != nil) != (t.search == "" && !t.effect) {
+		t.failf("the verdict is %s with the sums %q, but the shortest traces are %v", r.Verdict, r.Sums, lengths)
+	}
+	for _, p := range r.Properties {
+		if r.Verdict == model.Violated && p.Verdict != model.Violated && p.Witness != explorer.StoppedAtFirst {
+			t.failf("%s is %s after the first violation", p.Name, p.Verdict)
+		}
+	}
+}
+
+func (t trial) checkEvaluationError() {
+	_, err := t.try(explorer.Options{Check: []string{"Defined"}})
+	length := t.graph.simpleSearch(t.key, 0).lengths["Inv"]
+	failure, failed := errors.AsType[*core.Failure](err)
+	if length == 0 && err == nil {
+		return
+	}
+	if !failed || length == 0 || failure.Property != "Defined" || failure.Path == nil || t.search == "" && len(failure.Path.Steps)+1 != length {
+		t.failf("got the error %v, want one after %d states", err, length)
+	}
+}
+
 // TestModes compares every mode with a simple search, with and without a key.
 func TestModes(t *testing.T) {
 	graphs := []testGraph{longWayFirst}
-	for seed := range uint64(testtier.Pick(8, 200)) {
+	for seed := range uint64(testtier.Pick(15, 200)) {
 		graphs = append(graphs, randomTestGraph(seed))
 	}
 	for _, m := range modes() {
 		t.Run(m.name, func(t *testing.T) {
 			for i, g := range graphs {
 				for _, key := range []keying{noKey, identityKey, nodeKey} {
-					if key == identityKey && !m.tla {
+					if key == identityKey && !m.tla || i > 0 && keying(i%3) != key && !testtier.Full() {
 						continue
 					}
 					one, depth := trial{t, m, g, key}, g.simpleSearch(key, 0).depth
 					for _, limit := range []int{0, depth + i%2, max(1, depth-1-i%3)} {
 						one.checkDepth(limit)
 					}
-					if one.checkStateLimit(); m.liveness {
+					one.checkStateLimit()
+					one.checkFirstViolation()
+					if m.liveness {
 						one.checkLiveness()
+					}
+					if m.tla {
+						one.checkEvaluationError()
 					}
 				}
 			}
@@ -279,6 +314,34 @@ func TestModesStopAtOtherLimits(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// The interrupt arrives while the tasks on disk visit a level.
+func TestInterruptOnDisk(t *testing.T) {
+	disk := runstest.NewMemory()
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	m, o := spillAtOnce(endless(t, mode{tla: true}), explorer.Options{Workers: 1}, disk)
+	var checked atomic.Int64
+	m = m.Edit(func(m *core.System) {
+		m.Properties = slices.Clone(m.Properties)
+		holds := m.Properties[0].State
+		m.Properties[0].State = func(s core.Ptr) error {
+			if checked.Add(1) == 20 {
+				cancel()
+			}
+			return holds(s)
+		}
+	})
+	r, err := explorer.CheckSystem(ctx, m, o)
+	if err != nil || !r.Cut.By(explorer.Interrupted) || r.Store != explorer.StoreFP128 || r.Checkpoint == "" {
+		t.Fatalf("result %+v, error %v", r, err)
+	}
+	depth := r.States.Depth + 3
+	m, o = spillAtOnce(endless(t, mode{tla: true}), explorer.Options{Workers: 1, Resume: true, MaxDepth: depth}, disk)
+	if r, err = explorer.CheckSystem(t.Context(), m, o); err != nil || r.States.Distinct != uint64(depth*(depth+1)/2) {
+		t.Errorf("resumed to depth %d: result %+v, error %v", depth, r, err)
 	}
 }
 
