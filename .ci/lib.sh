@@ -8,6 +8,10 @@ export MC_CACHE=off
 # .ci/run skips these specs, and .ci/full checks them.
 large_specs=(specs/scale/five-brokers-any-leader.yaml)
 
+# These patterns select the tests that need TLC and the tests that need the TLA+ corpus.
+tlc_tests='OfTLC$|^TestExpressions$'
+corpus_tests='^TestCorpus|^TestLibrary(Interfaces|Names)$|^TestPublished(Digests|CopiesAreNative)$'
+
 step() { printf '\n=== %s (%ss)\n' "$*" "$SECONDS"; }
 
 # tool NAME ARG... runs a Go tool at the version pinned in tools/go.mod.
@@ -54,6 +58,34 @@ mc() {
 race_test() {
 	require "${CC:-cc}" gcc libc6-dev
 	CGO_ENABLED=1 go test -race -short -vet=off -timeout 2h "$@"
+}
+
+# test_without_skips ARG... runs go test, and fails if it skips a test or runs none.
+# A test may skip subtests that do not apply.
+test_without_skips() {
+	local log=$scratch/verbose.log
+	go test "$@" -count=1 -v | tee "$log" | sed -uE '/^=== |^ +--- PASS|^PASS$/d'
+	if grep '^--- SKIP' "$log" >&2; then
+		echo "$0: these tests must not be skipped; the output above gives the reasons" >&2
+		return 1
+	fi
+	if ! grep -q '^--- PASS' "$log"; then
+		echo "$0: go test $* ran no test" >&2
+		return 1
+	fi
+}
+
+# check_skips FILE reads the output of go test -json. It fails if a test was skipped for
+# want of TLC or the corpus, and no area of .ci/full selects that test.
+check_skips() {
+	local missed
+	missed=$(sed -En 's/.*"Test":"([^"/]+)[^"]*","Output":".*(MC_TLC|MC_TLA_CORPUS).*/\1/p' "$1" |
+		sort -u | grep -Ev "$tlc_tests|$corpus_tests" || true)
+	if [[ -n $missed ]]; then
+		printf '%s\n' "$missed" >&2
+		echo "$0: no area of .ci/full runs these tests; name them TestCorpus... or Test...OfTLC" >&2
+		return 1
+	fi
 }
 
 # check_specs SPEC... checks the specs, repeats the check from the result cache,

@@ -232,13 +232,18 @@ func put(t *testing.T, file string, data []byte) {
 // TestStressMixed puts the files of one saved run in place of another's.
 func TestStressMixed(t *testing.T) {
 	random := luck(t)
-	older := halfway(t, random)
-	newer := filepath.Join(t.TempDir(), "newer")
-	if err := os.CopyFS(newer, os.DirFS(older)); err != nil {
-		t.Fatal(err)
-	}
-	if done, _, _, said := killed(t, newer, 4, spilling(newer, "--resume")); done {
-		t.Skipf("the run came to its end before it could be killed: %s", said)
+	var older, newer string
+	for attempt := 1; ; attempt++ {
+		older, newer = halfway(t, random), filepath.Join(t.TempDir(), "newer")
+		if err := os.CopyFS(newer, os.DirFS(older)); err != nil {
+			t.Fatal(err)
+		}
+		done, _, _, said := killed(t, newer, 4, spilling(newer, "--resume"))
+		if !done {
+			break
+		} else if attempt == 10 {
+			t.Fatalf("ten runs ended before they could be killed: %s", said)
+		}
 	}
 	data, err := os.ReadFile(filepath.Join(older, "run.json"))
 	if err != nil {
