@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mc/internal/errorjson"
 )
 
 // stressDisks are sizes in KiB.
@@ -63,9 +65,11 @@ func TestStressFullDisk(t *testing.T) {
 			if !strings.Contains(said, "no space left") {
 				t.Errorf("%s KiB: it does not say that the disk is full: %s", size, said)
 			}
-			if stopped++; out != "" { // the result was told, but had no room
+			stopped++
+			first, _, _ := strings.Cut(out, "\n")
+			if got := essence(t, first); got["schema"] != errorjson.Schema { // The result was printed, but its trace had no room.
 				notWritten++
-				if diff := cmp.Diff(want, essence(t, out)); diff != "" {
+				if diff := cmp.Diff(want, got); diff != "" {
 					t.Errorf("%s KiB: what is told is another result:\n%s", size, diff)
 				}
 			}

@@ -96,7 +96,25 @@ func essence(t *testing.T, out string) map[string]any {
 	if graph, has := r["graph"].(map[string]any); has { // its steps are kept if there is memory for them
 		r["graph"] = graph["edges"]
 	}
+	dropFixEvidence(r)
+	properties, _ := r["properties"].([]any)
+	for _, p := range properties {
+		dropFixEvidence(p.(map[string]any))
+	}
 	return r
+}
+
+// dropFixEvidence removes the size of the search that confirms a fix from a result or a
+// property, because that search stops at the memory limit. The trace repeats the size.
+func dropFixEvidence(object map[string]any) {
+	if diagnosis, ok := object["diagnosis"].(map[string]any); ok {
+		delete(diagnosis, "states")
+	}
+	trace, _ := object["trace"].(map[string]any)
+	if closed, ok := trace["closed"].(map[string]any); ok {
+		delete(closed, "words")
+		delete(trace, "checksum") // Each step keeps its own checksum.
+	}
 }
 
 // undisturbed is the same run in memory, and its exit code.
