@@ -172,11 +172,16 @@ func Remove(file string) (removed bool, err error) {
 }
 
 // Append adds text to a file that is not an input. It creates the file if necessary.
-func Append(file string, text []byte) error {
+func Append(file string, text []byte) error { return update(file, os.O_APPEND, text) }
+
+// Overwrite is like Append, but text replaces as many bytes at the start of the file.
+func Overwrite(file string, text []byte) error { return update(file, 0, text) }
+
+func update(file string, flag int, text []byte) error {
 	if err := Check(file); err != nil {
 		return err
 	}
-	f, err := os.OpenFile(file, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+	f, err := os.OpenFile(file, flag|os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err
 	}

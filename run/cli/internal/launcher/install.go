@@ -13,8 +13,7 @@ import (
 	"mc/internal/fileguard"
 )
 
-// markerName is the file that identifies the bin directory of a launcher.
-const markerName = "mc-launcher.txt"
+const markerName = fileguard.LauncherMarker
 
 const marker = "The program java in this directory runs mc in place of TLC. To remove it, delete the directory.\n"
 
