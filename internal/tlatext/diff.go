@@ -17,13 +17,21 @@ type Change struct {
 }
 
 // Diff returns the parts in which two values of the named variable differ.
-func Diff(name, before, after string) []Change { return diff(Change{name, before, after}, 0) }
+func Diff(name, before, after string) []Change {
+	whole := Change{name, before, after}
+	if before == after {
+		return nil
+	} else if _, grown := whole.appended(); grown {
+		return []Change{whole}
+	}
+	return diff(whole, startDepth(after))
+}
 
 func diff(whole Change, depth int) (changes []Change) {
 	if Equal(whole.Before, whole.After) {
 		return nil
 	}
-	if _, grown := whole.appended(); grown {
+	if _, grown := whole.appended(); grown || whole.wrapped() >= 0 {
 		return []Change{whole}
 	}
 	was, is := Parse(whole.Before, depth), Parse(whole.After, depth)
@@ -88,6 +96,22 @@ func (c Change) appended() (added Value, ok bool) {
 	return Value{}, false
 }
 
+// wrapped returns the offset at which the new value contains the long old value, or -1.
+func (c Change) wrapped() int {
+	if len(c.Before) <= short || len(c.After) <= len(c.Before) || !structural[c.Before[0]] {
+		return -1
+	}
+	at, i := strings.Index(c.After, c.Before), 0
+	for i < at {
+		length, _ := token(c.After[i:])
+		i += length
+	}
+	if i != at { // The match is inside a string.
+		return -1
+	}
+	return at
+}
+
 // key returns the index, field name or argument that selects item i.
 func (n Value) key(i int) string {
 	if n.Kind == Sequence {
@@ -117,6 +141,9 @@ func (c Change) update() string {
 	}
 	if rest, grown := strings.CutPrefix(c.After, strings.TrimSuffix(c.Before, `"`)); grown && strings.HasPrefix(c.Before, `"`) {
 		return c.Path + ` \o "` + rest
+	}
+	if at := c.wrapped(); at > 0 {
+		return c.After[:at] + c.Path + c.After[at+len(c.Before):]
 	}
 	was, is := Parse(c.Before, 0), Parse(c.After, 0)
 	switch {

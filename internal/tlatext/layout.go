@@ -10,7 +10,7 @@ func Lines(text string, width int) []string {
 		return []string{text}
 	}
 	l := layout{width: width}
-	l.write(text, 2, 0)
+	l.write(text, 2, startDepth(text))
 	return append(l.lines, string(l.line))
 }
 

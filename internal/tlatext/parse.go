@@ -99,6 +99,23 @@ func split(text, separator string) (parts []string, balanced bool) {
 	return parts, depth == 0
 }
 
+// startDepth returns the depth at which to start taking a value apart. Each level costs a pass
+// over the text, so a value whose innermost parts are out of reach gets only a few levels.
+func startDepth(text string) int {
+	const levels = 3
+	for i, depth := 0, 0; i < len(text); {
+		if !structural[text[i]] {
+			i++
+			continue
+		}
+		length, nesting := token(text[i:])
+		if i, depth = i+length, depth+nesting; depth > maxDepth {
+			return maxDepth + 1 - levels
+		}
+	}
+	return 0
+}
+
 // Parse takes apart the outermost level of a value that is nested depth levels deep.
 func Parse(text string, depth int) Value {
 	if depth > maxDepth || len(text) > maxBytes {

@@ -28,6 +28,7 @@ func TestEqual(t *testing.T) {
 
 func TestFormulas(t *testing.T) {
 	long := strings.NewReplacer("$", `"`+strings.Repeat("x", short)+`"`)
+	digits := strings.Repeat("1", short)
 	for _, c := range [][3]string{
 		{`1`, `1`, ``},
 		{`{1}`, `{1, 2}`, `v' = {1, 2}`},
@@ -44,6 +45,10 @@ func TestFormulas(t *testing.T) {
 		{`<<$, 1, 2, $>>`, `<<$, 2, $>>`, `v' = SubSeq(v, 1, 1) \o SubSeq(v, 3, 4)`},
 		{`<<$, 1, $, 2, $, 3, $, 4, $>>`, `<<1, $, 2, $, 3, $, 4, $, 5>>`, `v' = Append(Tail(v), 5)`},
 		{`$`, `"` + strings.Repeat("x", short) + `y"`, `v' = v \o "y"`},
+		{`<<$>>`, `<<<<$>>>>`, `v' = <<v>>`},
+		{`[n |-> $, up |-> 0]`, `[n |-> 1, up |-> [n |-> $, up |-> 0]]`, `v' = [n |-> 1, up |-> v]`},
+		{`[a |-> {$}]`, `[a |-> {{$}}]`, `v.a' = {v.a}`},
+		{`{` + digits + `}`, `"{` + digits + `}"`, `v' = "{` + digits + `}"`},
 		{`<<$, 1>>`, `<<$>>`, `v' = SubSeq(v, 1, 1)`},
 		{`(a :> $ @@ b :> 1)`, `(a :> $ @@ b :> 0 @@ c :> 1)`, `v' = (b :> 0 @@ c :> 1) @@ v`},
 		{`(a :> $ @@ b :> 1)`, `(a :> $)`, `v' = [k_ \in (DOMAIN v) \ {b} |-> v[k_]]`},
@@ -55,6 +60,21 @@ func TestFormulas(t *testing.T) {
 		if got := strings.Join(formulas, ";"); got != c[2] {
 			t.Errorf("%s to %s: got %s, want %s", c[0], c[1], got, c[2])
 		}
+	}
+}
+
+// Each level that is taken apart costs a pass over the text, in every step of a trace.
+func TestDeepValuesGetFewPasses(t *testing.T) {
+	nest := func(depth int, inner string) string {
+		return strings.Repeat("[a |-> ", depth) + inner + strings.Repeat("]", depth)
+	}
+	for depth, levels := range map[int]int{maxDepth: maxDepth, maxDepth + 1: 3, 3000: 3} {
+		if got := Diff("v", nest(depth, "1"), nest(depth, "2")); len(got) != 1 || got[0].Path != "v"+strings.Repeat(".a", levels) {
+			t.Errorf("depth %d: got %.200v", depth, got)
+		}
+	}
+	if lines := Lines(nest(3000, "1"), 20); len(lines) > 5 {
+		t.Errorf("the layout has %d lines", len(lines))
 	}
 }
 
