@@ -1,6 +1,7 @@
 package itf
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -67,7 +68,7 @@ func withAction(variables []jsontext.Member, n *traces.Named, params []string, e
 		names = append(names, p.Name)
 	}
 	for i, field := range fieldNames(names) {
-		own.Object = append(own.Object, jsontext.Member{Key: field, Value: pickOf(n, names[i], encode)})
+		own.Object = append(own.Object, jsontext.Member{Key: field, Value: loadable(pickOf(n, names[i], encode))})
 	}
 	for _, name := range params {
 		all.Object = append(all.Object, jsontext.Member{Key: name, Value: pickOf(n, name, encode)})
@@ -85,6 +86,16 @@ func pickOf(n *traces.Named, name string, encode argumentEncoder) jsontext.Tree 
 		}
 	}
 	return jsontext.Tree{Object: []jsontext.Member{{Key: "tag", Value: text(tag)}, {Key: "value", Value: value}}}
+}
+
+// loadable adds the field "kind" to an option whose value has a form such as #bigint or #set.
+// With only a tag and a value, itf-py would take that form for a record, and fail.
+func loadable(option jsontext.Tree) jsontext.Tree {
+	if form, tagged := bytes.CutPrefix(option.Member("value").Text(nil), []byte(`{"#`)); tagged {
+		kind, _, _ := bytes.Cut(form, []byte(`"`))
+		option.Object = append(option.Object, jsontext.Member{Key: "kind", Value: text(string(kind))})
+	}
+	return option
 }
 
 func text(words string) jsontext.Tree {

@@ -54,6 +54,37 @@ func TestOneFormPerPlace(t *testing.T) {
 	}
 }
 
+// itf-py makes a named tuple of the value of a variant, so that value must have no key with "#".
+func TestArgumentsOfEveryKind(t *testing.T) {
+	for argument, want := range map[string]string{
+		`2`:         `{"tag":"Some","value":{"#bigint":"2"},"kind":"bigint"}`,
+		`{TRUE}`:    `{"tag":"Some","value":{"#set":[true]},"kind":"set"}`,
+		`(a :> b)`:  `{"tag":"Some","value":{"#map":[["a","b"]]},"kind":"map"}`,
+		`Nat`:       `{"tag":"Some","value":{"#unserializable":"Nat"},"kind":"unserializable"}`,
+		`"#"`:       `{"tag":"Some","value":"#"}`,
+		`<<2>>`:     `{"tag":"Some","value":[{"#bigint":"2"}]}`,
+		`[k |-> 2]`: `{"tag":"Some","value":{"k":{"#bigint":"2"}}}`,
+	} {
+		f := valuesTrace("0", "1")
+		f.Steps[0].Params, f.Steps[0].Args = []string{"n"}, []string{argument}
+		text := itfText(t, f)
+		var d struct {
+			States []struct {
+				Picks struct{ N json.RawMessage } `json:"mbt::nondetPicks"`
+			}
+		}
+		if err := json.Unmarshal([]byte(text), &d); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(strings.Fields(string(d.States[1].Picks.N)), ""); got != want {
+			t.Errorf("%s: got %s, want %s", argument, got, want)
+		}
+		if _, err := Read(strings.NewReader(text)); err != nil {
+			t.Errorf("%s: %v", argument, err)
+		}
+	}
+}
+
 func TestStateWithVeryManyValuesReadsBack(t *testing.T) {
 	if _, err := Read(strings.NewReader(itfText(t, valuesTrace(`"`+strings.Repeat(",", maxValues)+`"`)))); err != nil {
 		t.Error(err)
