@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"maps"
 	"os"
@@ -10,8 +11,10 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/core"
+	"mc/internal/textenc"
 )
 
 // Source identifies the TLA+ specification of a trace. Paths have forward slashes,
@@ -88,8 +91,9 @@ func (s *Source) withPaths(convert func(string) string) *Source {
 }
 
 // Locate finds the specification of the trace that was read from traceFile. It returns
-// a copy of s whose paths are valid in the current directory. If the trace was copied
-// together with its specification, Locate prefers that copy to the original.
+// a copy of s whose paths are valid in the current directory. Of several modules with the
+// recorded name, Locate takes the one in place if the check ran in the current directory, and
+// otherwise prefers one that is unchanged. Among equals, it prefers the one beside the trace.
 func (s *Source) Locate(traceFile string) (*Source, error) {
 	if builtin.Is(s.Module) && !builtin.Exists(s.Module) {
 		return nil, &FileError{`key "source"`, fmt.Sprintf("the module %q is not built into this program", s.Module),
@@ -101,22 +105,51 @@ func (s *Source) Locate(traceFile string) (*Source, error) {
 	} else if !filepath.IsAbs(original) {
 		original = above(besideTrace, original)
 	}
-	var candidates []*Source
-	if sameDirectory(original, ".") {
-		candidates = append(candidates, s.under("."))
+	if here := s.under("."); sameDirectory(original, ".") && here.exists() {
+		return here, nil
 	}
-	candidates = append(candidates, s.under(besideTrace), s.movedTo(besideTrace, original))
+	candidates := []*Source{s.under(besideTrace), s.movedTo(besideTrace, original)}
 	if filepath.IsLocal(traceFile) {
 		candidates = append(candidates, s.under("."))
 	}
-	for _, c := range append(candidates, s.under(original), s.under("."), s.movedTo(".", original)) {
-		if info, err := os.Stat(c.Module); err == nil && info.Mode().IsRegular() || builtin.Is(c.Module) {
-			return c, nil
-		}
+	candidates = append(candidates, s.under(original), s.under("."), s.movedTo(".", original))
+	if found := slices.DeleteFunc(candidates, func(c *Source) bool { return !c.exists() }); len(found) > 0 {
+		return closest(found), nil
 	}
 	return nil, &FileError{`key "source"`,
 		fmt.Sprintf("the module %q is not in the current directory, beside the trace or in %q", s.Module, original),
 		"run the command in the directory of the check, or copy the specification and its configuration to the directory of the trace"}
+}
+
+func (s *Source) exists() bool {
+	info, err := os.Stat(s.Module)
+	return err == nil && info.Mode().IsRegular() || builtin.Is(s.Module)
+}
+
+// closest returns the first candidate whose modules and configuration are unchanged, or else
+// the first whose root module is unchanged, or else the first.
+func closest(candidates []*Source) *Source {
+	for _, rootOnly := range []bool{false, true} {
+		for _, c := range candidates {
+			matters := func(path string) bool {
+				return path == c.Module || !rootOnly && (path == c.Config || filepath.Ext(path) == ".tla")
+			}
+			if !slices.ContainsFunc(c.Files, func(f SourceFile) bool { return matters(f.Path) && !f.unchanged() }) {
+				return c
+			}
+		}
+	}
+	return candidates[0]
+}
+
+// unchanged reports whether a module or configuration still has the recorded text.
+func (f SourceFile) unchanged() bool {
+	const maxBytes = 16 * bounded.MiB
+	if builtin.Is(f.Path) {
+		return true
+	}
+	data, err := bounded.ReadRegular(f.Path, maxBytes)
+	return err == nil && fmt.Sprintf("%x", sha256.Sum256([]byte(textenc.Decode(data)))) == f.Digest
 }
 
 // above joins dir and a relative path. Unlike filepath.Join, it follows a symbolic link before "..".

@@ -189,6 +189,29 @@ func TestLocate(t *testing.T) {
 	wantText(t, fmt.Sprint(err), "Lock.tla", "copy the specification")
 }
 
+func TestLocatePrefersUnchangedFiles(t *testing.T) {
+	original, namesake, reconfigured := writeLock(t), writeLock(t, `= "critical"]`, `= "in"]`), writeLock(t)
+	if err := os.WriteFile(strings.TrimSuffix(reconfigured, "tla")+"cfg", []byte("INIT Init"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(filepath.Dir(original))
+	f := counterexample(t, "Lock.tla")
+	for _, c := range []struct{ name, check, working, trace, want string }{
+		{"another module beside the trace", original, namesake, namesake, original},
+		{"another configuration beside the trace", original, namesake, reconfigured, original},
+		{"a trace that was copied away", namesake, original, namesake, original},
+		{"only the configuration differs", reconfigured, namesake, namesake, reconfigured},
+		{"a module that was edited in place", namesake, namesake, original, namesake},
+	} {
+		t.Chdir(filepath.Dir(c.working))
+		f.Source.Dir = filepath.ToSlash(filepath.Dir(c.check))
+		got := must(f.Source.Locate(filepath.Join(filepath.Dir(c.trace), "trace.json")))
+		if !os.SameFile(must(os.Stat(got.Module)), must(os.Stat(c.want))) {
+			t.Errorf("%s: got %s, want %s", c.name, got.Module, c.want)
+		}
+	}
+}
+
 // Release 989233c4 stored every value in full.
 func TestReplayOfUnabbreviatedValue(t *testing.T) {
 	path := writeModule(t, "VARIABLE x\nInit == x = [i \\in 1..200000 |-> 1000]\nNext == x' = <<>>\nInv == x # <<>>", "INVARIANT Inv")

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -25,6 +27,16 @@ func (w *world) noteEdits(entry registry.Entry, f *traces.File) {
 		if changed := f.Source.Changed(module.System()); len(changed) > 0 {
 			fmt.Fprintf(w.err, "mc: changed since the trace was recorded: %s\n", strings.Join(changed, ", "))
 		}
+		w.noteNamesake(module.Files()[0])
+	}
+}
+
+// noteNamesake says which module a replay uses, if the current directory has another of that name.
+func (w *world) noteNamesake(module string) {
+	name := filepath.Base(module)
+	used, _ := os.Stat(module)
+	if other, err := os.Stat(name); err == nil && !os.SameFile(used, other) {
+		fmt.Fprintf(w.err, "mc: replaying on %s; to use %s in the current directory instead, add --as %[2]s\n", quoted(module), quoted(name))
 	}
 }
 
