@@ -2,6 +2,8 @@ package core
 
 import (
 	"cmp"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -129,6 +131,17 @@ type SourceWarning struct {
 // SourceDir is the subdirectory of a sharded run that holds a copy of each SourceFile. A module
 // or a configuration keeps its base name.
 const SourceDir = "modules"
+
+// IsSourceCopy reports whether a file is in the SourceDir of a sharded run.
+func IsSourceCopy(path string) bool {
+	const manifest = "run.json"
+	dir, err := filepath.Abs(filepath.Dir(path))
+	if err != nil || filepath.Base(dir) != SourceDir {
+		return false
+	}
+	_, err = os.Stat(filepath.Join(filepath.Dir(dir), manifest))
+	return err == nil
+}
 
 // Label identifies one instance of an action.
 type Label struct {

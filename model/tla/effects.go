@@ -26,7 +26,8 @@ type Runtime struct {
 	// write is skipped with a warning.
 	AllowWrite bool
 
-	// AllowExec lets the specification run commands. Otherwise running one is an [Error].
+	// AllowExec lets the specification run commands. Otherwise running one is an [Error], and so is
+	// a write to an executable file, a launcher, .git or a dotfile in the home directory.
 	AllowExec bool
 
 	// These fields only describe the run to TLCGet("config"). Depth and Traces are the

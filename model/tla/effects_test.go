@@ -1,6 +1,7 @@
 package tla_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -96,6 +97,11 @@ var effectCases = []struct{ name, body, config, want string }{
 	{"expected error", `ASSUME AssertError("", Head(<<>>)) /\ ~AssertError("", Head(<<1>>))`, "", "0 states"},
 	{"unsupported is no expected error", `ASSUME AssertError("", 2147483648)`, "", "exit 151: "},
 	{"command", `ASSUME IOExec(<<"go", "version">>).exitValue = 0`, "", `exit 151: the specification runs the command "go"`},
+	{"JSON object of a tuple", `O(s) == ToJsonObject(s); ASSUME PrintT(<<ToJsonObject(<<"a">>), O(Append(<<>>, <<1>>)), ToJsonObject(<<>>)>>)`, "",
+		`0 states | <<"{\"0\":\"a\"}", "{\"0\":[1]}", "{}">>`},
+	{"JSON object of a function", `F == [i \in 1..2 |-> i]; ASSUME PrintT(<<ToJsonObject([F EXCEPT ![1] = 0]), ToJsonObject([i \in {} |-> i])>>)`, "", `0 states | <<"[0,2]", "[]">>`},
+	{"JSON object of a variable", `VARIABLES s, f; Init == s = <<7>> /\ f = [i \in {1} |-> 7]; Next == FALSE; I == PrintT(<<ToJsonObject(s), ToJsonObject(f)>>)`, "INVARIANT I",
+		`1 states | <<"{\"0\":7}", "[7]">>`},
 	{"JSON text", `ASSUME PrintT(ToJson([a |-> <<1, {TRUE}>>, b |-> 0 :> "x\n"])) /\ atoi("-12") = -12 /\ zeroPadN(7, 3) = "007"`, "",
 		`0 states | "{\"a\":[1,[true]],\"b\":{\"0\":\"x\\n\"}}"`},
 }
@@ -167,6 +173,38 @@ func TestReaders(t *testing.T) {
 	}
 }
 
+// cancelledLater is a context that ends at a given call of Err.
+type cancelledLater struct {
+	context.Context
+	calls int
+}
+
+func (c *cancelledLater) Err() error {
+	if c.calls--; c.calls < 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+func TestLoadingLargeDataStopsAtLimits(t *testing.T) {
+	const tree = `RECURSIVE T(_); T(n) == IF n = 0 THEN <<>> ELSE LET t == T(n - 1) IN <<t, t>>; `
+	const image = `G == INSTANCE SVG; RECURSIVE T(_); T(n) == IF n = 0 THEN G!Group(<<>>, <<>>) ELSE LET t == T(n - 1) IN G!Group(<<t, t>>, <<>>); `
+	for _, body := range []string{
+		`ASSUME ndJsonDeserialize("data") = 0`, tree + `ASSUME ToJson(T(23)) = 0`, image + `ASSUME G!SVGElemToString(T(22)) = 0`,
+	} {
+		path := writeEffects(t, body, "")
+		if err := os.WriteFile(filepath.Join(filepath.Dir(path), "data"), []byte(strings.Repeat("[1, 2, 3, 4, 5]\n", 1<<19)), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := tla.Load(path, tla.Options{Memory: 4 << 20}); !errors.Is(err, core.ErrMemory) {
+			t.Errorf("%s with little memory: got %v", body, err)
+		}
+		if _, err := tla.Load(path, tla.Options{Context: &cancelledLater{t.Context(), 60}}); err != context.Canceled {
+			t.Errorf("%s with a cancellation: got %v", body, err)
+		}
+	}
+}
+
 func TestDigestCoversInputs(t *testing.T) {
 	path := writeEffects(t, `Get(name) == IF name \in DOMAIN IOEnv THEN IOEnv[name] ELSE ""; VARIABLE x; `+
 		`Init == x = <<Get("MC_TEST_READ"), JsonDeserialize("data")>>; Next == x' = x`, "")
@@ -188,6 +226,7 @@ func TestDigestCoversInputs(t *testing.T) {
 }
 
 func TestWrites(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
 	t.Chdir(t.TempDir())
 	path := writeEffects(t, fromZero+`Next == x' = x + 1 /\ CSVWrite("%2$s,%1$s", <<x, "s">>, "out.csv"); I == x < 2`, "INVARIANT I")
 	outcomeOf(t, path, tla.Runtime{}, "")

@@ -46,7 +46,7 @@ type compileFlag struct {
 
 // effectFlags control the operators of TLA+ specifications that have effects.
 type effectFlags struct {
-	AllowExec bool `help:"Let a TLA+ specification run commands with IOExec and related operators."`
+	AllowExec bool `help:"Let a TLA+ specification run commands, and write executable files, launchers, .git and the dotfiles of your home directory."`
 }
 
 // runtime returns the settings of a command that lets specifications write files.

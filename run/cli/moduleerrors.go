@@ -117,7 +117,8 @@ func (e *loadErrors) orNil() error {
 
 // flagNames adds mc's flags to the remedies of package tla, which knows no flags.
 var flagNames = strings.NewReplacer("to the module search path", "with --library", "name another configuration", "name another configuration with --config",
-	"running commands is not allowed", "running commands needs --allow-exec")
+	"running commands is not allowed", "running commands needs --allow-exec",
+	"writing there is not allowed", "writing there needs --allow-exec")
 
 func (e *loadErrors) Error() string {
 	text := flagNames.Replace(errors.Join(e.Unwrap()...).Error())

@@ -2,6 +2,7 @@ package builtin
 
 import (
 	"unicode/utf16"
+	"unicode/utf8"
 
 	"mc/model/tla/internal/value"
 )
@@ -17,10 +18,18 @@ func unpack(h *heap, s val, text bool) []val {
 	if !text {
 		return h.Sequence(s)
 	}
-	units := utf16.Encode([]rune(asString(h, s)))
-	_, items := h.NewTuple(len(units))
-	for i, unit := range units {
-		items[i] = h.Int(int(unit))
+	characters, length := asString(h, s), 0
+	for _, r := range characters {
+		length += utf16.RuneLen(r)
+	}
+	h.Pace(length)
+	_, items := h.NewTuple(length)
+	items = items[:0]
+	for _, r := range characters {
+		var units [2]uint16
+		for _, unit := range utf16.AppendRune(units[:0], r) {
+			items = append(items, h.Int(int(unit)))
+		}
 	}
 	return items
 }
@@ -30,11 +39,18 @@ func pack(h *heap, items []val, text bool) val {
 	if !text {
 		return h.Tuple(items...)
 	}
-	units := make([]uint16, len(items))
-	for i, item := range items {
-		units[i] = uint16(item.SmallInt())
+	defer h.Repay(h.Borrowed())
+	characters := h.Grow(nil, len(items)+utf8.UTFMax)
+	for i := 0; i < len(items); i++ {
+		r := rune(items[i].SmallInt())
+		if utf16.IsSurrogate(r) && i+1 < len(items) {
+			if pair := utf16.DecodeRune(r, rune(items[i+1].SmallInt())); pair != utf8.RuneError {
+				r, i = pair, i+1
+			}
+		}
+		characters = utf8.AppendRune(h.Grow(characters, utf8.UTFMax), r)
 	}
-	return h.String(string(utf16.Decode(units)))
+	return h.StringOf(characters)
 }
 
 func asString(h *heap, s val) string {
@@ -54,7 +70,7 @@ func Len(h *value.Heap, s value.Value) int {
 
 func concat(h *heap, s, t val) val {
 	if isString(h, s) {
-		return h.String(h.Text(s) + asString(h, t))
+		return concatStrings(h, h.Text(s), asString(h, t))
 	}
 	front, back := h.Sequence(s), h.Sequence(t)
 	switch {
@@ -64,6 +80,12 @@ func concat(h *heap, s, t val) val {
 		return t
 	}
 	return join(h, front, back...)
+}
+
+func concatStrings(h *heap, front, back string) val {
+	defer h.Repay(h.Borrowed())
+	h.Borrow(2 * (len(front) + len(back)))
+	return h.String(front + back)
 }
 
 func join(h *heap, front []val, back ...val) val {

@@ -58,6 +58,7 @@ func commonPrefix(h *heap, a, b []val) []val {
 	for n < min(len(a), len(b)) && h.Equal(a[n], b[n]) {
 		n++
 	}
+	h.Pace(n)
 	return a[:n]
 }
 

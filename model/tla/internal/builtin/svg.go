@@ -9,23 +9,33 @@ import (
 
 // svgText implements SVGElemToString. Like TLC, it escapes only the brackets of tuples.
 func svgText(h *heap, element val) val {
-	var out strings.Builder
-	writeSVG(h, &out, element)
-	return h.String(out.String())
+	defer h.Repay(h.Borrowed())
+	return h.StringOf(appendSVG(h, nil, element, 0))
 }
 
-func writeSVG(h *heap, out *strings.Builder, element val) {
+var tupleBrackets = strings.NewReplacer("<<", "&lt;&lt;", ">>", "&gt;&gt;")
+
+func appendSVG(h *heap, text []byte, element val, depth int) []byte {
+	value.CheckDepth(depth)
+	write := func(parts ...string) {
+		for _, part := range parts {
+			if text = h.Append(text, part); len(text) > value.MaxElements {
+				value.FailAs(value.Limit, "the SVG text is longer than %d bytes", value.MaxElements)
+			}
+		}
+	}
 	get := func(name string) val { return h.Apply(element, h.String(name)) }
 	tag, attributes := stringOf(h, get("name")), get("attrs")
-	out.WriteString("<" + tag)
+	write("<", tag)
 	for _, key := range keysOf(h, attributes) {
-		out.WriteString(" " + strings.ReplaceAll(stringOf(h, key), "_", "-") + "='" + stringOf(h, h.Apply(attributes, key)) + "'")
+		write(" ", strings.ReplaceAll(stringOf(h, key), "_", "-"), "='", stringOf(h, h.Apply(attributes, key)), "'")
 	}
-	out.WriteString(">" + strings.NewReplacer("<<", "&lt;&lt;", ">>", "&gt;&gt;").Replace(stringOf(h, get("innerText"))))
+	write(">", tupleBrackets.Replace(stringOf(h, get("innerText"))))
 	for _, child := range h.Values(get("children")) {
-		writeSVG(h, out, child)
+		text = appendSVG(h, text, child, depth+1)
 	}
-	out.WriteString("</" + tag + ">")
+	write("</", tag, ">")
+	return text
 }
 
 func stringOf(h *heap, v val) string {

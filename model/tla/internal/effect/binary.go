@@ -11,8 +11,9 @@ import (
 	"compress/gzip"
 	"encoding/binary"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
-	"mc/internal/bounded"
 	"mc/model/tla/internal/value"
 )
 
@@ -37,16 +38,29 @@ const (
 )
 
 func ioSerialize(c *Call) val {
-	data := c.appendBinary(nil, c.Heap.Intern(c.Args[0]))
+	data := c.appendBinary(nil, c.Heap.Intern(c.Args[0]), 0)
 	if c.Heap.AsBool(c.Args[2]) {
-		var packed bytes.Buffer
-		w := gzip.NewWriter(&packed)
-		_, _ = w.Write(data) // Writing to memory cannot fail.
+		packed := &buffer{heap: c.Heap}
+		w := gzip.NewWriter(packed)
+		for block := range slices.Chunk(data, blockBytes) {
+			c.Heap.Pace(len(block))
+			_, _ = w.Write(block) // A buffer returns no errors.
+		}
 		_ = w.Close()
-		data = packed.Bytes()
+		data = packed.data
 	}
-	failOn(c.write(c.text(1), data, false), "write", c.text(1))
-	return value.True
+	return c.mustWrite(c.text(1), data, replacing)
+}
+
+// A buffer collects data in borrowed memory.
+type buffer struct {
+	heap *heap
+	data []byte
+}
+
+func (b *buffer) Write(p []byte) (int, error) {
+	b.data = append(b.heap.Grow(b.data, len(p)), p...)
+	return len(p), nil
 }
 
 func appendInt(data []byte, n int) []byte { return binary.BigEndian.AppendUint32(data, uint32(n)) }
@@ -59,11 +73,14 @@ func appendCount(data []byte, n int) []byte {
 }
 
 // appendBinary marks sets and functions as unsorted, because TLC may order strings differently.
-func (c *Call) appendBinary(data []byte, v val) []byte {
+func (c *Call) appendBinary(data []byte, v val, depth int) []byte {
+	const maxHeader = 16
+	value.CheckDepth(depth)
 	if len(data) > maxFileBytes {
 		value.FailAs(value.Limit, "the serialized value is larger than %d MiB", maxFileBytes>>20)
 	}
 	h := c.Heap
+	data = h.Grow(data, maxHeader)
 	var keys []val
 	switch h.Kind(v) {
 	case value.KindBool:
@@ -74,15 +91,11 @@ func (c *Call) appendBinary(data []byte, v val) []byte {
 	case value.KindInt:
 		return appendInt(append(data, tagInt), h.AsInt(v))
 	case value.KindString:
-		characters := []rune(h.Text(v))
-		data = appendInt(appendInt(appendInt(append(data, tagString), 0), -1), len(characters))
-		for _, r := range characters {
-			if r > 127 {
-				value.Fail("IOSerialize can write only ASCII characters, but found %s", h.Brief(v))
-			}
-			data = append(data, byte(r))
+		text := h.Text(v)
+		if strings.ContainsFunc(text, func(r rune) bool { return r > 127 }) {
+			value.Fail("IOSerialize can write only ASCII characters, but found %s", h.Brief(v))
 		}
-		return data
+		return h.Append(appendInt(appendInt(appendInt(append(data, tagString), 0), -1), len(text)), text)
 	case value.KindModel:
 		i := slices.Index(c.ModelValues, h.Text(v))
 		if i < 0 || i > maxShortCount {
@@ -104,21 +117,23 @@ func (c *Call) appendBinary(data []byte, v val) []byte {
 	}
 	for i, item := range h.Items(v) {
 		if keys != nil {
-			data = c.appendBinary(data, keys[i])
+			data = c.appendBinary(data, keys[i], depth+1)
 		}
-		data = c.appendBinary(data, item)
+		data = c.appendBinary(data, item, depth+1)
 	}
 	return data
 }
 
 func ioDeserialize(c *Call) val {
 	compressed := c.Heap.AsBool(c.Args[1])
-	return c.parse(c.text(0), func(path string, data []byte, err error) val {
+	return c.parse(c.text(0), func(f *dataFile) val {
+		path := f.path
+		data, err := f.content()
 		failOn(err, "read", path)
 		if compressed {
 			r, err := gzip.NewReader(bytes.NewReader(data))
 			failOn(err, "decompress", path)
-			data, err = bounded.ReadAll(r, maxFileBytes)
+			data, err = readAll(c.Heap, r, len(data))
 			failOn(err, "decompress", path)
 		}
 		return (&binaryReader{Call: c, path: path, data: data}).value(0)
@@ -158,7 +173,7 @@ func (r *binaryReader) count() int {
 func (r *binaryReader) value(depth int) val {
 	r.require(depth <= maxNesting)
 	h, tag := r.Heap, r.take(1)[0]
-	switch tag {
+	switch h.Pace(4); tag {
 	case tagBool:
 		return value.Bool(r.take(1)[0] != 0)
 	case tagInt:
@@ -174,9 +189,12 @@ func (r *binaryReader) value(depth int) val {
 		r.require(i < len(r.numbered) && r.numbered[i] != value.None)
 		return r.numbered[i]
 	}
-	number := len(r.numbered)
+	const numberBytes = 12 // with the garbage of append
+	h.Borrow(numberBytes)
+	number, mark := len(r.numbered), h.Mark()
 	r.numbered = append(r.numbered, value.None)
 	v := h.Intern(r.compound(tag, depth+1))
+	h.Release(mark)
 	r.numbered[number] = v
 	return v
 }
@@ -191,11 +209,13 @@ func (r *binaryReader) compound(tag byte, depth int) val {
 	switch tag {
 	case tagString:
 		r.take(8) // These numbers have a meaning only within one run of TLC.
-		var characters []rune
-		for _, b := range r.take(r.int()) {
-			characters = append(characters, rune(b))
+		defer h.Repay(h.Borrowed())
+		characters := r.take(r.int())
+		text := h.Grow(nil, 2*len(characters))
+		for _, b := range characters {
+			text = utf8.AppendRune(text, rune(b))
 		}
-		return h.String(string(characters))
+		return h.StringOf(text)
 	case tagTuple:
 		push(r.count())
 		return h.EndTuple(base)

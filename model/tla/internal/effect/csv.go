@@ -3,34 +3,25 @@ package effect
 // This file implements the module CSV. As in TLC, a field has no quoting.
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"regexp"
 	"strconv"
 	"strings"
 
-	"mc/internal/bounded"
 	"mc/model/tla/internal/value"
 )
 
-var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
-
-// csvLines returns the lines of a file. A missing file has none.
-func csvLines(path string, data []byte, err error) (lines []string) {
-	if !errors.Is(err, fs.ErrNotExist) {
-		failOn(err, "read", path)
-	}
-	for line := range strings.Lines(lineEnds.Replace(string(bounded.TrimBOM(data)))) {
-		if lines = append(lines, strings.TrimSuffix(line, "\n")); len(lines) > value.MaxElements {
-			value.FailAs(value.Limit, "%s has more than %d lines", path, value.MaxElements)
-		}
-	}
-	return lines
-}
-
+// csvRecords counts lines. A missing file has none.
 func csvRecords(c *Call) val {
-	return c.parse(c.text(0), func(path string, data []byte, err error) val { return c.Heap.Int(len(csvLines(path, data, err))) })
+	return c.parse(c.text(0), func(f *dataFile) val {
+		count := 0
+		if !f.missing() {
+			for range f.lines() {
+				count++
+			}
+		}
+		return c.Heap.Int(count)
+	})
 }
 
 // csvRead gives a record for each line. The separator is a regular expression.
@@ -40,80 +31,101 @@ func csvRead(c *Call) val {
 	if err != nil {
 		value.Fail("the separator of CSVRead is not a regular expression: %v", err)
 	}
-	return c.parse(c.text(2), func(path string, data []byte, err error) val {
+	return c.parse(c.text(2), func(f *dataFile) val {
+		if f.missing() {
+			return value.EmptyTuple
+		}
 		records := h.Begin()
-		for n, line := range csvLines(path, data, err) {
-			fields := separator.Split(line, len(columns)+1)
-			if len(fields) < len(columns) {
-				if strings.TrimSpace(line) == "" {
-					continue
+		for number, text := range f.lines() {
+			mark, borrowed := h.Mark(), h.Borrowed()
+			h.Borrow(len(text))
+			line := string(text)
+			if fields := separator.Split(line, len(columns)+1); len(fields) >= len(columns) {
+				base := h.Begin()
+				for i, column := range columns {
+					h.Push(h.String(textOf(h, column)))
+					h.Push(h.String(fields[i]))
 				}
-				value.Fail("%s:%d: expected %d fields, but found %d", path, n+1, len(columns), len(fields))
+				h.Push(h.Intern(endFunction(h, base)))
+			} else if strings.TrimSpace(line) != "" {
+				value.Fail("%s:%d: expected %d fields, but found %d", f.path, number, len(columns), len(fields))
 			}
-			base := h.Begin()
-			for i, column := range columns {
-				h.Push(h.String(textOf(h, column)))
-				h.Push(h.String(fields[i]))
-			}
-			h.Push(h.Intern(endFunction(h, base)))
+			h.Release(mark)
+			h.Repay(borrowed)
 		}
 		return h.EndTuple(records)
 	})
 }
 
-func texts(h *heap, values []val, convert func(*heap, val) string) (list []string) {
-	for _, v := range values {
-		list = append(list, convert(h, v))
+// texts converts values to strings in borrowed memory.
+func texts(h *heap, values []val, convert func(*heap, val) string) []string {
+	const headerBytes = 16
+	h.Borrow(headerBytes * len(values))
+	list := make([]string, len(values))
+	for i, v := range values {
+		list[i] = convert(h, v)
+		h.Borrow(len(list[i]))
 	}
 	return list
 }
 
-func (c *Call) appendLine(path, line string) val {
-	failOn(c.write(path, []byte(line+"\n"), true), "write", path)
-	return value.True
-}
-
 func csvWrite(c *Call) val {
-	return c.appendLine(c.text(2), expand(c.text(0), texts(c.Heap, c.Heap.Sequence(c.Args[1]), (*heap).ToString)))
+	h := c.Heap
+	line := expand(h, c.text(0), texts(h, h.Sequence(c.Args[1]), (*heap).ToString))
+	return c.mustWrite(c.text(2), h.Append(line, "\n"), appending)
 }
 
 func csvWriteRecord(c *Call) val {
-	h, record := c.Heap, c.Args[0]
+	h, record, separator := c.Heap, c.Args[0], c.text(1)
 	if !h.IsFunc(record) || !h.IsRecord(record) {
 		h.Mismatch("a record", record)
 	}
-	line := strings.Join(texts(h, h.Items(record), (*heap).ToString), c.text(1))
-	if h.AsBool(c.Args[2]) {
-		line = strings.Join(texts(h, h.Elements(h.Domain(record)), textOf), c.text(1)) + "\n" + line
+	var text []byte
+	addLine := func(fields []val, convert func(*heap, val) string) {
+		for i, field := range fields {
+			if i > 0 {
+				text = h.Append(text, separator)
+			}
+			text = h.Append(text, convert(h, field))
+		}
+		text = h.Append(text, "\n")
 	}
-	return c.appendLine(c.text(3), line)
+	if h.AsBool(c.Args[2]) {
+		addLine(h.Elements(h.Domain(record)), textOf)
+	}
+	addLine(h.Items(record), (*heap).ToString)
+	return c.mustWrite(c.text(3), text, appending)
 }
 
 var specifier = regexp.MustCompile(`%(?:(\d{1,4})\$)?(-?\d{0,4})(.?)`)
 
 // expand fills a template in the syntax of Java's String.format, such as "%s" or "%2$s", with strings.
-func expand(template string, args []string) string {
-	next := 0
-	return specifier.ReplaceAllStringFunc(template, func(match string) string {
-		parts := specifier.FindStringSubmatch(match)
+func expand(h *heap, template string, args []string) (text []byte) {
+	for rest, next := template, 0; ; {
+		start := strings.IndexByte(rest, '%')
+		if start < 0 {
+			return h.Append(text, rest)
+		}
+		parts := specifier.FindStringSubmatch(rest[start:])
+		text, rest = h.Append(text, rest[:start]), rest[start+len(parts[0]):]
 		switch parts[3] {
 		case "%":
-			return "%"
+			text = h.Append(text, "%")
 		case "n":
-			return "\n"
+			text = h.Append(text, "\n")
 		case "s":
+			position, err := strconv.Atoi(parts[1])
+			if err != nil {
+				next++
+				position = next
+			}
+			if position < 1 || position > len(args) {
+				value.Fail("the template %.200q needs value %d, but %d are given", template, position, len(args))
+			}
+			width, _ := strconv.Atoi(parts[2]) // An absent width is 0.
+			text = h.Append(text, fmt.Sprintf("%*s", width, args[position-1]))
 		default:
-			value.Fail("the template %q contains %s, but only %%s, %%1$s, %%n and %%%% are supported", template, match)
+			value.Fail("the template %.200q contains %s, but only %%s, %%1$s, %%n and %%%% are supported", template, parts[0])
 		}
-		position, err := strconv.Atoi(parts[1])
-		if err != nil {
-			next++
-			position = next
-		}
-		if position < 1 || position > len(args) {
-			value.Fail("the template %q needs value %d, but %d are given", template, position, len(args))
-		}
-		width, _ := strconv.Atoi(parts[2]) // An absent width is 0.
-		return fmt.Sprintf("%*s", width, args[position-1])
-	})
+	}
 }

@@ -61,6 +61,7 @@ type Call struct {
 // Apply evaluates the named operator.
 func (c *Call) Apply(name string, op Op) value.Value {
 	c.op = name
+	defer c.Heap.Repay(c.Heap.Borrowed())
 	return op.Func(c)
 }
 
@@ -116,7 +117,9 @@ var operators = map[string]Op{
 
 	"Json!ToJson":          {0, toJSON},
 	"Json!ToJsonArray":     {0, toJSONArray},
-	"Json!ToJsonObject":    {0, toJSONObject},
+	jsonObject:             {0, toJSONObject},
+	jsonObjectOfTuple:      {0, tupleToJSON},
+	jsonObjectOfFunction:   {0, functionToJSON},
 	"Json!JsonDeserialize": {Read, jsonDeserialize},
 	ReadLog:                {Read, ndJSONDeserialize},
 	"Json!JsonSerialize":   {Write, jsonSerialize},

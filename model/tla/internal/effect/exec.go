@@ -5,7 +5,7 @@ import (
 	"errors"
 	"os"
 	"os/exec"
-	"time"
+	"syscall"
 
 	"mc/model/tla/internal/value"
 )
@@ -28,8 +28,9 @@ func (c *Call) run(env, words, args val) val {
 	key := [3]val{h.Intern(env), h.Intern(words)}
 	if args != value.None {
 		key[2] = h.Intern(args)
+		values := texts(h, h.Sequence(args), textOf)
 		for i, word := range command {
-			command[i] = expand(word, texts(h, h.Sequence(args), textOf))
+			command[i] = string(expand(h, word, values))
 		}
 	}
 	if !c.AllowExec {
@@ -44,8 +45,8 @@ func (c *Call) run(env, words, args val) val {
 	}
 	c.perform(Run)
 	variables := os.Environ()
-	for i, name := range h.Elements(h.Domain(env)) {
-		variables = append(variables, h.Text(name)+"="+unquoted(h, h.Items(env)[i]))
+	for i, text := range texts(h, h.Items(env), unquoted) {
+		variables = append(variables, h.Text(h.Elements(h.Domain(env))[i])+"="+text)
 	}
 	result := h.Intern(execute(h, command, variables))
 	defer c.lock()()
@@ -58,45 +59,42 @@ func (c *Call) run(env, words, args val) val {
 
 // execute waits for a command, and ends it if the evaluation is cancelled.
 func execute(h *heap, command, variables []string) val {
-	const pollInterval, pollWork = 50 * time.Millisecond, 1 << 20
-	var stdout, stderr limitedBuffer
+	limit := h.TextLimit(value.MaxElements)
+	stdout, stderr := limitedBuffer{limit: limit}, limitedBuffer{limit: limit}
 	cmd := exec.Command(command[0], command[1:]...)
 	cmd.Env, cmd.Stdout, cmd.Stderr = variables, &stdout, &stderr
 	failOn(cmd.Start(), "run", command[0])
-	done := make(chan error, 1)
-	go func() { done <- cmd.Wait() }()
-	finished := false
-	defer func() {
-		if !finished {
-			_ = cmd.Process.Kill() // The process may have ended already.
-		}
-	}()
-	for {
-		select {
-		case err := <-done:
-			if finished = true; stdout.full || stderr.full {
-				value.FailAs(value.Limit, "the output of %s is longer than %d bytes", command[0], value.MaxElements)
-			}
-			if !errors.As(err, new(*exec.ExitError)) {
-				failOn(err, "run", command[0])
-			}
-			return outcome(h, cmd.ProcessState.ExitCode(), stdout.text.String(), stderr.text.String())
-		case <-time.After(pollInterval):
-			if h.Poll != nil {
-				h.Poll(pollWork)
-			}
-		}
+	defer func() { _ = cmd.Process.Kill() }() // This does nothing once Wait has returned.
+	var err error
+	await(h, func() { err = cmd.Wait() })
+	switch full := stdout.full || stderr.full; {
+	case full && limit < value.MaxElements:
+		value.FailAs(value.Memory, "the output of %s needs more memory than the limit allows", command[0])
+	case full:
+		value.FailAs(value.Limit, "the output of %s is longer than %d bytes", command[0], limit)
+	case !errors.As(err, new(*exec.ExitError)):
+		failOn(err, "run", command[0])
 	}
+	return outcome(h, exitValue(cmd.ProcessState), stdout.text.String(), stderr.text.String())
 }
 
-// limitedBuffer accepts as much text as a string can hold.
+// exitValue is the exit code of a process. As in Java, a signal gives 128 plus its number.
+func exitValue(state *os.ProcessState) int {
+	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+		return 128 + int(status.Signal())
+	}
+	return state.ExitCode()
+}
+
+// limitedBuffer accepts text up to a limit.
 type limitedBuffer struct {
-	text bytes.Buffer
-	full bool
+	text  bytes.Buffer
+	limit int
+	full  bool
 }
 
 func (b *limitedBuffer) Write(p []byte) (int, error) {
-	if b.full = b.full || b.text.Len()+len(p) > value.MaxElements; b.full {
+	if b.full = b.full || b.text.Len()+len(p) > b.limit; b.full {
 		return 0, bytes.ErrTooLarge
 	}
 	return b.text.Write(p)

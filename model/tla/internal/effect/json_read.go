@@ -15,23 +15,25 @@ import (
 )
 
 func jsonDeserialize(c *Call) val {
-	return c.parse(c.text(0), func(path string, data []byte, err error) val {
-		failOn(err, "read", path)
-		return c.decode(path, 1, bounded.TrimBOM(data))
+	return c.parse(c.text(0), func(f *dataFile) val {
+		data, err := f.content()
+		failOn(err, "read", f.path)
+		return c.decode(f.path, 1, bounded.TrimBOM(data))
 	})
 }
 
 func ndJSONDeserialize(c *Call) val {
-	return c.parse(c.text(0), func(path string, data []byte, err error) val {
-		failOn(err, "read", path)
-		h, log, number := c.Heap, Log{Path: path}, 0
+	const lineBytes = 24 // for an entry of Log.Lines, with the garbage of append
+	return c.parse(c.text(0), func(f *dataFile) val {
+		h, path, log := c.Heap, f.path, Log{Path: f.path}
 		base := h.Begin()
-		for line := range bytes.Lines(bounded.TrimBOM(data)) {
-			if number++; len(bytes.TrimSpace(line)) > 0 {
+		for number, line := range f.lines() {
+			if len(bytes.TrimSpace(line)) > 0 {
 				mark := h.Mark()
-				entry := h.Intern(c.decode(path, number, bytes.TrimRight(line, "\r\n")))
+				entry := h.Intern(c.decode(path, number, line))
 				h.Release(mark)
 				h.Push(entry)
+				h.Borrow(lineBytes)
 				log.Lines = append(log.Lines, number)
 			}
 		}
@@ -57,14 +59,26 @@ type decoder struct {
 // decode converts JSON that starts at the given line of a file.
 func (c *Call) decode(path string, firstLine int, text []byte) val {
 	d := &decoder{Call: c, path: path, firstLine: firstLine, text: text}
-	if !json.Valid(text) {
-		err := json.Unmarshal(text, new(json.RawMessage))
+	if err := validate(c.Heap, text); err != nil {
 		if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 			d.at = max(0, int(syntax.Offset)-1)
 		}
 		value.Fail("%s: invalid JSON: %v", d.place(), err)
 	}
 	return d.value()
+}
+
+func validate(h *heap, text []byte) error {
+	if len(text) <= blockBytes && json.Valid(text) {
+		return nil
+	}
+	var err error
+	await(h, func() {
+		if !json.Valid(text) {
+			err = json.Unmarshal(text, new(json.RawMessage))
+		}
+	})
+	return err
 }
 
 // place returns the position of the decoder as "path:line:column".
@@ -84,7 +98,7 @@ func (d *decoder) peek() byte {
 
 func (d *decoder) value() val {
 	h := d.Heap
-	switch d.peek() {
+	switch h.Pace(4); d.peek() {
 	case '{':
 		return d.object()
 	case '[':
@@ -110,9 +124,10 @@ func (d *decoder) value() val {
 
 // object converts an object. Of two fields with one name, the last counts.
 func (d *decoder) object() val {
-	const smallObject = 16
+	const positionBytes = 64
 	h, base := d.Heap, d.Heap.Begin()
-	positions := make(map[val]int, smallObject)
+	defer h.Repay(h.Borrowed())
+	positions := map[val]int{}
 	for d.at++; d.peek() != '}'; {
 		name := d.string()
 		v := d.value()
@@ -120,6 +135,7 @@ func (d *decoder) object() val {
 			h.Pushed(base)[i] = v
 			continue
 		}
+		h.Borrow(positionBytes)
 		positions[name] = len(h.Pushed(base)) + 1
 		h.Push(name)
 		h.Push(v)
@@ -136,8 +152,10 @@ func (d *decoder) string() val {
 		}
 	}
 	if d.at++; plain {
-		return d.Heap.String(string(d.text[start+1 : d.at-1]))
+		return d.Heap.StringOf(d.text[start+1 : d.at-1])
 	}
+	defer d.Heap.Repay(d.Heap.Borrowed())
+	d.Heap.Borrow(2 * (d.at - start))
 	var text string
 	_ = json.Unmarshal(d.text[start:d.at], &text) // The text is a valid string.
 	return d.Heap.String(text)
@@ -146,7 +164,7 @@ func (d *decoder) string() val {
 // number converts a number. Like TLC, it drops a fraction and keeps the low 32 bits.
 func (d *decoder) number() val {
 	const maxLength, maxBits = 100, 4096
-	rest := d.text[d.at:]
+	rest := d.text[d.at:min(len(d.text), d.at+maxLength+1)]
 	text := string(rest[:len(rest)-len(bytes.TrimLeft(rest, "+-.0123456789Ee"))])
 	n, err := strconv.ParseInt(text, 10, 32)
 	if err != nil {

@@ -3,11 +3,16 @@ package effect
 import (
 	"fmt"
 	"strconv"
+	"unicode/utf8"
 
 	"mc/model/tla/internal/value"
 )
 
-func toJSON(c *Call) val { return c.Heap.String(string(appendJSON(nil, c.Heap, c.Args[0]))) }
+func toJSON(c *Call) val {
+	w := jsonWriter{heap: c.Heap, limit: value.MaxElements}
+	w.value(c.Args[0])
+	return c.Heap.StringOf(w.text)
+}
 
 func toJSONArray(c *Call) val {
 	if !c.Heap.IsFunc(c.Args[0]) && !c.Heap.IsSet(c.Args[0]) {
@@ -16,67 +21,82 @@ func toJSONArray(c *Call) val {
 	return toJSON(c)
 }
 
-// toJSONObject gives an array for a nonempty sequence, as TLC does unless it is written as a tuple.
-func toJSONObject(c *Call) val {
-	if !c.Heap.IsFunc(c.Args[0]) {
-		c.Heap.Mismatch("a record or function", c.Args[0])
-	}
-	if c.Heap.Intern(c.Args[0]) == value.EmptyTuple {
-		return c.Heap.String("{}")
-	}
-	return toJSON(c)
-}
-
 func jsonSerialize(c *Call) val {
 	if v := c.Args[1]; c.Heap.Kind(v) != value.KindTuple && !(c.Heap.IsFunc(v) && c.Heap.IsRecord(v)) {
 		c.Heap.Mismatch("a sequence or record", v)
 	}
-	return c.writeWithDirectory(c.text(0), appendJSON(nil, c.Heap, c.Args[1]))
+	w := jsonWriter{heap: c.Heap, limit: maxFileBytes}
+	w.value(c.Args[1])
+	return c.mustWrite(c.text(0), w.text, replacingWithDirectory)
 }
 
 func ndJSONSerialize(c *Call) val {
-	return c.writeWithDirectory(c.text(0), jsonLines(c.Heap, c.Args[1]))
+	return c.mustWrite(c.text(0), jsonLines(c.Heap, c.Args[1]), replacingWithDirectory)
 }
 
-func jsonLines(h *heap, sequence val) (text []byte) {
+func jsonLines(h *heap, sequence val) []byte {
+	w := jsonWriter{heap: h, limit: maxFileBytes}
 	for _, item := range h.Sequence(sequence) {
-		text = append(appendJSON(text, h, item), '\n')
+		w.value(item)
+		w.write("\n")
 	}
-	return text
+	return w.text
 }
 
-// appendJSON writes a set or sequence as an array, and any other function as an object.
-func appendJSON(text []byte, h *heap, v val) []byte {
-	if len(text) > maxFileBytes {
-		value.FailAs(value.Limit, "the JSON text is longer than %d MiB", maxFileBytes>>20)
+// A jsonWriter builds a text in borrowed memory. Shared parts can make the text
+// exponentially larger than the value.
+type jsonWriter struct {
+	heap         *heap
+	text         []byte
+	limit, depth int
+}
+
+func (w *jsonWriter) write(s string) {
+	if len(w.text)+len(s) > w.limit {
+		value.FailAs(value.Limit, "the JSON text is longer than %d MiB", (w.limit+1)>>20)
 	}
-	var items, keys []val
-	brackets := "[]"
-	switch h.Kind(v) {
+	w.text = w.heap.Append(w.text, s)
+}
+
+// value writes a set or sequence as an array, and any other function as an object.
+func (w *jsonWriter) value(v val) {
+	switch h := w.heap; h.Kind(v) {
 	case value.KindBool:
-		return strconv.AppendBool(text, v == value.True)
+		w.write(strconv.FormatBool(v == value.True))
 	case value.KindInt:
-		return strconv.AppendInt(text, int64(h.AsInt(v)), 10)
+		var digits [12]byte
+		w.write(string(strconv.AppendInt(digits[:0], int64(h.AsInt(v)), 10)))
 	case value.KindString, value.KindModel:
-		return appendQuoted(text, h.Text(v))
+		w.quote(h.Text(v))
 	case value.KindTuple:
-		items = h.Items(v)
+		w.list("[]", h.Items(v), nil)
 	case value.KindFunc:
-		items, keys, brackets = h.Items(v), h.Elements(h.Domain(v)), "{}"
+		keys := h.Elements(h.Domain(v))
+		w.list("{}", h.Items(v), func(i int) string { return unquoted(h, keys[i]) })
 	default:
-		items = h.Elements(v)
+		mark := h.Mark()
+		w.list("[]", h.Elements(v), nil)
+		h.Release(mark)
 	}
-	text = append(text, brackets[0])
+}
+
+// list writes an array, or an object if key is not nil.
+func (w *jsonWriter) list(brackets string, items []val, key func(i int) string) {
+	w.depth++
+	value.CheckDepth(w.depth)
+	w.write(brackets[:1])
 	for i, item := range items {
 		if i > 0 {
-			text = append(text, ',')
+			w.write(",")
 		}
-		if keys != nil {
-			text = append(appendQuoted(text, unquoted(h, keys[i])), ':')
+		if key != nil {
+			w.quote(key(i))
+			w.write(":")
 		}
-		text = appendJSON(text, h, item)
+		w.value(item)
 	}
-	return append(text, brackets[1])
+	w.write(brackets[1:])
+	w.depth--
 }
 
 // unquoted returns the characters of a string, and any other value in TLA+ syntax.
@@ -87,18 +107,18 @@ func unquoted(h *heap, v val) string {
 	return h.ToString(v)
 }
 
-var jsonEscapes = map[rune]string{'"': `\"`, '\\': `\\`, '\b': `\b`, '\f': `\f`, '\n': `\n`, '\r': `\r`, '\t': `\t`}
+var jsonEscapes = [utf8.RuneSelf]string{'"': `\"`, '\\': `\\`, '\b': `\b`, '\f': `\f`, '\n': `\n`, '\r': `\r`, '\t': `\t`}
 
-func appendQuoted(text []byte, s string) []byte {
-	text = append(text, '"')
+func (w *jsonWriter) quote(s string) {
+	w.write(`"`)
 	for _, r := range s {
-		if escape, found := jsonEscapes[r]; found {
-			text = append(text, escape...)
+		if r < utf8.RuneSelf && jsonEscapes[r] != "" {
+			w.write(jsonEscapes[r])
 		} else if r < ' ' || r == '\u2028' || r == '\u2029' {
-			text = fmt.Appendf(text, `\u%04x`, r)
+			w.write(fmt.Sprintf(`\u%04x`, r))
 		} else {
-			text = append(text, string(r)...)
+			w.write(string(r))
 		}
 	}
-	return append(text, '"')
+	w.write(`"`)
 }

@@ -47,6 +47,7 @@ func randomSubset(c *Call) val {
 		// The bound of a union or difference may be far too high, so the number of draws has a limit.
 		chosen, base := map[val]bool{}, h.Begin()
 		for draws := 0; len(chosen) < size && draws < 4*size+64; draws++ {
+			h.Borrow(32) // for an entry of chosen
 			if x := h.Intern(h.Pick(set, random.IntN)); !chosen[x] {
 				chosen[x] = true
 				h.Push(x)
@@ -78,6 +79,7 @@ func randomSetOfSubsets(c *Call) val {
 	}
 	random, subsets := c.random(), h.Begin()
 	for range count {
+		h.Pace(1 + len(elements))
 		base := h.Begin()
 		for _, x := range elements {
 			if random.IntN(len(elements)) < size {

@@ -53,7 +53,7 @@ type Runtime struct {
 func NewRuntime(o Options) *Runtime {
 	first := &registers{values: map[val]val{}, counts: map[val]int{}, cache: map[cacheKey]val{}}
 	return &Runtime{Options: o, began: time.Now(), initial: first, latest: first, warned: map[string]bool{}, commands: map[[3]val]val{},
-		files: files{parsed: map[readKey]val{}, variables: map[string]string{}, written: map[string]bool{}}}
+		files: files{parsed: map[readKey]parsedFile{}, variables: map[string]string{}, written: map[string]bool{}, harmless: map[string]bool{}}}
 }
 
 func (r *Runtime) lock() (unlock func()) {

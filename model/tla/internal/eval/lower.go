@@ -234,7 +234,7 @@ func (l *lowerer) unchanged(s scope, after, before *node) *node {
 
 func (l *lowerer) native(e *ir.Expr, s scope) *node {
 	if _, ok := effect.Lookup(e.Text); ok {
-		return l.impure(s, e.Text, l.lowerAll(e.Args, s)...)
+		return l.impure(s, effect.Variant(e, l.program.spec), l.lowerAll(e.Args, s)...)
 	}
 	op, ok := builtin.Lookup(e.Text)
 	if !ok {

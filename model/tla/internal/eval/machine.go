@@ -74,7 +74,7 @@ type Machine struct {
 	worker     *effect.Worker // see context
 	random     random
 	cancelled  func() bool
-	spender    func(int64) // spend, which is Heap.Poll during an evaluation
+	spender    func(int64) // heapPoll, which is Heap.Poll during an evaluation
 }
 
 // NewMachine returns a Machine with empty caches.
@@ -94,7 +94,7 @@ func (p *Program) NewMachine() *Machine {
 		pollAt:    pollInterval,
 	}
 	m.effects.written = make([]bool, p.variables, p.width+4*padding)
-	m.heap.Output, m.spender = p.options.Print, m.spend
+	m.heap.Output, m.spender = p.options.Print, m.heapPoll
 	return m
 }
 
@@ -237,6 +237,12 @@ func (m *Machine) store(c *cell, v value.Value, stamp uint64) {
 func (m *Machine) spend(work int64) {
 	if m.work += work; m.work > m.pollAt {
 		m.poll()
+	}
+}
+
+func (m *Machine) heapPoll(work int64) {
+	if m.spend(work); work == 0 && m.cancelled != nil && m.cancelled() {
+		panic(abort{ErrCancelled})
 	}
 }
 

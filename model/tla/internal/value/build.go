@@ -62,6 +62,7 @@ func (h *Heap) EndPairs(base int) Value {
 		offsets[i] = Value(2 * i)
 	}
 	slices.SortFunc(offsets, func(i, j Value) int {
+		h.Pace(1)
 		order := h.Compare(pairs[i], pairs[j])
 		if order == 0 && i != j {
 			Fail("%s occurs twice in the domain of a function", h.Brief(pairs[i]))

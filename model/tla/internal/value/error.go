@@ -76,6 +76,9 @@ func (h *Heap) describe(v Value) string {
 	return "the " + noun + " " + h.Brief(v)
 }
 
+// CheckDepth limits the recursion of another package into a nested value.
+func CheckDepth(depth int) { checkDepth(depth) }
+
 func checkDepth(depth int) {
 	if depth > MaxDepth {
 		FailAs(Limit, "a value is nested more than %d levels deep", MaxDepth)

@@ -24,10 +24,7 @@ func (h *Heap) Format(v Value) string { return h.format(v, false) }
 func (h *Heap) ToString(v Value) string { return h.format(v, true) }
 
 func (h *Heap) format(v Value, listSets bool) string {
-	p := printer{heap: h, limit: maxTextBytes, listSets: listSets}
-	if limit := h.table.limit.Load(); limit > 0 { // The text is copied several times.
-		p.limit = int(min(maxTextBytes, max(1<<20, (limit-h.table.Bytes())/8)))
-	}
+	p := printer{heap: h, limit: h.TextLimit(maxTextBytes), listSets: listSets, paced: true}
 	p.value(v)
 	if p.full() && p.limit < maxTextBytes {
 		FailAs(Memory, "the text of %s needs more memory than the limit allows", h.describe(v))
@@ -68,6 +65,7 @@ type printer struct {
 	text         []byte
 	limit, depth int
 	listSets     bool
+	paced        bool // the evaluation can be cancelled
 }
 
 func (p *printer) full() bool { return len(p.text) > p.limit }
@@ -77,6 +75,9 @@ func (p *printer) write(s string) { p.text = append(p.text, s...) }
 func (p *printer) value(v Value) {
 	if p.full() {
 		return
+	}
+	if p.paced {
+		p.heap.Pace(1)
 	}
 	p.depth++
 	checkDepth(p.depth)

@@ -9,9 +9,11 @@ type Heap struct {
 	// Output receives the lines of TLC!Print. It may be nil.
 	Output func(string)
 	// Poll, if set, is called during long operations with the work since the last call.
-	// It can end the operation by a panic.
+	// It can end the operation by a panic. With work 0, it must check for cancellation at once.
 	Poll      func(work int64)
 	steps     int
+	paced     int
+	borrowed  int64
 	footprint *footprint
 
 	dirs  [2]*directory // of the table and of the arena

@@ -49,6 +49,11 @@ func equalWords(a, b []Value) bool {
 	return bytes(a) == bytes(b)
 }
 
+// StringOf is String without a copy of the text.
+func (h *Heap) StringOf(text []byte) Value {
+	return h.String(unsafe.String(unsafe.SliceData(text), len(text)))
+}
+
 // unitsFor returns the size of a node with n items.
 func unitsFor(n int) Value { return headerUnits + Value(n+1)>>1 }
 
