@@ -57,8 +57,9 @@ func (s *Spec) compileProperties(m *eval.Machine) error {
 		if err != nil {
 			return errorIn(propertyRole, err)
 		}
+		var trivial []*eval.Formula // nil marks a tautology
 		if s.options.LikeTLC && s.options.Runtime.Simulate && parts.Initial != nil {
-			if parts.Initial = nil; s.options.Warn != nil {
+			if parts.Initial, trivial = nil, parts.Initial[:0]; s.options.Warn != nil {
 				s.options.Warn(warning(f.Use, "as in TLC, a simulation does not check the initial predicate of "+f.Name))
 			}
 		}
@@ -72,7 +73,7 @@ func (s *Spec) compileProperties(m *eval.Machine) error {
 		add(core.InvariantPart, parts.Invariants != nil, parts.Invariants)
 		add(core.ActionPart, parts.Actions != nil, parts.Actions)
 		add(core.LivenessPart, parts.Liveness != nil, nil)
-		add(core.InitialPart, len(s.parts) == first, nil) // A quantifier over the empty set leaves no conjunct.
+		add(core.InitialPart, len(s.parts) == first, trivial) // A quantifier over the empty set leaves no conjunct.
 		if parts.Liveness != nil {
 			formulas[core.PartName(f.Name, core.LivenessPart)] = describeConjuncts(m.Heap(), parts.Liveness)
 		}

@@ -13,6 +13,7 @@ import (
 
 // remedies adds options to the remedies of package tla, which knows none.
 var remedies = strings.NewReplacer("running commands is not allowed", "running commands needs --allow-exec",
+	"writing there is not allowed", "writing there needs --allow-exec",
 	"name another configuration,", "name another configuration with -config,")
 
 // printError prints an error with the behavior that leads to it, and returns TLC's exit code.
@@ -101,15 +102,19 @@ func (r *run) exitCode(e *tla.Error, cause core.Cause, evaluation *registry.Eval
 		return int(verdict.InvariantFault)
 	case evaluation.Err == nil || code == verdict.Assumption || code == verdict.BadConfig:
 		return int(code)
-	case evaluation.Trace == nil || len(evaluation.Trace.Steps) == 0 && evaluation.Property != "" && evaluation.Part != core.ActionPart:
+	case r.inInitialState(evaluation):
 		if r.simulate { // The error is in an initial state.
 			return exitOther
 		}
 		return int(verdict.Fault)
 	case code == verdict.LivenessFault && evaluation.Part != core.ActionPart:
 		return exitOther
+	case code == verdict.InvariantFault && !r.simulate:
+		return r.codeAfterInvariantError(evaluation.Trace)
 	case code == verdict.InvariantFault:
 		return int(code)
+	case r.simulate && evaluation.Part == core.ActionPart:
+		return int(verdict.Liveness)
 	case r.simulate && cause != core.IncompleteState || cause == core.StandardOperator || cause == core.Recursion:
 		return exitOther
 	case code == verdict.Assertion:

@@ -17,6 +17,8 @@ Never == FALSE
 Always == TRUE
 RECURSIVE Deep(_)
 Deep(n) == 1 + Deep(n + 1)
+Fork == x' \in {x + 1, x + 2}
+Low == x < 1
 Formula == FORMULA
 ====
 `
@@ -49,6 +51,27 @@ var exitCodes = []struct {
 	{`Spec /\ [](x < 2)`, "SPECIFICATION Formula", "", 255},
 	{`\A n \in {} : []<>(x = n)`, "SPECIFICATION Spec PROPERTY Formula", "", 77},
 	{`TRUE`, "SPECIFICATION Spec CONSTANT N = {", "", 255},
+
+	{`Assert(x < 2, "no")`, "SPECIFICATION Spec INVARIANT Formula", "", 76},
+	{`Assert(x < 1, "no")`, "INIT Init NEXT Fork INVARIANT Formula", "", 14},
+	{`Assert(x < 1, "no")`, "INIT Init NEXT Fork INVARIANT Formula", "-simulate num=1", 76},
+	{`Assert(x # 1, "no")`, "INIT Init NEXT Fork INVARIANT Formula", "", 76},
+	{`Assert(x < 1, "no")`, "INIT Init NEXT Fork INVARIANT Formula VIEW Low", "", 76},
+	{`Assert(x < 1, "no")`, "SPECIFICATION Spec INVARIANT Formula CONSTRAINT Low", "", 14},
+	{`Assert(x # 1, "no")`, "INIT Init NEXT Fork INVARIANT Formula Low", "", 76},
+	{`[]Assert(x < 1, "no")`, "INIT Init NEXT Fork PROPERTY Formula", "", 14},
+	{`x = 0 \/ Head(<<>>) > x`, "INIT Init NEXT Fork INVARIANT Formula", "", 255},
+	{`x = 0 \/ <<>>[x] > 0`, "INIT Init NEXT Fork INVARIANT Formula", "", 75},
+	{`Assert(x > 0, "no")`, "SPECIFICATION Spec INVARIANT Formula", "", 75},
+	{`Assert(x > 0, "no")`, "SPECIFICATION Spec CONSTRAINT Formula", "", 75},
+	{`Assert(x < 1, "no")`, "SPECIFICATION Spec CONSTRAINT Formula", "", 14},
+	{`<<x, Assert(x > 0, "no")>>`, "SPECIFICATION Spec VIEW Formula", "", 75},
+	{`Next /\ Assert(x > 0, "no")`, "INIT Init NEXT Formula", "", 14},
+	{`[][Assert(x' < 2, "no")]_x`, "SPECIFICATION Spec PROPERTY Formula", "", 14},
+	{`[][Assert(x' < 2, "no")]_x`, "SPECIFICATION Spec PROPERTY Formula", "-simulate num=1", 13},
+	{`[][x = 0 \/ Head(<<>>) > x]_x`, "SPECIFICATION Spec PROPERTY Formula", "-simulate num=1", 13},
+	{`[]<>Assert(x < 2, "no")`, "SPECIFICATION Spec PROPERTY Formula", "", 14},
+	{`Assert(x > 0, "no")`, "SPECIFICATION Spec PROPERTY Formula", "-simulate num=1", 0},
 }
 
 func compareExitCodes(t *testing.T, check func(args []string) (exit int, output string)) {

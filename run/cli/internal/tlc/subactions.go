@@ -36,13 +36,9 @@ func (r *run) subactions(f *traces.File) (steps []core.Subaction) {
 		rule, _, _ := strings.Cut(name, "(")
 		steps = append(steps, core.Subaction{Name: name, Range: r.action(rule).Body})
 	}
-	replayed, err := traces.ReplaySystem(r.system, f)
-	if err != nil || len(steps) == 0 {
+	states := r.states(f)
+	if states == nil || len(steps) == 0 {
 		return steps
-	}
-	states := []core.State{replayed.Path.Start}
-	for _, t := range replayed.Path.Steps {
-		states = append(states, t.After)
 	}
 	if cycle {
 		states = append(states, states[f.Loop.To])
