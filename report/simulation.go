@@ -44,6 +44,8 @@ type Simulation struct {
 	Unshortened bool // the model has effects, so its traces are whole walks
 	Stale       bool // a PlusCal translation does not match its algorithm
 	Constrained bool // a constraint can also end a walk
+	// Inconclusive says why the walks tested too little to count as a pass. It is usually empty.
+	Inconclusive string
 
 	TranslationWarnings []TranslationWarning // as in Module
 
@@ -139,6 +141,9 @@ func (t *walks) head() {
 		word = t.style.paint(term.BoldGreen, "found a violation, as expected")
 	} else if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found }) {
 		word = t.style.paint(term.BoldGreen, "reached a goal state")
+	}
+	if t.Inconclusive != "" {
+		word = t.style.paint(term.BoldAmber, "inconclusive, because "+t.Inconclusive)
 	}
 	if t.Broken() {
 		word = t.style.paint(term.BoldRed, string(model.Violated))
@@ -270,6 +275,7 @@ type simulation struct {
 	Taking     map[string]rule `json:"rules"`
 	Never      []string        `json:"never_taken,omitempty"`
 	Stale      bool            `json:"stale_translation,omitempty"`
+	Why        string          `json:"inconclusive,omitempty"`
 
 	TranslationWarnings []TranslationWarning `json:"translation_warnings,omitempty"`
 }
@@ -299,7 +305,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 	out := simulation{Schema: SimulationSchema, Spec: s.Subject.Name, Model: s.Model, Asked: s.Subject.Asked, Taken: s.Subject.Taken,
 		Constants: map[string]any{}, Seed: s.Seed, Swarm: s.Swarm, Walks: s.Walks, WalkDepth: s.Depth, Steps: s.Steps, Ended: s.Ended,
 		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never(), Stale: s.Stale}
-	out.TranslationWarnings = s.TranslationWarnings
+	out.Why, out.TranslationWarnings = s.Inconclusive, s.TranslationWarnings
 	for _, c := range s.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}

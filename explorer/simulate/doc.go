@@ -15,11 +15,15 @@
 //
 // # What is promised
 //
-// A walk begins in an initial state, any as likely as another. For each step a
-// rule is drawn by weight among those that are enabled, then one of its steps,
-// any as likely as another. A step out of the constraint is not taken. A walk
-// ends after Depth steps, or where nothing is enabled. For a TLA+ model, a step
-// out of the constraint is still checked, and can end a counterexample.
+// Every initial state is checked before the first walk. A violation there counts as
+// step 0 of that walk.
+//
+// A walk begins in an initial state within the constraint, any as likely as another.
+// For each step a rule is drawn by weight among those that are enabled, then one of
+// its steps, any as likely as another. A step out of the constraint is not taken. A walk
+// ends after Depth steps, or where nothing is enabled. For a TLA+ model, the other steps
+// of the drawn rule and the states outside the constraint are checked too, so a
+// counterexample can end with a step that the walk did not take.
 //
 // Walk n of a seed is always the same, whatever else is walked, with however many
 // workers. Walks go by rounds: once every property is decided, the round is walked

@@ -4,7 +4,6 @@ package simulate
 // such a model. It records each walk, because it cannot take one again.
 
 import (
-	"slices"
 	"time"
 
 	"mc/internal/core"
@@ -13,13 +12,12 @@ import (
 // As in TLC, System.Periodic is called once a minute.
 const period = time.Minute
 
-// begin returns the worker that evaluates the initial predicate. For a model with effects, it also walks.
-func (s *simulation) begin() *core.System {
-	worker := s.newWorker(s.m)
+// begin prepares the one worker of a model with effects.
+func (s *simulation) begin() {
 	if s.m.Effects != nil {
-		s.o.Workers, s.live, s.status, s.due = 1, worker, worker.Begin(), time.Now().Add(period)
+		s.live = s.newWorker(s.m)
+		s.o.Workers, s.status, s.due = 1, s.live.Begin(), time.Now().Add(period)
 	}
-	return worker
 }
 
 // exited reports whether the model has asked the simulation to end.
@@ -32,16 +30,6 @@ func (s *simulation) callPeriodic() error {
 	}
 	s.due = time.Now().Add(period)
 	return s.live.Periodic()
-}
-
-// initialWithin applies the constraint to an initial state.
-func (s *simulation) initialWithin(st *core.Step) bool {
-	if s.status != nil {
-		s.status.Generated++
-		s.status.Level = 1
-		defer func() { s.status.Level = 0 }()
-	}
-	return st.Within()
 }
 
 // focus tells the model that it evaluates the state that the given number of steps lead to.
@@ -79,16 +67,4 @@ func (w *walker) within(st *core.Step) bool {
 	within := w.single.Within(st.State)
 	w.focus(w.at-1, 0)
 	return within && w.single.Allows(st.State)
-}
-
-// taken returns the walk so far with any excluded step, or nil for a model without effects.
-func (w *walker) taken() *core.Path {
-	if w.status == nil {
-		return nil
-	}
-	path := &core.Path{Start: w.behavior.Start, Steps: slices.Clone(w.behavior.Steps)}
-	if w.excluded != nil {
-		path.Steps = append(path.Steps, *w.excluded)
-	}
-	return path
 }

@@ -10,6 +10,7 @@ import (
 	"fmt"
 
 	"mc/explorer"
+	"mc/explorer/internal/expand"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -17,9 +18,9 @@ import (
 // beginBehavior starts to record a walk if a temporal formula is still to be checked.
 func (w *walker) beginBehavior(start core.State) {
 	w.liveness = w.liveness[:0]
-	for i, c := range w.claims {
-		if c.Kind == model.TemporalFormula && w.open(i) {
-			w.liveness = append(w.liveness, c.Name)
+	for i, d := range w.decisions {
+		if d.Property.Kind == model.TemporalFormula && w.open(i) {
+			w.liveness = append(w.liveness, d.Property.Name)
 		}
 	}
 	w.behavior = core.Path{Start: start, Steps: w.behavior.Steps[:0]}
@@ -37,9 +38,9 @@ func (w *walker) checkLiveness() {
 	}
 	violated, err := counterexamples(w.m, &w.behavior, w.liveness)
 	w.stopOn(err)
-	for i, c := range w.claims {
-		if violated[c.Name] != nil {
-			w.decide(i, w.at)
+	for i, d := range w.decisions {
+		if violated[d.Property.Name] != nil {
+			w.decided(i, expand.AtState)
 		}
 	}
 }

@@ -25,12 +25,16 @@ func (s *simulation) recode() error {
 	if next == nil {
 		return nil
 	}
-	starts, err := convert(next, current.starts...)
+	states, err := convert(next, current.starts.states...)
 	if err != nil {
 		return err
 	}
-	s.restore = s.recoder.Restore()
-	return s.startWalkers(next.System, starts)
+	s.restore = nil
+	if next.System != s.m {
+		s.restore = s.recoder.Restore()
+	}
+	s.startWalkers(next.System, &starts{states, s.starts.positions, s.starts.total})
+	return nil
 }
 
 func convert(r *core.Recoding, states ...core.State) (converted []core.State, err error) {
@@ -54,7 +58,7 @@ func (s *simulation) original(state core.State) core.State {
 	converted, err := convert(s.restore, state)
 	if err != nil {
 		s.failure = err
-		return s.starts[0]
+		return s.starts.states[0]
 	}
 	return converted[0]
 }

@@ -110,8 +110,8 @@ func (s *shortener) follow(start core.State, steps []core.Transition) *core.Path
 func (s *shortener) decidedAt(path *core.Path) (decided bool, why error) {
 	last := path.Last().Ptr()
 	if isDeadlock(s.property) {
-		stuck, err := deadlocked(s.stepper, last)
-		if s.note(err); !stuck {
+		n, err := countSuccessors(s.stepper, last)
+		if s.note(err); n > 0 || err != nil {
 			return false, nil
 		}
 	}

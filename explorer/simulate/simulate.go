@@ -7,10 +7,13 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"mc/explorer/internal/expand"
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/machine"
 	"mc/internal/core"
 	"mc/model"
@@ -56,18 +59,19 @@ type Rule struct {
 
 // simulation is the state of a run.
 type simulation struct {
-	m       *core.System
-	o       Options
-	finds   []find
-	starts  []core.State // in the encoding of m
-	walkers []*walker
-	recoder core.Recoder   // nil if the model has only one encoding
-	restore *core.Recoding // nil while the walkers use the encoding of m
-	failure error          // of a conversion to the encoding of m
-	began   time.Time
-	sampled uint64 // the number of steps at the last call of the recoder
-	next    uint64 // the first walk that is not taken yet
-	over    atomic.Bool
+	m         *core.System
+	o         Options
+	decisions []*expand.Decision
+	finds     []find  // by decision
+	starts    *starts // in the encoding of m
+	walkers   []*walker
+	recoder   core.Recoder   // nil if the model has only one encoding
+	restore   *core.Recoding // nil while the walkers use the encoding of m
+	failure   error          // of a conversion to the encoding of m
+	began     time.Time
+	sampled   uint64 // the number of steps at the last call of the recoder
+	next      uint64 // the first walk that is not taken yet
+	control   limit.Control
 
 	// These fields are set only for a model with effects.
 	live   *core.System
@@ -91,15 +95,9 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 
 // WalkSystem is Walk for an untyped model. It is for mc's own packages.
 func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
-	s := &simulation{m: m.ForWorker(), o: o, began: time.Now()}
-	whole := ctx
-	if s.o.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, s.o.Timeout-m.LoadTime)
-		defer cancel()
-	}
-	stop := context.AfterFunc(ctx, func() { s.over.Store(true) })
-	defer stop()
+	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
+	s.control.Timeout = o.Timeout
+	defer s.control.Watch(ctx, limit.Watching{Spent: m.LoadTime})()
 	if m.LimitValues != nil {
 		defer m.LimitValues(0)
 	}
@@ -118,11 +116,7 @@ func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.St
 		s.status.Live = false
 		m.Effects.End(*s.status, nil)
 	}
-	r, err := s.result()
-	if err == nil && errors.Is(whole.Err(), context.Canceled) {
-		r.Interrupted, r.Cut = r.Cut, false
-	}
-	return r, err
+	return s.result()
 }
 
 func (s *simulation) prepare() error {
@@ -147,46 +141,30 @@ func (s *simulation) prepare() error {
 		}
 		s.m.LimitValues(int64(memory))
 	}
-	var starts []core.State
-	anyWithin := false
-	err := s.begin().NewStepper(core.Exact).Initial(func(st *core.Step) {
-		within := s.initialWithin(st)
-		if anyWithin = anyWithin || within; within || s.m.Source != nil { // TLC checks every initial state.
-			starts = append(starts, s.m.State(st.State))
-		}
-		// The list and its garbage take about 100 bytes for each state.
-		if size := uint64(len(starts)) * uint64(8*s.m.Words()+100); memory > 0 && size > 0 {
-			if size > memory {
-				core.Fail(fmt.Errorf("%s has too many initial states: %w", s.m.Name, core.ErrMemory))
-			}
-			s.m.LimitValues(int64(max(1, memory-size)))
-		}
-	})
-	if err != nil && !s.interrupted(err) {
-		return fmt.Errorf("simulate: %w", err)
+	properties, err := chosen(s.m, s.o.Check)
+	if err != nil {
+		return err
 	}
-	if err == nil && len(starts) == 0 && s.m.Source != nil {
-		return fmt.Errorf("simulate: %s has no initial state", s.m.Name)
+	for _, p := range properties {
+		s.decisions = append(s.decisions, &expand.Decision{Property: p})
 	}
-	if err == nil && !anyWithin {
-		return fmt.Errorf("simulate: %s has no initial state within its constraint", s.m.Name)
+	s.finds = make([]find, len(properties))
+	if s.o.Only != nil {
+		s.next, s.o.Walks = *s.o.Only, *s.o.Only+1
+	}
+	s.begin()
+	s.startWalkers(s.m, s.starts)
+	if err := s.checkInitialStates(memory); err != nil {
+		return err
 	}
 	if s.m.NewRecoder != nil {
 		s.recoder = s.m.NewRecoder(s.m, core.Exact)
-	}
-	s.starts = starts
-	if err := s.startWalkers(s.m, starts); err != nil {
-		return err
-	}
-	s.finds = make([]find, len(s.walkers[0].claims))
-	if s.o.Only != nil {
-		s.next, s.o.Walks = *s.o.Only, *s.o.Only+1
 	}
 	return nil
 }
 
 // startWalkers replaces the walkers by walkers of m, which keep their counts.
-func (s *simulation) startWalkers(m *core.System, starts []core.State) error {
+func (s *simulation) startWalkers(m *core.System, starts *starts) {
 	previous := s.walkers
 	s.walkers = nil
 	for i := range s.o.Workers {
@@ -194,30 +172,25 @@ func (s *simulation) startWalkers(m *core.System, starts []core.State) error {
 		if worker == nil {
 			worker = s.newWorker(m)
 		}
-		properties, err := chosen(worker, s.o.Check)
-		if err != nil {
-			return err
-		}
-		w := newWalker(worker, &s.o, starts, properties)
-		w.over, w.sampling, s.walkers = &s.over, s.recoder != nil, append(s.walkers, w)
+		w := newWalker(worker, &s.o, starts, s.decisions)
+		w.over, w.sampling, s.walkers = &s.control.Aborted, s.m.NewRecoder != nil, append(s.walkers, w)
 		if w.status = s.status; w.status != nil {
 			w.status.Predecessors = w.predecessors
 		}
 		if previous != nil {
 			w.tally = previous[i].tally
 		}
-		for c, f := range s.finds {
-			w.claims[c].found = f.met
-		}
 	}
-	return nil
 }
+
+// over reports whether the timeout or an interrupt has ended the simulation.
+func (s *simulation) over() bool { return s.control.Aborted.Load() }
 
 // newWorker returns a worker context of m whose evaluations end when the simulation does.
 func (s *simulation) newWorker(m *core.System) *core.System {
 	worker := m.ForWorker()
 	if worker.SetInterrupt != nil {
-		worker.SetInterrupt(s.over.Load)
+		worker.SetInterrupt(s.over)
 	}
 	return worker
 }
@@ -225,27 +198,40 @@ func (s *simulation) newWorker(m *core.System) *core.System {
 // interrupted reports whether the end of the simulation may have caused err.
 func (s *simulation) interrupted(err error) bool {
 	_, failed := err.(*core.Failure)
-	return failed && s.over.Load()
+	return failed && s.over()
 }
 
 // firstViolation returns the earliest violation, if Options.StopAtFirst is set.
 func (s *simulation) firstViolation() (first find) {
 	for i, f := range s.finds {
-		if s.o.StopAtFirst && !s.walkers[0].claims[i].Kind.IsGoal() && f.before(first) {
+		if s.o.StopAtFirst && !s.decisions[i].Property.Kind.IsGoal() && f.before(first) {
 			first = f
 		}
 	}
 	return first
 }
 
-// more tells whether another round is to be begun.
+// violated reports whether a violation has been found.
+func (s *simulation) violated() bool { return s.violations() != nil }
+
+func (s *simulation) violations() (names []string) {
+	for i, f := range s.finds {
+		if p := s.decisions[i].Property; f.met && !p.Kind.IsGoal() {
+			names = append(names, s.m.WholeName(p))
+		}
+	}
+	return slices.Compact(names)
+}
+
+// more reports whether another round is to be begun.
 func (s *simulation) more() bool {
-	if s.over.Load() || exited(s.status) || s.o.Walks > 0 && s.next >= s.o.Walks || s.firstViolation().met {
+	if s.over() || exited(s.status) || s.o.Walks > 0 && s.next >= s.o.Walks || s.firstViolation().met || len(s.starts.states) == 0 {
 		return false
 	}
-	asked, open := false, false
+	// A postcondition describes all walks, so it stays open.
+	asked, open := false, s.m.Source != nil && s.m.Source.Conclude != nil && !s.violated()
 	for i, f := range s.finds {
-		if kind := s.walkers[0].claims[i].Kind; !kind.Temporal() || kind == model.TemporalFormula {
+		if kind := s.decisions[i].Property.Kind; !kind.Temporal() || kind == model.TemporalFormula {
 			asked, open = true, open || !f.met
 		}
 	}
@@ -263,7 +249,7 @@ func (s *simulation) round() error {
 	var all sync.WaitGroup
 	for _, w := range s.walkers {
 		all.Go(func() {
-			for n := number.Add(1) - 1; n < to && !s.over.Load() && !exited(s.status); n = number.Add(1) - 1 {
+			for n := number.Add(1) - 1; n < to && !s.over() && !exited(s.status); n = number.Add(1) - 1 {
 				if w.run(n); w.err != nil {
 					if s.interrupted(w.err) {
 						w.err = nil
@@ -276,6 +262,9 @@ func (s *simulation) round() error {
 	all.Wait()
 	s.next = to
 	s.gather()
+	if s.o.Progress != nil {
+		s.o.Progress(s.totals())
+	}
 	first := s.walkers[0] // The failed walk with the lowest number is reported.
 	for _, w := range s.walkers {
 		if w.err != nil && (first.err == nil || w.walk < first.walk) {
@@ -290,20 +279,34 @@ func (s *simulation) round() error {
 		}
 		return nil
 	}
-	if failure, ok := first.err.(*core.Failure); ok && !errors.Is(failure, core.ErrMemory) {
-		if failure.Successor != (core.State{}) {
-			failure.Successor = s.original(failure.Successor)
-		}
-		if failure.Path = first.taken(); failure.Path != nil {
-			s.m.Effects.Confirm(failure.Path, "")
-		} else if first.excluded == nil {
-			failure.Path = s.repeat(first.walk, first.at).record // A failure in an action ends this walk too.
-		} else {
-			failure.Path = s.repeat(first.walk, first.at-1).record
-			failure.Path.Steps = append(failure.Path.Steps, *s.originalStep(first.excluded))
+	return s.explain(first)
+}
+
+// explain returns the error that ended a walk. To a failed evaluation, it adds the path.
+func (s *simulation) explain(w *walker) error {
+	failure, ok := w.err.(*core.Failure)
+	if !ok || errors.Is(failure, core.ErrMemory) {
+		return w.err
+	}
+	if failure.Successor != (core.State{}) {
+		failure.Successor = s.original(failure.Successor)
+	}
+	for i, f := range s.finds { // Whether later walks were taken depends on the workers.
+		if f.walk > w.walk {
+			s.finds[i] = find{}
 		}
 	}
-	return first.err
+	failure.Violated, failure.Path = s.violations(), w.taken()
+	switch untaken := w.untaken(); {
+	case failure.Path != nil:
+		s.m.Effects.Confirm(failure.Path, "")
+	case untaken == nil:
+		failure.Path = s.repeat(w.walk, w.at).record // A failure in an action ends this walk too.
+	default:
+		failure.Path = s.repeat(w.walk, w.at-1).record
+		failure.Path.Steps = append(failure.Path.Steps, *s.originalStep(untaken))
+	}
+	return failure
 }
 
 // repeat takes the first steps of a walk again and records them.
@@ -319,19 +322,20 @@ func (s *simulation) gather() {
 	for _, w := range s.walkers {
 		for i, f := range w.finds {
 			if f.before(s.finds[i]) {
-				f.excluded = s.originalStep(f.excluded)
+				f.untaken = s.originalStep(f.untaken)
 				s.finds[i] = f
 			}
 		}
 		clear(w.finds)
 	}
 	for i, f := range s.finds {
-		for _, w := range s.walkers {
-			w.claims[i].found = f.met
+		if f.met {
+			s.decisions[i].Length = f.step + 1
 		}
 	}
-	if s.o.Progress != nil {
-		s.o.Progress(s.totals())
+	open := expand.Open(s.decisions, expand.Counts{})
+	for _, w := range s.walkers {
+		w.checker.Begin(open)
 	}
 }
 
@@ -344,7 +348,10 @@ func (s *simulation) totals() (walks, steps uint64) {
 
 // result sums up, and takes the walks again that decide a property.
 func (s *simulation) result() (*Result[core.State], error) {
-	r := &Result[core.State]{Workers: s.o.Workers, Cut: s.over.Load()}
+	r := &Result[core.State]{Workers: s.o.Workers}
+	if why, _ := s.control.Reason(); s.over() {
+		r.Cut, r.Interrupted = why.Kind == limit.Time, why.Kind == limit.Interrupt
+	}
 	for i, rule := range s.m.Rules {
 		sum := Rule{Name: rule.Name, Absent: s.walkers[0].weights[i] == 0}
 		for _, w := range s.walkers {
@@ -367,36 +374,35 @@ func (s *simulation) result() (*Result[core.State], error) {
 }
 
 func (s *simulation) property(i int, f find) (Property[core.State], error) {
-	c := s.walkers[0].claims[i].Property
-	p := Property[core.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Premise: c.Premise == nil}
-	for _, w := range s.walkers {
-		p.Premise = p.Premise || w.tally.premise[i]
-	}
+	c := s.decisions[i].Property
+	p := Property[core.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Path: f.path,
+		Premise: c.Premise == nil || s.decisions[i].Premise.Load()}
 	if !f.met {
 		return p, nil
 	}
-	if f.path != nil {
-		if s.m.Effects.Confirm(f.path, c.Name); c.Kind == model.TemporalFormula {
-			return p, s.addLasso(&p, f.path)
+	if p.Path == nil {
+		taken := f.step
+		if f.untaken != nil {
+			taken--
 		}
-		p.Path, p.Short = f.path, f.path
+		again := s.repeat(f.walk, taken)
+		if again.err != nil {
+			return p, again.err
+		}
+		p.Path = again.record
+		if f.untaken != nil {
+			p.Path.Steps = append(p.Path.Steps, *f.untaken)
+		}
+	}
+	s.m.Effects.Confirm(p.Path, c.Name)
+	if c.Kind == model.TemporalFormula {
+		return p, s.addLasso(&p, p.Path)
+	}
+	if s.m.Effects != nil {
+		p.Short = p.Path
 		return p, nil
 	}
-	taken := f.step
-	if f.excluded != nil {
-		taken--
-	}
-	again := s.repeat(f.walk, taken)
-	if again.err != nil {
-		return p, again.err
-	}
-	if c.Kind == model.TemporalFormula {
-		return p, s.addLasso(&p, again.record)
-	}
-	if p.Path = again.record; f.excluded != nil {
-		p.Path.Steps = append(p.Path.Steps, *f.excluded)
-	}
-	trim := newShortener(s.m, c, s.over.Load)
+	trim := newShortener(s.m, c, s.over)
 	decided, why := trim.decidedAt(p.Path)
 	if !decided && trim.err == nil {
 		return p, fmt.Errorf("simulate: model %s: walk %d of seed %d cannot be reproduced: an action is nondeterministic", s.m.Name, f.walk, s.o.Seed)

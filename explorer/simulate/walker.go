@@ -9,23 +9,18 @@ import (
 	"math/rand/v2"
 	"sync/atomic"
 
+	"mc/explorer/internal/expand"
 	"mc/internal/core"
 	"mc/model"
 )
-
-// claim is a property on its way.
-type claim struct {
-	*core.Property
-	found bool // in an earlier round
-}
 
 // find is the place at which a walk decides a property.
 type find struct {
 	walk uint64
 	step int
 	met  bool
-	// excluded is the last step if a constraint excludes it. The walk did not take that step.
-	excluded *core.Transition
+	// untaken is the last step if the walk only checked it.
+	untaken *core.Transition
 
 	path *core.Path // see walker.taken
 }
@@ -39,9 +34,11 @@ func (f find) before(o find) bool {
 type walker struct {
 	m       *core.System
 	o       *Options
-	starts  []core.State
+	starts  *starts
 	weights []uint64 // by rule
-	claims  []claim
+
+	decisions []*expand.Decision // shared, and changed only between rounds
+	checker   *expand.Checker
 
 	source *rand.PCG
 	steps  *core.BatchStepper
@@ -54,17 +51,20 @@ type walker struct {
 	seen   uint64       // steps of the rule so far
 	drawn  []draw       // the rules that are still to be tried in this state
 	own    []draw       // those of this walk
-	byRule []choice     // for a model that expands all rules at once
 	err    error        // the defect of the model that ended the walk
 
-	excluded *core.Transition // the step being checked, if a constraint excludes it
+	// These fields serve a model that expands all rules at once.
+	byRule      []choice
+	generated   int // the number of successors of the current state
+	pending     successors
+	alternative *successor // the pending successor that is being checked
+	other       core.Ptr   // its state
 
 	sampling bool         // keep some states for the recoder
 	samples  []core.State // of this round
 	liveness []string     // the temporal formulas that this walk is checked for
 	behavior core.Path    // of this walk, if it is checked for any or the model has effects
 	status   *core.Status // nil unless the model has effects
-	stuck    bool         // drawForAllRules found no successor
 
 	over   *atomic.Bool // ends a walk early; nil if the walk is to be written down
 	tally  tally
@@ -80,13 +80,6 @@ type draw struct {
 	left   int // how often it may still be taken in this walk
 }
 
-// choice is the step drawn so far among those of one rule.
-type choice struct {
-	seen   uint64
-	action model.Action
-	state  core.Ptr
-}
-
 // tally counts what a walker has done.
 type tally struct {
 	walks, steps uint64
@@ -94,15 +87,10 @@ type tally struct {
 	fired        []uint64 // by rule
 	within       []uint64 // walks in which each rule fired
 	last         []uint64 // the number of the last of these, plus one
-	premise      []bool   // by property: was true somewhere
 }
 
-func newWalker(m *core.System, o *Options, starts []core.State, properties []*core.Property) *walker {
-	claims := make([]claim, len(properties))
-	for i, p := range properties {
-		claims[i].Property = p
-	}
-	w := &walker{m: m, o: o, starts: starts, claims: claims, source: rand.NewPCG(0, 0), finds: make([]find, len(claims))}
+func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.Decision) *walker {
+	w := &walker{m: m, o: o, starts: starts, decisions: decisions, source: rand.NewPCG(0, 0), finds: make([]find, len(decisions))}
 	w.weights = make([]uint64, len(m.Rules))
 	for i, r := range m.Rules {
 		w.weights[i] = 1
@@ -114,10 +102,12 @@ func newWalker(m *core.System, o *Options, starts []core.State, properties []*co
 		}
 	}
 	w.tally = tally{fired: make([]uint64, len(m.Rules)), within: make([]uint64, len(m.Rules)),
-		last: make([]uint64, len(m.Rules)), premise: make([]bool, len(claims))}
+		last: make([]uint64, len(m.Rules))}
 	const batch = 64 // Another size would change the walks of a seed.
 	w.steps, w.single = m.NewBatchStepper(core.Exact, batch, w.gathered), m.NewStepper(core.Exact)
-	w.state, w.chosen = w.steps.Current(), m.New()
+	w.state, w.chosen, w.other = w.steps.Current(), m.New(), m.New()
+	w.checker = expand.NewChecker(m, &w.steps.Stepper, decisions, expand.Counts{}, expand.KeepFirst, w.decided)
+	w.checker.Begin(expand.Open(decisions, expand.Counts{}))
 	w.steps.WithArgs(true)
 	if m.HasNext() {
 		for range m.Rules {
@@ -133,32 +123,39 @@ func (w *walker) below(n uint64) uint64 {
 	return hi
 }
 
-// run takes a walk. If the model panics or overflows, run sets w.err, and the
-// walker must not be used again.
-func (w *walker) run(number uint64) {
-	err := w.steps.Guard(func() { w.take(number) })
+// run takes a walk.
+func (w *walker) run(number uint64) { w.guard(func() { w.take(number) }) }
+
+// guard calls do, and reports whether it returned. If the model panics or overflows, guard
+// sets w.err, and the walker must not be used again.
+func (w *walker) guard(do func()) bool {
+	err := w.steps.Guard(do)
 	if fault, ok := errors.AsType[*core.Error](cmp.Or(w.err, err)); ok {
 		fault.Detail += fmt.Sprintf(", in walk %d of seed %d, step %d", w.walk, w.o.Seed, w.at)
 		w.err = fmt.Errorf("simulate: %w", fault)
 	} else if failure, ok := err.(*core.Failure); ok {
 		w.err = failure
 	}
+	return err == nil
 }
 
 // stopOn abandons the walk if err is not nil.
 func (w *walker) stopOn(err error) {
-	if err != nil {
-		w.err = err
-		w.steps.Abandon()
+	if err == nil {
+		return
 	}
+	if err != core.ErrAbandoned {
+		w.err = err
+	}
+	w.steps.Abandon()
 }
 
 // take takes the walk of a number.
 func (w *walker) take(number uint64) {
 	w.source.Seed(w.o.Seed, number)
-	w.walk, w.at, w.excluded = number, 0, nil
+	w.walk, w.at, w.alternative = number, 0, nil
 	w.deal()
-	start := w.starts[w.below(uint64(len(w.starts)))]
+	start := w.starts.choose(w.below)
 	w.m.Copy(w.state, start.Ptr())
 	if w.record != nil {
 		w.record.Start = start
@@ -166,11 +163,6 @@ func (w *walker) take(number uint64) {
 	w.beginBehavior(start)
 	w.tally.walks++
 	w.focus(0, 0)
-	w.judgeState(w.state)
-	if w.m.Source != nil && !w.steps.Within(w.state) {
-		w.tally.ended++
-		return
-	}
 	for w.at < w.o.Depth && (w.record == nil || w.at < w.until) && !exited(w.status) {
 		if w.over != nil && w.over.Load() {
 			return
@@ -251,6 +243,9 @@ func (w *walker) step() bool {
 			left -= w.drawn[i].weight
 		}
 		if w.draw(w.drawn[i].rule) {
+			if w.byRule != nil {
+				w.checkAlternatives(w.drawn[i].rule)
+			}
 			w.arrive()
 			return true
 		}
@@ -258,7 +253,7 @@ func (w *walker) step() bool {
 		w.drawn[i] = w.drawn[len(w.drawn)-1]
 		w.drawn = w.drawn[:len(w.drawn)-1]
 	}
-	w.judgeEnd()
+	w.checkEnd()
 	return false
 }
 
@@ -275,35 +270,6 @@ func (w *walker) draw(rule int) bool {
 	w.steps.Flush()
 	w.stopOn(w.steps.Overflow())
 	return w.seen > 0
-}
-
-// drawForAllRules expands the state once and draws one step of each rule. Like TLC, it
-// also checks the steps of a TLA+ model that a constraint excludes.
-func (w *walker) drawForAllRules() {
-	for i := range w.byRule {
-		w.byRule[i].seen = 0
-	}
-	var excluded []core.Transition
-	w.stuck = true
-	w.stopOn(w.single.Successors(w.state, func(st *core.Step) {
-		c := &w.byRule[st.Action.Rule]
-		if w.stuck = false; !w.within(st) {
-			excluded = append(excluded, core.Transition{Action: st.Action, After: w.m.State(st.State)})
-		} else if c.seen++; w.below(c.seen) == 0 {
-			w.m.Copy(c.state, st.State)
-			c.action = st.Action
-		}
-	}))
-	for i, step := range excluded {
-		if w.m.Source != nil && w.weights[step.Action.Rule] > 0 {
-			w.excluded = &excluded[i]
-			w.judgeStep(step.Action, step.After.Ptr())
-			w.focus(w.at, step.Action.Rule)
-			w.judgeState(step.After.Ptr())
-			w.focus(w.at-1, 0)
-		}
-	}
-	w.excluded = nil
 }
 
 // gathered receives steps of the rule that is being drawn. Each of n steps is
@@ -348,74 +314,63 @@ func (w *walker) arrive() {
 	if w.sampling && w.tally.steps%sampleInterval == 1 && len(w.samples) < maxSamples {
 		w.samples = append(w.samples, w.m.State(w.chosen))
 	}
-	w.judgeStep(w.action, w.chosen)
+	w.checker.CheckStep(w.state, w.action, w.chosen)
 	w.m.Copy(w.state, w.chosen)
 	w.focus(w.at, 0)
-	w.judgeState(w.state)
+	w.checker.CheckState(w.state)
 }
 
-// open tells whether a property is still to be decided.
-func (w *walker) open(i int) bool { return !w.claims[i].found && (!w.finds[i].met || w.o.StopAtFirst) }
+func (w *walker) checkState(state core.Ptr, within bool) {
+	if within {
+		w.checker.CheckState(state)
+	} else {
+		w.checker.CheckExcluded(state)
+	}
+}
 
-// decide records that the given step of this walk decides property i.
-func (w *walker) decide(i, step int) {
+// checkEnd checks a state in which the walk has no step. Such a state can still have
+// successors, by a rule that the walk lacks or outside the constraint.
+func (w *walker) checkEnd() {
+	if w.byRule != nil {
+		w.checkAlternatives(-1)
+		w.checker.CheckExpanded(w.state, w.generated)
+		return
+	}
+	for i, d := range w.decisions {
+		if isDeadlock(d.Property) && w.open(i) {
+			n, err := countSuccessors(w.single, w.state)
+			w.stopOn(err)
+			w.checker.CheckExpanded(w.state, n)
+		}
+	}
+}
+
+// open reports whether property i is still to be decided. Under StopAtFirst, every walk of a
+// round ends at its first violation, so that the counts do not depend on the workers.
+func (w *walker) open(i int) bool {
+	return w.decisions[i].Length == 0 && (!w.finds[i].met || w.o.StopAtFirst)
+}
+
+// decided records that the current step of the walk decides property i.
+func (w *walker) decided(i int, _ expand.Where) {
+	p, step := w.decisions[i].Property, w.at
+	if isDeadlock(p) {
+		step-- // The current step does not exist.
+	}
 	if !w.finds[i].met {
-		w.finds[i] = find{w.walk, step, true, w.excluded, w.taken()}
+		w.finds[i] = find{w.walk, step, true, w.untaken(), w.taken()}
 	}
-	if w.o.StopAtFirst && !w.claims[i].Kind.IsGoal() {
+	if w.open(i) {
+		w.checker.Finds[i].At = expand.Nowhere
+	}
+	if w.o.StopAtFirst && !p.Kind.IsGoal() {
 		w.steps.Abandon()
-	}
-}
-
-func (w *walker) judgeState(state core.Ptr) {
-	for i := range w.claims {
-		c := &w.claims[i]
-		if c.Premise != nil && !w.tally.premise[i] {
-			w.tally.premise[i] = w.steps.Premise(c.Property, state)
-		}
-		if c.Kind.Subject() == model.OfStates && w.open(i) {
-			if decided, _ := w.steps.DecidedIn(c.Property, state); decided {
-				w.decide(i, w.at)
-			}
-		}
-	}
-}
-
-func (w *walker) judgeStep(action model.Action, after core.Ptr) {
-	for i := range w.claims {
-		c := &w.claims[i]
-		if c.Kind.Subject() != model.OfSteps || !w.open(i) {
-			continue
-		}
-		if decided, _ := w.steps.DecidedBy(c.Property, w.state, action, after); decided {
-			w.decide(i, w.at)
-		}
-	}
-}
-
-// judgeEnd decides what is asked of states without a successor. That a walk has
-// none may be for want of rules, or for the constraint.
-func (w *walker) judgeEnd() {
-	for i := range w.claims {
-		c := &w.claims[i]
-		if !isDeadlock(c.Property) || !w.open(i) {
-			continue
-		}
-		stuck, err := w.stuck, error(nil)
-		if w.byRule == nil {
-			stuck, err = deadlocked(w.single, w.state)
-		}
-		if w.stopOn(err); stuck {
-			w.decide(i, w.at-1) // The current step was not taken.
-		}
 	}
 }
 
 func isDeadlock(p *core.Property) bool { return p.Kind.Subject() == model.OfSuccessors }
 
-// deadlocked reports whether s has no successor. It reports false with an error.
-func deadlocked(g *core.Stepper, s core.Ptr) (bool, error) {
-	enabled := false
-	err := g.Successors(s, func(*core.Step) { enabled = true })
-	return !enabled && err == nil, err
+func countSuccessors(g *core.Stepper, s core.Ptr) (n int, err error) {
+	err = g.Successors(s, func(*core.Step) { n++ })
+	return n, err
 }

@@ -30,6 +30,8 @@ type Source struct {
 
 	// Conclude, if set, evaluates the postconditions after a search.
 	Conclude func(Summary) []Postcondition
+	// LikeTLC makes a false postcondition a failure even if a time limit ended the search.
+	LikeTLC bool
 	// Mismatch, if set, returns the entry of a log that no step from s matches, or nil.
 	Mismatch func(s Ptr) *Mismatch
 	// Repeatable reports whether the result of a check depends only on the inputs that were

@@ -87,7 +87,7 @@ func (w *worker) invariant(f formula) core.Property {
 func (w *worker) source() *core.Source {
 	s := w.spec
 	out := &core.Source{
-		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set,
+		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set, LikeTLC: s.options.LikeTLC,
 		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label,
 		NewScope: w.newScope, Disabled: w.disabled, Outline: s.outline, Subactions: w.subactions,
 		UseLabels: func(sys *core.System) {

@@ -138,7 +138,7 @@ var checkExits = map[verdict.Code]string{
 // commandExits adds to exitLabels, by command.
 var commandExits = map[string]map[verdict.Code]string{
 	"check": checkExits, "run show": checkExits, "shard show": checkExits,
-	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Safety: "violation"},
+	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Inconclusive: "no walk took a step, or another inconclusive result", verdict.Safety: "violation"},
 	"replay":      {verdict.Fault: "the trace does not match the model"},
 	"eval":        {verdict.Inconclusive: "stopped at a limit", verdict.Fault: "the expression has no value", verdict.BadModule: "error in the expression or a module", verdict.BadConfig: "error in a TLC configuration"},
 	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},

@@ -109,7 +109,7 @@ func (c *simulateCommand) Run(w *world) error {
 		return ended{verdict.Interrupted}
 	case s.Cut && s.Steps == 0:
 		return &limitError{errors.New("the time limit ended before the first step"), "--timeout"}
-	case c.Strict && (s.Stale || len(s.TranslationWarnings) > 0):
+	case s.Inconclusive != "" || c.Strict && (s.Stale || len(s.TranslationWarnings) > 0):
 		return ended{verdict.Inconclusive}
 	}
 	return nil

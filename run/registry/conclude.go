@@ -10,14 +10,15 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/simulate"
+	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
 	"mc/report"
 	"mc/traces"
 )
 
-// conclude completes the outcome of a search. It does nothing for a model in Go.
-func conclude(ctx context.Context, m *core.System, r *explorer.Result[core.State], job Job, out *report.Outcome) error {
+// concludeSearch completes the outcome of a search. It does nothing for a model in Go.
+func concludeSearch(ctx context.Context, m *core.System, r *explorer.Result[core.State], job Job, out *report.Outcome) error {
 	if m.Source == nil {
 		return nil
 	}
@@ -25,7 +26,7 @@ func conclude(ctx context.Context, m *core.System, r *explorer.Result[core.State
 	summary.Cancelled = func() bool { return ctx.Err() != nil }
 	out.Module.Exited = summary.Exit && r.Cut.Frontier > 0 && r.Cut.Reasons == nil
 	if m.Source.Conclude != nil {
-		if err := addPostconditions(out, m.Source.Conclude(summary)); err != nil {
+		if err := addPostconditions(m, r, job.Options, out, m.Source.Conclude(summary)); err != nil {
 			return err
 		}
 	}
@@ -58,20 +59,21 @@ func summarize(m *core.System, r *explorer.Result[core.State]) (s core.Summary, 
 	return s, deepest
 }
 
-// addPostconditions adds a property for each postcondition. A postcondition describes a
-// finished search, so it has no verdict after a violation or at a limit.
-func addPostconditions(out *report.Outcome, results []core.Postcondition) error {
-	violated := slices.ContainsFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Violated })
+// addPostconditions adds a property for each postcondition. A postcondition describes a complete
+// search, and a violation that ends the check takes precedence over its failure. TLC also treats
+// a search that its time limit stopped as complete.
+func addPostconditions(m *core.System, r *explorer.Result[core.State], o explorer.Options, out *report.Outcome, results []core.Postcondition) error {
+	preceded := !o.KeepGoing && !o.Continue && slices.ContainsFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Violated })
+	mayFail := !preceded && (r.Complete || m.Source.LikeTLC && r.Cut.By(explorer.Timeout))
 	for _, result := range results {
-		p := report.Property{Name: result.Name, Kind: model.Always, Part: core.PostconditionPart, Verdict: model.Holds}
-		switch {
-		case violated && (result.Err != nil || result.Failure != ""):
-			p.Verdict, p.Witness = model.Inconclusive, explorer.StoppedAtFirst
-		case out.Cut.Reasons != nil:
-			p.Verdict, p.Witness = model.Inconclusive, "the search stopped at a limit"
+		p := report.Property{Name: result.Name, Kind: model.Always, Part: core.PostconditionPart}
+		switch failed := result.Err != nil || result.Failure != ""; {
+		case !failed || !mayFail:
+			record := conclude.Record{Complete: r.Complete, StoppedAtFirst: preceded && (failed || !r.Complete)}
+			p.Verdict, p.Witness = record.Verdict(conclude.Property{Postcondition: true})
 		case result.Err != nil:
 			return result.Err
-		case result.Failure != "":
+		default:
 			p.Verdict, p.Witness = model.Violated, result.Failure
 		}
 		out.Properties = append(out.Properties, p)
@@ -84,22 +86,35 @@ func addPostconditions(out *report.Outcome, results []core.Postcondition) error 
 	return nil
 }
 
-// concludeWalks adds the postconditions to a simulation. After a violation, they are
-// evaluated only for their effects.
-func concludeWalks(m *core.System, r *simulate.Result[core.State], out *report.Simulation) error {
-	if m.Source == nil || m.Source.Conclude == nil || r.Interrupted {
-		return nil
+// concludeWalks completes the result of a simulation.
+func concludeWalks(m *core.System, r *simulate.Result[core.State], o simulate.Options, out *report.Simulation) error {
+	if m.Source != nil && m.Source.Conclude != nil && !r.Interrupted {
+		if err := addWalkPostconditions(m, r, o, out); err != nil {
+			return err
+		}
 	}
+	violated := slices.ContainsFunc(out.Properties, func(p report.Walked) bool { return p.Found && !p.Kind.IsGoal() })
+	open := out.Properties == nil || slices.ContainsFunc(out.Properties, func(p report.Walked) bool { return !p.Found })
+	verdict, why := conclude.Record{Sampled: true, Steps: r.Steps}.Verdict(conclude.Property{Kind: model.Always})
+	if verdict == model.Inconclusive && open && !violated {
+		out.Inconclusive = why
+	}
+	return nil
+}
+
+// addWalkPostconditions adds the postconditions to a simulation. After a violation that ends
+// the simulation, they are evaluated only for their effects.
+func addWalkPostconditions(m *core.System, r *simulate.Result[core.State], o simulate.Options, out *report.Simulation) error {
 	summary := core.Summary{Status: core.Status{Generated: r.Walks + r.Steps, Traces: r.Walks}}
 	if m.Effects != nil {
 		summary.Status, _ = m.Effects.Ended()
 	}
-	if i := slices.IndexFunc(r.Properties, func(p simulate.Property[core.State]) bool { return p.Found }); i >= 0 {
+	if i := slices.IndexFunc(r.Properties, func(p simulate.Property[core.State]) bool { return p.Found && !p.Kind.IsGoal() }); i >= 0 {
 		summary.Counterexample = &core.Lasso{Path: *r.Properties[i].Short}
 	}
 	for _, result := range m.Source.Conclude(summary) {
 		switch {
-		case summary.Counterexample != nil:
+		case summary.Counterexample != nil && !o.KeepGoing:
 		case result.Err != nil:
 			return result.Err
 		default:

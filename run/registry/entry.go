@@ -170,7 +170,7 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 		out.Properties = append(out.Properties, v)
 	}
 	mergeParts(m, out)
-	if err := conclude(ctx, m, r, job, out); err != nil {
+	if err := concludeSearch(ctx, m, r, job, out); err != nil {
 		return nil, err
 	}
 	if job.Options.Check == nil {

@@ -38,7 +38,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 		}
 		out.Properties = append(out.Properties, *p)
 	}
-	return out, concludeWalks(m, r, out)
+	return out, concludeWalks(m, r, o, out)
 }
 
 // walked is what the walks say of a property, with the trace of what is left of

@@ -108,6 +108,11 @@ func (r *run) printVerdict(out *report.Outcome, code verdict.Code) (exit int, er
 	}
 	r.printMismatch(out.Module.Mismatch)
 	limited := len(out.Cut.Reasons) > 0
+	success := func() {
+		if len(violations) == 0 { // TLC also exits with 0 after a violation under -continue.
+			r.printSuccess()
+		}
+	}
 	switch {
 	case exit != 0:
 	case out.Cut.By(explorer.Interrupted):
@@ -116,20 +121,19 @@ func (r *run) printVerdict(out *report.Outcome, code verdict.Code) (exit int, er
 		r.errorf(codeGeneral, "The search ran out of memory before it was complete. Raise -Xmx, or add -checkpoint 30 so that states can move to disk.")
 		r.printCheckpoint(out)
 		exit = exitSystem
-	case len(violations) > 0: // TLC exits with 0 under -continue.
 	case limited: // TLC reports success at the limits of -dfid and stopAfter.
 		r.message(codeGeneral, warningMessage, fmt.Sprintf("The search is incomplete, because it stopped at a limit (%v). The unexplored states may contain an error.", out.Cut.Reasons[0]))
 		r.printCheckpoint(out)
-		r.printSuccess()
-	case out.Module.Exited && code == verdict.OK:
-		r.message(codeGeneral, warningMessage, `The search is incomplete, because TLCSet("exit", TRUE) ended it.`)
-		r.printSuccess()
-	case code != verdict.OK:
+		success()
+	case undecided(out) != "" || code != verdict.OK && len(violations) == 0:
 		r.errorf(codeGeneral, "The result is inconclusive.%s", undecided(out))
 		exit = exitOther
+	case out.Module.Exited:
+		r.message(codeGeneral, warningMessage, `The search is incomplete, because TLCSet("exit", TRUE) ended it.`)
+		success()
 	default:
 		r.printCaveats(out)
-		r.printSuccess()
+		success()
 	}
 	return exit, err
 }

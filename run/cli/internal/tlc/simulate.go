@@ -3,8 +3,10 @@ package tlc
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"mc/explorer/simulate"
+	"mc/model"
 	"mc/report"
 )
 
@@ -29,10 +31,13 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	}
 	for _, walked := range s.Properties {
 		if p := (report.Property{Name: walked.Name, Kind: walked.Kind, Part: walked.Part, Witness: walked.Witness, Trace: walked.Trace}); walked.Found && exit == 0 {
-			if own := r.printViolation(p); r.endsRun(p) {
+			if own := r.printViolation(p); r.endsRun(p) || walked.Step == 0 { // An initial state ends even a run that continues.
 				exit = own
 			}
 		}
+	}
+	if s.Inconclusive != "" && !s.Interrupted {
+		exit = r.printInconclusive(s)
 	}
 	if p := s.Trace(); p != nil {
 		err = r.dumpTrace(p.Trace)
@@ -40,6 +45,17 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	r.printWalks(s.Walks, s.Steps)
 	r.infof(codeSimulationSummary, "The number of states generated: %d\nSimulation using seed %d and aril 0", s.Walks+s.Steps, r.seed)
 	return exit, err
+}
+
+// printInconclusive reports a simulation that took no step. TLC accepts it, unless it checks
+// for deadlock: it then reports a state whose successors the constraints exclude.
+func (r *run) printInconclusive(s *report.Simulation) (exit int) {
+	if s.Ended > 0 && slices.ContainsFunc(s.Properties, func(p report.Walked) bool { return p.Kind == model.Deadlock }) {
+		r.errorf(codeGeneral, "The result is inconclusive, because %s. The constraints exclude every step.", s.Inconclusive)
+		return exitOther
+	}
+	r.message(codeGeneral, warningMessage, "The simulation is incomplete, because "+s.Inconclusive+".")
+	return 0
 }
 
 func (r *run) printWalks(walks, steps uint64) {

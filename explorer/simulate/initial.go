@@ -1,0 +1,83 @@
+package simulate
+
+// This file checks the initial states, and chooses the one in which a walk starts.
+
+import (
+	"fmt"
+	"slices"
+
+	"mc/internal/core"
+)
+
+// starts holds the initial states that satisfy the constraint.
+type starts struct {
+	states []core.State
+
+	// For a TLA+ model, the first choice of a walk is among all initial states. The walks of
+	// a seed that start within the constraint therefore do not depend on the constraint.
+	positions []uint64 // of each state among the candidates
+	total     uint64   // the number of candidates
+}
+
+// choose returns each state with the same probability.
+func (s *starts) choose(below func(uint64) uint64) core.State {
+	if i, within := slices.BinarySearch(s.positions, below(s.total)); within {
+		return s.states[i]
+	}
+	return s.states[below(uint64(len(s.states)))]
+}
+
+// checkInitialStates fills s.starts. It checks every initial state before the first walk, as
+// TLC does. It skips those of a Go model that the constraint excludes.
+func (s *simulation) checkInitialStates(memory uint64) error {
+	w, list := s.walkers[0], s.starts
+	initial := w.m.NewStepper(core.Exact)
+	err := initial.Initial(func(st *core.Step) {
+		if s.status != nil {
+			s.status.Generated++
+			s.status.Level = 1
+			defer func() { s.status.Level = 0 }()
+		}
+		within := st.Within()
+		if !within && s.m.Source == nil {
+			return
+		}
+		state := s.m.State(st.State)
+		if within {
+			list.states, list.positions = append(list.states, state), append(list.positions, list.total)
+		}
+		list.total++
+		if !w.checkInitial(s.next, state, within) {
+			initial.Abandon()
+		}
+		// The list and its garbage take about 100 bytes for each state.
+		if size := uint64(len(list.states)) * uint64(8*s.m.Words()+100); memory > 0 && size > 0 {
+			if size > memory {
+				core.Fail(fmt.Errorf("%s has too many initial states: %w", s.m.Name, core.ErrMemory))
+			}
+			s.m.LimitValues(int64(max(1, memory-size)))
+		}
+	})
+	s.gather()
+	switch {
+	case s.interrupted(err) || s.interrupted(w.err):
+		w.err = nil
+	case w.err != nil:
+		return s.explain(w)
+	case err == core.ErrAbandoned:
+	case err != nil:
+		return fmt.Errorf("simulate: %w", err)
+	case list.total == 0 && s.m.Source != nil:
+		return fmt.Errorf("simulate: %s has no initial state", s.m.Name)
+	case len(list.states) == 0 && !s.violated():
+		return fmt.Errorf("simulate: %s has no initial state within its constraint", s.m.Name)
+	}
+	return nil
+}
+
+// checkInitial checks an initial state as step 0 of the given walk. It reports false if a
+// violation or an error ends the simulation.
+func (w *walker) checkInitial(walk uint64, state core.State, within bool) bool {
+	w.walk, w.behavior = walk, core.Path{Start: state}
+	return w.guard(func() { w.checkState(state.Ptr(), within) })
+}
