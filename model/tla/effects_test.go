@@ -102,6 +102,9 @@ var effectCases = []struct{ name, body, config, want string }{
 	{"JSON object of a function", `F == [i \in 1..2 |-> i]; ASSUME PrintT(<<ToJsonObject([F EXCEPT ![1] = 0]), ToJsonObject([i \in {} |-> i])>>)`, "", `0 states | <<"[0,2]", "[]">>`},
 	{"JSON object of a variable", `VARIABLES s, f; Init == s = <<7>> /\ f = [i \in {1} |-> 7]; Next == FALSE; I == PrintT(<<ToJsonObject(s), ToJsonObject(f)>>)`, "INVARIANT I",
 		`1 states | <<"{\"0\":7}", "[7]">>`},
+	{"JSON object of a part", `R == [s |-> [i \in {1} |-> <<7>>]]; ASSUME PrintT(<<ToJsonObject(R.s[1]), ToJsonObject(R.s), ToJsonObject(Head(<<<<7>>>>))>>)`, "",
+		`0 states | <<"{\"0\":7}", "[[7]]", "{\"0\":7}">>`},
+	{"JSON object of a recursion", `RECURSIVE In(_, _); In(s, n) == IF n = 0 THEN s ELSE In(s, n - 1)[1]; ASSUME PrintT(ToJsonObject(In(<<<<7>>>>, 1)))`, "", `0 states | "{\"0\":7}"`},
 	{"JSON text", `ASSUME PrintT(ToJson([a |-> <<1, {TRUE}>>, b |-> 0 :> "x\n"])) /\ atoi("-12") = -12 /\ zeroPadN(7, 3) = "007"`, "",
 		`0 states | "{\"a\":[1,[true]],\"b\":{\"0\":\"x\\n\"}}"`},
 }
