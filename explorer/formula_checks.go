@@ -83,6 +83,11 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 	for _, f := range fates {
 		o.Check = append(o.Check, f.p.Name)
 	}
+	for _, d := range s.decisions {
+		if d.fates == nil && s.m.Effects != nil { // The effects of a safety property can change the behaviors.
+			o.Check = append(o.Check, d.Property.Name)
+		}
+	}
 	exact, err := newSearch(s.m.Edit(func(m *core.System) { m.Key, m.KeyWords = nil, 0 }), o)
 	if err != nil {
 		return err
@@ -96,13 +101,17 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 	if err := e.explore(ctx); err != nil && !errors.As(err, &failure) {
 		return err
 	}
+	exact.record.Excluded = exact.total.Outside > 0
 	for i, result := range exact.temporal() {
 		note := fmt.Sprintf("; a search without the reduction found no violation before it stopped at %d states", exact.total.Expanded+exact.cut.Frontier)
 		if failure != nil {
 			note = "; a search without the reduction ended in an evaluation error"
 		}
-		switch f := fates[i]; {
-		case result.broken != nil || failure == nil && exact.record.Complete && result.open == "":
+		f, finished := fates[i], failure == nil && exact.record.Complete && !exact.record.Exited && result.open == ""
+		// A constraint can cut a real counterexample short, and effects can differ between two searches.
+		refutes := exact.record.Exhaustive() && s.m.Effects == nil
+		switch {
+		case result.broken != nil || finished && (f.broken == nil || refutes):
 			result.p, result.early = f.p, false
 			*f = *result
 		case f.open != "":

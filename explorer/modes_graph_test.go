@@ -97,7 +97,7 @@ func (g testGraph) tlaModel(t *testing.T, key keying, effect bool) *core.System 
 	}
 	constraint := fmt.Sprint("x # ", g.excluded)
 	if effect {
-		constraint += ` /\ TLCGet("level") < 1000`
+		constraint += ` /\ TLCSet(1, x)`
 	}
 	body := fmt.Sprintf(`VARIABLES x, bit
 vars == <<x, bit>>

@@ -349,7 +349,7 @@ func TestInterruptOnDisk(t *testing.T) {
 func endless(t *testing.T, m mode) *core.System {
 	if m.tla {
 		return loadModule(t, `VARIABLES x, y Init == x = 0 /\ y = 0 Next == (x' = x + 1 /\ y' = y) \/ (y' = y + 1 /\ x' = x) V == <<x, y>>
-Inv == `+map[bool]string{true: `TLCGet("level") > 0 /\ `}[m.effect]+"x >= 0", "INIT Init NEXT Next INVARIANT Inv VIEW V").System()
+Inv == `+map[bool]string{true: `TLCSet(1, x) /\ `}[m.effect]+"x >= 0", "INIT Init NEXT Next INVARIANT Inv VIEW V").System()
 	}
 	type pair struct{ X, Y uint32 }
 	return core.Of(&model.Model[pair]{Name: "endless", Init: func(add func(pair)) { add(pair{}) },

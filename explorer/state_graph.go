@@ -78,12 +78,12 @@ func (s *search) decideOnGraph(source graphSource, states uint64, fates []*fate,
 	err := s.buildAndDecide(source, states, fates, stop)
 	why := ""
 	switch {
-	case errors.Is(err, graph.ErrStopped):
-		why = "the search stopped before the liveness check"
 	case errors.Is(err, temporal.ErrTooComplex):
 		why = err.Error()
 	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, core.ErrMemory), refused(err):
 		why = "not enough memory for the state graph; raise the memory limit to check this property"
+	case errors.Is(err, graph.ErrStopped), err != nil && s.limits.Aborted.Load(): // An abort makes evaluations fail.
+		why = "the search stopped before the liveness check"
 	default:
 		return err
 	}

@@ -23,9 +23,10 @@ import (
 // As in TLC, System.Periodic is first called after three seconds, and then once a minute.
 const firstPeriod, period = 3 * time.Second, time.Minute
 
-// cannotExpandTwice is the restriction of a search that found a shorter path and could not use it.
-const cannotExpandTwice = "the search may have skipped states within the depth limit, because it cannot expand " +
-	"a state of a model with effects twice; use breadth-first search"
+// cannotExpandTwice is the restriction of a search that found a shorter path to a state and
+// could not use it. That matters under a depth limit, or if the model reads the depth.
+const cannotExpandTwice = "the search found a shorter path to a state, but it cannot expand a state of a model " +
+	"with effects twice, so it may have skipped states; use breadth-first search"
 
 // strictSearch is the engine for strict order. It keeps its states in memory.
 type strictSearch struct {
@@ -45,6 +46,7 @@ type strictSearch struct {
 	deepest int      // the first state at the greatest depth
 
 	tooDeep, abandoned uint64 // states that left the frontier without a complete expansion
+	ignoredPath        bool   // see cannotExpandTwice
 
 	current   int        // the state being expanded, or -1 during Init
 	step      *core.Step // the successor being checked, or nil
@@ -131,6 +133,9 @@ func (q *strictSearch) explore(ctx context.Context) error {
 	// Like a constraint, an exit is part of the model and not a limit.
 	s.record.Exited = q.status.Exit && s.cut.Frontier > 0
 	s.record.Complete = err == nil && s.cut.Reasons == nil && (s.cut.Frontier == 0 || q.status.Exit)
+	if e := s.m.Effects; q.ignoredPath && (!s.record.Complete || e.ReadsLevel) {
+		s.record.Restriction = cannotExpandTwice
+	}
 	if !s.opt.rehearsal {
 		var deepest *core.Path
 		if q.set.Len() > 0 {
@@ -298,7 +303,7 @@ func (q *strictSearch) add(st *core.Step, depth int) (n int, waits bool) {
 		q.graph.addEdge(n, st)
 	}
 	if !fresh {
-		return n, q.s.limits.MaxDepth > 0 && depth < int(q.depths[n]) && q.shortenPath(n, st, depth)
+		return n, depth < int(q.depths[n]) && q.shortenPath(n, st, depth)
 	}
 	if q.current >= 0 {
 		q.checker.Tally.Created[st.Action.Rule]++
@@ -316,9 +321,15 @@ func (q *strictSearch) add(st *core.Step, depth int) (n int, waits bool) {
 // shortenPath moves state n to the lesser depth at which a step has reached it. It reports
 // whether the state must return to the frontier.
 func (q *strictSearch) shortenPath(n int, st *core.Step, depth int) (waits bool) {
-	same := q.s.m.Equal(st.State, q.set.At(n))
-	if q.s.m.Effects != nil && (q.marks[n] == expanded || !same) {
-		q.s.record.Restriction = cannotExpandTwice
+	e, same := q.s.m.Effects, q.s.m.Equal(st.State, q.set.At(n))
+	if e != nil && e.ReadsLevel { // The constraints and the invariants have seen the greater depth.
+		q.ignoredPath = true
+	}
+	if q.s.limits.MaxDepth == 0 {
+		return false
+	}
+	if e != nil && (q.marks[n] == expanded || !same) {
+		q.ignoredPath = true
 		return false
 	}
 	// A step to another state with the same key does not lead to the stored state, which

@@ -234,14 +234,16 @@ func (g *recordedGraph) appendEdge(stepper *core.Stepper, path *core.Path, from,
 		return errNoStep
 	case g.m.Equal(before.Ptr(), g.q.set.At(int(from))):
 		path.Steps = append(path.Steps, core.Transition{Action: model.Action{Rule: g.edges[k].rule}, After: g.m.State(g.state(g.edges[k].to))})
+		for i, atom := range g.stepAtoms {
+			g.m.Effects.ConfirmAtom(atom, before, path.Last(), g.stepValues[k*len(g.stepAtoms)+i])
+		}
 	default:
 		if err := g.q.s.appendStepLike(stepper, path, g.q.set.At(int(to))); err != nil {
 			return err
 		}
 	}
-	g.confirmState(int(to), path.Last())
-	for i, atom := range g.stepAtoms {
-		g.m.Effects.ConfirmAtom(atom, before, path.Last(), g.stepValues[k*len(g.stepAtoms)+i])
+	if g.m.Equal(path.Last().Ptr(), g.q.set.At(int(to))) { // The record says nothing of other states with that key.
+		g.confirmState(int(to), path.Last())
 	}
 	return nil
 }

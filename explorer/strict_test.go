@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"mc/explorer"
 	"mc/internal/core"
@@ -85,6 +86,49 @@ Live == <>(x = 2) View == x`, "SPECIFICATION Spec VIEW View PROPERTY Live CHECK_
 	text, err := os.ReadFile(log)
 	if lines := strings.Fields(string(text)); err != nil || len(lines) != 2 || r.Verdict != model.Holds {
 		t.Errorf("verdict %s, lines %q, error %v", r.Verdict, lines, err)
+	}
+}
+
+// The counter n is outside the view, so only the view repeats in the counterexample.
+func TestOnlyAnExhaustiveSearchRefutesACycle(t *testing.T) {
+	for _, constraint := range []string{"n < 50", `TLCGet("level") < 50`, `TLCSet("exit", TLCGet("distinct") > 100)`} {
+		spec := loadModule(t, `VARIABLES x, n Next == x' = 1 - x /\ n' = n + 1
+Spec == x = 0 /\ n = 0 /\ [][Next]_<<x, n>> /\ WF_<<x, n>>(Next)
+Live == <>(x = 2) View == x Con == `+constraint, "SPECIFICATION Spec VIEW View CONSTRAINT Con PROPERTY Live")
+		if r := checkSpec(t, spec, ""); r.Verdict != model.Violated {
+			t.Errorf("%s: %s", constraint, r.Verdict)
+		}
+	}
+}
+
+func TestRecordedAtomsApplyOnlyToStoredStates(t *testing.T) {
+	spec := loadModule(t, `CONSTANT D VARIABLE p Next == p' \in D \ {p} Spec == p \in D /\ [][Next]_p /\ WF_p(Next)
+Live == \A q \in D : []<>(TLCGet("level") > 0 /\ p = q) Sym == Permutations(D)`, "SPECIFICATION Spec CONSTANT D = {a, b} SYMMETRY Sym PROPERTY Live")
+	if r := checkSpec(t, spec, ""); r.Verdict != model.Holds {
+		t.Errorf("%s: %s", r.Verdict, r.Properties[0].Witness)
+	}
+}
+
+func TestTimeoutInAnAtom(t *testing.T) {
+	spec := loadModule(t, `VARIABLE x Spec == x = 0 /\ [][x' = 1 - x]_x
+Live == <>(\E a, b, c \in 1..100000 : a + b + c = x)`, "SPECIFICATION Spec PROPERTY Live")
+	for _, order := range explorer.Searches() {
+		r, err := explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Check: []string{"Live"}, Search: order.Name, Timeout: 100 * time.Millisecond})
+		if err != nil || r.Verdict != model.Inconclusive {
+			t.Errorf("%s: result %+v, error %v", order.Name, r, err)
+		}
+	}
+}
+
+// Depth-first search reaches 4 at level 4 first, from which the constraint excludes 5 and hides 6.
+func TestDepthFirstSearchOfAModelThatReadsTheLevel(t *testing.T) {
+	spec := loadModule(t, `VARIABLE x Init == x = 0 Con == TLCGet("level") <= 4 Inv == x # 6
+Next == \E e \in {<<0, 1>>, <<0, 2>>, <<2, 3>>, <<3, 4>>, <<1, 4>>, <<4, 5>>, <<5, 6>>} : e[1] = x /\ x' = e[2]`,
+		"INIT Init NEXT Next INVARIANT Inv CONSTRAINT Con CHECK_DEADLOCK FALSE")
+	for search, want := range map[string]model.Verdict{explorer.BreadthFirst: model.Violated, explorer.DepthFirst: model.Inconclusive} {
+		if r := checkSpec(t, spec, search); r.Verdict != want {
+			t.Errorf("%s: got %s, want %s", search, r.Verdict, want)
+		}
 	}
 }
 

@@ -28,7 +28,9 @@ type Record struct {
 }
 
 // Exhaustive reports whether the search visited every reachable state.
-func (r Record) Exhaustive() bool { return r.Complete && !r.Excluded && !r.Exited }
+func (r Record) Exhaustive() bool {
+	return r.Complete && !r.Excluded && !r.Exited && r.Restriction == ""
+}
 
 // Property describes a property for which no counterexample was found, or a goal that was
 // not reached. Each text is a reason for users, and is empty if it does not apply.
@@ -68,7 +70,7 @@ func (r Record) Verdict(p Property) (model.Verdict, string) {
 		return r.withoutStates()
 	case p.Undecided != "":
 		return model.Inconclusive, p.Undecided
-	case r.Restriction != "" && !r.Complete:
+	case r.Restriction != "":
 		return model.Inconclusive, r.Restriction
 	case p.Kind.Temporal() && !r.Complete:
 		return model.Inconclusive, "the search is incomplete; the explored states contain no violation"

@@ -9,10 +9,10 @@ import (
 // TestOnlyACompleteCheckHolds tries every combination of the facts that a record can have.
 func TestOnlyACompleteCheckHolds(t *testing.T) {
 	properties := []Property{{Kind: model.Always}, {Kind: model.Step}, {Kind: model.Deadlock}, {Kind: model.TemporalFormula}}
-	for facts := range 1 << 10 {
+	for facts := range 1 << 11 {
 		has := func(i int) bool { return facts>>i&1 == 1 }
 		text := func(i int) string { return map[bool]string{true: "a reason"}[has(i)] }
-		r := Record{States: 1, Complete: !has(0), Excluded: has(1), Exited: has(2), StoppedAtFirst: has(3), Aborted: has(4)}
+		r := Record{States: 1, Complete: !has(0), Excluded: has(1), Exited: has(2), StoppedAtFirst: has(3), Aborted: has(4), Restriction: text(10)}
 		if has(5) {
 			r.States = 0
 		}

@@ -37,6 +37,8 @@ type Effects struct {
 	Reason string
 	// Positional is set if the model observes the level or the predecessors of a state.
 	Positional bool
+	// ReadsLevel is set if a formula that the search evaluates depends on the path to a state.
+	ReadsLevel bool
 	// StateAtoms and StepAtoms list the atoms of System.Temporal that have effects.
 	StateAtoms, StepAtoms []int
 

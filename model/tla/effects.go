@@ -110,7 +110,8 @@ func (s *Spec) findEffects() {
 	}
 	inPossible, _ := effectsOf(codeOf(s.possible)...)
 	inAlias, cause := effectsOf(s.alias)
-	history := &core.Effects{Reason: reason, Positional: (effects|inPossible|inAlias)&(effect.Position|effect.Progress) != 0}
+	history := &core.Effects{Reason: reason, Positional: (effects|inPossible|inAlias)&(effect.Position|effect.Progress) != 0,
+		ReadsLevel: effects&effect.Position != 0}
 	if reason != "" || history.Positional {
 		s.runtime.History = history
 	}
