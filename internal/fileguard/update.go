@@ -9,8 +9,7 @@ import (
 )
 
 // Update changes the content of a file that the user maintains. Unlike [Write], it keeps the
-// file's owner, mode and hard links, and a failure leaves the old content even in a read-only
-// directory. It is atomic wherever a renamed file can meet these conditions.
+// file's owner and hard links. It is atomic wherever a renamed file can meet these conditions.
 func Update(file string, content []byte) error {
 	if err := Check(file); err != nil {
 		return err

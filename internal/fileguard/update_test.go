@@ -2,6 +2,7 @@ package fileguard
 
 import (
 	"errors"
+	"io"
 	"os"
 	"testing"
 )
@@ -50,6 +51,25 @@ func TestFailedOverwriteKeepsOldContent(t *testing.T) {
 			if got := contentOf(t, "f"); got != want || (err == nil) != (want == content) {
 				t.Errorf("%q with a limit of %d bytes: got %q, %v", content, limit, got, err)
 			}
+		}
+	}
+}
+
+func TestFailedWriteInPlaceKeepsOldContent(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("f", []byte("old"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		err  error
+		want string
+	}{{errors.New("failed"), "old"}, {nil, "a"}} {
+		err := inPlace("f", func(w io.Writer) error {
+			_, _ = io.WriteString(w, "a")
+			return c.err
+		})
+		if got := contentOf(t, "f"); got != c.want || !errors.Is(err, c.err) {
+			t.Errorf("got %q and %v, want %q and %v", got, err, c.want, c.err)
 		}
 	}
 }

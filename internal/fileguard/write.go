@@ -1,6 +1,7 @@
 package fileguard
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -64,8 +65,17 @@ func unwrapped(file string, err error) error {
 	return err
 }
 
-// inPlace writes what cannot be replaced.
+// inPlace writes a file that cannot be replaced. A regular file keeps its old content on failure.
 func inPlace(path string, write func(io.Writer) error) error {
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+		if f, err := os.OpenFile(path, os.O_RDWR, 0); err == nil {
+			var content bytes.Buffer
+			if err = write(&content); err == nil {
+				err = overwrite(f, content.Bytes())
+			}
+			return errors.Join(err, f.Close())
+		}
+	}
 	f, err := os.Create(path)
 	if err != nil {
 		return err
