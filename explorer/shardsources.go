@@ -61,12 +61,15 @@ func writeSource(w io.Writer, source core.SourceFile) error {
 		_, err := io.WriteString(w, source.Text)
 		return err
 	}
-	data, err := bounded.ReadFile(source.Path, core.MaxDataFile)
-	if err == nil && fmt.Sprintf("%x", sha256.Sum256(data)) != source.Digest {
-		err = fmt.Errorf("%q changed while mc read it; try again", source.Path)
+	f, err := bounded.OpenRegular(source.Path, core.MaxDataFile)
+	if err != nil {
+		return err
 	}
-	if err == nil {
-		_, err = w.Write(data)
+	defer f.Close()
+	digest := sha256.New()
+	_, err = io.Copy(io.MultiWriter(w, digest), io.LimitReader(f, core.MaxDataFile))
+	if err == nil && fmt.Sprintf("%x", digest.Sum(nil)) != source.Digest {
+		err = fmt.Errorf("%q changed while mc read it; try again", source.Path)
 	}
 	return err
 }
