@@ -24,6 +24,10 @@ type Expression struct {
 	// state expression, and 2 if it has primes.
 	States int
 
+	// Follow is set if the expression observes the place of a state in its trace, as TLCGet("level") does.
+	// It gives the states up to the first argument of the next Value, which is then needed even if States is 0.
+	Follow func(trace []State)
+
 	// Value returns the value in TLA+ syntax. A state that the expression does not need may be nil.
 	Value func(s, next Ptr) (string, error)
 }

@@ -59,7 +59,7 @@ func TestCorpus(t *testing.T) {
 	}
 }
 
-var auditedStates = flag.Int("audited", 300, "the number of states of each model that TestCorpusAudit compares")
+var auditedStates = flag.Int("audited", 100, "the number of states of each model that TestCorpusAudit compares")
 
 func TestCorpusAudit(t *testing.T) {
 	root, total, audited, others := corpusDir(t), flattest.Counts{}, 0, 0

@@ -13,7 +13,9 @@
 //
 // The internal packages form a pipeline. Packages syntax and config parse the files,
 // resolve turns them into the representation of package ir, and eval compiles that into
-// closures over the values of package value.
+// closures over the values of package value. During a long search or simulation, package
+// flat compiles the model again, to operations on packed states. Package flattest compares
+// the two.
 //
 // A state holds one 32-bit handle for each variable. The handles refer to a table that
 // belongs to one [Spec], so equal states have equal bytes, but only within that Spec.

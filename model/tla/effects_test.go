@@ -56,11 +56,15 @@ var effectCases = []struct{ name, body, config, want string }{
 	{"level", fromZero + `Next == x' = x + 1; C == TLCGet("level") < 4; I == TLCGet("level") = x + 1`, "CONSTRAINT C INVARIANT I", "3 states"},
 	{"primed level", `VARIABLE x; Init == x = TLCGet("level"); Next == x < 3 /\ x' = TLCGet("level")'; I == x \in {0, 2, 3}`, "INVARIANT I", "3 states"},
 	{"violation by level", fromZero + `Next == x' = x + 1; I == TLCGet("level") < 3`, "INVARIANT I", "violated after 2"},
+	{"level alone in an invariant", fromZero + `Next == x' = 1 - x; I == TLCGet("level") > 0`, "INVARIANT I", "2 states"},
 	{"level in the view", fromZero + `Next == TLCGet("level") < 5 /\ x' = 1 - x; V == <<x, TLCGet("level")>>`, "VIEW V", "5 states"},
 	{"register in a definition", `ASSUME TLCSet(1, 0); Inc == TLCSet(1, TLCGet(1) + 1); ASSUME Inc /\ Inc /\ Inc; ASSUME PrintT(TLCGet(1))`, "", "0 states | 3"},
 	{"register in a loop", `ASSUME TLCSet(1, 1) /\ (\A i \in 1..20 : LET v == TLCGet(1) IN TLCSet(1, v + v)) /\ PrintT(TLCGet(1))`, "", "0 states | 1048576"},
 	{"definition evaluated once", `ASSUME TLCSet(1, 5) /\ LET v == TLCGet(1) IN TLCSet(1, v + 1) /\ PrintT(<<v, TLCGet(1)>>)`, "", "0 states | <<5, 6>>"},
 	{"register after an assignment", "ASSUME TLCSet(1, 1); " + fromZero + `Next == x = 0 /\ x' \in 1..3 /\ LET v == TLCGet(1) IN TLCSet(1, v + v) /\ PrintT(v)`, "", "4 states | 1 | 2 | 4"},
+	{"definition around an action", fromZero + `Next == LET r == TLCGet(1) IN \E i \in 1..3 : TLCSet(1, i) /\ x' = r; I == x < 3`, "INVARIANT I", "violated after 1"},
+	{"definition around an initial predicate", `VARIABLE x; Init == LET r == TLCGet(1) IN \E i \in 1..3 : TLCSet(1, i) /\ x = r; Next == x' = x`, "", "3 states"},
+	{"argument in an initial predicate", `VARIABLES x, y; A(r) == x \in 1..3 /\ TLCSet(1, x) /\ y = r; Init == A(TLCGet(1)); Next == UNCHANGED <<x, y>>; I == x = y`, "INVARIANT I", "3 states"},
 	{"register in a recursion", `RECURSIVE R(_); R(n) == n = 0 \/ (TLCSet(1, TLCGet(1) + n) /\ R(n - 1)); ASSUME TLCSet(1, 0) /\ R(3) /\ R(3) /\ PrintT(TLCGet(1))`, "", "0 states | 12"},
 	{"action is not memoized", `ASSUME TLCSet(1, 0); VARIABLES x, y; Init == x = 0 /\ y \in 1..300; Next == x = 0 /\ TLCSet(1, TLCGet(1) + 1) /\ x' = TLCGet(1) /\ y' = 0`, "", "600 states"},
 	{"step that cannot be repeated", "ASSUME TLCSet(1, 0); " + fromZero + `Next == TLCSet(1, TLCGet(1) + 10) /\ x' = TLCGet(1); I == x < 30`, "INVARIANT I", "violated after 3"},
@@ -76,7 +80,8 @@ var effectCases = []struct{ name, body, config, want string }{
 	{"action", fromZero + `Up == x < 1 /\ x' = 1; Next == Up; I == PrintT(TLCGet("action").name)`, "INVARIANT I", `2 states | "Init" | "Up"`},
 
 	{"random constant", `R == RandomElement(1..1000000); VARIABLE x; Init == x = R; Next == x' = R; I == x = R`, "INVARIANT I", "1 states"},
-	{"random definition", `VARIABLES x, y; Init == x = 0 /\ y = 0; Next == x = 0 /\ \E i \in 1..40 : LET r == RandomElement(1..100000000) IN x' = r /\ y' = r; I == x = y`, "INVARIANT I", "41 states"},
+	{"random definition", `VARIABLE x; Init == x = <<0, 0>>; Next == x[1] = 0 /\ \E i \in 1..40 : x' = LET r == RandomElement(1..100000000) IN <<r, r>>; I == x[1] = x[2]`, "INVARIANT I", "41 states"},
+	{"random definition in an action", `VARIABLES x, y; Init == x = 0 /\ y = 0; Next == LET r == RandomElement(1..100000000) IN x' = r /\ y' = r; I == x = y`, "INVARIANT I", "violated after 1"},
 	{"random argument", `Same(a) == a = a; ASSUME \A i \in 1..50 : Same(RandomElement(1..1000))`, "", "0 states"},
 	{"random path", `ASSUME \A i \in 1..50 : [[n \in 1..9 |-> n] EXCEPT ![RandomElement(1..9)] = @] = [n \in 1..9 |-> n]`, "", "0 states"},
 	{"random choices differ", `ASSUME {RandomElement(1..3) : i \in 1..200} = 1..3 /\ {RandomElement([a : {1, 2}, b : SUBSET {1}]) : i \in 1..200} = [a : {1, 2}, b : SUBSET {1}]`, "", "0 states"},
@@ -114,6 +119,20 @@ func TestEffects(t *testing.T) {
 		got := outcomeOf(t, writeEffects(t, c.body, c.config), tla.Runtime{}, "")
 		if got != c.want && !(strings.HasPrefix(c.want, "exit") && strings.HasPrefix(got, c.want)) {
 			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
+// TestFalseConstants checks which definitions mc tlc refuses as constantly false before a search.
+func TestFalseConstants(t *testing.T) {
+	for definition, want := range map[string]string{
+		`1 > 2`: "D", `TLCGet("level") > 0`: "", `Level > 0`: "", `TLCGet("distinct") > 0`: "", `TLCGet("config").mode = "simulate"`: "",
+		`Len(Trace) > 1`: "", `TLCGetOrDefault(1, 0) > 0`: "", `CounterExample.state # {}`: "",
+	} {
+		body := `VARIABLE x; Level == TLCGet("level"); D == ` + definition + `; Spec == D /\ x = 0 /\ [][x' = x]_x`
+		o := must(tla.Load(writeEffects(t, body, "SPECIFICATION Spec INVARIANT D"), tla.Options{})).System().Source.Outline()
+		if o.FalseInvariant != want || o.FalseConjunct != want {
+			t.Errorf("%s: got %q and %q, want %q", definition, o.FalseInvariant, o.FalseConjunct, want)
 		}
 	}
 }

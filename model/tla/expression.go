@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/resolve"
@@ -55,13 +56,38 @@ func (s *scope) Compile(origin, text string) (*core.Expression, error) {
 	if err != nil {
 		return nil, publicError(err)
 	}
-	return &core.Expression{States: int(e.Level), Value: func(state, next core.Ptr) (string, error) {
+	x := &core.Expression{States: int(e.Level)}
+	if effects, _ := effectsOf(code); effects&(effect.Position|effect.Progress) != 0 {
+		x.Follow = s.w.follow
+	}
+	x.Value = func(state, next core.Ptr) (string, error) {
+		defer func() { s.w.context().Status.Live = false }()
 		v, err := s.w.machine(0).Value(code, s.w.optionalState(state), s.w.optionalState(next))
 		if err != nil {
 			return "", publicError(err)
 		}
 		return s.w.heap().Show(v, core.MaxShown), nil
-	}}, nil
+	}
+	return x, nil
+}
+
+// follow makes the operators that observe a search describe the last state of a trace.
+func (w *worker) follow(trace []core.State) {
+	last, n := len(trace)-1, uint64(len(trace))
+	status := core.Status{Live: true, Level: len(trace), Action: -1, Predecessors: func() []core.State { return trace[:last] },
+		Generated: n, Initial: 1, Distinct: n, Diameter: n, Traces: 1}
+	if history := w.spec.runtime.History; history != nil { // Evaluating the step again could give another result.
+		status.Action = history.Locate(trace[last]).Action
+	} else if last > 0 {
+		quiet := &worker{spec: w.spec, stop: w.stop, muted: true}
+		_ = quiet.machine(0).Next(w.state(trace[last-1].Ptr()), func(action int, next eval.State) bool {
+			if slices.Equal(next, w.state(trace[last].Ptr())) {
+				status.Action = action
+			}
+			return status.Action < 0
+		})
+	}
+	w.context().Status = status
 }
 
 // refuseUnsetConstants returns an error if e uses a constant that Options.DefinitionsOnly left without a value.

@@ -75,7 +75,7 @@ func (s *Spec) falseConstant(e *ir.Expr) (name string) {
 			name = cmp.Or(name, s.falseConstant(conjunct))
 		}
 	}
-	if e.Op != ir.Call || e.Level != ir.ConstantLevel || len(e.Args) > 0 {
+	if e.Op != ir.Call || len(e.Args) > 0 || !s.program.IsConstant(e) {
 		return name
 	}
 	code, err := s.program.Formula(e)

@@ -53,8 +53,12 @@ var ErrNoState = errors.New("the expression needs a state")
 // is evaluated on that step, so its unprimed variables have their earlier values.
 func (e *Evaluator) Value(ctx context.Context, x *core.Expression, step int) (string, error) {
 	var states [2]core.Ptr
-	for i := range x.States {
-		at := step + 1 - x.States + i
+	count, follows := x.States, x.Follow != nil && len(e.States) > 0
+	if follows {
+		count = max(count, 1)
+	}
+	for i := range count {
+		at := step + 1 - count + i
 		if at < 0 || at >= len(e.States) {
 			return "", ErrNoState
 		}
@@ -64,6 +68,9 @@ func (e *Evaluator) Value(ctx context.Context, x *core.Expression, step int) (st
 		return "", ctx.Err()
 	}
 	e.sys.SetInterrupt(func() bool { return ctx.Err() != nil })
+	if follows {
+		x.Follow(e.States[:step+2-count])
+	}
 	text, err := x.Value(states[0], states[1])
 	if err != nil && ctx.Err() != nil {
 		return "", ctx.Err()

@@ -60,6 +60,10 @@ func (p position) mayBeComplete() bool {
 
 func (m *Machine) isComplete() bool { return !slices.Contains(m.next, value.None) }
 
+// takesApart reports whether n is more than a guard that continues the action at most once.
+// TLC takes every formula apart, which matters only if the formula has primes or effects.
+func (t target) takesApart(n *node) bool { return n.usesBank(t.bank) || n.isEffectful() }
+
 // action returns code that calls next for each way of satisfying n.
 // The code undoes its assignments before it returns.
 func (g *generator) action(n *node, p position, next testCode) testCode {
@@ -70,7 +74,7 @@ func (g *generator) action(n *node, p position, next testCode) testCode {
 			return code
 		}
 	}
-	if !n.usesBank(p.bank) {
+	if !p.takesApart(n) {
 		return guarded(n, g.guard(n, p), next)
 	}
 	switch n.op {
@@ -85,17 +89,13 @@ func (g *generator) action(n *node, p position, next testCode) testCode {
 			return g.assignment(n, p, next)
 		}
 	case ir.Apply:
-		if f := n.args[0]; f.op == ir.Function {
-			bindKey, body := g.keyBinding(n), g.action(f.args[1], p, keeping(f.slots[0].index, next))
-			return func(m *Machine) bool {
-				bindKey(m)
-				return body(m)
-			}
+		if n.args[0].op == ir.Function {
+			return g.appliedAction(n, p, next)
 		}
 	case ir.Compose:
 		return g.composition(n, p, next)
 	case opShared:
-		return g.action(n.args[0], p, next)
+		return g.deferredAction(n, p, next)
 	case opOuter, opCall:
 		return g.actionInFrame(n, p, next)
 	case opParam, opApplyParam:
@@ -164,7 +164,7 @@ func (g *generator) flatten(list []*node, n *node, p position) []*node {
 	g.lowerer.descend(n.scope.expr)
 	g.lowerer.nesting--
 	for _, a := range n.conjuncts() {
-		if a.op == ir.And && a.usesBank(p.bank) && !a.unrolled {
+		if a.op == ir.And && p.takesApart(a) && !a.unrolled {
 			list = g.flatten(list, a, p)
 		} else {
 			list = append(list, a)
@@ -196,7 +196,7 @@ func (g *generator) chain(s scope, list []*node, p position, next testCode) test
 	if count := leading(p.copies); count > 0 {
 		return copyVariables(list[:count], len(p.touched), g.chain(s, list[count:], p.after(list[:count]...), next))
 	}
-	first, count := list[0], max(1, leading(func(n *node) bool { return !n.usesBank(p.bank) }))
+	first, count := list[0], max(1, leading(func(n *node) bool { return !p.takesApart(n) }))
 	if count > 1 && g.caching == cacheAcrossStates {
 		first = g.lowerer.regroup(s, list[:count])
 	} else {

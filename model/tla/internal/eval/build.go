@@ -20,14 +20,15 @@ const (
 
 // A lowerer builds the nodes of one formula.
 type lowerer struct {
-	program    *Program
-	heap       *value.Heap
-	optimize   bool
-	hoisting   hoisting
-	hasEffects bool // the formula may have effects other than printing
-	root       *frame
-	*splitting         // nil unless the lowerer belongs to a Specializer
-	probes     *probes // nil unless the unit is observed
+	program      *Program
+	heap         *value.Heap
+	optimize     bool
+	hoisting     hoisting
+	hasEffects   bool // the formula may have effects other than printing
+	unprimedBank int  // of the formula
+	root         *frame
+	*splitting           // nil unless the lowerer belongs to a Specializer
+	probes       *probes // nil unless the unit is observed
 
 	lastID     int
 	lowered    int

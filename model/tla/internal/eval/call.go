@@ -104,7 +104,10 @@ func (m *Machine) leave() {
 }
 
 //go:noinline
-func parameterCode(n *node) valueCode {
+func parameterCode(g *generator, n *node) valueCode {
+	if n.isEffectful() { // The argument decides whether it is evaluated again.
+		return throughParameter(g, n, func(m *Machine, t *thunk) value.Value { return t.value(m) })
+	}
 	index, volatile := n.index, n.isVolatile()
 	return func(m *Machine) value.Value {
 		c, stamp := &m.cells[1+index], m.stamp(0, volatile)

@@ -35,7 +35,7 @@
 //
 // # Effects
 //
-// A node with effects is never folded, shared or memoized; see impure.go.
+// A node with effects is never folded, shared or memoized; see impure.go and deferred.go.
 //
 // # Diagnostics
 //
@@ -47,7 +47,7 @@
 //
 // # Differences from TLC
 //
-// A disjunction without primes continues an action once, not once for each true
+// A disjunction without primes or effects continues an action once, not once for each true
 // disjunct. This changes only the number of duplicate successors.
 //
 // A function or filtered set over an infinite set is not a value. It can be

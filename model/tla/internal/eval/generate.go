@@ -48,6 +48,7 @@ type generated struct {
 	member memberCode
 	apply  applyCode
 	reads  *node
+	kept   *keptValue
 
 	pathCell          int
 	precondition      *node
@@ -88,7 +89,11 @@ func (g *generator) value(n *node) valueCode {
 	if memoized {
 		c.value = g.memoize(n, c.value)
 	}
-	if g.isCached(n) {
+	switch {
+	case !g.isCached(n):
+	case n.op == opShared && n.index != sharedOperand:
+		c.value = g.keep(n, c.value)
+	default:
 		c.value = cache(n, c.value)
 	}
 	return c.value
@@ -168,7 +173,7 @@ func (g *generator) expression(n *node) valueCode {
 			return v
 		}
 	case opParam:
-		return parameterCode(n)
+		return parameterCode(g, n)
 	case opOuter:
 		code, hops := g.value(n.args[0]), n.hops()
 		return func(m *Machine) value.Value {

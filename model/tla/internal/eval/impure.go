@@ -2,8 +2,8 @@ package eval
 
 // This file compiles the operators of package effect. A node with effects is evaluated
 // whenever the source says so, and is never cached. There are two exceptions, as in TLC:
-//   - A constant definition is evaluated once, when it is first lowered.
-//   - An argument or LET definition is evaluated at most once for each entry into its scope.
+//   - A constant definition is evaluated once, when it is first lowered; see repeatedBody.
+//   - An argument or LET definition can keep its value within its scope; see deferred.go.
 
 import (
 	"hash/crc32"
@@ -21,10 +21,12 @@ type usage struct {
 	all      effect.Set
 	repeated effect.Set // without the effects that constant definitions have only once
 	composes bool
+	observes bool // it has an operator to which TLC gives the level of a state
+	forces   bool // it has TLCEval
 }
 
 func (u usage) with(other usage) usage {
-	return usage{u.all | other.all, u.repeated | other.repeated, u.composes || other.composes}
+	return usage{u.all | other.all, u.repeated | other.repeated, u.composes || other.composes, u.observes || other.observes, u.forces || other.forces}
 }
 
 // ownUsage ignores the operands and the definition of e.
@@ -38,13 +40,15 @@ func ownUsage(e *ir.Expr) usage {
 	} else if native, _ := builtin.Lookup(e.Text); native.Impure {
 		op.Effects = effect.Print
 	}
-	return usage{all: op.Effects, repeated: op.Effects}
+	return usage{all: op.Effects, repeated: op.Effects, observes: e.Text == effect.Get || op.Effects&effect.Varying != 0, forces: e.Text == nativeEval}
 }
 
 func (p *Program) usageOf(e *ir.Expr) usage {
 	u := ownUsage(e)
 	if e.Op == ir.Call {
-		u = p.usageOfCall(e.Def)
+		if u = p.usageOfCall(e.Def); p.repeatedBody(e) != nil {
+			u.repeated = u.all
+		}
 	}
 	for child := range e.Children() {
 		u = u.with(p.usageOf(child))
@@ -64,7 +68,7 @@ func (p *Program) usageOfCall(def *ir.Def) usage {
 	case def.Recursive:
 		ir.Walk(def.Body, func(e *ir.Expr) bool {
 			if e.Op == ir.Call && isConstantDefinition(e.Def) {
-				u = u.with(p.usageOfCall(e.Def))
+				u = u.with(p.usageOf(e))
 				return false
 			}
 			u = u.with(ownUsage(e))
@@ -77,6 +81,33 @@ func (p *Program) usageOfCall(def *ir.Def) usage {
 	}
 	p.usages[def] = u
 	return u
+}
+
+// repeatedBody returns the expression that a call of a constant definition evaluates each time, or nil.
+// As in TLC, a random choice or the time is not constant within an instance of a module with
+// parameters, nor in a replacement from the configuration that has no TLCEval.
+func (p *Program) repeatedBody(call *ir.Expr) *ir.Expr {
+	def := call.Def
+	switch {
+	case !isConstantDefinition(def) || p.usageOfCall(def).all&(effect.Random|effect.Clock) == 0:
+		return nil
+	case def.Replaced && def.Body.Op == ir.Call && isConstantDefinition(def.Body.Def) && !p.usageOfCall(def).forces:
+		def = def.Body.Def
+	case call.Instance == nil || call.Instance != def.Body.Instance:
+		return nil
+	}
+	if p.usageOf(def.Body).repeated&(effect.Random|effect.Clock) == 0 {
+		return nil
+	}
+	return def.Body
+}
+
+// IsConstant reports whether e has the level of a constant. Unlike Expr.Level, it follows
+// TLC in treating TLCGet and the other operators that observe or change the run as variables.
+func (p *Program) IsConstant(e *ir.Expr) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return e.Level == ir.ConstantLevel && !p.usageOf(e).observes
 }
 
 // isImpure reports whether two evaluations with the given effects can differ from one.
@@ -155,6 +186,7 @@ func (l *lowerer) entering(s scope, body func(scope) *node) *node {
 		return body(s)
 	}
 	s.entry = l.slot(s)
+	s.entry.isEntry = true
 	n := body(s)
 	if s.entry.uses == 0 {
 		return n

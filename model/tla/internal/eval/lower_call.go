@@ -67,7 +67,7 @@ func (l *lowerer) argumentNode(arg *argument, from viewpoint) *node {
 	if s.viewpoint = from; arg.expr == nil {
 		return l.unpassable(s)
 	}
-	n := l.shared(s, s.entry, l.lower(arg.expr, s))
+	n := l.deferred(s, s.entry, l.lower(arg.expr, s), sharedArgument)
 	arg.views = append(arg.views, view{from, n})
 	return n
 }
@@ -119,6 +119,9 @@ func (l *lowerer) home(env *environment) *frame {
 
 func (l *lowerer) call(e *ir.Expr, s scope) *node {
 	def, args, inner := e.Def, l.arguments(e, s), s.enter(e)
+	if body := l.program.repeatedBody(e); body != nil {
+		return l.lower(body, inner)
+	}
 	recursive := l.program.recursionOf(def).recursive
 	if len(args) == 0 && !recursive {
 		inner.frame = l.home(inner.env)
@@ -151,7 +154,7 @@ func (l *lowerer) call(e *ir.Expr, s scope) *node {
 	case named && !def.Local && (s.enabled == [bankCount]*use{} || l.program.usageOfCall(def).all&^effect.Print != 0):
 		n = l.constantDefinition(e, inner)
 	case named && def.Local:
-		n = l.shared(inner, inner.env.entry, l.lower(def.Body, inner))
+		n = l.deferred(inner, inner.env.entry, l.lower(def.Body, inner), sharedDefinition)
 	default:
 		n = l.lower(def.Body, inner.withArguments(def, args))
 	}

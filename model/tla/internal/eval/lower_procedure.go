@@ -79,6 +79,9 @@ func (l *lowerer) callProcedure(def *ir.Def, args []*argument, s, inner scope) *
 			if signature = append(signature, 0, byte(n.banks&^1), byte(n.banks>>8)); arg.arity > 0 && n.enables {
 				signature = append(signature, 0, 1)
 			}
+			if passed[len(passed)-1].hasEffects() {
+				signature = append(signature, 0, 2)
+			}
 			continue
 		}
 		inner, signature = inner.with(def.Params[i], arg), appendID(signature, arg.id)
@@ -110,6 +113,9 @@ type passing struct {
 	arg      *argument
 	node     *node // from the viewpoint of the call
 }
+
+// hasEffects reports whether each use of the parameter may have effects.
+func (a passing) hasEffects() bool { return a.arg.value == nil && a.node.isEffectful() }
 
 // passedNode returns an argument as an operand of a call in scope s.
 func (l *lowerer) passedNode(arg *argument, s scope, from viewpoint) *node {
@@ -160,6 +166,9 @@ func (l *lowerer) procedureBody(p *procedure, passed []passing, s scope) {
 			}
 			if n.enables = a.arg.arity > 0 && a.node.enables; n.banks != 0 {
 				n.banks |= unknownBank
+			}
+			if a.hasEffects() {
+				n.prints, n.effects, n.cause = true, a.node.effects, a.node.cause
 			}
 			arg.views = append(arg.views, view{from, l.create(s, n)})
 		}

@@ -15,6 +15,7 @@ const (
 	nativeNat         = "Naturals!Nat"
 	nativeInt         = "Integers!Int"
 	nativeSeq         = "Sequences!Seq"
+	nativeEval        = "TLC!TLCEval"
 	nativeLen         = "Sequences!Len"
 	nativeCardinality = "FiniteSets!Cardinality"
 )

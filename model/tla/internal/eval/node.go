@@ -18,7 +18,7 @@ const (
 	opOuter                         // args[0], which belongs to an enclosing frame
 	opCall                          // proc applied to args
 	opOnce                          // the constant args[0], which prints only once
-	opShared                        // args[0], which has effects and is evaluated once for each stamp of its owner
+	opShared                        // args[0], which has effects and whose value is kept for one stamp of its owner; see deferred.go
 	opEffect                        // the operator text of package effect, applied to args in bank index
 	opStep                          // the action args[0], which is Program.actions[index]
 	opIsTuple                       // TRUE if args[0] is a tuple of length index, and otherwise an error
@@ -62,6 +62,8 @@ type node struct {
 	// asAction marks an Or, Exists or Forall without primes that is evaluated
 	// in the order of an action; see lowerer.guard.
 	asAction bool
+	// isEntry marks the opSlot of a scope; see lowerer.entering.
+	isEntry bool
 	// stepArgs has the arguments of an opStep.
 	stepArgs  []*environment
 	subaction *subaction // of an opStep in plain code
@@ -145,7 +147,7 @@ const (
 // measure sets the height of n. In an action, each conjunct runs inside the previous one.
 func (n *node) measure() {
 	for _, a := range n.args {
-		if n.op == ir.And && n.isVolatile() {
+		if n.op == ir.And && (n.isVolatile() || n.isEffectful()) {
 			n.height += a.height
 		} else {
 			n.height = max(n.height, a.height)

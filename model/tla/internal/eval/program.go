@@ -184,7 +184,7 @@ func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (u
 		r = expressionRole
 	}
 	s := l.outermost(scope{expr: e, frame: l.root, viewpoint: viewpoint{bank: r.bank()}, copies: 1}, bound)
-	l.hasEffects = p.isImpure(p.usageOf(e).all &^ effect.Print)
+	l.hasEffects, l.unprimedBank = p.isImpure(p.usageOf(e).all&^effect.Print), r.bank()
 	if u = (&unit{role: r, frame: l.root}); r == expressionRole {
 		u.salt = uint64(e.Span.Start)
 	}

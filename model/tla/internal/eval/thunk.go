@@ -26,7 +26,7 @@ func (g *generator) thunks(n *node, targets ...target) []thunk {
 		}
 		t.value = g.value(a)
 		for _, to := range targets {
-			if a.usesBank(to.bank) && a.mayAssign() {
+			if to.takesApart(a) && a.mayAssign() {
 				t.actions[to] = g.action(a, g.anywhere(to), keepingSlots(t.slots))
 			}
 		}

@@ -50,4 +50,14 @@
 // or it reaches a construct that was not compiled. The caller then evaluates the whole
 // state with package eval, which reports any error. The operations may evaluate more than
 // package eval does, but never less, so a Machine that does not give up has missed no error.
+//
+// Giving up is final. Only type attempt records it, and no operation can clear it. An
+// operation that can do without a result, such as a filter, computes it in a nested attempt.
+//
+// # Testing
+//
+// Package flattest has two test modes. Its audit compares each state's successors, property
+// values and errors with those of package eval, under every [Form] of layout. Its fault
+// injection makes lookups, writes and dictionaries give up at random (see [Faults]), and
+// switches a search or simulation between compiled code and package eval at random.
 package flat

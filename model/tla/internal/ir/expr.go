@@ -116,6 +116,8 @@ type Def struct {
 	// through other definitions. For a Local definition, a path that evaluates
 	// its Let again does not count. Every cycle of calls has a Recursive member.
 	Recursive bool
+	// Replaced is set if the configuration replaces the name by a definition, which Body calls.
+	Replaced bool
 	// Library is set if the text belongs to a built-in module.
 	Library bool
 }

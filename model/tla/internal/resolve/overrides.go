@@ -44,7 +44,7 @@ func (b *modelBuilder) assign() {
 			def.body = call(a.Replacement.Span, b.lookup(b.module, a.Replacement))
 		case a.Value == nil:
 			def.body = call(a.Replacement.Span, b.replacement(a, s), references(a.Span, s.params)...)
-			def.extent = def.body.symbol.extent
+			def.extent, def.replaced = def.body.symbol.extent, true
 			if b.loader.CyclicOverrides && s.kind == definitionSymbol {
 				def.body.symbol.body.redirect(s, new(*s)) // No override applies to the copy.
 			}

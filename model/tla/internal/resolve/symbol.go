@@ -54,6 +54,7 @@ type symbol struct {
 
 	local     bool // LOCAL
 	function  bool // defined as f[x \in S]
+	replaced  bool // the body calls a replacement from the configuration
 	recursive bool // declared RECURSIVE
 	theorem   bool
 	primitive bool // body is one node that takes the arguments as its own
