@@ -20,7 +20,7 @@ func TestCompiledSearchesFindViolations(t *testing.T) {
 		spec := must(tla.Load(path, tla.Options{}))
 		options, code := optionsFor(spec, 2), 0
 		options.MaxStates = 0
-		r, err := explorer.CheckSystem(t.Context(), flattest.Compiled(spec.System(), 1000), options)
+		r, err := explorer.CheckSystem(t.Context(), flattest.Compiled(spec.System(), 100), options)
 		if e, ok := errors.AsType[*tla.Error](err); ok {
 			code = e.ExitCode()
 		} else if must(r, err).Verdict == model.Violated {

@@ -26,10 +26,10 @@ var structuredGrammar = map[string][]string{
 	"Msgs": {"msgs", "msgs", "{?m}", `msgs \cup {<Msg>}`, `msgs \ {<Msg>}`, `(msgs \ {<Msg>}) \cup {<Msg>}`, `{$m \in msgs : <test>}`, `{[to |-> $p, n |-> <int>] : $p \in <Procs>}`},
 	"Seq":  {"node[?p].log", "node[?p].log", "<<?i>>", "node[<Proc>].log", "SubSeq(Append(<Seq>, <Int>), 1, 1)", "IF <Seq> # <<>> THEN Tail(node[?p].log) ELSE <<0, 1>>"},
 	"Count": {"count", "[count EXCEPT ![?p] = ?i]", `[$p \in Procs |-> node[$p].n]`, "[<Count> EXCEPT ![<Proc>] = (@ + <Int>) % 3]", `[$p \in Procs |-> <int>]`, "[count EXCEPT ![<Proc>] = 0, ![<Proc>] = <Int>]", "(<Proc> :> <Int>) @@ count",
-		"Updated(<Int>, ?p)", "Updated(count[?p], <Proc>)", "[count EXCEPT ![First] = <Int>, ![?p] = (@ + 1) % 3]"},
-	"Risk": {"2 \\div (2 - count[?p]) > 0", `Assert(<Int> < 2, "large")`, "Head(node[?p].log) = 0", "6 \\div <Int> > 2", `<Test> \/ <Risk>`, `\A $i \in {0, 1} \cup <Ints> : $i = 0 \/ $i = 2 /\ <risk>`,
+		"Updated(<Int>, ?p)", "Updated(count[?p], <Proc>)", "[count EXCEPT ![<<a, b>>[1]] = <Int>, ![?p] = (@ + 1) % 3]"},
+	"Risk": {"2 \\div (2 - count[?p]) > 0", `Assert(<Int> < 2, "large")`, "Head(node[?p].log) = 0", "6 \\div <Int> > 2", `<Test> \/ <Risk>`, `\A $i \in {0, 1} \cup <Ints> : $i = 0 \/ ($i = 2 /\ <risk>)`,
 		`\A $p \in Procs : IF $p = ?p THEN <risk> ELSE <test>`, `?p \in {?p} \cup {$p \in node[<Proc>].peers : <risk>}`, `ENABLED (<SetCount> /\ <Risk>)`},
-	"Dead": {`<SetCount> /\ Off`, `\E $p \in Procs : <setCount> /\ Off /\ <setNode>`, `(<SetCount> /\ Off) \/ (<SetRest> /\ Off)`, `IF <Test> THEN <Dead> ELSE <Dead>`, `<Risk> /\ <Dead>`},
+	"Dead": {`<SetCount> /\ Off`, `\E $p \in Procs : UNCHANGED count /\ Off /\ <setNode>`, `(UNCHANGED node /\ Off) \/ (UNCHANGED seen /\ Off)`, `IF <Test> THEN <Dead> ELSE <Dead>`, `<Risk> /\ <Dead>`},
 	"Node": {"node", "[node EXCEPT ![?p].n = ?i]", `[node EXCEPT ![?p].peers = @ \cup {?p}]`, "[<Node> EXCEPT ![<Proc>].peers = <Procs>, ![<Proc>].n = <Int>]", "[node EXCEPT ![<Proc>].log = <Seq>]",
 		`[node EXCEPT ![<Proc>].peers = @ \ <Procs>]`, "[<Node> EXCEPT ![<Proc>] = [n |-> <Int>, peers |-> <Procs>, log |-> <Seq>]]", "[node EXCEPT ![<Proc>] = node[<Proc>]]",
 		`[$p \in Procs |-> IF <test> THEN node[$p] ELSE [node[$p] EXCEPT !.n = <int>]]`, "IF <Test> THEN <Node> ELSE <Node>"},
@@ -45,7 +45,9 @@ var structuredGrammar = map[string][]string{
 	"Odd": {"Nobody", "Nobody", "Nobody", "Nobody", "1", `"a"`, "{}"},
 	"Action": {`<SetCount> /\ <SetNode> /\ <SetRest>`, `<Test> /\ <SetCount> /\ <SetNode> /\ <SetRest>`, `<Test> /\ <Test> /\ <SetCount> /\ <SetRest> /\ <SetNode>`, `\E $p \in Procs : <action>`, `\E $p \in <Procs> : <action>`,
 		`\E $m \in msgs : <test> /\ <action>`, `\E $m \in [to : Procs, n : 0..1] : <test> /\ <action>`, `\E $i \in <Ints> : <action>`, `<Action> \/ <Action>`, `<Action> /\ <Step>`,
-		`<Action> \/ (<Risk> /\ <Dead>)`, `<Action> \/ (<Test> /\ <Risk> /\ <Action>)`, `<SetCount> /\ <SetNode> /\ \E $m \in msgs : <test> /\ <setRest>`, `<SetCount> /\ <SetNode> /\ \E $i \in seen : $i # ?i /\ <setRest>`},
+		`<Action> \/ (<Risk> /\ <Dead>)`, `<Action> \/ (<Test> /\ <Risk> /\ <Action>)`, "<Special>"},
+	"Special": {`<SetCount> /\ <SetNode> /\ \E $m \in msgs : $m.n # ?i /\ <setRest>`, `count' = Updated(count[?p], ?p) /\ <SetNode> /\ <SetRest>`, `<SetCount> /\ <SetNode> /\ \E $i \in seen : $i # ?i /\ <setRest>`,
+		`<Risk> /\ <Dead>`, `<Risk> /\ <Action>`},
 	"Step": {"count'[?p] >= count[?p]", "UNCHANGED node", `msgs \subseteq msgs'`, "count' = <Count>", "node' = <Node>", "msgs' = <Msgs>", "seen' = <Ints>", `<Step> \/ <Step>`, `<Test> /\ <Step>`, `\E $p \in <Procs> : <step>`,
 		"(<Count>)' = <Count>", "(<Procs>)' = <Procs>", "(<Test>)'", "UNCHANGED <Count>", `[$p \in Procs |-> node[$p].n]' = [[$p \in Procs |-> node[$p].n] EXCEPT ![<Proc>] = <Int>]`,
 		`[$p \in Procs |-> <int>]' = [[$p \in Procs |-> <int>] EXCEPT ![?p] = <Int>]`, "<<<Count>, <Int>>>' = <<<Count>, <Int>>>", "<Node> # <Node>"},
@@ -90,7 +92,7 @@ func pickName(r *rand.Rand, kind byte, names []string) string {
 func structuredSpec(seed int) (module, config string) {
 	r := rand.New(rand.NewPCG(uint64(seed), 50))
 	derive := func(symbol string, names ...string) string { return deriveStructured(r, symbol, 1+r.IntN(4), names) }
-	key := func() string { return []string{"a", "First", "First", "b", "p"}[r.IntN(5)] }
+	key := func() string { return []string{"a", "<<a, b>>[1]", "p"}[r.IntN(3)] }
 	update := fmt.Sprintf("[count EXCEPT ![%s] = %d, ![%s] = (@ + 1) %% 3]", key(), r.IntN(3), key())
 	module = `---- MODULE Test ----
 EXTENDS Integers, Sequences, FiniteSets, TLC
@@ -101,7 +103,6 @@ vars == <<node, count, msgs, seen, lead>>
 RECURSIVE Sum(_, _)
 Sum(f, s) == IF s = {} THEN 0 ELSE LET e == CHOOSE e \in s : TRUE IN f[e] + Sum(f, s \ {e})
 Off == FALSE
-First == a
 RECURSIVE Updated(_, _), Shares(_)
 Updated(k, p) == IF k <= 0 THEN ` + update + ` ELSE Updated(k - 1, p)
 Shares(k) == IF k = 0 THEN [p \in Procs |-> 2 \div (3 - count[p] - node[p].n)] ELSE Shares(k - 1)
@@ -112,7 +113,7 @@ View == <<node, msgs>>
 Sizes == <<count, Cardinality(msgs)>>
 `
 	module += fmt.Sprintf("A(p0) == %s\nB == %s\nC(p0) == %s\n", derive("Action", "p0"), derive("Action"), derive("Action", "p0"))
-	module += "Next == B \\/ \\E p \\in Procs : A(p) \\/ C(p)\nSpec == Init /\\ [][Next]_vars /\\ WF_vars(A(a))\n"
+	module += "D == " + derive("Special") + "\nNext == B \\/ D \\/ \\E p \\in Procs : A(p) \\/ C(p)\nSpec == Init /\\ [][Next]_vars /\\ WF_vars(A(a))\n"
 	module += fmt.Sprintf("Inv == %s\nBound == %s\nAllowed == %s\nSteps == [][%s]_vars\nLive == <>%s\n====\n", derive("Test"), derive("Test"), derive("Step"), derive("Step"), derive("Test"))
 	options := []string{"", "", "", "SYMMETRY Symmetry", "SYMMETRY Symmetry", "VIEW View", "VIEW Sizes", "VIEW View SYMMETRY Symmetry", "CONSTRAINT Bound", "ACTION_CONSTRAINT Allowed", "PROPERTY Live", "PROPERTY Live"}
 	return module, "CONSTANTS a = a b = b c = c Nobody = Nobody SPECIFICATION Spec INVARIANT Inv PROPERTY Steps CHECK_DEADLOCK FALSE " + options[r.IntN(len(options))]

@@ -129,7 +129,7 @@ func checkFaults(t *testing.T, quick, full int, result func(*testing.T, func(Opt
 	}
 }
 
-// TestTrial checks the comparison that a search makes before it uses a Program.
+// TestTrial checks that a correct Program passes the comparison that a search makes before it uses one.
 func TestTrial(t *testing.T) {
 	eachStructuredSpec(t, 3, 50, func(_ int, load func(Options) *Spec) {
 		spec := load(Options{})

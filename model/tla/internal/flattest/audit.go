@@ -32,7 +32,8 @@ func (c *Counts) Add(other Counts) {
 // For each state, it compares the successors and their order, the constraints, the properties, the
 // atoms of temporal formulas, every error, and the states that SYMMETRY and VIEW identify with it.
 // It does so for each form of all variables, and with each variable in turn as a handle. The
-// layouts come first from a small sample, which many states do not fit, and then from all states.
+// layouts come first from a small sample and have faults, so that the compiled code often gives up.
+// They then come from all states and have no faults, so that it seldom does.
 func Audit(sys *core.System, limit int) (Counts, error) {
 	a := &auditor{original: sys, reduction: core.ReductionFor(sys.Canonical != nil)}
 	if a.findStates(limit); len(a.states) == 0 {
@@ -47,19 +48,25 @@ func Audit(sys *core.System, limit int) (Counts, error) {
 	}
 	a.recoder = sys.NewRecoder(sys, a.reduction).(recoder)
 	names := sys.Source.Names
-	for _, sample := range []int{1 + len(a.states)/8, len(a.states)} {
+	for _, pass := range []pass{{1 + len(a.states)/8, flat.Faults{Lookups: 0.02, Values: 0.05}}, {len(a.states), flat.Faults{}}} {
 		for form := range flat.Form(flat.Forms) {
-			if err := a.compare(sample, slices.Repeat([]flat.Form{form}, len(names))); err != nil {
-				return a.counts, fmt.Errorf("with every variable in the form %q, and a sample of %d states: %w", form, sample, err)
+			if err := a.compare(pass, slices.Repeat([]flat.Form{form}, len(names))); err != nil {
+				return a.counts, fmt.Errorf("with every variable in the form %q, and a sample of %d states: %w", form, pass.sample, err)
 			}
 		}
 		for i, name := range names {
-			if err := a.compare(sample, append(make([]flat.Form, i), flat.Handle)); err != nil {
-				return a.counts, fmt.Errorf("with %s as a handle, and a sample of %d states: %w", name, sample, err)
+			if err := a.compare(pass, append(make([]flat.Form, i), flat.Handle)); err != nil {
+				return a.counts, fmt.Errorf("with %s as a handle, and a sample of %d states: %w", name, pass.sample, err)
 			}
 		}
 	}
 	return a.counts, nil
+}
+
+// A pass says how the layouts are made.
+type pass struct {
+	sample int // the number of states, starting with the first
+	faults flat.Faults
 }
 
 type auditor struct {
@@ -103,11 +110,12 @@ func (a *auditor) findStates(limit int) {
 	a.counts.States = len(a.states)
 }
 
-// compare converts the states to a new layout for the first states, and compares all of them.
-func (a *auditor) compare(sample int, forms []flat.Form) error {
-	n := uint64(sample)
+// compare converts the states to a new layout, and compares them.
+func (a *auditor) compare(p pass, forms []flat.Form) error {
+	n := uint64(p.sample)
+	p.faults.Seed = uint64(a.counts.Layouts)
 	progress := core.Progress{States: n, Frontier: n, State: func(rank uint64, to core.Ptr) { a.current.Copy(to, a.encoded[rank].Ptr()) }}
-	recoding, err := a.recoder.CompileNow(progress, sample+1, 0, flat.Variation{Forms: forms})
+	recoding, err := a.recoder.CompileNow(progress, p.sample+1, 0, flat.Variation{Forms: forms, Faults: p.faults})
 	if err != nil {
 		a.counts.TooLarge++
 		return nil

@@ -49,13 +49,14 @@ func direct(sys *core.System, newDecision func() decision) *core.System {
 // Compiled returns a System whose searches compile at their first level, after random walks with
 // the given number of steps. They compile again whenever the Program has given up on half of the states.
 func Compiled(sys *core.System, steps int) *core.System {
+	const stored = 1024
 	return direct(sys, func() decision {
 		compiled := false
 		return func(r recoder, p core.Progress) *core.Recoding {
 			if compiled && 2*uint64(r.GivenUp()) < p.States {
 				return nil
 			}
-			recoding, err := r.CompileNow(p, steps, steps, flat.Variation{})
+			recoding, err := r.CompileNow(p, stored, steps, flat.Variation{})
 			if err != nil && !compiled {
 				panic(err)
 			}
