@@ -137,7 +137,7 @@ func compareWithMemory(t *testing.T, load func() *Spec, seed int, edit func(*exp
 
 func TestRandomSpecsOnDisk(t *testing.T) {
 	hashed := false
-	eachStructuredSpec(t, 6, 300, func(seed int, load func(Options) *Spec) {
+	eachStructuredSpec(t, 6, 300, 5, func(seed int, load func(Options) *Spec) {
 		hashed = compareWithMemory(t, func() *Spec { return load(Options{}) }, seed, func(o *explorer.Options) {
 			if o.MaxDepth = 4; seed%2 == 0 {
 				o.Check, o.MaxStates = []string{}, 300

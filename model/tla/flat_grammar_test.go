@@ -29,7 +29,7 @@ var structuredGrammar = map[string][]string{
 		"Updated(<Int>, ?p)", "Updated(count[?p], <Proc>)", "[count EXCEPT ![<<a, b>>[1]] = <Int>, ![?p] = (@ + 1) % 3]"},
 	"Risk": {"2 \\div (2 - count[?p]) > 0", `Assert(<Int> < 2, "large")`, "Head(node[?p].log) = 0", "6 \\div <Int> > 2", `<Test> \/ <Risk>`, `\A $i \in {0, 1} \cup <Ints> : $i = 0 \/ ($i = 2 /\ <risk>)`,
 		`\A $p \in Procs : IF $p = ?p THEN <risk> ELSE <test>`, `?p \in {?p} \cup {$p \in node[<Proc>].peers : <risk>}`, `ENABLED (<SetCount> /\ <Risk>)`},
-	"Dead": {`<SetCount> /\ Off`, `\E $p \in Procs : UNCHANGED count /\ Off /\ <setNode>`, `(UNCHANGED node /\ Off) \/ (UNCHANGED seen /\ Off)`, `IF <Test> THEN <Dead> ELSE <Dead>`, `<Risk> /\ <Dead>`},
+	"Dead": {`<SetCount> /\ Off`, `\E $p \in Procs : UNCHANGED count /\ Off /\ <setNode>`, `(UNCHANGED node /\ Off) \/ (UNCHANGED seen /\ Off)`, `IF <Test> THEN <Dead> ELSE <Dead>`, `May(<Risk>) /\ <Dead>`},
 	"Node": {"node", "[node EXCEPT ![?p].n = ?i]", `[node EXCEPT ![?p].peers = @ \cup {?p}]`, "[<Node> EXCEPT ![<Proc>].peers = <Procs>, ![<Proc>].n = <Int>]", "[node EXCEPT ![<Proc>].log = <Seq>]",
 		`[node EXCEPT ![<Proc>].peers = @ \ <Procs>]`, "[<Node> EXCEPT ![<Proc>] = [n |-> <Int>, peers |-> <Procs>, log |-> <Seq>]]", "[node EXCEPT ![<Proc>] = node[<Proc>]]",
 		`[$p \in Procs |-> IF <test> THEN node[$p] ELSE [node[$p] EXCEPT !.n = <int>]]`, "IF <Test> THEN <Node> ELSE <Node>"},
@@ -45,9 +45,9 @@ var structuredGrammar = map[string][]string{
 	"Odd": {"Nobody", "Nobody", "Nobody", "Nobody", "1", `"a"`, "{}"},
 	"Action": {`<SetCount> /\ <SetNode> /\ <SetRest>`, `<Test> /\ <SetCount> /\ <SetNode> /\ <SetRest>`, `<Test> /\ <Test> /\ <SetCount> /\ <SetRest> /\ <SetNode>`, `\E $p \in Procs : <action>`, `\E $p \in <Procs> : <action>`,
 		`\E $m \in msgs : <test> /\ <action>`, `\E $m \in [to : Procs, n : 0..1] : <test> /\ <action>`, `\E $i \in <Ints> : <action>`, `<Action> \/ <Action>`, `<Action> /\ <Step>`,
-		`<Action> \/ (<Risk> /\ <Dead>)`, `<Action> \/ (<Test> /\ <Risk> /\ <Action>)`, "<Special>"},
+		`<Action> \/ (May(<Risk>) /\ <Dead>)`, `<Action> \/ (<Test> /\ May(<Risk>) /\ <Action>)`, "<Special>"},
 	"Special": {`<SetCount> /\ <SetNode> /\ \E $m \in msgs : $m.n # ?i /\ <setRest>`, `count' = Updated(count[?p], ?p) /\ <SetNode> /\ <SetRest>`, `<SetCount> /\ <SetNode> /\ \E $i \in seen : $i # ?i /\ <setRest>`,
-		`<Risk> /\ <Dead>`, `<Risk> /\ <Action>`},
+		`May(<Risk>) /\ <Dead>`, `May(<Risk>) /\ <Action>`},
 	"Step": {"count'[?p] >= count[?p]", "UNCHANGED node", `msgs \subseteq msgs'`, "count' = <Count>", "node' = <Node>", "msgs' = <Msgs>", "seen' = <Ints>", `<Step> \/ <Step>`, `<Test> /\ <Step>`, `\E $p \in <Procs> : <step>`,
 		"(<Count>)' = <Count>", "(<Procs>)' = <Procs>", "(<Test>)'", "UNCHANGED <Count>", `[$p \in Procs |-> node[$p].n]' = [[$p \in Procs |-> node[$p].n] EXCEPT ![<Proc>] = <Int>]`,
 		`[$p \in Procs |-> <int>]' = [[$p \in Procs |-> <int>] EXCEPT ![?p] = <Int>]`, "<<<Count>, <Int>>>' = <<<Count>, <Int>>>", "<Node> # <Node>"},
@@ -88,8 +88,8 @@ func pickName(r *rand.Rand, kind byte, names []string) string {
 	return candidates[r.IntN(len(candidates))]
 }
 
-// structuredSpec returns a random module named Test and its configuration.
-func structuredSpec(seed int) (module, config string) {
+// structuredSpec returns a random module named Test and its configuration. Unless it is risky, few of its states have errors.
+func structuredSpec(seed int, risky bool) (module, config string) {
 	r := rand.New(rand.NewPCG(uint64(seed), 50))
 	derive := func(symbol string, names ...string) string { return deriveStructured(r, symbol, 1+r.IntN(4), names) }
 	key := func() string { return []string{"a", "<<a, b>>[1]", "p"}[r.IntN(3)] }
@@ -103,9 +103,10 @@ vars == <<node, count, msgs, seen, lead>>
 RECURSIVE Sum(_, _)
 Sum(f, s) == IF s = {} THEN 0 ELSE LET e == CHOOSE e \in s : TRUE IN f[e] + Sum(f, s \ {e})
 Off == FALSE
+May(risk) == IF ` + strings.ToUpper(fmt.Sprint(risky)) + ` THEN risk ELSE TRUE
 RECURSIVE Updated(_, _), Shares(_)
 Updated(k, p) == IF k <= 0 THEN ` + update + ` ELSE Updated(k - 1, p)
-Shares(k) == IF k = 0 THEN [p \in Procs |-> 2 \div (3 - count[p] - node[p].n)] ELSE Shares(k - 1)
+Shares(k) == IF k = 0 THEN [p \in Procs |-> IF May(2 \div (3 - count[p] - node[p].n) > 0) THEN count[p] ELSE 0] ELSE Shares(k - 1)
 Init == /\ node \in {[p \in Procs |-> [n |-> k, peers |-> {p}, log |-> <<>>]] : k \in 0..1} /\ count = [p \in Procs |-> 0]
         /\ msgs \in {{}, {[to |-> b, n |-> 1]}} /\ seen = {0} /\ lead \in {a, b}
 Symmetry == Permutations(Procs)

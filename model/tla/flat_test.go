@@ -15,6 +15,7 @@ import (
 	"mc/explorer/simulate"
 	"mc/internal/core"
 	"mc/internal/testtier"
+	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"
 )
 
@@ -23,14 +24,14 @@ var (
 	structuredCount = flag.Int("specs", 0, "the number of random specifications, if not the default")
 )
 
-// eachStructuredSpec calls test with a function that loads a random specification.
-func eachStructuredSpec(t *testing.T, quick, full int, test func(seed int, load func(Options) *Spec)) {
+// eachStructuredSpec calls test with a function that loads a random specification. One in riskPeriod is risky.
+func eachStructuredSpec(t *testing.T, quick, full, riskPeriod int, test func(seed int, load func(Options) *Spec)) {
 	base, count := filepath.Join(t.TempDir(), "Test"), testtier.Pick(quick, full)
 	if *structuredCount > 0 {
 		count = *structuredCount
 	}
 	for seed := *firstStructured; seed < *firstStructured+count; seed++ {
-		module, config := structuredSpec(seed)
+		module, config := structuredSpec(seed, seed%riskPeriod == 0)
 		for extension, text := range map[string]string{".tla": module, ".cfg": config} {
 			if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
 				t.Fatal(err)
@@ -52,7 +53,7 @@ func eachStructuredSpec(t *testing.T, quick, full int, test func(seed int, load 
 // TestAuditOfRandomSpecifications compares single states, so it continues after errors and violations.
 func TestAuditOfRandomSpecifications(t *testing.T) {
 	var total flattest.Counts
-	eachStructuredSpec(t, 30, 500, func(_ int, load func(Options) *Spec) {
+	eachStructuredSpec(t, 30, 500, 1, func(_ int, load func(Options) *Spec) {
 		counts, err := flattest.Audit(load(Options{}).System(), 40)
 		if total.Add(counts); err != nil {
 			t.Error(err)
@@ -119,7 +120,8 @@ func TestFaultsChangeNoSimulation(t *testing.T) { checkFaults(t, 12, 200, simula
 
 func checkFaults(t *testing.T, quick, full int, result func(*testing.T, func(Options) *Spec, int, *flattest.Switches) []string) {
 	var counts flattest.Switches
-	eachStructuredSpec(t, quick, full, func(seed int, load func(Options) *Spec) {
+	const riskPeriod = 5 // An error ends a search.
+	eachStructuredSpec(t, quick, full, riskPeriod, func(seed int, load func(Options) *Spec) {
 		if diff := cmp.Diff(result(t, load, seed, nil), result(t, load, seed, &counts)); diff != "" {
 			t.Errorf("-evaluator +faults\n%s", diff)
 		}
@@ -129,16 +131,39 @@ func checkFaults(t *testing.T, quick, full int, result func(*testing.T, func(Opt
 	}
 }
 
+func oneInitialState(sys *core.System) core.Progress {
+	initial := sys.New()
+	sys.Init(func(s core.Ptr) { sys.Copy(initial, s) })
+	return core.Progress{States: 1, Frontier: 1, State: func(_ uint64, to core.Ptr) { sys.Copy(to, initial) }}
+}
+
+func TestFaultsMakeAProgramGiveUp(t *testing.T) {
+	spec, err := Load("testdata/Lock.tla", Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for faults, want := range map[flat.Faults]int{{}: 0, {Lookups: 1}: 1, {Values: 1}: 1} {
+		sys := spec.System()
+		r := spec.newRecoder(sys, core.Exact).(*recoder)
+		recoding, err := r.CompileNow(oneInitialState(sys), 1, 100, flat.Variation{Faults: faults})
+		if err != nil {
+			t.Fatal(err)
+		}
+		state := recoding.System.New()
+		oneInitialState(recoding.System).State(0, state)
+		if err := recoding.System.NewStepper(core.Exact).Successors(state, func(*core.Step) {}); err != nil || r.GivenUp() != want {
+			t.Errorf("%+v: gave up on %d states, want %d; error: %v", faults, r.GivenUp(), want, err)
+		}
+	}
+}
+
 // TestTrial checks that a correct Program passes the comparison that a search makes before it uses one.
 func TestTrial(t *testing.T) {
-	eachStructuredSpec(t, 3, 50, func(_ int, load func(Options) *Spec) {
+	eachStructuredSpec(t, 3, 50, 1, func(_ int, load func(Options) *Spec) {
 		spec := load(Options{})
 		sys := spec.System()
-		initial := sys.New()
-		sys.Init(func(s core.Ptr) { sys.Copy(initial, s) })
-		p := core.Progress{States: 1, Frontier: 1, State: func(_ uint64, to core.Ptr) { sys.Copy(to, initial) }}
 		r := spec.newRecoder(sys, core.Exact).(*recoder)
-		if r.compile(p, time.Hour, nil); r.current == nil {
+		if r.compile(oneInitialState(sys), time.Hour, nil); r.current == nil {
 			t.Errorf("the model was not compiled: %s", r.Notes())
 		}
 	})

@@ -17,7 +17,7 @@ import (
 
 // TestAttemptsAgreeWithNext compares the observed relation with the one that a search uses.
 func TestAttemptsAgreeWithNext(t *testing.T) {
-	eachStructuredSpec(t, 25, 1000, func(_ int, load func(Options) *Spec) {
+	eachStructuredSpec(t, 25, 1000, 5, func(_ int, load func(Options) *Spec) {
 		spec := load(Options{})
 		sys := spec.System().Labelled()
 		for _, s := range someStates(spec.System(), 10) {
