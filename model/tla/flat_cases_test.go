@@ -56,3 +56,18 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		}
 	}
 }
+
+// TestCompiledCodeKeepsDuplicates audits disjunctions whose only assignment the compiler can rule out.
+// Their duplicate successors count as generated states, and influence the choices of a simulation.
+func TestCompiledCodeKeepsDuplicates(t *testing.T) {
+	for _, guard := range []string{
+		`n >= 0 \/ f[1] > 0 \/ (DOMAIN f = {} /\ n' = 1)`,
+		`\E i \in 1..20 : i < 3 \/ (i > 30 /\ n' = 1)`,
+		`\E i \in DOMAIN f : f[i] > 0 \/ (i > 30 /\ n' = 1)`,
+	} {
+		body := `VARIABLES f, n; Init == f \in [1..2 -> 0..1] /\ n = 0; A == UNCHANGED f /\ (` + guard + `) /\ n' = n; Next == A; I == ENABLED A; P == [][A]_f`
+		if _, err := flattest.Audit(must(tla.Load(writeEffects(t, body, "INVARIANT I PROPERTY P"), tla.Options{})).System(), 10); err != nil {
+			t.Errorf("%s: %v", guard, err)
+		}
+	}
+}

@@ -23,6 +23,9 @@ func (l *lowerer) lower(e *ir.Expr, s scope) *node {
 		n = l.dispatch(e, s)
 	}
 	l.nesting--
+	if l.splitting != nil && (e.Op == ir.Or || e.Op == ir.Exists) && e.Level == ir.ActionLevel {
+		return l.repeated(s, n)
+	}
 	return n
 }
 

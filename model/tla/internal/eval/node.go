@@ -27,6 +27,7 @@ const (
 	opProbe                         // the conjunct args[0] of an observed unit
 	opJoin                          // the large value that is split into the chunks args[0]
 	opWhole                         // the value of args[0], which is evaluated in full and is never assigned
+	opRepeated                      // the guard args[0], which remains of an action that may continue once for each true disjunct
 	opFail                          // the error text, of class index
 )
 

@@ -376,6 +376,16 @@ func (l *lowerer) unassignable(s scope, n *node) *node {
 	return n
 }
 
+// repeated returns n, which replaces a disjunction of actions. If specialization has removed
+// all its primes, the result still records that the original can continue more than once.
+func (l *lowerer) repeated(s scope, n *node) *node {
+	bank := s.nextBank()
+	if n.usesBank(bank) || n.op != ir.Or && n.op != ir.Exists && !n.is(value.True) {
+		return n
+	}
+	return l.add(s, node{op: opRepeated, args: []*node{n}, dependencies: dependencies{banks: 1 << bank}})
+}
+
 // isPartOfState reports whether n is a path, or what a path becomes when its variable is split.
 func (n *node) isPartOfState() bool {
 	part := n

@@ -108,12 +108,13 @@ const (
 	Except           // the function, the new value and the path
 	Union            // both sets
 	Without          // both sets
+	Repeated         // a guard after which package eval may continue an action several times
 )
 
 var kinds = map[ir.Op]Kind{
 	opConst: Constant, opSlot: Bound, opParts: Literal, opMembers: Literal, ir.And: And, ir.Or: Or, ir.Not: Not, ir.If: If,
 	ir.Eq: Equal, ir.In: In, ir.SubsetEq: Included, ir.Exists: Exists, ir.Forall: Forall, opStep: NamedAction,
-	ir.Except: Except, ir.Union: Union, ir.Difference: Without,
+	ir.Except: Except, ir.Union: Union, ir.Difference: Without, opRepeated: Repeated,
 }
 
 // Kind returns the kind of t.
