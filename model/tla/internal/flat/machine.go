@@ -148,11 +148,3 @@ func (m *Machine) restoreNext(saved []uint64) {
 		m.registers[uint8(nextBase+i)] = word
 	}
 }
-
-// spend accounts for one iteration of a loop, and reports whether m has given up.
-func (m *Machine) spend() bool {
-	if m.iterations++; m.iterations%pollInterval == 0 {
-		m.require(!m.cancelled())
-	}
-	return m.failed()
-}

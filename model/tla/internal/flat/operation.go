@@ -113,7 +113,10 @@ func (l *loop) run(m *Machine) (found bool) {
 	for _, x := range elements {
 		m.registers[l.register] = uint64(x)
 		found = l.body.run(m) || found
-		if m.restoreNext(saved); found && !l.exhaustive || m.spend() {
+		if m.iterations++; m.iterations%pollInterval == 0 {
+			m.require(!m.cancelled())
+		}
+		if m.restoreNext(saved); found && !l.exhaustive || m.failed() {
 			break
 		}
 	}
