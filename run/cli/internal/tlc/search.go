@@ -140,7 +140,7 @@ func (r *run) printVerdict(out *report.Outcome, code verdict.Code) (exit int, er
 
 // endsRun reports whether a violation decides TLC's exit code. Under -continue, most do not.
 func (r *run) endsRun(p report.Property) bool {
-	return !r.continues || p.Kind.Temporal() || p.Kind == model.Deadlock || p.Part == core.PostconditionPart
+	return !r.continues || p.Kind.Temporal() || p.Kind == model.Deadlock || p.Part == core.PostconditionPart || p.Part == core.InitialPart
 }
 
 // printMismatch adds mc's explanation of why a log does not match the specification.

@@ -31,7 +31,7 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	}
 	for _, walked := range s.Properties {
 		if p := (report.Property{Name: walked.Name, Kind: walked.Kind, Part: walked.Part, Witness: walked.Witness, Trace: walked.Trace}); walked.Found && exit == 0 {
-			if own := r.printViolation(p); r.endsRun(p) || walked.Step == 0 { // An initial state ends even a run that continues.
+			if own := r.printViolation(p); r.endsSimulation(p, walked.Step) {
 				exit = own
 			}
 		}
@@ -45,6 +45,15 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	r.printWalks(s.Walks, s.Steps)
 	r.infof(codeSimulationSummary, "The number of states generated: %d\nSimulation using seed %d and aril 0", s.Walks+s.Steps, r.seed)
 	return exit, err
+}
+
+// endsSimulation is endsRun for a violation at a step of a walk. Under -continue, TLC's
+// simulator stops at an initial state that violates an invariant, but not at a deadlock.
+func (r *run) endsSimulation(p report.Property, step int) bool {
+	if p.Kind == model.Deadlock {
+		return !r.continues
+	}
+	return step == 0 || r.endsRun(p)
 }
 
 // printInconclusive reports a simulation that took no step. TLC accepts it, unless it checks
