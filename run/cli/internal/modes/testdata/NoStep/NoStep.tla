@@ -1,0 +1,8 @@
+\* expect: exit 3, inconclusive, because no walk took a step
+---- MODULE NoStep ----
+EXTENDS Naturals, TLC
+VARIABLE x
+Init == x = 0
+Next == x' = x + 1
+Con == x = 0
+====
