@@ -109,7 +109,9 @@ func failOn(err error, verb, path string) {
 	if cause, ok := errors.AsType[*fs.PathError](err); ok {
 		err = cause.Err
 	}
-	if err != nil {
+	if errors.Is(err, errTooLarge) {
+		value.FailAs(value.Limit, "cannot %s %s: %v", verb, path, err)
+	} else if err != nil {
 		value.Fail("cannot %s %s: %v", verb, path, err)
 	}
 }

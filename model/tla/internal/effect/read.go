@@ -24,6 +24,9 @@ import (
 // blockBytes is the amount of data that is read or compressed at once.
 const blockBytes = 64 << 10
 
+// errTooLarge is a limit of mc, so a specification must not see it as a result or catch it.
+var errTooLarge = bounded.TooLarge(maxFileBytes)
+
 // await runs a function that cannot be interrupted. If the evaluation is cancelled,
 // await abandons the function, which must therefore not use the heap.
 func await(h *heap, slow func()) {
@@ -89,7 +92,7 @@ func openData(h *heap, path string) *dataFile {
 		f.size = info.Size()
 	}
 	if f.size > maxFileBytes {
-		f.err = bounded.TooLarge(maxFileBytes)
+		f.err = errTooLarge
 	}
 	return f
 }
@@ -107,7 +110,7 @@ func (f *dataFile) Read(p []byte) (n int, err error) {
 	f.access(func() { n, err = f.file.Read(p[:min(len(p), blockBytes)]) })
 	f.hash.Write(p[:n])
 	if f.read += int64(n); f.read > maxFileBytes {
-		err = bounded.TooLarge(maxFileBytes)
+		err = errTooLarge
 	}
 	f.err = err
 	return n, err
@@ -139,7 +142,7 @@ func readAll(h *heap, r io.Reader, expected int) ([]byte, error) {
 		h.Pace(n)
 		switch data = data[:len(data)+n]; {
 		case len(data) > maxFileBytes:
-			return nil, bounded.TooLarge(maxFileBytes)
+			return nil, errTooLarge
 		case err == io.EOF:
 			return data, nil
 		case err != nil:

@@ -1,9 +1,12 @@
 package effect
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"mc/model/tla/internal/value"
 )
 
 func TestLineEnds(t *testing.T) {
@@ -44,6 +47,22 @@ func TestCopiesBelongToShardedRuns(t *testing.T) {
 		r.put(filepath.Join(c.dir, "k.json.mc-input"), "2")
 		if got := r.text("Json!JsonDeserialize", "k.json"); got != c.want {
 			t.Errorf("%v: got %s", c, got)
+		}
+	}
+}
+
+func TestOversizedFileIsALimit(t *testing.T) {
+	r := newRig(t, Options{})
+	r.put("data", "")
+	if err := os.Truncate("data", maxFileBytes+1); err != nil {
+		t.Fatal(err)
+	}
+	for name, args := range map[string][]any{
+		ReadLog: {"data"}, "Json!JsonDeserialize": {"data"}, "CSV!CSVRecords": {"data"}, "CSV!CSVRead": {[]any{"a"}, ",", "data"},
+		"IOUtils!IODeserialize": {"data", false}, "IOUtils!Deserialize": {"data", r.options("TXT")},
+	} {
+		if _, err := r.apply(name, args...); classOf(err) != value.Limit {
+			t.Errorf("%s: got the error %v, want a limit", name, err)
 		}
 	}
 }

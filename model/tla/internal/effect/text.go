@@ -122,6 +122,8 @@ func deserialize(c *Call) val {
 		data, err := f.content()
 		if err == nil {
 			err = check(data)
+		} else if errors.Is(err, errTooLarge) {
+			failOn(err, "read", f.path)
 		}
 		if err != nil {
 			return outcome(h, 1, "", "Deserialize error reading from the file: "+err.Error())
