@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/internal/fileguard"
@@ -106,6 +107,9 @@ func run(args []string, stdout io.Writer) error {
 	}
 	printProgress(stdout, r)
 	base := strings.TrimSuffix(path, filepath.Ext(path))
+	if err := keepEdits(base, text, opts, stdout); err != nil {
+		return err
+	}
 	if err := fileguard.WriteBytes(base+".old", []byte(text)); err != nil {
 		return err
 	}
@@ -119,6 +123,29 @@ func run(args []string, stdout io.Writer) error {
 		return nil
 	}
 	return writeConfig(base+".cfg", r, stdout)
+}
+
+// keepEdits copies BASE.old, which is about to be replaced by text, if it may be the only
+// file that holds a handwritten part of a translation.
+func keepEdits(base, text string, opts pluscal.Options, stdout io.Writer) error {
+	old, err := ReadForUpdate(base + ".old")
+	if err != nil || old == text {
+		return nil // An unreadable file is not a copy that mc made.
+	}
+	opts.AddLabels = true
+	if r, err := pluscal.Translate(old, opts); err == nil && (!r.Handwritten || slices.Equal(strings.Fields(r.Text), strings.Fields(old))) {
+		return nil
+	}
+	return backUp(base+".old", base, old, stdout)
+}
+
+func backUp(path, base, text string, stdout io.Writer) error {
+	name, err := fileguard.Backup(path, base, []byte(text))
+	if err != nil {
+		return fmt.Errorf("the file %s may contain edits, and saving a copy failed: %w", path, err)
+	}
+	fmt.Fprintf(stdout, "File %s may contain edits, so it was copied to %s.\n", path, name)
+	return nil
 }
 
 func printProgress(stdout io.Writer, r *pluscal.Result) {
@@ -149,6 +176,9 @@ func printProgress(stdout io.Writer, r *pluscal.Result) {
 // configMarker separates the translator's statements in a configuration from the user's.
 const configMarker = `\* Add statements after this line.`
 
+// generatedStatements removes the statements that writeConfig writes.
+var generatedStatements = strings.NewReplacer("SPECIFICATION Spec", "", "PROPERTY Termination", "", "CONSTANT defaultInitValue = defaultInitValue", "")
+
 // writeConfig replaces the statements above the marker, and keeps those below it.
 func writeConfig(path string, r *pluscal.Result, stdout io.Writer) error {
 	old, err := ReadForUpdate(path)
@@ -163,6 +193,11 @@ func writeConfig(path string, r *pluscal.Result, stdout io.Writer) error {
 	kept := configMarker + eol + old
 	if i := strings.Index(old, configMarker); i >= 0 {
 		kept = old[i:]
+		if own := strings.Fields(generatedStatements.Replace(old[:i])); len(own) > 0 {
+			if err := backUp(path, path, old, stdout); err != nil {
+				return err
+			}
+		}
 	}
 	var head string
 	if hasSpecification(kept) {

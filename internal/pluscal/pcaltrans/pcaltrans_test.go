@@ -2,6 +2,7 @@ package pcaltrans
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -10,7 +11,7 @@ import (
 
 const version = "pcal.trans Version 1.12 of 01 July 2024\n"
 
-// Apart from the wording of errors, the expected results are those of pcal.trans.
+// Apart from the wording of errors and the additional copies, the expected results are those of pcal.trans.
 func TestCommand(t *testing.T) {
 	const module = "---- MODULE M ----\n(* --algorithm A { variable x; { x := 1; x := 2 } } *)\n====\n"
 	const done = "Parsing completed.\nTranslation completed.\nNew file M.tla written.\n"
@@ -24,7 +25,8 @@ func TestCommand(t *testing.T) {
 		{"-unixEOL M", module, "", 0, "Labels added.\n" + done + "New file M.cfg written.\n", "SPECIFICATION Spec\n" + constant + marker},
 		{"-nocfg -reportLabels M.tla", module, "INIT I\n", 0,
 			"The following labels were added:\n  Lbl_1 at line 2, column 34\n  Lbl_2 at line 2, column 42\n" + done, "INIT I\n"},
-		{"-termination M", module, "SPECIFICATION Old\n" + marker + "CONSTANT N = 1\n", 0, "Labels added.\n" + done + "New file M.cfg written.\n",
+		{"-termination M", module, "SPECIFICATION Old\n" + marker + "CONSTANT N = 1\n", 0,
+			"Labels added.\n" + done + "File M.cfg may contain edits, so it was copied to M.cfg.old.\nNew file M.cfg written.\n",
 			"SPECIFICATION Spec\nPROPERTY Termination\n" + constant + marker + "CONSTANT N = 1\n"},
 		{"M", module, "SPECIFICATION Own\n", 0,
 			"Labels added.\n" + done + "File M.cfg already contains SPECIFICATION statement,\n   so new one not written.\nNew file M.cfg written.\n",
@@ -61,5 +63,39 @@ func TestCommand(t *testing.T) {
 				t.Errorf("the module or its backup is wrong:\n%s", got)
 			}
 		})
+	}
+}
+
+func TestEditsSurviveLaterRuns(t *testing.T) {
+	t.Chdir(t.TempDir())
+	content := func(name string) string { data, _ := os.ReadFile(name); return string(data) }
+	edit := func(name, from, to string) {
+		if err := os.WriteFile(name, []byte(strings.Replace(content(name), from, to, 1)), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	translateThrice := func(wantCopies string) {
+		t.Helper()
+		for range 3 {
+			var out strings.Builder
+			end := fileguard.Begin()
+			exit := Main([]string{"M"}, &out)
+			if end(); exit != 0 {
+				t.Fatal(&out)
+			}
+		}
+		if copies, _ := filepath.Glob("*.old"); strings.Join(copies, " ") != wantCopies {
+			t.Fatalf("got the copies %v, want %s", copies, wantCopies)
+		}
+	}
+	edit("M.tla", "", "---- MODULE M ----\n(* --algorithm A { variable x; { x := 1 } } *)\n====\n")
+	translateThrice("M.old")
+	edit("M.tla", "x := 1", "x := 2")
+	translateThrice("M.old")
+	edit("M.tla", "Init ==", "Mine == 1\nInit ==")
+	edit("M.cfg", "", "INVARIANT Mine\n")
+	translateThrice("M.1.old M.cfg.old M.old")
+	if !strings.Contains(content("M.1.old"), "Mine == 1") || !strings.Contains(content("M.cfg.old"), "INVARIANT Mine") {
+		t.Error("the copies lack the edits")
 	}
 }
