@@ -92,6 +92,10 @@ func (r *Result) translate(m module, text string, start int, opts Options, line 
 	}
 	applyFairnessOption(a, r.Options.Fairness)
 	c.check(text[:start], r.Options.Fairness)
+	c.checkRenamedLabels(m, text)
+	if _, inner := hiddenAlgorithm(text); inner == 0 || start >= inner { // Otherwise draftWarning applies.
+		c.checkSecondAlgorithm(text, p.last.pos.Offset)
+	}
 	for _, u := range a.units() {
 		u.body.splitSteps()
 	}

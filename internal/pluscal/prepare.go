@@ -63,7 +63,7 @@ func find(text string) (from, offset int, translated bool) {
 }
 
 var unmarkedPattern = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`\(\*[\s*]*-?(fair\s+)?algorithm\s+\w+\s*(\{|(variables?|begin|process|fair)\b)`)
+	return regexp.MustCompile(`\(\*[\s*]*[-–—]*\s*(?i:(fair\s+)?algorithm)\s+\w+\s*(\{|(variables?|begin|process|fair)\b)`)
 })
 
 // MarkerHint returns a remedy if a comment looks like an algorithm without its two hyphens, and otherwise "".
@@ -72,6 +72,17 @@ func MarkerHint(text string) string {
 		return ""
 	}
 	return "if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm"
+}
+
+// Unmarked returns the offset of a comment that looks like the algorithm of the module's
+// translation but lacks the exact text "--algorithm", or -1. The module must have no algorithm.
+func Unmarked(text string) int {
+	if splitModule(text, 0).translation != nil {
+		if at := unmarkedPattern().FindStringIndex(text); at != nil {
+			return at[0]
+		}
+	}
+	return -1
 }
 
 // Comparer describes the first difference in meaning between a module's own translation

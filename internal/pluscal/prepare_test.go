@@ -45,3 +45,16 @@ func TestLocate(t *testing.T) {
 		}
 	}
 }
+
+func TestMisspelledStartOfTranslatedAlgorithm(t *testing.T) {
+	plain := "---- MODULE M ----\n" + smallAlgorithm + "====\n"
+	for _, start := range []string{"-- algorithm", "--Algorithm", "-algorithm", "—algorithm", "-- fair algorithm"} {
+		text := strings.Replace(translate(t, plain), "--algorithm", start, 1)
+		if got := Unmarked(text); got != strings.Index(text, "(*") || MarkerHint(text) == "" {
+			t.Errorf("%s: got the offset %d and the hint %q", start, got, MarkerHint(text))
+		}
+		if got := Unmarked(strings.Replace(plain, "--algorithm", start, 1)); got != -1 {
+			t.Errorf("%s without a translation: got the offset %d", start, got)
+		}
+	}
+}

@@ -3,8 +3,11 @@ package pluscal
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Warning marks a place where pcal.trans, and therefore this package, gives an
@@ -27,6 +30,7 @@ type checker struct {
 	callers  map[*unit][]*unit
 	calls    map[*unit][]call // including those that macros contain
 	declares map[*unit]map[string]*variable
+	labels   []label
 	warnings []Warning
 }
 
@@ -45,6 +49,9 @@ func newChecker(a *algorithm, line func(Pos) int, b *budget) *checker {
 			c.declares[u][v.name] = v
 		}
 		u.body.walk(func(s *stmt) {
+			if s.label != "" && s.labelAt.Line > 0 {
+				c.labels = append(c.labels, label{s, s.label, u})
+			}
 			if s.isCall() {
 				callee := procedures[s.name]
 				c.calls[u] = append(c.calls[u], call{s, callee})
@@ -79,6 +86,9 @@ func (c *checker) check(context string, option Fairness) {
 		if u.fairness != unfair && option != NoFairness {
 			c.checkFairness(u)
 		}
+		if u.isSet {
+			c.checkInitialSets(u)
+		}
 	}
 }
 
@@ -100,16 +110,44 @@ func (c *checker) checkCaptures(context string) {
 	for _, v := range c.alg.globals {
 		known[v.name] = true
 	}
+	imports, locals := importsUnknownNames(context), map[string]*variable{}
 	for _, u := range c.alg.units() {
+		maps.Copy(locals, c.declares[u])
+	}
+	for _, u := range c.alg.units() {
+		visible, bound := c.declares[u], map[string]bool{}
+		if u.isProcedure { // A procedure can use the variables of its callers.
+			visible = locals
+		}
 		u.body.walk(func(s *stmt) {
+			if s.kind == withStmt {
+				bound[s.name] = true
+			}
 			for _, x := range s.captures {
-				if x.bound || known[x.name] || c.declares[u][x.name] != nil {
+				if x.bound || imports || known[x.name] || bound[x.name] || visible[x.name] != nil {
 					c.warn(x.pos, "the PlusCal translator replaces this %s with the argument of the macro call at line %d, although it is not the parameter %[1]s of %[3]s (line %[4]d); rename the parameter",
 						x.name, c.line(x.call), x.macro.name, c.line(x.macro.pos))
 				}
 			}
 		})
 	}
+}
+
+var (
+	importPattern   = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\b(?:EXTENDS|INSTANCE)\s+(\w+(?:\s*,\s*\w+)*)`) })
+	standardModules = set(`Naturals Integers Reals Sequences FiniteSets Bags TLC TLAPS`)
+)
+
+// importsUnknownNames reports whether the text imports a module that could declare any name.
+func importsUnknownNames(context string) bool {
+	for _, m := range importPattern().FindAllStringSubmatch(context, -1) {
+		for name := range strings.SplitSeq(m[1], ",") {
+			if !standardModules[strings.TrimSpace(name)] {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // checkScopes reports uses of the variables of another process or procedure. The
@@ -195,7 +233,7 @@ func (c *checker) checkTailCalls(u *unit) {
 	if len(u.params) == 0 || !slices.ContainsFunc(c.calls[u], leaves) {
 		return
 	}
-	reads := parameterReads(u)
+	reads := c.parameterReads(u)
 	resumed := slices.DeleteFunc(slices.Clone(c.calls[u]), func(k call) bool { return reads[k.stmt] == "" })
 	c.reach(resumed, func(origin, next call) {
 		for _, k := range c.calls[u] {
@@ -208,12 +246,16 @@ func (c *checker) checkTailCalls(u *unit) {
 }
 
 // parameterReads returns, for each call in a procedure, a parameter that the procedure may use afterwards.
-func parameterReads(u *unit) map[*stmt]string {
+func (c *checker) parameterReads(u *unit) map[*stmt]string {
 	params := map[string]bool{}
 	for _, v := range u.params {
 		params[v.name] = true
 	}
+	readers := map[string]string{} // the parameter that each other procedure uses
 	own := func(s *stmt) (param string) {
+		if s.isCall() {
+			param = readers[s.name]
+		}
 		s.names(func(name string, _ Pos) {
 			if params[name] {
 				param = name
@@ -224,6 +266,16 @@ func parameterReads(u *unit) map[*stmt]string {
 	within := func(b block) (param string) {
 		b.walk(func(s *stmt) { param = cmp.Or(param, own(s)) })
 		return param
+	}
+	var todo []*unit
+	c.reach(c.calls[u], func(_, next call) { todo = append(todo, next.callee) })
+	for ; len(todo) > 0; todo = todo[1:] {
+		if p := todo[0]; p != u && p.isProcedure && readers[p.name] == "" {
+			c.budget.spend(1+len(p.body.stmts)/8, Place{Pos: u.pos})
+			if readers[p.name] = within(p.body); readers[p.name] != "" {
+				todo = append(todo, c.callers[p]...)
+			}
+		}
 	}
 	reads, anywhere := map[*stmt]string{}, within(u.body)
 	var scan func(b block, after string) string
@@ -250,6 +302,21 @@ func parameterReads(u *unit) map[*stmt]string {
 	}
 	scan(u.body, "")
 	return reads
+}
+
+// checkInitialSets reports each "v \in S" of a set of processes in which S depends on the process.
+// The translation evaluates S for only one of the processes.
+func (c *checker) checkInitialSets(u *unit) {
+	differs := map[string]bool{}
+	for _, v := range u.locals {
+		dependent := v.in
+		v.value.names(func(name string, at Pos) {
+			if dependent = dependent || differs[name] || name == "self"; v.in && differs[name] {
+				c.warn(at, "the PlusCal translator uses one process's %s in the initial set of every process; choose the value in a with statement in the first step", name)
+			}
+		})
+		differs[v.name] = dependent
+	}
 }
 
 var (

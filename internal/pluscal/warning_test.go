@@ -44,6 +44,8 @@ func TestMacroCapture(t *testing.T) {
 		`{ variables x, s; macro Visit(k) { with (k \in s) { x := §k } } { a: Visit(1) } }`,
 		`{ variables x, s; macro In() { with (k \in s) { s := §k } } macro Take() { In() }` + visit,
 		`{ variables x, s; macro In() { with (k \in s) { s := §k } } macro Mid(k) { In() } macro Visit(k) { Mid(k) } { a: Visit(1) } }`,
+		`{ variable x; macro Take() { x := §k } macro Visit(k) { Take() } { a: with (k \in {5}) { Visit(1) } } }`,
+		`{ variable x; macro Take() { x := §k } macro Visit(k) { Take() } procedure Q() { q: Visit(1); return } process (P = 1) variable k; { a: call Q() } }`,
 		`{ variable x; macro Take() { x := §k } macro Visit(k) { Take() } process (P = 1) variable k; { a: Visit(1) } }`,
 		`variables x, s; macro Take() begin with k \in s do s := s \ {§k} end with end macro;
 		 macro Visit(k) begin Take(); x := k end macro; begin a: Visit(1) end algorithm`,
@@ -61,6 +63,9 @@ func TestMacroCapture(t *testing.T) {
 		wantWarnings(t, inModule(algorithm), `replaces this k with the argument of the macro call at line \d.* parameter k of Visit \(line \d\)`)
 	}
 	wantWarnings(t, "---- MODULE M ----\nCONSTANT k\n(* --algorithm A { variables x, s; macro Take() { s := §k }\n"+visit+" *)\n====\n", `call at line 4`)
+	for imported, k := range map[string]string{"EXTENDS Integers,\n Base": "§k", "INSTANCE Base": "§k", "EXTENDS Integers, TLC": "k"} {
+		wantWarnings(t, "---- MODULE M ----\n"+imported+"\n(* --algorithm A { variables x, s; macro Take() { s := "+k+" }"+visit+" *)\n====\n", `replaces this k`)
+	}
 }
 
 func TestCallInMacroOfFairProcess(t *testing.T) {
@@ -92,11 +97,14 @@ func TestTailCallInRecursiveProcedure(t *testing.T) {
 		leaf + `procedure Walk(d) { ` + leave + `b: while (d > 0) { call Walk(d - 1) }; c: return }` + main,
 		leaf + `procedure Walk(d) { ` + leave + `b: if (TRUE) { call Walk(0) }; c: if (TRUE) { print d }; e: return }` + main,
 		leaf + `procedure Via() { v: call Walk(0); return } procedure Walk(d) { ` + leave + `b: call Via(); c: print d; return }` + main,
+		leaf + `procedure Show() { s: print d; return } procedure Via() { v: call Show(); w: return }
+		 procedure Walk(d) { ` + leave + `b: call Walk(0); c: call Via(); e: return }` + main,
 		`procedure Leaf() begin l: return end procedure;
 		 procedure Walk(d) begin a: if d = 0 then §call Leaf(); return end if; b: call Walk(0); c: print d; return end procedure;
 		 process P \in {1} begin m: call Walk(1) end process end algorithm`,
 
 		leaf + `procedure Walk(d) { a: if (d = 0) { call Leaf(); r: return }; b: call Walk(0); c: print d; return }` + main,
+		leaf + `procedure Show() { s: print d; return } procedure Walk(d) { ` + stay + `b: call Show(); c: call Walk(0); e: return }` + main,
 		leaf + `procedure Walk(d) { ` + stay + `b: call Leaf(); c: print d; return }` + main,
 		leaf + `procedure Walk(d) { ` + stay + `b: call Walk(d - 1); c: return }` + main,
 		leaf + `procedure Walk(d) { ` + stay + `b: call Walk(d - 1); return }` + main,
@@ -197,4 +205,46 @@ func TestAlgorithmAboveModule(t *testing.T) {
 func TestWarningCountsLinesOfEarlierTranslation(t *testing.T) {
 	wantWarnings(t, "---- MODULE M ----\n\\* BEGIN TRANSLATION\n\n\n\\* END TRANSLATION\n====\n"+
 		"--algorithm A { process (P = 1) variable v; { a: skip }\nprocess (Q = 2) { b: §v := 1 } }\n", `\(line 7\)`)
+}
+
+func TestInitialSetOfAnotherProcess(t *testing.T) {
+	for _, variables := range []string{
+		`a = self, b \in {§a}`, `a \in 1..2, b \in 0..§a`, `a = self, c = a + 1, b \in {§c}`,
+		`a = 1, b \in {a}`, `a = self, b = a`, `a = self, b \in 1..2`,
+	} {
+		wantWarnings(t, inModule(`{ process (P \in 1..2) variables `+variables+`; { p: skip } }`), "in the initial set of every process")
+	}
+	wantWarnings(t, inModule(`{ process (P = 1) variables a \in 1..2, b \in {a}; { p: skip } }`), "")
+}
+
+func TestRenamedLabelInTestOfPC(t *testing.T) {
+	for definition, mark := range map[string]string{
+		`Inv == ~(pc[1] = "cs" /\ pc[2] = "cs")`:             "§",
+		`Inv == \E i \in ProcSet : pc[i] \notin {"a", "cs"}`: "§",
+
+		`Inv == ~(pc[1] = "cs_" /\ pc[2] = "cs")`: "",
+		`Inv == pc[4] = "cs"`:                     "",
+		`Inv == \E i \in 2..3 : pc[i] = "cs"`:     "",
+		`Inv == pc[1] = "Done" => phase = "cs"`:   "",
+		`\* pc[1] = "cs"`:                         "",
+	} {
+		module := "---- MODULE M ----\n(* --algorithm A { process (P = 1) { " + mark + "cs: skip } process (Q \\in 2..3) { cs: skip } } *)\n" + definition + "\n====\n"
+		if strings.Contains(definition, "pc[4]") {
+			module = strings.Replace(module, `\in 2..3`, "= 4", 1)
+		}
+		wantWarnings(t, module, `renames this label to cs_, .* pc at line 3 `)
+		translated := translate(t, strings.Replace(module, "§", "", 1))
+		wantWarnings(t, strings.Replace(translated, "{ cs: skip", "{ "+mark+"cs: skip", 1), `pc at line \d\d `)
+	}
+}
+
+func TestRenamedLabelOfProcedure(t *testing.T) {
+	wantWarnings(t, inModule(`{ procedure Q() { cs: return } process (P \in 1..2) { cs: await pc[1] = "cs" } }`), "")
+}
+
+func TestSecondAlgorithmInModule(t *testing.T) {
+	const header = "---- MODULE M ----\n"
+	wantWarnings(t, header+strings.Replace(smallAlgorithm, "--", "§--", 1)+smallAlgorithm+"====\n", "ignores the algorithm at line 3")
+	wantWarnings(t, header+smallAlgorithm+"====\n"+smallAlgorithm, "")
+	wantWarnings(t, header+smallAlgorithm+"(* The text --algorithm A { starts it. *)\n====\n", "")
 }

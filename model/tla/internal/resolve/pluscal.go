@@ -26,6 +26,9 @@ type algorithm struct {
 func (l *loader) parse(file *source.File) *syntax.Module {
 	offset, translated := pluscal.Find(file.Text)
 	if offset < 0 {
+		if at := pluscal.Unmarked(file.Text); at >= 0 {
+			l.warn(spanAt(file, at), "mc checks the PlusCal translation without comparing it with this algorithm; %s", pluscal.MarkerHint(file.Text))
+		}
 		return must(syntax.Parse(file))
 	}
 	at := spanAt(file, offset)
