@@ -87,6 +87,8 @@ type Partition struct {
 	Missing   []MissingEvidence `json:"missing_evidence,omitempty"`
 	AtRisk    *RecordsAtRisk    `json:"at_risk,omitempty"`
 	Shortened []ShortenedLog    `json:"shortened_logs,omitempty"`
+	// Custody shows how each leader got the committed records.
+	Custody []CustodyLink `json:"custody,omitempty"`
 	// Observed states what an excerpt shows about a partition whose result is unknown.
 	Observed []Citation `json:"observed,omitempty"`
 	// Offline is true if the partition has no leader at the end of the logs.
@@ -98,7 +100,7 @@ type Partition struct {
 	Actions []string `json:"actions,omitempty"`
 	// Preserve lists the brokers whose disks may hold the only copy of records.
 	Preserve []int32 `json:"preserve_brokers,omitempty"`
-	// Condition qualifies NoLossSeen in the table. Logs.Caveats has the details.
+	// Condition qualifies NoLossSeen in the table. mc itself no longer sets it.
 	Condition string `json:"-"`
 
 	Conformance Conformance `json:"conformance"`
@@ -140,6 +142,16 @@ type ShortenedLog struct {
 	Before   int64      `json:"log_end_offset_before"` // a lower bound
 	After    int64      `json:"log_end_offset_after"`
 	Summary  string     `json:"summary"` // does not name the partition
+	Evidence []Citation `json:"evidence,omitempty"`
+}
+
+// CustodyLink is a step in a partition's chain of custody.
+type CustodyLink struct {
+	Broker      int32 `json:"broker"` // -1 if unknown
+	LeaderEpoch int32 `json:"leader_epoch"`
+	// Broken is true if the logs do not show that the broker had every committed record.
+	Broken   bool       `json:"broken"`
+	Summary  string     `json:"summary"`
 	Evidence []Citation `json:"evidence,omitempty"`
 }
 

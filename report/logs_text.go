@@ -27,7 +27,8 @@ func (t *validated) logs() {
 	t.answer()
 	t.incident()
 	notable := l.where(func(p *Partition) bool {
-		return p.Data == DataLost || p.AtRisk != nil || p.Conformance == Contradicted || len(p.Violated) > 0 || len(t.removed(p)) > 0 || len(p.Observed) > 0
+		return p.Data == DataLost || p.AtRisk != nil || p.Conformance == Contradicted || len(p.Violated) > 0 || len(t.removed(p)) > 0 || len(p.Observed) > 0 ||
+			t.style.Verbose && len(p.Custody) > 0
 	})
 	for _, p := range notable[:t.limit(len(notable), maxDetails)] {
 		t.partition(p)
@@ -175,6 +176,9 @@ func (t *validated) partition(p *Partition) {
 		t.line("  %s", r.Summary)
 		t.citations(r.Evidence)
 	}
+	if t.style.Verbose {
+		t.custody(p.Custody)
+	}
 	traced := len(p.Violated) > 0 && p.Name == t.Logs.Traced
 	if traced {
 		t.legend("  ")
@@ -192,6 +196,22 @@ func (t *validated) partition(p *Partition) {
 			t.coarse()
 		} else {
 			t.citations(p.Evidence)
+		}
+	}
+}
+
+func (t *validated) custody(chain []CustodyLink) {
+	if len(chain) > 0 {
+		t.line("  chain of custody:")
+	}
+	for _, l := range chain {
+		mark := ""
+		if l.Broken {
+			mark = "MISSING LINK: "
+		}
+		t.line("    leader epoch %d: %s%s", l.LeaderEpoch, mark, l.Summary)
+		for _, c := range l.Evidence {
+			t.line("      %s  %s", t.position(c.File, c.Line), c.Says)
 		}
 	}
 }

@@ -85,6 +85,12 @@ func (in incident) checkVerdicts(t *testing.T, v variation, path string) {
 			if !slices.ContainsFunc(p.Gaps, func(g dataloss.Gap) bool { return g.Collect != "" }) {
 				t.Errorf("%s is unknown without advice on what to collect", p.Name())
 			}
+		case in.allCrashed && want != dataloss.Lost:
+			// Only the election after the crash may break the chain of custody.
+			broken := slices.DeleteFunc(slices.Clone(p.Custody), func(l dataloss.Link) bool { return !l.Broken })
+			if p.Verdict != dataloss.Unknown || len(broken) != 1 || len(p.Gaps) != 1 {
+				t.Errorf("%s: %s, want one missing link; gaps %v", p.Name(), p.Verdict, p.Gaps)
+			}
 		case p.Verdict != want:
 			t.Errorf("%s: %s, want %s; gaps %v; findings %v", p.Name(), p.Verdict, want, p.Gaps, p.Findings)
 		case want == dataloss.Lost:

@@ -19,12 +19,13 @@ type incident struct {
 	first, last int64  // the lost offsets; last is 0 if nothing was lost
 	broker      string // a node that truncates or restarts
 	midLife     string // a time between the topic's creation and the incident
+	allCrashed  bool   // every replica crashed, so no partition can be cleared
 }
 
 var incidents = map[string]incident{
-	"p01": {"stock/p01-unclean-election-stock-logs-4.1.1", 8, "orders.v1-1", 7266, 8217, "kafka-b", "2026-12-25 00:59:27"},
-	"e11": {"e11-reelected-leader-keeps-remotes-4.4.0", 1, "t-0", 1, 1, "n1", "2026-11-30 23:29:51"},
-	"e01": {"e01-append-follower-kill", 1, "t-0", 0, 0, "n3", "2026-11-30 23:01:45"},
+	"p01": {"stock/p01-unclean-election-stock-logs-4.1.1", 8, "orders.v1-1", 7266, 8217, "kafka-b", "2026-12-25 00:59:27", true},
+	"e11": {"e11-reelected-leader-keeps-remotes-4.4.0", 1, "t-0", 1, 1, "n1", "2026-11-30 23:29:51", false},
+	"e01": {"e01-append-follower-kill", 1, "t-0", 0, 0, "n3", "2026-11-30 23:01:45", false},
 }
 
 // variation is another form in which the logs of an incident could be collected.

@@ -49,11 +49,11 @@ func TestValidateStockLogs(t *testing.T) {
 		}
 		return shellWords(m[1])
 	}
-	out := matchOutput(t, []string{"validate", "our logs.tar.gz"}, 12, `\Aour logs: DATA LOST in 1 of 8 partitions\nLost: at least 952 offsets in orders\.v1-1\.\nCause: Broker 101 .* unclean election\.\nAction: `,
+	out := matchOutput(t, []string{"validate", "our logs.tar.gz"}, 12, `\Aour logs: DATA LOST in 1 of 8 partitions; .* 7 more\nLost: at least 952 offsets in orders\.v1-1\.\nPossibly lost: .*\nCause \(orders\.v1-1\): Broker 101 .* unclean election\.\nCause .* last known leader.*\nAction `,
 		`committed records were lost at offsets 7266 to 8217 \(at least 952 offsets\)`, `unclean election of broker 101 in leader epoch 12`,
 		`controller\.log:119 `, `kafka-b/logs/state-change\.log:199 `, `kafka-b/logs/server\.log:5002 `,
-		`^orders\.v1-1 +lost +explained.*(\n\S+ +no loss seen +explained.*){7}`, `release 4\.1\.1 \(brokers 101, 102, 103 and controller 1\)`)
-	if n := strings.Count(out, "\n"); n > 38 {
+		`^orders\.v1-1 +lost +explained.*(\n\S+ +unknown +explained.*){7}`, `release 4\.1\.1 \(brokers 101, 102, 103 and controller 1\)`)
+	if n := strings.Count(out, "\n"); n > 42 {
 		t.Errorf("the report has %d lines", n)
 	}
 	out = matchOutput(t, append(suggested(out), "--topic", "orders.v1", "--partition", "1", "--steps"), 12, `for broker 101`, `\(inferred\)$`)
@@ -83,13 +83,14 @@ func TestValidateHealthyPartitions(t *testing.T) {
 	for _, name := range testtier.Sample([]string{"orders.v1-0", "orders.v1-2", "app.audit-log-0", "app.audit-log-1",
 		"click-stream-0", "click-stream-1", "click-stream-2"}, 1) {
 		i := strings.LastIndex(name, "-")
-		matchOutput(t, []string{"validate", stockLogs, "--topic", name[:i], "--partition", name[i+1:]}, 0, `: no data loss seen in `+name+`$`)
+		matchOutput(t, []string{"validate", stockLogs, "--topic", name[:i], "--partition", name[i+1:], "--until", "00:59:27"}, 0, `: no data loss seen in `+name+` until`)
 	}
 }
 
 func TestValidateExitCodes(t *testing.T) {
 	const (
 		replacedDisk = recordings + "stock/p05-replaced-disk-3.8.1.tar.gz"
+		operators    = recordings + "../../../internal/kafka/dataloss/testdata/"
 		healthy      = recordings + "e03-lag-shrink.tar.gz"
 		fenced       = recordings + "e08-last-known-leader-fenced-4.0.0.tar.gz"
 		lossy        = recordings + "e11-reelected-leader-keeps-remotes-4.4.0.tar.gz"
@@ -99,11 +100,13 @@ func TestValidateExitCodes(t *testing.T) {
 		code    int
 		pattern string
 	}{
-		{stockLogs + " --topic click-stream", 0, `no loss seen +explained +the only ISR member crashed, so a loss may not show`},
+		{stockLogs + " --topic click-stream", 3, `UNKNOWN whether(?s:.*)^Cause: .*last known leader`},
+		{operators + "every-replica-lost-its-tail -v", 3, `UNKNOWN whether(?s:.*)leader epoch 4: MISSING LINK(?s:.*)No replica can vouch`},
+		{operators + "only-copy-on-failed-disk --json", 3, `"data":"unknown".*"custody":\[.*"broken":true,"summary":"[^"]*/data/b[^"]*no leader`},
 		{stockLogs + " --places 1", 12, `^orders\.v1-1 +lost +not checked`},
-		{stockLogs + " --places 1 --topic click-stream", 3, `INCOMPLETE(?s:.*)raise --places`},
+		{stockLogs + " --places 1 --topic click-stream --until 00:59:27", 3, `INCOMPLETE(?s:.*)raise --places`},
 		{stockLogs + " --topic orders.v1 --partition 1 --until 2026-12-25T00:58:59", 0, `no data loss seen in orders\.v1-1 until 2026`},
-		{stockLogs + " --places 1 --since 01:00", 12, `DATA LOST in 1 of 8 partitions since 01:00`},
+		{stockLogs + " --places 1 --since 01:00", 12, `DATA LOST in 1 of 8 partitions.* since 01:00`},
 		{replacedDisk + " --until 07:26:22 --topic orders", 3, `\A.*DATA AT RISK in 2 of 4 partitions.*NO LEADER for 2 partitions\nAt risk: at least 449 offsets`},
 		{replacedDisk + " --since 07:26:30 --until 07:26:36 --json", 12, `"data":"lost".*"at_risk":\{.*"preserve_brokers":\[1\]`},
 		{healthy + " --json", 0, `"verdict":"accepted".*"broken":\[\].*"data":"no loss seen"`},

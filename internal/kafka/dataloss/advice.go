@@ -15,6 +15,8 @@ const (
 		"Check consumers that had read past the first lost offset, because new records reuse the lost offsets."
 	actionFindCopy       = "Copy the data directory of every replica that is down, before it restarts. The logs are incomplete, and such a replica may still have the records."
 	causeUnknown         = "The logs do not show the election or restart that caused the loss."
+	causeLastKnownLeader = "Every replica in the ISR and the ELR crashed or lost its log, so the controller elected the last known leader. " +
+		"unclean.leader.election.enable=false does not prevent that election."
 	actionDisableUnclean = "Set unclean.leader.election.enable=false for the topic now. Otherwise the controller elects any running replica."
 )
 

@@ -10,8 +10,8 @@
 // Neither rule compares the clocks of different nodes. The absence of both
 // proves little, because a logged high watermark can be stale and a broker that
 // never returns never truncates. A partition is therefore Unknown unless the
-// logs cover all its replicas and elections, and account for the previous
-// leader's records after every election that could have lost some.
+// logs cover all its replicas and elections (coverage.go) and show an unbroken
+// chain of custody (custody.go).
 //
 // Logs that end during an incident show neither observation yet. If no leader
 // is serving at the end, survivors.go compares the replicas' logs with the
@@ -101,7 +101,6 @@ func (in *input) analyze(ctx context.Context, read func(logbundle.Handler) ([]*l
 	slices.SortFunc(r.Partitions, func(a, b *Partition) int {
 		return cmp.Or(cmp.Compare(a.Topic, b.Topic), cmp.Compare(a.Index, b.Index))
 	})
-	r.describeCrashes()
 	return r, nil
 }
 
@@ -121,6 +120,10 @@ func (r *Report) judge(p *Partition, events []Event) {
 		t := newTimeline(r, p, history)
 		t.findLosses()
 		t.checkCoverage()
+		chain := t.checkCustody()
+		if i == current || slices.ContainsFunc(chain, func(l Link) bool { return l.Broken }) {
+			p.Custody = append(p.Custody, chain...)
+		}
 		if i == current {
 			t.checkSurvivors()
 		}

@@ -41,12 +41,14 @@ func (t *timeline) rootCause(f finding) *opening {
 // describeCause returns a sentence with the root cause of f, or "".
 func (t *timeline) describeCause(f finding) string {
 	switch o := t.rootCause(f); {
+	case o != nil && f.cause != nil && f.cause.lastKnown:
+		return t.describeOpening(o) + " " + causeLastKnownLeader
 	case o != nil:
 		return t.describeOpening(o)
 	case f.cause == nil || f.cause.leader < 0:
 		return ""
 	case f.cause.unclean != nil:
-		return causeUnclean(f.cause.leader)
+		return doubtUnclean(f.cause)
 	case f.class != Committed:
 		return ""
 	}
@@ -133,14 +135,9 @@ func (p *Partition) advise() {
 		if f.Class == Committed {
 			p.addAction(actionKeepOldDisk(f.opening))
 		}
-		if o := f.opening; o != nil && f.Class == Committed && !f.AtLeast { // The finding settles these questions.
-			p.Gaps = slices.DeleteFunc(p.Gaps, func(g Gap) bool {
-				return g == gapDamaged(o.Node) || g == gapOnlyReplica(o.Node) || g == gapShortened(o.Node)
-			})
-		}
 	}
-	if n := len(p.Shortened) - 1; n >= 0 && p.Cause == "" && slices.Contains(p.Gaps, gapDamaged(p.Shortened[n].Broker)) {
-		p.Cause = p.Shortened[n].Summary
+	if p.Verdict != NoLossSeen {
+		p.Cause = cmp.Or(p.Cause, p.doubt)
 	}
 	if p.Verdict != Lost {
 		return

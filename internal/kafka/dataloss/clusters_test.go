@@ -30,8 +30,8 @@ const (
 )
 
 func TestStockClustersAgainstGroundTruth(t *testing.T) {
-	// These partitions lost records that only one replica had. No line gives their offsets.
-	undecidable := map[string]Gap{"alone-0": gapDamaged(40), "single-0": gapOnlyReplica(40)}
+	// The only holder of these partitions crashed. No line shows what it had.
+	undecidable := []string{"alone-0", "single-0", "safe.x-0"}
 	for _, name := range []string{zooKeeperCluster, routineCluster, lostTailCluster, replacedDiskCluster} {
 		truth, err := os.ReadFile(stockDir + name + ".truth.txt")
 		if err != nil {
@@ -46,11 +46,10 @@ func TestStockClustersAgainstGroundTruth(t *testing.T) {
 			if _, offsets, lost := strings.Cut(strings.TrimSpace(lines[i]), " offsets "); lost {
 				want = "lost " + strings.Replace(offsets, " to ", "-", 1)
 			}
-			var gaps []Gap
-			if gap, ok := undecidable[p.Name()]; ok {
-				want, gaps = string(Unknown), []Gap{gap}
+			if slices.Contains(undecidable, p.Name()) {
+				want = string(Unknown)
 			}
-			if got, _, _ := strings.Cut(summary(p), "@"); got != want || !slices.Equal(p.Gaps, gaps) || !strings.HasPrefix(lines[i], p.Name()+" ") {
+			if got, _, _ := strings.Cut(summary(p), "@"); got != want || !strings.HasPrefix(lines[i], p.Name()+" ") {
 				t.Errorf("%s: got %s %v for %s", p.Name(), summary(p), p.Gaps, lines[i])
 			}
 		}
@@ -85,46 +84,6 @@ func TestLostTailCitesTheCrash(t *testing.T) {
 	}
 }
 
-// A log that loses whole batches is not corrupt, so no message shows the loss.
-func TestCrashOfTheOnlyISRMember(t *testing.T) {
-	const setting = "Updating topic t with new configuration : min.insync.replicas -> %d"
-	for _, c := range []struct {
-		script        string
-		before, after int     // min.insync.replicas
-		want          Verdict // if the crash shortened another log
-	}{
-		{"stop2 stop3 crash1 start1 start2 start3", 1, 1, Unknown},
-		{"stop2 stop3 crash1 start1 start2 start3", 1, 2, Unknown},
-		{"stop2 stop3 crash1 start2 unclean2 start1 start3", 1, 1, Unknown},
-		{"stop2 stop3 crash1 start1 start2 start3", 2, 3, NoLossSeen},
-		{"stop2 stop3 stop1 start1 start2 start3", 1, 1, NoLossSeen},
-		{"stop2 crash1 start1 start2", 1, 1, NoLossSeen},
-	} {
-		for _, s := range []style{{}, {old: true}} {
-			sim := newCluster(s)
-			sim.log(1, "server", setting, c.before)
-			sim.run(replicated+c.script).log(1, "server", setting, c.after)
-			r, p := sim.analyze(t)
-			if named := strings.Contains(fmt.Sprint(r.Caveats), "t-0"); p.Verdict != NoLossSeen || named != (c.want == Unknown) {
-				t.Errorf("%+v, %+v: got %s %v %v", c, s, summary(p), p.Gaps, r.Caveats)
-			}
-
-			// The broker also hosts u-0, which it loads with fewer records.
-			other := strings.NewReplacer(" t-0", " u-0", "/t-0", "/u-0", "topic=t", "topic=u", "from offset 0", "from offset 9")
-			for _, name := range []string{"k1/server.log.0", "k1/state-change.log.0"} {
-				sim.files[name+".u"] = &fstest.MapFile{Data: []byte(other.Replace(string(sim.files[name].Data)))}
-			}
-			r, err := AnalyzeFS(t.Context(), sim.files, Options{Topic: "t"})
-			if err != nil {
-				t.Fatal(err)
-			}
-			if p := r.Partitions[0]; p.Verdict != c.want || slices.Contains(p.Gaps, gapUnreplicatedTail(1)) != (c.want == Unknown) {
-				t.Errorf("%+v, %+v, with a shortened log: got %s %v", c, s, summary(p), p.Gaps)
-			}
-		}
-	}
-}
-
 func TestTwoClusters(t *testing.T) {
 	const message = "the input mixes two clusters"
 	_, err := Analyze(t.Context(), []string{stockDir + zooKeeperCluster + ".tar.gz", stockDir + lostTailCluster + ".tar.gz"}, Options{})
@@ -148,11 +107,5 @@ func TestDumpCommandUsesTheDirectoryOfAController(t *testing.T) {
 	c.log(9, "server", "[ControllerServer id=9] Starting controller")
 	if r, _ := c.analyze(t); !strings.Contains(r.DumpCommand, " /controller/") {
 		t.Error(r.DumpCommand)
-	}
-}
-
-func TestCrashAloneWithUnknownMinISR(t *testing.T) {
-	if _, p := newCluster(style{}).run(replicated + "stop2 stop3 crash1 start1 start2 start3").analyze(t); !p.CrashedAlone {
-		t.Errorf("got %s without a caveat", summary(p))
 	}
 }

@@ -43,12 +43,6 @@ func (o *opening) short() bool {
 	return o.corrupt != nil || o.hadProof != nil && (o.empty || o.end < o.had)
 }
 
-// hadFinalEnd reports whether the broker logged its log end offset after it
-// had stopped leading and following.
-func (o *opening) hadFinalEnd() bool {
-	return o.watermark != nil && o.watermark.Leader == kafkalog.NoLeader && o.watermark.Offset == o.had
-}
-
 func (c *contents) lastOpening() *opening {
 	if len(c.openings) == 0 {
 		return nil

@@ -31,6 +31,8 @@ func describe(e *Event) string {
 // describeChange describes a controller's message.
 func describeChange(e *Event) string {
 	switch {
+	case e.Kind == kafkalog.PartitionCreated, e.Kind == kafkalog.PartitionState && e.ISR != nil:
+		return fmt.Sprintf("The controller lists the ISR as %s.", isrText(e.ISR))
 	case e.Kind != kafkalog.PartitionChanged && e.Kind != kafkalog.UncleanElection:
 		return ""
 	case e.isUnclean() && e.Leader < 0:
@@ -108,6 +110,10 @@ func describeReplica(e *Event) string {
 		return fmt.Sprintf("had high watermark %d as the leader of epoch %d", e.HighWatermark, e.LeaderEpoch)
 	case kafkalog.UncleanStart:
 		return "restarts after an unclean shutdown, which can lose unflushed records"
+	case kafkalog.LogDirFailed:
+		return "stops serving the logs in the failed directory " + e.Dir
+	case kafkalog.StayFollower:
+		return fmt.Sprintf("follows broker %d in epoch %d", e.Leader, e.LeaderEpoch)
 	case kafkalog.LogCreated:
 		return "starts with an empty log"
 	case kafkalog.EmptyStart:

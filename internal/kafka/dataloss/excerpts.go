@@ -164,7 +164,7 @@ func (p *Partition) observe(events []Event, notices []*Event) {
 	})
 	p.Observed = cite(shown...)
 	if len(shown) > 0 && shown[0].isUnclean() && shown[0].Leader >= 0 {
-		p.Cause = causeUnclean(shown[0].Leader)
+		p.Cause = cmp.Or(p.doubt, causeUnclean(shown[0].Leader))
 		p.addAction(actionPreserveOthers(shown[0].Leader))
 	}
 }

@@ -30,7 +30,6 @@ var (
 	gapUntimed           = Gap{"Some lines have no timestamp, so the logs cannot rule out a loss.", collectAll}
 	gapLegacy            = Gap{"The logs come from a release before 3.0, whose messages cannot rule out a loss.", compareRecords}
 	gapEpochs            = Gap{"Some leader epochs are missing from the logs.", collectAll}
-	gapPreviousLeader    = Gap{"A new leader was the only ISR member, and the logs do not show the previous leader.", collectAll}
 	gapUncleanNotCovered = Gap{"The brokers' logs do not cover an unclean election.", collectOlder}
 	gapEarlierElections  = Gap{"The brokers' logs start after the partition's last election.", collectOlder}
 	gapEventLimit        = Gap{
@@ -68,34 +67,8 @@ func gapTruncation(id int32) Gap {
 	return Gap{fmt.Sprintf("Broker %d truncated its log, and its high watermark at that time is not in the logs.", id), collectFrom(id)}
 }
 
-func gapWitness(id int32) Gap {
-	return Gap{fmt.Sprintf("A new leader may lack committed records, and the logs do not show which records broker %d had.", id),
-		fmt.Sprintf("Collect the later logs of broker %d. If it is still down, copy its data directory first, because a restart truncates its log.", id)}
-}
-
-func gapOnlyReplica(id int32) Gap {
-	return Gap{fmt.Sprintf("Broker %d may have crashed before it restarted, and the logs show no other replica of the partition.", id), compareRecords}
-}
-
-func gapUnreplicatedTail(id int32) Gap {
-	return Gap{fmt.Sprintf("Broker %d was the only in-sync replica when it crashed, and the crash shortened some of its logs.", id), compareRecords}
-}
-
-func gapDamaged(id int32) Gap {
-	return Gap{fmt.Sprintf("Broker %d became leader with an empty or corrupt log.", id), compareRecords}
-}
-
-func gapShortened(id int32) Gap {
-	return Gap{fmt.Sprintf("Broker %d restarted with an empty or damaged log. The logs do not show how many records it had, and any that no other replica has are lost.", id), compareRecords}
-}
-
-func gapCrashedInOutage(id int32) Gap {
-	return Gap{fmt.Sprintf("Broker %d was in sync when it crashed, and the logs end before another replica confirms that its log is complete.", id),
-		"Copy the data directories of the other replicas, and collect the logs again after the election."}
-}
-
 func gapDown(ids []int32) Gap {
-	return Gap{fmt.Sprintf("No replica is running, and the logs cannot show what is on the disk of %s.", brokerList(ids)),
+	return Gap{fmt.Sprintf("No replica with all committed records is known to be running, and the logs cannot show what is on the disk of %s.", brokerList(ids)),
 		"Collect the logs again after the restart."}
 }
 
@@ -133,7 +106,7 @@ func (r *Report) describeInput() {
 	}
 	r.Caveats = []string{
 		"Broker logs do not show which records were acknowledged. If producers use acks=1, any truncated record may have been acknowledged.",
-		"After a crash, a broker can report an outdated high watermark, so mc may miss a loss. The logs also cannot show the loss of an unflushed record that existed only on the crashed broker.",
+		"mc assumes that a broker is running and that its disk is intact until a log line shows otherwise.",
 	}
 	if r.clusterStopped {
 		r.Caveats = append(r.Caveats, "The logs end with a shutdown of all nodes, and cannot show later changes to their disks.")

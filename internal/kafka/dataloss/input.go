@@ -44,8 +44,6 @@ type input struct {
 	// brokersFrom is the time of the oldest line of any broker.
 	brokersFrom   int64
 	deletedTopics map[string]bool // by topic id
-	// shortenedLogs caches the sorted times for lostWrites, by broker.
-	shortenedLogs map[int32][]int64
 }
 
 // source is the lines of one file that have the same container or host prefix.
@@ -75,6 +73,8 @@ type stream struct {
 	server   bool
 	config   map[string]string
 	configAt int64
+	// lowestMinISR is the lowest min.insync.replicas of the replaced dumps, or 0.
+	lowestMinISR int
 	// unreachable holds the time of the last failed connection to each leader.
 	unreachable map[int32]int64
 }
@@ -152,6 +152,7 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 		in.identity.observe(e.Value, fmt.Sprintf("%s:%d", l.File.Name, l.Number))
 	case kafkalog.ConfigDump:
 		if l.Time >= s.configAt {
+			s.lowestMinISR = lowerMinISR(s.lowestMinISR, s.config)
 			s.config, s.configAt = map[string]string{}, l.Time
 			s.source.config = s.config
 		}

@@ -60,8 +60,12 @@ func (r *Report) findSilentNodes() {
 	first, last := int64(math.MaxInt64), int64(0)
 	r.clusterStopped = len(in.nodes) > 0
 	for id, n := range in.nodes {
+		n.suspected = suspected[id]
 		n.silent = n.lastNamed > 0 && suspected[id] >= n.lastNamed
-		if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
+		e := latestAt(n.lifecycle, end)
+		// Lines after the period do not show that the node was running at its end.
+		n.silent = n.silent || n.lastNamed > end && n.suspected > 0 && (e == nil || e.at < n.suspected)
+		if e != nil && e.Kind != kafkalog.Starting {
 			first, last = min(first, e.at), max(last, e.at)
 		} else {
 			r.clusterStopped = false
@@ -77,6 +81,9 @@ func (t *timeline) downSince(id int32, r *replica) int64 {
 	if n == nil {
 		return math.MaxInt64
 	}
+	if e := t.dirFailure(n, r); e != nil {
+		return e.at
+	}
 	var opened, active *Event
 	if r != nil && r.lastOpening() != nil {
 		opened, active = r.lastOpening().last, r.lastOpening().last
@@ -90,7 +97,7 @@ func (t *timeline) downSince(id int32, r *replica) int64 {
 	case e != nil && e.Kind == kafkalog.Starting && !active.notBefore(e):
 		return e.at // The broker has not loaded the log yet.
 	case n.silent:
-		return n.lastNamed
+		return min(n.lastNamed, n.suspected)
 	}
 	return math.MaxInt64
 }

@@ -17,7 +17,6 @@ func (t *timeline) findLosses() {
 	for _, ep := range t.epochs {
 		if ep.risky && ep.start != nil && !ep.provisional() {
 			t.checkSuccession(ep)
-			t.checkUnreplicatedTail(ep)
 		}
 		if ep.recovery != nil && !ep.provisional() {
 			t.checkRecovery(ep)
@@ -167,10 +166,9 @@ func (t *timeline) checkLeaderStarts() {
 	}
 }
 
-// checkSuccession accounts for the previous leader's records after a risky
-// election. The previous leader had every committed record, so its next message
-// settles the question. If it is unknown or is itself the new leader, the other
-// replicas have to report.
+// checkSuccession finds the records that the previous leader had and that the
+// winner of a risky election lacks. If the previous leader is unknown or is
+// itself the new leader, it examines the other replicas.
 func (t *timeline) checkSuccession(ep *epoch) {
 	before := ep.predecessor
 	if before != nil && before.leader != ep.leader {
@@ -184,18 +182,10 @@ func (t *timeline) checkSuccession(ep *epoch) {
 	if before != nil {
 		since = before.number
 	}
-	alone := true
 	for _, id := range t.replicasAt(ep) {
 		if id != ep.leader {
-			alone = false
 			t.checkWitness(ep, id, since)
 		}
-	}
-	switch {
-	case alone && ep.recovery != nil:
-		t.gap(ep.at, ep.at, gapOnlyReplica(ep.leader))
-	case alone && ep.replicas == nil && (ep.unclean != nil || len(t.report.Nodes) > 1 || !ep.start.restarted):
-		t.gap(ep.at, ep.at, gapPreviousLeader)
 	}
 }
 
@@ -210,14 +200,6 @@ func (t *timeline) checkWitness(ep *epoch, id, since int32) {
 	}
 	last, next := t.replica(id).around(since)
 	if next == nil || next.damaged() {
-		switch {
-		case next != nil:
-			t.gap(ep.at, ep.at, gapShortened(id))
-		case slices.Contains(t.replicasAt(t.lastEpoch()), id):
-			t.gap(ep.at, 0, gapWitness(id)) // The broker can still return and truncate.
-		default:
-			t.gap(ep.at, ep.at, gapWitness(id))
-		}
 		if last != nil && last.epoch == since {
 			t.add(Possible, kept, last.end.Offset, ep, last.end, nil)
 		}
@@ -263,8 +245,5 @@ func (t *timeline) checkRecovery(ep *epoch) {
 			t.addLoss(ep.start.Offset, ep, last.end, nil)
 		}
 		t.add(Possible, ep.start.Offset, last.end.Offset, ep, last.end, ep.recovery.damage)
-	}
-	if ep.recovery.damaged() {
-		t.gap(ep.at, ep.at, gapDamaged(ep.leader))
 	}
 }

@@ -26,9 +26,10 @@ func TestScenarios(t *testing.T) {
 		{"full restart", replicated + "stop3 stop2 stop1 start2 start1 start3", "no loss seen"},
 		{"topic re-created", replicated + "move2 move1 recreate write move2 move3 move1", "no loss seen"},
 		{"follower's disk replaced", replicated + "move2 crash1 wipe1 start1 fetch1 move1", "no loss seen"},
-		{"harmless unclean election", replicated + "stop3 stop2 crash1 start3 unclean3 start1", "no loss seen"},
+		{"harmless unclean election", replicated + "stop3 stop2 stop1 start3 unclean3 start1 fetch1", "no loss seen"},
+		{"unclean election after a crash", replicated + "stop3 stop2 crash1 start3 unclean3 start1 fetch1", "unknown"},
 		{"re-creation with a broker down", "move2 recreate write fetch2 fetch3 crash2 move3", "no loss seen"},
-		{"outage before re-creation", "stop1 start1 crash2 crash3 start3 start2 write fetch1 fetch2 recreate", "no loss seen"},
+		{"outage before re-creation", "stop1 start1 crash2 stop3 start3 start2 write fetch1 fetch2 recreate", "no loss seen"},
 		{"unclean election", incident, "lost 1-2@2"},
 		{"loss before re-creation", incident + "recreate write", "lost 1-2@2"},
 		{"stale high watermark", behind + "crash2 crash1 start3 unclean3 start1", "unknown 1-2?@2"},
@@ -85,14 +86,14 @@ func randomCluster(t *rapid.T, steps string) *cluster {
 		}
 	}
 	flag := func(name string) bool { return rapid.Bool().Draw(t, name) }
-	c := newCluster(style{old: flag("old"), coarse: flag("coarse"), zones: flag("zones"), console: flag("console")})
+	c := newCluster(style{old: flag("old"), coarse: flag("coarse"), zones: flag("zones"), console: flag("console"), minISR2: flag("minISR2")})
 	for range 3 {
 		c.run(strings.Join(rapid.SliceOfN(rapid.SampledFrom(all), 0, 30).Draw(t, "steps"), " "))
 	}
 	return c
 }
 
-const routineSteps = "write,stop#,crash#,start#,fetch#,write fetch1 fetch2 fetch3,move#,lag#,checkpoint#,rotate,recreate"
+const routineSteps = "write,stop#,safely#,start#,fetch#,write fetch1 fetch2 fetch3,move#,lag#,checkpoint#,rotate,recreate"
 
 func TestRoutineOperationsAreCleared(t *testing.T) {
 	proptest.CheckN(t, 100, func(t *rapid.T) {
@@ -106,7 +107,7 @@ func TestRoutineOperationsAreCleared(t *testing.T) {
 func TestVerdictsAgreeWithTheSimulator(t *testing.T) {
 	verdicts := map[Verdict]int{}
 	proptest.CheckN(t, 200, func(t *rapid.T) {
-		c := randomCluster(t, "start# unclean#,write crash1 stop2 crash3,"+routineSteps+",wipe#")
+		c := randomCluster(t, "start# unclean#,write crash1 stop2 crash3,"+routineSteps+",crash#,cut#,wipe#,start# elr#")
 		_, p := c.analyze(t)
 		verdicts[p.Verdict]++
 		c.checkLosses(t, p)

@@ -1,6 +1,7 @@
 package dataloss
 
 import (
+	"cmp"
 	"maps"
 	"path"
 	"slices"
@@ -21,11 +22,16 @@ type node struct {
 	stopped  bool
 	configAt int64
 	starts   []*Event // how each start found the log directories
-	versions []*Event
+	// disks holds the starts and the failures of log directories.
+	disks        []*Event
+	versions     []*Event
+	lowestMinISR int // in any configuration dump, or 0
 	// lifecycle holds the node's Starting, Stopping and Stopped events.
 	lifecycle []*Event
 	// silent reports that the node seems to have crashed after its last line.
 	silent bool
+	// suspected is the last time at which another node missed this node.
+	suspected int64
 	// lastNamed is the time of the last line that names the node. The first lines
 	// of a new process do not.
 	lastNamed int64
@@ -120,6 +126,9 @@ func (r *Report) describeNodes() {
 		if s.server {
 			n.serverLogs = append(n.serverLogs, s)
 		}
+		if lowest := lowerMinISR(s.lowestMinISR, s.config); lowest > 0 {
+			n.lowestMinISR = min(cmp.Or(n.lowestMinISR, lowest), lowest)
+		}
 		if len(s.config) > 0 && s.configAt >= n.configAt {
 			n.Config, n.configAt = s.config, s.configAt
 		}
@@ -160,7 +169,11 @@ func (r *Report) readNodeEvents() {
 			in.deletedTopics[e.TopicID] = e.TopicID != ""
 		case kafkalog.CleanStart, kafkalog.UncleanStart, kafkalog.EmptyStart:
 			if n != nil {
-				n.starts = append(n.starts, e)
+				n.starts, n.disks = append(n.starts, e), append(n.disks, e)
+			}
+		case kafkalog.LogDirFailed:
+			if n != nil {
+				n.disks = append(n.disks, e)
 			}
 		case kafkalog.Starting, kafkalog.Stopping, kafkalog.Stopped:
 			if n != nil {

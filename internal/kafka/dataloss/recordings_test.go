@@ -42,11 +42,13 @@ func summary(p *Partition) string {
 // The ground truth is the comparison of acknowledged and consumed records.
 func TestRecordings(t *testing.T) {
 	for want, names := range map[string]string{
-		"no loss seen": "d02 d04 d06 d09 e01 e02 e03 e04 e05 e08",
-		"lost 0-0@3":   "d01",
-		"lost 0-0@2":   "d03 e07b",
-		"lost 1-1@2":   "d08 unmodelled/d10",
-		"lost 1-1@3":   "e11",
+		"no loss seen": "d06 d09 e01 e02 e03 e05",
+		// These lost nothing, but every replica crashed.
+		"unknown":    "d02 d04 e04 e08",
+		"lost 0-0@3": "d01",
+		"lost 0-0@2": "d03 e07b",
+		"lost 1-1@2": "d08 unmodelled/d10",
+		"lost 1-1@3": "e11",
 		// These two lost a record, but the leader crashed before it logged or
 		// checkpointed the high watermark that would prove it.
 		"unknown 554-566?@3": "d05",
@@ -67,11 +69,12 @@ func TestStockLogs(t *testing.T) {
 		t.Fatalf("min ISR %q, report %+v", minISR, r)
 	}
 	for _, p := range r.Partitions {
-		want := "no loss seen"
+		gaps := 1
+		want := "unknown" // All three brokers were killed.
 		if p.Name() == "orders.v1-1" {
-			want = "lost 7266-8217@12"
+			want, gaps = "lost 7266-8217@12", 0
 		}
-		if summary(p) != want || len(p.Gaps) > 0 {
+		if summary(p) != want || len(p.Gaps) != gaps {
 			t.Fatalf("%s: got %s %v, want %s", p.Name(), summary(p), p.Gaps, want)
 		}
 	}

@@ -1,6 +1,7 @@
 package dataloss
 
 import (
+	"cmp"
 	"slices"
 	"sort"
 
@@ -11,6 +12,10 @@ import (
 type role struct {
 	*Event
 	previous *role
+	index    int    // among the broker's roles
+	dir      string // the log directory, or ""
+	// lapse is the broker's latest lapse before this role, or nil.
+	lapse *lapse
 	// epoch is the highest leader epoch that the broker has entered.
 	epoch int32
 	// written is the last leader epoch in which the log is known to have
@@ -80,7 +85,7 @@ func (r *replica) around(epoch int32) (before, after *role) {
 // read takes the broker's next message.
 func (r *replica) read(e *Event) {
 	if e.Kind == kafkalog.LogMoved {
-		r.futureDir = ""
+		r.dir, r.futureDir = r.futureDir, ""
 		return
 	}
 	if e.Future {
@@ -97,6 +102,7 @@ func (r *replica) read(e *Event) {
 	} else if e.Dir != "" && e.Dir == r.futureDir {
 		return
 	}
+	r.dir = cmp.Or(r.dir, e.Dir)
 	r.track(e)
 	switch e.Kind {
 	case kafkalog.BecomeLeader, kafkalog.BecomeFollower:
@@ -143,7 +149,7 @@ var watermarkKinds = []kafkalog.Kind{kafkalog.BecomeLeader, kafkalog.BecomeFollo
 
 func (r *replica) enter(e *Event) {
 	last := r.lastRole()
-	next := &role{Event: e, previous: last, written: -1, restarted: r.restarted || e.PreviousLeaderEpoch == -1, loaded: r.loaded, damage: r.damage, end: e}
+	next := &role{Event: e, previous: last, index: len(r.roles), dir: r.dir, written: -1, restarted: r.restarted || e.PreviousLeaderEpoch == -1, loaded: r.loaded, damage: r.damage, end: e}
 	if last != nil {
 		next.written = last.written
 		grew := e.Offset > last.end.Offset || last.end.Offset > last.Offset

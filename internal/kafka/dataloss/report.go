@@ -47,9 +47,9 @@ type Report struct {
 
 	in       *input
 	settings map[scope]map[string]string
-	// minISRRaised holds the last time that min.insync.replicas may have changed
-	// from 1, by topic. The empty name stands for the brokers' default.
-	minISRRaised map[string]int64
+	// minISRChanges lists the changes of min.insync.replicas, by topic. The empty
+	// name stands for the brokers' default.
+	minISRChanges map[string][]minISRChange
 	// clusterStopped reports that the logs end with a shutdown of all nodes.
 	clusterStopped bool
 }
@@ -80,6 +80,9 @@ type Partition struct {
 	Findings []Finding
 	// Gaps lists missing evidence. An Unknown partition has at least one.
 	Gaps []Gap
+	// Custody shows how each leader got the committed records. A long chain has
+	// only its first broken links and its latest links.
+	Custody []Link
 	// Incomplete reports that events were dropped at a memory limit.
 	Incomplete bool
 
@@ -101,10 +104,8 @@ type Partition struct {
 	Preserve []int32
 
 	events      *eventList
-	incarnation int // the incarnation that History returns
-	// CrashedAlone reports a crash of a leader that may have had the only copy
-	// of acknowledged records.
-	CrashedAlone bool
+	incarnation int    // the incarnation that History returns
+	doubt       string // the cause of a broken link, or ""
 }
 
 // Name returns the partition's name as Kafka logs it.
@@ -160,6 +161,16 @@ type ShortenedLog struct {
 	Before, After int64
 	Summary       string // does not name the partition
 	Evidence      []Evidence
+}
+
+// Link is a step in a partition's chain of custody.
+type Link struct {
+	Broker      int32 // -1 if unknown
+	LeaderEpoch int32
+	// Broken reports that the logs do not show that the broker had every committed record.
+	Broken   bool
+	Summary  string
+	Evidence []Evidence
 }
 
 // Election is the start of a leader epoch.

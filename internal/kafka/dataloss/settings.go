@@ -1,6 +1,8 @@
 package dataloss
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 
 	"mc/internal/kafka/kafkalog"
@@ -28,7 +30,7 @@ func (in *input) noteCreation(e *Event) {
 // readSettings replays the configuration changes up to the end of the period.
 func (r *Report) readSettings() {
 	r.settings = map[scope]map[string]string{}
-	r.minISRRaised = map[string]int64{}
+	r.minISRChanges = map[string][]minISRChange{}
 	for topic, e := range r.in.creations {
 		if e.locate(); r.overlaps(e.at, 0) {
 			r.settings[scope{topic: topic, broker: unknown}] = e.Settings()
@@ -52,8 +54,8 @@ func (r *Report) readSettings() {
 			continue
 		}
 		old := logged[s]
-		if logged[s] = r.settings[s][minISRSetting]; logged[s] != old && (old == "1" || old == "") {
-			r.minISRRaised[e.Topic] = e.at
+		if logged[s] = r.settings[s][minISRSetting]; logged[s] != old {
+			r.minISRChanges[e.Topic] = append(r.minISRChanges[e.Topic], minISRChange{e.at, parseMinISR(old)})
 		}
 	}
 	connect, _ := r.Setting("", "zookeeper.connect")
@@ -84,11 +86,52 @@ func (r *Report) Setting(topic, name string) (string, bool) {
 	return "", false
 }
 
-// acknowledgedAlone reports whether the logged settings may have let a single
-// replica acknowledge acks=all writes after the given time. Operators often
-// raise min.insync.replicas after an incident, so the final value is not enough.
-func (r *Report) acknowledgedAlone(topic string, since int64) bool {
+// minISRChange is a change of min.insync.replicas from an old value.
+type minISRChange struct {
+	at  int64
+	old int
+}
+
+// parseMinISR returns Kafka's default for an unknown value.
+func parseMinISR(value string) int {
+	n, _ := strconv.Atoi(value)
+	return max(n, 1)
+}
+
+// lowerMinISR returns the lower of lowest and the setting in config. Zero is unknown.
+func lowerMinISR(lowest int, config map[string]string) int {
+	if value, ok := config[minISRSetting]; ok && (lowest == 0 || parseMinISR(value) < lowest) {
+		return parseMinISR(value)
+	}
+	return lowest
+}
+
+// lowestMinISR returns the lowest min.insync.replicas that a topic may have had
+// since the given time. Operators often raise the setting after an incident, so
+// the final value is not enough.
+func (r *Report) lowestMinISR(topic string, since int64) int {
 	value, _ := r.Setting(topic, minISRSetting)
-	// Kafka's default is 1, so an unknown value rules nothing out.
-	return value == "1" || value == "" || max(r.minISRRaised[topic], r.minISRRaised[""]) > since+minSkew
+	lowest := parseMinISR(value)
+	changes := r.minISRChanges[topic]
+	overridden := r.settings[scope{topic: topic, broker: unknown}][minISRSetting] != ""
+	// A topic that was created again does not inherit the old topic's settings.
+	if e := r.in.creations[topic]; overridden && e != nil && len(changes) > 0 && e.at > changes[len(changes)-1].at+minSkew {
+		lowest = min(lowest, parseMinISR(e.Settings()[minISRSetting]))
+	}
+	if !overridden {
+		changes = slices.Concat(changes, r.minISRChanges[""])
+		if r.settings[scope{broker: unknown}][minISRSetting] == "" {
+			for _, n := range r.in.nodes {
+				if n.Broker && n.lowestMinISR > 0 {
+					lowest = min(lowest, n.lowestMinISR)
+				}
+			}
+		}
+	}
+	for _, c := range changes {
+		if c.at > since {
+			lowest = min(lowest, c.old)
+		}
+	}
+	return lowest
 }

@@ -16,6 +16,7 @@ type style struct {
 	zones   bool  // a different zone and skew on each broker
 	console bool  // a second copy of every line
 	life    bool  // messages about starts, stops and expired sessions
+	minISR2 bool  // min.insync.replicas=2
 	base    int64 // the offset of the first record
 }
 
@@ -34,6 +35,7 @@ type cluster struct {
 	now                     time.Time
 	brokers                 [4]simBroker
 	isr                     []int
+	elr                     []int // the replicas that left an ISR that was then below minISR
 	leader, epoch, version  int
 	topic, rotation, serial int
 	committed               []int
@@ -49,7 +51,7 @@ func newCluster(s style) *cluster {
 func (c *cluster) log(id int, file, format string, args ...any) {
 	c.now = c.now.Add(40 * time.Millisecond)
 	at, layout := c.now, "2006-01-02 15:04:05,000"
-	if c.zones {
+	if c.zones && id != simController {
 		at = at.Add(time.Duration(id-1) * (-330*time.Minute + 20*time.Second))
 	}
 	if c.coarse {
@@ -99,7 +101,11 @@ func (c *cluster) open(id int) {
 		c.log(id, "state-change", "[Broker id=%d] Creating new partition t-0 with topic id %s.", id, c.topicID())
 	}
 	if b.absent {
-		c.log(id, "server", "Created log for partition t-0 in /d/t-0 with properties {}")
+		settings := ""
+		if c.minISR2 {
+			settings = "min.insync.replicas=2"
+		}
+		c.log(id, "server", "Created log for partition t-0 in /d/t-0 with properties {%s}", settings)
 	}
 	b.down, b.absent, b.epoch, b.watermark = false, false, -1, min(b.checkpoint, len(b.records))
 }
@@ -152,11 +158,17 @@ func (c *cluster) takeRole(id int) {
 	}
 }
 
+func (c *cluster) underMinISR() bool { return c.minISR2 && len(c.isr) < 2 }
+
 func (c *cluster) commit() {
 	if c.leader < 0 {
 		return
 	}
 	l := &c.brokers[c.leader]
+	if c.underMinISR() {
+		return
+	}
+	c.elr = nil
 	l.watermark = len(l.records)
 	for _, id := range c.isr {
 		l.watermark = min(l.watermark, len(c.brokers[id].records))
@@ -165,7 +177,7 @@ func (c *cluster) commit() {
 }
 
 func (c *cluster) setISR(isr []int) {
-	c.isr, c.version = isr, c.version+1
+	c.elr, c.isr, c.version = c.isr, isr, c.version+1
 	c.log(c.leader, "server", "[Partition t-0 broker=%d] ISR updated to %s and version updated to %d", c.leader, c.isrText(), c.version)
 	c.commit()
 }
@@ -187,7 +199,7 @@ func (c *cluster) step(verb string, id int) {
 	b, inISR := &c.brokers[id], slices.Contains(c.isr, id)
 	others := slices.DeleteFunc(slices.Clone(c.isr), func(n int) bool { return n == id })
 	switch {
-	case verb == "write" && c.leader > 0:
+	case verb == "write" && c.leader > 0 && !c.underMinISR():
 		c.serial++
 		c.brokers[c.leader].records = append(c.brokers[c.leader].records, c.serial)
 		c.commit()
@@ -202,19 +214,28 @@ func (c *cluster) step(verb string, id int) {
 		b.checkpoint = b.watermark
 	case verb == "move" && inISR && !b.down && c.leader != id:
 		c.elect(id)
-	case verb == "unclean" && c.leader < 0 && !b.down:
-		c.isr = []int{id}
+	case c.leader < 0 && !b.down && (verb == "unclean" || verb == "elr" && slices.Contains(c.elr, id) && !b.crashed):
+		c.isr, c.elr = []int{id}, nil
 		c.elect(id)
-	case (verb == "stop" || verb == "crash") && !b.down:
-		if b.down, b.crashed = true, verb == "crash"; !b.crashed {
+	case verb == "cut" && b.down && b.crashed: // The broker loses unflushed records.
+		b.records = b.records[:len(b.records)/2]
+	case verb == "safely" && len(c.isr) > 1: // A crash that another ISR member survives.
+		c.step("crash", id)
+		c.step("cut", id)
+	case (verb == "stop" || verb == "crash" || verb == "fail") && !b.down:
+		if b.down, b.crashed = true, verb != "stop"; !b.crashed {
 			b.checkpoint = b.watermark
 		}
-		c.logStop(id)
+		if verb == "fail" {
+			c.log(id, "server", "Stopping serving logs in dir /d")
+		} else {
+			c.logStop(id)
+		}
 		switch {
 		case c.leader == id && len(others) == 0:
 			c.elect(-1)
 		case c.leader == id:
-			c.isr = others
+			c.elr, c.isr = c.isr, others
 			c.elect(others[0])
 		case inISR && c.leader > 0:
 			c.setISR(others)

@@ -43,6 +43,12 @@ func (t *timeline) checkSurvivors() {
 	if o := now.findOutage(); o != nil {
 		o.assess()
 	}
+	if len(now.epochs) == 0 || now.isDeleted() {
+		return
+	}
+	if missing := now.checkLastHolder(); missing != nil {
+		t.partition.Custody = append(t.partition.Custody, *missing)
+	}
 }
 
 // findOutage returns nil if the partition has a serving leader or was deleted.
@@ -226,7 +232,7 @@ func (o *outage) intact(s survivor) bool {
 	if !s.running || o.lacks(s) || o.offline && !s.exact {
 		return false
 	}
-	if s.eligible && (s.reopened == nil || o.startedCleanly(s.reopened)) {
+	if s.eligible && o.holds(s.id) {
 		return true
 	}
 	// Any replica is complete if it has as many records as the leader had.
@@ -306,9 +312,6 @@ func (o *outage) assessShortReplicas(short []survivor) {
 			p.addGap(gapAssignment)
 		}
 	}
-	if cause != nil && (len(holders) == 0 && len(o.losses) == 0 || !cause.hadFinalEnd()) {
-		p.addGap(gapShortened(cause.Node))
-	}
 	if cause != nil && len(holders) == 0 {
 		p.Cause = o.describeOpening(cause)
 		p.addAction(actionKeepOldDisk(cause))
@@ -343,9 +346,9 @@ func (o *outage) assessShortReplicas(short []survivor) {
 // or have restarted after a crash.
 func (o *outage) assessAbsentReplicas(eligible []survivor) {
 	p, ids := o.partition, idsOf(eligible)
-	if i := slices.IndexFunc(eligible, func(s survivor) bool { return s.running && s.reopened != nil }); i >= 0 {
-		if o.offline || len(eligible) == 1 {
-			p.addGap(gapCrashedInOutage(eligible[i].id))
+	if slices.ContainsFunc(eligible, func(s survivor) bool { return s.running && (s.reopened != nil || !o.holds(s.id)) }) {
+		if slices.ContainsFunc(o.copies, func(s survivor) bool { return o.holds(s.id) }) && o.offline {
+			p.addGap(gapDown(idsOf(o.where(func(s survivor) bool { return o.holds(s.id) }))))
 		}
 		return
 	}

@@ -23,9 +23,14 @@ type epoch struct {
 	start   *role  // the leader's first message
 	unclean *Event // the controller's message about an unclean election
 	// clean reports that the controller chose the leader from the ISR or ELR.
-	clean    bool
-	isr      *Event // the last message with the ISR
-	replicas []int32
+	clean bool
+	// lastKnown reports that the unclean election chose the last known leader.
+	lastKnown bool
+	// firstChange is the lowest partition epoch in any message.
+	firstChange int32
+	states      []isrState
+	isr         *Event // the last message with the ISR
+	replicas    []int32
 	// predecessor is the last earlier epoch in which a leader may have served.
 	predecessor *epoch
 	// risky reports that the leader may lack committed records.
@@ -43,6 +48,7 @@ type timeline struct {
 	replicas  []*replica // by id
 	epochs    []*epoch   // by number
 	byNumber  map[int32]*epoch
+	custody   custody
 	// covered is the first epoch that began within the brokers' logs.
 	covered  int64
 	findings []finding // in the period
@@ -108,6 +114,7 @@ func newTimeline(r *Report, p *Partition, events []*Event) *timeline {
 		t.noteEmptyStart(r)
 	}
 	t.assessElections()
+	t.traceCustody()
 	return t
 }
 
@@ -115,7 +122,7 @@ func newTimeline(r *Report, p *Partition, events []*Event) *timeline {
 func (t *timeline) note(number int32, e *Event, r *role) {
 	ep := t.byNumber[number]
 	if ep == nil {
-		ep = &epoch{number: number, leader: unknown}
+		ep = &epoch{number: number, leader: unknown, firstChange: unknown}
 		t.byNumber[number] = ep
 	}
 	if ep.at == 0 || e.at != 0 && e.at < ep.at {
@@ -137,12 +144,31 @@ func (t *timeline) note(number int32, e *Event, r *role) {
 	if e.isElection() && (slices.Contains(e.PreviousISR, e.Leader) || slices.Contains(e.PreviousELR, e.Leader)) {
 		ep.clean = true
 	}
+	ep.lastKnown = ep.lastKnown || e.isUnclean() && slices.Equal(e.PreviousLastKnownELR, []int32{e.Leader})
+	if e.PartitionEpoch >= 0 && (ep.firstChange == unknown || e.PartitionEpoch < ep.firstChange) {
+		ep.firstChange = e.PartitionEpoch
+	}
+	if e.ISR != nil {
+		ep.addState(e, r)
+	}
 	if e.ISR != nil && (ep.isr == nil || e.PartitionEpoch >= ep.isr.PartitionEpoch) {
 		ep.isr = e
 	}
 	if len(e.Replicas) > 0 && (ep.replicas == nil || ep.isr == e) {
 		ep.replicas = e.Replicas
 	}
+}
+
+// addState keeps a message that gives the ISR. The role may be nil.
+func (ep *epoch) addState(e *Event, r *role) {
+	s := isrState{Event: e, epoch: ep, order: e.PartitionEpoch}
+	if e.Kind == kafkalog.BecomeLeader && (r == ep.start || r.restarted) {
+		s.role = r
+	}
+	if n := len(ep.states) - 1; s.order == unknown && n >= 0 && ep.states[n].Node == e.Node && r != ep.start {
+		s.order = ep.states[n].order
+	}
+	ep.states = append(ep.states, s)
 }
 
 // placeByTime assigns an unclean election that states no leader epoch to the
@@ -180,7 +206,7 @@ func (t *timeline) assessElections() {
 		ep.risky = ep.unclean != nil
 		if ep.start != nil && ep.number > 0 {
 			ep.recovery = t.recovery(ep.start)
-			ep.risky = ep.risky || ep.recovery != nil || !t.electedCleanly(ep) || t.missedDemotion(served)
+			ep.risky = ep.risky || ep.recovery != nil
 		}
 		if ep.start != nil && !ep.provisional() || ep.leader >= 0 && served == nil {
 			served = ep
@@ -193,30 +219,6 @@ func (t *timeline) assessElections() {
 // it is fenced and another member of the ISR is about to replace it.
 func (ep *epoch) provisional() bool {
 	return ep.number > 0 && ep.start.restarted && len(ep.start.ISR) > 1
-}
-
-// electedCleanly reports whether the logs show that the leader was eligible.
-func (t *timeline) electedCleanly(ep *epoch) bool {
-	if ep.clean || len(ep.start.ISR) > 1 || len(ep.replicas) == 1 {
-		return true
-	}
-	before := t.byNumber[ep.number-1]
-	if before == nil {
-		return false
-	}
-	if before.leader == ep.leader {
-		return true
-	}
-	// One change can add a replica to the ISR, elect it and remove the old leader.
-	if old := t.replica(before.leader); old != nil && !ep.start.restarted {
-		if at, ok := old.retired[before.number]; ok && at-ep.at < minSkew {
-			return true
-		}
-	}
-	if before.isr == nil || !slices.Contains(before.isr.ISR, ep.leader) {
-		return false
-	}
-	return ep.start.PartitionEpoch == unknown && !ep.start.restarted || before.isr.PartitionEpoch == ep.start.PartitionEpoch-1
 }
 
 // recovery returns the role with which the broker came back from a crash or
@@ -237,16 +239,6 @@ func (t *timeline) recovery(r *role) *role {
 		}
 	}
 	return r
-}
-
-// missedDemotion reports whether the leader of ep was elected again without
-// learning that another broker had led in between. Such a leader keeps its
-// followers' old offsets and can commit records that they have truncated.
-func (t *timeline) missedDemotion(ep *epoch) bool {
-	if ep == nil || ep.start == nil || ep.start.restarted || ep.predecessor == nil || ep.predecessor.leader == ep.leader {
-		return false
-	}
-	return ep.start.previous != nil && ep.start.previous.Kind == kafkalog.BecomeLeader
 }
 
 func (t *timeline) replica(id int32) *replica {

@@ -124,6 +124,11 @@ func (d *detailed) addTo(r *result) {
 	case r.Data == report.DataUnknown && d.complete && d.intact && !grouped && !r.source.Unsettled:
 		// The recording shows every append and high watermark, which INFO lines do not.
 		r.Data, r.Missing, r.Cause, r.Actions, r.Preserve, r.Observed = report.NoLossSeen, nil, "", nil, nil, nil
+		for i := range r.Custody {
+			if l := &r.Custody[i]; l.Broken {
+				l.Broken, l.Summary = false, l.Summary+" The detailed recording shows that no committed record was lost."
+			}
+		}
 		for i := range r.Removed {
 			r.Removed[i].Class, r.Removed[i].Routine = string(dataloss.Uncommitted), true
 		}

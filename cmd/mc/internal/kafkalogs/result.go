@@ -43,8 +43,8 @@ func partitionOf(p *dataloss.Partition) report.Partition {
 	for _, s := range p.Shortened {
 		out.Shortened = append(out.Shortened, report.ShortenedLog{Broker: s.Broker, Before: s.Before, After: s.After, Summary: s.Summary, Evidence: citations(s.Evidence)})
 	}
-	if p.CrashedAlone {
-		out.Condition = "the only ISR member crashed, so a loss may not show in the logs"
+	for _, l := range p.Custody {
+		out.Custody = append(out.Custody, report.CustodyLink{Broker: l.Broker, LeaderEpoch: l.LeaderEpoch, Broken: l.Broken, Summary: l.Summary, Evidence: citations(l.Evidence)})
 	}
 	for _, f := range p.Findings {
 		removed := report.RemovedRecords{Class: string(f.Class), Routine: f.Class == dataloss.Uncommitted,
