@@ -33,7 +33,7 @@ type variation struct {
 	name    string
 	apply   func(*bundle)
 	removes bool  // evidence is missing, so a verdict may become unknown
-	partial bool  // the logs show the incident but miss earlier elections that the dump shows
+	partial bool  // the logs show the incident but not the start of the chain of custody
 	matches bool  // a detailed recording can still be matched line by line
 	base    int64 // added to every positive offset
 }
@@ -210,12 +210,13 @@ func (in incident) variations() []variation {
 			}
 		}},
 		{name: "large-offsets", base: base, apply: combined(info, logsOnly, raised(`(?:[oO]ffset|atermark|Truncating to|in the log is)[=: ]+[1-9]\d*`, base))},
-		{name: "large-epochs", apply: combined(info, logsOnly, raised(`(?:(?:eader|artition) ?[eE]poch(?: was)?|version updated to)[=: ]+\d+(?: -> \d+)?`, 70_000))},
+		// Empty logs in a late epoch look like replaced disks.
+		{name: "large-epochs", partial: true, apply: combined(info, logsOnly, raised(`(?:(?:eader|artition) ?[eE]poch(?: was)?|version updated to)[=: ]+\d+(?: -> \d+)?`, 70_000))},
 		{name: "dump-starts-late", apply: combined(lateDump, func(b *bundle) { b.dropFiles("snapshot") })},
 		{name: "snapshot-and-log", apply: splitDumps(mid.Add(6*time.Second), func(_, after string) string { return after })},
 		{name: "dump-ends-early", apply: splitDumps(mid, func(before, _ string) string { return before })},
 		{name: "mid-life", partial: true, apply: midLife},
-		{name: "mid-life-logs-only", apply: combined(midLife, logsOnly)},
+		{name: "mid-life-logs-only", partial: true, apply: combined(midLife, logsOnly)},
 
 		{name: "no-state-changes", removes: true, apply: noStateChanges},
 		{name: "no-state-changes-logs-only", removes: true, apply: combined(noStateChanges, info, logsOnly)},
