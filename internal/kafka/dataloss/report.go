@@ -47,6 +47,7 @@ type Report struct {
 
 	in       *input
 	settings map[scope]map[string]string
+	minISR   map[string]int // caches the final min.insync.replicas, by topic
 	// minISRChanges lists the changes of min.insync.replicas, by topic. The empty
 	// name stands for the brokers' default.
 	minISRChanges map[string][]minISRChange

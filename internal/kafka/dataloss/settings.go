@@ -30,7 +30,7 @@ func (in *input) noteCreation(e *Event) {
 // readSettings replays the configuration changes up to the end of the period.
 func (r *Report) readSettings() {
 	r.settings = map[scope]map[string]string{}
-	r.minISRChanges = map[string][]minISRChange{}
+	r.minISR, r.minISRChanges = map[string]int{}, map[string][]minISRChange{}
 	for topic, e := range r.in.creations {
 		if e.locate(); r.overlaps(e.at, 0) {
 			r.settings[scope{topic: topic, broker: unknown}] = e.Settings()
@@ -110,8 +110,15 @@ func lowerMinISR(lowest int, config map[string]string) int {
 // since the given time. Operators often raise the setting after an incident, so
 // the final value is not enough.
 func (r *Report) lowestMinISR(topic string, since int64) int {
-	value, _ := r.Setting(topic, minISRSetting)
-	lowest := parseMinISR(value)
+	lowest, cached := r.minISR[topic]
+	if !cached {
+		value, _ := r.Setting(topic, minISRSetting)
+		lowest = parseMinISR(value)
+		r.minISR[topic] = lowest
+	}
+	if lowest == 1 {
+		return 1
+	}
 	changes := r.minISRChanges[topic]
 	overridden := r.settings[scope{topic: topic, broker: unknown}][minISRSetting] != ""
 	// A topic that was created again does not inherit the old topic's settings.
