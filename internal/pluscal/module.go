@@ -149,7 +149,7 @@ func draftWarning(text string) []Warning {
 	if inner == 0 || !algorithmPattern().MatchString(text[first:]) {
 		return nil
 	}
-	return []Warning{{positionOf(text, strings.LastIndex(text[:first], "--")), fmt.Sprintf(
+	return []Warning{{Pos: positionOf(text, strings.LastIndex(text[:first], "--")), Msg: fmt.Sprintf(
 		"the PlusCal translator writes the translation of this algorithm, which is above the module, and not of the algorithm at line %d; remove this algorithm or its two hyphens",
 		positionOf(text, inner).Line)}}
 }

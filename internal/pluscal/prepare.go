@@ -55,11 +55,30 @@ func find(text string) (from, offset int, translated bool) {
 	if translated && splitModule(text, 0).before == splitModule(text, from).before && draftWarning(text) != nil {
 		from = 0
 	}
+	from = skipProse(text, from)
 	start, _ := findAlgorithm(text, from)
 	if start < 0 || !translated && !algorithmPattern().MatchString(text[start:]) {
 		return 0, -1, false
 	}
 	return from, strings.LastIndex(text[:start], "--"), translated
+}
+
+// skipProse moves an offset past the sentences that mention "--algorithm", if an algorithm
+// and then its translation, if any, follow them.
+func skipProse(text string, from int) int {
+	for at := from; ; {
+		start, _ := findAlgorithm(text, at)
+		switch {
+		case start < 0:
+			return from
+		case !algorithmPattern().MatchString(text[start:]):
+			at = start
+		case len(splitModule(text, from).before) < at:
+			return from
+		default:
+			return at
+		}
+	}
 }
 
 var unmarkedPattern = sync.OnceValue(func() *regexp.Regexp {
@@ -72,17 +91,6 @@ func MarkerHint(text string) string {
 		return ""
 	}
 	return "if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm"
-}
-
-// Unmarked returns the offset of a comment that looks like the algorithm of the module's
-// translation but lacks the exact text "--algorithm", or -1. The module must have no algorithm.
-func Unmarked(text string) int {
-	if splitModule(text, 0).translation != nil {
-		if at := unmarkedPattern().FindStringIndex(text); at != nil {
-			return at[0]
-		}
-	}
-	return -1
 }
 
 // Comparer describes the first difference in meaning between a module's own translation
@@ -118,6 +126,12 @@ func Prepare(text string, compare Comparer) (*Prepared, error) {
 	fresh, _ := definitions(r.translation())
 	p.link(stored, fresh, r)
 	return p, nil
+}
+
+// Range returns the offsets of the translation in Text, and reports whether the header of
+// only one module precedes it.
+func (p *Prepared) Range() (start, end int, onlyModule bool) {
+	return p.start, p.end, len(headerPattern().FindAllStringIndex(p.Text[:p.start], 2)) < 2
 }
 
 func (r *Result) translation() string { return strings.Join(r.lines, "\n") }

@@ -50,10 +50,10 @@ func TestMisspelledStartOfTranslatedAlgorithm(t *testing.T) {
 	plain := "---- MODULE M ----\n" + smallAlgorithm + "====\n"
 	for _, start := range []string{"-- algorithm", "--Algorithm", "-algorithm", "—algorithm", "-- fair algorithm"} {
 		text := strings.Replace(translate(t, plain), "--algorithm", start, 1)
-		if got := Unmarked(text); got != strings.Index(text, "(*") || MarkerHint(text) == "" {
+		if got := Unchecked(text); got < 0 || positionOf(text, got).Line != 2 || MarkerHint(text) == "" {
 			t.Errorf("%s: got the offset %d and the hint %q", start, got, MarkerHint(text))
 		}
-		if got := Unmarked(strings.Replace(plain, "--algorithm", start, 1)); got != -1 {
+		if got := Unchecked(strings.Replace(plain, "--algorithm", start, 1)); got < 0 {
 			t.Errorf("%s without a translation: got the offset %d", start, got)
 		}
 	}

@@ -16,6 +16,9 @@ type Warning struct {
 	Pos
 	// Msg names the other lines that are involved, and gives a remedy.
 	Msg string
+	// IfDeclared, unless empty, is a name. The warning applies only if the module declares
+	// or imports that name before the end of the translation, which this package can only guess.
+	IfDeclared string
 }
 
 // maxWarnings limits the warnings about one algorithm.
@@ -67,10 +70,18 @@ func (s *stmt) isCall() bool {
 }
 
 func (c *checker) warn(at Pos, format string, args ...any) {
-	if len(c.warnings) == maxWarnings {
-		return
+	c.add(Warning{Pos: at, Msg: fmt.Sprintf(format, args...)})
+}
+
+// add limits the conditional warnings separately, so that they cannot displace the others.
+func (c *checker) add(w Warning) {
+	alike := 0
+	for _, old := range c.warnings {
+		if (old.IfDeclared == "") == (w.IfDeclared == "") {
+			alike++
+		}
 	}
-	if w := (Warning{at, fmt.Sprintf(format, args...)}); !slices.Contains(c.warnings, w) {
+	if alike < maxWarnings && !slices.Contains(c.warnings, w) {
 		c.warnings = append(c.warnings, w)
 	}
 }
@@ -100,12 +111,12 @@ func (c *checker) result() []Warning {
 // checkCaptures reports the names that a macro's argument replaced by mistake. A name
 // that means nothing outside the calling macro is taken to be a deliberate use of its parameter.
 func (c *checker) checkCaptures(context string) {
-	known := map[string]bool{"self": true, "pc": true}
+	known, mentioned := map[string]bool{"self": true, "pc": true}, map[string]bool{}
 	for _, word := range strings.FieldsFunc(context, func(r rune) bool { return r > '~' || !isWordByte(byte(r)) }) {
-		known[word] = true
+		mentioned[word] = true
 	}
 	for _, t := range c.alg.defs {
-		known[t.text] = true
+		mentioned[t.text] = true
 	}
 	for _, v := range c.alg.globals {
 		known[v.name] = true
@@ -124,9 +135,13 @@ func (c *checker) checkCaptures(context string) {
 				bound[s.name] = true
 			}
 			for _, x := range s.captures {
-				if x.bound || imports || known[x.name] || bound[x.name] || visible[x.name] != nil {
-					c.warn(x.pos, "the PlusCal translator replaces this %s with the argument of the macro call at line %d, although it is not the parameter %[1]s of %[3]s (line %[4]d); rename the parameter",
-						x.name, c.line(x.call), x.macro.name, c.line(x.macro.pos))
+				w := Warning{Pos: x.pos, Msg: fmt.Sprintf("the PlusCal translator replaces this %s with the argument of the macro call at line %d, although it is not the parameter %[1]s of %[3]s (line %[4]d); rename the parameter",
+					x.name, c.line(x.call), x.macro.name, c.line(x.macro.pos))}
+				if x.bound || known[x.name] || bound[x.name] || visible[x.name] != nil {
+					c.add(w)
+				} else if imports || mentioned[x.name] {
+					w.IfDeclared = x.name
+					c.add(w)
 				}
 			}
 		})

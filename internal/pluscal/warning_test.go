@@ -222,11 +222,15 @@ func TestRenamedLabelInTestOfPC(t *testing.T) {
 		`Inv == ~(pc[1] = "cs" /\ pc[2] = "cs")`:             "§",
 		`Inv == \E i \in ProcSet : pc[i] \notin {"a", "cs"}`: "§",
 
-		`Inv == ~(pc[1] = "cs_" /\ pc[2] = "cs")`: "",
-		`Inv == pc[4] = "cs"`:                     "",
-		`Inv == \E i \in 2..3 : pc[i] = "cs"`:     "",
-		`Inv == pc[1] = "Done" => phase = "cs"`:   "",
-		`\* pc[1] = "cs"`:                         "",
+		`Inv == ~(pc[1] = "cs_" /\ pc[2] = "cs")`:                         "",
+		`Inv == pc[4] = "cs"`:                                             "",
+		`Inv == \E i \in 2..3 : pc[i] = "cs"`:                             "",
+		`Inv == pc[1] = "Done" => phase = "cs"`:                           "",
+		`(* pc[1] = "cs" *)`:                                              "",
+		`Inv == \A i, j \in 2..3 : pc[i] = "cs" /\ pc[j] = "cs" => i = j`: "",
+		`Inv == \A i ∈ 2..3 : pc[i] = "cs"`:                               "",
+		`Inv == pc[1] = "cs" (* not "cs_" *)`:                             "§",
+		`\* pc[1] = "cs"`:                                                 "",
 	} {
 		module := "---- MODULE M ----\n(* --algorithm A { process (P = 1) { " + mark + "cs: skip } process (Q \\in 2..3) { cs: skip } } *)\n" + definition + "\n====\n"
 		if strings.Contains(definition, "pc[4]") {

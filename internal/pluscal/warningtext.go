@@ -21,7 +21,38 @@ var pcPattern = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`\bpc'?(?:\[([^\]\n]*)\])?'?\s*(?:=|#|/=|≠|\\in|\\notin|∈|∉)\s*("\w+"|\{[\w\s",]*\})`)
 })
 
-var lineCommentPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\\\*.*`) })
+var commentPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`"(?:[^"\\\n]|\\.)*"|\\\*.*|\(\*`) })
+
+// withoutComments keeps the line numbers of a text, and the comment that contains the algorithm.
+func withoutComments(text string) string {
+	var out strings.Builder
+	algorithm, _ := Find(text)
+	for at := 0; ; {
+		m := commentPattern().FindStringIndex(text[at:])
+		if m == nil {
+			return out.String() + text[at:]
+		}
+		start, end := at+m[0], at+m[1]
+		keep := text[start] == '"'
+		if text[start] == '(' {
+			n := commentEnd(text[end:])
+			if n < 0 {
+				return out.String() + text[at:]
+			} else if start < algorithm && algorithm < end+n {
+				out.WriteString(text[at:start] + strings.Repeat("\n", strings.Count(text[start:algorithm], "\n")))
+				at = algorithm
+				continue
+			}
+			end += n
+		}
+		if keep {
+			out.WriteString(text[at:end])
+		} else {
+			out.WriteString(text[at:start] + strings.Repeat("\n", strings.Count(text[start:end], "\n")))
+		}
+		at = end
+	}
+}
 
 // checkRenamedLabels reports each renamed label of a process that the module compares with pc under
 // its written name. A module that also uses the new name is taken to know of the renaming.
@@ -35,7 +66,7 @@ func (c *checker) checkRenamedLabels(m module, text string) {
 		generated = ""
 	}
 	own := strings.Replace(text, generated, strings.Repeat("\n", strings.Count(generated, "\n")), 1)
-	own = lineCommentPattern().ReplaceAllString(own, "")
+	own = withoutComments(own)
 	tests := pcPattern().FindAllStringSubmatchIndex(own, -1)
 	for _, l := range renamed {
 		c.budget.spend((len(own)>>12)+len(tests)/8, l.at)
@@ -43,7 +74,10 @@ func (c *checker) checkRenamedLabels(m module, text string) {
 			continue
 		}
 		for _, t := range tests {
-			if strings.Contains(own[t[4]:t[5]], `"`+l.written+`"`) && (t[2] < 0 || !c.isOtherProcess(l.owner, own[:t[2]], own[t[2]:t[3]])) {
+			if !strings.Contains(own[t[4]:t[5]], `"`+l.written+`"`) {
+				continue
+			}
+			if c.budget.spend(4, l.at); t[2] < 0 || !c.isOtherProcess(l.owner, own[:t[2]], own[t[2]:t[3]]) {
 				c.warn(l.labelAt, "the PlusCal translator renames this label to %s, because the algorithm uses the name twice, so the test of pc at line %d does not match it; give the label a name of its own",
 					l.label, 1+strings.Count(own[:t[0]], "\n"))
 				break
@@ -52,13 +86,24 @@ func (c *checker) checkRenamedLabels(m module, text string) {
 	}
 }
 
+// maxBinderDistance limits the bytes between a test of pc and the quantifier that binds its subscript.
+const maxBinderDistance = 2048
+
+var binderPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(\w+(?:\s*,\s*\w+)*)\s*(?:\\in\b|∈)`) })
+
 // isOtherProcess reports whether a subscript of pc is the identifier of a process other than
 // the owner, or was last bound to the set of such a process in the text before it.
 func (c *checker) isOtherProcess(owner *unit, before, subscript string) bool {
 	compact := func(s string) string { return strings.Join(strings.Fields(s), "") }
 	subscript = compact(subscript)
-	_, domain, _ := strings.Cut(before[max(0, strings.LastIndex(before, subscript+` \in `)):], subscript+` \in `)
-	domain = compact(domain[:max(0, strings.Index(domain, ":"))])
+	domain := ""
+	before = before[max(0, len(before)-maxBinderDistance):]
+	for _, m := range binderPattern().FindAllStringSubmatchIndex(before, -1) {
+		if slices.Contains(strings.Split(compact(before[m[2]:m[3]]), ","), subscript) {
+			rest := before[m[1]:]
+			domain = compact(rest[:max(0, strings.Index(rest, ":"))])
+		}
+	}
 	return slices.ContainsFunc(c.alg.processes, func(u *unit) bool {
 		id := compact(strings.Join(u.id.render(), ""))
 		return u != owner && (!u.isSet && id == subscript || u.isSet && (domain == id || strings.HasPrefix(domain, id+",")))

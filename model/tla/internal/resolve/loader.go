@@ -30,6 +30,7 @@ type loader struct {
 	sources    []ir.Source
 	warnings   []ir.Warning
 	algorithms map[*source.File]algorithm // the PlusCal algorithms, by the user's file
+	unchecked  []*source.File             // the files with an algorithm that is neither translated nor compared
 
 	configMissing bool // the configuration is the default one of an algorithm
 }
@@ -70,7 +71,7 @@ func (l *loader) read(path string, class source.Class, at source.Span) *source.F
 func (l *loader) record(module string, file *source.File) {
 	digest := fmt.Sprintf("%x", sha256.Sum256([]byte(file.Text)))
 	l.sources = append(l.sources, ir.Source{Module: module, Path: file.Name, Digest: digest, File: file,
-		Stale: l.algorithms[file].Stale != "", TranslationWarnings: l.algorithms[file].faults})
+		Stale: l.algorithms[file].Stale != "" || slices.Contains(l.unchecked, file), TranslationWarnings: l.algorithms[file].faults})
 }
 
 func withoutExtension(path string) string { return strings.TrimSuffix(path, filepath.Ext(path)) }
@@ -96,7 +97,9 @@ func (l *loader) loadFile(name string, file *source.File) *module {
 	if _, err := l.ReadFile(withoutExtension(file.Name) + ".class"); err == nil {
 		l.warn(tree.Name.Span, "the Java overrides in %s.class are ignored; the TLA+ definitions are used", name)
 	}
-	return l.bindTree(tree)
+	m := l.bindTree(tree)
+	l.settleWarnings(file, m)
+	return m
 }
 
 func (l *loader) bindTree(tree *syntax.Module) *module {

@@ -19,6 +19,8 @@ type algorithm struct {
 	pluscal.Prepared
 	doubts []ir.Warning // all warnings about the translation
 	faults []ir.Warning // the places where the translation changes the meaning
+
+	conditional []pluscal.Warning // see settleWarnings
 }
 
 // parse parses a module. If the module has an algorithm and no translation,
@@ -26,15 +28,17 @@ type algorithm struct {
 func (l *loader) parse(file *source.File) *syntax.Module {
 	offset, translated := pluscal.Find(file.Text)
 	if offset < 0 {
-		if at := pluscal.Unmarked(file.Text); at >= 0 {
-			l.warn(spanAt(file, at), "mc checks the PlusCal translation without comparing it with this algorithm; %s", pluscal.MarkerHint(file.Text))
+		if at := pluscal.Unchecked(file.Text); at >= 0 {
+			l.notChecked(file, at, "it does not start with exactly --algorithm or --fair algorithm, followed by its name")
 		}
 		return must(syntax.Parse(file))
 	}
 	at := spanAt(file, offset)
 	if !translated {
 		if tree := must(syntax.Parse(file)); hasOwnBehavior(tree) {
-			l.warn(at, "the PlusCal algorithm is not checked, because it has no translation and the module has its own variables or behavior")
+			if at := pluscal.Unchecked(file.Text); at >= 0 {
+				l.notChecked(file, at, `the module has its own variables or behavior, and no translation. If these are the translation, put them between the lines \* BEGIN TRANSLATION and \* END TRANSLATION; if the algorithm is only documentation, remove its two hyphens`)
+			}
 			return tree
 		}
 	}
@@ -47,8 +51,14 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 		panic(d)
 	}
 	first := len(l.warnings)
+	start, end, onlyModule := p.Range()
+	var conditional []pluscal.Warning
 	for _, w := range p.Warnings {
-		l.warn(spanAt(file, w.Offset), "%s", w.Msg)
+		if w.IfDeclared != "" && onlyModule {
+			conditional = append(conditional, w)
+		} else {
+			l.warn(spanAt(file, w.Offset), "%s", w.Msg)
+		}
 	}
 	if p.Stale != "" {
 		before := ""
@@ -58,12 +68,35 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, %srun mc translate %s", p.Stale, before, file.Name)
 	}
 	doubts := slices.Clone(l.warnings[first:])
-	l.algorithms[file] = algorithm{*p, doubts, doubts[:len(p.Warnings)]}
+	l.algorithms[file] = algorithm{*p, doubts, slices.Clip(doubts[:len(p.Warnings)-len(conditional)]), conditional}
 	tree, err := syntax.Parse(file.Translated(p.Text, p.Locate))
 	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
 		blameExpression(d)
 	}
+	overlaps := func(u syntax.Unit) bool { return int(u.Where().Start) < end && int(u.Where().End) > start }
+	if err == nil && onlyModule && !slices.ContainsFunc(tree.Units, overlaps) {
+		l.notChecked(file, offset, "its translation is in a comment or outside the module")
+	}
 	return must(tree, err)
+}
+
+// notChecked reports an algorithm that the module's definitions may not match. The module then counts as stale.
+func (l *loader) notChecked(file *source.File, offset int, cause string) {
+	l.warn(spanAt(file, offset), "the PlusCal algorithm is not checked, because %s", cause)
+	l.unchecked = append(l.unchecked, file)
+}
+
+// settleWarnings reports the warnings about a translation that depend on the names which its module declares.
+func (l *loader) settleWarnings(file *source.File, m *module) {
+	a := l.algorithms[file]
+	for _, w := range a.conditional {
+		_, end, _ := a.Range()
+		if s := m.scope.symbols[w.IfDeclared]; s != nil && (s.span.File != m.tree.Name.Span.File || int(s.span.Start) < end) {
+			l.warn(spanAt(file, w.Offset), "%s", w.Msg)
+			own := &l.sources[slices.IndexFunc(l.sources, func(s ir.Source) bool { return s.File == file })]
+			own.TranslationWarnings = append(own.TranslationWarnings, l.warnings[len(l.warnings)-1])
+		}
+	}
 }
 
 // blameExpression moves a syntax error at a token that the translator generated
