@@ -236,7 +236,7 @@ func (c *Call) read(name string, key readKey, convert func(*dataFile) val) (resu
 		defer c.lock()()
 		switch {
 		case f.stream && result == parsedFile{}:
-			c.parsed[key] = parsedFile{err: &value.Error{Message: "cannot read " + path + " again after an interruption"}}
+			c.parsed[key] = parsedFile{err: &value.Error{Class: value.Limit, Message: "cannot read " + path + " again after an interruption"}}
 		case f.stream && result.err != nil: // Another attempt would see only the rest of the data.
 			c.parsed[key] = result
 		case result != parsedFile{} && !c.Mutates && !(full && c.loaded): // The next search may have more memory.

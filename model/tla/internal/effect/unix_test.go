@@ -55,6 +55,9 @@ func TestSilentPipeCanBeCancelled(t *testing.T) {
 		if cause := recover(); cause != "cancelled" {
 			t.Errorf("the read ended with %v", cause)
 		}
+		if _, err := r.apply(ReadLog, "pipe"); classOf(err) != value.Limit {
+			t.Errorf("a second read gave the error %v", err)
+		}
 	}()
 	_, _ = r.apply(ReadLog, "pipe") // It must panic.
 }

@@ -45,7 +45,7 @@ func (c *Call) write(path string, data []byte, mode writeMode) (err error) {
 	}
 	c.refuseCode(path)
 	if err := c.checkOutput(path, mode.appends); err != nil {
-		value.Fail("%v", err)
+		value.FailAs(value.Unsupported, "%v", err) // TLC would write the file, so AssertError must not catch this.
 	}
 	if isStream(path) {
 		await(c.Heap, func() { err = mode.put(path, data) })

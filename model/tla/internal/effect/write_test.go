@@ -103,3 +103,15 @@ func TestTextErrorsAreResults(t *testing.T) {
 		}
 	}
 }
+
+func TestRefusalToReplaceInputIsNotAnEvaluationError(t *testing.T) {
+	r := newRig(t, Options{AllowWrite: true, Sources: []string{"M.tla"}})
+	r.put("M.tla", "old")
+	for name, calls := range writeCalls(r, "M.tla") {
+		for _, args := range calls {
+			if _, err := r.apply(name, args...); classOf(err) != value.Unsupported || content("M.tla") != "old" {
+				t.Errorf("%s: got the error %v and the content %q", name, err, content("M.tla"))
+			}
+		}
+	}
+}
