@@ -45,6 +45,8 @@ func TestFirstLine(t *testing.T) {
 	}{
 		{fixture(t, "msk-zookeeper.tf"), few + ", 1 power failure", "Kafka 3.5.1: " + avoidable,
 			"controller=zookeeper; Set unclean.leader.election.enable=false (risk 1).; 1. Unclean leader election loses"},
+		{fixture(t, "helm-mentions-msk.yaml"), "1 power failure, 1 fence", "Kafka 4.3 (assumed): " + avoidable,
+			"replication.factor=1; the chart runs one broker; !Amazon MSK default"},
 		{fixture(t, "prefixed-names.tfvars"), few, "Kafka 3.9.1: " + avoidable, "replication.factor=2; unclean.leader.election.enable=true"},
 		{inputsOf("", "", "node.id=1 process.roles=broker,controller default.replication.factor=3 min.insync.replicas=2 offsets.topic.replication.factor=1"),
 			"1 election", "Kafka 4.3 (assumed): " + avoidable, "__consumer_offsets has one replica (f:5); !recommended"},

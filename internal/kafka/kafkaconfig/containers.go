@@ -145,6 +145,7 @@ func (r *reader) addContainers() {
 	for _, name := range slices.Sorted(maps.Keys(r.containers)) {
 		c := r.containers[name]
 		if !c.isBroker() {
+			r.identify(artifact, c.image.Value, c.image.Place)
 			for _, v := range c.variables {
 				r.use(unrelated, "", v.Place)
 			}
@@ -187,6 +188,7 @@ func (r *reader) addContainer(c *container) *scope {
 
 // addImage records the release of a broker image and ignores other images.
 func (r *reader) addImage(image, at string) {
+	r.identify(artifact, image, at)
 	m := brokerImage.FindStringSubmatch(image)
 	if m == nil {
 		return

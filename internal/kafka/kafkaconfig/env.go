@@ -57,6 +57,10 @@ func (r *reader) readEnvFile(name, text string) error {
 	}
 	f := &envFile{name: name, values: map[string]Property{}}
 	for number, line := range logicalLines(text) {
+		if proseCommand.MatchString(line) {
+			r.use(unrelated, "", place(name, number))
+			continue
+		}
 		variables, rest := parseEnvLine(line, place(name, number))
 		f.variables = append(f.variables, variables...)
 		f.unread = append(f.unread, Property{Value: rest, Place: place(name, number)})
@@ -90,7 +94,10 @@ func (r *reader) addEnvFiles() (empty []string) {
 		before, image := r.recognized, ""
 		for _, line := range f.unread {
 			r.createTopics(line.Value, line.Place)
-			for word := range strings.FieldsSeq(line.Value) { // docker run, or FROM in a Dockerfile
+			if !runsImage.MatchString(line.Value) {
+				continue
+			}
+			for word := range strings.FieldsSeq(line.Value) {
 				if m := brokerImage.FindStringSubmatch(word); m != nil && m[2] != "" && parsed(m[2]).Name != "" {
 					image = word
 					r.addImage(word, line.Place)

@@ -12,7 +12,8 @@ import (
 var (
 	// otherComponent matches the squashed keys of sections that do not configure brokers.
 	otherComponent = lazyregexp.New(`^(cp)?(kafka)?(zookeeper|connect|schemaregistry|mirrormaker2?|ksql(db|server)?|rest(proxy)?|controlcenter|` +
-		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata|annotations|description)$`)
+		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata)$`)
+	mskSection = lazyregexp.New(`^(aws|amazon)?msk(cluster)?$`)
 	unresolved = lazyregexp.New(`^\$\{[^{}]*\}$`)
 	otherKind  = lazyregexp.New(`^(Secret|CustomResourceDefinition|PrometheusRule|(Kafka)?(Connect|Connector|MirrorMaker2?|Bridge|User|RestProxy)|SchemaRegistry|ControlCenter|KsqlDB)$`)
 )
@@ -44,8 +45,17 @@ func (r *reader) readYAML(file, text string) error {
 // different keys, so walk recognizes a setting by its own name.
 func (r *reader) walk(n *node, s *scope) {
 	key := squash(n.key)
+	like := r.settingOf(n)
+	if like.setting == "" && isProse(n.key) {
+		r.exempt(n, unrelated)
+		return
+	}
 	r.readMSKFact(key, n)
-	switch like := r.settingOf(n); {
+	r.identifyNode(n)
+	if like.setting != "" && n.text != "" && slices.Contains(words(n.key), "msk") {
+		r.identifyMSK(n)
+	}
+	switch before := r.recognized; {
 	case n.get("kind").text != "" && n.has("apiVersion", "spec", "data"):
 		r.resource(n)
 	case n.get("name").text != "" && n.has("value", "valueFrom"):
@@ -73,7 +83,7 @@ func (r *reader) walk(n *node, s *scope) {
 		r.ensemble = n.place()
 	case key == "clusterimage":
 		r.addImage(n.text, n.place())
-	case otherComponent.MatchString(key), key == "kafka" && n.get("enabled").text == "false":
+	case otherComponent.MatchString(key), (key == "kafka" || mskSection.MatchString(key)) && n.get("enabled").text == "false":
 		r.exempt(n, unrelated)
 	case key == "containers" || key == "initcontainers":
 		for _, item := range n.children {
@@ -91,6 +101,22 @@ func (r *reader) walk(n *node, s *scope) {
 		}
 	default:
 		r.walkChildren(n, s)
+		if r.recognized > before {
+			r.brokerSection(key, n)
+		}
+	}
+}
+
+// brokerSection reads who runs the brokers that a section configures.
+func (r *reader) brokerSection(key string, n *node) {
+	switch count := n.get("replicaCount"); {
+	case mskSection.MatchString(key):
+		r.identifyMSK(n)
+	case key == "kafka" && (Value{Text: count.text}).number() > 0:
+		r.selfManaged = true
+		if count.text == "1" && !n.has("broker", "controller") {
+			r.shared.put(Factor, entry{Value: Value{"1", "the chart runs one broker, " + count.place(), true}, level: inferred})
+		}
 	}
 }
 
@@ -156,7 +182,7 @@ func (r *reader) chartRelease(n *node, isKafka bool) {
 		r.addImage(repository, image.place())
 	case tag.text != "" && (isKafka || n.key == "kafka"):
 		r.addRelease(tag.text, tag.place())
-	case isKafka && n.key == "kafka" && n.has("version"):
+	case isKafka && n.key == "kafka" && n.has("version") && !n.has("chart", "source"): // The version of a chart or module is not Kafka's.
 		r.addRelease(n.get("version").text, n.get("version").place())
 	}
 }
@@ -205,6 +231,7 @@ func (r *reader) modeSwitch(n *node, s *scope) {
 // resource reads a Kubernetes resource.
 func (r *reader) resource(n *node) {
 	kind, spec := n.get("kind"), n.get("spec")
+	r.identify(resourceType, n.get("apiVersion").text+" "+kind.text, n.get("apiVersion").place())
 	switch before := r.recognized; {
 	case otherKind.MatchString(kind.text):
 		r.exempt(n, unrelated)

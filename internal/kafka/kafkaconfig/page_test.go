@@ -92,6 +92,8 @@ Platforms and images change these defaults:
 | Confluent for Kubernetes with 3 or more brokers (assumed) | 3 | 2 | Kafka's default |
 | Confluent for Kubernetes with fewer brokers | 1 | 1 | Kafka's default |
 
+mc takes a platform or a version only from a file's structure: a resource type, an image, a chart or module name, an ARN, an instance type, a version field, or the name of a setting or its section, as in ~msk_version~. A client's bootstrap address counts only if the files configure no brokers. Comments, descriptions, labels, tags, annotations and alert rules never count. No platform applies if the files deploy brokers themselves.
+
 mc infers the number of MSK zones from the subnets or the number of brokers. If neither shows it, mc assumes three zones and prints a warning. mc also warns if it recognizes a platform whose defaults it does not know, or a product that does not run Apache Kafka, such as Redpanda or Azure Event Hubs.
 
 ## Internal topics

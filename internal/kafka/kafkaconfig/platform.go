@@ -9,7 +9,7 @@ import (
 // A platform is a managed service, or a product that replaces Kafka.
 type platform struct {
 	name     string
-	marks    []string          // lower-case text that identifies the platform in a file
+	marks    []string          // lower-case text that the audit reports as a mention of the platform
 	defaults map[string]string // nil if mc does not know them
 	foreign  bool              // the platform does not run Apache Kafka's replication code unchanged
 }
@@ -77,23 +77,6 @@ func (r *reader) readMSKFact(key string, n *node) {
 	}
 	if zones == 2 || zones == 3 && r.msk.zones == 0 {
 		r.msk.zones = zones
-	}
-}
-
-// choosePlatform selects the first platform that the files mention, unless they deploy brokers themselves.
-func (r *reader) choosePlatform() {
-	if r.selfManaged {
-		return
-	}
-	for _, c := range r.clues {
-		i := slices.IndexFunc(platforms, func(p *platform) bool { return c.subject == hosting && p.name == c.word })
-		// A serverless cluster has no version.
-		if i >= 0 && (r.platform == nil || r.platform == amazonMSK && platforms[i] == mskServerless && !r.recorded[software]) {
-			r.platform, r.platformPlace = platforms[i], c.place()
-		}
-	}
-	if r.platform == nil && r.mskVersion != "" {
-		r.platform, r.platformPlace = amazonMSK, r.mskVersion
 	}
 }
 

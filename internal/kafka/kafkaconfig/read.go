@@ -86,6 +86,7 @@ type reader struct {
 	guessed  []clue           // names that were read despite an unknown prefix
 	clues    []clue           // that no reader used
 
+	identified    []identification
 	platform      *platform // nil if the cluster is not on a known platform
 	platformPlace string
 	msk           mskFacts
@@ -217,18 +218,13 @@ func (r *reader) runReaders(inputs []input) (empty []string, err error) {
 
 // unrecognized returns the error for a file without settings, or nil if the file matters nevertheless.
 func (r *reader) unrecognized(file string) error {
-	var clues []clue
-	for _, c := range r.clues {
-		switch {
-		case c.file != file:
-		case c.critical, c.subject == hosting && r.platform != nil && r.platform.defaults != nil:
-			return nil
-		case c.subject == hosting && r.platform != nil:
-			return fmt.Errorf("%s: the file is for %s and shows no replication settings, and mc does not know that platform's defaults; "+
-				"give the describe output of kafka-topics", r.platformPlace, r.platform.name)
-		default:
-			clues = append(clues, c)
-		}
+	clues := slices.DeleteFunc(slices.Clone(r.clues), func(c clue) bool { return c.file != file })
+	switch identifies := r.identifiesPlatform(file); {
+	case slices.ContainsFunc(clues, func(c clue) bool { return c.critical }), identifies && r.platform.defaults != nil:
+		return nil
+	case identifies:
+		return fmt.Errorf("%s: the file is for %s and shows no replication settings, and mc does not know that platform's defaults; "+
+			"give the describe output of kafka-topics", r.platformPlace, r.platform.name)
 	}
 	found := ""
 	if len(clues) > 0 {

@@ -54,6 +54,7 @@ func (r *reader) add(s *scope, p Property) { r.addAt(s, p, static) }
 
 // addAt records a setting at a level of precedence.
 func (r *reader) addAt(s *scope, p Property, at level) {
+	r.identifyByKey(p.Name, p.Value, p.Place)
 	if brokerOnly(p.Name) || relevant(p.Name) || slices.Contains(r.Known, p.Name) {
 		r.recognized++
 	}

@@ -38,6 +38,7 @@ func (r *reader) addTerraform() error {
 	blocks := t.define()
 	for _, block := range blocks {
 		for _, labelled := range block.children {
+			r.identifyBlock(block.key, labelled)
 			switch {
 			case block.key == "module":
 				r.walkChildren(t.resolve(labelled, 0), r.shared)
@@ -65,6 +66,25 @@ func (r *reader) addTerraform() error {
 		return fmt.Errorf("%s: the variables refer to each other or expand to too much data; give only the Kafka resources", t.bodies[0].file)
 	}
 	return nil
+}
+
+// identifyBlock identifies a platform from the type of a block, but not from the name that its author chose.
+func (r *reader) identifyBlock(kind string, labelled *node) {
+	switch kind {
+	case "module":
+		r.identify(artifact, labelled.get("source").text, labelled.get("source").place())
+	case "provider":
+		r.identifyNode(labelled.get("bootstrap_servers"))
+	case "resource", "data":
+		for _, resource := range labelled.children {
+			// Some types serve several products, which an argument selects.
+			product := resource.get("engine").text
+			if labelled.key == "heroku_addon" {
+				product = resource.get("plan").text
+			}
+			r.identify(resourceType, labelled.key+" "+product, labelled.place())
+		}
+	}
 }
 
 // exemptExcept marks the parts of a variable block other than its value as understood.
