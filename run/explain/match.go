@@ -26,6 +26,8 @@ var (
 	identifier = regexp.MustCompile(`\b(?:[A-Z]+(?:_[A-Z]+)+|(?:[A-Z][a-z]+){2,})\b`)
 	exception  = regexp.MustCompile(`\w(?:Exception|Error)\b`)
 	variable   = regexp.MustCompile(` ?<[^<>]*> ?`)
+	// prefixEnd matches the punctuation after a prefix such as "[ReplicaFetcherThread-0-4],".
+	prefixEnd = regexp.MustCompile(`\]( ?[,:|]| -) `)
 	// assignedValue matches the end of "min.insync.replicas=2".
 	assignedValue = regexp.MustCompile(`\s*=\s*[\w.-]+\s*$`)
 )
@@ -66,13 +68,14 @@ func (l *Library) symptomForLine(line pasted.Line, wordings []messageWording) *S
 			return &l.Symptoms[i]
 		}
 	}
-	message := normalize(line.Message)
+	// A wording may include a prefix, and a prefix may contain a wording's first word.
+	message, body := normalize(prefixEnd.ReplaceAllString(line.Message, "] ")), normalize(line.Body)
 	for _, w := range wordings {
-		if w.matches(message) {
+		if w.matches(body) || w.matches(message) {
 			return w.symptom
 		}
 	}
-	return l.symptomWithWords(line.Message)
+	return l.symptomWithWords(line.Body)
 }
 
 // symptomWithWords returns the symptom that lists text among its Words, or nil.

@@ -5,7 +5,8 @@ entries:
     by: the controller, when a starting broker registers
     is: remedy
     means: >-
-      A broker restarted and tried to register while its old session was still active. The broker retries until that
+      A broker tried to register while another session with its ID was still active. The usual cause is a quick
+      restart. The broker then retries until that
       session expires, and no records are lost. The delay is deliberate, because a crashed broker may have lost
       unflushed records. When the old session expires, the controller removes the broker from the ISR, so the broker
       must catch up before it rejoins.
@@ -50,7 +51,7 @@ entries:
       committed later. A retry duplicates the record unless the producer is idempotent.
     releases: >-
       Requests can time out in all releases. In 2.7 to 3.0, a bug can cause timeouts right after the ISR shrinks
-      (KAFKA-13091). Before 3.6, another bug causes timeouts during rolling restarts (KAFKA-15021).
+      (KAFKA-13091). Before 3.6, another bug can cause timeouts during rolling restarts (KAFKA-15021).
     next: Check whether a follower in the ISR has stopped fetching, or whether the ISR is below min.insync.replicas.
     see: [produce_timeouts, request-times-out-and-the-record-stays, R16, R21]
   - name: OFFSET_OUT_OF_RANGE
@@ -87,9 +88,9 @@ entries:
     by: a controller, in response to a leader's request to change the ISR
     is: harm
     means: >-
-      After a controller failover, the leader sent an ISR change (an AlterPartition request) to the former controller,
-      which rejected it. The leader wrongly concludes that another broker now leads the partition, and stops requesting
-      ISR changes. No records are lost.
+      The controller rejected an ISR change (an AlterPartition request). That is expected if another broker now leads
+      the partition. If the leader has not changed, a possible cause is KAFKA-14154: after a controller failover, the
+      former controller rejects the request, and the leader wrongly stops requesting ISR changes. No records are lost.
     releases: 2.7 to 3.2
     next: Move leadership to another broker, or restart the leader.
     see: [R22, KAFKA-14154, single_controller, pending-resolves]
@@ -183,8 +184,9 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A record failed validation, either in a producer's request or on the leader's disk. A power failure can corrupt a
-      record on disk, and two known bugs make the restarted broker overlook the damage. If that broker becomes leader,
+      A record failed validation, either in a producer's request or on the leader's disk. Possible causes include a faulty client,
+      network or disk, and a power failure. After a power failure, two known bugs can make the restarted broker overlook
+      the damage. If that broker becomes leader,
       the damaged record cannot be read and is lost, even if it was committed.
     releases: >-
       In releases up to 2.7, a broker can overlook corruption after two unclean shutdowns in a row (KAFKA-10101). In 2.8
@@ -202,7 +204,8 @@ entries:
     is: harm
     means: >-
       The leader no longer has records that the consumer has already read. Committed records were probably lost, most
-      often in an unclean election. New records may reuse the offsets of the lost records. The consumer throws this exception if auto.offset.reset is `none`. With any other value, the consumer moves back to the offset where the logs diverge.
+      often in an unclean election. In Kafka 2.8.0 to 3.4.0, a consumer that fetches from a follower may instead have read
+      uncommitted records (KAFKA-14704). New records may reuse the offsets of the lost records. The consumer throws this exception if auto.offset.reset is `none`. With any other value, the consumer moves back to the offset where the logs diverge.
     releases: since 2.3 (KIP-320)
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [unclean-election-lowers-latest-offset, KIP-320]

@@ -9,8 +9,9 @@ entries:
     by: a partition leader in a ZooKeeper-based cluster
     is: harm
     means: >-
-      ZooKeeper rejects every ISR change because the leader's cached copy of the partition state is outdated, and the
-      leader never refreshes it. No records are lost. However, if a follower fails, the leader cannot remove it from the
+      ZooKeeper rejected an ISR change because the leader's cached copy of the partition state is outdated. A few such
+      lines are expected just after the controller changes the partition. If the line keeps repeating, a possible cause is
+      that the leader never refreshes its copy (KAFKA-2729). No records are lost. However, if a follower fails, the leader cannot remove it from the
       ISR, so acks=all writes hang.
     releases: This problem affects ZooKeeper clusters up to 2.6. Kafka 2.7 fixed it by sending ISR changes to the controller in AlterPartition requests (KIP-497).
     next: >-
@@ -28,7 +29,7 @@ entries:
     means: >-
       The follower's log is longer than the leader's. If unclean leader election is disabled, the follower's broker
       exits instead of deleting its extra records. The broker exits again each time you restart it. The follower may
-      have the only copy of the extra records.
+      have the only copy of the extra records. The line does not show whether those records were committed.
     releases: >-
       Followers exit with this message up to 2.0.0. Since 2.0.1, the follower keeps running and truncates its log to the
       offset where it diverges from the leader's log (KIP-279, KIP-320).
@@ -45,14 +46,16 @@ entries:
     is: harm
     means: >-
       The follower is deleting records that it considered committed. If the new leader lacks those records, they are
-      lost even though they were acknowledged with acks=all.
+      lost even though they were acknowledged with acks=all. In Kafka 2.8.0 to 3.4.0, the warning can be a false alarm,
+      because a follower could raise its high watermark over uncommitted records just before it removed them
+      (KAFKA-14704).
     releases: >-
-      Kafka 2.0 to 2.3 log this warning, and so do 4.2 and later. Kafka 2.4 to 4.1 delete committed records without it
+      Kafka 2.0 to 2.3 log this warning, and so do 4.2 and later. Kafka 2.4 to 4.1 can delete committed records without it
       (KAFKA-19474); in 2.7.1 and later, look for "Non-monotonic update of high watermark" instead. All releases can lose
       committed records after a power failure, an unclean election or two rapid leader changes.
     next: >-
       Back up the other brokers' copies of the partition, which may still have the deleted records. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
-    see: [R01, R24, R25, R40, reelected-leader-stale-offsets, never-truncates-committed]
+    see: [R01, R24, R25, R40, reelected-leader-stale-offsets, KAFKA-14704, never-truncates-committed]
   - name: truncation-state
     words:
       - "Truncating to offset <offset>"
@@ -101,11 +104,12 @@ entries:
     by: a follower
     is: depends
     means: >-
-      The follower's fetch offset is outside the leader's log. If the offset is above the leader's log end offset, the follower truncates its log. If the offset is below the leader's log start offset, the follower discards its whole log and resumes fetching at that start offset.
+      The follower's fetch offset is outside the leader's log. If the offset is above the leader's log end offset, the follower truncates its log. If the offset is below the leader's log start offset, the follower discards its whole log and resumes fetching at that start offset. That reset loses nothing if retention or DeleteRecords removed the earlier records. Before Kafka 3.6, a follower can also log a reset although it keeps its log.
     releases: all
     next: >-
       Compare the fetch offset with the leader's log start and end offsets. If the leader's log is shorter than the
-      follower's, the leader either lost unflushed records or was chosen in an unclean election.
+      follower's, the leader may have lost unflushed records or won an unclean election. The follower's extra records may
+      also be uncommitted.
     see: [out_of_range, kafka-7414-fixed, R28, AskLatest, AskEarliest, KAFKA-2143]
   - name: shrinking-isr
     words:
@@ -163,7 +167,8 @@ entries:
     by: a leader
     is: harm
     means: >-
-      Because of a bug, the leader sent an empty ISR to the controller when it retried an AlterPartition request. If the
+      The leader sent an empty ISR to the controller. The known cause is a bug in the retry of an AlterPartition
+      request (KAFKA-15353). If the
       controller accepts the empty ISR, the leader rejects acks=all writes even though all brokers are up. If the
       controller rejects the empty ISR, the leader is stuck and cannot make any further ISR change.
     releases: 3.5.0 and 3.5.1
@@ -232,11 +237,16 @@ entries:
     is: harm
     means: >-
       The follower tried to adopt the leader's log start offset, but that offset is above the follower's high watermark.
-      Kafka forbids a log start offset above the high watermark, so the follower's replica fetcher fails. No committed
-      records are lost, but the follower stays out of the ISR.
-    releases: Three bugs cause this error. KAFKA-5634 affects 0.11.0.0. KAFKA-7104 affects 1.0.0, 1.0.1 and 1.1.0. KAFKA-12996 affects 2.8.0.
+      Kafka forbids a log start offset above the high watermark, so the follower stops replicating the partition. The
+      error itself loses no committed records, but the follower stays out of the ISR. A log start offset far beyond any
+      offset that the partition has reached suggests a corrupt Fetch response instead of a known bug.
+    releases: >-
+      Possible causes include KAFKA-5634 in 0.11.0.0, KAFKA-7104 in 1.0.0, 1.0.1 and 1.1.0, and KAFKA-12996 in 2.8.0.
+      The line does not show which cause applies.
     next: >-
-      Check whether retention or DeleteRecords removed records just before this error. Restart the follower or move leadership to resume
+      Compare the offset with the leader's log start and end offsets. If the leader never had that offset, check the
+      network, any proxy and the memory of both brokers. Otherwise, check whether retention or DeleteRecords removed
+      records just before this error. Restart the follower or move leadership to resume
       replication.
     see: [KAFKA-5634, KAFKA-7104, KAFKA-12996, fetcher-alive, log-start-within-hw]
   - name: negative-offset
@@ -244,15 +254,16 @@ entries:
     by: a follower's fetcher
     is: harm
     means: >-
-      After a restart, the leader's high watermark was below its log start offset. In that situation, a bug makes the
-      leader report a high watermark of -1 to its followers. This follower tried to truncate its log to offset -1, which
-      killed its fetcher thread. No records are lost.
+      The follower tried to truncate its log to offset -1, which killed its fetcher thread. The error itself loses no
+      records. One possible cause is KAFKA-3978: if a restarted leader's high watermark is below its log start offset, the
+      leader reports a high watermark of -1 to its followers.
     releases: up to 1.0.1
     next: Restart the follower.
     see: [KAFKA-3978, hw_stays_above_start, hw-not-below-log-start]
   - name: fetcher-error
     words:
       - "[ReplicaFetcher replicaId=<broker>, leaderId=<broker>, fetcherId=<n>] Error due to"
+      - "[ReplicaFetcherThread-<n>-<broker>] Error due to"
       - "Error due to kafka.common.KafkaException ReplicaFetcherThread"
       - fetcher thread died
     by: a follower
@@ -302,7 +313,7 @@ entries:
     by: a broker
     is: depends
     means: >-
-      The high watermark checkpoint file has no entry for this partition. A new replica normally has no entry. For an existing replica, this line means that the broker lost its saved high watermark. If that replica becomes leader, it tells clients that the latest offset is 0. Up to Kafka 0.10.2, a follower that has lost its high watermark truncates its whole log.
+      The high watermark checkpoint file has no entry for this partition. A new replica normally has no entry. For an existing replica, the broker may have lost its saved high watermark, or may have stopped before its first checkpoint. If that replica becomes leader, it tells clients that the latest offset is 0. Up to Kafka 0.10.2, a follower that has lost its high watermark truncates its whole log.
     releases: >-
       In ZooKeeper mode, a bug can make a restarted broker omit some partitions when it rewrites its high watermark
       checkpoint file.
@@ -315,7 +326,8 @@ entries:
     by: a leader
     is: harm
     means: >-
-      A broker is fetching a partition that is no longer assigned to it. Up to Kafka 0.11, the leader responds by
+      A broker is fetching a partition that the leader does not consider assigned to it. Possible causes are a
+      reassignment that removed the replica, or a leader that has not yet learned of a new one. Up to Kafka 0.11, the leader responds by
       failing the entire Fetch request, including all the other partitions in it. The fetching broker therefore falls
       behind on those other partitions and drops out of their ISRs. No records are lost.
     releases: The whole Fetch request fails in releases up to 0.11. In later releases, only the reassigned partition is affected.
@@ -326,8 +338,8 @@ entries:
     by: a leader
     is: depends
     means: >-
-      The requested offset is outside the leader's local log. Without tiered storage, this error means that a follower
-      or consumer is ahead of the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 also causes
+      The requested offset is outside the leader's local log. Without tiered storage, this error usually means that a follower
+      or consumer is ahead of the leader's log end offset. With tiered storage, a bug in Kafka 3.6 and 3.7 can also cause
       this error. That bug makes every fetch fail while the leader's high watermark points to an offset that is only in
       remote storage.
     releases: All releases can report this error. The tiered storage bug (KAFKA-16452) affects 3.6 and 3.7.
@@ -344,7 +356,8 @@ entries:
     is: harm
     means: >-
       The controller performed an unclean leader election, so acknowledged records may be lost. The new leader may lack
-      some committed records. When the other replicas return, they delete the records that the new leader lacks. An
+      some committed records. When the other replicas return, they delete the records that the new leader lacks. Nothing is
+      lost if the new leader had every committed record. An
       administrator can request an unclean election even if unclean.leader.election.enable is false. This line may
       describe an old election, because a restarted controller logs past changes again as it replays its metadata log.
       With eligible leader replicas (ELR) enabled, the controller re-elects the last leader if the ISR and the ELR are
@@ -376,7 +389,7 @@ entries:
     by: a new leader
     is: harm
     means: >-
-      This broker became leader in an unclean election, so acknowledged records may be lost. The leader later marks the partition as RECOVERED, but that step does not restore any records.
+      This broker became leader in an unclean election, so acknowledged records may be lost. None are lost if this broker had every committed record. With eligible leader replicas (ELR) enabled, the line also follows the re-election of the last known leader. The leader later marks the partition as RECOVERED, but that step does not restore any records.
     releases: since 3.2 (KIP-704)
     next: To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R40, recovery]
@@ -601,8 +614,8 @@ entries:
     is: depends
     means: >-
       The broker created an empty log for the partition, or found an empty log directory. An empty log is expected for a
-      new topic, a new broker or a newly assigned replica. If the broker stored this partition before, its earlier copy
-      of the data is gone.
+      new topic, a new broker or a newly assigned replica. It is also expected when a topic is deleted and created again. Otherwise, if the
+      broker stored this partition before, its earlier copy of the data may be gone.
     next: >-
       If you expected existing data, check log.dirs and the mounted volume. To check for lost records, pass the logs of all brokers and controllers to `mc validate`.
     see: [R19]

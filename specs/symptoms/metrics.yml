@@ -6,7 +6,7 @@ entries:
     is: harm
     means: >-
       The controller elected a replica that may lack committed records. Acknowledged records may be lost, and new
-      records may reuse the offsets of the lost records. With eligible leader replicas (ELR) enabled, this metric can
+      records may reuse the offsets of the lost records. Nothing is lost if the new leader had every committed record. With eligible leader replicas (ELR) enabled, this metric can
       rise even if unclean.leader.election.enable is false. The reason is that the controller re-elects the last leader
       when the ISR and the ELR are both empty, and counts that election as unclean.
     releases: Unclean elections are possible in all releases, and are enabled by default up to 0.10.2.

@@ -133,7 +133,7 @@ entries:
     is: harm
     means: >-
       Two replicas have different records at the same offset. Above the high watermark, such a difference is normal until the
-      follower truncates. A difference below the high watermark means that one replica has lost a committed record. Kafka does not automatically repair logs that differ below the high watermark.
+      follower truncates. A difference below the high watermark usually means that one replica has lost a committed record. In Kafka 2.8.0 to 3.4.0, a follower could briefly raise its high watermark over records that it was about to truncate (KAFKA-14704). Kafka does not automatically repair logs that differ below the high watermark.
     releases: >-
       Truncation to the high watermark can make logs differ before 0.11 (fixed by KIP-101). Later bugs can too: KAFKA-6361
       before 2.0.0 (fixed by KIP-279), KAFKA-7164 before 2.0.1, KAFKA-6880 before 2.1.0 (fixed by KIP-320), and

@@ -2,6 +2,8 @@ package pasted
 
 import (
 	"fmt"
+	"regexp"
+	"strconv"
 
 	"mc/internal/kafka/kafkalog"
 )
@@ -34,7 +36,30 @@ func describe(e *kafkalog.Event) string {
 	case e.Kind == kafkalog.Truncated, e.Kind == kafkalog.TruncationPlanned:
 		return fmt.Sprintf("%s truncates %s, deleting any records at offset %d and above.", broker, partition, e.Offset)
 	case e.Kind == kafkalog.TruncatedBelowHighWatermark && e.Offset < e.HighWatermark:
-		return fmt.Sprintf("%s deletes offsets %d to %d of %s, which it considered committed.", broker, e.Offset, e.HighWatermark-1, partition)
+		caveat := "If the broker runs Kafka 2.8.0 to 3.4.0, they may have been uncommitted."
+		if e.Template.Class == "UnifiedLog" {
+			caveat = "The message's format is newer than the fix for KAFKA-14704, so this is not a false alarm."
+		}
+		return fmt.Sprintf("%s deletes offsets %d to %d of %s, which it considered committed. %s", broker, e.Offset, e.HighWatermark-1, partition, caveat)
 	}
 	return ""
+}
+
+var logStartError = regexp.MustCompile(`(?i)increment the log start offset to (\d+) .*high watermark (\d+)`)
+
+// describeLogStart points out a log start offset that no leader can have sent.
+// It returns "" for a plausible offset and for other messages.
+func describeLogStart(message string) string {
+	// A partition that receives a million records a second needs more than 11 days for this lead.
+	const maxLead = 1e12
+	m := logStartError.FindStringSubmatch(message)
+	if m == nil {
+		return ""
+	}
+	start, _ := strconv.ParseFloat(m[1], 64) // the pattern admits only digits
+	highWatermark, _ := strconv.ParseFloat(m[2], 64)
+	if start-highWatermark <= maxLead {
+		return ""
+	}
+	return fmt.Sprintf("The log start offset %s is implausibly far above the high watermark %s, which suggests a corrupt Fetch response.", m[1], m[2])
 }

@@ -15,6 +15,8 @@ import (
 type Line struct {
 	// Message is the line without its timestamp, level and logger.
 	Message string
+	// Body is Message without prefixes such as "[ReplicaFetcherThread-0-4],".
+	Body string
 	// Logged is true if the line looks like a log entry rather than a question.
 	Logged bool
 	// Template is one of Templates, or empty if no template matches.
@@ -24,8 +26,8 @@ type Line struct {
 }
 
 var (
-	// decoration matches a leading context or a trailing logger name.
-	decoration = regexp.MustCompile(`^\[[^\]]+\]:? |\([a-z]+(\.[\w$]+){2,}\)$`)
+	// decoration matches the leading prefixes, in their old and new forms, or a trailing logger name.
+	decoration = regexp.MustCompile(`^((\[([^\[\]]|\[[^\]]*\])+\]( ?[,:|]| -)?|Partition \[\S+\] on broker \d+:) )+| ?\([a-z]+(\.[\w$]+){2,}\)$`)
 	// joinedEntries matches the place where a web form has joined two entries.
 	joinedEntries = regexp.MustCompile(`(\w\)) (\[20\d\d-\d\d-\d\d )`)
 	// noBrokers matches an ISR update that lists no brokers (KAFKA-15353).
@@ -41,9 +43,12 @@ func Read(text string) (lines []Line) {
 			e = new(kafkalog.NewEvent(kafkalog.None))
 		}
 		line := Line{Message: strings.Join(strings.Fields(string(message)), " ")}
-		line.Logged = logged || decoration.MatchString(line.Message)
+		line.Body = decoration.ReplaceAllString(line.Message, "")
+		line.Logged = logged || line.Body != line.Message
 		if line.Template = classify(e, line.Message); line.Template != "" {
 			line.Detail = describe(e)
+		} else {
+			line.Detail = describeLogStart(line.Message)
 		}
 		lines = append(lines, line)
 	}}
