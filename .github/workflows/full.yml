@@ -68,6 +68,14 @@ jobs:
       - run: .ci/full "$AREA"
         env:
           AREA: ${{ matrix.area }}
+          MC_CAMPAIGN: ${{ runner.temp }}/campaign
+
+      - name: Save the recordings of the fault campaign
+        if: failure() && matrix.area == 'campaign'
+        uses: actions/upload-artifact@v4
+        with:
+          name: campaign-recordings
+          path: ${{ runner.temp }}/campaign
 
       - name: Save the inputs that fuzzing found
         if: failure() && matrix.area == 'fuzz'

@@ -50,7 +50,7 @@ func newCluster(k kafka, s driver.Settings, dir string) (*cluster, error) {
 	if err := os.WriteFile(filepath.Join(dir, "log4j2.xml"), logging, 0o666); err != nil {
 		return nil, err
 	}
-	ports, err := freePorts(1 + len(s.Brokers))
+	ports, err := freePorts(1+len(s.Brokers), len(s.Delay) > 0)
 	if err != nil {
 		return nil, err
 	}
@@ -68,8 +68,8 @@ func newCluster(k kafka, s driver.Settings, dir string) (*cluster, error) {
 	return c, nil
 }
 
-// freePorts are free on both addresses: of the brokers, and of what delays them.
-func freePorts(n int) (ports []int, err error) {
+// freePorts returns ports that are free on the brokers' address and, if proxied, on the proxy's.
+func freePorts(n int, proxied bool) (ports []int, err error) {
 	var held []net.Listener
 	defer func() {
 		for _, l := range held {
@@ -82,7 +82,9 @@ func freePorts(n int) (ports []int, err error) {
 			return nil, err
 		}
 		port := l.Addr().(*net.TCPAddr).Port
-		if other, err := net.Listen("tcp", fmt.Sprintf("127.0.0.2:%d", port)); err == nil {
+		if !proxied {
+			ports = append(ports, port)
+		} else if other, err := net.Listen("tcp", fmt.Sprintf("127.0.0.2:%d", port)); err == nil {
 			held, ports = append(held, other), append(ports, port)
 		}
 		held = append(held, l)
@@ -107,6 +109,7 @@ func (c *cluster) configure(n *node) error {
 		settings["advertised.listeners"] = fmt.Sprintf("PLAINTEXT://b%d:%d", n.id, n.port)
 		maps.Copy(settings, c.settings.Broker)
 	}
+	maps.Copy(settings, n.settings)
 	var text strings.Builder
 	for _, key := range slices.Sorted(maps.Keys(settings)) {
 		fmt.Fprintf(&text, "%s=%s\n", key, settings[key])

@@ -34,6 +34,10 @@ type options struct {
 	rounds  int
 	quiet   bool
 	file    string
+
+	campaign string   // the directory of a campaign's recordings
+	seeds    []uint64 // the schedules to record
+	judge    string   // the mc program that judges the recordings
 }
 
 func main() {
@@ -53,6 +57,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) (int, err
 	}
 	if err != nil {
 		return exitUsage, err
+	}
+	if o.campaign != "" {
+		return o.runCampaign(ctx, stdout, stderr)
 	}
 	d, err := o.read()
 	if err != nil {
@@ -84,12 +91,21 @@ func parseFlags(args []string, stderr io.Writer) (*options, error) {
 	f.StringVar(&o.scratch, "scratch", os.TempDir(), "where the data of the brokers lie while they run: a `folder`")
 	f.IntVar(&o.rounds, "rounds", 1, "how often to do it, each time with a new cluster")
 	f.BoolVar(&o.quiet, "q", false, "say nothing but the result")
+	f.StringVar(&o.campaign, "campaign", "", "`directory` for the recordings of a fault campaign, which needs no driver file")
+	f.Func("seeds", "with --campaign, record the schedules of these `seeds`, such as 7 or 1-10", o.parseSeeds)
+	f.StringVar(&o.judge, "judge", "", "with --campaign, compare the verdicts of this mc `program` with every recording")
 	f.Usage = func() {
-		fmt.Fprintln(stderr, "usage: cluster [flags] FILE\n\nFILE is a driver file, - for standard input.")
+		fmt.Fprintln(stderr, "usage: cluster [flags] FILE\n       cluster --campaign DIR [--seeds N-M] [--judge MC] [flags]\n\nFILE is a driver file, - for standard input.")
 		f.PrintDefaults()
 	}
 	if err := f.Parse(args); err != nil {
 		return nil, err
+	}
+	if work := len(o.seeds) > 0 || o.judge != ""; work || o.campaign != "" {
+		if !work || o.campaign == "" || f.NArg() > 0 || o.record != "" || o.rounds != 1 {
+			return nil, errors.New("a campaign needs --campaign with --seeds or --judge, and takes no driver file, --record or --rounds")
+		}
+		return o, nil
 	}
 	if f.NArg() != 1 || o.rounds < 1 {
 		return nil, errors.New("give one driver file, or - for standard input, and at least one round")

@@ -20,6 +20,9 @@ type node struct {
 	dir  string
 	port int
 
+	settings map[string]string // properties that override the cluster's
+	flags    []string          // additional flags of the JVM
+
 	cmd              *exec.Cmd
 	gone             chan struct{} // closed when the process has ended
 	frozen, stopping bool
@@ -42,7 +45,8 @@ func (n *node) replica() string { return filepath.Join(n.dir, "data", "t-0") }
 // java is the command line of a process of Kafka.
 func (k kafka) java(megabytes int, log string, more []string, args ...string) *exec.Cmd {
 	line := []string{fmt.Sprintf("-Xmx%dm", megabytes), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData",
-		"-Dcluster.log=" + log, "-Dlog4j2.configurationFile=" + filepath.Join(filepath.Dir(filepath.Dir(log)), "log4j2.xml")}
+		"-Dcluster.log=" + log, "-Dkafka.logs.dir=" + filepath.Dir(log),
+		"-Dlog4j2.configurationFile=" + filepath.Join(filepath.Dir(filepath.Dir(log)), "log4j2.xml")}
 	line = append(append(line, more...), "-cp", k.classpath)
 	return exec.Command("java", append(line, args...)...)
 }
@@ -54,7 +58,7 @@ func (c *cluster) start(n *node) error {
 		return err
 	}
 	defer out.Close()
-	n.cmd = c.kafka.java(256, n.log(), []string{"-Djdk.net.hosts.file=" + filepath.Join(n.dir, "hosts")},
+	n.cmd = c.kafka.java(256, n.log(), append([]string{"-Djdk.net.hosts.file=" + filepath.Join(n.dir, "hosts")}, n.flags...),
 		"kafka.Kafka", filepath.Join(n.dir, "server.properties"))
 	n.cmd.Stdout, n.cmd.Stderr = out, out
 	n.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
