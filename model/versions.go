@@ -1,7 +1,6 @@
 package model
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -15,7 +14,10 @@ import (
 type Meant struct {
 	Name string            // of a variant
 	Set  map[string]string // what differs from it all the same
-	Said string            // "as 3.7"; empty if the name is the variant's own
+	Said string            // "modeled as 3.7"; empty if the name is the variant's own
+
+	// Brief is Said without the pointer to mc explain and without the version's description.
+	Brief string
 }
 
 // Resolve finds the variant that a name stands for: one of that name, one that
@@ -76,15 +78,19 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 			changes = append(changes, key+"="+one.Set[key])
 		}
 	}
-	said := "modeled as " + one.Of
+	brief := "modeled as " + one.Of
 	switch {
 	case len(changes) == 0:
 	case versionKey == "":
-		said += ", but with these constants changed: " + strings.Join(changes, ", ")
+		brief += ", but with these constants changed: " + strings.Join(changes, ", ")
 	case len(changes) == 1:
-		said += fmt.Sprintf(program.Hint(" plus 1 change in behavior (see mc explain %s)"), name)
+		brief += " plus 1 change in behavior"
 	default:
-		said += fmt.Sprintf(program.Hint(" plus %d changes in behavior (see mc explain %s)"), len(changes), name)
+		brief += fmt.Sprintf(" plus %d changes in behavior", len(changes))
+	}
+	said := brief
+	if len(changes) > 0 && versionKey != "" {
+		said += fmt.Sprintf(program.Hint(" (see mc explain %s)"), name)
 	}
 	if one.Doc != "" {
 		said += "; " + one.Doc
@@ -92,7 +98,7 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 	if versionKey != "" {
 		one.Set = map[string]string{versionKey: name}
 	}
-	return Meant{one.Of, one.Set, said}, true
+	return Meant{Name: one.Of, Set: one.Set, Said: said, Brief: brief}, true
 }
 
 // known finds a version that is a member or another name of one.
@@ -106,7 +112,11 @@ func (f *Family) known(name, versionKey string) (Meant, bool) {
 // assumed resolves an unknown version as a known one, and says why.
 func (f *Family) assumed(known, versionKey, why string) Meant {
 	m, _ := f.known(known, versionKey)
-	m.Said = strings.TrimSuffix(why+", so mc treats it as "+known+", which is "+m.Said, ", which is ")
+	reason := why + ", so mc treats it as " + known
+	if m.Said != "" {
+		reason += ", which is "
+	}
+	m.Said, m.Brief = reason+m.Said, reason+m.Brief
 	return m
 }
 
@@ -122,7 +132,10 @@ func (f *Family) version(name, versionKey string) (Meant, error) {
 			continue
 		}
 		if strings.Trim(strings.TrimPrefix(name, branch), ".0") == "" {
-			m.Said = cmp.Or(m.Said, "modeled as "+m.Name)
+			if m.Said == "" {
+				m.Said = "modeled as " + m.Name
+				m.Brief = m.Said
+			}
 			return m, nil
 		}
 		patch := branch

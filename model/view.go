@@ -144,6 +144,9 @@ type Turn struct {
 	// Cause goes on with the clause, where harm that comes later may be due to it: ",
 	// though it lacks r1". What the protocol does as it should has none.
 	Cause string
+
+	// ToWatermark marks a Cut in which a replica truncates its log to its own high watermark.
+	ToWatermark bool
 }
 
 // TurnKind is a kind of turning point. Models of other systems have those that they

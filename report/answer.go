@@ -14,8 +14,9 @@ import (
 	"mc/traces"
 )
 
-// answer counts the properties by verdict and kind, violations first.
-func (o *Outcome) answer() string {
+// answer counts the properties by verdict and kind, violations first. If wider is set,
+// the violations were found with wider bounds.
+func (o *Outcome) answer(wider bool) string {
 	if o.onlyAssumptions() {
 		return o.Module.assumptions()
 	}
@@ -34,7 +35,11 @@ func (o *Outcome) answer() string {
 			}
 		}
 		for _, kind := range kinds {
-			parts = append(parts, clause(count[kind], kind, verdict))
+			text := clause(count[kind], kind, verdict)
+			if wider && verdict == model.Violated {
+				text += " with wider bounds"
+			}
+			parts = append(parts, text)
 		}
 	}
 	return cmp.Or(strings.Join(parts, ", "), "no property checked") + o.waivers()
@@ -64,28 +69,23 @@ func clause(n int, kind string, verdict model.Verdict) string {
 	if text := specialVerdicts[kind][verdict]; text != "" {
 		return text
 	}
-	text := verdictText(verdict)
+	holds := "holds"
 	if n != 1 {
-		kind = strings.Replace(kind+"s", "propertys", "properties", 1)
-		text = strings.Replace(text, "holds", "hold", 1)
+		kind, holds = cmp.Or(irregularPlurals[kind], kind+"s"), "hold"
 	}
-	return fmt.Sprintf("%d %s %s", n, kind, text)
+	texts := map[model.Verdict]string{model.Holds: holds, model.HoldsWithinBounds: holds + " in the explored states", model.Vacuous: holds + " vacuously"}
+	return fmt.Sprintf("%d %s %s", n, kind, cmp.Or(texts[verdict], string(verdict)))
 }
+
+var irregularPlurals = map[string]string{"property": "properties", "action property": "action properties", "liveness property": "liveness properties"}
+
+// scriptVerdicts are the words for the verdicts of a script.
+var scriptVerdicts = map[model.Verdict]string{model.Holds: "passed", model.Violated: "failed"}
 
 var specialVerdicts = map[string]map[model.Verdict]string{
-	"script": {model.Holds: "script passed", model.Violated: "script failed"},
+	"script": {model.Holds: "script " + scriptVerdicts[model.Holds], model.Violated: "script " + scriptVerdicts[model.Violated]},
 	"deadlock check": {model.Holds: "no deadlock", model.Violated: "deadlock found",
 		model.HoldsWithinBounds: "no deadlock in the explored states"},
-}
-
-func verdictText(v model.Verdict) string {
-	switch v {
-	case model.HoldsWithinBounds:
-		return "holds in the explored states"
-	case model.Vacuous:
-		return "holds vacuously"
-	}
-	return string(v)
 }
 
 // after gives the length of a trace in steps.
@@ -184,7 +184,11 @@ func (t *writer) propertyRows() {
 
 // result describes the verdict with its qualifications.
 func (p *Property) result(modelName, note string) string {
-	text := cmp.Or(strings.TrimPrefix(specialVerdicts[p.noun()][p.Verdict], "script "), string(p.Verdict))
+	verdicts := specialVerdicts[p.noun()]
+	if p.Script {
+		verdicts = scriptVerdicts
+	}
+	text := cmp.Or(verdicts[p.Verdict], string(p.Verdict))
 	if p.Trace != nil {
 		text += after(p.Trace) + forEver(p.Trace) + p.widerBounds(modelName)
 	}

@@ -202,15 +202,7 @@ func (r Run) shared() string {
 	if r.Memory.Of == "" {
 		return ""
 	}
-	return fmt.Sprintf("the default memory limit is a share of the %s that %s", Size(r.Memory.Room), left(r.Memory.Of))
-}
-
-// left is that there is room in something: "the container leaves".
-func left(of string) string {
-	if strings.HasPrefix(of, "what ") {
-		return strings.TrimPrefix(of, "what ")
-	}
-	return of + " allows"
+	return fmt.Sprintf("the default memory limit is a share of %s (%s)", r.Memory.Of, Size(r.Memory.Room))
 }
 
 // BytesPerState is what the store took for each of the distinct states.

@@ -141,15 +141,12 @@ func (t *writer) head() {
 
 // summary is the verdict with whether it was expected.
 func (t *writer) summary() string {
-	word := t.Outcome.answer() + t.limit() + t.Outcome.within()
-	if t.ViolatedBeyond && !t.Outcome.violatedWithin() {
-		word = strings.ReplaceAll(word, " violated", " violated with wider bounds")
-	}
+	word := t.Outcome.answer(t.ViolatedBeyond && !t.Outcome.violatedWithin()) + t.limit() + t.Outcome.within()
 	if t.open() {
 		if t.Outcome.Verdict == model.Inconclusive && t.WideningStopped && t.limit() == "" {
 			return t.style.paint(term.BoldAmber, word)
 		}
-		return t.style.paint(term.BoldAmber, "inconclusive"+t.limit()+"; "+t.Outcome.answer())
+		return t.style.paint(term.BoldAmber, "inconclusive"+t.limit()+"; "+t.Outcome.answer(false))
 	}
 	switch {
 	case t.Met && t.Subject.Announced:

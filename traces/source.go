@@ -206,7 +206,11 @@ func (s *Source) Changed(sys *core.System) (paths []string) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(environment)) {
 		if recorded, read := s.Environment[name]; read && recorded != environment[name] {
-			paths = append(paths, strings.Replace("the environment variable "+name, " variable *", "", 1))
+			what := "the environment variable " + name
+			if name == "*" {
+				what = "the environment"
+			}
+			paths = append(paths, what)
 		}
 	}
 	return paths

@@ -12,6 +12,7 @@ import (
 	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
+	"mc/run/assess"
 	"mc/run/matrix"
 	"mc/run/verdict"
 )
@@ -23,11 +24,44 @@ var (
 
 func unwrapped(text []byte) string { return strings.Join(strings.Fields(string(text)), " ") }
 
+// withoutFix lists the specs with a finite Kafka counterexample for which mc names no fix.
+var withoutFix = []string{
+	"kafka-16540-broken", "kafka-19996-broken", "kafka-4313-control", "kafka-8346-own-partition",
+	"lost-alter-partition-script", "follower-high-watermark-may-fall", "last-leader-returns-without-its-page-cache",
+}
+
+// whyNoFix says why the check of a spec must not suggest a replay, or returns "" if it must.
+func whyNoFix(t *testing.T, name string) string {
+	t.Helper()
+	spec, err := shipped.Embedded(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	entry, err := shipped.Resolve(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if slices.Contains(withoutFix, name) {
+		return "withoutFix lists the spec"
+	} else if entry.Variants() == nil {
+		return "the model has no protocol versions"
+	}
+	vocabulary, err := entry.Vocabulary(spec.Constants())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for property, e := range spec.Expect {
+		if p, _ := vocabulary.Property(property); e.Verdict == model.Violated && !p.Temporal {
+			return ""
+		}
+	}
+	return "only liveness properties are violated"
+}
+
 // TestSuggestedReplayShowsTheFix runs the command that each built-in counterexample suggests.
 func TestSuggestedReplayShowsTheFix(t *testing.T) {
 	t.Parallel()
-	quick, replayed := []string{"kip-101-data-loss", "kip-279", "kafka-14139-broken", "jepsen-2013-broken"}, 0
-	names := quick
+	names := []string{"kip-101-data-loss", "kip-279", "kafka-14139-broken", "jepsen-2013-broken"}
 	if testtier.Full() {
 		names = nil
 		for _, file := range shippedSpecs.Paths() {
@@ -42,10 +76,13 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			checked := successfulOutput(t, "check", "-q", name)
 			command := suggestedReplay.FindSubmatch(checked)
-			if command == nil {
+			if why := whyNoFix(t, name); why != "" && command != nil {
+				t.Fatalf("the check suggests mc %s, although %s", command[1], why)
+			} else if why != "" {
 				return
+			} else if command == nil {
+				t.Fatalf("the check suggests no replay:\n%s", checked)
 			}
-			replayed++
 			replay := unwrapped(successfulOutput(t, shellWords(string(command[1]))...))
 			evidence, fix := searchEvidence.FindString(unwrapped(checked)), regexp.QuoteMeta(string(command[2]))
 			want := `^The same steps violate \S+ under [^,]+, but not under (version )?` + fix
@@ -61,9 +98,6 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 				t.Errorf("%s: mc %s does not show the fix:\n%s", name, command[1], replay)
 			}
 		})
-	}
-	if replayed < len(quick) {
-		t.Errorf("only %d of %d specs suggest a replay", replayed, len(names))
 	}
 }
 
@@ -110,6 +144,24 @@ func TestCommandsNameTheSameFix(t *testing.T) {
 	}
 	if closed := table.Rows[0].Cells[0].Closed; closed == nil || len(closed.Keys) != 1 || closed.Keys[0].Key != want[0].Name {
 		t.Errorf("mc matrix: %+v", closed)
+	}
+
+	// The first risk that mc assess finds has the same bug, and so has the check that it suggests.
+	var answer struct{ Found []assess.Finding }
+	if err := json.Unmarshal(successfulOutput(t, "assess", "-q", "--json", "--release", "2.8", "--survive", "2 elections, nothing else"), &answer); err != nil {
+		t.Fatal(err)
+	}
+	if len(answer.Found) == 0 || !slices.Equal(answer.Found[0].Refs, p.Known[0].Refs) || !slices.Contains(p.Known[0].Specs, answer.Found[0].Spec) {
+		t.Fatalf("mc assess found %+v, and mc check %+v", answer.Found, p.Known)
+	}
+	command := answer.Found[0].Command
+	stdout.Reset()
+	result.Properties = nil
+	if code := mc(append(shellWords(command)[1:], "-q", "--json"), &stdout, &stderr); code != verdict.Safety {
+		t.Fatalf("%s: exit code %d\n%s", command, code, &stderr)
+	}
+	if err := json.Unmarshal(stdout.Bytes(), &result); err != nil || !slices.Equal(result.Properties[0].Diagnosis.Keys, want) {
+		t.Errorf("%s: %+v, %v", command, result.Properties, err)
 	}
 }
 

@@ -61,7 +61,7 @@ func checkDefaultMemory(t *testing.T, room uint64, depth string) {
 	environment := []string{fmt.Sprintf("GOMEMLIMIT=%dMiB", room)}
 	args := []string{"check", "-q", "kip-320", "--set", "max_leader_epoch=4", "--set", "max_records=3"}
 	code, out, peak, _ := peakOf(t, environment, args...)
-	want := fmt.Sprintf("the default memory limit is a share of the %dMiB that GOMEMLIMIT allows; use --dir DIR to spill states to disk", room)
+	want := fmt.Sprintf("the default memory limit is a share of GOMEMLIMIT (%dMiB); use --dir DIR to spill states to disk", room)
 	if code != 3 || !strings.Contains(out, "stopped by memory") || !strings.Contains(out, want) {
 		t.Errorf("exit code %d:\n%s", code, out)
 	}

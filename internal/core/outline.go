@@ -1,6 +1,10 @@
 package core
 
-import "mc/model"
+import (
+	"errors"
+
+	"mc/model"
+)
 
 // Range is a part of a source file. Lines and columns start at 1, and the end is inclusive.
 // The zero Range stands for an unknown location.
@@ -45,11 +49,32 @@ type SourceError struct {
 	Range   Range
 	Message string
 	Cause   Cause
+	Needs   Need
 	Notes   []string // values, callers and the remedy
 	Related []Range  // the locations that the notes refer to
 }
 
 func (e *SourceError) Error() string { return e.Message }
+
+// A Need is something that the user can supply to remove an error. A command uses it to
+// name its own option. Most errors have none.
+type Need uint8
+
+// The needs.
+const (
+	NeedsLibrary  Need = iota + 1 // a directory in the module search path
+	NeedsConfig                   // the name of a configuration
+	NeedsExec                     // permission to run commands and to write code
+	NeedsMoreText                 // the rest of an unfinished input
+)
+
+// NeedOf returns the need of the first SourceError in err, or 0.
+func NeedOf(err error) Need {
+	if e, ok := errors.AsType[*SourceError](err); ok {
+		return e.Needs
+	}
+	return 0
+}
 
 // A Cause identifies an error for which the TLA+ tools have another exit code than for
 // others of its kind. Most errors have none.

@@ -93,8 +93,8 @@ func (w *worker) follow(trace []core.State) {
 // refuseUnsetConstants returns an error if e uses a constant that Options.DefinitionsOnly left without a value.
 func refuseUnsetConstants(e *ir.Expr) (err error) {
 	ir.Walk(e, func(x *ir.Expr) bool {
-		if constant, unset := strings.CutSuffix(x.Text, " without a value"); x.Op == ir.Unsupported && unset && err == nil {
-			err = source.Errorf(source.Configuration, x.Span, "%s has no value", constant).WithRemedy("give it a value in the configuration, or set it on the command line")
+		if x.Op == ir.Unsupported && len(x.Fields) > 0 && err == nil {
+			err = source.Errorf(source.Configuration, x.Span, "the constant %s has no value", x.Fields[0]).WithRemedy("give it a value in the configuration, or set it on the command line")
 		}
 		return err == nil
 	})

@@ -104,7 +104,7 @@ func (e *Error) As(target any) bool {
 	if !ok || e.cause == nil {
 		return false
 	}
-	d := &core.SourceError{Range: rangeOf(e.cause.Span), Message: e.Message, Cause: e.cause.Cause}
+	d := &core.SourceError{Range: rangeOf(e.cause.Span), Message: e.Message, Cause: e.cause.Cause, Needs: e.cause.Needs}
 	for _, n := range e.cause.Notes {
 		if d.Notes = append(d.Notes, warning(n.Span, n.Message)); n.Span.IsValid() {
 			d.Related = append(d.Related, rangeOf(n.Span))

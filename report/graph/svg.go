@@ -137,10 +137,14 @@ func (l *layout) node(c *canvas, i int) {
 	if n.Initial {
 		fmt.Fprintf(c, `<rect class="in" x="%.1f" y="%.1f" width="%.1f" height="%.1f" rx="5"/>`+"\n", b.x+3, b.y+3, b.w-6, b.h-6)
 	}
+	violations := b.marks // They are the first marks, after that of an initial state.
+	if n.Initial {
+		violations++
+	}
 	for k, line := range b.lines {
 		class := ""
 		switch {
-		case k >= b.marks && strings.HasPrefix(line, "violates "):
+		case k >= violations && k < violations+len(n.Broken):
 			class = "bm"
 		case k >= b.marks:
 			class = "dm"

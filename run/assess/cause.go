@@ -56,7 +56,7 @@ func (s *search) explain(h *Harm, set map[string]string, steps []string) (*Harm,
 	f := s.risk(cause.Name)
 	if f == nil {
 		// A fix that was applied earlier can bring a bug that the release does not have.
-		if !s.replays(h, s.limited(s.constantsOf(h, s.base), c.takes), c.steps) || s.ruledOut(cause, s.base) != "" {
+		if !s.replays(h, s.limited(s.constantsOf(h, s.base), c.takes), c.steps) || s.ruledOut(cause, s.base).Why != "" {
 			return cause, nil
 		}
 		f = s.newFinding(cause)
@@ -89,7 +89,7 @@ func (s *search) causeOf(h *Harm, c *counterexample) (*Harm, error) {
 	var risks []*Harm
 	var changes []map[string]string
 	for i := range s.Harms {
-		if other := &s.Harms[i]; other.Property == h.Property && s.unmet(c.set, other.Needs) == "" {
+		if other := &s.Harms[i]; other.Property == h.Property && s.unmet(c.set, other.Needs).Why == "" {
 			risks, changes = append(risks, other), append(changes, merged(other.Apart, other.Fix))
 		}
 	}
@@ -145,7 +145,7 @@ func (s *search) traceOf(h *Harm, set map[string]string, steps []string) (*trace
 func (s *search) isolate(h *Harm, set map[string]string, keep func(map[string]string) bool) map[string]string {
 	for i := range s.Harms {
 		other := &s.Harms[i]
-		if other == h || slices.Contains(h.By, other.Name) || other.Bug && (len(other.Scenarios) == 0 || s.unmet(set, other.Needs) != "") {
+		if other == h || slices.Contains(h.By, other.Name) || other.Bug && (len(other.Scenarios) == 0 || s.unmet(set, other.Needs).Why != "") {
 			continue
 		}
 		if fixed := s.changed(set, other.Apart); fixed != nil && keep(fixed) {

@@ -184,7 +184,7 @@ func (u *Upgrade) addOtherSettings(sides []*search) error {
 		for _, s := range sides {
 			other, f := *s, s.newFinding(h)
 			other.base, other.risks, other.answer = merged(s.base, h.Otherwise), []*Finding{f}, &Answer{}
-			if other.ruledOut(h, other.base) == "" {
+			if other.ruledOut(h, other.base).Why == "" {
 				if err := other.look(f); err != nil {
 					return err
 				}
@@ -212,7 +212,7 @@ func (s *search) see(other *Finding) (Seen, error) {
 			return Seen{Found: true, Events: f.Events, Length: f.Length}, nil
 		}
 	}
-	if why := s.ruledOut(other.harm, s.base); why != "" {
+	if why := s.ruledOut(other.harm, s.base).Why; why != "" {
 		return Seen{RuledOut: why}, nil
 	}
 	f := cmp.Or(s.risk(other.Harm), s.newFinding(other.harm))

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"mc/model"
 )
@@ -40,7 +39,7 @@ func (s *search) derive(set map[string]string) (out map[string]string, notes []s
 		out[name] = itoa(c.Max)
 	}
 	for _, d := range s.Derived {
-		if s.unmet(s.limited(set, Budgets(s.Survive)), d.Needs) != "" {
+		if s.unmet(s.limited(set, Budgets(s.Survive)), d.Needs).Why != "" {
 			continue
 		}
 		maps.Copy(out, d.Set)
@@ -65,23 +64,27 @@ func (k *Know) constant(set map[string]string, name string) (model.Constant, str
 	return list[i], list[i].Default
 }
 
-// unmet describes the first condition that set does not meet, or returns "".
-func (k *Know) unmet(set map[string]string, needs []string) string {
+// unmet describes the first condition that set does not meet, or returns an empty note.
+func (k *Know) unmet(set map[string]string, needs []string) Note {
 	if len(needs) == 0 {
-		return ""
+		return Note{}
 	}
 	list, err := k.Entry.Constants(set)
 	if err != nil {
-		return err.Error()
+		return Note{Why: err.Error()}
 	}
 	values, err := model.Resolve(list, set)
 	if err != nil {
-		return err.Error()
+		return Note{Why: err.Error()}
 	}
-	if unmet := model.Unmet(list, values, needs); len(unmet) > 0 {
-		return "requires " + unmet[0]
+	unmet := model.Unmet(list, values, needs)
+	switch {
+	case len(unmet) == 0:
+		return Note{}
+	case k.Conditions[unmet[0]] != "":
+		return Note{Why: "this risk applies only " + k.Conditions[unmet[0]]}
 	}
-	return ""
+	return Note{Why: "requires " + unmet[0], Need: unmet[0]}
 }
 
 // differs reports whether change gives a new value to a constant that applies under set.
@@ -137,18 +140,14 @@ func (k *Know) constantsOf(h *Harm, base map[string]string) map[string]string {
 	return merged(base, h.Set)
 }
 
-// ruledOut says why a risk cannot occur under base with any faults, or returns "".
-func (k *Know) ruledOut(h *Harm, base map[string]string) string {
+// ruledOut says why a risk cannot occur under base with any faults, or returns an empty note.
+func (k *Know) ruledOut(h *Harm, base map[string]string) Note {
 	if h.Bug && !k.differs(base, h.Apart) {
-		return "this release does not have the bug"
+		return Note{Why: "this release does not have the bug"}
 	}
-	why := k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {
+	return k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {
 		return slices.ContainsFunc(k.Events, func(e Event) bool { return slices.Contains(model.Speaks(need), e.Budget) })
 	}))
-	if text := k.Conditions[strings.TrimPrefix(why, "requires ")]; text != "" {
-		return "this risk applies only " + text
-	}
-	return why
 }
 
 // plain omits the constants that have their default value or no effect.

@@ -11,7 +11,7 @@ import (
 func (s *search) remedies(h *Harm) []Remedy {
 	return slices.DeleteFunc(slices.Clone(h.Remedies), func(r Remedy) bool {
 		return r.Within != nil && !slices.Contains(r.Within, s.setup.Variant) ||
-			s.unmet(s.base, r.Needs) != "" || s.changed(s.base, r.Set) == nil
+			s.unmet(s.base, r.Needs).Why != "" || s.changed(s.base, r.Set) == nil
 	})
 }
 
@@ -33,7 +33,7 @@ func (s *search) testRemedies(f *Finding, c *counterexample) error {
 func (s *search) stillLoses(r Remedy, faults Budgets) bool {
 	base := s.limited(s.changed(s.base, r.Set), faults)
 	return slices.ContainsFunc(s.Harms, func(h Harm) bool {
-		if s.guaranteeOf(&h) == nil || len(h.Scenarios) == 0 || s.unmet(base, h.Needs) != "" || s.ruledOut(&h, base) != "" {
+		if s.guaranteeOf(&h) == nil || len(h.Scenarios) == 0 || s.unmet(base, h.Needs).Why != "" || s.ruledOut(&h, base).Why != "" {
 			return false
 		}
 		p, err := s.newPlayer(&h, s.constantsOf(&h, base))

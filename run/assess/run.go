@@ -78,8 +78,9 @@ func (k *Know) begin(ctx context.Context, setup *Setup, o Options, work *workLim
 	s.base, s.answer.Notes = s.derive(setup.Set)
 	for i := range k.Harms {
 		h := &k.Harms[i]
-		if why := s.ruledOut(h, s.base); why != "" {
-			s.answer.Skipped = append(s.answer.Skipped, Note{h.Title, why})
+		if note := s.ruledOut(h, s.base); note.Why != "" {
+			note.Name = h.Title
+			s.answer.Skipped = append(s.answer.Skipped, note)
 		} else {
 			s.risks = append(s.risks, s.newFinding(h))
 		}
@@ -141,7 +142,7 @@ func (s *search) look(f *Finding) error {
 		return s.lookByProbes(f)
 	}
 	for _, within := range []Survive{s.Survive, s.beyond()} {
-		if len(f.harm.Scenarios) == 0 || s.unmet(s.limited(s.constantsOf(f.harm, s.base), Budgets(within)), f.harm.Needs) != "" {
+		if len(f.harm.Scenarios) == 0 || s.unmet(s.limited(s.constantsOf(f.harm, s.base), Budgets(within)), f.harm.Needs).Why != "" {
 			continue
 		}
 		for _, scenario := range f.harm.Scenarios {

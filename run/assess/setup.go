@@ -80,6 +80,9 @@ func (s *Setup) Value(name string) string {
 type Note struct {
 	Name string `json:"name"`
 	Why  string `json:"why"`
+
+	// Need is the unmet condition on the constants, if Why only quotes that condition.
+	Need string `json:"-"`
 }
 
 // Setup turns a release and settings in the system's own names into constants of
@@ -140,7 +143,7 @@ func (k *Know) sort(s *Setup, g Given, values map[*Setting]Given) error {
 	}
 	for _, idle := range k.Idle {
 		if slices.Contains(idle.Names, g.Name) {
-			s.Idle = append(s.Idle, Note{g.Name, idle.Why})
+			s.Idle = append(s.Idle, Note{Name: g.Name, Why: idle.Why})
 			return nil
 		}
 	}
@@ -222,7 +225,7 @@ func (s *Setup) valued(one *Setting, g Given) error {
 		if one.Others == "" {
 			return g.wrong("%s=%s: it takes %s", g.Name, g.Value, strings.Join(slices.Sorted(maps.Keys(one.Values)), " or "))
 		}
-		s.Idle = append(s.Idle, Note{g.Name + "=" + g.Value, one.Others})
+		s.Idle = append(s.Idle, Note{Name: g.Name + "=" + g.Value, Why: one.Others})
 	}
 	maps.Copy(s.Set, set)
 	return nil

@@ -69,7 +69,7 @@ func (s *search) required(n int) bool {
 		return false
 	}
 	return slices.ContainsFunc(s.risks, func(f *Finding) bool {
-		return s.guaranteeOf(f.harm) != nil && !s.found(f) && s.unmet(s.limited(s.base, s.answer.Survive), f.harm.Needs) == "" &&
+		return s.guaranteeOf(f.harm) != nil && !s.found(f) && s.unmet(s.limited(s.base, s.answer.Survive), f.harm.Needs).Why == "" &&
 			slices.ContainsFunc(s.remedies(f.harm), func(r Remedy) bool { return !r.Proposed && !r.Optional })
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"mc/term"
 )
@@ -44,16 +43,23 @@ func (t *writer) conclusion(a *Answer) (term.Color, string) {
 	case a.otherValueLoses():
 		color, text = term.BoldAmber, text+", but only if "+a.Upgrade.From.chosen()+"."
 		if n > 0 {
-			text += " See also the " + quantity(n, "warning") + " below."
+			text += " See also " + warningsBelow(n)
 		}
 	case n > 0:
-		color, text = term.BoldAmber, text+", but see the "+quantity(n, "warning")+" below."
+		color, text = term.BoldAmber, text+", but see "+warningsBelow(n)
 	case a.Verdict == NoLoss:
 		text += "."
 	default:
 		text += " with these settings."
 	}
-	return color, strings.Replace(text, "the 1 warning", "the warning", 1)
+	return color, text
+}
+
+func warningsBelow(n int) string {
+	if n == 1 {
+		return "the warning below."
+	}
+	return "the " + quantity(n, "warning") + " below."
 }
 
 func (t *writer) headline(color term.Color, text string, incomplete bool, limit string) {

@@ -194,7 +194,7 @@ func Of(entry registry.Entry, s *specfile.Spec, job registry.Job, out *report.Ou
 
 // certifies says how much the certificate is of.
 func (f *File) certifies() string {
-	what := "the whole space"
+	what := "all reachable states"
 	switch {
 	case len(f.Cut.Reasons) > 0:
 		what = fmt.Sprintf("only the first %s of the breadth-first search", counted(uint64(f.States.Depth), "level"))

@@ -29,7 +29,7 @@ func (d *Diff) Text(out io.Writer, style report.Style) error {
 	lines("", fmt.Sprintf("%s → %s", d.Names[0], d.Names[1]))
 	for i, c := range d.Certifies {
 		if i == 0 || c != d.Certifies[0] {
-			lines("  ", "The results for "+d.Names[i]+" cover "+extent(c)+".")
+			lines("  ", "The results for "+d.Names[i]+" cover "+c+".")
 		}
 	}
 	for _, s := range d.sections() {
@@ -54,11 +54,6 @@ func (d *Diff) Text(out io.Writer, style report.Style) error {
 		}
 	}
 	return w.Flush()
-}
-
-// extent is the display text for the stored field File.Certifies.
-func extent(certifies string) string {
-	return strings.Replace(certifies, "the whole space", "all reachable states", 1)
 }
 
 // Markdown tells a difference to those who review a change.
@@ -122,7 +117,7 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 		width = narrow
 	}
 	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
-		counted(f.States.Distinct, "state"), f.States.Depth, file, extent(f.Certifies))
+		counted(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
 	for line := range term.Wrap("", text, width) {
 		if _, err := fmt.Fprintln(out, line); err != nil {
 			return err

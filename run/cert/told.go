@@ -140,11 +140,8 @@ func (d *Diff) courses(i int, all []registry.Course) section {
 			one.steps = append(one.steps, step.Title)
 		}
 		if len(c.Apart) > 0 {
-			one.below = append(one.below, "Before the last step, the two models are already in different states:")
+			one.below = append(one.below, fmt.Sprintf("Before the last step, the two models are already in different states (%s versus %s):", whose, other))
 			for _, difference := range c.Apart {
-				if here, there, ok := strings.Cut(difference, " versus "); ok {
-					difference = fmt.Sprintf("%s in %s, but %s in %s", here, whose, there, other)
-				}
 				one.below = append(one.below, "- "+difference)
 			}
 		}

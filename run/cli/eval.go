@@ -278,6 +278,5 @@ func (e *evaluation) enter(entry string) error {
 // incomplete reports whether more text could repair an error.
 func incomplete(err error) bool {
 	e, ok := errors.AsType[*tla.Error](err)
-	return ok && e.File == expression.Origin &&
-		(strings.HasSuffix(e.Message, "found the end of the input") || strings.HasSuffix(e.Message, "is declared RECURSIVE but is not defined"))
+	return ok && e.File == expression.Origin && core.NeedOf(err) == core.NeedsMoreText
 }

@@ -26,7 +26,7 @@ type moduleError struct {
 	trace string
 }
 
-func (e *moduleError) Error() string { return flagNames.Replace(e.cause.Error()) + e.trace }
+func (e *moduleError) Error() string { return withFlag(e.cause) + e.trace }
 func (e *moduleError) Unwrap() error { return e.cause }
 
 // limitError reports that an evaluation outside a search reached the time or memory limit.
@@ -115,13 +115,22 @@ func (e *loadErrors) orNil() error {
 	return e
 }
 
-// flagNames adds mc's flags to the remedies of package tla, which knows no flags.
-var flagNames = strings.NewReplacer("to the module search path", "with --library", "name another configuration", "name another configuration with --config",
-	"running commands is not allowed", "running commands needs --allow-exec",
-	"writing there is not allowed", "writing there needs --allow-exec")
+// flagHints name the flags that supply what an error of package tla needs. That package knows no flags.
+var flagHints = map[core.Need]string{
+	core.NeedsLibrary: "\n  hint: --library DIR adds a directory to the search path",
+	core.NeedsConfig:  "\n  hint: --config FILE names the configuration",
+	core.NeedsExec:    "\n  hint: this needs --allow-exec",
+}
+
+// withFlag returns the text of err, followed by the flag that could remove the error.
+func withFlag(err error) string { return err.Error() + flagHints[core.NeedOf(err)] }
 
 func (e *loadErrors) Error() string {
-	text := flagNames.Replace(errors.Join(e.Unwrap()...).Error())
+	var lines []string
+	for _, cause := range e.Unwrap() {
+		lines = append(lines, withFlag(cause))
+	}
+	text := strings.Join(lines, "\n")
 	if len(e.valid) > 0 {
 		text += "\nNo spec was checked, because every spec must load first."
 	}

@@ -53,6 +53,11 @@ type Mention struct {
 	Name    string `json:"name"`
 	Title   string `json:"title"`
 	Expects string `json:"expects,omitempty"`
+
+	// These fields hold the parts of Expects.
+	script    bool
+	expected  *[]expectation // a pointer, so that Mention stays comparable
+	condition string
 }
 
 // Rule is a rule of a model.

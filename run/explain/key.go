@@ -2,7 +2,6 @@ package explain
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -86,7 +85,8 @@ func (l *Library) key(e registry.Entry, c model.Constant) Key {
 		if l.decides(s, c.Name) {
 			m := s.mention()
 			_, values := s.resolved()
-			m.Expects += fmt.Sprintf(" when set to %s", values[c.Name])
+			when := "when set to " + values[c.Name]
+			m.Expects, m.condition = m.Expects+" "+when, " ("+when+")"
 			k.Decides = append(k.Decides, m)
 		} else if varies(s, c.Name) {
 			k.Varied = append(k.Varied, s.mention())

@@ -1,12 +1,14 @@
 package explain
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
 
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/run/registry"
 	"mc/run/search"
@@ -103,26 +105,52 @@ func (s *Scenario) broken() (string, bool) {
 	return "", false
 }
 
-// expects is what the spec expects, in one line.
-func (s *Scenario) expects() string {
-	if s.Spec.Script() != nil {
-		return scripted
-	}
-	var words []string
-	for _, name := range s.Spec.Check {
-		if e, ok := s.Spec.Expect[name]; ok {
-			words = append(words, name+" "+strings.ReplaceAll(e.String(), ": ", " "))
-		}
-	}
-	return strings.Join(words, ", ")
+// expectation is the result that a spec expects for one property.
+type expectation struct {
+	property string
+	specfile.Expectation
 }
 
-// scripted is the expected result of a spec that runs a script.
-const scripted = "scripted trace"
+// stored is the form in JSON, which counts states: "violated 10".
+func (e expectation) stored() string {
+	if e.Length == 0 {
+		return string(e.Verdict)
+	}
+	return fmt.Sprintf("%s %d", e.Verdict, e.Length)
+}
+
+// shown is the form in text, which counts steps: "violated after 9 steps".
+func (e expectation) shown() string {
+	if e.Length == 0 {
+		return string(e.Verdict)
+	}
+	return string(e.Verdict) + " " + display.After(e.Length)
+}
+
+// expected returns the spec's expectations in the order of its properties.
+func (s *Scenario) expected() (all []expectation) {
+	for _, name := range s.Spec.Check {
+		if e, ok := s.Spec.Expect[name]; ok {
+			all = append(all, expectation{name, e})
+		}
+	}
+	return all
+}
 
 // mention is the scenario as one among others.
 func (s *Scenario) mention() Mention {
-	return Mention{s.Spec.Name, wording.Title(s.Spec.Name, s.Spec.Title), s.expects()}
+	m := Mention{Name: s.Spec.Name, Title: wording.Title(s.Spec.Name, s.Spec.Title), script: s.Spec.Script() != nil}
+	if m.script {
+		m.Expects = "scripted trace"
+		return m
+	}
+	expected := s.expected()
+	var results []string
+	for _, e := range expected {
+		results = append(results, e.property+" "+e.stored())
+	}
+	m.Expects, m.expected = strings.Join(results, ", "), &expected
+	return m
 }
 
 // constants of a model, with their usual defaults.

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,6 +28,8 @@ type Protocol struct {
 
 	model   string
 	label   string   // the product whose release it is, if it is one
+	asked   string   // the name that the user gave, if it stands for Name
+	modeled []string // sentences that say how mc models that name
 	differs []string // how the release that the user named differs from Name
 }
 
@@ -71,6 +74,11 @@ func (l *Library) protocols(topic string) (out []Protocol) {
 				p.Hit, p.Spared = l.hits(one.Name, family.Name, func(c matrix.Cell) bool { return c.FixedIn(v, exact) })
 			}
 			p.Said, p.differs = topic+": "+meant.Said, differences(e, family, meant.Set[v.VersionKey()])
+			p.asked, p.modeled = topic, []string{"Version " + topic + " is " + meant.Brief + "."}
+			release := cmp.Or(meant.Set[v.VersionKey()], topic)
+			if i := slices.IndexFunc(family.Also, func(one model.Variant) bool { return one.Name == release }); i >= 0 && family.Also[i].Doc != "" {
+				p.modeled = append(p.modeled, sentence(family.Also[i].Doc))
+			}
 			out = append(out, p)
 		}
 		for _, one := range v.All() {

@@ -17,8 +17,15 @@ type Found struct {
 	Kind  string `json:"kind"`
 	Title string `json:"title"`
 
+	of    member
 	score float64
 	exact bool // the question is one of its forms, or all but one
+}
+
+// member identifies a topic that belongs to a model. It is zero for other topics.
+type member struct {
+	kind  string // "constant", "rule", "property" or "word"
+	model string
 }
 
 // most is how many topics a question is answered with.
@@ -31,6 +38,7 @@ const maxQuestion = 2000
 type subject struct {
 	topic, kind, title string
 	text               search.Text
+	of                 member
 }
 
 // Search ranks the topics that a question may be about, the best first: those
@@ -43,7 +51,7 @@ func (l *Library) Search(question string) []Found {
 		if l.symptomOf(s.topic, s.kind) != nil {
 			h.Score *= telling
 		}
-		all = append(all, Found{s.topic, s.kind, s.title, h.Score, h.Form >= nearly})
+		all = append(all, Found{s.topic, s.kind, s.title, s.of, h.Score, h.Form >= nearly})
 	}
 	slices.SortStableFunc(all, func(a, b Found) int { return cmp.Compare(b.score, a.score) })
 	return l.withTargets(all)
@@ -92,7 +100,7 @@ func (l *Library) named(topic string) Found {
 	l.buildIndex()
 	for i := range l.subjects {
 		if s := &l.subjects[i]; strings.EqualFold(s.topic, topic) {
-			return Found{Topic: topic, Kind: s.kind, Title: s.title}
+			return Found{Topic: topic, Kind: s.kind, Title: s.title, of: s.of}
 		}
 	}
 	named, related := l.about(topic)
@@ -107,7 +115,7 @@ func (l *Library) gather() (all []subject) {
 	for i := range l.Symptoms {
 		s := &l.Symptoms[i]
 		all = append(all, subject{s.Name, s.Kind, s.hit().Title, search.Text{Forms: s.Words, Body: strings.Join(
-			append([]string{s.Name, s.By, s.Means, s.Releases, s.Next, s.LeftOut}, s.See...), ". ")}})
+			append([]string{s.Name, s.By, s.Means, s.Releases, s.Next, s.LeftOut}, s.See...), ". ")}, member{}})
 	}
 	for _, e := range l.Models {
 		all = append(all, l.ofModel(e)...)
@@ -118,9 +126,9 @@ func (l *Library) gather() (all []subject) {
 // ofModel are the names in a model, and the words that are none.
 func (l *Library) ofModel(e registry.Entry) (all []subject) {
 	add := func(name, kind, doc string, others ...string) {
-		all = append(all, subject{name, kind + " of " + e.Name(), doc, search.Text{Forms: append([]string{name}, others...), Body: doc}})
+		all = append(all, subject{name, kind + " of " + e.Name(), doc, search.Text{Forms: append([]string{name}, others...), Body: doc}, member{kind, e.Name()}})
 	}
-	all = append(all, subject{e.Name(), "model", e.Doc(), search.Text{Forms: []string{e.Name()}, Body: e.Doc()}})
+	all = append(all, subject{e.Name(), "model", e.Doc(), search.Text{Forms: []string{e.Name()}, Body: e.Doc()}, member{}})
 	for _, t := range e.Terms() {
 		add(t.Names[0], "word", t.Doc, t.Names[1:]...)
 		all[len(all)-1].title = cmp.Or(t.Sentence, t.Doc)
@@ -187,13 +195,13 @@ func (l *Library) ask(a *Article, found []Found) {
 // addStatedProperties adds the properties whose guarantee the question states, as in
 // "committed offsets are never lost". It reports whether the best result is such a property.
 func (l *Library) addStatedProperties(a *Article, found []Found) bool {
-	stated := func(f Found) bool { return f.exact && strings.HasPrefix(f.Kind, "property of ") }
+	stated := func(f Found) bool { return f.exact && f.of.kind == "property" }
 	if len(found) == 0 || !stated(found[0]) {
 		return false
 	}
 	for _, s := range l.subjects { // in the model's order, which puts the main property first
 		if slices.ContainsFunc(found, func(f Found) bool { return stated(f) && f.Topic == s.topic && f.Kind == s.kind }) {
-			entry, _ := l.Models.Find(strings.TrimPrefix(s.kind, "property of "))
+			entry, _ := l.Models.Find(s.of.model)
 			l.vocabulary(a, entry, s.topic)
 		}
 	}

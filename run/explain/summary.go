@@ -142,11 +142,10 @@ func (t *writer) version(p *Protocol, withResults bool) {
 		t.para("", fmt.Sprintf("In mc, version %s is protocol version %s with some changes.", p.Name, p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
-		asked, _, _ := strings.Cut(p.Said, ":")
 		t.para("", fmt.Sprintf(program.Hint("Of the %d bug scenarios that mc matrix checks for version %s, %d show a violation. In %d of them, the cause is the scenario's own bug."),
-			len(p.Hit)+p.Spared, cmp.Or(asked, p.Name), len(p.Hit), len(slices.DeleteFunc(slices.Clone(p.Hit), func(h Hit) bool { return !h.affected }))))
+			len(p.Hit)+p.Spared, cmp.Or(p.asked, p.Name), len(p.Hit), len(slices.DeleteFunc(slices.Clone(p.Hit), func(h Hit) bool { return !h.affected }))))
 		if t.hints.Matrix != "" {
-			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(asked, p.Name))
+			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(p.asked, p.Name))
 		}
 	}
 }
@@ -163,7 +162,11 @@ func (t *writer) example(a *Article, s *Scenario) {
 	t.para("          ", opening(told.About))
 	t.para("Impact:   ", wording.Impact(s.Entry.Name(), told.Impact))
 	if s.Spec.Script() == nil {
-		t.para("Result:   ", strings.ReplaceAll(display.Steps(s.expects()), ", ", "; "))
+		var results []string
+		for _, e := range s.expected() {
+			results = append(results, e.property+" "+e.shown())
+		}
+		t.para("Result:   ", strings.Join(results, "; "))
 	}
 	if violates {
 		t.para(a.library.fix(s, property))

@@ -220,8 +220,8 @@ func (l *Library) classify(topic string) (kind, name string) {
 // shownName returns the displayed name of a search result: a constant's alias, or a
 // spec's name instead of a lookup code.
 func (l *Library) shownName(f Found) string {
-	if modelName, ok := strings.CutPrefix(f.Kind, "constant of "); ok {
-		return wording.Constant(modelName, f.Topic)
+	if f.of.kind == "constant" {
+		return wording.Constant(f.of.model, f.Topic)
 	}
 	if l == nil || len(display.Refs([]string{f.Topic})) > 0 {
 		return f.Topic

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -127,7 +126,7 @@ func (t *writer) hits(a *Article) {
 	t.line("")
 	t.line(program.Hint("%s (to read one, run mc explain NAME):"), title)
 	for _, f := range found {
-		t.para("  * ", fmt.Sprintf("%s (%s)", a.library.shownName(f), hitKind(f.Kind)))
+		t.para("  * ", fmt.Sprintf("%s (%s)", a.library.shownName(f), hitKind(f)))
 		t.para("    ", strings.TrimSuffix(f.Title, "."))
 	}
 }
@@ -194,35 +193,34 @@ func (t *writer) mentions(title string, list []Mention) {
 	for _, m := range list {
 		t.para("  * ", strings.TrimSuffix(m.Title, ".")+".")
 		t.line("    Spec: %s", m.Name)
-		t.expected("    ", m.Expects)
+		t.expected("    ", m)
 	}
 }
 
 // expected writes a spec's expected results, with one line for each verdict.
-func (t *writer) expected(indent, expects string) {
-	if expects == scripted {
+func (t *writer) expected(indent string, m Mention) {
+	if m.script {
 		t.para(indent, "This spec runs a fixed sequence of steps.")
 		return
 	}
-	var verdicts []string
-	properties := map[string][]string{}
-	for result := range strings.SplitSeq(display.Steps(expects), ", ") {
-		name, rest, ok := strings.Cut(result, " ")
-		if !ok {
-			continue
+	if m.expected == nil {
+		return
+	}
+	var verdicts []model.Verdict
+	properties := map[model.Verdict][]string{}
+	for _, e := range *m.expected {
+		name := e.property
+		if e.Length > 0 {
+			name += " (" + display.After(e.Length) + ")"
 		}
-		verdict, length, _ := strings.Cut(rest, " ")
-		if length != "" {
-			name += " (" + length + ")"
+		if properties[e.Verdict] == nil {
+			verdicts = append(verdicts, e.Verdict)
 		}
-		if properties[verdict] == nil {
-			verdicts = append(verdicts, verdict)
-		}
-		properties[verdict] = append(properties[verdict], name)
+		properties[e.Verdict] = append(properties[e.Verdict], name)
 	}
 	for _, verdict := range verdicts {
-		label := cmp.Or(verdictLabels[model.Verdict(verdict)], "Properties with the verdict "+verdict)
-		t.para(indent, label+": "+strings.Join(properties[verdict], ", ")+".")
+		label := cmp.Or(verdictLabels[verdict], "Properties with the verdict "+string(verdict))
+		t.para(indent, label+": "+strings.Join(properties[verdict], ", ")+m.condition+".")
 	}
 }
 
@@ -260,20 +258,15 @@ func withRef(doc, ref string) string {
 	return strings.TrimSuffix(doc, ".") + ". See " + ref + "."
 }
 
-// explainHint matches the pointer to the article, which the article itself omits.
-var explainHint = regexp.MustCompile(` \(see \S+ explain \S+\)`)
-
 // protocolHead names and describes a version, under the name that the user gave.
 func (t *writer) protocolHead(p *Protocol) {
-	asked, modeled, _ := strings.Cut(p.Said, ": ")
 	kind := article(wording.Kind(p.model, p.Kind)) + " of " + p.Subject
 	if p.label != "" {
 		kind = "a " + p.label + " " + p.Kind
 	}
-	t.head(cmp.Or(asked, p.title()), kind)
-	if modeled != "" {
-		sentences := strings.NewReplacer("; the ", ". The ").Replace(explainHint.ReplaceAllString(modeled, ""))
-		t.para("", "Version "+asked+" is "+sentences+".")
+	t.head(cmp.Or(p.asked, p.title()), kind)
+	if p.asked != "" {
+		t.para("", strings.Join(p.modeled, " "))
 	}
 	if len(p.differs) > 0 {
 		t.para("", "Differences from "+p.Name+":")
@@ -281,8 +274,8 @@ func (t *writer) protocolHead(p *Protocol) {
 	for _, sentence := range p.differs {
 		t.para("  * ", sentence)
 	}
-	if p.Doc != "" && !strings.Contains(modeled, p.Doc) {
-		t.para("", capital(strings.TrimSuffix(p.Doc, "."))+".")
+	if p.Doc != "" && !slices.Contains(p.modeled, sentence(p.Doc)) {
+		t.para("", sentence(p.Doc))
 	}
 }
 
@@ -306,7 +299,7 @@ func (t *writer) protocol(p *Protocol) {
 	for _, h := range p.Hit {
 		t.para("  * ", strings.TrimSuffix(h.Title, ".")+".")
 		t.line("    Scenario: %s", h.Scenario)
-		t.para("    ", display.Steps(fmt.Sprintf("A %s is violated %d%s.", h.noun(), h.Length, h.supposing(p.model)))+h.cause(p.model))
+		t.para("    ", fmt.Sprintf("A %s is violated %s%s.", h.noun(), display.After(h.Length), h.supposing(p.model))+h.cause(p.model))
 	}
 }
 
@@ -416,6 +409,9 @@ func (t *writer) key(k *Key) {
 	}
 }
 
+// sentence gives a description that is not empty a capital letter and a period.
+func sentence(doc string) string { return capital(strings.TrimSuffix(doc, ".")) + "." }
+
 func capital(word string) string { return strings.ToUpper(word[:1]) + word[1:] }
 
 func inEach(title string, list []Value) string {
@@ -459,7 +455,7 @@ func (t *writer) told(s *Told) {
 		t.para("", "Protocol version: "+s.Generation+changedConstants(s.modelName(), s.Varies))
 	}
 	for _, c := range s.Claims {
-		t.para("", fmt.Sprintf("Property %s (expected: %s): %s", c.Property, display.Steps(c.Expects), c.Doc))
+		t.para("", fmt.Sprintf("Property %s (expected: %s): %s", c.Property, c.shown, c.Doc))
 	}
 	if s.Impact != "" {
 		t.para("", "Impact: "+wording.Impact(s.modelName(), s.Impact)+".")
@@ -472,7 +468,7 @@ func (t *writer) told(s *Told) {
 	}
 	if s.Twin != nil {
 		t.para("", "The spec "+s.Twin.Name+" checks the same scenario with different settings.")
-		t.expected("  ", s.Twin.Expects)
+		t.expected("  ", s.Twin.Mention)
 		t.para("", "Differences from the spec "+s.Twin.Name+":")
 		t.values(s.modelName(), s.Twin.Differs)
 	}
@@ -505,15 +501,17 @@ func (t *writer) story(s *Story) {
 	t.line("")
 }
 
-// hitKinds maps the kinds of search results to display text. MODEL stands for the model's name.
-var hitKinds = map[string]string{
-	"rule": "action in the MODEL model", "word": "term used in the MODEL model", "constant": "constant in the MODEL model",
-	"property": "property checked in the MODEL model", "scenario": "example spec",
-}
+// memberKinds are the displayed kinds of the search results that belong to a model.
+var memberKinds = map[string]string{"rule": "action", "word": "term used", "constant": "constant", "property": "property checked"}
 
-func hitKind(kind string) string {
-	base, modelName, _ := strings.Cut(kind, " of ")
-	return strings.ReplaceAll(cmp.Or(hitKinds[base], kindNames[kind], kind), "MODEL", modelName)
+func hitKind(f Found) string {
+	switch {
+	case f.of.model != "":
+		return memberKinds[f.of.kind] + " in the " + f.of.model + " model"
+	case f.Kind == "scenario":
+		return "example spec"
+	}
+	return cmp.Or(kindNames[f.Kind], f.Kind)
 }
 
 // title spells a version that is named after a KIP as Kafka does.

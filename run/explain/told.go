@@ -36,6 +36,8 @@ type Claim struct {
 	Property string `json:"property"`
 	Doc      string `json:"doc"`
 	Expects  string `json:"expects,omitempty"`
+
+	shown string // Expects as the text output has it
 }
 
 // Twin is the scenario that differs least from another and has the opposite
@@ -54,7 +56,8 @@ func (l *Library) told(s *Scenario) Told {
 	v, err := s.Entry.Vocabulary(spec.Constants())
 	for _, name := range spec.Check {
 		if p, ok := v.Property(name); ok && err == nil {
-			t.Claims = append(t.Claims, Claim{name, p.Doc, strings.ReplaceAll(spec.Expect[name].String(), ": ", " ")})
+			e := expectation{name, spec.Expect[name]}
+			t.Claims = append(t.Claims, Claim{Property: name, Doc: p.Doc, Expects: e.stored(), shown: e.shown()})
 		}
 	}
 	if err == nil {

@@ -79,8 +79,8 @@ func (e *Engine) assess(ctx context.Context, q Question, progress func(Progress)
 func (e *Engine) reword(answer *assess.Answer) {
 	constants, _ := e.know.Entry.Constants(answer.Setup.Set) // the assessment ran with these values
 	for i, note := range answer.Skipped {
-		if condition, ok := strings.CutPrefix(note.Why, "requires "); ok {
-			answer.Skipped[i].Why = "this risk exists only if the model constant " + conditionText(constants, condition)
+		if note.Need != "" {
+			answer.Skipped[i].Why = "this risk exists only if " + conditionText(constants, note.Need)
 		}
 	}
 }

@@ -2,7 +2,7 @@ package listing
 
 import (
 	"fmt"
-	"regexp"
+	"slices"
 	"strings"
 
 	"mc/internal/program"
@@ -160,20 +160,6 @@ type fairnessRow struct {
 	registry.Fairness
 }
 
-// perProcess matches a folded fairness condition: an action, then a list of arguments.
-var perProcess = regexp.MustCompile(`^(weak|strong) fairness of (\w+)(?: \*| of)? (\w+(?:, \w+)+)( while .*)?$`)
-
-// describeCondition says what a fairness condition requires of an action.
-func describeCondition(condition string) string {
-	m := perProcess.FindStringSubmatch(condition)
-	if m == nil {
-		return condition
-	}
-	enabled := map[string]string{"weak": "stays possible", "strong": "is possible infinitely often"}[m[1]]
-	who := m[3] + strings.Replace(m[4], " while it ", " that ", 1)
-	return fmt.Sprintf("The action %q must eventually run if it %s (%s fairness), for each of %s.", m[2], enabled, m[1], who)
-}
-
 // listFairness lists what can be supposed of runs that go on for ever, for the
 // models that have more to suppose than nothing.
 func listFairness(models registry.Models, f *Filter) (out Listing, err error) {
@@ -200,8 +186,14 @@ func listFairness(models registry.Models, f *Filter) (out Listing, err error) {
 		last = r.Model
 		out.Page.row("  "+r.Name, r.Doc)
 		for _, c := range tell.Folded(r.Conditions) {
-			out.Page.row("  ", "  "+describeCondition(c))
+			out.Page.row("  ", "  "+c)
 		}
+	}
+	if slices.ContainsFunc(rows, func(r fairnessRow) bool { return len(r.Conditions) > 0 }) {
+		out.Page.heading("Terms")
+		out.Page.row("  weak fairness", "The action must eventually run if it stays possible.")
+		out.Page.row("  strong fairness", "The action must eventually run if it is possible infinitely often.")
+		out.Page.row("  Action a, b", "The condition applies to each of these arguments separately. An asterisk stands for any argument.")
 	}
 	out.Rows, out.Left = rows, len(rows)
 	return out, nil

@@ -44,8 +44,8 @@ func Columns(v *model.Variants, text string) (out []Column, err error) {
 		if !slices.ContainsFunc(out, func(c Column) bool { return c.Name == name }) {
 			column := columnOf(one, f)
 			if meant.Said != "" {
-				said := name + ": " + meant.Said
-				column = Column{Name: name, Doc: strings.TrimSpace(f.Label + " " + said), As: meant.Name, Said: said}
+				doc := strings.TrimSpace(f.Label+" "+name) + " is " + meant.Said
+				column = Column{Name: name, Doc: doc, As: meant.Name, Said: name + ": " + meant.Said}
 			}
 			out = append(out, column)
 		}

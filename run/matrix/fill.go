@@ -3,6 +3,7 @@ package matrix
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"sync"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/run/cache"
@@ -237,7 +239,7 @@ func (r *Row) lacks(values map[string]string) string {
 	for _, need := range r.Needs {
 		key, value, some := strings.Cut(need, "=")
 		if some && values[key] != value {
-			return fmt.Sprintf("this scenario requires %s, but %s is %s", need, key, values[key])
+			return unmetReason(r.Entry, need, key, values[key])
 		}
 	}
 	return ""
@@ -278,6 +280,9 @@ func resolved(e registry.Entry, constants []model.Constant, set map[string]strin
 
 // worded is what a model says against a mixture, without its own name.
 func worded(e registry.Entry, err error) string {
+	if unmet, ok := errors.AsType[*wording.Inapplicable](err); ok {
+		return unmetReason(e, unmet.Need, unmet.Constant, unmet.Value)
+	}
 	lines := strings.Split(err.Error(), "\n")
 	for i := range lines {
 		lines[i] = strings.TrimPrefix(lines[i], e.Name()+": ")

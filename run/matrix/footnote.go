@@ -7,13 +7,9 @@ import (
 	"strings"
 
 	"mc/internal/wording"
+	"mc/model"
 	"mc/run/internal/display"
-)
-
-// These patterns match the stored reasons why a scenario does not apply to a version.
-var (
-	unmetByConstant = regexp.MustCompile(`^\S+ does not apply: it requires ([^\s=]+)=(\S+), but (\S+) is (\S+)$`)
-	unmetByScenario = regexp.MustCompile(`^this scenario requires ([^\s=]+)=(\S+), but (\S+) is (\S+)$`)
+	"mc/run/registry"
 )
 
 // footnote writes the footnotes of one model's results.
@@ -38,7 +34,7 @@ func (f footnote) text(c Cell) string {
 	c.Closed = c.Closed.shown(f.model)
 	switch {
 	case c.Reason != "":
-		return f.notApplicable(c.Reason)
+		return c.Reason
 	case len(c.Waits) > 0:
 		return capital(f.waiting(c.Waits)) + "."
 	case c.Unattributed:
@@ -59,23 +55,20 @@ func (f footnote) waiting(bounds []string) string {
 	return "the system gets stuck only because the model reaches its bound " + strings.Join(shownBounds(f.model, bounds), " or ")
 }
 
-// notApplicable rewrites a stored reason as a footnote.
-func (f footnote) notApplicable(reason string) string {
-	m := unmetByConstant.FindStringSubmatch(reason)
-	if m == nil {
-		m = unmetByScenario.FindStringSubmatch(reason)
+// unmetReason says why a scenario does not apply to a version of e. The scenario needs a
+// condition such as "truncation=epoch-offset|epoch-pair", but a constant has another value.
+func unmetReason(e registry.Entry, need, constant, value string) string {
+	if name, values, ok := strings.Cut(need, "="); ok && len(model.Speaks(need)) == 1 {
+		if feature := wording.Features.Setting(wording.ModelOf(e.Impacts().Names()), name, values); feature != "" {
+			return "This scenario applies only to Kafka versions that " + feature + "."
+		}
+		var settings []string
+		for one := range strings.SplitSeq(values, "|") {
+			settings = append(settings, name+"="+one)
+		}
+		need = series(settings, " or ")
 	}
-	if m == nil {
-		return reason
-	}
-	var needed []string
-	for value := range strings.SplitSeq(m[2], "|") {
-		needed = append(needed, m[1]+"="+value)
-	}
-	if feature := wording.Features.Setting(f.model, m[1], m[2]); feature != "" {
-		return "This scenario applies only to Kafka versions that " + feature + "."
-	}
-	return fmt.Sprintf("This scenario requires %s, but this version is modeled with %s=%s.", series(needed, " or "), m[3], m[4])
+	return fmt.Sprintf("This scenario requires %s, but this version is modeled with %s=%s.", need, constant, value)
 }
 
 // cause relates a violation to the bug that the scenario tests for.

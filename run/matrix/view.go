@@ -165,7 +165,7 @@ func (v *view) about(spelled bool) (lines []string) {
 	}
 	for _, c := range v.Columns {
 		if c.As != "" {
-			lines = append(lines, strings.Replace(c.Doc, ": modeled as ", " is modeled as ", 1)+".")
+			lines = append(lines, c.Doc+".")
 		}
 	}
 	lines = append(lines, v.legend(spelled)...)

@@ -37,7 +37,7 @@ func Evidence(f *traces.File) (out []string) {
 		met[e.Words] = e.Met
 	}
 	for _, reason := range reasons {
-		out = append(out, words.Sentence(verdictOn(strings.Join(brief(Folded(of[reason])), "; "), reason, met[reason], len(of[reason]))))
+		out = append(out, words.Sentence(verdictOn(strings.Join(brief(Folded(of[reason])), "; "), reason, met[reason])))
 	}
 	if f.Loop.Longer {
 		out = append(out, "The steps before the cycle are as few as possible, but a shorter cycle may exist.")
@@ -45,20 +45,11 @@ func Evidence(f *traces.File) (out []string) {
 	return out
 }
 
-// verdictOn introduces n fairness conditions that the trace meets, or fails, for one reason.
-func verdictOn(conditions, reason string, met bool, n int) string {
-	its := "That action is"
-	if n > 1 {
-		its = "Those actions are"
-	}
+// verdictOn introduces fairness conditions that the trace meets, or fails, for one reason.
+func verdictOn(conditions, reason string, met bool) string {
 	verdict := "satisfies"
 	if !met {
 		verdict = "does not satisfy"
-	}
-	for _, ofAction := range []string{"taken ", "enabled ", "not taken ", "not enabled ", "never enabled "} {
-		if strings.HasPrefix(reason, ofAction) {
-			return fmt.Sprintf("The trace %s %s. %s %s", verdict, conditions, its, reason)
-		}
 	}
 	return fmt.Sprintf("The trace %s %s (%s)", verdict, conditions, reason)
 }

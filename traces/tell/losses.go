@@ -2,7 +2,6 @@ package tell
 
 import (
 	"fmt"
-	"strings"
 
 	"mc/model"
 	"mc/traces"
@@ -84,13 +83,14 @@ func (l loss) whoWasTold() string {
 func (l loss) whatItKnew(they string) string {
 	hw := views.Log(views.Lane(l.f.Frame(l.Cut-1).View, l.From)).HighWatermark
 	step := &l.f.Steps[l.Cut-1]
-	after, account := views.Lane(step.View, l.From), step.Title+" "+step.Words
+	after := views.Lane(step.View, l.From)
+	toWatermark := true // Without the model's turns, only the length of the log is known.
 	for _, turn := range step.Turns {
 		if turn.Kind == model.Cut || turn.Kind == model.Loss {
-			account = turn.Cause
+			toWatermark = turn.ToWatermark
 		}
 	}
-	if hw > l.Offset || after.Off || len(views.Log(after).Cells) != hw || !strings.Contains(account, "high watermark") {
+	if hw > l.Offset || after.Off || len(views.Log(after).Cells) != hw || !toWatermark {
 		return ""
 	}
 	return fmt.Sprintf(" %s did not know that %s committed, because its own high watermark was still %d.", l.From, they, hw)

@@ -115,7 +115,10 @@ var controllerSights = []sight{
 	}},
 	{"verdict", nobody, "The controller's response to the AlterPartition request, such as `accepted` or `INELIGIBLE_REPLICA`.", asWord, func(x *Player, _ int) string {
 		// Scripts match on this value, so it keeps its released wording.
-		return strings.Replace(x.request().Answer.String(), "rejected", "refused", 1)
+		if answer := x.request().Answer; answer != kafka.StaleRequest {
+			return answer.String()
+		}
+		return "refused as stale"
 	}},
 }
 

@@ -32,10 +32,7 @@ func Impact(modelName, kind, impact string) string {
 	return event + wording.Impact(modelName, impact) + "."
 }
 
-var (
-	ticket = regexp.MustCompile(`^kafka-(\d+)`)
-	length = regexp.MustCompile(`\b(violated|reachable) (\d+)`)
-)
+var ticket = regexp.MustCompile(`^kafka-(\d+)`)
 
 // Refs returns references without catalog codes such as R07.
 func Refs(refs []string) []string { return wording.Refs(refs) }
@@ -48,14 +45,10 @@ func Scenario(spec string, _ []string) string {
 	return ticket.ReplaceAllString(strings.TrimSuffix(strings.TrimSuffix(spec, "-broken"), "-search"), "KAFKA-$1")
 }
 
-// Steps rewrites trace lengths from states ("violated 10") to steps ("violated after 9 steps").
-func Steps(text string) string {
-	return length.ReplaceAllStringFunc(text, func(match string) string {
-		verdict, number, _ := strings.Cut(match, " ")
-		states, _ := strconv.Atoi(number)
-		if states == 2 {
-			return verdict + " after 1 step"
-		}
-		return verdict + " after " + strconv.Itoa(states-1) + " steps"
-	})
+// After gives the length of a trace with the given number of states in steps: "after 9 steps".
+func After(states int) string {
+	if states == 2 {
+		return "after 1 step"
+	}
+	return "after " + strconv.Itoa(states-1) + " steps"
 }

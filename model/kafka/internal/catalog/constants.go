@@ -60,8 +60,8 @@ func constantsUnder(set map[string]string) ([]model.Constant, error) {
 				c.NotThere = false
 			}
 			if key, ok := e.applies(effective); c.NotThere && !ok {
-				problems = append(problems, fmt.Errorf("kafka: %s does not apply: it requires %s, but %s is %s",
-					c.Display(), wording.Condition(e.OnlyIf, display), display(key), effective[key]))
+				problems = append(problems, &wording.Inapplicable{Model: "kafka", Name: c.Display(),
+					Need: wording.Condition(e.OnlyIf, display), Constant: display(key), Value: effective[key]})
 			}
 		}
 		list = append(list, c)

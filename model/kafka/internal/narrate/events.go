@@ -14,7 +14,10 @@ func (p *Narrator) keyEvents(rule string, before, after *protocol.State) (out []
 		out = append(out, model.Turn{Kind: kind, Words: words, Cause: cause})
 	}
 	for b := range p.Brokers {
-		p.lossEvent(rule, before, after, b, add)
+		n := len(out)
+		if p.lossEvent(rule, before, after, b, add) {
+			out[n].ToWatermark = true
+		}
 	}
 	p.controllerEvent(before, after, add)
 	for b := range p.Brokers {
@@ -26,8 +29,9 @@ func (p *Narrator) keyEvents(rule string, before, after *protocol.State) (out []
 
 type addEvent = func(kind model.TurnKind, words, cause string)
 
-// lossEvent reports that broker b lost records or stopped.
-func (p *Narrator) lossEvent(rule string, before, after *protocol.State, b int, add addEvent) {
+// lossEvent reports that broker b lost records or stopped. It returns true if the
+// event blames a truncation to b's high watermark.
+func (p *Narrator) lossEvent(rule string, before, after *protocol.State, b int, add addEvent) bool {
 	was, is, known := &before.Brokers[b], &after.Brokers[b], &before.Ghosts.Committed
 	var gone []protocol.Record
 	committed := 0
@@ -58,15 +62,18 @@ func (p *Narrator) lossEvent(rule string, before, after *protocol.State, b int, 
 		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), committedRecords), " when it is told to delete its replica")
 	case committed > 0 && toHW:
 		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), committedRecords), fmt.Sprintf(" because its own high watermark is still %d", was.HW))
+		return true
 	case len(gone) > 0 && committed > 0:
 		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), committedRecords), " by truncating its log")
 	case len(gone) > 0 && toHW && p.overcounted(after, b):
 		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), records), " by truncating to its high watermark, though the previous leader still counts that copy")
+		return true
 	case len(gone) > 0:
 		add(model.Cut, fmt.Sprintf("%s deletes %s", name(b), records), "")
 	case stops:
 		add(model.Failure, name(b)+" stops", "")
 	}
+	return false
 }
 
 // overcounted reports whether a deposed leader has recorded a longer log for ISR member f than f has.

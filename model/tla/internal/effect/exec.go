@@ -34,7 +34,7 @@ func (c *Call) run(env, words, args val) val {
 		}
 	}
 	if !c.AllowExec {
-		value.FailAs(value.Unsupported, "the specification runs the command %q, and running commands is not allowed", command[0])
+		value.FailAs(value.Forbidden, "the specification runs the command %q, and running commands is not allowed", command[0])
 	}
 	if !c.acts() {
 		defer c.lock()()

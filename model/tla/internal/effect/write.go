@@ -67,7 +67,7 @@ func (c *Call) refuseCode(path string) {
 		return
 	}
 	if place := fileguard.CodePlace(path); place != "" {
-		value.FailAs(value.Unsupported, "the specification writes %q, which is %s, and writing there is not allowed", path, place)
+		value.FailAs(value.Forbidden, "the specification writes %q, which is %s, and writing there is not allowed", path, place)
 	}
 	c.harmless[path] = true
 }

@@ -42,7 +42,7 @@ func TestWritingCodeNeedsAllowExec(t *testing.T) {
 					r.put(path, "old")
 					_, err := r.apply(name, args...)
 					refuse := !allowed && path != "plain.txt"
-					if refuse != (classOf(err) == value.Unsupported) || refuse != (content(path) == "old") {
+					if refuse != (classOf(err) == value.Forbidden) || refuse != (content(path) == "old") {
 						t.Errorf("%s on %s with AllowExec %v: got the error %v and the content %q", name, path, allowed, err, content(path))
 					}
 				}

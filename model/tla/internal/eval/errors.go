@@ -111,7 +111,7 @@ func asError(recovered any) error {
 
 // ValueError returns the error for an operation of package value that failed at a span.
 func ValueError(at source.Span, cause *value.Error) error {
-	d := &source.Diagnostic{Class: source.Limit, Span: at, Message: cause.Message}
+	d := &source.Diagnostic{Class: source.Limit, Span: at, Message: cause.Message, WrongType: cause.WrongType}
 	switch cause.Class {
 	case value.Evaluation:
 		d.Class = source.Evaluation
@@ -119,6 +119,8 @@ func ValueError(at source.Span, cause *value.Error) error {
 		d.Class = source.Assertion
 	case value.Unsupported:
 		d.Class = source.Unsupported
+	case value.Forbidden:
+		d.Class, d.Needs = source.Unsupported, core.NeedsExec
 	case value.Memory:
 		return memoryError{d, cause}
 	}
@@ -129,7 +131,7 @@ func ValueError(at source.Span, cause *value.Error) error {
 func (m *Machine) locate(d *source.Diagnostic) {
 	s := m.current.scope
 	d.Span = s.expr.Span
-	if d.Class == source.Evaluation && s.expr.Op == ir.Builtin && rejectsOperands(s.expr.Text, d.Message) {
+	if d.Class == source.Evaluation && s.expr.Op == ir.Builtin && rejectsOperands(s.expr.Text, d.WrongType) {
 		d.Cause = core.StandardOperator
 	}
 	if m.unit.generator != nil && d.Class != source.Limit {
@@ -147,10 +149,10 @@ func (m *Machine) locate(d *source.Diagnostic) {
 
 // rejectsOperands reports whether TLC's own version of a native operator would detect an
 // error. TLC checks the operand types of arithmetic before it calls the operator.
-func rejectsOperands(native, message string) bool {
+func rejectsOperands(native string, wrongType bool) bool {
 	switch module, _, _ := strings.Cut(native, "!"); module {
 	case "Naturals", "Integers":
-		return isComparison(native) || !strings.HasPrefix(message, "expected")
+		return isComparison(native) || !wrongType
 	case "Sequences", "FiniteSets", "Bags":
 		return true
 	}

@@ -73,7 +73,7 @@ const (
 	TemporalExists // \EE Bounds : Args[0]
 
 	Substituted // Args[0], which INSTANCE substitutes for the abstract variable Var
-	Unsupported // the construct named by Text, applied to Args; its evaluation is an error
+	Unsupported // the construct named by Text, applied to Args; its evaluation is an error. For a constant without a value, Fields has its name.
 )
 
 var opNames = [...]string{

@@ -163,7 +163,7 @@ func (b *binder) substitutes(u *syntax.Instance, m *module) map[*symbol]*symbol 
 		name := with.Name.Name
 		if s := m.scope.symbols[name]; s == nil || !s.isDeclared() {
 			panic(semanticError(with.Name.Span, "module %s has no constant or variable %s", m.name, name).
-				WithRemedy("%s", suggestion(name, namesOf(m.declared))))
+				WithSpelling(suggestion(name, namesOf(m.declared))))
 		}
 		if explicit[name] != nil {
 			panic(semanticError(with.Name.Span, "%s is substituted twice", name))

@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"mc/internal/core"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/syntax"
 )
@@ -71,7 +72,7 @@ func (b *binder) units(units []syntax.Unit) {
 	}
 	for _, s := range recursive {
 		if s.body == nil {
-			panic(semanticError(s.span, "%s is declared RECURSIVE but is not defined", s.name))
+			panic(semanticError(s.span, "%s is declared RECURSIVE but is not defined", s.name).WithNeed(core.NeedsMoreText))
 		}
 	}
 }

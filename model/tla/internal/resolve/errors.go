@@ -98,7 +98,7 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	if hint := pluscal.MarkerHint(b.module.tree.Text()); hint != "" {
 		return d.WithRemedy("%s", hint)
 	}
-	return d.WithRemedy("%s", suggestion(name.Name, b.scope.names()))
+	return d.WithSpelling(suggestion(name.Name, b.scope.names()))
 }
 
 func findVariable(tree *syntax.Module, name string) *syntax.Ident {

@@ -138,7 +138,7 @@ func (l *loader) load(name syntax.Ident) *module {
 	if near := suggestion(name.Name, Modules()); near != "" {
 		d.WithNote(source.Span{}, "%s", near)
 	}
-	panic(d.WithRemedy("put the file next to %s, or add its directory to the module search path", filepath.Base(l.Module)))
+	panic(d.WithRemedy("put the file next to %s, or add its directory to the module search path", filepath.Base(l.Module)).WithNeed(core.NeedsLibrary))
 }
 
 func (l *loader) loadConfig(root *module) *config.Config {
@@ -172,7 +172,8 @@ func (l *loader) loadConfig(root *module) *config.Config {
 	}
 	if cfg == nil {
 		panic(configError(source.Span{}, "the configuration %s does not exist", path).
-			WithRemedy("name another configuration, or create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK").WithCause(core.UnreadableConfig))
+			WithRemedy("name another configuration, or create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK").
+			WithCause(core.UnreadableConfig).WithNeed(core.NeedsConfig))
 	}
 	l.record("", file)
 	l.assignDefaultInitValue(cfg, root)

@@ -146,7 +146,7 @@ func (l *lowerer) apply(at source.Span, c closure, args []*ir.Expr) *ir.Expr {
 	case s.kind == variableSymbol:
 		e.Op, e.Var = ir.Var, l.variables[s.name]
 	case s.kind == constantSymbol: // checkLevels and Options.DefinitionsOnly need no value
-		e.Op, e.Text = ir.Unsupported, "the constant "+s.name+" without a value"
+		e.Op, e.Text, e.Fields = ir.Unsupported, "the constant "+s.name+" without a value", []string{s.name}
 	case s.kind == parameterSymbol:
 		i := slices.Index(c.frame.names, s)
 		if i < 0 {

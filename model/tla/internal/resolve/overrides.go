@@ -92,7 +92,7 @@ func (b *modelBuilder) lookup(m *module, name syntax.Ident) *symbol {
 			panic(d.WithNote(local.span, "the definition in module %s is LOCAL", local.module.name).
 				WithRemedy("remove LOCAL, or check that module directly"))
 		}
-		panic(d.WithRemedy("%s", suggestion(name.Name, m.scope.order)))
+		panic(d.WithSpelling(suggestion(name.Name, m.scope.order)))
 	}
 	if s.kind == instanceSymbol {
 		panic(configError(name.Span, "%s is an instance, not a definition", name.Name))

@@ -135,7 +135,7 @@ func (l *loader) noteTranslations(err *error) {
 	}
 	for _, w := range l.warnings {
 		if slices.Contains(l.algorithms[w.Span.File].doubts, w) {
-			if d.WithNote(w.Span, "%s", w.Message); strings.HasPrefix(d.Remedy, "did you mean") {
+			if d.WithNote(w.Span, "%s", w.Message); d.Misspelling {
 				d.Remedy = "" // The name is more likely new than misspelled.
 			}
 		}

@@ -49,7 +49,7 @@ func applySettings(cfg *config.Config, root *module, settings map[string]string)
 		if (i < 0 || cfg.Constants[i].Module.Name == "") && !root.scope.symbols[syntax.Canonical(name)].assignable() {
 			known := slices.DeleteFunc(slices.Collect(root.scope.all()), func(s *symbol) bool { return !s.assignable() })
 			panic(configError(source.Span{}, "cannot set %s: module %s has no such constant or definition", key, root.name).
-				WithRemedy("%s", suggestion(key, namesOf(known))))
+				WithSpelling(suggestion(key, namesOf(known))))
 		}
 		text := strings.TrimSpace(settings[key])
 		text = spellBoolean(text, i >= 0 && cfg.Constants[i].Value != nil && cfg.Constants[i].Value.Kind == config.Bool)

@@ -45,6 +45,22 @@ type Diagnostic struct {
 	Remedy  string // what the user can do; may be empty
 	Notes   []Note
 	Cause   core.Cause
+	Needs   core.Need
+
+	WrongType   bool // an operand is another kind of value than the operation needs
+	Misspelling bool // Remedy only suggests another spelling of a name
+}
+
+// WithNeed sets the need and returns d.
+func (d *Diagnostic) WithNeed(n core.Need) *Diagnostic {
+	d.Needs = n
+	return d
+}
+
+// WithSpelling sets a remedy that suggests another spelling of a name, and returns d.
+func (d *Diagnostic) WithSpelling(suggestion string) *Diagnostic {
+	d.Remedy, d.Misspelling = suggestion, true
+	return d
 }
 
 // WithCause sets the cause and returns d.

@@ -3,6 +3,7 @@ package syntax
 import (
 	"strings"
 
+	"mc/internal/core"
 	"mc/model/tla/internal/source"
 )
 
@@ -141,6 +142,9 @@ func (p *parser) unexpected(want string) *source.Diagnostic {
 		return p.lexicalError
 	}
 	d := source.Errorf(source.Syntax, t.Span, "expected %s, found %v", want, t)
+	if t.Kind == EndOfInput {
+		d.Needs = core.NeedsMoreText
+	}
 	switch {
 	case previous.Text == "," && (t.startsDefinition || t.Kind == Punctuation):
 		d.WithRemedy("remove the preceding comma or add the missing item")

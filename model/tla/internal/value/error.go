@@ -12,6 +12,7 @@ const (
 	Limit                    // a value is too large or too deeply nested
 	Memory                   // the table of values is full
 	Unsupported              // the operation is not available
+	Forbidden                // the operation needs permission to run commands
 )
 
 // The limits on a single value.
@@ -28,6 +29,8 @@ const (
 type Error struct {
 	Class   Class
 	Message string
+
+	WrongType bool // an operand is another kind of value than the operation needs
 }
 
 func (e *Error) Error() string { return e.Message }
@@ -37,7 +40,7 @@ func Fail(format string, args ...any) { FailAs(Evaluation, format, args...) }
 
 // FailAs panics with an error of the given class.
 func FailAs(class Class, format string, args ...any) {
-	panic(&Error{class, fmt.Sprintf(format, args...)})
+	panic(&Error{Class: class, Message: fmt.Sprintf(format, args...)})
 }
 
 // Catch calls f and returns the *Error that f panics with, if any.
@@ -57,7 +60,7 @@ func Catch(f func()) (err error) {
 
 // Mismatch fails because v is not what was expected, such as "a set".
 func (h *Heap) Mismatch(expected string, v Value) {
-	Fail("expected %s, but found %s", expected, h.describe(v))
+	panic(&Error{Class: Evaluation, Message: fmt.Sprintf("expected %s, but found %s", expected, h.describe(v)), WrongType: true})
 }
 
 // describe returns the type and the abbreviated text of v.

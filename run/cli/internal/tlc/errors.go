@@ -11,10 +11,11 @@ import (
 	"mc/run/verdict"
 )
 
-// remedies adds options to the remedies of package tla, which knows none.
-var remedies = strings.NewReplacer("running commands is not allowed", "running commands needs --allow-exec",
-	"writing there is not allowed", "writing there needs --allow-exec",
-	"name another configuration,", "name another configuration with -config,")
+// optionHints name the options that supply what an error of package tla needs. That package knows no options.
+var optionHints = map[core.Need]string{
+	core.NeedsConfig: "\n  hint: -config FILE names the configuration",
+	core.NeedsExec:   "\n  hint: this needs --allow-exec",
+}
 
 // printError prints an error with the behavior that leads to it, and returns TLC's exit code.
 func (r *run) printError(err error) int {
@@ -36,7 +37,7 @@ func (r *run) printError(err error) int {
 		evaluation = &registry.EvaluationError{}
 	}
 	code, heading := describeError(e, details, evaluation.Property)
-	r.errorf(code, "%s%s", heading, remedies.Replace(e.Error()))
+	r.errorf(code, "%s%v%s", heading, e, optionHints[details.Needs])
 	for _, name := range evaluation.Violated {
 		r.line("Before this error, the search found a violation of " + name + ".")
 	}
