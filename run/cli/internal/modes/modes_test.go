@@ -45,7 +45,7 @@ func modes() (list []*mode) {
 			ballast: `pick' \in 1..30 /\ load' = [i \in 1..3000 |-> pick']`},
 		&mode{name: "disk resumed", command: check, words: disk, lacks: effects, run: runResumed},
 		&mode{name: "shard tasks", command: shardTasks, words: shards, lacks: unsharded, slow: true, run: runShards},
-		&mode{name: "shard inline", command: shardInline, words: shards, lacks: unsharded, slow: true, run: runShards},
+		&mode{name: "shard inline", command: shardInline, words: shards, lacks: unsharded, run: runShards},
 		&mode{name: "simulate", command: simulate, flags: "--depth 30", run: runSimulation},
 		&mode{name: "tlc", command: tlcSearch, run: runTLC},
 		&mode{name: "tlc dfid", command: tlcSearch, flags: "-dfid 1000", run: runTLC},

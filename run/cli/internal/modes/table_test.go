@@ -96,11 +96,14 @@ func (c cell) allowed() []outcome {
 
 // mayStop reports whether the check may end before it has found the failure.
 func (c cell) mayStop() bool {
+	// With effects, a depth-first search cannot expand a state again at a lower level.
+	skips := c.Has("effect") && slices.Contains(c.mode.words, explorer.DepthFirst)
 	switch {
-	case c.Has("max-depth"): // With effects, a depth-first search cannot expand a state again at a lower depth.
-		return c.failure.isControl() || c.failure.hasLiveness() || c.failure.hasPostcondition() ||
-			c.Has("effect") && slices.Contains(c.mode.words, explorer.DepthFirst)
-	case c.Is("postcondition") && (c.Has("stopAfter") || c.Has("exit")): // TLC evaluates a postcondition after both.
+	case skips && c.failure.isControl():
+		return true
+	case c.Has("max-depth"):
+		return skips || c.failure.isControl() || c.failure.hasLiveness() || c.failure.hasPostcondition()
+	case c.Is("postcondition") && !c.Has("goal") && (c.Has("stopAfter") || c.Has("exit")): // TLC evaluates a postcondition after both.
 		return false
 	}
 	return c.Stops() || c.Ballast() != "" && (c.failure.hasLiveness() || c.failure.hasPostcondition()) || // These need memory.

@@ -125,6 +125,9 @@ func (r *run) printVerdict(out *report.Outcome, code verdict.Code) (exit int, er
 		r.message(codeGeneral, warningMessage, fmt.Sprintf("The search is incomplete, because it stopped at a limit (%v). The unexplored states may contain an error.", out.Cut.Reasons[0]))
 		r.printCheckpoint(out)
 		success()
+	case r.depthFirst && skippedStates(out) != "": // TLC skips the same states, and reports success.
+		r.message(codeGeneral, warningMessage, "The search is incomplete: "+skippedStates(out)+".")
+		success()
 	case undecided(out) != "" || code != verdict.OK && len(violations) == 0:
 		r.errorf(codeGeneral, "The result is inconclusive.%s", undecided(out))
 		exit = exitOther
@@ -174,6 +177,18 @@ func undecided(out *report.Outcome) (lines string) {
 		}
 	}
 	return lines
+}
+
+// skippedStates returns the reason why a search that reached its end leaves a safety property
+// undecided. It returns "" if there is none, or if a property is undecided for another reason.
+func skippedStates(out *report.Outcome) string {
+	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Inconclusive && !p.Kind.Temporal() })
+	if i < 0 || slices.ContainsFunc(out.Properties, func(p report.Property) bool {
+		return p.Verdict == model.Inconclusive && p.Witness != out.Properties[i].Witness
+	}) {
+		return ""
+	}
+	return out.Properties[i].Witness
 }
 
 // printCaveats warns about liveness properties that TLC would count as satisfied.
