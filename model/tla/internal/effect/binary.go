@@ -93,7 +93,7 @@ func (c *Call) appendBinary(data []byte, v val, depth int) []byte {
 	case value.KindString:
 		text := h.Text(v)
 		if strings.ContainsFunc(text, func(r rune) bool { return r > 127 }) {
-			value.Fail("IOSerialize can write only ASCII characters, but found %s", h.Brief(v))
+			value.FailAs(value.Unsupported, "IOSerialize can write only ASCII characters, but found %s", h.Brief(v))
 		}
 		return h.Append(appendInt(appendInt(appendInt(append(data, tagString), 0), -1), len(text)), text)
 	case value.KindModel:

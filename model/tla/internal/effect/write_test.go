@@ -115,3 +115,10 @@ func TestRefusalToReplaceInputIsNotAnEvaluationError(t *testing.T) {
 		}
 	}
 }
+
+func TestRefusalOfUnicodeIsNotAnEvaluationError(t *testing.T) {
+	r := newRig(t, Options{AllowWrite: true})
+	if _, err := r.apply("IOUtils!IOSerialize", "é", "out", false); classOf(err) != value.Unsupported {
+		t.Errorf("got the error %v", err)
+	}
+}
