@@ -129,8 +129,10 @@ func run(args []string, stdout io.Writer) error {
 // file that holds a handwritten part of a translation.
 func keepEdits(base, text string, opts pluscal.Options, stdout io.Writer) error {
 	old, err := ReadForUpdate(base + ".old")
-	if err != nil || old == text {
-		return nil // An unreadable file is not a copy that mc made.
+	if errors.Is(err, fs.ErrNotExist) || old == text {
+		return nil
+	} else if err != nil {
+		return fmt.Errorf("move %s.old away, because it may contain edits and mc cannot copy it: %w", base, err)
 	}
 	opts.AddLabels = true
 	if r, err := pluscal.Translate(old, opts); err == nil && (!r.Handwritten || slices.Equal(strings.Fields(r.Text), strings.Fields(old))) {

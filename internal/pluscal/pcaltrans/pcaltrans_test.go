@@ -99,3 +99,23 @@ func TestEditsSurviveLaterRuns(t *testing.T) {
 		t.Error("the copies lack the edits")
 	}
 }
+
+func TestUnreadableCopyIsNotReplaced(t *testing.T) {
+	t.Chdir(t.TempDir())
+	defer fileguard.Begin()()
+	files := map[string]string{"M.tla": "---- MODULE M ----\n(* --algorithm A { { skip } } *)\n====\n", "M.old": "\xff\xfeM\x00"}
+	for name, text := range files {
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	var out strings.Builder
+	if exit := Main([]string{"M"}, &out); exit != 255 || !strings.Contains(out.String(), "move M.old away") {
+		t.Errorf("exit code %d, output:\n%s", exit, &out)
+	}
+	for name, text := range files {
+		if data, _ := os.ReadFile(name); string(data) != text {
+			t.Errorf("%s changed to %q", name, data)
+		}
+	}
+}
