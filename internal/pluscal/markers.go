@@ -21,7 +21,7 @@ func marker(line, word string) (prefix string, found bool) {
 }
 
 var translationStart = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`^\s*(\\\* .* col \d+ changed to |(CONSTANT defaultInitValue\s+)?(VARIABLES? [\w,\s]+)?(vars ==|\(\* define statement)|\W*END +TRANSLATION)`)
+	return regexp.MustCompile(`^\s*(\\\* .* col \d+ changed to |(CONSTANT defaultInitValue\s+)?(VARIABLES? +\w+(\s*,\s*\w+)*\s+)?(vars ==|\(\* define statement)|\W*END +TRANSLATION)`)
 })
 
 // beginsTranslation tells a BEGIN TRANSLATION line from a comment that mentions one,
@@ -68,6 +68,17 @@ func (m *module) checkMarkers(text string, algorithm int) {
 	case algorithm > len(m.before) && algorithm < len(text)-len(m.after):
 		failAt(at, `the algorithm is between this line and "END TRANSLATION", so a translation would replace it; move both lines below the algorithm`)
 	}
+}
+
+// hasTranslation reports whether anything but comments follows the BEGIN TRANSLATION line in the module.
+func (m module) hasTranslation() bool {
+	s := newScanner(strings.Join(m.translation, "\n"))
+	err := func() (err error) {
+		defer catch(&err)
+		s.skipSpace()
+		return nil
+	}()
+	return err != nil || s.rest != "" && !strings.HasPrefix(s.rest, "====")
 }
 
 // isGenerated reports whether the old translation is empty or has its original checksum.

@@ -48,10 +48,7 @@ func Find(text string) (offset int, translated bool) {
 // module in favor of the module's own, unless the module has a translation, which pcal.trans made from the former.
 func find(text string) (from, offset int, translated bool) {
 	from, _ = hiddenAlgorithm(text)
-	translated = slices.ContainsFunc(splitModule(text, from).translation, func(line string) bool {
-		line = strings.TrimSpace(line)
-		return line != "" && !strings.HasPrefix(line, `\*`) && !strings.HasPrefix(line, "(*") && !strings.HasPrefix(line, "====")
-	})
+	translated = splitModule(text, from).hasTranslation()
 	if translated && splitModule(text, 0).before == splitModule(text, from).before && draftWarning(text) != nil {
 		from = 0
 	}
@@ -128,10 +125,12 @@ func Prepare(text string, compare Comparer) (*Prepared, error) {
 	return p, nil
 }
 
-// Range returns the offsets of the translation in Text, and reports whether the header of
-// only one module precedes it.
-func (p *Prepared) Range() (start, end int, onlyModule bool) {
-	return p.start, p.end, len(headerPattern().FindAllStringIndex(p.Text[:p.start], 2)) < 2
+// Range returns the offsets of the translation in Text.
+func (p *Prepared) Range() (start, end int) { return p.start, p.end }
+
+// InLaterModule reports whether the header of a module is between an offset of Text and the translation.
+func (p *Prepared) InLaterModule(offset int) bool {
+	return offset < p.start && headerPattern().MatchString(p.Text[offset:p.start])
 }
 
 func (r *Result) translation() string { return strings.Join(r.lines, "\n") }

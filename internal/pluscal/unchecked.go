@@ -8,13 +8,13 @@ import (
 	"sync"
 )
 
-// maxCandidates limits the places at which Unchecked tries to parse an algorithm.
-const maxCandidates = 1000
+// maxExamined limits the bytes that Unchecked tries to parse. The place at which it gives up counts as an algorithm.
+const maxExamined = 32 << 20
 
 var (
 	// The groups of candidatePattern are the hyphens, the keyword in any spelling, and the name.
 	candidatePattern = sync.OnceValue(func() *regexp.Regexp {
-		return regexp.MustCompile(`([-–—]*)[ \t]*(?i:fair\s*)?((?i:a[a-z]{0,3}[gl][a-z]{0,8}))\s+(\w+)\s*(?:\{|\(\*|\\\*|(?:variables?|define|macro|procedure|fair|process|begin)\b)`)
+		return regexp.MustCompile(`([-–—]*)[\pZ\t]*(?i:fair[\s\pZ]*)?((?i:a[a-z]{0,3}[gl][a-z]{0,8}))[\s\pZ]+(\w+)[\s\pZ]*(?:\{|\(\*|\\\*|(?:variables?|define|macro|procedure|fair|process|begin)\b)`)
 	})
 	looseMarkerPattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`(?im)^[\W_]*(?:BEGIN|END)[\W_]*TRANSLATION|chksum\(pcal\)`)
@@ -25,8 +25,8 @@ var (
 // a module that is checked without a translation that Prepare made or compared. An algorithm
 // without hyphens counts only if the module has a trace of a translation.
 func Unchecked(text string) int {
-	translated := looseMarkerPattern().MatchString(text)
-	for _, m := range candidatePattern().FindAllStringSubmatchIndex(text, maxCandidates) {
+	translated, examined := looseMarkerPattern().MatchString(text), 0
+	for _, m := range candidatePattern().FindAllStringSubmatchIndex(text, -1) {
 		if m[2] == m[3] && !translated {
 			continue
 		}
@@ -34,8 +34,12 @@ func Unchecked(text string) int {
 		if end := commentEnd(body); end >= 0 {
 			body = body[:end]
 		}
-		// An algorithm with a syntax error still differs from prose by its statements.
-		statements := strings.Contains(body, ":=") || translated && m[2] < m[3] && strings.Contains(body, ";")
+		if examined += len(body); examined > maxExamined {
+			return m[0]
+		}
+		// An algorithm with a syntax error still has statements. So can prose, which has neither the keyword nor a translation.
+		keyword, _ := findAlgorithm(text[m[0]:m[5]], 0)
+		statements := (translated || keyword >= 0) && strings.Contains(body, ":=") || translated && m[2] < m[3] && strings.Contains(body, ";")
 		if statements && strings.EqualFold(text[m[4]:m[5]], "algorithm") || parseBody(body) == nil {
 			return m[0]
 		}

@@ -250,5 +250,9 @@ func TestSecondAlgorithmInModule(t *testing.T) {
 	const header = "---- MODULE M ----\n"
 	wantWarnings(t, header+strings.Replace(smallAlgorithm, "--", "§--", 1)+smallAlgorithm+"====\n", "ignores the algorithm at line 3")
 	wantWarnings(t, header+smallAlgorithm+"====\n"+smallAlgorithm, "")
+	wantWarnings(t, header+smallAlgorithm+"====\n"+smallAlgorithm+"====\n", "")
+	for _, between := range []string{"(*\n=====\n*)\n", "---- MODULE Inner ----\n====\n"} {
+		wantWarnings(t, header+strings.Replace(smallAlgorithm, "--", "§--", 1)+between+smallAlgorithm+"====\n", "ignores the algorithm at line [56]")
+	}
 	wantWarnings(t, header+smallAlgorithm+"(* The text --algorithm A { starts it. *)\n====\n", "")
 }

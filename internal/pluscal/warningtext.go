@@ -111,12 +111,33 @@ func (c *checker) isOtherProcess(owner *unit, before, subscript string) bool {
 }
 
 var secondAlgorithmPattern = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?m)^\s*====|(?:^|\(\*)[ \t*]*(--(?:fair\s+)?algorithm\s+\w+\s*(?:\{|(?:variables?|define|macro|procedure|fair|process|begin)\b))`)
+	return regexp.MustCompile(`(?m)(?:^|\(\*)[ \t*]*(--(?:fair\s+)?algorithm\s+\w+\s*(?:\{|(?:variables?|define|macro|procedure|fair|process|begin)\b))`)
 })
+
+// endsModule reports whether a text that starts in a comment contains the end of its module.
+func endsModule(text string) bool {
+	n := commentEnd(text)
+	if n < 0 {
+		return false
+	}
+	depth := 1
+	// The text may also end in a comment. Closing it has no effect otherwise.
+	for line := range strings.Lines(withoutComments(text[n:] + " *)")) {
+		if headerPattern().MatchString(line) {
+			depth++
+		} else if strings.HasPrefix(strings.TrimSpace(line), "====") {
+			depth--
+		}
+		if depth == 0 {
+			return true
+		}
+	}
+	return false
+}
 
 // checkSecondAlgorithm reports another algorithm between the offset end and the end of the module.
 func (c *checker) checkSecondAlgorithm(text string, end int) {
-	if m := secondAlgorithmPattern().FindStringSubmatchIndex(text[end:]); m != nil && m[2] >= 0 {
+	if m := secondAlgorithmPattern().FindStringSubmatchIndex(text[end:]); m != nil && !endsModule(text[end:end+m[2]]) {
 		c.warn(c.alg.pos, "the PlusCal translator translates only this algorithm, and ignores the algorithm at line %d; remove the two hyphens of the algorithm that you do not use",
 			positionOf(text, end+m[2]).Line)
 	}

@@ -51,10 +51,17 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 		panic(d)
 	}
 	first := len(l.warnings)
-	start, end, onlyModule := p.Range()
+	tree, err := syntax.Parse(file.Translated(p.Text, p.Locate))
+	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
+		blameExpression(d)
+	}
+	var owner *syntax.Module // nil unless the translation belongs to the first module or to one inside it
+	if err == nil && !p.InLaterModule(int(tree.Where().End)) {
+		owner = moduleAround(tree, p)
+	}
 	var conditional []pluscal.Warning
 	for _, w := range p.Warnings {
-		if w.IfDeclared != "" && onlyModule {
+		if w.IfDeclared != "" && owner == tree {
 			conditional = append(conditional, w)
 		} else {
 			l.warn(spanAt(file, w.Offset), "%s", w.Msg)
@@ -69,15 +76,29 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 	}
 	doubts := slices.Clone(l.warnings[first:])
 	l.algorithms[file] = algorithm{*p, doubts, slices.Clip(doubts[:len(p.Warnings)-len(conditional)]), conditional}
-	tree, err := syntax.Parse(file.Translated(p.Text, p.Locate))
-	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
-		blameExpression(d)
-	}
-	overlaps := func(u syntax.Unit) bool { return int(u.Where().Start) < end && int(u.Where().End) > start }
-	if err == nil && onlyModule && !slices.ContainsFunc(tree.Units, overlaps) {
+	if owner != nil && firstTranslated(owner, p) == nil {
 		l.notChecked(file, offset, "its translation is in a comment or outside the module")
 	}
 	return must(tree, err)
+}
+
+// firstTranslated returns the first unit of a module that overlaps the translation, or nil.
+func firstTranslated(m *syntax.Module, p *pluscal.Prepared) syntax.Unit {
+	start, end := p.Range()
+	for _, u := range m.Units {
+		if int(u.Where().Start) < end && int(u.Where().End) > start {
+			return u
+		}
+	}
+	return nil
+}
+
+// moduleAround returns the innermost module in m that contains the translation, or m.
+func moduleAround(m *syntax.Module, p *pluscal.Prepared) *syntax.Module {
+	if inner, ok := firstTranslated(m, p).(*syntax.Module); ok {
+		return moduleAround(inner, p)
+	}
+	return m
 }
 
 // notChecked reports an algorithm that the module's definitions may not match. The module then counts as stale.
@@ -90,7 +111,7 @@ func (l *loader) notChecked(file *source.File, offset int, cause string) {
 func (l *loader) settleWarnings(file *source.File, m *module) {
 	a := l.algorithms[file]
 	for _, w := range a.conditional {
-		_, end, _ := a.Range()
+		_, end := a.Range()
 		if s := m.scope.symbols[w.IfDeclared]; s != nil && (s.span.File != m.tree.Name.Span.File || int(s.span.Start) < end) {
 			l.warn(spanAt(file, w.Offset), "%s", w.Msg)
 			own := &l.sources[slices.IndexFunc(l.sources, func(s ir.Source) bool { return s.File == file })]

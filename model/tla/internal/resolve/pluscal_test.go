@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/pluscal"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 )
@@ -45,6 +46,14 @@ func TestAlgorithmThatIsNotChecked(t *testing.T) {
 		edit(`\* BEGIN`, behavior+"====\n\\* BEGIN"),
 		edit("BEGIN TRANS", "BEGIN_TRANS", "x := 1", "await"),
 		plain(algorithm),
+		plain(strings.Replace(algorithm, "x := 1", "x := ", 1)),
+		plain(strings.Replace(algorithm, "--", "-- ", 1)),
+		edit("--algorithm ", "—algorithm\u00a0"),
+		edit("(* --alg", strings.Repeat("\\* all the variables\n", 1001)+"(* -- alg"),
+		edit("(* --alg", strings.Repeat("\\* all the variables\n", 20_000)+"(* -- alg"),
+		edit("(* --alg", "---- MODULE Inner ----\n====\n(* --alg", `\* BEGIN`, "(*\n\\* BEGIN", "====", "*)\n"+behavior+"===="),
+		edit("(* --alg", "\\* ---- MODULE overview\n(* --alg", `\* BEGIN`, "(*\n\\* BEGIN", "====", "*)\n"+behavior+"===="),
+		plain(algorithm + "\n\\* BEGIN TRANSLATION\n(* A comment *) ASSUME TRUE\n\\* END TRANSLATION"),
 	}
 	for _, start := range []string{"-- algorithm", "--Algorithm", "algorithm", "--algoritm", "--alogrithm", "--fairalgorithm", "--Fair algorithm", "A title\n-algorithm"} {
 		stale = append(stale, edit("--algorithm", start))
@@ -63,12 +72,26 @@ func TestAlgorithmThatIsNotChecked(t *testing.T) {
 		edit(algorithm, "(* The algorithm that process 1 runs was removed. *)"),
 		edit(algorithm, "(* algorithm A { was here. *)"),
 		plain(prose),
+		plain("\\* ---- Algorithm state variables ----\n\\* A step is y := y."),
+		plain("(* Peterson -- algorithm for process i: flag[i] := TRUE *)"),
+		plain(strings.Replace(text, "MODULE M", "MODULE Inner", 1)),
+		plain("") + strings.Replace(text, "MODULE M", "MODULE Later", 1),
+		edit("(* --alg", "(*\n"+strings.Repeat("VARIABLES near BEGIN TRANSLATION\n", 20_000)+"*)\n(* --alg"),
+		"---- MODULE M ----\n" + algorithm + "\n\\* BEGIN TRANSLATION\n(* To do:\n translate *)\n\\* END TRANSLATION\n====\n",
 		plain("(* PlusCal starts with --algorithm Name { and ends with a brace. *)"),
 		plain(strings.Replace(algorithm, "--", "", 1)),
 	} {
 		if loadAlgorithm(t, text, "").Stale {
 			t.Errorf("this module is stale:\n%s", text)
 		}
+	}
+}
+
+func TestTextBetweenMarkersIsKept(t *testing.T) {
+	const text = "---- MODULE M ----\n(* --algorithm A { { a: skip } } *)\n\\* BEGIN TRANSLATION\n" +
+		"(* A comment *) VARIABLE y Spec == y = 0 /\\ [][y' = y]_y\n\\* END TRANSLATION\n====\n"
+	if _, translated := pluscal.Find(text); !translated || !loadAlgorithm(t, text, "").Stale {
+		t.Error("a definition after a comment does not count as a translation")
 	}
 }
 
@@ -83,6 +106,7 @@ func TestMacroCapturesOnlyDeclaredNames(t *testing.T) {
 		{base: "Other == 1"},
 		{base: "LOCAL k == 1"},
 		{before: `\* k is a key.`},
+		{before: `\* ---- MODULE overview: k is a key.`},
 		{before: `All == \A k \in {1} : k = 1`},
 		{define: `define { All == \A k \in {1} : k = 1 }`},
 		{after: "k == 1"},
