@@ -24,6 +24,7 @@ Drawn == TLCEval(RandomElement(1..1000000000))
 Overridden == 0
 Derived == Replaced
 Twice(e) == 10 * e + e
+Second(g) == 10 * g[2] + g[2]
 Both(p) == p /\ p
 Either(p, q) == p \/ q
 Split(e) == x' \in {1, 2} /\ y' = e
@@ -74,6 +75,13 @@ var cachingCases = []struct{ action, want string }{
 	{`Either(TLCSet(1, 10), TLCSet(1, 20)) /\ x' = Tick /\ y' = 0`, "11 0, 21 0"},
 	{`(\E i \in {10, 20} : TLCSet(1, i)) /\ x' = Tick /\ y' = 0`, "11 0, 21 0"},
 	{`x' = [<<5, 6>> EXCEPT ![Tick] = @ + @][1] /\ y' = Tick`, "10 2"},
+	{`x' = [b |-> Tick, a |-> Tick].b /\ y' = Tick`, "1 3"},
+	{`x' = (CHOOSE r \in [b : {Tick}, a : {Tick}] : TRUE).b /\ y' = Tick`, "1 3"},
+
+	{`LET g == [i \in 1..2 |-> Tick] IN x' = g[2] /\ y' = g[2]`, "1 2"},
+	{`x' = (LET g == [i \in 1..2 |-> Tick] IN 10 * g[2] + g[2]) /\ y' = Tick`, "12 3"},
+	{`x' = (LET g == [i \in 1..2 |-> Tick] IN IF g = <<1, 2>> THEN 10 * g[2] + g[2] ELSE 0) /\ y' = Tick`, "22 3"},
+	{`x' = Second([i \in 1..2 |-> Tick]) /\ y' = Tick`, "12 3"},
 
 	{`x' = (IF Draw = Draw THEN 1 ELSE 2) /\ y' = (IF N!Random = N!Random THEN 1 ELSE 2)`, "1 1"},
 	{`x' = (IF Replaced = Replaced THEN 1 ELSE 2) /\ y' = (IF Kept = Kept THEN 1 ELSE 2)`, "2 1"},

@@ -37,6 +37,7 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 	const module = `VARIABLES f, s, n; Off == FALSE; Bad(k) == 1 \div (k - k) > 0; ` +
 		`RECURSIVE Fn(_), Set(_), Var(_); Fn(k) == IF k = 0 THEN [i \in 1..2 |-> 1 \div (2 - i + f[1])] ELSE Fn(k - 1); ` +
 		`Set(k) == IF k = 0 THEN {i \in 1..(n + 2) : i = 1 \/ Bad(n)} ELSE Set(k - 1); Var(k) == IF k = 0 THEN n ELSE Var(k - 1); ` +
+		`Each == \A i \in 1..3 : IF i = 2 THEN Bad(n) ELSE i + n < 3; RECURSIVE All(_); All(k) == IF k = 0 THEN Each ELSE All(k - 1); ` +
 		`Init == f \in [1..2 -> 0..1] /\ s \in [1..20 -> {{}}] \cup {[i \in 1..20 |-> {3, 4}]} /\ n \in 0..1; Next == UNCHANGED <<f, s>> /\ `
 	for name, action := range map[string]string{
 		"guard before disabled alternatives": `((Bad(n) /\ \E i \in 1..2 : n' = i /\ Off) \/ n' = n)`,
@@ -48,6 +49,15 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"variable from a recursion":          `Var(1)' = 0`,
 		"variable from a condition":          `(IF DOMAIN f = {1, 2} THEN n' ELSE 0) = 0`,
 		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,
+		"disjuncts in ENABLED":               `n' = n /\ ENABLED ((n >= 0 \/ Bad(n) \/ (DOMAIN f = {} /\ n' = 1)) /\ n > 5)`,
+		"primed instances in ENABLED":        `n' = n /\ ENABLED (\A i \in 1..20 : IF i > 30 THEN n' = 1 ELSE IF i = 20 THEN Bad(n) ELSE i + n < 3)`,
+		"unprimed instances in ENABLED":      `n' = n /\ ENABLED (\A i \in 1..3 : IF Off THEN n' = 1 ELSE IF i = 2 THEN Bad(n) ELSE i + n < 3)`,
+		"constant existential guard":         `\E i \in 1..20 : (\E j \in 1..100 : j = 1 \/ <<1, 2>>[j] = i) /\ n' = n`,
+		"constant universal guard":           `\E i \in 1..20 : (\A j \in 1..100 : j = 1 \/ (j > 2 /\ <<1, 2>>[j] = i)) /\ n' = n`,
+		"constant guard in the source":       `(Off \/ \E j \in 1..100 : <<1, 2>>[j] = 1) /\ n' = n`,
+		"instances in a recursion":           `All(1) /\ n' = n`,
+		"instances in a function":            `[k \in {1} |-> Each][1] /\ n' = n`,
+		"tuple from a function":              `UNCHANGED [i \in {1} |-> <<n>>][1]`,
 		"chunks of different types":          `n' = n /\ ENABLED (n' = n /\ s' = 1..100 /\ s' = s)`,
 	} {
 		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+action, ""), tla.Options{})).System(), 100)
@@ -57,12 +67,23 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 	}
 }
 
+// TestConstantsOutsideGuardsStopEarly has a quantifier that fails only in the order of an action.
+func TestConstantsOutsideGuardsStopEarly(t *testing.T) {
+	const body = `VARIABLE n; Found(i) == \E j \in 1..100 : <<1, 2>>[j] = i; Known == Found(1); Init == n = 0; ` +
+		`Next == Known /\ ~~Found(2) /\ n' = (IF Found(2) THEN 1 ELSE 2) /\ Found(2); I == Found(2)`
+	counts, err := flattest.Audit(must(tla.Load(writeEffects(t, body, "INVARIANT I"), tla.Options{})).System(), 10)
+	if err != nil || counts.Errors != 0 || counts.States != 2 {
+		t.Errorf("%+v: %v", counts, err)
+	}
+}
+
 // TestCompiledCodeKeepsDuplicates audits disjunctions whose only assignment the compiler can rule out.
 // Their duplicate successors count as generated states, and influence the choices of a simulation.
 func TestCompiledCodeKeepsDuplicates(t *testing.T) {
 	for _, guard := range []string{
 		`n >= 0 \/ f[1] > 0 \/ (DOMAIN f = {} /\ n' = 1)`,
 		`\E i \in 1..20 : i < 3 \/ (i > 30 /\ n' = 1)`,
+		`n >= 0 \/ \A i \in 1..2 : IF FALSE THEN n' = 1 ELSE f[i] >= 0`,
 		`\E i \in DOMAIN f : f[i] > 0 \/ (i > 30 /\ n' = 1)`,
 	} {
 		body := `VARIABLES f, n; Init == f \in [1..2 -> 0..1] /\ n = 0; A == UNCHANGED f /\ (` + guard + `) /\ n' = n; Next == A; I == ENABLED A; P == [][A]_f`

@@ -120,6 +120,8 @@ func (l *lowerer) create(s scope, n node) *node {
 	n.estimate()
 	n.measure()
 	l.markInfinite(&n)
+	n.hasUniversal = n.op == ir.Forall || term(&n).IsUniversal() && n.op == ir.And ||
+		slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.hasUniversal })
 	n.total = n.total || l.splitting != nil && n.isTotal() && !slices.ContainsFunc(n.args, func(a *node) bool { return !a.total })
 	for i, a := range n.args {
 		a.uses++
@@ -140,13 +142,18 @@ func (l *lowerer) fold(n *node) *node {
 	if n.op == opConst || n.unfoldable || !n.isConstant() {
 		return n
 	}
+	v := l.valueOf(n)
+	if n.unfoldable = v == value.None; n.unfoldable || l.failsAsGuard(n) {
+		return n
+	}
+	return l.constant(n.scope, v)
+}
+
+// valueOf returns the value of the constant n, or None if the evaluation fails or takes too long.
+func (l *lowerer) valueOf(n *node) value.Value {
 	m, code := l.folderFor(n)
 	defer func() { m.heap.Poll = nil }()
-	if v := m.attempt(code, foldingWork); v != value.None {
-		return l.constant(n.scope, v)
-	}
-	n.unfoldable = true
-	return n
+	return m.attempt(code, foldingWork)
 }
 
 // folderFor returns a Machine that is ready to evaluate the constant n, and the code of n.

@@ -7,6 +7,7 @@ package eval
 //   - A value expires when a variable that had a value at its evaluation has another one,
 //     and when an ENABLED starts or ends.
 //   - A use as a part of an action can use a kept value, but keeps none.
+//   - The same holds for the application of a function constructor, which evaluates only one key.
 
 import "mc/model/tla/internal/value"
 

@@ -18,6 +18,15 @@ func newAggregate(h *value.Heap, fields value.Value, size int) (value.Value, []v
 // aggregate generates the tuple or record of the operands of n.
 func (g *generator) aggregate(n *node) valueCode {
 	components, fields := transform(n.args, g.value), n.val
+	if order := n.sourceOrder; order != nil {
+		return func(m *Machine) value.Value {
+			v, items := newAggregate(m.heap, fields, len(components))
+			for _, i := range order {
+				items[i] = components[i](m)
+			}
+			return v
+		}
+	}
 	return func(m *Machine) value.Value {
 		v, items := newAggregate(m.heap, fields, len(components))
 		for i, component := range components {
@@ -53,6 +62,8 @@ func (g *generator) isRule(n *node) bool {
 			c.rule = true
 		case opOuter, ir.Except:
 			c.rule = g.isRule(n.args[0])
+		case opShared:
+			c.rule = n.index != sharedOperand && g.isRule(n.args[0])
 		case ir.If:
 			c.rule = slices.ContainsFunc(n.args[1:], g.isRule)
 		case ir.Apply:
@@ -96,16 +107,21 @@ func (g *generator) applier(n *node) applyCode {
 	case g.isRule(n):
 		c.apply = g.rule(n)
 	default:
-		function := g.value(n)
-		c.apply = func(m *Machine, key value.Value) value.Value {
-			f := function(m)
-			if i := m.at(n).Index(f, key); i >= 0 {
-				return m.heap.Items(f)[i]
-			}
-			return value.None
-		}
+		c.apply = g.valueApplier(n)
 	}
 	return c.apply
+}
+
+// valueApplier returns code that evaluates the whole function n, and then applies it.
+func (g *generator) valueApplier(n *node) applyCode {
+	function := g.value(n)
+	return func(m *Machine, key value.Value) value.Value {
+		f := function(m)
+		if i := m.at(n).Index(f, key); i >= 0 {
+			return m.heap.Items(f)[i]
+		}
+		return value.None
+	}
 }
 
 func (g *generator) rule(n *node) applyCode {
@@ -114,6 +130,11 @@ func (g *generator) rule(n *node) applyCode {
 		return inOuterFrame(n, g.applier(n.args[0]))
 	case opCall:
 		return g.callAndApply(n)
+	case opShared:
+		if !g.isCached(n) {
+			return g.applier(n.args[0])
+		}
+		return selected(g.kept(n).isValid, g.valueApplier(n), g.applier(n.args[0]))
 	case ir.If:
 		return selected(g.test(n.args[0]), g.applier(n.args[1]), g.applier(n.args[2]))
 	case ir.Except:

@@ -188,7 +188,7 @@ func (g *generator) expression(n *node) valueCode {
 		return throughParameter(g, n, func(m *Machine, t *thunk) value.Value { return t.value(m) })
 	case opEffect:
 		return g.impure(n)
-	case opOnce, opShared, opStep, opProbe, opWhole, opRepeated:
+	case opOnce, opShared, opStep, opProbe, opWhole, opRepeated, opCalled:
 		return g.value(n.args[0])
 	case opFail:
 		return func(m *Machine) value.Value { panic(m.errorAt(n, source.Class(n.index), "%s", n.text)) }

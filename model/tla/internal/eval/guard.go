@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/value"
 )
 
 // guard generates a conjunct of an action that has no primes.
@@ -34,20 +35,17 @@ func (l *lowerer) guard(n *node) *node {
 	if n.op == opProbe {
 		return l.guard(n.args[0])
 	}
+	if n.op == opCalled {
+		return l.inBothOrders(n.args[0])
+	}
 	strict := node{op: n.op, args: slices.Clone(n.args), slots: n.slots}
-	var operands []*node
 	switch n.op {
 	case ir.And:
 		strict.args = n.conjuncts()
-		operands = strict.args
-	case ir.Or:
-		operands, strict.asAction = strict.args, true
-	case ir.Exists, ir.Forall:
-		operands, strict.asAction = strict.args[1:2], true
-	case ir.If:
-		operands = strict.args[1:]
+	case ir.Or, ir.Exists, ir.Forall:
+		strict.asAction = true
 	}
-	result := n
+	result, operands := n, strict.guardOperands()
 	if n.op == ir.And && n.index == everyInstance { // The order depends on the state, so every instance is evaluated.
 		not := func(a *node) *node { return l.operation(n.scope, ir.Not, a) }
 		strict = node{op: ir.Or, asAction: true, args: transform(n.args, func(a *node) *node { return not(l.guard(a)) })}
@@ -63,6 +61,36 @@ func (l *lowerer) guard(n *node) *node {
 	}
 	l.guards[n] = result
 	return result
+}
+
+// guardOperands returns the operands of n that are guards if n is one.
+func (n *node) guardOperands() []*node {
+	switch n.op {
+	case ir.And, ir.Or:
+		return n.args
+	case ir.Exists, ir.Forall:
+		return n.args[1:2]
+	case ir.If:
+		return n.args[1:]
+	}
+	return nil
+}
+
+// inBothOrders returns a predicate that has the value of n, and the errors of both n and its guard.
+func (l *lowerer) inBothOrders(n *node) *node {
+	return l.add(n.scope, node{op: ir.Or, asAction: true, args: []*node{l.guard(n), n}})
+}
+
+// failsAsGuard reports whether a constant that has a value may still fail in the order of an action.
+func (l *lowerer) failsAsGuard(n *node) bool {
+	if n.op != opCalled && !slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.op != opConst }) {
+		return false
+	}
+	// The guards are not kept, because n may yet become a constant definition.
+	defer func(kept map[*node]*node) { l.guards = kept }(l.guards)
+	l.guards = map[*node]*node{}
+	strict := l.guard(n)
+	return strict != n && l.valueOf(strict) == value.None
 }
 
 // regroup returns the conjunction of some operands of an existing conjunction.

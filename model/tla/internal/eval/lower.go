@@ -23,8 +23,8 @@ func (l *lowerer) lower(e *ir.Expr, s scope) *node {
 		n = l.dispatch(e, s)
 	}
 	l.nesting--
-	if l.splitting != nil && (e.Op == ir.Or || e.Op == ir.Exists) && e.Level == ir.ActionLevel {
-		return l.repeated(s, n)
+	if l.splitting != nil && (e.Op == ir.Or || e.Op == ir.Exists || e.Op == ir.Forall) && e.Level == ir.ActionLevel {
+		return l.repeated(s, e.Op, n)
 	}
 	return n
 }
@@ -146,12 +146,16 @@ func (l *lowerer) record(e *ir.Expr, s scope) *node {
 	if len(sorted) < len(names) {
 		return l.failure(s, source.Evaluation, "the record has two fields with the same name")
 	}
-	args := make([]*node, len(names))
+	args, order := make([]*node, len(names)), make([]int, len(names))
 	for i, name := range names {
-		at, _ := slices.BinarySearchFunc(sorted, name, l.heap.Compare)
-		args[at] = l.lower(e.Args[i], s)
+		order[i], _ = slices.BinarySearchFunc(sorted, name, l.heap.Compare)
+		args[order[i]] = l.lower(e.Args[i], s)
 	}
-	return l.add(s, node{op: e.Op, val: fields, args: args})
+	n := node{op: e.Op, val: fields, args: args}
+	if slices.ContainsFunc(args, func(a *node) bool { return a.prints }) {
+		n.sourceOrder = order
+	}
+	return l.add(s, n)
 }
 
 func (l *lowerer) except(e *ir.Expr, s scope) *node {

@@ -27,7 +27,8 @@ const (
 	opProbe                         // the conjunct args[0] of an observed unit
 	opJoin                          // the large value that is split into the chunks args[0]
 	opWhole                         // the value of args[0], which is evaluated in full and is never assigned
-	opRepeated                      // the guard args[0], which remains of an action that may continue once for each true disjunct
+	opRepeated                      // the guard args[0], which remains of a disjunction or quantifier that an action takes apart
+	opCalled                        // the predicate args[0], which replaces a call that an action may or may not take apart
 	opFail                          // the error text, of class index
 )
 
@@ -63,8 +64,12 @@ type node struct {
 	// asAction marks an Or, Exists or Forall without primes that is evaluated
 	// in the order of an action; see lowerer.guard.
 	asAction bool
+	// hasUniversal marks a node that has an \A in a place where an action would take it apart.
+	hasUniversal bool
 	// isEntry marks the opSlot of a scope; see lowerer.entering.
 	isEntry bool
+	// sourceOrder has the indexes of the operands of a record with effects, in the order of their evaluation.
+	sourceOrder []int
 	// stepArgs has the arguments of an opStep.
 	stepArgs  []*environment
 	subaction *subaction // of an opStep in plain code

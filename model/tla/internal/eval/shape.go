@@ -166,8 +166,8 @@ func (l *lowerer) project(s scope, f, key *node) *node {
 			return f.args[i]
 		}
 	case f.op == ir.Function && f.at != nil && l.position(f.args[0].val, key) >= 0:
-		if body := f.at(key); body.shape == nil || !body.isVolatile() { // f[k] = e must not become an assignment.
-			return body
+		if body := f.at(key); body.shape == nil && body.op != ir.Tuple || !body.isVolatile() { // f[k] must not become assignable.
+			return l.called(s, body)
 		}
 	case f.op == ir.Apply && f.args[0].op == opParts && f.args[0].total: // g[i].x needs only the x of each g[i].
 		g := f.args[0]
@@ -364,7 +364,16 @@ func (l *lowerer) inlineRecursion(def *ir.Def, s scope) *node {
 	if g := l.newGenerator(cacheNothing); g.isRule(n) && !n.infiniteFunction || g.isLazy(n) {
 		return l.operation(s, opWhole, n)
 	}
-	return l.unassignable(s, n)
+	return l.unassignable(s, l.called(s, n))
+}
+
+// called returns n, which replaces a recursive call or the application of a function. An action takes
+// those apart only if they have primes, and that decides the order of the instances of an \A.
+func (l *lowerer) called(s scope, n *node) *node {
+	if !n.hasUniversal || n.isVolatile() {
+		return n
+	}
+	return l.operation(s, opCalled, n)
 }
 
 // unassignable returns n, which replaces a conditional or a recursive call. Specialization
@@ -376,11 +385,14 @@ func (l *lowerer) unassignable(s scope, n *node) *node {
 	return n
 }
 
-// repeated returns n, which replaces a disjunction of actions. If specialization has removed
-// all its primes, the result still records that the original can continue more than once.
-func (l *lowerer) repeated(s scope, n *node) *node {
-	bank := s.nextBank()
-	if n.usesBank(bank) || n.op != ir.Or && n.op != ir.Exists && !n.is(value.True) {
+// repeated returns n, which replaces a disjunction or quantifier of actions with the given operation.
+// If specialization has removed all its primes, the result still records that the original is taken apart.
+func (l *lowerer) repeated(s scope, op ir.Op, n *node) *node {
+	bank, matters := s.nextBank(), n.op == ir.Or || n.op == ir.Exists || n.is(value.True)
+	if op == ir.Forall {
+		matters = n.op == ir.Forall || term(n).IsUniversal()
+	}
+	if n.usesBank(bank) || !matters {
 		return n
 	}
 	return l.add(s, node{op: opRepeated, args: []*node{n}, dependencies: dependencies{banks: 1 << bank}})

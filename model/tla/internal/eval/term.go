@@ -108,13 +108,14 @@ const (
 	Except           // the function, the new value and the path
 	Union            // both sets
 	Without          // both sets
-	Repeated         // a guard after which package eval may continue an action several times
+	Repeated         // a guard that package eval takes apart, so that it may continue an action several times
+	Called           // a predicate that replaces a call or the application of a function
 )
 
 var kinds = map[ir.Op]Kind{
 	opConst: Constant, opSlot: Bound, opParts: Literal, opMembers: Literal, ir.And: And, ir.Or: Or, ir.Not: Not, ir.If: If,
 	ir.Eq: Equal, ir.In: In, ir.SubsetEq: Included, ir.Exists: Exists, ir.Forall: Forall, opStep: NamedAction,
-	ir.Except: Except, ir.Union: Union, ir.Difference: Without, opRepeated: Repeated,
+	ir.Except: Except, ir.Union: Union, ir.Difference: Without, opRepeated: Repeated, opCalled: Called,
 }
 
 // Kind returns the kind of t.
@@ -214,6 +215,9 @@ func (sp *Specializer) Inputs(t *Term) []Input {
 
 // Guard returns a predicate that also fails wherever t fails as a conjunct of an action.
 func (sp *Specializer) Guard(t *Term) *Term { return term(sp.l.guard((*node)(t))) }
+
+// InBothOrders returns a predicate that fails wherever t or its Guard does.
+func (sp *Specializer) InBothOrders(t *Term) *Term { return term(sp.l.inBothOrders((*node)(t))) }
 
 // Join returns the And or Or of some operands of t, which has that kind.
 func (sp *Specializer) Join(t *Term, operands []*Term) *Term {

@@ -79,8 +79,10 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 			return sequence(append(ops, p.predicate(t, sc))...)
 		case t.Kind() == eval.NamedAction:
 			at.action, list = t.Action(), slices.Concat(t.Args(), list)
-		case t.Kind() == eval.Repeated && !at.enabled && !p.isComplete(at):
-			return sequence(append(ops, p.predicate(p.terms.Guard(t.Arg(0)), sc), p.giveUp(t, "a disjunction of actions that assigns nothing is not compiled"))...)
+		case t.Kind() == eval.Repeated && at.enabled:
+			ops = append(ops, p.predicate(p.terms.InBothOrders(t.Arg(0)), sc))
+		case t.Kind() == eval.Repeated && !p.isComplete(at):
+			return sequence(append(ops, p.predicate(p.terms.Guard(t.Arg(0)), sc), p.giveUp(t, "a disjunction or quantifier of actions that assigns nothing is not compiled"))...)
 		case t.Kind() == eval.Repeated:
 			list = slices.Concat(t.Args(), list)
 		case fixed && !(t.IsUniversal() && p.isPredicate(t, at)):

@@ -117,6 +117,8 @@ func (p *Program) opaque(t *eval.Term, sc *scope) operation {
 // decompose compiles the root of a predicate to an operation of its own, or returns nil.
 func (p *Program) decompose(t *eval.Term, sc *scope) operation {
 	switch t.Kind() {
+	case eval.Called:
+		return p.predicate(t.Arg(0), sc)
 	case eval.Not:
 		return negate(p.predicate(t.Arg(0), sc))
 	case eval.And:
