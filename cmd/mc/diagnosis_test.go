@@ -27,7 +27,8 @@ func unwrapped(text []byte) string { return strings.Join(strings.Fields(string(t
 // withoutFix lists the specs with a finite Kafka counterexample for which mc names no fix.
 var withoutFix = []string{
 	"kafka-16540-broken", "kafka-19996-broken", "kafka-4313-control", "kafka-8346-own-partition",
-	"lost-alter-partition-script", "follower-high-watermark-may-fall", "last-leader-returns-without-its-page-cache",
+	"lost-alter-partition-not-retried", "lost-alter-partition-script",
+	"follower-high-watermark-may-fall", "last-leader-returns-without-its-page-cache",
 }
 
 // whyNoFix says why the check of a spec must not suggest a replay, or returns "" if it must.

@@ -54,7 +54,8 @@ func export(dir string) error {
 		return err
 	}
 	for _, p := range loaded {
-		if p.Name == "main" || strings.Contains(p.PkgPath+"/", "/internal/") {
+		// No program can import a package that has only tests.
+		if p.Name == "main" || len(p.GoFiles) == 0 || strings.Contains(p.PkgPath+"/", "/internal/") {
 			continue
 		}
 		if entry, err = archive.Create(p.PkgPath + ".x"); err != nil {
