@@ -83,6 +83,7 @@ func (r *fifoTasks) prepareMerge(o *shards.MergeOptions) (added func() sum.Sum, 
 
 func (r *fifoTasks) begin(after int) (*plan, error) {
 	r.forgetVisits()
+	r.s.open = r.s.roster()
 	at := &plan{Number: after, Work: shards.Expand, Tasks: []shards.Task{{}}}
 	found, err := r.visit(at, 0)
 	if err != nil {

@@ -30,6 +30,9 @@ type testGraph struct {
 var longWayFirst = testGraph{initial: []int{0}, edges: [][2]int{{0, 1}, {0, 2}, {1, 5}, {2, 3}, {3, 4}, {4, 5}, {5, 6}, {6, 7}},
 	excluded: 99, bad: 7, goal: 6, badStep: [2]int{6, 7}}
 
+// excludedStart is a graph whose only violation is an initial state outside the constraint.
+var excludedStart = testGraph{initial: []int{0, 1}, edges: [][2]int{{0, 0}}, excluded: 1, bad: 1, goal: 99, badStep: [2]int{1, 1}}
+
 func randomTestGraph(seed uint64) testGraph {
 	random := rand.New(rand.NewPCG(seed, 1))
 	nodes := 4 + random.IntN(28)

@@ -262,7 +262,7 @@ func (t trial) checkEvaluationError() {
 
 // TestModes compares every mode with a simple search, with and without a key.
 func TestModes(t *testing.T) {
-	graphs := []testGraph{longWayFirst}
+	graphs := []testGraph{longWayFirst, excludedStart}
 	for seed := range uint64(testtier.Pick(15, 200)) {
 		graphs = append(graphs, randomTestGraph(seed))
 	}

@@ -73,16 +73,20 @@ func (c *Checker) init(m *core.System, stepper *core.Stepper, decisions []*Decis
 	c.Tally.Init(len(m.Rules), len(m.Budgets), len(decisions), counts)
 }
 
-// Begin sets the properties to check from now on.
-func (c *Checker) Begin(open *Roster) {
+// Begin sets the properties to check from now on, and reports whether they have changed.
+func (c *Checker) Begin(open *Roster) (changed bool) {
+	if open == nil {
+		panic("expand: the search has not listed its open properties")
+	}
 	if c.roster == open {
-		return
+		return false
 	}
 	c.roster, c.checksAll = open, open.counts.Breaks || c.keep == KeepEarliest
 	c.checks = make([]stateCheck, len(open.states)) // checkState may still be reading the old slice.
 	for k, decision := range open.states {
 		c.checks[k] = c.newStateCheck(decision)
 	}
+	return true
 }
 
 var errGoalReached = errors.New("expand: the state satisfies the goal")

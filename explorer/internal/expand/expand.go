@@ -49,10 +49,9 @@ func New(o Options, sink Sink) *Expander {
 
 // Begin sets the properties to check from now on.
 func (x *Expander) Begin(open *Roster) {
-	if x.roster == open {
+	if !x.Checker.Begin(open) {
 		return
 	}
-	x.Checker.Begin(open)
 	x.steps.WithArgs(len(open.steps) > 0)
 	x.apart = len(open.steps) > 0 || x.size == 1 || open.counts.Coverage || x.packer.Incremental() || x.m.ActionConstraint != nil
 	x.bulk = x.size > 1 && x.m.Within == nil && x.m.ActionConstraint == nil

@@ -65,10 +65,9 @@ func NewFIFO(o Options, out Output) *FIFOExpander {
 // Begin sets the properties to check from now on. It selects the fastest function that
 // does all that they require of a successor.
 func (x *FIFOExpander) Begin(open *Roster) {
-	if x.roster == open {
+	if !x.Checker.Begin(open) {
 		return
 	}
-	x.Checker.Begin(open)
 	x.steps.WithArgs(len(open.steps) > 0)
 	if x.out.Offer != nil || x.keyed || x.padded != nil || x.m.Within != nil || x.m.ActionConstraint != nil || len(open.steps) > 0 || open.counts.Coverage {
 		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(a, s) })
