@@ -100,9 +100,9 @@ func newSearch(m *core.System, opt Options) (*search, error) {
 	if opt.Symmetry && m.Forgets != nil {
 		return nil, fmt.Errorf("explorer: %s counts states %s, which is not known to be sound with symmetry reduction; run with symmetry off", m.Name, m.Forgets.Doc)
 	}
-	props, err := chosen(m, opt.Check)
+	props, err := m.Select(opt.Check)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("explorer: %w", err)
 	}
 	s := &search{m: m, opt: opt, started: time.Now()}
 	s.limits.Limits = limit.Limits{MaxDepth: opt.MaxDepth, MaxStates: opt.MaxStates, Timeout: opt.Timeout, Memory: opt.Memory}

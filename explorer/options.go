@@ -2,15 +2,12 @@ package explorer
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"runtime"
 	"time"
 
 	"mc/explorer/internal/build"
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
-	"mc/model"
 )
 
 // Options say what to check and within which limits. The zero value checks
@@ -167,34 +164,4 @@ func (o Options) normalise() (Options, error) {
 	}
 	o.Memory = o.limit.Bytes
 	return o, nil
-}
-
-// chosen are the properties of m that the options ask for, in the order of
-// Check.
-func chosen(m *core.System, check []string) (props []*core.Property, err error) {
-	if check == nil {
-		for i := range m.Properties {
-			if !m.Properties[i].OnRequest {
-				props = append(props, &m.Properties[i])
-			}
-		}
-		return props, nil
-	}
-	for _, name := range check {
-		parts := m.Parts(name)
-		if len(parts) == 0 {
-			return nil, fmt.Errorf("explorer: %s has no property %q%s", m.Name, name,
-				model.DidYouMean(name, append(propertyNames(m), model.DeadlockName)))
-		}
-		props = append(props, parts...)
-	}
-	return props, nil
-}
-
-func propertyNames(m *core.System) []string {
-	names := make([]string, len(m.Properties))
-	for i := range m.Properties {
-		names[i] = m.Properties[i].Name
-	}
-	return names
 }

@@ -77,26 +77,6 @@ func refused(m *core.System, o *Options) error {
 	return nil
 }
 
-// chosen are the properties to decide.
-func chosen(m *core.System, names []string) (list []*core.Property, err error) {
-	if names == nil {
-		for i := range m.Properties {
-			if !m.Properties[i].OnRequest {
-				list = append(list, &m.Properties[i])
-			}
-		}
-		return list, nil
-	}
-	for _, name := range names {
-		parts := m.Parts(name)
-		if len(parts) == 0 {
-			return nil, fmt.Errorf("simulate: %s has no property %q", m.Name, name)
-		}
-		list = append(list, parts...)
-	}
-	return list, nil
-}
-
 func ruleNames(m *core.System) []string {
 	names := make([]string, len(m.Rules))
 	for i := range m.Rules {

@@ -141,9 +141,9 @@ func (s *simulation) prepare() error {
 		}
 		s.m.LimitValues(int64(memory))
 	}
-	properties, err := chosen(s.m, s.o.Check)
+	properties, err := s.m.Select(s.o.Check)
 	if err != nil {
-		return err
+		return fmt.Errorf("simulate: %w", err)
 	}
 	for _, p := range properties {
 		s.decisions = append(s.decisions, &expand.Decision{Property: p})

@@ -14,6 +14,7 @@
 package core
 
 import (
+	"fmt"
 	"io"
 	"reflect"
 	"slices"
@@ -228,6 +229,26 @@ func (sys *System) Rule(name string) int { return asModel(sys).Rule(name) }
 
 // Property is [model.Model.Property].
 func (sys *System) Property(name string) (*Property, bool) { return asModel(sys).Property(name) }
+
+// Select returns the parts of the named properties, in the order of the names. Nil selects
+// every property that is not OnRequest.
+func (sys *System) Select(names []string) (selected []*Property, err error) {
+	var known []string
+	for i := range sys.Properties {
+		p := &sys.Properties[i]
+		if known = append(known, p.Name); names == nil && !p.OnRequest {
+			selected = append(selected, p)
+		}
+	}
+	for _, name := range names {
+		parts := sys.Parts(name)
+		if len(parts) == 0 {
+			return nil, fmt.Errorf("%s has no property %q%s", sys.Name, name, model.DidYouMean(name, append(known, model.DeadlockName)))
+		}
+		selected = append(selected, parts...)
+	}
+	return selected, nil
+}
 
 // FairnessNamed is [model.Model.FairnessNamed].
 func (sys *System) FairnessNamed(name string) (*Fairness, bool) {
