@@ -48,9 +48,6 @@ func (t *timeline) checkCoverage() {
 		if i > 0 {
 			t.checkSkippedEpochs(t.epochs[i-1], ep)
 		}
-		if ep.risky && ep.start != nil && !t.report.in.hasServerLogAt(ep.start.Event) {
-			t.gap(ep.at, ep.at, gapServerLog(ep.leader))
-		}
 		if ep.start == nil && ep.leader != kafkalog.NoLeader {
 			t.checkSilentLeader(ep, active)
 		}
@@ -160,7 +157,7 @@ func (t *timeline) nobodyLed(number int32, ep *epoch) bool {
 		case next != nil && next.follows():
 		case next != nil && next.restarted && last != nil && t.isOutage(number):
 			// The log rotated while the broker was down.
-		case next == nil && t.hasLogs(id) && t.afterLogOf(id, ep.at):
+		case next == nil && last != nil && t.hasLogs(id) && t.afterLogOf(id, ep.at):
 		default:
 			return false
 		}

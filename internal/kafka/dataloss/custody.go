@@ -15,9 +15,9 @@ import (
 //
 //  1. The ISR members at the start of the logs are holders. Another replica
 //     becomes a holder when it joins the ISR of a holder.
-//  2. A replica stops being a holder when an ISR without it can acknowledge
-//     writes, when it wins an unclean election, and when its log may have
-//     changed on disk (see lapses.go).
+//  2. A replica stops being a holder when an ISR without it may have
+//     acknowledged writes, when it wins an unclean election, and when its log
+//     may have changed on disk (see lapses.go).
 //  3. Each leader must be a holder. Otherwise the chain is broken, unless a
 //     holder later joins the ISR with no record that this leader lacked.
 //  4. A holder must remain at the end of the logs.
@@ -54,6 +54,14 @@ type link struct {
 	first   bool // the logs show no earlier ISR
 }
 
+// began returns the time of the unclean election, or else of the link's message.
+func (l *link) began() int64 {
+	if ep := l.epoch; ep.unclean != nil && l.role == ep.start {
+		return ep.at
+	}
+	return l.at
+}
+
 // precedes reports whether a broker took the role before the partition entered s.
 func (r *role) precedes(s *isrState) bool {
 	switch {
@@ -67,6 +75,11 @@ func (r *role) precedes(s *isrState) bool {
 	return s.Kind == kafkalog.ISRUpdated && r.at < s.at+minSkew
 }
 
+// mayFollow reports whether a broker may have taken the role after the partition left s.
+func (r *role) mayFollow(s *isrState) bool {
+	return r.epoch > s.epoch.number || r.epoch == s.epoch.number && (r.PartitionEpoch == unknown || r.PartitionEpoch > s.order)
+}
+
 // traceCustody applies rules 1 and 2, and lists the leaders for rule 3.
 func (t *timeline) traceCustody() {
 	t.findLapses()
@@ -77,7 +90,9 @@ func (t *timeline) traceCustody() {
 		})
 		for i := range ep.states {
 			s := &ep.states[i]
-			t.admit(s)
+			unseen := t.unseenChanges(s)
+			t.dismissUnseen(s, unseen)
+			t.admit(s, unseen)
 			if ep.leader != kafkalog.NoLeader {
 				if s.role != nil || i == 0 && ep.start == nil && ep.leader >= 0 {
 					t.lead(s)
@@ -87,6 +102,10 @@ func (t *timeline) traceCustody() {
 			}
 			c.last = s
 		}
+	}
+	if ep := t.lastEpoch(); c.last != nil && c.last.epoch != ep {
+		end := &isrState{Event: &Event{}, epoch: ep} // No message gives the final ISR.
+		t.dismissUnseen(end, t.unseenChanges(end))
 	}
 	c.confirmResumed()
 }
@@ -98,8 +117,40 @@ func (s *isrState) rank() int {
 	return 0
 }
 
-// admit adds the replicas that join the ISR in s to the holders.
-func (t *timeline) admit(s *isrState) {
+// unseenChanges returns the number of changes before s that the last leader may
+// have served under although no message gives their ISR.
+func (t *timeline) unseenChanges(s *isrState) int32 {
+	last := t.custody.last
+	if last == nil || last != t.custody.led {
+		return 0
+	}
+	next, steps := s.PartitionEpoch, int32(1)
+	if s.epoch != last.epoch {
+		ep := t.between(last.epoch.number, s.epoch.number)[0]
+		if next, steps = ep.firstChange, ep.number-last.epoch.number; next == unknown || last.order == unknown {
+			return 1
+		}
+	}
+	if last.order == unknown {
+		return 0
+	}
+	return max(0, next-last.order-steps)
+}
+
+// dismissUnseen removes the holders that an unseen ISR before s may have left
+// behind. An ISR below min.insync.replicas must grow and shrink again to do so.
+func (t *timeline) dismissUnseen(s *isrState, unseen int32) {
+	c := &t.custody
+	if unseen > 1 || unseen == 1 && !t.underMinISR(c.last) {
+		maps.DeleteFunc(c.holders, func(id int32, _ int) bool {
+			return id != c.last.epoch.leader && !slices.Contains(s.ISR, id) && !slices.Contains(s.ELR, id)
+		})
+	}
+}
+
+// admit adds the replicas that join the ISR in s, or in the unseen changes
+// before it, to the holders.
+func (t *timeline) admit(s *isrState, unseen int32) {
 	c := &t.custody
 	if c.last == nil {
 		c.holders = map[int32]int{}
@@ -118,7 +169,12 @@ func (t *timeline) admit(s *isrState) {
 		}
 		c.holders[id] = 0
 		if r := t.replica(id); r != nil {
-			c.holders[id] = sort.Search(len(r.roles), func(i int) bool { return !r.roles[i].precedes(s) })
+			c.holders[id] = sort.Search(len(r.roles), func(i int) bool {
+				if unseen > 0 && s.Kind != kafkalog.ISRUpdated {
+					return r.roles[i].mayFollow(c.last)
+				}
+				return !r.roles[i].precedes(s)
+			})
 		}
 	}
 }
@@ -128,7 +184,7 @@ func (t *timeline) admit(s *isrState) {
 func (t *timeline) completesReassignment(s *isrState) bool {
 	ep, before := s.epoch, t.custody.last.epoch
 	old := t.replica(before.leader)
-	if old == nil || ep.unclean != nil || ep.number != before.number+1 {
+	if old == nil || ep.unclean != nil || ep.number != before.number+1 || len(s.Adding)+len(s.Removing) > 0 {
 		return false
 	}
 	at, retired := old.retired[before.number]
@@ -151,7 +207,7 @@ func (t *timeline) underMinISR(s *isrState) bool {
 		since = max(since, first.at+second)
 	}
 	// Kafka caps the setting at the number of replicas.
-	return len(s.ISR) < t.report.lowestMinISR(t.partition.Topic, since) && len(s.ISR) < len(t.replicasAt(s.epoch))
+	return len(s.ISR) < t.report.lowestMinISR(t.partition.Topic, s.epoch.leader, since) && len(s.ISR) < len(t.replicasAt(s.epoch))
 }
 
 // lead adds the link for a leader. After a broken link, the chain starts again
@@ -178,6 +234,9 @@ func (t *timeline) lead(s *isrState) {
 	if s.role == nil && l.doubt == "" && !l.first {
 		return // The leader may never have learned of its election.
 	}
+	if r := c.resumed; r != nil && t.report.overlaps(r.began(), 0) && !t.report.overlaps(l.began(), 0) {
+		c.links = append(c.links, r) // The period ends with this link.
+	}
 	c.resumed = nil
 	if l.doubt == "" {
 		c.links = append(c.links, l)
@@ -185,6 +244,9 @@ func (t *timeline) lead(s *isrState) {
 	}
 	if elected {
 		ep.risky = true
+		if holds && l.lapse != nil {
+			ep.recovery = t.replica(ep.leader).roles[l.lapse.role]
+		}
 		l.holders = maps.Clone(c.holders)
 		delete(l.holders, ep.leader)
 	}
@@ -291,7 +353,7 @@ func (t *timeline) vouches(l *link, id int32, since int) *role {
 
 // checkCustody applies rule 3, and returns the chain up to the end of the period.
 func (t *timeline) checkCustody() (chain []Link) {
-	links := slices.DeleteFunc(slices.Clone(t.custody.links), func(l *link) bool { return !t.report.overlaps(l.at, 0) })
+	links := slices.DeleteFunc(slices.Clone(t.custody.links), func(l *link) bool { return !t.report.overlaps(l.began(), 0) })
 	for i, l := range links {
 		var voucher *role
 		if l.doubt != "" {
@@ -322,7 +384,7 @@ func (t *timeline) reportBreak(l *link) {
 		until = 0
 	}
 	proven := slices.ContainsFunc(t.findings, func(f finding) bool { return f.class == Committed && f.cause == l.epoch })
-	if !t.report.overlaps(l.at, until) || proven && len(absent) == 0 {
+	if !t.report.overlaps(l.began(), until) || proven && len(absent) == 0 {
 		return
 	}
 	p, doubt := t.partition, l.doubt
@@ -359,7 +421,7 @@ func (t *timeline) checkLastHolder() *Link {
 			continue
 		}
 		// The fault that stopped the leader may have stopped this replica too.
-		if failed == 0 || id != leader && t.report.in.outlived(id, failed) {
+		if failed == 0 || id != leader && t.report.outlived(id, failed) {
 			return nil
 		}
 		remains = true

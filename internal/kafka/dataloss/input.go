@@ -2,6 +2,7 @@ package dataloss
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -73,6 +74,8 @@ type stream struct {
 	server   bool
 	config   map[string]string
 	configAt int64
+	// firstConfigAt is the time of the first configuration dump, or 0.
+	firstConfigAt int64
 	// lowestMinISR is the lowest min.insync.replicas of the replaced dumps, or 0.
 	lowestMinISR int
 	// unreachable holds the time of the last failed connection to each leader.
@@ -153,6 +156,7 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	case kafkalog.ConfigDump:
 		if l.Time >= s.configAt {
 			s.lowestMinISR = lowerMinISR(s.lowestMinISR, s.config)
+			s.firstConfigAt = cmp.Or(s.firstConfigAt, l.Time)
 			s.config, s.configAt = map[string]string{}, l.Time
 			s.source.config = s.config
 		}

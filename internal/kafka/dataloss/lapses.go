@@ -47,7 +47,8 @@ func (t *timeline) findLapses() {
 // lapseBefore examines the time between a role and the broker's previous role.
 func (t *timeline) lapseBefore(r *role, openings []*opening) *lapse {
 	in := t.report.in
-	if !r.restarted {
+	n := in.nodes[r.Node]
+	if !r.restarted && (n == nil || r.previous == nil || len(during(n.starts, r.previous.at, r.at)) == 0) {
 		// A replica that stays in the ISR during an outage may have restarted unseen.
 		if (r.Leader < 0 || len(r.ISR) == 1) && !in.hasServerLogAt(r.Event) {
 			return &lapse{what: "has no server.log for the time of an election"}
@@ -184,7 +185,10 @@ func (t *timeline) failedAt(id int32) int64 {
 	if l := t.currentLapse(id); l != nil && l.Event != nil {
 		return l.at
 	}
-	if t.downSince(id, t.replica(id)) == math.MaxInt64 {
+	if r, ep := t.replica(id), t.lastEpoch(); t.downSince(id, r) == math.MaxInt64 {
+		if ep.leader < 0 && r != nil && r.epoch < ep.number {
+			return ep.at // A running replica would have entered the epoch.
+		}
 		return 0
 	}
 	// One start logs several messages.
@@ -203,9 +207,17 @@ func (t *timeline) failedAt(id int32) int64 {
 	return restart
 }
 
-// outlived reports whether a broker logged a line after the given time, or had
-// shut down before it.
-func (in *input) outlived(id int32, at int64) bool {
-	n := in.nodes[id]
-	return n != nil && (n.stopped || !n.silent && n.lastNamed >= at)
+// outlived reports whether a broker was running after the given time, or had
+// shut down by the end of the period.
+func (r *Report) outlived(id int32, at int64) bool {
+	n, end := r.in.nodes[id], r.endOfPeriod()
+	if n == nil {
+		return false
+	}
+	if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
+		return true
+	}
+	// A later start without a shutdown follows a crash at an unknown time.
+	later := during(n.lifecycle, end, math.MaxInt64)
+	return !n.silent && n.lastNamed >= at && (len(later) == 0 || later[0].Kind != kafkalog.Starting)
 }

@@ -23,9 +23,10 @@ type node struct {
 	configAt int64
 	starts   []*Event // how each start found the log directories
 	// disks holds the starts and the failures of log directories.
-	disks        []*Event
-	versions     []*Event
-	lowestMinISR int // in any configuration dump, or 0
+	disks         []*Event
+	versions      []*Event
+	lowestMinISR  int   // in any configuration dump, or 0
+	firstConfigAt int64 // the time of the first configuration dump, or 0
 	// lifecycle holds the node's Starting, Stopping and Stopped events.
 	lifecycle []*Event
 	// silent reports that the node seems to have crashed after its last line.
@@ -128,6 +129,9 @@ func (r *Report) describeNodes() {
 		}
 		if lowest := lowerMinISR(s.lowestMinISR, s.config); lowest > 0 {
 			n.lowestMinISR = min(cmp.Or(n.lowestMinISR, lowest), lowest)
+		}
+		if at := s.firstConfigAt - s.offset; s.firstConfigAt != 0 {
+			n.firstConfigAt = min(cmp.Or(n.firstConfigAt, at), at)
 		}
 		if len(s.config) > 0 && s.configAt >= n.configAt {
 			n.Config, n.configAt = s.config, s.configAt

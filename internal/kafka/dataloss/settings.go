@@ -42,6 +42,7 @@ func (r *Report) readSettings() {
 			break
 		}
 		s := scope{e.Topic, e.Broker, e.Kind == kafkalog.FeatureChanged}
+		before := r.settings[s][minISRSetting]
 		switch e.Kind {
 		case kafkalog.ConfigReplaced:
 			r.settings[s] = e.Settings()
@@ -54,6 +55,9 @@ func (r *Report) readSettings() {
 			continue
 		}
 		old := logged[s]
+		if r.settings[s][minISRSetting] == "" {
+			old = before // The change may remove a setting from the topic's creation.
+		}
 		if logged[s] = r.settings[s][minISRSetting]; logged[s] != old {
 			r.minISRChanges[e.Topic] = append(r.minISRChanges[e.Topic], minISRChange{e.at, parseMinISR(old)})
 		}
@@ -108,8 +112,9 @@ func lowerMinISR(lowest int, config map[string]string) int {
 
 // lowestMinISR returns the lowest min.insync.replicas that a topic may have had
 // since the given time. Operators often raise the setting after an incident, so
-// the final value is not enough.
-func (r *Report) lowestMinISR(topic string, since int64) int {
+// the final value is not enough. A value that the logs do not show for that time
+// and that leader counts as 1.
+func (r *Report) lowestMinISR(topic string, leader int32, since int64) int {
 	lowest, cached := r.minISR[topic]
 	if !cached {
 		value, _ := r.Setting(topic, minISRSetting)
@@ -121,13 +126,22 @@ func (r *Report) lowestMinISR(topic string, since int64) int {
 	}
 	changes := r.minISRChanges[topic]
 	overridden := r.settings[scope{topic: topic, broker: unknown}][minISRSetting] != ""
+	// A start logs the broker's defaults and, in KRaft mode, every topic's overrides.
+	n, created := r.in.nodes[leader], r.in.creations[topic]
+	started := n != nil && n.firstConfigAt != 0 && n.firstConfigAt <= since+minSkew
+	if !r.Metadata && len(changes) == 0 && (created == nil || created.at > since+minSkew) && (!started || r.ZooKeeper) {
+		return 1
+	}
 	// A topic that was created again does not inherit the old topic's settings.
-	if e := r.in.creations[topic]; overridden && e != nil && len(changes) > 0 && e.at > changes[len(changes)-1].at+minSkew {
-		lowest = min(lowest, parseMinISR(e.Settings()[minISRSetting]))
+	if overridden && created != nil && len(changes) > 0 && created.at > changes[len(changes)-1].at+minSkew {
+		lowest = min(lowest, parseMinISR(created.Settings()[minISRSetting]))
 	}
 	if !overridden {
 		changes = slices.Concat(changes, r.minISRChanges[""])
 		if r.settings[scope{broker: unknown}][minISRSetting] == "" {
+			if !started {
+				return 1
+			}
 			for _, n := range r.in.nodes {
 				if n.Broker && n.lowestMinISR > 0 {
 					lowest = min(lowest, n.lowestMinISR)

@@ -240,6 +240,16 @@ func (c *cluster) step(verb string, id int) {
 		case inISR && c.leader > 0:
 			c.setISR(others)
 		}
+	case verb == "restart" && !b.down: // The broker crashes and returns within its session.
+		b.down, b.crashed = true, true
+		c.step("cut", id)
+		c.step("boot", id)
+	case verb == "blackout": // All brokers crash, and the controller has fenced only the leader.
+		for id := 1; id <= 3; id++ {
+			c.brokers[id].down, c.brokers[id].crashed = true, true
+		}
+		c.logStop(c.leader)
+		c.step("cut", c.leader)
 	case verb == "wipe" && b.down:
 		*b = simBroker{down: true, crashed: true, absent: true}
 	case (verb == "start" || verb == "boot") && b.down: // The controller does not elect a broker that only boots.

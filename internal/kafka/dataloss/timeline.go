@@ -35,8 +35,8 @@ type epoch struct {
 	predecessor *epoch
 	// risky reports that the leader may lack committed records.
 	risky bool
-	// recovery is the leader's first role after a crash, if the leader has
-	// not followed another broker since.
+	// recovery is the leader's first role after a lapse, if the leader has not
+	// caught up with a holder since.
 	recovery *role
 }
 
@@ -204,10 +204,6 @@ func (t *timeline) assessElections() {
 			ep.unclean = nil
 		}
 		ep.risky = ep.unclean != nil
-		if ep.start != nil && ep.number > 0 {
-			ep.recovery = t.recovery(ep.start)
-			ep.risky = ep.risky || ep.recovery != nil
-		}
 		if ep.start != nil && !ep.provisional() || ep.leader >= 0 && served == nil {
 			served = ep
 		}
@@ -219,26 +215,6 @@ func (t *timeline) assessElections() {
 // it is fenced and another member of the ISR is about to replace it.
 func (ep *epoch) provisional() bool {
 	return ep.number > 0 && ep.start.restarted && len(ep.start.ISR) > 1
-}
-
-// recovery returns the role with which the broker came back from a crash or
-// with a damaged log, unless the broker has served or followed a leader since.
-func (t *timeline) recovery(r *role) *role {
-	for range maxScan {
-		if r.restarted && (r.damaged() || t.report.in.startBefore(r, kafkalog.CleanStart) == nil) {
-			return r
-		}
-		next := r
-		if r = r.previous; r == nil || next.Offset > r.Offset {
-			return nil
-		}
-		ep := t.byNumber[r.LeaderEpoch]
-		resumed := r.Kind == kafkalog.BecomeLeader && r.restarted && (r.epoch > 0 || r.previous != nil)
-		if ep != nil && ep.leader >= 0 && !resumed {
-			return nil
-		}
-	}
-	return r
 }
 
 func (t *timeline) replica(id int32) *replica {
