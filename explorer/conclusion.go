@@ -21,7 +21,7 @@ const StoppedAtFirst = conclude.StoppedAtFirst
 // its states. The counterexamples must be complete. An engine without levels has no byDepth.
 func (s *search) conclude(r *Result[core.State], byDepth []atDepth) *Result[core.State] {
 	s.record.States, s.record.Excluded, s.record.StoppedAtFirst = r.States.Distinct, s.total.Outside > 0, s.stoppedAtFirst()
-	r.Complete, r.Exhaustive = s.record.Complete, s.record.Exhaustive()
+	r.Complete, r.Exhaustive, r.Restriction = s.record.Complete, s.record.Exhaustive(), s.record.Restriction
 	r.Cut, r.Cut.Constraint = s.cut, s.total.Outside
 	r.States.Generated, r.Deadlocks, r.OutDegree = s.total.Generated, s.total.Deadlocks, outDegree(&s.total)
 	r.Forgets, r.Budgets, r.Coverage = s.countedAs(), s.budgets(), s.coverage(byDepth)

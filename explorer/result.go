@@ -18,6 +18,8 @@ type Result[S comparable] struct {
 	// Complete says that the search ended because no state was left to expand, or because the
 	// model ended it. Unlike Exhaustive, it is true even if a constraint excluded states.
 	Complete bool
+	// Restriction says why the search may have skipped states within its limits. It is usually empty.
+	Restriction string
 
 	// FirstViolated names the violated safety property with the shortest trace, if any.
 	FirstViolated string

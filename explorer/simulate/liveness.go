@@ -36,8 +36,11 @@ func (w *walker) checkLiveness() {
 		w.status.Live = false
 		defer func() { w.status.Live = true }()
 	}
-	violated, err := counterexamples(w.m, &w.behavior, w.liveness)
+	violated, finished, err := counterexamples(w.m, &w.behavior, w.liveness)
 	w.stopOn(err)
+	if finished {
+		w.tally.checked += uint64(w.at)
+	}
 	for i, d := range w.decisions {
 		if violated[d.Property.Name] != nil {
 			w.decided(i, expand.AtState)
@@ -47,7 +50,7 @@ func (w *walker) checkLiveness() {
 
 // addLasso adds the counterexample that a walk contains to p.
 func (s *simulation) addLasso(p *Property[core.State], walk *core.Path) error {
-	violated, err := counterexamples(s.m, walk, []string{p.Name})
+	violated, _, err := counterexamples(s.m, walk, []string{p.Name})
 	if err != nil {
 		return err
 	}
@@ -60,8 +63,9 @@ func (s *simulation) addLasso(p *Property[core.State], walk *core.Path) error {
 }
 
 // counterexamples returns those of the named properties that a cycle of the walk violates.
-// The caller must not use the worker m concurrently.
-func counterexamples(m *core.System, walk *core.Path, names []string) (map[string]*explorer.PropertyResult[core.State], error) {
+// It also reports whether the check of every property finished. The caller must not
+// use the worker m concurrently.
+func counterexamples(m *core.System, walk *core.Path, names []string) (violated map[string]*explorer.PropertyResult[core.State], finished bool, err error) {
 	steps, before := map[core.State][]core.Transition{}, walk.Start
 	for _, step := range walk.Steps {
 		steps[before], before = append(steps[before], step), step.After
@@ -81,13 +85,14 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (map[strin
 	})
 	r, err := explorer.CheckSystem(context.Background(), &graph, explorer.Options{Check: names, Workers: 1, Memory: explorer.NoLimit})
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
-	violated := map[string]*explorer.PropertyResult[core.State]{}
+	violated, finished = map[string]*explorer.PropertyResult[core.State]{}, true
 	for i, p := range r.Properties {
+		finished = finished && p.Verdict != model.Inconclusive
 		if p.Verdict == model.Violated && p.Run != nil {
 			violated[p.Name] = &r.Properties[i]
 		}
 	}
-	return violated, nil
+	return violated, finished, nil
 }

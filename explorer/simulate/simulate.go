@@ -31,6 +31,8 @@ type Result[S comparable] struct {
 	Cut        bool // the clock ended it
 	// Interrupted says that the context was cancelled before the walks were over.
 	Interrupted bool
+	// Checked counts the steps whose checks finished. A temporal formula is checked at the end of a walk.
+	Checked uint64
 }
 
 // Property is a property and the walk that decides it, if one does. Of the temporal
@@ -90,7 +92,7 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 		properties = append(properties, Property[S]{p.Name, p.Kind, p.Found, p.Walk, p.Step, p.Witness,
 			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop})
 	}
-	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted}, nil
+	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked}, nil
 }
 
 // WalkSystem is Walk for an untyped model. It is for mc's own packages.
@@ -132,7 +134,8 @@ func (s *simulation) prepare() error {
 	if s.o.Walks == 0 && s.o.Timeout == 0 {
 		s.o.Walks = Round
 	}
-	s.o.StopAtFirst = s.o.StopAtFirst && !s.o.KeepGoing
+	// Even under -continue, TLC's simulator stops at a violation in an initial state.
+	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.likeTLC())
 	var memory uint64
 	if s.m.LimitValues != nil {
 		memory = s.o.Memory
@@ -157,11 +160,14 @@ func (s *simulation) prepare() error {
 	if err := s.checkInitialStates(memory); err != nil {
 		return err
 	}
+	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
 	if s.m.NewRecoder != nil {
 		s.recoder = s.m.NewRecoder(s.m, core.Exact)
 	}
 	return nil
 }
+
+func (s *simulation) likeTLC() bool { return s.m.Source != nil && s.m.Source.LikeTLC }
 
 // startWalkers replaces the walkers by walkers of m, which keep their counts.
 func (s *simulation) startWalkers(m *core.System, starts *starts) {
@@ -231,7 +237,10 @@ func (s *simulation) more() bool {
 	// A postcondition describes all walks, so it stays open.
 	asked, open := false, s.m.Source != nil && s.m.Source.Conclude != nil && !s.violated()
 	for i, f := range s.finds {
-		if kind := s.decisions[i].Property.Kind; !kind.Temporal() || kind == model.TemporalFormula {
+		switch kind := s.decisions[i].Property.Kind; {
+		case kind == model.TemporalFormula && f.met && s.likeTLC(): // TLC cannot continue after this violation.
+			return false
+		case !kind.Temporal() || kind == model.TemporalFormula:
 			asked, open = true, open || !f.met
 		}
 	}
@@ -361,6 +370,7 @@ func (s *simulation) result() (*Result[core.State], error) {
 	}
 	for _, w := range s.walkers {
 		r.Walks, r.Steps, r.Ended = r.Walks+w.tally.walks, r.Steps+w.tally.steps, r.Ended+w.tally.ended
+		r.Checked += w.tally.checked
 	}
 	for i, f := range s.finds {
 		p, err := s.property(i, f)

@@ -310,6 +310,27 @@ func TestClock(t *testing.T) {
 	})
 }
 
+// TestCheckedSteps checks that a step does not count as checked if the timeout aborts its check.
+func TestCheckedSteps(t *testing.T) {
+	for finished := range uint8(2) {
+		synctest.Test(t, func(t *testing.T) {
+			m := graph([]edge{{0, 0, 1}, {1, 0, 2}}, 1, nil, nil)
+			m.Init = func(add func(place)) { add(place{}) }
+			m.Properties[0].State = func(s *place) error {
+				if s.N > finished {
+					time.Sleep(time.Hour)
+					core.Fail(errors.New("aborted"))
+				}
+				return nil
+			}
+			r, err := simulate.Walk(t.Context(), m, simulate.Options{Timeout: time.Second, Workers: 1})
+			if err != nil || r.Checked != uint64(finished) || r.Steps != r.Checked+1 {
+				t.Errorf("got %+v, %v; want %d checked steps and one more step", r, err, finished)
+			}
+		})
+	}
+}
+
 // TestInterrupted: an interrupt is not taken for the clock, with a timeout or without.
 func TestInterrupted(t *testing.T) {
 	m := graph([]edge{{0, 0, 1}, {1, 0, 0}}, 1, nil, nil)

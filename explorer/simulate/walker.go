@@ -83,6 +83,7 @@ type draw struct {
 // tally counts what a walker has done.
 type tally struct {
 	walks, steps uint64
+	checked      uint64   // see Result.Checked
 	ended        uint64   // walks at a state without a step within the constraint
 	fired        []uint64 // by rule
 	within       []uint64 // walks in which each rule fired
@@ -170,6 +171,9 @@ func (w *walker) take(number uint64) {
 		if !w.step() {
 			w.tally.ended++
 			break
+		}
+		if len(w.liveness) == 0 {
+			w.tally.checked++
 		}
 	}
 	w.checkLiveness()

@@ -23,8 +23,9 @@ type Record struct {
 	Restriction string
 
 	// Sampled marks the record of a simulation, whose walks took Steps steps in total.
-	Sampled bool
-	Steps   uint64
+	Sampled   bool
+	Steps     uint64
+	Unchecked bool // the checks of none of those steps finished
 }
 
 // Exhaustive reports whether the search visited every reachable state.
@@ -58,6 +59,10 @@ func (r Record) Verdict(p Property) (model.Verdict, string) {
 		return model.Inconclusive, "the search stopped during an evaluation"
 	case r.Sampled && r.Steps == 0:
 		return model.Inconclusive, "no walk took a step"
+	case r.Unchecked:
+		return model.Inconclusive, "no walk was checked completely"
+	case p.Postcondition && r.Restriction != "":
+		return model.Inconclusive, r.Restriction
 	case p.Postcondition && !r.Complete && !r.Sampled:
 		return model.Inconclusive, "the search stopped before it was complete"
 	case p.Postcondition:

@@ -44,6 +44,8 @@ func TestVerdict(t *testing.T) {
 		"postcondition after a goal":   {Record{States: 1}, post, model.Inconclusive},
 		"walks":                        {Record{Sampled: true, Steps: 1}, invariant, model.HoldsWithinBounds},
 		"walks without steps":          {Record{Sampled: true}, invariant, model.Inconclusive},
+		"walks without checks":         {Record{Sampled: true, Steps: 1, Unchecked: true}, invariant, model.Inconclusive},
+		"postcondition with gaps":      {Record{States: 1, Complete: true, Restriction: "a reason"}, post, model.Inconclusive},
 		"postcondition after walks":    {Record{Sampled: true, Steps: 1}, post, model.Holds},
 		"postcondition without a step": {Record{Sampled: true}, post, model.Inconclusive},
 	} {

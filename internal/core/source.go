@@ -31,6 +31,7 @@ type Source struct {
 	// Conclude, if set, evaluates the postconditions after a search.
 	Conclude func(Summary) []Postcondition
 	// LikeTLC makes a false postcondition a failure even if a time limit ended the search.
+	// It also ends a simulation at the violations after which TLC cannot continue.
 	LikeTLC bool
 	// Mismatch, if set, returns the entry of a log that no step from s matches, or nil.
 	Mismatch func(s Ptr) *Mismatch

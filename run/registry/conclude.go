@@ -69,7 +69,7 @@ func addPostconditions(m *core.System, r *explorer.Result[core.State], o explore
 		p := report.Property{Name: result.Name, Kind: model.Always, Part: core.PostconditionPart}
 		switch failed := result.Err != nil || result.Failure != ""; {
 		case !failed || !mayFail:
-			record := conclude.Record{Complete: r.Complete, StoppedAtFirst: preceded && (failed || !r.Complete)}
+			record := conclude.Record{Complete: r.Complete, Restriction: r.Restriction, StoppedAtFirst: preceded && (failed || !r.Complete)}
 			p.Verdict, p.Witness = record.Verdict(conclude.Property{Postcondition: true})
 		case result.Err != nil:
 			return result.Err
@@ -95,7 +95,7 @@ func concludeWalks(m *core.System, r *simulate.Result[core.State], o simulate.Op
 	}
 	violated := slices.ContainsFunc(out.Properties, func(p report.Walked) bool { return p.Found && !p.Kind.IsGoal() })
 	open := out.Properties == nil || slices.ContainsFunc(out.Properties, func(p report.Walked) bool { return !p.Found })
-	verdict, why := conclude.Record{Sampled: true, Steps: r.Steps}.Verdict(conclude.Property{Kind: model.Always})
+	verdict, why := conclude.Record{Sampled: true, Steps: r.Steps, Unchecked: r.Checked == 0}.Verdict(conclude.Property{Kind: model.Always})
 	if verdict == model.Inconclusive && open && !violated {
 		out.Inconclusive = why
 	}
@@ -114,7 +114,7 @@ func addWalkPostconditions(m *core.System, r *simulate.Result[core.State], o sim
 	}
 	for _, result := range m.Source.Conclude(summary) {
 		switch {
-		case summary.Counterexample != nil && !o.KeepGoing:
+		case summary.Counterexample != nil && (!o.KeepGoing || m.Source.LikeTLC && r.Walks == 0):
 		case result.Err != nil:
 			return result.Err
 		default:

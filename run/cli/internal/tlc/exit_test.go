@@ -20,6 +20,7 @@ Deep(n) == 1 + Deep(n + 1)
 Fork == x' \in {x + 1, x + 2}
 Low == x < 1
 Formula == FORMULA
+Post == TLCGet("stats").traces < 0
 ====
 `
 
@@ -51,6 +52,11 @@ var exitCodes = []struct {
 	{`Spec /\ [](x < 2)`, "SPECIFICATION Formula", "", 255},
 	{`\A n \in {} : []<>(x = n)`, "SPECIFICATION Spec PROPERTY Formula", "", 77},
 	{`TRUE`, "SPECIFICATION Spec CONSTANT N = {", "", 255},
+
+	// These simulations have no limit, so only the violation ends them.
+	{`x > 0`, "SPECIFICATION Spec INVARIANT Formula", "-simulate -continue", 12},
+	{`<>(x = 5)`, "SPECIFICATION Spec PROPERTY Formula", "-simulate -continue", 13},
+	{`x > 0`, "SPECIFICATION Spec INVARIANT Formula POSTCONDITION Post", "-simulate -continue", 12},
 
 	{`Assert(x < 2, "no")`, "SPECIFICATION Spec INVARIANT Formula", "", 76},
 	{`Assert(x < 1, "no")`, "INIT Init NEXT Fork INVARIANT Formula", "", 14},

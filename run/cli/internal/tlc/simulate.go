@@ -56,10 +56,10 @@ func (r *run) endsSimulation(p report.Property, step int) bool {
 	return step == 0 || r.endsRun(p)
 }
 
-// printInconclusive reports a simulation that took no step. TLC accepts it, unless it checks
-// for deadlock: it then reports a state whose successors the constraints exclude.
+// printInconclusive reports a simulation that checked no step. TLC accepts it, unless it checks
+// for deadlock and finds a state whose successors the constraints exclude.
 func (r *run) printInconclusive(s *report.Simulation) (exit int) {
-	if s.Ended > 0 && slices.ContainsFunc(s.Properties, func(p report.Walked) bool { return p.Kind == model.Deadlock }) {
+	if s.Steps == 0 && s.Ended > 0 && slices.ContainsFunc(s.Properties, func(p report.Walked) bool { return p.Kind == model.Deadlock }) {
 		r.errorf(codeGeneral, "The result is inconclusive, because %s. The constraints exclude every step.", s.Inconclusive)
 		return exitOther
 	}
