@@ -16,7 +16,10 @@ const (
 )
 
 // ErrNoAlgorithm means that a module contains no PlusCal algorithm.
-var ErrNoAlgorithm = errors.New("the module has no PlusCal algorithm: no comment contains --algorithm or --fair algorithm")
+var ErrNoAlgorithm = errors.New("the module has no PlusCal algorithm: no comment contains " + Keywords)
+
+// Keywords names the two ways to begin an algorithm, for messages.
+const Keywords = "--algorithm or --fair algorithm"
 
 // Pos is a position in a module. Lines and columns count from 1, and a tab
 // advances to the next multiple of eight columns.

@@ -87,7 +87,7 @@ func MarkerHint(text string) string {
 	if at, _ := Find(text); at >= 0 || !unmarkedPattern().MatchString(text) {
 		return ""
 	}
-	return "if the comment contains a PlusCal algorithm, start it with --algorithm or --fair algorithm"
+	return "if the comment contains a PlusCal algorithm, start it with " + Keywords
 }
 
 // Comparer describes the first difference in meaning between a module's own translation

@@ -29,7 +29,7 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 	offset, translated := pluscal.Find(file.Text)
 	if offset < 0 {
 		if at := pluscal.Unchecked(file.Text); at >= 0 {
-			l.notChecked(file, at, "it does not start with exactly --algorithm or --fair algorithm, followed by its name")
+			l.notChecked(file, at, "it does not start with exactly "+pluscal.Keywords+", followed by its name")
 		}
 		return must(syntax.Parse(file))
 	}
