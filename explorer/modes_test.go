@@ -263,16 +263,21 @@ func (t trial) checkEvaluationError() {
 // TestModes compares every mode with a simple search, with and without a key.
 func TestModes(t *testing.T) {
 	graphs := []testGraph{longWayFirst, excludedStart}
-	for seed := range uint64(testtier.Pick(15, 200)) {
+	fixed := len(graphs)
+	for seed := range uint64(testtier.Pick(12, 200)) {
 		graphs = append(graphs, randomTestGraph(seed))
 	}
 	for _, m := range modes() {
 		t.Run(m.name, func(t *testing.T) {
 			for i, g := range graphs {
-				for _, key := range []keying{noKey, identityKey, nodeKey} {
-					if key == identityKey && !m.tla || i > 0 && keying(i%3) != key && !testtier.Full() {
-						continue
-					}
+				keys := []keying{noKey, nodeKey}
+				if m.tla {
+					keys = append(keys, identityKey)
+				}
+				if i >= fixed && !testtier.Full() {
+					keys = keys[i%len(keys):][:1]
+				}
+				for _, key := range keys {
 					one, depth := trial{t, m, g, key}, g.simpleSearch(key, 0).depth
 					for _, limit := range []int{0, depth + i%2, max(1, depth-1-i%3)} {
 						one.checkDepth(limit)
