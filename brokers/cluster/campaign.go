@@ -161,8 +161,8 @@ func (t *trial) run(ctx context.Context, say func(string, ...any)) error {
 	}
 	t.producers = startProducers(ctx, t.cluster)
 	defer t.producers.stop()
-	if err := t.settle(ctx, true); err != nil {
-		return err
+	if err := t.awaitRecords(ctx); err != nil {
+		return fmt.Errorf("some partition acknowledged no record: %w", err)
 	}
 	for _, step := range t.schedule.Steps {
 		line := clock(time.Now()) + " " + step.String()

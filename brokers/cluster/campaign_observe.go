@@ -79,15 +79,31 @@ func (t *trial) observe(ctx context.Context) (point campaign.Point, err error) {
 		if !agreed {
 			return false
 		}
-		for _, a := range t.producers.take() {
-			t.ledger(a.partition).Acknowledge(a.offset, a.value)
-		}
+		t.updateLedgers()
 		point, ledgers, err = t.audit(before)
 		after, agreed := t.view(ctx)
 		return err != nil || agreed && reflect.DeepEqual(before, after)
 	})
 	t.ledgers = ledgers
 	return point, errors.Join(err, timeout)
+}
+
+// awaitRecords waits until every partition has a record that the first fault could lose.
+func (t *trial) awaitRecords(ctx context.Context) error {
+	partitions := 0
+	for _, topic := range t.schedule.Topics {
+		partitions += topic.Partitions
+	}
+	return poll(ctx, startTimeout, func() bool {
+		t.updateLedgers()
+		return len(t.ledgers) == partitions
+	})
+}
+
+func (t *trial) updateLedgers() {
+	for _, a := range t.producers.take() {
+		t.ledger(a.partition).Acknowledge(a.offset, a.value)
+	}
 }
 
 func (t *trial) ledger(id partitionID) *campaign.Ledger {

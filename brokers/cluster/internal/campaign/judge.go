@@ -75,7 +75,7 @@ func (s share) String() string {
 	if s.all == 0 {
 		return "no partitions"
 	}
-	return fmt.Sprintf("%d of %d (%.1f%%)", s.cleared, s.all, 100*float64(s.cleared)/float64(s.all))
+	return fmt.Sprintf("%d of %d (%.1f%%)", s.cleared, s.all, float64(1000*s.cleared/s.all)/10) // rounded down
 }
 
 // A Report compares verdicts with the truth. It counts each partition once at each point.
