@@ -127,6 +127,11 @@ func (r *Report) judge(p *Partition, events []Event) {
 		if i == current {
 			t.checkSurvivors()
 		}
+		var next []*Event
+		if i+1 < len(histories) {
+			next = histories[i+1]
+		}
+		t.checkDeletion(next)
 		p.Shortened = append(p.Shortened, t.shortenedLogs()...)
 		if !lost && (i == 0 || len(t.replicas) > 0) {
 			p.incarnation, p.Replicas = i, t.replicasAt(t.lastEpoch())

@@ -11,6 +11,9 @@ const maxLinks = 10
 // Like a Gap, the sentences about a doubt do not name the partition.
 const (
 	doubtSurvivor        = "The leader failed, and the logs end before another replica with all committed records shows that it is running."
+	doubtDown            = "No replica with all committed records was known to be running."
+	doubtCrash           = "Every replica with all committed records may have crashed by the end of the period."
+	collectConsumed      = "Check whether consumers had read every acknowledged record before the deletion."
 	collectAfterRecovery = "Copy the data directories of all replicas, and collect the logs again after the next election."
 )
 

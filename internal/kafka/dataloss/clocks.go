@@ -111,10 +111,14 @@ func (in *input) sampleElections() map[clock][]sightings {
 		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.index, b.index))
 	})
 	result := map[clock][]sightings{}
-	starts := map[int32][]*Event{}
+	starts, boots := map[int32][]*Event{}, map[clock][]*Event{}
 	for _, e := range slices.SortedFunc(slices.Values(in.nodeEvents), byTime) {
 		if e.Kind == kafkalog.Starting {
 			starts[e.Node] = append(starts[e.Node], e)
+		}
+		switch e.Kind {
+		case kafkalog.Starting, kafkalog.CleanStart, kafkalog.UncleanStart, kafkalog.EmptyStart:
+			boots[clockOf(e.stream)] = append(boots[clockOf(e.stream)], e)
 		}
 	}
 	var events []Event
@@ -131,7 +135,7 @@ func (in *input) sampleElections() map[clock][]sightings {
 				}
 			}
 			c := clockOf(e.stream)
-			if !datesElection(e, c, entered) || recreated && e.LeaderEpoch > 0 || result[c] == nil && len(result) >= maxClocks {
+			if !datesElection(e, c, entered, boots[c]) || recreated && e.LeaderEpoch > 0 || result[c] == nil && len(result) >= maxClocks {
 				continue
 			}
 			seen := epochs[e.LeaderEpoch]
@@ -154,7 +158,8 @@ func (in *input) sampleElections() map[clock][]sightings {
 
 // datesElection reports whether e was logged when its leader epoch began.
 // It tracks in entered each clock's last message about a role or a restart.
-func datesElection(e *Event, c clock, entered map[clock]*Event) bool {
+// The boots are the clock's messages about starts of the process.
+func datesElection(e *Event, c clock, entered map[clock]*Event, boots []*Event) bool {
 	previous := entered[c]
 	if e.isRestart() || e.isRole() {
 		entered[c] = e
@@ -167,6 +172,9 @@ func datesElection(e *Event, c clock, entered map[clock]*Event) bool {
 	case e.LeaderEpoch == 0:
 		created := previous != nil && previous.Kind == kafkalog.LogCreated
 		return e.Offset == 0 && (e.PartitionEpoch == 0 || e.PartitionEpoch == unknown && created)
+	}
+	if boot := latestAt(boots, e.at); boot != nil && !previous.notBefore(boot) {
+		return false // The broker learns of the election when it starts.
 	}
 	return e.PreviousLeaderEpoch != -1 && (previous == nil || previous.isRole() && previous.LeaderEpoch != e.LeaderEpoch)
 }

@@ -32,7 +32,7 @@ func (t *timeline) checkCoverage() {
 			t.partition.addGap(gapUntimed)
 		}
 		active = active || e.isRole()
-		deleted = deleted || t.report.in.deletedTopics[e.TopicID]
+		deleted = deleted || t.report.in.deletedTopics[e.TopicID] != nil
 	}
 	if deleted && !active {
 		return

@@ -20,7 +20,7 @@ import (
 //     may have changed on disk (see lapses.go).
 //  3. Each leader must be a holder. Otherwise the chain is broken, unless a
 //     holder later joins the ISR with no record that this leader lacked.
-//  4. A holder must remain at the end of the logs.
+//  4. A holder must remain at the end of the logs, or until the topic is deleted.
 //
 // Leader epochs and partition epochs order these events.
 type custody struct {
@@ -175,8 +175,43 @@ func (t *timeline) admit(s *isrState, unseen int32) {
 				}
 				return !r.roles[i].precedes(s)
 			})
+			// The leader may have relied on any fetch of its epoch.
+			if _, first := r.around(c.last.epoch.number - 1); first != nil && first.index+1 < c.holders[id] && t.mayBeStale(s, id) {
+				c.holders[id] = first.index + 1
+			}
 		}
 	}
+}
+
+// kip903 is the first release whose ISR changes carry broker epochs.
+var kip903 = []int{3, 5, 0}
+
+// mayBeStale reports whether a follower may have joined the ISR in s on the
+// strength of a fetch from before its restart. Only KRaft mode with KIP-903
+// rejects such a change. Otherwise the follower proves itself by staying in the
+// ISR for longer than the leader tolerates lag.
+func (t *timeline) mayBeStale(s *isrState, id int32) bool {
+	r, leader := t.report, t.custody.last.epoch.leader
+	// The follower has restarted, so its log gives its release.
+	old := func(version []int) bool { return slices.Compare(version, kip903) < 0 }
+	if v := r.versionAt(leader, s.at); !r.ZooKeeper && !old(r.versionAt(id, s.at)) && (v == nil || !old(v)) {
+		return false
+	}
+	// The leader checks for lag at half the limit, and its own crash shows late.
+	proven := s.at + r.milliseconds("replica.lag.time.max.ms", 30*second)*3/2 + r.sessionTimeout()
+	later := t.between(s.epoch.number-1, math.MaxInt32)
+	for _, ep := range later[:min(len(later), maxScan)] {
+		if ep != s.epoch && ep.at >= proven {
+			return false
+		}
+		if ep.leader != leader && ep.leader != unknown || slices.ContainsFunc(ep.states, func(next isrState) bool {
+			return next.at > s.at && next.at < proven && !slices.Contains(next.ISR, id)
+		}) {
+			return true
+		}
+	}
+	n := r.in.nodes[leader]
+	return len(later) > maxScan || n == nil || min(n.lastNamed, r.endOfPeriod()) < proven
 }
 
 // completesReassignment reports whether one change added a replica to the ISR,
@@ -421,7 +456,7 @@ func (t *timeline) checkLastHolder() *Link {
 			continue
 		}
 		// The fault that stopped the leader may have stopped this replica too.
-		if failed == 0 || id != leader && t.report.outlived(id, failed) {
+		if failed == 0 && !t.report.mayHaveCrashed(id) || failed != 0 && id != leader && t.report.outlived(id, failed) {
 			return nil
 		}
 		remains = true
@@ -431,7 +466,9 @@ func (t *timeline) checkLastHolder() *Link {
 	}
 	p.Unsettled = true
 	missing := &Link{Broker: leader, LeaderEpoch: t.lastEpoch().number, Broken: true, Summary: doubtSurvivor}
-	if last != nil && !remains {
+	if remains && failed == 0 {
+		missing.Summary = doubtCrash
+	} else if last != nil && !remains {
 		missing.Broker, missing.Summary, missing.Evidence = last.broker, doubtLastHolder(last, p.Offline), cite(last.Event)
 		p.doubt = missing.Summary
 	}

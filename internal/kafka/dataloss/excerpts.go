@@ -114,24 +114,8 @@ func (r *Report) warnsReliably(e *Event) bool {
 	if e.Template.Class == "UnifiedLog" && e.Kind == kafkalog.TruncatedBelowHighWatermark {
 		return true // This wording is newer than the fix.
 	}
-	release := r.in.options.Release
-	if n := r.in.nodes[e.Node]; release == "" && n != nil && latestAt(n.versions, e.at) != nil {
-		release = latestAt(n.versions, e.at).Value
-	} else if release == "" && e.Node < 0 && len(r.Releases) == 1 {
-		release = r.Release
-	}
-	var major, minor, patch int
-	if n, _ := fmt.Sscanf(release, "%d.%d.%d", &major, &minor, &patch); n < 2 {
-		return false
-	}
-	switch {
-	case major >= 7:
-		major -= 4 // Confluent Platform 7.x contains Kafka 3.x
-	case major >= 5:
-		return major == 5 || minor < 2 // Confluent Platform 6.2 contains Kafka 2.8
-	}
-	version := []int{major, minor, patch}
-	return slices.Compare(version, []int{2, 8, 0}) < 0 || slices.Compare(version, []int{3, 4, 1}) >= 0
+	version := r.versionAt(e.Node, e.at)
+	return version != nil && (slices.Compare(version, []int{2, 8, 0}) < 0 || slices.Compare(version, []int{3, 4, 1}) >= 0)
 }
 
 // addNoticedPartitions lists the partitions of an excerpt that has only notices.

@@ -44,7 +44,7 @@ type input struct {
 	nodes    map[int32]*node
 	// brokersFrom is the time of the oldest line of any broker.
 	brokersFrom   int64
-	deletedTopics map[string]bool // by topic id
+	deletedTopics map[string]*Event // by topic id
 }
 
 // source is the lines of one file that have the same container or host prefix.

@@ -186,7 +186,8 @@ func (t *timeline) failedAt(id int32) int64 {
 		return l.at
 	}
 	if r, ep := t.replica(id), t.lastEpoch(); t.downSince(id, r) == math.MaxInt64 {
-		if ep.leader < 0 && r != nil && r.epoch < ep.number {
+		// In ZooKeeper mode, a deletion begins by taking the partition offline.
+		if ep.leader < 0 && r != nil && r.epoch < ep.number && (!t.deleting || ep.at < t.report.endOfPeriod()-minSkew) {
 			return ep.at // A running replica would have entered the epoch.
 		}
 		return 0
@@ -201,7 +202,7 @@ func (t *timeline) failedAt(id int32) int64 {
 			restart = e.at
 		}
 	}
-	if n.silent {
+	if n.silentAt(t.report.endOfPeriod()) {
 		return n.suspected
 	}
 	return restart
@@ -219,5 +220,5 @@ func (r *Report) outlived(id int32, at int64) bool {
 	}
 	// A later start without a shutdown follows a crash at an unknown time.
 	later := during(n.lifecycle, end, math.MaxInt64)
-	return !n.silent && n.lastNamed >= at && (len(later) == 0 || later[0].Kind != kafkalog.Starting)
+	return !n.silentAt(end) && n.lastNamed >= at && (len(later) == 0 || later[0].Kind != kafkalog.Starting)
 }

@@ -74,6 +74,33 @@ func (r *Report) findSilentNodes() {
 	r.clusterStopped = r.clusterStopped && last-first <= shutdownWindow
 }
 
+// silentAt reports whether other nodes had missed a silent node by the given time.
+func (n *node) silentAt(at int64) bool { return n.silent && n.suspected <= at }
+
+// mayHaveCrashed reports whether a broker that had not shut down by the end of
+// the period was missed by then. A crash takes up to a session timeout to show,
+// so a fencing or a start within that time also counts.
+func (r *Report) mayHaveCrashed(id int32) bool {
+	n, end := r.in.nodes[id], r.endOfPeriod()
+	if n == nil {
+		return false
+	}
+	if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
+		return false
+	}
+	if n.silentAt(end) || r.Until.IsZero() {
+		return n.silentAt(end)
+	}
+	limit := end + r.sessionTimeout()
+	later := during(n.lifecycle, end, math.MaxInt64)
+	restarts := len(later) > 0 && later[0].Kind == kafkalog.Starting
+	if len(later) > 0 && later[0].at <= limit {
+		return restarts
+	}
+	fenced := func(e *Event) bool { return e != nil && e.Kind == kafkalog.BrokerFenced }
+	return slices.ContainsFunc(during(n.fencings, end, limit), fenced) || restarts && fenced(latestAt(n.fencings, end))
+}
+
 // downSince returns the time since which a broker's replica has been closed, or
 // math.MaxInt64 if the logs suggest that it is open. The replica may be nil.
 func (t *timeline) downSince(id int32, r *replica) int64 {
@@ -96,7 +123,7 @@ func (t *timeline) downSince(id int32, r *replica) int64 {
 		return e.at
 	case e != nil && e.Kind == kafkalog.Starting && !active.notBefore(e):
 		return e.at // The broker has not loaded the log yet.
-	case n.silent:
+	case n.silentAt(t.report.endOfPeriod()):
 		return min(n.lastNamed, n.suspected)
 	}
 	return math.MaxInt64

@@ -2,6 +2,7 @@ package dataloss
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -29,6 +30,7 @@ type node struct {
 	firstConfigAt int64 // the time of the first configuration dump, or 0
 	// lifecycle holds the node's Starting, Stopping and Stopped events.
 	lifecycle []*Event
+	fencings  []*Event // the controller's messages that it fenced or unfenced the node
 	// silent reports that the node seems to have crashed after its last line.
 	silent bool
 	// suspected is the last time at which another node missed this node.
@@ -165,15 +167,21 @@ func (r *Report) readNodeEvents() {
 	}
 	slices.SortStableFunc(in.nodeEvents, byTime)
 	in.nodeEvents = dropDuplicates(in.nodeEvents)
-	in.deletedTopics = map[string]bool{}
+	in.deletedTopics = map[string]*Event{}
 	for _, e := range in.nodeEvents {
 		n := in.nodes[e.Node]
 		switch e.Kind {
 		case kafkalog.TopicDeleted:
-			in.deletedTopics[e.TopicID] = e.TopicID != ""
+			if e.TopicID != "" && in.deletedTopics[e.TopicID] == nil {
+				in.deletedTopics[e.TopicID] = e
+			}
 		case kafkalog.CleanStart, kafkalog.UncleanStart, kafkalog.EmptyStart:
 			if n != nil {
 				n.starts, n.disks = append(n.starts, e), append(n.disks, e)
+			}
+		case kafkalog.BrokerFenced, kafkalog.BrokerUnfenced:
+			if fenced := in.nodes[e.Broker]; fenced != nil {
+				fenced.fencings = append(fenced.fencings, e)
 			}
 		case kafkalog.LogDirFailed:
 			if n != nil {
@@ -198,6 +206,29 @@ func (r *Report) readNodeEvents() {
 			}
 		}
 	}
+}
+
+// versionAt returns the Kafka version that a node ran at the given time, or nil.
+func (r *Report) versionAt(id int32, at int64) []int {
+	release := r.in.options.Release
+	if n := r.in.nodes[id]; release == "" && n != nil && latestAt(n.versions, at) != nil {
+		release = latestAt(n.versions, at).Value
+	} else if release == "" && id < 0 && len(r.Releases) == 1 {
+		release = r.Release
+	}
+	var major, minor, patch int
+	if n, _ := fmt.Sscanf(release, "%d.%d.%d", &major, &minor, &patch); n < 2 {
+		return nil
+	}
+	switch {
+	case major >= 7:
+		major -= 4 // Confluent Platform 7.x contains Kafka 3.x
+	case major == 6 && minor >= 2:
+		return []int{2, 8, patch}
+	case major >= 5:
+		return []int{2, 0, 0} // some release before 2.8
+	}
+	return []int{major, minor, patch}
 }
 
 // latestAt returns the last of the sorted events that is not after at, or nil.

@@ -52,6 +52,7 @@ type replica struct {
 	epoch       int32 // the highest leader epoch in any message
 	watermark   *Event
 	deleted     bool
+	deletion    *Event // the latest deletion of the log, or nil
 	// retired holds the times at which the running broker deleted the log, by epoch.
 	retired map[int32]int64
 	contents
@@ -67,6 +68,17 @@ func (r *replica) lastRole() *role {
 		return nil
 	}
 	return r.roles[len(r.roles)-1]
+}
+
+// epochOfChange returns the leader epoch in which the broker changed the ISR.
+// The message can appear after the broker's next role, which is in another file.
+func (r *replica) epochOfChange(e *Event) int32 {
+	last := r.lastRole()
+	if last != nil && last.previous != nil && last.previous.Kind == kafkalog.BecomeLeader &&
+		last.previous.PartitionEpoch < e.PartitionEpoch && e.PartitionEpoch < last.PartitionEpoch {
+		return last.previous.epoch
+	}
+	return r.epoch
 }
 
 // around returns the last role up to the given epoch and the first role after
@@ -118,7 +130,7 @@ func (r *replica) read(e *Event) {
 	case kafkalog.LogLoaded:
 		r.loaded = true
 	case kafkalog.LogDeleted:
-		r.deleted, r.watermark = true, nil
+		r.deleted, r.deletion, r.watermark = true, e, nil
 		if !r.restarted {
 			if r.retired == nil {
 				r.retired = map[int32]int64{}

@@ -90,6 +90,23 @@ func (r *Report) Setting(topic, name string) (string, bool) {
 	return "", false
 }
 
+// milliseconds returns a broker setting, or the given default.
+func (r *Report) milliseconds(name string, standard int64) int64 {
+	value, _ := r.Setting("", name)
+	if n, err := strconv.ParseInt(value, 10, 32); err == nil && n > 0 {
+		return n
+	}
+	return standard
+}
+
+// sessionTimeout returns how long the controller can take to notice a crash.
+func (r *Report) sessionTimeout() int64 {
+	if r.ZooKeeper {
+		return r.milliseconds("zookeeper.session.timeout.ms", 18*second) * 9 / 8
+	}
+	return r.milliseconds("broker.session.timeout.ms", 9*second) * 9 / 8
+}
+
 // minISRChange is a change of min.insync.replicas from an old value.
 type minISRChange struct {
 	at  int64

@@ -1,6 +1,7 @@
 package dataloss
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -34,8 +35,7 @@ type survivor struct {
 func (t *timeline) checkSurvivors() {
 	now := t
 	if end := t.report.endOfPeriod(); slices.ContainsFunc(t.events, func(e *Event) bool { return e.at > end }) {
-		events := slices.DeleteFunc(slices.Clone(t.events), func(e *Event) bool { return e.at > end })
-		now = newTimeline(t.report, &Partition{Topic: t.partition.Topic, events: t.partition.events}, events)
+		now = t.during(t.report)
 		now.findLosses()
 		now.partition, now.findings = t.partition, nil
 		defer func() { t.findings = append(t.findings, now.findings...) }()
@@ -48,6 +48,55 @@ func (t *timeline) checkSurvivors() {
 	}
 	if missing := now.checkLastHolder(); missing != nil {
 		t.partition.Custody = append(t.partition.Custody, *missing)
+	}
+}
+
+// during returns the timeline up to the end of the period of r. Its gaps go to a
+// scratch partition.
+func (t *timeline) during(r *Report) *timeline {
+	end := r.endOfPeriod()
+	events := slices.DeleteFunc(slices.Clone(t.events), func(e *Event) bool { return e.at > end })
+	return newTimeline(r, &Partition{Topic: t.partition.Topic, events: t.partition.events}, events)
+}
+
+// checkDeletion applies rule 4 of the chain of custody just before the topic was
+// deleted. The history of the next topic with that name may be nil.
+func (t *timeline) checkDeletion(next []*Event) {
+	if next == nil && !t.isDeleted() {
+		return
+	}
+	at := int64(math.MaxInt64)
+	note := func(e *Event) {
+		if e != nil && e.at != 0 {
+			at = min(at, e.at)
+		}
+	}
+	for _, e := range next {
+		note(e)
+	}
+	for _, e := range t.events {
+		note(t.report.in.deletedTopics[e.TopicID])
+	}
+	for id := range t.custody.holders {
+		if r := t.replica(id); r != nil && r.deleted {
+			note(r.deletion)
+		}
+	}
+	if at == math.MaxInt64 || !t.report.overlaps(at, at) {
+		return
+	}
+	earlier := *t.report
+	earlier.Until = timeOf(at - 1)
+	before := t.during(&earlier)
+	if before.custody.last == nil {
+		return
+	}
+	before.deleting = true
+	if missing := before.checkLastHolder(); missing != nil {
+		p := t.partition
+		missing.Summary = cmp.Or(before.partition.doubt, doubtDown) + " The topic was then deleted."
+		p.Custody, p.doubt = append(p.Custody, *missing), cmp.Or(p.doubt, missing.Summary)
+		p.addGap(Gap{missing.Summary, collectConsumed})
 	}
 }
 
@@ -83,7 +132,7 @@ func (t *timeline) isDeleted() bool {
 	if len(t.replicas) > 0 && !slices.ContainsFunc(t.replicas, func(r *replica) bool { return !r.deleted }) {
 		return true
 	}
-	return len(t.report.in.deletedTopics) > 0 && slices.ContainsFunc(t.events, func(e *Event) bool { return t.report.in.deletedTopics[e.TopicID] })
+	return len(t.report.in.deletedTopics) > 0 && slices.ContainsFunc(t.events, func(e *Event) bool { return t.report.in.deletedTopics[e.TopicID] != nil })
 }
 
 // leaderGone returns the time at which the leader of ep stopped serving, or

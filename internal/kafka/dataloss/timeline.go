@@ -49,6 +49,8 @@ type timeline struct {
 	epochs    []*epoch   // by number
 	byNumber  map[int32]*epoch
 	custody   custody
+	// deleting reports that the timeline ends with the deletion of the topic.
+	deleting bool
 	// covered is the first epoch that began within the brokers' logs.
 	covered  int64
 	findings []finding // in the period
@@ -97,7 +99,7 @@ func newTimeline(r *Report, p *Partition, events []*Event) *timeline {
 		current.read(e)
 		switch {
 		case e.Kind == kafkalog.ISRUpdated && current.epoch >= 0:
-			t.note(current.epoch, e, nil)
+			t.note(current.epochOfChange(e), e, nil)
 		case number >= 0 && e.isRole():
 			t.note(number, e, current.lastRole())
 		case number >= 0 && (e.Kind == kafkalog.StayLeader || e.Kind == kafkalog.StayFollower):
