@@ -2,7 +2,9 @@ package dataloss
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -102,5 +104,28 @@ func TestRestartsDoNotShiftClocks(t *testing.T) {
 	}
 	if script := falseClear(t, testtier.Pick(10, 600), func(log []byte) []byte { return load.ReplaceAll(log, nil) }); script != "" {
 		t.Errorf("no loss seen after %s", script)
+	}
+}
+
+// One broker fails at a time, and the next fault follows its recovery at once.
+func TestSingleFaultsAreCleared(t *testing.T) {
+	const write = " write fetch1 fetch2 fetch3 "
+	faults := []string{"stop#", "crash# cut#", "fail# wipe#", "lag#", "move#"}
+	for release, s := range map[string]style{"3.0.2": {life: true, old: true}, "3.4.1": {life: true}, "4.1.1": {life: true, minISR2: true, coarse: true, console: true}} {
+		for seed := range uint64(testtier.Pick(10, 300)) {
+			random, c := rand.New(rand.NewPCG(seed, 0)), newCluster(s)
+			for id := 1; id <= 3; id++ {
+				c.log(id, "server", "Kafka version: %s", release)
+			}
+			for range 6 {
+				id, epoch := 1+random.IntN(3), c.epoch
+				c.run(write + strings.ReplaceAll(faults[random.IntN(len(faults))], "#", fmt.Sprint(id)))
+				if release < "3.5" && c.brokers[id].down && c.epoch == epoch {
+					c.elect(c.leader) // These controllers start an epoch when they remove a follower.
+				}
+				c.run(fmt.Sprintf("%s start%d fetch%[2]d", write, id))
+			}
+			wantCleared(t, fmt.Sprint(release, " seed ", seed), c, Options{})
+		}
 	}
 }
