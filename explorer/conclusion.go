@@ -21,6 +21,7 @@ const StoppedAtFirst = conclude.StoppedAtFirst
 // its states. The counterexamples must be complete. An engine without levels has no byDepth.
 func (s *search) conclude(r *Result[core.State], byDepth []atDepth) *Result[core.State] {
 	s.record.States, s.record.Excluded, s.record.StoppedAtFirst = r.States.Distinct, s.total.Outside > 0, s.stoppedAtFirst()
+	s.record.Drawn = s.m.Source != nil && s.m.Source.Draws
 	r.Complete, r.Exhaustive, r.Restriction = s.record.Complete, s.record.Exhaustive(), s.record.Restriction
 	r.Cut, r.Cut.Constraint = s.cut, s.total.Outside
 	r.States.Generated, r.Deadlocks, r.OutDegree = s.total.Generated, s.total.Deadlocks, outDegree(&s.total)
@@ -35,7 +36,7 @@ func (s *search) conclude(r *Result[core.State], byDepth []atDepth) *Result[core
 		p.Breaks = s.breaks(i)
 		r.Properties, verdicts = append(r.Properties, p), append(verdicts, p.Verdict)
 	}
-	r.Verdict = model.Overall(verdicts, r.Exhaustive)
+	r.Verdict = s.record.Overall(verdicts)
 	if violated := s.violated(); len(violated) > 0 {
 		r.FirstViolated = violated[0].Property.Name
 	}

@@ -16,7 +16,8 @@ type Result[S comparable] struct {
 	Properties []PropertyResult[S]
 
 	// Complete says that the search ended because no state was left to expand, or because the
-	// model ended it. Unlike Exhaustive, it is true even if a constraint excluded states.
+	// model ended it. Unlike Exhaustive, it is true even if a constraint excluded states
+	// or the model made random choices.
 	Complete bool
 	// Restriction says why the search may have skipped states within its limits. It is usually empty.
 	Restriction string

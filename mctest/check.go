@@ -86,7 +86,7 @@ func (c *checking) judge(t *testing.T, r *explorer.Result[core.State], p *explor
 	cut := len(r.Cut.Reasons) > 0
 	found := p.Verdict == model.Violated || p.Verdict == model.Reached
 	switch {
-	case given && p.Verdict == want:
+	case given && p.Verdict == want && !(cut && want == model.Vacuous):
 	case !given && (p.Verdict == model.Holds || p.Verdict == model.Reached || !cut && p.Verdict == model.HoldsWithinBounds):
 	case !given && !cut && p.Verdict == model.Vacuous:
 		t.Log("holds vacuously: its premise was never true")

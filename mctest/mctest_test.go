@@ -66,6 +66,10 @@ func TestChild(t *testing.T) {
 		mctest.Check(t, stairs(false, 8), mctest.With(explorer.Options{Check: []string{"arrives"}, Fairness: model.NoFairness}))
 	case "cut":
 		mctest.Check(t, stairs(false, 60_000), mctest.With(explorer.Options{MaxStates: 9, Check: []string{"within"}}))
+	case "vacuous so far":
+		m := stairs(true, 100)
+		m.Properties[0].Premise = func(s *uint16) bool { return *s > 90 }
+		mctest.Check(t, m, mctest.With(explorer.Options{MaxStates: 9, Check: []string{"within"}}), mctest.Expect("within", model.Vacuous))
 	case "large":
 		mctest.Check(t, stairs(false, 60_000), mctest.With(explorer.Options{Check: []string{"within", "there"}}))
 	default:
@@ -145,6 +149,7 @@ func TestCut(t *testing.T) {
 	dir := t.TempDir()
 	in(t, dir, "cut", false, nil, "not decided: holds-within-bounds, stopped by [max-states 9]")
 	in(t, dir, "cut", true, []string{"-test.short"}, "not decided within [max-states 9]")
+	in(t, t.TempDir(), "vacuous so far", false, nil, "not decided: vacuous, stopped by [max-states 9]")
 	in(t, dir, "large", true, nil, "60001 states")
 	in(t, dir, "large", true, []string{"-test.short"}, "not decided within [max-states 20000]", "!60001")
 }

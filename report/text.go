@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
@@ -259,11 +260,26 @@ func (t *writer) extent() string {
 	case t.Outcome.Module != nil && t.Outcome.Module.Exited:
 		return `incomplete search, ended by TLCSet("exit", TRUE)`
 	case t.Outcome.Module != nil && len(cut.Reasons) == 0 && cut.Frontier == 0:
-		return "exhaustive search within the constraints"
+		return t.Outcome.finishedExtent()
 	case len(cut.Reasons) > 0 || cut.Constraint > 0:
 		return "incomplete search"
 	}
 	return "stopped once every property had a result"
+}
+
+// finishedExtent describes a search of a TLA+ specification that left no state to expand,
+// but was not exhaustive.
+func (o *Outcome) finishedExtent() string {
+	skipped := len(o.Properties) == 0 && o.Verdict == model.Inconclusive || slices.ContainsFunc(o.Properties, func(p Property) bool {
+		return p.Verdict == model.Inconclusive && !p.Kind.Temporal() && !p.Kind.IsGoal()
+	})
+	switch {
+	case skipped:
+		return "incomplete search, which may have skipped states"
+	case o.Module.Seed != nil:
+		return "search of one draw of the random operators"
+	}
+	return "exhaustive search within the constraints"
 }
 
 // rules is the table of rules: how often each fired, and how many states it

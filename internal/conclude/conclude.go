@@ -17,6 +17,7 @@ type Record struct {
 	Excluded       bool // a constraint excluded a state
 	Exited         bool // the model ended the search while states were left
 	StoppedAtFirst bool // a violation of another property ended the search
+	Drawn          bool // the model has random operators, of which a search follows one draw
 	Aborted        bool // the search stopped before it had checked all of its states
 
 	// Restriction says why the search may have skipped states within its limits.
@@ -30,7 +31,7 @@ type Record struct {
 
 // Exhaustive reports whether the search visited every reachable state.
 func (r Record) Exhaustive() bool {
-	return r.Complete && !r.Excluded && !r.Exited && r.Restriction == ""
+	return r.Complete && !r.Excluded && !r.Exited && !r.Drawn && r.Restriction == ""
 }
 
 // Property describes a property for which no counterexample was found, or a goal that was
@@ -49,6 +50,17 @@ type Property struct {
 // StoppedAtFirst is the reason for a property that is open because another one is violated.
 const StoppedAtFirst = "the search stopped at the first violation"
 
+// oneDraw is the reason for a verdict that other random choices could change.
+const oneDraw = "the search followed only one draw of the random operators"
+
+// Overall returns the verdict on a search whose properties have the given verdicts.
+func (r Record) Overall(properties []model.Verdict) model.Verdict {
+	if len(properties) == 0 && r.Restriction != "" {
+		return model.Inconclusive
+	}
+	return model.Overall(properties, r.Exhaustive())
+}
+
 // Verdict returns the verdict on p, and the reason if the verdict needs one.
 func (r Record) Verdict(p Property) (model.Verdict, string) {
 	goal := p.Kind.IsGoal()
@@ -65,10 +77,14 @@ func (r Record) Verdict(p Property) (model.Verdict, string) {
 		return model.Inconclusive, r.Restriction
 	case p.Postcondition && !r.Complete && !r.Sampled:
 		return model.Inconclusive, "the search stopped before it was complete"
+	case p.Postcondition && r.Drawn:
+		return model.HoldsWithinBounds, oneDraw
 	case p.Postcondition:
 		return model.Holds, ""
 	case goal && r.Exhaustive():
 		return model.Unreachable, ""
+	case goal && r.Drawn && r.Restriction == "":
+		return model.Inconclusive, oneDraw
 	case goal:
 		return model.Inconclusive, r.Restriction
 	case r.States == 0 && !r.Sampled:
@@ -83,6 +99,8 @@ func (r Record) Verdict(p Property) (model.Verdict, string) {
 		return model.HoldsWithinBounds, p.Bounded
 	case p.Vacuous != "" || p.Untested:
 		return model.Vacuous, p.Vacuous
+	case r.Drawn:
+		return model.HoldsWithinBounds, oneDraw
 	case r.Exhaustive():
 		return model.Holds, ""
 	}

@@ -9,10 +9,10 @@ import (
 // TestOnlyACompleteCheckHolds tries every combination of the facts that a record can have.
 func TestOnlyACompleteCheckHolds(t *testing.T) {
 	properties := []Property{{Kind: model.Always}, {Kind: model.Step}, {Kind: model.Deadlock}, {Kind: model.TemporalFormula}}
-	for facts := range 1 << 11 {
+	for facts := range 1 << 12 {
 		has := func(i int) bool { return facts>>i&1 == 1 }
 		text := func(i int) string { return map[bool]string{true: "a reason"}[has(i)] }
-		r := Record{States: 1, Complete: !has(0), Excluded: has(1), Exited: has(2), StoppedAtFirst: has(3), Aborted: has(4), Restriction: text(10)}
+		r := Record{States: 1, Complete: !has(0), Excluded: has(1), Exited: has(2), StoppedAtFirst: has(3), Aborted: has(4), Restriction: text(10), Drawn: has(11)}
 		if has(5) {
 			r.States = 0
 		}
@@ -40,6 +40,8 @@ func TestVerdict(t *testing.T) {
 		"no initial state":             {Record{Complete: true}, invariant, model.Vacuous},
 		"goal":                         {Record{States: 1, Complete: true}, goal, model.Unreachable},
 		"goal under a constraint":      {Record{States: 1, Complete: true, Excluded: true}, goal, model.Inconclusive},
+		"goal in one draw":             {Record{States: 1, Complete: true, Drawn: true}, goal, model.Inconclusive},
+		"postcondition in one draw":    {Record{States: 1, Complete: true, Drawn: true}, post, model.HoldsWithinBounds},
 		"postcondition":                {Record{States: 1, Complete: true, Excluded: true}, post, model.Holds},
 		"postcondition after a goal":   {Record{States: 1}, post, model.Inconclusive},
 		"walks":                        {Record{Sampled: true, Steps: 1}, invariant, model.HoldsWithinBounds},

@@ -27,6 +27,7 @@ type Source struct {
 	// environment variable that it has read.
 	Inputs func() ([]SourceFile, map[string]string)
 	Seed   *uint64 // of the random operators; nil if the model has none
+	Draws  bool    // a formula that a search evaluates depends on a random operator
 
 	// Conclude, if set, evaluates the postconditions after a search.
 	Conclude func(Summary) []Postcondition

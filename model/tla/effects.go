@@ -186,6 +186,13 @@ func (s *Spec) writeInputs(w io.Writer) {
 	}
 }
 
+// draws reports whether the states of a search or its verdicts depend on a random choice.
+func (s *Spec) draws() bool {
+	searched := *s.resolved
+	searched.Assumptions, searched.Postconditions, searched.Alias = nil, nil, nil
+	return s.HasBehavior() && slices.ContainsFunc(searched.Formulas(), func(f ir.Formula) bool { return s.program.IsRandom(f.Expr) })
+}
+
 // addInputs adds the inputs and the conclusions of the model to the Source of w.
 func (w *worker) addInputs(out *core.Source) {
 	s := w.spec
@@ -194,7 +201,7 @@ func (w *worker) addInputs(out *core.Source) {
 		return s.dataFiles(), variables
 	}
 	if effects, _ := s.program.Uses(); effects&effect.Random != 0 {
-		out.Seed = new(s.runtime.Seed)
+		out.Seed, out.Draws = new(s.runtime.Seed), s.draws()
 	}
 	afterSearch, _ := effectsOf(append(codeOf(s.postconditions), s.alias)...)
 	out.Repeatable = s.effects == nil && afterSearch == 0 && s.runtime.Repeatable()

@@ -69,7 +69,8 @@ func addPostconditions(m *core.System, r *explorer.Result[core.State], o explore
 		p := report.Property{Name: result.Name, Kind: model.Always, Part: core.PostconditionPart}
 		switch failed := result.Err != nil || result.Failure != ""; {
 		case !failed || !mayFail:
-			record := conclude.Record{Complete: r.Complete, Restriction: r.Restriction, StoppedAtFirst: preceded && (failed || !r.Complete)}
+			record := conclude.Record{Complete: r.Complete, Restriction: r.Restriction, Drawn: m.Source.Draws,
+				StoppedAtFirst: preceded && (failed || !r.Complete)}
 			p.Verdict, p.Witness = record.Verdict(conclude.Property{Postcondition: true})
 		case result.Err != nil:
 			return result.Err

@@ -36,7 +36,7 @@ func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict b
 		p := &out.Properties[i]
 		var f Finding
 		if e, given := expect[p.Name]; given {
-			f = expected(p, e, out.Exhaustive, strict)
+			f = expected(p, e, out.Exhaustive, limited, strict)
 		} else {
 			f = Finding{Code: unexpected(p, limited, strict)}
 		}
@@ -46,7 +46,7 @@ func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict b
 		j.Findings = append(j.Findings, f)
 		j.Code = Worse(j.Code, f.Code)
 	}
-	if len(out.Properties) == 0 && (limited || doubt != "" || strict && out.Verdict != model.Holds) {
+	if len(out.Properties) == 0 && (limited || out.Verdict == model.Inconclusive || doubt != "" || strict && out.Verdict != model.Holds) {
 		j.Code = Inconclusive
 	}
 	j.Expected = j.Code == OK
@@ -123,9 +123,11 @@ func OfSimulation(s *report.Simulation) Code {
 }
 
 // expected compares a verdict with the one that was announced.
-func expected(p *report.Property, e specfile.Expectation, exhaustive, strict bool) Finding {
+func expected(p *report.Property, e specfile.Expectation, exhaustive, limited, strict bool) Finding {
 	got := p.Verdict
 	switch {
+	case got == e.Verdict && got == model.Vacuous && limited: // An unexplored state could violate it.
+		return Finding{Inconclusive, "as expected so far, but a limit stopped the search"}
 	case got == e.Verdict && (e.Length == 0 || e.Length == p.States()):
 		return Finding{OK, "as expected"}
 	case got == e.Verdict:

@@ -3,6 +3,7 @@ package verdict
 import (
 	"testing"
 
+	"mc/explorer"
 	"mc/model"
 	"mc/report"
 	"mc/run/specfile"
@@ -102,5 +103,17 @@ func TestEveryKindHasACode(t *testing.T) {
 		if has == kind.IsGoal() {
 			t.Errorf("%s: a code for its violation: %v; a goal cannot be violated, all else can", kind, has)
 		}
+	}
+}
+
+func TestExpectedVacuityNeedsAFinishedSearch(t *testing.T) {
+	out := &report.Outcome{Properties: []report.Property{{Name: "P", Verdict: model.Vacuous}}}
+	expect := map[string]specfile.Expectation{"P": {Verdict: model.Vacuous}}
+	if got := Judge(out, expect, false).Code; got != OK {
+		t.Errorf("within a constraint: got %v, want %v", got, OK)
+	}
+	out.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxDepth}}
+	if got := Judge(out, expect, false).Code; got != Inconclusive {
+		t.Errorf("at a limit: got %v, want %v", got, Inconclusive)
 	}
 }

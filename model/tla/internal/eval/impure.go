@@ -110,6 +110,13 @@ func (p *Program) IsConstant(e *ir.Expr) bool {
 	return e.Level == ir.ConstantLevel && !p.usageOf(e).observes
 }
 
+// IsRandom reports whether e depends on a random choice, which may be that of a constant.
+func (p *Program) IsRandom(e *ir.Expr) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.usageOf(e).all&effect.Random != 0
+}
+
 // isImpure reports whether two evaluations with the given effects can differ from one.
 func (p *Program) isImpure(effects effect.Set) bool {
 	return effects&^(effect.Read|effect.Environ) != 0 || effects&effect.Read != 0 && p.options.Runtime.Mutates

@@ -182,6 +182,9 @@ func undecided(out *report.Outcome) (lines string) {
 // skippedStates returns the reason why a search that reached its end leaves a safety property
 // undecided. It returns "" if there is none, or if a property is undecided for another reason.
 func skippedStates(out *report.Outcome) string {
+	if len(out.Properties) == 0 && out.Verdict == model.Inconclusive {
+		return "it may have skipped states"
+	}
 	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Inconclusive && !p.Kind.Temporal() })
 	if i < 0 || slices.ContainsFunc(out.Properties, func(p report.Property) bool {
 		return p.Verdict == model.Inconclusive && p.Witness != out.Properties[i].Witness

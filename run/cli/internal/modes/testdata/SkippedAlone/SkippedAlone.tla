@@ -1,0 +1,8 @@
+\* expect: exit 3, may have skipped states
+---- MODULE SkippedAlone ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == x = 0
+Next == \E d \in {1, 2} : x' = x + 3 - d
+Shallow == TLCGet("level") < 5
+====
