@@ -139,7 +139,9 @@ func (f *fifoLevels) continueOnDisk(saved *savedTasks) error {
 	return f.restoreEnd(t.result())
 }
 
-// taskRun performs all tasks of a run on behalf of a search with a directory.
+// taskRun performs all tasks of a run on behalf of a search with a directory. The embedded
+// run has the second search, with the counts and finds. The outer search has the timeout,
+// the progress and the directory.
 type taskRun struct {
 	*fifoTasks
 	savedTasks

@@ -238,6 +238,7 @@ func (f *fifoLevels) atPause() (canSave bool, err error) {
 
 func (f *fifoLevels) end() error { return nil }
 
+// restore also completes a search that had moved to disk.
 func (f *fifoLevels) restore(c *checkpoint) (err error) {
 	if f.recomputed {
 		f.set.AssumeSideLoaded()
