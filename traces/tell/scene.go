@@ -51,8 +51,8 @@ func (t *teller) named(now, before model.Lane, wanted []string) {
 		if i := slices.IndexFunc(before.Fields, func(one model.Field) bool { return one.Name == f.Name }); i >= 0 {
 			was = before.Fields[i].Value
 		}
-		label := f.Name // A field about another node keeps its short name, because the line says whose view it is.
-		if slices.Contains(wanted, f.Name) {
+		label := f.Name // A replica's field about another node keeps its short name, because the line says whose view it is.
+		if now.Log == nil || slices.Contains(wanted, f.Name) {
 			label = wording.Field(t.f.Model, f.Name)
 		}
 		text := label + " = " + t.value(f.Value)
