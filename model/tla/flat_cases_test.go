@@ -37,12 +37,13 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 	const module = `VARIABLES f, s, n; Off == FALSE; Bad(k) == 1 \div (k - k) > 0; ` +
 		`RECURSIVE Fn(_), Set(_), Var(_); Fn(k) == IF k = 0 THEN [i \in 1..2 |-> 1 \div (2 - i + f[1])] ELSE Fn(k - 1); ` +
 		`Set(k) == IF k = 0 THEN {i \in 1..(n + 2) : i = 1 \/ Bad(n)} ELSE Set(k - 1); Var(k) == IF k = 0 THEN n ELSE Var(k - 1); ` +
-		`Each == \A i \in 1..3 : IF i = 2 THEN Bad(n) ELSE i + n < 3; RECURSIVE All(_); All(k) == IF k = 0 THEN Each ELSE All(k - 1); ` +
+		`Each == \A i \in 1..3 : IF i = 2 THEN Bad(n) ELSE i + n < 3; Late == \A i \in 1..3 : IF i = 3 THEN Bad(n) ELSE i + n < 2; ` +
+		`RECURSIVE All(_); All(k) == IF k = 0 THEN Late ELSE All(k - 1); ` +
 		`Init == f \in [1..2 -> 0..1] /\ s \in [1..20 -> {{}}] \cup {[i \in 1..20 |-> {3, 4}]} /\ n \in 0..1; Next == UNCHANGED <<f, s>> /\ `
 	for name, action := range map[string]string{
 		"guard before disabled alternatives": `((Bad(n) /\ \E i \in 1..2 : n' = i /\ Off) \/ n' = n)`,
 		"guard before a disabled branch":     `((IF Bad(n) THEN \E i \in {1, 2} : n' = i /\ Off ELSE \E i \in {1, 2} : n' = 0 /\ Off) \/ n' = n)`,
-		"order of instances in ENABLED":      `n' = n /\ ENABLED (n' = n /\ \A i \in {1, 2, 3} : IF i = 2 THEN Bad(n) ELSE f[1] + i < 3)`,
+		"order of instances in ENABLED":      `n' = n /\ ENABLED (n' = n /\ \A i \in {1, 2, 3} : IF i = 3 THEN Bad(n) ELSE f[1] + i < 2)`,
 		"order of instances in a guard":      `(\A i \in {1, 2, 5} \cup s[1] : IF i = 1 THEN TRUE ELSE i # 2 /\ Bad(n)) /\ n' = n`,
 		"function from a recursion":          `n' = Fn(1)[1]`,
 		"set from a recursion":               `n' = n /\ 1 \in Set(1)`,
@@ -51,7 +52,7 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,
 		"disjuncts in ENABLED":               `n' = n /\ ENABLED ((n >= 0 \/ Bad(n) \/ (DOMAIN f = {} /\ n' = 1)) /\ n > 5)`,
 		"primed instances in ENABLED":        `n' = n /\ ENABLED (\A i \in 1..20 : IF i > 30 THEN n' = 1 ELSE IF i = 20 THEN Bad(n) ELSE i + n < 3)`,
-		"unprimed instances in ENABLED":      `n' = n /\ ENABLED (\A i \in 1..3 : IF Off THEN n' = 1 ELSE IF i = 2 THEN Bad(n) ELSE i + n < 3)`,
+		"unprimed instances in ENABLED":      `n' = n /\ ENABLED (\A i \in 1..3 : IF Off THEN n' = 1 ELSE IF i = 3 THEN Bad(n) ELSE i + n < 2)`,
 		"constant existential guard":         `\E i \in 1..20 : (\E j \in 1..100 : j = 1 \/ <<1, 2>>[j] = i) /\ n' = n`,
 		"constant universal guard":           `\E i \in 1..20 : (\A j \in 1..100 : j = 1 \/ (j > 2 /\ <<1, 2>>[j] = i)) /\ n' = n`,
 		"constant guard in the source":       `(Off \/ \E j \in 1..100 : <<1, 2>>[j] = 1) /\ n' = n`,

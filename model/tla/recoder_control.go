@@ -3,11 +3,10 @@ package tla
 // This file lets package flattest take the decisions that a recoder otherwise bases on elapsed time.
 
 import (
-	"errors"
-
 	"mc/internal/core"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/flat"
+	"mc/model/tla/internal/source"
 )
 
 // CompileNow changes to a new Program. It first extends the sample by about the given number of
@@ -22,7 +21,7 @@ func (r *recoder) CompileNow(p core.Progress, stored, steps int, v flat.Variatio
 		return nil, err
 	}
 	if r.current == previous {
-		return nil, errors.New("a packed state would be too large")
+		return nil, source.Errorf(source.Limit, source.Span{}, "a packed state would be too large")
 	}
 	r.layouts++
 	return r.recoding(previous, r.current), nil

@@ -62,7 +62,10 @@ func (m *Machine) isComplete() bool { return !slices.Contains(m.next, value.None
 
 // takesApart reports whether n is more than a guard that continues the action at most once.
 // TLC takes every formula apart, which matters only if the formula has primes or effects.
-func (t target) takesApart(n *node) bool { return n.usesBank(t.bank) || n.isEffectful() }
+// A guard within ENABLED may be evaluated twice, so there it also matters if the formula prints.
+func (t target) takesApart(n *node) bool {
+	return n.usesBank(t.bank) || n.isEffectful() || t.enabled && n.prints
+}
 
 // action returns code that calls next for each way of satisfying n.
 // The code undoes its assignments before it returns.
@@ -75,6 +78,9 @@ func (g *generator) action(n *node, p position, next testCode) testCode {
 		}
 	}
 	if !p.takesApart(n) {
+		if p.enabled {
+			return g.enabledGuard(n, next)
+		}
 		return guarded(n, g.guard(n, p), next)
 	}
 	switch n.op {
@@ -102,6 +108,8 @@ func (g *generator) action(n *node, p position, next testCode) testCode {
 		return g.parameterAction(n, p, next)
 	case opStep:
 		return g.step(n, p, next)
+	case opRepeated:
+		return g.action(n.args[0], p, next)
 	}
 	return guarded(n, g.test(n), next)
 }

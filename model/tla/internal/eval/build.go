@@ -39,6 +39,7 @@ type lowerer struct {
 	expansions map[callKey]expansion
 	procedures map[callKey]*procedure
 	guards     map[*node]*node
+	witnesses  map[*node]*node
 	selections map[selection]*node
 }
 
@@ -63,6 +64,7 @@ func (p *Program) newLowerer(optimize bool) *lowerer {
 		expansions: map[callKey]expansion{},
 		procedures: map[callKey]*procedure{},
 		guards:     map[*node]*node{},
+		witnesses:  map[*node]*node{},
 		selections: map[selection]*node{},
 	}
 }
@@ -122,6 +124,12 @@ func (l *lowerer) create(s scope, n node) *node {
 	l.markInfinite(&n)
 	n.hasUniversal = n.op == ir.Forall || term(&n).IsUniversal() && n.op == ir.And ||
 		slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.hasUniversal })
+	n.hasChoice = n.op == ir.Or || n.op == ir.Exists || slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.hasChoice })
+	if n.op == opCall && n.proc.body != nil {
+		n.hasChoice, n.hasUniversal = n.proc.body.hasChoice, n.proc.body.hasUniversal
+	} else if n.op == opCall { // The call is within the body.
+		n.hasChoice = true
+	}
 	n.total = n.total || l.splitting != nil && n.isTotal() && !slices.ContainsFunc(n.args, func(a *node) bool { return !a.total })
 	for i, a := range n.args {
 		a.uses++
@@ -143,7 +151,7 @@ func (l *lowerer) fold(n *node) *node {
 		return n
 	}
 	v := l.valueOf(n)
-	if n.unfoldable = v == value.None; n.unfoldable || l.failsAsGuard(n) {
+	if n.unfoldable = v == value.None; n.unfoldable || v.IsBool() && l.failsAsGuard(n) {
 		return n
 	}
 	return l.constant(n.scope, v)

@@ -7,11 +7,8 @@ import (
 	"mc/model/tla/internal/value"
 )
 
-// guard generates a conjunct of an action that has no primes.
+// guard generates a conjunct of an action that has no primes, outside ENABLED.
 func (g *generator) guard(n *node, p position) testCode {
-	if p.enabled {
-		return g.test(n)
-	}
 	strict := g.lowerer.guard(n)
 	if strict == n || !p.mayBeComplete() {
 		return g.test(strict)
@@ -44,6 +41,9 @@ func (l *lowerer) guard(n *node) *node {
 		strict.args = n.conjuncts()
 	case ir.Or, ir.Exists, ir.Forall:
 		strict.asAction = true
+	case opCall:
+		l.guards[n] = l.callAs(n, false)
+		return l.guards[n]
 	}
 	result, operands := n, strict.guardOperands()
 	if n.op == ir.And && n.index == everyInstance { // The order depends on the state, so every instance is evaluated.
@@ -66,7 +66,7 @@ func (l *lowerer) guard(n *node) *node {
 // guardOperands returns the operands of n that are guards if n is one.
 func (n *node) guardOperands() []*node {
 	switch n.op {
-	case ir.And, ir.Or:
+	case ir.And, ir.Or, opOuter, opProbe:
 		return n.args
 	case ir.Exists, ir.Forall:
 		return n.args[1:2]
@@ -76,6 +76,24 @@ func (n *node) guardOperands() []*node {
 	return nil
 }
 
+// callAs returns the call n with a body that is a guard, or a guard within ENABLED.
+func (l *lowerer) callAs(n *node, enabled bool) *node {
+	if n.shared != nil || !n.proc.body.hasChoice && !n.proc.body.hasUniversal {
+		return n
+	}
+	cached, convert := &n.proc.asGuard, l.guard
+	if enabled {
+		cached, convert = &n.proc.inEnabled, l.witness
+	}
+	if *cached == nil {
+		p := *n.proc
+		*cached = &p // The body refers to it.
+		p.body = convert(p.body)
+	}
+	return l.substitute(n.scope, node{op: opCall, proc: *cached, args: n.args, dependencies: n.proc.dependencies,
+		unfoldable: n.unfoldable, uses: n.uses, hoisted: n.hoisted})
+}
+
 // inBothOrders returns a predicate that has the value of n, and the errors of both n and its guard.
 func (l *lowerer) inBothOrders(n *node) *node {
 	return l.add(n.scope, node{op: ir.Or, asAction: true, args: []*node{l.guard(n), n}})
@@ -83,7 +101,7 @@ func (l *lowerer) inBothOrders(n *node) *node {
 
 // failsAsGuard reports whether a constant that has a value may still fail in the order of an action.
 func (l *lowerer) failsAsGuard(n *node) bool {
-	if n.op != opCalled && !slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.op != opConst }) {
+	if n.op != opCalled && n.op != opCall && !slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.op != opConst }) {
 		return false
 	}
 	// The guards are not kept, because n may yet become a constant definition.

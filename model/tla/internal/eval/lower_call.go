@@ -191,6 +191,12 @@ func (l *lowerer) constantDefinition(call *ir.Expr, s scope) *node {
 		n = l.evaluateDefinition(call.Def, n)
 	}
 	n = l.foldOverLog(call.Def, n)
+	// TLC evaluates the definition in advance, but an equal expression elsewhere can still be a guard.
+	if l.optimize && n.op != opConst && n.isConstant() && !n.unfoldable {
+		if v := l.valueOf(n); v != value.None {
+			n = l.constant(s, v)
+		}
+	}
 	if n.prints && n.banks == 0 && n.effects&effect.Varying == 0 {
 		n = l.create(s, node{op: opOnce, args: []*node{n}, unfoldable: true})
 	}

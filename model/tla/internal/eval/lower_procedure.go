@@ -17,6 +17,8 @@ type procedure struct {
 	maxDepth int
 	// viewpoints lists the viewpoints from which each argument is passed. The first is that of the call.
 	viewpoints []viewpoint
+	// asGuard and inEnabled are copies whose bodies have the order of an action; see lowerer.callAs.
+	asGuard, inEnabled *procedure
 	// dependencies covers the body, except for the arguments that are passed.
 	dependencies
 }

@@ -28,7 +28,7 @@ const (
 	opJoin                          // the large value that is split into the chunks args[0]
 	opWhole                         // the value of args[0], which is evaluated in full and is never assigned
 	opRepeated                      // the guard args[0], which remains of a disjunction or quantifier that an action takes apart
-	opCalled                        // the predicate args[0], which replaces a call that an action may or may not take apart
+	opCalled                        // the predicate args[0], which replaces the application of a function that an action may or may not take apart
 	opFail                          // the error text, of class index
 )
 
@@ -66,6 +66,8 @@ type node struct {
 	asAction bool
 	// hasUniversal marks a node that has an \A in a place where an action would take it apart.
 	hasUniversal bool
+	// hasChoice marks a node that may have a disjunction or an \E in such a place.
+	hasChoice bool
 	// isEntry marks the opSlot of a scope; see lowerer.entering.
 	isEntry bool
 	// sourceOrder has the indexes of the operands of a record with effects, in the order of their evaluation.

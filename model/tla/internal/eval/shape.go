@@ -364,11 +364,11 @@ func (l *lowerer) inlineRecursion(def *ir.Def, s scope) *node {
 	if g := l.newGenerator(cacheNothing); g.isRule(n) && !n.infiniteFunction || g.isLazy(n) {
 		return l.operation(s, opWhole, n)
 	}
-	return l.unassignable(s, l.called(s, n))
+	return l.unassignable(s, n)
 }
 
-// called returns n, which replaces a recursive call or the application of a function. An action takes
-// those apart only if they have primes, and that decides the order of the instances of an \A.
+// called returns n, which replaces the application of a function. An action takes
+// that apart only if it has primes, and that decides the order of the instances of an \A.
 func (l *lowerer) called(s scope, n *node) *node {
 	if !n.hasUniversal || n.isVolatile() {
 		return n

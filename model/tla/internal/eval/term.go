@@ -109,7 +109,7 @@ const (
 	Union            // both sets
 	Without          // both sets
 	Repeated         // a guard that package eval takes apart, so that it may continue an action several times
-	Called           // a predicate that replaces a call or the application of a function
+	Called           // a predicate that replaces the application of a function
 )
 
 var kinds = map[ir.Op]Kind{
@@ -215,9 +215,6 @@ func (sp *Specializer) Inputs(t *Term) []Input {
 
 // Guard returns a predicate that also fails wherever t fails as a conjunct of an action.
 func (sp *Specializer) Guard(t *Term) *Term { return term(sp.l.guard((*node)(t))) }
-
-// InBothOrders returns a predicate that fails wherever t or its Guard does.
-func (sp *Specializer) InBothOrders(t *Term) *Term { return term(sp.l.inBothOrders((*node)(t))) }
 
 // Join returns the And or Or of some operands of t, which has that kind.
 func (sp *Specializer) Join(t *Term, operands []*Term) *Term {

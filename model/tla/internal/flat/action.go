@@ -34,11 +34,6 @@ func (p *Program) isComplete(at place) bool {
 	return !at.enabled && at.count == len(p.layout.variables)
 }
 
-// isPredicate reports whether package eval takes the instances of the \A t in ascending order, as in a predicate.
-func (p *Program) isPredicate(t *eval.Term, at place) bool {
-	return p.isComplete(at) || at.enabled && !t.IsPrimed()
-}
-
 // A continuation compiles what follows a part of an action, once for each place.
 type continuation func(place) operation
 
@@ -80,12 +75,12 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 		case t.Kind() == eval.NamedAction:
 			at.action, list = t.Action(), slices.Concat(t.Args(), list)
 		case t.Kind() == eval.Repeated && at.enabled:
-			ops = append(ops, p.predicate(p.terms.InBothOrders(t.Arg(0)), sc))
+			ops = append(ops, p.predicate(p.terms.Guard(t.Arg(0)), sc))
 		case t.Kind() == eval.Repeated && !p.isComplete(at):
 			return sequence(append(ops, p.predicate(p.terms.Guard(t.Arg(0)), sc), p.giveUp(t, "a disjunction or quantifier of actions that assigns nothing is not compiled"))...)
 		case t.Kind() == eval.Repeated:
 			list = slices.Concat(t.Args(), list)
-		case fixed && !(t.IsUniversal() && p.isPredicate(t, at)):
+		case fixed && !(t.IsUniversal() && p.isComplete(at)):
 			list = slices.Concat(conjuncts, list)
 		case !t.IsPrimed():
 			ops = append(ops, p.guard(t, &list, sc, at))
@@ -124,7 +119,7 @@ func (p *Program) guard(t *eval.Term, list *[]*eval.Term, sc *scope, at place) o
 	if len(guards) > 1 {
 		t = p.terms.Conjunction(guards)
 	}
-	if !at.enabled && !p.isComplete(at) {
+	if !p.isComplete(at) { // Within ENABLED, package eval decides whether an error is reached.
 		t = p.terms.Guard(t)
 	}
 	return p.predicate(t, sc)

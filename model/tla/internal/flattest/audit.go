@@ -14,7 +14,7 @@ type Counts struct {
 	States    int // of the model
 	Errors    int // the states in which the evaluator reports an error
 	Layouts   int
-	TooLarge  int // the layouts that could not be compiled, and that are therefore not compared
+	TooLarge  int // the layouts that exceed a limit of the compiler, and that are therefore not compared
 	Compared  int // the pairs of a state and a layout
 	GivenUp   int // the pairs whose successors came from the evaluator on both sides
 	Truncated int // 1 if the model has more states than the limit
@@ -116,9 +116,11 @@ func (a *auditor) compare(p pass, forms []flat.Form) error {
 	p.faults.Seed = uint64(a.counts.Layouts)
 	progress := core.Progress{States: n, Frontier: n, State: func(rank uint64, to core.Ptr) { a.current.Copy(to, a.encoded[rank].Ptr()) }}
 	recoding, err := a.recoder.CompileNow(progress, p.sample+1, 0, flat.Variation{Forms: forms, Faults: p.faults})
-	if err != nil {
+	if isTooLarge(err) {
 		a.counts.TooLarge++
 		return nil
+	} else if err != nil {
+		return fmt.Errorf("the compilation fails: %w", err)
 	}
 	encode, decode := converter(recoding), converter(a.recoder.Restore())
 	a.current, a.encoded = recoding.System, slices.Clone(a.encoded)

@@ -6,10 +6,12 @@
 package flattest
 
 import (
+	"errors"
 	"math/rand/v2"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/flat"
+	"mc/model/tla/internal/source"
 )
 
 // recoder is the Recoder of a TLA+ model, with the methods that take its decisions for it.
@@ -18,6 +20,12 @@ type recoder interface {
 	CompileNow(p core.Progress, stored, steps int, v flat.Variation) (*core.Recoding, error)
 	EvaluateNow() *core.Recoding
 	GivenUp() int
+}
+
+// isTooLarge reports whether an error of CompileNow is a limit, and not a defect of the compiler.
+func isTooLarge(err error) bool {
+	d, ok := errors.AsType[*source.Diagnostic](err)
+	return ok && d.Class == source.Limit
 }
 
 // A decision is the body of Recoder.Recode.
@@ -89,7 +97,9 @@ func WithFaults(sys *core.System, seed uint64, counts *Switches) *core.System {
 			sample := 1 << random.IntN(7)
 			recoding, err := r.CompileNow(p, sample, sample, randomVariation(random, len(sys.Source.Names)))
 			switch {
-			case err != nil: // The chosen forms can exceed a limit.
+			case isTooLarge(err): // The chosen forms can exceed a limit.
+			case err != nil:
+				panic(err)
 			case compiled:
 				counts.ToOtherLayout++
 			default:
