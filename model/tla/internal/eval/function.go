@@ -67,7 +67,11 @@ func (g *generator) isRule(n *node) bool {
 		case ir.If:
 			c.rule = slices.ContainsFunc(n.args[1:], g.isRule)
 		case ir.Apply:
-			c.rule = n.args[0].op == ir.Function && g.isRule(n.args[0].args[1])
+			f := n.args[0]
+			for f.op == opShared && f.index != sharedOperand {
+				f = f.args[0]
+			}
+			c.rule = f.op == ir.Function && g.isRule(f.args[1])
 		case opCall: // Otherwise it is faster to compute and cache the whole result.
 			c.rule = n.proc.body.infiniteFunction || g.lowerer.program.recursionOf(n.proc.def).sameKey
 		}
@@ -147,11 +151,7 @@ func (g *generator) rule(n *node) applyCode {
 			return u.apply(m, old, u.path[1:])
 		}
 	case ir.Apply:
-		bindKey, apply := g.keyBinding(n), g.applier(n.args[0].args[1])
-		return func(m *Machine, key value.Value) value.Value {
-			bindKey(m)
-			return apply(m, key)
-		}
+		return g.nestedRule(n, n.args[0])
 	}
 	inDomain, body := g.member(n.args[0]), g.value(n.args[1])
 	slot, cost := n.slots[0].index, int64(n.args[1].cost)
@@ -165,9 +165,23 @@ func (g *generator) rule(n *node) applyCode {
 	}
 }
 
-// keyBinding returns code that binds x to k for the node [x \in S |-> e][k].
-func (g *generator) keyBinding(n *node) func(*Machine) {
-	f := n.args[0]
+// nestedRule applies the result of the application n. The function f is
+// that of n, or the argument or LET definition for which that stands.
+func (g *generator) nestedRule(n, f *node) applyCode {
+	if f.op == opShared && g.isCached(f) {
+		return selected(g.kept(f).isValid, g.valueApplier(n), g.nestedRule(n, f.args[0]))
+	} else if f.op == opShared {
+		return g.nestedRule(n, f.args[0])
+	}
+	bindKey, apply := g.keyBinding(n, f), g.applier(f.args[1])
+	return func(m *Machine, key value.Value) value.Value {
+		bindKey(m)
+		return apply(m, key)
+	}
+}
+
+// keyBinding returns code that binds x to k for the application n, which is f[k] with f = [x \in S |-> e].
+func (g *generator) keyBinding(n, f *node) func(*Machine) {
 	key, inDomain := g.value(n.args[1]), g.member(f.args[0])
 	return func(m *Machine) {
 		x := key(m)
