@@ -82,6 +82,7 @@ var cachingCases = []struct{ action, want string }{
 	{`x' = (LET g == [i \in 1..2 |-> Tick] IN 10 * g[2] + g[2]) /\ y' = Tick`, "12 3"},
 	{`x' = (LET g == [i \in 1..2 |-> Tick] IN IF g = <<1, 2>> THEN 10 * g[2] + g[2] ELSE 0) /\ y' = Tick`, "22 3"},
 	{`x' = (LET g == [i \in 1..2 |-> [j \in 1..2 |-> Tick]] IN 10 * g[1][2] + g[1][2]) /\ y' = Tick`, "12 3"},
+	{`x' = (LET g == [i \in 1..2 |-> [j \in 1..2 |-> [z \in 1..2 |-> Tick]]] IN 10 * g[1][2][2] + g[2][1][2]) /\ y' = Tick`, "12 3"},
 	{`x' = Second([i \in 1..2 |-> Tick]) /\ y' = Tick`, "12 3"},
 
 	{`x' = (IF Draw = Draw THEN 1 ELSE 2) /\ y' = (IF N!Random = N!Random THEN 1 ELSE 2)`, "1 1"},

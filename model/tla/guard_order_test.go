@@ -17,6 +17,7 @@ const guardModule = `VARIABLES n, m; Bad(k) == 1 \div (k - k) > 0; Any2 == n >= 
 	`R(k) == IF k = 0 THEN n >= 0 \/ Bad(n) ELSE R(k - 1); D(k) == IF k = 0 THEN Any2 ELSE D(k - 1); ` +
 	`L(k) == IF k = 0 THEN Late ELSE L(k - 1); E(k) == IF k = 0 THEN Early ELSE E(k - 1); ` +
 	`C(k) == IF k = 0 THEN k = 0 \/ Bad(k) ELSE C(k - 1); P(k, p) == IF k = 0 THEN p ELSE P(k - 1, p); ` +
+	`Cube == [i \in 1..2 |-> [j \in 1..2 |-> [k \in 1..2 |-> (10 * i + j) \div (2 - k + n)]]]; ` +
 	`Init == n = 0 /\ m \in 0..1; Next == m' = m /\ `
 
 // guardCases says for each action whether TLC fails to evaluate it.
@@ -53,6 +54,9 @@ var guardCases = []struct {
 	{`n' = n /\ ENABLED <<Any2 /\ n' = n + 1>>_n`, false},
 	{`n' = n /\ ENABLED (\A i \in 1..3 : IF FALSE THEN n' = 1 ELSE IF i = 2 THEN Bad(n) ELSE i + n < 3)`, false},
 	{`n' = n /\ ENABLED (n' = n /\ (ENABLED (\A i \in 1..20 : IF i > 30 THEN n' = 1 ELSE IF i = 20 THEN Bad(n) ELSE i + n < 3))')`, true},
+	{`n' = n /\ Cube[1][2][1] = 12 /\ Assert(Cube[1][Cube[2][1][1] - 19][1] = 12, "stale key")`, false},
+	{`n' = n /\ Cube[1][2][2] = 12`, true},
+	{`n' = n /\ Cube[3][2][1] = 12`, true},
 	{`n' = n /\ ENABLED Late`, true},
 	{`n' = n /\ ENABLED Early`, false},
 	{`n' = n /\ ENABLED ((n >= 0 \/ Early \/ (m > 5 /\ n' = 1)) /\ n > 5)`, false},

@@ -113,7 +113,7 @@ func (g *generator) deferredAction(n *node, p position, next testCode) testCode 
 // appliedAction generates [x \in S |-> A][k] as a part of an action. That is also the form of a scope with effects.
 func (g *generator) appliedAction(n *node, p position, next testCode) testCode {
 	slot := n.args[0].slots[0]
-	bindKey, body := g.keyBinding(n, n.args[0]), g.action(n.args[0].args[1], p, keeping(slot.index, next))
+	bindKey, body := g.keyBinding(n), g.action(n.args[0].args[1], p, keeping(slot.index, next))
 	marks, mayBeComplete := slot.isEntry && !p.enabled, p.mayBeComplete()
 	return func(m *Machine) bool {
 		if bindKey(m); marks && !(mayBeComplete && m.isComplete()) {

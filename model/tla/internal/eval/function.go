@@ -67,11 +67,8 @@ func (g *generator) isRule(n *node) bool {
 		case ir.If:
 			c.rule = slices.ContainsFunc(n.args[1:], g.isRule)
 		case ir.Apply:
-			f := n.args[0]
-			for f.op == opShared && f.index != sharedOperand {
-				f = f.args[0]
-			}
-			c.rule = f.op == ir.Function && g.isRule(f.args[1])
+			f := n.args[0].constructor()
+			c.rule = f != nil && g.isRule(f.args[1])
 		case opCall: // Otherwise it is faster to compute and cache the whole result.
 			c.rule = n.proc.body.infiniteFunction || g.lowerer.program.recursionOf(n.proc.def).sameKey
 		}
@@ -151,7 +148,7 @@ func (g *generator) rule(n *node) applyCode {
 			return u.apply(m, old, u.path[1:])
 		}
 	case ir.Apply:
-		return g.nestedRule(n, n.args[0])
+		return g.nestedRule(n)
 	}
 	inDomain, body := g.member(n.args[0]), g.value(n.args[1])
 	slot, cost := n.slots[0].index, int64(n.args[1].cost)
@@ -165,31 +162,66 @@ func (g *generator) rule(n *node) applyCode {
 	}
 }
 
-// nestedRule applies the result of the application n. The function f is
-// that of n, or the argument or LET definition for which that stands.
-func (g *generator) nestedRule(n, f *node) applyCode {
-	if f.op == opShared && g.isCached(f) {
-		return selected(g.kept(f).isValid, g.valueApplier(n), g.nestedRule(n, f.args[0]))
-	} else if f.op == opShared {
-		return g.nestedRule(n, f.args[0])
+// constructorOf returns the function constructor whose value n has, through applications of other
+// constructors, or nil. It passes each argument or LET definition on the way to visit.
+func constructorOf(n *node, visit func(*node)) *node {
+	switch {
+	case n.op == ir.Function:
+		return n
+	case n.op == opShared && n.index != sharedOperand:
+		visit(n)
+		return constructorOf(n.args[0], visit)
+	case n.op == ir.Apply:
+		if f := constructorOf(n.args[0], visit); f != nil {
+			return constructorOf(f.args[1], visit)
+		}
 	}
-	bindKey, apply := g.keyBinding(n, f), g.applier(f.args[1])
-	return func(m *Machine, key value.Value) value.Value {
-		bindKey(m)
-		return apply(m, key)
-	}
+	return nil
 }
 
-// keyBinding returns code that binds x to k for the application n, which is f[k] with f = [x \in S |-> e].
-func (g *generator) keyBinding(n, f *node) func(*Machine) {
-	key, inDomain := g.value(n.args[1]), g.member(f.args[0])
+func (n *node) constructor() *node { return constructorOf(n, func(*node) {}) }
+
+// nestedRule applies the result of the application n.
+func (g *generator) nestedRule(n *node) applyCode {
+	bindKey, apply := g.keyBinding(n), g.applier(n.args[0].constructor().args[1])
+	code := applyCode(func(m *Machine, key value.Value) value.Value {
+		bindKey(m)
+		return apply(m, key)
+	})
+	constructorOf(n.args[0], func(shared *node) {
+		if g.isCached(shared) {
+			code = selected(g.kept(shared).isValid, g.valueApplier(n), code)
+		}
+	})
+	return code
+}
+
+// keyBinding returns code that binds x to k for the node [x \in S |-> e][k]. If the
+// constructor is the result of other applications, the code also binds their keys.
+func (g *generator) keyBinding(n *node) func(*Machine) {
+	f := n.args[0].constructor()
+	key, inDomain, outer := g.value(n.args[1]), g.member(f.args[0]), g.keyBindings(n.args[0])
 	return func(m *Machine) {
-		x := key(m)
+		x := key(m) // The key comes first, because it may apply the same constructors.
+		for _, bind := range outer {
+			bind(m)
+		}
 		if !inDomain(m, x) {
 			m.failDomain(n, x)
 		}
 		m.bind(f.slots[0].index, x)
 	}
+}
+
+// keyBindings returns the bindings that lead from n to its constructor.
+func (g *generator) keyBindings(n *node) []func(*Machine) {
+	switch n.op {
+	case opShared:
+		return g.keyBindings(n.args[0])
+	case ir.Apply:
+		return slices.Insert(g.keyBindings(n.args[0].constructor().args[1]), 0, g.keyBinding(n))
+	}
+	return nil
 }
 
 func (g *generator) domain(n *node) valueCode {
