@@ -137,11 +137,19 @@ func (t *timeline) unseenChanges(s *isrState) int32 {
 	return max(0, next-last.order-steps)
 }
 
-// dismissUnseen removes the holders that an unseen ISR before s may have left
-// behind. An ISR below min.insync.replicas must grow and shrink again to do so.
+// endsBelowMinISR reports whether the one change that the logs lack between s and
+// an outage cannot have let writes resume. That change would have to expand the
+// ISR, and a KRaft controller would then elect the new member before any outage.
+func (t *timeline) endsBelowMinISR(s *isrState) bool {
+	next := t.byNumber[s.epoch.number+1]
+	return next != nil && next.leader == kafkalog.NoLeader && s.order != unknown && next.firstChange == s.order+2 &&
+		!t.report.ZooKeeper && t.underMinISR(s)
+}
+
+// dismissUnseen removes the holders that an unseen ISR before s may have left behind.
 func (t *timeline) dismissUnseen(s *isrState, unseen int32) {
 	c := &t.custody
-	if unseen > 1 || unseen == 1 && !t.underMinISR(c.last) {
+	if unseen > 0 && !t.endsBelowMinISR(c.last) {
 		maps.DeleteFunc(c.holders, func(id int32, _ int) bool {
 			return id != c.last.epoch.leader && !slices.Contains(s.ISR, id) && !slices.Contains(s.ELR, id)
 		})
@@ -320,7 +328,7 @@ func (t *timeline) showsEligibility(s *isrState) bool {
 	if next == nil || s.PartitionEpoch == unknown || led.PartitionEpoch == unknown {
 		return next == ep && !s.role.restarted
 	}
-	return next.firstChange == led.PartitionEpoch+1
+	return next.firstChange == led.PartitionEpoch+1 || t.endsBelowMinISR(led)
 }
 
 // missedDemotion reports whether the leader of ep was elected again without

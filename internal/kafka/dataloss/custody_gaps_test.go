@@ -2,6 +2,7 @@ package dataloss
 
 import (
 	"bytes"
+	"fmt"
 	"regexp"
 	"slices"
 	"testing"
@@ -148,5 +149,42 @@ func TestPeriodEndsBeforeARecordedElection(t *testing.T) {
 	r = recording(t, "stock/"+lostTailCluster, Options{Topic: "single", Until: until})
 	if p := r.Partitions[0]; p.Verdict != Unknown {
 		t.Errorf("got %s", state(p))
+	}
+}
+
+// Broker 3 leaves an ISR that is then below min.insync.replicas. The logs lack
+// the one change with which broker 2 joins, so that writes resume without broker 3.
+func TestUnseenExpansionEndsCustody(t *testing.T) {
+	const writes = "stop2 stop3 start2 fetch2 write write write write write write write write fetch2 "
+	for _, s := range []style{{life: true, minISR2: true}, {life: true, minISR2: true, old: true}} {
+		for name, script := range map[string]string{
+			"the ISR shrinks again":  "crash2 cut2 crash1 cut1 start1 start3 fetch3",
+			"no replica returns":     "crash2 cut2 crash1 cut1",
+			"the new member leads":   "restart2 crash1 cut1 start3 fetch3",
+			"the stale member leads": "crash2 cut2 crash1 cut1 start3 unclean3",
+		} {
+			c := newCluster(s).run(replicated + writes + script)
+			wantUncleared(t, fmt.Sprintf("%s, %+v", name, s), c.edit(`.*ISR updated to 1,2 and.*\n`, ""), Options{})
+		}
+	}
+}
+
+// No broker logs the changes to a partition while all of its replicas are down.
+func TestUnseenChangeDuringAnOutage(t *testing.T) {
+	outage := func(s style, changes int) *cluster {
+		c := newCluster(s).run(replicated + "stop2 stop3 write write write write crash1 cut1")
+		c.version += changes
+		return c.run("start3 elr3")
+	}
+	wantCleared(t, "one change", outage(style{life: true, minISR2: true}, 1), Options{})
+	zooKeeper := outage(style{life: true, minISR2: true}, 1)
+	zooKeeper.log(3, "server", "KafkaConfig values:\n\tzookeeper.connect = zk:2181\n")
+	for name, c := range map[string]*cluster{
+		"two changes": outage(style{life: true, minISR2: true}, 2),
+		"ZooKeeper":   zooKeeper,
+	} {
+		if _, p := c.analyze(t); p.Verdict != Unknown {
+			t.Errorf("%s: got %s with chain %s", name, p.Verdict, chain(p))
+		}
 	}
 }
