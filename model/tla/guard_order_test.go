@@ -72,6 +72,36 @@ func TestGuardsFailWhereTLCDoes(t *testing.T) {
 	}
 }
 
+// TestEnabledStopsAtTheFirstWitness has guards that would not finish if every choice were tried.
+func TestEnabledStopsAtTheFirstWitness(t *testing.T) {
+	const module = `VARIABLE n; RECURSIVE G(_); G(k) == IF k <= 1 THEN n >= 0 ELSE G(k - 1) \/ G(k - 2); ` +
+		"\n---- MODULE Inner ----\nVARIABLE y\n" + `Can == ENABLED (y' = y /\ \E s \in SUBSET (1..(27 + y)) : y + 50 \notin s)` + "\n====\n" +
+		`I == INSTANCE Inner WITH y <- n + 1; Init == n \in 0..1; Next == n' = n /\ `
+	for _, action := range []string{
+		`ENABLED (n' = n /\ G(80 + n))`,
+		`ENABLED (n' = n /\ \E s \in SUBSET (1..(28 + n)) : n + 50 \notin s)`,
+		`ENABLED (n' = n /\ \E f \in [1..28 -> 0..1] : f[1] <= n)`,
+		`I!Can`,
+	} {
+		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+action, ""), tla.Options{})).System(), 10)
+		if err != nil || counts.Errors > 0 {
+			t.Errorf("%s: %+v: %v", action, counts, err)
+		}
+	}
+}
+
+// TestDeepGuardWithinEnabledReachesTheLimit has a recursion whose guards would exhaust the stack.
+func TestDeepGuardWithinEnabledReachesTheLimit(t *testing.T) {
+	module := `VARIABLE n; RECURSIVE W(_); W(k) == IF k = 0 THEN n >= 0 ELSE ` + strings.Repeat(`(k > 0 \/ n = 1) /\ `, 600) +
+		`W(k - 1); Init == n = 0; Next == n' = n /\ ENABLED `
+	for action, fails := range map[string]bool{`W(n + 100)`: false, `W(n + 19000)`: true} {
+		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+action, ""), tla.Options{})).System(), 10)
+		if err != nil || counts.Errors > 0 != fails {
+			t.Errorf("%s: %+v: %v, want failure %t", action, counts, err, fails)
+		}
+	}
+}
+
 // failingRecoder is a recoder whose compilations fail with an error of one class.
 type failingRecoder struct {
 	core.Recoder

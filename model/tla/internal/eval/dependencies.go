@@ -26,7 +26,8 @@ type dependencies struct {
 	effects effect.Set
 	cause   *node
 	enables bool // the node may evaluate an ENABLED
-	// splitEnabled marks an ENABLED that must assign split variables, which no closure can.
+	// splitEnabled marks an ENABLED that must assign split variables, which no closure can,
+	// or whose specialized guards may take too long.
 	splitEnabled bool
 }
 

@@ -89,6 +89,7 @@ func (l *lowerer) callAs(n *node, enabled bool) *node {
 		p := *n.proc
 		*cached = &p // The body refers to it.
 		p.body = convert(p.body)
+		p.maxDepth = min(p.maxDepth, maxStackHeight/p.body.height)
 	}
 	return l.substitute(n.scope, node{op: opCall, proc: *cached, args: n.args, dependencies: n.proc.dependencies,
 		unfoldable: n.unfoldable, uses: n.uses, hoisted: n.hoisted})

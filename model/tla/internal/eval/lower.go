@@ -202,6 +202,8 @@ func (l *lowerer) actionOperator(e *ir.Expr, s scope) *node {
 		n := node{op: ir.Enabled, index: s.nextBank(), args: l.lowerAll(e.Args, s)}
 		if l.splits(s, n.index) {
 			n.shape, n.splitEnabled = new(Shape), true
+		} else if l.splitting != nil { // Specialized guards try every choice.
+			n.splitEnabled = l.searches(n.args[0], n.index)
 		}
 		return l.add(s, n)
 	}

@@ -67,3 +67,41 @@ func (l *lowerer) witnessOfAll(s scope, conjuncts []*node) *node {
 	}
 	return l.create(s, node{op: ir.And, args: args})
 }
+
+// maxChoiceBits limits the logarithm of the size of a set that lowerer.searches considers small.
+const maxChoiceBits = 10
+
+// Searches reports whether the Guard of t may take far longer than finding the first way to satisfy t.
+func (sp *Specializer) Searches(t *Term) bool { return sp.l.searches((*node)(t), 1) }
+
+// searches reports whether an action that assigns a bank has a guard with a choice
+// within a recursion, or with an \E over a set that may be huge.
+func (l *lowerer) searches(action *node, bank int) bool {
+	seen := map[*node]bool{}
+	var searches func(*node) bool
+	searches = func(n *node) bool {
+		if seen[n] || n.shared != nil {
+			return false
+		}
+		seen[n] = true
+		if n.op == opCalled || n.op == opRepeated {
+			return searches(n.args[0])
+		}
+		unbounded := n.op == opCall && n.hasChoice || n.op == ir.Exists && l.mayBeHuge(n.args[0])
+		return unbounded && !n.usesBank(bank) || slices.ContainsFunc(n.guardOperands(), searches)
+	}
+	return searches(action)
+}
+
+// mayBeHuge reports whether a set is a large constant, or has a size that is exponential in the state.
+func (l *lowerer) mayBeHuge(set *node) bool {
+	switch set.op {
+	case opConst:
+		return l.heap.Size(set.val) > 1<<maxChoiceBits
+	case ir.PowerSet:
+		return set.args[0].op != opMembers || len(set.args[0].args) > maxChoiceBits
+	case ir.Difference:
+		return l.mayBeHuge(set.args[0])
+	}
+	return set.op == ir.FunctionSet
+}

@@ -75,7 +75,7 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 		case t.Kind() == eval.NamedAction:
 			at.action, list = t.Action(), slices.Concat(t.Args(), list)
 		case t.Kind() == eval.Repeated && at.enabled:
-			ops = append(ops, p.predicate(p.terms.Guard(t.Arg(0)), sc))
+			ops = append(ops, p.exhaustive(t.Arg(0), sc, at))
 		case t.Kind() == eval.Repeated && !p.isComplete(at):
 			return sequence(append(ops, p.predicate(p.terms.Guard(t.Arg(0)), sc), p.giveUp(t, "a disjunction or quantifier of actions that assigns nothing is not compiled"))...)
 		case t.Kind() == eval.Repeated:
@@ -119,10 +119,19 @@ func (p *Program) guard(t *eval.Term, list *[]*eval.Term, sc *scope, at place) o
 	if len(guards) > 1 {
 		t = p.terms.Conjunction(guards)
 	}
-	if !p.isComplete(at) { // Within ENABLED, package eval decides whether an error is reached.
-		t = p.terms.Guard(t)
+	if !p.isComplete(at) {
+		return p.exhaustive(t, sc, at)
 	}
 	return p.predicate(t, sc)
+}
+
+// exhaustive compiles a guard that tries every way of satisfying t. Within ENABLED, package
+// eval stops at the first step, and so it decides whether an error is reached.
+func (p *Program) exhaustive(t *eval.Term, sc *scope, at place) operation {
+	if at.enabled && p.terms.Searches(t) {
+		return p.giveUp(t, `within ENABLED, a choice in a recursion or an \E over a large set is not compiled`)
+	}
+	return p.predicate(p.terms.Guard(t), sc)
 }
 
 // assigned returns the variable to which t gives a value, or -1.

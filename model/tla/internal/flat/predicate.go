@@ -42,7 +42,7 @@ func (p *Program) newPredicate(t *eval.Term, sc *scope) operation {
 	op := p.decompose(t, sc)
 	switch {
 	case op == nil && !t.HasCode():
-		return p.giveUp(t, "an ENABLED within a value or a recursion is not compiled")
+		return p.giveUp(t, "an ENABLED within a value or a recursion is not compiled, nor one of an instance whose guard has many choices")
 	case op == nil:
 		return p.selecting(t, sc, p.predicate, p.opaque(t, sc))
 	case cost(op) < 4:
