@@ -284,12 +284,17 @@ func TestStressMixed(t *testing.T) {
 func TestStressMemory(t *testing.T) {
 	const idle = 48 << 20
 	for _, limit := range []int64{32 << 20, 64 << 20} {
-		cmd := exec.Command("mc", "check", "-q", "--model", "kafkaspec/kip-320", "--set", "max_leader_epoch=3",
-			"--check", "none", "--dir", filepath.Join(t.TempDir(), "run"), "--memory", fmt.Sprint(limit, "B"))
-		if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), " 9,985,570 distinct,") {
+		// On Linux, a process inherits the peak of its parent. A shell therefore starts mc, which reports its own peak.
+		out, err := exec.Command("sh", "-c", `"$@"; exit $?`, "sh", "mc", "check", "--json", "--model", "kafkaspec/kip-320",
+			"--set", "max_leader_epoch=3", "--check", "none", "--dir", filepath.Join(t.TempDir(), "run"), "--memory", fmt.Sprint(limit, "B")).Output()
+		var result struct {
+			States struct{ Distinct int }
+			Peak   int64 `json:"peak_rss"`
+		}
+		if err != nil || json.Unmarshal(out, &result) != nil || result.States.Distinct != 9_985_570 || result.Peak == 0 {
 			t.Fatalf("%v: %s", err, out)
 		}
-		peak := cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss << 10
+		peak := result.Peak
 		t.Logf("a limit of %d MiB: a peak of %d MiB", limit>>20, peak>>20)
 		if peak > limit+idle {
 			t.Errorf("with %d bytes allowed the peak is %d", limit, peak)
