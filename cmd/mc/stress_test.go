@@ -176,13 +176,19 @@ func TestStressDamage(t *testing.T) {
 	want, wantCode := undisturbed(t)
 	random := luck(t)
 	saved := halfway(t, random)
-	refused, harmless := 0, 0
+	// The number of files that the killed run wrote after its last checkpoint depends on timing.
+	// Damage to those files has no effect.
+	checkpoint := contents(filepath.Join(saved, "run.json"))
+	refused, harmless, inCheckpoint := 0, 0, 0
 	for range *stressHarm {
 		dir := filepath.Join(t.TempDir(), "run")
 		if err := os.CopyFS(dir, os.DirFS(saved)); err != nil {
 			t.Fatal(err)
 		}
 		harm := hurt(t, random, dir)
+		if name, _, _ := strings.Cut(harm, ":"); name == "run.json" || strings.Contains(checkpoint, name) {
+			inCheckpoint++
+		}
 		code, out, said := runTo(t, spilling(dir, "--resume"))
 		switch {
 		case code == 74 || code == 2:
@@ -203,8 +209,8 @@ func TestStressDamage(t *testing.T) {
 		}
 	}
 	t.Logf("%d refused, %d without effect", refused, harmless)
-	if refused < *stressHarm/2 {
-		t.Errorf("only %d of %d damaged runs were refused", refused, *stressHarm)
+	if inCheckpoint == 0 || refused < inCheckpoint*3/4 {
+		t.Errorf("only %d of %d damaged checkpoints were refused", refused, inCheckpoint)
 	}
 }
 
