@@ -123,7 +123,7 @@ func TestTranslationOfOlderVersionIsCurrent(t *testing.T) {
 }
 
 // The translations in tlaplus/Examples come from many versions of pcal.trans.
-func TestPublishedAlgorithmsHaveNoWarnings(t *testing.T) {
+func TestCorpusAlgorithmsHaveNoWarnings(t *testing.T) {
 	count := 0
 	for _, path := range filesUnder(t, "tlaplus/Examples", ".tla") {
 		file, err := source.ReadFile(path)
