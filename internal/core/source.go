@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/proof"
 	"mc/model"
 )
 
@@ -68,6 +69,10 @@ type Source struct {
 	// Disabled explains the actions that have no step in s. Of an action with very many
 	// instances, it omits those with the fewest true conjuncts.
 	Disabled func(s Ptr) (list []Disabled, omitted int, err error)
+
+	// Prove checks an inductive invariant. An error means that the options or the model do not
+	// allow the check to start.
+	Prove func(proof.Options) (*proof.Result[State], error)
 
 	// Outline locates the initial predicate and the actions.
 	Outline func() Outline
