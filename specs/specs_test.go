@@ -35,6 +35,9 @@ func dataFiles(t *testing.T, files fs.FS) []string {
 	t.Helper()
 	var names []string
 	err := fs.WalkDir(files, ".", func(name string, _ fs.DirEntry, err error) error {
+		if path.Base(name) == "testdata" {
+			return fs.SkipDir
+		}
 		if ext := path.Ext(name); ext == ".yaml" || ext == ".yml" || ext == ".tla" || ext == ".cfg" || ext == ".json" && name != "schema.json" {
 			names = append(names, name)
 		}

@@ -99,6 +99,7 @@ func (s *Source) Locate(traceFile string) (*Source, error) {
 		return nil, &FileError{`key "source"`, fmt.Sprintf("the module %q is not built into this program", s.Module),
 			"use the program that saved the trace"}
 	}
+	s = s.released()
 	besideTrace, original := filepath.Dir(traceFile), filepath.FromSlash(s.Dir)
 	if s.Dir == "" {
 		original = "."
@@ -119,6 +120,16 @@ func (s *Source) Locate(traceFile string) (*Source, error) {
 	return nil, &FileError{`key "source"`,
 		fmt.Sprintf("the module %q is not in the current directory, beside the trace or in %q", s.Module, original),
 		"run the command in the directory of the check, or copy the specification and its configuration to the directory of the trace"}
+}
+
+// released returns s with the paths of the built-in files that recorded the trace, if
+// those files have changed since and the program keeps their released form.
+func (s *Source) released() *Source {
+	digests := map[string]string{}
+	for _, f := range s.Files {
+		digests[f.Path] = f.Digest
+	}
+	return s.withPaths(builtin.Recorded(digests))
 }
 
 func (s *Source) exists() bool {

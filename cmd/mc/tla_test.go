@@ -52,9 +52,9 @@ func TestModuleMatchesStarterSpecs(t *testing.T) {
 func TestModuleCounts(t *testing.T) {
 	matchOutput(t, []string{"check", "tla-kip-101-data-loss"}, 0, `CommittedNeverLost +violated after 8 steps`)
 	if testtier.Full() {
-		matchOutput(t, []string{"check", "KafkaReplication"}, 0, `289,080 states generated, 53,624 distinct`)
+		matchOutput(t, []string{"check", "KafkaReplication"}, 0, `2,233,167 states generated, 396,551 distinct`)
 		matchOutput(t, []string{"check", "tla-kip-101-fixed"}, 0, `388,415 states generated, 97,492 distinct`)
-		matchOutput(t, []string{"check", "tla-kip-966-fixed"}, 0, `572,785 states generated, 116,478 distinct`)
+		matchOutput(t, []string{"check", "tla-kip-966-fixed"}, 0, `575,950 states generated, 117,639 distinct`)
 	}
 }
 

@@ -44,11 +44,15 @@ func Exists(path string) bool {
 }
 
 // Find returns the name within files of the file with the given base name.
+// It ignores the files of earlier releases.
 func Find(files fs.FS, base string) (name string, ok bool) {
 	if files == nil {
 		return "", false
 	}
 	_ = fs.WalkDir(files, ".", func(file string, d fs.DirEntry, err error) error { // The callback never fails.
+		if file == releasedDir {
+			return fs.SkipDir
+		}
 		if err == nil && !d.IsDir() && d.Name() == base {
 			name, ok = file, true
 			return fs.SkipAll

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/run/cure"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -26,6 +27,9 @@ func (w *world) noteEdits(entry registry.Entry, f *traces.File) {
 		}
 		if changed := f.Source.Changed(module.System()); len(changed) > 0 {
 			fmt.Fprintf(w.err, "mc: changed since the trace was recorded: %s\n", strings.Join(changed, ", "))
+		}
+		if release, current, ok := builtin.Release(module.Files()[0]); ok {
+			fmt.Fprintf(w.err, "mc: using the built-in module of release %s, which recorded the trace; %s has changed since\n", release, current)
 		}
 		w.noteNamesake(module.Files()[0])
 	}

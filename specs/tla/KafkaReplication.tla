@@ -5,9 +5,16 @@
 (* EpochTruncation (KIP-101) and ElrEnabled (KIP-966). The invariants are   *)
 (* at the end. Read the variables, then Produce and Fetch, then the rest.   *)
 (*                                                                          *)
-(* The module omits unclean elections, the last known leader, controlled    *)
-(* shutdown, reassignment and retention. It also omits two unfixed Kafka    *)
-(* bugs that lose data. See BecomeLeader and ApplyMetadata.                 *)
+(* The module omits unclean.leader.election.enable, preferred elections,    *)
+(* controlled shutdown, reassignment, retention, acks, and two unfixed bugs *)
+(* that lose data (see BecomeLeader and ApplyMetadata). Unlike in Kafka:    *)
+(*  - A fetch is one step with one record, so a request never arrives late. *)
+(*  - AlterPartition has no retries, and a restart applies KIP-903 at once. *)
+(*  - A leader sees fencing at once, and any candidate can win an election. *)
+(*  - A crash keeps the exact high watermark, not an older checkpoint.      *)
+(* EpochTruncation = FALSE keeps every later fix, so it matches no release. *)
+(* Kafka 0.10 also skips the truncation if the same broker leads again, and *)
+(* a follower that is ahead of its leader exits if unclean election is off. *)
 EXTENDS Integers, Sequences, FiniteSets, TLC
 
 CONSTANTS
@@ -15,9 +22,13 @@ CONSTANTS
   ElrEnabled,           \* TRUE: the controller tracks eligible leader replicas (ELR)
   Replicas,             \* the brokers that host the partition
   MinIsr,               \* min.insync.replicas
-  RestartWithinSession, \* TRUE: a broker can restart before the controller fences it
+  RestartWithinSession, \* TRUE: a broker can restart before it is fenced; Kafka 4 waits for its session to end
   MaxRecords, MaxLagTimeouts, MaxFences, MaxUnfences, MaxCrashes, MaxPowerFailures,
   None
+
+\* Kafka 4 does both. A configuration can set either to FALSE, as if it were a constant.
+RestartLeavesIsr == TRUE  \* a broker that registers again leaves the ISR (KAFKA-18106)
+ElectLastLeader  == TRUE  \* the last known leader is elected if the ISR and the ELR are empty
 
 VARIABLES
   \* Each replica r:
@@ -32,7 +43,7 @@ VARIABLES
   maximalIsr,     \* maximalIsr[l] also has the follower that l has asked to add
   alterPartition, \* alterPartition[l] is the pending AlterPartition request, or None
   \* The controller:
-  controller,     \* [leader, leaderEpoch, partitionEpoch, isr, elr, fenced]
+  controller,     \* [leader, leaderEpoch, partitionEpoch, isr, elr, lastLeader, fenced]
   \* Not part of Kafka:
   committed,      \* every record that has been below a leader's high watermark
   remaining       \* how often each bounded event can still occur
@@ -43,6 +54,8 @@ vars        == <<replicaVars, metadata, running, followerLeo, isrVars, controlle
 
 Min(S) == CHOOSE x \in S : \A y \in S : x <= y
 Max(S) == CHOOSE x \in S : \A y \in S : x >= y
+
+EffectiveMinIsr == Min({MinIsr, Cardinality(Replicas)})
 
 Spend(event) == remaining[event] > 0 /\ remaining' = [remaining EXCEPT ![event] = @ - 1]
 
@@ -121,7 +134,7 @@ TruncateTo(r, offset) ==
 \* ISR keeps every committed record, and that makes the ELR safe.
 NextHw(l) ==
   LET replicated == Min({Len(log'[l])} \cup {followerLeo'[l][f] : f \in maximalIsr'[l] \ {l}})
-  IN IF Cardinality(isr'[l]) < MinIsr THEN {hw[l]} ELSE hw[l]..Max({hw[l], replicated})
+  IN IF Cardinality(isr'[l]) < EffectiveMinIsr THEN {hw[l]} ELSE hw[l]..Max({hw[l], replicated})
 
 RecordCommit(l) == committed' = committed \o SubSeq(log'[l], Len(committed) + 1, hw'[l])
 
@@ -210,7 +223,8 @@ FetchAndTruncate(f, l) ==
   /\ epochCache' = [epochCache EXCEPT ![f] = CacheBelow(f, KeptAfterDivergence(f, l))]
   /\ UNCHANGED <<metadata, followerLeo, isrVars, controller, running, committed, remaining>>
 
-\* Kafka 4 omits the reset if l was already leader, and can then trust stale offsets.
+\* Kafka 4 omits the reset of followerLeo if l was already leader, and can then trust stale
+\* offsets. That takes a preferred election, so no invariant here needs this reset alone.
 BecomeLeader(l) ==
   /\ IF metadata[l].leaderEpoch = controller.leaderEpoch
      THEN UNCHANGED <<epochCache, followerLeo>>
@@ -244,14 +258,17 @@ ApplyMetadata(r) ==
 WithIsr(c, newIsr, unclean) ==
   IF ~ElrEnabled THEN [c EXCEPT !.isr = IF newIsr = {} THEN @ ELSE newIsr]
   ELSE [c EXCEPT !.isr = newIsr,
-                 !.elr = IF Cardinality(newIsr) >= MinIsr THEN {}
+                 !.elr = IF Cardinality(newIsr) >= EffectiveMinIsr THEN {}
                          ELSE (c.isr \cup c.elr) \ (newIsr \cup unclean)]
 
+\* While there is no leader, lastLeader has the previous one. It is the last resort, even
+\* if it has lost records, and even though unclean.leader.election.enable is false.
 Elections(c) ==
-  LET candidates == (IF c.isr # {} THEN c.isr ELSE c.elr) \ c.fenced
+  LET candidates == (IF c.isr # {} THEN c.isr ELSE IF c.elr # {} THEN c.elr ELSE c.lastLeader) \ c.fenced
+      deposed    == IF ElrEnabled /\ ElectLastLeader THEN {c.leader} \ {None} ELSE {}
   IN IF c.leader \in c.isr \ c.fenced THEN {c}
-     ELSE IF candidates = {} THEN {[c EXCEPT !.leader = None]}
-     ELSE {[c EXCEPT !.leader = r, !.isr = @ \cup {r}, !.elr = @ \ {r}] : r \in candidates}
+     ELSE IF candidates = {} THEN {[c EXCEPT !.leader = None, !.lastLeader = @ \cup deposed]}
+     ELSE {[c EXCEPT !.leader = r, !.isr = @ \cup {r}, !.elr = @ \ {r}, !.lastLeader = {}] : r \in candidates}
 
 UpdatePartition(c, newIsr, unclean) ==
   {[d EXCEPT !.leaderEpoch    = IF d.leader = c.leader THEN @ ELSE @ + 1,
@@ -276,12 +293,13 @@ InFlight(l) == alterPartition[l] # None /\ alterPartition[l].status = "sent"
 AcceptAlterPartition(l) ==
   /\ InFlight(l)
   /\ alterPartition[l].partitionEpoch = controller.partitionEpoch
-  /\ alterPartition[l].isr \cap controller.fenced = {}  \* KIP-841
+  /\ alterPartition[l].isr \cap controller.fenced = {}  \* KIP-841; no invariant here needs it
   /\ controller' \in UpdatePartition(controller, alterPartition[l].isr, {})
   /\ alterPartition' = [alterPartition EXCEPT ![l].status = "accepted"]
   /\ UNCHANGED <<replicaVars, metadata, followerLeo, isr, maximalIsr, running, committed, remaining>>
 
-\* Safety must not depend on why a request fails, so the controller can reject any request.
+\* The controller can reject any request that it has not applied. Kafka's leader reverts its
+\* maximal ISR only if the error proves that: a failed retry can follow an applied request.
 RejectAlterPartition(l) ==
   /\ InFlight(l)
   /\ alterPartition' = [alterPartition EXCEPT ![l].status = "rejected"]
@@ -307,7 +325,7 @@ Crash(r) == Spend("crashes") /\ Stop(r, Leo(r))
 PowerFailure(r) == Spend("powerFailures") /\ \E kept \in 0..Leo(r) : Stop(r, kept)
 
 \* The broker gets a new broker epoch, which invalidates its own request and any request
-\* to add it to the ISR (KIP-903). With the ELR, it also stops being eligible to lead.
+\* to add it to the ISR (KIP-903). It leaves the ELR, and the ISR as if it were fenced.
 Restart(r) ==
   /\ ~running[r] /\ (r \notin controller.fenced => RestartWithinSession)
   /\ running' = [running EXCEPT ![r] = TRUE]
@@ -316,14 +334,14 @@ Restart(r) ==
        ELSE IF InFlight(l) /\ r \in alterPartition[l].joining
             THEN [alterPartition[l] EXCEPT !.status = "rejected"]
             ELSE alterPartition[l]]
-  /\ \E c \in (IF ElrEnabled THEN Fenced(controller, r, {r}) ELSE {controller}) :
+  /\ \E c \in (IF RestartLeavesIsr THEN Fenced(controller, r, {r}) ELSE {controller}) :
        controller' \in Unfenced(c, r)
   /\ UNCHANGED <<replicaVars, metadata, followerLeo, isr, maximalIsr, committed, remaining>>
 
 -----------------------------------------------------------------------------
 Init == \E l \in Replicas :
   /\ controller = [leader |-> l, leaderEpoch |-> 0, partitionEpoch |-> 0,
-                   isr |-> Replicas, elr |-> {}, fenced |-> {}]
+                   isr |-> Replicas, elr |-> {}, lastLeader |-> {}, fenced |-> {}]
   /\ log = [r \in Replicas |-> <<>>]
   /\ hw = [r \in Replicas |-> 0]
   /\ epochCache = [r \in Replicas |-> IF r = l THEN Cached({[epoch |-> 0, start |-> 0]}) ELSE {}]
@@ -358,7 +376,8 @@ Symmetry == Permutations(Replicas)
 HasCommitted(r) == Leo(r) >= Len(committed) /\ SubSeq(log[r], 1, Len(committed)) = committed
 
 \* Committed offsets are never lost: some replica has them all, and so does the current
-\* leader. This needs EpochTruncation. With ElrEnabled, it survives MinIsr - 1 power failures.
+\* leader. This needs EpochTruncation. It survives any number of crashes if power never fails.
+\* With ElrEnabled, it also survives fewer than EffectiveMinIsr crashes and power failures in total.
 CommittedNeverLost ==
   /\ \E r \in Replicas : HasCommitted(r)
   /\ \A l \in Replicas : IsLeader(l) /\ metadata[l].leaderEpoch = controller.leaderEpoch => HasCommitted(l)
@@ -368,6 +387,10 @@ CommittedNeverLost ==
 \* unflushed records stays in the ISR until the controller notices.
 HwWithinIsr == \A r \in Replicas, member \in controller.isr : hw[r] <= Leo(member)
 
-\* What the ELR guarantees instead: such a broker is out of the ISR by the time it runs again.
+\* What the ELR guarantees instead, within the limits of CommittedNeverLost: such a broker
+\* is out of the ISR by the time it runs again.
 HwWithinRunningIsr == \A r \in Replicas, member \in controller.isr : running[member] => hw[r] <= Leo(member)
+
+\* Two replicas have the same record at each offset below both high watermarks.
+LogsAgreeBelowHw == \A r, s \in Replicas : \A i \in 1..Min({hw[r], hw[s]}) : log[r][i] = log[s][i]
 =============================================================================

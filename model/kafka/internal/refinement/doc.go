@@ -8,12 +8,11 @@
 //
 //   - The proposed fixes for two bugs that mc found are on (reapply_same_partition_epoch=off,
 //     reelection_resets_follower_state=on).
-//   - The controller never elects the last known leader (recovery=none).
-//   - Without ElrEnabled, a restart does not remove a broker from the ISR, as in Kafka 3.9.
 //   - Without EpochTruncation, followers truncate as in Kafka 0.10. Fetches stay fenced
 //     by leader epoch, so that the two modes differ in nothing else.
 //
-// The faults are lag timeouts, expired sessions, process crashes and power failures.
+// RestartLeavesIsr = FALSE is unclean_restart_leaves_isr=off, and ElectLastLeader = FALSE is
+// recovery=none. The faults are lag timeouts, expired sessions, process crashes and power failures.
 //
 // # Where the mapping is not a plain function
 //

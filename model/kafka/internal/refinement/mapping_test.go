@@ -36,8 +36,8 @@ func abstract(p *protocol.Protocol, s *protocol.State) tlaState {
 		perBroker(func(_ int, x *protocol.Broker) any { return x.Isr }),
 		perBroker(func(_ int, x *protocol.Broker) any { return x.Isr | x.Change.Brokers }),
 		perBroker(func(b int, _ *protocol.Broker) any { return pendingRequest(s, b) }),
-		fmt.Sprintf("[leader |-> %s, leaderEpoch |-> %d, partitionEpoch |-> %d, isr |-> %s, elr |-> %s, fenced |-> %s]",
-			broker(c.Leader), c.Epoch, c.Version.Int(), c.Isr, c.Elr, c.Fenced),
+		fmt.Sprintf("[leader |-> %s, leaderEpoch |-> %d, partitionEpoch |-> %d, isr |-> %s, elr |-> %s, lastLeader |-> %s, fenced |-> %s]",
+			broker(c.Leader), c.Epoch, c.Version.Int(), c.Isr, c.Elr, c.LastKnown, c.Fenced),
 		epochs(&s.Ghosts.Committed),
 	}
 }

@@ -16,12 +16,12 @@ import (
 // edited copies a file to dir with one piece of text replaced, and returns the copy's path.
 func edited(t *testing.T, path, dir, old, replacement string) string {
 	t.Helper()
-	text, err := os.ReadFile(path)
-	if err != nil || strings.Count(string(text), old) != 1 {
-		t.Fatalf("%s must contain %q exactly once (%v)", path, old, err)
+	text := readText(t, path)
+	if strings.Count(text, old) != 1 {
+		t.Fatalf("%s must contain %q exactly once", path, old)
 	}
 	copied := filepath.Join(dir, filepath.Base(path))
-	if err := os.WriteFile(copied, []byte(strings.Replace(string(text), old, replacement, 1)), 0o644); err != nil {
+	if err := os.WriteFile(copied, []byte(strings.Replace(text, old, replacement, 1)), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	return copied
@@ -69,7 +69,7 @@ func TestHwWithinIsrNeeds(t *testing.T) {
 		{"partition epoch", `  /\ alterPartition[l].partitionEpoch = controller.partitionEpoch`, "", "MinIsr=1 MaxFences=1 MaxUnfences=1 MaxLagTimeouts=1"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			o := tla.Options{Config: filepath.Join(moduleDir, "KafkaReplication.cfg"), Check: []string{"HwWithinIsr"}, Set: map[string]string{}}
+			o := tla.Options{Config: filepath.Join(moduleDir, "KafkaReplication.cfg"), Check: []string{"HwWithinIsr"}, Set: map[string]string{"MaxPowerFailures": "0"}}
 			for pair := range strings.FieldsSeq(c.bounds) {
 				name, value, _ := strings.Cut(pair, "=")
 				o.Set[name] = value

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/core"
 	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"
@@ -40,13 +41,13 @@ type recorder struct {
 	images  map[kafka.State]tlaState
 }
 
-// newRecorder builds the Go model with the settings that the module covers. bounds has the form "a=1 b=2".
-func newRecorder(t *testing.T, v version, bounds string) *recorder {
+// covered configures the Go model with the settings that the module covers. bounds has the form "a=1 b=2".
+func covered(t *testing.T, v version, bounds string) *kafka.Protocol {
 	t.Helper()
 	set := map[string]string{"generation": "kip-966", "reapply_same_partition_epoch": "off",
-		"reelection_resets_follower_state": "on", "recovery": "none", "next_leader": "any"}
+		"reelection_resets_follower_state": "on", "next_leader": "any"}
 	if !v.elr {
-		set["elr"], set["unclean_restart_leaves_isr"] = "off", "off"
+		set["elr"] = "off"
 	}
 	for pair := range strings.FieldsSeq(bounds) {
 		name, value, _ := strings.Cut(pair, "=")
@@ -63,6 +64,12 @@ func newRecorder(t *testing.T, v version, bounds string) *recorder {
 	if !v.epochTruncation {
 		p.Truncation = kafka.HighWatermark // The constant would also turn off fencing.
 	}
+	return p
+}
+
+func newRecorder(t *testing.T, v version, bounds string) *recorder {
+	t.Helper()
+	p := covered(t, v, bounds)
 	m := p.Model()
 	return &recorder{version: v, p: (*protocol.Protocol)(p), m: m, respond: uint16(m.Rule("Respond")),
 		seen: map[[2]tlaState]bool{}, images: map[kafka.State]tlaState{}}
@@ -190,8 +197,10 @@ func (r *recorder) check(t *testing.T, module string) (step int, failed bool) {
 	dir := t.TempDir()
 	config := fmt.Sprintf(`CONSTANTS EpochTruncation = %s ElrEnabled = %s Replicas = %s MinIsr = %d RestartWithinSession = %s
 		MaxRecords = 1 MaxLagTimeouts = 1 MaxFences = 1 MaxUnfences = 1 MaxCrashes = 1 MaxPowerFailures = 1
+		RestartLeavesIsr = %s ElectLastLeader = %s
 		None = None b1 = b1 b2 = b2 b3 = b3 INIT StepInit NEXT StepNext INVARIANT Allowed CHECK_DEADLOCK FALSE`,
-		boolean(r.epochTruncation), boolean(r.elr), r.p.AllBrokers(), r.p.MinIsr, boolean(r.p.RestartBeforeFence))
+		boolean(r.epochTruncation), boolean(r.elr), r.p.AllBrokers(), r.p.MinIsr, boolean(r.p.RestartBeforeFence),
+		boolean(r.p.ReregRemovesIsr), boolean(r.p.Recovery == protocol.RecoverLastLeader))
 	for name, text := range map[string]string{"Steps.tla": module, "Steps.cfg": config} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
 			t.Fatal(err)
@@ -209,18 +218,25 @@ func (r *recorder) check(t *testing.T, module string) (step int, failed bool) {
 	return step, true
 }
 
-func verdictsOf(t *testing.T, path string, o tla.Options) map[string]model.Verdict {
+// search checks a module until the first violation. A maxStates of 0 sets no limit.
+func search(t *testing.T, path string, o tla.Options, maxStates uint64) *explorer.Result[core.State] {
 	t.Helper()
 	spec, err := tla.Load(path, o)
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := explorer.CheckSystem(context.Background(), spec.System(), explorer.Options{Check: spec.Checks(), Symmetry: spec.Symmetry() != ""})
+	result, err := explorer.CheckSystem(context.Background(), spec.System(),
+		explorer.Options{Check: spec.Checks(), Symmetry: spec.Symmetry() != "", StopAtFirst: true, MaxStates: maxStates})
 	if err != nil {
 		t.Fatal(err)
 	}
+	return result
+}
+
+func verdictsOf(t *testing.T, path string, o tla.Options) map[string]model.Verdict {
+	t.Helper()
 	verdicts := map[string]model.Verdict{}
-	for _, p := range result.Properties {
+	for _, p := range search(t, path, o, 0).Properties {
 		verdicts[p.Name] = p.Verdict
 	}
 	return verdicts
@@ -232,8 +248,9 @@ func TestRandomTransitions(t *testing.T) {
 	for i, v := range versions {
 		t.Run(v.String(), func(t *testing.T) {
 			configurations := []string{manyFaults + " restart_before_fence=on", manyFaults, manyFaults + " min_insync_replicas=1",
-				manyFaults + " replicas=2 restart_before_fence=on"}
-			for k, bounds := range configurations[:testtier.Pick(1, 4)] {
+				manyFaults + " replicas=2 restart_before_fence=on", manyFaults + " replicas=2 min_insync_replicas=3",
+				manyFaults + " restart_before_fence=on recovery=none unclean_restart_leaves_isr=off"}
+			for k, bounds := range configurations[:testtier.Pick(1, len(configurations))] {
 				r := newRecorder(t, v, bounds)
 				r.sample(uint64(10*i+k), testtier.Pick(150, 4000), testtier.Pick(1, 8))
 				t.Logf("%s: %d distinct steps", bounds, len(r.steps))

@@ -1,0 +1,164 @@
+package refinement
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/model/tla"
+	"mc/run/specfile"
+)
+
+var (
+	modulePath = filepath.Join(moduleDir, "KafkaReplication.tla")
+	configPath = filepath.Join(moduleDir, "KafkaReplication.cfg")
+)
+
+// deletion removes one safety rule from the module.
+type deletion struct {
+	Rule     string
+	CaughtBy string // the shipped spec that then fails; empty if no invariant needs the rule
+	Mark     string // the module's comment on a rule that no invariant needs
+	Edits    []struct{ Old, New string }
+}
+
+// shippedCheck returns the options of a shipped spec, or of the default configuration.
+func shippedCheck(t *testing.T, name string) tla.Options {
+	t.Helper()
+	if name == "KafkaReplication" {
+		return tla.Options{Config: configPath}
+	}
+	path := filepath.Join(moduleDir, name+".yaml")
+	spec, err := specfile.Parse(path, []byte(readText(t, path)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tla.Options{Config: configPath, Set: spec.Set, Check: spec.Check}
+}
+
+func readText(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+func anyViolated(verdicts map[string]model.Verdict) bool {
+	return slices.Contains(slices.Collect(maps.Values(verdicts)), model.Violated)
+}
+
+// TestDeletedRuleFailsShippedSpec deletes each safety rule in turn. TestPassingChecks shows
+// that the same specs pass on the intact module.
+func TestDeletedRuleFailsShippedSpec(t *testing.T) {
+	var deletions []deletion
+	if err := json.Unmarshal([]byte(readText(t, filepath.Join(moduleDir, "testdata", "deletions.json"))), &deletions); err != nil || len(deletions) == 0 {
+		t.Fatalf("read %d deletions: %v", len(deletions), err)
+	}
+	for _, d := range deletions {
+		t.Run(d.Rule, func(t *testing.T) {
+			path, dir := modulePath, t.TempDir()
+			for _, edit := range d.Edits {
+				path = edited(t, path, dir, edit.Old, edit.New)
+			}
+			if d.CaughtBy != "" {
+				if _, passes := passingChecks[d.CaughtBy]; !passes {
+					t.Errorf("passingChecks lacks %s", d.CaughtBy)
+				}
+				if verdicts := verdictsOf(t, path, shippedCheck(t, d.CaughtBy)); !anyViolated(verdicts) {
+					t.Errorf("%s gives %v without the rule, want a violation", d.CaughtBy, verdicts)
+				}
+				return
+			}
+			if d.Mark == "" || !strings.Contains(readText(t, modulePath), d.Mark) {
+				t.Errorf("no spec needs the rule, but the module lacks the comment %q", d.Mark)
+			}
+			for name := range passingChecks {
+				if testtier.Full() && anyViolated(verdictsOf(t, path, shippedCheck(t, name))) {
+					t.Errorf("the module says that no invariant needs the rule, but %s fails without it", name)
+				}
+			}
+		})
+	}
+}
+
+// TestDefaultNeedsBothFixes turns off KIP-101 and KIP-966 in the default configuration.
+func TestDefaultNeedsBothFixes(t *testing.T) {
+	for _, fix := range []string{"EpochTruncation", "ElrEnabled"} {
+		o := tla.Options{Config: configPath, Set: map[string]string{fix: "FALSE"}, Check: []string{"CommittedNeverLost"}}
+		if verdicts := verdictsOf(t, modulePath, o); verdicts["CommittedNeverLost"] != model.Violated {
+			t.Errorf("got %v with %s=FALSE, want a violation", verdicts, fix)
+		}
+	}
+}
+
+// passingChecks has the number of distinct states of each shipped check that passes.
+var passingChecks = map[string]uint64{
+	"KafkaReplication":     396551,
+	"tla-safety-rules":     1650153,
+	"tla-epoch-fencing":    1488183,
+	"tla-reelected-leader": 106988,
+	"tla-hw-within-isr":    308531,
+	"tla-kip-101-fixed":    97492,
+	"tla-kip-966-fixed":    117639,
+}
+
+// TestPassingChecks leaves the large searches to the full tier; .ci/run also checks them.
+func TestPassingChecks(t *testing.T) {
+	for name, states := range passingChecks {
+		t.Run(name, func(t *testing.T) {
+			if states > 200_000 {
+				testtier.FullOnly(t)
+			}
+			result := search(t, modulePath, shippedCheck(t, name), 0)
+			for _, p := range result.Properties {
+				if p.Verdict != model.Holds {
+					t.Errorf("%s is %s", p.Name, p.Verdict)
+				}
+			}
+			if result.States.Distinct != states {
+				t.Errorf("got %d distinct states, want %d", result.States.Distinct, states)
+			}
+		})
+	}
+}
+
+func TestPassingChecksOfTLC(t *testing.T) {
+	command := strings.Fields(os.Getenv("MC_TLC"))
+	if len(command) == 0 {
+		t.Skip("set MC_TLC to a command that runs TLC")
+	}
+	for name, states := range passingChecks {
+		t.Run(name, func(t *testing.T) {
+			o, config, dir := shippedCheck(t, name), readText(t, configPath), t.TempDir()
+			for constant, value := range o.Set {
+				config = regexp.MustCompile(`(?m)^ +`+constant+` = .*\n`).ReplaceAllString(config, "")
+				config += fmt.Sprintf("CONSTANT %s = %s\n", constant, value)
+			}
+			if o.Check != nil {
+				config = regexp.MustCompile(`INVARIANTS .*`).ReplaceAllString(config, "INVARIANTS "+strings.Join(o.Check, " "))
+			}
+			for file, text := range map[string]string{"KafkaReplication.tla": readText(t, modulePath), "KafkaReplication.cfg": config} {
+				if err := os.WriteFile(filepath.Join(dir, file), []byte(text), 0o644); err != nil {
+					t.Fatal(err)
+				}
+			}
+			tlc := exec.Command(command[0], append(command[1:], "KafkaReplication.tla")...)
+			tlc.Dir = dir
+			output, err := tlc.CombinedOutput()
+			if want := fmt.Sprintf(" %d distinct states found, 0 states left", states); err != nil || !strings.Contains(string(output), want) {
+				t.Errorf("TLC did not report%s (%v):\n%s", want, err, output)
+			}
+		})
+	}
+}
