@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/internal/textenc"
@@ -19,20 +20,8 @@ const releasedDir = "released"
 // a function that converts the path of an embedded file to that of the release with those
 // digests. The function changes no path if the current files match, or if no release does.
 func Recorded(digests map[string]string) func(path string) string {
-	dirs := []string{""}
-	if files := mounted.Load(); files != nil {
-		releases, _ := fs.ReadDir(*files, releasedDir) // A program need not keep any.
-		for _, release := range releases {
-			dirs = append(dirs, releasedDir+"/"+release.Name()+"/")
-		}
-	}
-	for _, dir := range dirs {
-		convert := func(path string) string {
-			if name, embedded := strings.CutPrefix(filepath.ToSlash(path), prefix); embedded {
-				return Path(dir + name)
-			}
-			return path
-		}
+	for _, dir := range append([]string{""}, releases()...) {
+		convert := func(path string) string { return within(dir, path) }
 		matches := true
 		for path, digest := range digests {
 			matches = matches && (!Is(path) || digestOf(convert(path)) == digest)
@@ -42,6 +31,35 @@ func Recorded(digests map[string]string) func(path string) string {
 		}
 	}
 	return func(path string) string { return path }
+}
+
+// Earlier returns the path of an embedded file in an earlier release, if it had one of the digests there.
+func Earlier(path string, digests []string) (earlier string, ok bool) {
+	for _, dir := range releases() {
+		if earlier = within(dir, path); Is(path) && slices.Contains(digests, digestOf(earlier)) {
+			return earlier, true
+		}
+	}
+	return "", false
+}
+
+// releases returns the directory of each earlier release, with a final slash.
+func releases() (dirs []string) {
+	if files := mounted.Load(); files != nil {
+		entries, _ := fs.ReadDir(*files, releasedDir) // A program need not keep any.
+		for _, release := range entries {
+			dirs = append(dirs, releasedDir+"/"+release.Name()+"/")
+		}
+	}
+	return dirs
+}
+
+// within moves the path of an embedded file below dir, and leaves any other path unchanged.
+func within(dir, path string) string {
+	if name, embedded := strings.CutPrefix(filepath.ToSlash(path), prefix); embedded {
+		return Path(dir + name)
+	}
+	return path
 }
 
 // digestOf returns the digest of the text of an embedded file, or "" if there is no such file.

@@ -131,7 +131,7 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 	if f.States() == 1 {
 		matched = "the trace's only state"
 	}
-	_, err := fmt.Fprintf(w.prose, "\nReplay succeeded: the current %s model reproduces %s. Result: %s.\n", f.Model, matched, end)
+	_, err := fmt.Fprintf(w.prose, "\nReplay succeeded: the %s %s model reproduces %s. Result: %s.\n", modelAge(f), f.Model, matched, end)
 	return written(err)
 }
 

@@ -35,6 +35,18 @@ func (w *world) noteEdits(entry registry.Entry, f *traces.File) {
 	}
 }
 
+// modelAge returns "earlier" if f replays on the built-in module of an earlier release, and otherwise "current".
+func modelAge(f *traces.File) string {
+	if f.Source != nil {
+		if source, err := f.Source.Find(); err == nil {
+			if _, _, released := builtin.Release(source.Module); released {
+				return "earlier"
+			}
+		}
+	}
+	return "current"
+}
+
 // noteNamesake says which module a replay uses, if the current directory has another of that name.
 func (w *world) noteNamesake(module string) {
 	name := filepath.Base(module)
