@@ -1,6 +1,8 @@
 // Package refinement tests that the Go model implements the TLA+ module
 // specs/tla/KafkaReplication.tla. The tests map Go states to TLA+ states, and check that
 // each Go transition is a step of the module or leaves the module's state unchanged.
+// Other tests compare the verdicts of the two, and check that the module's specs fail if
+// one of its safety rules is deleted.
 //
 // # Settings that the module covers
 //
