@@ -71,7 +71,8 @@ entries:
       left the ISR but still have every committed record. The controller adds a replica to the ELR if the ISR is smaller
       than min.insync.replicas after that replica leaves. The replica misses no committed records, because the leader
       commits nothing while the ISR is that small. If the ISR becomes empty, the controller can safely elect an ELR
-      member. With ELR and min.insync.replicas=N, committed records survive power failures on up to N-1 brokers.
+      member. With ELR and min.insync.replicas=N, committed records survive up to N-1 unclean shutdowns.
+      Process crashes count towards that limit if any broker loses power.
     releases: >-
       ELR is enabled by default in clusters created with 4.1 or later. In 4.0 and in upgraded clusters, an operator must enable ELR.
     next: >-
