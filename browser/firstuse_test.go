@@ -24,6 +24,8 @@ func TestSearch(t *testing.T) {
 		{"unclean leader election", 20, []string{"unclean-election-by-default-broken", "jepsen-2013-broken"}, "lesson-kip-101"},
 		{"unclean.leader.election.enable", 20, []string{"unclean-election-by-default-broken"}, "lesson-kip-101"},
 		{"ISR expansion", 10, []string{"isr-expansion-conditions", "kafka-7128-broken", "kafka-14139-broken"}, lossSpec},
+		{"legacy", 2, []string{lossSpec}, "kafka-14139-broken"},
+		{"epoch mode", 2, []string{"kip-101-fixed"}, "kafka-14139-broken"},
 		{"KIP-966 data loss", 2, []string{"lesson-kip-966"}, lossSpec},
 	} {
 		p.fill("search", c.query)

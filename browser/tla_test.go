@@ -73,3 +73,17 @@ func TestModule(t *testing.T) {
 	p.wantText("[data-alert]", violation)
 	p.quiet(h)
 }
+
+// TestModuleDiagram checks that a module with a TraceDiagram shows its logs above its variables.
+func TestModuleDiagram(t *testing.T) {
+	trace := filepath.Join(t.TempDir(), "trace.json")
+	if out, err := exec.Command(program(t), "check", "tla-kip-101-data-loss", "-o", trace).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	p, h := openModule(t, trace)
+	p.wantText(`[data-diagram] [data-lane="b1"] [data-cell="0"]`, "r1")
+	p.wantText(`[data-diagram] [data-lane="b2"] [data-gone="0"]`, "r1")
+	p.wantText(`[data-variable="hw"]`, "b1")
+	p.picture("tla-diagram")
+	p.quiet(h)
+}

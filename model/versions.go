@@ -72,6 +72,9 @@ func (f *Family) also(name, versionKey string) (Meant, bool) {
 	if !ok {
 		return Meant{}, false
 	}
+	if !f.Versions && len(one.Set) == 0 { // A plain alias is not an exact version.
+		versionKey = ""
+	}
 	var changes []string
 	for _, key := range slices.Sorted(maps.Keys(one.Set)) {
 		if one.Set[key] != NotThere {

@@ -16,7 +16,7 @@ type Analysis struct {
 // Analysis is made at the first call and kept: f must not be changed after it,
 // other than by its own methods.
 func (f *File) Analysis() *Analysis {
-	if f.analysis == nil && f.Source != nil { // A TLA+ view has no logs.
+	if f.analysis == nil && f.listsVariables() {
 		f.analysis = &Analysis{}
 	}
 	if f.analysis == nil {

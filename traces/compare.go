@@ -32,6 +32,9 @@ type Comparison struct {
 	Evidence  string `json:"evidence,omitempty"`
 	Confirmed bool   `json:"confirmed,omitempty"`
 
+	// Caveat is a clause that says why a TLA+ replay without a violation proves nothing, apart from skipped steps.
+	Caveat string `json:"caveat,omitempty"`
+
 	Recovery *Recovery `json:"recovery,omitempty"`
 
 	last core.State // of the second run
@@ -46,6 +49,11 @@ type Pair struct {
 	Frame   Frame    `json:"frame"`           // where the other model is now
 	Changes []Change `json:"changes,omitempty"`
 	Enabled []string `json:"enabled,omitempty"` // what it could do instead
+
+	// In a TLA+ comparison, Reason says why the step is not enabled. Outcomes is the number of
+	// states among which the replay chose, or 0 if it had no choice.
+	Reason   string `json:"reason,omitempty"`
+	Outcomes int    `json:"outcomes,omitempty"`
 }
 
 // Compare takes f's schedule, a trace of a, under b as well. A step that b
@@ -59,7 +67,12 @@ func Compare[S comparable](a *model.Model[S], f *File, b *model.Model[S], names 
 }
 
 // CompareSystem is Compare for an untyped model. It is for mc's own packages.
+// For a TLA+ trace it ignores a, and b takes the same actions with the same arguments.
 func CompareSystem(a *core.System, f *File, b *core.System, names [2]string) (*Comparison, error) {
+	if f.Source != nil && b.Source != nil {
+		other := newExecutor(b)
+		return execute(other, func() (*Comparison, error) { return compareModules(f, other, names) })
+	}
 	own, err := ReplaySystem(a, f)
 	if err != nil {
 		return nil, err
@@ -91,10 +104,10 @@ func CompareSystem(a *core.System, f *File, b *core.System, names [2]string) (*C
 }
 
 // Inconclusive reports whether the second model ended without a violation after it skipped
-// steps, and no search has confirmed the result. Such a replay does not show
+// steps or with a Caveat, and no search has confirmed the result. Such a replay does not show
 // that the second model prevents the violation.
 func (c *Comparison) Inconclusive() bool {
-	return !c.Broken[1] && !c.Confirmed && slices.ContainsFunc(c.Pairs, func(p Pair) bool { return p.Kind == NotTaken })
+	return !c.Broken[1] && !c.Confirmed && (c.Caveat != "" || slices.ContainsFunc(c.Pairs, func(p Pair) bool { return p.Kind == NotTaken }))
 }
 
 // insertable reports whether the second model may take an action before a step of the trace.

@@ -87,6 +87,9 @@ func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
 	if m.Start != nil {
 		f.Init = m.Start.Given
 	}
+	if m.Source != nil {
+		f.drawing = draw(m, path)
+	}
 	f.Schema = f.schema()
 	_, why, location := explained(m, p, path)
 	f.Property.Witness, f.Property.About, f.Property.Ref = why.Text, why, cmp.Or(location, f.Property.Ref)

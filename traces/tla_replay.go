@@ -56,6 +56,9 @@ func replayVariables(m *executor, f *File, out *Replayed[core.State]) error {
 			break
 		}
 	}
+	if f.drawing == nil {
+		f.drawing = draw(m, &out.Path)
+	}
 	return err
 }
 

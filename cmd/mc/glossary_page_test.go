@@ -35,6 +35,8 @@ partition epoch
 broker epoch, incarnation
 epoch cache, leader-epoch-checkpoint
 truncation
+legacy mode, legacy
+epoch mode, epoch
 divergence
 controller
 AlterPartition

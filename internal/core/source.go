@@ -66,6 +66,9 @@ type Source struct {
 	// set, its expressions cannot choose a file to read.
 	NewScope func(readFiles bool) Scope
 
+	// Defines reports whether the root module defines or imports a name.
+	Defines func(name string) bool
+
 	// Disabled explains the actions that have no step in s. Of an action with very many
 	// instances, it omits those with the fewest true conjuncts.
 	Disabled func(s Ptr) (list []Disabled, omitted int, err error)

@@ -45,6 +45,7 @@ type checkCommand struct {
 
 	compileFlag
 	effectFlags
+	variablesFlag
 	Seed uint64 `placeholder:"N" help:"Seed for the random operators of a TLA+ specification, such as RandomElement. Default: 0."`
 
 	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
@@ -186,8 +187,16 @@ var advice = report.Advice{
 	Whole:    whole,
 }
 
-// whole shows all steps of a trace.
+// whole shows all steps of a trace. For the diagram of a TLA+ trace, a second line shows the variables.
 func whole(r *report.Report, f *traces.File) string {
+	text := fullTrace(r, f)
+	if drawn, _ := f.Diagram(); drawn != f {
+		text += "\nVariables: " + text + " --variables"
+	}
+	return text
+}
+
+func fullTrace(r *report.Report, f *traces.File) string {
 	switch {
 	case r.Saved != "":
 		return program.Hint("mc show ") + quoted(r.Saved)

@@ -240,6 +240,9 @@ func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdic
 		}
 		return nil, 0, errors.Join(failed(p.spec.Name, err), saveErrorTrace(file, err))
 	}
+	for _, q := range r.Outcome.Properties {
+		c.present(c.w, q.Trace, r.Cached)
+	}
 	c.advise(c.w, p, r)
 	r.Advice.Compare = c.compareCommand(p)
 	if c.Output != "" {

@@ -30,6 +30,7 @@ type replayCommand struct {
 
 	elsewhere
 	moduleFlags
+	variablesFlag
 
 	From  int `placeholder:"N" help:"Print the trace from step N."`
 	Until int `placeholder:"N" help:"Print the trace up to step N."`
@@ -47,14 +48,14 @@ func (c *replayCommand) Run(w *world) error {
 	if err := c.window(f); err != nil {
 		return err
 	}
-	if f.Source != nil && (c.asked() || len(c.moduleFlags.words()) > 0) {
-		return c.replayChanged(w, f)
-	}
-	if words := c.moduleFlags.words(); len(words) > 0 {
+	words := c.moduleFlags.words()
+	if f.Source == nil && len(words) > 0 {
 		return usage("%s applies only to the trace of a TLA+ specification; remove the flag", words[0])
 	}
-	if c.asked() {
-		comparison, err := c.compare(w, c.Trace, f)
+	changed := c.asked() || len(words) > 0
+	c.present(w, f, changed) // Any other replay adds the diagram itself.
+	if changed {
+		comparison, err := c.compare(w, c.Trace, f, c.moduleFlags)
 		if err != nil {
 			return refused(c.Trace, err)
 		}
@@ -197,7 +198,7 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 
 // elsewhere are the flags that take a trace's schedule to other rules.
 type elsewhere struct {
-	As  string   `placeholder:"VARIANT" help:"Run the trace's steps on another version and compare the results. The version can be a Kafka release, a protocol version such as kip-101, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
+	As  string   `placeholder:"VARIANT" help:"Run the trace's steps on another version and compare the results. The version can be a Kafka release, a protocol version such as kip-101, legacy or epoch, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
 	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
 }
 
@@ -206,9 +207,9 @@ func (e *elsewhere) asked() bool { return e.As != "" || len(e.Set) > 0 }
 
 // compare takes the schedule of f, which was read from file, to the other
 // rules.
-func (e *elsewhere) compare(w *world, file string, f *traces.File) (*traces.Comparison, error) {
+func (e *elsewhere) compare(w *world, file string, f *traces.File, flags moduleFlags) (*traces.Comparison, error) {
 	if f.Source != nil {
-		return nil, usage("%s: a side-by-side comparison is not available for TLA+ traces; use mc replay with the same flags", file)
+		return e.compareModule(w, file, f, flags)
 	}
 	own, err := owner(w, file, f)
 	if err != nil {

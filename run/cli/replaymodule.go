@@ -3,20 +3,23 @@ package cli
 // This file replays a TLA+ trace against a changed specification.
 
 import (
-	"errors"
+	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/internal/builtin"
+	"mc/internal/tlatext"
 	"mc/run/cure"
+	"mc/run/internal/diagnose"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
-	"mc/traces/tell"
 )
 
 // noteEdits names the TLA+ files that changed after the trace was recorded.
@@ -56,77 +59,126 @@ func (w *world) noteNamesake(module string) {
 	}
 }
 
-// changedSource returns the specification of f with the changes that the flags request.
-func (c *replayCommand) changedSource(w *world, f *traces.File) (*traces.Source, error) {
-	set, err := pairs("--set", c.Set)
+// compareModule takes the actions of a TLA+ trace on another module, version or configuration.
+// As in any comparison, a step that the changed specification rejects is a result and not an error.
+func (e *elsewhere) compareModule(w *world, file string, f *traces.File, flags moduleFlags) (*traces.Comparison, error) {
+	set, err := pairs("--set", e.Set)
 	if err != nil {
 		return nil, err
 	}
-	source, err := f.Source.Find()
-	switch {
-	case c.As == "" && err != nil:
-		return nil, refused(c.Trace, err)
-	case c.As != "" && !specfile.IsModule(c.As):
-		return nil, usage("--as %s: a TLA+ trace can be replayed only on a TLA+ module; name a .tla file", c.As)
-	case err != nil:
-		source = &traces.Source{Set: f.Source.Set}
+	source, err := e.changedSource(file, f, flags)
+	if err != nil {
+		return nil, err
 	}
-	if c.As != "" {
-		source.Module = c.As
-		if own := c.As[:len(c.As)-len(".tla")] + ".cfg"; onDiskOnly(own) != "" {
-			source.Config = own
+	names := e.moduleNames(f, flags, set)
+	if e.As != "" && !specfile.IsModule(e.As) {
+		if names[0], err = e.addVersion(source, f, set); err != nil {
+			return nil, err
 		}
 	}
-	if c.Config != "" {
-		source.Config = configPath(c.Config, source.Module)
-	}
-	source.Library = slices.Concat(c.libraries(), source.Library)
 	recorded := source.Set
 	source.Set = map[string]string{}
 	maps.Copy(source.Set, recorded)
 	maps.Copy(source.Set, set)
 	for _, name := range slices.Sorted(maps.Keys(recorded)) {
-		if _, replaced := set[name]; !replaced && (c.As != "" || c.Config != "") {
+		if _, replaced := set[name]; !replaced && (specfile.IsModule(e.As) || flags.Config != "") {
 			fmt.Fprintf(w.err, "mc: warning: the trace was recorded with --set %s, which still overrides the configuration; use --set to change it\n",
 				quoted(name+"="+recorded[name]))
 		}
 	}
+	entry, err := cure.LoadModule(source, f)
+	if err != nil {
+		return nil, err
+	}
+	if !specfile.IsModule(e.As) && flags.Config == "" {
+		w.noteEdits(entry, f)
+	}
+	c, err := entry.Compare(f, entry, nil, names)
+	if err != nil {
+		return nil, err
+	}
+	diagnose.SearchModule(context.Background(), entry, c)
+	return c, nil
+}
+
+// changedSource returns the specification of f with the files that the flags name.
+func (e *elsewhere) changedSource(file string, f *traces.File, flags moduleFlags) (*traces.Source, error) {
+	source, err := f.Source.Find()
+	switch {
+	case err != nil && !specfile.IsModule(e.As):
+		return nil, refused(file, err)
+	case err != nil:
+		source = &traces.Source{Set: f.Source.Set}
+	}
+	if specfile.IsModule(e.As) {
+		source.Module = e.As
+		if own := e.As[:len(e.As)-len(".tla")] + ".cfg"; onDiskOnly(own) != "" {
+			source.Config = own
+		}
+	}
+	if flags.Config != "" {
+		source.Config = configPath(flags.Config, source.Module)
+	}
+	source.Library = slices.Concat(flags.libraries(), source.Library)
 	return source, nil
 }
 
-// replayChanged replays f against another module, configuration or constants. As in any
-// comparison, a trace that the changed specification rejects is a result and not an error.
-func (c *replayCommand) replayChanged(w *world, f *traces.File) error {
-	if c.Interactive {
-		return usage("--interactive cannot replay a TLA+ trace against a changed specification; remove the flag")
-	}
-	source, err := c.changedSource(w, f)
-	if err != nil {
-		return err
+// addVersion adds the constants of the version that --as names to set. It returns the
+// recorded values of the constants in set, as a name for the recorded run.
+func (e *elsewhere) addVersion(source *traces.Source, f *traces.File, set map[string]string) (string, error) {
+	if _, current, released := builtin.Release(source.Module); released { // Earlier releases named no versions.
+		source = &traces.Source{Module: current}
 	}
 	entry, err := cure.LoadModule(source, f)
 	if err != nil {
-		return err
+		return "", err
 	}
-	replayed, err := entry.Replay(f)
-	divergence, diverged := errors.AsType[*traces.Divergence](err)
-	switch {
-	case err == nil:
-		return c.agreed(w, f, replayed)
-	case !diverged:
-		return refused(c.Trace, err)
+	version, err := diagnose.ModuleVersion(entry, e.As)
+	if err != nil {
+		return "", usage("--as %v", err)
 	}
-	if _, err := fmt.Fprintf(w.prose, "The recorded trace, before the change:\n"); err != nil {
-		return written(err)
+	for _, name := range slices.Sorted(maps.Keys(version)) {
+		if value, given := set[name]; given && !tlatext.Equal(strings.TrimSpace(value), version[name]) {
+			return "", usage("--as %s contradicts --set %s=%s; give one of them", e.As, name, value)
+		}
+		set[name] = version[name]
 	}
-	if err := tell.Behavior(w.prose, f, c.text(w)); err != nil {
-		return written(err)
+	return recordedValues(f, set), nil
+}
+
+// moduleNames returns the names of the recorded run and of the changed one.
+func (e *elsewhere) moduleNames(f *traces.File, flags moduleFlags, set map[string]string) [2]string {
+	var before, after []string
+	if e.As != "" {
+		before, after = append(before, path.Base(f.Source.Module)), append(after, e.As)
 	}
-	conclusion := "does not allow this trace"
-	if divergence.Kind == traces.NotBroken {
-		conclusion = "allows these steps, but they are not a counterexample"
+	if flags.Config != "" {
+		before, after = append(before, path.Base(f.Source.Config)), append(after, flags.Config)
 	}
-	_, err = fmt.Fprintf(w.prose, "\nThe changed specification %s.\nReason: %s\nOther counterexamples may exist; run mc check to search for them.\n",
-		conclusion, ofTrace(divergence))
-	return written(err)
+	if len(set) > 0 {
+		before = append(before, recordedValues(f, set))
+	}
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		after = append(after, name+"="+set[name])
+	}
+	names := [2]string{strings.Join(before, " "), cmp.Or(strings.Join(after, " "), "the changed library")}
+	if names[0] == "" || names[0] == names[1] || slices.Contains(before, recordedRun) {
+		names[0] = recordedRun
+	}
+	return names
+}
+
+const recordedRun = "the recorded specification"
+
+// recordedValues lists the values that the constants of set have in f.
+func recordedValues(f *traces.File, set map[string]string) string {
+	var words []string
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		value, known := f.Constants[name]
+		if !known {
+			return recordedRun
+		}
+		words = append(words, name+"="+value)
+	}
+	return strings.Join(words, " ")
 }

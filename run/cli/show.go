@@ -37,6 +37,7 @@ type showCommand struct {
 	Source bool `help:"Print the text of a built-in spec, TLA+ module or TLC configuration instead of a trace. Name a module or configuration with its extension."`
 
 	elsewhere
+	variablesFlag
 }
 
 // Run renders the trace, beside what other rules make of it if they are asked
@@ -57,6 +58,9 @@ func (c *showCommand) Run(w *world) error {
 	if c.asked() && c.Alone {
 		return usage("--alone disables the comparison that --as and --set request; use only one of them")
 	}
+	if c.asked() && len(c.Watch) > 0 {
+		return usage("--watch does not apply to the comparison that --as and --set request; use only one of them")
+	}
 	if c.Memory != 0 && !c.Minimize {
 		return usage("--memory requires --minimize; add --minimize or remove --memory")
 	}
@@ -74,6 +78,7 @@ func (c *showCommand) Run(w *world) error {
 			return err
 		}
 	}
+	c.present(w, f, !format.ReadsBack)
 	o := render.Options{Replay: program.Hint("mc replay ") + quoted(c.Trace), Text: tell.Options{Unicode: true}}
 	if o.Watches, err = c.watches(w, f); err != nil {
 		return err
@@ -89,7 +94,7 @@ func (c *showCommand) Run(w *world) error {
 		}
 	}
 	if c.asked() {
-		if o.Comparison, err = c.compare(w, c.Trace, f); err != nil {
+		if o.Comparison, err = c.compare(w, c.Trace, f, moduleFlags{}); err != nil {
 			return refused(c.Trace, err)
 		}
 	} else if format.Compares && !c.Alone {

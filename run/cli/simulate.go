@@ -37,6 +37,7 @@ type simulateCommand struct {
 	asking
 	compileFlag
 	effectFlags
+	variablesFlag
 
 	Seed      uint64      `default:"1" placeholder:"N" help:"Random seed. The same seed produces the same random walks. Default: 1."`
 	Walks     *uint64     `placeholder:"N" help:"Number of random walks. Default: 10000, or unlimited with --timeout."`
@@ -94,6 +95,9 @@ func (c *simulateCommand) Run(w *world) error {
 		return errors.Join(failed(p.spec.Name, err), saveErrorTrace(c.Output, err))
 	}
 	c.told(w, p, s)
+	for _, q := range s.Properties {
+		c.present(w, q.Trace, false)
+	}
 	if err := c.save(w, s); err != nil {
 		return err
 	}

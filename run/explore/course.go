@@ -34,10 +34,20 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 		at.Failure = err.Error()
 	}
 	names := p.session.Names()
+	drawn, problem := f.Diagram()
 	for i := from; i <= last; i++ {
 		event, err := p.event(f, skipped, names[:i])
 		if err != nil {
 			return nil, err
+		}
+		switch n := i - skipped; {
+		case n < 0:
+		case problem != nil:
+			event.Diagram = &Event{Words: problem.Error()}
+		case drawn != f && n > 0:
+			event.Diagram = &Event{View: drawn.Steps[n-1].View, Changes: drawn.Steps[n-1].Changes}
+		case drawn != f:
+			event.Diagram = &Event{View: drawn.Start.View}
 		}
 		if event.Brief && i == 0 {
 			initial, err := p.session.Between(0, 0, traces.Meta{})

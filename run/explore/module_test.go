@@ -52,3 +52,21 @@ func TestEditedModule(t *testing.T) {
 	save("<<TRUE>>[n + 1]")
 	want(explore.Question{Op: "at"}, `"halt":{"step":2`, `"failure":`)
 }
+
+func TestModuleDiagram(t *testing.T) {
+	for hw, want := range map[string]string{"Len(log)": "", "-1": "replicas[1].hw is -1"} {
+		path := filepath.Join(t.TempDir(), "Log.tla")
+		text := "---- MODULE Log ----\nEXTENDS Integers, Sequences\nVARIABLE log\nInit == log = <<>>\nAdd == log' = Append(log, 0)\n" +
+			"TraceDiagram == [replicas |-> <<[log |-> log, hw |-> " + hw + "]>>]\n====\n---- CONFIG Log ----\nINIT Init NEXT Add\n====\n"
+		if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		e := explore.New(&suite.Suite{}, "test")
+		e.Own = specfile.ForModule(path)
+		q := explore.Question{Op: "at", Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Add", "Add", "Add"}, Brief: true}
+		drawn := answer[explore.At](t, e, q).Steps[3].Diagram
+		if drawn == nil || !strings.Contains(drawn.Words, want) || want == "" && drawn.View.Lanes[0].Log.HighWatermark != 3 {
+			t.Errorf("hw = %s: got the diagram %+v", hw, drawn)
+		}
+	}
+}

@@ -215,6 +215,9 @@ type Event struct {
 	Brief   bool            `json:"brief,omitempty"` // only Name, Title and Broken are set
 	View    model.View      `json:"view"`
 	Changes []traces.Change `json:"changes,omitempty"`
+
+	// Diagram has the View and Changes of a TLA+ module's TraceDiagram, or in Words why there are none.
+	Diagram *Event `json:"diagram,omitempty"`
 }
 
 // Turn is what a step means for the course of a run.

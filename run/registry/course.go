@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"mc/explorer"
 	"mc/internal/core"
@@ -145,14 +147,24 @@ func (c *course) follow(names []string) error {
 		}
 	}()
 	for i, name := range names[same:] {
-		all := c.next()
-		at := slices.Index(c.named(all), name)
-		if at < 0 {
+		action, n := splitName(name)
+		outcomes := c.m.Outcomes(c.next(), action)
+		if n > len(outcomes) {
 			return &Stopped{same + i + 1, name}
 		}
-		c.path.Steps, c.taken = append(c.path.Steps, all[at]), append(c.taken, name)
+		c.path.Steps, c.taken = append(c.path.Steps, outcomes[n-1]), append(c.taken, name)
 	}
 	return nil
+}
+
+// splitName is the inverse of named. It returns the action and the number of its outcome, from 1.
+func splitName(name string) (action string, outcome int) {
+	if i := strings.LastIndex(name, " #"); i >= 0 {
+		if n, err := strconv.Atoi(name[i+len(" #"):]); err == nil && n > 1 {
+			return name[:i], n
+		}
+	}
+	return name, 1
 }
 
 // prefix is the course after n steps.

@@ -87,6 +87,9 @@ func newDrawing(f *traces.File, c *traces.Comparison, timeline bool) *drawing {
 	d.lanes, d.columns = participants(f), columnsOf(f, c, !timeline && !lacksValues(f))
 	d.decides = deciding(f)
 	d.notes = notes.New(f.Model, f.Property.Doc, len(f.Steps), func(i int) []model.Turn { return f.Steps[i].Turns }, f.Last().View)
+	if f.Source != nil {
+		d.notes = notes.OfModule(len(f.Steps), func(i int) model.View { return f.Frame(i).View })
+	}
 	for _, l := range f.Analysis().Cuts {
 		for n := range l.Records {
 			d.lost[fmt.Sprint(l.From, " ", l.Cut, " ", l.Offset+n)] = true

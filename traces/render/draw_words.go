@@ -122,7 +122,7 @@ func (d *drawing) changed(b band, before, after model.View, c column, told strin
 		}
 	}
 	var changes []traces.Change
-	if d.f.Source != nil && d.c == nil && c.from == c.to && c.to > 0 {
+	if d.f.Source != nil && !views.HasLogs(after) && d.c == nil && c.from == c.to && c.to > 0 {
 		changes = d.f.Steps[c.to-1].Changes
 	} else {
 		changes = traces.DiffLane(was, is)

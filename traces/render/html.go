@@ -65,6 +65,8 @@ func sides(c *traces.Comparison) (out []pageSide) {
 	for i, name := range c.Names {
 		if c.Broken[i] {
 			out = append(out, pageSide{"violated under " + name, ""})
+		} else if i == 1 && c.Caveat != "" {
+			out = append(out, pageSide{"inconclusive under " + name, ""})
 		} else if i == 1 && c.Inconclusive() {
 			out = append(out, pageSide{"inconclusive under " + name + " (steps skipped)", ""})
 		} else {
@@ -159,7 +161,7 @@ func (d *drawing) perPrintedRow() int {
 
 // renderHTML writes one page that needs nothing but itself.
 func renderHTML(w io.Writer, f *traces.File, o Options) error {
-	if f.Source != nil {
+	if f.Source != nil && o.Comparison == nil && !views.HasLogs(f.Start.View) {
 		return renderModuleHTML(w, f, o)
 	}
 	d := newDrawing(f, o.Comparison, true)

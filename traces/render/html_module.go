@@ -71,6 +71,9 @@ func renderModuleHTML(w io.Writer, f *traces.File, o Options) error {
 	if loop := tell.Loop(f); loop != nil && !strings.Contains(strings.Join(p.Summary, " "), loop[0]) {
 		p.Summary = append(p.Summary, loop...)
 	}
+	if _, err := f.Diagram(); err != nil {
+		p.Summary = append(p.Summary, "Warning: "+err.Error())
+	}
 	p.Script, p.Style = digest(string(p.JS)), digest(string(p.CSS))
 	return page.Execute(w, p)
 }

@@ -118,6 +118,11 @@ func Render(w io.Writer, f *traces.File, name string, o Options) error {
 		return fmt.Errorf("traces: unknown format %q%s; choose from %s", name, model.DidYouMean(name, Names()),
 			strings.Join(Names(), ", "))
 	}
+	if o.Comparison != nil && f.Source != nil {
+		f = o.Comparison.File
+	} else if !format.ReadsBack && len(o.Watches) == 0 {
+		f, _ = f.Diagram() // The text and the page report the error.
+	}
 	o.frame = f.Frame
 	if !format.ReadsBack { // for people, not for programs
 		f, o.Comparison = f.Rewritten(oneLine), o.Comparison.Rewritten(oneLine)

@@ -17,15 +17,18 @@ import (
 // Brief prints a summary of f: the violation, the title of every step, diagrams of the
 // deciding steps, the cause and the fix. No step is omitted, so every fault is visible.
 func Brief(w io.Writer, f *traces.File, o Options) error {
+	f = drawn(f)
 	t := newTeller(f, o)
 	t.wrap("", opening(f))
+	t.diagramProblem("")
 	if f.Loop != nil && f.Property.Doc != "" && f.Source == nil {
 		t.wrap("", requirement(f))
 	}
-	if f.Source != nil {
+	if listsVariables(f) {
 		t.behavior()
 	} else {
 		t.moments()
+		t.closingStep()
 	}
 	for _, sentence := range Loop(f) {
 		t.wrap("  ", sentence)
@@ -59,6 +62,10 @@ func opening(f *traces.File) string {
 	if f.Property.Name != "" {
 		label += " (" + f.Property.Name + ")"
 	}
+	if losses := f.Analysis().Losses; f.Source != nil && len(losses) > 0 {
+		l := losses[0]
+		return fmt.Sprintf("%s: committed record %s at offset %d is missing from %s.", label, words.Record(l.Records[0]), l.Offset, l.From)
+	}
 	return label + ": " + words.Sentence(cmp.Or(f.Property.Witness, Heading(f)))
 }
 
@@ -66,6 +73,9 @@ func opening(f *traces.File) string {
 func (t *teller) story() (out []string) {
 	for _, l := range t.f.Analysis().Losses {
 		out = append(out, loss{l, t.f, true}.text())
+	}
+	if len(out) > 0 && t.f.Source != nil && t.f.Property.Witness != "" { // The opening has the loss instead.
+		out = append(out, words.Sentence(t.f.Property.Witness))
 	}
 	if len(out) == 0 && t.f.Property.Doc != "" && t.f.Loop == nil && t.f.Source == nil {
 		out = append(out, requirement(t.f))

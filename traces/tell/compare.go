@@ -1,6 +1,7 @@
 package tell
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -65,6 +66,12 @@ func (t *teller) pair(c *traces.Comparison, p *traces.Pair) {
 
 // sides tells what each of the two did in a step that is not the same.
 func (t *teller) sides(c *traces.Comparison, p *traces.Pair) {
+	if c.File.Source != nil { // Both sides have the same label, and no other description.
+		if p.Reason != "" {
+			t.wrap("      ", "Under "+side(c, 1)+", the replay skips this step, because "+p.Reason+".")
+		}
+		return
+	}
 	here := Account(&c.File.Steps[p.Step-1])
 	if p.Other != nil && len(p.Extra) == 0 && Account(p.Other) == here {
 		t.wrap("      ", "In both versions: "+here)
@@ -109,7 +116,7 @@ func onlyLane(l model.Lane) model.View { return model.View{Lanes: []model.Lane{l
 // contrasts lists the differences of two states without logs.
 func (t *teller) contrasts(c *traces.Comparison, p *traces.Pair) {
 	for _, x := range p.Changes {
-		t.wrap("      ", fmt.Sprintf("%s %s: %s under %s, %s under %s", x.Lane, x.Field, words.OrNothing(x.Before),
+		t.wrap("      ", fmt.Sprintf("%s: %s under %s, %s under %s", subject(x, x.Field), words.OrNothing(x.Before),
 			c.Label(0), words.OrNothing(x.After), c.Label(1)))
 	}
 }
@@ -135,7 +142,7 @@ func (t *teller) verdicts(c *traces.Comparison) {
 			continue
 		}
 		if i == 1 && c.Inconclusive() {
-			t.wrap("  ", rules+": the replay is inconclusive, because it skipped steps.")
+			t.wrap("  ", rules+": the replay is inconclusive, because "+cmp.Or(c.Caveat, "it skipped steps")+".")
 			continue
 		}
 		t.wrap("  ", t.paint(term.Green, fmt.Sprintf("%s: %s is not violated%s.", rules, name, unharmed(c, i))))

@@ -2,6 +2,7 @@ package tell
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/internal/wording"
@@ -19,6 +20,13 @@ type lesson struct{ *traces.Comparison }
 func (c lesson) side(i int) string { return side(c.Comparison, i) }
 
 func (c lesson) text() string {
+	if c.File.Source != nil {
+		told := slices.Concat([]string{comparisonAnswer(c.Comparison)}, survivors(c.Comparison), choices(c.Comparison), []string{c.Evidence})
+		if c.Parting > 0 {
+			told = append(told, fmt.Sprintf("The two versions first differ in step %d, %s.", c.Parting, c.File.Title(c.Parting)))
+		}
+		return strings.Join(slices.DeleteFunc(told, func(s string) bool { return s == "" }), " ")
+	}
 	if c.Parting < 0 {
 		return fmt.Sprintf("The steps have the same effect under %s as under %s. %s", c.side(1), c.side(0), c.ending())
 	}

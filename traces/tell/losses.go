@@ -11,6 +11,7 @@ import (
 
 // Losses tells each loss of f in a few sentences.
 func Losses(f *traces.File) (out []string) {
+	f = drawn(f)
 	for _, l := range f.Analysis().Losses {
 		out = append(out, loss{l, f, false}.text())
 	}
@@ -111,6 +112,9 @@ func (l loss) whoHas(them string) string {
 func (l loss) title(step int) string {
 	if l.brief {
 		return ""
+	}
+	if l.f.Source != nil { // The title is the name of an action.
+		return " (" + l.f.Title(step) + ")"
 	}
 	return ", when " + l.f.Title(step)
 }

@@ -16,6 +16,9 @@ import (
 // overview prints the answer of a comparison, the final logs and the differences.
 func (t *teller) overview(c *traces.Comparison) {
 	t.wrap("", comparisonAnswer(c))
+	for _, sentence := range survivors(c) {
+		t.wrap("  ", sentence)
+	}
 	for i, witness := range c.Witness {
 		if witness != "" && (c.Broken[i] || c.File.Loop != nil) {
 			t.wrap("  ", "Under "+side(c, i)+": "+words.Sentence(witness))
@@ -30,9 +33,12 @@ func (t *teller) overview(c *traces.Comparison) {
 	if len(skipped) > 0 {
 		t.wrap("", fmt.Sprintf("The replay skipped these steps, which are impossible under %s: %s.", side(c, 1), words.List(skipped)))
 	}
-	if c.Evidence != "" {
-		t.wrap("", c.Evidence)
+	for _, sentence := range append(choices(c), c.Evidence) {
+		if sentence != "" {
+			t.wrap("", sentence)
+		}
 	}
+	t.diagramProblem("")
 	switch {
 	case c.Parting < 0:
 		t.line("Every step has the same effect in both versions.")
@@ -51,9 +57,17 @@ func (t *teller) overview(c *traces.Comparison) {
 	}
 	rows := [][]string{{"Final differences", c.Label(0), c.Label(1)}}
 	for _, x := range last.Changes {
-		rows = append(rows, []string{"  " + x.Lane + " " + wording.Field(c.File.Model, x.Field), words.OrNothing(x.Before), words.OrNothing(x.After)})
+		rows = append(rows, []string{"  " + subject(x, wording.Field(c.File.Model, x.Field)), words.OrNothing(x.Before), words.OrNothing(x.After)})
 	}
 	t.table(rows)
+}
+
+// subject names what a change is about. The variables of a TLA+ specification belong to no lane.
+func subject(x traces.Change, field string) string {
+	if x.What == traces.ValueChanged {
+		return field
+	}
+	return x.Lane + " " + field
 }
 
 // side names one side of a comparison inside a sentence.
@@ -72,7 +86,11 @@ func comparisonAnswer(c *traces.Comparison) string {
 	if c.File.Verdict == model.Reached {
 		verb = "reach"
 	}
-	switch {
+	switch why := unfollowed(c); {
+	case why != "" && c.Inconclusive() && c.Broken[0]:
+		return fmt.Sprintf("These steps %s %s under %s. %s This replay does not show that the change is a fix.", verb, name, a, why)
+	case why != "" && c.Inconclusive():
+		return why
 	case name == "":
 		return fmt.Sprintf("The same steps under %s and under %s.", a, b)
 	case c.Broken[0] && c.Broken[1]:
@@ -157,6 +175,10 @@ func (t *teller) briefPair(c *traces.Comparison, p *traces.Pair) {
 	}
 	if p.Kind == traces.NotTaken {
 		notes = append(notes, "impossible under "+side(c, 1))
+	}
+	if c.File.Source != nil {
+		t.actionPair(c, p, notes)
+		return
 	}
 	t.titleLine(p.Step, notes)
 	if p.Step == c.Parting || len(p.Extra) > 0 {

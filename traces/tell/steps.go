@@ -9,7 +9,7 @@ import (
 // Step tells step i of f alone, the start if it is 0; after the last the
 // property that is broken.
 func Step(f *traces.File, i int, o Options) string {
-	t := newTeller(f, o)
+	t := drawingTeller(f, o)
 	if i == 0 {
 		t.start()
 	} else {

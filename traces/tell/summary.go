@@ -36,6 +36,9 @@ func Summary(f *traces.File) []string {
 	if f.Source == nil && f.Spec.Title == "" && f.Property.Doc != "" {
 		heading = requirement(f)
 	}
+	if f.Source != nil { // The lost records say more than the false conjunct.
+		return slices.Concat([]string{heading}, Losses(f), Finding(f))
+	}
 	out := append([]string{heading}, Finding(f)...)
 	return slices.Concat(out, Losses(f), Why(f), Closed(f))
 }

@@ -38,7 +38,7 @@ type Options struct {
 // Text tells f as a story: what went wrong, then each step in words with what
 // it changed and a picture of the logs, then the property that is broken.
 func Text(w io.Writer, f *traces.File, o Options) error {
-	t := newTeller(f, o)
+	t := drawingTeller(f, o)
 	t.head()
 	if o.From <= 0 {
 		t.start()
@@ -105,11 +105,14 @@ var (
 func newTeller(f *traces.File, o Options) *teller {
 	t := &teller{f: f, o: o, sign: asciiSigns}
 	t.notes = notes.New(f.Model, f.Property.Doc, len(f.Steps), func(i int) []model.Turn { return f.Steps[i].Turns }, f.Last().View)
+	if f.Source != nil {
+		t.notes = notes.OfModule(len(f.Steps), func(i int) model.View { return f.Frame(i).View })
+	}
 	if o.Unicode {
 		t.sign = unicodeSigns
 	}
 	t.o.Width = cmp.Or(o.Width, 96)
-	for i := 0; i < f.States() && f.Source == nil; i++ { // A TLA+ view has no logs.
+	for i := 0; i < f.States() && !listsVariables(f); i++ {
 		for _, lane := range f.Frame(i).View.Lanes {
 			t.measure(lane)
 		}
@@ -155,6 +158,7 @@ func (t *teller) head() {
 	}
 	t.line("")
 	t.wrap("  ", Origin(f))
+	t.diagramProblem("  ")
 	t.line("")
 }
 
@@ -173,7 +177,7 @@ func (t *teller) start() {
 // fields shows the state that a story starts in: the lanes that keep no log,
 // on one line each.
 func (t *teller) fields(v model.View) {
-	if t.f.Source != nil {
+	if listsVariables(t.f) {
 		t.variables(v)
 		return
 	}
@@ -195,6 +199,9 @@ func (t *teller) fields(v model.View) {
 func (t *teller) step(i int) {
 	if t.f.Source != nil {
 		t.action(i, nil)
+		if !listsVariables(t.f) {
+			t.picture(i)
+		}
 		t.line("")
 		return
 	}

@@ -8,7 +8,28 @@ import (
 	"mc/model"
 	"mc/term"
 	"mc/traces"
+	"mc/traces/internal/views"
+	"mc/traces/internal/words"
 )
+
+// listsVariables reports whether f is a TLA+ trace that shows its variables instead of a diagram.
+func listsVariables(f *traces.File) bool { return f.Source != nil && !views.HasLogs(f.Start.View) }
+
+// drawn returns f with the views of its diagram, if it has one.
+func drawn(f *traces.File) *traces.File {
+	f, _ = f.Diagram() // diagramProblem reports the error.
+	return f
+}
+
+// drawingTeller is newTeller for output that prefers the diagram of a TLA+ trace to its variables.
+func drawingTeller(f *traces.File, o Options) *teller { return newTeller(drawn(f), o) }
+
+// diagramProblem says why a TLA+ trace lacks the diagram that its module defines.
+func (t *teller) diagramProblem(indent string) {
+	if _, err := t.f.Diagram(); err != nil {
+		t.wrap(indent, "warning: "+words.Sentence(term.Visible(err.Error()))+" The trace lists the variables instead.")
+	}
+}
 
 // conjunct prints one formula of a bulleted TLA+ list.
 func (t *teller) conjunct(formula string) {
@@ -66,7 +87,7 @@ func (t *teller) closingStep() bool {
 
 // lastState prints all variables at the end of a TLA+ trace, whose steps show only changes.
 func (t *teller) lastState() {
-	if t.f.Source != nil && len(t.f.Steps) > 0 {
+	if listsVariables(t.f) && len(t.f.Steps) > 0 {
 		t.line("%s", t.paint(term.Bold, "last state"))
 		t.variables(t.f.Last().View)
 		t.line("")

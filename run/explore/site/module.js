@@ -1,11 +1,13 @@
 // The parts of the trace screen that only a TLA+ module has: the view of its states, the
 // watched expressions, and reloading after an edit.
 import { pathOf, stepsOf } from './course.js';
+import { el, sentence, show } from './dom.js';
+import { lanesOf, legendOf } from './lanes.js';
 import { traceViewOf } from './stateview.js';
 
 const pollMilliseconds = 700;
 
-// moduleViewOf returns the elements steps and state for the screen s. Its fill(node, end)
+// moduleViewOf returns the elements steps, diagram and state for the screen s. Its fill(node, end)
 // shows a node of the trace that leads to end.
 export function moduleViewOf(s) {
   const setWatches = (watch) => s.app.go({ ...s.state, watch }, true);
@@ -15,6 +17,7 @@ export function moduleViewOf(s) {
     unwatch: (text) => setWatches(s.state.watch.filter((other) => other !== text)),
     watchLabel: 'Watch a TLA+ expression at every step',
   });
+  const diagram = el('div', { 'data-diagram': true });
   let shown = {};
 
   // evaluate stores the values of an expression in the nodes of a path that lack them.
@@ -39,8 +42,10 @@ export function moduleViewOf(s) {
 
   return {
     steps: view.steps,
+    diagram,
     state: view.state,
     async fill(node, end) {
+      show(diagram, diagramOf(node));
       const texts = s.state.watch;
       const key = JSON.stringify(texts);
       if (shown.end === end && shown.key === key && shown.known === Boolean(end.event)) {
@@ -56,6 +61,14 @@ export function moduleViewOf(s) {
       }
     },
   };
+}
+
+// diagramOf draws the value of the module's TraceDiagram, if it defines one.
+function diagramOf(node) {
+  const drawn = node.event.diagram;
+  if (!drawn) return [];
+  if (drawn.words) return [el('p', { class: 'alert', role: 'status' }, sentence(drawn.words))];
+  return [...lanesOf(drawn, node.parent?.event?.diagram?.view), legendOf(drawn.view)];
 }
 
 // followEdits calls reload whenever a file of the explored module changes. It returns a

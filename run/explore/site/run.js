@@ -244,7 +244,7 @@ function layOut(s, isModule) {
   if (s.root.classList.contains('module') === Boolean(isModule)) return;
   if (s.root.classList.toggle('module')) {
     s.root.querySelector('.columns').prepend(s.module.steps);
-    s.stage.replaceChildren(s.module.state);
+    s.stage.replaceChildren(s.module.diagram, s.module.state);
     s.story.root.remove();
     s.rules.root.before(s.claims.root);
   } else {

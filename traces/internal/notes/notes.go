@@ -7,14 +7,17 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/tlatext"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/traces/internal/diagram"
 	"mc/traces/internal/views"
 )
 
 // Notes produces the notes of one trace.
 type Notes struct {
 	diagram    wording.Diagram
+	derived    bool // each view of a TLA+ module determines its own settings
 	truncation bool // the trace's outcome depends on where replicas truncate
 }
 
@@ -27,7 +30,55 @@ func New(modelName, property string, steps int, turns func(step int) []model.Tur
 	for i := range steps {
 		truncation = truncation || slices.ContainsFunc(turns(i), func(t model.Turn) bool { return t.Kind == model.Cut })
 	}
-	return Notes{d, truncation}
+	return Notes{diagram: d, truncation: truncation}
+}
+
+// OfModule returns the notes for a TLA+ trace. The truncation field is shown only if
+// a running replica shortens its log, or two logs conflict in the last state.
+func OfModule(steps int, view func(step int) model.View) Notes {
+	last := view(steps)
+	n := Notes{diagram: ofModule(last), derived: true, truncation: conflicting(last)}
+	for i := 0; i < steps && views.HasLogs(last); i++ {
+		n.truncation = n.truncation || slices.ContainsFunc(view(i+1).Lanes, func(l model.Lane) bool {
+			return !l.Off && len(views.Log(l).Cells) < len(views.Log(views.Lane(view(i), l.Name)).Cells)
+		})
+	}
+	return n
+}
+
+// of returns the settings for one view.
+func (n Notes) of(v model.View) *wording.Diagram {
+	if n.derived {
+		return new(ofModule(v))
+	}
+	return &n.diagram
+}
+
+// ofModule derives the settings from the diagram of a TLA+ module. The authority is the
+// participant without a log that has the most sets of replicas. A set with a name in capitals decides.
+func ofModule(v model.View) wording.Diagram {
+	d := wording.Diagram{Pending: diagram.Pending, Truncation: wording.Labeled{Field: diagram.Epochs, Label: "epoch cache"}}
+	if !views.HasLogs(v) {
+		return d
+	}
+	for _, lane := range v.Lanes {
+		var sets []wording.Set
+		for _, f := range lane.Fields {
+			set := tlatext.Parse(f.Value, 0)
+			if set.Kind != tlatext.Set || slices.ContainsFunc(set.Items, func(name string) bool { return views.Lane(v, name).Log == nil }) {
+				continue
+			}
+			if f.Name == strings.ToUpper(f.Name) {
+				sets = append(sets, wording.Set{Field: f.Name, Member: "in " + f.Name, Decides: true})
+			} else {
+				sets = append(sets, wording.Set{Field: f.Name, Member: f.Name})
+			}
+		}
+		if lane.Log == nil && len(sets) > len(d.Sets) {
+			d.Authority, d.Sets = lane.Name, sets
+		}
+	}
+	return d
 }
 
 // conflicting reports whether two logs have different records at one offset.
@@ -49,8 +100,9 @@ func conflicting(v model.View) bool {
 
 // Membership returns a note for each set that a replica belongs to, such as "in ISR".
 func (n Notes) Membership(v model.View, name string) (notes []string) {
-	authority := views.Lane(v, n.diagram.Authority)
-	for _, set := range n.diagram.Sets {
+	d := n.of(v)
+	authority := views.Lane(v, d.Authority)
+	for _, set := range d.Sets {
 		if slices.Contains(strings.Split(strings.Trim(views.Field(authority, set.Field), "{}"), ", "), name) {
 			notes = append(notes, set.Member)
 		}
@@ -61,7 +113,7 @@ func (n Notes) Membership(v model.View, name string) (notes []string) {
 // Replica returns the notes beside one log, such as "in ISR" and "pending: add {b2}".
 // A replica's own copy of a set appears only if it differs from the authority's.
 func (n Notes) Replica(v model.View, name string) []string {
-	d, lane, notes := &n.diagram, views.Lane(v, name), n.Membership(v, name)
+	d, lane, notes := n.of(v), views.Lane(v, name), n.Membership(v, name)
 	for _, set := range d.Sets {
 		if own := views.Field(lane, set.Field); own != "" && own != views.Field(views.Lane(v, d.Authority), set.Field) {
 			notes = append(notes, "believes "+set.Field+" "+own)
@@ -78,7 +130,7 @@ func (n Notes) Replica(v model.View, name string) []string {
 
 // Step returns the deciding sets that a step changed and the changes that it requested.
 func (n Notes) Step(before, after model.View) (notes []string) {
-	d := &n.diagram
+	d := n.of(after)
 	changed := func(lane, field string) (string, bool) {
 		value := views.Field(views.Lane(after, lane), field)
 		return value, value != "" && value != views.Field(views.Lane(before, lane), field)

@@ -1,6 +1,7 @@
 package notes
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,5 +58,15 @@ func TestNotes(t *testing.T) {
 		if got := strings.Join(c.got, "; "); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
+	}
+}
+
+func TestNotesOfAModule(t *testing.T) {
+	before := view(lane("cluster", "ISR", "{b1}", "values", "{x}"), logOf("b1", 0))
+	after := view(lane("cluster", "ISR", "{}", "voters", "{b1}"), logOf("b1", 0))
+	n := OfModule(0, func(int) model.View { return before })
+	got := strings.Join(slices.Concat(n.Replica(before, "b1"), n.Step(before, after), n.Replica(after, "b1")), "; ")
+	if want := "in ISR; ISR {}; voters"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -24,12 +24,18 @@ var Generations = withKips([]model.Variant{
 		"(ELR) can be elected when the ISR is empty (Kafka 4.1)."},
 })
 
+// truncationModes are the names under which the Go model and the TLA+ module both offer the two ways to truncate.
+var truncationModes = []model.Variant{
+	{Name: "legacy", Of: "hw-truncation", Doc: "a follower truncates to its high watermark"},
+	{Name: "epoch", Of: "kip-101", Doc: "a follower truncates by leader epoch"},
+}
+
 // Variants lists the protocol versions and the Kafka releases.
 var Variants = &model.Variants{
 	Subject:  "Kafka's replication protocol",
 	Constant: "generation",
 	Families: []model.Family{
-		{Name: "generations", One: "generation", List: withDefaults(Generations)},
+		{Name: "generations", One: "generation", List: withDefaults(Generations), Also: truncationModes},
 		{Name: "releases", One: "release", Label: "Kafka", List: Releases, Also: otherReleases(), Versions: true},
 	},
 	Releases: &model.ReleaseTable{Version: versionKey, Mode: controllerKey, Uncorrected: uncorrected,

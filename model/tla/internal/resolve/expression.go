@@ -52,6 +52,13 @@ func (s Scope) Expression(f *source.File) (_ *ir.Expr, err error) {
 	return s.expression(f), nil
 }
 
+// Defines reports whether the root module defines or imports a name.
+func (s Scope) Defines(name string) bool {
+	s.model.Lock()
+	defer s.model.Unlock()
+	return s.model.module.scope.lookup(name) != nil
+}
+
 // Define returns a Scope that also has the definitions in f, which hide earlier ones from Define.
 func (s Scope) Define(f *source.File) (_ Scope, err error) {
 	s.model.Lock()

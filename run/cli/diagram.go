@@ -1,0 +1,39 @@
+package cli
+
+// This file chooses between the diagram and the variables of a TLA+ trace.
+
+import (
+	"slices"
+	"strings"
+
+	"mc/internal/bounded"
+	"mc/internal/builtin"
+	"mc/internal/textenc"
+	"mc/traces"
+)
+
+// variablesFlag turns off the diagram of a TLA+ trace.
+type variablesFlag struct {
+	Variables bool `help:"List the variables of a TLA+ trace, even if its module defines a TraceDiagram."`
+}
+
+// present prepares a TLA+ trace for display. A file or a cached result has no diagram, so
+// present replays a stored trace if its module may define one. It ignores other traces.
+func (v variablesFlag) present(w *world, f *traces.File, stored bool) {
+	switch {
+	case f == nil || f.Source == nil:
+	case v.Variables:
+		f.DropDiagram()
+	case stored && mentionsDiagram(f):
+		recall(w, f)
+	}
+}
+
+// mentionsDiagram avoids loading a specification without the operator, which can be slow.
+func mentionsDiagram(f *traces.File) bool {
+	source, err := f.Source.Find()
+	return err == nil && slices.ContainsFunc(source.Files, func(file traces.SourceFile) bool {
+		data, _ := bounded.ReadRegular(file.Path, 16*bounded.MiB) // An unreadable file defines nothing.
+		return builtin.Is(file.Path) || strings.Contains(textenc.Decode(data), "TraceDiagram")
+	})
+}

@@ -1,0 +1,98 @@
+package diagnose
+
+// This file reads the named versions of a TLA+ specification, and searches a changed specification.
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/tlatext"
+	"mc/model"
+	"mc/run/internal/expression"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+// versionsOperator is the definition that maps the name of each version to the values of its constants.
+const versionsOperator = "ProtocolVersions"
+
+// moduleTime limits the evaluation of versionsOperator, and the search after a replay.
+const moduleTime = 20 * time.Second
+
+// ModuleVersion returns the constants that select a named version of a TLA+ specification.
+// The error is a *registry.NoVariant.
+func ModuleVersion(entry registry.Entry, name string) (map[string]string, error) {
+	sys := registry.Module(entry).System()
+	refuse := func(format string, args ...any) (map[string]string, error) {
+		return nil, &registry.NoVariant{Name: name, Reason: fmt.Sprintf(format, args...)}
+	}
+	const example = versionsOperator + " == [old |-> [Fixed |-> FALSE], new |-> [Fixed |-> TRUE]]"
+	if !sys.Source.Defines(versionsOperator) {
+		return refuse("%s has no named versions; name a .tla file, or add a definition such as %s", sys.Name, example)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), moduleTime)
+	defer cancel()
+	e, text := expression.New(sys, false), ""
+	x, err := e.Compile(versionsOperator)
+	if err == nil {
+		text, err = e.Value(ctx, x, 0)
+	}
+	if err != nil {
+		cause, _, _ := strings.Cut(err.Error(), "\n")
+		return refuse("cannot evaluate %s as a constant: %s", versionsOperator, cause)
+	}
+	names, versions := fieldsOf(text)
+	i := slices.Index(names, name)
+	if names != nil && i < 0 {
+		return refuse("%s has no such version; name a .tla file or one of %s%s", sys.Name, strings.Join(names, ", "), model.Nearest(name, names))
+	}
+	set := map[string]string{}
+	if i >= 0 {
+		constants, values := fieldsOf(versions[i])
+		for k, constant := range constants {
+			set[constant] = values[k]
+		}
+	}
+	if len(set) == 0 {
+		return refuse("%s must map each version to a record of constants, as in %s", versionsOperator, example)
+	}
+	return set, nil
+}
+
+// fieldsOf returns the fields of a record in TLA+ syntax, or nil for another value.
+func fieldsOf(text string) (names, values []string) {
+	v := tlatext.Parse(text, 0)
+	for _, key := range v.Keys {
+		names = append(names, strings.Trim(key, `"`))
+	}
+	return names, v.Items
+}
+
+// SearchModule searches the changed specification if a replay could not follow a counterexample,
+// and states the result in c.Evidence. The replay itself stays inconclusive.
+func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Comparison) {
+	f := c.File
+	if !c.Inconclusive() || f.Verdict != model.Violated || f.Property.Name == "" {
+		return
+	}
+	module, name := registry.Module(changed), f.Property.Name
+	symmetry := f.Symmetry && f.Loop == nil && module.Symmetry() != ""
+	out, err := changed.Check(ctx, registry.Job{Without: f.Without, Options: explorer.Options{
+		Timeout: moduleTime, Symmetry: symmetry, Check: []string{name}, MaxStates: mostStates}})
+	search := "A separate search under " + c.Label(1)
+	switch {
+	case err != nil:
+		cause, _, _ := strings.Cut(err.Error(), "\n")
+		c.Evidence = fmt.Sprintf("%s failed: %s.", search, cause)
+	case out.Properties[0].Trace != nil:
+		c.Evidence = fmt.Sprintf("%s finds another counterexample, so %s is still violated.", search, name)
+	case out.Exhaustive && out.Properties[0].Verdict == model.Holds:
+		c.Evidence = fmt.Sprintf("%s finds no violation of %s in any of the %d states that the configuration allows.", search, name, out.States.Distinct)
+	default:
+		c.Evidence = fmt.Sprintf("%s finds no violation but is incomplete, so other steps may still violate %s.", search, name)
+	}
+}

@@ -1,0 +1,102 @@
+package tell
+
+// This file has the sentences that only a comparison of TLA+ specifications needs.
+
+import (
+	"fmt"
+	"slices"
+
+	"mc/traces"
+	"mc/traces/internal/views"
+	"mc/traces/internal/words"
+)
+
+// maxListed limits the steps that one sentence names.
+const maxListed = 8
+
+// unfollowed says why the second run is not the recorded trace, or returns "".
+func unfollowed(c *traces.Comparison) string {
+	if i := slices.IndexFunc(c.Pairs, func(p traces.Pair) bool { return p.Reason != "" }); i >= 0 {
+		return fmt.Sprintf("Under %s, the replay cannot follow the trace: step %d, %s, is not enabled, because %s.",
+			side(c, 1), i, c.File.Title(i), c.Pairs[i].Reason)
+	}
+	if c.Caveat != "" {
+		return fmt.Sprintf("The replay under %s is inconclusive, because %s.", side(c, 1), c.Caveat)
+	}
+	return ""
+}
+
+// choices says where the second run was one of several.
+func choices(c *traces.Comparison) (out []string) {
+	if n := c.Pairs[0].Outcomes; n > 0 {
+		out = append(out, fmt.Sprintf("Of %d initial states, the replay chose the nearest to the recorded one.", n))
+	}
+	var steps []string
+	for _, p := range c.Pairs[1:] {
+		if p.Outcomes > 0 {
+			steps = append(steps, fmt.Sprint(p.Step))
+		}
+	}
+	if steps == nil {
+		return out
+	}
+	which := "step " + steps[0]
+	if n := len(steps); n > maxListed {
+		which = fmt.Sprintf("%d steps", n)
+	} else if n > 1 {
+		which = "steps " + words.List(steps)
+	}
+	text := fmt.Sprintf("The replay had to choose among several outcomes in %s. It shows those nearest to the recorded states", which)
+	switch {
+	case c.Broken[1]:
+		text += " that give this result"
+	case c.File.Property.Name != "" && !c.Inconclusive():
+		text += "; no other choice changes the result"
+	}
+	return append(out, text+".")
+}
+
+// survivors says, for each record that the recorded trace loses, which replicas have it in the second run.
+func survivors(c *traces.Comparison) (out []string) {
+	if c.File.Source == nil {
+		return nil
+	}
+	for _, l := range c.File.Analysis().Losses {
+		var holders []string
+		for _, lane := range c.Pairs[len(c.Pairs)-1].Frame.View.Lanes {
+			if views.At(views.Log(lane), l.Offset) == l.Records[0] {
+				holders = append(holders, lane.Name)
+			}
+		}
+		text := fmt.Sprintf("Under %s, %s lacks committed record %s at offset %d. ", side(c, 0), l.From, words.Record(l.Records[0]), l.Offset)
+		switch {
+		case holders == nil:
+			text += fmt.Sprintf("Under %s, no replica has the record at the end.", side(c, 1))
+		case c.Broken[1] || c.Inconclusive():
+			text += fmt.Sprintf("Under %s, the replay ends with the record on %s.", side(c, 1), words.List(holders))
+		default:
+			text += fmt.Sprintf("Under %s, the record survives on %s.", side(c, 1), words.List(holders))
+		}
+		out = append(out, text)
+	}
+	return out
+}
+
+// actionPair prints a step of a TLA+ comparison, with both states if it is the first difference.
+func (t *teller) actionPair(c *traces.Comparison, p *traces.Pair, notes []string) {
+	if p.Outcomes > 0 {
+		notes = append(notes, fmt.Sprintf("one of %d outcomes", p.Outcomes))
+	}
+	t.titleLine(p.Step, notes)
+	if p.Other == nil {
+		t.sides(c, p)
+		return
+	}
+	changes := t.notes.Step(c.Pairs[p.Step-1].Frame.View, p.Frame.View)
+	if !slices.Equal(changes, t.notes.Step(c.File.Frame(p.Step-1).View, c.File.Frame(p.Step).View)) {
+		t.wrap("      ", "Under "+side(c, 1)+": "+withNotes(p.Other.Title, changes))
+	}
+	if p.Step == c.Parting {
+		t.twoPictures(c, p)
+	}
+}

@@ -1,0 +1,128 @@
+package traces
+
+// This file compares a TLA+ trace with the same actions on a changed specification.
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/traces/internal/views"
+)
+
+// compareModules is CompareSystem for a TLA+ trace. The first run is the recorded one.
+// Both runs show diagrams if both have them, and otherwise their variables.
+func compareModules(f *File, b *executor, names [2]string) (*Comparison, error) {
+	if name := f.Property.Name; name != "" && len(b.Parts(name)) == 0 {
+		return nil, &FileError{`key "property"`, fmt.Sprintf("the configuration does not check %q", name), "add it to the configuration"}
+	}
+	r := &follower{m: b, f: f}
+	if err := r.run(); err != nil {
+		return nil, err
+	}
+	c := &Comparison{Names: names, Parting: -1, Witness: [2]string{f.Property.Witness, r.witness}}
+	c.Broken = [2]bool{f.Verdict == model.Violated || f.Verdict == model.Reached, r.decided}
+	if !r.decided {
+		c.Caveat = r.caveat
+	}
+	run, states := r.attempts[0].history(), &core.Path{}
+	states.Start = run[0].step.After
+	for _, a := range run[1:] {
+		states.Steps = append(states.Steps, a.step) // A skipped step repeats its state.
+	}
+	shown, err := c.chooseViews(f, b, states)
+	if err != nil {
+		return nil, err
+	}
+	for i, a := range run {
+		p := Pair{Step: i, Kind: Same, Frame: Frame{View: shown[i]}, Changes: DiffShared(c.File.Frame(i).View, shown[i])}
+		if a.outcomes > 1 {
+			p.Outcomes = a.outcomes
+		}
+		if len(p.Changes) > 0 {
+			p.Kind = Differs
+		}
+		switch {
+		case a.skipped:
+			s, e := a.step.After.Ptr(), &f.Steps[i-1]
+			p.Kind, p.Enabled, p.Reason = NotTaken, notEnabled(b, s, e, i).Enabled, whyDisabled(b, s, e)
+		case i > 0:
+			p.Other = &Event{Rule: b.Rules[a.step.Action.Rule].Name, Frame: p.Frame, Changes: Diff(shown[i-1], shown[i])}
+			p.Other.setLabel(b.Source.Label(a.step.Action))
+		}
+		c.Pairs = append(c.Pairs, p)
+	}
+	c.Parting = firstDifference(c.Pairs)
+	return c, nil
+}
+
+// chooseViews sets c.File, and returns the corresponding views of the second run.
+func (c *Comparison) chooseViews(f *File, b *executor, states *core.Path) (other []model.View, _ error) {
+	own, problem := f.Diagram()
+	if own != f {
+		second := draw(b, states)
+		if c.File, problem = own, second.err; second.views != nil {
+			return second.views, nil
+		}
+	}
+	var recorded []model.View
+	for i := range f.States() {
+		values, err := f.Variables(i)
+		if err != nil {
+			return nil, err
+		}
+		lane := model.Lane{Name: stateLane}
+		for _, name := range slices.Sorted(maps.Keys(values)) {
+			lane.Fields = append(lane.Fields, model.Field{Name: name, Value: values[name], Kind: model.TLAValue})
+		}
+		recorded, other = append(recorded, model.View{Lanes: []model.Lane{lane}}), append(other, b.Describe(stateAt(states, i).Ptr()))
+	}
+	c.File = f.withViews(recorded)
+	c.File.drawing.err = problem
+	return other, nil
+}
+
+// firstDifference returns the first step that is skipped, or that makes a variable or field
+// differ which was equal at the start. Otherwise it returns 0 if the starts differ, or else -1.
+func firstDifference(pairs []Pair) int {
+	variable := func(c Change) string {
+		if end := strings.IndexAny(c.Field, "[."); end >= 0 {
+			return c.Field[:end]
+		}
+		return c.Field
+	}
+	fresh := func(c Change) bool {
+		return !slices.ContainsFunc(pairs[0].Changes, func(d Change) bool { return c.Lane == d.Lane && variable(c) == variable(d) })
+	}
+	for _, p := range pairs[1:] {
+		if p.Kind == NotTaken || slices.ContainsFunc(p.Changes, fresh) {
+			return p.Step
+		}
+	}
+	if pairs[0].Kind != Same {
+		return 0
+	}
+	return -1
+}
+
+// whyDisabled returns a clause that says why the action of e has no step in s.
+func whyDisabled(m *executor, s core.Ptr, e *Event) string {
+	if m.Rule(e.Rule) < 0 {
+		return fmt.Sprintf("%s has no action %s", m.Name, e.Rule)
+	}
+	list, _, _ := m.Source.Disabled(s) // The search has reported any evaluation error.
+	for _, exact := range []bool{true, false} {
+		for _, d := range list {
+			if exact && core.SameAction(d.Text, e.Action) || !exact && d.Text == e.Rule {
+				return fmt.Sprintf("%s (%s)", d.Reason(), d.Location)
+			}
+		}
+	}
+	return fmt.Sprintf("%s has no step with these arguments", e.Rule)
+}
+
+// listsVariables reports whether the views of f are the variables of a TLA+ specification.
+func (f *File) listsVariables() bool { return f.Source != nil && !views.HasLogs(f.Start.View) }

@@ -1,0 +1,144 @@
+package traces
+
+// This file adds the replica diagram to a TLA+ trace.
+//
+// Invariant: a trace file does not store the diagram. Recording and replaying compute it, and
+// no problem with it is an error of theirs.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/traces/internal/diagram"
+	"mc/traces/internal/views"
+)
+
+// Limits on the diagram of one trace.
+const (
+	maxDiagramStates = 2000
+	maxDiagramBytes  = 4 << 20
+	maxDiagramTime   = 10 * time.Second
+)
+
+// drawing is the result of a module's diagram operator: a view for each state, an error, or neither.
+type drawing struct {
+	views []model.View
+	err   error
+}
+
+// draw evaluates the diagram operator along a path. An ALIAS takes precedence over it.
+func draw(m *executor, path *core.Path) *drawing {
+	if m.Source == nil || m.Source.LikeTLC || m.Source.Alias != nil || !m.Source.Defines(diagram.Operator) {
+		return &drawing{}
+	}
+	all, err := evaluateDiagram(m.ForWorker().Labelled(), path)
+	if err != nil {
+		cause, _, _ := strings.Cut(err.Error(), "\n")
+		return &drawing{err: fmt.Errorf("cannot draw the operator %s: %s", diagram.Operator, cause)}
+	}
+	return &drawing{views: all}
+}
+
+func evaluateDiagram(sys *core.System, path *core.Path) (all []model.View, err error) {
+	if len(path.Steps) >= maxDiagramStates {
+		return nil, fmt.Errorf("the trace has more than %d states", maxDiagramStates)
+	}
+	deadline := time.Now().Add(maxDiagramTime)
+	late := func() bool { return time.Now().After(deadline) }
+	sys.SetInterrupt(late)
+	x, err := sys.Source.NewScope(false).Compile("diagram", diagram.Operator)
+	if err != nil {
+		return nil, err
+	}
+	if x.States > 1 || x.Follow != nil {
+		return nil, fmt.Errorf("it must depend only on the current state; remove its primes and TLCGet")
+	}
+	size := 0
+	for i := range len(path.Steps) + 1 {
+		text, err := x.Value(stateAt(path, i).Ptr(), nil)
+		if size += len(text); size > maxDiagramBytes {
+			return nil, fmt.Errorf("its values exceed %d MiB", maxDiagramBytes>>20)
+		} else if late() {
+			return nil, fmt.Errorf("its evaluation takes more than %v", maxDiagramTime)
+		}
+		var view model.View
+		if err == nil {
+			view, err = diagram.Parse(text)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s, %w", whichState(i), err)
+		}
+		all = append(all, view)
+	}
+	return all, nil
+}
+
+func whichState(i int) string {
+	if i == 0 {
+		return "in the initial state"
+	}
+	return fmt.Sprint("after step ", i)
+}
+
+// Diagram returns a copy of a TLA+ trace whose views are those of the module's TraceDiagram
+// operator. It returns f if the trace has no diagram, with an error if the operator is at fault.
+// A trace that was read from a file has a diagram only after a replay. It is for mc's own packages.
+func (f *File) Diagram() (*File, error) {
+	switch d := f.drawing; {
+	case d == nil:
+		return f, nil
+	case len(d.views) != f.States():
+		return f, d.err
+	}
+	out := f.withViews(f.drawing.views)
+	if leader := leaderIn(out.Last().View); leader != "" {
+		about := model.Witness{Lanes: []string{leader}}
+		for _, lane := range slices.Concat(out.lanes()...) {
+			for len(about.Offsets) < views.Log(lane).HighWatermark {
+				about.Offsets = append(about.Offsets, len(about.Offsets))
+			}
+		}
+		out.Property.About = about // The analysis reports the committed records that the leader lacks.
+	}
+	return out, nil
+}
+
+// DropDiagram makes a TLA+ trace show its variables instead of a diagram. It is for mc's own packages.
+func (f *File) DropDiagram() { f.drawing = &drawing{} }
+
+func (f *File) lanes() (all [][]model.Lane) {
+	for i := range f.States() {
+		all = append(all, f.Frame(i).View.Lanes)
+	}
+	return all
+}
+
+// leaderIn returns the replica that a participant without a log names as the leader, or "".
+func leaderIn(v model.View) string {
+	for _, lane := range v.Lanes {
+		if name := views.Field(lane, diagram.Leader); lane.Log == nil && views.Lane(v, name).Log != nil {
+			return name
+		}
+	}
+	return ""
+}
+
+// withViews returns a copy of f with another view of each state.
+func (f *File) withViews(all []model.View) *File {
+	out := *f
+	out.Steps, out.Start.View = slices.Clone(f.Steps), all[0]
+	out.analysis, out.history, out.drawing = nil, nil, &drawing{}
+	for i := range out.Steps {
+		e := &out.Steps[i]
+		e.State, e.View, e.Changes = f.Frame(i+1).State, all[i+1], Diff(all[i], all[i+1])
+	}
+	if f.Loop != nil && f.Loop.View != nil {
+		out.Loop = new(*f.Loop)
+		out.Loop.View = &all[f.Loop.To]
+	}
+	return &out
+}
