@@ -106,7 +106,7 @@ func grouped(n uint64) string {
 }
 
 func (r *Report) printsTrace(style Style) bool {
-	return r.Trace() != nil && (r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated || !r.Met || style.Verbose || style.Whole)
+	return r.Trace() != nil && (r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated || !r.propertiesMet() || style.Verbose || style.Whole)
 }
 
 func (t *writer) wrap(indent, text string) {

@@ -28,6 +28,7 @@ type result struct {
 	Expected   bool              `json:"expected"`
 	Exhaustive bool              `json:"exhaustive"`
 	Properties []property        `json:"properties"`
+	Controls   []Control         `json:"controls,omitempty"`
 	States     states            `json:"states"`
 	Forgets    string            `json:"forgets,omitempty"`
 	Cut        cut               `json:"cut"`
@@ -151,7 +152,7 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 	o := r.Outcome
 	out = result{
 		Schema: Schema, Spec: r.Subject.Name, Model: o.Model, Module: o.Module, Constants: map[string]any{},
-		Asked: r.Subject.Asked, Taken: r.Subject.Taken, Beyond: r.Beyond, Fixed: r.Fixed, Causes: r.Causes,
+		Asked: r.Subject.Asked, Taken: r.Subject.Taken, Beyond: r.Beyond, Fixed: r.Fixed, Causes: r.Causes, Controls: r.Controls,
 		Verdict: o.Verdict, Impact: o.Impact(), Expected: r.Met, Exhaustive: o.Exhaustive,
 		Properties: []property{},
 		States:     states{o.States.Distinct, o.States.Generated, o.States.Depth, o.States.Levels, o.Sums}, Forgets: o.Forgets,

@@ -32,7 +32,7 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	if taken := r.Subject.taken(); taken != "" {
 		size = taken + "; " + size
 	}
-	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (%s)\n", mark, width, r.Subject.Name, r.verdicts()+r.caveats(), size)
+	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (%s)\n", mark, width, r.Subject.Name, r.verdicts()+r.controlsInLine()+r.caveats(), size)
 	return err
 }
 

@@ -16,7 +16,8 @@ type Report struct {
 	Subject  Subject
 	Outcome  *Outcome
 	Findings []Finding // one per property of the outcome, in its order
-	Met      bool      // everything was as expected
+	Met      bool      // everything was as expected, including the controls
+	Controls []Control // one per control of the spec
 
 	Search string   // the order of the search
 	Notes  []string // on what the run did not promise
@@ -121,7 +122,7 @@ func (r *Report) open() bool {
 			return false
 		}
 	}
-	return true
+	return r.controlsWith(ControlMissed) == nil && r.controlsWith(ControlError) == nil
 }
 
 // Trace returns the trace that the text shows: that of the first cause in a grouped report,
@@ -158,7 +159,7 @@ func (r *Report) Wrong() *traces.File {
 			return t
 		}
 	}
-	if sc := r.Outcome.Script; sc != nil && !r.Met {
+	if sc := r.Outcome.Script; sc != nil && !r.propertiesMet() {
 		return sc.Trace
 	}
 	return nil

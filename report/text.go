@@ -34,10 +34,12 @@ func (r *Report) Text(w io.Writer, style Style) error {
 	t := &writer{Report: r, style: style}
 	t.head()
 	if r.Outcome.onlyAssumptions() {
+		t.controls()
 		_, err := io.WriteString(w, strings.TrimSuffix(t.out.String(), "\n"))
 		return err
 	}
 	t.properties()
+	t.controls()
 	t.warnings()
 	if m := r.Outcome.Module; m == nil || m.Mismatch == nil || style.Whole || style.Verbose {
 		if err := r.trace(&t.out, style); err != nil {
@@ -85,9 +87,9 @@ func (r *Report) trace(w io.Writer, style Style) error {
 	if _, err := fmt.Fprintln(w); err != nil {
 		return err
 	}
-	o := tell.Options{Color: style.Color, Width: style.Width, Expected: r.Met, Unicode: true, Unfolded: true,
+	o := tell.Options{Color: style.Color, Width: style.Width, Expected: r.propertiesMet(), Unicode: true, Unfolded: true,
 		Replay: r.replay(trace)}
-	if style.Whole || style.Verbose || r.Outcome.Script != nil && !r.Met {
+	if style.Whole || style.Verbose || r.Outcome.Script != nil && !r.propertiesMet() {
 		return tell.Text(w, trace, o)
 	}
 	if r.Advice.Whole != nil {
@@ -143,6 +145,11 @@ func (t *writer) head() {
 // summary is the verdict with whether it was expected.
 func (t *writer) summary() string {
 	word := t.Outcome.answer(t.ViolatedBeyond && !t.Outcome.violatedWithin()) + t.limit() + t.Outcome.within()
+	if failures := t.controlFailures(); failures != "" && t.open() {
+		return t.style.paint(term.BoldAmber, failures+"; "+word)
+	} else if failures != "" {
+		return t.style.paint(term.BoldRed, failures+"; "+word)
+	}
 	if t.open() {
 		if t.Outcome.Verdict == model.Inconclusive && t.WideningStopped && t.limit() == "" {
 			return t.style.paint(term.BoldAmber, word)

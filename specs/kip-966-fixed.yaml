@@ -16,5 +16,7 @@ without: [Elect, ProposeShrink, Unfence]
 check: [committed-on-leader]
 expect:
   committed-on-leader: holds
+controls:
+  without-elr: {generation: "4.0"}
 limits: {states: 50000000, memory: 1GiB}
 refs: [KIP-966]

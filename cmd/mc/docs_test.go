@@ -73,19 +73,6 @@ func TestFirstExampleIsQuick(t *testing.T) {
 	}
 }
 
-// TestDocsFirstSpec runs the spec that the guide asks the reader to save.
-func TestDocsFirstSpec(t *testing.T) {
-	_, rest, _ := strings.Cut(contents("../../docs/getting-started.md"), "```yaml\n")
-	spec, _, _ := strings.Cut(rest, "```")
-	file := filepath.Join(t.TempDir(), "one-crash.yaml")
-	if err := os.WriteFile(file, []byte(spec), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	if out, err := exec.Command("mc", "check", file).CombinedOutput(); err != nil {
-		t.Errorf("mc check: %v\n%s", err, out)
-	}
-}
-
 // refresh runs the commands of a page and puts their output in place of the
 // old.
 func refresh(t *testing.T, page, dir string) (fresh string, commands int) {

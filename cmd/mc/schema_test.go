@@ -139,7 +139,15 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},
 		"check":  check,
 		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as `holds`. Write `{violated: 10}` to expect a violation whose counterexample has 10 states."},
-		"never":  predicates("A condition that must never be true, written as a predicate. To check several conditions, use a map from names to predicates."),
+		"controls": {Type: "object", PropertyNames: &jsonschema.Schema{Pattern: "^[a-z0-9][a-z0-9-]*$"},
+			Description: "Named changes under which the check must fail. If the check passes under one, the bounds are too small to detect that bug, and mc exits with code 1. " +
+				"A control has the constants to change (`set`), another version (such as `generation`), or both. Its optional key `violates` lists the properties that must fail.",
+			AdditionalProperties: &jsonschema.Schema{Type: "object", MinProperties: jsonschema.Ptr(1), AdditionalProperties: &jsonschema.Schema{Types: []string{"string", "number"}},
+				Properties: map[string]*jsonschema.Schema{
+					"set":      {Type: "object", Description: "The constants that the control changes."},
+					"violates": {Types: []string{"array", "string"}, Items: text(""), Description: "The properties that must all fail. Default: any one property that holds without the control."},
+				}}},
+		"never": predicates("A condition that must never be true, written as a predicate. To check several conditions, use a map from names to predicates."),
 		"goal": predicates("A condition that mc should try to reach, written as a predicate. mc finds a shortest trace that makes the condition true. " +
 			"For several goals, use a map from names to predicates."),
 		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Set to `on` to shrink the search by merging states that differ only in the names of interchangeable nodes (symmetry reduction)."},

@@ -85,6 +85,7 @@ func (r *Result) claims(s *Suite) (all []claim) {
 	if r.Report != nil {
 		all = r.checked(s)
 		all[0].took = r.Report.Outcome.Run.Seconds
+		all = append(all, r.controls(s)...)
 	}
 	if r.Failed != "" {
 		all = append(all, claim{of: r, file: r.File, line: r.line(""), state: failed, said: r.Failed})
@@ -112,6 +113,21 @@ func (r *Result) checked(s *Suite) (all []claim) {
 		all = []claim{{of: r, file: r.File, line: r.line(""), state: open, said: string(o.Verdict)}}
 		if r.Report.Met {
 			all[0].state = met
+		}
+	}
+	return all
+}
+
+// controlPrefix begins the name of a control's claim.
+const controlPrefix = "control/"
+
+// controls returns a claim for each control of the spec. A skipped control is no claim.
+func (r *Result) controls(s *Suite) (all []claim) {
+	states := map[string]state{report.ControlDetected: met, report.ControlMissed: unmet, report.ControlInconclusive: open, report.ControlError: failed}
+	for _, c := range r.Report.Controls {
+		if state, ran := states[c.Result]; ran {
+			name := controlPrefix + c.Name
+			all = append(all, claim{of: r, suite: s, name: name, file: r.File, line: r.line(name), state: state, said: c.String()})
 		}
 	}
 	return all

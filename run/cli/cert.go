@@ -117,6 +117,7 @@ func (c *certNewCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
+	w.warnControlsUnchecked(p.spec)
 	if err := refuseModule(p.spec, "certificates", "write the expected verdicts in a spec file"); err != nil {
 		return err
 	}
@@ -238,7 +239,7 @@ func certified(w *world, file string, f *cert.File) (plan, error) {
 	}
 	o := suite.Options(s)
 	o.Store, o.SumLayout = f.Store, f.Layout
-	return plan{s, entry, registry.Job{Spec: suite.Job(s, o, version()).Spec, Version: version(), Set: s.Constants(), Without: s.Without, Options: o}}, nil
+	return plan{spec: s, entry: entry, job: registry.Job{Spec: suite.Job(s, o, version()).Spec, Version: version(), Set: s.Constants(), Without: s.Without, Options: o}}, nil
 }
 
 // certDiffCommand is mc cert diff.

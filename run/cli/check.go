@@ -13,6 +13,7 @@ import (
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/form"
+	"mc/run/internal/check"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -64,6 +65,8 @@ type checkCommand struct {
 	allConfigs bool     // a directory also selects the TLC configurations that no spec names
 	unmatched  []string // those of the configurations whose module is not known
 
+	withControls bool // the plans include the controls of their specs
+
 	narrowed bool   // to the specs that have changed
 	looking  *note  // the command is given again, by one who looks at its result
 	result   string // the file that has it, of a run in tasks
@@ -75,6 +78,9 @@ type plan struct {
 	spec  *specfile.Spec
 	entry registry.Entry
 	job   registry.Job
+
+	controls     []check.Control
+	skipControls string // why the controls of the spec do not apply, if they do not
 }
 
 // Run checks the specs, several at a time.
@@ -89,6 +95,7 @@ func (c *checkCommand) Run(w *world) error {
 		w.connectModules(w.out)
 	}
 	c.allConfigs, w.limits = true, specfile.Limits{Time: time.Duration(c.Timeout), Memory: c.Memory}
+	c.withControls = true
 	plans, err := c.plans(w)
 	if err != nil {
 		return c.tellMistakes(w, err)

@@ -6,27 +6,32 @@ import (
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/specfile"
+	"mc/run/suite"
 )
 
 // resolve resolves a spec and applies --deadlock or --no-deadlock. The first adds to the default
 // properties, which are known only once the spec is resolved.
 func (o *overrides) resolve(w *world, s *specfile.Spec) (registry.Entry, error) {
+	return o.resolveIn(&w.Suite, w.limits, s)
+}
+
+func (o *overrides) resolveIn(in *suite.Suite, limits specfile.Limits, s *specfile.Spec) (registry.Entry, error) {
 	if specfile.IsModule(s.Model) { // Loading a module evaluates its constants and assumptions.
-		override(&s.Limits.Time, w.limits.Time)
-		override(&s.Limits.Memory, w.limits.Memory)
+		override(&s.Limits.Time, limits.Time)
+		override(&s.Limits.Memory, limits.Memory)
 	}
 	if o.NoDeadlock {
 		delete(s.Expect, model.DeadlockName)
-		entry, err := w.Resolve(s)
+		entry, err := in.Resolve(s)
 		s.Check = slices.DeleteFunc(s.Check, func(name string) bool { return name == model.DeadlockName })
 		return entry, err
 	}
 	if !o.Deadlock {
-		return w.Resolve(s)
+		return in.Resolve(s)
 	}
 	expectation, expected := s.Expect[model.DeadlockName]
 	delete(s.Expect, model.DeadlockName)
-	entry, err := w.Resolve(s)
+	entry, err := in.Resolve(s)
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,11 @@ func (c *checkCommand) plans(w *world) ([]plan, error) {
 			return nil, err
 		}
 		protectModule(s)
-		entry, err := c.overrides.resolve(w, s)
+		p, unresolved := plan{spec: s}, s.Clone()
+		var err error
+		if p.entry, err = c.overrides.resolve(w, s); err == nil {
+			err = c.planControls(w, &p, unresolved)
+		}
 		if errors.As(err, new(*codedError)) { // An output is one of the spec's files.
 			return nil, err
 		} else if err != nil {
@@ -38,7 +42,8 @@ func (c *checkCommand) plans(w *world) ([]plan, error) {
 			continue
 		}
 		w.warnAbout(s)
-		plans = append(plans, plan{s, entry, c.job(w, s)})
+		p.job = c.job(w, s)
+		plans = append(plans, p)
 	}
 	failures.valid = plans
 	if err := failures.orNil(); err != nil {

@@ -76,6 +76,9 @@ func newTold(plans []plan) *told {
 	t := &told{}
 	for _, p := range plans {
 		r := pipeline.Result{Name: p.spec.Name, Failed: "not run: mc exited before it reached this spec", Line: func(property string) int {
+			if name, ok := strings.CutPrefix(property, "control/"); ok {
+				return p.spec.Line("controls." + name)
+			}
 			return p.spec.Line("expect."+property, "expect", "check", "steps", "model")
 		}}
 		r.File = onDiskOnly(p.spec.File())

@@ -66,6 +66,7 @@ func (c *shardInitCommand) Run(w *world) error {
 		return usage("the directory name %q contains a line break, but task commands must fit on one line; choose another name", c.Dir)
 	}
 	check := c.check()
+	check.withControls = true // An invalid control must not wait for the end of the run.
 	p, err := check.sharded(w)
 	if err != nil {
 		return check.tellMistakes(w, err)

@@ -174,6 +174,7 @@ func (c *simulateCommand) plan(w *world) (plan, error) {
 	if err != nil {
 		return plan{}, err
 	}
+	w.warnControlsUnchecked(p.spec)
 	v, err := p.entry.Vocabulary(p.job.Set)
 	if err != nil {
 		return plan{}, err

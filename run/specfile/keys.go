@@ -30,6 +30,7 @@ func keys(s *Spec) map[string]reader {
 		"never":    questions(&s.Questions, false),
 		"goal":     questions(&s.Questions, true),
 		"expect":   expectations(s.Expect),
+		"controls": controls(&s.Controls),
 		"liveness": list(&s.Liveness),
 		"fairness": scalar(&s.Fairness),
 		"symmetry": toggle(&s.Symmetry),

@@ -57,6 +57,9 @@ type Spec struct {
 	Check  []string
 	Expect map[string]Expectation
 
+	// Controls are the changes under which the check must fail.
+	Controls []Control
+
 	// Questions are what the spec asks for beside the properties of its model.
 	Questions []ask.Question
 

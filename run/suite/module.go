@@ -42,6 +42,7 @@ func moduleOfConfig(config string) (*specfile.Spec, error) {
 // supplies the properties and the symmetry, unless the spec names its own.
 func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	r := &resolver{suite: s, spec: spec, problems: spec.Adopt("")}
+	r.useBuiltinFiles()
 	if r.refuseGoFeatures(); len(r.problems) > 0 {
 		return nil, r.problems.Err()
 	}

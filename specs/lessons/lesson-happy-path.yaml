@@ -5,6 +5,8 @@ model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}
 check: [committed-on-leader]
+controls:
+  without-elr: {generation: kip-903, violates: script}
 steps:
   - produce: {to: b1, values: a, acks: all}
     expect: {leo: {b1: 1, b2: 0, b3: 0}, hw: {b1: 0}}

@@ -5,6 +5,8 @@ model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}
 check: [committed-on-leader]
+controls:
+  without-kip-101: {generation: hw-truncation, violates: script}
 refs: [KIP-101]
 steps:
   - produce: {to: b1, values: a, acks: all}

@@ -5,6 +5,8 @@ model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}
 check: [committed-on-leader]
+controls:
+  eager-shrink: {set: {shrink_isr_before_confirmation: on}, violates: script}
 refs: [KIP-497]
 steps:
   - produce: {to: b1, values: a, acks: all}

@@ -5,6 +5,8 @@ model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 2}
 check: [committed-on-leader]
+controls:
+  without-elr: {generation: kip-903, violates: script}
 refs: [KIP-966]
 steps:
   - produce: {to: b1, values: a, acks: all}

@@ -2,7 +2,8 @@
 //
 // [Checker.Run] is the only place that decides a verdict. It searches the model, diagnoses
 // each counterexample, repeats the search with wider bounds if the request allows it, and
-// adds the known violations that the bounds may hide. Commands parse flags and print.
+// adds the known violations that the bounds may hide. It then runs the spec's controls.
+// Commands parse flags and print.
 package check
 
 import (
@@ -57,6 +58,13 @@ type Request struct {
 	Confirm bool
 	Timeout time.Duration
 
+	// Controls are the resolved controls of the spec; see [ResolveControls].
+	// SkipControls, if set, is the reason why they do not apply to this check.
+	Controls     []Control
+	SkipControls string
+
+	undiagnosed bool // the caller needs only the verdicts
+
 	Commands Commands          // nil leaves the commands in the report empty
 	Step     func(line string) // receives one line for each search of a widening
 
@@ -100,7 +108,7 @@ func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.C
 		return nil, 0, err
 	}
 	dropUnprovenCause(q, r)
-	return r, code, nil
+	return r, verdict.Worse(code, c.runControls(ctx, q, r)), nil
 }
 
 // outcome returns the diagnosed result of the main search, from the cache if possible.
@@ -127,8 +135,10 @@ func (c *Checker) outcome(ctx context.Context, q Request) (out *report.Outcome, 
 	if out, err = c.search(ctx, q); err != nil {
 		return nil, false, err
 	}
-	if err := c.diagnose(ctx, q, out, !verdict.Judge(out, q.Spec.Expect, q.Strict).Expected); err != nil {
-		return nil, false, err
+	if !q.undiagnosed {
+		if err := c.diagnose(ctx, q, out, !verdict.Judge(out, q.Spec.Expect, q.Strict).Expected); err != nil {
+			return nil, false, err
+		}
 	}
 	if c.Cache != nil && ctx.Err() == nil && suite.Keepable(out) {
 		if err := suite.Put(c.Cache, key, out); err != nil {

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/model"
+	"mc/report"
+	"mc/run/specfile"
+	"mc/run/verdict"
+)
+
+// yamlBlocks returns the YAML code blocks of a page in docs.
+func yamlBlocks(page string) (blocks []string) {
+	for _, rest := range strings.Split(contents("../../docs/"+page), "```yaml\n")[1:] {
+		block, _, _ := strings.Cut(rest, "```")
+		blocks = append(blocks, block)
+	}
+	return blocks
+}
+
+// introductorySpecs returns the texts of the starter specs, the
+// lessons' specs and the specs in the guides.
+func introductorySpecs(t *testing.T) (texts []string) {
+	for _, file := range shippedSpecs.Paths() {
+		if dir := path.Dir(file); dir == "." || dir == "lessons" {
+			text, err := shippedSpecs.Data(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			texts = append(texts, string(text))
+		}
+	}
+	pages, err := filepath.Glob("../../docs/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, page := range pages {
+		for _, block := range yamlBlocks(filepath.Base(page)) {
+			if strings.HasPrefix(block, "name: ") && strings.Contains(block, "\nmodel: ") {
+				texts = append(texts, block)
+			}
+		}
+	}
+	return texts
+}
+
+// TestIntroductorySpecsCanFail requires a working control in each of these specs that expects no violation.
+func TestIntroductorySpecsCanFail(t *testing.T) {
+	passing := 0
+	for _, text := range introductorySpecs(t) {
+		spec, err := specfile.Parse("spec.yaml", []byte(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		violated := func(e specfile.Expectation) bool { return e.Verdict == model.Violated }
+		if slices.ContainsFunc(slices.Collect(maps.Values(spec.Expect)), violated) {
+			continue
+		}
+		passing++
+		t.Run(spec.Name, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), spec.Name+".yaml")
+			if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
+				t.Fatal(err)
+			}
+			var out, errs bytes.Buffer
+			var result struct{ Controls []report.Control }
+			code := mc([]string{"check", "-q", "--json", file}, &out, &errs)
+			if err := json.Unmarshal(out.Bytes(), &result); err != nil || code != verdict.OK {
+				t.Fatalf("exit code %d, controls %v: %v\n%s", code, result.Controls, err, &errs)
+			}
+			if len(result.Controls) == 0 || result.Controls[0].Result != report.ControlDetected {
+				t.Errorf("the controls are %v; add one that turns the spec's fix off", result.Controls)
+			}
+		})
+	}
+	if passing < 8 {
+		t.Errorf("found only %d passing specs", passing)
+	}
+}

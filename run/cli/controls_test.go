@@ -1,0 +1,154 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+
+	"mc/report"
+	"mc/run/verdict"
+)
+
+// Without Fixed, Inv is violated after 3 steps, if Max allows them.
+const counterModule = `---- MODULE Counter ----
+EXTENDS Integers
+CONSTANTS Fixed, Max, Divisor, Stuck, Kind
+ASSUME Max >= 0
+VARIABLES n, bad
+Init == n = 0 /\ bad = FALSE
+Step == n < Max /\ n' = n + 1 \div Divisor /\ bad' = (~Fixed /\ n >= 2)
+Next == ~Stuck /\ (Step \/ UNCHANGED <<n, bad>>)
+Spec == Init /\ [][Next]_<<n, bad>> /\ WF_<<n, bad>>(Next)
+Inv == ~bad
+TypeOK == Kind = 1
+Small == n < 1
+Done == <>(n = Max /\ ~bad)
+====
+`
+
+const counterConfig = "SPECIFICATION Spec\nINVARIANTS TypeOK Inv\nCONSTANTS Fixed = TRUE Max = 5 Divisor = 1 Stuck = FALSE Kind = 1\n"
+
+const noFix = "controls: {no-fix: {set: {Fixed: FALSE}}}\n"
+
+func counterSpec(name, rest string) string { return "name: " + name + "\nmodel: Counter.tla\n" + rest }
+
+func counterWorkspace(t *testing.T, rest string) {
+	t.Helper()
+	workspace(t, map[string]string{"Counter.tla": counterModule, "Counter.cfg": counterConfig, "c.yaml": counterSpec("c", rest)})
+}
+
+func TestControlResults(t *testing.T) {
+	const goal = "goal: {end: n = 5}\n"
+	for _, c := range []struct {
+		name, spec, flags string
+		code              verdict.Code
+		result, text      string
+	}{
+		{"fails", noFix, "", verdict.OK, "detected", "with Fixed=FALSE, Inv is violated after 3 steps"},
+		{"small bounds", noFix + "set: {Max: 2}", "", verdict.Unmet, "missed", "c: control no-fix passes, so the bounds are too small"},
+		{"flag lowers a bound", noFix, "--set Max=2", verdict.Unmet, "missed", "the bounds are too small"},
+		{"flag sets the same constant", noFix, "--set Fixed=TRUE", verdict.OK, "detected", "Inv is violated"},
+		{"flag removes the action", noFix, "--without Step", verdict.Unmet, "missed", "the bounds are too small"},
+		{"flag selects properties", noFix, "--check TypeOK", verdict.OK, "skipped", "not checked, because flags select the properties"},
+		{"depth first", noFix, "--search depth-first", verdict.OK, "detected", "Inv is violated"},
+		{"own check fails", noFix + "set: {Fixed: FALSE}", "", verdict.Safety, "skipped", "Inv"},
+		{"own check stops", noFix, "--max-depth 2", verdict.Inconclusive, "skipped", "inconclusive"},
+		{"changes nothing", "controls: {same: {set: {Fixed: TRUE}}}", "", verdict.Unmet, "missed", "changes no constant"},
+		{"state limit", "limits: {states: 50}\ncontrols: {long: {set: {Max: 100000}}}", "", verdict.Inconclusive, "inconclusive", "Raise the limit"},
+		{"accepted depth limit", noFix + "limits: {depth: 2}\ncheck: [Inv]\nexpect: {Inv: holds-within-bounds}", "--no-deadlock", verdict.Inconclusive, "inconclusive", "control no-fix is inconclusive"},
+		{"evaluation error", "controls: {zero: {set: {Divisor: 0}}}", "", verdict.Fault, "error", "control zero could not be checked"},
+		{"deadlock", "controls: {stuck: {set: {Stuck: TRUE}}}", "", verdict.Unmet, "missed", "control stuck passes"},
+		{"named deadlock", "controls: {stuck: {set: {Stuck: TRUE}, violates: deadlock}}", "", verdict.OK, "detected", "deadlock is violated"},
+		{"other invariant", "controls: {kind: {set: {Kind: 2}, violates: [Inv]}}", "", verdict.Unmet, "missed", "failure of Inv"},
+		{"other invariant fails first", "controls: {both: {set: {Kind: 2, Fixed: FALSE}, violates: [Inv]}}", "", verdict.OK, "detected", "Inv is violated"},
+		{"one of two named", "controls: {no-fix: {set: {Fixed: FALSE}, violates: [Inv, TypeOK]}}", "", verdict.Unmet, "missed", "failure of TypeOK"},
+		{"expected violation", noFix + "set: {Max: 2}\ncheck: [Small, Inv]\nexpect: {Small: violated}", "", verdict.Unmet, "missed", "failure of Inv"},
+		{"named expected violation", "check: [Small, Inv]\nexpect: {Small: violated}\ncontrols: {x: {set: {Max: 4}, violates: Small}}", "", verdict.Usage, "error", "name a property that holds"},
+		{"no property", noFix + "check: none", "", verdict.Usage, "error", "checks no property that holds"},
+		{"liveness", noFix + "check: [Done]", "", verdict.OK, "detected", "Done is violated"},
+		{"goal", goal + "controls: {short: {set: {Max: 4}}}", "", verdict.OK, "detected", "end is unreachable"},
+		{"goal still reached", goal + noFix, "", verdict.Unmet, "missed", "control no-fix passes"},
+		{"second control", "controls: {a: {set: {Fixed: FALSE}}, b: {set: {Max: 4}}}", "", verdict.Unmet, "missed", "control b passes"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			counterWorkspace(t, c.spec)
+			text, _ := runLine(t, c.code, "check -q c.yaml "+c.flags)
+			wantText(t, strings.Join(strings.Fields(text), " "), c.text)
+			for range 2 { // The second run reads the cache.
+				line, _ := runLine(t, c.code, "check -q --json --cache cache c.yaml "+c.flags)
+				var got struct {
+					Expected bool
+					Controls []report.Control
+				}
+				if err := json.Unmarshal([]byte(line), &got); err != nil || len(got.Controls) == 0 {
+					t.Fatalf("no controls in %s: %v", line, err)
+				}
+				if last := got.Controls[len(got.Controls)-1]; last.Result != c.result || got.Expected != (c.code == verdict.OK) {
+					t.Errorf("got %+v, want the result %s", got, c.result)
+				}
+			}
+		})
+	}
+}
+
+func TestInvalidControls(t *testing.T) {
+	for controls, want := range map[string]string{
+		"[a]":                                      "give each control a name",
+		"{a: {}}":                                  "control a changes nothing",
+		"{a: {violates: Inv}}":                     "control a changes nothing",
+		"{a: off}":                                 "must be a mapping",
+		"{A b: {set: {Max: 1}}}":                   "not a valid name",
+		"{a: {Fixed: FALSE}}":                      "put constants under set",
+		"{a: {sett: {Fixed: FALSE}}}":              `unknown key "sett"`,
+		"{a: {set: {Fixd: FALSE}}}":                "Fixd",
+		`{a: {set: {Fixed: "{"}}}`:                 "control a:",
+		"{a: {set: {Max: -1}}}":                    "control a:",
+		"{a: {set: {Max: 1}, violates: []}}":       "is empty",
+		"{a: {set: {Max: 1}, violates: Inb}}":      `no property "Inb"`,
+		"{a: {set: {Max: 1}}, a: {set: {Max: 2}}}": "is repeated",
+	} {
+		counterWorkspace(t, "controls: "+controls)
+		for _, command := range []string{"check c.yaml", "shard init --run run c.yaml"} {
+			stdout, stderr := runLine(t, verdict.Usage, command)
+			if wantText(t, stderr, "c.yaml:3:", want); stdout != "" {
+				t.Errorf("%s: a search ran: %s", controls, stdout)
+			}
+		}
+	}
+}
+
+func TestControlsInReports(t *testing.T) {
+	workspace(t, map[string]string{"s/Counter.tla": counterModule, "s/Counter.cfg": counterConfig,
+		"s/good.yaml":  counterSpec("good", noFix),
+		"s/small.yaml": counterSpec("small", "set: {Max: 2}\n"+noFix),
+	})
+	out, _ := runLine(t, verdict.Unmet, "check -q s --report junit=j.xml --report sarif=s.json --report markdown=m.md --report github")
+	wantText(t, out, "ok    good", "1 control as expected", "FAIL  small", "2 specs, 1 not as expected", "::error file=s/small.yaml,line=4,title=small/control/no-fix::")
+	wantText(t, readText(t, "j.xml"), `tests="8" failures="1" errors="0"`, `<testcase name="control/no-fix" classname="good"`)
+	wantText(t, readText(t, "s.json"), `"ruleId": "control"`, `"level": "error"`, "the bounds are too small")
+	wantText(t, readText(t, "m.md"), "| FAIL | small | control/no-fix |")
+}
+
+func TestControlsInOtherCommands(t *testing.T) {
+	counterWorkspace(t, noFix+"set: {Max: 2}")
+	out, _ := runLine(t, verdict.Unmet, "check -q c.yaml --dir saved")
+	wantText(t, out, "control no-fix passes")
+	runLine(t, verdict.OK, "shard init --run run c.yaml")
+	runLine(t, verdict.OK, "shard next --run run")
+	out, _ = runLine(t, verdict.Unmet, "shard show --run run")
+	wantText(t, out, "control no-fix passes")
+	_, stderr := runLine(t, verdict.OK, "simulate c.yaml --walks 5")
+	wantText(t, stderr, "the controls of c were not checked")
+}
+
+func TestControlKeepsOutputFiles(t *testing.T) {
+	counterWorkspace(t, noFix)
+	module := strings.Replace(counterModule, "EXTENDS Integers", "EXTENDS Integers, Json", 1)
+	module = strings.Replace(module, "ASSUME Max >= 0", `ASSUME JsonSerialize("out.json", <<Fixed>>)`, 1)
+	if err := os.WriteFile("Counter.tla", []byte(module), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	runLine(t, verdict.OK, "check c.yaml")
+	wantText(t, readText(t, "out.json"), "true")
+}

@@ -1,0 +1,305 @@
+package check
+
+// This file resolves and runs the controls of a spec.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/model/tla"
+	"mc/report"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/suite"
+	"mc/run/verdict"
+)
+
+// Control is a control of a spec, ready to run.
+type Control struct {
+	name     string
+	violates []string
+	spec     *specfile.Spec // with the control's changes
+	entry    registry.Entry
+}
+
+// Resolver resolves a spec against a suite, as [suite.Suite.Resolve] does.
+type Resolver func(*suite.Suite, *specfile.Spec) (registry.Entry, error)
+
+// ResolveControls prepares the controls of a spec, which must be valid but not yet resolved:
+// resolving adds the defaults of the spec's own variant, which a control may replace.
+func ResolveControls(s *suite.Suite, unresolved *specfile.Spec, resolve Resolver) ([]Control, error) {
+	// A control must not repeat the spec's output, or replace the files that the spec writes.
+	quiet := *s
+	quiet.Print, quiet.Warn, quiet.Runtime.AllowWrite = nil, nil, false
+	var all []Control
+	var problems specfile.Problems
+	for _, given := range unresolved.Controls {
+		c, err := resolveControl(&quiet, unresolved.Clone(), given, resolve)
+		found := specfile.ProblemsOf(err)
+		switch {
+		case isLimit(err):
+			return nil, fmt.Errorf("control %s: %w", given.Name, err)
+		case err != nil && found == nil:
+			found = specfile.Problems{unresolved.Complain("controls."+given.Name, "%v", err)}
+		}
+		for _, p := range found {
+			p.Message = "control " + given.Name + ": " + p.Message
+		}
+		all, problems = append(all, c), append(problems, found...)
+	}
+	return all, problems.Err()
+}
+
+func isLimit(err error) bool {
+	return errors.Is(err, core.ErrMemory) || errors.Is(err, context.DeadlineExceeded)
+}
+
+func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control, resolve Resolver) (c Control, err error) {
+	c = Control{name: given.Name, spec: spec}
+	path, variantKey := "controls."+given.Name, ""
+	if entry, ok := s.Models.Find(spec.Model); ok {
+		variantKey = entry.Variants().Key()
+	}
+	switch key := given.Variant.Constant; {
+	case key != "" && key != variantKey:
+		return c, spec.Complain(path+"."+key, "unknown key %q%s; put constants under set", key, model.DidYouMean(key, []string{"set", "violates", variantKey}))
+	case key != "" && given.Set[key] != "":
+		return c, spec.Complain(path+"."+key, "%s is given twice; keep one of them", key)
+	}
+	place := func(name string) string {
+		if name != given.Variant.Constant {
+			name = "set." + name
+		}
+		return spec.Complain(path+"."+name, "").Place.String()
+	}
+	if err := s.Override(spec, changesOf(given), place); err != nil {
+		return c, err
+	}
+	if c.entry, err = resolve(s, spec); err != nil {
+		return c, err
+	}
+	vocabulary, err := c.entry.Vocabulary(spec.Constants())
+	if err != nil {
+		return c, err
+	}
+	for _, name := range given.Violates {
+		p, known := vocabulary.Property(name)
+		switch {
+		case name == report.ScriptClaim && spec.Script() != nil:
+			p.Name = name
+		case !known:
+			return c, spec.Complain(path+".violates", "the spec checks no property %q%s", name, model.Nearest(name, vocabulary.PropertyNames()))
+		}
+		c.violates = append(c.violates, p.Name)
+	}
+	return c, nil
+}
+
+// changesOf returns the constants that a control sets, including its variant.
+func changesOf(c specfile.Control) map[string]string {
+	set := maps.Clone(c.Set)
+	if c.Variant.Constant != "" {
+		set[c.Variant.Constant] = c.Variant.Value
+	}
+	return set
+}
+
+// runControls adds the results of the spec's controls to r, and returns their exit code.
+func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) (code verdict.Code) {
+	skip := q.SkipControls
+	if !r.Met {
+		skip = "the spec's own check did not pass"
+	}
+	for _, given := range q.Spec.Controls {
+		result, set := report.Control{Name: given.Name}, changesOf(given)
+		for _, name := range slices.Sorted(maps.Keys(set)) {
+			result.Changes = append(result.Changes, report.Key{Name: name, Value: set[name]})
+		}
+		switch i := slices.IndexFunc(q.Controls, func(c Control) bool { return c.name == given.Name }); {
+		case skip != "":
+			result.Result, result.Detail = report.ControlSkipped, skip
+		case i < 0:
+			result.Result, result.Detail = report.ControlError, "the control was not resolved"
+			code = verdict.Worse(code, verdict.Inconclusive)
+		default:
+			code = verdict.Worse(code, c.runControl(ctx, q, q.Controls[i], r, &result))
+		}
+		r.Controls = append(r.Controls, result)
+	}
+	r.Met = r.Met && code == verdict.OK
+	return code
+}
+
+// runControl searches the model with a control's changes, and fills in result.
+func (c *Checker) runControl(ctx context.Context, q Request, control Control, r *report.Report, result *report.Control) verdict.Code {
+	targets, err := control.targets(r.Outcome)
+	if err != nil {
+		result.Result, result.Detail = report.ControlError, err.Error()
+		return verdict.Usage
+	}
+	out, _, err := c.outcome(ctx, control.request(q, targets))
+	if err != nil {
+		return controlError(ctx, err, result)
+	}
+	result.States = out.States.Distinct
+	var evidence, passed, open []string
+	for _, before := range targets {
+		i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Name == before.Name })
+		switch {
+		case i >= 0 && out.Properties[i].Verdict == opposite(before.Verdict):
+			result.Failed, evidence = append(result.Failed, before.Name), append(evidence, failure(out.Properties[i]))
+		case i < 0 || len(out.Cut.Reasons) > 0 || scriptFailure(out) != "" || out.Properties[i].Verdict == model.Inconclusive:
+			open = append(open, before.Name)
+		default:
+			passed = append(passed, before.Name)
+		}
+	}
+	switch anyOne := control.violates == nil; {
+	case len(result.Failed) == len(targets), anyOne && len(result.Failed) > 0:
+		result.Result, result.Detail = report.ControlDetected, strings.Join(evidence, ", and ")
+		r.Notes = append(r.Notes, raisedBounds(control.name, r.Outcome, out)...)
+		return verdict.OK
+	case len(open) == 0, !anyOne && len(passed) > 0:
+		result.Result, result.Detail = report.ControlMissed, whyMissed(r.Outcome, out, passed)
+		return verdict.Unmet
+	}
+	result.Result, result.Detail = report.ControlInconclusive, whyOpen(out, open)
+	if out.Cut.By(explorer.Interrupted) {
+		return verdict.Interrupted
+	}
+	return verdict.Inconclusive
+}
+
+// targets returns the properties of the spec's own search whose failure satisfies the control.
+// A changed model often deadlocks, or cannot follow a script, for reasons that have nothing to do
+// with the bug. These two failures count only if the control names them, or nothing else can fail.
+func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
+	able := slices.DeleteFunc(slices.Clone(own.Properties), func(p report.Property) bool { return p.Verdict == model.Violated })
+	for _, name := range c.violates {
+		if !slices.ContainsFunc(able, func(p report.Property) bool { return p.Name == name }) {
+			return nil, fmt.Errorf("violates lists %s, which the spec does not check or expects to be violated; name a property that holds", name)
+		}
+	}
+	if len(able) == 0 {
+		return nil, errors.New("the spec checks no property that holds, so no control can make it fail; add a property to check")
+	}
+	if c.violates != nil {
+		return slices.DeleteFunc(able, func(p report.Property) bool { return !slices.Contains(c.violates, p.Name) }), nil
+	}
+	incidental := func(p report.Property) bool { return p.Script || p.Kind == model.Deadlock }
+	if specific := slices.DeleteFunc(slices.Clone(able), incidental); len(specific) > 0 {
+		return specific, nil
+	}
+	return able, nil
+}
+
+// request returns the search of the control. It has the limits of q, but no saved run.
+func (c Control) request(q Request, targets []report.Property) Request {
+	o := q.Job.Options
+	o.Dir, o.Resume, o.Checkpoint, o.Result, o.Note = "", false, 0, "", ""
+	o.Continue, o.Coverage, o.Sums = false, false, false
+	o.Check, o.StopAtFirst = []string{}, c.violates == nil
+	for _, p := range targets {
+		if !p.Script && p.Part != core.PostconditionPart { // Every run checks these two.
+			o.Check = append(o.Check, p.Name)
+		}
+	}
+	job := suite.Job(c.spec, o, q.Job.Version)
+	job.Spec.Name += "/" + c.name // The cache must not confuse this outcome with a diagnosed one.
+	return Request{Spec: c.spec, Entry: c.entry, Job: job, undiagnosed: true}
+}
+
+// opposite returns the verdict with which a property fails that had the given verdict.
+func opposite(v model.Verdict) model.Verdict {
+	switch v {
+	case model.Reached:
+		return model.Unreachable
+	case model.Unreachable:
+		return model.Reached
+	}
+	return model.Violated
+}
+
+func failure(p report.Property) string {
+	text := fmt.Sprintf("%s is %s", p.Name, p.Verdict)
+	switch steps := p.States() - 1; {
+	case p.Script:
+		return "the script fails: " + p.Witness
+	case steps == 0:
+		return text + " in the initial state"
+	case steps == 1:
+		return text + " after 1 step"
+	case steps > 1:
+		return fmt.Sprintf("%s after %d steps", text, steps)
+	}
+	return text
+}
+
+func whyMissed(own, out *report.Outcome, passed []string) string {
+	same := func(a, b report.Setting) bool { return a.Name == b.Name && a.Text == b.Text }
+	switch {
+	case slices.EqualFunc(own.Constants, out.Constants, same):
+		return "which changes no constant of this check. The bounds are too small to detect this bug, or the control sets the wrong value"
+	case out.Script != nil:
+		return fmt.Sprintf("so these steps do not detect this bug in %s. Extend the script until the control fails", strings.Join(passed, " or "))
+	}
+	return fmt.Sprintf("so the bounds are too small to detect this bug as a failure of %s. Raise the bounds until the control fails", strings.Join(passed, " or "))
+}
+
+func whyOpen(out *report.Outcome, open []string) string {
+	names := strings.Join(open, " or ")
+	switch {
+	case out.Cut.By(explorer.Interrupted):
+		return "an interrupt stopped the search before it found a failure of " + names
+	case scriptFailure(out) != "":
+		return fmt.Sprintf("the script fails before %s does: %s. If that is the intended failure, add violates: script", names, scriptFailure(out))
+	case len(out.Cut.Reasons) > 0:
+		return fmt.Sprintf("the search was stopped by %s before it found a failure of %s. Raise the limit", out.Cut.Reasons[0], names)
+	}
+	return "the search reached no verdict on " + names
+}
+
+// scriptFailure returns why a script stopped before its end, or "".
+func scriptFailure(out *report.Outcome) string {
+	for _, p := range out.Properties {
+		if p.Script && p.Verdict == model.Violated {
+			return p.Witness
+		}
+	}
+	return ""
+}
+
+// controlError records an error of a control's search, which never counts as the required failure.
+func controlError(ctx context.Context, err error, result *report.Control) verdict.Code {
+	result.Result, result.Detail = report.ControlInconclusive, err.Error()
+	switch {
+	case ctx.Err() != nil:
+		return verdict.Interrupted
+	case isLimit(err):
+		return verdict.Inconclusive
+	}
+	result.Result = report.ControlError
+	if e, ok := errors.AsType[*tla.Error](err); ok {
+		return verdict.Code(e.ExitCode())
+	}
+	return verdict.Fault
+}
+
+// raisedBounds warns about each bound that is higher in a control's search than in the spec's.
+func raisedBounds(name string, own, out *report.Outcome) (notes []string) {
+	for _, b := range out.Budgets {
+		if slices.ContainsFunc(own.Budgets, func(a explorer.BudgetUse) bool { return a.Constant == b.Constant && a.Limit < b.Limit }) {
+			notes = append(notes, fmt.Sprintf("control %s raises the bound %s, so it does not show that the spec's own bounds detect a bug",
+				name, wording.Constant(out.Model, b.Constant)))
+		}
+	}
+	return notes
+}
