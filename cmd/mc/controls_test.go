@@ -26,11 +26,12 @@ func yamlBlocks(page string) (blocks []string) {
 	return blocks
 }
 
-// introductorySpecs returns the texts of the starter specs, the
+// introductorySpecs returns the texts of the starter specs, their TLA+ counterparts, the
 // lessons' specs and the specs in the guides.
 func introductorySpecs(t *testing.T) (texts []string) {
 	for _, file := range shippedSpecs.Paths() {
-		if dir := path.Dir(file); dir == "." || dir == "lessons" {
+		counterpart := slices.Contains(shippedSpecs.Paths(), strings.TrimPrefix(file, "tla/tla-"))
+		if dir := path.Dir(file); dir == "." || dir == "lessons" || dir == "tla" && counterpart {
 			text, err := shippedSpecs.Data(file)
 			if err != nil {
 				t.Fatal(err)
@@ -81,7 +82,7 @@ func TestIntroductorySpecsCanFail(t *testing.T) {
 			}
 		})
 	}
-	if passing < 8 {
+	if passing < 10 {
 		t.Errorf("found only %d passing specs", passing)
 	}
 }

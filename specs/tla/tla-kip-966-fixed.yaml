@@ -10,3 +10,5 @@ check: [CommittedNeverLost, HwWithinRunningIsr]
 expect:
   CommittedNeverLost: holds
   HwWithinRunningIsr: holds
+controls:
+  without-elr: {set: {ElrEnabled: "FALSE"}, violates: [CommittedNeverLost, HwWithinRunningIsr]}
