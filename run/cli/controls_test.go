@@ -12,12 +12,12 @@ import (
 
 // Without Fixed, Inv is violated after 3 steps, if Max allows them.
 const counterModule = `---- MODULE Counter ----
-EXTENDS Integers
+EXTENDS Integers, TLC
 CONSTANTS Fixed, Max, Divisor, Stuck, Kind
 ASSUME Max >= 0
 VARIABLES n, bad
 Init == n = 0 /\ bad = FALSE
-Step == n < Max /\ n' = n + 1 \div Divisor /\ bad' = (~Fixed /\ n >= 2)
+Step == n < Max /\ Assert(Kind # 3, "kind") /\ n' = n + 1 \div Divisor /\ bad' = (~Fixed /\ n >= 2)
 Next == ~Stuck /\ (Step \/ UNCHANGED <<n, bad>>)
 Spec == Init /\ [][Next]_<<n, bad>> /\ WF_<<n, bad>>(Next)
 Inv == ~bad
@@ -60,6 +60,10 @@ func TestControlResults(t *testing.T) {
 		{"evaluation error", "controls: {zero: {set: {Divisor: 0}}}", "", verdict.Fault, "error", "control zero could not be checked"},
 		{"deadlock", "controls: {stuck: {set: {Stuck: TRUE}}}", "", verdict.Unmet, "missed", "control stuck passes"},
 		{"named deadlock", "controls: {stuck: {set: {Stuck: TRUE}, violates: deadlock}}", "", verdict.OK, "detected", "deadlock is violated"},
+		{"assertion", "check: [Inv]\ncontrols: {a: {set: {Kind: 3}}}", "", verdict.Assertion, "error", "add violates: assertion"},
+		{"named assertion", "controls: {a: {set: {Kind: 3}, violates: assertion}}", "", verdict.OK, "detected", "assertion failed"},
+		{"assertion holds", "controls: {a: {set: {Fixed: FALSE}, violates: assertion}}", "", verdict.Unmet, "missed", "failure of assertion"},
+		{"error instead of assertion", "controls: {a: {set: {Divisor: 0}, violates: assertion}}", "", verdict.Fault, "error", "could not be checked"},
 		{"other invariant", "controls: {kind: {set: {Kind: 2}, violates: [Inv]}}", "", verdict.Unmet, "missed", "failure of Inv"},
 		{"other invariant fails first", "controls: {both: {set: {Kind: 2, Fixed: FALSE}, violates: [Inv]}}", "", verdict.OK, "detected", "Inv is violated"},
 		{"one of two named", "controls: {no-fix: {set: {Fixed: FALSE}, violates: [Inv, TypeOK]}}", "", verdict.Unmet, "missed", "failure of TypeOK"},
@@ -105,7 +109,7 @@ func TestInvalidControls(t *testing.T) {
 		`{a: {set: {Fixed: "{"}}}`:                 "control a:",
 		"{a: {set: {Max: -1}}}":                    "control a:",
 		"{a: {set: {Max: 1}, violates: []}}":       "is empty",
-		"{a: {set: {Max: 1}, violates: Inb}}":      `no property "Inb"`,
+		"{a: {set: {Max: 1}, violates: Inb}}":      `cannot name the property "Inb"`,
 		"{a: {set: {Max: 1}}, a: {set: {Max: 2}}}": "is repeated",
 	} {
 		counterWorkspace(t, "controls: "+controls)

@@ -28,7 +28,12 @@ type Control struct {
 	violates []string
 	spec     *specfile.Spec // with the control's changes
 	entry    registry.Entry
+
+	wantsAssertion bool // an Assert must fail, instead of a property
 }
+
+// assertion is the name under violates for the Assert calls of a TLA+ specification.
+const assertion = "assertion"
 
 // Resolver resolves a spec against a suite, as [suite.Suite.Resolve] does.
 type Resolver func(*suite.Suite, *specfile.Spec) (registry.Entry, error)
@@ -95,8 +100,14 @@ func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control,
 		switch {
 		case name == report.ScriptClaim && spec.Script() != nil:
 			p.Name = name
+		case !known && name == assertion && specfile.IsModule(spec.Model):
+			c.wantsAssertion = true
+			if len(given.Violates) > 1 {
+				return c, spec.Complain(path+".violates", "a failed assertion ends the search; list the other properties in a separate control")
+			}
+			continue
 		case !known:
-			return c, spec.Complain(path+".violates", "the spec checks no property %q%s", name, model.Nearest(name, vocabulary.PropertyNames()))
+			return c, spec.Complain(path+".violates", "violates cannot name the property %q%s; name an invariant or a temporal property of the spec", name, model.Nearest(name, vocabulary.PropertyNames()))
 		}
 		c.violates = append(c.violates, p.Name)
 	}
@@ -147,9 +158,12 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 	}
 	out, _, err := c.outcome(ctx, control.request(q, targets))
 	if err != nil {
-		return controlError(ctx, err, result)
+		return control.judgeError(ctx, err, result)
 	}
 	result.States = out.States.Distinct
+	if control.wantsAssertion { // A failed assertion would have been an error.
+		out.Properties = []report.Property{{Name: assertion, Verdict: model.Holds}}
+	}
 	var evidence, passed, open []string
 	for _, before := range targets {
 		i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Name == before.Name })
@@ -182,6 +196,9 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 // A changed model often deadlocks, or cannot follow a script, for reasons that have nothing to do
 // with the bug. These two failures count only if the control names them, or nothing else can fail.
 func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
+	if c.wantsAssertion {
+		return []report.Property{{Name: assertion}}, nil
+	}
 	able := slices.DeleteFunc(slices.Clone(own.Properties), func(p report.Property) bool { return p.Verdict == model.Violated })
 	for _, name := range c.violates {
 		if !slices.ContainsFunc(able, func(p report.Property) bool { return p.Name == name }) {
@@ -208,7 +225,7 @@ func (c Control) request(q Request, targets []report.Property) Request {
 	o.Continue, o.Coverage, o.Sums = false, false, false
 	o.Check, o.StopAtFirst = []string{}, c.violates == nil
 	for _, p := range targets {
-		if !p.Script && p.Part != core.PostconditionPart { // Every run checks these two.
+		if !p.Script && p.Part != core.PostconditionPart && !c.wantsAssertion { // Every run checks these.
 			o.Check = append(o.Check, p.Name)
 		}
 	}
@@ -277,8 +294,9 @@ func scriptFailure(out *report.Outcome) string {
 	return ""
 }
 
-// controlError records an error of a control's search, which never counts as the required failure.
-func controlError(ctx context.Context, err error, result *report.Control) verdict.Code {
+// judgeError records an error of a control's search. Only a failed assertion that the control
+// asks for counts as the required failure.
+func (c Control) judgeError(ctx context.Context, err error, result *report.Control) verdict.Code {
 	result.Result, result.Detail = report.ControlInconclusive, err.Error()
 	switch {
 	case ctx.Err() != nil:
@@ -287,10 +305,18 @@ func controlError(ctx context.Context, err error, result *report.Control) verdic
 		return verdict.Inconclusive
 	}
 	result.Result = report.ControlError
-	if e, ok := errors.AsType[*tla.Error](err); ok {
-		return verdict.Code(e.ExitCode())
+	e, ok := errors.AsType[*tla.Error](err)
+	if !ok {
+		return verdict.Fault
 	}
-	return verdict.Fault
+	code := verdict.Code(e.ExitCode())
+	if code == verdict.Assertion && c.wantsAssertion {
+		result.Result, result.Failed = report.ControlDetected, []string{assertion}
+		return verdict.OK
+	} else if code == verdict.Assertion {
+		result.Detail += "\nIf that is the intended failure, add violates: " + assertion
+	}
+	return code
 }
 
 // raisedBounds warns about each bound that is higher in a control's search than in the spec's.
