@@ -39,6 +39,14 @@ func (w *worker) explain(name string, before, s core.Ptr) (reason, at string) {
 	if code == nil {
 		return "", ""
 	}
+	if reason, at = w.explainFormula(name, code, state, next); reason != "" {
+		reason = prefix + reason
+	}
+	return reason, at
+}
+
+// explainFormula returns the false conjunct of the named formula, and its location.
+func (w *worker) explainFormula(name string, code *eval.Formula, state, next eval.State) (reason, at string) {
 	failure, err := w.machine(0).Explain(code, state, next)
 	if err != nil || !failure.Span.IsValid() {
 		return "", "" // The violation stands without an explanation.
@@ -48,7 +56,7 @@ func (w *worker) explain(name string, before, s core.Ptr) (reason, at string) {
 	if n := len(failure.Path); n > 0 && failure.Path[n-1] != name {
 		where += ", in " + failure.Path[n-1]
 	}
-	return fmt.Sprintf("%s%s (%s)%s", prefix, falseConjunct(w.heap(), failure), where, w.mappedValues(failure.Expr, state, next)), at
+	return fmt.Sprintf("%s (%s)%s", falseConjunct(w.heap(), failure), where, w.mappedValues(failure.Expr, state, next)), at
 }
 
 // falseAssumption returns the error for a false assumption, with the constants that it uses.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mc/model/tla/internal/effect"
+	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/value"
 )
@@ -117,6 +118,20 @@ func (m *Machine) Init(yield func(State) bool) error {
 // The action is an index in Program.Actions.
 func (m *Machine) Next(s State, yield func(action int, successor State) bool) error {
 	return m.enumerate(m.program.next, s, yield)
+}
+
+// Enumerate is like Next for another next-state relation. If s is nil, it is like Init
+// for another initial predicate. It compiles the formula for each call.
+func (m *Machine) Enumerate(e *ir.Expr, s State, yield func(State) bool) error {
+	r := nextRole
+	if s == nil {
+		r = initRole
+	}
+	f, err := m.program.formula(e, r, nil)
+	if err != nil {
+		return err
+	}
+	return m.enumerate(f, s, func(_ int, t State) bool { return yield(t) })
 }
 
 func (m *Machine) enumerate(f *Formula, s State, yield func(int, State) bool) error {

@@ -71,6 +71,25 @@ func (p *Program) wholeRelation() naming {
 	return naming{Action: Action{cmp.Or(p.spec.Next.Name, "Next"), p.spec.Next.Span, p.spec.Next.Expr.Span}}
 }
 
+// Part is a part of the next-state relation.
+type Part struct {
+	Expr *ir.Expr
+	name naming
+}
+
+// Relation returns the whole next-state relation.
+func (p *Program) Relation() Part { return Part{p.spec.Next.Expr, p.wholeRelation()} }
+
+// Split returns the operands of a part that may be different actions, or the body of the
+// definition that it calls. If there are none, it returns the index of the part's action.
+func (p *Program) Split(part Part) (parts []Part, action int) {
+	operands, name := p.split(part.Expr, part.name)
+	for _, e := range operands {
+		parts = append(parts, Part{e, name})
+	}
+	return parts, p.actionIndex[name.Name]
+}
+
 // listActions finds the actions in the IR, so that the list includes those that
 // the values of the constants disable.
 func (p *Program) listActions() {

@@ -1,0 +1,135 @@
+package induction
+
+// This file finds model values that are interchangeable.
+//
+// If exchanging two model values changes no literal of the invariant and the next-state
+// relation, then it maps each step to a step, unless an operator depends on the order of
+// values. The encoder raises a doubt wherever the order of interchangeable values could affect
+// a result or an error. The prover gives up the symmetry if such a doubt can be true.
+// It therefore does not trust the SYMMETRY of the configuration, and does not need it.
+
+import (
+	"slices"
+
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/value"
+)
+
+// findSymmetry returns the sets of two or more untyped model values that can be permuted.
+func findSymmetry(h *value.Heap, names []string, formulas ...*ir.Expr) (classes [][]value.Value) {
+	literals, known := map[value.Value]bool{}, map[*ir.Expr]value.Value{}
+	for _, f := range formulas {
+		ir.Walk(f, func(x *ir.Expr) bool {
+			v := literalSet(h, x, known)
+			if v != value.None {
+				literals[v] = true
+			}
+			return v == value.None
+		})
+	}
+	for _, name := range names {
+		a := h.Model(name)
+		i := slices.IndexFunc(classes, func(class []value.Value) bool {
+			exchange := map[value.Value]value.Value{a: class[0], class[0]: a}
+			for v := range literals {
+				if rename(h, v, exchange, nil) != v {
+					return false
+				}
+			}
+			return true
+		})
+		switch {
+		case !h.IsUntypedModel(a):
+		case i < 0:
+			classes = append(classes, []value.Value{a})
+		default:
+			classes[i] = append(classes[i], a)
+		}
+	}
+	return slices.DeleteFunc(classes, func(class []value.Value) bool { return len(class) < 2 })
+}
+
+// literalSet returns the value of a literal or of an enumeration of such expressions, and otherwise None.
+func literalSet(h *value.Heap, x *ir.Expr, known map[*ir.Expr]value.Value) value.Value {
+	if v, ok := known[x]; ok {
+		return v
+	}
+	v := literal(h, x)
+	switch {
+	case x.Op == ir.Call && len(x.Args) == 0 && !x.Def.Recursive:
+		v = literalSet(h, x.Def.Body, known)
+	case x.Op == ir.SetEnum:
+		elements := make([]value.Value, len(x.Args))
+		for i, element := range x.Args {
+			elements[i] = literalSet(h, element, known)
+		}
+		if !slices.Contains(elements, value.None) {
+			v = sortedSet(h, elements)
+		}
+	}
+	known[x] = v
+	return v
+}
+
+// sortedSet returns the canonical set of canonical values, even if they are not comparable.
+// It overwrites its argument.
+func sortedSet(h *value.Heap, elements []value.Value) value.Value {
+	defer h.Release(h.Mark())
+	slices.SortFunc(elements, h.Order)
+	base := h.Begin()
+	h.PushAll(slices.Compact(elements))
+	return h.Intern(h.EndSortedSet(base))
+}
+
+// rename replaces the model values in v. If visit is not nil, it sees each of them first.
+func rename(h *value.Heap, v value.Value, names map[value.Value]value.Value, visit func(value.Value)) value.Value {
+	each := func(values []value.Value) []value.Value {
+		renamed := make([]value.Value, len(values))
+		for i, x := range values {
+			renamed[i] = rename(h, x, names, visit)
+		}
+		return renamed
+	}
+	switch {
+	case h.IsSet(v):
+		return sortedSet(h, each(h.Items(v)))
+	case h.IsFunc(v): // The result only needs to identify the function.
+		pairs := each(h.Items(h.Intern(h.Domain(v))))
+		for i, item := range each(h.Items(v)) {
+			pairs[i] = h.Intern(h.Tuple(pairs[i], item))
+		}
+		return h.Intern(h.Tuple(sortedSet(h, pairs)))
+	case visit != nil:
+		visit(v)
+	}
+	if renamed, ok := names[v]; ok {
+		return renamed
+	}
+	return v
+}
+
+// representatives omits each constant that a permutation maps to an earlier one without
+// changing the arguments. The instances for the two then have equivalent obligations.
+func (e *encoder) representatives(arguments []*term, elements []option) (kept []option) {
+	seen := map[value.Value]bool{}
+	for _, x := range elements {
+		if !x.moves {
+			kept = append(kept, x)
+			continue
+		}
+		// The key numbers the interchangeable values of each class in the order of their appearance.
+		names, used, key := map[value.Value]value.Value{}, make([]int, len(e.classes)), value.None
+		for _, t := range append(slices.Clip(arguments), x.term) {
+			key = rename(e.heap, t.constant, names, func(v value.Value) {
+				if class, ok := e.symmetric[v]; ok && names[v] == value.None {
+					names[v] = e.classes[class][used[class]]
+					used[class]++
+				}
+			})
+		}
+		if !seen[key] {
+			kept, seen[key] = append(kept, x), true
+		}
+	}
+	return kept
+}

@@ -1,0 +1,59 @@
+package tla
+
+// This file checks inductive invariants.
+
+import (
+	"errors"
+
+	"mc/internal/core"
+	"mc/internal/proof"
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/induction"
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+)
+
+// prove implements core.Source.Prove.
+func (s *Spec) prove(o proof.Options) (*proof.Result[core.State], error) {
+	switch {
+	case !s.HasBehavior():
+		return nil, publicError(source.Errorf(source.Configuration, source.Span{}, "the configuration has no initial predicate and no next-state action").
+			WithRemedy("add SPECIFICATION, or both INIT and NEXT"))
+	case len(o.Invariants) == 0:
+		return nil, errors.New("a proof needs an inductive invariant")
+	case o.MaxInt < 0 || o.MaxLength < 0:
+		return nil, errors.New("the bounds of a proof must not be negative")
+	}
+	var inductive []ir.Formula
+	for _, text := range o.Invariants {
+		e, err := s.scope.Expression(source.NewFile("<invariant>", []byte(text)))
+		if err != nil {
+			return nil, publicError(err)
+		}
+		if e.Level > ir.StateLevel {
+			return nil, publicError(source.Errorf(source.Semantic, e.Span, "an inductive invariant must be a state predicate").
+				WithRemedy("remove the primes and the temporal operators"))
+		}
+		inductive = append(inductive, ir.Formula{Name: text, Span: e.Span, Expr: e})
+	}
+	found, err := induction.Prove(s.resolved, s.program, inductive, o, func(m *eval.Machine, name string, f *eval.Formula, state eval.State) (string, string) {
+		quiet := &worker{spec: s, machines: []*eval.Machine{m}, muted: true}
+		return quiet.explainFormula(name, f, state, nil)
+	})
+	if err != nil {
+		return nil, publicError(err)
+	}
+	result := &proof.Result[core.State]{
+		Lemmas: found.Lemmas, Initially: found.Initially, Actions: found.Actions, Invariants: found.Invariants,
+		UsesMaxInt: found.UsesMaxInt, UsesMaxLength: found.UsesMaxLength, Vacuous: found.Vacuous, Stopped: publicError(found.Stopped),
+		Symmetric: found.Symmetric, Instances: found.Instances, Queries: found.Queries, Gates: found.Gates, Evaluated: found.Evaluated,
+	}
+	for _, f := range found.Failures {
+		failure := proof.Failure[core.State]{Obligation: f.Obligation, Action: f.Action, Formula: f.Formula, Err: publicError(f.Err), Reason: f.Reason, Location: f.Location}
+		for _, state := range f.States {
+			failure.States = append(failure.States, core.ArrayState(state))
+		}
+		result.Failures = append(result.Failures, failure)
+	}
+	return result, nil
+}
