@@ -36,7 +36,7 @@ func (e *Engine) home() *Home {
 		}
 		file, _ := e.suite.Path(name)
 		one := Subject{Name: name, Title: cmp.Or(spec.Title, spec.Doc, name), Model: entry.Name(), Refs: spec.Refs, Script: spec.Script() != nil}
-		one.Group, one.Keywords, one.Section = path.Dir(file), text, sections.Section(name).Title
+		one.Group, one.Keywords, one.Section = path.Dir(file), text+modes(entry, spec), sections.Section(name).Title
 		if words[spec.Model] == nil {
 			words[spec.Model], _ = entry.Vocabulary(nil) // without one nothing is said of impacts
 		}
@@ -171,13 +171,30 @@ func constant(c model.Constant, value string) Constant {
 }
 
 // keywords returns the searchable text of an unresolved spec: its description, its
-// properties and its positive bounds, which name the faults that the spec allows.
+// properties and its positive bounds, which name the faults that the spec allows. A module's
+// other constants appear with their values.
 func keywords(spec *specfile.Spec) string {
 	words := slices.Concat([]string{spec.Doc, spec.About}, spec.Formerly, spec.Check)
 	for _, name := range slices.Sorted(maps.Keys(spec.Set)) {
 		if n, err := strconv.Atoi(spec.Set[name]); err == nil && n > 0 {
 			words = append(words, name)
+		} else if err != nil && specfile.IsModule(spec.Model) {
+			words = append(words, name+"="+spec.Set[name])
 		}
 	}
 	return strings.Join(words, " ")
+}
+
+// modes returns the aliases of a spec's protocol version as searchable text, such as " legacy mode".
+func modes(entry registry.Entry, spec *specfile.Spec) (text string) {
+	v := entry.Variants()
+	if v.Key() == "" {
+		return ""
+	}
+	for _, alias := range v.Families[0].Also {
+		if alias.Of == spec.Constants()[v.Key()] {
+			text += " " + alias.Name + " mode"
+		}
+	}
+	return text
 }

@@ -175,7 +175,10 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
 		CSS: template.CSS(pageStyle(d)), JS: template.JS(pageJS), Hatch: template.HTML(hatch),
 	}
-	if f.Verdict == model.Violated && f.Property.Witness != "" {
+	if f.Verdict == model.Violated && f.Source != nil && len(p.Losses) > 0 {
+		p.Lead = p.Losses[0] // It says more than the false conjunct.
+		p.Losses = p.Losses[1:]
+	} else if f.Verdict == model.Violated && f.Property.Witness != "" {
 		p.Lead = words.Sentence(f.Property.Witness)
 		p.Summary = slices.DeleteFunc(p.Summary, func(s string) bool { return strings.HasSuffix(s, p.Lead) })
 	}

@@ -23,8 +23,8 @@ export function byPurpose(entries) {
 
 // Each pattern matches the usual ways to write one concept, in queries and in entries.
 const concepts = [
-  /\b(legacy( mode| truncation)?|hw truncation|epochtruncation: false)\b/,
-  /\b(epoch mode|epoch based truncation|generation: kip-101|epochtruncation: true)\b/,
+  /\b(legacy( mode| truncation)?|epochtruncation=false)\b/,
+  /\b(epoch mode|epochtruncation=true)\b/,
   /\b(data ?loss|los(t|es?|ing) data)\b/,
   /\b(unclean (leader )?elections?( enable)?|elected uncleanly)\b/,
   /\b((isr )?expan(sions?|ds?|ded|ding)( the isr| isr)?|(re)?join(s|ed|ing)? the isr)\b/,
