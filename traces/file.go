@@ -3,6 +3,7 @@ package traces
 import (
 	"encoding/json"
 
+	"mc/internal/core"
 	"mc/model"
 )
 
@@ -170,7 +171,9 @@ func (f *File) Last() *Frame { return f.Frame(len(f.Steps)) }
 
 // Title is what step i does, in a few words.
 func (f *File) Title(i int) string {
-	if i == 0 {
+	if i == 0 && f.Source != nil && core.HasOwnStart(f.Source.Set) {
+		return "start state (may be unreachable)"
+	} else if i == 0 {
 		return "initial state"
 	}
 	return f.Steps[i-1].Title

@@ -16,6 +16,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/errorjson"
+	"mc/internal/proofjson"
 	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
@@ -86,6 +87,9 @@ var formats = []format{
 	{cert.DiffSchema, reflect.TypeFor[cert.Diff](), []string{
 		"mc cert diff -q --json kip-279 kip-320 --set replicas=2 --set max_leader_epoch=1 --max-states 200",
 		"mc cert diff -q --json kip-279 'kip-320 max_leader_epoch=1' --max-states 2000", "mc cert diff -q --json die-hard die-hard"}},
+	{proofjson.Schema, reflect.TypeFor[proofjson.Document](), []string{
+		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nI == x = 0\nN == x'"'"' = x + 2\nP == x \\in Nat /\\ x # 3\n====' >M.tla; ` +
+			"echo INIT I NEXT N INVARIANT P >M.cfg; mc prove -q --json M.tla --invariant P --max-int 5 --max-length 2"}},
 	{errorjson.Schema, reflect.TypeFor[errorjson.Document](), []string{"mc check --json die-hard --set n=1"}},
 	{bench.Schema, reflect.TypeFor[bench.Report](), nil}, // it takes too long here; TestFormatsAreDescribed looks at the type
 }

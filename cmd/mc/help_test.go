@@ -94,7 +94,7 @@ func TestHelpExamples(t *testing.T) {
 	}
 	example := regexp.MustCompile(`(?m)^  mc (.*?)  `)
 	argument := regexp.MustCompile(`'([^']*)'|(\S+)`)
-	parseOnly := regexp.MustCompile(`^(explore|assess|matrix)| (SPEC|DIR|FILE)\b`)
+	parseOnly := regexp.MustCompile(`^(explore|assess|matrix|prove)| (SPEC|DIR|FILE)\b`)
 	for _, name := range helpCommands(t) {
 		for _, m := range example.FindAllStringSubmatch(helpOutput(t, shipped, "help "+name), -1) {
 			var args []string

@@ -30,6 +30,8 @@ type Source struct {
 	Seed   *uint64 // of the random operators; nil if the model has none
 	Draws  bool    // a formula that a search evaluates depends on a random operator
 
+	// Postconditions names the formulas that Conclude evaluates.
+	Postconditions []string
 	// Conclude, if set, evaluates the postconditions after a search.
 	Conclude func(Summary) []Postcondition
 	// LikeTLC makes a false postcondition a failure even if a time limit ended the search.

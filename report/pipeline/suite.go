@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/proof"
 	"mc/report"
 	"mc/term"
 	"mc/traces"
@@ -29,6 +30,9 @@ func (s *Suite) Took() (seconds float64) {
 		if r := s.Results[i].Report; r != nil {
 			seconds += r.Outcome.Run.Seconds
 		}
+		for _, f := range s.Results[i].Proof {
+			seconds += f.Seconds
+		}
 	}
 	return seconds
 }
@@ -40,6 +44,9 @@ type Result struct {
 	Line   func(property string) int // of the file, from 1, where it is said what is expected; 0 is nowhere
 	Report *report.Report            // nil if there is none: then Failed says why
 	Failed string                    // what kept the spec from being checked, or from being told in full
+
+	// Proof takes the place of Report for the check of an inductive invariant. It is for mc's own packages.
+	Proof []proof.Finding
 
 	// Definition, if set, returns where a TLA+ property is defined. The file is empty if that is not known.
 	Definition func(property string) (file string, line int)
@@ -69,6 +76,8 @@ type claim struct {
 	said  string
 	took  float64 // seconds
 	trace *traces.File
+
+	example string // of a failed proof obligation
 }
 
 // title names a claim among those of all specs.
@@ -87,6 +96,7 @@ func (r *Result) claims(s *Suite) (all []claim) {
 		all[0].took = r.Report.Outcome.Run.Seconds
 		all = append(all, r.controls(s)...)
 	}
+	all = append(all, r.proved(s)...)
 	if r.Failed != "" {
 		all = append(all, claim{of: r, file: r.File, line: r.line(""), state: failed, said: r.Failed})
 	}
@@ -129,6 +139,17 @@ func (r *Result) controls(s *Suite) (all []claim) {
 			name := controlPrefix + c.Name
 			all = append(all, claim{of: r, suite: s, name: name, file: r.File, line: r.line(name), state: state, said: c.String()})
 		}
+	}
+	return all
+}
+
+// proved returns the claims of a proof.
+func (r *Result) proved(s *Suite) (all []claim) {
+	states := map[proof.Outcome]state{proof.Holds: met, proof.Fails: unmet, proof.Undecided: open}
+	for _, f := range r.Proof {
+		c := claim{of: r, suite: s, name: f.Name, file: r.File, line: r.line(f.Name), state: states[f.Outcome], said: f.Text, took: f.Seconds, example: f.Example}
+		c.moveTo(f.File, f.Line)
+		all = append(all, c)
 	}
 	return all
 }
@@ -179,7 +200,7 @@ func (r *Result) line(property string) int {
 // story is the counterexample of a claim as text, or "".
 func (c claim) story() string {
 	if c.trace == nil {
-		return ""
+		return c.example
 	}
 	var out strings.Builder
 	// It is written to memory, which does not fail.

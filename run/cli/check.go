@@ -67,6 +67,9 @@ type checkCommand struct {
 
 	withControls bool // the plans include the controls of their specs
 
+	// selectSpecs, if set, may replace or refuse the specs before they are resolved.
+	selectSpecs func([]*specfile.Spec) ([]*specfile.Spec, error)
+
 	narrowed bool   // to the specs that have changed
 	looking  *note  // the command is given again, by one who looks at its result
 	result   string // the file that has it, of a run in tasks

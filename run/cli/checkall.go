@@ -151,11 +151,9 @@ func (c *checking) run(ctx context.Context) error {
 // reportUnmatched counts each configuration without a module as an inconclusive spec.
 func (c *checking) reportUnmatched() {
 	for _, config := range form.Of(c.unmatched, c.Shard) {
-		err := fmt.Errorf("%s was not checked, because mc cannot read it or cannot tell which module it belongs to; "+
-			"start its name with the module's name, or name both files in a YAML spec", config)
+		err := c.told.addUnmatched(config)
 		c.say("%v", err)
 		c.w.printErrorJSON(config, verdict.Inconclusive, err)
-		c.told.results = append(c.told.results, pipeline.Result{Name: config, File: config, Failed: err.Error()})
 		c.total.Specs, c.total.Failed, c.code = c.total.Specs+1, c.total.Failed+1, verdict.Worse(c.code, verdict.Inconclusive)
 	}
 }

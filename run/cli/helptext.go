@@ -86,6 +86,7 @@ var genericExamples = map[string][]example{
 	"mc":          {{"mc list models", "List the models"}, {"mc check --model NAME", "Check a model"}},
 	"check":       {{"mc check SPEC -o trace.json", "Check a spec and save its counterexample"}, {"mc check --model NAME --deadlock", "Check a model, including for deadlock"}},
 	"simulate":    {{"mc simulate SPEC --walks 1000", "Run 1000 random walks"}},
+	"prove":       {{"mc prove SPEC --invariant NAME", "Check that an invariant is inductive"}},
 	"tlc":         {{"mc tlc -workers auto -config MC.cfg SPEC", "Check a module as TLC does"}, {"mc tlc --launcher DIR", "Write DIR/bin/java, which runs mc in place of TLC"}},
 	"translate":   {{"mc translate SPEC", "Update the translation in a module"}, {"mc translate --check SPEC", "Fail if the translation is not up to date"}},
 	"list":        {{"mc list models", "List the models"}},
@@ -116,9 +117,9 @@ var genericExamples = map[string][]example{
 var flagGroups = []struct{ heading, names string }{
 	{"Selection", "topic partition since until"},
 	{"Model", "model config library release controller as set without replication-factor survive compare columns"},
-	{"Properties", "check deadlock no-deadlock never goal expect fairness strict fail-on"},
+	{"Properties", "invariant check deadlock no-deadlock never goal expect fairness strict fail-on"},
 	{"Search", "search store symmetry continue widen workers seed walk weight swarm keep-going causes"},
-	{"Limits", "timeout memory max-states max-depth walks depth places"},
+	{"Limits", "timeout memory max-states max-depth max-int max-length walks depth places"},
 	{"Tasks", "inline target program task-memory task-workers"},
 	{"Saved runs and results", "run dir resume checkpoint cache no-cache recorded"},
 	{"Multiple specs and CI", "jobs shard changed-since report"},
@@ -139,6 +140,7 @@ var checkExits = map[verdict.Code]string{
 var commandExits = map[string]map[verdict.Code]string{
 	"check": checkExits, "run show": checkExits, "shard show": checkExits,
 	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Inconclusive: "no walk took a step, or another inconclusive result", verdict.Safety: "violation"},
+	"prove":       {verdict.OK: "proved", verdict.Inconclusive: "stopped at a limit, no initial state, or proved only within bounds (with --strict)", verdict.Assumption: "false assumption", verdict.Safety: "an obligation fails", verdict.Interrupted: "interrupted", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration, or an unsupported construct"},
 	"replay":      {verdict.Fault: "the trace does not match the model"},
 	"eval":        {verdict.Inconclusive: "stopped at a limit", verdict.Fault: "the expression has no value", verdict.BadModule: "error in the expression or a module", verdict.BadConfig: "error in a TLC configuration"},
 	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},

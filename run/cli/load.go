@@ -15,6 +15,11 @@ import (
 // run. Nothing runs before all of them are in order.
 func (c *checkCommand) plans(w *world) ([]plan, error) {
 	loaded, err := c.load(w)
+	if err == nil && c.selectSpecs != nil {
+		if loaded, err = c.selectSpecs(loaded); err != nil {
+			return nil, err
+		}
+	}
 	failures := &loadErrors{problems: specfile.ProblemsOf(err)}
 	if err != nil && failures.problems == nil {
 		return nil, err

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"mc/internal/builtin"
+	"mc/internal/core"
 	"mc/internal/tlatext"
 	"mc/run/cure"
 	"mc/run/internal/diagnose"
@@ -81,7 +82,7 @@ func (e *elsewhere) compareModule(w *world, file string, f *traces.File, flags m
 	maps.Copy(source.Set, recorded)
 	maps.Copy(source.Set, set)
 	for _, name := range slices.Sorted(maps.Keys(recorded)) {
-		if _, replaced := set[name]; !replaced && (specfile.IsModule(e.As) || flags.Config != "") {
+		if _, replaced := set[name]; !replaced && name != core.StartSetting && (specfile.IsModule(e.As) || flags.Config != "") {
 			fmt.Fprintf(w.err, "mc: warning: the trace was recorded with --set %s, which still overrides the configuration; use --set to change it\n",
 				quoted(name+"="+recorded[name]))
 		}

@@ -114,6 +114,14 @@ func (t *told) note(i int, r *report.Report, err error) {
 	}
 }
 
+// addUnmatched adds the result of a configuration whose module is not known, and returns it as an error.
+func (t *told) addUnmatched(config string) error {
+	err := fmt.Errorf("%s was not checked, because mc cannot read it or cannot tell which module it belongs to; "+
+		"start its name with the module's name, or name both files in a YAML spec", config)
+	t.results = append(t.results, pipeline.Result{Name: config, File: config, Failed: err.Error()})
+	return err
+}
+
 // handOut writes the reports that were asked for, however the command ended, and
 // gives up what directories of runs hold of results once all are told.
 func (c *checkCommand) handOut(ctx context.Context, w *world, t *told, end error) error {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"mc/internal/core"
 	"mc/internal/stateview"
 	"mc/model"
 	"mc/model/ask"
@@ -23,6 +24,9 @@ func (e *Engine) moduleTrace(f *traces.File) (*Opening, error) {
 	e.Own = specfile.ForModule(source.Module)
 	e.Own.Config, e.Own.Library, e.Own.Without = source.Config, source.Library, f.Without
 	maps.Copy(e.Own.Set, source.Set)
+	if core.HasOwnStart(source.Set) {
+		e.Own.Title, e.Own.About = f.Model+" from a state that may be unreachable", core.StartNote
+	}
 	if f.Property.Name != "" {
 		e.Own.Check = []string{f.Property.Name}
 	}

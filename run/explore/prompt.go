@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/core"
 	"mc/traces"
 	"mc/traces/tell"
 )
@@ -34,6 +35,11 @@ func (e *Engine) Prompt(lines *bufio.Scanner, t Terminal) error {
 	}
 	x := &prompt{e: e, p: p, t: t, course: slices.Clone(e.Opening.Steps[:e.Opening.At]), undone: slices.Clone(e.Opening.Steps[e.Opening.At:])}
 	slices.Reverse(x.undone)
+	if core.HasOwnStart(p.spec.Set) {
+		if err := x.say("%s\n\n", core.StartNote); err != nil {
+			return err
+		}
+	}
 	if err := x.show(); err != nil {
 		return err
 	}

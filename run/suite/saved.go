@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"mc/internal/core"
 	"mc/internal/fileguard"
 	"mc/model"
 	"mc/report"
@@ -44,7 +45,9 @@ func (s *Suite) Saved(dir string) (all []Saved, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if f.Verdict == model.Violated {
+		if f.Source != nil && core.HasOwnStart(f.Source.Set) {
+			s.skip("traces of mc prove, which may start in an unreachable state", []string{entry.Path})
+		} else if f.Verdict == model.Violated {
 			all = append(all, Saved{entry.Path, f})
 		}
 	}

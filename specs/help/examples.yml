@@ -15,6 +15,9 @@ examples:
     - {run: mc check Spec.tla, does: Check a TLA+ module with its Spec.cfg}
   simulate:
     - {run: mc simulate kip-101-data-loss --walks 1000, does: Run 1000 random walks}
+  prove:
+    - {run: mc prove KafkaReplication, does: Prove that Kafka keeps committed records}
+    - {run: mc prove SPEC --invariant NAME, does: Check your own inductive invariant}
   tlc:
     - {run: mc tlc -workers auto -config MC.cfg SPEC, does: Check a module as TLC does}
     - {run: mc tlc --launcher DIR, does: "Write DIR/bin/java, which runs mc in place of TLC"}

@@ -84,6 +84,14 @@ scenes:
     run: lesson-kip-101-fixed
     from: 15
     until: 15
+  - title: The lemma that KIP-101 establishes
+    text: >-
+      Two replicas that know a leader epoch start it at the same offset, and have the same records before that offset.
+      A follower can therefore find where its log diverges by comparing epochs, and never needs to truncate to its high watermark.
+
+
+      This is the lemma EpochsStartAlike of the TLA+ module KafkaInductive, which also includes the fix of KIP-279.
+      "mc prove KafkaReplication" shows that every step preserves the lemma, with three brokers and with epochs and log lengths up to 3.
 exercises:
   - title: Predict the follower's offsets
     kind: numbers

@@ -101,6 +101,14 @@ scenes:
       answer: No, both copies are gone. Only a third copy or a flush to disk would have saved the record.
       after: 8
       sees: leo(b1) = 0 and leo(b2) = 0 and leo(b3) = 0
+  - title: The lemma that KIP-966 establishes
+    text: >-
+      Every replica that can be elected keeps all committed records. A replica that leaves an ISR below min.insync.replicas
+      stays eligible, because the high watermark then stops. A replica that may have lost records leaves both the ISR and the ELR when it restarts.
+
+
+      This is the lemma CandidatesKeep of the TLA+ module KafkaInductive. If power can fail, it relies on the lemma NoLastResort: too few restarts remain to empty both the ISR and the ELR. That lemma needs the ELR, and fewer crashes and power failures than min.insync.replicas.
+      "mc prove KafkaReplication" shows that every step preserves both lemmas, with three brokers and with epochs and log lengths up to 3.
 exercises:
   - title: Lose a record with one power failure
     kind: schedule

@@ -85,7 +85,7 @@ func moduleSteps(f *traces.File, frame func(int) *traces.Frame) (steps []moduleS
 		text := stateText(view)
 		steps, previous = append(steps, moduleStep{Title: title, Ref: ref, Edit: delta.Between(previous, text)}), text
 	}
-	add("Initial state", "", frame(0).View)
+	add(strings.ToUpper(f.Title(0)[:1])+f.Title(0)[1:], "", frame(0).View)
 	for i := range f.Steps {
 		add(f.Steps[i].Title, f.Steps[i].Ref, frame(i+1).View)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/core"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
@@ -47,6 +48,9 @@ func Summary(f *traces.File) []string {
 // it, how the run goes on if it does not end, and what is supposed of such runs.
 func Finding(f *traces.File) (out []string) {
 	fresh := func(text string) bool { return text != "" && words.Sentence(text) != words.Sentence(Heading(f)) }
+	if f.Source != nil && core.HasOwnStart(f.Source.Set) {
+		out = append(out, core.StartNote)
+	}
 	if f.Source == nil && fresh(f.Property.Doc) { // A TLA+ property has no description of its own.
 		out = append(out, requirement(f))
 	}
@@ -146,6 +150,7 @@ func settings(f *traces.File) (parts []string) {
 		switch value := f.Constants[name]; {
 		case f.Source == nil:
 			parts = append(parts, wording.Constant(f.Model, name)+"="+value)
+		case name == core.StartSetting: // The trace shows that state.
 		case strings.HasPrefix(value, "<-"):
 			parts = append(parts, name+" "+value)
 		case value != name: // A model value that stands for itself needs no mention.

@@ -163,7 +163,7 @@ func (t *teller) head() {
 }
 
 func (t *teller) start() {
-	t.line("%s", t.paint(term.Bold, "initial state"))
+	t.line("%s", t.paint(term.Bold, t.f.Title(0)))
 	t.fields(t.f.Start.View)
 	t.scene(0)
 	t.picture(0)

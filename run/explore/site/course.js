@@ -63,3 +63,6 @@ export function branches(tree) {
   while (node.children.length === 1) node = node.children[0];
   return node.children.reduce((n, c) => n + branches(c), 0) || 1;
 }
+
+// startTitle names the first node. A trace of a failed proof does not start in an initial state.
+export const startTitle = (node) => (node.event?.title || 'initial state').replace(/^./, (letter) => letter.toUpperCase());

@@ -1,6 +1,6 @@
 // The parts of the trace screen that only a TLA+ module has: the view of its states, the
 // watched expressions, and reloading after an edit.
-import { pathOf, stepsOf } from './course.js';
+import { pathOf, startTitle, stepsOf } from './course.js';
 import { el, sentence, show } from './dom.js';
 import { lanesOf, legendOf } from './lanes.js';
 import { traceViewOf } from './stateview.js';
@@ -34,7 +34,7 @@ export function moduleViewOf(s) {
     const watchOf = (text) => ({ text, error: path[0].watched?.get(text)?.failure, value: (i) => path[i].watched?.get(text) });
     return {
       count: path.length,
-      step: (i) => ({ title: path[i].name || 'Initial state', name: path[i].name, mark: path[i].event?.broken && 'violation' }),
+      step: (i) => ({ title: path[i].name || startTitle(path[i]), name: path[i].name, mark: path[i].event?.broken && 'violation' }),
       variables: (i) => (path[i].event.view.lanes || []).flatMap((lane) => (lane.fields || []).map((f) => [f.name, f.value])),
       watches: texts.map(watchOf),
     };

@@ -2,7 +2,7 @@
 // present node of the tree; what is not known is asked for.
 import { action, announce, chip, counted, download, el, number, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
-import { branch, learn, newTree, prune, stepsOf, unknownFrom } from './course.js';
+import { branch, learn, newTree, prune, startTitle, stepsOf, unknownFrom } from './course.js';
 import { lanesOf, legendOf } from './lanes.js';
 import { followEdits, moduleViewOf } from './module.js';
 import { arrowList, drawArrows } from './arrows.js';
@@ -236,7 +236,7 @@ function render(s) {
   }
   s.ruled = setting;
   s.searches.follow();
-  announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : 'Initial state');
+  announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : startTitle(node));
 }
 
 // layOut gives a TLA+ module its own list of steps, in a column beside the state.
@@ -335,7 +335,7 @@ function toldOf(node, setting) {
   const e = node.event;
   const refs = publicRefs(e.ref?.split(', ')).join(', ');
   return [
-    el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : 'Initial state'),
+    el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : startTitle(node)),
     e.words && el('p', { class: 'words' }, e.words, refs && el('span', { class: 'dim' }, ` See ${refs}.`)),
     setting.module && e.ref && el('p', { class: 'dim' }, `This action is defined at ${e.ref}.`),
     marksOf(e),

@@ -52,7 +52,7 @@ function show(step, watches) {
   if (watches) trace = { count: last + 1, step: (i) => data.steps[i], variables, watches: watches.map(watchOf) };
   const { title, ref } = data.steps[at];
   const place = Object.assign(document.createElement('small'), { textContent: ref || '' });
-  $('title').replaceChildren(at ? `Step ${at} · ${title.length > 300 ? `${title.slice(0, 300)}…` : title} ` : 'Initial state', place);
+  $('title').replaceChildren(at ? `Step ${at} · ${title.length > 300 ? `${title.slice(0, 300)}…` : title} ` : title, place);
   $('prev').disabled = at === 0;
   $('next').disabled = at === last;
   view.show(trace, at);

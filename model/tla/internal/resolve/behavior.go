@@ -37,6 +37,20 @@ func (b *modelBuilder) behavior() {
 	}
 }
 
+// replaceInit applies core.StartSetting. It lists the setting among the constants, so that results name it.
+func (b *modelBuilder) replaceInit(scope Scope) {
+	text, set := b.loader.Set[core.StartSetting]
+	if !set || b.spec.Init == nil {
+		return
+	}
+	e := scope.expression(source.NewFile("<"+core.StartSetting+">", []byte(text)))
+	if e.Level > ir.StateLevel {
+		panic(configError(e.Span, "the %s must be a state predicate", core.StartSetting))
+	}
+	b.spec.Init = &ir.Formula{Name: "Init", Span: e.Span, Expr: e}
+	b.spec.Constants = append(b.spec.Constants, ir.Constant{Name: core.StartSetting, Text: text})
+}
+
 // split classifies the conjuncts of a SPECIFICATION. It passes no quantifier, so
 // the LET definitions and arguments on its way become top-level definitions.
 func (b *modelBuilder) split(t *term, f *frame, depth int) {

@@ -56,6 +56,7 @@ func (b *modelBuilder) formulas(scope Scope) {
 	spec.View = b.optional("VIEW", ir.ActionLevel, cfg.View)
 	spec.Alias = b.optional("ALIAS", ir.ActionLevel, cfg.Alias)
 	b.behavior()
+	b.replaceInit(scope)
 	spec.Predicates = scope.predicates(l.Predicates)
 	spec.Postconditions = b.section("POSTCONDITION", ir.ActionLevel, cfg.Postconditions...)
 	spec.Possible = b.section("_POSSIBLE", ir.ActionLevel, cfg.Possible...)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/core"
 	"mc/model/tla/internal/config"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"
@@ -41,6 +42,9 @@ func settingText(a config.Assignment) string {
 // place of its assignment, because the order decides the ranks of model values.
 func applySettings(cfg *config.Config, root *module, settings map[string]string) {
 	for _, key := range slices.Sorted(maps.Keys(settings)) {
+		if key == core.StartSetting {
+			continue
+		}
 		i := effectiveAssignment(cfg, key)
 		name := key
 		if i >= 0 {

@@ -1,0 +1,267 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"mc/internal/fileguard"
+	"mc/internal/program"
+	"mc/report"
+	"mc/run/cli/form"
+	"mc/run/cli/outfile"
+	"mc/run/cli/progress"
+	"mc/run/internal/prove"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/verdict"
+	"mc/term"
+	"mc/traces/render"
+	"mc/traces/tell"
+)
+
+// proveCommand is mc prove.
+type proveCommand struct {
+	Specs []string `arg:"" name:"spec" help:"A TLA+ module (Spec.tla), a spec file that names one, a directory of spec files and TLC configurations, or the name of a built-in module."`
+
+	Invariant []string `sep:"none" placeholder:"NAME" help:"The inductive invariant: a definition of the module, or a TLA+ expression. Repeat the flag to prove a conjunction. A built-in proof needs none."`
+	moduleFlags
+	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
+	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`
+
+	MaxInt    int  `default:"3" placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3."`
+	MaxLength int  `default:"3" placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`
+	Strict    bool `help:"Fail if the proof depends on a bound (verdict holds-within-bounds), or if a PlusCal translation is stale or changes the algorithm's meaning."`
+
+	Workers int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
+	Timeout form.Span   `placeholder:"D" help:"Time limit for each spec, such as 60s."`
+
+	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. The formats are those of mc check."`
+	JSON    bool     `name:"json" help:"Print one JSON object per spec (schema mc.proof/1)."`
+	Output  string   `short:"o" placeholder:"FILE" help:"Write the first failure to FILE as a trace; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace there for each failure."`
+	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
+	Full    bool     `help:"Print the state and the step of every failure."`
+	Verbose bool     `short:"v" help:"Also print the table of lemmas for a successful proof, the symmetry that was used, and the time."`
+}
+
+// check returns the command that loads the same specs and writes the same reports.
+func (c *proveCommand) check() *checkCommand {
+	return &checkCommand{Specs: c.Specs, Workers: c.Workers, Timeout: c.Timeout, Report: c.Report, JSON: c.JSON, Output: c.Output, allConfigs: true,
+		overrides: overrides{variation: variation{moduleFlags: c.moduleFlags, Set: c.Set}, Check: c.Check}}
+}
+
+func (c *proveCommand) files() outfile.Plan { return c.check().filesFor(nil) }
+
+// proving is a run of mc prove.
+type proving struct {
+	*proveCommand
+	w         *world
+	check     *checkCommand
+	plans     []plan
+	inductive map[*specfile.Spec][]string
+	line      *progress.Line
+	told      *told
+
+	saved bool // -o FILE has been written
+}
+
+// Run checks the proofs one after the other, each with all workers.
+func (c *proveCommand) Run(w *world) error {
+	defer collectOften(uint64(c.Memory))()
+	p := &proving{proveCommand: c, w: w, check: c.check(), inductive: map[*specfile.Spec][]string{},
+		line: &progress.Line{Out: w.line, Terminal: w.errTTY}}
+	if c.MaxInt < 0 || c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
+		return usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
+	}
+	if slices.ContainsFunc(c.Invariant, func(text string) bool { return strings.TrimSpace(text) == "" }) {
+		return usage("--invariant is empty; name a definition of the module")
+	}
+	if err := p.check.contradictions(); err != nil {
+		return err
+	}
+	if !c.JSON {
+		w.connectModules(w.out)
+	}
+	w.limits, p.check.selectSpecs = specfile.Limits{Time: time.Duration(c.Timeout), Memory: c.Memory}, p.selectSpecs
+	var err error
+	if p.plans, err = p.check.plans(w); err != nil {
+		return p.check.tellMistakes(w, err)
+	}
+	if err := p.check.outputsWritable(p.plans); err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	context.AfterFunc(ctx, stop) // A second Ctrl-C ends the process at once.
+	p.told = newTold(p.plans)
+	return p.check.handOut(ctx, w, p.told, p.run(ctx))
+}
+
+// selectSpecs replaces a built-in module by the cases of its theorem, and refuses the specs that have no proof.
+func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, err error) {
+	var problems specfile.Problems
+	for _, s := range loaded {
+		cases, inductive := []*specfile.Spec{s}, p.Invariant
+		if s.Text == "" {
+			own, theirs, err := prove.Builtin(p.w.Specs, s.Model)
+			if err != nil {
+				return nil, err
+			}
+			if own != nil {
+				cases = own
+			}
+			if inductive == nil {
+				inductive = theirs
+			}
+		}
+		if refusal := prove.Refuse(s); refusal != nil {
+			problems = append(problems, specfile.ProblemsOf(refusal)...)
+		} else if inductive == nil {
+			return nil, usage("name the inductive invariant of %s with --invariant; it must include a type invariant that lists the values of each variable", s.Name)
+		}
+		for _, one := range cases {
+			specs, p.inductive[one] = append(specs, one), inductive
+		}
+	}
+	return specs, problems.Err()
+}
+
+func (p *proving) run(ctx context.Context) error {
+	code, incomplete, proved := verdict.OK, verdict.OK, 0
+	for i := 0; i < len(p.plans) && ctx.Err() == nil; i++ {
+		r, err := p.prove(ctx, p.plans[i])
+		p.told.note(i, nil, err)
+		switch {
+		case err != nil && len(p.plans) == 1:
+			return err
+		case err != nil: // The other specs still run.
+			p.report(p.plans[i].spec.Name, codeOf(err), err)
+			code = verdict.Worse(code, codeOf(err))
+			continue
+		case r.Incomplete():
+			incomplete = verdict.Worse(incomplete, r.Code)
+		case r.Code == verdict.OK:
+			proved++
+		default:
+			code = verdict.Worse(code, r.Code)
+		}
+		p.told.results[i].Proof = r.Findings()
+		unsaved := p.save(r)
+		if err := errors.Join(p.print(r, i), unsaved); err != nil {
+			return err
+		}
+	}
+	for _, config := range p.check.unmatched {
+		p.report(config, verdict.Inconclusive, p.told.addUnmatched(config))
+		code = verdict.Worse(code, verdict.Inconclusive)
+	}
+	if code != verdict.Safety { // A failure outranks an incomplete check.
+		code = verdict.Worse(code, incomplete)
+	}
+	if ctx.Err() != nil && proved < len(p.plans) {
+		code = verdict.Worse(code, verdict.Interrupted)
+	}
+	if p.Output != "" && !p.check.manyTraces() && !p.saved {
+		if err := p.check.noTrace(p.w); err != nil {
+			return err
+		}
+	}
+	if total := len(p.told.results); total != 1 && !p.JSON {
+		fmt.Fprintf(p.w.prose, "\n%d of %d proofs passed (exit %d)\n", proved, total, code)
+	}
+	return ended{code}
+}
+
+func (p *proving) prove(ctx context.Context, one plan) (*prove.Report, error) {
+	defer p.line.Clear()
+	q := prove.Request{Spec: one.spec, Module: registry.Module(one.entry), Inductive: p.inductive[one.spec],
+		MaxInt: p.MaxInt, MaxLength: p.MaxLength, Workers: p.Workers, Strict: p.Strict, Version: version(),
+		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
+	if len(p.Invariant) > 0 && one.spec.Text == "" {
+		one.spec.Title = "" // The title of a built-in case is about its own invariant.
+	}
+	if !p.Quiet {
+		q.Progress = func(line string) { p.line.Say(term.Visible(one.spec.Name) + ": " + line) }
+	}
+	return prove.Run(ctx, q)
+}
+
+// report prints the error of one of several specs.
+func (p *proving) report(spec string, code verdict.Code, err error) {
+	fmt.Fprintf(p.w.err, "mc: %s: %v\n", spec, err)
+	p.w.printErrorJSON(spec, code, err)
+}
+
+func (p *proving) print(r *prove.Report, i int) error {
+	if p.JSON {
+		encoder := json.NewEncoder(p.w.out)
+		encoder.SetEscapeHTML(false)
+		return written(encoder.Encode(r.Document))
+	}
+	if i > 0 {
+		fmt.Fprintln(p.w.out)
+	}
+	style := prove.Style{Style: p.w.style(p.Verbose), Exit: len(p.plans)+len(p.check.unmatched) == 1}
+	style.Whole = p.Full
+	if err := r.Text(p.w.out, style); err != nil {
+		return written(err)
+	}
+	if len(r.Failures) > 0 && r.Failures[0].State != nil && p.Output == "" {
+		fmt.Fprintln(p.w.prose, program.Hint("To inspect the first failure, add -o step.json and run mc explore step.json."))
+	}
+	return nil
+}
+
+// save writes the traces that -o asks for. In a directory, it numbers them as the text
+// numbers the failures, and removes the traces that an earlier run left.
+func (p *proving) save(r *prove.Report) error {
+	if !p.check.manyTraces() {
+		for i := 0; p.Output != "" && !p.saved && i < len(r.Failures); i++ {
+			if err := p.saveFailure(r, i, p.Output); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	for i := 0; ; i++ {
+		file := p.check.traceFile(r.Spec, fmt.Sprint(i+1, ".json"))
+		removed, err := fileguard.Remove(file)
+		switch {
+		case err != nil:
+			return &outputError{err}
+		case i < len(r.Failures):
+			if err := p.saveFailure(r, i, file); err != nil {
+				return err
+			}
+		case !removed:
+			return nil
+		}
+	}
+}
+
+func (p *proving) saveFailure(r *prove.Report, i int, file string) error {
+	f, err := r.Trace(i)
+	if err != nil { // The result stands without its trace.
+		fmt.Fprintf(p.w.err, "mc: warning: %v\n", err)
+	}
+	if f == nil {
+		return nil
+	}
+	format, known := render.For(file)
+	if !known {
+		format, _ = render.Find("json")
+	}
+	if err := saveTrace(file, f, "", format.Name, render.Options{Text: tell.Options{Unicode: true}}); err != nil {
+		return err
+	}
+	r.Failures[i].Trace, p.saved = file, true
+	return nil
+}

@@ -1,0 +1,181 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mc/internal/proofjson"
+	"mc/run/verdict"
+)
+
+// The counter takes the values 0, 2, 4 and so on. NotThree is true but not inductive.
+const (
+	evenModule = `---- MODULE Even ----
+EXTENDS Integers, Sequences, TLC
+CONSTANTS Start, Nodes
+VARIABLES x, last
+ASSUME Start \in Int
+Init == x = Start /\ last \in [Nodes -> {"new"}]
+Add(n) == x' = x + 2 /\ last' = [last EXCEPT ![n] = "a \"b\""]
+Stuck == x < 0 /\ UNCHANGED <<x, last>>
+Next == Stuck \/ \E n \in Nodes : Add(n)
+TypeOK == x \in Nat /\ last \in [Nodes -> {"new", "a \"b\""}]
+IsEven == x % 2 = 0
+NotThree == x # 3
+Small == x < 1
+Divides == 4 \div (x - 2) # 100
+Swaps == Permutations(Nodes)
+Grows == [][x' >= x]_x
+Done == TRUE
+====
+`
+	evenConfig = "CONSTANTS Start = 0 Nodes = {a, b}\nINIT Init\nNEXT Next\nINVARIANT NotThree\nCHECK_DEADLOCK FALSE\n"
+	proveEven  = "prove Even.tla --invariant TypeOK --invariant IsEven"
+)
+
+func evenWorkspace(t *testing.T, more map[string]string) {
+	t.Helper()
+	files := map[string]string{"Even.tla": evenModule, "Even.cfg": evenConfig}
+	for name, text := range more {
+		files[name] = text
+	}
+	workspace(t, files)
+}
+
+// flat joins the wrapped lines of a text.
+func flat(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+func TestProveVerdicts(t *testing.T) {
+	evenWorkspace(t, map[string]string{
+		"More.cfg": "CONSTANTS Start = 0 Nodes = {a, b}\nINIT Init\nNEXT Next\nCONSTRAINT Small\nSYMMETRY Swaps\nPROPERTY Grows\nPOSTCONDITION Done\n"})
+	for _, c := range []struct {
+		line string
+		code verdict.Code
+		want []string
+	}{
+		{proveEven, verdict.OK, []string{"Even: holds-within-bounds (exit 0)", "implies NotThree", "up to 3 in magnitude (--max-int)", "never enabled: Stuck"}},
+		{proveEven + " --max-int 9 --workers 1 -v", verdict.OK, []string{"up to 9 in magnitude", "IsEven . . .", "solver call"}},
+		{proveEven + " --strict", verdict.Inconclusive, []string{"holds-within-bounds (exit 3)", "--strict does not accept"}},
+		{proveEven + " --check none", verdict.OK, []string{"It holds in executions", "not checked: NotThree"}},
+		{proveEven + " --config More.cfg", verdict.OK, []string{"ignored: CONSTRAINT Small, SYMMETRY Swaps", "not checked: PROPERTY Grows, POSTCONDITION Done, deadlock"}},
+		{proveEven + " --set Start=1", verdict.Safety, []string{"IsEven is false in an initial state", "initial state /\\ x = 1"}},
+		{proveEven + " --set Start=10", verdict.Inconclusive, []string{"vacuous", "no initial state within these bounds"}},
+		{proveEven + " --check Small", verdict.Safety, []string{"Small does not follow from the lemmas", "may be unreachable", "x = 2"}},
+		{proveEven + " --invariant NotThree --check Divides", verdict.Safety, []string{"Divides has an evaluation error", "Even.tla:14"}},
+		{proveEven + " --timeout 1ns", verdict.Inconclusive, nil},
+		{proveEven + " --memory 1KiB", verdict.Inconclusive, nil},
+		{proveEven + " --set Start={}", verdict.Assumption, nil},
+		{"prove Even.tla --invariant TypeOK --invariant NotThree", verdict.Safety, []string{
+			"not-proved, 1 failure (exit 12)", "Init Stuck Add TypeOK . . . NotThree . . X", "Add does not preserve NotThree",
+			"state (may be unreachable) /\\ x = 1", "at Even.tla:7 /\\ x' = 3", "x # 3 is false (Even.tla:12)"}},
+	} {
+		stdout, _ := runLine(t, c.code, c.line)
+		wantText(t, flat(stdout), c.want...)
+	}
+}
+
+func TestProveRefusesBadInput(t *testing.T) {
+	const spec = "name: s\nmodel: Even.tla\n"
+	evenWorkspace(t, map[string]string{
+		"go.yaml": "name: go\nmodel: kafka\n", "without.yaml": spec + "without: [Add]\n", "never.yaml": spec + "never: x = 5\n",
+		"violated.yaml": spec + "expect: {NotThree: violated}\n", "controls.yaml": spec + "controls: {odd: {set: {Start: 1}}}\n"})
+	for line, want := range map[string]string{
+		"prove Even.tla":                    "name the inductive invariant of Even with --invariant",
+		proveEven + " --max-length=-1":      "cannot be negative",
+		proveEven + " --report junit":       "needs a file name",
+		"prove go.yaml --invariant I":       "go.yaml:2:8: mc prove needs a TLA+ module, and kafka is a model in Go",
+		"prove without.yaml --invariant I":  "cannot use without",
+		"prove never.yaml --invariant I":    "cannot check the predicate",
+		"prove violated.yaml --invariant I": "a proof can show only that NotThree holds",
+		"prove controls.yaml --invariant I": "controls",
+	} {
+		_, stderr := runLine(t, verdict.Usage, line)
+		wantText(t, stderr, want)
+	}
+	_, stderr := runLine(t, verdict.BadModule, "prove Even.tla --invariant TypeOk")
+	wantText(t, stderr, "TypeOk is not defined")
+}
+
+func TestProveSeveralSpecs(t *testing.T) {
+	evenWorkspace(t, map[string]string{
+		"s/even.yaml":  "name: even\nmodel: ../Even.tla\nset: {Start: 2}\nlimits: {states: 5}\n",
+		"s/exact.yaml": "name: exact\nmodel: ../Even.tla\nexpect: {NotThree: holds}\n",
+		"s/odd.yaml":   "name: odd\nmodel: ../Even.tla\nset: {Start: 1}\n",
+		"s/slow.yaml":  "name: slow\nmodel: ../Even.tla\nset: {Start: 10}\n"})
+	const line = "prove s --invariant TypeOK --invariant IsEven"
+	stdout, _ := runLine(t, verdict.Safety, line+" --report junit=r.xml --report sarif=r.sarif --report markdown=r.md")
+	wantText(t, flat(stdout), "ignored: the limit on states", "expects NotThree to hold without bounds", "1 of 4 proofs passed (exit 12)")
+	wantText(t, readText(t, "r.xml"), `tests="8" failures="1" errors="5"`, `name="IsEven/Init" classname="odd"`, `line="11"`)
+	wantText(t, readText(t, "r.sarif"), "odd/IsEven/Init: IsEven is false in an initial state")
+	wantText(t, readText(t, "r.md"), "/\\ x = 1")
+
+	stdout, _ = runLine(t, verdict.Safety, line+" --json")
+	var got []string
+	for text := range strings.Lines(stdout) {
+		var d proofjson.Document
+		if err := json.Unmarshal([]byte(text), &d); err != nil {
+			t.Fatal(err)
+		}
+		got = append(got, d.Spec+" "+d.Verdict+" "+verdict.Code(d.ExitCode).String())
+	}
+	want := []string{"even holds-within-bounds " + verdict.OK.String(), "exact holds-within-bounds " + verdict.Inconclusive.String(),
+		"odd not-proved " + verdict.Safety.String(), "slow vacuous " + verdict.Inconclusive.String()}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestFailedStepOpensAsATrace(t *testing.T) {
+	evenWorkspace(t, map[string]string{"s.yaml": "name: s\nmodel: Even.tla\nlimits: {depth: 2}\nexpect: {NotThree: holds-within-bounds}\n"})
+	const note = "not a counterexample of the model"
+	// The second lemma is an expression, which a trace cannot name as its property.
+	for _, lemma := range []string{"NotThree", "x#3"} {
+		runLine(t, verdict.Safety, "prove Even.tla --invariant TypeOK --invariant "+lemma+" -o step.json")
+		stdout, _ := runLine(t, verdict.OK, "replay step.json")
+		wantText(t, flat(stdout), note, "start state (may be unreachable) /\\ x = 1", "x' = 3", "Replay succeeded")
+	}
+	stdout, _ := runLine(t, verdict.OK, "eval --trace step.json --step 0 x")
+	wantText(t, stdout, "1")
+	stdout, _ = runLine(t, verdict.OK, "explore --text step.json")
+	wantText(t, flat(stdout), note, "x' = 3")
+	runLine(t, verdict.OK, "show step.json -o step.html")
+	wantText(t, readText(t, "step.html"), note)
+
+	// A failure in an initial state is an ordinary counterexample.
+	runLine(t, verdict.Safety, proveEven+" --set Start=1 -o step.json")
+	if stdout, _ = runLine(t, verdict.OK, "replay step.json"); strings.Contains(stdout, "unreachable") {
+		t.Errorf("an initial state is called unreachable:\n%s", stdout)
+	}
+	runLine(t, verdict.OK, proveEven+" -o step.json")
+	if _, err := os.Stat("step.json"); err == nil {
+		t.Error("a successful proof left the trace of an earlier failure")
+	}
+
+	// A suite does not take the step for a regression of the model.
+	runLine(t, verdict.Safety, "prove Even.tla --invariant TypeOK --invariant NotThree --invariant Small -o testdata/mc/")
+	runLine(t, verdict.Safety, "prove Even.tla --invariant TypeOK --invariant NotThree -o testdata/mc/")
+	_, stderr := runLine(t, verdict.OK, "check .")
+	wantText(t, stderr, "skipped traces of mc prove", "Even.1.json")
+}
+
+// TestProofsPage runs the example of docs/proofs.md.
+func TestProofsPage(t *testing.T) {
+	page := strings.ReplaceAll(readText(t, "../../docs/proofs.md"), "\r\n", "\n")
+	block := func(language string) string {
+		_, rest, _ := strings.Cut(page, "```"+language+"\n")
+		text, _, _ := strings.Cut(rest, "```")
+		return text
+	}
+	workspace(t, map[string]string{"Lock.tla": block("tla"), "Lock.cfg": block("cfg")})
+	const line = "prove Lock.tla --invariant TypeOK --invariant Mutex"
+	stdout, _ := runLine(t, verdict.Safety, line)
+	if diff := cmp.Diff(block("text"), stdout); diff != "" {
+		t.Errorf("the page shows other output than mc prints:\n%s", diff)
+	}
+	stdout, _ = runLine(t, verdict.OK, line+" --invariant LockIsHeld --strict")
+	wantText(t, stdout, "Lock: holds (exit 0)")
+}

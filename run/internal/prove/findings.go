@@ -1,0 +1,60 @@
+package prove
+
+import (
+	"cmp"
+	"strings"
+
+	"mc/internal/proof"
+	"mc/internal/proofjson"
+)
+
+// Findings returns the entries of a CI report: the whole proof or else each failure, and then
+// each other invariant. An invariant passes only if the whole proof does.
+func (r *Report) Findings() (all []proof.Finding) {
+	at := func(file string, line int) proof.Position { return proof.Position{File: file, Line: line} }
+	outcome, notes := proof.Undecided, r.newPrinter(Style{})
+	if r.Code == 0 {
+		outcome = proof.Holds
+	}
+	notes.notes()
+	if len(r.Failures) == 0 || r.Stopped != "" {
+		text := r.Verdict + ": " + r.conclusion()
+		if r.Stopped != "" {
+			text = "The check stopped: " + firstLine(r.Stopped)
+		}
+		for line := range strings.Lines(notes.String()) {
+			text += " " + strings.TrimSpace(line) + ";"
+		}
+		all = append(all, proof.Finding{Name: r.inductive(), Outcome: outcome, Text: strings.TrimSuffix(text, ";")})
+	}
+	named := map[string]bool{r.inductive(): len(all) > 0}
+	for i, f := range r.Failures {
+		p := r.newPrinter(Style{})
+		p.alone = true
+		p.example(i)
+		p.cause(f)
+		name := strings.Trim(f.Formula+"/"+f.Action, "/")
+		if f.Obligation == proofjson.Initiation {
+			name = strings.Trim(f.Formula+"/Init", "/")
+		}
+		named[name] = true
+		all = append(all, proof.Finding{Name: name, Position: at(f.File, f.Line), Outcome: proof.Fails, Example: p.String(),
+			Text: strings.TrimSuffix(headline(f)+": "+cmp.Or(firstLine(f.Error), f.Reason), ": ")})
+	}
+	for _, invariant := range r.Invariants {
+		text := "not proved"
+		if r.proved() {
+			text = "holds in " + r.scope()
+		}
+		if !named[invariant.Name] {
+			all = append(all, proof.Finding{Name: invariant.Name, Position: at(invariant.File, invariant.Line), Outcome: outcome, Text: text})
+		}
+	}
+	all[0].Seconds = r.Seconds
+	return all
+}
+
+func firstLine(text string) string {
+	line, _, _ := strings.Cut(text, "\n")
+	return line
+}

@@ -1,0 +1,151 @@
+package prove
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/builtin"
+	"mc/internal/proofjson"
+	"mc/internal/testtier"
+	"mc/model/tla"
+	"mc/run/suite"
+	"mc/specs"
+)
+
+const moduleDir = "../../../specs/tla"
+
+type edit struct{ Old, New string }
+
+// brokenLemmas names a lemma that some step no longer preserves if the rule is deleted.
+var brokenLemmas = map[string]string{
+	"epoch cache":                          "CacheDescribesLog",
+	"divergence check":                     "EpochsStartAlike",
+	"divergence check, epoch half":         "EpochsStartAlike",
+	"KIP-320":                              "FollowerLeoOK",
+	"maximal ISR":                          "CandidatesKeep",
+	"min-ISR gate":                         "CandidatesKeep",
+	"join: high watermark":                 "CandidatesKeep",
+	"join: epoch start":                    "CandidatesKeep",
+	"KIP-841":                              "", // The invariants do not need this rule.
+	"KIP-903":                              "CandidatesKeep",
+	"partition epoch":                      "RequestOK",
+	"offset reset in BecomeLeader":         "FollowerLeoOK",
+	"offset reset, also in BecomeFollower": "FollowerLeoOK",
+	"unclean exclusion":                    "CandidatesKeep",
+	"restart leaves ISR":                   "CandidatesKeep",
+}
+
+func readText(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(moduleDir, name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+// proveKafka checks the case with power failures on an edited copy of the module.
+func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *Report {
+	t.Helper()
+	cases, inductive, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
+	if err != nil || len(cases) != 2 {
+		t.Fatalf("got %d cases, want 2: %v", len(cases), err)
+	}
+	spec, dir := cases[1], t.TempDir()
+	for _, name := range []string{"KafkaReplication.tla", "KafkaInductive.tla", "KafkaInductive.cfg"} {
+		text := readText(t, name)
+		for _, e := range edits {
+			if name == "KafkaReplication.tla" && !strings.Contains(text, e.Old) {
+				t.Fatalf("the module lacks %q", e.Old)
+			} else if name == "KafkaReplication.tla" {
+				text = strings.Replace(text, e.Old, e.New, 1)
+			}
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	spec.Model = filepath.Join(dir, "KafkaInductive.tla")
+	maps.Copy(spec.Set, set)
+	module, err := tla.Load(spec.Model, tla.Options{Set: spec.Set, Check: spec.Check})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Run(context.Background(), Request{Spec: spec, Module: module, Inductive: inductive, MaxInt: bound, MaxLength: bound})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Stopped != "" {
+		t.Fatalf("the proof stopped: %s", r.Stopped)
+	}
+	return r
+}
+
+// wantBroken requires a step that breaks the lemma, and that the step becomes a trace.
+func wantBroken(t *testing.T, r *Report, lemma string) {
+	t.Helper()
+	i := slices.IndexFunc(r.Failures, func(f proofjson.Failure) bool {
+		return f.Formula == lemma && f.Obligation == proofjson.Consecution && f.Error == ""
+	})
+	if i < 0 {
+		var failures []string
+		for _, f := range r.Failures {
+			failures = append(failures, headline(f))
+		}
+		t.Fatalf("every step preserves %s; the failures are %q", lemma, failures)
+	}
+	if f, err := r.Trace(i); err != nil || f.Property.Name != lemma || len(f.Steps) != 1 {
+		t.Errorf("the failure is not a trace with one step that violates %s: %v", lemma, err)
+	}
+}
+
+// TestDeletedRuleBreaksALemma shows that the proof depends on each safety rule of the module.
+// .ci/run checks the proof of the intact module.
+func TestDeletedRuleBreaksALemma(t *testing.T) {
+	var deletions []struct {
+		Rule  string
+		Edits []edit
+	}
+	if err := json.Unmarshal([]byte(readText(t, "testdata/deletions.json")), &deletions); err != nil || len(deletions) != len(brokenLemmas) {
+		t.Fatalf("read %d deletions, want one for each of the %d entries of brokenLemmas: %v", len(deletions), len(brokenLemmas), err)
+	}
+	for _, d := range deletions {
+		t.Run(d.Rule, func(t *testing.T) {
+			lemma, listed := brokenLemmas[d.Rule]
+			switch {
+			case !listed:
+				t.Fatal("name a lemma in brokenLemmas")
+			case d.Rule != "join: high watermark":
+				testtier.FullOnly(t)
+			}
+			if r := proveKafka(t, d.Edits, nil, 2); lemma != "" {
+				wantBroken(t, r, lemma)
+			} else if !r.proved() {
+				t.Errorf("got %s without the rule, want a proof", r.Verdict)
+			}
+		})
+	}
+}
+
+// TestTheoremNeedsItsConditions turns off each fix, and exceeds the fault condition.
+// The lessons on KIP-101 and KIP-966 name these lemmas.
+func TestTheoremNeedsItsConditions(t *testing.T) {
+	testtier.FullOnly(t)
+	for lemma, set := range map[string]map[string]string{
+		"EpochsStartAlike": {"EpochTruncation": "FALSE"},
+		"NoLastResort":     {"ElrEnabled": "FALSE"},
+		"CandidatesKeep":   {"ElrEnabled": "FALSE", "ElectLastLeader": "FALSE"},
+	} {
+		wantBroken(t, proveKafka(t, nil, set, 2), lemma)
+	}
+	r := proveKafka(t, nil, map[string]string{"MaxCrashes": "1"}, 1)
+	if len(r.Failures) == 0 || r.Failures[0].Formula != "NoLastResort" || r.Failures[0].Obligation != proofjson.Initiation {
+		t.Errorf("one crash and one power failure give %s with the failures %v, want NoLastResort to be false initially", r.Verdict, r.Failures)
+	}
+}

@@ -1,0 +1,244 @@
+// Package prove checks an inductive invariant of a spec, and reports the result.
+//
+// The prover is in package mc/model/tla. This package limits its time and memory, decides
+// the verdict and the exit code, and turns failed obligations into text and traces.
+package prove
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"runtime"
+	"slices"
+	"time"
+
+	"mc/internal/core"
+	"mc/internal/proof"
+	"mc/internal/proofjson"
+	"mc/model"
+	"mc/model/tla"
+	"mc/run/specfile"
+	"mc/run/verdict"
+)
+
+// Request is a proof to check. The limits on time and memory are those of the spec.
+type Request struct {
+	Spec      *specfile.Spec // resolved
+	Module    *tla.Spec
+	Inductive []string // see proof.Options.Invariants
+
+	MaxInt, MaxLength int
+	Workers           int // 0 means one for each CPU
+	Strict            bool
+	Version           string
+	Flags             Flags
+
+	// Progress, if set, receives a line of text from time to time.
+	Progress func(line string)
+}
+
+// Flags has the names by which messages refer to the options of a proof.
+type Flags struct{ MaxInt, MaxLength, Strict, Timeout, Memory, Full string }
+
+// Report is the result of a Request.
+type Report struct {
+	proofjson.Document
+	Code verdict.Code
+
+	request  Request
+	source   *core.Source
+	examples []example // for each of Document.Failures
+	caveat   string    // why a complete proof does not exit with 0
+}
+
+// Refuse returns the parts of a spec that a proof cannot honor, or nil.
+func Refuse(s *specfile.Spec) error {
+	if !specfile.IsModule(s.Model) {
+		return s.Complain("model", "mc prove needs a TLA+ module, and %s is a model in Go; search its states with mc check", s.Model)
+	}
+	var problems specfile.Problems
+	if len(s.Without) > 0 {
+		problems = append(problems, s.Complain("without", "a proof covers every action, so it cannot use without; remove the key, or define another next-state relation"))
+	}
+	if len(s.Controls) > 0 {
+		problems = append(problems, s.Complain("controls", "a proof cannot run controls; name the module instead of this spec, or use a spec without controls"))
+	}
+	for _, q := range s.Questions {
+		problems = append(problems, s.Complain(specfile.QuestionPath(q.Name), "a proof cannot check the predicate %s; define an invariant in the module instead", q.Name))
+	}
+	for _, name := range slices.Sorted(maps.Keys(s.Expect)) {
+		if v := s.Expect[name].Verdict; v != model.Holds && v != model.HoldsWithinBounds {
+			problems = append(problems, s.Complain("expect."+name, "a proof can show only that %s holds, not that it is %s; run this spec with mc check", name, v))
+		}
+	}
+	return problems.Err()
+}
+
+// Run checks the proof. An error means that the check could not start.
+func Run(ctx context.Context, q Request) (*Report, error) {
+	sys := q.Module.System()
+	began := time.Now()
+	w := startWatch(ctx, q)
+	result, err := sys.Source.Prove(proof.Options{Context: w.ctx, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
+		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: w.advance})
+	stopped := context.Cause(w.ctx)
+	w.stop()
+	if err != nil && stopped != nil && (errors.Is(err, stopped) || errors.Is(err, context.Canceled)) {
+		result, err = &proof.Result[core.State]{Stopped: stopped}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	if result.Stopped != nil && ctx.Err() != nil {
+		result.Stopped = errInterrupted
+	}
+	r := newReport(q, result)
+	r.Seconds = time.Since(began).Seconds()
+	return r, nil
+}
+
+var errInterrupted = errors.New("interrupted")
+
+func newReport(q Request, result *proof.Result[core.State]) *Report {
+	sys := q.Module.System().Labelled()
+	r := &Report{request: q, source: sys.Source, Document: proofjson.Document{
+		Schema: proofjson.Schema, MC: q.Version, Spec: q.Spec.Name, Title: q.Spec.Title,
+		Module: sys.Source.Module, Config: sys.Source.Config, Constants: q.Module.Constants(), Inductive: q.Inductive,
+		Lemmas: []proofjson.Lemma{}, Actions: []proofjson.Action{}, Invariants: []proofjson.Invariant{}, Failures: []proofjson.Failure{},
+		Symmetric: result.Symmetric, Queries: result.Queries}}
+	if result.UsesMaxInt {
+		r.MaxInt = &q.MaxInt
+	}
+	if result.UsesMaxLength {
+		r.MaxLength = &q.MaxLength
+	}
+	r.addObligations(result)
+	for _, f := range result.Failures {
+		r.addFailure(sys, f)
+	}
+	r.addOmissions()
+	r.judge(result)
+	r.ExitCode = int(r.Code)
+	return r
+}
+
+var outcomes = map[proof.Outcome]string{proof.Holds: proofjson.Holds, proof.Fails: proofjson.Fails, proof.Undecided: proofjson.Undecided}
+
+func formula(f proof.Formula) proofjson.Formula {
+	return proofjson.Formula{Name: f.Name, File: f.File, Line: f.Line}
+}
+
+func (r *Report) addObligations(result *proof.Result[core.State]) {
+	outcome := func(list []proof.Outcome, lemma int) string {
+		if lemma >= len(list) {
+			return proofjson.Undecided
+		}
+		return outcomes[list[lemma]]
+	}
+	for i, lemma := range result.Lemmas {
+		r.Lemmas = append(r.Lemmas, proofjson.Lemma{Formula: formula(lemma), Initially: outcome(result.Initially, i)})
+	}
+	for _, a := range result.Actions {
+		action := proofjson.Action{Formula: formula(a.Formula), Disabled: a.Disabled, Preserves: []string{}}
+		for i := range result.Lemmas {
+			action.Preserves = append(action.Preserves, outcome(a.Preserves, i))
+		}
+		r.Actions = append(r.Actions, action)
+	}
+	for _, invariant := range result.Invariants {
+		r.Invariants = append(r.Invariants, proofjson.Invariant{Formula: formula(invariant.Formula), Implied: outcomes[invariant.Implied]})
+	}
+}
+
+// addOmissions lists what a search would use or check, but a proof does not.
+func (r *Report) addOmissions() {
+	module, spec := r.request.Module, r.request.Spec
+	add := func(list *[]string, keyword string, names ...string) {
+		for _, name := range names {
+			if name != "" {
+				*list = append(*list, keyword+name)
+			}
+		}
+	}
+	add(&r.Ignored, "CONSTRAINT ", module.Constraints()...)
+	add(&r.Ignored, "ACTION_CONSTRAINT ", module.ActionConstraints()...)
+	add(&r.Ignored, "VIEW ", module.View())
+	add(&r.Ignored, "SYMMETRY ", module.Symmetry())
+	if spec.Limits.Depth > 0 {
+		r.Ignored = append(r.Ignored, "the limit on depth")
+	}
+	if spec.Limits.States > 0 {
+		r.Ignored = append(r.Ignored, "the limit on states")
+	}
+	add(&r.NotChecked, "", module.Skipped()...)
+	add(&r.NotChecked, "PROPERTY ", module.Properties()...)
+	add(&r.NotChecked, "POSTCONDITION ", r.source.Postconditions...)
+	if slices.Contains(spec.Check, model.DeadlockName) || module.ChecksDeadlock() {
+		r.NotChecked = append(r.NotChecked, model.DeadlockName)
+	}
+	for _, w := range r.source.TranslationWarnings {
+		r.Warnings = append(r.Warnings, fmt.Sprintf("%s:%d: %s", w.File, w.Line, w.Message))
+	}
+	for _, file := range r.source.Stale {
+		r.Warnings = append(r.Warnings, file+": the PlusCal translation is stale")
+	}
+}
+
+// judge sets the verdict and the exit code. A failure outranks an incomplete check.
+func (r *Report) judge(result *proof.Result[core.State]) {
+	if result.Stopped != nil {
+		r.Stopped = result.Stopped.Error()
+	}
+	switch {
+	case len(result.Failures) > 0:
+		r.Verdict, r.Code = proofjson.NotProved, verdict.Safety
+	case result.Stopped == errInterrupted:
+		r.Verdict, r.Code = proofjson.Inconclusive, verdict.Interrupted
+	case result.Stopped != nil:
+		r.Verdict, r.Code = proofjson.Inconclusive, verdict.Inconclusive
+		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported {
+			r.Code = verdict.Code(e.ExitCode())
+		}
+	case result.Vacuous:
+		r.Verdict, r.Code = proofjson.Vacuous, verdict.Inconclusive
+	default:
+		r.Verdict = proofjson.Holds
+		if r.bounded() {
+			r.Verdict = proofjson.HoldsWithinBounds
+		}
+		if r.caveat = r.unmet(); r.caveat != "" {
+			r.Code = verdict.Inconclusive
+		}
+	}
+}
+
+func (r *Report) bounded() bool { return r.MaxInt != nil || r.MaxLength != nil }
+
+func (r *Report) proved() bool {
+	return r.Verdict == proofjson.Holds || r.Verdict == proofjson.HoldsWithinBounds
+}
+
+// unmet says why a complete proof is less than what was asked for, or returns "".
+func (r *Report) unmet() string {
+	switch {
+	case r.request.Strict && r.bounded():
+		return r.request.Flags.Strict + " does not accept a result within bounds"
+	case r.request.Strict && len(r.Warnings) > 0:
+		return r.request.Flags.Strict + " does not accept a PlusCal translation that may differ from its algorithm"
+	}
+	expect := r.request.Spec.Expect
+	for _, name := range slices.Sorted(maps.Keys(expect)) {
+		if !slices.Contains(r.request.Module.Invariants(), name) {
+			return "The spec expects " + name + " to hold, but a proof does not check it"
+		}
+		if r.bounded() && expect[name].Verdict == model.Holds {
+			return "The spec expects " + name + " to hold without bounds"
+		}
+	}
+	return ""
+}
+
+// Incomplete reports whether the check stopped before it found a failure or a proof.
+func (r *Report) Incomplete() bool { return r.Verdict == proofjson.Inconclusive }

@@ -1,0 +1,118 @@
+package prove
+
+// This file has the sentences that the text and the CI reports share.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/proofjson"
+)
+
+func count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+func enumerate(names []string) string {
+	if n := len(names) - 1; n > 0 {
+		return strings.Join(names[:n], ", ") + " and " + names[n]
+	}
+	return strings.Join(names, "")
+}
+
+// headline states a failure in a few words.
+func headline(f proofjson.Failure) string {
+	switch {
+	case f.Error != "" && f.Formula == "" && f.Action == "":
+		return "The initial predicate has an evaluation error"
+	case f.Error != "" && f.Formula == "":
+		return f.Action + " has an evaluation error"
+	case f.Error != "" && f.Action != "":
+		return f.Formula + " has an evaluation error after " + f.Action
+	case f.Error != "":
+		return f.Formula + " has an evaluation error"
+	case f.Obligation == proofjson.Initiation:
+		return f.Formula + " is false in an initial state"
+	case f.Obligation == proofjson.Consecution:
+		return f.Action + " does not preserve " + f.Formula
+	}
+	return f.Formula + " does not follow from the lemmas"
+}
+
+// inductive is the name of the inductive invariant.
+func (r *Report) inductive() string { return strings.Join(r.Inductive, ` /\ `) }
+
+// bounds names the bounds on which the result depends.
+func (r *Report) bounds() string {
+	var bounds []string
+	if r.MaxInt != nil {
+		bounds = append(bounds, fmt.Sprintf("integers from Nat or Int up to %d in magnitude (%s)", *r.MaxInt, r.request.Flags.MaxInt))
+	}
+	if r.MaxLength != nil {
+		bounds = append(bounds, fmt.Sprintf("sequences from Seq of up to %s (%s)", count(*r.MaxLength, "item"), r.request.Flags.MaxLength))
+	}
+	return enumerate(bounds)
+}
+
+// scope names the executions that a proof covers.
+func (r *Report) scope() string {
+	if r.bounded() {
+		return "executions of any length whose states and choices stay within these bounds: " + r.bounds()
+	}
+	return "executions of any length"
+}
+
+// conclusion says what the check has shown.
+func (r *Report) conclusion() string {
+	switch r.Verdict {
+	case proofjson.NotProved:
+		return r.advice()
+	case proofjson.Inconclusive:
+		return "Nothing is proved, although no decided obligation fails."
+	case proofjson.Vacuous:
+		if r.bounded() {
+			return "Nothing is proved, because the model has no initial state within these bounds: " + r.bounds() + "."
+		}
+		return "Nothing is proved, because the model has no initial state."
+	}
+	var implied []string
+	for _, invariant := range r.Invariants {
+		if !slices.Contains(r.Inductive, invariant.Name) {
+			implied = append(implied, invariant.Name)
+		}
+	}
+	text := fmt.Sprintf("%s is inductive (%s, %s)", r.inductive(), count(len(r.Lemmas), "lemma"), count(len(r.Actions), "action"))
+	if len(implied) > 0 {
+		text += " and implies " + enumerate(implied) + ". These invariants hold"
+	} else {
+		text += ". It holds"
+	}
+	text += " in " + r.scope() + "."
+	if r.caveat != "" {
+		text += " " + r.caveat + "."
+	}
+	return text
+}
+
+// advice says what the failures mean.
+func (r *Report) advice() (text string) {
+	has := func(kinds ...string) bool {
+		return slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return slices.Contains(kinds, f.Obligation) })
+	}
+	text = "Nothing is proved."
+	if has(proofjson.Initiation) {
+		text += " A failure in an initial state is real: correct the lemma or the initial predicate."
+	}
+	if has(proofjson.Consecution, proofjson.Implication) {
+		text += " A state that satisfies the lemmas may be unreachable, so its failure need not be a bug in the model." +
+			" If the state is unreachable, add a lemma that excludes it."
+	}
+	if has(proofjson.Definedness) {
+		text += " Each lemma needs a value in every state that the lemmas before it allow, reachable or not."
+	}
+	return text
+}
