@@ -87,6 +87,11 @@ func (c *proveCommand) Run(w *world) error {
 	if err := p.check.contradictions(); err != nil {
 		return err
 	}
+	for _, name := range c.Specs {
+		if _, isModel := w.Models.Find(name); isModel && onDiskOnly(name)+onDiskOnly(name+".tla") == "" {
+			return prove.NotAModule(name)
+		}
+	}
 	if !c.JSON {
 		w.connectModules(w.out)
 	}

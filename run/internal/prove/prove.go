@@ -53,10 +53,15 @@ type Report struct {
 	caveat   string    // why a complete proof does not exit with 0
 }
 
+// NotAModule returns the error for a model in Go.
+func NotAModule(model string) error {
+	return fmt.Errorf("mc prove needs a TLA+ module, and %s is a model in Go; search its states with mc check", model)
+}
+
 // Refuse returns the parts of a spec that a proof cannot honor, or nil.
 func Refuse(s *specfile.Spec) error {
 	if !specfile.IsModule(s.Model) {
-		return s.Complain("model", "mc prove needs a TLA+ module, and %s is a model in Go; search its states with mc check", s.Model)
+		return s.Complain("model", "%v", NotAModule(s.Model))
 	}
 	var problems specfile.Problems
 	if len(s.Without) > 0 {

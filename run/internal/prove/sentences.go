@@ -33,6 +33,8 @@ func headline(f proofjson.Failure) string {
 		return f.Action + " has an evaluation error"
 	case f.Error != "" && f.Action != "":
 		return f.Formula + " has an evaluation error after " + f.Action
+	case f.Error != "" && f.Obligation == proofjson.Initiation:
+		return f.Formula + " has an evaluation error in an initial state"
 	case f.Error != "":
 		return f.Formula + " has an evaluation error"
 	case f.Obligation == proofjson.Initiation:
@@ -72,7 +74,7 @@ func (r *Report) conclusion() string {
 	case proofjson.NotProved:
 		return r.advice()
 	case proofjson.Inconclusive:
-		return "Nothing is proved, although no decided obligation fails."
+		return "Nothing is proved, and no failure was found."
 	case proofjson.Vacuous:
 		if r.bounded() {
 			return "Nothing is proved, because the model has no initial state within these bounds: " + r.bounds() + "."

@@ -25,6 +25,10 @@ func (c column) holds() bool {
 	return !slices.ContainsFunc(c.outcomes, func(o string) bool { return o != proofjson.Holds })
 }
 
+func (c column) started() bool {
+	return slices.ContainsFunc(c.outcomes, func(o string) bool { return o != proofjson.Undecided })
+}
+
 func widthOf(columns []column) (width int) {
 	for _, c := range columns {
 		width += c.width()
@@ -36,9 +40,6 @@ func widthOf(columns []column) (width int) {
 // the actions do not fit, it numbers them. If the numbers do not fit either, it omits the actions
 // that preserve every lemma, and continues in further tables.
 func (p *printer) table() {
-	if len(p.Lemmas) == 0 {
-		return
-	}
 	nameWidth := 0
 	columns := []column{{head: "Init"}}
 	for _, lemma := range p.Lemmas {
@@ -47,6 +48,9 @@ func (p *printer) table() {
 	}
 	for _, a := range p.Actions {
 		columns = append(columns, column{name: a.Name, head: " " + term.Visible(a.Name), outcomes: a.Preserves})
+	}
+	if !slices.ContainsFunc(columns, column.started) {
+		return
 	}
 	room := p.style.Width - 3 - nameWidth
 	numbered := widthOf(columns) > room

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"sync"
 	"time"
@@ -15,11 +16,16 @@ import (
 	"mc/report"
 )
 
+// programBytes estimates the resident memory outside the heap, most of which is the program's code.
+const programBytes = 24 << 20
+
 // A watch cancels its context when a limit is reached.
 type watch struct {
 	ctx    context.Context
 	cancel context.CancelCauseFunc
 	ended  sync.WaitGroup
+
+	goLimit int64 // the memory limit of the Go runtime before the watch
 
 	mutex       sync.Mutex
 	done, total int
@@ -29,13 +35,16 @@ type watch struct {
 func startWatch(ctx context.Context, q Request) *watch {
 	const interval = 10 * time.Millisecond
 	timeout, memory := q.Spec.Limits.Time, cmp.Or(uint64(q.Spec.Limits.Memory), explorer.DefaultMemory().Bytes)
-	w, began := new(watch), time.Now()
+	w, began, heap := new(watch), time.Now(), memory-min(programBytes, memory/2)
+	if w.goLimit = debug.SetMemoryLimit(-1); memory > 0 && heap < uint64(w.goLimit) { // The runtime then returns free pages to the system.
+		debug.SetMemoryLimit(int64(heap))
+	}
 	w.ctx, w.cancel = context.WithCancelCause(ctx)
 	look := func() {
 		switch elapsed := time.Since(began); {
 		case timeout > 0 && elapsed >= timeout:
 			w.cancel(fmt.Errorf("the time limit of %v ended; raise %s, or use smaller constants or bounds", timeout, q.Flags.Timeout))
-		case memory > 0 && heapExceeds(memory):
+		case memory > 0 && heapExceeds(heap):
 			w.cancel(fmt.Errorf("the memory limit of %v was reached; raise %s, or use fewer workers, smaller constants or smaller bounds", report.Size(memory), q.Flags.Memory))
 		case q.Progress != nil:
 			q.Progress(w.line(elapsed))
@@ -59,6 +68,7 @@ func startWatch(ctx context.Context, q Request) *watch {
 func (w *watch) stop() {
 	w.cancel(nil)
 	w.ended.Wait()
+	debug.SetMemoryLimit(w.goLimit)
 }
 
 func (w *watch) advance(done, total int) {
@@ -80,7 +90,7 @@ func (w *watch) line(elapsed time.Duration) string {
 // heapExceeds reports whether the live heap leaves too little room within limit. It collects
 // garbage before the heap reaches the limit; the gap between the two shares avoids thrashing.
 func heapExceeds(limit uint64) bool {
-	const collectAt, stopAt = 0.75, 0.6
+	const collectAt, stopAt = 0.8, 0.7
 	if float64(heapBytes()) < collectAt*float64(limit) {
 		return false
 	}
