@@ -124,25 +124,31 @@ func (t *writer) labeled(text string) {
 	t.printf("%s\n", strings.Join(lines, "\n  "))
 }
 
+// brief reports whether the model's one-line summary replaces the details of the search.
+func (t *writer) brief() bool { return t.Subject.Setup != "" && !t.style.Verbose }
+
 // setup prints the configuration. A verdict without a trace depends on every constant
-// and bound, so the short form is used only when all properties have traces.
+// and bound, so the summary stands alone only when all properties have traces.
 func (t *writer) setup() {
 	o := t.Outcome
 	if o.Module != nil {
 		t.moduleSetup()
 		return
 	}
-	if t.Subject.Setup != "" && (!o.bounded() || t.short()) && !t.style.Verbose {
+	constants, bounds := o.Constants, o.bounds()
+	if t.brief() {
 		t.wrap("", t.Subject.Setup+" (-v shows more)")
-		return
-	}
-	if t.Subject.Setup != "" {
+		if !o.bounded() || t.short() {
+			return
+		}
+		constants, bounds = o.settings(), o.briefBounds()
+	} else if t.Subject.Setup != "" {
 		t.wrap("", t.Subject.Setup+".")
 		t.wrap("", program.Hint("The model's constants follow. To look one up, run mc explain NAME."))
 	}
-	t.labeled("model " + o.Model + under(o.Model, o.Constants))
+	t.labeled("model " + o.Model + under(o.Model, constants))
 	for _, line := range [][2]string{
-		{"disabled actions", strings.Join(t.Subject.Without, ", ")}, {"bounds", o.bounds()}, {"not explored", o.leftOut()},
+		{"disabled actions", strings.Join(t.Subject.Without, ", ")}, {"bounds", bounds}, {"not explored", o.leftOut()},
 	} {
 		if label := line[0] + ": "; line[1] != "" {
 			for part := range strings.SplitSeq(line[1], "; ") {

@@ -1,7 +1,9 @@
 package report
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"mc/internal/wording"
@@ -18,6 +20,7 @@ type Wider struct {
 type KnownViolation struct {
 	Property    string `json:"property"`
 	Spec        string `json:"spec"`
+	Title       string `json:"title"`
 	Description string `json:"description"`
 	Command     string `json:"command"`
 
@@ -82,14 +85,12 @@ func (t *writer) beyond() {
 	if len(t.Beyond) == 0 {
 		return
 	}
-	const detailed = 6
+	if !t.style.Verbose {
+		t.beyondTitles()
+		return
+	}
 	t.printf("\nKnown violations in this version, with other bounds or settings:\n")
-	var more []string
-	for i, v := range t.Beyond {
-		if i >= detailed && !t.style.Verbose {
-			more = append(more, v.Spec+" (violates "+v.Property+")")
-			continue
-		}
+	for _, v := range t.Beyond {
 		text := v.Property + ": " + v.Description
 		if v.Unconfirmed {
 			text += " mc has seen this violation with similar settings, but has not confirmed it with yours."
@@ -97,7 +98,27 @@ func (t *writer) beyond() {
 		t.row("* ", text)
 		t.printf("    %s\n", v.Command)
 	}
-	if more != nil {
-		t.row("* ", with("These specs show more violations: "+strings.Join(more, ", "), t.Advice.Rules))
+}
+
+// beyondTitles prints one line for each of the first known violations, confirmed ones first.
+func (t *writer) beyondTitles() {
+	const most = 3
+	var lines, specs []string
+	for _, unconfirmed := range []bool{false, true} {
+		for _, v := range t.Beyond {
+			if v.Unconfirmed != unconfirmed || len(lines) == most || slices.Contains(specs, v.Spec) {
+				continue
+			}
+			line := "Other known violation: " + cmp.Or(v.Title, v.Description)
+			if unconfirmed {
+				line += " (not confirmed with your settings)"
+			}
+			lines, specs = append(lines, line), append(specs, v.Spec)
+		}
 	}
+	t.printf("\n%s", strings.Join(lines, "\n"))
+	if more := len(t.Beyond) - len(lines); more > 0 {
+		t.printf(" (%s)", with(strconv.Itoa(more)+" more", t.Advice.Rules))
+	}
+	t.printf("\n")
 }

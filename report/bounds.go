@@ -88,6 +88,27 @@ func (o *Outcome) bounds() string {
 	return text
 }
 
+// briefBounds names, in one sentence, the bounds that blocked a step.
+func (o *Outcome) briefBounds() string {
+	var limits []string
+	for _, b := range o.Budgets {
+		if b.Limit > 0 && b.Stopped+b.Jointly > 0 {
+			limits = append(limits, limited(b))
+		}
+	}
+	if counts := wording.Counts(o.Model, limits); counts != nil {
+		return "each trace has at most " + listed(counts)
+	}
+	return o.bounds()
+}
+
+// settings returns the constants that are not bounds.
+func (o *Outcome) settings() []Setting {
+	return slices.DeleteFunc(slices.Clone(o.Constants), func(c Setting) bool {
+		return slices.ContainsFunc(o.Budgets, func(b explorer.BudgetUse) bool { return b.Constant == c.Name })
+	})
+}
+
 // never is as much of it as the run has seen.
 func (o *Outcome) never() string {
 	if len(o.Cut.Reasons) > 0 {

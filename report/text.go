@@ -209,7 +209,7 @@ func (t *writer) counts() {
 	if o.Forgets != "" {
 		t.printf("states are counted %s\n", o.Forgets)
 	}
-	if t.style.Verbose || o.Exhaustive && o.Deadlocks > 0 {
+	if t.style.Verbose || o.Exhaustive && o.Deadlocks > 0 && !t.brief() {
 		t.printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s.\n",
 			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, plural(o.Deadlocks, "state"))
 	}

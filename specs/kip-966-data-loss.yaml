@@ -8,8 +8,8 @@ about: >-
   unclean leader elections and planned leader changes. In both specs, a fenced broker can return only by restarting, and the unrelated bug KAFKA-18991 is fixed.
 model: kafka
 generation: "4.0"
-set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, power_failures: 1, session_expirations: 3, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on}
 without: [Elect, ProposeShrink, Unfence]
 check: [committed-on-leader]
 expect:

@@ -38,6 +38,9 @@ type Vocabulary struct {
 
 	// Setup summarizes a run's version and main constants in one line.
 	Setup func(values map[string]string) string
+
+	// Unchecked describes the risks of a run's constants that none of the checked properties covers.
+	Unchecked func(values map[string]string, checked []string) []string
 }
 
 var registered struct {
@@ -135,6 +138,16 @@ func Setup(model string) func(values map[string]string) string {
 		}
 	}
 	return nil
+}
+
+// Unchecked describes the risks of a run's constants that none of the checked properties covers.
+func Unchecked(model string, values map[string]string, checked []string) (risks []string) {
+	for _, v := range vocabularies(model) {
+		if v.Unchecked != nil {
+			risks = append(risks, v.Unchecked(values, checked)...)
+		}
+	}
+	return risks
 }
 
 // Setting returns "alias=value".

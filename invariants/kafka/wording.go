@@ -13,8 +13,9 @@ import (
 
 // displayText is the vocabulary of the properties.
 var displayText = &wording.Vocabulary{
-	Setup:  describeSetup,
-	Losses: []string{ackedLost, committedLost},
+	Setup:     describeSetup,
+	Unchecked: uncheckedLosses,
+	Losses:    []string{ackedLost, committedLost},
 	Impacts: map[string]string{
 		ackedLost:     "acknowledged data loss",
 		committedLost: "data loss or log divergence",
@@ -79,6 +80,24 @@ func describeSetup(values map[string]string) string {
 		version += map[string]string{kafka.ZooKeeper: " in ZooKeeper mode", kafka.KRaft: " in KRaft mode"}[values["controller"]]
 	}
 	return fmt.Sprintf("%s %s, replication.factor=%s, min.insync.replicas=%s", product, version, values["replicas"], values["min_insync_replicas"])
+}
+
+// uncheckedLosses names the losses that Kafka allows for weaker acks settings.
+// The durability invariants cover only committed records, so they hold despite these losses.
+func uncheckedLosses(values map[string]string, checked []string) (risks []string) {
+	const goal = "acked-one-lost"
+	acks, tracked := values["acks"], values["track_acks"] != "off"
+	if (acks == "1" || acks == "any") && !(tracked && slices.Contains(checked, goal)) {
+		advice := "check " + goal
+		if !tracked {
+			advice += " with track_acks=with-hw"
+		}
+		risks = append(risks, "the loss of acks=1 records before they are committed was not checked; to find it, "+advice)
+	}
+	if acks == "0" || acks == "any" {
+		risks = append(risks, "the loss of acks=0 records before they are committed was not checked")
+	}
+	return risks
 }
 
 // withRelease names a protocol version with the release that is closest to it. The

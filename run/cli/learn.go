@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
 
 	"mc/internal/program"
 	"mc/model"
+	"mc/run/cli/internal/pager"
 	"mc/run/lesson"
 	"mc/run/specfile"
 	"mc/run/verdict"
@@ -26,7 +26,7 @@ type learnCommand struct {
 // learnLessonCommand is mc learn without another word, or with the name of a lesson.
 type learnLessonCommand struct {
 	Name     string `arg:"" optional:"" help:"Lesson name. Omit it to list all lessons."`
-	All      bool   `help:"Print the whole lesson without pausing at questions."`
+	All      bool   `help:"Print the whole lesson without pausing."`
 	Exercise int    `placeholder:"N" help:"Write the starting file for exercise N."`
 	Print    bool   `help:"Write the lesson as printable HTML, with the answers on the last page."`
 	Output   string `short:"o" placeholder:"FILE" help:"Write the exercise or the HTML to FILE instead of standard output."`
@@ -61,7 +61,9 @@ func (c *learnLessonCommand) Run(w *world) error {
 	}
 	t := &lesson.Teller{Out: w.prose, Color: w.colors, Width: w.columns, Commands: exerciseCommands}
 	if w.columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
-		t.Pause = pause(w)
+		p := &pager.Pager{Out: w.out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(w.streams[0]) }}
+		t.Out = term.Fold(p, w.columns)
+		t.Pause = func() error { return p.Wait("Press Enter to see the answer, or type q to quit: ") }
 	}
 	if err := t.Tell(told); !errors.Is(err, io.EOF) {
 		return written(err)
@@ -112,21 +114,6 @@ func (c *learnLessonCommand) write(w *world, to func(io.Writer) error) error {
 		return written(to(w.out))
 	}
 	return create(c.Output, to)
-}
-
-// pause waits for the reader; io.EOF says that there will be no more.
-func pause(w *world) func() error {
-	in := bufio.NewReader(os.Stdin)
-	return func() error {
-		if _, err := io.WriteString(w.prose, "Press Enter to see the answer, or type q to quit: "); err != nil {
-			return err
-		}
-		line, err := in.ReadString('\n')
-		if strings.TrimSpace(line) == "q" {
-			return io.EOF
-		}
-		return err
-	}
 }
 
 // learnCheckCommand is mc learn check.

@@ -47,6 +47,7 @@ type matrixCommand struct {
 
 	Workers int  `placeholder:"N" help:"Number of table cells to check in parallel. Default: one per CPU."`
 	Quiet   bool `short:"q" help:"Do not print progress."`
+	Verbose bool `short:"v" help:"For a single version, print the whole table with its search results instead of the list of that version's bugs."`
 }
 
 // results are the flags about what was computed before.
@@ -313,8 +314,16 @@ func (c *matrixCommand) write(w *world, t *matrix.Table) error {
 	case c.Format == "text":
 		out = w.prose
 	}
+	style.Verbose = c.Verbose || len(c.Specs) > 0
+	text := func(out io.Writer) error {
+		err := t.Text(out, style)
+		if err == nil && len(t.Columns) == 1 && !style.Verbose {
+			_, err = fmt.Fprintln(out, "To see the other known bugs and each search result, add -v.")
+		}
+		return err
+	}
 	render := map[string]func(io.Writer) error{
-		"text":     func(out io.Writer) error { return t.Text(out, style) },
+		"text":     text,
 		"markdown": t.Markdown, "json": t.JSON, htmlFormat: t.HTML,
 	}[c.Format]
 	switch {

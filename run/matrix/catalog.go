@@ -16,31 +16,47 @@ type Violation struct {
 	Story            // the search that shows the violation under that protocol
 	Cell        Cell // the recorded result
 	Unconfirmed bool // the record has other protocol settings, and no search has confirmed it
+
+	checked   map[string]string // all constants of the check that the violation is listed for
+	mitigated bool              // see scenario
 }
 
-// Description names the violation, and its fix if it has a single cause.
+// Description names the violation and the settings that prevent it. A setting that the
+// check already has is reported as such, and is not offered as a fix.
 func (v Violation) Description() string {
-	spec := v.Row.Spec
-	switch {
-	case v.Cell.Credit == Part:
-		return "Preventing this violation takes several fixes together. To see it, check the built-in spec " + spec.Name + "."
-	case v.Cell.Credit != Own || slices.ContainsFunc(v.Cell.Closed.Keys, Turned.undoes):
-		return "To see a violation of this property, check the built-in spec " + spec.Name + "."
+	text := v.Row.Spec.Title + "."
+	if v.Cell.Credit != Own && v.Cell.Credit != Part || slices.ContainsFunc(v.Cell.Closed.Keys, Turned.undoes) {
+		return text
 	}
-	var fixes []string
+	var fixes, present []string
 	for _, k := range v.Cell.Closed.Keys {
-		fixes = append(fixes, Turned{Key: wording.Constant(v.Entry.Name(), k.Key), Value: k.Value, Refs: k.Refs}.String())
+		shown := Turned{Key: wording.Constant(v.Entry.Name(), k.Key), Value: k.Value, Refs: k.Refs}
+		if v.checked[k.Key] == k.Value {
+			present = append(present, shown.Key+"="+shown.Value)
+		} else {
+			fixes = append(fixes, shown.String())
+		}
 	}
-	return spec.Title + ". In the model, the fix is " + series(fixes, " and ") + "."
+	if present != nil {
+		text += " This check already has " + series(present, " and ") + "."
+	}
+	switch {
+	case fixes == nil:
+		return text
+	case present != nil:
+		return text + " In the model, the fix also needs " + series(fixes, " and ") + "."
+	}
+	return text + " In the model, the fix is " + series(fixes, " and ") + "."
 }
 
 // Violations returns the recorded violations of some properties under the protocol that
 // set selects. If a violation was recorded with other protocol settings, a search checks
 // that it still occurs. These searches together visit at most states states.
 func (r *Record) Violations(ctx context.Context, e registry.Entry, set map[string]string, properties []string, states uint64) (list []Violation) {
+	checked := settled(e, set)
 	for _, s := range r.scenarios(e, set, properties, Violated) {
 		if cell, ok := r.violation(s); ok {
-			list = append(list, Violation{s.Story, cell, !s.alike})
+			list = append(list, Violation{s.Story, cell, !s.alike, checked, s.mitigated})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b Violation) int { return cmp.Compare(a.Cell.States, b.Cell.States) })
@@ -53,7 +69,8 @@ func (r *Record) Violations(ctx context.Context, e registry.Entry, set map[strin
 			if err == nil {
 				states -= min(states, out.States.Distinct)
 				v.Unconfirmed = out.Properties[0].Trace == nil
-				if v.Unconfirmed && out.Exhaustive {
+				// A search that is deeper than the recorded counterexample shows that the mitigation removes it.
+				if v.Unconfirmed && (out.Exhaustive || v.mitigated && out.States.Depth > v.Cell.Length) {
 					continue
 				}
 			}
@@ -92,6 +109,7 @@ type scenario struct {
 	cell             Cell              // in the column on which the protocol is based
 	values, recorded map[string]string // all constants under the protocol, and under that column
 	alike            bool              // no difference between the two affects this row
+	mitigated        bool              // the protocol adds a mitigation that affects this row
 }
 
 // scenarios returns the rows about some properties (nil: all) that apply under set's protocol.
@@ -102,7 +120,7 @@ func (r *Record) scenarios(e registry.Entry, set map[string]string, properties [
 	if err != nil || name == "" {
 		return nil
 	}
-	column := Column{Name: name}
+	column, mitigations := Column{Name: name}, r.mitigations(e, constants, set)
 	for i := range r.rows {
 		row := &r.rows[i]
 		cell, ok := r.tables.Cell(row.Spec.Name, row.Property, name)
@@ -119,6 +137,7 @@ func (r *Record) scenarios(e registry.Entry, set map[string]string, properties [
 				there.Set[c.Name] = value
 			}
 		}
+		maps.Copy(there.Set, mitigations)
 		if cell.Verdict != wanted && maps.Equal(recorded, there.Set) {
 			continue
 		}
@@ -129,22 +148,47 @@ func (r *Record) scenarios(e registry.Entry, set map[string]string, properties [
 			continue
 		}
 		s.Story = Story{Name: row.Spec.Name, Row: row, Column: column, Entry: t.entry, Job: t.job, Script: t.script != nil}
-		s.alike = s.matchesRecord()
+		changed, ok := s.changes()
+		s.alike = ok && changed == nil
+		s.mitigated = slices.ContainsFunc(changed, func(name string) bool { return mitigations[name] != "" })
 		list = append(list, s)
 	}
 	return list
 }
 
-// matchesRecord reports whether every constant that affects the scenario has its recorded value.
-func (s *scenario) matchesRecord() bool {
+// mitigations returns the settings of set that fix a recorded violation without being part
+// of the protocol version, such as flushing every write. They apply to every scenario.
+func (r *Record) mitigations(e registry.Entry, constants []model.Constant, set map[string]string) map[string]string {
+	values, found := settled(e, set), map[string]string{}
+	for _, c := range constants {
+		if _, given := set[c.Name]; !given || c.Role != model.OfScenario {
+			continue
+		}
+		fixes := func(k Turned) bool { return k.Own && k.Key == c.Name && k.Value == values[c.Name] }
+		fixed := func(cell Cell) bool { return slices.ContainsFunc(cell.Closed.keys(), fixes) }
+		if slices.ContainsFunc(r.rows, func(row Row) bool { return slices.ContainsFunc(r.cells(&row), fixed) }) {
+			found[c.Name] = values[c.Name]
+		}
+	}
+	return found
+}
+
+// changes returns the constants that affect the scenario and differ from their recorded values.
+func (s *scenario) changes() (names []string, ok bool) {
 	if maps.Equal(s.values, s.recorded) {
-		return true
+		return nil, true
 	}
 	constants, _ := s.Entry.Constants(s.Job.Set)
 	values, err := model.Resolve(constants, s.Job.Set)
-	return err == nil && !slices.ContainsFunc(constants, func(c model.Constant) bool {
-		return s.values[c.Name] != s.recorded[c.Name] && len(model.Unmet(constants, values, c.Needs)) == 0
-	})
+	if err != nil {
+		return nil, false
+	}
+	for _, c := range constants {
+		if s.values[c.Name] != s.recorded[c.Name] && len(model.Unmet(constants, values, c.Needs)) == 0 {
+			names = append(names, c.Name)
+		}
+	}
+	return names, true
 }
 
 // violation returns the recorded cell whose violation the scenario is expected to show.

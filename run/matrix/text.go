@@ -16,9 +16,15 @@ import (
 
 // Text writes the table for a terminal: cells, legend, notes, and what the
 // rows are. Where the cells have no room in the style's width, each row says its
-// verdicts and where they are.
+// verdicts and where they are. Unless the style is verbose, a table of known bugs
+// with a single column is written as a list of that version's bugs.
 func (t *Table) Text(w io.Writer, style report.Style) error {
 	x := &text{view: t.view(), width: style.Width, paint: term.Paint(style.Color)}
+	if len(t.Columns) == 1 && t.aboutBugs() && !style.Verbose {
+		x.bugs()
+		_, err := io.WriteString(w, x.out.String())
+		return err
+	}
 	x.measure()
 	switch {
 	case len(x.Rows) == 0:

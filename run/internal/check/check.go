@@ -16,6 +16,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/wording"
+	"mc/model"
 	"mc/report"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
@@ -197,6 +198,13 @@ func newReport(q Request, out *report.Outcome, judged verdict.Judgement) *report
 	if !q.shortest() {
 		r.Notes = append(r.Notes, r.Search+" search: counterexamples may not be the shortest, so their expected lengths were not checked")
 	}
+	if s.Script() == nil && out.Verdict != model.Violated {
+		var checked []string
+		for _, p := range out.Properties {
+			checked = append(checked, p.Name)
+		}
+		r.Notes = append(r.Notes, wording.Unchecked(out.Model, valuesOf(out), checked)...)
+	}
 	return r
 }
 
@@ -206,11 +214,16 @@ func setupOf(out *report.Outcome) string {
 	if summarize == nil {
 		return ""
 	}
+	return summarize(valuesOf(out))
+}
+
+// valuesOf returns the constants of a run by name.
+func valuesOf(out *report.Outcome) map[string]string {
 	values := map[string]string{}
 	for _, c := range out.Constants {
 		values[c.Name] = c.Text
 	}
-	return summarize(values)
+	return values
 }
 
 func elapsed(out *report.Outcome) time.Duration {

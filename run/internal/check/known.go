@@ -67,6 +67,7 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 	for _, v := range record.Violations(ctx, q.Entry, q.Job.Set, properties, states) {
 		if !slices.Contains(masked, v.Row.Property) || !slices.Contains(reported, v.Name) {
 			r.Beyond = append(r.Beyond, report.KnownViolation{Property: v.Row.Property, Spec: v.Name,
+				Title:       wording.Title(v.Name, v.Row.Spec.Title),
 				Description: v.Description(), Command: q.Commands.Recorded(inRequestedRelease(q, v.Story)), Unconfirmed: v.Unconfirmed})
 		}
 	}

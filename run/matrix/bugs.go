@@ -1,0 +1,62 @@
+package matrix
+
+// This file writes a table with one column as the list of that version's bugs.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/wording"
+	"mc/term"
+)
+
+// bugs lists the bugs that affect the only column, worst first, and then the undecided ones.
+// A spec with several rows appears once, under its worst impact.
+func (x *text) bugs() {
+	var listed []string
+	first := func(answer string, rows []Line) (some []Line) {
+		for _, r := range rows {
+			if r.Cells[0].Affected == answer && !slices.Contains(listed, r.Spec) {
+				some, listed = append(some, r), append(listed, r.Spec)
+			}
+		}
+		return some
+	}
+	affected, undecided := first(yes, x.rows()), first(unknown, x.rows())
+
+	column := x.Columns[0]
+	headline := fmt.Sprintf("Known bugs and risky settings that affect version %s: %d", column.Name, len(affected))
+	if undecided != nil {
+		headline += fmt.Sprintf(" (%d more inconclusive)", len(undecided))
+	}
+	x.out.WriteString(x.paint.Text(term.Bold, headline) + "\n")
+	if column.As != "" {
+		x.paragraph("", column.Doc+".")
+	}
+	heading := ""
+	for _, r := range affected {
+		r.Fairness = "" // Liveness properties need no heading of their own.
+		if next := x.heading(r); next != heading {
+			heading = next
+			x.out.WriteString("\n" + x.paint.Text(term.Bold, heading+":") + "\n")
+		}
+		x.bug(r)
+	}
+	if undecided != nil {
+		x.out.WriteString("\n" + x.paint.Text(term.Bold, "Inconclusive, because the search neither reproduced the bug nor ruled it out:") + "\n")
+	}
+	for _, r := range undecided {
+		x.bug(r)
+	}
+	if x.Recorded > 0 {
+		x.out.WriteString("\n")
+		x.paragraph("", x.recordedLegend())
+	}
+}
+
+// bug writes the title of a row, and below it the affected releases and the spec.
+func (x *text) bug(r Line) {
+	x.paragraph("* ", wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
+	x.paragraph("    ", r.Releases+" Spec: "+r.Spec)
+}
