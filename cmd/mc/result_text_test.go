@@ -2,7 +2,9 @@ package main
 
 import (
 	"bytes"
+	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -68,6 +70,42 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 
 func TestResultTextStatesLimits(t *testing.T) {
 	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
-		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: each trace has at most 1 record \(\d+ states hit this limit\)`, `not explored: `,
+		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: each trace has at most 1 record, `, `not explored: `,
 		`disabled actions: Elect`, `incomplete search`)
+}
+
+func TestTutorialSpecPassesBriefly(t *testing.T) {
+	page, err := os.ReadFile("../../docs/getting-started.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("one-crash.yaml", regexp.MustCompile("(?s)name: one-crash\n[^`]*").Find(page), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	text := resultText(t, "mc check one-crash.yaml", verdict.OK, `^one-crash: 1 invariant holds`, `1 process crash`, `not explored: power failures`,
+		`control without-kip-101: the check fails as required`, `\n\n(Other known violation: .*data loss.*\n){3}\n`, `more; -v lists them`)
+	if n := strings.Count(text, "\n"); n > 20 {
+		t.Errorf("%d lines, want at most 20:\n%s", n, text)
+	}
+	resultText(t, "mc check one-crash.yaml -v", verdict.OK, `states hit this limit`, `\n    mc check --model kafka .*--check committed-on-leader\n`)
+}
+
+func TestPassNamesUncheckedLosses(t *testing.T) {
+	const (
+		check = "mc check -q --model kafka --set generation=kip-101 --set replicas=2 --set records=1 --set session_expirations=0 --check committed-on-leader"
+		one   = "the loss of acks=1 records before they are committed was not checked; to find it, check acked-one-lost"
+		zero  = "the loss of acks=0 records before they are committed was not checked"
+	)
+	for flags, want := range map[string][]string{
+		"":              nil,
+		" --set acks=1": {one + " with track_acks=with-hw"},
+		" --set acks=0": {zero},
+		" --set acks=any --set track_acks=with-hw": {one, zero},
+	} {
+		got := regexp.MustCompile(`the loss of .*`).FindAllString(resultText(t, check+flags, verdict.OK), -1)
+		if !slices.Equal(got, want) {
+			t.Errorf("%q: got the warnings %q, want %q", flags, got, want)
+		}
+	}
 }

@@ -16,7 +16,7 @@ import (
 )
 
 // openTerminal is a terminal of so many columns, and what is shown on it.
-func openTerminal(t *testing.T, columns uint16) (shown, terminal *os.File) {
+func openTerminal(t *testing.T, columns, rows uint16) (shown, terminal *os.File) {
 	t.Helper()
 	shown, err := os.OpenFile("/dev/ptmx", os.O_RDWR|syscall.O_NOCTTY, 0)
 	if err != nil {
@@ -29,7 +29,7 @@ func openTerminal(t *testing.T, columns uint16) (shown, terminal *os.File) {
 		}
 	}
 	var unlocked, number int32
-	size := [4]uint16{24, columns}
+	size := [4]uint16{rows, columns}
 	ask(syscall.TIOCSPTLCK, unsafe.Pointer(&unlocked))
 	ask(syscall.TIOCGPTN, unsafe.Pointer(&number))
 	ask(syscall.TIOCSWINSZ, unsafe.Pointer(&size))
@@ -85,7 +85,7 @@ func TestNothingIsWiderThanTheTerminal(t *testing.T) {
 		}...)
 	}
 	for _, args := range commands {
-		shown, terminal := openTerminal(t, columns)
+		shown, terminal := openTerminal(t, columns, 24)
 		go func() {
 			mc(args, terminal, terminal)
 			terminal.Close()
@@ -113,7 +113,7 @@ func TestProgressOnTerminal(t *testing.T) {
 		{[]string{"bench", "--only", "kip-320-e1/none/exact/w1", "--runs", "2"}, "mc: round 2 of 2: kip-320-e1/none/exact/w1"},
 		{append([]string{"check", "--model", "kafkaspec/kip-320"}, hugeBounds...), " states, "},
 	}, 1) {
-		shown, terminal := openTerminal(t, 200)
+		shown, terminal := openTerminal(t, 200, 24)
 		cmd := exec.Command("mc", c.args...)
 		cmd.Stderr = terminal
 		if err := cmd.Start(); err != nil {

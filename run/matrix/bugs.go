@@ -58,5 +58,6 @@ func (x *text) bugs() {
 // bug writes the title of a row, and below it the affected releases and the spec.
 func (x *text) bug(r Line) {
 	x.paragraph("* ", wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
-	x.paragraph("    ", r.Releases+" Spec: "+r.Spec)
+	x.paragraph("    ", r.Releases)
+	x.paragraph("    spec: ", r.Spec)
 }
