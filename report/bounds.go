@@ -88,11 +88,11 @@ func (o *Outcome) bounds() string {
 	return text
 }
 
-// briefBounds names, in one sentence, the bounds that blocked a step.
+// briefBounds names the bounds in one sentence. After an exhaustive search, it omits those that blocked no step.
 func (o *Outcome) briefBounds() string {
 	var limits []string
 	for _, b := range o.Budgets {
-		if b.Limit > 0 && b.Stopped+b.Jointly > 0 {
+		if b.Limit > 0 && (b.Stopped+b.Jointly > 0 || !o.Exhaustive) {
 			limits = append(limits, limited(b))
 		}
 	}

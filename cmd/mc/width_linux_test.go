@@ -44,7 +44,7 @@ func openTerminal(t *testing.T, columns, rows uint16) (shown, terminal *os.File)
 // at 96 columns where there is none.
 func TestTextIsAsWideAsTheTerminal(t *testing.T) {
 	for _, columns := range testtier.Sample([]int{50, 70, 120}, 1) {
-		shown, terminal := openTerminal(t, uint16(columns))
+		shown, terminal := openTerminal(t, uint16(columns), 24)
 		go func() {
 			mc([]string{"explain", "hw-within-maximal-isr"}, terminal, terminal)
 			terminal.Close()
