@@ -107,6 +107,8 @@ func (t *writer) cause(c Cause) {
 		text += " Proposed fix: " + change + "."
 	case c.Kind == "unfixed-bug":
 		text += " The model avoids it with " + change + "."
+	case c.Keys != nil && t.Outcome.has(c.Keys): // Only a search with wider bounds lacked the setting.
+		text += " This check already has " + change + ", which prevents it."
 	case change != "":
 		text += " Fix: " + change + "."
 	}
@@ -117,6 +119,13 @@ func (t *writer) cause(c Cause) {
 	if c.Command != "" {
 		t.printf("    %s\n", c.Command)
 	}
+}
+
+// has reports whether the run's constants already have all these values.
+func (o *Outcome) has(keys []Key) bool {
+	return !slices.ContainsFunc(keys, func(k Key) bool {
+		return !slices.ContainsFunc(o.Constants, func(c Setting) bool { return c.Name == k.Name && c.Text == k.Value })
+	})
 }
 
 func (c Cause) change(modelName string) string {
