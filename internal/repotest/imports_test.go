@@ -37,7 +37,7 @@ var homes = map[string][]string{
 	"github.com/klauspost/compress":        {"mc/explorer/internal/runs", "mc/internal/kafka/logbundle"},
 	"golang.org/x/sys":                     {"mc/explorer/internal"},
 	"github.com/clipperhouse/displaywidth": {"mc/term"},
-	"golang.org/x/term":                    {"mc/term", "mc/run/internal/repl"},
+	"golang.org/x/term":                    {"mc/term", "mc/run/internal/repl", "mc/run/cli/internal/pager"},
 }
 
 // testOnly are the modules that only tests may import.
