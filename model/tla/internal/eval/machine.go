@@ -120,17 +120,16 @@ func (m *Machine) Next(s State, yield func(action int, successor State) bool) er
 	return m.enumerate(m.program.next, s, yield)
 }
 
-// Enumerate is like Next for another next-state relation. If s is nil, it is like Init
-// for another initial predicate. It compiles the formula for each call.
-func (m *Machine) Enumerate(e *ir.Expr, s State, yield func(State) bool) error {
-	r := nextRole
-	if s == nil {
-		r = initRole
+// Enumerator compiles another next-state relation or initial predicate for Enumerate.
+func (p *Program) Enumerator(e *ir.Expr, initial bool) (*Formula, error) {
+	if initial {
+		return p.formula(e, initRole, nil)
 	}
-	f, err := m.program.formula(e, r, nil)
-	if err != nil {
-		return err
-	}
+	return p.formula(e, nextRole, nil)
+}
+
+// Enumerate is like Next for a result of Enumerator, or like Init if s is nil.
+func (m *Machine) Enumerate(f *Formula, s State, yield func(State) bool) error {
 	return m.enumerate(f, s, func(_ int, t State) bool { return yield(t) })
 }
 

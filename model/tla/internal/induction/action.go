@@ -163,6 +163,9 @@ func (e *encoder) takeApart(x *ir.Expr, s *scope, assigned *state) (outcomes []o
 		return e.forall(x, s, assigned)
 	case ir.Eq, ir.In, ir.SubsetEq:
 		if v := e.target(x.Args[0], s, e.mode == initializing || e.mode == generating); v != nil {
+			if right, _ := e.resolved(x.Args[1], s); x.Op == ir.Eq && e.mode == stepping && right.Op == ir.Var && right.Var == v {
+				return e.keep(x.Args[1], s, assigned)
+			}
 			return e.assign(v, assigned, func() bit { return e.test(x, s) }, func() []option { return e.assignable(x, s) })
 		}
 	case ir.Unchanged:
@@ -203,7 +206,7 @@ func (e *encoder) assignable(x *ir.Expr, s *scope) []option {
 	case x.Op == ir.Eq:
 		return []option{{yes, e.settle(right)}}
 	case e.mode != enumerating:
-		return []option{e.pickAt(x.Args[1], right, x.Op == ir.SubsetEq)}
+		return []option{e.pickAt(x.Args[1], right, x.Op)}
 	case x.Op == ir.SubsetEq:
 		return e.listSubsets(e.list(right, false))
 	}
@@ -213,7 +216,10 @@ func (e *encoder) assignable(x *ir.Expr, s *scope) []option {
 // assign gives a variable each of the values. Where the variable has a value, it applies the test instead.
 func (e *encoder) assign(v *ir.Variable, assigned *state, test func() bit, values func() []option) (outcomes []outcome) {
 	old := assigned.variables[v.Index]
-	passed := e.both(old.when, test)
+	passed := old.when
+	if old.when == yes || e.mode != generating { // The test would read a variable that may have no value.
+		passed = e.both(old.when, test)
+	}
 	if old.when == yes {
 		return only(passed, assigned)
 	}
@@ -241,7 +247,7 @@ func (e *encoder) keep(x *ir.Expr, s *scope, assigned *state) (outcomes []outcom
 				outcomes = e.then(outcomes, func(assigned *state) []outcome { return e.keep(component, innerScope, assigned) })
 			}
 		case ir.Var:
-			outcomes = e.assign(inner.Var, assigned, test, func() []option { return []option{{yes, e.variable(inner.Var)}} })
+			outcomes = e.assign(inner.Var, assigned, test, func() []option { return []option{{yes, e.unread(inner.Var)}} })
 		default:
 			outcomes = only(test(), assigned)
 		}
@@ -254,7 +260,7 @@ func (e *encoder) witnesses(b ir.Bound, set *term, unrolled int) []option {
 	if e.mode == enumerating || set.rule == nil && len(set.elements) <= unrolled {
 		return e.list(set, false)
 	}
-	chosen := e.pickAt(b.Set, set, false)
+	chosen := e.pickAt(b.Set, set, ir.Exists)
 	if set.rule != nil { // The evaluator sorts the elements, so any two must be comparable.
 		other := e.pick(set)
 		e.under(e.and(chosen.when, other.when), func() { e.equal(chosen.term, other.term) })

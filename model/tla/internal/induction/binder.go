@@ -62,9 +62,14 @@ func (e *encoder) choose(x *ir.Expr, s *scope) *term {
 			reached = e.and(reached, found.not())
 		}
 		satisfies := e.both(reached, func() bit { return e.test(x.Args[0], e.bind(x.Bounds, s, []*term{o.term})) })
-		if !ordered {
+		const ambiguous = "a CHOOSE among several of these values"
+		switch {
+		case ordered:
+		case o.isConstant(): // The earlier elements are other constants.
+			e.raiseFor(e.and(satisfies, found), ambiguous)
+		default:
 			for _, earlier := range chosen {
-				e.raiseFor(e.and(e.and(satisfies, earlier.when), e.same(o.term, earlier.term).not()), "a CHOOSE among several of these values")
+				e.raiseFor(e.and(e.and(satisfies, earlier.when), e.same(o.term, earlier.term).not()), ambiguous)
 			}
 		}
 		chosen, found = append(chosen, option{e.and(satisfies, found.not()), o.term}), e.or(found, satisfies)

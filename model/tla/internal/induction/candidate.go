@@ -12,6 +12,9 @@ import (
 // candidate runs the inductive invariant like an initial predicate. The outcome can be each
 // state within the bounds that satisfies the invariant, and maybe others. The conjuncts that
 // assign variables may come in any order, so it repeats the run while that assigns more.
+//
+// A variable that the invariant does not assign is free. It gets a placeholder, which stands
+// for every value as long as no formula reads the variable.
 func (e *encoder) candidate(invariant *ir.Expr) outcome {
 	e.mode = generating
 	o := outcome{yes, e.emptyState()}
@@ -25,10 +28,27 @@ func (e *encoder) candidate(invariant *ir.Expr) outcome {
 		}
 		o = outcomes[0]
 	}
-	if i := slices.IndexFunc(e.spec.Declared, func(v *ir.Variable) bool { return o.variables[v.Index].when == no }); i >= 0 && e.doubt == no {
-		panic(stop{unrestricted(e.spec.Declared[i])})
+	o.state = &state{slices.Clone(o.variables)}
+	for _, v := range e.spec.Declared {
+		if o.variables[v.Index].when == no && e.doubt == no {
+			e.free[v], o.variables[v.Index] = true, option{yes, e.constant(e.heap.String("any value"))}
+		}
 	}
 	return o
+}
+
+// refuseFree stops the job if a variable is free. The evaluator cannot decide a state then,
+// because it might read the placeholder.
+func (e *encoder) refuseFree() {
+	for _, v := range e.spec.Declared {
+		switch {
+		case !e.free[v]:
+		case len(e.classes) > 0:
+			panic(stop{errAsymmetric})
+		default:
+			panic(stop{unrestricted(v)})
+		}
+	}
 }
 
 func unrestricted(v *ir.Variable) error {

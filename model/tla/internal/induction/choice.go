@@ -25,7 +25,7 @@ type choices struct {
 // A cut is a choice from an infinite set, which the evaluator cannot enumerate.
 type cut struct {
 	site   *ir.Expr // the set, or the right operand of \subseteq
-	subset bool
+	op     ir.Op    // Exists, In or SubsetEq
 	chosen option
 }
 
@@ -64,14 +64,14 @@ func (e *encoder) selectors(n int) []bit {
 }
 
 // pickAt is like pick for the value of an expression, and records a choice from an infinite set.
-func (e *encoder) pickAt(site *ir.Expr, s *term, subset bool) option {
-	if subset {
+func (e *encoder) pickAt(site *ir.Expr, s *term, op ir.Op) option {
+	if op == ir.SubsetEq {
 		s = e.setOf(rule{form: subsets, base: s})
 	}
 	before := e.cutCount
 	chosen := e.pick(s)
 	if e.cutCount > before {
-		e.cuts = append(e.cuts, cut{site, subset, chosen})
+		e.cuts = append(e.cuts, cut{site, op, chosen})
 	}
 	return chosen
 }

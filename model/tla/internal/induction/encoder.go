@@ -45,7 +45,7 @@ type encoder struct {
 	heap    *value.Heap
 	work    int
 
-	userFiles map[*source.File]bool // the modules that are not built in
+	userFiles map[string]bool // the paths of the modules that are not built in
 
 	constants  map[value.Value]*term
 	terms      int   // the number of terms so far
@@ -55,6 +55,8 @@ type encoder struct {
 	classes    [][]value.Value     // of interchangeable model values; see symmetry.go
 	symmetric  map[value.Value]int // the index in classes of each such value
 	hasKSubset bool                // the model uses kSubset, whose elements CHOOSE does not visit in ascending order
+
+	free map[*ir.Variable]bool // the variables that the invariant does not restrict; see candidate
 
 	mode mode
 	choices
@@ -70,11 +72,11 @@ type encoder struct {
 func newEncoder(ctx context.Context, spec *ir.Spec, program *eval.Program) *encoder {
 	e := &encoder{
 		circuit: newCircuit(), ctx: ctx, spec: spec, program: program, heap: program.Table().NewHeap(),
-		userFiles: map[*source.File]bool{}, constants: map[value.Value]*term{}, void: new(term),
-		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*binding{}, at: spec.Next.Expr, path: yes,
+		userFiles: map[string]bool{}, constants: map[value.Value]*term{}, void: new(term),
+		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*binding{}, free: map[*ir.Variable]bool{}, at: spec.Next.Expr, path: yes,
 	}
 	for _, f := range spec.Sources {
-		e.userFiles[f.File] = true
+		e.userFiles[f.Path] = true
 	}
 	return e
 }

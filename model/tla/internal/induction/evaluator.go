@@ -116,50 +116,43 @@ func (j *job) examineInvariants(s eval.State) bool {
 	return true
 }
 
-// examineSteps records the failures of the steps from a state of the inductive invariant, and
-// reports whether it saw all steps. It ascribes an error of the next-state relation to the given action.
+// examineSteps records the failures of the steps of an action from a state of the inductive
+// invariant, and reports whether it saw all those steps.
 func (j *job) examineSteps(s eval.State, action int) bool {
-	type step struct {
-		action int
-		next   eval.State
+	c := cell{proof.Consecution, action, noClaim}
+	successors, complete := j.enumerate(c, j.actions[action], j.problem.stepCuts[action], s)
+	for _, t := range successors {
+		j.locked(func() { j.enabled[action] = true })
+		j.examineLemmas(c, s, t)
 	}
-	var steps []step
-	add := func(action int, t eval.State) bool {
-		steps = append(steps, step{action, slices.Clone(t)})
-		return len(steps) < maxEnumerated
-	}
-	var err error
-	if cuts := j.problem.stepCuts; cuts == nil {
-		err = j.machine.Next(s, add)
-	} else {
-		err = j.machine.Enumerate(j.withWitnesses(j.spec.Next.Expr, cuts), s, func(eval.State) bool { return true })
-	}
-	if j.isFailure(err) {
-		j.record(cell{proof.Consecution, max(action, 0), noClaim}, err, s)
-	}
-	for _, step := range steps {
-		j.locked(func() { j.enabled[step.action] = true })
-		j.examineLemmas(cell{proof.Consecution, step.action, noClaim}, s, step.next)
-	}
-	return err == nil && j.problem.stepCuts == nil && len(steps) < maxEnumerated
+	return complete
 }
 
-// initialStates lists the initial states, and reports whether it found them all. It records an error.
-func (j *job) initialStates(cuts []cut) (states []eval.State, complete bool) {
-	err := j.machine.Enumerate(j.withWitnesses(j.spec.Init.Expr, cuts), nil, func(s eval.State) bool {
-		states = append(states, slices.Clone(s))
-		return len(states) < maxEnumerated
-	})
+// enumerate lists the states of the initial predicate, or the successors of a state under an
+// action. It reports whether it found them all, and records an error.
+func (j *job) enumerate(c cell, x *ir.Expr, cuts []cut, from ...eval.State) (states []eval.State, complete bool) {
+	x = j.withWitnesses(x, cuts)
+	var err error
+	if j.enumerators[x] == nil {
+		j.enumerators[x], err = j.program.Enumerator(x, from == nil)
+	}
+	if err == nil {
+		err = j.machine.Enumerate(j.enumerators[x], slices.Concat(from...), func(s eval.State) bool {
+			states = append(states, slices.Clone(s))
+			return len(states) < maxEnumerated
+		})
+	}
 	if j.isFailure(err) {
-		j.record(cell{proof.Initiation, 0, noClaim}, err)
+		j.record(c, err, from...)
 	}
 	return states, err == nil && cuts == nil && len(states) < maxEnumerated
 }
 
-// satisfies reports whether the initial predicate or the next-state relation is true of a state or step.
-// An error in another action does not contradict that; the check of that action reports it.
-func (j *job) satisfies(x *ir.Expr, s, t eval.State) bool {
-	f, err := j.program.Formula(x)
+// satisfies reports whether the initial predicate or an action is true of a state or step.
+// An error in another instance of the action does not contradict that; its own check reports it.
+func (j *job) satisfies(x *ir.Expr, cuts []cut, s, t eval.State) bool {
+	// The variables have their values, so only \E has to choose.
+	f, err := j.program.Formula(j.withWitnesses(x, slices.DeleteFunc(slices.Clone(cuts), func(c cut) bool { return c.op != ir.Exists })))
 	holds := false
 	if err == nil {
 		holds, err = j.machine.Holds(f, s, t)
@@ -170,14 +163,14 @@ func (j *job) satisfies(x *ir.Expr, s, t eval.State) bool {
 // withWitnesses returns a formula in which each choice from an infinite set is limited to the
 // values that it has in the last solution.
 func (j *job) withWitnesses(x *ir.Expr, cuts []cut) *ir.Expr {
-	if cuts == nil {
+	if len(cuts) == 0 {
 		return x
 	}
 	h, witnesses := j.machine.Heap(), map[*ir.Expr][]value.Value{}
 	for _, c := range cuts {
 		var chosen []value.Value
 		if j.query.holds(c.chosen.when) {
-			if chosen = []value.Value{valueOf(h, c.chosen.term, j.query.holds)}; c.subset {
+			if chosen = []value.Value{valueOf(h, c.chosen.term, j.query.holds)}; c.op == ir.SubsetEq {
 				chosen = h.Items(chosen[0])
 			}
 		}

@@ -21,7 +21,7 @@ func (e *encoder) eval(x *ir.Expr, s *scope) *term {
 // It returns the previous place.
 func (e *encoder) enter(x *ir.Expr) *ir.Expr {
 	outer := e.at
-	if x.Span.IsValid() && e.userFiles[x.Span.File] {
+	if x.Span.IsValid() && e.userFiles[x.Span.File.Name] {
 		e.at = x
 	}
 	e.spend()
@@ -123,6 +123,14 @@ func literal(h *value.Heap, x *ir.Expr) value.Value {
 }
 
 func (e *encoder) variable(v *ir.Variable) *term {
+	if e.free[v] && e.mode != initializing {
+		panic(stop{unrestricted(v)})
+	}
+	return e.unread(v)
+}
+
+// unread returns the value of a variable, which the caller may only copy.
+func (e *encoder) unread(v *ir.Variable) *term {
 	e.readsCurrent = true
 	if e.current == nil {
 		e.raise(yes)

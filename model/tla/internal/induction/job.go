@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/proof"
 	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/ir"
 )
 
 // maxEvaluated limits the states that one question leaves to the evaluator.
@@ -22,10 +23,12 @@ type job struct {
 	query   *query
 	machine *eval.Machine
 	decided int // the number of goals that checkGoals has finished
+
+	enumerators map[*ir.Expr]*eval.Formula
 }
 
 func (a *attempt) newJob(ctx context.Context, number int) *job {
-	return &job{attempt: a, ctx: ctx, number: number, machine: newMachine(ctx, a.program)}
+	return &job{attempt: a, ctx: ctx, number: number, machine: newMachine(ctx, a.program), enumerators: map[*ir.Expr]*eval.Formula{}}
 }
 
 // assume starts a new solver, in which the hypothesis is true.
@@ -98,6 +101,7 @@ func (j *job) stateOf(s *state, holds func(bit) bool) eval.State {
 // The state is then excluded. The result is false if some such states remain.
 func (j *job) resolve(c cell, o *obligation, s *state, evaluate func(eval.State) bool, bits ...bit) bool {
 	for n := 0; j.possible(c, bits...); n++ {
+		j.problem.refuseFree()
 		if n == 0 {
 			j.query.minimize(j.problem.inputs, bits...)
 		}
@@ -177,7 +181,14 @@ func (j *job) checkCandidate() bool {
 	}
 	j.checkGoals(c, &p.definedness, p.definedness.state, func(s eval.State) bool {
 		holds, _ := j.satisfiesLemmas(s)
-		return !holds || j.examineInvariants(s) && j.examineSteps(s, -1)
+		if !holds {
+			return true
+		}
+		decided := j.examineInvariants(s)
+		for action := range j.actions {
+			decided = j.examineSteps(s, action) && decided
+		}
+		return decided
 	}, nil)
 	return true
 }
@@ -190,13 +201,15 @@ func (j *job) checkInitiation() bool {
 	isCandidate := func(variable func(i int) *term) bit {
 		all := p.definedness.when
 		for i, x := range p.definedness.variables {
-			all = p.and(all, p.same(x.term, variable(i)))
+			if !p.free[j.spec.Variables[i]] {
+				all = p.and(all, p.same(x.term, variable(i)))
+			}
 		}
 		return all
 	}
 	if j.possible(c, o.doubt) {
 		j.query.minimize(p.inputs, o.doubt)
-		states, complete := j.initialStates(o.cuts)
+		states, complete := j.enumerate(c, j.spec.Init.Expr, o.cuts)
 		switch {
 		case j.hasFailed(c):
 			return true
@@ -217,7 +230,7 @@ func (j *job) checkInitiation() bool {
 	exists := j.query.possible(o.when, isCandidate(func(i int) *term { return o.variables[i].term }))
 	j.checkGoals(c, o, o.state, func(s eval.State) bool { j.examineLemmas(c, s); return true }, func(c cell) {
 		s := j.stateOf(o.state, j.query.holds)
-		j.confirm(c, j.satisfies(j.withWitnesses(j.spec.Init.Expr, o.cuts), s, nil), s)
+		j.confirm(c, j.satisfies(j.spec.Init.Expr, o.cuts, s, nil), s)
 	})
 	j.initiated = true
 	return exists
@@ -250,7 +263,7 @@ func (j *job) run(step int) error {
 		j.checkGoals(c, o, before, evaluate, func(c cell) {
 			s, t := j.stateOf(before, j.query.holds), j.stateOf(o.state, j.query.holds)
 			holds, _ := j.satisfiesLemmas(s)
-			j.confirm(c, holds && j.satisfies(j.withWitnesses(j.spec.Next.Expr, p.stepCuts), s, t), s, t)
+			j.confirm(c, holds && j.satisfies(j.actions[c.action], p.stepCuts[c.action], s, t), s, t)
 		})
 	})
 	if err != nil {

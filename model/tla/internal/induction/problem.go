@@ -36,8 +36,8 @@ type problem struct {
 	initiation  obligation
 	implication obligation
 	steps       []obligation
-	stepCuts    []cut
-	inputs      []bit // in the order in which an example is minimized
+	stepCuts    map[int][]cut // by action
+	inputs      []bit         // in the order in which an example is minimized
 }
 
 func (p *prover) encode(symmetric bool) *problem {
@@ -57,7 +57,7 @@ func (p *prover) encode(symmetric bool) *problem {
 			}
 		}
 	}
-	c := &problem{encoder: e}
+	c := &problem{encoder: e, stepCuts: map[int][]cut{}}
 	var before instance
 	before.doubt = e.capture(func() { before.outcome = e.candidate(p.invariant) })
 	c.generation = e.obligation(before, nil, false)
@@ -81,7 +81,7 @@ func (p *prover) encode(symmetric bool) *problem {
 	e.mode, e.current = stepping, before.state
 	e.split(p.program.Relation(), nil, prefix{outcome: outcome{yes, e.emptyState()}, instances: 1}, func(i instance) {
 		o := e.obligation(i, p.lemmas, true)
-		c.steps, c.stepCuts = append(c.steps, o), append(c.stepCuts, o.cuts...)
+		c.steps, c.stepCuts[i.action] = append(c.steps, o), append(c.stepCuts[i.action], o.cuts...)
 	})
 	c.inputs = slices.Concat(c.inputs, e.sizes, e.selections)
 	return c

@@ -34,6 +34,7 @@ type prover struct {
 
 	invariant          *ir.Expr // the conjunction of the lemmas
 	lemmas, invariants []claim
+	actions            []*ir.Expr                 // for each action, the next-state relation without the others
 	code               map[*ir.Expr]*eval.Formula // of each claim
 }
 
@@ -50,6 +51,9 @@ func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, options
 	}
 	for _, f := range spec.Invariants {
 		p.invariants = append(p.invariants, newClaim(f.Name, f.Expr))
+	}
+	for i := range program.Actions() {
+		p.actions = append(p.actions, onlyAction(program, program.Relation(), i))
 	}
 	if err := refuseEffects(p.formulas()); err != nil {
 		return nil, err

@@ -27,11 +27,14 @@ type prefix struct {
 	after     []func(*state) []outcome // the conjuncts that follow the part
 	arguments []*term                  // the constants that the quantifiers have bound
 	instances int                      // the product of the numbers of their choices
+	cuts      []cut                    // the choices from infinite sets so far
 }
 
 // advance runs f under the condition of p, and adds its doubt to p.
 func (e *encoder) advance(p *prefix, f func()) {
+	e.cuts = slices.Clip(p.cuts)
 	p.doubt = e.or(p.doubt, e.capture(func() { e.under(p.when, func() { e.seeing(p.state, f) }) }))
+	p.cuts = e.cuts
 }
 
 // conjoin continues p with a conjunct.
@@ -129,4 +132,36 @@ func (e *encoder) splitBounds(bounds []ir.Bound, sets []*term, s *scope, p prefi
 		inner.doubt = e.or(inner.doubt, e.and(inner.when, doubt))
 		e.splitBounds(bounds[1:], sets[1:], innerScope, inner, visit)
 	}
+}
+
+// onlyAction returns a part of the next-state relation without the steps of the other
+// actions, or nil if the part does not contain the action.
+func onlyAction(program *eval.Program, part eval.Part, action int) *ir.Expr {
+	parts, index := program.Split(part)
+	if parts == nil && index == action {
+		return part.Expr
+	}
+	var kept []*ir.Expr
+	for _, inner := range parts {
+		if x := onlyAction(program, inner, action); x != nil {
+			kept = append(kept, x)
+		}
+	}
+	x := *part.Expr
+	switch {
+	case kept == nil:
+		return nil
+	case x.Op == ir.And:
+		x.Args = slices.Clone(x.Args)
+		x.Args[slices.Index(x.Args, parts[0].Expr)] = kept[0]
+	case x.Op == ir.Call:
+		def := *x.Def
+		def.Body, x.Def = kept[0], &def
+		if def.Local {
+			return &ir.Expr{Op: ir.Let, Level: x.Level, Span: x.Span, Instance: x.Instance, Defs: []*ir.Def{&def}, Args: []*ir.Expr{&x}}
+		}
+	default:
+		x.Args = kept
+	}
+	return &x
 }
