@@ -24,6 +24,8 @@ import (
 var (
 	firstSeed = flag.Int("first", 0, "the seed of the first random specification")
 	specCount = flag.Int("specs", 0, "the number of random specifications, if not the default")
+
+	maxDisagreements = flag.Int("disagreements", 3, "the number of disagreements at which a test stops")
 )
 
 func seeds(quick, full int) (first, end int) {
@@ -127,7 +129,7 @@ func TestRandomSpecifications(t *testing.T) {
 	dir, checks := t.TempDir(), "INVARIANT Inv PROPERTIES "+strings.Join(properties, " ")
 	first, end := seeds(50, 2000)
 	counts := map[string]int{}
-	for seed := first; seed < end && counts["disagreements"] < 3; seed++ {
+	for seed := first; seed < end && counts["disagreements"] < *maxDisagreements; seed++ {
 		spec := generate(seed)
 		got, err := observed(t, write(t, dir, spec, checks), seed)
 		if e, ok := errors.AsType[*tla.Error](err); ok && (e.Kind == tla.LimitExceeded || strings.Contains(e.Message, "changes during a recursion")) {

@@ -1,64 +1,10 @@
 package reference
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"mc/model/tla/internal/syntax"
 )
-
-// A value is an int, bool, string, set or function.
-type (
-	set      []any // sorted by text, without duplicates
-	function struct {
-		domain set
-		values []any
-	}
-)
-
-func text(v any) string {
-	switch v := v.(type) {
-	case set:
-		return "{" + strings.Join(transform(v, text), ", ") + "}"
-	case function:
-		if len(v.domain) == 0 || v.domain[0] == 1 && v.domain[len(v.domain)-1] == len(v.domain) {
-			return "<<" + strings.Join(transform(v.values, text), ", ") + ">>"
-		}
-		return text(v.domain) + text(set(v.values))
-	}
-	return fmt.Sprint(v)
-}
-
-func equal(a, b any) bool {
-	if n, ok := a.(int); ok {
-		return n == b.(int)
-	}
-	return text(a) == text(b)
-}
-
-func newSet(elements ...any) set {
-	slices.SortFunc(elements, func(a, b any) int { return cmp.Compare(text(a), text(b)) })
-	return slices.CompactFunc(elements, equal)
-}
-
-func interval(low, high int) (s set) {
-	for ; low <= high; low++ {
-		s = append(s, low)
-	}
-	return s
-}
-
-func tuple(values ...any) function { return function{interval(1, len(values)), values} }
-
-func (s set) index(v any) int {
-	return slices.IndexFunc(s, func(x any) bool { return equal(x, v) })
-}
-
-func (s set) filter(keep func(any) bool) set {
-	return slices.DeleteFunc(slices.Clone(s), func(x any) bool { return !keep(x) })
-}
 
 // domain returns the values that the variables of the random specifications can have.
 func domain(variable *name) []any {
@@ -77,6 +23,8 @@ type key struct{ use, variable *name }
 type state struct {
 	values map[key]any
 	uses   []*name // the uses whose abstract variables have values of their own
+	// ordered is set if a solver assigns the variables. Reading one too early is then an error.
+	ordered bool
 }
 
 // undetermined is the panic value for a variable that has no value yet.
@@ -87,6 +35,7 @@ type undetermined struct {
 
 func (s *state) read(k key) any {
 	if s.values[k] == nil {
+		require(!s.ordered, "the variable has no value yet")
 		panic(undetermined{s, k})
 	}
 	return s.values[k]
@@ -112,12 +61,15 @@ func (s *state) search(test func() bool) (found bool) {
 // A step is a state and its successor, which is nil for a state function.
 type step struct{ now, next *state }
 
-func (s step) holds(t *term) bool { return s.eval(t).(bool) }
+func (s step) holds(t *term) bool { return as[bool](s.eval(t)) }
 
 func (s step) unchanged(t *term) bool { return equal(step{now: s.next}.eval(t), s.eval(t)) }
 
 func (s step) enabled(uses []*name, action *term) bool {
-	s.next = &state{map[key]any{}, uses}
+	s.next = &state{map[key]any{}, uses, s.now.ordered}
+	if s.now.ordered {
+		return solver{s, true, -1}.solve(action, func() bool { return true })
+	}
 	return s.next.search(func() bool { return s.holds(action) })
 }
 
@@ -126,11 +78,47 @@ func (t *term) instance(v any) *term {
 	return t.args[len(t.args)-1].replace(t.names, []*term{literal(v)})
 }
 
+// markPart, if deferred, marks an error as one in a part of a value.
+func markPart() {
+	r := recover()
+	if u, ok := r.(undefined); ok {
+		panic(undefined{u.reason, true})
+	} else if r != nil {
+		panic(r)
+	}
+}
+
+// partly evaluates an operand of which the operator needs only a part.
+func (s step) partly(t *term) any {
+	if s.now != nil && s.now.ordered {
+		defer func() {
+			r := recover()
+			if u, ok := r.(undefined); ok && u.inPart {
+				panic(unspecified{})
+			} else if r != nil {
+				panic(r)
+			}
+		}()
+	}
+	return s.eval(t)
+}
+
+// call applies an operator argument to values.
+func (s step) call(operator *term, args ...any) any {
+	return s.eval(apply("call", append([]*term{operator}, transform(args, literal)...)...))
+}
+
 func (s step) eval(t *term) any {
 	t = t.unfold()
+	switch t.op {
+	case "function", "filter", "EXCEPT", "UNION":
+		if s.now != nil && s.now.ordered {
+			defer markPart()
+		}
+	}
 	arg := func(i int) any { return s.eval(t.args[i]) }
 	body := func(v any) any { return s.eval(t.instance(v)) }
-	satisfies := func(v any) bool { return body(v).(bool) }
+	satisfies := func(v any) bool { return as[bool](body(v)) }
 	switch t.op {
 	case "value":
 		return t.value
@@ -163,85 +151,54 @@ func (s step) eval(t *term) any {
 		}
 		return arg(2)
 	case `\E`:
-		return slices.ContainsFunc(arg(0).(set), satisfies)
+		return slices.ContainsFunc(as[set](arg(0)), satisfies)
 	case `\A`:
-		return !slices.ContainsFunc(arg(0).(set), func(v any) bool { return !satisfies(v) })
+		return !slices.ContainsFunc(as[set](arg(0)), func(v any) bool { return !satisfies(v) })
 	case "CHOOSE":
-		return arg(0).(set).filter(satisfies)[0]
+		candidates := as[set](arg(0))
+		i := slices.IndexFunc(candidates, satisfies)
+		require(i >= 0, "no element satisfies the condition")
+		return candidates[i]
 	case "filter":
-		return arg(0).(set).filter(satisfies)
+		return as[set](arg(0)).filter(satisfies)
 	case "image":
-		return newSet(transform(arg(0).(set), body)...)
+		return newSet(transform(as[set](arg(0)), body)...)
 	case "function":
-		keys := arg(0).(set)
+		keys := as[set](arg(0))
 		return function{keys, transform(keys, body)}
 	case "index":
 		if f := t.args[0].unfold(); f.op == "function" { // The function may be recursive.
-			return s.eval(f.instance(arg(1)))
+			x := arg(1)
+			require(member(x, s.partly(f.args[0])), "the argument is outside the domain")
+			return s.eval(f.instance(x))
 		}
-		f := arg(0).(function)
-		return f.values[f.domain.index(arg(1))]
+		return as[function](s.partly(t.args[0])).at(arg(1))
 	case "EXCEPT": // As in TLC, @ is a value.
-		f := arg(0).(function)
-		i, values := f.domain.index(arg(1)), slices.Clone(f.values)
-		values[i] = body(values[i])
+		f := as[function](arg(0))
+		values := slices.Clone(f.values)
+		if i := f.domain.index(arg(1)); i >= 0 {
+			values[i] = body(values[i])
+		}
 		return function{f.domain, values}
+	case `\in`, `\notin`, `\subseteq`:
+		return operate(t.op, []any{arg(0), s.partly(t.args[1])})
+	case "DOMAIN":
+		return operate(t.op, []any{s.partly(t.args[0])})
+	case "SelectSeq":
+		return tuple(set(items(arg(0))).filter(func(v any) bool { return as[bool](s.call(t.args[1], v)) })...)
+	case "FoldSet", "FoldFunction", "FoldLeft":
+		result, operand := arg(1), arg(2)
+		if f, ok := operand.(function); ok {
+			operand = set(f.values)
+		}
+		for _, v := range as[set](operand) {
+			if t.op == "FoldLeft" {
+				result = s.call(t.args[0], result, v)
+			} else {
+				result = s.call(t.args[0], v, result)
+			}
+		}
+		return result
 	}
 	return operate(t.op, transform(t.args, s.eval))
-}
-
-// operate applies an operator that needs the values of all its operands.
-func operate(op string, args []any) any {
-	switch op {
-	case "TRUE", "FALSE":
-		return op == "TRUE"
-	case `\lnot`:
-		return !args[0].(bool)
-	case "=", `\equiv`:
-		return equal(args[0], args[1])
-	case "/=":
-		return !equal(args[0], args[1])
-	case "set":
-		return newSet(args...)
-	case "tuple":
-		return tuple(args...)
-	case "record": // The fields must be in alphabetical order.
-		var f function
-		for pair := range slices.Chunk(args, 2) {
-			f.domain, f.values = append(f.domain, pair[0]), append(f.values, pair[1])
-		}
-		return f
-	case "Cardinality":
-		return len(args[0].(set))
-	case `\in`, `\notin`:
-		return args[1].(set).index(args[0]) >= 0 == (op == `\in`)
-	case `\union`:
-		return newSet(slices.Concat(args[0].(set), args[1].(set))...)
-	case `\intersect`, `\`:
-		return args[0].(set).filter(func(v any) bool { return args[1].(set).index(v) >= 0 == (op != `\`) })
-	case `\subseteq`:
-		return len(operate(`\`, args).(set)) == 0
-	}
-	a, b := args[0].(int), args[1].(int)
-	switch op {
-	case "+":
-		return a + b
-	case "-":
-		return a - b
-	case "*":
-		return a * b
-	case "%":
-		return a % b
-	case `\div`:
-		return a / b
-	case "..":
-		return interval(a, b)
-	case "<":
-		return a < b
-	case ">":
-		return a > b
-	case `\leq`:
-		return a <= b
-	}
-	panic("the reference evaluator does not support " + op)
 }

@@ -259,11 +259,42 @@ func (s *scope) call(operator *term, args []syntax.Expr) *term {
 }
 
 func (s *scope) binder(op string, bounds []syntax.Bound, body syntax.Expr) *term {
-	if len(bounds) != 1 || len(bounds[0].Names) != 1 {
-		panic("the reference evaluator supports one bound identifier")
+	last := bounds[len(bounds)-1] // In TLC, the first identifier varies fastest.
+	texts := transform(last.Names, func(id syntax.Ident) string { return id.Name })
+	if len(texts) > 1 && !last.Tuple || len(bounds) > 1 && op == "function" {
+		panic("the reference evaluator does not support these bound identifiers")
 	}
-	inner, names := s.with(bounds[0].Names[0].Name)
-	return bind(op, names, s.term(bounds[0].Set), inner.term(body))
+	inner, names := s.with(texts[0])
+	if last.Tuple {
+		for i, text := range texts {
+			inner.terms[text] = apply("index", mention(names[0]), literal(i+1))
+		}
+	}
+	if len(bounds) == 1 {
+		return bind(op, names, s.term(last.Set), inner.term(body))
+	}
+	nested := bind(op, names, s.term(last.Set), inner.binder(op, bounds[:len(bounds)-1], body))
+	if op == "image" {
+		return apply("UNION", nested)
+	}
+	return nested
+}
+
+// except returns [f EXCEPT !path = value].
+func (s *scope) except(f *term, path []syntax.Expr, value syntax.Expr) *term {
+	inner, at := s.with("@")
+	if len(path) > 1 {
+		return bind("EXCEPT", at, f, s.term(path[0]), s.except(mention(at[0]), path[1:], value))
+	}
+	return bind("EXCEPT", at, f, s.term(path[0]), inner.term(value))
+}
+
+func (s *scope) fields(op string, fields []syntax.Field) *term {
+	t := apply(op)
+	for _, f := range fields {
+		t.args = append(t.args, literal(f.Name.Name), s.term(f.Value))
+	}
+	return t
 }
 
 func (s *scope) term(expr syntax.Expr) *term {
@@ -300,7 +331,10 @@ func (s *scope) term(expr syntax.Expr) *term {
 	case *syntax.If:
 		return apply("IF", s.all(e.Cond, e.Then, e.Else)...)
 	case *syntax.Case:
-		t := s.term(e.Other)
+		t := apply("no case")
+		if e.Other != nil {
+			t = s.term(e.Other)
+		}
 		for _, arm := range slices.Backward(e.Arms) {
 			t = apply("IF", s.term(arm.Guard), s.term(arm.Value), t)
 		}
@@ -316,11 +350,11 @@ func (s *scope) term(expr syntax.Expr) *term {
 	case *syntax.Tuple:
 		return apply("tuple", s.all(e.Elems...)...)
 	case *syntax.Record:
-		t := apply("record")
-		for _, f := range e.Fields {
-			t.args = append(t.args, literal(f.Name.Name), s.term(f.Value))
-		}
-		return t
+		return s.fields("record", e.Fields)
+	case *syntax.RecordSet:
+		return s.fields("records", e.Fields)
+	case *syntax.FunctionSet:
+		return apply("functions", s.all(e.Domain, e.Range)...)
 	case *syntax.Dot:
 		return apply("index", s.term(e.Record), literal(e.Field.Name))
 	case *syntax.Index:
@@ -328,8 +362,7 @@ func (s *scope) term(expr syntax.Expr) *term {
 	case *syntax.Except:
 		t := s.term(e.Func)
 		for _, u := range e.Updates {
-			inner, at := s.with("@")
-			t = bind("EXCEPT", at, t, s.term(u.Path[0]), inner.term(u.Value))
+			t = s.except(t, u.Path, u.Value)
 		}
 		return t
 	case *syntax.Subscripted:
