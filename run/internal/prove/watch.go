@@ -36,7 +36,7 @@ func startWatch(ctx context.Context, q Request) *watch {
 	const interval = 10 * time.Millisecond
 	timeout, memory := q.Spec.Limits.Time, cmp.Or(uint64(q.Spec.Limits.Memory), explorer.DefaultMemory().Bytes)
 	w, began, heap := new(watch), time.Now(), (memory-min(programBytes, memory/2))/8*7 // A large allocation needs the rest.
-	if w.goLimit = debug.SetMemoryLimit(-1); memory > 0 && heap < uint64(w.goLimit) { // The runtime then returns free pages to the system.
+	if w.goLimit = debug.SetMemoryLimit(-1); memory > 0 && heap < uint64(w.goLimit) {  // The runtime then returns free pages to the system.
 		debug.SetMemoryLimit(int64(heap))
 	}
 	w.ctx, w.cancel = context.WithCancelCause(ctx)
