@@ -21,7 +21,7 @@ const everyCause = "MC_EVERY_CAUSE"
 // someRows keeps TestMatrixIsFresh to some rows, all of them with their causes.
 var someRows = flag.String("rows", "", "rows of the matrix to explore: scenarios, or parts of their names, separated by commas")
 
-// TestMatrixIsFresh explores every cell of both tables and holds them against
+// TestMatrixIsFresh explores every cell of the tables and holds them against
 // the recorded ones, and with them what closes the violated cells of a sample
 // of rows. Run it with -update to record what came out, with all causes, then
 // TestMatrixPage with -update to show it. With -rows it is about those rows alone,
@@ -46,17 +46,22 @@ func TestMatrixIsFresh(t *testing.T) {
 	if len(some) == 0 {
 		t.Fatalf("-rows %s: no row is of such a scenario; specs/matrix/rows.yml has them", *someRows)
 	}
-	for _, which := range []string{"generations", "releases"} {
-		columns, err := matrix.Columns(kafka.Variants, which)
+	for _, which := range []string{"generations", "releases", "branches"} {
+		columns, err := matrix.Columns(kafka.Variants, strings.Replace(which, "branches", otherBranches, 1))
 		if err != nil {
 			t.Fatal(err)
+		}
+		if which == "branches" { // Its causes come from replays, as in mc matrix without --causes.
+			credited.Owners, credited.Attribution = nil, matrix.NewAttribution(shipped, rows)
 		}
 		if *update {
 			record(t, which, among(t, which, matrix.NewTable(rows, columns), filled(t, some, columns, credited)))
 			continue
 		}
 		isRecorded(t, which, filled(t, some, columns, plain))
-		isRecorded(t, which, filled(t, sample(some), columns, credited))
+		if credited.Owners != nil {
+			isRecorded(t, which, filled(t, sample(some), columns, credited))
+		}
 	}
 }
 

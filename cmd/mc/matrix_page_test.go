@@ -72,8 +72,9 @@ For the other rows, the answer comes from the search alone. These results descri
 "Not affected" refers only to the row's own bug. Another bug may violate the same property. The list of scenarios after the release tables gives each search result with its cause, and the patch releases that fix each bug.
 
 - To look up one bug, run ` + "`mc explain KAFKA-7128`" + `.
+- To see every release branch, including those without a column here, run ` + "`mc matrix --recorded --columns releases`" + `.
 - To compare two releases, run ` + "`mc matrix --recorded --columns 3.9,4.1 --changed`" + `.
-- To check your own specs against these releases, run ` + "`mc matrix --columns releases SPEC`" + `.
+- To check your own specs against every release branch, run ` + "`mc matrix --columns releases SPEC`" + `.
 - To write an HTML report with counterexamples, run ` + "`mc matrix --recorded --columns releases -o DIR/`" + `.
 - To recompute the results and compare them with the ones on this page, run ` + "`mc matrix --strict`" + `.
 `

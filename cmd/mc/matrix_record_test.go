@@ -51,7 +51,7 @@ func filled(t *testing.T, rows []matrix.Row, columns []matrix.Column, o matrix.O
 // TestRecordIsWhatIsExplored: a cell that is taken from the record under another name
 // of a release is, to the number of states, what a search finds there.
 func TestRecordIsWhatIsExplored(t *testing.T) {
-	columns, err := matrix.Columns(kafka.Variants, "3.3,3.4,3.7,3.9,4.2,2.8.1")
+	columns, err := matrix.Columns(kafka.Variants, "3.3,3.4,3.7,3.9,4.2,2.8.1,3.9.1")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -168,5 +168,41 @@ func TestPagesOfCells(t *testing.T) {
 	all, err := filepath.Glob(filepath.Join(dir, "*"))
 	if err != nil || len(all) < 4 || len(all) > 5 {
 		t.Errorf("%q, %v", all, err)
+	}
+}
+
+// otherBranches are the columns of specs/matrix/branches.json.
+const otherBranches = "1.0,1.1,2.2,2.3,2.4,2.5,2.6,2.7,3.0,3.2,3.4,3.8,3.9,4.2,4.4"
+
+// TestEveryBranchIsRecorded checks that the releases are all branches in order, and need no search.
+func TestEveryBranchIsRecorded(t *testing.T) {
+	rows, err := matrix.CuratedRows(shipped)
+	if err != nil {
+		t.Fatal(err)
+	}
+	branches, err := recordedTable("branches")
+	if err != nil {
+		t.Fatal(err)
+	}
+	same := func(r matrix.Row, l matrix.Line) bool {
+		return r.Spec.Name == l.Spec && r.Property == l.Property && r.States == l.Limit
+	}
+	if !slices.EqualFunc(rows, branches.Rows, same) {
+		t.Fatal("the branches were recorded for other rows; run go test -tags matrix ./cmd/mc -run TestMatrixIsFresh -update")
+	}
+	table, err := matrix.Read(successfulOutput(t, "matrix", "-q", "--no-cache", "--recorded", "--json", "--columns", "releases"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var names []string
+	for _, c := range table.Columns {
+		names = append(names, c.Name)
+	}
+	const want = "0.10.2 0.11 1.0 1.1 2.0 2.1 2.2 2.3 2.4 2.5 2.6 2.7 2.8 3.0 3.1 3.2 3.3 3.4 3.5 3.6 3.7 3.8 3.9 4.0 4.0-elr 4.1 4.2 4.3 4.4"
+	if got := strings.Join(names, " "); got != want || table.Set != "releases" {
+		t.Errorf("the set %q has the columns %s, want %s", table.Set, got, want)
+	}
+	if cells := len(rows) * len(names); table.Recorded != cells {
+		t.Errorf("%d of %d cells are recorded", table.Recorded, cells)
 	}
 }

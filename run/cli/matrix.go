@@ -33,7 +33,7 @@ import (
 type matrixCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"The specs to show as table rows: spec files, directories or names of built-in specs. Default: the known bugs."`
 
-	Columns   string `placeholder:"COLUMNS" help:"The Kafka versions to show as table columns, such as 3.9,4.1. Use \"releases\" for all Kafka releases. By default, the table has one column for each major redesign of replication, such as KIP-101." generic:"Comma-separated protocol versions to compare (see mc list variants)."`
+	Columns   string `placeholder:"COLUMNS" help:"The Kafka versions to show as table columns, such as 3.9,4.1. Use \"releases\" for every Kafka release branch. By default, the table has one column for each major redesign of replication, such as KIP-101." generic:"Comma-separated protocol versions to compare (see mc list variants)."`
 	Format    string `placeholder:"FORMAT" help:"Output format: text, markdown, json or html. Default: the format that the extension of -o FILE implies, or text."`
 	JSON      bool   `name:"json" help:"Short for --format json."`
 	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. If FILE is a directory name that ends in a slash, mc writes the table as HTML, with an HTML report for each counterexample."`
@@ -110,7 +110,7 @@ func (c *matrixCommand) Run(w *world) error {
 	if len(rows) == 0 {
 		return usage("this program has no default matrix rows; name at least one spec")
 	}
-	columns, err := matrix.Columns(rows[0].Entry.Variants(), c.Columns)
+	columns, family, err := matrixColumns(rows[0].Entry.Variants(), c.Columns)
 	if err != nil {
 		return usage("--columns %s: %v", c.Columns, err)
 	}
@@ -127,6 +127,7 @@ func (c *matrixCommand) Run(w *world) error {
 	if err != nil {
 		return err
 	}
+	table.Set = cmp.Or(family, table.Set)
 	if strings.Contains(c.Columns, ",") {
 		table.DifferFirst() // who names columns asks how they differ
 	}
@@ -337,7 +338,7 @@ func (c *matrixCommand) write(w *world, t *matrix.Table) error {
 
 // compare holds the table against the recorded ones.
 func (c *matrixCommand) compare(w *world, t *matrix.Table) error {
-	recorded, err := matrix.ReadRecorded(w.Specs, w.Models.Families()...)
+	recorded, err := matrix.ReadRecorded(w.Specs, append(w.Models.Families(), branchesTable)...)
 	if err != nil {
 		return err
 	}

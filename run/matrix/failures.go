@@ -88,7 +88,7 @@ func (f *failures) recorded() error {
 			}
 		}
 	}
-	record := &Record{tables, rows}
+	record := &Record{tables: tables, rows: rows}
 	for _, s := range record.scenarios(f.entry, f.set, nil, Violated) {
 		listed := s.cell.Verdict == Violated && !s.cell.elsewhere()
 		if cell, ok := record.reopened(s); ok && !listed && s.Row.Fairness == "" {

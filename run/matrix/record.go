@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"sync"
 
 	"mc/model"
 	"mc/run/cache"
@@ -15,6 +16,10 @@ import (
 type Record struct {
 	tables *Recorded
 	rows   []Row
+
+	// branches reads the table of the release branches that are not members of their family.
+	// Only a matrix needs that table, so it is read on first use. The field may be nil.
+	branches func() (*Recorded, error)
 }
 
 // NewRecord is that of a suite.
@@ -24,7 +29,8 @@ func NewRecord(s *suite.Suite) (*Record, error) {
 		return nil, err
 	}
 	rows, err := CuratedRows(s)
-	return &Record{tables, rows}, err
+	branches := sync.OnceValues(func() (*Recorded, error) { return ReadRecorded(s.Specs, "branches") })
+	return &Record{tables, rows, branches}, err
 }
 
 // cell finds the recorded cell of a row under a column, if there is one of the same:
@@ -37,8 +43,17 @@ func (r *Record) cell(row *Row, c Column) (Cell, bool) {
 	if found, ok := r.tables.Cell(row.Spec.Name, row.Property, c.Name); ok || c.As == "" {
 		return found, ok
 	}
-	found, ok := r.tables.Cell(row.Spec.Name, row.Property, c.As)
-	return found, ok && row.actsAlike(c, Column{Name: c.As})
+	if found, ok := r.tables.Cell(row.Spec.Name, row.Property, c.As); ok && row.actsAlike(c, Column{Name: c.As}) {
+		return found, true
+	}
+	if r.branches == nil {
+		return Cell{}, false
+	}
+	branches, err := r.branches()
+	if err != nil {
+		return Cell{}, false // The cell is searched instead.
+	}
+	return branches.Cell(row.Spec.Name, row.Property, c.Name)
 }
 
 // equal reports whether two rows ask the same within the same limits.

@@ -9,8 +9,8 @@ import (
 )
 
 // branches lists Kafka's release branches with the last patch release that History
-// covers. A branch that names a generation is a preset, which has its own column in
-// mc matrix. Every other branch names the preset that it is compared with.
+// covers. A branch that names a generation is a preset. Every other branch names the
+// preset that it is compared with.
 var branches = []struct {
 	name               string
 	lastPatch          int
