@@ -57,14 +57,14 @@ func (w *walker) predecessors() []core.State {
 	return states[:w.status.Level-1]
 }
 
-// within is core.Step.Within for a successor of the current state.
-func (w *walker) within(st *core.Step) bool {
+// within reports whether the constraints allow a step from the current state of g.
+func (w *walker) within(g *core.Stepper, rule uint16, after core.Ptr) bool {
 	if w.status == nil {
-		return st.Within()
+		return g.Within(after) && g.Allows(after)
 	}
 	w.status.Generated++
-	w.focus(w.at, st.Action.Rule)
-	within := w.single.Within(st.State)
+	w.focus(w.at, rule)
+	within := g.Within(after)
 	w.focus(w.at-1, 0)
-	return within && w.single.Allows(st.State)
+	return within && g.Allows(after)
 }

@@ -41,24 +41,63 @@ func (w *walker) drawForAllRules() {
 	w.generated = 0
 	w.dropPending()
 	w.stopOn(w.single.Successors(w.state, func(st *core.Step) {
-		w.generated++
-		c, within := &w.byRule[st.Action.Rule], w.within(st)
-		if within {
-			if c.seen++; w.below(c.seen) == 0 {
-				w.m.Copy(c.state, st.State)
-				c.action, c.pending = st.Action, len(w.pending.steps)
-			}
-		}
-		if w.m.Source == nil || w.weights[st.Action.Rule] == 0 {
-			return
-		}
-		w.pending.steps = append(w.pending.steps, successor{st.Action, within})
-		w.pending.words = append(w.pending.words, w.m.WordsOf(st.State)...)
-		if len(w.pending.steps) == maxPending {
-			w.stopOn(w.steps.Guard(func() { w.checkPending(func(int, successor) bool { return true }) }))
-			w.dropPending()
+		if w.offer(w.single, st.Action, st.State); len(w.pending.steps) == maxPending {
+			w.stopOn(w.steps.Guard(w.checkAllPending))
 		}
 	}))
+}
+
+// offer adds a successor that g has generated to the choice for its rule, and to the pending ones.
+func (w *walker) offer(g *core.Stepper, a model.Action, after core.Ptr) {
+	w.generated++
+	c, within := &w.byRule[a.Rule], w.within(g, a.Rule, after)
+	if within {
+		if c.seen++; w.below(c.seen) == 0 {
+			w.m.Copy(c.state, after)
+			c.action, c.pending = a, len(w.pending.steps)
+		}
+	}
+	if w.m.Source != nil && w.weights[a.Rule] > 0 {
+		w.pending.steps = append(w.pending.steps, successor{a, within})
+		w.pending.words = append(w.pending.words, w.m.WordsOf(after)...)
+	}
+}
+
+// drawForRule expands one rule and draws one of its steps. If the constraints allow none,
+// it checks the successors and reports false.
+func (w *walker) drawForRule(rule int) bool {
+	c := &w.byRule[rule]
+	c.seen, w.pending.steps, w.pending.words = 0, w.pending.steps[:0], w.pending.words[:0]
+	if w.steps.NextOf(rule); c.seen == 0 && len(w.pending.steps) > 0 {
+		w.checkAllPending()
+	}
+	return c.seen > 0
+}
+
+// receive takes a successor from drawForRule.
+func (w *walker) receive(a model.Action, s core.Ptr) {
+	w.m.Copy(w.arrived, s)
+	w.steps.Select(w.arrived)
+	w.offer(&w.steps.Stepper, a, w.arrived)
+	if w.steps.Select(nil); len(w.pending.steps) == maxPending {
+		w.checkAllPending()
+	}
+}
+
+// countUndrawn expands the rules that the walk lacks, until it is clear that the state is no deadlock.
+func (w *walker) countUndrawn() {
+	defer w.steps.Receive(w.receive)
+	for rule := 0; rule < len(w.m.Rules) && w.generated == 0; rule++ {
+		if !w.m.Rules[rule].Absent && !slices.ContainsFunc(w.own, func(d draw) bool { return d.rule == rule }) {
+			w.steps.Receive(func(model.Action, core.Ptr) { w.generated++ })
+			w.steps.NextOf(rule)
+		}
+	}
+}
+
+func (w *walker) checkAllPending() {
+	w.checkPending(func(int, successor) bool { return true })
+	w.dropPending()
 }
 
 func (w *walker) dropPending() {

@@ -55,10 +55,12 @@ type walker struct {
 
 	// These fields serve a model that expands all rules at once.
 	byRule      []choice
-	generated   int // the number of successors of the current state
+	actionFirst bool // it expands one rule at a time instead
+	generated   int  // the number of successors of the current state so far
 	pending     successors
 	alternative *successor // the pending successor that is being checked
 	other       core.Ptr   // its state
+	arrived     core.Ptr   // the successor that has just been generated
 
 	sampling bool         // keep some states for the recoder
 	samples  []core.State // of this round
@@ -114,6 +116,10 @@ func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.D
 		for range m.Rules {
 			w.byRule = append(w.byRule, choice{state: m.New()})
 		}
+	}
+	if o.ActionFirst && m.NextOf != nil {
+		w.actionFirst, w.arrived = true, m.New()
+		w.steps.Receive(w.receive)
 	}
 	return w
 }
@@ -233,7 +239,9 @@ func (w *walker) swarm(fault bool) uint64 {
 // step takes a random step; it reports false if there is none.
 func (w *walker) step() bool {
 	w.at++
-	if w.byRule != nil {
+	if w.actionFirst {
+		w.generated = 0
+	} else if w.byRule != nil {
 		w.drawForAllRules()
 	}
 	w.drawn = append(w.drawn[:0], w.own...)
@@ -264,6 +272,9 @@ func (w *walker) step() bool {
 // draw draws a step of a rule; it reports false if the rule has none.
 func (w *walker) draw(rule int) bool {
 	if w.byRule != nil {
+		if w.actionFirst && !w.drawForRule(rule) {
+			return false
+		}
 		c := &w.byRule[rule]
 		w.m.Copy(w.chosen, c.state)
 		w.action = c.action
@@ -337,6 +348,9 @@ func (w *walker) checkState(state core.Ptr, within bool) {
 func (w *walker) checkEnd() {
 	if w.byRule != nil {
 		w.checkAlternatives(-1)
+		if w.actionFirst {
+			w.countUndrawn()
+		}
 		w.checker.CheckExpanded(w.state, w.generated)
 		return
 	}

@@ -56,6 +56,15 @@ func (g *BatchStepper) Next() {
 	g.phase = idle
 }
 
+// NextOf is Next for System.NextOf.
+func (g *BatchStepper) NextOf(rule int) {
+	g.phase = expanding
+	if err := g.sys.NextOf(rule, g.current, g.emit); err != nil {
+		Fail(err)
+	}
+	g.phase = idle
+}
+
 // Gather generates the successors of the current state and returns their number.
 // The sink may receive some of them only in a later call.
 func (g *BatchStepper) Gather() int {

@@ -54,6 +54,10 @@ type System struct {
 	// two goroutines at once. NewWorker itself may be called concurrently.
 	NewWorker func() *System
 
+	// NextOf, if set, is the model's NextFunc for one rule. It does not evaluate the other
+	// rules, and therefore misses their errors.
+	NextOf func(rule int, s Ptr, emit func(model.Action, Ptr)) error
+
 	// Key, if set, writes the deduplication key of s to KeyWords zeroed words, like
 	// a VIEW in TLC. Of the states with one key, a search keeps the first it finds.
 	Key      func(s Ptr, key []uint64)

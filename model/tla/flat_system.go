@@ -83,7 +83,8 @@ func (w *flatWorker) system() *core.System {
 		state := make([]uint64, w.words)
 		base.Init(func(s core.Ptr) { add(w.encode(state, s)) })
 	}
-	sys.SetNext(w.next)
+	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return w.next(allActions, s, emit) })
+	sys.NextOf = w.next
 	sys.View = func(s core.Ptr) model.View { return base.View(w.decode(0, s)) }
 	sys.Render = func(s core.Ptr) string { return base.Render(w.decode(0, s)) }
 	sys.Digest = func(s core.Ptr, buf []byte) []byte { return base.Digest(w.decode(0, s), buf) }
@@ -129,15 +130,15 @@ func (w *flatWorker) encode(words []uint64, s core.Ptr) core.Ptr {
 // convert runs a conversion, which fails only if the table of values is full.
 func (w *flatWorker) convert(conversion func()) { failOn(catch(w.spec.resolved.Next.Span, conversion)) }
 
-func (w *flatWorker) next(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {
 	out := w.spare
 	if w.spare = nil; out == nil {
 		out = new(flat.Successors)
 		w.warm.CompareAndSwap(nil, w.machine)
 	}
-	if !w.machine.Next(w.packed(s), out) {
+	if action == allActions && !w.machine.Next(w.packed(s), out) || action != allActions && !w.machine.NextOf(action, w.packed(s), out) {
 		w.spare = out
-		return w.originalNext(s, emit)
+		return w.originalNext(action, s, emit)
 	}
 	for i, action := range out.Actions {
 		emit(model.Action{Rule: action}, core.PtrOf(&out.States[i*w.words]))
@@ -146,11 +147,15 @@ func (w *flatWorker) next(s core.Ptr, emit func(model.Action, core.Ptr)) error {
 	return nil
 }
 
-func (w *flatWorker) originalNext(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+func (w *flatWorker) originalNext(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {
 	w.givenUp.Add(1)
 	state, successor := make(eval.State, len(w.decoded[0])), make([]uint64, w.words)
 	w.decodeTo(state, s)
-	return w.base.Next()(pointerTo(state), func(a model.Action, after core.Ptr) { emit(a, w.encode(successor, after)) })
+	receive := func(a model.Action, after core.Ptr) { emit(a, w.encode(successor, after)) }
+	if action != allActions {
+		return w.base.NextOf(action, pointerTo(state), receive)
+	}
+	return w.base.Next()(pointerTo(state), receive)
 }
 
 func (w *flatWorker) stateTest(formulas []*eval.Formula, original func(core.Ptr) bool) func(core.Ptr) bool {

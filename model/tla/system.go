@@ -28,7 +28,9 @@ func (w *worker) system() *core.System {
 	if n := len(s.resolved.Variables); s.HasBehavior() && n > 0 && n <= flat.MaxVariables && !s.options.NoCompile && s.isCompilable() {
 		sys.NewRecoder = s.newRecoder
 	}
-	sys.SetNext(w.nextFunc())
+	nextOf := w.nextFunc()
+	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return nextOf(allActions, s, emit) })
+	sys.NextOf = nextOf
 	if s.HasBehavior() {
 		sys.Conjuncts, sys.CountConjuncts = s.conjuncts, w.countConjuncts
 	}

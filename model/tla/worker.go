@@ -104,19 +104,25 @@ func (w *worker) initialStates(add func(core.Ptr)) {
 	}))
 }
 
-// nextFunc returns the successor function of a search. It allocates nothing per state.
-func (w *worker) nextFunc() core.NextFunc {
+// allActions takes the place of the index of an action.
+const allActions = -1
+
+// nextFunc returns the successor function for one action or allActions. It allocates nothing per state.
+func (w *worker) nextFunc() func(int, core.Ptr, func(model.Action, core.Ptr)) error {
 	yield := func(action int, successor eval.State) bool {
 		w.emit(model.Action{Rule: uint16(action)}, pointerTo(successor))
 		return true
 	}
-	return func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	return func(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {
 		outer := w.emit
 		w.emit = emit
 		defer func() {
 			w.emit = outer
 			w.endExpansion()
 		}()
+		if action != allActions {
+			return publicError(w.beginExpansion().NextOf(action, w.state(s), yield))
+		}
 		return publicError(w.beginExpansion().Next(w.state(s), yield))
 	}
 }

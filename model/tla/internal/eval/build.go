@@ -27,8 +27,9 @@ type lowerer struct {
 	hasEffects   bool // the formula may have effects other than printing
 	unprimedBank int  // of the formula
 	root         *frame
-	*splitting           // nil unless the lowerer belongs to a Specializer
-	probes       *probes // nil unless the unit is observed
+	*splitting                 // nil unless the lowerer belongs to a Specializer
+	probes       *probes       // nil unless the unit is observed
+	single       *singleAction // nil unless the relation is lowered for one action
 
 	lastID     int
 	lowered    int

@@ -72,7 +72,9 @@ func (m *Machine) resetEffects() {
 	} else {
 		e.pool = e.pool[:0]
 		for _, index := range m.program.effectMemos {
-			clear(m.memos[index].entries)
+			if index < len(m.memos) { // The Machine need not have run every formula.
+				clear(m.memos[index].entries)
+			}
 		}
 	}
 }

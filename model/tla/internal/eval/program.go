@@ -39,7 +39,8 @@ type Program struct {
 	unfolded     []*ir.Def // for which foldOverLog has failed
 	validatesLog bool      // the next-state relation reads a log
 	init, next   *Formula
-	observed     func() (*unit, error) // the next-state relation with probes
+	observed     func() (*unit, error)      // the next-state relation with probes
+	byAction     func() ([]*Formula, error) // the next-state relation for each action
 	actions      []Action
 	actionIndex  map[string]int
 	effectMemos  []int     // the memo tables that refer to effectLog.pool
@@ -77,6 +78,8 @@ const (
 	nextRole
 	stepTestRole // like expressionRole; see Program.StepTest
 	observedRole // like nextRole, with probes
+	// The role firstActionRole+i is nextRole for action i alone.
+	firstActionRole
 )
 
 // bank returns the bank of the unprimed variables.
@@ -138,6 +141,7 @@ func Compile(spec *ir.Spec, options Options) (*Program, error) {
 	})
 	p.listActions()
 	p.observed = sync.OnceValues(func() (*unit, error) { return p.compile(spec.Next.Expr, observedRole, nil, false) })
+	p.byAction = sync.OnceValues(p.compileActions)
 	var err error
 	if p.init, err = p.formula(spec.Init.Expr, initRole, nil); err != nil {
 		return nil, err
@@ -177,6 +181,9 @@ func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (u
 		}
 	}()
 	l := p.newLowerer(optimize)
+	if r >= firstActionRole {
+		l.single, r = &singleAction{int(r - firstActionRole), map[Part]bool{}}, nextRole
+	}
 	if optimize {
 		l.hoisting = p.hoistingFor(e, r)
 	}

@@ -124,6 +124,9 @@ func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*en
 	l.descend(e)
 	defer func() { l.nesting-- }()
 	s.expr, s.use, s.entry = e, l.enter(s.use, e.Instance), nil
+	if !l.single.isIn(l.program, Part{e, name}) {
+		return l.constant(s, value.False)
+	}
 	outer := name
 	parts, name := l.program.split(e, name)
 	if name.subaction = outer.subaction; name.subaction == nil && (parts == nil || endsSubaction(e)) {

@@ -25,6 +25,7 @@ type Machine struct {
 	out *Successors
 
 	program        *Program
+	byAction       []operation // nil until it is needed
 	evaluator      *eval.Machine
 	heap           *value.Heap
 	permuter       *value.Permuter // nil until it is needed
@@ -83,6 +84,19 @@ type Successors struct {
 // Next sets out to the successors of a state, in the order of eval.Machine.Next.
 // It reports false if the Machine gives up.
 func (m *Machine) Next(state []uint64, out *Successors) bool {
+	return m.expand(m.program.next, state, out)
+}
+
+// NextOf is Next for the action with the given index in eval.Program.Actions.
+func (m *Machine) NextOf(action int, state []uint64, out *Successors) bool {
+	if m.byAction == nil {
+		m.byAction = m.program.byAction()
+		m.addTables()
+	}
+	return m.expand(m.byAction[action], state, out)
+}
+
+func (m *Machine) expand(relation operation, state []uint64, out *Successors) bool {
 	out.States, out.Actions = out.States[:0], out.Actions[:0]
 	if m.out != out {
 		m.out = out
@@ -90,7 +104,7 @@ func (m *Machine) Next(state []uint64, out *Successors) bool {
 	m.begin()
 	if m.load(state); !m.failed() {
 		m.restoreNext(state[:len(m.next)])
-		m.program.next.run(m)
+		relation.run(m)
 	}
 	if m.states++; m.failed() {
 		m.misses++

@@ -29,7 +29,7 @@ func (c *Counts) Add(other Counts) {
 // Audit compares compiled code with the evaluator in up to limit reachable states of a model that
 // can be compiled. It continues past errors and violations, and returns the first difference.
 //
-// For each state, it compares the successors and their order, the constraints, the properties, the
+// For each state, it compares the successors of all actions and of each, their order, the constraints, the properties, the
 // atoms of temporal formulas, every error, and the states that SYMMETRY and VIEW identify with it.
 // It does so for each form of all variables, and with each variable in turn as a handle. The
 // layouts come first from a small sample and have faults, so that the compiled code often gives up.
@@ -42,6 +42,9 @@ func Audit(sys *core.System, limit int) (Counts, error) {
 	a.current, a.encoded = sys, a.states
 	for _, s := range a.states {
 		o := observe(sys, a.reduction, s, func(s core.State) core.State { return s })
+		if o.conflict != nil {
+			return a.counts, fmt.Errorf("in the state %s, %w", sys.Render(s.Ptr()), o.conflict)
+		}
 		if a.want = append(a.want, o); o.failed {
 			a.counts.Errors++
 		}

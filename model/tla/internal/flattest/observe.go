@@ -4,10 +4,12 @@ package flattest
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"mc/internal/core"
 	"mc/internal/temporal"
+	"mc/model"
 )
 
 // A fact is one result of a System, in a form that does not depend on the encoding.
@@ -22,6 +24,7 @@ type observation struct {
 	facts    []fact
 	identity string // depends on the encoding
 	failed   bool   // some fact is an error
+	conflict error  // two facts contradict each other
 }
 
 // observe evaluates everything in a state. The function restore converts a state to the original encoding.
@@ -40,6 +43,22 @@ func observe(sys *core.System, r core.Reduction, state core.State, restore func(
 		steps = append(steps, core.Transition{Action: st.Action, After: sys.State(st.State)})
 	}); err != nil {
 		o.facts, o.failed = append(o.facts, fact{subject: "error after successors", index: len(steps), result: err.Error()}), true
+	}
+	for rule := range sys.Rules {
+		var own []core.State
+		note("the action alone", rule, func() bool {
+			if err := sys.NextOf(rule, s, func(_ model.Action, after core.Ptr) { own = append(own, sys.State(after)) }); err != nil {
+				core.Fail(err)
+			}
+			return true
+		})
+		for _, after := range own {
+			o.facts = append(o.facts, fact{subject: "successor by the action alone", index: rule, successor: restore(after)})
+		}
+		if !o.failed && !slices.EqualFunc(own, slices.DeleteFunc(slices.Clone(steps), func(t core.Transition) bool { return int(t.Action.Rule) != rule }),
+			func(after core.State, t core.Transition) bool { return after == t.After }) && !sys.Rules[rule].Absent {
+			o.conflict = fmt.Errorf("the action %s has other successors alone than in the next-state relation", sys.Rules[rule].Name)
+		}
 	}
 	stateAtoms, stepAtoms := countAtoms(sys.Temporal)
 	note("constraint", 0, func() bool { return sys.Within == nil || sys.Within(s) })

@@ -47,6 +47,7 @@ func modes() (list []*mode) {
 		&mode{name: "shard tasks", command: shardTasks, words: shards, lacks: unsharded, slow: true, run: runShards},
 		&mode{name: "shard inline", command: shardInline, words: shards, lacks: unsharded, run: runShards},
 		&mode{name: "simulate", command: simulate, flags: "--depth 30", run: runSimulation},
+		&mode{name: "simulate action first", command: simulate, flags: "--depth 30 --action-first", run: runSimulation},
 		&mode{name: "tlc", command: tlcSearch, run: runTLC},
 		&mode{name: "tlc dfid", command: tlcSearch, flags: "-dfid 1000", run: runTLC},
 		&mode{name: "tlc deque", command: tlcSearch, flags: "-Dtlc2.tool.queue.IStateQueue=StateDeque", words: []string{explorer.DepthFirst}, run: runTLC},
