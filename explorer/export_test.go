@@ -79,3 +79,9 @@ func (o Options) WithNarrowLevels() Options {
 	o.firstNarrowDepth = 1
 	return o
 }
+
+// WithEagerStates returns o with another number of states in which all fairness conditions are evaluated.
+func (o Options) WithEagerStates(states uint64) Options {
+	o.eagerStates = states
+	return o
+}

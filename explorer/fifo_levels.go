@@ -11,6 +11,7 @@ package explorer
 //   - An option that would ignore the key or the side data is refused.
 
 import (
+	"cmp"
 	"fmt"
 	"sync"
 	"time"
@@ -25,8 +26,9 @@ import (
 // fifoLevels is the levelStore for FIFO order.
 type fifoLevels struct {
 	*breadthFirst
-	set   *store.Ranked
-	files *fifoFiles // see fifo_disk.go
+	set    *store.Ranked
+	files  *fifoFiles    // see fifo_disk.go
+	record *graph.Record // nil unless the search has temporal formulas
 
 	workers     []*fifoWorker // created on demand, because each needs its own evaluator
 	running     sync.WaitGroup
@@ -41,6 +43,14 @@ type fifoLevels struct {
 	copyState func(rank uint64, to core.Ptr)
 }
 
+const (
+	// recordShare is the ratio of the memory limit to the size of the recorded steps.
+	recordShare = 16
+	// eagerStates is the number of states in which a liveness check evaluates all fairness conditions.
+	// A condition that cannot be evaluated usually fails in one of them.
+	eagerStates = 1000
+)
+
 func newFIFOLevels(b *breadthFirst) (_ *fifoLevels, err error) {
 	s := b.s
 	s.limitCaches()
@@ -49,6 +59,9 @@ func newFIFOLevels(b *breadthFirst) (_ *fifoLevels, err error) {
 		KeyWords: s.keyWords(s.m), Rules: len(s.m.Rules), Side: s.m.SideData, Committed: f.applyLimits})
 	if err != nil {
 		return nil, err
+	}
+	if s.m.Temporal != nil && s.m.HasNext() && len(s.temporal()) > 0 {
+		f.record = graph.NewRecord((s.limits.Memory + recordShare - 1) / recordShare)
 	}
 	f.files = f.openFiles()
 	f.startRecoder()
@@ -61,7 +74,7 @@ func (f *fifoLevels) addWorker() {
 	f.workers, f.checkers = append(f.workers, w), append(f.checkers, &w.x.Checker)
 }
 
-func (f *fifoLevels) bytes() uint64 { return f.files.Bytes() }
+func (f *fifoLevels) bytes() uint64 { return f.files.Bytes() + f.record.Bytes() }
 func (f *fifoLevels) free()         { f.set.Free() }
 
 // applyLimits is called whenever the set has grown.
@@ -151,11 +164,28 @@ func (f *fifoLevels) expandInMemory() error {
 	case halted:
 		return nil
 	}
+	expanded := f.distinct()
 	if err := f.addNewStates(); err != nil {
 		return err
 	}
 	f.cover()
-	return nil
+	return f.resolveSteps(expanded)
+}
+
+// resolveSteps completes the record of the given number of states.
+func (f *fifoLevels) resolveSteps(expanded uint64) error {
+	if !f.record.Active() {
+		return nil
+	}
+	if f.set.External() {
+		f.record.Drop()
+		return nil
+	}
+	index, err := f.set.Index(f.set.Len(), 0)
+	if err == nil {
+		f.record.Resolve(index, expanded)
+	}
+	return err
 }
 
 // addNewStates adds the states that no level has yet as a level.
@@ -316,7 +346,8 @@ func (f *fifoLevels) expandedStates(states, memory uint64) (*expandedStates, err
 		return nil, err
 	}
 	return &expandedStates{copy: index, behaviors: f, Options: graph.Options{Model: f.system, Packer: f.packer, States: index,
-		Levels: []store.Level{index.Level()}, Steps: s.total.Generated, Workers: s.opt.Workers, Reduction: s.reduction()}}, nil
+		Levels: []store.Level{index.Level()}, Steps: s.total.Generated, Workers: s.opt.Workers, Reduction: s.reduction(),
+		Record: f.record, Eager: cmp.Or(s.opt.eagerStates, eagerStates)}}, nil
 }
 
 // The remaining methods and traceFailure implement behaviorSource.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/graph"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
@@ -27,14 +28,19 @@ type fifoWorker struct {
 	found     bool          // the portion has a find
 	generated uint64        // added to Tally.Generated, this gives the successors of the portion
 
+	steps graph.Steps // of the portion, if the search records them
+
 	newFinds []int // the properties whose finds are still in the current encoding
 	_        [16]uint64
 }
 
 func newFIFOWorker(f *fifoLevels) *fifoWorker {
 	w := &fifoWorker{levels: f, s: f.s, writer: f.set.Writer(), buf: make([]uint64, maxPortion*f.packer.Words())}
-	w.x = expand.NewFIFO(f.s.expanderOptions(f.system),
-		expand.Output{Writer: w.writer, Decided: w.decided, CheapKeys: f.restoring != nil && !f.s.opt.Symmetry})
+	out := expand.Output{Writer: w.writer, Decided: w.decided, CheapKeys: f.restoring != nil && !f.s.opt.Symmetry}
+	if f.record.Active() {
+		out.Step = w.recordStep
+	}
+	w.x = expand.NewFIFO(f.s.expanderOptions(f.system), out)
 	return w
 }
 
@@ -67,6 +73,7 @@ func (w *fifoWorker) visitPortion(p store.Portion) bool {
 	w.writer.Start(p)
 	defer w.writer.Finish()
 	w.rest, w.states, w.found, w.generated = p, states, false, -w.x.Tally.Generated
+	w.steps = graph.Steps{From: p.From, Counts: w.steps.Counts[:0], Rules: w.steps.Rules[:0], Keys: w.steps.Keys[:0]}
 	for ; w.rest.From < w.rest.To && err == nil; err = w.x.Err() {
 		if f.first.precedes(event{rank: w.rest.From}) {
 			return false
@@ -80,6 +87,9 @@ func (w *fifoWorker) visitPortion(p store.Portion) bool {
 	if err != nil {
 		w.failure = err
 		w.s.limits.Halt(limit.Reason{})
+	}
+	if f.record.Active() {
+		f.record.Add(&w.steps)
 	}
 	w.s.progress.generated.Add(w.x.Tally.Generated + w.generated)
 	return true
@@ -99,9 +109,26 @@ func (w *fifoWorker) visitStates() {
 		x.Check()
 		w.at.expanding = true
 		if !limits.CheckOnly.Load() && !f.first.precedes(event{rank: rank, expanding: true}) {
+			if f.record != nil {
+				w.steps.Counts, w.steps.Rules = append(w.steps.Counts, 0), append(w.steps.Rules, 0)
+			}
 			x.Expand()
 		}
 	}
+}
+
+// recordStep adds a step from the state being expanded.
+func (w *fifoWorker) recordStep(key []uint64, rule uint16) {
+	const mostWords = 1 << 22 // One state can have endless successors.
+	if len(w.steps.Keys) > mostWords {
+		w.steps.Incomplete = true
+		return
+	}
+	last := len(w.steps.Counts) - 1
+	if w.steps.Counts[last]++; w.steps.Counts[last] == 1 {
+		w.steps.Rules[last] = rule
+	}
+	w.steps.Keys = append(w.steps.Keys, key...)
 }
 
 // decided ends the search at a violation, if the options ask for that.

@@ -39,7 +39,7 @@ func (s *search) decideFormulas(g *graph.Graph, source behaviorSource, fates []*
 		}
 		all = append(all, cases[i]...)
 	}
-	if err := g.Label(&graph.Questions{Atoms: temporal.AtomsOf(all)}); err != nil {
+	if err := g.Label(&graph.Questions{Atoms: temporal.AtomsOf(all), Fairness: temporal.CommonFairness(all)}); err != nil {
 		if failure, ok := errors.AsType[*graph.AtomError](err); ok {
 			return source.traceFailure(failure.Err, failure.Rank)
 		}

@@ -119,3 +119,29 @@ func AtomsOf(cases []Case) *Atoms {
 	a.States, a.Steps = slices.Compact(a.States), slices.Compact(a.Steps)
 	return a
 }
+
+// CommonFairness returns the weak and strong fairness conditions that all cases have, and
+// whose atoms occur in no other way.
+func CommonFairness(cases []Case) (common []Fairness) {
+	count, others := map[Fairness]int{}, make([]Case, len(cases))
+	for i, c := range cases {
+		own := map[Fairness]bool{}
+		for _, f := range slices.Concat(c.Weak, c.Strong) {
+			if own[f] {
+				continue
+			}
+			if own[f], count[f] = true, count[f]+1; count[f] == len(cases) {
+				common = append(common, f)
+			}
+		}
+		others[i].conjuncts = slices.DeleteFunc(slices.Clone(c.conjuncts), func(f *Formula) bool { return f.Op == Weak || f.Op == Strong })
+	}
+	used, states, steps := AtomsOf(others), map[int]int{}, map[int]int{}
+	for f := range count {
+		states[f.Enabled]++
+		steps[f.Taken]++
+	}
+	return slices.DeleteFunc(common, func(f Fairness) bool {
+		return states[f.Enabled] > 1 || steps[f.Taken] > 1 || slices.Contains(used.States, f.Enabled) || slices.Contains(used.Steps, f.Taken)
+	})
+}

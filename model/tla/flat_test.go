@@ -116,7 +116,7 @@ func searchResult(t *testing.T, load func(Options) *Spec, seed int, counts *flat
 // simulationResult is searchResult for a simulation.
 func simulationResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches) (lines []string) {
 	spec := load(Options{NoCompile: counts == nil})
-	o := simulate.Options{Walks: 6 * simulate.Round, Depth: 6, Workers: 1, KeepGoing: true, Check: spec.Checks()}
+	o := simulate.Options{Walks: 6 * simulate.Round, Depth: 6, Workers: 1, KeepGoing: true, Check: spec.Checks(), ActionFirst: seed%4 < 2}
 	if counts != nil {
 		o.Workers += seed % 2
 	}

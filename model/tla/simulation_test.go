@@ -2,6 +2,7 @@ package tla_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,7 +26,7 @@ func TestSimulationAgreesOnProperties(t *testing.T) {
 		if strings.Contains(t.Name(), "seventy") {
 			depth = 1500
 		}
-		r, err := simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 16, Depth: depth, Workers: 2, Check: spec.Checks()})
+		r, err := simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 16, Depth: depth, Workers: 2, Check: spec.Checks(), ActionFirst: len(t.Name())%2 == 0})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -45,6 +46,57 @@ func TestSimulationAgreesOnProperties(t *testing.T) {
 	})
 	if lassos == 0 {
 		t.Error("no walk violated a liveness property")
+	}
+}
+
+func TestActionFirst(t *testing.T) {
+	const module = `---- MODULE M ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Up == x = 0 /\ x' \in 1..50
+Out == x > 0 /\ x' = -1
+Fails == x' = 1 \div x
+Next == Up \/ Out
+Risky == Up \/ Fails
+Within == x >= 0
+NotSeven == x # 7
+====`
+	walk := func(config string, o simulate.Options) (*tla.Spec, *simulate.Result[core.State], error) {
+		spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init "+config), tla.Options{}))
+		o.Walks, o.Depth, o.ActionFirst, o.Check, o.StopAtFirst = 1, 2, true, spec.Checks(), true
+		r, err := simulate.WalkSystem(t.Context(), spec.System(), o)
+		return spec, r, err
+	}
+	for _, c := range []struct {
+		name, config string
+		weights      map[string]int
+		found        bool
+	}{
+		{"every successor of the action is checked", "NEXT Next INVARIANT NotSeven", nil, true},
+		{"an excluded successor is checked", "NEXT Next CONSTRAINT Within INVARIANT Within", nil, true},
+		{"an excluded successor is no deadlock", "NEXT Next CONSTRAINT Within", nil, false},
+		{"an action without weight prevents a deadlock", "NEXT Next", map[string]int{"Out": 0}, false},
+		{"a state without successors is a deadlock", "NEXT Up", nil, true},
+	} {
+		_, r, err := walk(c.config, simulate.Options{Weights: c.weights})
+		if err != nil || slices.ContainsFunc(r.Properties, func(p simulate.Property[core.State]) bool { return p.Found }) != c.found {
+			t.Errorf("%s: got %+v, %v", c.name, r, err)
+		}
+	}
+	// A walk meets the violation or the error, depending on the action that it draws.
+	violations, failures := 0, 0
+	for seed := range uint64(16) {
+		spec, r, err := walk("NEXT Risky INVARIANT NotSeven", simulate.Options{Seed: seed})
+		if err != nil {
+			failures++
+			continue
+		}
+		violations++
+		must(traces.RecordSystem(spec.System(), r.Properties[0].Short, traces.Meta{MC: "test", Property: "NotSeven", Verdict: model.Violated}))
+	}
+	if violations == 0 || failures == 0 {
+		t.Errorf("got %d violations and %d errors, want both", violations, failures)
 	}
 }
 

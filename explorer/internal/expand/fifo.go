@@ -26,6 +26,8 @@ type Output struct {
 	Offer  func(key, state []uint64, rule uint16)
 	// Decided is called when a property has a new find.
 	Decided func(property int, at Where)
+	// Step, if set, receives the key of each successor that differs from its state and that the constraints allow.
+	Step func(key []uint64, rule uint16)
 	// CheapKeys says that computing a key and the state constraint is faster than caching them.
 	CheapKeys bool
 }
@@ -69,7 +71,7 @@ func (x *FIFOExpander) Begin(open *Roster) {
 		return
 	}
 	x.steps.WithArgs(len(open.steps) > 0)
-	if x.out.Offer != nil || x.keyed || x.padded != nil || x.m.Within != nil || x.m.ActionConstraint != nil || len(open.steps) > 0 || open.counts.Coverage {
+	if x.out.Offer != nil || x.out.Step != nil || x.keyed || x.padded != nil || x.m.Within != nil || x.m.ActionConstraint != nil || len(open.steps) > 0 || open.counts.Coverage {
 		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(a, s) })
 		return
 	}
@@ -167,14 +169,18 @@ func (x *FIFOExpander) offerState(rule uint16, s core.Ptr) {
 	switch {
 	case !repeated && x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && !x.steps.Allows(s):
 		x.CheckExcluded(s)
-	case !repeated:
-		switch {
-		case x.out.Offer != nil:
-			x.out.Offer(x.steps.Identity(s), x.m.WordsOf(s), rule)
-		case x.keyed:
-			x.out.Writer.Add(unsafe.Pointer(unsafe.SliceData(x.steps.Identity(s))), unsafe.Pointer(s), x.link|uint64(rule))
-		default:
-			x.out.Writer.Add(unsafe.Pointer(s), unsafe.Pointer(s), x.link|uint64(rule))
+	case !repeated || x.out.Step != nil:
+		key := x.m.WordsOf(s)
+		if x.keyed {
+			key = x.steps.Identity(s)
+		}
+		if x.out.Step != nil && x.rank != store.Root && !x.m.Equal(s, x.in) {
+			x.out.Step(key, rule)
+		}
+		if x.out.Offer != nil {
+			x.out.Offer(key, x.m.WordsOf(s), rule)
+		} else {
+			x.out.Writer.Add(unsafe.Pointer(unsafe.SliceData(key)), unsafe.Pointer(s), x.link|uint64(rule))
 		}
 		if entry != nil {
 			entry[0] = hash

@@ -23,7 +23,8 @@ type atomRower struct {
 	merges bool
 	rank   uint64 // of the state in progress
 
-	guards     []int    // for each step atom, the state atom that it needs, or -1
+	guards     []int    // by step atom, the state atom that it needs, or -1
+	guesses    []int    // by rule; see findEnabled
 	possible   []int    // the step atoms that can be true for a step from the state
 	successors []uint64 // the real successors; rower.found has their keys if the search merges states
 	ends       []int    // for each state of a group, the number of successors up to its last
@@ -45,8 +46,10 @@ func newAtomRower(w *rower) *atomRower {
 		if !known {
 			guard = -1
 		}
-		a.guards = append(a.guards, guard)
+		a.guards = append(a.guards, make([]int, atom+1-len(a.guards))...)
+		a.guards[atom] = guard
 	}
+	a.guesses = make([]int, len(a.m.Rules))
 	w.steps = a.m.NewBatchStepper(g.Reduction, 1, nil)
 	w.steps.Receive(a.receive)
 	w.in = w.steps.Current()
@@ -56,21 +59,38 @@ func newAtomRower(w *rower) *atomRower {
 func (w *atomRower) portion(p store.Portion) {
 	g, edges := w.g, 0
 	w.resolve = false // findSuccessors finds the targets.
-	for s := p.From; s < p.To; {
-		for i := range w.findSuccessors(s, p.To) {
+	clear(w.guesses)  // The atoms that are evaluated must not depend on the workers.
+	generated := p.To
+	if g.lazy != nil {
+		generated = min(p.To, g.Eager)
+	}
+	s := p.From
+	for s < generated {
+		for i := range w.findSuccessors(s, generated) {
 			w.labelRow(s, i)
-			if g.kind[s] = w.number(w.state) + 1; g.keeps {
-				w.keep(s)
-				copy(g.to[g.row[s]:], w.targets)
-			} else {
-				for _, set := range w.sets {
-					w.label(set) // A Problem needs all labels in advance.
-				}
-			}
-			s, edges = s+1, edges+len(w.sets)
+			edges += w.finishRow(s)
+			s++
 		}
 	}
+	for ; s < p.To; s++ {
+		w.labelRecorded(s)
+		edges += w.finishRow(s)
+	}
 	g.edges.Add(uint64(edges))
+}
+
+// finishRow adds a labelled state to the graph, and returns the number of its edges.
+func (w *atomRower) finishRow(s uint64) int {
+	g := w.g
+	if g.kind[s] = w.number(w.state) + 1; g.keeps {
+		w.keep(s)
+		copy(g.to[g.row[s]:], w.targets)
+	} else {
+		for _, set := range w.sets {
+			w.label(set) // A Problem needs all labels in advance.
+		}
+	}
+	return len(w.sets)
 }
 
 // expand sets the class of a state, and the targets and the sets of its edges.
@@ -121,7 +141,12 @@ func (w *atomRower) receive(_ model.Action, s core.Ptr) {
 // labelRow is expand for state i of the group.
 func (w *atomRower) labelRow(rank uint64, i int) {
 	w.load(rank)
-	w.labelState()
+	w.labelState(w.g.q.Atoms.States, w.g.q.Atoms.Steps)
+	w.labelSteps(i)
+}
+
+// labelSteps sets the targets and the sets of the edges of state i of the group.
+func (w *atomRower) labelSteps(i int) {
 	w.sets, w.targets = w.sets[:0], w.targets[:0]
 	k := 0
 	if i > 0 {
@@ -135,17 +160,18 @@ func (w *atomRower) labelRow(rank uint64, i int) {
 	}
 }
 
-func (w *atomRower) labelState() {
+// labelState evaluates the given state atoms, and finds those of the step atoms that can be true.
+func (w *atomRower) labelState(states, steps []int) {
 	clear(w.stateSet)
-	for _, atom := range w.g.q.Atoms.States {
+	for _, atom := range states {
 		if w.m.Temporal.State(atom, w.in) {
 			w.stateSet[atom/64] |= 1 << (atom % 64)
 		}
 	}
 	w.state, w.possible = class{met: w.g.stateAtoms.id(w.stateSet)}, w.possible[:0]
-	for i, guard := range w.guards {
-		if guard < 0 || w.stateSet[guard/64]>>(guard%64)&1 == 1 {
-			w.possible = append(w.possible, w.g.q.Atoms.Steps[i])
+	for _, atom := range steps {
+		if guard := w.guards[atom]; guard < 0 || w.stateSet[guard/64]>>(guard%64)&1 == 1 {
+			w.possible = append(w.possible, atom)
 		}
 	}
 }

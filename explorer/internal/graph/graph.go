@@ -27,6 +27,10 @@ type Options struct {
 
 	// Reduction is that of a search in sequential order.
 	Reduction core.Reduction
+	// Record, if set, may have the steps of such a search. The states with ranks below Eager
+	// are labelled without it, so that every atom is evaluated in them.
+	Record *Record
+	Eager  uint64
 }
 
 // States numbers the states of a search.
@@ -56,6 +60,7 @@ type Graph struct {
 	kept []([]uint64) // the memory behind
 
 	*labels
+	lazy    *laziness // nil unless the steps come from the Record
 	edges   atomic.Uint64
 	own     *rower      // for rows that are not kept
 	stopped atomic.Bool // the work was given up
@@ -180,6 +185,8 @@ func (g *Graph) Starts() (starts []uint32, err error) {
 func (g *Graph) Label(q *Questions) error {
 	first := g.labels == nil
 	g.labels = newLabels(q)
+	g.lazy = g.newLaziness()
+	defer func() { g.lazy = nil }()
 	var list []store.Portion
 	var level []store.Level
 	for _, l := range g.Levels {

@@ -17,6 +17,8 @@ type Questions struct {
 
 	// Atoms, if set, replaces the other questions by the atoms of temporal formulas.
 	Atoms *temporal.Atoms
+	// Fairness is a result of temporal.CommonFairness for all cases that the graph will solve.
+	Fairness []temporal.Fairness
 }
 
 // MostClaims is how many claims a graph can be labelled for at once.

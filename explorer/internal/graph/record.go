@@ -1,0 +1,131 @@
+package graph
+
+// This file keeps the steps that a search in sequential order has generated, so that the
+// graph need not generate them again.
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"mc/explorer/internal/fair"
+	"mc/explorer/internal/store"
+)
+
+// A Record lists the targets of the steps from the states that were expanded first. It omits
+// the steps that repeat their state, and those that a constraint excludes. A Record that
+// exceeds its memory or misses a state becomes empty for good.
+type Record struct {
+	ends    []uint32 // by rank, the position in targets after the state's last step
+	rules   []uint16 // by rank, the rule of the state's first step
+	targets []uint32
+
+	memory  uint64 // 0 means no limit
+	bytes   atomic.Uint64
+	dropped atomic.Bool
+	mu      sync.Mutex
+	pending []Steps
+}
+
+// Steps holds the steps from states with adjacent ranks, while the ranks of their targets are unknown.
+type Steps struct {
+	From   uint64   // the first rank
+	Counts []uint32 // by state
+	Rules  []uint16 // by state
+	Keys   []uint64 // of the targets
+
+	Incomplete bool // some steps were left out
+}
+
+// NewRecord returns an empty Record that may use the given memory.
+func NewRecord(memory uint64) *Record { return &Record{memory: memory} }
+
+// Active reports whether r, which may be nil, accepts steps.
+func (r *Record) Active() bool { return r != nil && !r.dropped.Load() }
+
+// Bytes returns the memory of r, which may be nil.
+func (r *Record) Bytes() uint64 {
+	if r == nil {
+		return 0
+	}
+	return r.bytes.Load()
+}
+
+// Add copies some steps. Calls may be concurrent.
+func (r *Record) Add(s *Steps) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if bytes := r.bytes.Add(uint64(8*len(s.Keys) + 6*len(s.Counts))); !r.Active() || s.Incomplete || r.memory > 0 && bytes > r.memory {
+		r.Drop()
+		return
+	}
+	r.pending = append(r.pending, Steps{From: s.From, Counts: slices.Clone(s.Counts), Rules: slices.Clone(s.Rules), Keys: slices.Clone(s.Keys)})
+}
+
+// Drop empties r for good.
+func (r *Record) Drop() {
+	r.dropped.Store(true)
+	r.bytes.Store(0)
+	r.ends, r.rules, r.targets, r.pending = nil, nil, nil, nil
+}
+
+// Resolve finds the targets of the added steps, after the given number of states has been expanded.
+func (r *Record) Resolve(states States, expanded uint64) {
+	const most = 1 << 31 // states or steps
+	slices.SortFunc(r.pending, func(a, b Steps) int { return cmp.Compare(a.From, b.From) })
+	var numbers []uint64
+	for _, s := range r.pending {
+		numbers = states.Find(s.Keys, numbers[:0])
+		if s.From != uint64(len(r.ends)) || states.Top() >= most || uint64(len(r.targets)+len(numbers)) >= most || slices.Contains(numbers, store.Nobody) {
+			r.Drop()
+			return
+		}
+		end := uint32(len(r.targets))
+		for _, n := range s.Counts {
+			end += n
+			r.ends = append(r.ends, end)
+		}
+		for _, n := range numbers {
+			r.targets = append(r.targets, uint32(n))
+		}
+		r.rules = append(r.rules, s.Rules...)
+	}
+	r.pending = nil
+	if r.bytes.Store(uint64(4*cap(r.targets) + 6*cap(r.ends))); uint64(len(r.ends)) != expanded {
+		r.Drop()
+	}
+}
+
+// covers reports whether r, which may be nil, has the steps of so many states.
+func (r *Record) covers(states uint64) bool { return r != nil && uint64(len(r.ends)) >= states }
+
+func (r *Record) row(rank uint64) []uint32 {
+	if rank == 0 {
+		return r.targets[:r.ends[0]]
+	}
+	return r.targets[r.ends[rank-1]:r.ends[rank]]
+}
+
+// components returns the strongly connected components of the first states.
+func (r *Record) components(states uint64) *fair.Cores {
+	return fair.Decide(&unlabelled{record: r, states: uint32(states)}, fair.Demands{}, nil)
+}
+
+// unlabelled is the first states of a Record as a fair.Graph.
+type unlabelled struct {
+	record *Record
+	states uint32
+	to     []uint32
+	by     []uint16
+}
+
+func (g *unlabelled) Len() uint32                     { return g.states }
+func (g *unlabelled) Served(uint16) uint64            { return 0 }
+func (g *unlabelled) At(uint32) (enabled, met uint64) { return 0, 0 }
+
+func (g *unlabelled) Row(s uint32) ([]uint32, []uint16) {
+	g.to = slices.DeleteFunc(append(g.to[:0], g.record.row(uint64(s))...), func(t uint32) bool { return t >= g.states })
+	g.by = slices.Grow(g.by[:0], len(g.to))[:len(g.to)]
+	return g.to, g.by
+}

@@ -1,0 +1,128 @@
+package explorer_test
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/model/tla"
+)
+
+func loadModule(t *testing.T, body, config string) *tla.Spec {
+	t.Helper()
+	base := filepath.Join(t.TempDir(), "M")
+	for extension, text := range map[string]string{".tla": "---- MODULE M ----\nEXTENDS Integers, TLC\n" + body + "\n====\n", ".cfg": config} {
+		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	spec, err := tla.Load(base+".tla", tla.Options{})
+	if err != nil {
+		t.Fatal(err, "\n", body)
+	}
+	return spec
+}
+
+// randomFairModule returns a module whose steps mostly increase x, so that few states are in cycles.
+func randomFairModule(random *rand.Rand) (body, config string) {
+	const states = 10
+	pick := func(options ...string) string { return options[random.IntN(len(options))] }
+	body = "VARIABLES x, y\nvars == <<x, y>>\nView == x\n"
+	var fairness []string
+	for _, action := range []string{"A", "B", "C"} {
+		var edges []string
+		for range 4 + random.IntN(10) {
+			from := random.IntN(states)
+			to := min(states, from+random.IntN(4))
+			if random.IntN(8) == 0 {
+				to = max(0, from-1-random.IntN(2))
+			}
+			edges = append(edges, fmt.Sprintf("<<%d, %d>>", from, to))
+		}
+		body += fmt.Sprintf("%s == \\E e \\in {%s} : x = e[1] /\\ x' = e[2] /\\ y' = %s\n", action, strings.Join(edges, ", "), pick("y", "y", "1 - y"))
+		fairness = append(fairness, fmt.Sprintf(pick("WF_vars(%s)", "WF_vars(%s)", "WF_x(%s)", "SF_vars(%s)", "(WF_vars(%s) \\/ []<>(x = 3))", "<>[][~%s]_y"), action))
+	}
+	body += "Spec == x \\in 0..1 /\\ y = 0 /\\ [][A \\/ B \\/ C]_vars /\\ " + strings.Join(fairness, " /\\ ") + "\n"
+	for i, p := range []string{"<>(x > %d)", "[]<>(x > %d)", "x < 3 ~> x > %d", "<>[](x > %d)", "<><<B>>_vars \\/ <>(x > %d)",
+		"[]<><<A>>_y \\/ <>[](x > %d)", "WF_vars(C) \\/ <>(x > %d)", "[](x = 2 => <>(y = 1 /\\ <>(x > %d)))"} {
+		body += fmt.Sprintf("P%d == "+p+"\n", i, random.IntN(states))
+		if i == 0 || random.IntN(2) == 0 {
+			config += fmt.Sprintf("PROPERTY P%d ", i)
+		}
+	}
+	return body, config + "SPECIFICATION Spec CHECK_DEADLOCK FALSE " + pick("", "VIEW View")
+}
+
+func TestLazyFairnessChangesNoResult(t *testing.T) {
+	verdicts := map[model.Verdict]int{}
+	for seed := range uint64(testtier.Pick(120, 3000)) {
+		body, config := randomFairModule(rand.New(rand.NewPCG(seed, 64)))
+		spec := loadModule(t, body, config)
+		var results [2]string
+		for i, eager := range []uint64{1, math.MaxUint64} {
+			o, sys := explorer.Options{Check: spec.Checks(), Workers: 1 + int(seed%2)}.WithEagerStates(eager), spec.System()
+			if seed%3 == 0 {
+				o, sys = o.WithNarrowLevels().WithLivenessBounds(16, 1), sys.Edit(func(m *core.System) { m.NewRecoder = newToyRecoder })
+			}
+			r, err := explorer.CheckSystem(t.Context(), sys, o)
+			if err != nil {
+				t.Fatal(err, "\n", body)
+			}
+			for _, p := range r.Properties {
+				verdicts[p.Verdict]++
+				if results[i] += fmt.Sprintln(p.Name, p.Verdict, p.Witness); p.Run != nil {
+					results[i] += fmt.Sprintln(*p.Run.Lasso)
+				}
+			}
+		}
+		if results[0] != results[1] {
+			t.Fatalf("seed %d:\n%s%s\nlazy:\n%s\neager:\n%s", seed, body, config, results[0], results[1])
+		}
+	}
+	if verdicts[model.Holds] < 50 || verdicts[model.Violated] < 50 {
+		t.Errorf("the verdicts are one-sided: %v", verdicts)
+	}
+}
+
+func TestLivenessGeneratesSuccessorsOnce(t *testing.T) {
+	const states = 3000
+	spec := loadModule(t, fmt.Sprintf(`VARIABLE x
+A == x %% 2 = 0 /\ x' = x + 1
+B == x %% 2 = 1 /\ x < %[1]d /\ x' = x + 1
+Spec == x = 0 /\ [][A \/ B]_x /\ WF_x(A) /\ WF_x(B)
+Ends == <>(x = %[1]d)`, states-1), "SPECIFICATION Spec PROPERTY Ends CHECK_DEADLOCK FALSE")
+	var expansions, steps atomic.Int64
+	sys := spec.System().Edit(func(m *core.System) {
+		next, atoms, step := m.Next(), *m.Temporal, m.Temporal.Step
+		m.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { expansions.Add(1); return next(s, emit) })
+		atoms.Step = func(atom int, before, after core.Ptr) bool { steps.Add(1); return step(atom, before, after) }
+		m.Temporal, m.NewRecoder = &atoms, nil
+	})
+	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Check: spec.Checks()}.WithEagerStates(1))
+	if err != nil || r.Verdict != model.Holds || expansions.Load() > states+10 || steps.Load() > 1 {
+		t.Errorf("got %+v, %v after %d expansions and %d evaluations of fair actions", r, err, expansions.Load(), steps.Load())
+	}
+}
+
+func TestFairnessFailsInTheFirstStatesAndInCycles(t *testing.T) {
+	for _, bad := range []int{500, 1500} {
+		spec := loadModule(t, fmt.Sprintf(`VARIABLE x
+Next == x' = IF x = 1600 THEN 1400 ELSE x + 1
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(1 \div (x - %d) > 5 /\ Next)
+Ends == []<>(x = 1600)`, bad), "SPECIFICATION Spec PROPERTY Ends")
+		_, err := explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Check: spec.Checks()})
+		if failure, ok := errors.AsType[*core.Failure](err); !ok || len(failure.Path.Steps) != bad {
+			t.Errorf("got %v, want an error at x = %d", err, bad)
+		}
+	}
+}
