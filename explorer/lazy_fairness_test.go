@@ -18,7 +18,7 @@ import (
 	"mc/model/tla"
 )
 
-func loadModule(t *testing.T, body, config string) *tla.Spec {
+func loadText(t *testing.T, body, config string) *tla.Spec {
 	t.Helper()
 	base := filepath.Join(t.TempDir(), "M")
 	for extension, text := range map[string]string{".tla": "---- MODULE M ----\nEXTENDS Integers, TLC\n" + body + "\n====\n", ".cfg": config} {
@@ -67,7 +67,7 @@ func TestLazyFairnessChangesNoResult(t *testing.T) {
 	verdicts := map[model.Verdict]int{}
 	for seed := range uint64(testtier.Pick(120, 3000)) {
 		body, config := randomFairModule(rand.New(rand.NewPCG(seed, 64)))
-		spec := loadModule(t, body, config)
+		spec := loadText(t, body, config)
 		var results [2]string
 		for i, eager := range []uint64{1, math.MaxUint64} {
 			o, sys := explorer.Options{Check: spec.Checks(), Workers: 1 + int(seed%2)}.WithEagerStates(eager), spec.System()
@@ -96,7 +96,7 @@ func TestLazyFairnessChangesNoResult(t *testing.T) {
 
 func TestLivenessGeneratesSuccessorsOnce(t *testing.T) {
 	const states = 3000
-	spec := loadModule(t, fmt.Sprintf(`VARIABLE x
+	spec := loadText(t, fmt.Sprintf(`VARIABLE x
 A == x %% 2 = 0 /\ x' = x + 1
 B == x %% 2 = 1 /\ x < %[1]d /\ x' = x + 1
 Spec == x = 0 /\ [][A \/ B]_x /\ WF_x(A) /\ WF_x(B)
@@ -116,7 +116,7 @@ Ends == <>(x = %[1]d)`, states-1), "SPECIFICATION Spec PROPERTY Ends CHECK_DEADL
 
 func TestFairnessFailsInTheFirstStatesAndInCycles(t *testing.T) {
 	for _, bad := range []int{500, 1500} {
-		spec := loadModule(t, fmt.Sprintf(`VARIABLE x
+		spec := loadText(t, fmt.Sprintf(`VARIABLE x
 Next == x' = IF x = 1600 THEN 1400 ELSE x + 1
 Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(1 \div (x - %d) > 5 /\ Next)
 Ends == []<>(x = 1600)`, bad), "SPECIFICATION Spec PROPERTY Ends")

@@ -148,13 +148,13 @@ func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.P
 }
 
 func (w *flatWorker) originalNext(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {
-	w.givenUp.Add(1)
 	state, successor := make(eval.State, len(w.decoded[0])), make([]uint64, w.words)
 	w.decodeTo(state, s)
 	receive := func(a model.Action, after core.Ptr) { emit(a, w.encode(successor, after)) }
 	if action != allActions {
 		return w.base.NextOf(action, pointerTo(state), receive)
 	}
+	w.givenUp.Add(1)
 	return w.base.Next()(pointerTo(state), receive)
 }
 
