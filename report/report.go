@@ -136,8 +136,8 @@ func (r *Report) Trace() *traces.File {
 
 func (r *Report) firstTrace() *traces.File {
 	for _, p := range r.Outcome.Properties {
-		if r.Outcome.Module != nil && p.Name == r.Outcome.First && p.Trace != nil {
-			return p.Trace // TLC reports this one.
+		if r.Outcome.Module != nil && p.Name == r.Outcome.First && p.Trace != nil && !r.propertiesMet() {
+			return p.Trace // TLC reports this one. Expected violations keep the order of the spec.
 		}
 	}
 	for i := range r.Outcome.Properties {

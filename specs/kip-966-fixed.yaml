@@ -17,6 +17,6 @@ check: [committed-on-leader]
 expect:
   committed-on-leader: holds
 controls:
-  without-elr: {generation: "4.0"}
+  without-elr: {generation: "4.0", violates: committed-on-leader}
 limits: {states: 50000000, memory: 1GiB}
 refs: [KIP-966]

@@ -10,6 +10,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/model"
@@ -80,7 +81,22 @@ func (r *follower) run() error {
 		}
 		r.narrow(i)
 	}
+	r.noteFinalError()
 	return r.judgeCycle()
+}
+
+// noteFinalError looks for the error, such as a failed assertion, that ends a trace without a property.
+func (r *follower) noteFinalError() {
+	if r.f.Property.Name != "" {
+		return
+	}
+	for _, a := range r.attempts {
+		if _, err := r.m.successorsUntilError(a.step.After.Ptr()); err != nil {
+			cause, _, _ := strings.Cut(err.Error(), "\n")
+			r.attempts, r.caveat = []*attempt{a}, "it ends in an error at "+cause
+			return
+		}
+	}
 }
 
 func (r *follower) distance(s core.State, recorded map[string]string) (n int) {
@@ -92,32 +108,33 @@ func (r *follower) distance(s core.State, recorded map[string]string) (n int) {
 	return n
 }
 
-// start keeps the initial states that are nearest to the recorded one.
+// start keeps the initial states that agree with the recorded one. If there is none, it keeps all.
 func (r *follower) start(recorded map[string]string) error {
-	starts := r.m.initialStates()
-	for _, s := range starts {
-		a := &attempt{step: core.Transition{After: s}, distance: r.distance(s, recorded), outcomes: len(starts)}
-		switch {
-		case len(r.attempts) == 0 || a.distance < r.attempts[0].distance:
-			r.attempts = []*attempt{a}
-		case a.distance == r.attempts[0].distance:
-			r.attempts = append(r.attempts, a)
+	var agreeing []*attempt
+	for _, s := range r.m.initialStates() {
+		a := &attempt{step: core.Transition{After: s}, distance: r.distance(s, recorded)}
+		r.attempts = append(r.attempts, a)
+		if a.distance == 0 {
+			agreeing = append(agreeing, a)
 		}
 	}
 	if len(r.attempts) == 0 {
 		return fmt.Errorf("traces: %s has no initial state", r.m.Name)
 	}
+	if agreeing != nil {
+		r.attempts = agreeing
+	}
 	for _, a := range r.attempts {
-		if a.distance == 0 {
-			a.outcomes = len(r.attempts)
-		}
+		a.outcomes = len(r.attempts)
 	}
 	return nil
 }
 
 func (r *follower) step(i int, recorded map[string]string) (failure error) {
 	var next []*attempt
-	seen := map[[2]core.State]bool{}
+	seen := map[core.State]bool{}
+	// A liveness property, or one with effects, can tell apart two runs that reach the same state.
+	keepAll := r.f.Loop != nil || r.m.Effects != nil
 	for _, a := range r.attempts {
 		steps, err := r.m.successorsUntilError(a.step.After.Ptr())
 		failure = cmp.Or(failure, err)
@@ -127,17 +144,13 @@ func (r *follower) step(i int, recorded map[string]string) (failure error) {
 			if len(r.attempts) > 1 || len(outcomes) > 1 { // Comparing large values is slow.
 				one.distance += r.distance(t.After, recorded)
 			}
-			key := [2]core.State{t.After, a.loopStart}
-			switch {
-			case !seen[key]:
-				seen[key], next = true, append(next, one)
-			case r.f.Loop != nil && i > r.f.Loop.To:
-				r.caveat = "the cycle's actions have several outcomes, and it did not try every combination"
-			default:
-				r.judge(one, i) // The state is not new, but the step may violate an action property.
-				if r.decided && r.attempts[0] == one {
-					return nil
-				}
+			if keepAll || !seen[t.After] {
+				seen[t.After], next = true, append(next, one)
+				continue
+			}
+			r.judge(one, i) // The state is not new, but the step may violate an action property.
+			if r.decided && r.attempts[0] == one {
+				return nil
 			}
 		}
 	}

@@ -84,6 +84,7 @@ type plan struct {
 
 	controls     []check.Control
 	skipControls string // why the controls of the spec do not apply, if they do not
+	builtin      bool   // the spec has controls and is built in
 }
 
 // Run checks the specs, several at a time.

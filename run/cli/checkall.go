@@ -216,7 +216,7 @@ func (c *checking) take(i int, one came) error {
 func (c *checking) checkOne(ctx context.Context, p plan) (*report.Report, verdict.Code, error) {
 	q := check.Request{Spec: p.spec, Entry: p.entry, Job: p.job, Strict: c.Strict, Modified: len(c.Set) > 0 || c.Release != "",
 		Widen: c.widening(), Confirm: len(c.plans) == 1, Timeout: time.Duration(c.Timeout), Commands: suggestions{c, p},
-		Controls: p.controls, SkipControls: p.skipControls}
+		Controls: p.controls, SkipControls: p.skipControls, Builtin: p.builtin}
 	if !c.Quiet {
 		show := c.line.Say
 		if c.Widen || c.Verbose {

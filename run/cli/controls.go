@@ -16,7 +16,8 @@ func (c *checkCommand) planControls(w *world, p *plan, unresolved *specfile.Spec
 	if !c.withControls || len(unresolved.Controls) == 0 {
 		return nil
 	}
-	if p.skipControls = c.whyNoControls(w, unresolved); p.skipControls != "" {
+	p.builtin, p.skipControls = w.isBuiltin(unresolved), c.whyNoControls(w, unresolved)
+	if p.skipControls != "" {
 		return nil
 	}
 	p.controls, err = check.ResolveControls(&w.Suite, unresolved, func(s *suite.Suite, spec *specfile.Spec) (registry.Entry, error) {

@@ -180,6 +180,7 @@ func (c *matrixCommand) rows(w *world) (rows []matrix.Row, err error) {
 		}
 		for _, row := range rows {
 			w.warnAbout(row.Spec)
+			w.warnControlsUnchecked(row.Spec)
 		}
 	}
 	if c.MaxStates > 0 {

@@ -10,15 +10,19 @@ import (
 	"maps"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"mc/internal/fileguard"
 	"mc/internal/program"
+	"mc/model"
 	"mc/run/cure"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
+	"mc/run/verdict"
 	"mc/traces"
 	"mc/traces/render"
 	"mc/traces/tell"
@@ -26,7 +30,7 @@ import (
 
 // replayCommand is mc replay.
 type replayCommand struct {
-	Trace string `arg:"" help:"A trace file written by mc check -o, or the name of a built-in spec. Use - to read the trace from standard input."`
+	Trace string `arg:"" help:"A trace file written by mc check -o, or a spec that produces a counterexample. Use - to read the trace from standard input."`
 
 	elsewhere
 	moduleFlags
@@ -36,6 +40,8 @@ type replayCommand struct {
 	Until int `placeholder:"N" help:"Print the trace up to step N."`
 
 	Interactive bool `short:"i" help:"Step through the trace interactively."`
+
+	Strict bool `help:"With --as, --set or --config, fail if the steps still violate the property, or if the replay is inconclusive. By default, every comparison exits with code 0."`
 }
 
 // Run replays the trace and tells its story; under other rules, where and why
@@ -53,6 +59,9 @@ func (c *replayCommand) Run(w *world) error {
 		return usage("%s applies only to the trace of a TLA+ specification; remove the flag", words[0])
 	}
 	changed := c.asked() || len(words) > 0
+	if err := c.checkStrict(f, changed); err != nil {
+		return err
+	}
 	c.present(w, f, changed) // Any other replay adds the diagram itself.
 	if changed {
 		comparison, err := c.compare(w, c.Trace, f, c.moduleFlags)
@@ -62,7 +71,10 @@ func (c *replayCommand) Run(w *world) error {
 		if c.Interactive {
 			return c.walk(w, f, comparison)
 		}
-		return written(tell.Comparison(w.prose, comparison, c.text(w)))
+		if err := tell.Comparison(w.prose, comparison, c.text(w)); err != nil || !c.Strict {
+			return written(err)
+		}
+		return strictResult(comparison)
 	}
 	if c.Interactive {
 		return c.walk(w, f, nil)
@@ -77,6 +89,31 @@ func (c *replayCommand) Run(w *world) error {
 		return refused(c.Trace, err)
 	}
 	return c.agreed(w, f, replayed)
+}
+
+// checkStrict refuses --strict if the replay has no verdict for it to report.
+func (c *replayCommand) checkStrict(f *traces.File, changed bool) error {
+	switch {
+	case !c.Strict:
+	case !changed:
+		return usage("--strict tests a fix; name the fix with --as, --set or --config")
+	case c.Interactive:
+		return usage("cannot use both --strict and --interactive; remove one of them")
+	case f.Verdict != model.Violated || f.Property.Name == "":
+		return usage("--strict needs a counterexample to a property, and %s is not one; remove the flag", c.Trace)
+	}
+	return nil
+}
+
+// strictResult returns the exit code of a comparison under --strict.
+func strictResult(c *traces.Comparison) error {
+	switch {
+	case c.Inconclusive():
+		return ended{verdict.Inconclusive}
+	case c.Broken[1]:
+		return ended{verdict.Unmet}
+	}
+	return nil
 }
 
 // walk replays the trace and lets the reader go through it.
@@ -137,7 +174,7 @@ func (c *replayCommand) agreed(w *world, f *traces.File, r *registry.Replayed) e
 }
 
 // openTrace reads a trace: a file, standard input ("-"), or that of the first
-// property that a spec which comes with the program breaks or reaches.
+// property that a spec breaks or reaches.
 func (w *world) openTrace(name string) (*traces.File, error) {
 	if name == "-" {
 		return w.readTrace(name, os.Stdin)
@@ -148,12 +185,29 @@ func (w *world) openTrace(name string) (*traces.File, error) {
 	f, err := fileguard.Open(name)
 	if err != nil {
 		if _, embedded := w.Path(name); embedded {
-			return w.traceOf(name)
+			return w.traceOf(name, w.Embedded)
 		}
 		return nil, specfile.Unreadable(name, err)
 	}
 	defer f.Close()
+	if isSpecFile(name) {
+		return w.traceOf(name, specfile.Read)
+	}
 	return w.readTrace(name, f)
+}
+
+// isSpecFile reports whether a file has the extension of a spec and does not hold a trace.
+func isSpecFile(name string) bool {
+	if ext := strings.ToLower(filepath.Ext(name)); ext != ".yaml" && ext != ".yml" {
+		return false
+	}
+	f, err := fileguard.Open(name)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	_, err = render.Read(f)
+	return err != nil
 }
 
 func (w *world) readTrace(name string, in io.Reader) (*traces.File, error) {
@@ -170,8 +224,8 @@ func (w *world) readTrace(name string, in io.Reader) (*traces.File, error) {
 }
 
 // traceOf runs a spec for its trace.
-func (w *world) traceOf(name string) (*traces.File, error) {
-	spec, err := w.Embedded(name)
+func (w *world) traceOf(name string, read func(string) (*specfile.Spec, error)) (*traces.File, error) {
+	spec, err := read(name)
 	if err != nil {
 		return nil, err
 	}
@@ -179,6 +233,7 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 	if err != nil {
 		return nil, err
 	}
+	w.warnAbout(spec)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	out, err := suite.Run(ctx, entry, spec, suite.Job(spec, suite.Options(spec), version()))
@@ -187,11 +242,14 @@ func (w *world) traceOf(name string) (*traces.File, error) {
 	}
 	for _, p := range out.Properties {
 		if p.Trace != nil {
-			return p.Trace, nil
+			return p.Trace, w.protectSources(p.Trace)
 		}
 	}
 	if out.Script != nil {
 		return out.Script.Trace, nil
+	}
+	if len(out.Cut.Reasons) > 0 {
+		return nil, usage("%s has no trace, because %s stopped its search first; see mc check %[1]s", name, out.Cut.Reasons[0])
 	}
 	return nil, usage("%s has no trace, because its search finds no counterexample or example; see mc check %[1]s", name)
 }

@@ -72,8 +72,10 @@ func (c *showCommand) Run(w *world) error {
 		return usage("--format script does not support TLA+ traces; use --format json, which mc can replay")
 	}
 	from := c.Trace
-	if c.Minimize {
+	if c.Minimize || isSpecFile(from) {
 		from = "" // The new trace is recorded in the working directory.
+	}
+	if c.Minimize {
 		if f, err = c.least(w, f); err != nil {
 			return err
 		}

@@ -4,13 +4,16 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"mc/internal/builtin"
+	"mc/model"
 )
 
 // useBuiltinFiles lets a saved copy of a built-in spec run in any directory. If the module or
 // the configuration that a spec file names is not beside it, the built-in file of that name
-// takes its place, with a warning.
+// takes its place, with a warning. The missing file is an error if the user may have meant
+// an edited one, because the built-in file could pass where that one fails.
 func (r *resolver) useBuiltinFiles() {
 	spec, specs := r.spec, r.suite.Specs
 	dir := filepath.Dir(spec.File())
@@ -23,8 +26,19 @@ func (r *resolver) useBuiltinFiles() {
 	replace := func(key string, path *string) {
 		name := filepath.Base(*path)
 		file, ok := builtin.Find(specs.Files, name)
-		if _, err := os.Lstat(*path); ok && errors.Is(err, os.ErrNotExist) && filepath.Dir(*path) == dir {
-			*path = specs.embeddedPath(specs.Shown(file))
+		if _, err := os.Lstat(*path); !ok || !errors.Is(err, os.ErrNotExist) || filepath.Dir(*path) != dir {
+			return
+		}
+		*path = specs.embeddedPath(specs.Shown(file))
+		_, isCopy := r.suite.Path(spec.Name)
+		switch similar := r.misspelling(dir, name); {
+		case similar != "":
+			r.complain(key, "%s is not beside this spec, but %s is; rename that file, or save the built-in one with mc show --source %[1]s -o %[3]s",
+				name, similar, filepath.Join(dir, name))
+		case !isCopy:
+			r.complain(key, "%s is not beside this spec; add your file, or save the built-in one with mc show --source %[1]s -o %s",
+				name, filepath.Join(dir, name))
+		default:
 			r.warn(key, "%s is not beside this spec, so mc uses its built-in file of that name", name)
 		}
 	}
@@ -41,4 +55,19 @@ func (r *resolver) useBuiltinFiles() {
 			spec.Config = config
 		}
 	}
+}
+
+// misspelling returns a file in dir whose name is nearly the given one and is not built in, or "".
+func (r *resolver) misspelling(dir, name string) string {
+	entries, _ := os.ReadDir(dir) // An unreadable directory has no file that the spec could use.
+	stem, ext := strings.ToLower(trimExtension(name)), strings.ToLower(filepath.Ext(name))
+	for _, e := range entries {
+		other, _, sameKind := strings.Cut(strings.ToLower(e.Name()), ext)
+		_, isBuiltin := builtin.Find(r.suite.Specs.Files, e.Name())
+		similar := max(len(other)-len(stem), len(stem)-len(other)) <= 1 && model.DidYouMean(other, []string{stem}) != ""
+		if sameKind && similar && !isBuiltin {
+			return e.Name()
+		}
+	}
+	return ""
 }

@@ -29,7 +29,11 @@ func unfollowed(c *traces.Comparison) string {
 // choices says where the second run was one of several.
 func choices(c *traces.Comparison) (out []string) {
 	if n := c.Pairs[0].Outcomes; n > 0 {
-		out = append(out, fmt.Sprintf("Of %d initial states, the replay chose the nearest to the recorded one.", n))
+		which := "to the recorded one"
+		if c.Broken[1] {
+			which += " that gives this result"
+		}
+		out = append(out, fmt.Sprintf("Of %d initial states, the replay chose the nearest %s.", n, which))
 	}
 	var steps []string
 	for _, p := range c.Pairs[1:] {

@@ -63,6 +63,7 @@ type Request struct {
 	// SkipControls, if set, is the reason why they do not apply to this check.
 	Controls     []Control
 	SkipControls string
+	Builtin      bool // the spec is built in, so Strict accepts skipped controls
 
 	undiagnosed bool // the caller needs only the verdicts
 

@@ -135,6 +135,9 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 			result.Changes = append(result.Changes, report.Key{Name: name, Value: set[name]})
 		}
 		switch i := slices.IndexFunc(q.Controls, func(c Control) bool { return c.name == given.Name }); {
+		case skip != "" && r.Met && q.Strict && !q.Builtin:
+			result.Result, result.Detail = report.ControlInconclusive, "the check did not run because "+skip+", and --strict requires it"
+			code = verdict.Worse(code, verdict.Inconclusive)
 		case skip != "":
 			result.Result, result.Detail = report.ControlSkipped, skip
 		case i < 0:
@@ -179,8 +182,7 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 	switch anyOne := control.violates == nil; {
 	case len(result.Failed) == len(targets), anyOne && len(result.Failed) > 0:
 		result.Result, result.Detail = report.ControlDetected, strings.Join(evidence, ", and ")
-		r.Notes = append(r.Notes, raisedBounds(control.name, r.Outcome, out)...)
-		return verdict.OK
+		return judgeBounds(r, out, result)
 	case len(open) == 0, !anyOne && len(passed) > 0:
 		result.Result, result.Detail = report.ControlMissed, whyMissed(r.Outcome, out, passed)
 		return verdict.Unmet
@@ -193,8 +195,8 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 }
 
 // targets returns the properties of the spec's own search whose failure satisfies the control.
-// A changed model often deadlocks, or cannot follow a script, for reasons that have nothing to do
-// with the bug. These two failures count only if the control names them, or nothing else can fail.
+// A changed model often deadlocks, cannot follow a script or misses a goal for reasons that have nothing
+// to do with the bug. These failures count only if the control names them, or nothing else can fail.
 func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
 	if c.wantsAssertion {
 		return []report.Property{{Name: assertion}}, nil
@@ -212,8 +214,11 @@ func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
 		return slices.DeleteFunc(able, func(p report.Property) bool { return !slices.Contains(c.violates, p.Name) }), nil
 	}
 	incidental := func(p report.Property) bool { return p.Script || p.Kind == model.Deadlock }
-	if specific := slices.DeleteFunc(slices.Clone(able), incidental); len(specific) > 0 {
-		return specific, nil
+	reached := func(p report.Property) bool { return p.Verdict == model.Reached }
+	for _, weak := range []func(report.Property) bool{incidental, reached} {
+		if specific := slices.DeleteFunc(slices.Clone(able), weak); len(specific) > 0 {
+			able = specific
+		}
 	}
 	return able, nil
 }
@@ -319,13 +324,28 @@ func (c Control) judgeError(ctx context.Context, err error, result *report.Contr
 	return code
 }
 
-// raisedBounds warns about each bound that is higher in a control's search than in the spec's.
-func raisedBounds(name string, own, out *report.Outcome) (notes []string) {
+// judgeBounds qualifies a failure that a control's search found with higher bounds than the spec's.
+// If the control also changes the protocol, the failure does not show that the spec detects that change.
+func judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) verdict.Code {
+	var raised []string
 	for _, b := range out.Budgets {
-		if slices.ContainsFunc(own.Budgets, func(a explorer.BudgetUse) bool { return a.Constant == b.Constant && a.Limit < b.Limit }) {
-			notes = append(notes, fmt.Sprintf("control %s raises the bound %s, so it does not show that the spec's own bounds detect a bug",
-				name, wording.Constant(out.Model, b.Constant)))
+		if slices.ContainsFunc(r.Outcome.Budgets, func(a explorer.BudgetUse) bool { return a.Constant == b.Constant && a.Limit < b.Limit }) {
+			raised = append(raised, wording.Constant(out.Model, b.Constant))
 		}
 	}
-	return notes
+	if raised == nil {
+		return verdict.OK
+	}
+	changesProtocol := slices.ContainsFunc(out.Constants, func(s report.Setting) bool {
+		isBound := slices.ContainsFunc(out.Budgets, func(b explorer.BudgetUse) bool { return b.Constant == s.Name })
+		return !isBound && slices.ContainsFunc(r.Outcome.Constants, func(own report.Setting) bool { return own.Name == s.Name && own.Text != s.Text })
+	})
+	problem := "raises the bound " + strings.Join(raised, " and the bound ") + ", so it does not show that the spec's own bounds detect a bug"
+	if !changesProtocol {
+		r.Notes = append(r.Notes, "control "+result.Name+" "+problem)
+		return verdict.OK
+	}
+	result.Result = report.ControlInconclusive
+	result.Detail += ", but the control " + problem + ". Set the bounds in the spec, not in the control"
+	return verdict.Inconclusive
 }

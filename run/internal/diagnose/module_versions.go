@@ -92,6 +92,8 @@ func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Compari
 		c.Evidence = fmt.Sprintf("%s finds another counterexample, so %s is still violated.", search, name)
 	case out.Exhaustive && out.Properties[0].Verdict == model.Holds:
 		c.Evidence = fmt.Sprintf("%s finds no violation of %s in any of the %d states that the configuration allows.", search, name, out.States.Distinct)
+	case len(out.Cut.Reasons) > 0:
+		c.Evidence = fmt.Sprintf("%s was stopped by %s, so other steps may still violate %s. Run mc check for a complete search.", search, out.Cut.Reasons[0], name)
 	default:
 		c.Evidence = fmt.Sprintf("%s finds no violation but is incomplete, so other steps may still violate %s.", search, name)
 	}

@@ -1,0 +1,83 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"mc/run/verdict"
+)
+
+// Both outcomes of A lead to the same state after B.
+const mergeModule = `---- MODULE Merge ----
+EXTENDS Integers
+CONSTANT Bad
+VARIABLES n, pc
+A == pc = 0 /\ pc' = 1 /\ n' \in {1, 2}
+B == pc = 1 /\ pc' = 2 /\ n' = 0
+Spec == n = 0 /\ pc = 0 /\ [][A \/ B]_<<n, pc>> /\ WF_<<n, pc>>(A \/ B)
+Served == (n = Bad) ~> (n = 9)
+====
+`
+
+// After a change of Big, the first initial state is the nearer to the recorded one.
+const startsModule = `---- MODULE Starts ----
+EXTENDS Integers, TLC
+CONSTANTS Big, Max, Asserted, Enabled
+VARIABLES a, b, n
+Init == n = 0 /\ ((a = 1 /\ b = 3) \/ (a = Big /\ b = Big))
+Step == Enabled /\ n = 0 /\ n' = a /\ UNCHANGED <<a, b>>
+Last == n > 0 /\ Assert(n < Asserted, "big") /\ UNCHANGED <<a, b, n>>
+Next == Step \/ Last
+Inv == n < Max
+Still == n = 0
+====
+`
+
+func replayWorkspace(t *testing.T) {
+	t.Helper()
+	workspace(t, map[string]string{
+		"Merge.tla":    mergeModule,
+		"Merge.cfg":    "CONSTANT Bad = 1 SPECIFICATION Spec PROPERTY Served CHECK_DEADLOCK FALSE",
+		"s/Starts.tla": startsModule,
+		"s/Starts.cfg": "CONSTANTS Big = 3 Max = 3 Asserted = 9 Enabled = TRUE INIT Init NEXT Next INVARIANT Inv",
+		"s/two.yaml":   "name: two\nmodel: Starts.tla\ncheck: [Inv, Still]\nexpect: {Inv: violated, Still: violated}\n",
+		"s/holds.yaml": "name: holds\nmodel: Starts.tla\nset: {Max: 9}\n",
+	})
+}
+
+func TestReplayOfChangedModule(t *testing.T) {
+	replayWorkspace(t)
+	runLine(t, verdict.Liveness, "check -q Merge.tla -o merge.json")
+	runLine(t, verdict.Safety, "check -q s/Starts.tla -o starts.json")
+	runLine(t, verdict.Assertion, "check -q s/Starts.tla --set Max=9 --set Asserted=2 -o assertion.json")
+	for _, c := range []struct {
+		args, text string
+		strict     verdict.Code
+	}{
+		{"merge.json --set Bad=2", "under both", verdict.Unmet},
+		{"merge.json --set Bad=3", "but not under Bad=3", verdict.OK},
+		{"starts.json --set Big=4", "under both", verdict.Unmet},
+		{"starts.json --set Big=2", "but not under Big=2", verdict.OK},
+		{"starts.json --set Enabled=FALSE", "cannot follow the trace", verdict.Inconclusive},
+		{"s/two.yaml --set Max=9", "violate Inv under Max=3, but not under Max=9", verdict.OK},
+		{"assertion.json --set Max=8", "assertion failed", verdict.Usage},
+		{"assertion.json --set Asserted=9", "The same steps under", verdict.Usage},
+		{"starts.json", "Replay succeeded", verdict.Usage},
+	} {
+		out, _ := runLine(t, verdict.OK, "replay "+c.args)
+		wantText(t, strings.Join(strings.Fields(out), " "), c.text)
+		runLine(t, c.strict, "replay --strict "+c.args)
+	}
+}
+
+func TestTraceOfSpecFile(t *testing.T) {
+	replayWorkspace(t)
+	out, _ := runLine(t, verdict.OK, "check -q s/two.yaml")
+	wantText(t, out, "Counterexample (Inv)") // Still is violated first.
+	runLine(t, verdict.OK, "show s/two.yaml --format json -o trace.yaml")
+	out, _ = runLine(t, verdict.OK, "replay trace.yaml")
+	wantText(t, out, "Replay succeeded")
+	runLine(t, verdict.Usage, "show s/two.yaml --format json -o s/Starts.cfg")
+	_, stderr := runLine(t, verdict.Usage, "replay s/holds.yaml")
+	wantText(t, stderr, "has no trace")
+}
