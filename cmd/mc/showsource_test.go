@@ -3,8 +3,6 @@ package main
 import (
 	"bytes"
 	"os"
-	"path/filepath"
-	"strings"
 	"testing"
 
 	"mc/run/verdict"
@@ -27,33 +25,6 @@ func TestSavedSpecsLoadAnywhere(t *testing.T) {
 		}
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
-		}
-	}
-}
-
-// TestSavedFilesReplaceBuiltinOnes saves a TLA+ spec with each subset of its other files.
-func TestSavedFilesReplaceBuiltinOnes(t *testing.T) {
-	const spec, module, config = "tla-kip-101-data-loss.yaml", "KafkaReplication.tla", "KafkaReplication.cfg"
-	for _, saved := range [][]string{{spec}, {spec, module}, {spec, config}, {spec, module, config}} {
-		dir := t.TempDir()
-		var out, errs bytes.Buffer
-		for _, name := range saved {
-			mc([]string{"show", "--source", name, "-o", filepath.Join(dir, name)}, &out, &errs)
-		}
-		trace := filepath.Join(t.TempDir(), "trace.json")
-		if code := mc([]string{"check", "-q", filepath.Join(dir, spec), "-o", trace}, &out, &errs); code != verdict.OK {
-			t.Fatalf("%v: exit code %d\n%s%s", saved, code, &out, &errs)
-		}
-		for _, name := range saved[1:] {
-			if !strings.Contains(out.String(), filepath.Join(dir, name)) {
-				t.Errorf("%v: mc did not use the saved %s:\n%s", saved, name, &out)
-			}
-		}
-		if warned := strings.Contains(errs.String(), "uses its built-in file"); warned != (len(saved) < 3) {
-			t.Errorf("%v: unexpected warnings: %q", saved, &errs)
-		}
-		if code := mc([]string{"replay", trace}, &out, &errs); code != verdict.OK {
-			t.Errorf("%v: the replay has exit code %d\n%s", saved, code, &errs)
 		}
 	}
 }

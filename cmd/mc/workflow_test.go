@@ -108,3 +108,12 @@ git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false com
 	}
 	return dir, "main"
 }
+
+// yamlBlocks returns the YAML code blocks of a page in docs.
+func yamlBlocks(page string) (blocks []string) {
+	for _, rest := range strings.Split(contents("../../docs/"+page), "```yaml\n")[1:] {
+		block, _, _ := strings.Cut(rest, "```")
+		blocks = append(blocks, block)
+	}
+	return blocks
+}

@@ -51,7 +51,7 @@ func TestControlResults(t *testing.T) {
 		{"flag sets the same constant", noFix, "--set Fixed=TRUE", verdict.OK, "detected", "Inv is violated"},
 		{"flag removes the action", noFix, "--without Step", verdict.Unmet, "missed", "the bounds are too small"},
 		{"flag selects properties", noFix, "--check TypeOK", verdict.OK, "skipped", "not checked, because flags select the properties"},
-		{"strict with selected properties", noFix, "--check TypeOK --strict", verdict.Inconclusive, "inconclusive", "--strict requires it"},
+		{"strict with selected properties", noFix, "--check TypeOK --strict", verdict.Inconclusive, "inconclusive", "a strict check requires it"},
 		{"goal beside an invariant", goal + "check: [Inv]\ncontrols: {short: {set: {Max: 2, Fixed: FALSE}}}", "", verdict.Unmet, "missed", "failure of Inv"},
 		{"depth first", noFix, "--search depth-first", verdict.OK, "detected", "Inv is violated"},
 		{"own check fails", noFix + "set: {Fixed: FALSE}", "", verdict.Safety, "skipped", "Inv"},

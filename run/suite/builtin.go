@@ -31,13 +31,15 @@ func (r *resolver) useBuiltinFiles() {
 		}
 		*path = specs.embeddedPath(specs.Shown(file))
 		_, isCopy := r.suite.Path(spec.Name)
+		setting := "model"
+		if filepath.Ext(name) == ".cfg" {
+			setting = "config"
+		}
 		switch similar := r.misspelling(dir, name); {
 		case similar != "":
-			r.complain(key, "%s is not beside this spec, but %s is; rename that file, or save the built-in one with mc show --source %[1]s -o %[3]s",
-				name, similar, filepath.Join(dir, name))
+			r.complain(key, "%s is not beside this spec, but %s is; rename that file, or set %s to %s for the built-in one", name, similar, setting, *path)
 		case !isCopy:
-			r.complain(key, "%s is not beside this spec; add your file, or save the built-in one with mc show --source %[1]s -o %s",
-				name, filepath.Join(dir, name))
+			r.complain(key, "%s is not beside this spec; add your file, or set %s to %s for the built-in one", name, setting, *path)
 		default:
 			r.warn(key, "%s is not beside this spec, so mc uses its built-in file of that name", name)
 		}
@@ -50,7 +52,7 @@ func (r *resolver) useBuiltinFiles() {
 	case spec.Config != "":
 	case spec.Model != module && isFile(config):
 		spec.Config = config
-	case spec.Model == module:
+	default:
 		if replace("model", &config); builtin.Is(config) {
 			spec.Config = config
 		}

@@ -136,7 +136,7 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 		}
 		switch i := slices.IndexFunc(q.Controls, func(c Control) bool { return c.name == given.Name }); {
 		case skip != "" && r.Met && q.Strict && !q.Builtin:
-			result.Result, result.Detail = report.ControlInconclusive, "the check did not run because "+skip+", and --strict requires it"
+			result.Result, result.Detail = report.ControlInconclusive, "the check did not run because "+skip+", and a strict check requires it"
 			code = verdict.Worse(code, verdict.Inconclusive)
 		case skip != "":
 			result.Result, result.Detail = report.ControlSkipped, skip

@@ -1,8 +1,9 @@
-package main
+package specs_test
 
 import (
 	"bytes"
 	"encoding/json"
+	"io"
 	"maps"
 	"os"
 	"path"
@@ -11,19 +12,25 @@ import (
 	"strings"
 	"testing"
 
+	"mc/invariants/kafka"
 	"mc/model"
+	"mc/model/kafka/recording"
+	"mc/model/kafka/script"
 	"mc/report"
+	"mc/run"
+	"mc/run/cli"
 	"mc/run/specfile"
+	"mc/run/suite"
 	"mc/run/verdict"
+	"mc/specs"
 )
 
-// yamlBlocks returns the YAML code blocks of a page in docs.
-func yamlBlocks(page string) (blocks []string) {
-	for _, rest := range strings.Split(contents("../../docs/"+page), "```yaml\n")[1:] {
-		block, _, _ := strings.Cut(rest, "```")
-		blocks = append(blocks, block)
-	}
-	return blocks
+var shippedSpecs = run.Specs{Files: specs.Files, Dir: "specs"}
+
+// mc runs a command with the built-in specs and the Kafka model.
+func mc(args []string, out, errs io.Writer) verdict.Code {
+	models := run.Models{run.OfRecorded(*kafka.Template, script.Language(), recording.Open)}
+	return cli.Main(suite.Suite{Models: models, Specs: shippedSpecs}, args, out, errs)
 }
 
 // introductorySpecs returns the texts of the starter specs, their TLA+ counterparts, the
@@ -39,12 +46,17 @@ func introductorySpecs(t *testing.T) (texts []string) {
 			texts = append(texts, string(text))
 		}
 	}
-	pages, err := filepath.Glob("../../docs/*.md")
+	pages, err := filepath.Glob("../docs/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, page := range pages {
-		for _, block := range yamlBlocks(filepath.Base(page)) {
+		text, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, rest := range strings.Split(string(text), "```yaml\n")[1:] {
+			block, _, _ := strings.Cut(rest, "```")
 			if strings.HasPrefix(block, "name: ") && strings.Contains(block, "\nmodel: ") {
 				texts = append(texts, block)
 			}
