@@ -30,6 +30,10 @@ func TestAccess(t *testing.T) {
 		act   func(p *tab)
 	}{
 		{"start", nil, nil},
+		{"start", url.Values{"tab": {"kip-966"}, "step": {"16"}}, func(p *tab) { p.openNode("b2") }},
+		{"start", url.Values{"step": {"3"}}, func(p *tab) { p.choose("b2", "Kill b2") }},
+		{"lesson", url.Values{"lesson": {"kip-101"}, "page": {"3"}}, nil},
+		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"11"}}, nil},
 		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"4"}}, nil},
 		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"10"}}, func(p *tab) { p.submit("[", "Not graded") }},
 		{"run", course(spec(lossSpec), lossSteps), nil},

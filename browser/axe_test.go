@@ -75,18 +75,11 @@ func axeOf(tarball string) (string, error) {
 	}
 }
 
-// needAxe skips a test, so that it is seen, where axe-core cannot be had. A wrong package
-// is a failure.
+// needAxe fails a test if axe-core is not available.
 func needAxe(t *testing.T) {
 	t.Helper()
-	_, err := axe()
-	switch {
-	case err == nil:
-	case strings.Contains(err.Error(), "SHA-256"):
-		t.Fatal(err)
-	default:
-		fmt.Fprintf(os.Stderr, "NOT RUN: %s: %v\n", t.Name(), err)
-		t.Skipf("NOT RUN: %v", err)
+	if _, err := axe(); err != nil {
+		t.Fatalf("the accessibility check cannot run: %v", err)
 	}
 }
 

@@ -130,6 +130,9 @@ func (s *status) WriteHeader(code int) {
 	s.ResponseWriter.WriteHeader(code)
 }
 
+// Unwrap lets a handler flush its response.
+func (s *status) Unwrap() http.ResponseWriter { return s.ResponseWriter }
+
 // site serves the folder of the page.
 func site(t *testing.T) *host {
 	t.Helper()

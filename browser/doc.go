@@ -25,7 +25,10 @@
 //   - data-variable, data-change, data-watch, data-processes: a variable of a TLA+ module, a
 //     part that the step changed, a watched expression, and the table of processes
 //   - data-reloaded: the notice after an edit of the module
-//   - data-legend, data-gone: a diagram's legend, and a record that the step deleted
+//   - data-picture, data-state, data-gone: a cluster picture, the state of a record, such as
+//     committed or lost, and a record that its replica no longer has
+//   - data-tab, data-caption, data-note, data-chooser: a comparison of the start page, the
+//     caption of a step, the note below one version, and the steps of a clicked node
 //   - data-fault: an action that injects a fault
 //   - data-refused, data-why: a disabled action and the reason
 //   - data-story, data-step, data-future: the trace, its steps and undone steps
@@ -38,7 +41,7 @@
 //   - data-halt: the first step that the current constants disable
 //   - data-world, data-parting, data-switch: a compared version, the diverging step and a
 //     differing constant
-//   - data-page, data-diagram, data-question, data-grade: a lesson page, its diagram, its
-//     question and an exercise result
+//   - data-page, data-at, data-diagram, data-question, data-blank, data-grade: a lesson page,
+//     its step, diagram and question, a number to fill in, and an exercise result
 //   - data-finding, data-impact: an assessed risk and its impact
 package browser

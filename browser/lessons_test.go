@@ -70,7 +70,7 @@ func TestLessons(t *testing.T) {
 			diagrams  []string
 			solutions []solution
 		}{
-			{"kip-101", 3, []string{"epoch cache (epoch:start offset) 0:0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
+			{"kip-101", 3, []string{"epoch cache e0 from offset 0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
 				replaceEach("__", "3", "2", "3", "2"),
 				addSteps("fetch: b2", "elect: b2", "elect: b1", "learn: b2", "elect: b2", "learn: b2")}},
 			{"kip-497", 3, []string{"maximal ISR {b1, b2}", "pending ISR change", "AlterPartition"}, []solution{
@@ -104,17 +104,19 @@ func TestLessons(t *testing.T) {
 // takeLesson pages to the summary. It returns the number of questions and the text of all diagrams.
 func (p *tab) takeLesson(name string, solutions []solution) (questions int, diagrams string) {
 	p.t.Helper()
-	for page := 0; len(p.visible("[data-complete]")) == 0; page++ {
+	for n := 0; len(p.visible("[data-complete]")) == 0; n++ {
+		page := p.names("[data-page]", "data-page")[0]
 		diagrams += strings.Join(p.visible("[data-diagram]"), "\n") + "\n"
 		if len(p.visible("[data-question]")) > 0 {
 			questions++
 			before := p.visible("[data-answer]")
 			p.click("summary", "Show the answer")
 			if after := p.visible("[data-answer]"); len(before) != 0 || len(after) != 1 {
-				p.t.Errorf("page %d: the answer is %q before the click and %q after it", page, before, after)
+				p.t.Errorf("page %s: the answer is %q before the click and %q after it", page, before, after)
 			}
 		}
-		if len(p.visible("textarea")) > 0 {
+		if len(p.visible(`[data-action="grade"]`)) > 0 {
+			p.click("summary", "YAML")
 			start := value[string](p, `() => document.querySelector("textarea").value`)
 			p.submit("[", "Not graded")
 			p.submit(start, "Incorrect")
@@ -122,14 +124,22 @@ func (p *tab) takeLesson(name string, solutions []solution) (questions int, diag
 			solutions = solutions[1:]
 		}
 		if errors := p.visible("[data-error]"); len(errors) > 0 {
-			p.t.Fatalf("page %d: %q", page, errors)
+			p.t.Fatalf("page %s: %q", page, errors)
 		}
-		p.picture(fmt.Sprintf("lesson-%s-%02d", name, page))
-		p.click(`[data-action="next"]`, "")
-		p.until("the next page is shown", `(n) => document.querySelector('[data-page="' + n + '"]')`, page+1)
-		p.settled("lesson")
+		p.picture(fmt.Sprintf("lesson-%s-%02d", name, n))
+		p.next()
 	}
 	return questions, diagrams
+}
+
+// next goes to the next step or page of a lesson.
+func (p *tab) next() {
+	p.t.Helper()
+	const where = `() => { const { page, at } = document.querySelector("[data-page]").dataset; return page + " " + at }`
+	before := value[string](p, where)
+	p.click(`[data-action="next"]`, "")
+	p.until("the next step is shown", "(before) => ("+where+")() !== before", before)
+	p.settled("lesson")
 }
 
 // TestLessonAddress checks that skipping to the summary does not complete a lesson, and
@@ -151,7 +161,7 @@ func TestLessonAddress(t *testing.T) {
 func TestLessonStepThrough(t *testing.T) {
 	h := explore(t)
 	p := laptop(t, h, "lesson", url.Values{"lesson": {"kip-101"}, "page": {"3"}})
-	p.wantText("[data-diagram]", "After step 7")
+	p.wantText("[data-caption]", "Step 7 b2 truncates")
 	p.click(`[data-action="step-through"]`, "")
 	p.settled("run")
 	p.wantText("main", "Step 7 · b2 truncates")
@@ -182,21 +192,22 @@ func TestSearchFindsGuarantees(t *testing.T) {
 	p.quiet(h)
 }
 
-// TestLessonNotation checks that diagrams match their legend, attribute each role and line
+// TestLessonNotation checks that pictures label records and roles, and line
 // up in a comparison, and that help text and disabled buttons look as they should.
 func TestLessonNotation(t *testing.T) {
 	h := explore(t)
 	page := func(lesson, n string) url.Values { return url.Values{"lesson": {lesson}, "page": {n}} }
 	p := laptop(t, h, "lesson", page("kip-101", "3"))
-	p.wantText("[data-gone]", "×")
-	p.wantText("[data-legend]", "×", "▸")
+	p.wantText("[data-gone]", "deleted")
+	p.to(h, "lesson", page("kip-101", "4"))
+	p.wantText(`[data-lane="b2"] [data-gone]`, "LOST")
 
 	p.to(h, "lesson", page("words", "1"))
 	p.wantText("[data-diagram]", "view of b2's LEO")
-	p.wantText("[data-legend]", "high watermark")
+	p.wantText("[data-mark]", "high watermark")
 
 	p.to(h, "lesson", page("kip-966", "8"))
-	p.wantText(`[data-lane="b3"]`, "own view: follower of b1 (epoch 0) controller's view: leader")
+	p.wantText(`[data-lane="b3"]`, "elected, not told")
 	p.wantAligned("[data-lane]")
 	p.to(h, "worlds", spec("lesson-kip-966"))
 	p.click(`[data-action="schedule"]`, "")

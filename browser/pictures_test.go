@@ -23,10 +23,11 @@ var shown = []struct {
 	width, height int
 	open          func(p *tab, h *host)
 }{
+	{"start", "light", 1366, 768, func(p *tab, h *host) { p.to(h, "start", url.Values{"step": {"9"}}) }},
 	{"step-by-step", "light", 1400, 1000, openLoss},
 	{"step-by-step-narrow", "dark", 390, 844, openLoss},
 	{"two-worlds", "light", 1400, 1000, func(p *tab, h *host) { p.to(h, "worlds", course(spec(lossSpec), lossSteps)) }},
-	{"lesson", "light", 1366, 768, func(p *tab, h *host) { p.to(h, "lesson", url.Values{"lesson": {"kip-101"}, "page": {"8"}}) }},
+	{"lesson", "light", 1366, 768, func(p *tab, h *host) { p.to(h, "lesson", url.Values{"lesson": {"kip-101"}, "page": {"4"}}) }},
 	{"my-cluster", "dark", 1400, 1000, func(p *tab, h *host) {
 		p.to(h, "cluster", nil)
 		p.assess("0.10.2", "1 kill, 2 session expiries, nothing else")

@@ -110,7 +110,7 @@ var layers = [][]string{
 	{"mc/term"},
 	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small", "mc/model/tla"},
 	{"mc/model/ask"}, // which scripts have words for
-	{"mc/internal/core", "mc/internal/conclude"}, // the untyped form of a model, and the rule for verdicts
+	{"mc/internal/core", "mc/internal/conclude", "mc/internal/stateview"}, // the untyped form of a model, the rule for verdicts, and the picture of a view
 	{"mc/model"},
 	{"mc/internal"}, // utilities that know nothing of models
 }

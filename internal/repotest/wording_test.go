@@ -14,14 +14,14 @@ import (
 
 // phraseReaders lists the code that may search a text for a phrase, and what it reads.
 var phraseReaders = map[string]string{
-	"internal/kafka/":              "Kafka's logs and configurations",
-	"internal/pluscal/":            "TLA+ that pcal.trans wrote",
-	"model/tla/effects.go":         "the identifier of an operator",
-	"run/assess/survive.go":        "the user's list of faults",
-	"run/cli/list.go":              "an error of package regexp",
-	"run/cli/main.go":              "an error of the flag parser",
-	"run/explore/onefile.go":       "JavaScript",
-	"traces/render/html_module.go": "JavaScript",
+	"internal/kafka/":               "Kafka's logs and configurations",
+	"internal/pluscal/":             "TLA+ that pcal.trans wrote",
+	"model/tla/effects.go":          "the identifier of an operator",
+	"run/assess/survive.go":         "the user's list of faults",
+	"run/cli/list.go":               "an error of package regexp",
+	"run/cli/main.go":               "an error of the flag parser",
+	"run/explore/onefile.go":        "JavaScript",
+	"traces/render/html_picture.go": "JavaScript",
 }
 
 // TestMessagesAreNotParsed forbids code that searches for a phrase or replaces one. Such

@@ -1,15 +1,16 @@
-// Package stateview holds the browser's view of a TLA+ trace: the list of steps, and the state
-// as a foldable tree. The explorer and the HTML export both use it.
+// Package stateview holds the browser's views of a trace, which the explorer and the HTML export
+// share. picture.js draws the animated cluster picture that a [Painter] describes. stateview.js
+// shows a TLA+ trace as a list of steps, and its state as a foldable tree.
 //
-// The script is an ES module without imports. Its top-level names start with "sv", except for
-// the exported ones, so that a page can concatenate it with other scripts.
+// The scripts are ES modules without imports. Their top-level names start with "pic" and "sv",
+// except for the exported ones, so that a page can concatenate them with other scripts.
 package stateview
 
 import "embed"
 
-// Files holds stateview.js and stateview.css.
+// Files holds the scripts and their style sheets.
 //
-//go:embed stateview.js stateview.css
+//go:embed stateview.js stateview.css picture.js picture.css
 var Files embed.FS
 
 // Watch is an expression with its value after each step of a trace, starting with the initial state.

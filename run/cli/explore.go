@@ -47,7 +47,7 @@ func (c *exploreCommand) Run(w *world) error {
 		if err := w.protect(c); err != nil { // The engine may be a default.
 			return err
 		}
-		return c.write()
+		return c.write(explore.New(&w.Suite, version()))
 	}
 	e, err := c.engine(w)
 	switch {
@@ -174,7 +174,7 @@ func visit(url string) error {
 }
 
 // write writes the page with its engine.
-func (c *exploreCommand) write() error {
+func (c *exploreCommand) write(e *explore.Engine) error {
 	engine, err := bounded.ReadFile(c.Engine, 256*bounded.MiB)
 	if err != nil {
 		return usage("--engine: %v", err)
@@ -183,7 +183,7 @@ func (c *exploreCommand) write() error {
 	if err != nil {
 		return usage("--engine %s requires wasm_exec.js from the same Go version in its directory: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
 	}
-	if err := explore.Write(c.Output, engine, loader); err != nil {
+	if err := e.Export(c.Output, engine, loader); err != nil {
 		return &outputError{err}
 	}
 	return nil

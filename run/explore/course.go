@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/stateview"
 	"mc/model"
 	"mc/run/registry"
 	"mc/traces"
@@ -35,6 +36,10 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 	}
 	names := p.session.Names()
 	drawn, problem := f.Diagram()
+	pictures, err := p.pictures(f, drawn, skipped)
+	if err != nil {
+		return nil, err
+	}
 	for i := from; i <= last; i++ {
 		event, err := p.event(f, skipped, names[:i])
 		if err != nil {
@@ -48,6 +53,9 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 			event.Diagram = &Event{View: drawn.Steps[n-1].View, Changes: drawn.Steps[n-1].Changes}
 		case drawn != f:
 			event.Diagram = &Event{View: drawn.Start.View}
+		}
+		if n := len(pictures) - 1 - (last - i); n >= 0 && !event.Brief {
+			event.Picture = pictures[n]
 		}
 		if event.Brief && i == 0 {
 			initial, err := p.session.Between(0, 0, traces.Meta{})
@@ -67,6 +75,27 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 		at.Claims = append(at.Claims, here)
 	}
 	return at, nil
+}
+
+// maxPainted is the longest TLA+ trace whose pictures take all earlier states into account.
+const maxPainted = 200
+
+// pictures returns the pictures of the last states of the session, at least those of f, which
+// omits the skipped first steps. A TLA+ module has pictures only if drawn is its diagram.
+func (p *place) pictures(f, drawn *traces.File, skipped int) ([]*stateview.Picture, error) {
+	if p.isModule() && drawn == f {
+		return nil, nil
+	}
+	if last := p.session.Steps(); skipped > 0 && last <= maxPainted {
+		whole, err := p.session.Between(0, last, traces.Meta{Constants: p.spec.Constants(), Without: p.spec.Without})
+		if err != nil {
+			return nil, err
+		}
+		if diagram, problem := whole.Diagram(); problem == nil {
+			drawn = diagram
+		}
+	}
+	return picturesOf(drawn, stateview.Painter{}), nil
 }
 
 // event is the last of the named steps with the state after it. The file omits the

@@ -86,6 +86,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.home(), nil
 	case AskLesson:
 		return e.lesson(q.Lesson)
+	case askStart:
+		return e.startTabs()
 	case AskGrade:
 		return e.grade(ctx, q.Text)
 	case askRevision:
@@ -104,6 +106,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.setting(p)
 	case AskAt:
 		return p.where(q.Steps, q.From, q.Brief)
+	case askPlay:
+		return e.film(p, q)
 	case askWatch:
 		return p.watch(ctx, q)
 	case AskSeek:

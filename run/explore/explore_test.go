@@ -76,7 +76,11 @@ func TestCourse(t *testing.T) {
 			}
 			same(t, place, steps, &here, twin)
 			key := strings.Join(steps, ";")
-			if told := fmt.Sprint(here); seen[key] == "" {
+			encoded, err := json.Marshal(here)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if told := string(encoded); seen[key] == "" {
 				seen[key] = told
 			} else if seen[key] != told {
 				t.Fatalf("after %s it was told %s, and now %s", key, seen[key], told)

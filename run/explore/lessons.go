@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/stateview"
 	"mc/run/lesson"
 	"mc/run/specfile"
 )
@@ -25,6 +26,8 @@ type lessonTerm struct {
 	Says     string          `json:"caption,omitempty"`
 	Picture  []string        `json:"picture,omitempty"`
 	Diagram  *lesson.Diagram `json:"diagram,omitempty"`
+
+	Cluster *stateview.Picture `json:"cluster,omitempty"` // of Diagram
 }
 
 type lessonStep struct {
@@ -51,6 +54,7 @@ type lessonScene struct {
 
 	Trace []string `json:"trace,omitempty"` // the actions of the whole trace of Spec
 	At    int      `json:"at,omitempty"`    // the step that the diagrams show
+	Film  *film    `json:"film,omitempty"`  // the trace up to At
 }
 
 type lessonExercise struct {
@@ -59,6 +63,11 @@ type lessonExercise struct {
 	Start     string   `json:"start"` // the spec to complete
 	Reference []string `json:"reference"`
 	Constants *Place   `json:"constants,omitempty"` // the model whose constants the answer changes
+
+	Film   *film    `json:"film,omitempty"`   // the steps of Start
+	Blanks []string `json:"blanks,omitempty"` // what each blank in Start asks for
+	Shown  int      `json:"shown,omitempty"`  // the last step of Film that gives away no blank
+	Most   int      `json:"most,omitempty"`   // the limit on steps or changed constants
 }
 
 // lessons lists the suite's lessons. An invalid lesson must not hide the specs, so its
@@ -86,21 +95,32 @@ func (e *Engine) lesson(name string) (*lessonPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	page := &lessonPage{Title: l.Title, About: l.About, Legend: l.Legend, Terms: lessonTerms(told.Words)}
+	rules, err := e.playground("")
+	if err != nil {
+		return nil, err
+	}
+	page := &lessonPage{Title: l.Title, About: l.About, Legend: l.Legend, Terms: lessonTerms(rules.Model, told.Words)}
 	for i := range told.Parts {
-		scene := sceneOf(&told.Parts[i])
+		scene := sceneOf(rules.Model, &told.Parts[i])
 		if scene.Trace, err = e.traceOf(book, scene.Spec); err != nil {
+			return nil, err
+		}
+		if scene.Film, err = e.sceneFilm(book, l, &told.Parts[i], scene.Trace); err != nil {
 			return nil, err
 		}
 		page.Scenes = append(page.Scenes, scene)
 	}
 	for i, x := range l.Exercises {
-		one := lessonExercise{Title: x.Title, Task: x.Task, Reference: x.Reference(),
+		one := lessonExercise{Title: x.Title, Task: x.Task, Reference: x.Reference(), Most: x.Most,
 			Start: fmt.Sprintf("name: %s\n%s\n", l.ExerciseName(i+1), strings.TrimSpace(x.Start))}
 		if x.Kind == lesson.Setting {
-			if one.Constants, err = e.placeOf(one.Start); err != nil {
-				return nil, err
-			}
+			one.Constants, err = e.placeOf(one.Start)
+		}
+		if err == nil {
+			err = e.exerciseFilm(l, &one)
+		}
+		if err != nil {
+			return nil, err
 		}
 		page.Exercises = append(page.Exercises, one)
 	}
@@ -135,8 +155,8 @@ func (e *Engine) placeOf(text string) (*Place, error) {
 	return &Place{Model: spec.Model, Set: spec.Constants(), Without: spec.Without}, nil
 }
 
-func sceneOf(p *lesson.Part) lessonScene {
-	s := lessonScene{Title: p.Title, Spec: p.Run, At: p.Until, Paragraphs: p.Paragraphs, Terms: lessonTerms(p.Words), Diagrams: p.Diagrams, Ending: p.Ending}
+func sceneOf(model string, p *lesson.Part) lessonScene {
+	s := lessonScene{Title: p.Title, Spec: p.Run, At: p.Until, Paragraphs: p.Paragraphs, Terms: lessonTerms(model, p.Words), Diagrams: p.Diagrams, Ending: p.Ending}
 	for _, step := range p.Steps {
 		s.Steps = append(s.Steps, lessonStep(step))
 	}
@@ -149,9 +169,20 @@ func sceneOf(p *lesson.Part) lessonScene {
 	return s
 }
 
-func lessonTerms(words []lesson.Word) (terms []lessonTerm) {
+func lessonTerms(model string, words []lesson.Word) (terms []lessonTerm) {
 	for _, w := range words {
-		terms = append(terms, lessonTerm(w))
+		term := lessonTerm{Name: w.Name, Sentence: w.Sentence, Says: w.Says, Picture: w.Picture, Diagram: w.Diagram}
+		if d := w.Diagram; d != nil {
+			painter := stateview.Painter{Model: model, Show: map[string]string{}}
+			for _, lane := range d.View.Lanes {
+				for _, f := range lane.Fields {
+					painter.Show[f.Name] = ""
+				}
+			}
+			painter.Next(d.Before, nil)
+			term.Cluster = painter.Next(d.View, d.Arrows)
+		}
+		terms = append(terms, term)
 	}
 	return terms
 }

@@ -10,8 +10,6 @@ import (
 	"io/fs"
 	"regexp"
 	"strings"
-
-	"mc/internal/fileguard"
 )
 
 // The parts of the page that its one file has in it.
@@ -31,25 +29,23 @@ const text = id => document.getElementById(id).textContent;
 globalThis.mcOneFile = {
   worker: () => URL.createObjectURL(new Blob([JSON.parse(text('mc-worker'))], { type: 'text/javascript' })),
   engine: async () => {
-    const packed = Uint8Array.from(atob(text('mc-engine').trim()), c => c.charCodeAt(0));
-    const plain = new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip'));
+    if (document.readyState === 'loading') await new Promise(done => addEventListener('DOMContentLoaded', done));
+    const encoded = text('mc-engine'), parts = [];
+    for (let at = 0; at < encoded.length; at += 1 << 20) {
+      const bytes = atob(encoded.slice(at, at + (1 << 20))), part = new Uint8Array(bytes.length);
+      for (let i = 0; i < bytes.length; i++) part[i] = bytes.charCodeAt(i);
+      parts.push(part);
+      await new Promise(done => setTimeout(done)); // The picture keeps moving.
+    }
+    const plain = new Blob(parts).stream().pipeThrough(new DecompressionStream('gzip'));
     return WebAssembly.compile(await new Response(plain).arrayBuffer());
   },
 };
 `
 
-// writeOne writes the page with everything in one file.
-func writeOne(path string, engine, loader []byte) error {
-	page, err := oneFile(Site(), engine, loader)
-	if err != nil {
-		return err
-	}
-	return fileguard.WriteBytes(path, page)
-}
-
 // oneFile is the page with its style, modules, worker, loader and engine in it. What it
 // runs is named by its digest in the page's policy; it asks for nothing.
-func oneFile(site fs.FS, engine, loader []byte) ([]byte, error) {
+func oneFile(site fs.FS, engine, loader []byte, start string) ([]byte, error) {
 	read := func(name string) string {
 		text, err := fs.ReadFile(site, name)
 		if err != nil {
@@ -80,8 +76,11 @@ func oneFile(site fs.FS, engine, loader []byte) ([]byte, error) {
 	page = policy.ReplaceAllLiteralString(page, rules)
 	page = strings.Replace(page, style[0], "<style>"+css+"</style>", 1)
 	page = styleLink.ReplaceAllString(page, "")
-	page = strings.Replace(page, entry[0], "<script type=\"text/plain\" id=\"mc-engine\">"+packed+"</script>\n<script type=\"application/json\" id=\"mc-worker\">"+
-		quoted(string(loader)+"\n"+worker)+"</script>\n<script>"+unpackEngine+"</script>\n<script type=\"module\">"+code+"</script>", 1)
+	// The page starts before the browser has read the engine, which comes last.
+	page = strings.Replace(page, entry[0], "", 1)
+	page = withStart(page, start+"<script type=\"application/json\" id=\"mc-worker\">"+quoted(string(loader)+"\n"+worker)+"</script>\n"+
+		"<script>"+unpackEngine+"</script>\n<script type=\"module\" async>"+code+"</script>\n"+
+		"<script type=\"text/plain\" id=\"mc-engine\">"+packed+"</script>\n")
 	return []byte(page), nil
 }
 

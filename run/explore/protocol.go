@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"mc/internal/stateview"
 	"mc/model"
 	"mc/traces"
 )
@@ -22,6 +23,9 @@ type Question struct {
 	Lesson     string   `json:"lesson,omitempty"`     // lesson: the lesson's name
 	Text       string   `json:"text,omitempty"`       // grade: the completed exercise file; watch: the expression
 	Watch      []string `json:"watch,omitempty"`      // save: the expressions that an HTML page shows
+
+	Settle bool              `json:"settle,omitempty"` // play: after the steps, the cluster continues by itself
+	Labels map[string]string `json:"labels,omitempty"` // play: the names of records, as in a trace file
 }
 
 // Op is what is asked.
@@ -43,6 +47,8 @@ const (
 
 	askWatch    Op = "watch"    // stateview.Watch: the values of a TLA+ expression from step From on
 	askRevision Op = "revision" // a string that changes when a file of a TLA+ module does
+	askStart    Op = "start"    // []startTab: the comparisons of the start page
+	askPlay     Op = "play"     // film: the pictures of the steps, also on Other if that is set
 )
 
 // Place is a model with constants, as a spec says or by itself.
@@ -215,6 +221,8 @@ type Event struct {
 	Brief   bool            `json:"brief,omitempty"` // only Name, Title and Broken are set
 	View    model.View      `json:"view"`
 	Changes []traces.Change `json:"changes,omitempty"`
+
+	Picture *stateview.Picture `json:"picture,omitempty"` // of View, or of Diagram for a TLA+ module
 
 	// Diagram has the View and Changes of a TLA+ module's TraceDiagram, or in Words why there are none.
 	Diagram *Event `json:"diagram,omitempty"`

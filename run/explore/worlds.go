@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/stateview"
 	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/tell"
@@ -34,6 +35,7 @@ func (e *Engine) worlds(p *place, q Question) (*Worlds, error) {
 	for i := range w.Ends {
 		w.Ends[i] = End{c.Broken[i], f.Property.Name, c.Witness[i]}
 	}
+	own, other := picturesOf(f, stateview.Painter{Brief: true}), otherPictures(c, stateview.Painter{Brief: true})
 	for i := range f.States() {
 		left := Event{Title: f.Title(i), View: f.Frame(i).View}
 		if i > 0 {
@@ -41,6 +43,7 @@ func (e *Engine) worlds(p *place, q Question) (*Worlds, error) {
 			left.Name = names[i-1]
 		}
 		w.Left, w.Right = append(w.Left, left), append(w.Right, twin(&c.Pairs[i]))
+		w.Left[i].Picture, w.Right[i].Picture = own[i], other[i]
 	}
 	return w, p.switches(w, c, there)
 }

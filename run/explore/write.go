@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"encoding/json"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -12,9 +13,34 @@ import (
 // Write writes the page with its engine: the program built for browsers, and the loader
 // of its Go. The path is a directory, or a file whose name ends in .html and that holds
 // everything.
-func Write(path string, engine, loader []byte) error {
+func Write(path string, engine, loader []byte) error { return write(path, engine, loader, "") }
+
+// Export is like [Write], but also stores the pictures of the start page, which then
+// plays before the engine has loaded.
+func (e *Engine) Export(path string, engine, loader []byte) error {
+	tabs, err := e.startTabs()
+	if err != nil {
+		return err
+	}
+	text, err := json.Marshal(tabs) // The encoder escapes "<", so the text cannot end its element.
+	if err != nil {
+		return err
+	}
+	return write(path, engine, loader, `<script type="application/json" id="mc-start">`+string(text)+"</script>\n")
+}
+
+// withStart adds an element to the end of the page.
+func withStart(page, element string) string {
+	return strings.Replace(page, "</body>", element+"</body>", 1)
+}
+
+func write(path string, engine, loader []byte, start string) error {
 	if strings.EqualFold(filepath.Ext(path), ".html") {
-		return writeOne(path, engine, loader)
+		page, err := oneFile(Site(), engine, loader, start)
+		if err != nil {
+			return err
+		}
+		return fileguard.WriteBytes(path, page)
 	}
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return err
@@ -26,6 +52,9 @@ func Write(path string, engine, loader []byte) error {
 		text, err := fs.ReadFile(Site(), name)
 		if err != nil {
 			return err
+		}
+		if name == "index.html" {
+			text = []byte(withStart(string(text), start))
 		}
 		return fileguard.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), text)
 	})

@@ -96,8 +96,8 @@ exercises:
   - title: Predict the follower's offsets
     kind: numbers
     task: >-
-      The steps in the exercise file write three records and restart follower b2. The brokers use the protocol from
-      before KIP-101. Replace each blank (__) in the file with the offset that you expect at that point. In the file,
+      The steps of this exercise write three records and restart follower b2. The brokers use the protocol from
+      before KIP-101. Fill in each blank with the offset that you expect at that point. In the steps,
       "leo" is the log end offset, and "hw" is the high watermark.
     commands: [produce, fetch, replicate, kill, restart, learn]
     start: |
@@ -125,8 +125,8 @@ exercises:
     kind: schedule
     most: 10
     task: >-
-      Add steps to the exercise file so that the leader lacks a committed record, which violates the invariant
-      committed-on-leader. You may move leadership with the elect command, but you may not use crashes, power failures or session expiries. The file may have at most 10 steps, including the steps that it already contains.
+      Add steps so that the leader lacks a committed record, which violates the invariant
+      committed-on-leader. You may move leadership with elections, but you may not use crashes, power failures or session expiries. The trace may have at most 10 steps, including the steps that it already contains.
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka

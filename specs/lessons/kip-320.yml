@@ -63,7 +63,7 @@ exercises:
     kind: schedule
     most: 17
     task: >-
-      Add steps to the exercise file so that two replicas have different records at the same offset. That offset must be below
+      Add steps so that two replicas have different records at the same offset. That offset must be below
       the high watermarks of both replicas. Such a difference violates the invariant log-matching-below-hw. Throughout your steps, b2 must stay in leader epoch 0. The
       file may have at most 17 steps, including the steps that it already contains.
     commands: [produce, fetch, respond, elect, learn, lookup]

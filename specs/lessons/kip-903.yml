@@ -102,7 +102,7 @@ exercises:
     kind: schedule
     most: 8
     task: >-
-      This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps to the exercise file so that the
+      This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps so that the
       leader lacks a committed record. No replica may join the ISR during your steps. The file may have at most 8 steps, including the steps that it already contains.
     commands: [learn, fence, unfence, crash, restart]
     start: |

@@ -85,7 +85,7 @@ scenes:
     until: 13
   - title: Comparing the election without and with ELR
     text: >-
-      Without ELR, the controller elects b1, whose log is empty. With ELR, the controller elects b3, which has the record. In the run with ELR, b3 has not yet learned of its election after step 15, so the diagram still labels b3 as a follower.
+      Without ELR, the controller elects b1, whose log is empty. With ELR, the controller elects b3, which has the record. In the run with ELR, b3 has not yet learned of its election after step 15, so b3 does not act as leader yet.
     run: lesson-kip-966
     against: {as: kip-966, labels: [without ELR, with ELR]}
     from: 13
@@ -114,7 +114,7 @@ exercises:
     kind: schedule
     most: 13
     task: >-
-      ELR is disabled, and all three replicas have a committed record. Add steps to the exercise file so that the leader
+      ELR is disabled, and all three replicas have a committed record. Add steps so that the leader
       lacks that record after one power failure. When your answer is checked, your steps are also replayed with ELR enabled (KIP-966). In that replay, the leader must still have the record. You may add at most 6 steps.
     commands: [fence, unfence, crash, restart, learn]
     start: |
@@ -147,7 +147,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the configuration in the exercise file, two power failures can destroy every copy of a committed record. That
+      With the configuration of this exercise, two power failures can destroy every copy of a committed record. That
       loss violates the invariant committed-somewhere. Change one constant so that the invariant holds in every state.
       In this exercise, you are allowed to change min_insync_replicas.
     start: |

@@ -165,6 +165,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		return renderModuleHTML(w, f, o)
 	}
 	d := newDrawing(f, o.Comparison, true)
+	js, css := sharedView("picture")
 	d.quiet = map[string]string{}
 	p := page{
 		MC: f.MC, Name: f.Spec.Name, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: f.Property.Name,
@@ -173,7 +174,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Last: len(f.Steps), States: f.States(), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d.width),
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
-		CSS: template.CSS(pageStyle(d)), JS: template.JS(pageJS), Hatch: template.HTML(hatch),
+		CSS: template.CSS(css + pageStyle(d)), JS: template.JS(js + pageJS), Hatch: template.HTML(hatch),
 	}
 	if f.Verdict == model.Violated && f.Source != nil && len(p.Losses) > 0 {
 		p.Lead = p.Losses[0] // It says more than the false conjunct.
@@ -226,6 +227,8 @@ type pageData struct {
 	Wrong    int          `json:"wrong"`   // the step to open at
 	Parting  int          `json:"parting"` // -1 without a comparison
 	Names    [2]string    `json:"names"`
+
+	Pictures *packedPictures `json:"pictures,omitempty"`
 }
 
 type pageStep struct {
@@ -262,7 +265,7 @@ type pageMoment struct {
 }
 
 func newPageData(f *traces.File, c *traces.Comparison, width int) pageData {
-	d := pageData{Width: width, Wrong: tell.Wrong(f, c), Parting: -1}
+	d := pageData{Width: width, Wrong: tell.Wrong(f, c), Parting: -1, Pictures: pack(pagePictures(f, c))}
 	for i := range f.States() {
 		s := pageStep{Title: f.Title(i), Parts: f.Frame(i).Parts, Lanes: pageLanes(f, i), Scene: f.Frame(i).View.Picture}
 		if i > 0 {

@@ -56,14 +56,13 @@ func renderModuleHTML(w io.Writer, f *traces.File, o Options) error {
 	if err != nil {
 		return err
 	}
-	css, _ := stateview.Files.ReadFile("stateview.css") // Both files are embedded.
-	js, _ := stateview.Files.ReadFile("stateview.js")
+	js, css := sharedView("stateview")
 	p := modulePage{
 		MC: f.MC, Name: f.Model, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: f.Property.Name, Replay: o.Replay,
 		Origin: tell.Source(f) + found(f), Settings: tell.Settings(f), Refs: wording.Refs(f.Spec.Refs), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		Data: moduleData{Steps: moduleSteps(f, o.frame), Watches: o.Watches},
-		CSS:  template.CSS(strings.Replace(moduleCSS, "{{variables}}", variables(), 1) + string(css)),
-		JS:   template.JS("'use strict';\n" + strings.ReplaceAll(string(js), "\nexport function ", "\nfunction ") + moduleJS),
+		CSS:  template.CSS(strings.Replace(moduleCSS, "{{variables}}", variables(), 1) + css),
+		JS:   template.JS(js + moduleJS),
 	}
 	if f.Verdict != model.Violated {
 		p.Good = "good"

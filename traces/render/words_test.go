@@ -36,9 +36,11 @@ func commits(t testing.TB) (*traces.File, *traces.Comparison) {
 // A model that keeps no logs is shown without the words of those that do.
 func TestModelsWithoutLogsAreNotToldOfLogs(t *testing.T) {
 	f, c := commits(t)
+	script, _ := sharedView("picture") // It draws logs only if the page's data has some.
 	for _, format := range ofAnyTrace() {
 		for name, o := range map[string]Options{"alone": {}, "compared": {Comparison: c}} {
 			text := style.ReplaceAll(rendered(t, f, format.Name, o), nil) // class names are no words
+			text = bytes.Replace(text, []byte(script), nil, 1)
 			for _, at := range ofLogs.FindAllIndex(text, -1) {
 				t.Errorf("%s, %s: %q", format.Name, name, text[max(at[0]-40, 0):min(at[1]+40, len(text))])
 			}

@@ -33,6 +33,8 @@ export function addressOf(state) {
     put('lesson', state.lesson);
     put('page', state.page);
   }
+  if (state.screen === 'start') put('tab', state.tab);
+  if (['start', 'lesson'].includes(state.screen) && state.step !== undefined) q.append('step', state.step);
   const text = q.toString();
   return `#${state.screen}${text ? `?${text}` : ''}`;
 }
@@ -55,6 +57,8 @@ export function stateOf(hash) {
     if (key === 'spec' || key === 'model') state.place[key] = value;
     else if (key === 'lesson') state.lesson = value;
     else if (key === 'page') state.page = /^\d+$/.test(value) ? Number(value) : 0;
+    else if (key === 'tab') state.tab = value;
+    else if (key === 'step' && /^\d+$/.test(value)) state.step = Number(value);
     else if (key === 'do') state.steps.push(value);
     else if (key === 'watch') state.watch.push(value);
     else if (key === 'without') (state.place.without ||= []).push(value);

@@ -1,10 +1,12 @@
-// An exercise of a lesson: a spec editor whose content the engine runs and grades.
-import { action, el, prose, show } from './dom.js';
+// An exercise of a lesson. The reader answers in the picture or in a form, which both write
+// the YAML spec that the engine grades. The reader can also edit that spec.
+import { action, counted, el, prose, show } from './dom.js';
 import { constantText } from './labels.js';
 import { progressOf } from './searches.js';
+import { theaterOf } from './theater.js';
 
-// exercisePage builds the editor. It stores draft and solved in the exercise, so both
-// survive navigation until the page is reloaded.
+// exercisePage builds the page. It stores the answer and whether it is solved in the exercise,
+// so both survive navigation until the page is reloaded.
 export function exercisePage(app, exercise) {
   const result = el('div', { role: 'status' });
   const editor = el('textarea', {
@@ -15,8 +17,28 @@ export function exercisePage(app, exercise) {
     value: exercise.draft ?? exercise.start,
     oninput: () => (exercise.draft = editor.value),
   });
+  const write = (text) => {
+    editor.value = exercise.draft = text;
+    show(result, []);
+  };
+  const stage = el('div', {});
+  const form = el('div', {});
   const submit = action('grade', { class: 'primary', onclick: grade }, 'Check my answer');
-  const reset = action('reset-answer', { onclick: () => (editor.value = exercise.draft = exercise.start) }, 'Reset');
+  const reset = action('reset-answer', { onclick: () => startOver() }, 'Reset');
+  let input = null;
+
+  function startOver() {
+    delete exercise.input;
+    write(exercise.start);
+    open();
+  }
+
+  function open() {
+    input?.theater.stop();
+    input = (exercise.blanks ? blanksInput : exercise.constants ? constantsInput : stepsInput)(app, exercise, write);
+    show(stage, [input.theater.root]);
+    show(form, [input.form]);
+  }
 
   async function grade() {
     const request = app.carrier.ask({ op: 'grade', text: editor.value });
@@ -26,6 +48,7 @@ export function exercisePage(app, exercise) {
       const answer = await request;
       if (answer.title !== exercise.title) throw new Error('The "name" line of your answer refers to another exercise. Restore the original "name" line.');
       exercise.solved ||= answer.right;
+      if (answer.right && exercise.blanks) open();
       show(result, [gradeOf(answer.right ? 'Correct' : 'Incorrect', answer.says)]);
     } catch (e) {
       show(result, [gradeOf('Not graded', [e.cancelled ? 'The check was canceled.' : e.message])]);
@@ -35,18 +58,83 @@ export function exercisePage(app, exercise) {
     }
   }
 
-  const reference = exercise.constants
-    ? constantFinder(app, exercise.constants)
-    : exercise.reference.map((text) => el('p', {}, prose(text)));
-  return [
-    el('p', {}, prose(exercise.task)),
-    el(
+  open();
+  const yaml = el(
+    'details',
+    { class: 'reference' },
+    el('summary', {}, 'Edit the exercise file as YAML'),
+    editor,
+    exercise.constants ? el('p', {}, 'Change or add constants under the key "set".') : exercise.reference.map((text) => el('p', {}, prose(text))),
+  );
+  return {
+    root: el(
       'div',
-      { class: 'pair exercise' },
-      el('div', {}, editor, el('p', { class: 'buttons' }, submit, reset)),
-      el('div', {}, result, el('div', { class: 'reference' }, reference)),
+      { class: 'lesson-columns exercise' },
+      stage,
+      el('div', {}, el('p', {}, prose(exercise.task)), form, el('p', { class: 'buttons' }, submit, reset), result, yaml),
     ),
-  ];
+    stop: () => input.theater.stop(),
+    player: () => input.theater.player,
+  };
+}
+
+// stepsInput appends the steps that the reader clicks to the exercise file.
+function stepsInput(app, exercise, write) {
+  const given = exercise.film.steps;
+  const form = el('p', { class: 'dim', 'data-steps-used': true });
+  const moved = (steps, forked) => {
+    const own = steps.slice(given.length);
+    form.textContent = `The trace has ${counted(given.length + own.length, 'step')}${exercise.most ? ` of at most ${exercise.most}` : ''}. To undo a step, press Back.`;
+    if (!forked || String(own) === String(exercise.input || [])) return;
+    exercise.input = own;
+    write(exercise.start + own.map((name) => `  - do: ${JSON.stringify(name)}\n`).join(''));
+  };
+  const theater = theaterOf(app, exercise.film, { manual: true, moved });
+  theater.show(given.length);
+  if (exercise.input?.length) theater.follow([...given, ...exercise.input]);
+  return { theater, form };
+}
+
+// blanksInput has a field for each blank. The picture stops before the first blank until the exercise is solved.
+function blanksInput(app, exercise, write) {
+  const values = (exercise.input ||= []);
+  const shown = exercise.shown || 0;
+  const film = exercise.solved ? exercise.film : { ...exercise.film, steps: exercise.film.steps.slice(0, shown) };
+  const theater = theaterOf(app, film, { locked: true });
+  const field = (label, i) => {
+    const oninput = (e) => {
+      let n = 0;
+      values[i] = e.target.value;
+      write(exercise.start.replace(/\b__\b/g, (blank) => values[n++] || blank));
+    };
+    return el('label', { class: 'blank' }, label, el('input', { type: 'number', min: 0, 'data-blank': i, value: values[i] || '', oninput }));
+  };
+  const steps = exercise.start.slice(exercise.start.indexOf('steps:')).match(/^ *- .*/gm).map((line) => line.replace(/^ *- /, ''));
+  theater.show(shown);
+  const note = exercise.solved ? 'Press Play to see the remaining steps.' : 'The picture stops before the step of the first question.';
+  const list = el('ol', { class: 'lesson-steps name' }, steps.map((text) => el('li', {}, text)));
+  return { theater, form: [list, el('p', { class: 'dim' }, note), exercise.blanks.map(field)] };
+}
+
+// constantsInput lists the constants of the model, each with a field for its value.
+function constantsInput(app, exercise, write) {
+  const changes = (exercise.input ||= {});
+  const theater = theaterOf(app, exercise.film, { locked: true, guided: true });
+  const change = (c, value) => {
+    const name = c.label || c.name;
+    if (value === c.value) delete changes[name];
+    else changes[name] = value;
+    write(Object.entries(changes).reduce(withConstant, exercise.start));
+  };
+  theater.show(0);
+  return { theater, form: constantFinder(app, exercise.constants, changes, change) };
+}
+
+// withConstant sets a constant in the text of a spec whose key "set" is written with braces.
+function withConstant(text, [name, value]) {
+  const present = new RegExp(`([{,]\\s*${name}: )[^,}]*`);
+  if (present.test(text)) return text.replace(present, (_, key) => key + value);
+  return /^set: \{/m.test(text) ? text.replace(/^set: \{/m, (key) => `${key}${name}: ${value}, `) : `${text}set: {${name}: ${value}}\n`;
 }
 
 function gradeOf(verdict, messages) {
@@ -59,7 +147,7 @@ function gradeOf(verdict, messages) {
 }
 
 // constantFinder lists the constants of a model with their values, and filters them.
-function constantFinder(app, place) {
+function constantFinder(app, place, changes, change) {
   const list = el('div', { class: 'scroller', tabindex: '0', role: 'group', 'aria-label': 'Constants' });
   const filter = el('input', {
     type: 'search',
@@ -70,16 +158,22 @@ function constantFinder(app, place) {
       for (const row of list.children) row.hidden = !row.textContent.toLowerCase().includes(filter.value.toLowerCase());
     },
   });
+  const field = (c) => {
+    const value = changes[c.label || c.name] ?? c.value;
+    const common = { 'data-constant': c.name, onchange: (e) => change(c, e.target.value) };
+    if (c.kind === 'number') return el('input', { ...common, type: 'number', min: c.min, max: c.max, value });
+    return el('select', common, (c.choices || ['off', 'on']).map((v) => el('option', { selected: v === value }, v)));
+  };
   const row = (c) =>
     el(
       'div',
       { class: 'constant' },
-      el('strong', { class: 'name' }, `${c.label || c.name}: ${c.value}`),
-      el('p', {}, prose(constantText({ doc: c.doc })), c.kind === 'choice' && ` The allowed values are "${c.choices.join('", "')}".`),
+      el('label', { class: 'blank' }, el('strong', { class: 'name' }, c.label || c.name), field(c)),
+      el('p', {}, prose(constantText({ doc: c.doc }))),
     );
   app.ask({ op: 'place', place }).then(
-    (setting) => show(list, setting.constants.map(row)),
+    (setting) => show(list, setting.constants.filter((c) => !c.idle).map(row)),
     (e) => show(list, [el('p', { class: 'error', 'data-error': true }, e.message)]),
   );
-  return [el('p', {}, 'Change or add constants under the key "set" in your answer. The list below shows the value of each constant at the start of the exercise.'), filter, list];
+  return [filter, list];
 }

@@ -28,6 +28,22 @@ const fieldLabels = new Map([
   ['pending', 'pending ISR change'],
 ]);
 
+// faultLabels has the faults that a click on a broker offers first, by the name of the action.
+export const faultLabels = new Map([
+  ['Kill', 'Crash it'],
+  ['LossyCrash', 'Cut its power'],
+  ['Shrink', 'Let it lag'],
+  ['ProposeShrink', 'Let it lag'],
+  ['LagTimeout', 'Let it lag'],
+  ['Restart', 'Restart it'],
+  ['Fence', 'Expire its session'],
+  ['Unfence', 'Reconnect it'],
+  ['Elect', 'Elect it'],
+]);
+
+// The last argument of these actions is the follower that lags.
+export const lagRules = ['Shrink', 'ProposeShrink', 'LagTimeout'];
+
 // impactLabel describes the consequence of a violation.
 export function impactLabel(impact) {
   return impactLabels.get(impact) || impact;

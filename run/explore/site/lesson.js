@@ -1,15 +1,41 @@
 // The lesson screen: an introduction, one page per scene and per exercise, and a summary.
+// Within a scene, Next and Previous move the picture by one step.
 import { action, el, prose, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
-import { aligned, lanesOf, legendOf } from './lanes.js';
-import { arrowList } from './arrows.js';
 import { exercisePage } from './exercise.js';
+import { pictureOf } from './picture.js';
+import { theaterOf } from './theater.js';
 
 // lessonScreen shows the lesson page that the address names.
 export function lessonScreen(app) {
-  const root = el('div', { class: 'lesson' });
+  const head = el('header', { class: 'lesson-head' });
+  const body = el('div', {});
+  const root = el('div', { class: 'lesson' }, head, body);
   const loaded = (app.kept.lessons ||= new Map());
   let turn = 0;
+  let page = null; // has root, and optionally step(n) and stop()
+  const close = () => {
+    page?.stop?.();
+    page = null;
+  };
+  function draw(state, lesson) {
+    const pages = pagesOf(app, state, lesson);
+    const at = Math.min(state.page || 0, pages.length - 1);
+    const { first = 0, last = 0 } = pages[at];
+    const step = Math.max(first, Math.min(state.step ?? last, last));
+    const key = `${state.lesson} ${at}`;
+    if (page?.key !== key) {
+      close();
+      page = { ...pages[at].open(), key };
+      const title = el('h2', { id: 'heading-lesson', tabindex: '-1' }, pages[at].title);
+      show(body, [el('section', { class: 'card', 'data-page': at }, title, page.root)], '#heading-lesson');
+      window.scrollTo(0, 0);
+    }
+    page.step?.(step);
+    body.firstChild.dataset.at = step;
+    show(head, [el('h1', {}, lesson.title), navigationOf(app, state, pages, at, step)], '#heading-lesson');
+    document.title = `${lesson.title} · mc`;
+  }
   return {
     root,
     title: 'Lesson',
@@ -19,120 +45,130 @@ export function lessonScreen(app) {
       try {
         const lesson = await (loaded.get(state.lesson) || app.ask({ op: 'lesson', lesson: state.lesson }));
         loaded.set(state.lesson, lesson);
-        if (mine !== turn) return;
-        show(root, lessonPage(app, state, lesson), '#heading-lesson');
-        document.title = `${lesson.title} · mc`;
-        window.scrollTo(0, 0);
+        if (mine === turn) draw(state, lesson);
       } catch (e) {
         if (mine !== turn) return;
-        show(root, [el('h1', {}, 'Cannot open the lesson'), el('p', { class: 'error', 'data-error': true }, e.message)]);
+        close();
+        show(head, [el('h1', {}, 'Cannot open the lesson')]);
+        show(body, [el('p', { class: 'error', 'data-error': true }, e.message)]);
       } finally {
         app.busy(false);
       }
     },
+    key(e) {
+      const name = { ArrowLeft: 'previous', ArrowRight: 'next' }[e.key];
+      if (page?.player?.()) page.player().key(e);
+      else if (name && !e.ctrlKey && !e.metaKey && !e.altKey) head.querySelector(`[data-action="${name}"]`)?.click();
+    },
     leave() {
       turn++;
+      close();
     },
   };
 }
 
-function lessonPage(app, state, lesson) {
+// pagesOf lists the pages. A scene's page shows the steps from first to last.
+function pagesOf(app, state, lesson) {
   const exercises = lesson.exercises || [];
-  const pages = [
-    { title: 'Introduction', body: () => introduction(lesson) },
-    ...lesson.scenes.map((scene, i) => ({ title: `${i + 1}. ${scene.title}`, body: () => scenePage(scene) })),
-    ...exercises.map((x, i) => ({ title: `Exercise ${i + 1}. ${x.title}`, body: () => exercisePage(app, x) })),
-    { title: 'Summary', body: () => lessonSummary(app, state, exercises) },
-  ];
-  const at = Math.min(state.page || 0, pages.length - 1);
-  const go = (page) => app.go({ ...state, page });
+  const scene = (s, i) => ({
+    title: `${i + 1}. ${s.title}`,
+    first: s.steps?.[0].number ?? s.at,
+    last: s.at,
+    open: () => scenePage(app, s, lesson.scenes.slice(0, i).findLast((earlier) => earlier.film)?.film),
+  });
   return [
-    el('h1', {}, lesson.title),
-    el(
-      'nav',
-      { class: 'buttons', 'aria-label': 'Lesson pages' },
-      action('previous', { disabled: at === 0, onclick: () => go(at - 1) }, '← Previous'),
-      action('next', { class: 'primary', disabled: at === pages.length - 1, onclick: () => go(at + 1) }, 'Next →'),
-      el(
-        'select',
-        { 'aria-label': 'Page', 'data-field': 'page', onchange: (e) => go(Number(e.target.value)) },
-        pages.map((page, i) => el('option', { value: i, selected: i === at }, page.title)),
-      ),
-    ),
-    el(
-      'section',
-      { class: 'card', 'data-page': at },
-      el('h2', { id: 'heading-lesson', tabindex: '-1' }, pages[at].title),
-      pages[at].body(),
-    ),
+    { title: 'Introduction', open: () => introduction(lesson) },
+    ...lesson.scenes.map(scene),
+    ...exercises.map((x, i) => ({ title: `Exercise ${i + 1}. ${x.title}`, open: () => exercisePage(app, x) })),
+    { title: 'Summary', open: () => ({ root: lessonSummary(app, state, exercises) }) },
   ];
 }
 
+function navigationOf(app, state, pages, at, step) {
+  const { first = 0, last = 0 } = pages[at];
+  const go = (page, to) => app.go({ ...state, page, step: to });
+  const back = () => (step > first ? go(at, step - 1) : go(at - 1, pages[at - 1].last));
+  const on = () => (step < last ? go(at, step + 1) : go(at + 1, pages[at + 1].first));
+  return el(
+    'nav',
+    { class: 'buttons', 'aria-label': 'Lesson pages' },
+    action('previous', { disabled: at === 0, onclick: back }, '← Previous'),
+    action('next', { class: 'primary', disabled: at === pages.length - 1, onclick: on }, 'Next →'),
+    el(
+      'select',
+      { 'aria-label': 'Page', 'data-field': 'page', onchange: (e) => go(Number(e.target.value), pages[e.target.value].first) },
+      pages.map((page, i) => el('option', { value: i, selected: i === at }, page.title)),
+    ),
+  );
+}
+
+function stillPicture(label, description) {
+  const picture = pictureOf(label);
+  picture.show(description);
+  return el('figure', { 'data-diagram': true }, picture.root);
+}
+
 function introduction(lesson) {
-  return [
-    el('p', { class: 'lead' }, lesson.about),
-    (lesson.terms || []).map(lessonTerm),
-    lesson.legend && el('p', { class: 'dim' }, lesson.legend),
-  ];
+  const start = lesson.scenes.find((scene) => scene.film)?.film.sides[0].frames[0].picture;
+  const text = el('div', {}, el('p', { class: 'lead' }, lesson.about), (lesson.terms || []).map(lessonTerm));
+  return { root: el('div', { class: 'lesson-columns' }, start && stillPicture('The cluster at the start', start), text) };
 }
 
 function lessonTerm(term) {
   return [
     el('p', {}, el('strong', {}, term.name), prose(`: ${term.definition}`)),
-    term.diagram && lessonDiagram(term.diagram),
+    term.cluster && stillPicture(`Example of the term ${term.name}`, term.cluster),
     term.caption && el('p', { class: 'caption' }, prose(term.caption)),
   ];
 }
 
-function scenePage(scene) {
-  const paragraphs = (texts) => (texts || []).map((text) => el('p', {}, prose(text)));
-  const step = (s) =>
-    el(
-      'li',
-      { value: s.number },
-      s.shared && el('div', {}, el('strong', {}, 'In both runs: '), s.shared),
-      s.label && el('strong', {}, `${s.label}: `),
-      s.text,
-      s.other && el('p', {}, el('strong', {}, `${s.other_label}: `), s.other),
-    );
-  const steps = el('div', {}, el('ol', { class: 'lesson-steps' }, (scene.steps || []).map(step)), paragraphs(scene.ending));
-  const diagrams = (scene.diagrams || []).map(lessonDiagram);
-  const legend = scene.diagrams && legendOf(scene.diagrams[0].view);
-  const termDiagram = !legend && scene.terms?.find((term) => term.diagram)?.diagram;
-  const script = addressOf({ ...emptyState('run'), place: { spec: scene.spec }, steps: scene.trace || [], at: scene.at || 0 });
-  return [
-    paragraphs(scene.paragraphs),
-    termDiagram && legendOf(termDiagram.view),
-    (scene.terms || []).map(lessonTerm),
-    scene.other
-      ? [el('div', { class: 'pair' }, aligned(diagrams)), legend, steps]
-      : el('div', { class: 'pair' }, steps, el('div', {}, diagrams, legend)),
-    scene.question &&
-      el(
-        'div',
-        { class: 'question', 'data-question': true },
-        el('p', {}, el('strong', {}, 'Question: '), scene.question),
-        el('details', {}, el('summary', {}, 'Show the answer'), el('p', { 'data-answer': true }, scene.answer)),
-      ),
-    scene.spec && el('p', {}, el('a', { href: script, 'data-action': 'step-through' }, 'Step through this trace yourself')),
-  ];
+function sceneStep(s, current) {
+  return el(
+    'li',
+    { value: s.number, 'aria-current': s.number === current ? 'step' : null },
+    s.shared && el('div', {}, el('strong', {}, 'In both runs: '), s.shared),
+    s.label && el('strong', {}, `${s.label}: `),
+    s.text,
+    s.other && el('p', {}, el('strong', {}, `${s.other_label}: `), s.other),
+  );
 }
 
-function lessonDiagram(diagram) {
-  const offsets = (log) => [
-    { name: 'HW', value: String(log.hw) },
-    { name: 'LEO', value: String((log.cells || []).length) },
-  ];
-  const lanes = (diagram.view.lanes || []).map((lane) =>
-    lane.log ? { ...lane, fields: [...offsets(lane.log), ...(lane.fields || [])] } : lane,
-  );
-  return el(
-    'figure',
-    { 'data-diagram': true },
-    el('figcaption', {}, diagram.caption),
-    lanesOf({ ...diagram, view: { ...diagram.view, lanes } }, diagram.before, { label: diagram.caption }),
-    arrowList(diagram.arrows),
-  );
+// scenePage shows a scene. One without a trace or terms keeps the last picture of the previous film.
+function scenePage(app, scene, previous) {
+  const paragraphs = (texts) => (texts || []).map((text) => el('p', {}, prose(text)));
+  const opening = [paragraphs(scene.paragraphs), (scene.terms || []).map(lessonTerm)];
+  if (!scene.film) {
+    const kept = !scene.terms && previous?.sides.at(-1).frames.at(-1).picture;
+    return { root: el('div', { class: 'lesson-columns' }, kept && stillPicture('The cluster after the last step', kept), el('div', {}, opening)) };
+  }
+  const told = el('div', {});
+  const theater = theaterOf(app, scene.film, { guided: true, moved: (_, forked) => (told.hidden = forked) });
+  const question = () =>
+    el(
+      'div',
+      { class: 'question', 'data-question': true },
+      el('p', {}, el('strong', {}, 'Question: '), scene.question),
+      el('details', {}, el('summary', {}, 'Show the answer'), el('p', { 'data-answer': true }, scene.answer)),
+    );
+  let opened = false;
+  return {
+    root: el('div', { class: scene.other ? 'lesson-rows' : 'lesson-columns' }, theater.root, el('div', {}, opening, told)),
+    stop: theater.stop,
+    player: () => theater.forked && theater.player,
+    step(at) {
+      const script = addressOf({ ...emptyState('run'), place: { spec: scene.spec }, steps: scene.trace || [], at });
+      const ended = at === (scene.at || 0);
+      if (!opened && at > 0) theater.show(at - 1); // The first step of a scene moves too.
+      opened = true;
+      theater.show(at);
+      show(told, [
+        el('ol', { class: 'lesson-steps' }, (scene.steps || []).filter((s) => s.number <= at).map((s) => sceneStep(s, at))),
+        ended && paragraphs(scene.ending),
+        ended && scene.question && question(),
+        el('p', {}, el('a', { href: script, 'data-action': 'step-through' }, 'Open this trace in the explorer')),
+      ]);
+    },
+  };
 }
 
 function lessonSummary(app, state, exercises) {

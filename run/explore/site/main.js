@@ -56,30 +56,32 @@ export async function begin() {
   }
   window.addEventListener('popstate', route);
   document.addEventListener('keydown', (e) => shown && shown.key && !typing(e.target) && shown.key(e));
-  if (['run', 'worlds'].includes(stateOf(location.hash).screen)) {
-    // it says all that is needed
-    app.home = { specs: [], models: [], formats: [], cluster: false };
-    route();
-    app.home = await homeOf(app).catch(() => app.home);
-    if (shown.name === 'start' || shown.name === 'cluster') {
-      // it was drawn without
-      shown = null;
-      route();
-    } else {
-      bar(app);
-      if (shown.home) shown.home();
-    }
-    return;
-  }
-  busy(true);
+  // An exported page carries the pictures of its start page, and has no trace to open.
+  const stored = document.getElementById('mc-start');
+  const first = stateOf(location.hash).screen;
+  app.home = { specs: [], models: [], formats: [], cluster: false, pending: true };
+  app.tabs = stored && JSON.parse(stored.textContent);
+  const early = ['run', 'worlds'].includes(first) || (first === 'start' && app.tabs?.length > 0);
+  const blocks = !early || first === 'start';
+  if (early) route();
+  if (blocks) busy(true);
   try {
-    app.home = await homeOf(app);
+    [app.home, app.tabs] = await Promise.all([homeOf(app), app.tabs || app.carrier.ask({ op: 'start' })]);
   } catch (e) {
-    main.replaceChildren(el('p', { class: 'error', 'data-error': true }, e.message));
+    const error = el('p', { class: 'error', 'data-error': true }, e.message);
+    if (!early) main.replaceChildren(error);
+    else if (shown.name === 'start') main.append(error);
     return;
   } finally {
-    busy(false);
+    if (blocks) busy(false);
   }
+  if (early && shown.name !== 'cluster' && (stored || shown.name !== 'start')) {
+    bar(app);
+    shown.home?.();
+    return;
+  }
+  shown?.leave(); // It was drawn without the catalog.
+  shown = null;
   const open = app.home.open;
   if (open && !location.hash) {
     history.replaceState(

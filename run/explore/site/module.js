@@ -2,7 +2,6 @@
 // watched expressions, and reloading after an edit.
 import { pathOf, startTitle, stepsOf } from './course.js';
 import { el, sentence, show } from './dom.js';
-import { lanesOf, legendOf } from './lanes.js';
 import { traceViewOf } from './stateview.js';
 
 const pollMilliseconds = 700;
@@ -18,6 +17,7 @@ export function moduleViewOf(s) {
     watchLabel: 'Watch a TLA+ expression at every step',
   });
   const diagram = el('div', { 'data-diagram': true });
+  const warning = el('p', { class: 'alert', role: 'status' });
   let shown = {};
 
   // evaluate stores the values of an expression in the nodes of a path that lack them.
@@ -45,7 +45,9 @@ export function moduleViewOf(s) {
     diagram,
     state: view.state,
     async fill(node, end) {
-      show(diagram, diagramOf(node));
+      const problem = node.event.diagram?.words;
+      warning.textContent = problem ? sentence(problem) : '';
+      show(diagram, [problem && warning, node.event.picture && s.picture.root]);
       const texts = s.state.watch;
       const key = JSON.stringify(texts);
       if (shown.end === end && shown.key === key && shown.known === Boolean(end.event)) {
@@ -61,14 +63,6 @@ export function moduleViewOf(s) {
       }
     },
   };
-}
-
-// diagramOf draws the value of the module's TraceDiagram, if it defines one.
-function diagramOf(node) {
-  const drawn = node.event.diagram;
-  if (!drawn) return [];
-  if (drawn.words) return [el('p', { class: 'alert', role: 'status' }, sentence(drawn.words))];
-  return [...lanesOf(drawn, node.parent?.event?.diagram?.view), legendOf(drawn.view)];
 }
 
 // followEdits calls reload whenever a file of the explored module changes. It returns a

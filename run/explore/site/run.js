@@ -3,9 +3,10 @@
 import { action, announce, chip, counted, download, el, number, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
 import { branch, learn, newTree, prune, startTitle, stepsOf, unknownFrom } from './course.js';
-import { lanesOf, legendOf } from './lanes.js';
+import { chooserOf } from './chooser.js';
+import { pictureOf } from './picture.js';
+import { playerOf, prefersStill } from './player.js';
 import { followEdits, moduleViewOf } from './module.js';
-import { arrowList, drawArrows } from './arrows.js';
 import { trayOf } from './tray.js';
 import { marksOf, storyOf, treeOf } from './story.js';
 import { alertsOf, claimsOf, strickenOf } from './claims.js';
@@ -31,12 +32,12 @@ export function runScreen(app) {
   app.kept.settings ||= new Map();
   parts(s);
   const narrow = matchMedia('(max-width: 1100px)');
-  const arrange = () => (narrow.matches ? s.scene.after(s.tray.root) : s.right.prepend(s.tray.root));
+  const arrange = () => {
+    if (narrow.matches) s.glance.root.before(s.searches.root, s.tray.root);
+    else s.right.prepend(s.searches.root, s.tray.root);
+  };
   narrow.addEventListener('change', arrange);
   arrange();
-  const redraw = () => s.node && s.node.event && drawArrows(s.stage, s.node.event.arrows);
-  const watch = new ResizeObserver(redraw);
-  watch.observe(s.stage);
   return {
     root: s.root,
     get title() {
@@ -48,7 +49,7 @@ export function runScreen(app) {
     leave() {
       s.turn++;
       s.searches.drop();
-      watch.disconnect();
+      s.player.pause();
       s.stopFollowing?.();
       narrow.removeEventListener('change', arrange);
     },
@@ -63,8 +64,10 @@ export function runScreen(app) {
 
 // parts makes the empty screen.
 function parts(s) {
-  const goTo = (steps, at, start = s.state.place.start) =>
+  const goTo = (steps, at, start = s.state.place.start) => {
+    s.player.pause();
     s.app.go({ ...s.state, place: { ...s.state.place, start }, steps, at });
+  };
   s.go = goTo;
   s.take = (name) => {
     const same = s.state.steps[s.at] === name && !s.halt;
@@ -76,7 +79,19 @@ function parts(s) {
   s.tools = el('div', { class: 'tools', role: 'group', 'aria-label': 'Trace controls' });
   s.told = el('div', { class: 'told' });
   s.stage = el('div', { class: 'stage' });
-  s.legend = el('div', {});
+  s.player = playerOf((at) => s.app.go({ ...s.state, at }, true), () => 1700);
+  s.chooser = chooserOf(s.take, () => s.picture.select(''));
+  s.picture = pictureOf('Participants', (name) => {
+    s.player.pause();
+    s.picture.select(name);
+    s.chooser.open(name, s.node.at.possible, s.node.event.picture.nodes);
+  });
+  s.stage.append(s.picture.root);
+  s.allFields = el('input', { type: 'checkbox', 'data-field': 'all-fields', onchange: () => drawState(s, false) });
+  s.fieldSwitch = el('label', { class: 'all-fields' }, s.allFields, ' Show all fields');
+  s.player.root.append(s.fieldSwitch);
+  s.player.root.hidden = true;
+  s.words = el('div', { class: 'told' });
   s.tray = trayOf(s.take);
   s.story = storyOf((i) => goTo(s.state.steps, i));
   s.tries = treeOf((node) => goTo(stepsOf(node), node.depth));
@@ -88,10 +103,14 @@ function parts(s) {
   );
   s.searches = searchesOf(
     (q, onProgress) => s.app.carrier.ask(q, onProgress),
-    goTo,
+    (...where) => {
+      goTo(...where);
+      revealPicture(s);
+    },
     () => s.state.steps.slice(0, s.at),
+    (steps) => playFound(s, steps),
   );
-  s.scene = el('section', { class: 'card scene', 'aria-label': 'Current state' }, s.told, s.stage, s.legend);
+  s.scene = el('section', { class: 'card scene', 'aria-label': 'Current state' }, s.told, s.stage, s.chooser.root, s.player.root, s.words);
   s.right = el('div', { class: 'right' }, s.tray.root, s.rules.root);
   s.module = moduleViewOf(s);
   s.root = el(
@@ -105,9 +124,8 @@ function parts(s) {
       el(
         'div',
         { class: 'left' },
-        s.alert,
-        s.searches.root,
         s.scene,
+        s.alert,
         s.glance.root,
         el('div', { class: 'pair' }, s.story.root, s.claims.root),
         s.tries.root,
@@ -213,19 +231,18 @@ function render(s) {
     node.at.failure && el('div', { class: 'alert bad', role: 'alert' }, el('p', { 'data-error': true }, node.at.failure)),
     alertsOf(node.at.claims, setting),
   ]);
-  show(s.told, toldOf(node, setting));
+  show(s.told, [el('h2', {}, node.depth ? `Step ${node.depth} · ${node.event.title}` : startTitle(node)), setting.module && toldOf(node, setting)]);
+  show(s.words, setting.module ? [] : toldOf(node, setting));
   const names = (node.event.view.lanes || []).map((l) => l.name);
-  const before = node.parent && node.parent.event && node.parent.event.view;
-  const stricken = strickenOf(node.at.claims, setting, names);
   layOut(s, setting.module);
   if (setting.module) {
     s.module.fill(node, whole);
   } else {
-    show(s.stage, lanesOf(node.event, before, { stricken }));
     s.story.fill(node, whole);
   }
-  show(s.legend, [legendOf(node.event.view)]);
-  drawArrows(s.stage, node.event.arrows);
+  drawState(s, Boolean(s.drawn) && node.parent === s.drawn);
+  s.player.set(s.at, whole.depth);
+  s.player.root.hidden = !node.event.picture;
   s.tray.fill(node.at, names, setting.module);
   s.glance.fill(node, whole);
   s.tries.fill(s.tree, node);
@@ -239,16 +256,44 @@ function render(s) {
   announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : startTitle(node));
 }
 
+// drawState shows the picture of the present node, if it has one.
+function drawState(s, animate) {
+  const { picture } = s.node.event;
+  s.drawn = s.node;
+  s.chooser.close();
+  if (!picture) return;
+  const stricken = strickenOf(s.node.at.claims, s.setting, picture.nodes.map((n) => n.name));
+  s.fieldSwitch.hidden = !picture.nodes.some((n) => n.facts?.some((f) => f.detail));
+  s.picture.show(picture, { animate, stricken, details: s.allFields.checked ? 'all' : 'changed' });
+}
+
+function revealPicture(s) {
+  if (s.picture.root.isConnected) s.picture.root.scrollIntoView({ block: 'nearest' });
+}
+
+// playFound makes a trace that a search found the rest of the present trace, and plays it.
+function playFound(s, steps) {
+  if (!steps.slice(0, s.at).every((name, i) => name === s.state.steps[i]) || steps.length < s.at) return;
+  s.go(steps, s.at);
+  if (!s.node.event.picture) return;
+  s.player.set(s.at, steps.length);
+  revealPicture(s);
+  if (!prefersStill()) s.player.play(true);
+}
+
 // layOut gives a TLA+ module its own list of steps, in a column beside the state.
 function layOut(s, isModule) {
   if (s.root.classList.contains('module') === Boolean(isModule)) return;
   if (s.root.classList.toggle('module')) {
     s.root.querySelector('.columns').prepend(s.module.steps);
     s.stage.replaceChildren(s.module.diagram, s.module.state);
+    s.scene.before(s.alert);
     s.story.root.remove();
     s.rules.root.before(s.claims.root);
   } else {
     s.module.steps.remove();
+    s.stage.replaceChildren(s.picture.root);
+    s.scene.after(s.alert);
     s.root.querySelector('.pair').append(s.story.root, s.claims.root);
   }
 }
@@ -300,7 +345,7 @@ function toolsOf(s) {
     !setting.steps && action('check', { onclick: () => check(s) }, 'Check all states'),
     setting.constants.length > 0 &&
       !setting.module &&
-      action('worlds', { onclick: () => s.app.go({ ...state, screen: 'worlds', at: s.at }) }, 'Compare versions'),
+      action('worlds', { onclick: () => s.app.go({ ...state, screen: 'worlds', at: s.at || state.steps.length }) }, 'Compare versions'),
     saveMenu(s),
     action('copy', { onclick: (e) => copy(e.currentTarget) }, 'Copy link'),
   ];
@@ -335,11 +380,9 @@ function toldOf(node, setting) {
   const e = node.event;
   const refs = publicRefs(e.ref?.split(', ')).join(', ');
   return [
-    el('h2', {}, node.depth ? `Step ${node.depth} · ${e.title}` : startTitle(node)),
     e.words && el('p', { class: 'words' }, e.words, refs && el('span', { class: 'dim' }, ` See ${refs}.`)),
     setting.module && e.ref && el('p', { class: 'dim' }, `This action is defined at ${e.ref}.`),
     marksOf(e),
-    arrowList(e.arrows),
   ];
 }
 
@@ -375,6 +418,7 @@ function keys(s, e) {
   if (e.key === 'Backspace') (e.shiftKey ? redo : undo)(s);
   else if (e.key === 'ArrowLeft' && along) undo(s);
   else if (e.key === 'ArrowRight' && along) redo(s);
+  else if (e.key === ' ' && s.node.event.picture) return s.player.key(e);
   else if (e.key === '/') s.tray.find();
   else if (!/^[1-9]$/.test(e.key) || !s.tray.press(Number(e.key))) return;
   e.preventDefault();

@@ -6,8 +6,8 @@ import { impactLabel } from './labels.js';
 
 // searchesOf is an empty panel: start(question, title) asks, and offers what is found.
 // take(steps, at, start) goes to a course, optionally from another initial state;
-// here() is the course at which the page is.
-export function searchesOf(ask, take, here) {
+// here() is the course at which the page is; found(steps) receives each new trace.
+export function searchesOf(ask, take, here, found) {
   const body = el('div', {});
   const root = card('search', 'Search', { hidden: true }, body);
   const one = { running: null, found: null };
@@ -45,6 +45,7 @@ export function searchesOf(ask, take, here) {
           '#heading-search',
         );
         announce(answer.says);
+        if (answer.found && answer.steps.length) found([...from, ...answer.steps]);
       } catch (e) {
         if (one.running !== promise) return;
         show(
@@ -103,27 +104,28 @@ function soughtOf({ answer, from, setting }, now, take, drop) {
   const along = now.length >= from.length && now.every((s, i) => s === full[i]);
   const taken = along ? now.length - from.length : -1;
   const left = answer.steps.length - Math.max(taken, 0);
+  const arrived = along && left === 0; // The page then states the violation itself.
   const next = along ? now.length + 1 : from.length + 1;
   return [
     el(
       'div',
       { 'data-sought': 'found' },
       el('p', {}, answer.impact && [chip(impactLabel(answer.impact), weight(answer.impact, setting.lost)), ' '], answer.says),
-      answer.witness && el('p', { class: 'witness' }, witnessText(answer.witness, setting)),
+      answer.witness && !arrived && el('p', { class: 'witness' }, witnessText(answer.witness, setting)),
       answer.steps.length > 0 && [
         el(
           'p',
           { class: 'buttons' },
-          action(
+          !arrived && action(
             'take-all',
-            { class: 'primary', disabled: along && left === 0, onclick: () => take(full, full.length) },
+            { class: 'primary', onclick: () => take(full, full.length) },
             left === answer.steps.length
               ? `Take all ${counted(left, 'step')}`
               : `Take the remaining ${counted(left, 'step')}`,
           ),
-          action(
+          !arrived && action(
             'take-one',
-            { disabled: along && left === 0, onclick: () => take(full, next) },
+            { onclick: () => take(full, next) },
             taken < 0 ? 'Return to where the search began and take the first step' : 'Take the next step',
           ),
           dropButton(drop),

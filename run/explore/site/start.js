@@ -3,9 +3,33 @@ import { chip, el, prose, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { byPurpose, matching, stated, withoutVariants } from './catalog.js';
 import { impactLabel, publicRefs } from './labels.js';
+import { showcaseOf } from './showcase.js';
 
-// startScreen lists scenarios and models, and finds among them.
+// startScreen plays the main comparisons, and lists the catalog below them. The catalog may arrive later.
 export function startScreen(app) {
+  const showcase = app.tabs?.length ? showcaseOf(app, app.tabs) : null;
+  const below = el('div', { class: 'start' }, el('p', { class: 'dim' }, 'Loading the catalog …'));
+  let catalog = null;
+  const home = () => {
+    if (!catalog && !app.home.pending) below.replaceWith((catalog = catalogOf(app, showcase ? 'h2' : 'h1')).root);
+  };
+  const root = el('div', {}, showcase?.root, below);
+  home();
+  return {
+    root,
+    home,
+    title: 'Home',
+    update: (state) => showcase?.open(state),
+    key: (e) => showcase?.key(e),
+    leave() {
+      showcase?.stop();
+      catalog?.stop();
+    },
+  };
+}
+
+// catalogOf lists the lessons, specs and models, and searches them.
+function catalogOf(app, heading) {
   const list = el('div', { class: 'subjects' });
   const properties = el('div', { class: 'subjects' });
   const count = el('p', { class: 'dim', role: 'status' });
@@ -19,11 +43,11 @@ export function startScreen(app) {
   const root = el(
     'div',
     { class: 'start' },
-    el('h1', {}, 'Explore a model step by step'),
+    el(heading, { class: 'catalog-title' }, 'Explore a model step by step'),
     el(
       'p',
       { class: 'lead' },
-      'Take a lesson, or open a spec, which is a model with preset constants. In a spec, you can choose each step, inject faults and search for counterexamples. A script is a spec with a fixed sequence of steps.',
+      'Take a lesson, or open an example to choose each step, inject faults and search for counterexamples.',
     ),
     app.home.cluster &&
       el('p', {}, el('a', { href: addressOf(emptyState('cluster')) }, 'Assess the risks of my cluster')),
@@ -47,16 +71,8 @@ export function startScreen(app) {
     clearTimeout(later);
     later = setTimeout(fill, 60);
   });
-  return {
-    root,
-    update() {
-      fill();
-    },
-    leave() {
-      clearTimeout(later);
-    },
-    title: 'Home',
-  };
+  fill();
+  return { root, stop: () => clearTimeout(later) };
 }
 
 // propertiesOf lists properties, each with a link to a spec that violates it.
@@ -95,11 +111,11 @@ function fillSubjects(list, count, all, usual, text) {
     const main = found.filter((s) => catalog.has(s));
     groups = [
       { title: 'Search results', open: true, entries: main },
-      { title: 'Regression variants', open: main.length === 0, entries: found.filter((s) => !catalog.has(s)) },
+      { title: 'More examples', open: main.length === 0, entries: found.filter((s) => !catalog.has(s)) },
     ].filter((g) => g.entries.length > 0);
     count.textContent = `Showing ${found.length} of ${all.length} lessons, specs and models.`;
   } else if (variants > 0) {
-    count.textContent += ` The search also finds ${variants} regression variants, such as a bug's scenario with the fix.`;
+    count.textContent += ` The search also finds ${variants} more examples, such as each bug's scenario with its fix.`;
   }
   list.dataset.query = text;
   show(
@@ -149,7 +165,7 @@ function subjectOf(s, usual) {
       el(
         'span',
         { class: 'sub' },
-        s.kind === 'spec' ? `To run this ${s.script ? 'script' : 'spec'} in a terminal: mc check ` : `${kindLabels[s.kind]}: `,
+        s.kind === 'spec' ? 'In a terminal: mc check ' : `${kindLabels[s.kind]}: `,
         el('span', { class: 'name' }, s.name),
         s.kind === 'spec' && s.model !== usual && ` · Model: ${s.model}`,
         publicRefs(s.refs).length > 0 && ` · See ${publicRefs(s.refs).join(', ')}`,

@@ -2,9 +2,8 @@
 // that parts them, and what stands behind it.
 import { action, announce, chip, counted, el, show } from './dom.js';
 import { otherPlace, placeKey } from './address.js';
-import { aligned, lanesOf, legendOf } from './lanes.js';
+import { pictureOf } from './picture.js';
 import { fieldLabel } from './labels.js';
-import { arrowList } from './arrows.js';
 import { marksOf } from './story.js';
 import { behindOf } from './behind.js';
 
@@ -17,6 +16,7 @@ export function worldsScreen(app) {
   s.rules = el('section', { class: 'card behind', 'aria-labelledby': 'heading-behind' });
   s.strip = el('ol', { class: 'strip', 'aria-label': 'Steps' });
   s.sides = el('div', { class: 'sides' });
+  s.pictures = ['first', 'second'].map((which) => pictureOf(`Participants in the ${which} version`));
   s.differ = el('section', { class: 'card differ', 'aria-labelledby': 'heading-differ' });
   s.narration = el('div', { class: 'sides' });
   s.all = el('section', { class: 'card', 'aria-labelledby': 'heading-all' });
@@ -123,8 +123,10 @@ function drawWorlds(s) {
     answer.left.map((e, i) => pillOf(s, e, i, at)),
     null,
   );
-  show(s.sides, aligned([sideOf(s, 0, at), sideOf(s, 1, at)]));
-  show(s.differ, [...differencesOf(answer, at), legendOf(answer.left[at].view)]);
+  show(s.sides, [sideOf(s, 0, at), sideOf(s, 1, at)]);
+  [answer.left, answer.right].forEach((list, i) => s.pictures[i].show(list[at].picture, { animate: at === s.drawn + 1 }));
+  s.drawn = at;
+  show(s.differ, differencesOf(answer, at));
   show(s.narration, [narrationOf(answer, 0, at), narrationOf(answer, 1, at)]);
   show(s.rules, behindOf(s), '#heading-behind');
   show(s.all, tableOf(answer, at));
@@ -208,11 +210,7 @@ function sideOf(s, world, at) {
       el('h2', {}, el('span', { class: 'name' }, answer.names[world]), ' ', outcomeOf(answer.ends[world], s.setting)),
       el('p', { class: 'step-title' }, title),
     ),
-    el(
-      'div',
-      { class: 'stage' },
-      lanesOf(event, at > 0 ? list[at - 1].view : null, { label: `Participants with ${answer.names[world]}` }),
-    ),
+    s.pictures[world].root,
   );
 }
 
@@ -233,7 +231,6 @@ function narrationOf(answer, world, at) {
     (event.extra || []).map((x) => el('p', { class: 'dim' }, `This version needs an extra step before this one: ${x}`)),
     el('p', { class: 'words' }, event.words || event.title || 'This step is not enabled.'),
     marksOf(event),
-    arrowList(event.arrows),
   );
 }
 

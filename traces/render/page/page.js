@@ -1,4 +1,4 @@
-'use strict';
+// The page of a trace. It follows picture.js in one script.
 const errors = [];
 addEventListener('error', e => errors.push(e.message));
 const data = JSON.parse(document.getElementById('data').textContent);
@@ -8,6 +8,7 @@ const wide = e => e.getBoundingClientRect().width;
 const steps = [...document.querySelectorAll('.step')], buttons = steps.map(s => s.querySelector('.col'));
 const last = data.steps.length - 1;
 let now = -1, showAll = false, ready = false;
+let playing = 0; // the timer
 const chosen = {}; // what the address keeps beside the step
 
 // el makes an element: its text is never read as markup.
@@ -18,16 +19,38 @@ function el(name, attributes, ...children) {
   return e;
 }
 
+// sides has the cluster picture of each version.
+const unpack = p => ({ ...p, nodes: p.nodes.map(([node, log]) => ({ ...data.pictures.parts[node], log: data.pictures.parts[log] })) });
+const sides = (data.pictures?.sides || []).map(side => side.map(unpack)).map((pictures, n, all) => {
+  const name = all.length > 1 ? 'Under ' + data.names[n] : '', picture = pictureOf(name || 'Cluster'), verdict = el('span', {});
+  $('cluster').append(el('div', {}, el('p', {}, el('b', {}, name), verdict), picture.root));
+  return (i, animate) => {
+    const { kind, text } = pictureVerdict(pictures[i], all.map(side => side[i]));
+    picture.show(pictures[i], { animate });
+    Object.assign(verdict, { className: kind === 'lost' ? 'bad' : 'good', textContent: text });
+  };
+});
+body.classList.toggle('pictured', sides.length > 0);
+$('single').hidden = !sides.length;
+
+function play(on) {
+  clearTimeout(playing);
+  playing = 0;
+  if (on) show(now === last ? 0 : now + 1, true);
+  if (on && now < last) playing = setTimeout(() => play(true), 2200);
+  $('play').textContent = playing ? 'Pause' : 'Play';
+}
+
 function show(i, scroll) {
   i = Math.max(0, Math.min(last, i));
+  if (playing) play(false);
   if (i === now) return;
+  sides.forEach(draw => draw(i, ready && i === now + 1));
   now = i;
   steps.forEach((s, n) => {
     n === i ? buttons[n].setAttribute('aria-current', 'step') : buttons[n].removeAttribute('aria-current');
     s.classList.toggle('here', n === i);
-    s.classList.toggle('near', n === i - 1);
   });
-  if (body.classList.contains('single')) fit();
   if (scroll) reach();
   $('range').value = i;
   $('range').setAttribute('aria-valuetext', i ? 'Step ' + i + ': ' + data.steps[i].title : 'Start');
@@ -41,7 +64,10 @@ function show(i, scroll) {
 function reach() {
   const box = $('scroll').getBoundingClientRect(), at = steps[now].getBoundingClientRect(), left = box.left + wide(names);
   const over = at.right - box.right, under = at.left - left;
-  if (under < 0 || over > 0) $('scroll').scrollBy({ left: under < 0 ? under - at.width : Math.min(over + at.width, under) });
+  if (under >= -1 && over <= 1) return;
+  // The timeline starts at the edge of a column.
+  const edges = [...document.querySelectorAll('.step,.fold')].filter(wide).map(e => e.getBoundingClientRect().left - left);
+  $('scroll').scrollBy({ left: under < 0 ? under : Math.min(edges.find(x => x >= over - 1) ?? under, under) });
 }
 
 // remember keeps step, mode and theme in the address, so that it leads back here.
@@ -53,8 +79,8 @@ function remember() {
 
 function tell() {
   const s = data.steps[now];
-  const rule = [s.action, s.ref, s.aside && 'the violation does not depend on this step'].filter(Boolean).join(' · ');
-  $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + ' of ' + last + ': ' : 'Start: ') + s.title + '. '), s.words || '', ' ', el('span', { class: 'rule' }, rule && '[' + rule + ']'));
+  const rule = [s.ref && 'See ' + s.ref, s.aside && 'the violation does not depend on this step'].filter(Boolean).join(' · ');
+  $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + ' of ' + last + ': ' : 'Start: ') + s.title + '. '), s.words || '', ' ', el('span', { class: 'rule' }, rule && '(' + rule + ')'));
   const lanes = (s.lanes || []).filter(l => showAll || l.rows.some(r => r[1] !== r[2]));
   $('changed').replaceChildren(el('h2', {}, showAll ? 'Full state' : now ? 'What this step changed' : 'Initial state'),
     s.scene ? el('pre', {}, s.scene.join('\n')) : '', ...lanes.map(card),
@@ -105,7 +131,7 @@ function elsewhere(s) {
 
 function press(id, on) { $(id).setAttribute('aria-pressed', on); return on; }
 function mode(id, on) { chosen[id] = on ? 'on' : 'off'; remember(); return press(id, on); }
-function single(on) { body.classList.toggle('single', press('single', on)); fit(); reach(); }
+function single(on) { body.classList.toggle('single', press('single', on && sides.length > 0)); fit(); reach(); }
 function project(on) {
   body.classList.toggle('project', mode('project', on));
   fit(); reach();
@@ -117,16 +143,17 @@ function theme(name) { root.style.colorScheme = chosen.theme = name; remember();
 function dark() { return getComputedStyle(root).colorScheme === 'dark' || root.style.colorScheme === '' && matchMedia('(prefers-color-scheme:dark)').matches; }
 
 const actions = {
+  play: () => play(!playing),
   first: () => show(0, true), prev: () => show(now - 1, true), next: () => show(now + 1, true),
   wrong: () => show(data.wrong, true), end: () => show(last, true),
   single: () => single(mode('single', !body.classList.contains('single'))), project: () => project(!body.classList.contains('project')),
   all: () => all(!showAll), theme: () => theme(dark() ? 'light' : 'dark'),
 };
 for (const id in actions) $(id).onclick = actions[id];
-const keys = { ArrowLeft: 'prev', ArrowRight: 'next', Home: 'first', End: 'end', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
+const keys = { ' ': 'play', ArrowLeft: 'prev', ArrowRight: 'next', Home: 'first', End: 'end', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
 addEventListener('keydown', e => {
   const act = e.key === 'Escape' && body.classList.contains('project') ? 'project' : keys[e.key];
-  if (!act || e.ctrlKey || e.metaKey || e.altKey) return;
+  if (!act || act === 'play' && e.target.closest?.('button,summary') || e.ctrlKey || e.metaKey || e.altKey) return;
   e.preventDefault();
   actions[act]();
 });
@@ -152,20 +179,28 @@ data.steps.forEach((s, i) => {
   $('told').append(el('p', {}, el('b', {}, (i ? i + '. ' : '') + s.title + '. '), s.words || '', (s.other && s.other.words !== 'No difference.') ? ' Under ' + data.names[1] + ': ' + [...(s.other.extra || []), s.other.words].join(' ') : ''));
 });
 
-// fit sets how large the picture is drawn: as it is, or larger where a short
-// trace, one step or a whole screen leaves room.
+// fit sets how large the timeline is drawn: so that whole columns fill its width. On the full
+// screen, it enlarges the cluster picture, or the timeline if there is no picture.
 function fit() {
-  const scale = z => root.style.setProperty('--z', z), is = mode => body.classList.contains(mode);
+  const scale = z => root.style.setProperty('--z', z), full = body.classList.contains('project'), cluster = $('cluster').style;
   scale(1);
-  const box = $('scroll'), beside = wide(names), two = beside + 2 * data.width;
-  const pair = body.classList.toggle('pair', is('single') && (is('project') || box.clientWidth >= two));
-  let z = Math.min(box.clientWidth / [...$('picture').children].reduce((sum, c) => sum + wide(c), 0), 1.3);
-  if (is('single')) z = Math.min(box.clientWidth / (pair ? two : beside + data.width), 1.5);
-  if (is('project')) {
-    const high = [...$('picture').children].map(c => [...c.children].reduce((sum, e) => sum + e.getBoundingClientRect().height, 0));
-    z = Math.min(box.clientHeight / Math.max(...high), box.clientWidth / two, 4);
+  cluster.zoom = 1;
+  if (full && sides.length) {
+    const room = () => innerHeight - 12 - $('cluster').getBoundingClientRect().bottom;
+    for (let z = Math.max(1, Math.min(innerWidth / 680 / sides.length, 3)); (cluster.zoom = z) > .4 && room() < 0;) z -= .05;
+    return;
   }
-  scale(Math.max(1, Math.floor(z * 100) / 100));
+  const box = $('scroll'), beside = wide(names), whole = [...$('picture').children].reduce((sum, c) => sum + wide(c), 0);
+  const columns = Math.max(1, Math.floor((box.clientWidth - beside) / data.width));
+  let z = whole > box.clientWidth ? box.clientWidth / (beside + columns * data.width) : box.clientWidth / whole;
+  z = Math.min(z, 1.3);
+  if (full) {
+    const high = [...$('picture').children].map(c => [...c.children].reduce((sum, e) => sum + e.getBoundingClientRect().height, 0));
+    z = Math.min(box.clientHeight / Math.max(...high), box.clientWidth / (beside + 2 * data.width), 4);
+  }
+  scale(z = Math.max(1, Math.floor(z * 1000) / 1000));
+  // The padding lets the last columns scroll to the edge of the names.
+  $('picture').style.paddingRight = whole * z > box.clientWidth + 1 ? data.width * z + 'px' : 0;
 }
 addEventListener('resize', () => { fit(); reach(); });
 document.addEventListener('fullscreenchange', () => { if (!document.fullscreenElement && body.classList.contains('project') && chosen.full) project(false); chosen.full = undefined; });
@@ -175,8 +210,11 @@ $('explain').onclick = () => { $('why').scrollIntoView({ block: 'end' }); $('why
 
 $('wrong').hidden = data.wrong === last; // then the end says it all
 
-// failing returns the frames around the lanes that the violation names, if they are displayed.
-function failing() { return [...steps[now].querySelectorAll('.frame')].map(e => e.getBoundingClientRect()); }
+// failing returns the boxes of the lanes that the violation is about, if they are displayed.
+function failing() {
+  const lanes = sides.length ? $('cluster').firstChild.querySelectorAll('[data-lane]:has([data-state=lost])') : steps[now].querySelectorAll('.frame');
+  return [...lanes].map(e => e.getBoundingClientRect());
+}
 
 // reveal scrolls to the failing lane if the picture is taller than the window.
 function reveal() {
@@ -194,7 +232,7 @@ function open() {
   for (const id of ['single', 'project', 'all', 'theme']) if (asked.has(id)) chosen[id] = asked.get(id);
   if (asked.has('theme')) theme(asked.get('theme'));
   show(asked.has('step') ? +asked.get('step') || 0 : now < 0 ? last : now);
-  single(on('single') || !asked.has('single') && innerWidth < 560);
+  single(on('single'));
   if (on('project') !== body.classList.contains('project')) project(on('project'));
   if (on('all') !== showAll) all(on('all'));
   reach();
@@ -237,6 +275,7 @@ function selftest() {
   const check = (ok, what) => { if (!ok) errors.push(what); };
   const key = k => dispatchEvent(new KeyboardEvent('keydown', { key: k }));
   check(asked.has('step') || now === last && inSight(steps[last]), 'the page does not open with the last step fully visible');
+  check(steps.every(s => inSight(s) || s.getBoundingClientRect().right <= names.getBoundingClientRect().right + 2), 'the page opens with a column cut in half');
   check(failing().slice(0, 1).every(r => r.top >= 0 && r.bottom <= innerHeight), 'the failing lane is not visible when the page opens');
   key('Home');
   for (let i = 0; i <= last; i++) {
@@ -244,6 +283,7 @@ function selftest() {
     check(buttons[i].getAttribute('aria-current') === 'step', 'column ' + i + ' is not marked');
     check($('story').textContent.includes(data.steps[i].title), 'the story of step ' + i + ' is missing');
     check(!i || !data.steps[i].lanes.length || $('changed').querySelector('.chg,p'), 'step ' + i + ' shows no change');
+    check([...$('cluster').children].every((side, n) => side.querySelectorAll('[data-lane]').length === data.pictures.sides[n][i].nodes.length), 'the picture of step ' + i + ' is incomplete');
     check(inSight(steps[i]), 'column ' + i + ' is not in sight');
     check(!i || new URLSearchParams(location.hash.slice(1)).get('step') === '' + i, 'the address of step ' + i + ' is ' + location.hash);
     i % 2 ? key('ArrowRight') : $('next').click();
@@ -258,12 +298,14 @@ function selftest() {
   drawn(check);
   document.querySelectorAll('.fold button').forEach(b => { const s = steps[+b.dataset.from]; b.click(); check(s.getBoundingClientRect().width > 60, 'a run of steps does not unfold'); });
   drawn(check);
+  $('play').click(); check(now === 0 && $('play').textContent === 'Pause', 'Play does not restart the trace');
+  key('v'); check($('play').textContent === 'Play', 'a key does not stop the player');
   const few = $('changed').querySelectorAll('tr').length;
   key('a'); check($('changed').querySelectorAll('tr').length >= few, 'a shows less'); key('a');
-  key('o'); check(document.querySelectorAll('.single li.here').length === 1 && inSight(steps[now]), 'one step at a time'); key('o');
+  key('o'); check(!sides.length || !wide($('scroll')) && wide($('cluster')), 'o does not hide the timeline'); key('o');
   key('p');
   check(body.classList.contains('project') && $('project').getAttribute('aria-pressed') === 'true', 'p does not fill the screen');
-  check(parseFloat(getComputedStyle($('story')).fontSize) >= 20 && inSight(steps[now]), 'nobody reads that from the last row');
+  check(parseFloat(getComputedStyle($('story')).fontSize) >= 20 && (sides.length ? $('cluster').getBoundingClientRect().bottom <= innerHeight : inSight(steps[now])), 'nobody reads that from the last row');
   check(location.hash.includes('project=on'), 'the address does not say that the screen is filled');
   key('Escape'); check(!body.classList.contains('project'), 'Escape does not leave');
   const before = getComputedStyle(document.body).backgroundColor;

@@ -1,0 +1,183 @@
+package explore
+
+// This file plays traces as sequences of pictures, on one or two versions of a model.
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"mc/internal/stateview"
+	"mc/model"
+	"mc/run/registry"
+	"mc/traces"
+	"mc/traces/tell"
+)
+
+// film is a trace with a picture of each state. It is the response to askPlay.
+type film struct {
+	// Place and Other are the models on which a reader can continue from any step.
+	Place  Place             `json:"place"`
+	Other  *Place            `json:"other,omitempty"`
+	Labels map[string]string `json:"labels,omitempty"`
+
+	Steps    []string   `json:"steps"`
+	Sides    []filmSide `json:"sides"`
+	Possible []Choice   `json:"possible,omitempty"` // after the steps of the request
+}
+
+type filmSide struct {
+	Title    string      `json:"title,omitempty" yaml:"title"`
+	Subtitle string      `json:"subtitle,omitempty" yaml:"subtitle"`
+	Frames   []filmFrame `json:"frames" yaml:"-"` // the initial state, then one for each step
+}
+
+type filmFrame struct {
+	Title   string             `json:"title"`
+	Note    string             `json:"note,omitempty"` // explains the step better than Title
+	Picture *stateview.Picture `json:"picture"`
+}
+
+// film takes the steps of a request. With Settle, the cluster then continues by itself.
+func (e *Engine) film(p *place, q Question) (*film, error) {
+	out := &film{Place: q.Place, Labels: q.Labels}
+	steps, err := e.continued(p, q, out)
+	if err != nil {
+		return nil, err
+	}
+	f, names, err := p.record(e, steps)
+	if err != nil {
+		return nil, err
+	}
+	f.Label(q.Labels)
+	for i := range out.Possible {
+		out.Possible[i].Title = f.Labelled(out.Possible[i].Title)
+	}
+	var c *traces.Comparison
+	if q.Other.Spec != "" || q.Other.Model != "" {
+		there, err := e.at(q.Other)
+		if err != nil {
+			return nil, err
+		}
+		if c, err = p.compare(f, there.entry, there.spec.Constants()); err != nil {
+			return nil, err
+		}
+		out.Other = &q.Other
+	}
+	out.Steps, out.Sides = append([]string{}, names...), sidesOf(f, c, nil)
+	return out, nil
+}
+
+// continued sets the choices after the steps of a request, and returns all steps to play.
+func (e *Engine) continued(p *place, q Question, out *film) ([]string, error) {
+	p.Lock()
+	defer p.Unlock()
+	halt, err := p.follow(q.Steps)
+	switch {
+	case err != nil:
+		return nil, err
+	case halt != nil:
+		return nil, fmt.Errorf("step %d of the trace (%s) is not enabled; go back to the previous step", halt.Step, halt.Name)
+	}
+	out.Possible = p.possible(p.session.View())
+	if !q.Settle {
+		return q.Steps, nil
+	}
+	rules, err := e.playground(p.entry.Name())
+	if err != nil {
+		return nil, err
+	}
+	return rules.settle(p.session)
+}
+
+// maxRounds stops a cluster that never settles.
+const maxRounds = 12
+
+// settle takes the automatic actions in rounds, and returns the steps up to the last
+// round that reached a new state.
+func (g *playground) settle(s *registry.Session) ([]string, error) {
+	var seen []model.View
+	for range maxRounds {
+		steps := s.Names()
+		seen = append(seen, s.View())
+		for _, rule := range slices.Concat(g.WhenDown, g.Automatic) {
+			for _, step := range s.Enabled() {
+				if step.Rule != rule || slices.Contains(g.WhenDown, rule) && !isDown(s.View(), step.Args) {
+					continue
+				}
+				// An earlier step of the round may have disabled this one.
+				if i := slices.IndexFunc(s.Enabled(), func(e registry.Enabled) bool { return e.Name == step.Name }); i >= 0 {
+					if err := s.Take(i); err != nil {
+						return nil, err
+					}
+				}
+			}
+		}
+		now := s.View()
+		if slices.ContainsFunc(seen, func(v model.View) bool { return reflect.DeepEqual(v, now) }) {
+			return steps, nil
+		}
+	}
+	return s.Names(), nil
+}
+
+func isDown(view model.View, names []string) bool {
+	return slices.ContainsFunc(view.Lanes, func(l model.Lane) bool { return l.Off && slices.Contains(names, l.Name) })
+}
+
+// sidesOf draws a trace and, if c is not nil, the same steps on the other version.
+func sidesOf(f *traces.File, c *traces.Comparison, show map[string]string) []filmSide {
+	sides := []filmSide{{}}
+	for i, picture := range picturesOf(f, stateview.Painter{Show: show, Brief: true}) {
+		sides[0].Frames = append(sides[0].Frames, filmFrame{Title: f.Title(i), Picture: picture})
+	}
+	if c == nil {
+		return sides
+	}
+	other := filmSide{}
+	for i, picture := range otherPictures(c, stateview.Painter{Show: show, Brief: true}) {
+		var titles []string
+		for _, step := range stepsOfPair(&c.Pairs[i]) {
+			titles = append(titles, cmp.Or(step.Title, tell.Account(&step)))
+		}
+		frame := filmFrame{Title: cmp.Or(strings.Join(titles, "; then "), f.Title(i)), Picture: picture}
+		if c.Pairs[i].Kind == traces.NotTaken {
+			frame.Title = "this version cannot take the step, so nothing happens"
+		}
+		other.Frames = append(other.Frames, frame)
+	}
+	return append(sides, other)
+}
+
+// picturesOf describes each state of a trace.
+func picturesOf(f *traces.File, painter stateview.Painter) []*stateview.Picture {
+	painter.Model = f.Model
+	pictures := []*stateview.Picture{painter.Next(f.Start.View, nil)}
+	for i := range f.Steps {
+		pictures = append(pictures, painter.Next(f.Frame(i+1).View, f.Steps[i].Arrows))
+	}
+	return pictures
+}
+
+// otherPictures describes each state of the second version of a comparison.
+func otherPictures(c *traces.Comparison, painter stateview.Painter) (pictures []*stateview.Picture) {
+	painter.Model = c.File.Model
+	for i := range c.Pairs {
+		var messages []model.Arrow
+		for _, step := range stepsOfPair(&c.Pairs[i]) {
+			messages = append(messages, step.Arrows...)
+		}
+		pictures = append(pictures, painter.Next(c.Pairs[i].Frame.View, messages))
+	}
+	return pictures
+}
+
+// stepsOfPair returns the steps that the second version takes for one step of the trace.
+func stepsOfPair(p *traces.Pair) []traces.Event {
+	if p.Other == nil {
+		return nil
+	}
+	return append(slices.Clone(p.Extra), *p.Other)
+}

@@ -1,0 +1,142 @@
+package explore
+
+// This file makes the films of a lesson's scenes and exercises.
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+
+	"mc/model"
+	"mc/model/schedule"
+	"mc/run/lesson"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/traces"
+)
+
+// shownFields returns the fields that a lesson adds to the picture, with their labels.
+func shownFields(l *lesson.Lesson) map[string]string {
+	show := map[string]string{}
+	for _, f := range l.Show {
+		if f.Lane == "" && f.Name != "fenced" { // The picture already has the controller's main fields and sets.
+			show[f.Name] = f.Label
+		}
+	}
+	return show
+}
+
+// sceneFilm draws the trace of a scene up to the scene's last step.
+func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Part, steps []string) (*film, error) {
+	if part.Run == "" {
+		return nil, nil
+	}
+	f, err := book.Run(part.Run)
+	if err != nil {
+		return nil, err
+	}
+	against := lesson.Rules{}
+	if part.Against != nil {
+		against = *part.Against
+	}
+	out := &film{Labels: f.Labels, Steps: steps[:part.Until], Sides: sidesOf(f, part.Comparison, shownFields(l))}
+	for i := range out.Sides {
+		side := &out.Sides[i]
+		side.Frames = side.Frames[:part.Until+1]
+		switch {
+		case len(against.Labels) > i:
+			side.Title = against.Labels[i]
+		case part.Comparison != nil:
+			side.Title = "with " + part.Comparison.Label(i)
+		}
+	}
+	out.Place, out.Other, err = e.sandbox(part.Run, against.As, against.Set)
+	return out, err
+}
+
+// exerciseFilm draws the steps that come with an exercise, and lists its blanks.
+func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
+	spec, err := specfile.Parse("exercise.yaml", []byte(x.Start))
+	if err != nil {
+		return err
+	}
+	given, firstBlank := maps.Clone(spec.Set), -1
+	for i := range spec.Steps {
+		for _, want := range spec.Steps[i].Expect {
+			if slices.Contains(want.Values, "__") {
+				x.Blanks = append(x.Blanks, fmt.Sprintf("%s after step %d (%s)", want.Name(), i+1, spec.Steps[i].Command))
+			}
+		}
+		if spec.Steps[i].Expect = nil; firstBlank < 0 && x.Blanks != nil {
+			firstBlank = i
+		}
+	}
+	entry, err := e.suite.Resolve(spec)
+	if err != nil {
+		return err
+	}
+	place := Place{Model: spec.Model, Set: maps.Clone(spec.Constants()), Without: spec.Without, Init: spec.Init}
+	if spec.Script() != nil {
+		if err := e.makeRoom(entry, spec, given, place.Set); err != nil {
+			return err
+		}
+	}
+	p, err := e.at(place)
+	if err != nil {
+		return err
+	}
+	run := func(steps int) (*traces.File, error) {
+		if steps == 0 {
+			f, _, err := p.record(e, nil)
+			return f, err
+		}
+		script := schedule.Script{Init: spec.Init, Steps: spec.Script().Steps[:steps]}
+		out, err := entry.Play(registry.Job{Set: place.Set, Without: spec.Without}, script)
+		if err != nil {
+			return nil, err
+		}
+		if out.Script == nil || out.Script.Trace == nil {
+			return nil, fmt.Errorf("the steps of the exercise %q cannot be played", x.Title)
+		}
+		return out.Script.Trace, nil
+	}
+	f, err := run(len(spec.Steps))
+	if err != nil {
+		return err
+	}
+	steps, err := p.course(f)
+	x.Film = &film{Place: place, Labels: f.Labels, Steps: append([]string{}, steps...), Sides: sidesOf(f, nil, shownFields(l))}
+	if err != nil || firstBlank < 0 {
+		return err
+	}
+	if f, err = run(firstBlank); err == nil {
+		x.Shown = len(f.Steps)
+	}
+	return err
+}
+
+// makeRoom raises the limits on faults in set, except for those that the exercise gives.
+func (e *Engine) makeRoom(entry registry.Entry, spec *specfile.Spec, given, set map[string]string) error {
+	g, err := e.playground(entry.Name())
+	if err != nil {
+		return err
+	}
+	constants, err := entry.Constants(set)
+	if err != nil {
+		return err
+	}
+	if given, err = model.Current(constants, given); err != nil {
+		return err
+	}
+	limits := g.raised(spec)
+	for name, value := range g.Bounded {
+		limits[name] = strconv.Itoa(value)
+	}
+	for name, value := range limits {
+		if _, fixed := given[name]; !fixed {
+			set[name] = value
+		}
+	}
+	return nil
+}

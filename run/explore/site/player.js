@@ -1,0 +1,71 @@
+// The controls that move through a trace: play, pause, step and a slider.
+import { action, el } from './dom.js';
+
+// prefersStill reports whether the reader has asked for reduced motion.
+export function prefersStill() {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}
+
+// playerOf returns the controls. They call seek(step), and the screen then calls set(step, last).
+// While playing, they wait pace(step) milliseconds on each step.
+export function playerOf(seek, pace) {
+  let at = 0;
+  let last = 0;
+  let playing = false;
+  let timer = 0;
+  const toggle = action('play', { class: 'play', title: 'Play or pause (Space)', onclick: () => (playing ? pause() : play()) });
+  const back = action('step-back', { title: 'Previous step (←)', 'aria-label': 'Back', onclick: () => move(at - 1) }, '◂ Back');
+  const forward = action('step', { title: 'Next step (→)', 'aria-label': 'Step', onclick: () => move(at + 1) }, 'Step ▸');
+  const slider = el('input', { type: 'range', min: 0, 'aria-label': 'Step', 'data-field': 'step', oninput: () => move(slider.valueAsNumber) });
+  const count = el('span', { class: 'count' });
+
+  function draw() {
+    clearTimeout(timer);
+    playing &&= at < last;
+    if (playing) timer = setTimeout(() => seek(at + 1), pace(at));
+    toggle.textContent = playing ? 'Pause' : at === last && last > 0 ? 'Replay' : 'Play';
+    toggle.toggleAttribute('data-playing', playing);
+    const focused = document.activeElement;
+    toggle.disabled = slider.disabled = last === 0;
+    back.disabled = at === 0;
+    forward.disabled = at === last;
+    if ([back, forward].includes(focused) && focused.disabled) slider.focus({ preventScroll: true });
+    slider.max = last;
+    slider.value = at;
+    count.textContent = `${at} / ${last}`;
+  }
+  function pause() {
+    playing = false;
+    draw();
+  }
+  // play starts at once, unless wait is set.
+  function play(wait) {
+    playing = true;
+    if (wait) draw();
+    else seek(at === last ? 0 : at + 1);
+  }
+  function move(step) {
+    pause();
+    if (step >= 0 && step <= last && step !== at) seek(step);
+  }
+  return {
+    root: el('div', { class: 'player', role: 'group', 'aria-label': 'Playback' }, toggle, back, forward, slider, count),
+    play,
+    pause,
+    get playing() {
+      return playing;
+    },
+    set(step, end) {
+      [at, last] = [step, end];
+      draw();
+    },
+    key(e) {
+      if (e.ctrlKey || e.metaKey || e.altKey) return;
+      if (e.key === 'ArrowLeft') move(at - 1);
+      else if (e.key === 'ArrowRight') move(at + 1);
+      else if (e.key === ' ' && !e.target.closest('button, a, summary, input')) toggle.click();
+      else return;
+      e.preventDefault();
+    },
+  };
+}

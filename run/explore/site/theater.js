@@ -1,0 +1,164 @@
+// Plays a film: the pictures of a trace on one or two versions of a model. From any step, the
+// reader can click a node and continue with steps of their own.
+import { action, announce, el, sentence, show } from './dom.js';
+import { addressOf, emptyState } from './address.js';
+import { chooserOf } from './chooser.js';
+import { pictureOf, pictureVerdict } from './picture.js';
+import { playerOf } from './player.js';
+
+// theaterOf returns the elements that play a film. These options are all optional:
+//
+//   captions   one for each state, in place of the model's titles
+//   challenge  what to try, shown when the reader starts to inject faults
+//   guided     the page has its own controls, so the player appears only in the reader's run
+//   manual     the cluster takes no step by itself, and the film's own steps cannot be changed
+//   locked     the nodes cannot be clicked
+//   moved      called with the steps on screen and whether the reader has changed them
+export function theaterOf(app, script, options = {}) {
+  const t = { app, script, options, film: script, at: 0, fork: null, turn: 0 };
+  const pace = (at) => (at === 0 ? 2200 : 1500 + (captionOf(t, at).length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
+  t.player = playerOf((at) => drawFilm(t, at), pace);
+  t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''));
+  t.caption = el('p', { class: 'film-caption', 'data-caption': true });
+  t.prompt = el('div', { class: 'prompt' });
+  t.sides = script.sides.map((side, i) => sideOfFilm(t, side, i));
+  const root = el(
+    'div',
+    { class: 'theater', 'data-sides': t.sides.length },
+    t.player.root,
+    t.caption,
+    el('div', { class: 'film-sides' }, t.sides.map((side) => side.root)),
+    t.chooser.root,
+    t.prompt,
+  );
+  return {
+    root,
+    player: t.player,
+    get forked() {
+      return t.fork !== null;
+    },
+    // show returns to the film's own steps.
+    show(at) {
+      Object.assign(t, { film: script, fork: null });
+      drawFilm(t, at);
+    },
+    // follow shows steps that continue the film.
+    follow: (steps) => playOwnSteps(t, steps, script.steps.length),
+    stop() {
+      t.turn++;
+      t.player.pause();
+    },
+  };
+}
+
+function sideOfFilm(t, side, i) {
+  const picture = pictureOf(side.title ? `Cluster: ${side.title}` : 'Cluster', t.options.locked ? null : (name) => openChooser(t, name));
+  const verdict = el('span', { class: 'verdict' });
+  const note = t.script.sides.length > 1 && el('p', { class: 'film-note', 'data-note': true });
+  const head = side.title && el('h2', {}, side.title.replace(/^[a-z]+ /, (word) => word[0].toUpperCase() + word.slice(1)), ' ', el('span', { class: 'dim' }, side.subtitle));
+  const root = el('div', { class: 'film-side', 'data-world': i, 'data-diagram': true }, el('div', { class: 'film-head' }, head, verdict), picture.root, note);
+  return { root, picture, verdict, note };
+}
+
+function isOwnStep(t, at) {
+  return t.fork !== null && at > t.fork;
+}
+
+function captionOf(t, at) {
+  const titles = new Set(t.film.sides.map((side) => side.frames[at].title));
+  const own = titles.size > 1 ? 'The two versions react differently.' : sentence([...titles][0]);
+  return (!isOwnStep(t, at) && t.options.captions?.[at]) || own;
+}
+
+function drawFilm(t, at) {
+  const animate = at === t.at + 1;
+  const frames = t.film.sides.map((side, i) => (isOwnStep(t, at) ? side : t.script.sides[i]).frames[at]);
+  const differ = frames.some((frame) => frame.title !== frames[0].title);
+  t.turn++;
+  t.at = at;
+  t.chooser.close();
+  show(t.caption, [at > 0 && el('span', { class: 'step-number' }, el('span', { class: 'unseen' }, 'Step '), String(at), ' '), captionOf(t, at)]);
+  t.sides.forEach((side, i) => {
+    const verdict = pictureVerdict(frames[i].picture, frames.map((frame) => frame.picture));
+    side.picture.show(frames[i].picture, { animate });
+    side.verdict.textContent = verdict.text;
+    side.root.dataset.verdict = verdict.kind;
+    if (side.note) side.note.textContent = frames[i].note || (differ ? sentence(frames[i].title) : '');
+  });
+  t.player.set(at, t.film.steps.length);
+  t.player.root.hidden = Boolean(t.options.guided) && t.fork === null;
+  show(t.prompt, promptOf(t), '[data-action="play"]');
+  if (!t.player.playing) announce([t.caption, ...t.sides.flatMap((s) => [s.note, s.verdict])].map((e) => e?.textContent || '').join(' '));
+  t.options.moved?.(t.film.steps.slice(0, at), t.fork !== null);
+}
+
+// promptOf says what the reader can do next.
+function promptOf(t) {
+  const { film, at, options } = t;
+  if (options.locked) return [];
+  if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
+  if (t.fork === null) {
+    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'at any step, click a broker to crash it, cut its power or let it lag.')];
+  }
+  const next = film.sides[0].frames[at + 1];
+  const lost = film.sides.map((side) => Boolean(side.frames[at].picture.lost));
+  const goal = !lost.includes(true) ? options.challenge : lost.includes(false) ? 'You lost a record in one version, and the other version has not lost it.' : 'You lost a record.';
+  const explorer = addressOf({ ...emptyState('run'), place: film.place, steps: film.steps, at });
+  const leave = () => {
+    const fork = t.fork;
+    Object.assign(t, { film: t.script, fork: null });
+    t.player.pause();
+    drawFilm(t, fork);
+  };
+  return [
+    el('p', {}, el('strong', {}, 'Your run. '), goal, ' ', next ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.'),
+    next && action('go-on', { class: 'primary', onclick: () => (t.player.pause(), drawFilm(t, at + 1)) }, `Go on: ${next.title}`),
+    action('leave-run', { onclick: leave }, 'Back to the example'),
+    el('a', { href: explorer, 'data-action': 'open-run' }, 'Open in the explorer'),
+  ];
+}
+
+function selectNode(t, name) {
+  t.selected = name;
+  t.sides.forEach((side) => side.picture.select(name));
+}
+
+function playQuestion(t, steps, more) {
+  return { op: 'play', place: t.script.place, labels: t.script.labels, steps, ...more };
+}
+
+async function openChooser(t, name) {
+  if (t.selected === name) return t.chooser.close();
+  t.player.pause();
+  if (t.options.manual && t.at < t.script.steps.length) drawFilm(t, t.script.steps.length);
+  const turn = ++t.turn;
+  const { nodes } = t.film.sides[0].frames[t.at].picture;
+  selectNode(t, name);
+  t.chooser.open(name, null, nodes);
+  const answer = await askOrComplain(t, playQuestion(t, t.film.steps.slice(0, t.at)));
+  if (answer && turn === t.turn && t.selected === name) t.chooser.open(name, answer.possible || [], nodes);
+}
+
+function takeOwnStep(t, name) {
+  return playOwnSteps(t, [...t.film.steps.slice(0, t.at), name], Math.min(t.fork ?? t.at, t.at));
+}
+
+// playOwnSteps shows the last of some steps, which leave the film's own after the step fork.
+async function playOwnSteps(t, steps, fork) {
+  const turn = ++t.turn;
+  const film = await askOrComplain(t, playQuestion(t, steps, { other: t.script.other, settle: !t.options.manual }));
+  if (!film || turn !== t.turn) return;
+  Object.assign(t, { film, fork });
+  drawFilm(t, steps.length);
+}
+
+async function askOrComplain(t, question) {
+  try {
+    return await t.app.ask(question);
+  } catch (e) {
+    t.chooser.close();
+    t.prompt.querySelector('[data-error]')?.remove();
+    t.prompt.prepend(el('p', { class: 'error', 'data-error': true, role: 'alert' }, sentence(e.message)));
+    return null;
+  }
+}

@@ -1,0 +1,147 @@
+package explore
+
+// This file reads the comparisons of the start page, and the rules by which readers break them.
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"strconv"
+
+	"mc/run/specfile"
+)
+
+const playgroundFile = "help/start.yml"
+
+// playground is the content of playgroundFile.
+type playground struct {
+	Model     string         `yaml:"model"`
+	Limits    map[string]int `yaml:"limits"`    // the least values of the constants that limit faults
+	Bounded   map[string]int `yaml:"bounded"`   // values for the constants that are unlimited in a script
+	WhenDown  []string       `yaml:"when_down"` // the rules that apply by themselves to a node that is down
+	Automatic []string       `yaml:"automatic"` // the rules that always apply by themselves
+	Tabs      []struct {
+		Name      string      `yaml:"name"` // also that of a lesson
+		Label     string      `yaml:"label"`
+		Title     string      `yaml:"title"`
+		Spec      string      `yaml:"spec"`
+		Against   string      `yaml:"against"` // a protocol version
+		Hide      []string    `yaml:"hide"`    // fields that do not matter to the comparison
+		Sides     [2]filmSide `yaml:"sides"`
+		Start     string      `yaml:"start"` // the caption of the initial state
+		Challenge string      `yaml:"challenge"`
+		Steps     []struct {
+			Do      string   `yaml:"do"`
+			Caption string   `yaml:"caption"`
+			Notes   []string `yaml:"notes"` // one for each side
+		} `yaml:"steps"`
+	} `yaml:"tabs"`
+}
+
+// startTab is a comparison of the start page. The response to askStart is a list of them.
+type startTab struct {
+	Name      string   `json:"name"`
+	Label     string   `json:"label"`
+	Title     string   `json:"title"`
+	Challenge string   `json:"challenge"`
+	Captions  []string `json:"captions"`
+	Film      *film    `json:"film"`
+}
+
+// playground returns the rules for a model, or for any model if its name is empty. They
+// are empty if the suite has none.
+func (e *Engine) playground(model string) (*playground, error) {
+	g := &playground{}
+	data, err := e.suite.Specs.Data(playgroundFile)
+	if errors.Is(err, fs.ErrNotExist) {
+		return g, nil
+	}
+	if err == nil {
+		err = specfile.Beside(data, g)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", e.suite.Specs.Shown(playgroundFile), err)
+	}
+	if _, known := e.suite.Models.Find(g.Model); !known || model != "" && model != g.Model {
+		return &playground{}, nil
+	}
+	return g, nil
+}
+
+// raised returns the limits that exceed the constants of a resolved spec.
+func (g *playground) raised(spec *specfile.Spec) map[string]string {
+	set, constants := map[string]string{}, spec.Constants()
+	for name, limit := range g.Limits {
+		if value, _ := strconv.Atoi(constants[name]); value < limit {
+			set[name] = strconv.Itoa(limit)
+		}
+	}
+	return set
+}
+
+// sandbox returns a built-in spec with room for a reader's faults, and the same with another
+// protocol version and constants if either is given.
+func (e *Engine) sandbox(spec, version string, set map[string]string) (own Place, other *Place, err error) {
+	p, err := e.at(Place{Spec: spec})
+	if err != nil {
+		return own, nil, err
+	}
+	g, err := e.playground(p.entry.Name())
+	if err != nil {
+		return own, nil, err
+	}
+	own = Place{Spec: spec, Set: g.raised(p.spec)}
+	if version == "" && len(set) == 0 {
+		return own, nil, nil
+	}
+	other = &Place{Spec: spec, Set: maps.Clone(own.Set)}
+	if maps.Copy(other.Set, set); version != "" {
+		other.Set[p.entry.Variants().Key()] = version
+	}
+	return own, other, nil
+}
+
+// startTabs plays the comparisons of the start page.
+func (e *Engine) startTabs() ([]startTab, error) {
+	g, err := e.playground("")
+	if err != nil {
+		return nil, err
+	}
+	tabs := []startTab{}
+	for _, t := range g.Tabs {
+		own, other, err := e.sandbox(t.Spec, t.Against, nil)
+		if err == nil && other == nil {
+			err = errors.New("the key against is required")
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
+		}
+		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, Captions: []string{t.Start}}
+		q := Question{Place: own, Other: *other}
+		for _, step := range t.Steps {
+			q.Steps, tab.Captions = append(q.Steps, step.Do), append(tab.Captions, step.Caption)
+		}
+		p, err := e.at(own)
+		if err == nil {
+			tab.Film, err = e.film(p, q)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
+		}
+		for n := range tab.Film.Sides {
+			side := &tab.Film.Sides[n]
+			side.Title, side.Subtitle = t.Sides[n].Title, t.Sides[n].Subtitle
+			for _, frame := range side.Frames {
+				frame.Picture.Hide(t.Hide)
+			}
+			for i, step := range t.Steps {
+				if n < len(step.Notes) {
+					side.Frames[i+1].Note = step.Notes[n]
+				}
+			}
+		}
+		tabs = append(tabs, tab)
+	}
+	return tabs, nil
+}
