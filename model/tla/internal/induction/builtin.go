@@ -15,6 +15,9 @@ import (
 // maxCombinations limits the applications of a native operator for one expression.
 const maxCombinations = 1 << 21
 
+// keepsSets has the operators that take a set without listing or testing it.
+var keepsSets = map[string]bool{"TLC!TLCEval": true, "TLC!Print": true, "TLC!PrintT": true, "TLC!:>": true, "Sequences!Append": true}
+
 // An operator is the operator argument of a native operator.
 type operator func(args ...*term) *term
 
@@ -36,6 +39,11 @@ func (e *encoder) builtin(x *ir.Expr, s *scope) *term {
 	if slices.Contains(args, e.void) {
 		e.raise(yes)
 		return e.void
+	}
+	for _, a := range args {
+		if a.isFunction != no || keepsSets[x.Text] {
+			e.stored(a)
+		}
 	}
 	if result := e.onTerms(x.Text, args, op); result != nil {
 		return result

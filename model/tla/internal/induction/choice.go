@@ -31,7 +31,7 @@ type cut struct {
 
 func (e *encoder) cutInt() int {
 	e.usesMaxInt, e.cutCount = true, e.cutCount+1
-	return e.maxInt
+	return min(e.maxInt, maxListed) // A set of that size is refused, and a larger bound could overflow.
 }
 
 func (e *encoder) cutLength() int {
@@ -48,7 +48,6 @@ func (e *encoder) input(list *[]bit) bit {
 func (e *encoder) chain(n int, inputs *[]bit) []bit {
 	atLeast := []bit{yes}
 	for i := range n {
-		e.spend()
 		atLeast = append(atLeast, e.and(atLeast[i], e.input(inputs)))
 	}
 	return atLeast

@@ -29,6 +29,8 @@ type circuit struct {
 	gates []gate  // gate 0 is the constant no
 	uses  []uint8 // for each gate, the number of gates that read it, up to 2
 	index map[gate]bit
+
+	onGate func() // runs before a gate is added, and may panic
 }
 
 func newCircuit() circuit {
@@ -36,6 +38,7 @@ func newCircuit() circuit {
 }
 
 func (c *circuit) add(g gate) bit {
+	c.onGate()
 	c.gates, c.uses = append(c.gates, g), append(c.uses, 0)
 	return bit(2 * (len(c.gates) - 1))
 }

@@ -13,7 +13,6 @@ import (
 const (
 	maxGates  = 1 << 25
 	maxListed = 1 << 17 // the number of elements of a set, or of values of a term
-	pollWork  = 1 << 12 // the work between two checks for cancellation
 )
 
 // A stop is the panic value that ends a check without a verdict.
@@ -43,7 +42,6 @@ type encoder struct {
 	spec    *ir.Spec
 	program *eval.Program
 	heap    *value.Heap
-	work    int
 
 	userFiles map[string]bool // the paths of the modules that are not built in
 
@@ -75,6 +73,7 @@ func newEncoder(ctx context.Context, spec *ir.Spec, program *eval.Program) *enco
 		userFiles: map[string]bool{}, constants: map[value.Value]*term{}, void: new(term),
 		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*binding{}, free: map[*ir.Variable]bool{}, at: spec.Next.Expr, path: yes,
 	}
+	e.onGate = e.spend
 	for _, f := range spec.Sources {
 		e.userFiles[f.Path] = true
 	}
@@ -100,11 +99,8 @@ func (n *note) refusal() error {
 	return d.WithRemedy("rewrite the expression, or choose smaller constants or bounds")
 }
 
+// spend stops the encoder at a limit. It runs for each new gate and term, and in loops that may create neither.
 func (e *encoder) spend() {
-	e.work++
-	if e.work%pollWork != 0 {
-		return
-	}
 	if e.ctx.Err() != nil {
 		panic(stop{context.Cause(e.ctx)})
 	}

@@ -70,9 +70,9 @@ func (e *encoder) dispatch(x *ir.Expr, s *scope) *term {
 	case ir.Choose:
 		return e.choose(x, s)
 	case ir.Tuple:
-		return e.tuple(e.evalAll(x.Args, s)...)
+		return e.stored(e.tuple(e.evalAll(x.Args, s)...))
 	case ir.Record:
-		return e.normalize(&term{isFunction: yes, entries: e.fields(x, s)})
+		return e.stored(e.normalize(&term{isFunction: yes, entries: e.fields(x, s)}))
 	case ir.Function:
 		return e.function(x, s, false)
 	case ir.Apply:
@@ -88,7 +88,7 @@ func (e *encoder) dispatch(x *ir.Expr, s *scope) *term {
 		for _, u := range x.Updates {
 			f = e.except(f, e.evalAll(u.Path, s), func(old *term) *term { return e.eval(u.Value, s.with(u.At, old)) })
 		}
-		return f
+		return e.stored(f)
 	case ir.Prime:
 		return e.primed(x.Args[0], s)
 	case ir.Compose:

@@ -33,9 +33,6 @@ func (a *attempt) newJob(ctx context.Context, number int) *job {
 
 // assume starts a new solver, in which the hypothesis is true.
 func (j *job) assume(hypothesis bit) {
-	if j.ctx.Err() != nil {
-		panic(stop{context.Cause(j.ctx)})
-	}
 	j.query = newQuery(j.ctx, &j.problem.circuit, j.options.Refuted != nil)
 	j.query.require(hypothesis)
 }
@@ -166,8 +163,11 @@ func (j *job) checkCandidate() bool {
 	c := cell{proof.Definedness, 0, noClaim}
 	if j.possible(c, p.generation.doubt) {
 		j.query.minimize(p.inputs, p.generation.doubt)
-		if _, defined := j.satisfiesLemmas(j.stateOf(p.generation.state, j.query.holds)); !defined {
-			return false
+		// After an unsupported construct, the state is arbitrary, and an error in it means nothing.
+		if !slices.ContainsFunc(p.notes[:p.generation.notes], func(n note) bool { return n.construct != "" && j.query.holds(n.when) && j.query.holds(n.path) }) {
+			if _, defined := j.satisfiesLemmas(j.stateOf(p.generation.state, j.query.holds)); !defined {
+				return false
+			}
 		}
 		if len(p.classes) > 0 {
 			panic(stop{errAsymmetric})

@@ -3,11 +3,14 @@ package induction_test
 // These tests cover single cases. Package reference compares the prover with enumeration on random ones.
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -118,6 +121,12 @@ Init == x = 0  Next == x' = x  Ind == x \in 0..2 /\ Even`, "stopped at 5:9: unsu
 Even == \E n \in Nat : x = 2 * n
 Ind == x \in 0..2 /\ Even`, "stopped at 7:9: unsupported: a proof cannot use the elements of the infinite set Nat here"},
 
+		{"a type with too many values is refused", `VARIABLE x
+Init == x = 0  Next == x' = x
+Ind == x \in 0..200000`, "stopped at 6:8: unsupported: a proof cannot use a set of more than 131072 elements here"},
+		{"an error in a type is a failure", `VARIABLE x
+Init == x = 0  Next == x' = x  Ind == x \in 0..(1 \div 0)`, "error Ind"},
+
 		{"CHOOSE breaks the symmetry", `VARIABLE x
 Init == x = None  Next == \E p \in P : x' = (IF p = CHOOSE q \in P : TRUE THEN None ELSE p)  Ind == x = None`, "Next breaks Ind"},
 		{"a second argument may equal the first or not", `VARIABLE x
@@ -133,6 +142,51 @@ Init == x = "a"  Next == Len(x) < 3 /\ x' = x \o "a"  Ind == x \in {"a", "aa"}`,
 				t.Errorf("got %q, want %q (%v)", summary(r), c.want, r.Stopped)
 			}
 		})
+	}
+}
+
+// TestStoredValues checks that an error counts in a part of a value that nothing reads.
+func TestStoredValues(t *testing.T) {
+	for _, guard := range []string{
+		`Len(<<Set>>) = 1`, `Len(<<SUBSET Set>>) = 1`, `Len(<<Recursive>>) = 1`, `Len(<<[i \in 1..2 |-> Large]>>) = 1`,
+		`[a |-> Large, b |-> 1].b = 1`, `[<<1, 2>> EXCEPT ![1] = Large][2] = 2`, `Len(Append(<<>>, Set)) = 1`, `TLCEval(Large)[5] > 0`,
+	} {
+		for low, want := range []string{"Next error", "proved"} {
+			r := prove(t, fmt.Sprintf(`VARIABLE x
+Set == {n \in %d..4200 : 10 \div n > x}  Large == [n \in %[1]d..4200 |-> x + 10 \div n]
+Recursive[n \in %[1]d..3] == IF n = 3 THEN Recursive[2] ELSE x + 10 \div n
+Init == x = 0  Next == %s /\ x' = x  Ind == x \in 0..1`, low, guard), proof.Options{})
+			if summary(r) != want {
+				t.Errorf("%s from %d: got %q, want %q (%v)", guard, low, summary(r), want, r.Stopped)
+			}
+		}
+	}
+}
+
+// polls is a context that is cancelled after a number of calls of Err.
+type polls struct {
+	context.Context
+	cancel func()
+	left   atomic.Int64
+}
+
+func (p *polls) Err() error {
+	if p.left.Add(-1) < 0 {
+		p.cancel()
+	}
+	return p.Context.Err()
+}
+
+// TestCancellation checks that a single operator with a quadratic encoding can be stopped.
+func TestCancellation(t *testing.T) {
+	ctx := new(polls)
+	ctx.Context, ctx.cancel = context.WithCancel(t.Context())
+	defer ctx.cancel()
+	ctx.left.Store(100_000)
+	r := prove(t, `VARIABLE x
+Init == x = {}  Next == x' = x  Ind == x \subseteq 1..1000 /\ Cardinality(x) < 3`, proof.Options{Context: ctx})
+	if !errors.Is(r.Stopped, context.Canceled) || r.Gates != 0 {
+		t.Errorf("the encoder built %d gates, and the proof stopped with %v; want a cancelled encoder", r.Gates, r.Stopped)
 	}
 }
 

@@ -40,6 +40,9 @@ func newQuery(ctx context.Context, c *circuit, records bool) *query {
 }
 
 func (q *query) newVariable() sat.Literal {
+	if q.ctx.Err() != nil {
+		panic(stop{context.Cause(q.ctx)})
+	}
 	q.formula.variables++
 	return q.solver.NewVariable()
 }

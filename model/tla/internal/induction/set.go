@@ -169,6 +169,30 @@ func (e *encoder) settle(t *term) *term {
 	return e.normalize(settled)
 }
 
+// stored returns t, which becomes a part of another value. The evaluator computes all of such
+// a part, so stored raises the doubts of the finite filters and functions that t has postponed.
+func (e *encoder) stored(t *term) *term {
+	if t == nil || !t.hasRule {
+		return t
+	}
+	parts := t.entries
+	switch r := t.rule; {
+	case r == nil:
+	case r.form == mapping && sizeOf(r.domain) <= maxListed:
+		parts = e.asFunction(t).entries
+	case r.form == filter && sizeOf(t) <= maxListed:
+		e.list(t, false)
+	default:
+		e.stored(r.base)
+		e.stored(r.domain)
+		parts = r.parts
+	}
+	for _, part := range parts {
+		e.under(part.when, func() { e.stored(part.term) })
+	}
+	return t
+}
+
 // list returns the elements of a set, which the caller must not modify.
 // If cut is set, it cuts the infinite sets to the bounds.
 func (e *encoder) list(s *term, cut bool) []option {

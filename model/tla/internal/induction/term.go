@@ -88,6 +88,7 @@ func (e *encoder) constant(v value.Value) *term {
 }
 
 func (e *encoder) number(t *term) *term {
+	e.spend()
 	e.terms++
 	t.id = e.terms
 	return t
