@@ -187,7 +187,7 @@ func (p *proving) run(ctx context.Context) error {
 
 func (p *proving) prove(ctx context.Context, one plan) (*prove.Report, error) {
 	defer p.line.Clear()
-	q := prove.Request{Spec: one.spec, Module: registry.Module(one.entry), Inductive: p.inductive[one.spec],
+	q := prove.Request{Spec: one.spec, Module: registry.Module(one.entry), Inductive: p.inductive[one.spec], Asked: p.Check,
 		MaxInt: p.MaxInt, MaxLength: p.MaxLength, Workers: p.Workers, Strict: p.Strict, Version: version(),
 		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
 	if len(p.Invariant) > 0 && one.spec.Text == "" {

@@ -61,6 +61,8 @@ func TestProveVerdicts(t *testing.T) {
 		{proveEven + " --max-int 9 --workers 1 -v", verdict.OK, []string{"up to 9 in magnitude", "IsEven . . .", "solver call"}},
 		{proveEven + " --strict", verdict.Inconclusive, []string{"holds-within-bounds (exit 3)", "--strict does not accept"}},
 		{proveEven + " --check none", verdict.OK, []string{"It holds in executions", "not checked: NotThree"}},
+		{proveEven + " --check NotThree,Grows", verdict.Inconclusive, []string{"implies NotThree", "no result for Grows"}},
+		{proveEven + " --check deadlock", verdict.Inconclusive, []string{"no result for deadlock"}},
 		{proveEven + " --config More.cfg", verdict.OK, []string{"ignored: CONSTRAINT Small, SYMMETRY Swaps", "not checked: PROPERTY Grows, POSTCONDITION Done, deadlock"}},
 		{proveEven + " --set Start=1", verdict.Safety, []string{"IsEven is false in an initial state", "initial state /\\ x = 1"}},
 		{proveEven + " --set Start=10", verdict.Inconclusive, []string{"vacuous", "no initial state within these bounds"}},
@@ -160,6 +162,13 @@ func TestFailedStepOpensAsATrace(t *testing.T) {
 	runLine(t, verdict.Safety, "prove Even.tla --invariant TypeOK --invariant NotThree -o testdata/mc/")
 	_, stderr := runLine(t, verdict.OK, "check .")
 	wantText(t, stderr, "skipped traces of mc prove", "Even.1.json")
+}
+
+func TestUnsavedStepNamesTheCause(t *testing.T) {
+	workspace(t, map[string]string{"Pick.cfg": "INIT Init NEXT Next",
+		"Pick.tla": "---- MODULE Pick ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == \\E n \\in Nat : x' = n\nInd == x \\in 0..2\n====\n"})
+	_, stderr := runLine(t, verdict.Safety, "prove Pick.tla --invariant Ind -o step.json")
+	wantText(t, stderr, "a replay cannot list the steps", "Pick.tla:5", "Nat")
 }
 
 // TestProofsPage runs the example of docs/proofs.md.

@@ -35,7 +35,7 @@ func (r *Report) addFailure(sys *core.System, f proof.Failure[core.State]) {
 	}
 	if len(f.States) > 1 {
 		x.next = sys.Source.Variables(f.States[1].Ptr())
-		if step, ok := findStep(sys, f.States[0], f.Action, x.next); ok {
+		if step, err := findStep(sys, f.States[0], f.Action, x.next); err == nil {
 			label := sys.Source.Label(step.Action)
 			out.Step, out.StepAt = label.Text, label.Location
 		}
@@ -56,14 +56,20 @@ func (r *Report) addFailure(sys *core.System, f proof.Failure[core.State]) {
 }
 
 // findStep returns a step of the named action from s to the state with the given variables.
-func findStep(sys *core.System, s core.State, action string, next []model.Field) (found core.Transition, ok bool) {
-	// The error of another action is a failure of its own.
-	_ = sys.NewStepper(core.Exact).Successors(s.Ptr(), func(step *core.Step) {
+func findStep(sys *core.System, s core.State, action string, next []model.Field) (found core.Transition, err error) {
+	ok := false
+	err = sys.NewStepper(core.Exact).Successors(s.Ptr(), func(step *core.Step) {
 		if !ok && sys.Rules[step.Action.Rule].Name == action && maps.Equal(valuesOf(sys.Source.Variables(step.State)), valuesOf(next)) {
 			found, ok = core.Transition{Action: step.Action, After: sys.State(step.State)}, true
 		}
 	})
-	return found, ok
+	switch {
+	case ok: // The error of another action is a failure of its own.
+		return found, nil
+	case err != nil:
+		return found, fmt.Errorf("a replay cannot list the steps from its state: %w", err)
+	}
+	return found, errors.New("a replay does not find its step")
 }
 
 func valuesOf(variables []model.Field) map[string]string {
@@ -159,9 +165,9 @@ func (r *Report) record(i int, property string) (*traces.File, error) {
 		return nil, cmp.Or(err, errors.New("the text of its state has another meaning in the module"))
 	}
 	if x.next != nil {
-		step, ok := findStep(sys, path.Start, failure.Action, x.next)
-		if !ok {
-			return nil, errors.New("an evaluation error in another step from its state precedes it; fix that error first")
+		step, err := findStep(sys, path.Start, failure.Action, x.next)
+		if err != nil {
+			return nil, err
 		}
 		path.Steps = append(path.Steps, step)
 	}

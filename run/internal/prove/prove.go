@@ -28,6 +28,7 @@ type Request struct {
 	Spec      *specfile.Spec // resolved
 	Module    *tla.Spec
 	Inductive []string // see proof.Options.Invariants
+	Asked     []string // the properties that the command line names
 
 	MaxInt, MaxLength int
 	Workers           int // 0 means one for each CPU
@@ -232,6 +233,11 @@ func (r *Report) unmet() string {
 		return r.request.Flags.Strict + " does not accept a result within bounds"
 	case r.request.Strict && len(r.Warnings) > 0:
 		return r.request.Flags.Strict + " does not accept a PlusCal translation that may differ from its algorithm"
+	}
+	for _, name := range r.request.Asked {
+		if name == model.DeadlockName || slices.Contains(r.request.Module.Properties(), name) {
+			return "A proof checks only invariants, so it has no result for " + name + "; use mc check for that"
+		}
 	}
 	expect := r.request.Spec.Expect
 	for _, name := range slices.Sorted(maps.Keys(expect)) {
