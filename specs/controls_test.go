@@ -98,3 +98,22 @@ func TestIntroductorySpecsCanFail(t *testing.T) {
 		t.Errorf("found only %d passing specs", passing)
 	}
 }
+
+// TestControlsBreakSafetyProperties pins the controls that must fail on a property of the protocol.
+// No other check shows that LogsAgreeBelowHw can be false.
+func TestControlsBreakSafetyProperties(t *testing.T) {
+	for name, property := range map[string]string{
+		"lesson-kip-101-fixed": "never-truncates-committed",
+		"tla-reelected-leader": "LogsAgreeBelowHw",
+	} {
+		var out, errs bytes.Buffer
+		var result struct{ Controls []report.Control }
+		code := mc([]string{"check", "-q", "--json", name}, &out, &errs)
+		if err := json.Unmarshal(out.Bytes(), &result); err != nil || code != verdict.OK {
+			t.Fatalf("%s: exit code %d, controls %v: %v\n%s", name, code, result.Controls, err, &errs)
+		}
+		if len(result.Controls) != 1 || !slices.Equal(result.Controls[0].Failed, []string{property}) {
+			t.Errorf("%s: the controls are %v, want one that violates %s", name, result.Controls, property)
+		}
+	}
+}

@@ -95,7 +95,7 @@ func (f *File) Diagram() (*File, error) {
 		return f, d.err
 	}
 	out := f.withViews(f.drawing.views)
-	if leader := leaderIn(out.Last().View); leader != "" {
+	if leader := diagram.LeaderIn(out.Last().View); leader != "" {
 		about := model.Witness{Lanes: []string{leader}}
 		for _, lane := range slices.Concat(out.lanes()...) {
 			for len(about.Offsets) < views.Log(lane).HighWatermark {
@@ -115,16 +115,6 @@ func (f *File) lanes() (all [][]model.Lane) {
 		all = append(all, f.Frame(i).View.Lanes)
 	}
 	return all
-}
-
-// leaderIn returns the replica that a participant without a log names as the leader, or "".
-func leaderIn(v model.View) string {
-	for _, lane := range v.Lanes {
-		if name := views.Field(lane, diagram.Leader); lane.Log == nil && views.Lane(v, name).Log != nil {
-			return name
-		}
-	}
-	return ""
 }
 
 // withViews returns a copy of f with another view of each state.

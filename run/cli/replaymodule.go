@@ -15,6 +15,7 @@ import (
 
 	"mc/internal/builtin"
 	"mc/internal/core"
+	"mc/internal/program"
 	"mc/internal/tlatext"
 	"mc/run/cure"
 	"mc/run/internal/diagnose"
@@ -32,10 +33,15 @@ func (w *world) noteEdits(entry registry.Entry, f *traces.File) {
 		if changed := f.Source.Changed(module.System()); len(changed) > 0 {
 			fmt.Fprintf(w.err, "mc: changed since the trace was recorded: %s\n", strings.Join(changed, ", "))
 		}
-		if release, current, ok := builtin.Release(module.Files()[0]); ok {
-			fmt.Fprintf(w.err, "mc: using the built-in module of release %s, which recorded the trace; %s has changed since\n", release, current)
-		}
+		w.noteRelease(module.Files()[0])
 		w.noteNamesake(module.Files()[0])
+	}
+}
+
+// noteRelease says so if a replay uses the built-in module of an earlier release.
+func (w *world) noteRelease(module string) {
+	if release, current, ok := builtin.Release(module); ok {
+		fmt.Fprintf(w.err, "mc: using the built-in module of release %s, which recorded the trace; %s has changed since\n", release, current)
 	}
 }
 
@@ -93,12 +99,18 @@ func (e *elsewhere) compareModule(w *world, file string, f *traces.File, flags m
 	}
 	if !specfile.IsModule(e.As) && flags.Config == "" {
 		w.noteEdits(entry, f)
+	} else {
+		w.noteRelease(source.Module)
 	}
 	c, err := entry.Compare(f, entry, nil, names)
 	if err != nil {
 		return nil, err
 	}
 	diagnose.SearchModule(context.Background(), entry, c)
+	if release, _, ok := builtin.Release(source.Module); ok && !c.Broken[1] {
+		c.Evidence = strings.TrimSpace(fmt.Sprintf("%s This result is for the built-in module of release %s. The current module may have other counterexamples; search it with %s.",
+			c.Evidence, release, program.Hint("mc check")))
+	}
 	return c, nil
 }
 

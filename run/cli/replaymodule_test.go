@@ -81,3 +81,30 @@ func TestTraceOfSpecFile(t *testing.T) {
 	_, stderr := runLine(t, verdict.Usage, "replay s/holds.yaml")
 	wantText(t, stderr, "has no trace")
 }
+
+// The leader a keeps KeepA of three committed records, and b keeps KeepB.
+const cutModule = `---- MODULE Cut ----
+EXTENDS Integers, Sequences
+CONSTANTS KeepA, KeepB, Least
+VARIABLE log
+Init == log = [a |-> <<0, 0, 0>>, b |-> <<0, 0, 0>>]
+Cut == log' = [a |-> SubSeq(log.a, 1, KeepA), b |-> SubSeq(log.b, 1, KeepB)]
+Inv == Len(log.a) >= Least
+TraceDiagram == [controller |-> [leader |-> "a"], replicas |-> [r \in DOMAIN log |-> [log |-> log[r], hw |-> Len(log[r])]]]
+====
+`
+
+func TestReplayFollowsEveryLostRecord(t *testing.T) {
+	workspace(t, map[string]string{"Cut.tla": cutModule, "Cut.cfg": "CONSTANTS KeepA = 0 KeepB = 0 Least = 1 INIT Init NEXT Cut INVARIANT Inv"})
+	runLine(t, verdict.Safety, "check -q Cut.tla -o cut.json")
+	for flags, sentences := range map[string][]string{
+		"--set KeepA=3":               {"offsets 0 to 2. Under KeepA=3, the records survive on a."},
+		"--set KeepA=1":               {"offset 0. Under KeepA=1, the record survives on a.", "offsets 1 to 2. Under KeepA=1, no replica has the records"},
+		"--set KeepB=3 --set Least=0": {"the replay ends with the records on b, but not on the leader a."},
+	} {
+		out, _ := runLine(t, verdict.OK, "replay cut.json "+flags)
+		for _, sentence := range sentences {
+			wantText(t, strings.Join(strings.Fields(out), " "), sentence)
+		}
+	}
+}

@@ -4,9 +4,9 @@ about: This spec is a fixed sequence of steps, which the KIP-101 lesson walks th
 model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}
-check: [committed-on-leader]
+check: [committed-on-leader, never-truncates-committed]
 controls:
-  without-kip-101: {generation: hw-truncation, violates: script}
+  without-kip-101: {generation: hw-truncation, violates: never-truncates-committed}
 refs: [KIP-101]
 steps:
   - produce: {to: b1, values: a, acks: all}

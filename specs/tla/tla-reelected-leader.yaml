@@ -10,3 +10,5 @@ expect:
   CommittedNeverLost: holds
   HwWithinRunningIsr: holds
   LogsAgreeBelowHw: holds
+controls:
+  without-kip-101: {set: {EpochTruncation: "FALSE"}, violates: LogsAgreeBelowHw}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"mc/traces"
+	"mc/traces/internal/diagram"
 	"mc/traces/internal/views"
 	"mc/traces/internal/words"
 )
@@ -61,27 +62,43 @@ func choices(c *traces.Comparison) (out []string) {
 }
 
 // survivors says, for each record that the recorded trace loses, which replicas have it in the second run.
+// One sentence covers the consecutive records that the same replicas have.
 func survivors(c *traces.Comparison) (out []string) {
 	if c.File.Source == nil {
 		return nil
 	}
+	last := c.Pairs[len(c.Pairs)-1].Frame.View
 	for _, l := range c.File.Analysis().Losses {
-		var holders []string
-		for _, lane := range c.Pairs[len(c.Pairs)-1].Frame.View.Lanes {
-			if views.At(views.Log(lane), l.Offset) == l.Records[0] {
-				holders = append(holders, lane.Name)
+		holdersOf := func(i int) (names []string) {
+			for _, lane := range last.Lanes {
+				if views.At(views.Log(lane), l.Offset+i) == l.Records[i] {
+					names = append(names, lane.Name)
+				}
 			}
+			return names
 		}
-		text := fmt.Sprintf("Under %s, %s lacks committed record %s at offset %d. ", side(c, 0), l.From, words.Record(l.Records[0]), l.Offset)
-		switch {
-		case holders == nil:
-			text += fmt.Sprintf("Under %s, no replica has the record at the end.", side(c, 1))
-		case c.Broken[1] || c.Inconclusive():
-			text += fmt.Sprintf("Under %s, the replay ends with the record on %s.", side(c, 1), words.List(holders))
-		default:
-			text += fmt.Sprintf("Under %s, the record survives on %s.", side(c, 1), words.List(holders))
+		for first, end := 0, 0; first < len(l.Records); first = end {
+			holders := holdersOf(first)
+			for end < len(l.Records) && slices.Equal(holdersOf(end), holders) {
+				end++
+			}
+			lost, records, survive := fmt.Sprintf("committed record %s at offset %d", words.Record(l.Records[first]), l.Offset+first), "the record", "survives"
+			if end-first > 1 {
+				lost, records, survive = fmt.Sprintf("the committed records at offsets %d to %d", l.Offset+first, l.Offset+end-1), "the records", "survive"
+			}
+			var fate string
+			switch leader := diagram.LeaderIn(last); {
+			case holders == nil:
+				fate = fmt.Sprintf("no replica has %s at the end", records)
+			case c.Broken[1] || c.Inconclusive():
+				fate = fmt.Sprintf("the replay ends with %s on %s", records, words.List(holders))
+			case leader != "" && !slices.Contains(holders, leader):
+				fate = fmt.Sprintf("the replay ends with %s on %s, but not on the leader %s", records, words.List(holders), leader)
+			default:
+				fate = fmt.Sprintf("%s %s on %s", records, survive, words.List(holders))
+			}
+			out = append(out, fmt.Sprintf("Under %s, %s lacks %s. Under %s, %s.", side(c, 0), l.From, lost, side(c, 1), fate))
 		}
-		out = append(out, text)
 	}
 	return out
 }

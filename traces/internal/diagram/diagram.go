@@ -12,6 +12,7 @@ import (
 	"mc/internal/tlatext"
 	"mc/model"
 	"mc/term"
+	"mc/traces/internal/views"
 )
 
 // Operator is the name of the definition.
@@ -53,6 +54,16 @@ func Parse(text string) (model.View, error) {
 		add(display(key), replicas[key], replica, "replicas["+key+"]")
 	}
 	return view, err
+}
+
+// LeaderIn returns the replica that a participant without a log names as the leader, or "".
+func LeaderIn(v model.View) string {
+	for _, lane := range v.Lanes {
+		if name := views.Field(lane, Leader); lane.Log == nil && views.Lane(v, name).Log != nil {
+			return name
+		}
+	}
+	return ""
 }
 
 // participant converts a participant without a log, such as a controller.
@@ -123,10 +134,14 @@ func records(path, text string) (cells []model.Cell, err error) {
 	}
 	for i, item := range log.Items {
 		cell, epoch := model.Cell{Text: fmt.Sprint("r", i+1)}, item
+		hasOthers := false // Ignoring another field would make different records look alike.
 		if fields, err := record(path, item); err == nil {
 			cell.Text, epoch = cmp.Or(display(fields["value"]), cell.Text), fields["epoch"]
+			delete(fields, "epoch")
+			delete(fields, "value")
+			hasOthers = len(fields) > 0
 		}
-		if cell.Epoch, err = strconv.Atoi(epoch); err != nil || cell.Epoch < 0 {
+		if cell.Epoch, err = strconv.Atoi(epoch); err != nil || cell.Epoch < 0 || hasOthers {
 			return nil, expected(fmt.Sprintf("%s[%d]", path, i+1), item, "an epoch in Nat, or a record [epoch |-> e, value |-> v]")
 		}
 		cells = append(cells, cell)
