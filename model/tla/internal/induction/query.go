@@ -57,35 +57,48 @@ func (q *query) add(clause ...sat.Literal) {
 func (q *query) has(gate int) bool { return gate < len(q.literals) && q.literals[gate] != 0 }
 
 // literal returns the solver's literal for b, and adds the clauses that define it.
+// It does not recurse, because a circuit can be millions of gates deep.
 func (q *query) literal(b bit) sat.Literal {
-	n := b.gate()
-	if n >= len(q.literals) {
+	if b.gate() >= len(q.literals) {
 		q.literals = append(q.literals, make([]sat.Literal, len(q.circuit.gates)-len(q.literals))...)
 	}
-	if g := q.circuit.gates[n]; n > 0 && q.literals[n] == 0 {
-		var clause []sat.Literal
-		if !g.isInput() {
-			clause = q.negatedOperands(q.negatedOperands(nil, g.left), g.right)
-		}
-		output := q.newVariable()
-		for _, operand := range clause {
-			q.add(output.Not(), operand.Not())
-		}
-		if !g.isInput() {
-			q.add(append(clause, output)...)
-		}
-		q.literals[n] = output
+	type visit struct {
+		bit
+		operands int // the index in negated of the gate's first conjunct, or -1 before its operands are visited
 	}
-	return q.literals[n] ^ sat.Literal(b&1)
+	var negated []sat.Literal // the negations of the conjuncts of the unfinished gates
+	for pending := []visit{{b, -1}}; len(pending) > 0; {
+		v := pending[len(pending)-1]
+		pending = pending[:len(pending)-1]
+		n := v.gate()
+		switch g := q.circuit.gates[n]; {
+		case v.operands >= 0:
+			q.literals[n] = q.define(negated[v.operands:])
+			negated = negated[:v.operands]
+		case n == 0 || q.has(n):
+		case g.isInput():
+			q.literals[n] = q.newVariable()
+		default:
+			// A conjunct that only one other gate reads needs no variable of its own.
+			if len(pending) == 0 || v.negated() || q.circuit.uses[n] > 1 {
+				pending = append(pending, visit{v.bit, len(negated)})
+			}
+			pending = append(pending, visit{g.right, -1}, visit{g.left, -1})
+			continue
+		}
+		negated = append(negated, q.literals[n]^sat.Literal(v.not()&1))
+	}
+	return negated[0].Not()
 }
 
-// negatedOperands appends the negation of each conjunct of b. A gate that only one other
-// gate reads needs no variable of its own.
-func (q *query) negatedOperands(clause []sat.Literal, b bit) []sat.Literal {
-	if g := q.circuit.gates[b.gate()]; !b.negated() && !g.isInput() && q.circuit.uses[b.gate()] < 2 && !q.has(b.gate()) {
-		return q.negatedOperands(q.negatedOperands(clause, g.left), g.right)
+// define returns a new variable that is true exactly if all the literals are false.
+func (q *query) define(negated []sat.Literal) sat.Literal {
+	output := q.newVariable()
+	for _, operand := range negated {
+		q.add(output.Not(), operand.Not())
 	}
-	return append(clause, q.literal(b).Not())
+	q.add(append(negated, output)...)
+	return output
 }
 
 func (q *query) literalsOf(bits []bit) []sat.Literal {
@@ -117,24 +130,38 @@ func (q *query) possible(bits ...bit) bool {
 
 // holds returns the value of b in the last solution. An input that no question depends on is false.
 func (q *query) holds(b bit) bool {
-	n := b.gate()
-	if n == 0 {
-		return b == yes
-	}
-	if q.has(n) {
-		return q.solver.Value(q.literals[n]) != b.negated()
-	}
-	if n >= len(q.values) {
+	if b.gate() >= len(q.values) && !q.has(b.gate()) {
 		q.values = append(q.values, make([]int8, len(q.circuit.gates)-len(q.values))...)
 	}
-	if q.values[n] == 0 {
+	for pending := []int{b.gate()}; q.known(b) == 0; {
+		n := pending[len(pending)-1]
 		g := q.circuit.gates[n]
-		q.values[n] = -1
-		if !g.isInput() && q.holds(g.left) && q.holds(g.right) {
-			q.values[n] = 1
+		switch left, right := q.known(g.left), q.known(g.right); {
+		case left < 0 || right < 0 || left > 0 && right > 0: // The operands of an input are no.
+			q.values[n], pending = min(left, right), pending[:len(pending)-1]
+		case left == 0:
+			pending = append(pending, g.left.gate())
+		default:
+			pending = append(pending, g.right.gate())
 		}
 	}
-	return q.values[n] > 0 != b.negated()
+	return q.known(b) > 0
+}
+
+// known returns 1 if b is true in the last solution, -1 if it is false, and 0 if holds has not computed it.
+func (q *query) known(b bit) int8 {
+	value := int8(-1)
+	switch n := b.gate(); {
+	case n == 0:
+	case !q.has(n):
+		value = q.values[n]
+	case q.solver.Value(q.literals[n]):
+		value = 1
+	}
+	if b.negated() {
+		return -value
+	}
+	return value
 }
 
 // minimize replaces the last solution, in which the goal is true, by the one in which the
