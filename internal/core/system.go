@@ -94,6 +94,8 @@ type System struct {
 	// NewRecoder, if set, returns the Recoder for one search of this System. The argument
 	// is the System as the search uses it, after any Edit or Without.
 	NewRecoder func(original *System, r Reduction) Recoder
+	// Uncompiled says why a model that usually has a Recoder has none. It follows "because".
+	Uncompiled string
 
 	// Effects is set if the functions of the model have effects or observe the search.
 	// Begin then starts a search on this worker, and returns the Status that the search must update.

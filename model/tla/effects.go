@@ -12,6 +12,7 @@ import (
 	"mc/internal/core"
 	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 )
@@ -137,11 +138,23 @@ func withEffects(formulas []*eval.Formula) (indexes []int) {
 	return indexes
 }
 
-// isCompilable reports whether a search may compile the model to flat states. The compiler
-// evaluates states out of order, and has no bank for the intermediate state of a composition.
-func (s *Spec) isCompilable() bool {
+// whyNotCompilable says why a search may not compile the model to flat states, or returns "". The
+// compiler evaluates states out of order, and has no bank for the intermediate state of a composition.
+func (s *Spec) whyNotCompilable() string {
 	_, composes := s.program.Uses()
-	return s.effects == nil && !composes
+	switch n := len(s.resolved.Variables); {
+	case s.options.NoCompile:
+		return "the compiler is turned off"
+	case !s.HasBehavior() || n == 0:
+		return "it has no variables or no behavior"
+	case n > flat.MaxVariables:
+		return fmt.Sprintf("it has more than %d variables", flat.MaxVariables)
+	case s.effects != nil:
+		return "it has effects or observes the search (" + s.effects.Reason + ")"
+	case composes:
+		return `it composes actions with \cdot`
+	}
+	return ""
 }
 
 func (w *worker) addEffects(sys *core.System) {

@@ -59,11 +59,69 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"instances in a recursion":           `All(1) /\ n' = n`,
 		"instances in a function":            `[k \in {1} |-> Each][1] /\ n' = n`,
 		"tuple from a function":              `UNCHANGED [i \in {1} |-> <<n>>][1]`,
+		"guard before a refused element":     `\E k \in DOMAIN f : Bad(n) /\ k > 5 /\ n' = n`,
+		"guard before a false constant":      `\E k \in DOMAIN f : (Bad(n) /\ Off /\ n' = 0) \/ (k > 5 /\ n' = n)`,
+		"guard on an element and the state":  `\E k \in DOMAIN f : Bad(k + n) /\ k > 5 /\ n' = n`,
+		"guard on the value of an element":   `\E k \in DOMAIN f : 1 \div f[k] > 5 /\ k > 5 /\ n' = n`,
+		"domain of a number":                 `\E k \in DOMAIN n : k > 5 /\ n' = n`,
+		"other set of an empty split set":    `\E k \in DOMAIN n, i \in s[1] : i > 5 /\ n' = n`,
+		"ENABLED in a value":                 `n' = Cardinality({i \in {1, 2} : ENABLED (n' = i /\ (i = 1 \/ Bad(n)))})`,
+		"disjunct of a step before the last": `n' = n /\ ((Bad(n) /\ Off /\ f' = f) \/ (n > 5 /\ s' = s) \/ (n > 6 /\ f' = f) \/ s' = s)`,
 		"chunks of different types":          `n' = n /\ ENABLED (n' = n /\ s' = 1..100 /\ s' = s)`,
 	} {
 		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+action, ""), tla.Options{})).System(), 100)
 		if err != nil || counts.Errors == 0 {
 			t.Errorf("%s: %+v: %v", name, counts, err)
+		}
+	}
+}
+
+// TestEnabledInValuesIsCompiled checks that only the injected faults make the compiled code give up.
+func TestEnabledInValuesIsCompiled(t *testing.T) {
+	const body = `VARIABLES n, ready; A(i) == n < i /\ n' = n + 1; Init == n = 0 /\ ready = {}; ` +
+		`Next == n' = (IF ENABLED A(3) THEN n + 1 ELSE 0) /\ ready' = {i \in {1, 2, 3} : ENABLED A(i)}; I == Cardinality({i \in {1, 2} : ENABLED A(i)}) < 3`
+	counts, err := flattest.Audit(must(tla.Load(writeEffects(t, body, "INVARIANT I"), tla.Options{})).System(), 10)
+	if err != nil || counts.States != 4 || 2*counts.GivenUp > counts.Compared {
+		t.Errorf("%+v: %v", counts, err)
+	}
+}
+
+// TestSievesKeepSuccessors audits a bag whose actions accept different messages.
+func TestSievesKeepSuccessors(t *testing.T) {
+	const body = `VARIABLES bag, nodes, n; Init == bag = <<>> /\ nodes \in {{}, {1, 2}} /\ n = 0; ` +
+		`Put(m) == IF m \in DOMAIN bag THEN [bag EXCEPT ![m] = 2] ELSE bag @@ (m :> 1); ` +
+		`Takes(m, kind, r) == m.kind = kind /\ m.to = r /\ bag[m] > 0; Take(m) == bag' = [bag EXCEPT ![m] = @ - 1]; ` +
+		`Send == \E k \in {"a", "b"}, r \in {1, 2} : bag' = Put([kind |-> k, to |-> r]) /\ n' = n; ` +
+		`A == \E m \in DOMAIN bag, r \in nodes : Takes(m, "a", r) /\ Take(m) /\ n' = r; ` +
+		`B == \E r, q \in nodes, m \in DOMAIN bag : n # r /\ r # q /\ Takes(m, "b", r) /\ Take(m) /\ n' = q; ` +
+		`C == \E m \in DOMAIN bag : bag[m] = 2 /\ \E o \in DOMAIN bag : (\A i \in 0..n : bag[o] + i < bag[m] + 1) /\ Take(o) /\ n' = bag[m]; ` +
+		`Next == (Send \/ A \/ B \/ C) /\ UNCHANGED nodes; I == \A m \in DOMAIN bag : m.kind = "a" /\ bag[m] > 0 => m.to # n; P == [][Send \/ A \/ C]_bag`
+	counts, err := flattest.Audit(must(tla.Load(writeEffects(t, body, "INVARIANT I PROPERTY P"), tla.Options{})).System(), 80)
+	if err != nil || counts.Errors != 0 || counts.States != 80 || 2*counts.GivenUp > counts.Compared {
+		t.Errorf("%+v: %v", counts, err)
+	}
+}
+
+// TestSearchesDescribeTheirEncoding also checks that a search decides by itself to compile, and only if that pays.
+func TestSearchesDescribeTheirEncoding(t *testing.T) {
+	const body = `VARIABLES f; Init == f = [i \in 1..N |-> 0]; Step == \E i \in 1..N : f' = [f EXCEPT ![i] = (@ + 1) % 4]; `
+	for _, c := range []struct {
+		size, next string
+		load       tla.Options
+		search     string
+		want       string
+	}{
+		{size: "8", next: "Step", want: "was compiled to flat states"},
+		{size: "2", next: "Step", want: "too short"},
+		{size: "2", next: "Step", load: tla.Options{NoCompile: true}, want: "turned off"},
+		{size: "2", next: "Step /\\ TLCSet(1, f)", want: "TLCSet"},
+		{size: "2", next: `Step \cdot Step`, want: "composes"},
+		{size: "2", next: "Step", search: explorer.DepthFirst, want: "search order"},
+	} {
+		spec := must(tla.Load(writeEffects(t, "N == "+c.size+"; "+body+"Next == "+c.next, ""), c.load))
+		r := must(explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Workers: 1, Search: c.search}))
+		if got := strings.Join(r.Encoding, " "); !strings.Contains(got, c.want) {
+			t.Errorf("%+v: got %q", c, got)
 		}
 	}
 }

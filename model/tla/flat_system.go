@@ -23,9 +23,6 @@ type compilation struct {
 	reduction core.Reduction
 	program   *flat.Program
 
-	// warm is a Machine that has expanded states. It is idle between levels.
-	warm atomic.Pointer[flat.Machine]
-
 	// These count the states that the original System expanded or produced.
 	givenUp, misfits atomic.Int64
 	latest           [32]atomic.Uint64 // word 0 of some misfits
@@ -134,7 +131,6 @@ func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.P
 	out := w.spare
 	if w.spare = nil; out == nil {
 		out = new(flat.Successors)
-		w.warm.CompareAndSwap(nil, w.machine)
 	}
 	if action == allActions && !w.machine.Next(w.packed(s), out) || action != allActions && !w.machine.NextOf(action, w.packed(s), out) {
 		w.spare = out

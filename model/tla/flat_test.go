@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -164,7 +163,7 @@ func TestFaultsMakeAProgramGiveUp(t *testing.T) {
 	}
 	for faults, want := range map[flat.Faults]int{{}: 0, {Lookups: 1}: 1, {Values: 1}: 1} {
 		sys := spec.System()
-		r := spec.newRecoder(sys, core.Exact).(*recoder)
+		r := sys.NewRecoder(sys, core.Exact).(*recoder)
 		recoding, err := r.CompileNow(oneInitialState(sys), 1, 100, flat.Variation{Faults: faults})
 		if err != nil {
 			t.Fatal(err)
@@ -182,8 +181,8 @@ func TestTrial(t *testing.T) {
 	eachStructuredSpec(t, 3, 50, 1, func(_ int, load func(Options) *Spec) {
 		spec := load(Options{})
 		sys := spec.System()
-		r := spec.newRecoder(sys, core.Exact).(*recoder)
-		if r.compile(oneInitialState(sys), time.Hour, nil); r.current == nil {
+		r := sys.NewRecoder(sys, core.Exact).(*recoder)
+		if r.compile(oneInitialState(sys), 1<<50, nil); r.current == nil {
 			t.Errorf("the model was not compiled: %s", r.Notes())
 		}
 	})

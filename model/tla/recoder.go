@@ -1,12 +1,14 @@
 package tla
 
 // This file decides when a search compiles its model to flat states, widens their layout,
-// or returns to the evaluator. The decisions use elapsed time, and never affect a result.
+// or returns to the evaluator. The decisions never affect a result. They use counted work, in the
+// unit of eval.Machine.Work, so they do not depend on the speed or the load of the machine.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"time"
+	"sync/atomic"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/eval"
@@ -15,11 +17,16 @@ import (
 )
 
 const (
-	// A search compiles only if it has this many states, and can afford this much time.
-	minCompiledStates = 1000
-	minBudget         = 10 * time.Millisecond
-	// budgetShare is the ratio of the expected duration of the rest of the search to the budget.
+	// minBudget is the work that a search must be able to afford before it compiles.
+	minBudget = 2 << 20
+	// budgetShare is the ratio of the expected work of the rest of the search to the budget.
 	budgetShare = 4
+	// trialShare is the ratio of the work of a search to that of a trial.
+	trialShare = 64
+	// minMeasured is the least work from which the cost of a state is estimated.
+	minMeasured = 1 << 19
+	// conversionWork is the work of converting one stored state.
+	conversionWork = 50
 	// largeLevel is the size of a level that is too large to risk on an untried Program.
 	largeLevel = 20_000
 	// longChain is the ratio of stored states to a level at which the same holds for their conversion.
@@ -38,16 +45,36 @@ type recoder struct {
 	refusal   string // why the search uses the original System
 	final     bool   // the search will not compile again
 
-	began, levelBegan time.Time
-	frontier          uint64        // of the previous level
-	visited           uint64        // the states before that level
-	perState          time.Duration // the cost of a state to the original System
-	cost              time.Duration // of the last compilation
-	reviewAt          time.Duration // the duration of the search at the next review
+	meter    *atomic.Int64 // the work of the original System
+	retired  int64         // the work of earlier Programs, less that of earlier searches
+	frontier uint64        // of the previous level
+	since    milestone     // where the current measurement began
+	adopted  milestone     // of the original System, when the encoding last changed
+	perState int64         // the cost of a state to the original System
+	cost     int64         // of the last compilation
+	reviewAt int64         // the work of the search at the next review
 }
 
-func (s *Spec) newRecoder(original *core.System, r core.Reduction) core.Recoder {
-	return &recoder{spec: s, original: original, reduction: r, began: time.Now(), perState: 10 * time.Microsecond}
+// A milestone is the work of a search after it has expanded some states.
+type milestone struct{ work, states int64 }
+
+// perStateSince returns the cost of a state between two milestones.
+func (m milestone) perStateSince(start milestone) int64 {
+	return (m.work - start.work) / max(1, m.states-start.states)
+}
+
+func (w *worker) newRecoder(original *core.System, r core.Reduction) core.Recoder {
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, retired: -w.meter.Load()}
+}
+
+// work returns the work of the search so far, without that of its decisions.
+func (r *recoder) work() int64 {
+	sum := r.meter.Load() + r.retired
+	if r.current != nil {
+		work, _ := r.current.program.Work()
+		sum += work
+	}
+	return sum
 }
 
 // Recode implements core.Recoder.
@@ -55,67 +82,75 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	if r.final || p.Frontier == 0 {
 		return nil
 	}
-	previous, now := r.current, time.Now()
-	elapsed := now.Sub(r.began)
-	visited := p.States - p.Frontier // A narrow search passes many levels between two calls.
-	if previous == nil && r.frontier > 0 && visited > r.visited {
-		r.perState = now.Sub(r.levelBegan) / time.Duration(visited-r.visited)
+	previous, now := r.current, milestone{r.work(), int64(p.States - p.Frontier)}
+	if now.states == 0 { // The work so far is that of the initial states.
+		r.since = now
+	} else if previous == nil && now.work-r.since.work >= minMeasured {
+		r.perState, r.since = now.perStateSince(r.since), now
 	}
-	budget := r.remaining(p, elapsed) / budgetShare
-	r.levelBegan, r.frontier, r.visited = now, p.Frontier, visited
+	budget := r.remaining(p, now.work) / budgetShare
+	r.frontier = p.Frontier
 	switch {
 	case previous == nil:
-		if p.States >= minCompiledStates && budget >= max(minBudget, 2*r.cost) {
+		if budget >= max(minBudget, 2*r.cost) {
 			r.compile(p, budget, nil)
 		}
-	case time.Duration(previous.misfits.Load())*r.perState > r.cost+time.Duration(p.States)*r.perState/32 && budget > r.cost:
+	case budget > r.cost && r.repaysWidening(p, budget*budgetShare):
 		r.compile(p, budget, nil)
-	case elapsed > r.reviewAt:
-		r.review(p, budget)
-	default:
+	case now.work > r.reviewAt && now.states > r.since.states:
+		r.review(p, now)
+	}
+	if r.current == previous {
 		return nil
 	}
-	if r.levelBegan = time.Now(); r.current == previous {
-		return nil
-	}
-	r.reviewAt = 2 * r.levelBegan.Sub(r.began)
+	r.retired += now.work - r.work()
+	r.since, r.adopted, r.reviewAt = now, milestone{r.meter.Load(), now.states}, now.work+4*r.cost
 	return r.recoding(previous, r.current)
 }
 
-// remaining estimates how long the original System would need for the rest of the search.
-func (r *recoder) remaining(p core.Progress, elapsed time.Duration) time.Duration {
-	level := float64(p.Frontier) * float64(r.perState)
-	if r.frontier == 0 {
-		return time.Duration(2 * level)
+// remaining estimates the work that the original System would need for the rest of the search.
+func (r *recoder) remaining(p core.Progress, done int64) int64 {
+	const typicalStep, most = 100, 1 << 56
+	if r.perState == 0 { // The search has done too little for a measurement.
+		return 2 * typicalStep * int64(min(float64(p.Frontier)*float64(p.States)/float64(max(p.States-p.Frontier, p.States/16, 1)), most>>8))
 	}
+	level := float64(p.Frontier) * float64(r.perState)
 	growth := float64(p.Frontier) / float64(r.frontier)
-	levels := time.Duration(level * min(max(2, 2*growth*growth), 20))
+	levels := int64(min(level*min(max(2, 2*growth*growth), 20), most))
 	if growth < 1 {
 		return levels
 	}
-	return max(levels, elapsed)
+	return max(levels, done)
+}
+
+// repaysWidening reports whether the states that do not fit the layout are expected to cost more
+// than a new layout, given the work that the original System would still need.
+func (r *recoder) repaysWidening(p core.Progress, remaining int64) bool {
+	lost := min(r.meter.Load()-r.adopted.work, r.current.misfits.Load()*r.perState)
+	past := max(1, int64(p.States-p.Frontier)-r.adopted.states) * max(1, r.perState)
+	expected := float64(lost) * max(1, float64(remaining)/float64(past))
+	return 4*lost > r.cost && expected > float64(2*r.cost+int64(p.States)*conversionWork)
 }
 
 // compile samples the states, and replaces the current Program if it finishes within the budget.
 // If accept is not nil, it must also accept the layout.
-func (r *recoder) compile(p core.Progress, budget time.Duration, accept func(*flat.Layout) bool) {
-	began := time.Now()
+func (r *recoder) compile(p core.Progress, budget int64, accept func(*flat.Layout) bool) {
 	var c *compilation
 	err := eval.Catch(func() {
-		layout := r.sample(p, effortWithin(budget/4, p), flat.Variation{})
+		layout := r.sample(p, effortWithin(budget/8, p), flat.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*flat.MaxWords))
 		} else if accept == nil || accept(layout) {
-			c = r.newCompilation(layout, func() bool { return time.Since(began) > budget })
+			c = r.newCompilation(layout, max(budget, 2*r.cost))
 		}
 	})
 	switch {
 	case errors.Is(err, eval.ErrCancelled):
-		r.cost, r.refusal = 2*budget, "compiling would have taken longer than it saves"
+		r.cost, r.refusal = max(budget, 2*r.cost), "compiling would have taken longer than it saves."
 	case err != nil:
 		r.stop(firstLine(err))
 	case c != nil:
-		r.cost = time.Since(began)
+		r.cost = c.program.Cost() + r.sampler.cost
 		r.adopt(p, c, budget)
 	}
 }
@@ -128,38 +163,42 @@ func (r *recoder) sample(p core.Progress, e effort, v flat.Variation) *flat.Layo
 	return r.sampler.layout(p, r.current, e, v)
 }
 
-// newCompilation compiles the model for a layout. It panics like flat.Compile, and cancelled may be nil.
-func (r *recoder) newCompilation(layout *flat.Layout, cancelled func() bool) *compilation {
-	o := flat.Options{Predicates: r.spec.predicates(), Symmetry: r.symmetry(), TableBytes: tableBytes, Cancelled: cancelled}
+// newCompilation compiles the model for a layout. It panics like flat.Compile, and maxWork may be 0.
+func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilation {
+	o := flat.Options{Predicates: r.spec.predicates(), Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork}
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, program: flat.Compile(r.spec.program, layout, o)}
 }
 
 // adopt makes c the current compilation, unless it fails a trial.
-func (r *recoder) adopt(p core.Progress, c *compilation, budget time.Duration) {
-	timed := p.Frontier >= largeLevel || p.States/p.Frontier >= longChain
-	if !timed {
+func (r *recoder) adopt(p core.Progress, c *compilation, budget int64) {
+	risky := p.Frontier >= largeLevel || p.States/p.Frontier >= longChain
+	if !risky {
 		budget = 0
 	}
-	switch outcome := r.sampler.trial(p, r.current, c, budget/16); {
+	switch outcome := r.sampler.trial(p, r.current, c, min(r.cost, budget*budgetShare/trialShare)); {
 	case outcome.differs:
 		r.stop("the compiled model gave other successors than the evaluator; please report this")
-	case outcome.slower && timed:
+	case risky && outcome.compiled > 3*outcome.original: // Its tables are still almost empty.
 		r.stop(evaluatorIsFaster)
 	default:
-		r.current, r.layouts = c, r.layouts+1
+		r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, outcome.original)
 	}
 }
 
 const evaluatorIsFaster = "the evaluator is faster for this model"
 
 // review checks that the current Program pays, and whether a larger sample gives a better layout.
-func (r *recoder) review(p core.Progress, budget time.Duration) {
-	c := r.current
-	r.reviewAt *= 3
-	if expanded, slow := c.program.Misses(); 2*slow > expanded && r.sampler.trial(p, c, c, budget/16).slower {
-		r.stop(evaluatorIsFaster)
-	} else if handles := c.program.Layout().Handles(); handles > 0 && budget > 16*r.cost {
-		r.compile(p, budget/8, func(l *flat.Layout) bool { return l.Handles() < handles })
+func (r *recoder) review(p core.Progress, now milestone) {
+	c, perState, budget := r.current, now.perStateSince(r.since), now.work/trialShare
+	r.since, r.reviewAt = now, 3*now.work
+	if 2*perState > r.perState { // Deeper states also cost the evaluator more.
+		if original := r.sampler.trial(p, c, nil, budget).original; original > 0 && perState > original {
+			r.stop(evaluatorIsFaster)
+			return
+		}
+	}
+	if handles := c.program.Layout().Handles(); handles > 0 && now.work > 8*r.cost {
+		r.compile(p, 8*budget, func(l *flat.Layout) bool { return l.Handles() < handles })
 	}
 }
 

@@ -1,6 +1,6 @@
 package tla
 
-// This file lets package flattest take the decisions that a recoder otherwise bases on elapsed time.
+// This file lets package flattest take the decisions that a recoder otherwise bases on counted work.
 
 import (
 	"mc/internal/core"
@@ -15,7 +15,7 @@ func (r *recoder) CompileNow(p core.Progress, stored, steps int, v flat.Variatio
 	previous := r.current
 	if err := eval.Catch(func() {
 		if layout := r.sample(p, effort{stored: uint64(stored), steps: uint64(steps)}, v); layout != nil {
-			r.current = r.newCompilation(layout, nil)
+			r.current = r.newCompilation(layout, 0)
 		}
 	}); err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ package tla
 import (
 	"math/rand/v2"
 	"slices"
-	"time"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/eval"
@@ -19,7 +18,9 @@ type sampler struct {
 	system   *core.System // of worker
 	profile  *flat.Profile
 	random   *rand.Rand
-	deadline time.Time // zero if there is none
+	observed int64 // values
+	limit    int64 // of the work; 0 if there is none
+	cost     int64 // of the last layout
 }
 
 func (r *recoder) newSampler() *sampler {
@@ -29,9 +30,20 @@ func (r *recoder) newSampler() *sampler {
 		s.system.Key, s.system.KeyWords = nil, 0
 	}
 	// An evaluation beyond the first violation may never end.
-	s.system.SetInterrupt(func() bool { return !s.deadline.IsZero() && time.Since(s.deadline) > minBudget })
+	s.system.SetInterrupt(func() bool { return s.limit > 0 && s.work() > s.limit+minBudget })
 	s.profile = flat.NewProfile(s.worker.heap(), len(r.spec.resolved.Variables), r.symmetry())
 	return s
+}
+
+// work returns the work that s has done.
+func (s *sampler) work() int64 {
+	const observationWork = 20 // for each variable
+	return s.worker.work() + s.observed*observationWork
+}
+
+func (s *sampler) observe(state eval.State) {
+	s.observed += int64(len(state))
+	s.profile.Observe(state)
 }
 
 // reader returns a function that gives the state with a rank, in the original encoding.
@@ -56,15 +68,15 @@ func (s *sampler) reader(p core.Progress, c *compilation) func(rank uint64) eval
 
 // An effort limits the extension of a sample.
 type effort struct {
-	stored   uint64    // about half the number of states that are taken from the search
-	steps    uint64    // of random walks
-	deadline time.Time // zero if there is none
+	stored uint64 // about half the number of states that are taken from the search
+	steps  uint64 // of random walks
+	work   int64  // 0 if there is no limit
 }
 
-// effortWithin returns the effort for a search that can afford the given time.
-func effortWithin(budget time.Duration, p core.Progress) effort {
+// effortWithin returns the effort for a search that can afford the given work.
+func effortWithin(budget int64, p core.Progress) effort {
 	const stored, minSteps = 128, 500
-	return effort{stored, max(minSteps, p.States/64), time.Now().Add(budget)}
+	return effort{stored, max(minSteps, p.States/64), budget}
 }
 
 // layout extends the sample, and returns a layout for it or nil.
@@ -77,15 +89,18 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 		previous, starts = c.program.Layout(), c.recentMisfits(s.worker.heap())
 	}
 	for _, state := range append(starts, inFrontier()) {
-		s.profile.Observe(state)
+		s.observe(state)
 	}
-	s.deadline = e.deadline
+	began := s.work()
+	if s.limit = 0; e.work > 0 {
+		s.limit = began + e.work
+	}
 	for rank := uint64(0); rank < p.States; rank += 1 + s.random.Uint64N(1+p.States/e.stored) {
-		s.profile.Observe(read(rank))
+		s.observe(read(rank))
 	}
 	// Random walks reach values that the search will meet only much later.
 	var state eval.State
-	for step := uint64(0); step < e.steps && (s.deadline.IsZero() || time.Now().Before(s.deadline)); step++ {
+	for step := uint64(0); step < e.steps && (s.limit == 0 || s.work() < s.limit); step++ {
 		if state == nil || step%walkLength == 0 {
 			if state = inFrontier(); len(starts) > 0 && s.random.IntN(2) == 0 {
 				state = starts[s.random.IntN(len(starts))]
@@ -93,6 +108,7 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 		}
 		state = s.step(state)
 	}
+	s.cost = s.work() - began
 	return s.profile.Layout(previous, v)
 }
 
@@ -107,7 +123,7 @@ func (s *sampler) step(state eval.State) (chosen eval.State) {
 		})
 	}
 	_ = s.worker.machine(1).Next(state, func(_ int, next eval.State) bool {
-		s.profile.Observe(next)
+		s.observe(next)
 		if !slices.Equal(next, state) && allHold(spec.constraints, next, nil) && allHold(spec.actionConstraints, state, next) {
 			if candidates++; s.random.IntN(candidates) == 0 {
 				chosen = append(chosen[:0], next...)
@@ -120,42 +136,52 @@ func (s *sampler) step(state eval.State) (chosen eval.State) {
 }
 
 // trialOutcome compares a compilation with the original System.
-type trialOutcome struct{ differs, slower bool }
+type trialOutcome struct {
+	differs            bool
+	original, compiled int64 // the cost of a state; 0 if it is unknown
+}
 
-// trial visits adjacent recent states with the original System and with a candidate,
-// for about the given time. The search holds its states in the encoding of c, which may be nil.
-func (s *sampler) trial(p core.Progress, c, candidate *compilation, budget time.Duration) (outcome trialOutcome) {
+// trial visits adjacent recent states with the original System and with a candidate, for about the
+// given work. The search holds its states in the encoding of c. Both c and candidate may be nil.
+func (s *sampler) trial(p core.Progress, c, candidate *compilation, budget int64) (outcome trialOutcome) {
 	const round, minTrial = 16, 512 // states
-	s.deadline = time.Now().Add(budget)
-	w := (&compilation{spec: candidate.spec, reduction: candidate.reduction, program: candidate.program}).newWorker(s.system)
-	if w.stop = s.worker.stop; candidate.warm.Load() != nil {
-		w.machine = candidate.warm.Load()
+	s.limit = s.work() + budget
+	original, work := s.newVisitor(s.system), s.work
+	var w *flatWorker
+	var compiled *visitor
+	if candidate != nil {
+		w = (&compilation{spec: candidate.spec, reduction: candidate.reduction, program: candidate.program}).newWorker(s.system)
+		work = func() int64 { return s.work() + w.machine.Work() }
+		w.stop, compiled = func() bool { return work() > s.limit+minBudget }, s.newVisitor(w.system())
 	}
-	original, compiled := s.newVisitor(s.system), s.newVisitor(w.system())
-	var times [][2]time.Duration
+	type totals struct{ states, original, both int64 }
+	rounds := []totals{{both: work()}}
 	_ = eval.Catch(func() {
-		read, words := s.reader(p, c), make([]uint64, w.words)
-		for rank := p.States - min(p.States, max((p.Frontier+1)/2, minTrial)); rank < p.States && (len(times) == 0 || time.Now().Before(s.deadline)); {
-			var sum [2]time.Duration
+		read, words, sum := s.reader(p, c), make([]uint64, flat.MaxWords), rounds[0]
+		for rank := p.States - min(p.States, max((p.Frontier+1)/2, minTrial)); rank < p.States && (len(rounds) == 1 || sum.both < s.limit); {
 			for end := min(rank+round, p.States); rank < end; rank++ {
-				state := read(rank)
-				w.machine.Encode(words, state)
-				if !original.visit(pointerTo(state), &sum[0]) || !compiled.visit(core.PtrOf(&words[0]), &sum[1]) {
+				state, before := read(rank), s.work()
+				if !original.visit(pointerTo(state)) {
+					return
+				}
+				if sum.states, sum.original = sum.states+1, sum.original+s.work()-before; w == nil {
+					continue
+				}
+				if w.machine.Encode(w.packed(core.PtrOf(&words[0])), state); !compiled.visit(core.PtrOf(&words[0])) {
 					return
 				}
 				outcome.differs = outcome.differs || !w.areEqual(compiled.successors, original.successors) || !slices.Equal(compiled.verdicts, original.verdicts)
 			}
-			times = append(times, sum)
+			sum.both = work()
+			rounds = append(rounds, sum)
 		}
 	})
-	// The first half fills the caches. A majority of rounds decides, because the machine may be busy.
-	lead := 0
-	for _, sum := range times[len(times)/2:] {
-		if lead++; sum[1] > sum[0] {
-			lead -= 2
-		}
+	// The first half fills the caches.
+	middle, last := rounds[(len(rounds)-1)/2], rounds[len(rounds)-1]
+	if states := last.states - middle.states; states > 0 {
+		outcome.original = (last.original - middle.original) / states
+		outcome.compiled = (last.both-middle.both)/states - outcome.original
 	}
-	outcome.slower = lead < -2
 	return outcome
 }
 
@@ -191,10 +217,9 @@ func (s *sampler) newVisitor(sys *core.System) *visitor {
 	return v
 }
 
-// visit adds its duration to a sum, and reports whether every evaluation succeeded.
-func (v *visitor) visit(state core.Ptr, sum *time.Duration) bool {
-	began, sys := time.Now(), v.system
-	defer func() { *sum += time.Since(began) }()
+// visit reports whether every evaluation succeeded.
+func (v *visitor) visit(state core.Ptr) bool {
+	sys := v.system
 	v.successors, v.verdicts = v.successors[:0], v.verdicts[:0]
 	note := func(holds bool) { v.verdicts = append(v.verdicts, holds) }
 	return v.stepper.Guard(func() {

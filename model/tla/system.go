@@ -3,21 +3,22 @@ package tla
 import (
 	"errors"
 	"reflect"
+	"sync/atomic"
 
 	"mc/internal/core"
 	"mc/model"
-	"mc/model/tla/internal/flat"
 )
 
 // System returns the model in the form that explorer.CheckSystem, traces.RecordSystem
 // and traces.ReplaySystem accept. The Systems of one Spec understand each other's states.
-func (s *Spec) System() *core.System { return (&worker{spec: s}).system() }
+func (s *Spec) System() *core.System { return (&worker{spec: s, meter: new(atomic.Int64)}).system() }
 
 func (w *worker) system() *core.System {
 	s := w.spec
 	sys := core.NewSystem(s.layout())
 	sys.Name, sys.Doc, sys.Rules = s.Name(), s.doc(), s.rules
-	sys.NewWorker, sys.SetInterrupt = s.System, w.setInterrupt
+	meter := w.meter
+	sys.NewWorker, sys.SetInterrupt = func() *core.System { return (&worker{spec: s, meter: meter}).system() }, w.setInterrupt
 	sys.SideData, sys.Digest = s.program.Table(), w.digest
 	sys.LimitCaches, sys.LimitValues, sys.LoadTime = s.program.LimitCaches, s.program.Table().SetLimit, s.loadTime
 	sys.View, sys.Render, sys.Source = w.describe, w.render, w.source()
@@ -25,8 +26,8 @@ func (w *worker) system() *core.System {
 	if sys.Unportable = s.unportable(); sys.Unportable == "" {
 		sys.NewCopy, sys.NewCodec = s.newCopy, w.newCodec
 	}
-	if n := len(s.resolved.Variables); s.HasBehavior() && n > 0 && n <= flat.MaxVariables && !s.options.NoCompile && s.isCompilable() {
-		sys.NewRecoder = s.newRecoder
+	if sys.Uncompiled = s.whyNotCompilable(); sys.Uncompiled == "" {
+		sys.NewRecoder = w.newRecoder
 	}
 	nextOf := w.nextFunc()
 	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return nextOf(allActions, s, emit) })

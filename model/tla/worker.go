@@ -2,6 +2,7 @@ package tla
 
 import (
 	"encoding/binary"
+	"sync/atomic"
 	"unsafe"
 
 	"mc/internal/core"
@@ -24,6 +25,7 @@ type worker struct {
 	emit     func(model.Action, core.Ptr) // the receiver of the innermost expansion
 	permuter *value.Permuter
 	effects  *effect.Worker // see context
+	meter    *atomic.Int64  // counts the work of a System and its workers; may be nil
 	stop     func() bool    // may be nil
 	muted    bool
 	silent   bool // an evaluation fails where it would give a new warning
@@ -62,7 +64,14 @@ func (w *worker) machine(i int) *eval.Machine {
 
 func (w *worker) addMachine() {
 	m := w.spec.program.NewMachine()
-	m.Interrupt(func() bool { return w.stop != nil && w.stop() })
+	var reported int64
+	m.Interrupt(func() bool {
+		if w.meter != nil {
+			w.meter.Add(m.Work() - reported)
+			reported = m.Work()
+		}
+		return w.stop != nil && w.stop()
+	})
 	m.Use(w.context())
 	if w.silent {
 		m.Silence()
@@ -70,6 +79,14 @@ func (w *worker) addMachine() {
 	if w.machines = append(w.machines, m); w.muted {
 		w.mute()
 	}
+}
+
+// work returns the work that the machines of w have done.
+func (w *worker) work() (sum int64) {
+	for _, m := range w.machines {
+		sum += m.Work()
+	}
+	return sum
 }
 
 func (w *worker) heap() *value.Heap { return w.machine(0).Heap() }

@@ -122,7 +122,7 @@ func emit(m *Machine) bool {
 
 // deliver passes m.successor to the caller of the enumeration.
 func (m *Machine) deliver(action int) bool {
-	m.inCallback = true
+	m.inCallback, m.work = true, m.work+successorCost
 	more := m.yield(action, m.successor)
 	m.inCallback = false
 	return more

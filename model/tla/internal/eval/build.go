@@ -198,8 +198,10 @@ func (l *lowerer) failure(s scope, class source.Class, message string) *node {
 	return l.add(s, node{op: opFail, index: int(class), text: message})
 }
 
-// slot returns a new bound identifier. The binder may use the cell after it.
+// slot returns a new bound identifier. The binder may use the cell after it, and the id
+// after its own is reserved for Specializer.ValueAt.
 func (l *lowerer) slot(s scope) *node {
+	defer l.newID()
 	return l.create(s, node{op: opSlot, index: s.frame.reserve(2)})
 }
 

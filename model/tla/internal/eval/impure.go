@@ -239,10 +239,12 @@ func (g *generator) impure(n *node) valueCode {
 	}
 	op, _ := effect.Lookup(n.text)
 	return func(m *Machine) value.Value {
-		call := effect.Call{Worker: m.context(), State: m.vars[:len(m.next)], Primes: max(0, n.index-m.unit.role.bank()), Quiet: m.quiet}
+		var values [len(m.call.Args)]value.Value
 		for i, arg := range args {
-			call.Args[i] = arg(m)
+			values[i] = arg(m)
 		}
+		call := &m.call // The arguments can have effects too, so it is set after them.
+		*call = effect.Call{Worker: m.context(), Args: values, State: m.vars[:len(m.next)], Primes: max(0, n.index-m.unit.role.bank()), Quiet: m.quiet}
 		if op.Effects&effect.Random != 0 {
 			call.Stream = m.randomStream()
 		}

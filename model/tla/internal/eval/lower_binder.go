@@ -45,15 +45,29 @@ func (l *lowerer) nest(e *ir.Expr, s scope, sets []*node, body func(scope) *node
 	}
 	slot := l.slot(s)
 	args := append([]*node{sets[last], instance(s, slot)}, sets[:last]...)
+	if e.Op == ir.SetFilter && args[1].splitEnabled && l.isExplicit(args[0]) { // Each ENABLED can then be compiled on its own.
+		if members := l.asMembers(s, args[0]); members != nil {
+			if n := l.overMembers(e.Op, s, []*node{members}, instance); n != nil {
+				return n
+			}
+		}
+	}
 	return l.hoist(s, l.add(s, node{op: e.Op, slots: []*node{slot}, args: args}))
 }
 
 // unrollable returns the elements of set if a binder over it should be unrolled.
 func (l *lowerer) unrollable(op ir.Op, s scope, set *node) []value.Value {
-	if !l.optimize || op != ir.Exists && op != ir.Forall || !l.isExplicit(set) {
+	var elements []value.Value
+	switch {
+	case !l.optimize || op != ir.Exists && op != ir.Forall:
 		return nil
+	case l.isExplicit(set):
+		elements = l.heap.Items(set.val)
+	case l.splitting != nil && op == ir.Exists && set.op == opConst && l.heap.PowerSetBase(set.val) != value.None && l.heap.Size(set.val) <= maxCopies:
+		if set = l.listed(s, set); l.isExplicit(set) { // A quantifier takes the subsets in ascending order.
+			elements = l.heap.Items(set.val)
+		}
 	}
-	elements := l.heap.Items(set.val)
 	if copies := len(elements) * s.copies; copies <= maxCopies && l.lowered <= unrollBudget ||
 		l.splitting != nil && len(elements) <= maxSplitSet && copies <= maxSplitCopies && l.lowered <= splitBudget {
 		return elements

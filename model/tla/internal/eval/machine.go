@@ -73,6 +73,7 @@ type Machine struct {
 	silent     bool
 	quiet      bool           // see mute
 	worker     *effect.Worker // see context
+	call       effect.Call    // in progress; a local variable would be allocated
 	random     random
 	cancelled  func() bool
 	spender    func(int64) // heapPoll, which is Heap.Poll during an evaluation
@@ -104,6 +105,10 @@ func (m *Machine) Heap() *value.Heap { return m.heap }
 
 // Interrupt replaces Options.Cancelled for this Machine.
 func (m *Machine) Interrupt(cancelled func() bool) { m.cancelled = cancelled }
+
+// Work returns the work that m has done. The unit is about one call of a closure. The
+// function given to Interrupt is called at regular intervals of work.
+func (m *Machine) Work() int64 { return m.work }
 
 // Silence makes an evaluation fail where it would give a new warning.
 func (m *Machine) Silence() { m.silent = true }
@@ -199,6 +204,7 @@ func (m *Machine) execute(u *unit, code testCode, s, t State) (result bool, err 
 		}
 	}()
 	m.begin(u)
+	m.spend(entryCost)
 	load(m.vars[:len(m.next)], s)
 	if u.root.isVolatile() || u.role != expressionRole {
 		load(m.next, t)

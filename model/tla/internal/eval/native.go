@@ -17,6 +17,7 @@ const (
 	nativeSeq         = "Sequences!Seq"
 	nativeEval        = "TLC!TLCEval"
 	nativeLen         = "Sequences!Len"
+	nativeBagToSet    = "Bags!BagToSet"
 	nativeCardinality = "FiniteSets!Cardinality"
 )
 

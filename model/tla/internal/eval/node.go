@@ -148,7 +148,9 @@ const (
 	constructionCost = 8
 	internCost       = 20
 	callCost         = 12
-	typicalLoop      = 6 // iterations
+	entryCost        = 16 // of starting an evaluation
+	successorCost    = 16 // of passing on a successor
+	typicalLoop      = 6  // iterations
 	maxCost          = 1 << 20
 )
 

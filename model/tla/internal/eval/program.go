@@ -234,6 +234,7 @@ func (u *unit) generate(g *generator) {
 		return
 	}
 	u.root.hoisted = u.root.isConstant()
+	g.of(u.root).assigned = !u.root.isBoolean() // Machine.Value interns the result.
 	code := g.value(u.root)
 	u.test = g.test(u.root)
 	u.evaluate = func(m *Machine) bool {

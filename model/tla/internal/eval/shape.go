@@ -49,8 +49,9 @@ type splitting struct {
 	shapes     []*Shape // by variable
 	firstField int      // the position of field 0 in a bank
 	literals   map[literalKey]*node
-	inlining   int // the depth of inlined recursion
-	inlinedAt  int // the value of lowerer.lowered before the outermost of those calls
+	twins      map[*node]*node // see Specializer.ValueAt
+	inlining   int             // the depth of inlined recursion
+	inlinedAt  int             // the value of lowerer.lowered before the outermost of those calls
 }
 
 type literalKey struct {
@@ -312,7 +313,11 @@ func (l *lowerer) overMembers(op ir.Op, s scope, sets []*node, instance func(sco
 	}
 	listed := func(n *node) bool { return l.isExplicit(n) || l.asMembers(s, n) != nil }
 	if set == nil || op != ir.Exists && op != ir.Forall && op != ir.SetFilter || op == ir.SetFilter && set.isVolatile() ||
-		slices.ContainsFunc(sets, func(n *node) bool { return !listed(n) }) || l.lowered > splitBudget || s.copies*len(set.args) > maxSplitCopies {
+		l.lowered > splitBudget || s.copies*len(set.args) > maxSplitCopies {
+		return nil
+	}
+	others := slices.DeleteFunc(slices.Clone(sets[:len(sets)-1]), listed)
+	if len(others) > 0 && (op != ir.Exists || set.isVolatile() || slices.ContainsFunc(others, (*node).isVolatile)) {
 		return nil
 	}
 	s.copies *= len(set.args)
@@ -325,6 +330,13 @@ func (l *lowerer) overMembers(op ir.Op, s scope, sets []*node, instance func(sco
 		} else if !part.is(value.False) {
 			keys, parts = append(keys, element), append(parts, l.and(s, set.args[i], part))
 		}
+	}
+	if len(others) > 0 { // The other sets must be enumerable even if this one is empty.
+		empty := transform(set.args, func(member *node) *node { return l.operation(s, ir.Not, member) })
+		args := append([]*node{l.constant(s, value.EmptySet), l.constant(s, value.False)}, others...)
+		check := l.add(s, node{op: ir.Exists, slots: []*node{l.slot(s)}, args: args})
+		// The conditional keeps a filter from running the check in advance, for every state.
+		parts = append(parts, l.and(s, append(empty, l.operation(s, ir.If, set.args[0], args[1], check))...))
 	}
 	switch {
 	case op == ir.Exists:

@@ -44,12 +44,18 @@ func (p *Program) Specialize(shapes []*Shape, fields int, cancelled func() bool)
 	q.folder = q.NewMachine()
 	q.folder.unit = new(unit)
 	l := q.newLowerer(true)
-	l.splitting = &splitting{shapes: shapes, firstField: p.width, literals: map[literalKey]*node{}}
+	l.splitting = &splitting{shapes: shapes, firstField: p.width, literals: map[literalKey]*node{}, twins: map[*node]*node{}}
 	return &Specializer{p, l, scope{expr: p.spec.Next.Expr, frame: l.root, copies: 1}, l.newGenerator(cacheInCells), l.newGenerator(cacheAcrossStates)}
 }
 
 // Heap returns the heap on which sp evaluates constants.
 func (sp *Specializer) Heap() *value.Heap { return sp.l.heap }
+
+// Work returns the work of the lowering so far, in the unit of Machine.Work.
+func (sp *Specializer) Work() int64 {
+	const nodeWork = 500
+	return int64(sp.l.lastID)*nodeWork + sp.l.program.folder.work
+}
 
 // ReserveCache reports whether the limit of Program.LimitCaches allows further bytes. It is safe for concurrent use.
 func (sp *Specializer) ReserveCache(bytes int) bool { return sp.original.caches.reserve(bytes) }
@@ -185,6 +191,9 @@ func (t *Term) Exhaustive() bool { return t.asAction }
 func (t *Term) Conjuncts() (_ []*Term, fixed bool) {
 	return terms((*node)(t).conjuncts()), t.index != everyInstance
 }
+
+// IsNeverTrue reports whether t is a conjunction that ends with FALSE.
+func (t *Term) IsNeverTrue() bool { return t.op == ir.And && t.args[len(t.args)-1].is(value.False) }
 
 // IsUniversal reports whether an And stands for \A.
 func (t *Term) IsUniversal() bool { return t.unrolled || t.index == everyInstance }
@@ -365,10 +374,59 @@ func (sp *Specializer) Selectors(t *Term) (selectors []*Term) {
 	return selectors
 }
 
-// Replace returns t with a stable value in place of a subterm that has that value.
-func (sp *Specializer) Replace(t, subterm *Term, v value.Value) *Term {
+// EnabledSubterms returns the outermost subterms of kind Enabled that use no identifier that t binds.
+func (t *Term) EnabledSubterms() (list []*Term) {
+	seen := map[*node]bool{}
+	var visit func(n *node)
+	visit = func(n *node) {
+		if seen[n] || !n.splitEnabled {
+			return
+		}
+		if seen[n] = true; n.op != ir.Enabled {
+			for _, a := range n.args {
+				visit(a)
+			}
+		} else if term(n).Kind() == Enabled && !slices.ContainsFunc(n.free, func(slot *node) bool { return !t.Uses(term(slot)) }) {
+			list = append(list, term(n))
+		}
+	}
+	visit((*node)(t))
+	return list
+}
+
+// DomainOf returns f if t is DOMAIN f, and otherwise nil.
+func (t *Term) DomainOf() *Term {
+	if t.op == ir.Domain || t.op == ir.Builtin && t.text == nativeBagToSet {
+		return t.Arg(0)
+	}
+	return nil
+}
+
+// Uses reports whether an identifier is free in t.
+func (t *Term) Uses(identifier *Term) bool { return slices.Contains(t.free, (*node)(identifier)) }
+
+// ValueAt returns f[k] for the identifier k of a quantifier, and a new identifier that can
+// replace it. The caller must bind both identifiers at once.
+func (sp *Specializer) ValueAt(f, quantifier *Term) (identifier, application *Term) {
+	s, key := quantifier.scope, quantifier.slots[0]
+	twin := sp.l.twins[key]
+	if twin == nil {
+		twin = sp.l.slot(s)
+		twin.id = key.id + 1 // The order of the ids must be that of the nesting; see node.owner.
+		sp.l.twins[key] = twin
+	}
+	return term(twin), term(sp.l.operation(s, ir.Apply, (*node)(f), key))
+}
+
+// ConstantFor returns a stable value as a term that can replace a subterm.
+func (sp *Specializer) ConstantFor(subterm *Term, v value.Value) *Term {
+	return term(sp.l.constant(subterm.scope, v))
+}
+
+// Replace returns t with a constant or an identifier in place of a subterm that has the same value.
+func (sp *Specializer) Replace(t, subterm, replacement *Term) *Term {
 	l := sp.l
-	replaced := map[*node]*node{(*node)(subterm): l.constant(subterm.scope, v)}
+	replaced := map[*node]*node{(*node)(subterm): (*node)(replacement)}
 	var rewrite func(n *node) *node
 	rewrite = func(n *node) *node {
 		if known := replaced[n]; known != nil {

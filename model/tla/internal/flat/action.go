@@ -107,10 +107,10 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 // guard compiles a conjunct without primes. It also takes the following guards from
 // the list if they can share a lookup, and a filter would gain nothing from keeping them apart.
 func (p *Program) guard(t *eval.Term, list *[]*eval.Term, sc *scope, at place) operation {
-	guards, reads := []*eval.Term{t}, p.reads(t, sc)
+	guards, reads := []*eval.Term{t}, p.reads(p.resolve(t, sc), sc)
 	for ; len(*list) > 0 && t.HasCode(); *list = (*list)[1:] {
 		other := (*list)[0]
-		both := reads.union(p.reads(other, sc))
+		both := reads.union(p.reads(p.resolve(other, sc), sc))
 		if other.IsPrimed() || !other.HasCode() || !p.isNarrow(both) || (sc == nil || !reads.hasFields()) && !slices.Equal(both, reads) {
 			break
 		}
@@ -168,18 +168,31 @@ func (p *Program) branching(t *eval.Term, variable int, sc *scope, at place, nex
 		}
 		return c
 	case kind == eval.Exists && !slices.ContainsFunc(slices.Delete(t.Args(), 1, 2), func(set *eval.Term) bool { return !p.isDefined(set, at) }):
-		if l, inner := p.newLoop(t, sc); l != nil {
-			l.body, l.writes = p.action(t.Arg(1), inner, at, next), true
-			var reads region
-			for _, set := range slices.Delete(t.Args(), 1, 2) {
-				reads = reads.union(p.reads(set, sc))
-			}
-			return p.selectElements(l, reads)
+		if op := p.exists(t, sc, true, func(inner *scope) operation { return p.action(t.Arg(1), inner, at, next) }); op != nil {
+			return op
 		}
 	case kind == eval.And || kind == eval.Forall:
 		return p.giveUp(t, `an action under \A over a set that depends on the state is not compiled`)
 	}
 	return p.giveUp(t, "an action within a recursion or a function is not compiled")
+}
+
+// exists compiles an \E whose body has the form of an action. It returns nil if it cannot.
+func (p *Program) exists(t *eval.Term, sc *scope, writes bool, body func(*scope) operation) operation {
+	if l, inner := p.newSievedLoop(t, sc); l != nil {
+		l.body, l.writes = body(inner), writes
+		return p.share(l)
+	}
+	l, inner := p.newLoop(t, sc)
+	if l == nil {
+		return nil
+	}
+	l.body, l.writes = body(inner), writes
+	var reads region
+	for _, set := range slices.Delete(t.Args(), 1, 2) {
+		reads = reads.union(p.reads(set, sc))
+	}
+	return p.selectElements(l, reads)
 }
 
 // nondeterministic compiles x' \in S or x' \subseteq S.

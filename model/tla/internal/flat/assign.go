@@ -30,7 +30,10 @@ type pendingWrite struct {
 // assign compiles writes that give a shape the value of t in the state at base.
 func (p *Program) assign(shape *eval.Shape, t *eval.Term, sc *scope, base int) operation {
 	if !t.HasCode() {
-		return p.giveUp(t, "a value with effects or with ENABLED is not compiled")
+		if op := p.splitOnEnabled(t, sc, func(t *eval.Term) operation { return p.assign(shape, t, sc, base) }); op != nil {
+			return op
+		}
+		return p.giveUp(t, "a value with effects is not compiled, nor one with an ENABLED "+uncompiledEnabled)
 	}
 	return (&assignment{Program: p, scope: sc, base: base}).alternative(shape, t)
 }

@@ -25,6 +25,7 @@
 //	not, all, any, branch
 //	           combine the results of other operations
 //	loop       runs its body for each element of a set, until the body returns true
+//	sievedLoop is a loop that skips the elements that its first guards refuse
 //	selection  runs the operation that is specialized for the value of a subterm
 //	write      sets fields of a state to the result of a lookup, and returns true
 //	patch      sets fields of a state to constants, and returns true

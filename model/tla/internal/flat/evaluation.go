@@ -26,7 +26,8 @@ type input struct {
 
 func (p *Program) evaluation(t *eval.Term, sc *scope) evaluation {
 	// A memo table would keep a whole copy of a chunked value.
-	memoize := p.layout.weight(p.reads(t, sc)) > 2*narrow && !p.reads(t, sc).overlaps(p.layout.chunked)
+	reads := p.reads(t, sc)
+	memoize := (p.layout.weight(reads) > 2*narrow || p.layout.hasHandle(reads)) && !reads.overlaps(p.layout.chunked)
 	return sync.OnceValue(func() (c *boundCode) {
 		p.extend(func() {
 			code := p.terms.Code(t, memoize)
@@ -56,7 +57,7 @@ func (m *Machine) evaluate(e evaluation, use func(value.Value) bool) {
 	if m.require(c != nil); m.failed() {
 		return
 	}
-	m.inputs, m.misses = m.inputs[:0], m.misses+1
+	m.inputs, m.work = m.inputs[:0], m.work+evaluationWork
 	for _, in := range c.inputs {
 		if in.field == nil {
 			m.inputs = append(m.inputs, value.Value(m.registers[in.register]))

@@ -3,7 +3,10 @@ package flat
 // This file replaces choices by filters. Most alternatives of a next-state relation are
 // disabled in most states, and a few lookups can refute all of them together.
 
-import "slices"
+import (
+	"math/bits"
+	"slices"
+)
 
 const (
 	minFiltered = 4 // alternatives
@@ -34,6 +37,10 @@ func (p *Program) addFilters(op operation, done map[operation]operation) operati
 	case *branch:
 		result = &branch{op.condition, inner(op.then), inner(op.otherwise)}
 	case *loop:
+		copied := *op
+		copied.body = inner(op.body)
+		result = &copied
+	case *sievedLoop:
 		copied := *op
 		copied.body = inner(op.body)
 		result = &copied
@@ -91,11 +98,12 @@ func (p *Program) newChoice(alternatives []alternative, inner func(operation) op
 				}
 				return inner(op)
 			})...)
-			f.alternatives = append(f.alternatives, filtered{sequence(append(slices.Clip(a.guards), rest)...), rest})
+			f.alternatives = append(f.alternatives, filtered{whole: sequence(append(slices.Clip(a.guards), rest)...), rest: rest})
 		}
 		if len(alternatives) < minFiltered {
 			return &choice{transform(f.alternatives, func(a filtered) operation { return a.whole })}
 		}
+		p.shareGuards(f.alternatives, f.all, new(int))
 		for _, g := range p.groups(some) {
 			f.groups = append(f.groups, p.newLookup(g.reads, 2, g.fill))
 		}
@@ -105,6 +113,41 @@ func (p *Program) newChoice(alternatives []alternative, inner func(operation) op
 		return c.alternatives[0]
 	}
 	return &anyOp{operands: c.alternatives} // A filter restores the next state itself.
+}
+
+// shareGuards moves the guards with which several of the chosen alternatives continue to
+// their lists of shared guards. It counts those guards.
+func (p *Program) shareGuards(list []filtered, chosen uint64, count *int) {
+	first := func(a filtered) operation {
+		if op, ok := a.rest.(*all); ok && p.isGuard(op.operands[0]) {
+			return op.operands[0]
+		}
+		return nil
+	}
+	for ; chosen != 0 && *count < 64; chosen &= chosen - 1 {
+		guard := sharedGuard{operation: first(list[bits.TrailingZeros64(chosen)]), bit: 1 << *count}
+		for i, a := range list {
+			if chosen>>i&1 == 1 && guard.operation != nil && first(a) == guard.operation {
+				guard.users |= 1 << i
+			}
+		}
+		if bits.OnesCount64(guard.users) < 2 {
+			continue
+		}
+		for i := range list {
+			if a := &list[i]; guard.users>>i&1 == 1 {
+				a.shared, a.rest = append(a.shared, guard), sequence(a.rest.(*all).operands[1:]...)
+			}
+		}
+		*count++
+		p.shareGuards(list, guard.users, count)
+		chosen &^= guard.users & (guard.users - 1)
+	}
+}
+
+func (p *Program) isGuard(op operation) bool {
+	_, isGuard := p.guards[op]
+	return isGuard
 }
 
 // A group has the guards that read certain bits.

@@ -44,7 +44,7 @@ type table struct {
 	mask    uint64 // the number of entries, less 1
 	hits    int64  // since the table last grew or was emptied
 	count   int32
-	bypass  int32 // the number of misses that are not stored
+	bypass  int32 // the number of lookups that ignore the table
 	strikes uint8
 }
 
@@ -143,6 +143,10 @@ func (l *lookup) words(m *Machine) []uint64 {
 
 // find is words for a key of any size, and for a key that the table lacks.
 func (l *lookup) find(m *Machine) []uint64 {
+	if t := &m.tables[l.id]; t.bypass > 0 { // The table is empty.
+		t.bypass--
+		return l.compute(m)
+	}
 	buffer := [maxKeyWords]uint64{occupied}
 	key := buffer[:l.keySize]
 	buffer[l.first.word] |= l.first.of(m)
@@ -156,19 +160,24 @@ func (l *lookup) find(m *Machine) []uint64 {
 			return entry[len(key):]
 		}
 	}
-	if m.failed() {
-		return noEntries[:l.stride-len(key)]
-	}
-	result := m.reserve(l.stride - len(key))
-	l.fill(m, result)
-	m.release(result)
-	if t := &m.tables[l.id]; t.bypass > 0 {
-		t.bypass--
-	} else if !m.failed() && len(key) > 0 && (t.hasRoom() || l.makeRoom(m, t)) {
+	result := l.compute(m)
+	if t := &m.tables[l.id]; !m.failed() && len(key) > 0 && (t.hasRoom() || l.makeRoom(m, t)) {
 		entry := t.entry(key, l.stride)
 		copy(entry[copy(entry, key):], result)
 		t.count++
 	}
+	return result
+}
+
+// compute returns a result without the table.
+func (l *lookup) compute(m *Machine) []uint64 {
+	if m.failed() {
+		return noEntries[:l.stride-l.keySize]
+	}
+	m.work += missWork
+	result := m.reserve(l.stride - l.keySize)
+	l.fill(m, result)
+	m.release(result)
 	return result
 }
 
@@ -201,7 +210,7 @@ probing:
 // makeRoom enlarges or empties a full table. It reports false if the table is not worth its cost.
 func (l *lookup) makeRoom(m *Machine, t *table) bool {
 	size, hits, misses := int(t.mask+1), t.hits, int64(t.count)/2
-	t.hits = 0
+	t.hits, m.work = 0, m.work+hits*hitWork
 	limit, pays := maxEntries, 4*hits > misses
 	if l.cheap {
 		limit, pays = maxEntries/16, hits > misses

@@ -24,21 +24,23 @@ type Machine struct {
 
 	out *Successors
 
-	program        *Program
-	byAction       []operation // nil until it is needed
-	evaluator      *eval.Machine
-	heap           *value.Heap
-	permuter       *value.Permuter // nil until it is needed
-	images         []uint64
-	inputs         []value.Value
-	lists          []value.Value
-	selected       []value.Value // a stack of lists under construction
-	specialized    []operation   // the first stands for any operation once the Machine has failed
-	tableBytes     int
-	iterations     int
-	states, misses int64  // that the Program has not yet counted
-	fills          uint64 // see Faults.inject
-	cancelled      func() bool
+	program      *Program
+	evaluator    *eval.Machine
+	byAction     []operation // nil until it is needed
+	heap         *value.Heap
+	permuter     *value.Permuter // nil until it is needed
+	images       imageCache
+	inputs       []value.Value
+	lists        []value.Value
+	selected     []value.Value // a stack of lists under construction
+	specialized  []operation   // the first stands for any operation once the Machine has failed
+	tableBytes   int
+	iterations   int
+	sieves       []*sieveState
+	work, states int64  // see Work
+	reported     int64  // the work that the Program has counted
+	fills        uint64 // see Faults.inject
+	cancelled    func() bool
 }
 
 // NewMachine returns a Machine with empty tables. It gives up when cancelled returns true.
@@ -52,14 +54,18 @@ func (p *Program) NewMachine(cancelled func() bool) *Machine {
 
 // forget empties the tables.
 func (m *Machine) forget() {
+	m.work += m.hitWork()
 	m.tables, m.lists, m.specialized, m.tableBytes = nil, nil, []operation{constant(false)}, 0
 	m.addTables()
 }
 
-// addTables gives m a table for each lookup that has been compiled.
+// addTables gives m a table for each lookup and sieve that has been compiled.
 func (m *Machine) addTables() {
 	for count := int(m.program.lookups.Load()); len(m.tables) < count; {
 		m.tables = append(m.tables, table{entries: noEntries})
+	}
+	for count := int(m.program.sieveCount.Load()); len(m.sieves) < count; {
+		m.sieves = append(m.sieves, new(sieveState))
 	}
 }
 
@@ -84,6 +90,7 @@ type Successors struct {
 // Next sets out to the successors of a state, in the order of eval.Machine.Next.
 // It reports false if the Machine gives up.
 func (m *Machine) Next(state []uint64, out *Successors) bool {
+	m.begin()
 	return m.expand(m.program.next, state, out)
 }
 
@@ -93,6 +100,7 @@ func (m *Machine) NextOf(action int, state []uint64, out *Successors) bool {
 		m.byAction = m.program.byAction()
 		m.addTables()
 	}
+	m.begin()
 	return m.expand(m.byAction[action], state, out)
 }
 
@@ -101,18 +109,12 @@ func (m *Machine) expand(relation operation, state []uint64, out *Successors) bo
 	if m.out != out {
 		m.out = out
 	}
-	m.begin()
 	if m.load(state); !m.failed() {
 		m.restoreNext(state[:len(m.next)])
 		relation.run(m)
 	}
-	if m.states++; m.failed() {
-		m.misses++
-	}
-	if m.states == 64 {
-		m.program.states.Add(m.states)
-		m.program.misses.Add(m.misses)
-		m.states, m.misses = 0, 0
+	if m.states++; m.states == reportInterval {
+		m.report()
 	}
 	return !m.failed()
 }
@@ -126,9 +128,7 @@ func (m *Machine) Holds(p *Predicate, state, next []uint64) (holds, ok bool) {
 	} else if p.primed {
 		return false, false
 	}
-	if holds = !m.failed() && p.code.run(m); m.failed() {
-		m.misses++
-	}
+	holds = !m.failed() && p.code.run(m)
 	return holds, !m.failed()
 }
 

@@ -99,30 +99,44 @@ type loop struct {
 func (l *loop) run(m *Machine) (found bool) {
 	elements := l.set.elements(m)
 	if len(elements) == 0 {
-		for i := range l.others {
-			l.others[i].elements(m)
-		}
-		return false
+		return l.checkOthers(m)
 	}
 	// The loop may run within the continuation of another loop with the same register.
-	outer := m.registers[l.register]
-	var saved []uint64
-	if l.writes {
-		saved = m.saveNext()
-	}
+	outer, saved := m.registers[l.register], l.save(m)
 	for _, x := range elements {
-		m.registers[l.register] = uint64(x)
-		found = l.body.run(m) || found
-		if m.iterations++; m.iterations%pollInterval == 0 {
-			m.require(!m.cancelled())
-		}
-		if m.restoreNext(saved); found && !l.exhaustive || m.failed() {
+		if m.registers[l.register] = uint64(x); l.iterate(m, saved, &found) {
 			break
 		}
 	}
 	m.release(saved)
 	m.registers[l.register] = outer
 	return found
+}
+
+// checkOthers is run for an empty set.
+func (l *loop) checkOthers(m *Machine) bool {
+	for i := range l.others {
+		l.others[i].elements(m)
+	}
+	return false
+}
+
+// save returns the next state if the body can change it. The caller must release the result.
+func (l *loop) save(m *Machine) []uint64 {
+	if l.writes {
+		return m.saveNext()
+	}
+	return nil
+}
+
+// iterate runs the body once, and reports whether the loop ends.
+func (l *loop) iterate(m *Machine, saved []uint64, found *bool) bool {
+	*found = l.body.run(m) || *found
+	if m.iterations++; m.iterations%pollInterval == 0 {
+		m.require(!m.cancelled())
+	}
+	m.restoreNext(saved)
+	return *found && !l.exhaustive || m.failed()
 }
 
 // A selection runs the operation whose index in Machine.specialized a lookup gives.
@@ -190,27 +204,31 @@ type matches struct {
 	general operation // for writes that fail, because their value need not be one that a state can have
 }
 
-func (e *matches) run(m *Machine) bool {
+func (e *matches) run(m *Machine) (equal bool) {
 	if m.failed() {
 		return false
 	}
-	other := uint8(currentBase)
-	if e.writes != nil {
-		other = scratchBase
-		saved := m.reserve(len(e.part)) // The writes of another matches may be in progress.
-		for i, p := range e.part {
-			saved[i], m.registers[other+p.register] = m.registers[other+p.register], m.registers[p.register]
-		}
-		defer func() {
-			for i, p := range e.part {
-				m.registers[other+p.register] = saved[i]
-			}
-			m.release(saved)
-		}()
-		if !m.try(func() { e.writes.run(m) }) {
-			return e.general.run(m)
-		}
+	if e.writes == nil {
+		return e.compare(m, currentBase)
 	}
+	saved := m.reserve(len(e.part)) // The writes of another matches may be in progress.
+	for i, p := range e.part {
+		saved[i], m.registers[scratchBase+p.register] = m.registers[scratchBase+p.register], m.registers[p.register]
+	}
+	if m.try(func() { e.writes.run(m) }) {
+		equal = e.compare(m, scratchBase)
+	} else {
+		equal = e.general.run(m)
+	}
+	for i, p := range e.part {
+		m.registers[scratchBase+p.register] = saved[i]
+	}
+	m.release(saved)
+	return equal
+}
+
+// compare compares the part of the next state with that of the state at another register.
+func (e *matches) compare(m *Machine, other uint8) bool {
 	equal, layout := true, m.program.layout
 	for _, p := range e.part {
 		// Values that differ must also be comparable.
@@ -246,7 +264,17 @@ type filter struct {
 }
 
 // A filtered is an alternative with and without the guards that the groups evaluate.
-type filtered struct{ whole, rest operation }
+type filtered struct {
+	whole, rest operation
+	shared      []sharedGuard // these precede rest
+}
+
+// A sharedGuard is too costly for a group, but several alternatives have it after the same shared guards.
+type sharedGuard struct {
+	operation
+	users uint64 // the alternatives
+	bit   uint64 // identifies the guard within its filter
+}
 
 func (f *filter) run(m *Machine) (found bool) {
 	var disabled, doubtful uint64
@@ -259,12 +287,24 @@ func (f *filter) run(m *Machine) (found bool) {
 		return false
 	}
 	saved := m.saveNext()
-	for ; pending != 0 && !found; pending &= pending - 1 {
+	var passed uint64 // the shared guards that are true
+alternatives:
+	for pending != 0 && !found {
 		i := bits.TrailingZeros64(pending)
-		if doubtful>>i&1 == 0 {
-			found = f.alternatives[i].rest.run(m)
+		a := &f.alternatives[i]
+		if pending &= pending - 1; doubtful>>i&1 != 0 {
+			found = a.whole.run(m)
 		} else {
-			found = f.alternatives[i].whole.run(m)
+			for k := range a.shared {
+				if g := &a.shared[k]; passed&g.bit == 0 {
+					if !g.run(m) {
+						pending &^= g.users &^ doubtful
+						continue alternatives
+					}
+					passed |= g.bit
+				}
+			}
+			found = a.rest.run(m)
 		}
 		m.restoreNext(saved)
 	}

@@ -35,7 +35,7 @@ func (p *Program) selectElements(l *loop, reads region) operation {
 			m.selected = m.selected[:start]
 			m.require(len(m.lists) <= 2*maxListWords)
 		})}
-		l = &loop{set: selected, register: l.register, body: l.body, writes: true}
+		l = &loop{set: selected, register: l.register, body: l.body, writes: l.writes}
 		guard = &function{func(m *Machine) bool { return len(selected.elements(m)) > 0 }}
 	}
 	if p.guards[guard] = reads; !p.isCheapGuard(guard) {

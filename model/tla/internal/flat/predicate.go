@@ -14,12 +14,14 @@ const maxCases = 64
 
 // predicate compiles a Boolean term. The primed variables that it reads must have values.
 func (p *Program) predicate(t *eval.Term, sc *scope) operation {
+	t = p.resolve(t, sc)
 	key := keyOf(t, sc)
 	if p.compiled[key] == nil {
 		p.grow()
 		op := p.newPredicate(t, sc)
 		if p.compiled[key] = op; t.HasCode() {
 			p.guards[op] = p.reads(t, sc)
+			p.never[op] = p.never[op] || t.IsNeverTrue()
 		}
 	}
 	return p.compiled[key]
@@ -42,7 +44,10 @@ func (p *Program) newPredicate(t *eval.Term, sc *scope) operation {
 	op := p.decompose(t, sc)
 	switch {
 	case op == nil && !t.HasCode():
-		return p.giveUp(t, "an ENABLED within a value or a recursion is not compiled, nor one of an instance whose guard has many choices")
+		if op := p.splitOnEnabled(t, sc, func(t *eval.Term) operation { return p.predicate(t, sc) }); op != nil {
+			return op
+		}
+		return p.giveUp(t, "the compiler does not support an ENABLED "+uncompiledEnabled)
 	case op == nil:
 		return p.selecting(t, sc, p.predicate, p.opaque(t, sc))
 	case cost(op) < 4:
@@ -69,7 +74,9 @@ func cost(op operation) (total int) {
 		return cost(op.condition) + max(cost(op.then), cost(op.otherwise))
 	case *loop:
 		return 1 + iterations*cost(op.body)
-	case *enabled:
+	case *sievedLoop:
+		return cost(&op.loop)
+	case *enabled, *filter, *choice:
 		return 2 * iterations
 	case *selection, *matches:
 		return 2
@@ -124,6 +131,9 @@ func (p *Program) decompose(t *eval.Term, sc *scope) operation {
 	case eval.And:
 		return sequence(p.junction(t, sc)...)
 	case eval.Or:
+		if isDisjunctionOfSteps(t) && !p.isNarrow(p.reads(t, sc)) {
+			return p.addFilters(p.step(t, sc), map[operation]operation{})
+		}
 		return &anyOp{p.junction(t, sc), t.Exhaustive()}
 	case eval.If:
 		return &branch{p.predicate(t.Arg(0), sc), p.predicate(t.Arg(1), sc), p.predicate(t.Arg(2), sc)}
@@ -245,6 +255,12 @@ func (p *Program) quantifier(t *eval.Term, sc *scope) operation {
 	if shape := t.Arg(0).Shape(); shape != nil && shape.Kind == eval.Chunked && t.HasCode() {
 		return p.opaque(t, sc) // The elements are too many for a table.
 	}
+	if l, inner := p.newSievedLoop(t, sc); l != nil {
+		if l.body, l.exhaustive = p.sievedTest(t.Arg(1), inner, t.Kind() == eval.Forall), t.Exhaustive(); t.Kind() == eval.Forall {
+			return &not{p.share(l)}
+		}
+		return p.share(l)
+	}
 	l, inner := p.newLoop(t, sc)
 	if l == nil {
 		return nil
@@ -323,7 +339,7 @@ func (p *Program) selecting(t *eval.Term, sc *scope, compile func(*eval.Term, *s
 		if m.speculate(func() { m.evaluate(e, func(v value.Value) bool { key = m.heap.Intern(v); return true }) }) {
 			p.extend(func() {
 				if known[key] == nil && len(known) < maxCases {
-					known[key] = compile(p.terms.Replace(t, selector, key), sc)
+					known[key] = compile(p.terms.Replace(t, selector, p.terms.ConstantFor(selector, key)), sc)
 				}
 				if known[key] != nil {
 					op = known[key]

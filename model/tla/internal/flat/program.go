@@ -12,24 +12,29 @@ import (
 
 // A Program is a model that is compiled for one layout. It is safe for concurrent use.
 type Program struct {
-	layout         *Layout
-	next           operation
-	byAction       func() []operation // next for each action
-	predicates     map[*eval.Formula]*Predicate
-	decoders       []lookup // by variable
-	encoders       []write  // by variable
-	images         []lookup // see addSymmetry
-	tableBudget    int      // the bytes by which the tables of one Machine may grow
-	lookups        atomic.Int32
-	states, misses atomic.Int64 // see Misses
+	layout       *Layout
+	next         operation
+	byAction     func() []operation // next for each action
+	predicates   map[*eval.Formula]*Predicate
+	decoders     []lookup      // by variable
+	encoders     []write       // by variable
+	images       []imageLookup // see addSymmetry
+	imageOf      []int         // by field, the index in images
+	tableBudget  int           // the bytes by which the tables of one Machine may grow
+	lookups      atomic.Int32
+	sieveCount   atomic.Int32
+	work, states atomic.Int64 // see Work
 
 	// Compilation continues while machines run, for the values that they meet.
 	mu        sync.Mutex
 	terms     *eval.Specializer
-	cancelled func() bool // nil once Compile has returned
+	maxWork   int64 // 0 once Compile has returned
 	compiled  map[termKey]operation
+	steps     map[termKey]operation
+	sieves    map[sieveKey]*sieve // those that no Machine has used, and that can therefore take further loops
 	regions   map[termKey]region
 	guards    map[operation]region // the operations that a filter may run in advance
+	never     map[operation]bool   // the guards that can only be false or fail
 	fallbacks []*fallback
 	size      int
 }
@@ -45,16 +50,17 @@ type Options struct {
 	Predicates []*eval.Formula
 	Symmetry   *value.Group // may be nil
 	TableBytes int          // limits the tables of each Machine
-	// Cancelled is polled, and can end the compilation with eval.ErrCancelled.
-	Cancelled func() bool
+	// MaxWork ends a compilation with eval.ErrCancelled once its Cost is greater. Zero means no limit.
+	MaxWork int64
 }
 
 // Compile compiles the next-state relation of a model and some of its predicates.
 // It panics with errors that eval.Catch returns.
 func Compile(model *eval.Program, layout *Layout, o Options) *Program {
-	p := &Program{layout: layout, predicates: map[*eval.Formula]*Predicate{}, tableBudget: o.TableBytes, cancelled: o.Cancelled,
-		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}}
-	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.cancelled != nil && p.cancelled() })
+	p := &Program{layout: layout, predicates: map[*eval.Formula]*Predicate{}, tableBudget: o.TableBytes, maxWork: o.MaxWork,
+		steps: map[termKey]operation{}, sieves: map[sieveKey]*sieve{},
+		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}, never: map[operation]bool{}}
+	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.maxWork > 0 && p.cost() > p.maxWork })
 	if p.addCodecs(); o.Symmetry != nil {
 		p.addSymmetry(o.Symmetry)
 	}
@@ -64,7 +70,8 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 		t := p.terms.Formula(f)
 		p.predicates[f] = &Predicate{p.predicate(t, nil), t.IsPrimed()}
 	}
-	p.cancelled = nil
+	p.maxWork = 0
+	clear(p.sieves)
 	return p
 }
 
@@ -95,13 +102,11 @@ func (p *Program) Conjunction(formulas []*eval.Formula) *Predicate {
 	return conjunction
 }
 
-// Misses estimates how many states the machines have expanded, and how often they needed package eval.
-func (p *Program) Misses() (states, misses int64) { return p.states.Load(), p.misses.Load() }
-
 // extend compiles more of p. It reports whether that stayed within the limits of package eval.
 func (p *Program) extend(compile func()) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	defer clear(p.sieves)
 	return eval.Catch(compile) == nil
 }
 
@@ -136,17 +141,18 @@ type scope struct {
 	outer      *scope
 	identifier *eval.Term
 	at         uint8
+	standsFor  *eval.Term // see Program.resolve; may be nil
 }
 
 // bind returns a scope with another identifier, or nil if no register is left.
 func (sc *scope) bind(identifier *eval.Term) *scope {
 	switch {
 	case sc == nil:
-		return &scope{nil, identifier, boundBase}
+		return &scope{identifier: identifier, at: boundBase}
 	case sc.at == registers-1:
 		return nil
 	}
-	return &scope{sc, identifier, sc.at + 1}
+	return &scope{outer: sc, identifier: identifier, at: sc.at + 1}
 }
 
 func (sc *scope) register(identifier *eval.Term) uint8 {

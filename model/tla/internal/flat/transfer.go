@@ -71,15 +71,16 @@ func (p *Program) addSymmetry(group *value.Group) {
 	if words > maxImageWords || len(l.handles) > 0 {
 		return
 	}
-	limit := min(narrow, float32(15-bits.Len(uint(words))))
+	limit := min(narrow, float32(13-bits.Len(uint(words))))
 	for end := 0; end < len(l.fields); {
 		first, reads, weight := end, region(nil), float32(0)
 		for ; end < len(l.fields) && (end == first || weight+l.fields[end].weight <= limit); end++ {
 			f := &l.fields[end]
 			reads, weight = reads.with(currentBase+f.word, f.mask), weight+f.weight
+			p.imageOf = append(p.imageOf, len(p.images))
 		}
 		end := end
-		p.images = append(p.images, p.newConversion(reads, words, func(m *Machine, result []uint64) {
+		p.images = append(p.images, imageLookup{reads, p.newConversion(reads, words, func(m *Machine, result []uint64) {
 			if m.permuter == nil {
 				m.permuter = m.heap.NewPermuter(group)
 			}
@@ -91,7 +92,55 @@ func (p *Program) addSymmetry(group *value.Group) {
 					result[0] |= misfit
 				}
 			}
-		}))
+		})})
+	}
+}
+
+// An imageLookup gives the images of the fields that it reads.
+type imageLookup struct {
+	reads region
+	lookup
+}
+
+// imageCache has the images of the last state. Consecutive states are usually successors of
+// one state, so they share the results of most lookups.
+type imageCache struct {
+	state   [MaxWords]uint64
+	images  []uint64 // the exclusive or of the parts, which set different bits
+	parts   []uint64 // the result of each lookup
+	misfits uint64   // the number of parts that do not fit
+	valid   bool     // the other fields agree with each other
+}
+
+// update computes the images of the current state.
+func (c *imageCache) update(m *Machine) {
+	p, valid := m.program, c.valid
+	if c.valid = false; !valid { // A lookup can panic.
+		n := p.images[0].stride - p.images[0].keySize
+		*c = imageCache{images: make([]uint64, n), parts: make([]uint64, n*len(p.images))}
+		for i := range p.images {
+			c.replace(m, i)
+		}
+	}
+	for word := range m.next {
+		for m.registers[word] != c.state[word] {
+			c.replace(m, p.imageOf[p.layout.owners[word][bits.TrailingZeros64(m.registers[word]^c.state[word])]])
+		}
+	}
+	c.valid = true
+}
+
+// replace repeats one lookup for the current state.
+func (c *imageCache) replace(m *Machine, index int) {
+	l, images := &m.program.images[index], c.images
+	old, part := c.parts[index*len(images):][:len(images)], l.words(m)[:len(images)]
+	c.misfits += part[0]&misfit - old[0]&misfit
+	for k, word := range part {
+		images[k] ^= old[k] ^ word
+		old[k] = word
+	}
+	for _, r := range l.reads {
+		c.state[r.register] = c.state[r.register]&^r.mask | m.registers[r.register]&r.mask
 	}
 }
 
@@ -102,14 +151,8 @@ func (m *Machine) Representative(key, state []uint64) bool {
 	if m.load(state); m.failed() || len(m.program.images) == 0 {
 		return false
 	}
-	m.images = append(m.images[:0], m.program.images[0].words(m)...)
-	images := m.images
-	for i := 1; i < len(m.program.images); i++ {
-		part := m.program.images[i].words(m)[:len(images)]
-		for k := range images {
-			images[k] |= part[k]
-		}
-	}
+	m.images.update(m)
+	images := m.images.images
 	n, least := len(m.next), 0
 	for at := n; at < len(images); at += n {
 		k := 0
@@ -121,7 +164,7 @@ func (m *Machine) Representative(key, state []uint64) bool {
 		}
 	}
 	copy(key, images[least:least+n])
-	return Fits(images)
+	return m.images.misfits == 0
 }
 
 // Permutes reports whether Machine.Representative can succeed.

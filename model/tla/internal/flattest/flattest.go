@@ -2,7 +2,7 @@
 // compiled code with the evaluator state by state. [WithFaults] makes a whole search or
 // simulation give up and change its encoding at random points.
 //
-// Both modes take the System of a TLA+ model. Neither depends on elapsed time.
+// Both modes take the System of a TLA+ model.
 package flattest
 
 import (
