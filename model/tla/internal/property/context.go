@@ -15,6 +15,8 @@ type context struct {
 	site   *ir.Expr // the call or LET, which belongs to parent
 	def    *ir.Def  // the definition or LAMBDA that site calls
 	values []eval.Binding
+
+	recursive bool // def is a copy of a recursive definition
 }
 
 // A term is an expression with its context.

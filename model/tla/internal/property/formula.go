@@ -24,7 +24,7 @@ func (tr *Translator) formula(t term) *temporal.Formula {
 	if level := t.level(); level < ir.TemporalLevel {
 		return tr.statePredicate(t, level)
 	}
-	switch t = t.unfolded(); t.Op {
+	switch t = tr.expanded(t); t.Op {
 	case ir.Not:
 		return not(tr.formula(t.arg(0)))
 	case ir.And, ir.Or:
@@ -57,8 +57,6 @@ func (tr *Translator) formula(t term) *temporal.Formula {
 		panic(refuse(t, `temporal quantification (\EE or \AA)`, "supply the hidden variables with a refinement mapping"))
 	case ir.WhilePlus:
 		panic(refuse(t, "the operator -+->", "express the property with [], <> and ~>"))
-	case ir.Call:
-		panic(refuse(t, "a recursive definition of a temporal formula", `use \A or \E over a constant set`))
 	}
 	if t.level() < ir.TemporalLevel { // The definition does not use its temporal argument.
 		return tr.formula(t)

@@ -105,19 +105,38 @@ func (tr *Translator) Fairness(e *ir.Expr) (conjuncts []Conjunct, err error) {
 // split passes each conjunct of t to visit.
 func (tr *Translator) split(t term, visit func(term)) {
 	if tr.count(t); t.level() < ir.TemporalLevel {
-		visit(t)
+		if endsRecursion := t.Op == ir.Bool && t.Int == 1 && t.in.recursion() > 0; !endsRecursion {
+			visit(t)
+		}
 		return
 	}
-	switch t = t.unfolded(); t.Op {
+	switch t = tr.expanded(t); t.Op {
 	case ir.And:
 		for i := range t.Args {
 			tr.split(t.arg(i), visit)
 		}
 	case ir.Forall:
 		tr.instances(t, func(body term) { tr.split(body, visit) })
+	case ir.If:
+		tr.splitIf(t, visit)
 	default:
 		visit(t)
 	}
+}
+
+// splitIf follows the constant conditions of a recursion. As in TLC, any other IF is one conjunct.
+func (tr *Translator) splitIf(t term, visit func(term)) {
+	if t.in.recursion() > 0 && t.arg(0).level() == ir.ConstantLevel {
+		switch tr.formula(t.arg(0)) {
+		case trueFormula:
+			tr.split(t.arg(1), visit)
+			return
+		case falseFormula:
+			tr.split(t.arg(2), visit)
+			return
+		}
+	}
+	visit(t)
 }
 
 func (tr *Translator) count(t term) {
@@ -133,6 +152,9 @@ func (tr *Translator) conjunct(t term) Conjunct {
 		c.Span = t.Args[0].Span
 	}
 	for _, b := range t.in.bindings() {
+		if t.in.recursion() > 0 { // Only the innermost call is of interest.
+			c.Bound = slices.DeleteFunc(c.Bound, func(outer eval.Named) bool { return outer.Name == b.Param.Name })
+		}
 		c.Bound = append(c.Bound, eval.Named{Name: b.Param.Name, Value: b.Value})
 	}
 	return c
