@@ -49,9 +49,12 @@ type SourceError struct {
 	Range   Range
 	Message string
 	Cause   Cause
+	Name    string // what is undefined or has no value, such as "x" or "invariant Safe"
 	Needs   Need
 	Notes   []string // values, callers and the remedy
 	Related []Range  // the locations that the notes refer to
+
+	More []*SourceError // the further semantic errors of the same modules
 }
 
 func (e *SourceError) Error() string { return e.Message }
@@ -76,17 +79,20 @@ func NeedOf(err error) Need {
 	return 0
 }
 
-// A Cause identifies an error for which the TLA+ tools have another exit code than for
+// A Cause identifies an error for which the TLA+ tools have another exit code or message than for
 // others of its kind. Most errors have none.
 type Cause uint8
 
 // The causes.
 const (
-	BadImport        Cause = iota + 1 // a module is missing, misnamed or imports itself
-	UnreadableConfig                  // the configuration is missing or does not parse
-	InvariantLevel                    // an invariant is not a state predicate
-	TemporalForm                      // the specification has a conjunct []P
-	StandardOperator                  // an operator of a standard module rejected its operands
-	Recursion                         // a recursion is too deep
-	IncompleteState                   // an action gives no value to a variable
+	BadImport            Cause = iota + 1 // a module is missing, misnamed or imports itself
+	UnreadableConfig                      // the configuration is missing or does not parse
+	InvariantLevel                        // an invariant is not a state predicate
+	TemporalForm                          // the specification has a conjunct []P
+	StandardOperator                      // an operator of a standard module rejected its operands
+	Recursion                             // a recursion is too deep
+	IncompleteState                       // an action gives no value to a variable
+	UndefinedName                         // a module uses a name that it does not define
+	UndefinedCheck                        // the configuration names a formula that the module does not define
+	ConstantWithoutValue                  // the configuration gives no value to a constant
 )

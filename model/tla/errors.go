@@ -60,6 +60,7 @@ const (
 )
 
 // Error returns the position, the cause, the source line and any notes, on several lines.
+// The further semantic errors of the same modules follow.
 func (e *Error) Error() string { return e.report }
 
 // Unwrap returns the cause of an error that only the memory limit caused, and otherwise nil.

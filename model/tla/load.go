@@ -27,6 +27,7 @@ type Options struct {
 
 	// RequireConfig makes a missing configuration an error, as in TLC. Otherwise, the
 	// configuration of a module with a PlusCal algorithm defaults to SPECIFICATION Spec.
+	// So does that of any module if Set or Check is given; without Spec, it uses Init and Next.
 	RequireConfig bool
 
 	// Library lists the directories to search for modules after that of the root module.

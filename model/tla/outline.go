@@ -104,15 +104,23 @@ func (e *Error) As(target any) bool {
 	if !ok || e.cause == nil {
 		return false
 	}
-	d := &core.SourceError{Range: rangeOf(e.cause.Span), Message: e.Message, Cause: e.cause.Cause, Needs: e.cause.Needs}
-	for _, n := range e.cause.Notes {
+	*details = detailsOf(e.cause)
+	(*details).Message = e.Message
+	return true
+}
+
+func detailsOf(cause *source.Diagnostic) *core.SourceError {
+	d := &core.SourceError{Range: rangeOf(cause.Span), Message: source.Escape(cause.Message), Cause: cause.Cause, Name: source.Escape(cause.Name), Needs: cause.Needs}
+	for _, n := range cause.Notes {
 		if d.Notes = append(d.Notes, warning(n.Span, n.Message)); n.Span.IsValid() {
 			d.Related = append(d.Related, rangeOf(n.Span))
 		}
 	}
-	if e.cause.Remedy != "" {
-		d.Notes = append(d.Notes, "hint: "+source.Escape(e.cause.Remedy))
+	if cause.Remedy != "" {
+		d.Notes = append(d.Notes, "hint: "+source.Escape(cause.Remedy))
 	}
-	*details = d
-	return true
+	for _, more := range cause.More {
+		d.More = append(d.More, detailsOf(more))
+	}
+	return d
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/core"
 	"mc/internal/errorjson"
 	"mc/internal/jsonsplice"
 	"mc/model/tla"
@@ -53,7 +54,13 @@ func (w *world) printErrorJSON(spec string, code verdict.Code, err error) {
 func causesOf(err error) (causes []errorjson.Cause) {
 	switch e := err.(type) {
 	case *tla.Error:
-		return []errorjson.Cause{{Kind: e.Kind.String(), Message: e.Message, File: e.File, Line: e.Line, Column: e.Column}}
+		causes = []errorjson.Cause{{Kind: e.Kind.String(), Message: e.Message, File: e.File, Line: e.Line, Column: e.Column}}
+		if details, ok := errors.AsType[*core.SourceError](e); ok {
+			for _, more := range details.More {
+				at := more.Range
+				causes = append(causes, errorjson.Cause{Kind: e.Kind.String(), Message: more.Message, File: at.File, Line: at.Line, Column: at.Column})
+			}
+		}
 	case *specfile.Problem:
 		at := e.Place
 		return []errorjson.Cause{{Kind: "spec", Message: e.Message, File: at.File, Line: at.Line, Column: at.Column, Flag: at.Flag}}

@@ -11,7 +11,7 @@ import (
 
 var quantifiers = map[string]ir.Op{`\A`: ir.Forall, `\E`: ir.Exists, `\AA`: ir.TemporalForall, `\EE`: ir.TemporalExists}
 
-func (b *binder) expr(expr syntax.Expr) *term {
+func (b *binder) validExpr(expr syntax.Expr) *term {
 	at := expr.Where()
 	switch e := expr.(type) {
 	case *syntax.Apply, *syntax.Qualified:
@@ -171,7 +171,7 @@ func (b *binder) record(op ir.Op, at source.Span, fields []syntax.Field) *term {
 	seen := map[string]bool{}
 	for _, f := range fields {
 		if seen[f.Name.Name] {
-			panic(semanticError(f.Name.Span, "the field %s occurs twice", f.Name.Name))
+			b.loader.errors.report(semanticError(f.Name.Span, "the field %s occurs twice", f.Name.Name))
 		}
 		seen[f.Name.Name] = true
 		t.fields = append(t.fields, f.Name.Name)

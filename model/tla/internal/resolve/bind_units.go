@@ -89,9 +89,10 @@ func (b *binder) define(s *symbol) *symbol {
 	case weak:
 		s.shadows = true
 	case old.kind == languageSymbol:
-		panic(semanticError(s.span, "%s is part of TLA+ and cannot be redefined", s.name))
+		b.loader.errors.report(semanticError(s.span, "%s is part of TLA+ and cannot be redefined", s.name))
+		return s
 	default:
-		panic(semanticError(s.span, "%s is already defined", s.name).
+		b.loader.errors.report(semanticError(s.span, "%s is already defined", s.name).
 			WithNote(old.origin().span, "the earlier definition").WithRemedy("choose another name"))
 	}
 	b.scope.put(s, false)

@@ -51,7 +51,7 @@ func analyze(options Options) (m *module, err error) {
 	defer catch(&err)
 	l := newLoader(options)
 	m = l.loadRoot()
-	checkLevels(l.bound)
+	checkLevels(l.bound, nil)
 	return m, nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/core"
 	"mc/internal/pluscal"
 	"mc/model"
 	"mc/model/tla/internal/source"
@@ -73,6 +74,7 @@ func (l *loader) localDefinition(name string) *symbol {
 // undefined explains why a name is not in scope.
 func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	d := semanticError(name.Span, "%s is not defined", name.Name)
+	d.Cause, d.Name, d.Subject = core.UndefinedName, name.Name, name.Name
 	if name.Name == "-." {
 		d.Message = "unary minus is not defined"
 	}
@@ -92,10 +94,12 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	}
 	for _, library := range slices.Concat(standardModules, []string{"Functions", "FiniteSetsExt", "SequencesExt"}) {
 		if def := findOperator(parseLibrary(library), name.Name); def != nil && !def.Local {
+			d.Subject = moduleKey(library)
 			return d.WithRemedy("add %s to EXTENDS", library)
 		}
 	}
 	if hint := pluscal.MarkerHint(b.module.tree.Text()); hint != "" {
+		d.Subject = hint
 		return d.WithRemedy("%s", hint)
 	}
 	return d.WithSpelling(suggestion(name.Name, b.scope.names()))

@@ -66,7 +66,7 @@ func (s Scope) Define(f *source.File) (_ Scope, err error) {
 	defer catch(&err)
 	b := s.binder()
 	b.units(must(syntax.ParseDefinitions(f)))
-	checkLevels([]*module{b.module})
+	checkLevels([]*module{b.module}, nil)
 	names := newScope(b.scope.outer)
 	for symbol := range b.scope.all() {
 		names.put(symbol, true)

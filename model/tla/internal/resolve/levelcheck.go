@@ -11,9 +11,9 @@ var levelPhrases = [...]string{"a constant expression", "a state expression", "a
 
 // checkLevels reports the level errors in the definitions, assumptions and
 // instances of modules. It lowers them without a configuration and discards the IR.
-func checkLevels(modules []*module) {
+func checkLevels(modules []*module, errors *errorList) {
 	l := newLowerer(&overrides{})
-	l.levels.limits = map[*ir.Param]ir.Level{}
+	l.levels.limits, l.levels.errors = map[*ir.Param]ir.Level{}, errors
 	for _, m := range modules {
 		for _, in := range m.instances {
 			l.checkInstance(in)
@@ -26,7 +26,7 @@ func checkLevels(modules []*module) {
 				continue
 			}
 			if e := l.formula(s.body, l.root); e.Level > ir.ConstantLevel {
-				panic(withCause(semanticError(e.Span, "an assumption must be a constant expression, but this is %s", levelPhrases[e.Level]), e).
+				errors.report(withCause(semanticError(e.Span, "an assumption must be a constant expression, but this is %s", levelPhrases[e.Level]), e).
 					WithRemedy("to check a formula in every state, make it an INVARIANT"))
 			}
 		}
@@ -52,7 +52,7 @@ func (l *lowerer) checkInstance(in *instance) {
 			limit = ir.StateLevel
 		}
 		if e := l.applied(s, l.root.bind(in.params...)); hasVariables && e.Level > limit {
-			panic(withCause(semanticError(in.span, "the substitution for %s must be %s, but is %s", declared.name, levelPhrases[limit], levelPhrases[e.Level]), e))
+			l.levels.errors.report(withCause(semanticError(in.span, "the substitution for %s must be %s, but is %s", declared.name, levelPhrases[limit], levelPhrases[e.Level]), e))
 		}
 	}
 }
@@ -107,11 +107,11 @@ func (ls *levels) checkOperand(e *ir.Expr, position int, child *ir.Expr, info le
 	case limit == ir.StateLevel:
 		role = "a subscript"
 	}
-	panic(withCause(semanticError(child.Span, "%s cannot be %s", levelPhrases[info.level], role), child))
+	ls.errors.report(withCause(semanticError(child.Span, "%s cannot be %s", levelPhrases[info.level], role), child))
 }
 
 // checkTemporal rejects the temporal formulas that stuttering steps could falsify.
-func checkTemporal(e *ir.Expr) {
+func (ls *levels) checkTemporal(e *ir.Expr) {
 	switch e.Op {
 	case ir.Always, ir.Eventually, ir.LeadsTo, ir.WhilePlus, ir.And, ir.Or, ir.Implies, ir.Equiv, ir.Forall, ir.Exists:
 	default:
@@ -123,7 +123,7 @@ func checkTemporal(e *ir.Expr) {
 		}
 		allowed := e.Op == ir.Always && child.Op == ir.BoxAction || e.Op == ir.Eventually && child.Op == ir.AngleAction
 		if child.Level == ir.ActionLevel && !allowed {
-			panic(withCause(semanticError(child.Span, "an action cannot be used directly in a temporal formula"), child).
+			ls.errors.report(withCause(semanticError(child.Span, "an action cannot be used directly in a temporal formula"), child).
 				WithRemedy("write [][A]_v or <><<A>>_v for an action A"))
 		}
 	}

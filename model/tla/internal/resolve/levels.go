@@ -32,6 +32,7 @@ type levels struct {
 	// limits has the highest level of the argument for each restricted parameter.
 	// It is nil unless level errors are to be reported.
 	limits map[*ir.Param]ir.Level
+	errors *errorList
 }
 
 func newLevels() *levels {
@@ -98,7 +99,7 @@ func (ls *levels) expr(e *ir.Expr) levelInfo {
 	}
 	e.Level = info.level
 	if ls.limits != nil && e.Level == ir.TemporalLevel {
-		checkTemporal(e)
+		ls.checkTemporal(e)
 	}
 	return info
 }

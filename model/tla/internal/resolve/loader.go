@@ -29,10 +29,12 @@ type loader struct {
 	instances  int32 // the number of INSTANCE statements
 	sources    []ir.Source
 	warnings   []ir.Warning
+	misaligned []ir.Warning               // the warnings about bullets
 	algorithms map[*source.File]algorithm // the PlusCal algorithms, by the user's file
 	unchecked  []*source.File             // the files with an algorithm that is neither translated nor compared
 
-	configMissing bool // the configuration is the default one of an algorithm
+	errors        *errorList // nil unless modules are being bound
+	configMissing bool       // the configuration is the default one
 }
 
 func newLoader(options Options) *loader {
@@ -94,6 +96,11 @@ func (l *loader) loadFile(name string, file *source.File) *module {
 	for _, at := range syntax.TabDependent(tree) {
 		l.warn(at, "the meaning of this definition depends on the width of a tab, which is 8 columns for mc and TLC; indent it with spaces")
 	}
+	for _, m := range tree.Misaligned {
+		l.warn(m.Bullet, "this %s is not aligned with the bullet in line %d, so it is an infix operator, which groups the formula differently; align the two, or add parentheses",
+			m.Bullet.Text(), m.List.Position().Line)
+		l.misaligned = append(l.misaligned, l.warnings[len(l.warnings)-1])
+	}
 	if _, err := l.ReadFile(withoutExtension(file.Name) + ".class"); err == nil {
 		l.warn(tree.Name.Span, "the Java overrides in %s.class are ignored; the TLA+ definitions are used", name)
 	}
@@ -152,7 +159,7 @@ func (l *loader) loadConfig(root *module) *config.Config {
 	case file != nil && strings.EqualFold(filepath.Ext(path), ".tla"):
 		cfg = must(config.ParseEmbedded(file, withoutExtension(filepath.Base(path))))
 		if cfg == nil && file.Text == l.rootFile.Text {
-			cfg = l.algorithmConfig()
+			cfg = l.defaultConfig(root)
 		}
 		if cfg == nil {
 			panic(configError(source.Span{File: file}, "the module has no CONFIG section").WithRemedy("name a .cfg file as the configuration"))
@@ -168,7 +175,7 @@ func (l *loader) loadConfig(root *module) *config.Config {
 		cfg = must(config.Parse(file))
 	}
 	if cfg == nil && l.Config == "" {
-		cfg = l.algorithmConfig()
+		cfg = l.defaultConfig(root)
 	}
 	if cfg == nil {
 		panic(configError(source.Span{}, "the configuration %s does not exist", path).

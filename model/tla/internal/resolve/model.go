@@ -2,6 +2,7 @@ package resolve
 
 import (
 	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/config"
@@ -78,6 +79,11 @@ func (b *modelBuilder) declareVariables() {
 
 // named returns the use of a definition that the configuration names.
 func (b *modelBuilder) named(keyword string, name syntax.Ident) *term {
+	if b.module.scope.lookup(syntax.Canonical(name.Name)) == nil {
+		d := b.notDefined(b.module, name)
+		d.Cause, d.Name = core.UndefinedCheck, strings.ToLower(keyword)+" "+name.Name
+		panic(d)
+	}
 	s := b.lookup(b.module, name)
 	if len(s.params) > 0 {
 		panic(configError(name.Span, "%s needs a definition without parameters, but %s takes %s", keyword, s.name, arguments(len(s.params))))

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"mc/internal/core"
 	"mc/model/tla/internal/config"
 	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"
 )
 
@@ -87,17 +89,21 @@ func (t *term) redirect(from, to *symbol) {
 func (b *modelBuilder) lookup(m *module, name syntax.Ident) *symbol {
 	s := m.scope.lookup(syntax.Canonical(name.Name))
 	if s == nil {
-		d := configError(name.Span, "%s is not defined in module %s", name.Name, m.name)
-		if local := b.loader.localDefinition(name.Name); local != nil {
-			panic(d.WithNote(local.span, "the definition in module %s is LOCAL", local.module.name).
-				WithRemedy("remove LOCAL, or check that module directly"))
-		}
-		panic(d.WithSpelling(suggestion(name.Name, m.scope.order)))
+		panic(b.notDefined(m, name))
 	}
 	if s.kind == instanceSymbol {
 		panic(configError(name.Span, "%s is an instance, not a definition", name.Name))
 	}
 	return s
+}
+
+func (b *modelBuilder) notDefined(m *module, name syntax.Ident) *source.Diagnostic {
+	d := configError(name.Span, "%s is not defined in module %s", name.Name, m.name)
+	if local := b.loader.localDefinition(name.Name); local != nil {
+		return d.WithNote(local.span, "the definition in module %s is LOCAL", local.module.name).
+			WithRemedy("remove LOCAL, or check that module directly")
+	}
+	return d.WithSpelling(suggestion(name.Name, m.scope.order))
 }
 
 func (s *symbol) assignable() bool {
@@ -215,6 +221,7 @@ func (b *modelBuilder) checkConstants() {
 			continue
 		}
 		d := configError(s.span, "the configuration gives no value for the constant %s", s.name)
+		d.Cause, d.Name = core.ConstantWithoutValue, s.name
 		for _, name := range b.ignored {
 			if len(d.Notes) < 3 && suggestion(name.Name, []string{s.name}) != "" {
 				d.WithNote(name.Span, "the configuration sets %s, which the module does not declare", name.Name)
@@ -222,7 +229,7 @@ func (b *modelBuilder) checkConstants() {
 		}
 		if b.loader.configMissing && len(s.params) == 0 {
 			d.Message = "the constant " + s.name + " has no value, because " + b.cfg.File.Name + " does not exist"
-			panic(d.WithRemedy("create that file with the lines SPECIFICATION Spec and CONSTANT %s = value", s.name))
+			panic(d.WithRemedy("set the constant, or create that file with the lines SPECIFICATION Spec and CONSTANT %s = value", s.name))
 		}
 		if len(s.params) > 0 {
 			panic(d.WithRemedy("add CONSTANT %s <- Definition to %s", s.name, b.cfg.File.Name))

@@ -156,30 +156,14 @@ func (l *loader) noteTranslations(err *error) {
 	}
 	for _, w := range l.warnings {
 		if slices.Contains(l.algorithms[w.Span.File].doubts, w) {
-			if d.WithNote(w.Span, "%s", w.Message); d.Misspelling {
-				d.Remedy = "" // The name is more likely new than misspelled.
+			d.WithNote(w.Span, "%s", w.Message)
+			for _, one := range append([]*source.Diagnostic{d}, d.More...) {
+				if one.Misspelling {
+					one.Remedy = "" // The name is more likely new than misspelled.
+				}
 			}
 		}
 	}
-}
-
-// algorithmConfig returns the configuration of an algorithm that has no .cfg
-// file. It returns nil if the root module has no algorithm.
-func (l *loader) algorithmConfig() *config.Config {
-	a, ok := l.algorithms[l.rootFile]
-	if !ok || l.RequireConfig {
-		return nil
-	}
-	l.configMissing = true
-	text := "SPECIFICATION Spec"
-	if a.Termination {
-		text += " PROPERTY Termination"
-	}
-	if l.Check == nil && !l.DefinitionsOnly {
-		l.warn(source.Span{}, "%s.cfg does not exist, so mc checks no invariant. Name the properties to check, or create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK",
-			withoutExtension(l.Module))
-	}
-	return must(config.Parse(source.NewFile(withoutExtension(l.Module)+".cfg", []byte(text))))
 }
 
 // assignDefaultInitValue makes the initial value of an algorithm's uninitialized

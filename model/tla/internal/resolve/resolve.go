@@ -9,8 +9,8 @@
 //  4. The lowerer copies the terms that the model uses into the IR, once for
 //     each instance, and applies substitutions and overrides on the way.
 //
-// Proofs are not resolved. Resolution stops at the first error: the steps panic
-// with a *source.Diagnostic, which Load recovers and returns.
+// Proofs are not resolved. The first two steps collect their errors, and the others stop
+// at the first. A step fails by panicking with a *source.Diagnostic, which Load recovers and returns.
 package resolve
 
 import (
@@ -20,6 +20,7 @@ import (
 
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
+	"mc/model/tla/internal/syntax"
 )
 
 // Nested instances can grow exponentially, so their expansion has limits.
@@ -36,7 +37,7 @@ type Options struct {
 	// Config is the path of the configuration. The default is Module with the
 	// extension .cfg or, if that file is absent, a CONFIG section of Module.
 	Config string
-	// RequireConfig denies a PlusCal algorithm its default configuration.
+	// RequireConfig denies a module its default configuration.
 	RequireConfig bool
 	// Library lists the directories that are searched for a module after the
 	// directory of Module and before the built-in modules.
@@ -74,9 +75,10 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	l := newLoader(options)
 	defer l.noteTranslations(&err)
 	defer catch(&err)
-	root := l.loadRoot()
-	invariants, postconditions := l.defineExpressions(root, options.Invariants), l.defineExpressions(root, options.Postconditions)
-	checkLevels(l.bound)
+	var invariants, postconditions []syntax.Ident
+	root := l.checkedRoot(func(root *module) {
+		invariants, postconditions = l.defineExpressions(root, options.Invariants), l.defineExpressions(root, options.Postconditions)
+	})
 	cfg := l.loadConfig(root)
 	cfg.Invariants, cfg.Postconditions = append(cfg.Invariants, invariants...), append(cfg.Postconditions, postconditions...)
 	applySettings(cfg, root, options.Set)
@@ -93,8 +95,7 @@ func Parse(options Options) (sources []ir.Source, warnings []ir.Warning, err err
 	l := newLoader(options)
 	defer func() { sources, warnings = l.sources, l.warnings }()
 	defer catch(&err)
-	l.loadRoot()
-	checkLevels(l.bound)
+	l.checkedRoot(func(*module) {})
 	return
 }
 

@@ -284,7 +284,7 @@ func TestBuiltInModulesResolve(t *testing.T) {
 	for _, name := range Modules() {
 		err := func() (err error) {
 			defer catch(&err)
-			checkLevels([]*module{newLoader(Options{}).loadLibrary(name)})
+			checkLevels([]*module{newLoader(Options{}).loadLibrary(name)}, nil)
 			return nil
 		}()
 		if err != nil {

@@ -45,10 +45,14 @@ type Diagnostic struct {
 	Remedy  string // what the user can do; may be empty
 	Notes   []Note
 	Cause   core.Cause
+	Name    string // see core.SourceError
 	Needs   core.Need
 
 	WrongType   bool // an operand is another kind of value than the operation needs
 	Misspelling bool // Remedy only suggests another spelling of a name
+
+	Subject string        // errors with the same subject, if it is not empty, have one remedy
+	More    []*Diagnostic // the further errors of the same modules
 }
 
 // WithNeed sets the need and returns d.
@@ -109,6 +113,9 @@ func (d *Diagnostic) Error() string {
 	}
 	if d.Remedy != "" {
 		lines = append(lines, "  hint: "+Escape(d.Remedy))
+	}
+	for _, more := range d.More {
+		lines = append(lines, more.Error())
 	}
 	return strings.Join(lines, "\n")
 }

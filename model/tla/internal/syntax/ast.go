@@ -55,6 +55,8 @@ type (
 		// values of its string literals. Both include proofs. TLC's order of
 		// strings and record fields derives from these two lists.
 		Words, Strings []string
+		// Misaligned is set only in a top-level module.
+		Misaligned []Misaligned
 	}
 
 	// Variables is a VARIABLE statement.

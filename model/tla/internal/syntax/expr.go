@@ -29,6 +29,7 @@ func (p *parser) exprAfter(left Token) Expr {
 			p.lastOperator = nil
 			e = &Index{p.since(first), e, args}
 		case (t.op.isInfix() || t.op.isPostfix()) && takesOperand(left, t):
+			p.noteInfix()
 			p.lastOperator = p.next().op
 			args := []Expr{e}
 			for more := t.op.isInfix(); more; more = t.Text == Times && p.accept(Times) {
@@ -124,6 +125,7 @@ func (p *parser) junction() Expr {
 	outer, first := p.bullet, p.peek()
 	var items []Expr
 	for t := first; t.isBullet() && t.Text == first.Text && t.column == first.column; t = p.ahead(0) {
+		p.bullets = append(p.bullets, p.pos)
 		p.bullet = p.next()
 		items = append(items, p.expr())
 	}

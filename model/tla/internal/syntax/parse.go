@@ -80,6 +80,7 @@ func parseModule(f *source.File, start int, tabWidth int32) (_ *Module, err erro
 	p := newParser(f, start, tabWidth)
 	m := p.module()
 	m.Words, m.Strings = vocabulary(p.tokens[:p.pos])
+	m.Misaligned = p.misaligned(m)
 	return m, nil
 }
 

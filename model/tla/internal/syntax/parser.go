@@ -22,6 +22,9 @@ type parser struct {
 	reread       int          // tokens that tryBound has given back
 	nesting      int          // the depth of recursion
 	height       int          // of the tallest finished part of the current expression
+
+	bullets []int   // the positions of the bullets of all lists
+	strays  []stray // the infix operators that look like bullets
 }
 
 func newParser(f *source.File, start int, tabWidth int32) *parser {
