@@ -3,6 +3,8 @@ package explorer
 import (
 	"fmt"
 	"strings"
+
+	"mc/model"
 )
 
 // Coverage is how much of the model a run came to. All of it is over complete
@@ -95,6 +97,12 @@ func (s *search) coverConjuncts(c *Coverage) {
 	copy(counts, s.total.Conjuncts)
 	if counts[0] < s.total.Expanded { // An earlier release began the run, or an evaluation failed.
 		c.ConjunctsOmitted = fmt.Sprintf("the counts cover only %d of the %d explored states", counts[0], s.total.Expanded)
+	}
+	for _, d := range s.decisions {
+		// The counts omit the level in which the search stopped, but the actions were evaluated in its deadlock.
+		if d.Property.Kind == model.Deadlock && d.path != nil && s.total.Deadlocks == 0 {
+			s.m.ForWorker().CountConjuncts(d.path.Last().Ptr(), counts[1:])
+		}
 	}
 	for _, one := range list {
 		c.Conjuncts = append(c.Conjuncts, ConjunctCoverage{one.Rule, one.Text, one.Location, one.Depth, counts[1+one.Counter], counts[2+one.Counter]})

@@ -2,10 +2,12 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
 
 	"mc/explorer"
+	"mc/model"
 	"mc/term"
 )
 
@@ -68,6 +70,8 @@ func (t *writer) conjuncts() {
 	seen := t.Outcome.seen()
 	if c.ConjunctsOmitted != "" {
 		seen = "in the counted states"
+	} else if t.Outcome.Deadlocks == 0 && slices.ContainsFunc(t.Outcome.Properties, func(p Property) bool { return p.Kind == model.Deadlock && p.Verdict == model.Violated }) {
+		seen += " and the deadlock"
 	}
 	t.printf("conjuncts that were never true %s: %d of %d\n", seen, never, len(c.Conjuncts))
 }

@@ -60,6 +60,7 @@ type File struct {
 	analysis *Analysis
 	history  *history
 	drawing  *drawing // nil until the trace is recorded or replayed
+	reasons  [][]string
 }
 
 // Spec is where the run came from. The hash is that of the spec file, so that

@@ -77,6 +77,7 @@ func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {
 	}
 	about.Witness = got.Why
 	f.Property, f.Loop.Evidence = about, got.Evidence
+	findReasons(m, &lasso.Path, f)
 	return f, nil
 }
 

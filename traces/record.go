@@ -93,6 +93,7 @@ func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
 	f.Schema = f.schema()
 	_, why, location := explained(m, p, path)
 	f.Property.Witness, f.Property.About, f.Property.Ref = why.Text, why, cmp.Or(location, f.Property.Ref)
+	findReasons(m, path, f)
 	return f, nil
 }
 

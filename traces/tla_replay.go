@@ -59,6 +59,9 @@ func replayVariables(m *executor, f *File, out *Replayed[core.State]) error {
 	if f.drawing == nil {
 		f.drawing = draw(m, &out.Path)
 	}
+	if err == nil && f.reasons == nil {
+		findReasons(m, &out.Path, f)
+	}
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/textenc"
+	"mc/model"
 	"mc/traces"
 )
 
@@ -17,14 +18,17 @@ type variablesFlag struct {
 	Variables bool `help:"List the variables of a TLA+ trace, even if its module defines a TraceDiagram."`
 }
 
-// present prepares a TLA+ trace for display. A file or a cached result has no diagram, so
-// present replays a stored trace if its module may define one. It ignores other traces.
+// present prepares a TLA+ trace for display. A file or a cached result has neither a diagram nor
+// the reasons for a deadlock or a cycle, so present replays a stored trace that may have them.
+// It ignores other traces.
 func (v variablesFlag) present(w *world, f *traces.File, stored bool) {
-	switch {
-	case f == nil || f.Source == nil:
-	case v.Variables:
+	if f == nil || f.Source == nil {
+		return
+	}
+	if v.Variables {
 		f.DropDiagram()
-	case stored && mentionsDiagram(f):
+	}
+	if stored && (f.Loop != nil || f.Property.Name == model.DeadlockName || !v.Variables && mentionsDiagram(f)) {
 		recall(w, f)
 	}
 }

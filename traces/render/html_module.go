@@ -90,15 +90,14 @@ func moduleSteps(f *traces.File, frame func(int) *traces.Frame) (steps []moduleS
 	}
 	switch last, l := &steps[len(f.Steps)], f.Loop; {
 	case l != nil && l.Stays():
-		last.Mark = "then stutters"
+		last.Mark = "stuttering from here"
 	case l != nil:
-		steps[l.To].Mark = "cycle starts"
 		view := frame(l.To).View
 		if l.View != nil {
 			view = *l.View
 		}
 		add(l.Title, l.Ref, view)
-		steps[len(steps)-1].Mark = fmt.Sprint("back to step ", l.To)
+		steps[l.To+1].Mark, steps[len(steps)-1].Mark = "cycle starts", "cycle ends"
 	case f.Verdict == model.Violated:
 		last.Mark = "violation"
 	}

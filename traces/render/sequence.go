@@ -18,12 +18,13 @@ import (
 // rectangle.
 func renderMermaid(w io.Writer, f *traces.File, _ Options) error {
 	var out bytes.Buffer
+	names, steps := lanesOf(f)
 	fmt.Fprintln(&out, "sequenceDiagram")
-	for i, name := range participants(f) {
+	for i, name := range names {
 		fmt.Fprintf(&out, "    participant p%d as %s\n", i, markup.Mermaid(name))
 	}
-	last := len(participants(f)) - 1
-	d := diagram{f: f, names: participants(f), text: markup.Mermaid,
+	last := len(names) - 1
+	d := diagram{f: f, names: names, steps: steps, text: markup.Mermaid,
 		arrow: func(from, to int, text string) { fmt.Fprintf(&out, "    p%d->>p%d: %s\n", from, to, text) },
 		lost:  func(from, to int, text string) { fmt.Fprintf(&out, "    p%d--xp%d: %s\n", from, to, text) },
 		note:  func(at int, text string) { fmt.Fprintf(&out, "    Note over p%d: %s\n", at, text) },
@@ -41,12 +42,13 @@ func renderMermaid(w io.Writer, f *traces.File, _ Options) error {
 // renderPlantUML writes the same for PlantUML. A chapter is a group.
 func renderPlantUML(w io.Writer, f *traces.File, _ Options) error {
 	var out bytes.Buffer
+	names, steps := lanesOf(f)
 	fmt.Fprintln(&out, "@startuml")
-	for i, name := range participants(f) {
+	for i, name := range names {
 		fmt.Fprintf(&out, "participant \"%s\" as p%d\n", markup.PlantUML(name), i)
 	}
-	last := len(participants(f)) - 1
-	d := diagram{f: f, names: participants(f), text: markup.PlantUML,
+	last := len(names) - 1
+	d := diagram{f: f, names: names, steps: steps, text: markup.PlantUML,
 		arrow:   func(from, to int, text string) { fmt.Fprintf(&out, "p%d -> p%d : %s\n", from, to, text) },
 		lost:    func(from, to int, text string) { fmt.Fprintf(&out, "p%d ->x p%d : %s\n", from, to, text) },
 		note:    func(at int, text string) { fmt.Fprintf(&out, "note over p%d : %s\n", at, text) },
@@ -64,6 +66,7 @@ func renderPlantUML(w io.Writer, f *traces.File, _ Options) error {
 type diagram struct {
 	f           *traces.File
 	names       []string
+	steps       []processStep // of a TLA+ trace without a replica diagram
 	text        func(string) string
 	arrow, lost func(from, to int, text string)
 	note        func(at int, text string)
@@ -72,7 +75,15 @@ type diagram struct {
 	end         func()
 }
 
-func (d *diagram) draw() {
+// lanesOf returns the lanes of a sequence diagram and, if they are processes, the steps.
+func lanesOf(f *traces.File) ([]string, []processStep) {
+	if hasProcesses(f) {
+		return processLanes(f)
+	}
+	return participants(f), nil
+}
+
+func (d *diagram) drawChapters() {
 	chapters := d.f.Chapters()
 	for i := range d.f.Steps {
 		if len(chapters) > 0 && chapters[0].From == i+1 {
@@ -84,6 +95,14 @@ func (d *diagram) draw() {
 			d.end()
 			chapters = chapters[1:]
 		}
+	}
+}
+
+func (d *diagram) draw() {
+	if hasProcesses(d.f) {
+		d.drawProcesses()
+	} else {
+		d.drawChapters()
 	}
 	for _, sentence := range tell.Loop(d.f) {
 		d.note(max(len(d.names)-1, 0), d.text(sentence))

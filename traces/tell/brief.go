@@ -37,6 +37,7 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 		t.wrap("  ", "The specification has no fairness conditions, so any of its behaviors can stop or repeat a cycle. "+
 			"To assume progress, add a condition such as WF_vars(Next), or write fair before a PlusCal process.")
 	}
+	t.reasons("  ")
 	t.legend()
 	t.line("")
 	for _, sentence := range t.story() {

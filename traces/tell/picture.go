@@ -262,7 +262,8 @@ func (t *teller) end() {
 	for _, sentence := range why {
 		t.wrap("     ", sentence)
 	}
-	if len(why) > 0 {
+	t.reasons("     ")
+	if len(why)+len(t.f.Reasons()) > 0 {
 		t.line("")
 	}
 	t.finding()

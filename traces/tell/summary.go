@@ -60,7 +60,7 @@ func Finding(f *traces.File) (out []string) {
 		}
 		out = append(out, witness)
 	}
-	return append(append(out, Loop(f)...), Supposed(f)...)
+	return slices.Concat(out, Loop(f), Supposed(f), reasonSentences(f.Reasons()))
 }
 
 // requirement is the property's description, labeled so that it is not read as a fact about the trace.
