@@ -87,3 +87,21 @@ func TestModuleDiagram(t *testing.T) {
 	p.picture("tla-diagram")
 	p.quiet(h)
 }
+
+// TestModuleCycle opens a liveness counterexample, whose cycle consists of steps 7 to 10.
+func TestModuleCycle(t *testing.T) {
+	trace := filepath.Join(t.TempDir(), "trace.json")
+	module, err := filepath.Abs("../run/cli/testdata/authors/cycle/Outbox.tla")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out, _ := exec.Command(program(t), "check", module, "-o", trace).CombinedOutput(); len(out) == 0 {
+		t.Fatal("mc check printed nothing")
+	}
+	p, _ := openModule(t, trace)
+	p.stands(10)
+	p.wantText(`[data-cycle="7"]`, "steps 7 to 10 repeat forever")
+	p.wantText("body", "Ack cycle starts")
+	p.wantText("body", "Consume cycle ends")
+	p.refuseText("body", "none violated in this state")
+}

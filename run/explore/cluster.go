@@ -105,7 +105,7 @@ func (e *Engine) opening(f *traces.File) Opening {
 	if f == nil {
 		return Opening{}
 	}
-	open, err := e.Trace(f)
+	open, err := e.openSteps(f)
 	if err != nil {
 		return Opening{}
 	}
@@ -133,6 +133,15 @@ func (e *Engine) activeConstants(f *traces.File) map[string]string {
 
 // Trace is the place and the course of a trace.
 func (e *Engine) Trace(f *traces.File) (*Opening, error) {
+	o, err := e.openSteps(f)
+	if err != nil || f.Loop == nil {
+		return o, err
+	}
+	return o, e.openLasso(o, f)
+}
+
+// openSteps is Trace without the step that closes a cycle.
+func (e *Engine) openSteps(f *traces.File) (*Opening, error) {
 	if f.Source != nil {
 		return e.moduleTrace(f)
 	}

@@ -38,6 +38,7 @@ type Engine struct {
 	mutex   sync.Mutex
 	built   []*place // that were asked about lately, the last first
 	sources sources
+	lasso   *lasso // set before the first question
 }
 
 // New is an engine for what a suite has; version is that of the program.
@@ -105,7 +106,11 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	case AskPlace:
 		return e.setting(p)
 	case AskAt:
-		return p.where(q.Steps, q.From, q.Brief)
+		at, err := p.where(q.Steps, q.From, q.Brief)
+		if c := e.cycleAt(p, q.Steps); c != nil && err == nil {
+			return atCycle{at, c}, nil
+		}
+		return at, err
 	case askPlay:
 		return e.film(p, q)
 	case askWatch:

@@ -159,6 +159,11 @@ func (x *prompt) show() error {
 			return err
 		}
 	}
+	if c := x.e.cycleAt(x.p, x.course); c != nil {
+		if err := x.say("     %s\n", strings.Join(c.Sentences, "\n     ")); err != nil {
+			return err
+		}
+	}
 	if len(choices) == 0 {
 		return x.say("     No action is enabled in this state.\n")
 	}

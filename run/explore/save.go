@@ -19,6 +19,7 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 	if err != nil {
 		return nil, err
 	}
+	f = cmp.Or(e.lassoAt(p, q.Steps), f)
 	format, known := render.Find(q.Format)
 	if !known {
 		return nil, fmt.Errorf("unknown export format %q", q.Format)

@@ -3,13 +3,14 @@
 import { action, card, chip, el, prose, sentence, show, weight } from './dom.js';
 import { impactLabel, publicRefs } from './labels.js';
 
-// claimsOf is an empty panel: fill(claims, setting) shows what a state says.
+// claimsOf is an empty panel: fill(claims, setting, liveness) shows what a state says.
+// liveness names the property that the whole trace violates, if any.
 export function claimsOf(seek) {
   const list = el('div', { class: 'claim-list' });
   const root = card('claims', 'Properties', {}, list);
   return {
     root,
-    fill(claims, setting) {
+    fill(claims, setting, liveness) {
       const known = new Map(setting.claims.map((c) => [c.name, c]));
       const sorted = worstFirst(claims, setting);
       const open = new Set([...list.querySelectorAll('details[open]')].map((d) => d.dataset.claim));
@@ -36,7 +37,7 @@ export function claimsOf(seek) {
       const broken = claims.filter((c) => c.decided && !(known.get(c.name) || {}).goal).length;
       root.querySelector('h2').textContent = broken
         ? `Properties: ${broken} violated in this state`
-        : 'Properties: none violated in this state';
+        : `Properties: ${liveness ? `the trace violates ${liveness}` : 'none violated in this state'}`;
     },
   };
 }

@@ -41,7 +41,7 @@ export function learn(node, answer, from) {
     const step = path[from + i];
     if (step && !(step.event && event.brief)) step.event = event;
   });
-  node.at = { possible: answer.possible, impossible: answer.impossible, claims: answer.claims, failure: answer.failure };
+  node.at = { possible: answer.possible, impossible: answer.impossible, claims: answer.claims, failure: answer.failure, cycle: answer.cycle };
 }
 
 // unknownFrom is the first step of a path that must be requested to show its end. A brief

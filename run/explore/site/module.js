@@ -34,7 +34,7 @@ export function moduleViewOf(s) {
     const watchOf = (text) => ({ text, error: path[0].watched?.get(text)?.failure, value: (i) => path[i].watched?.get(text) });
     return {
       count: path.length,
-      step: (i) => ({ title: path[i].name || startTitle(path[i]), name: path[i].name, mark: path[i].event?.broken && 'violation' }),
+      step: (i) => ({ title: path[i].name || startTitle(path[i]), name: path[i].name, mark: markOf(path, i) }),
       variables: (i) => (path[i].event.view.lanes || []).flatMap((lane) => (lane.fields || []).map((f) => [f.name, f.value])),
       watches: texts.map(watchOf),
     };
@@ -63,6 +63,14 @@ export function moduleViewOf(s) {
       }
     },
   };
+}
+
+// markOf returns the role of step i of a trace, in the words that the terminal uses.
+function markOf(path, i) {
+  const cycle = path.at(-1).at?.cycle;
+  if (cycle && i === path.length - 1) return cycle.start ? 'cycle ends' : 'stuttering from here';
+  if (cycle?.start === i) return 'cycle starts';
+  return path[i].event?.broken && 'violation';
 }
 
 // followEdits calls reload whenever a file of the explored module changes. It returns a

@@ -230,6 +230,7 @@ function render(s) {
     halt && haltOf(halt, setting),
     node.at.failure && el('div', { class: 'alert bad', role: 'alert' }, el('p', { 'data-error': true }, node.at.failure)),
     alertsOf(node.at.claims, setting),
+    whole.at?.cycle && cycleOf(whole.at.cycle),
   ]);
   show(s.told, [el('h2', {}, node.depth ? `Step ${node.depth} · ${node.event.title}` : startTitle(node)), setting.module && toldOf(node, setting)]);
   show(s.words, setting.module ? [] : toldOf(node, setting));
@@ -246,7 +247,7 @@ function render(s) {
   s.tray.fill(node.at, names, setting.module);
   s.glance.fill(node, whole);
   s.tries.fill(s.tree, node);
-  s.claims.fill(node.at.claims, setting);
+  s.claims.fill(node.at.claims, setting, whole.at?.cycle?.property);
   if (s.ruled !== setting) {
     s.rules.fill(setting, Boolean(state.place.set && Object.keys(state.place.set).length));
     s.app.redrawBar();
@@ -384,6 +385,16 @@ function toldOf(node, setting) {
     setting.module && e.ref && el('p', { class: 'dim' }, `This action is defined at ${e.ref}.`),
     marksOf(e),
   ];
+}
+
+// cycleOf describes a trace that ends in a cycle or in stuttering.
+function cycleOf(cycle) {
+  return el(
+    'div',
+    { class: 'alert bad', 'data-cycle': String(cycle.start || 0), role: 'group', 'aria-label': 'The trace never ends' },
+    cycle.property && el('p', {}, el('strong', {}, 'This trace violates the property '), el('span', { class: 'name' }, cycle.property), '.'),
+    cycle.sentences.map((text) => el('p', {}, text)),
+  );
 }
 
 function haltOf(halt, setting) {
