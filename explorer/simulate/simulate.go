@@ -161,7 +161,7 @@ func (s *simulation) prepare() error {
 		return err
 	}
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
-	if s.m.NewRecoder != nil {
+	if s.m.NewRecoder != nil && s.o.Visit == nil { // Visit needs the states in the encoding of the model.
 		s.recoder = s.m.NewRecoder(s.m, core.Exact)
 	}
 	return nil

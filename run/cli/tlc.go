@@ -77,7 +77,7 @@ func (c *tlcCommand) writeLauncher(w *world) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(w.out, "Wrote the launcher %s\nFor scripts, put its directory first on PATH.\nFor VS Code, set tlaplus.java.home to %s\n",
-		launcher.Path(home), home)
+	_, err = fmt.Fprintf(w.out, "Wrote the launcher %s\nFor scripts, put its directory first on PATH. If a script needs a jar, give it the placeholder %s\nFor VS Code, set tlaplus.java.home to %s\n",
+		launcher.Path(home), launcher.Jar(home), home)
 	return written(err)
 }

@@ -66,6 +66,9 @@ func Install(dir string, flags []string) (home string, err error) {
 	if err := fileguard.Write(java, write); err != nil {
 		return "", err
 	}
+	if err := writeJar(home); err != nil {
+		return "", err
+	}
 	return home, os.Chmod(java, 0o755)
 }
 

@@ -37,6 +37,9 @@ func (r *run) printError(err error) int {
 		evaluation = &registry.EvaluationError{}
 	}
 	code, heading := describeError(e, details, evaluation.Property)
+	if details.Cause == core.IncompleteState && evaluation.Trace != nil {
+		code, heading = codeIncompleteState, "Successor state is not completely specified by the next-state action.\n"
+	}
 	r.errorf(code, "%s%v%s", heading, e, optionHints[details.Needs])
 	for _, name := range evaluation.Violated {
 		r.line("Before this error, the search found a violation of " + name + ".")
@@ -63,6 +66,10 @@ func describeError(e *tla.Error, details *core.SourceError, property string) (co
 		return codeUnsupported, ""
 	case exit == verdict.BadModule:
 		return codeParsingFailed, "Parsing or semantic analysis failed.\n"
+	case details.Cause == core.ConstantWithoutValue:
+		return codeConstantWithoutValue, fmt.Sprintf("The constant parameter %s is not assigned a value by the configuration file.\n", details.Name)
+	case details.Cause == core.UndefinedCheck:
+		return codeUndefinedInConfig, fmt.Sprintf("The %s specified in the configuration file\nis not defined in the specification.\n", details.Name)
 	case exit == verdict.BadConfig:
 		return codeConfiguration, ""
 	case exit == verdict.Assumption:

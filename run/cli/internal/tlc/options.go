@@ -37,6 +37,8 @@ type options struct {
 	walks    uint64 // for each worker; 0 means no limit
 	depth    int
 
+	walkPrefix string // of the files that hold the walks
+
 	metadir, recover string
 	checkpoint       time.Duration
 
@@ -107,7 +109,7 @@ var supported = []option{
 		return nil
 	}},
 	{"-dfid", "N", "Search only behaviors of up to N states.", number(0, func(o *options, n int64) { o.maxDepth = int(max(n, 2)) })},
-	{simulation, "", "Run random walks. A following num=N limits each worker to N walks.", (*options).setSimulation},
+	{simulation, "", "Run random walks. A following num=N limits each worker to N walks; file=PREFIX,num=N also writes each walk.", (*options).setSimulation},
 	{"-depth", "N", "Limit a random walk to N steps. The default is 100.", number(-1, func(o *options, n int64) {
 		if o.depth = int(min(max(n, 1), math.MaxInt32)); n < 0 {
 			o.depth = math.MaxInt32
@@ -224,6 +226,12 @@ func (o *options) setWorkers(v []string) error {
 func (o *options) setSimulation(v []string) error {
 	o.simulate = true
 	for setting := range strings.FieldsFuncSeq(strings.Join(v, ""), func(r rune) bool { return r == ',' }) {
+		if prefix, ok := strings.CutPrefix(setting, "file="); ok {
+			if o.walkPrefix = prefix; prefix == "" {
+				return errors.New("expected a path after file=")
+			}
+			continue
+		}
 		count, ok := strings.CutPrefix(setting, "num=")
 		if !ok {
 			return fmt.Errorf("mc does not support %s; remove it", setting)

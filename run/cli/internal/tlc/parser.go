@@ -99,8 +99,25 @@ func printParserResult(p *printer, root string, files []string, err error) (sema
 		p.line(fmt.Sprintf("Fatal errors while parsing TLA+ spec in file %s\n\n*** Abort messages: 1\n\nCould not parse module %s from file %s", root, at.Module, at.File))
 		return false
 	}
-	p.line(fmt.Sprintf("Semantic processing of module %s\nSemantic errors:\n\n*** Errors: 1\n\n%s\n\n%s\n", at.Module, location(at), text))
+	all := slices.DeleteFunc(append([]*core.SourceError{details}, details.More...), func(e *core.SourceError) bool { return e.Range.Line == 0 })
+	for len(all) > 0 { // An editor assigns errors to the module that was named last.
+		module, count, list := all[0].Range.Module, 0, ""
+		for ; len(all) > 0 && all[0].Range.Module == module; all = all[1:] {
+			count++
+			list += fmt.Sprintf("\n%s\n\n%s\n\n", location(all[0].Range), semanticText(all[0]))
+		}
+		p.line(fmt.Sprintf("Semantic processing of module %s\nSemantic errors:\n\n*** Errors: %d\n%s", module, count, strings.TrimSuffix(list, "\n")))
+	}
 	return details.Cause != core.BadImport
+}
+
+// semanticText describes a semantic error. It starts with SANY's line for an undefined name, which scripts search for.
+func semanticText(e *core.SourceError) string {
+	lines := append([]string{e.Message}, e.Notes...)
+	if e.Cause == core.UndefinedName {
+		lines = slices.Insert(lines, 0, "Unknown operator: `"+e.Name+"'.")
+	}
+	return strings.Join(lines, "\n")
 }
 
 // printParserWarnings converts warnings of the form "FILE:LINE:COLUMN: TEXT".

@@ -95,6 +95,13 @@ func (r *run) execute(ctx context.Context) (int, error) {
 	if r.traceSpec {
 		r.warnf(codeGeneral, "mc writes no trace specification for -generateSpecTE. Use -dumpTrace json FILE to save a counterexample.")
 	}
+	if t := r.system.Temporal; t != nil && !r.noCycles {
+		branches := 0
+		for _, conjuncts := range t.Properties {
+			branches += len(conjuncts)
+		}
+		r.infof(codeImpliedTemporal, "Implied-temporal checking--satisfiability problem has %d branches.", branches)
+	}
 	r.infof(codeComputingInit, "Computing initial states...")
 	if r.simulate {
 		return r.runSimulation(ctx)
@@ -173,6 +180,9 @@ func (r *run) checkOutputs() error {
 	var files []string
 	if r.userFile != "" {
 		files = append(files, r.userFile)
+	}
+	if r.walkPrefix != "" {
+		files = append(files, r.walkFile(0))
 	}
 	if r.graph != nil {
 		r.graph.file = strings.ReplaceAll(r.graph.file, "${metadir}", r.stateDirectory())

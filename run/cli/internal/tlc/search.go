@@ -35,7 +35,9 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 		r.infof(codeInitDone, "Finished computing initial states: %d distinct state%s generated at %s.", n, plural(n), now())
 	}
 	if out.Graph != nil && len(out.Cut.Reasons) == 0 && out.Cut.Frontier == 0 {
+		r.printProgress(out.States.Depth, out.States.Generated, out.States.Distinct, 0)
 		r.infof(codeLiveness, "Checking temporal properties for the complete state space with %d total distinct states at (%s)", out.States.Distinct, now())
+		r.infof(codeLivenessDone, "Finished checking temporal properties in %s at %s", r.duration(time.Since(r.began)), now())
 	}
 	exit, err := r.printVerdict(out, code)
 	if err == nil && r.graph != nil && ctx.Err() == nil {
@@ -218,8 +220,10 @@ func (r *run) printSuccess() {
 }
 
 func (r *run) printProgress(depth int, generated, distinct, queued uint64) {
-	r.infof(codeProgress, "Progress(%d) at %s: %s states generated, %s distinct states found, %s states left on queue.",
-		depth, now(), grouped(generated), grouped(distinct), grouped(queued))
+	minutes := max(time.Since(r.began), time.Millisecond).Minutes()
+	rate := func(n uint64) string { return grouped(uint64(float64(n) / minutes)) }
+	r.infof(codeProgress, "Progress(%d) at %s: %s states generated (%s s/min), %s distinct states found (%s ds/min), %s states left on queue.",
+		depth, now(), grouped(generated), rate(generated), grouped(distinct), rate(distinct), grouped(queued))
 }
 
 func (r *run) printStatistics(out *report.Outcome) {

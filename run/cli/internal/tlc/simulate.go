@@ -25,6 +25,9 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 			r.printWalks(walks, steps)
 		}
 	}
+	if r.walkPrefix != "" {
+		o.Visit = r.writeWalk
+	}
 	s, err := r.entry.Walk(ctx, job, o)
 	if err != nil {
 		return 0, err
@@ -41,6 +44,9 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	}
 	if p := s.Trace(); p != nil {
 		err = r.dumpTrace(p.Trace)
+	}
+	if !r.printer.tool { // the form of TLC 1.7.4
+		r.infof(codeSimulationReport, "Progress: %d states checked.", s.Walks+s.Steps)
 	}
 	r.printWalks(s.Walks, s.Steps)
 	r.infof(codeSimulationSummary, "The number of states generated: %d\nSimulation using seed %d and aril 0", s.Walks+s.Steps, r.seed)

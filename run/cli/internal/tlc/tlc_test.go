@@ -82,6 +82,9 @@ var recorded = []struct {
 	{"faulty", "INIT Init NEXT Faulty", 75},
 }
 
+// stableLiveness is the line of TLC 1.7.4 that mc prints in addition to the current one.
+const stableLiveness = "Temporal properties were violated.\n"
+
 var counterexampleMessage = regexp.MustCompile(`(?s)@!@!@STARTMSG (2107|2108|2110|2112|2114|2116|2121|2122|2217|2218|2264):.*?ENDMSG \d+ @!@!@\n`)
 
 func compareWithRecorded(t *testing.T, check func(t *testing.T) (exit int, output string)) {
@@ -90,6 +93,7 @@ func compareWithRecorded(t *testing.T, check func(t *testing.T) (exit int, outpu
 			workspace(t, c.sections)
 			exit, output := check(t)
 			got := strings.Join(counterexampleMessage.FindAllString(output, -1), "")
+			got = strings.Replace(got, stableLiveness, "", 1)
 			if diff := cmp.Diff(read(t, c.name+".out"), got); diff != "" || exit != c.exit {
 				t.Errorf("exit code %d, want %d\n%s", exit, c.exit, diff)
 			}
@@ -99,6 +103,15 @@ func compareWithRecorded(t *testing.T, check func(t *testing.T) (exit int, outpu
 
 func TestCounterexamples(t *testing.T) {
 	compareWithRecorded(t, func(t *testing.T) (int, string) { return invoke(t.Context(), Checker, "-tool", "Jobs") })
+}
+
+func TestErrorHeadings(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "M.tla", "---- MODULE M ----\nCONSTANT N\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\nNext == x' = 1\n====")
+	write(t, "M.cfg", "INIT Init NEXT Next")
+	expect(t, Checker, "M", 151, "Error: The constant parameter N is not assigned a value by the configuration file.\n")
+	write(t, "M.cfg", "INIT Init NEXT Next CONSTANT N = 1")
+	expect(t, Checker, "-tool M", 75, "STARTMSG 2109:1 @!@!@\nSuccessor state is not completely specified by the next-state action.")
 }
 
 func TestCounterexamplesOfTLC(t *testing.T) {
@@ -139,7 +152,12 @@ func TestOptions(t *testing.T) {
 		{"SPECIFICATION Spec INVARIANT Idle", "-simulate", 12, []string{"Invariant Idle is violated.", "The number of states generated: "}},
 		{"SPECIFICATION Spec INVARIANT TypeOK", "-simulate num=3 -depth 4 -workers 2 -seed -5", 0, []string{"6 traces generated", "seed -5", "!" + noError}},
 		{"SPECIFICATION Spec", "-debugger", 1, []string{"does not support the option -debugger"}},
-		{"SPECIFICATION Spec", "-simulate num=1,file=x", 1, []string{"does not support file=x"}},
+		{"SPECIFICATION Spec", "-simulate num=1,stats=full", 1, []string{"does not support stats=full"}},
+		{"SPECIFICATION Spec", "-simulate num=1,file=", 1, []string{"expected a path after file="}},
+		{"SPECIFICATION Spec", "-simulate num=1,file=Jobs.tla/x", 255, []string{"Jobs.tla"}},
+		{"SPECIFICATION Spec", "-simulate num=1 -depth 3", 0, []string{"\nProgress: 4 states checked.\n"}},
+		{"SPECIFICATION Spec INVARIANT Nope", "-tool", 151, []string{"STARTMSG 2229:1 @!@!@\nThe invariant Nope specified in the configuration file\nis not defined in the specification.\n"}},
+		{"SPECIFICATION Spec PROPERTY Settles", "-tool", 13, []string{"Settles was violated.\n" + stableLiveness, "STARTMSG 2212:0", "STARTMSG 2267:0"}},
 		{"SPECIFICATION Spec", "-Dtlc2.overrides.TLCOverrides=x", 1, []string{"tlc2.overrides.TLCOverrides"}},
 		{"SPECIFICATION Spec", "-dumpTrace tla x", 1, []string{"format tla"}},
 		{"SPECIFICATION Spec", "-workers 0", 1, []string{"-workers 0: expected an integer of at least 1"}},
@@ -244,7 +262,7 @@ func TestParser(t *testing.T) {
 	workspace(t, "")
 	expect(t, sany, "Jobs.tla", 0, "Parsing file ", "Semantic processing of module Jobs\n", "!rror")
 	write(t, "Bad.tla", "---- MODULE Bad ----\nA == nothing\n====\n")
-	expect(t, sany, "Bad", 0, "*** Errors: 1\n\nline 2, col 6 to line 2, col 12 of module Bad\n\nnothing is not defined")
+	expect(t, sany, "Bad", 0, "*** Errors: 1\n\nline 2, col 6 to line 2, col 12 of module Bad\n\nUnknown operator: `nothing'.\nnothing is not defined")
 	expect(t, sany, "-error-codes Bad", 4)
 	write(t, "Bad.tla", "---- MODULE Bad ----\nA == 1 ]\n====\n")
 	expect(t, sany, "Bad", 255, "***Parse Error***", "at line 2, column 8 ")

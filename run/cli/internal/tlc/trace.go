@@ -21,7 +21,7 @@ func (r *run) printViolation(p report.Property) int {
 		r.errorf(codePostcondition, "Postcondition %s at %s is false.\n%s", name, location(r.outline.Postconditions[name]), p.Witness)
 		return int(verdict.Assumption)
 	case kind.Temporal():
-		r.errorf(codeTemporalProperty, "Temporal property %s was violated.\n", name)
+		r.printTemporalViolation(name)
 		r.errorf(codeCounterexample, "The following behavior constitutes a counter-example:\n")
 		r.printStates(f)
 		if r.hasFiniteCounterexamples(name) {
@@ -45,6 +45,16 @@ func (r *run) printViolation(p report.Property) int {
 	}
 	r.printBehavior(f)
 	return int(code)
+}
+
+// printTemporalViolation prints the line of current TLC, which names the property, and that of
+// TLC 1.7.4. Under -tool they are one message, because an editor shows each message as an error.
+func (r *run) printTemporalViolation(name string) {
+	prefix := "Error: "
+	if r.printer.tool {
+		prefix = ""
+	}
+	r.errorf(codeTemporalProperty, "Temporal property %s was violated.\n%sTemporal properties were violated.\n", name, prefix)
 }
 
 func (r *run) printBehavior(f *traces.File) {

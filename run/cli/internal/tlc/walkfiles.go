@@ -1,0 +1,47 @@
+package tlc
+
+// This file writes the walks of -simulate file=PREFIX.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/internal/fileguard"
+)
+
+// walkFile returns the file of a walk. TLC numbers the walks of each worker separately.
+func (r *run) walkFile(walk uint64) string {
+	return fmt.Sprintf("%s_%d_%d", r.walkPrefix, walk%uint64(r.workers), walk/uint64(r.workers))
+}
+
+// writeWalk writes the states of a walk as the definitions of a module.
+func (r *run) writeWalk(sys *core.System, walk uint64, path *core.Path) error {
+	var text strings.Builder
+	name, states := r.walkFile(walk), 0
+	add := func(step core.Subaction, s core.State) {
+		fields := sys.Source.Unabbreviated(s.Ptr())
+		r.sortVariables(fields)
+		states++
+		fmt.Fprintf(&text, "\\* %s\nSTATE_%d == \n%s\n\n", label(step), states, formatState(fields))
+	}
+	fmt.Fprintf(&text, "---------------- MODULE %s -----------------\n", name)
+	add(core.Subaction{Name: r.outline.Init.Name, Range: r.outline.Init.Body}, path.Start)
+	before := path.Start
+	for _, step := range path.Steps {
+		if step.After == before { // TLC omits stuttering steps.
+			continue
+		}
+		rule := sys.Rules[step.Action.Rule].Name
+		action := core.Subaction{Name: rule, Range: r.action(rule).Body}
+		candidates, _ := sys.Source.Subactions(before.Ptr()) // The step may precede an error.
+		if k := slices.IndexFunc(candidates, func(s core.Subaction) bool { return sys.State(s.After) == step.After }); k >= 0 {
+			action = candidates[k]
+		}
+		add(action, step.After)
+		before = step.After
+	}
+	text.WriteString("=================================================\n")
+	return fileguard.WriteBytes(name, []byte(text.String()))
+}
