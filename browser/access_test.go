@@ -33,9 +33,9 @@ func TestAccess(t *testing.T) {
 		{"start", url.Values{"tab": {"kip-966"}, "step": {"16"}}, func(p *tab) { p.openNode("b2") }},
 		{"start", url.Values{"step": {"3"}}, func(p *tab) { p.choose("b2", "Kill b2") }},
 		{"lesson", url.Values{"lesson": {"kip-101"}, "page": {"3"}}, nil},
-		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"11"}}, nil},
+		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"12"}}, nil},
 		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"4"}}, nil},
-		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"10"}}, func(p *tab) { p.submit("[", "Not graded") }},
+		{"lesson", url.Values{"lesson": {"kip-966"}, "page": {"11"}}, func(p *tab) { p.submit("[", "Not graded") }},
 		{"run", course(spec(lossSpec), lossSteps), nil},
 		{"run", course(spec(lossSpec), lossSteps[:5]), func(p *tab) {
 			p.click(`[data-action="seek"]:not([data-claim-name])`, "")

@@ -214,7 +214,7 @@ func TestLessonNotation(t *testing.T) {
 	p.until("the comparison is shown", `() => document.querySelector("[data-differences]")`)
 	p.wantAligned("[data-lane]")
 
-	for _, exercise := range []url.Values{page("kip-101", "9"), page("kip-966", "11")} {
+	for _, exercise := range []url.Values{page("kip-101", "10"), page("kip-966", "12")} {
 		p.to(h, "lesson", exercise)
 		p.refuseText("[data-page]", "`", "docs/")
 	}

@@ -31,6 +31,7 @@ type playground struct {
 		Sides     [2]filmSide `yaml:"sides"`
 		Start     string      `yaml:"start"` // the caption of the initial state
 		Challenge string      `yaml:"challenge"`
+		From      int         `yaml:"challenge_from"` // the step at which the challenge starts
 		Steps     []struct {
 			Do      string   `yaml:"do"`
 			Caption string   `yaml:"caption"`
@@ -45,6 +46,7 @@ type startTab struct {
 	Label     string   `json:"label"`
 	Title     string   `json:"title"`
 	Challenge string   `json:"challenge"`
+	From      int      `json:"from"`
 	Captions  []string `json:"captions"`
 	Film      *film    `json:"film"`
 }
@@ -117,7 +119,7 @@ func (e *Engine) startTabs() ([]startTab, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
 		}
-		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, Captions: []string{t.Start}}
+		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Captions: []string{t.Start}}
 		q := Question{Place: own, Other: *other}
 		for _, step := range t.Steps {
 			q.Steps, tab.Captions = append(q.Steps, step.Do), append(tab.Captions, step.Caption)

@@ -22,7 +22,8 @@ tabs:
       - {title: High-watermark truncation, subtitle: before Kafka 0.11}
       - {title: Leader epoch truncation, subtitle: KIP-101}
     start: Two versions of Kafka take the same steps. b1 is the leader, and b2 is in sync.
-    challenge: Can you lose a record? Make a follower restart just after a commit, and then crash the leader.
+    challenge: To lose r1, crash b2 and restart it. Go on until b2 deletes r1. Then crash b1, and go on again.
+    challenge_from: 4
     steps:
       - {do: Produce b1 all, caption: A producer writes record r1 to the leader with acks=all.}
       - {do: Fetch b2, caption: The follower b2 asks the leader for new records.}
@@ -52,7 +53,8 @@ tabs:
       - {title: Without ELR, subtitle: before KIP-966}
       - {title: With ELR, subtitle: "eligible leader replicas, KIP-966"}
     start: Two versions of Kafka take the same steps, with three replicas and min.insync.replicas=2.
-    challenge: Can you lose a record? After a commit, get both followers out of the ISR. Then cut the leader's power and restart it.
+    challenge: To lose r1, expire the sessions of b2 and b3. Then cut b1's power, expire its session, restart it and go on.
+    challenge_from: 7
     steps:
       - {do: Produce b1 all, caption: A producer writes record r1 to the leader with acks=all.}
       - {do: Fetch b2, caption: The follower b2 asks the leader for new records.}

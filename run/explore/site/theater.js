@@ -9,7 +9,7 @@ import { playerOf } from './player.js';
 // theaterOf returns the elements that play a film. These options are all optional:
 //
 //   captions   one for each state, in place of the model's titles
-//   challenge  what to try, shown when the reader starts to inject faults
+//   challenge  how to lose a record, starting at the step from
 //   guided     the page has its own controls, so the player appears only in the reader's run
 //   manual     the cluster takes no step by itself, and the film's own steps cannot be changed
 //   locked     the nodes cannot be clicked
@@ -98,11 +98,9 @@ function promptOf(t) {
   if (options.locked) return [];
   if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
   if (t.fork === null) {
-    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'at any step, click a broker to crash it, cut its power or let it lag.')];
+    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'at any step, click a broker to crash it, cut its power or let it lag.'), challengeButton(t)];
   }
-  const next = film.sides[0].frames[at + 1];
-  const lost = film.sides.map((side) => Boolean(side.frames[at].picture.lost));
-  const goal = !lost.includes(true) ? options.challenge : lost.includes(false) ? 'You lost a record in one version, and the other version has not lost it.' : 'You lost a record.';
+  const next = at < film.steps.length && film.sides[0].frames[at + 1];
   const explorer = addressOf({ ...emptyState('run'), place: film.place, steps: film.steps, at });
   const leave = () => {
     const fork = t.fork;
@@ -111,11 +109,32 @@ function promptOf(t) {
     drawFilm(t, fork);
   };
   return [
-    el('p', {}, el('strong', {}, 'Your run. '), goal, ' ', next ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.'),
+    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), adviceOf(t)),
     next && action('go-on', { class: 'primary', onclick: () => (t.player.pause(), drawFilm(t, at + 1)) }, `Go on: ${next.title}`),
+    challengeButton(t),
     action('leave-run', { onclick: leave }, 'Back to the example'),
     el('a', { href: explorer, 'data-action': 'open-run' }, 'Open in the explorer'),
   ];
+}
+
+function challengeButton(t) {
+  const { from } = t.options;
+  const start = () => {
+    t.player.pause();
+    Object.assign(t, { film: { ...t.script, steps: t.script.steps.slice(0, from) }, fork: from });
+    drawFilm(t, from);
+  };
+  return from && action('challenge', { class: t.fork === null ? 'primary' : null, onclick: start }, t.fork === null ? 'Lose a record, with hints' : `Start again at step ${from}`);
+}
+
+// adviceOf describes the reader's run.
+function adviceOf(t) {
+  const lostAt = (at) => t.film.sides.map((side) => Boolean(side.frames[at].picture.lost));
+  const lost = lostAt(t.at);
+  if (lostAt(t.fork).includes(true)) return 'The record was lost before you took over.';
+  if (lost.includes(true)) return lost.includes(false) ? 'You lost a record in one version. The other version has not lost it.' : 'You lost a record.';
+  if (t.fork === t.options.from) return `Click a broker to choose its fault. ${t.options.challenge}`;
+  return t.at < t.film.steps.length ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.';
 }
 
 function selectNode(t, name) {
