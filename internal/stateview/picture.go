@@ -107,14 +107,6 @@ func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
 	return out
 }
 
-// Hide removes the named fields from the picture.
-func (p *Picture) Hide(fields []string) {
-	for i := range p.Nodes {
-		p.Nodes[i].Facts = slices.DeleteFunc(p.Nodes[i].Facts, func(f Fact) bool { return slices.Contains(fields, f.Name) })
-		p.Nodes[i].Sets = slices.DeleteFunc(p.Nodes[i].Sets, func(set string) bool { return slices.Contains(fields, set) })
-	}
-}
-
 // acknowledgment returns the response to the producer that a step implies, if the step
 // acknowledged records without a message of its own.
 func acknowledgment(before, view model.View, leaders map[string]string, messages []model.Arrow) []model.Arrow {

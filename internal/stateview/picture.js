@@ -17,9 +17,10 @@ function picEl(tag, attributes, ...children) {
   return element;
 }
 
-// pictureOf returns an empty picture. Its show(picture, {animate, details, stricken}) draws a
-// state, and with animate moves there from the state on screen. The option details is 'changed'
-// or 'all'. If choose is given, a click on a node calls choose(name), and select(name) marks a node.
+// pictureOf returns an empty picture. Its show(picture, {animate, details, hide, stricken})
+// draws a state, and with animate moves there from the state on screen. The option details is
+// 'changed' or 'all', hide lists fields to omit, and stricken lists nodes to frame.
+// If choose is given, a click on a node calls choose(name), and select(name) marks a node.
 export function pictureOf(label, choose) {
   const root = picEl('div', { class: 'pic', role: 'group', 'aria-label': label, 'data-picture': true });
   const wires = picEl('div', { class: 'pic-wires' });
@@ -86,7 +87,8 @@ function picLane(root, name) {
 
 function picNode(node, columns, options, clickable) {
   const shown = (f) => !f.detail || options.details === 'all' || (options.details === 'changed' && f.changed && !['LEO', 'HW'].includes(f.name));
-  const facts = (node.facts || []).filter(shown);
+  const wanted = (name) => !options.hide?.includes(name);
+  const facts = (node.facts || []).filter((f) => wanted(f.name) && shown(f));
   const tag = (text, kind) => picEl('span', { class: 'pic-tag', 'data-badge': kind }, text);
   const button = { type: 'button', 'data-action': 'node', 'data-name': node.name, 'aria-label': `${node.name}: choose what happens next` };
   const crowned = node.leader === 'acting' || node.leader === 'elected';
@@ -110,7 +112,7 @@ function picNode(node, columns, options, clickable) {
           'span',
           { class: 'pic-tags' },
           node.epoch && picEl('span', { class: 'pic-epoch' }, `epoch ${node.epoch}`),
-          (node.sets || []).map((set) => tag(set, set)),
+          (node.sets || []).filter(wanted).map((set) => tag(set, set)),
         ),
       ),
     node.log && picLog(node.log, columns),

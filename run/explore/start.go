@@ -46,6 +46,7 @@ type startTab struct {
 	Label     string   `json:"label"`
 	Title     string   `json:"title"`
 	Challenge string   `json:"challenge"`
+	Hide      []string `json:"hide,omitempty"`
 	From      int      `json:"from"`
 	Captions  []string `json:"captions"`
 	Film      *film    `json:"film"`
@@ -119,7 +120,7 @@ func (e *Engine) startTabs() ([]startTab, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
 		}
-		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Captions: []string{t.Start}}
+		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide, Captions: []string{t.Start}}
 		q := Question{Place: own, Other: *other}
 		for _, step := range t.Steps {
 			q.Steps, tab.Captions = append(q.Steps, step.Do), append(tab.Captions, step.Caption)
@@ -134,9 +135,6 @@ func (e *Engine) startTabs() ([]startTab, error) {
 		for n := range tab.Film.Sides {
 			side := &tab.Film.Sides[n]
 			side.Title, side.Subtitle = t.Sides[n].Title, t.Sides[n].Subtitle
-			for _, frame := range side.Frames {
-				frame.Picture.Hide(t.Hide)
-			}
 			for i, step := range t.Steps {
 				if n < len(step.Notes) {
 					side.Frames[i+1].Note = step.Notes[n]

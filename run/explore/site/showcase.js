@@ -20,7 +20,7 @@ export function showcaseOf(app, tabs) {
       const tab = tabs.find((t) => t.name === state.tab) || tabs[0];
       const lesson = addressOf({ ...emptyState('lesson'), lesson: tab.name });
       theater?.stop();
-      theater = theaterOf(app, tab.film, { captions: tab.captions, challenge: tab.challenge, from: tab.from });
+      theater = theaterOf(app, tab.film, { captions: tab.captions, challenge: tab.challenge, from: tab.from, hide: tab.hide });
       show(root, [
         el('header', {}, el('h1', { id: 'heading-showcase' }, tab.title), el('nav', { class: 'tabs', 'aria-label': 'Examples' }, tabs.map((t) => link(t, tab)))),
         theater.root,

@@ -10,6 +10,7 @@ import { playerOf } from './player.js';
 //
 //   captions   one for each state, in place of the model's titles
 //   challenge  how to lose a record, starting at the step from
+//   hide       the fields that the pictures omit
 //   guided     the page has its own controls, so the player appears only in the reader's run
 //   manual     the cluster takes no step by itself, and the film's own steps cannot be changed
 //   locked     the nodes cannot be clicked
@@ -80,7 +81,7 @@ function drawFilm(t, at) {
   show(t.caption, [at > 0 && el('span', { class: 'step-number' }, el('span', { class: 'unseen' }, 'Step '), String(at), ' '), captionOf(t, at)]);
   t.sides.forEach((side, i) => {
     const verdict = pictureVerdict(frames[i].picture, frames.map((frame) => frame.picture));
-    side.picture.show(frames[i].picture, { animate });
+    side.picture.show(frames[i].picture, { animate, hide: t.options.hide });
     side.verdict.textContent = verdict.text;
     side.root.dataset.verdict = verdict.kind;
     if (side.note) side.note.textContent = frames[i].note || (differ ? sentence(frames[i].title) : '');
