@@ -25,7 +25,7 @@ type Store struct {
 	keep    func(store.SpillOptions) (*store.Spilling, error) // with a directory, if the store spills
 
 	// fifo replaces open and keep for a search in FIFO order. It may be nil.
-	fifo func(store.RankedOptions) (*store.Ranked, error)
+	fifo func(o store.RankedOptions, dir string) (*store.Ranked, error)
 }
 
 // Search describes an order in which states are visited. Searches lists them.
@@ -62,13 +62,20 @@ const (
 var stores = []Store{
 	{Name: StoreExact, Doc: "stores complete states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewExact(words, seed()) },
-		keep: store.NewSpilling, fifo: store.NewRanked},
+		keep: store.NewSpilling,
+		fifo: func(o store.RankedOptions, _ string) (*store.Ranked, error) { return store.NewRanked(o) }},
 	{Name: StoreInterned, Doc: "saves memory by storing the common parts of states only once, but is slower", Whole: true, inParts: true,
 		open: func(words int, _ string) (store.Set, error) { return store.NewInterned(words, seed()) }},
 	{Name: StoreFP64, Doc: "keeps states on disk and only their 64-bit hashes in memory, so a hash collision can hide a state", Files: true,
-		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 64, seed(), dir) }},
+		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 64, seed(), dir) },
+		fifo: func(o store.RankedOptions, dir string) (*store.Ranked, error) {
+			return store.NewHashedRanked(o, 64, dir)
+		}},
 	{Name: StoreFP128, Doc: "does the same with 128-bit hashes", Files: true,
-		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 128, seed(), dir) }},
+		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 128, seed(), dir) },
+		fifo: func(o store.RankedOptions, dir string) (*store.Ranked, error) {
+			return store.NewHashedRanked(o, 128, dir)
+		}},
 }
 
 // searches has the default first.

@@ -151,6 +151,8 @@ func (s *search) checkSequentialSupport() error {
 	case !s.m.Sequential():
 	case storeNamed(s.opt.Store).fifo == nil:
 		return unsupported(s.m, "the "+s.opt.Store+" store", "use the exact store, with a run directory if memory is short")
+	case s.m.Effects != nil && s.opt.Store != StoreExact:
+		return unsupported(s.m, "the "+s.opt.Store+" store together with "+s.m.Effects.Reason, "use the exact store")
 	case s.opt.Result != "" && !s.m.Portable():
 		return unshardable(s.m)
 	case len(s.temporal()) > 0 && s.m.Temporal == nil:

@@ -118,10 +118,10 @@ func (f *fifoLevels) continueOnDisk(saved *savedTasks) error {
 	t.visitors.aborted = &f.s.limits.Aborted
 	f.files.visitors.Store(t.visitors)
 	t.setTarget()
-	if saved == nil {
-		err = t.convert()
-	} else {
+	if saved != nil {
 		err = t.resumeAt(saved)
+	} else if err = t.convert(); errors.Is(err, core.ErrMemory) {
+		err = t.restart()
 	}
 	if err == nil {
 		err = t.run()
@@ -287,12 +287,26 @@ func (t *taskRun) save() error {
 	return errors.Join(f.set.Clear(), f.files.Sweep())
 }
 
+// restart searches from the initial states, because memory has no room for the values of the flat states.
+func (t *taskRun) restart() (err error) {
+	f := t.outer
+	f.s.opt.warn("the values of the states in memory do not fit in the memory limit, so the search on disk starts from the beginning")
+	if err := errors.Join(f.set.Forget(), f.files.Sweep()); err != nil {
+		return err
+	}
+	if t.Plan, err = t.begin(0); err != nil {
+		return err
+	}
+	return t.save()
+}
+
 // convert writes the complete levels of the outer search to files, and frees their memory.
 func (t *taskRun) convert() (err error) {
 	f, s := t.outer, t.outer.s
 	defer s.progress.does("writing to disk")()
 	f.workers, f.checkers, f.resumed = nil, nil, false
 	debug.FreeOSMemory()
+	defer f.limitConversion()()
 	codec := s.m.NewCodec()
 	out := t.folder.NewFrontierWriter(shards.Attempt{}, s.limits.Memory/16)
 	out.Start(0)
@@ -305,7 +319,7 @@ func (t *taskRun) convert() (err error) {
 	c.Total = c.Sealed.Clone() // The tasks repeat the work on the last level.
 	for i, d := range s.decisions {
 		if d.Length > 0 {
-			find, err := hashedFind(f.set, codec, d)
+			find, err := hashedFind(f.newCursor(), codec, d)
 			if err != nil {
 				return err
 			}
@@ -331,7 +345,7 @@ func (t *taskRun) convert() (err error) {
 // It returns the sums of the levels, if the options ask for them.
 func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sums []sum.Sum, err error) {
 	f, s := t.outer, t.outer.s
-	states, parents := f.set.NewCursor(), f.set.NewCursor()
+	states, parents := f.newCursor(), f.newCursor()
 	rank, lastParent, parentKey := uint64(0), store.Root, uint64(0)
 	var digest []byte
 	for level, size := range f.sizes {
@@ -366,13 +380,13 @@ func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sum
 }
 
 // hashedFind returns the find of a decision with a trail in place of its state.
-func hashedFind(set *store.Ranked, codec core.Codec, d *decision) (expand.Find, error) {
+func hashedFind(states *store.Cursor, codec core.Codec, d *decision) (expand.Find, error) {
 	f, to := d.Find, trail{0, uint64(d.Length), 0}
 	if f.At != expand.AtState {
 		to[1]--
 	}
 	if f.Rank != store.Root {
-		key, _, _, err := set.NewCursor().Read(f.Rank)
+		key, _, _, err := states.Read(f.Rank)
 		if err != nil {
 			return f, err
 		}

@@ -38,9 +38,8 @@ type fifoLevels struct {
 	perState    time.Duration   // the cost of a state in the previous level
 	first       firstEvent      // see fifo_events.go
 
-	encoding               // see fifo_recode.go
-	recoder   core.Recoder // may be nil
-	copyState func(rank uint64, to core.Ptr)
+	encoding              // see fifo_recode.go
+	recoder  core.Recoder // may be nil
 }
 
 const (
@@ -56,7 +55,7 @@ func newFIFOLevels(b *breadthFirst) (_ *fifoLevels, err error) {
 	s.limitCaches()
 	f := &fifoLevels{breadthFirst: b, perState: 10 * time.Microsecond, encoding: newEncoding(s.m)}
 	f.set, err = storeNamed(s.opt.Store).fifo(store.RankedOptions{SpillOptions: b.spillOptions(s.m.Words(), s.stateMemory()),
-		KeyWords: s.keyWords(s.m), Rules: len(s.m.Rules), Side: s.m.SideData, Committed: f.applyLimits})
+		KeyWords: s.keyWords(s.m), Rules: len(s.m.Rules), Side: s.m.SideData, Committed: f.applyLimits, Decoder: f.newDecoder}, s.opt.Dir)
 	if err != nil {
 		return nil, err
 	}
@@ -81,9 +80,7 @@ func (f *fifoLevels) free()         { f.set.Free() }
 func (f *fifoLevels) applyLimits() {
 	s, set, limits := f.s, f.set, &f.s.limits
 	s.progress.states.Store(set.Len())
-	if f.dir == nil { // Otherwise the states can move to disk.
-		s.limitValues(s.withoutValues(f.bytes()))
-	}
+	f.limitValues()
 	switch {
 	case set.Err() != nil:
 		if !s.haltIfNoRoom(set.Err(), set.Bytes()) {
@@ -100,6 +97,15 @@ func (f *fifoLevels) applyLimits() {
 	}
 	if len(f.sizes) == 0 && limits.Halted() {
 		limits.CheckOnly.Store(true) // A checkpoint cannot hold a part of Init.
+	}
+}
+
+// limitValues gives the values the memory that the states leave, unless the states can move to disk.
+func (f *fifoLevels) limitValues() {
+	if f.dir == nil {
+		f.s.limitValues(f.s.withoutValues(f.bytes()))
+	} else {
+		f.s.limitValues(0)
 	}
 }
 
@@ -192,6 +198,9 @@ func (f *fifoLevels) resolveSteps(expanded uint64) error {
 func (f *fifoLevels) addNewStates() error {
 	return f.endLevel(func() (uint64, error) {
 		err := f.set.EndLevel(f.s.total.Created)
+		if err != nil && f.dir == nil {
+			err = f.dir.failed("moving states to disk", err)
+		}
 		return f.set.Len() - f.distinct(), err
 	})
 }
@@ -279,6 +288,7 @@ func (f *fifoLevels) restore(c *checkpoint) (err error) {
 	case c.Ended != nil:
 		_, err = f.set.Reopen(c.Store)
 	default:
+		defer f.limitConversion()()
 		f.rest, err = f.set.Restore(c.Store, f.lastLevel().Portion)
 	}
 	if err == nil && f.set.Len() < f.distinct() {
@@ -329,7 +339,7 @@ func (f *fifoLevels) describe(r *Result[core.State]) {
 		r.Store, r.CollisionProbability, r.Values = StoreFP128, n*max(0, n-1)/0x1p129, s.countValues(f.ended.Values, 0)
 		return
 	}
-	if f.recoder != nil {
+	if r.CollisionProbability = f.set.Omission(); f.recoder != nil {
 		r.Encoding = f.recoder.Notes()
 	}
 	r.Values = s.sampleValues(f.system, f.distinct(), func(rank uint64) ([]uint64, error) {

@@ -5,11 +5,15 @@ package explorer
 //
 // Invariants:
 //   - The set, the workers and the state graph use the current encoding.
+//   - A checkpoint holds the states in the current encoding, with its description. A resumed
+//     search starts in the original encoding.
 //   - Decisions, traces, lassos and sums use the original encoding, as do the
 //     workers' finds while no worker runs.
 
 import (
 	"bytes"
+	"errors"
+	"io/fs"
 	"runtime/debug"
 	"slices"
 	"time"
@@ -46,14 +50,61 @@ func unpacked(m *core.System) *pack.Packer {
 // startRecoder asks the model for a Recoder, if the search can use one.
 func (f *fifoLevels) startRecoder() {
 	s := f.s
-	if s.m.NewRecoder == nil || f.dir != nil {
+	if s.m.NewRecoder == nil || f.dir != nil && s.m.NewDecoder == nil {
 		return
 	}
 	f.recoder = s.m.NewRecoder(s.m, s.reduction())
-	f.copyState = func(rank uint64, to core.Ptr) {
-		state, _, _ := f.set.State(rank) // Reading from memory cannot fail.
-		f.system.Copy(to, core.PtrOf(&state[0]))
+}
+
+// askRecoder returns the encoding that the Recoder wants, or nil.
+func (f *fifoLevels) askRecoder() (*core.Recoding, error) {
+	var last []uint64 // replaces a state that cannot be read
+	var failure error
+	if f.set.External() {
+		if last, _, failure = f.set.State(f.set.Len() - 1); failure != nil {
+			return nil, failure
+		}
 	}
+	next := f.recoder.Recode(core.Progress{States: f.set.Len(), Frontier: f.lastSize(), Workers: f.s.opt.Workers, State: func(rank uint64, to core.Ptr) {
+		state, _, err := f.set.State(rank)
+		if err != nil {
+			state, failure = last, err
+		}
+		f.system.Copy(to, core.PtrOf(&state[0]))
+	}})
+	return next, failure
+}
+
+// newDecoder is store.RankedOptions.Decoder.
+func (f *fifoLevels) newDecoder(saved *store.SavedEncoding) (store.Converter, error) {
+	s := f.s
+	if s.m.NewDecoder == nil {
+		return nil, f.dir.damaged(inconsistent)
+	}
+	decode, err := s.m.NewDecoder(saved.Description, saved.Words)
+	if err != nil {
+		return nil, f.dir.damaged(err.Error())
+	}
+	return s.newConverter(&core.Recoding{System: s.m, NewConverter: func() func(from, to core.Ptr) { return decode }}, saved.Words).withKeys, nil
+}
+
+// limitConversion limits the values that a conversion to the original encoding may create, until
+// end is called. A search whose values exceed that limit can continue only from files.
+func (f *fifoLevels) limitConversion() (end func()) {
+	const slack = 8 << 20
+	if most := f.files.maxValueBytes; most > 0 {
+		f.s.m.LimitValues(int64(max(most, f.s.valueBytes()) + slack))
+	}
+	return f.limitValues
+}
+
+// newCursor returns a cursor that reads the set in the original encoding.
+func (f *fifoLevels) newCursor() *store.Cursor {
+	var convert store.Converter
+	if restorer := f.newRestorer(); restorer != nil {
+		convert = restorer.withKeys
+	}
+	return f.set.NewCursor(f.s.m.Words(), f.s.keyWords(f.s.m), convert)
 }
 
 // recode changes the encoding before the last level is expanded, if the Recoder wants that.
@@ -62,9 +113,9 @@ func (f *fifoLevels) recode() error {
 	if f.recoder == nil || s.limits.CheckOnly.Load() {
 		return nil
 	}
-	next := f.recoder.Recode(core.Progress{States: f.set.Len(), Frontier: f.lastSize(), Workers: s.opt.Workers, State: f.copyState})
-	if next == nil {
-		return nil
+	next, err := f.askRecoder()
+	if next == nil || err != nil {
+		return err
 	}
 	words, keyWords := next.System.Words(), s.keyWords(next.System)
 	if !f.set.Fits(words, keyWords) {
@@ -72,15 +123,19 @@ func (f *fifoLevels) recode() error {
 		return nil
 	}
 	s.unlimitValues() // A conversion cannot stop halfway.
-	from := f.system.Words()
-	err := f.set.Repack(words, keyWords, func() store.Converter { return s.newConverter(next, from).withKeys })
-	if err != nil {
+	from, changed := f.system.Words(), newEncoding(next.System)
+	var describe func() []byte
+	if next.System != s.m {
+		changed.restoring = f.recoder.Restore()
+		describe = changed.restoring.Describe
+	}
+	err = f.set.Repack(words, keyWords, func() store.Converter { return s.newConverter(next, from).withKeys }, describe)
+	if _, inFile := errors.AsType[*fs.PathError](err); inFile {
+		return f.dir.failed("converting the states on disk", err)
+	} else if err != nil {
 		return modelError(err)
 	}
-	f.encoding = newEncoding(next.System)
-	if next.System != s.m {
-		f.restoring = f.recoder.Restore()
-	}
+	f.encoding = changed
 	f.collectCounts()
 	f.workers, f.checkers = nil, nil
 	f.addWorker()
@@ -151,7 +206,7 @@ func (f *fifoLevels) original(state []uint64) ([]uint64, error) {
 		f.restorer = f.newRestorer()
 	}
 	f.s.unlimitValues() // A trace must not fail for lack of memory.
-	defer f.s.limitValues(f.s.withoutValues(f.bytes()))
+	defer f.limitValues()
 	state, err := f.restorer.apply(state)
 	return slices.Clone(state), modelError(err)
 }

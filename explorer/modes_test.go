@@ -37,6 +37,7 @@ func modes() []mode {
 		{name: "packed resumed", run: checkResumed},
 		{name: "packed shards", run: checkInShards},
 		{name: "fifo", tla: true, liveness: true},
+		{name: "fifo fp64", tla: true, store: explorer.StoreFP64, liveness: true},
 		{name: "fifo on disk", tla: true, run: checkOnDisk},
 		{name: "fifo resumed", tla: true, run: checkResumed},
 		{name: "fifo shards", tla: true, run: checkInShards},

@@ -48,7 +48,7 @@ func TestKeyRefusalsAndLimits(t *testing.T) {
 	goal := []string{"goal"}
 	for want, opt := range map[string]explorer.Options{
 		"depth-first search": {Check: goal, Search: explorer.DepthFirst},
-		"the fp64 store":     {Check: goal, Store: explorer.StoreFP64},
+		"the interned store": {Check: goal, Store: explorer.StoreInterned},
 		"liveness checking":  {},
 	} {
 		if _, err := explorer.CheckSystem(t.Context(), sys, opt); err == nil || !strings.Contains(err.Error(), want+" does not support") {

@@ -171,6 +171,7 @@ type Run struct {
 	Beyond               uint64                   // states seen in a level that was not completed
 	Values               *explorer.VariableCounts // see explorer.Result.Values
 	CollisionProbability float64
+	HashedByChoice       bool // the user chose a store of fingerprints
 	PackedBytes          int
 	PackedBits           int
 	Encoding             string // the lines of explorer.Result.Encoding

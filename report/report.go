@@ -200,7 +200,7 @@ func (r *Report) Warnings() (lines []string) {
 			lines = append(lines, fmt.Sprintf("the trace of %s may not be minimal: %v", p.Name, p.Short))
 		}
 	}
-	if p := r.Outcome.Run.CollisionProbability; p > 0 && r.Outcome.Module != nil {
+	if p := r.Outcome.Run.CollisionProbability; p > 0 && r.Outcome.Module != nil && !r.Outcome.Run.HashedByChoice {
 		lines = append(lines, fmt.Sprintf("states on disk were compared by 128-bit hash: the probability that a collision hid a state is %.2g", p))
 	} else if p > 0 {
 		lines = append(lines, with(fmt.Sprintf("store %s compares states by hash: the probability that a collision hid a state is %.2g", r.Outcome.Run.Store, p), r.Advice.Exact))

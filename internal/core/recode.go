@@ -46,4 +46,8 @@ type Recoding struct {
 	// state from the previous encoding into zeroed memory. The function may panic like any
 	// function of a model.
 	NewConverter func() func(from, to Ptr)
+
+	// Describe is set in a result of Restore if the model has System.NewDecoder. It describes the
+	// encoding of all states that exist so far. No worker may run.
+	Describe func() []byte
 }

@@ -96,6 +96,9 @@ type System struct {
 	NewRecoder func(original *System, r Reduction) Recoder
 	// Uncompiled says why a model that usually has a Recoder has none. It follows "because".
 	Uncompiled string
+	// NewDecoder, if set, returns a function that converts states of the given size to this System.
+	// The description is a result of Recoding.Describe, and SideData must have been restored with it.
+	NewDecoder func(description []byte, words int) (func(from, to Ptr), error)
 
 	// Effects is set if the functions of the model have effects or observe the search.
 	// Begin then starts a search on this worker, and returns the Status that the search must update.

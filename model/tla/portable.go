@@ -7,9 +7,11 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"unsafe"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/effect"
+	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/value"
 )
@@ -80,4 +82,12 @@ func (c codec) Decode(block []uint32, states []uint64) (_ []uint64, err error) {
 		return nil, publicError(full)
 	}
 	return states, err
+}
+
+// newDecoder is core.System.NewDecoder. It works even if this process does not compile the model.
+func (s *Spec) newDecoder(description []byte, words int) (func(from, to core.Ptr), error) {
+	d, err := flat.NewDecoder(s.program.Table().NewHeap(), description, words, len(s.resolved.Variables))
+	return func(from, to core.Ptr) {
+		failOn(catch(s.resolved.Next.Span, func() { d.Decode(s.state(to), unsafe.Slice(core.As[uint64](from), words)) }))
+	}, err
 }

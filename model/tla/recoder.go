@@ -229,7 +229,7 @@ func (r *recoder) recoding(from, to *compilation) *core.Recoding {
 			return func(a, b core.Ptr) { r.original.Copy(b, a) }
 		}}
 	case to == nil:
-		return &core.Recoding{System: r.original, NewConverter: func() func(a, b core.Ptr) {
+		return &core.Recoding{System: r.original, Describe: from.program.Layout().Describe, NewConverter: func() func(a, b core.Ptr) {
 			w := from.newWorker(nil)
 			return func(a, b core.Ptr) { w.decodeTo(r.spec.state(b), a) }
 		}}

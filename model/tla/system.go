@@ -26,6 +26,7 @@ func (w *worker) system() *core.System {
 	if sys.Unportable = s.unportable(); sys.Unportable == "" {
 		sys.NewCopy, sys.NewCodec = s.newCopy, w.newCodec
 	}
+	sys.NewDecoder = s.newDecoder
 	if sys.Uncompiled = s.whyNotCompilable(); sys.Uncompiled == "" {
 		sys.NewRecoder = w.newRecoder
 	}

@@ -135,6 +135,7 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 		return nil, withTrace(m, job, notable(settings), err)
 	}
 	out := erase(r)
+	out.Run.HashedByChoice = r.CollisionProbability > 0 && r.Store == job.Options.Store
 	out.Module, out.First = e.describeModule(m, job), r.FirstViolated
 	out.Model, out.Impacts, out.Constants = e.template.Name, e.template.Impacts, settings
 	for _, p := range r.Properties {

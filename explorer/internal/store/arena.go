@@ -27,11 +27,11 @@ type arena struct {
 const maxChunks = 1 << 16
 
 func newArena(words int) *arena {
-	a := &arena{words: words, chunks: make([]unsafe.Pointer, maxChunks), maps: map[uint64][]uint64{}}
+	a := &arena{words: words, maps: map[uint64][]uint64{}}
 	for chunkBytes>>(a.shift+1) >= words*8 {
 		a.shift++
 	}
-	a.mask = 1<<a.shift - 1
+	a.mask, a.chunks = 1<<a.shift-1, make([]unsafe.Pointer, min(maxChunks, 1<<numberBits>>a.shift+1))
 	return a
 }
 

@@ -17,7 +17,7 @@
 // Fingerprints keep hashes instead, Interned keeps states in parts, and
 // Spilling moves an exact set to disk when memory is short: levels lie in
 // segments, a level by itself or many small ones in one file (package parts).
-// Ranked keeps states in the order of a single-threaded search.
+// Ranked keeps states, or their fingerprints, in the order of a single-threaded search.
 //
 // # Exact store
 //

@@ -112,10 +112,15 @@ func (f *Fingerprints) width() int {
 
 // Omission is the chance that any two of the states have the same
 // fingerprint: n(n-1)/2 pairs, each with probability 2 to the minus width.
-func (f *Fingerprints) Omission() float64 {
-	n := float64(f.count.Load())
-	return -math.Expm1(-n * (n - 1) / 2 * math.Pow(2, -float64(f.width())))
+func (f *Fingerprints) Omission() float64 { return omission(f.count.Load(), f.width()) }
+
+func omission(states uint64, width int) float64 {
+	n := float64(states)
+	return -math.Expm1(-n * max(0, n-1) / 2 * math.Pow(2, -float64(width)))
 }
+
+// secondSeed distinguishes the two halves of a 128-bit fingerprint.
+const secondSeed = 0x5bd1e9955bd1e995
 
 // Free gives the memory back and removes the files.
 func (f *Fingerprints) Free() {

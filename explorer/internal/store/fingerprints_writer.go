@@ -64,7 +64,7 @@ func (w *fingerprintWriter) fetch(s *stage) {
 		h := Hash(states[:f.files.Words], f.seed)
 		s.hashes[i], s.homes[i] = h, f.home(h)
 		if f.wide {
-			w.high[i] = max(1, Hash(states[:f.files.Words], f.seed^0x5bd1e9955bd1e995))
+			w.high[i] = max(1, Hash(states[:f.files.Words], f.seed^secondSeed))
 		}
 		states = states[f.files.Words:]
 	}

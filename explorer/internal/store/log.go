@@ -8,8 +8,21 @@ import (
 	"mc/explorer/internal/parts"
 )
 
-// recordLog is an append-only sequence of records in files.
+// A stateLog is an append-only sequence of records on disk.
+type stateLog interface {
+	len() uint64
+	append(records parts.Each) error
+	// visit passes the records at the positions of p to do.
+	visit(p Portion, do func(record []uint64)) error
+	// scan passes every block to do, which may overwrite it. One worker reads the blocks in order.
+	scan(workers int, do func(records []uint64) error) error
+	// close ends the use of the log. It returns the files that a checkpoint may still name.
+	close() []*parts.Part
+}
+
+// recordLog is a stateLog in files that a checkpoint can name.
 type recordLog struct {
+	words int // of a record
 	files *parts.Folder
 	parts []*parts.Part
 	ends  []uint64 // for each part, the position after its last record
@@ -40,11 +53,13 @@ func (l *recordLog) add(p *parts.Part, err error) error {
 
 // append writes records to a new file.
 func (l *recordLog) append(records parts.Each) error {
+	l.files.Words = l.words
 	return l.add(l.files.Write("states", parts.Saved{}, records))
 }
 
 // open adds the files of a checkpoint.
 func (l *recordLog) open(saved []parts.Saved) error {
+	l.files.Words = l.words
 	for _, p := range saved {
 		if err := l.add(l.files.Open(p)); err != nil {
 			return err
@@ -53,7 +68,8 @@ func (l *recordLog) open(saved []parts.Saved) error {
 	return nil
 }
 
-// visit passes the records at the positions of p to do.
+func (l *recordLog) close() []*parts.Part { return l.parts }
+
 func (l *recordLog) visit(p Portion, do func(record []uint64)) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -62,7 +78,7 @@ func (l *recordLog) visit(p Portion, do func(record []uint64)) error {
 		if err != nil {
 			return err
 		}
-		do(b.records[int(at-b.first)*l.files.Words:][:l.files.Words])
+		do(b.records[int(at-b.first)*l.words:][:l.words])
 	}
 	return nil
 }
@@ -70,25 +86,24 @@ func (l *recordLog) visit(p Portion, do func(record []uint64)) error {
 // blockAt returns the block that holds a position.
 func (l *recordLog) blockAt(at uint64) (_ *logBlock, err error) {
 	for i := range l.cached {
-		if b := &l.cached[i]; at-b.first < uint64(len(b.records)/l.files.Words) {
+		if b := &l.cached[i]; at-b.first < uint64(len(b.records)/l.words) {
 			return b, nil
 		}
 	}
 	l.cached[0], l.cached[1] = l.cached[1], l.cached[0]
 	i, _ := slices.BinarySearch(l.ends, at+1)
-	b, offset, size := &l.cached[0], at-(l.ends[i]-l.parts[i].Records), parts.BlockRecords*l.files.Words
+	b, offset, size := &l.cached[0], at-(l.ends[i]-l.parts[i].Records), parts.BlockRecords*l.words
 	b.first = at - offset%parts.BlockRecords
 	b.records, err = l.parts[i].ReadInto(slices.Grow(b.records[:0], size)[:size], int(offset/parts.BlockRecords))
 	return b, err
 }
 
-// scan passes every block to do, which may overwrite it. One worker reads the blocks in order.
 func (l *recordLog) scan(workers int, do func(records []uint64) error) error {
 	errs := make([]error, workers)
 	var wg sync.WaitGroup
 	for w := range workers {
 		wg.Go(func() {
-			buf := make([]uint64, parts.BlockRecords*l.files.Words)
+			buf := make([]uint64, parts.BlockRecords*l.words)
 			for i, p := range l.parts {
 				for b := (w + i) % workers; b < p.Blocks() && errs[w] == nil; b += workers {
 					var records []uint64

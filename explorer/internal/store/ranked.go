@@ -6,7 +6,8 @@ package store
 // Invariants:
 //   - Of the states with one key, the set keeps the first. Without a key function,
 //     a state is its own key.
-//   - A record is a key, a link to the parent and, if it differs from the key, the state.
+//   - A record of the log is a key, a link to the parent and, if it differs from the key, the
+//     state. A record of the buffer lacks the link, which is in a linkTable.
 //   - Until the set spills, record n of the buffer has rank n. Afterward, the log
 //     holds all ranked states, and the buffer holds candidates that the log may repeat.
 
@@ -36,9 +37,11 @@ type RankedOptions struct {
 
 	// Committed is called whenever the set may have grown, by one goroutine at a time.
 	Committed func()
+	// Decoder returns the conversion from the encoding of a checkpoint to that of the set. It may be nil.
+	Decoder func(*SavedEncoding) (Converter, error)
 }
 
-// recordLayout gives the sizes and offsets in a record, in words.
+// recordLayout gives the sizes and offsets in a record of the log, in words.
 type recordLayout struct {
 	words    int // of a state
 	keyWords int // also the offset of the link
@@ -53,6 +56,9 @@ func layoutOf(words, keyWords int) recordLayout {
 	return recordLayout{words, keyWords, keyWords + 1, keyWords + 1 + words}
 }
 
+// bufferedAt returns the offset of the state in a record of the buffer.
+func (l recordLayout) bufferedAt() int { return max(0, l.stateAt-1) }
+
 // Ranked is the visited set and the queue of a search in sequential order.
 type Ranked struct {
 	opt RankedOptions
@@ -63,9 +69,16 @@ type Ranked struct {
 	epoch    uint64 // counts the buffer's tables
 	scratch  scratchSpace
 	external atomic.Bool
-	log      recordLog
+	links    linkTable // of the buffer
+	log      stateLog
+	saved    *recordLog    // the log or its source, unless the set has fingerprints
+	retired  []*parts.Part // the files in an earlier encoding, until the next checkpoint
+	describe func() []byte // see Repack
 	side     sideFiles
 	files    parts.Folder
+
+	prints       *printTable // nil unless the set has fingerprints
+	temporaryDir string
 
 	writers []*RankedWriter
 	alone   bool    // only one writer runs
@@ -83,7 +96,8 @@ func NewRanked(o RankedOptions) (*Ranked, error) {
 	r := &Ranked{opt: o, recordLayout: layoutOf(o.Words, o.KeyWords), alone: true,
 		created: make([]int64, o.Rules)}
 	r.files = parts.Folder{Disk: o.Disk, Dir: o.Dir, Run: o.Run, Words: r.stride}
-	r.log.files, r.side.files, r.side.data = &r.files, &r.files, o.Side
+	r.links, r.side.files, r.side.data = newLinkTable(), &r.files, o.Side
+	r.log, _ = r.newLog() // Only a temporary file can fail.
 	r.turns.init()
 	if err := r.newBuffer(); err != nil {
 		return nil, err
@@ -93,11 +107,11 @@ func NewRanked(o RankedOptions) (*Ranked, error) {
 
 // newBuffer creates an empty buffer for the current layout.
 func (r *Ranked) newBuffer() error {
-	e, err := newExact(r.keyWords, r.stride-r.keyWords, r.opt.Seed)
+	e, err := newExact(r.keyWords, r.stride-1-r.keyWords, r.opt.Seed)
 	if err != nil {
 		return err
 	}
-	e.spend = &budget{most: r.opt.Memory, used: func() uint64 { return e.Bytes() + r.side.bytes() }}
+	e.spend = &budget{most: r.opt.Memory, used: func() uint64 { return r.ownBytes() + r.side.bytes() }}
 	numbers := min(1<<numberBits, uint64(maxChunks)<<e.arena.shift)
 	r.buffer, r.scratch = e, scratchSpace{first: numbers - numbers/64}
 	r.tableChanged()
@@ -117,8 +131,21 @@ func (r *Ranked) emptyTable(slots uint64) error {
 
 func (r *Ranked) tableChanged() {
 	r.view, r.epoch = r.buffer.view(), r.epoch+1
-	r.bufferBytes.Store(r.buffer.Bytes())
+	r.bufferBytes.Store(r.ownBytes())
 }
+
+// ownBytes returns the memory of the set without the side data.
+func (r *Ranked) ownBytes() uint64 {
+	return r.buffer.Bytes() + r.links.bytes(r.top()) + r.prints.bytes()
+}
+
+// ensure provides memory for the n numbers from first on.
+func (r *Ranked) ensure(first, n uint64) error {
+	return cmp.Or(r.buffer.arena.ensure(first, n), r.links.open.ensure(first, n))
+}
+
+// spills reports whether the states can move to the log.
+func (r *Ranked) spills() bool { return r.opt.Dir != "" || r.prints != nil }
 
 // top returns the number of final records in the buffer.
 func (r *Ranked) top() uint64 { return r.buffer.arena.next.Load() }
@@ -144,12 +171,15 @@ func (r *Ranked) grow(more uint64) error {
 
 // mustSpill reports whether the buffer exceeds the memory limit and can move to disk.
 func (r *Ranked) mustSpill() bool {
+	if r.prints != nil {
+		return r.top()*uint64(8*r.stride) > min(hashedBufferBytes, cmp.Or(r.opt.Memory/16, hashedBufferBytes)) && r.top() >= BatchSize
+	}
 	return r.opt.Dir != "" && r.overLimit() && r.top() >= cmp.Or(r.opt.LeastBuffer, 4096)
 }
 
 // growOrSpill makes room for a batch. No other goroutine may use the buffer.
 func (r *Ranked) growOrSpill() error {
-	if err := r.grow(BatchSize); r.opt.Dir == "" || err == nil && !r.mustSpill() {
+	if err := r.grow(BatchSize); !r.spills() || err == nil && !r.mustSpill() {
 		return err
 	}
 	return r.spill()
@@ -173,17 +203,37 @@ func (r *Ranked) overLimit() bool { return r.opt.Memory > 0 && r.Bytes() > r.opt
 // Committed, or while no writer runs.
 func (r *Ranked) Err() error { return r.err }
 
-// Omission returns 0, because the set compares complete keys.
-func (r *Ranked) Omission() float64 { return 0 }
+// Omission returns the probability that two keys had the same fingerprint.
+func (r *Ranked) Omission() float64 {
+	if r.prints == nil {
+		return 0
+	}
+	return omission(r.Len(), 64*r.prints.words)
+}
 
 // Free releases the memory and closes the files.
 func (r *Ranked) Free() {
 	r.buffer.Free()
+	r.links.open.free()
+	r.log.close()
 	parts.Close(r.allParts())
+	if r.prints != nil {
+		mem.Free(r.prints.table)
+	}
 }
 
 func (r *Ranked) buffered(number uint64) []uint64 {
-	return unsafe.Slice((*uint64)(r.buffer.arena.at(number)), r.stride)
+	return unsafe.Slice((*uint64)(r.buffer.arena.at(number)), r.stride-1)
+}
+
+// logged copies a record of the buffer to memory for a record of the log.
+func (r *Ranked) logged(number uint64, record []uint64) []uint64 {
+	from := r.buffered(number)
+	copyWords(wordAt(record, 0), wordAt(from, 0), r.keyWords)
+	if record[r.keyWords] = r.links.get(number); r.stateAt > 0 {
+		copyWords(wordAt(record, r.stateAt), wordAt(from, r.keyWords), r.words)
+	}
+	return record
 }
 
 // credit counts a new state for the rule that produced it, unless the state is initial.
@@ -207,7 +257,7 @@ func (r *Ranked) gatherCredits() {
 
 // account publishes the size of the set.
 func (r *Ranked) account() {
-	r.bufferBytes.Store(r.buffer.Bytes())
+	r.bufferBytes.Store(r.ownBytes())
 	if r.External() {
 		r.count.Store(r.log.len())
 	} else {
@@ -221,6 +271,9 @@ func (r *Ranked) EndLevel(created []int64) error {
 		if err := r.spill(); err != nil {
 			return err
 		}
+	} else {
+		r.links.pack(r.top())
+		r.account()
 	}
 	r.gatherCredits()
 	for rule, n := range r.created {
@@ -240,8 +293,9 @@ func (r *Ranked) visit(p Portion, do func(record []uint64)) error {
 	case r.External():
 		return r.log.visit(p, do)
 	}
+	record := make([]uint64, r.stride)
 	for rank := p.From; rank < p.To; rank++ {
-		do(r.buffered(rank))
+		do(r.logged(rank, record))
 	}
 	return nil
 }
@@ -295,11 +349,18 @@ func (l *RankRange) AppendPortions(list []Portion, size uint64) []Portion {
 // Read implements Level.
 func (l *RankRange) Read(p Portion, buf []uint64) ([]uint64, error) {
 	r := l.set
-	if r.opt.Dir == "" { // The records never move.
+	if r.spills() { // Otherwise the records never move.
+		r.buffer.resize.RLock()
+		defer r.buffer.resize.RUnlock()
+	}
+	if !r.External() {
 		return r.readBuffered(p, buf), nil
 	}
+	if p.From >= p.To || p.To > r.Len() {
+		return nil, r.inconsistent()
+	}
 	buf = buf[:0]
-	err := r.visit(p, func(record []uint64) { buf = append(buf, record[r.stateAt:][:r.words]...) })
+	err := r.log.visit(p, func(record []uint64) { buf = append(buf, record[r.stateAt:][:r.words]...) })
 	return buf, err
 }
 
@@ -307,7 +368,7 @@ func (l *RankRange) Read(p Portion, buf []uint64) ([]uint64, error) {
 func (r *Ranked) readBuffered(p Portion, buf []uint64) []uint64 {
 	buf = buf[:int(p.To-p.From)*r.words]
 	for i := range int(p.To - p.From) {
-		copyWords(wordAt(buf, i*r.words), unsafe.Add(r.buffer.arena.at(p.From+uint64(i)), 8*r.stateAt), r.words)
+		copyWords(wordAt(buf, i*r.words), unsafe.Add(r.buffer.arena.at(p.From+uint64(i)), 8*r.bufferedAt()), r.words)
 	}
 	return buf
 }

@@ -7,7 +7,8 @@ package store
 // preserves the order of the states.
 //
 // Invariants:
-//   - A checkpoint only adds files, so the previous checkpoint stays intact.
+//   - A checkpoint removes files only after it is written, so the previous one stays intact.
+//   - All states of a checkpoint have one encoding.
 //   - The saved side data covers every saved state.
 
 import (
@@ -16,6 +17,7 @@ import (
 
 	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
+	"mc/internal/core"
 )
 
 // SavedRanks is what a checkpoint holds of a Ranked set.
@@ -25,6 +27,13 @@ type SavedRanks struct {
 	Created  []int64 // states of the open level, by rule
 	States   []parts.Saved
 	Side     SavedSide
+	Encoding *SavedEncoding `json:",omitempty"` // nil if the states have the model's own encoding
+}
+
+// SavedEncoding describes the records of a checkpoint that was saved after Repack.
+type SavedEncoding struct {
+	Words, KeyWords int
+	Description     []byte
 }
 
 // External reports whether the states have moved to files.
@@ -33,6 +42,9 @@ func (r *Ranked) External() bool { return r.external.Load() }
 // spill moves the buffer's new states to the log. No other goroutine may use the buffer.
 func (r *Ranked) spill() error {
 	r.gatherCredits()
+	if err := r.rewriteLog(); err != nil {
+		return err
+	}
 	first := r.log.len()
 	if r.External() {
 		first = 0
@@ -43,6 +55,9 @@ func (r *Ranked) spill() error {
 	if err := r.appendToLog(first); err != nil {
 		return err
 	}
+	if r.prints != nil {
+		return r.recycleBuffer()
+	}
 	return r.dropBuffer()
 }
 
@@ -52,6 +67,7 @@ func (r *Ranked) dropBuffer() error {
 	defer r.account()
 	r.buffer.arena.freeBelow(r.scratch.first)
 	r.buffer.arena.next.Store(0)
+	r.links.clear(r.scratch.first)
 	if err := r.emptyTable(slotsFor(r.scratch.reserved.Load())); err != nil {
 		return err
 	}
@@ -63,6 +79,9 @@ func (r *Ranked) markDuplicates() error {
 	if r.top() == 0 {
 		return nil
 	}
+	if r.prints != nil {
+		return r.markSeen()
+	}
 	return r.log.scan(r.opt.Workers, func(records []uint64) error {
 		keys := records[:0]
 		for record := range slices.Chunk(records, r.stride) {
@@ -71,7 +90,7 @@ func (r *Ranked) markDuplicates() error {
 		var numbers [parts.BlockRecords]uint64
 		for _, number := range r.buffer.Find(keys, numbers[:0]) {
 			if number < r.top() {
-				r.buffered(number)[r.keyWords] = duplicate
+				*r.links.at(number) = duplicate
 			}
 		}
 		return nil
@@ -84,12 +103,12 @@ func (r *Ranked) appendToLog(first uint64) error {
 		return nil
 	}
 	return r.log.append(func(write func([]uint64, uint64) error) error {
+		record := make([]uint64, r.stride)
 		for number := first; number < r.top(); number++ {
-			record := r.buffered(number)
-			if record[r.keyWords] == duplicate {
+			if r.External() && *r.links.at(number) == duplicate {
 				continue
 			}
-			if r.External() {
+			if r.logged(number, record); r.External() {
 				credit(r.created, record[r.keyWords])
 			}
 			if err := write(record, 0); err != nil {
@@ -117,12 +136,21 @@ func (r *Ranked) SaveLevels(n int) (_ Saved, err error) {
 	if err != nil {
 		return Saved{}, err
 	}
-	ranks := &SavedRanks{n, r.turns.next, slices.Clone(r.created), names(r.log.parts), r.side.saved}
+	ranks := &SavedRanks{n, r.turns.next, slices.Clone(r.created), names(r.saved.parts), r.side.saved, nil}
+	if r.describe != nil {
+		ranks.Encoding = &SavedEncoding{r.opt.Words, r.opt.KeyWords, r.describe()}
+	}
 	return Saved{NextFile: r.files.Next, Ranked: ranks}, r.files.Settle(r.allParts())
 }
 
-// Written does nothing, because a checkpoint makes no file obsolete.
-func (r *Ranked) Written(Saved) {}
+// Written removes the files in earlier encodings, which the new checkpoint does not name.
+func (r *Ranked) Written(Saved) {
+	for _, p := range r.retired {
+		p.Close()
+		_ = r.files.Remove(p.Name()) // Sweep and Clear remove what remains.
+	}
+	r.retired = nil
+}
 
 // AssumeSideLoaded declares that this process wrote the checkpoint that will be
 // restored, so that the side data is already in memory.
@@ -134,11 +162,25 @@ func (r *Ranked) Reopen(saved Saved) ([]Level, error) {
 	if ranks == nil || len(ranks.Created) != len(r.created) {
 		return nil, r.inconsistent()
 	}
-	if err := r.log.open(ranks.States); err != nil {
+	layout := r.recordLayout
+	if e := ranks.Encoding; e != nil {
+		if layout = layoutOf(e.Words, e.KeyWords); e.Words < 1 || e.KeyWords < 0 || r.opt.Decoder == nil {
+			return nil, r.inconsistent()
+		}
+	}
+	r.saved.words = layout.stride
+	if err := r.saved.open(ranks.States); err != nil {
 		return nil, err
 	}
 	if err := r.side.load(ranks.Side); err != nil {
 		return nil, err
+	}
+	if e := ranks.Encoding; e != nil {
+		convert, err := r.opt.Decoder(e)
+		if err != nil {
+			return nil, err
+		}
+		r.log = &convertedLog{stateLog: r.saved, conversion: conversion{from: layout, to: r.recordLayout, convert: convert}}
 	}
 	r.files.Next, r.levels, r.turns.next, r.created = saved.NextFile, ranks.Levels, ranks.Expanded, ranks.Created
 	r.external.Store(true)
@@ -156,10 +198,13 @@ func (r *Ranked) Restore(saved Saved, last Portion) (frontier RankRange, err err
 		return frontier, r.inconsistent()
 	}
 	switch err = r.log.scan(1, r.reload); {
-	case err == ErrFull:
+	case err == ErrFull || errors.Is(err, core.ErrMemory):
 		err = r.dropBuffer()
 	case err == nil:
 		r.external.Store(false)
+		if _, converted := r.log.(*convertedLog); converted {
+			err = r.retireLog()
+		}
 	}
 	return r.Range(r.turns.next, last.To), err
 }
@@ -170,15 +215,19 @@ func (r *Ranked) reload(records []uint64) error {
 	if r.grow(n) != nil {
 		return ErrFull
 	}
-	first, err := r.buffer.arena.take(n)
-	if err != nil {
+	first := r.top()
+	if r.ensure(first, n) != nil {
 		return ErrFull
 	}
 	for record := range slices.Chunk(records, r.stride) {
-		copy(r.buffered(first), record)
+		to := r.buffered(first)
+		copy(to[copy(to, record[:r.keyWords]):], record[r.keyWords+1:])
+		*r.links.at(first) = record[r.keyWords]
 		r.buffer.add(Hash(record[:r.keyWords], r.opt.Seed), first)
 		first++
 	}
+	r.buffer.arena.next.Store(first)
+	r.links.pack(first)
 	if r.account(); r.overLimit() {
 		return ErrFull
 	}
@@ -189,10 +238,12 @@ func (r *Ranked) inconsistent() error {
 	return &runs.Damaged{Path: r.files.Dir, What: "its checkpoint does not match its state files"}
 }
 
-func (r *Ranked) allParts() []*parts.Part { return slices.Concat(r.log.parts, r.side.parts) }
+func (r *Ranked) allParts() []*parts.Part {
+	return slices.Concat(r.saved.parts, r.retired, r.side.parts)
+}
 
 // LevelBytes returns the size of the state files and the number of states in them.
-func (r *Ranked) LevelBytes() (bytes, states uint64) { return sizeOf(r.log.parts) }
+func (r *Ranked) LevelBytes() (bytes, states uint64) { return sizeOf(r.saved.parts) }
 
 // Sweep removes the files that an interrupted run wrote after its last checkpoint.
 func (r *Ranked) Sweep() error { return sweep(&r.files, r.allParts(), nil) }
@@ -203,6 +254,6 @@ func (r *Ranked) Clear() (err error) {
 		p.Close()
 		err = errors.Join(err, r.files.Remove(p.Name()))
 	}
-	r.log.parts, r.side.parts = nil, nil
+	r.saved.parts, r.retired, r.side.parts = nil, nil, nil
 	return errors.Join(err, r.Sweep())
 }

@@ -44,7 +44,7 @@ func (x *RankedIndex) Level() Level { return new(x.set.Range(0, x.top)) }
 
 // State returns the state with the given rank, without copying it.
 func (x *RankedIndex) State(rank uint64) []uint64 {
-	return x.set.buffered(rank)[x.set.stateAt:][:x.set.words]
+	return x.set.buffered(rank)[x.set.bufferedAt():][:x.set.words]
 }
 
 // Find appends the rank of each of the adjacent keys to ranks, or Nobody for an unknown key.

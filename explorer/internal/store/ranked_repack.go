@@ -15,22 +15,37 @@ import (
 // goroutine. Its results are valid until its next call.
 type Converter func(old []uint64) (keys, states []uint64, err error)
 
-// Fits reports whether the states would stay within the memory limit in another encoding.
-func (r *Ranked) Fits(words, keyWords int) bool {
-	bytes := 8 * (slotsFor(r.Len()) + r.Len()*uint64(keyWords+1+words))
+// Fits reports whether Repack would stay within the memory limit, in memory or by spilling.
+func (r *Ranked) Fits(words, keyWords int) bool { return r.spills() || r.fitsInMemory(words, keyWords) }
+
+func (r *Ranked) fitsInMemory(words, keyWords int) bool {
+	bytes := 8*(slotsFor(r.Len())+r.Len()*uint64(keyWords+words)) + r.links.bytes(r.top())
 	return r.opt.Memory == 0 || bytes+r.side.bytes() <= r.opt.Memory
 }
 
 // Repack converts all states, which keep their ranks. Different keys must stay different.
-// The set must be in memory, and no writer may run. All writers become invalid, and
-// after an error so does the set.
-func (r *Ranked) Repack(words, keyWords int, newConverter func() Converter) error {
+// No writer may run. All writers become invalid, and after an error so does the set.
+// Later checkpoints hold the result of describe, which is nil for the model's own encoding.
+func (r *Ranked) Repack(words, keyWords int, newConverter func() Converter, describe func() []byte) error {
+	if r.External() && r.top() > 0 || !r.External() && r.spills() && !r.fitsInMemory(words, keyWords) {
+		if err := r.spill(); err != nil {
+			return err
+		}
+	}
 	old, from, n := r.buffer, r.recordLayout, r.Len()
 	defer old.arena.free()
 	mem.Free(old.table)
 	r.gatherCredits()
 	old.table, r.writers, r.recordLayout = nil, nil, layoutOf(words, keyWords)
+	r.opt.Words, r.opt.KeyWords, r.describe = words, keyWords, describe
 	if err := r.newBuffer(); err != nil {
+		return err
+	}
+	if r.External() {
+		r.log = &convertedLog{stateLog: r.log, conversion: conversion{from: from, to: r.recordLayout, convert: newConverter()}}
+		return r.rewriteLog()
+	}
+	if err := r.retireLog(); err != nil {
 		return err
 	}
 	e := r.buffer
@@ -50,7 +65,7 @@ func (r *Ranked) Repack(words, keyWords int, newConverter func() Converter) erro
 		if _, err := e.arena.take(count); err != nil {
 			return err
 		}
-		records := unsafe.Slice((*uint64)(old.arena.at(first)), count*uint64(from.stride))
+		records := unsafe.Slice((*uint64)(old.arena.at(first)), count*uint64(from.stride-1))
 		if err := r.convertChunk(first, records, from, converters); err != nil {
 			return err
 		}
@@ -65,19 +80,18 @@ func (r *Ranked) convertChunk(first uint64, records []uint64, from recordLayout,
 	const portion = 16 * BatchSize
 	var next atomic.Int64
 	var wg sync.WaitGroup
-	errs, n := make([]error, len(converters)), len(records)/from.stride
+	errs, n := make([]error, len(converters)), len(records)/(from.stride-1)
 	for i, convert := range converters {
 		wg.Go(func() {
-			var old, links []uint64
+			var old []uint64
 			for at := int(next.Add(portion) - portion); at < n && errs[i] == nil; at = int(next.Add(portion) - portion) {
-				old, links = old[:0], links[:0]
+				old = old[:0]
 				for k := at; k < min(n, at+portion); k++ {
-					record := records[k*from.stride:][:from.stride]
-					old, links = append(old, record[from.stateAt:][:from.words]...), append(links, record[from.keyWords])
+					old = append(old, records[k*(from.stride-1)+from.bufferedAt():][:from.words]...)
 				}
 				var keys, states []uint64
 				if keys, states, errs[i] = convert(old); errs[i] == nil {
-					r.storeDistinct(first+uint64(at), keys, links, states)
+					r.storeDistinct(first+uint64(at), keys, states)
 				}
 			}
 		})
@@ -88,16 +102,16 @@ func (r *Ranked) convertChunk(first uint64, records []uint64, from recordLayout,
 
 // storeDistinct writes records whose keys are new under the numbers from first on.
 // The buffer must have room for them. Calls may be concurrent.
-func (r *Ranked) storeDistinct(first uint64, keys, links, states []uint64) {
+func (r *Ranked) storeDistinct(first uint64, keys, states []uint64) {
 	e := r.buffer
 	var hashes [BatchSize]uint64
-	for len(links) > 0 {
-		n := min(BatchSize, len(links))
+	for len(keys) > 0 {
+		n := min(BatchSize, len(keys)/r.keyWords)
 		for i := range n {
 			record := r.buffered(first + uint64(i))
 			copy(record, keys[:r.keyWords])
-			if record[r.keyWords] = links[i]; r.stateAt > 0 {
-				copy(record[r.stateAt:], states[:r.words])
+			if r.stateAt > 0 {
+				copy(record[r.keyWords:], states[:r.words])
 			}
 			hashes[i] = Hash(keys[:r.keyWords], e.seed)
 			prefetch(unsafe.Pointer(e.line(e.home(hashes[i]))))
@@ -106,7 +120,7 @@ func (r *Ranked) storeDistinct(first uint64, keys, links, states []uint64) {
 		for i, h := range hashes[:n] {
 			e.add(h, first+uint64(i))
 		}
-		first, links = first+uint64(n), links[n:]
+		first += uint64(n)
 	}
 }
 

@@ -107,7 +107,13 @@ func TestRankedAgainstQueue(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		r, err := NewRanked(o)
+		open := NewRanked
+		if seed&6 == 6 {
+			o.Disk, o.Dir = nil, ""
+			o.Memory *= 10
+			open = func(o RankedOptions) (*Ranked, error) { return NewHashedRanked(o, 64<<(seed&1), t.TempDir()) }
+		}
+		r, err := open(o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -139,5 +145,32 @@ func TestRankedAgainstQueue(t *testing.T) {
 			t.Errorf("%+v: got %d states by rules %d, want %d by %d", g, len(got), created, len(want), counts)
 		}
 		r.Free()
+	}
+}
+
+func TestPackedLinks(t *testing.T) {
+	const count = 150_000
+	links, random := newLinkTable(), rand.New(rand.NewPCG(1, 2))
+	defer links.open.free()
+	if err := links.open.ensure(0, count); err != nil {
+		t.Fatal(err)
+	}
+	var want []uint64
+	for number, parent := uint64(0), uint64(0); number < count; number++ {
+		if parent = min(number, parent+random.Uint64N(2)); random.IntN(500) == 0 {
+			parent = min(number, parent+random.Uint64N(300))
+		}
+		*links.at(number), want = parent<<linkRuleBits, append(want, parent<<linkRuleBits)
+		if random.IntN(1000) == 0 {
+			links.pack(number + 1)
+		}
+	}
+	for number, link := range want {
+		if got := links.get(uint64(number)); got != link {
+			t.Fatalf("link %d is %#x, want %#x", number, got, link)
+		}
+	}
+	if links.pack(count); links.bytes(count) > count/2 {
+		t.Errorf("%d links take %d bytes", count, links.bytes(count))
 	}
 }

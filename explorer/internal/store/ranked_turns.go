@@ -156,7 +156,7 @@ func (w *RankedWriter) number(p *portionState) {
 	}
 	a := r.buffer.arena
 	p.number = a.next.Load()
-	if err := a.ensure(p.number, n+1); err != nil {
+	if err := r.ensure(p.number, n+1); err != nil {
 		r.err, r.turns.closed, p.blocks = err, true, nil
 		return
 	}
@@ -203,7 +203,7 @@ func (w *RankedWriter) moveDue() {
 // move gives the records of a block the numbers from the given one on, and returns the next number.
 func (w *RankedWriter) move(b *scratchBlock, number uint64) uint64 {
 	const ahead = 16
-	e, v := w.set.buffer, &w.set.view
+	e, v, links := w.set.buffer, &w.set.view, &w.set.links
 	hashes := b.hashes[1 : b.end-b.first]
 	for _, h := range hashes[:min(ahead, len(hashes))] {
 		prefetch(unsafe.Pointer(e.line(e.home(h))))
@@ -213,12 +213,12 @@ func (w *RankedWriter) move(b *scratchBlock, number uint64) uint64 {
 			prefetch(unsafe.Pointer(e.line(e.home(hashes[i+ahead]))))
 		}
 		from := b.first + 1 + uint64(i)
-		record := v.at(from + 1)
-		link := *(*uint64)(unsafe.Add(record, 8*w.keyWords))
+		link := *links.at(from)
 		if link == duplicate {
 			continue
 		}
-		copyWords(v.at(number+1), record, w.stride)
+		copyWords(v.at(number+1), v.at(from+1), w.stride-1)
+		*links.at(number) = link
 		credit(w.created, link)
 		p := e.slotOf(h, from)
 		number++
@@ -245,7 +245,7 @@ func (r *Ranked) superseded(number uint64) *uint64 {
 
 // supersede discards a scratch record, whose slot now refers to an earlier candidate.
 func (r *Ranked) supersede(number uint64) {
-	atomic.StoreUint64(&r.buffered(number)[r.keyWords], duplicate)
+	atomic.StoreUint64(r.links.at(number), duplicate)
 	atomic.AddUint64(r.superseded(number), 1)
 }
 
@@ -294,7 +294,7 @@ func (r *Ranked) takeBlock() (b *scratchBlock) {
 		if r.opt.Memory > 0 {
 			most = min(most, r.opt.Memory/8/32)
 		}
-		if len(s.all) > 2*r.opt.Workers && records*uint64(r.stride) > most || r.buffer.arena.ensure(s.first+records, scratchRecords) != nil {
+		if len(s.all) > 2*r.opt.Workers && records*uint64(r.stride) > most || r.ensure(s.first+records, scratchRecords) != nil {
 			return nil
 		}
 		b = &scratchBlock{first: s.first + records}
@@ -316,7 +316,7 @@ func (r *Ranked) release(b *scratchBlock) {
 func (r *Ranked) reenterScratch() {
 	for _, b := range r.scratch.all {
 		for number := b.first + 1; number < b.end; number++ {
-			if r.buffered(number)[r.keyWords] != duplicate {
+			if *r.links.at(number) != duplicate {
 				r.buffer.add(b.hashes[number-b.first], number)
 			}
 		}

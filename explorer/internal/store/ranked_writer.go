@@ -230,7 +230,7 @@ func (w *RankedWriter) insert(c *rankedBatch, i int) {
 				k++
 			default:
 				// The record may be moved and overwritten meanwhile, but then its slot changes.
-				link, equal := readScratch(r.view.at(slot), key)
+				link, equal := readScratch(r.view.at(slot), r.links.at(slot&numberMask-1), key)
 				switch {
 				case atomic.LoadUint64(p) != slot:
 				case !equal:
@@ -247,13 +247,13 @@ func (w *RankedWriter) insert(c *rankedBatch, i int) {
 }
 
 // readScratch reports whether a record has the given key, and returns its link if so.
-func readScratch(record unsafe.Pointer, key []uint64) (link uint64, equal bool) {
+func readScratch(record unsafe.Pointer, link *uint64, key []uint64) (_ uint64, equal bool) {
 	for i, word := range key {
 		if atomic.LoadUint64((*uint64)(unsafe.Add(record, 8*i))) != word {
 			return 0, false
 		}
 	}
-	return atomic.LoadUint64((*uint64)(unsafe.Add(record, 8*len(key)))), true
+	return atomic.LoadUint64(link), true
 }
 
 // claim writes candidate i of c under the next number, and puts that number with the
@@ -261,9 +261,9 @@ func readScratch(record unsafe.Pointer, key []uint64) (link uint64, equal bool) 
 func (w *RankedWriter) claim(p *uint64, old, bits uint64, c *rankedBatch, i int) bool {
 	record, link := w.set.view.at(w.next+1), c.links[i]
 	copyWords(record, wordAt(c.states, i*w.keyWords), w.keyWords)
-	*(*uint64)(unsafe.Add(record, 8*w.keyWords)) = link
+	*w.set.links.at(w.next) = link
 	if w.stateAt > 0 {
-		copyWords(unsafe.Add(record, 8*w.stateAt), wordAt(c.payloads, i*w.words), w.words)
+		copyWords(unsafe.Add(record, 8*w.keyWords), wordAt(c.payloads, i*w.words), w.words)
 	}
 	if w.set.alone {
 		*p = bits | (w.next + 1)
@@ -298,7 +298,7 @@ func (w *RankedWriter) makeRoom() {
 		w.reported = w.next
 	}
 	if err == nil {
-		err = r.buffer.arena.ensure(w.next, BatchSize)
+		err = r.ensure(w.next, BatchSize)
 	}
 	if err != nil {
 		w.report(err)

@@ -33,6 +33,9 @@ func modes() (list []*mode) {
 			list = append(list, &mode{name: search.Name + " " + store.Name, command: check, run: runCheck,
 				flags: "--search " + search.Name + " --store " + store.Name, words: []string{search.Name, store.Name},
 				special: i > 0, lacks: lacks[search.Name]})
+			if m := list[len(list)-1]; search.Stores && !store.Whole {
+				m.special, m.lacks = false, effects
+			}
 		}
 	}
 	disk, shards := []string{"--dir", "directory"}, []string{"distributed", "shard"}
