@@ -49,15 +49,14 @@ func storedResult(t *testing.T, load func(Options) *Spec, seed int, counts *flat
 			}
 		})
 	default: // Each process has its own table of values.
-		o.Dir, o.Keep = t.TempDir(), true
+		o.Dir = t.TempDir()
 		for _, limit := range []int{max(1, depth/2), max(1, depth-1)} {
 			first := o
 			first.MaxDepth = limit
 			r, err := explorer.CheckSystem(t.Context(), flattest.WithFaults(load(Options{}).System(), uint64(seed+limit), counts), first)
-			if o.Resume = err == nil; err != nil {
+			o.Resume = err == nil && r.Checkpoint != ""
+			if !o.Resume {
 				o.Dir = t.TempDir()
-			} else if r.Kept != nil {
-				r.Kept.Leave()
 			}
 		}
 	}

@@ -141,7 +141,7 @@ func TestRankedAgainstQueue(t *testing.T) {
 			}
 			got = append(got, rankedNode{state[0], parent})
 		}
-		if want, counts := g.reference(); !slices.Equal(got, want) || created != counts || r.External() != (o.Dir != "") {
+		if want, counts := g.reference(); !slices.Equal(got, want) || created != counts || r.External() != (seed&2 != 0) {
 			t.Errorf("%+v: got %d states by rules %d, want %d by %d", g, len(got), created, len(want), counts)
 		}
 		r.Free()
