@@ -82,8 +82,8 @@ func TestFlatStatesWithLargeValuesMoveToDisk(t *testing.T) {
 	for extension, text := range map[string]string{".cfg": "INIT Init NEXT Next", ".tla": `---- MODULE M ----
 EXTENDS Integers
 VARIABLE f
-Init == f = [k \in 1..1000 |-> FALSE]
-Next == \E k \in 1..13 : f' = [f EXCEPT ![k] = TRUE]
+Init == f = [k \in 1..20 |-> FALSE]
+Next == \E k \in 1..14 : f' = [f EXCEPT ![k] = TRUE]
 ====`} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
@@ -94,9 +94,15 @@ Next == \E k \in 1..13 : f' = [f EXCEPT ![k] = TRUE]
 		t.Fatal(err)
 	}
 	var warnings []string
-	o := explorer.Options{Workers: 1, Check: []string{}, KeepGoing: true, Dir: t.TempDir(), Memory: 2 << 20, Warn: func(text string) { warnings = append(warnings, text) }}
-	r, err := explorer.CheckSystem(t.Context(), flattest.Compiled(spec.System(), 20), o)
-	if err != nil || !r.Complete || r.States.Distinct != 1<<13 || len(warnings) != 1 {
-		t.Errorf("got %+v, %v with the warnings %q", r, err, warnings)
+	o := explorer.Options{Workers: 1, Check: []string{}, KeepGoing: true, Dir: t.TempDir(), Memory: 400 << 10, Warn: func(text string) { warnings = append(warnings, text) }}
+	sys := flattest.Compiled(spec.System(), 200)
+	table, limit := sys.SideData, sys.LimitValues
+	r, err := explorer.CheckSystem(t.Context(), sys.Edit(func(m *core.System) {
+		if m.SideData == table { // The search allows the values 8 MiB beyond their share.
+			m.LimitValues = func(bytes int64) { limit(max(0, bytes-8<<20)) }
+		}
+	}), o)
+	if err != nil || !r.Complete || r.States.Distinct != 1<<14 || len(warnings) != 1 {
+		t.Errorf("got the error %v, the warnings %q and %+v", err, warnings, r)
 	}
 }
