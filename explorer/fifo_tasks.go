@@ -36,9 +36,10 @@ type visitors struct {
 	workers []*visitor
 	first   firstEvent
 
-	model     *core.System // the current copy, or nil
-	threshold atomic.Int64 // the bytes of values at which the copy is replaced; 0 until a state was visited
-	paused    atomic.Bool  // the workers must return
+	model     *core.System  // the current copy, or nil
+	encoding  *taskEncoding // of that copy
+	threshold atomic.Int64  // the bytes of values at which the copy is replaced; 0 until a state was visited
+	paused    atomic.Bool   // the workers must return
 
 	bytes, generated atomic.Uint64 // for progress reports
 }
@@ -56,6 +57,10 @@ type visitor struct {
 	_     [16]uint64 // avoids false sharing between workers
 	m     *core.System
 	codec core.Codec
+
+	recoded *recodedVisitor // nil for the original encoding
+	samples [][]uint64
+	visits  int
 
 	// filter is a direct-mapped cache of the keys that this worker has written. They
 	// precede everything that it writes later.
@@ -144,10 +149,11 @@ func (r *fifoTasks) visit(p *plan, i int) (*report, error) {
 // run visits all states of the task, with as many copies of the model as that takes.
 func (t *visitTask) run(workers []*visitor) error {
 	for {
-		if err := t.needModel(t.s.m); err != nil {
+		if err := t.needModel(t.s); err != nil {
 			return err
 		}
 		t.paused.Store(false)
+		t.recode(workers)
 		var wg sync.WaitGroup
 		for _, w := range workers {
 			wg.Go(w.run)
@@ -162,29 +168,34 @@ func (t *visitTask) run(workers []*visitor) error {
 		if !t.paused.Load() {
 			return nil
 		}
-		t.dropModel()
+		if t.full() {
+			t.dropModel()
+		}
 	}
 }
 
 // needModel creates a copy of the model if there is none.
-func (v *visitors) needModel(original *core.System) (err error) {
+func (v *visitors) needModel(s *search) (err error) {
 	if v.model != nil {
 		return nil
 	}
-	if v.model, err = original.NewCopy(); err != nil {
+	if v.model, err = s.m.NewCopy(); err != nil {
 		return err
 	}
 	v.model.LimitValues(v.valueLimit())
 	v.model.LimitCaches(int64(v.memory / cacheShare))
 	v.threshold.Store(0)
+	if v.encoding = new(taskEncoding); v.model.NewRecoder != nil {
+		v.encoding.recoder = v.model.NewRecoder(v.model, s.reduction())
+	}
 	return nil
 }
 
 // dropModel frees the copy of the model with its values and caches.
 func (v *visitors) dropModel() {
-	v.model = nil
+	v.model, v.encoding = nil, nil
 	for _, w := range v.workers {
-		w.m, w.codec = nil, nil
+		w.m, w.codec, w.recoded, w.samples, w.visits = nil, nil, nil, nil, 0
 	}
 	runtime.GC()
 }
@@ -224,8 +235,8 @@ func (w *visitor) run() {
 		w.codec = w.m.NewCodec()
 	}
 	o := t.s.expanderOptions(t.s.m)
-	o.Model, o.Stop = w.m, t.aborted
-	w.x = expand.NewFIFO(o, expand.Output{Offer: w.offer, Decided: w.Decided})
+	o.Model, o.Stop = w.adoptEncoding(), t.aborted
+	w.x = expand.NewFIFO(o, expand.Output{Offer: w.offer, Decided: w.Decided, CheapKeys: w.recoded != nil && !t.s.opt.Symmetry})
 	w.x.Begin(t.s.open)
 	if t.level == 0 {
 		w.at = event{expanding: true, rank: store.Root}
@@ -259,7 +270,12 @@ func (w *visitor) takeSlice() bool {
 
 // visitStates visits a few states, and reports whether the worker should continue.
 func (w *visitor) visitStates() bool {
-	t, generated := w.task, w.x.Tally.Generated
+	t, generated, visits := w.task, w.x.Tally.Generated, w.visits
+	defer func() {
+		if e := t.encoding; e.visited.Add(uint64(w.visits-visits)) >= e.roundEnd && e.recoder != nil && len(w.rest) > 0 {
+			t.paused.Store(true)
+		}
+	}()
 	for range 256 {
 		if t.aborted.Load() {
 			w.err = errAborted
@@ -280,7 +296,7 @@ func (w *visitor) visitStates() bool {
 		if w.values.Add(w.digest); t.s.opt.Sums {
 			w.sum.Add(sum.OfBytes(w.digest))
 		}
-		w.x.Load(&state[0], w.at.rank)
+		w.x.Load(&w.encoded(state)[0], w.at.rank)
 		if !t.first.precedes(w.at) {
 			w.x.Check()
 		}
@@ -300,12 +316,20 @@ func (w *visitor) visitStates() bool {
 
 // offer writes a successor, unless the worker remembers an earlier one with the same key.
 func (w *visitor) offer(key, state []uint64, rule uint16) {
-	fingerprint := w.codec.Fingerprint(key)
+	var fingerprint [2]uint64
+	if w.recoded == nil {
+		fingerprint = w.codec.Fingerprint(key)
+	} else {
+		fingerprint = w.task.encoding.hashOf(key)
+	}
 	entry := &w.filter[fingerprint[1]&uint64(len(w.filter)-1)]
 	if *entry == fingerprint {
 		return
 	}
-	*entry = fingerprint
+	if *entry = fingerprint; w.recoded != nil {
+		state = w.decoded(state)
+		fingerprint = w.codec.Fingerprint(w.recoded.keys.Identity(core.PtrOf(&state[0])))
+	}
 	credited := int(rule)
 	if w.task.level == 0 {
 		credited = -1
@@ -320,7 +344,7 @@ func (w *visitor) trail() trail { return trail{w.link.Key, uint64(w.task.level),
 func (w *visitor) Decided(i int, at expand.Where) {
 	to := w.trail()
 	if at == expand.Outside {
-		to = to.withExcluded(w.codec.Fingerprint(w.x.Finds[i].State))
+		to = to.withExcluded(w.codec.Fingerprint(w.decoded(w.x.Finds[i].State)))
 	}
 	w.finds[i].Merge(&expand.Find{At: at, State: to, Rank: w.at.rank})
 	if w.task.s.stopsAt(i) {

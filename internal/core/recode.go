@@ -47,6 +47,9 @@ type Recoding struct {
 	// function of a model.
 	NewConverter func() func(from, to Ptr)
 
+	// NewInverse, which a result of Restore may have, is NewConverter for the opposite direction.
+	NewInverse func() func(from, to Ptr)
+
 	// Describe is set in a result of Restore if the model has System.NewDecoder. It describes the
 	// encoding of all states that exist so far. No worker may run.
 	Describe func() []byte

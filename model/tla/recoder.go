@@ -249,7 +249,11 @@ func (r *recoder) recoding(from, to *compilation) *core.Recoding {
 }
 
 // Restore implements core.Recoder.
-func (r *recoder) Restore() *core.Recoding { return r.recoding(r.current, nil) }
+func (r *recoder) Restore() *core.Recoding {
+	restore := r.recoding(r.current, nil)
+	restore.NewInverse = r.recoding(nil, r.current).NewConverter
+	return restore
+}
 
 // Notes implements core.Recoder.
 func (r *recoder) Notes() []string {

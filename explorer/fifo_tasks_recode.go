@@ -1,0 +1,120 @@
+package explorer
+
+// This file lets tasks expand states in another encoding (see core.Recoder). The files keep
+// the original encoding, so each process chooses its own. A worker encodes each state that it
+// visits, and decodes only the successors that it has not just written.
+
+import (
+	"slices"
+	"sync/atomic"
+
+	"mc/explorer/internal/store"
+	"mc/internal/core"
+)
+
+const (
+	// The workers pause for the Recoder whenever their visits have doubled, within these bounds.
+	leastRound, mostRound = 256, 1 << 16
+	// A worker keeps one in sampleInterval of the states that it visits, and at most maxSamples.
+	sampleInterval, maxSamples = 7, 1024
+)
+
+// taskEncoding is the encoding of one copy of the model.
+type taskEncoding struct {
+	recoder   core.Recoder   // may be nil
+	system    *core.System   // nil for the original encoding
+	restoring *core.Recoding // from that of system
+	seed      uint64         // for the hashes of its keys
+
+	visited  atomic.Uint64
+	roundEnd uint64 // a value of visited
+}
+
+// recode asks the Recoder for the encoding of the next visits. No worker may run.
+func (t *visitTask) recode(workers []*visitor) {
+	e := t.encoding
+	visited := e.visited.Load()
+	e.roundEnd = visited + min(max(leastRound, visited), mostRound)
+	var samples [][]uint64
+	frontier := uint64(len(t.positions)) * uint64(t.slices-min(t.slices, int(t.taken.Load()))) / uint64(t.slices)
+	for _, w := range workers {
+		samples, frontier = append(samples, w.samples...), frontier+uint64(len(w.rest))
+	}
+	if e.recoder == nil || len(samples) == 0 || frontier == 0 || !t.expands {
+		return
+	}
+	encode := func(from, to core.Ptr) { t.model.Copy(to, from) }
+	if e.system != nil {
+		encode = e.restoring.NewInverse()
+	}
+	var next *core.Recoding
+	err := t.model.NewStepper(core.Exact).Guard(func() {
+		next = e.recoder.Recode(core.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers),
+			State: func(rank uint64, to core.Ptr) { encode(core.PtrOf(&samples[rank%uint64(len(samples))][0]), to) }})
+	})
+	switch {
+	case err != nil: // The table of values is full.
+		e.recoder = nil
+	case next == nil:
+	case next.System == t.model:
+		e.system = nil
+	default:
+		if e.system, e.restoring, e.seed = next.System, e.recoder.Restore(), seed(); e.restoring.NewInverse == nil {
+			e.system, e.recoder = nil, nil
+		}
+	}
+}
+
+// recodedVisitor is the part of a visitor that depends on the encoding.
+type recodedVisitor struct {
+	of             *core.System // the taskEncoding.system that the other fields belong to
+	system         *core.System
+	encode, decode func(from, to core.Ptr)
+	keys           *core.Stepper // of the original encoding
+	state          []uint64      // encoded
+	successor      []uint64      // decoded
+}
+
+// adoptEncoding returns the worker's System for the current encoding.
+func (w *visitor) adoptEncoding() *core.System {
+	switch e := w.task.encoding; {
+	case e.system == nil:
+		w.recoded = nil
+		return w.m
+	case w.recoded == nil || w.recoded.of != e.system:
+		w.recoded = &recodedVisitor{of: e.system, system: e.system.ForWorker(), encode: e.restoring.NewInverse(), decode: e.restoring.NewConverter(),
+			keys: w.m.NewStepper(w.task.s.reduction()), state: make([]uint64, e.system.Words()), successor: make([]uint64, w.m.Words())}
+		w.recoded.system.SetInterrupt(w.task.aborted.Load)
+	}
+	return w.recoded.system
+}
+
+// encoded returns a state that the worker visits in the current encoding.
+func (w *visitor) encoded(state []uint64) []uint64 {
+	if i := w.visits / sampleInterval % maxSamples; w.visits%sampleInterval == 0 && i < len(w.samples) {
+		copy(w.samples[i], state)
+	} else if w.visits%sampleInterval == 0 {
+		w.samples = append(w.samples, slices.Clone(state))
+	}
+	if w.visits++; w.recoded == nil {
+		return state
+	}
+	clear(w.recoded.state)
+	w.recoded.encode(core.PtrOf(&state[0]), core.PtrOf(&w.recoded.state[0]))
+	return w.recoded.state
+}
+
+// decoded returns a state in the original encoding. The result is valid until the next call.
+func (w *visitor) decoded(state []uint64) []uint64 {
+	if w.recoded == nil {
+		return state
+	}
+	clear(w.recoded.successor)
+	w.recoded.decode(core.PtrOf(&state[0]), core.PtrOf(&w.recoded.successor[0]))
+	return w.recoded.successor
+}
+
+// hashOf returns a hash of a key that is valid only for this encoding.
+func (e *taskEncoding) hashOf(key []uint64) [2]uint64 {
+	return [2]uint64{store.Hash(key, e.seed), store.Hash(key, ^e.seed*0x9e3779b97f4a7c15)}
+}
