@@ -53,6 +53,11 @@ func (f *fifoLevels) startRecoder() {
 	if s.m.NewRecoder == nil || f.dir != nil && s.m.NewDecoder == nil {
 		return
 	}
+	// Sampling creates values. If those cannot move to disk, they must not use up a small limit.
+	const sampleBytes = 8 << 20
+	if memory := s.stateMemory(); f.dir != nil && f.files.maxValueBytes == 0 && memory > 0 && memory < s.valueBytes()+sampleBytes {
+		return
+	}
 	f.recoder = s.m.NewRecoder(s.m, s.reduction())
 }
 
