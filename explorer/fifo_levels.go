@@ -337,6 +337,9 @@ func (f *fifoLevels) describe(r *Result[core.State]) {
 	if f.ended != nil && f.ended.Hashed {
 		n := float64(f.distinct())
 		r.Store, r.CollisionProbability, r.Values = StoreFP128, n*max(0, n-1)/0x1p129, s.countValues(f.ended.Values, 0)
+		if s.m.NewRecoder != nil {
+			r.Encoding = []string{"The files hold ordinary values. Each process decides for itself whether to expand them as flat states."}
+		}
 		return
 	}
 	if r.CollisionProbability = f.set.Omission(); f.recoder != nil {
