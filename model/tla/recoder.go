@@ -191,8 +191,9 @@ const evaluatorIsFaster = "the evaluator is faster for this model"
 func (r *recoder) review(p core.Progress, now milestone) {
 	c, perState, budget := r.current, now.perStateSince(r.since), now.work/trialShare
 	r.since, r.reviewAt = now, 3*now.work
-	if 2*perState > r.perState { // Deeper states also cost the evaluator more.
-		if original := r.sampler.trial(p, c, nil, budget).original; original > 0 && perState > original {
+	if 3*perState > r.perState { // Deeper states also cost the evaluator more.
+		// The evaluator's caches are emptier in a trial than in a search, so it gets an allowance.
+		if original := r.sampler.trial(p, c, nil, budget).original; original > 0 && 3*perState > 2*original {
 			r.stop(evaluatorIsFaster)
 			return
 		}

@@ -110,7 +110,11 @@ func (p *Program) guard(t *eval.Term, list *[]*eval.Term, sc *scope, at place) o
 	guards, reads := []*eval.Term{t}, p.reads(p.resolve(t, sc), sc)
 	for ; len(*list) > 0 && t.HasCode(); *list = (*list)[1:] {
 		other := (*list)[0]
-		both := reads.union(p.reads(p.resolve(other, sc), sc))
+		own := p.reads(p.resolve(other, sc), sc)
+		both := reads.union(own)
+		if sc != nil && sc.sieved && reads.hasFields() && len(own) > 0 && !own.hasFields() { // A sieve can use it on its own.
+			break
+		}
 		if other.IsPrimed() || !other.HasCode() || !p.isNarrow(both) || (sc == nil || !reads.hasFields()) && !slices.Equal(both, reads) {
 			break
 		}

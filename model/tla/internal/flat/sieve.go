@@ -62,7 +62,7 @@ func (s *sieve) load(m *Machine) *sieveState {
 	if state.known == nil {
 		state.known = new([1 << sieveBits]sieved)
 	}
-	state.whole, state.elements, state.loops = whole, state.elements[:0], 0
+	state.whole, state.elements, state.loops = value.None, state.elements[:0], 0
 	for i := range max(len(keys), len(values)) {
 		var e sieved
 		if keys == nil {
@@ -79,7 +79,7 @@ func (s *sieve) load(m *Machine) *sieveState {
 		}
 		state.elements, state.loops = append(state.elements, *known), state.loops|known.loops
 	}
-	m.work += int64(len(state.elements))
+	state.whole, m.work = whole, m.work+int64(len(state.elements))
 	return state
 }
 
@@ -170,7 +170,7 @@ func (p *Program) newSievedLoop(t *eval.Term, sc *scope) (*sievedLoop, *scope) {
 	if inner = inner.bind(nil); inner == nil {
 		return nil, nil
 	}
-	if f != nil {
+	if inner.sieved = true; f != nil {
 		inner.identifier, inner.standsFor = p.terms.ValueAt(f, t)
 	}
 	return &sievedLoop{loop: *l, sieve: &sieve{field: &p.layout.fields[shape.Field], overDomain: f != nil}}, inner

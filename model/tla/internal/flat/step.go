@@ -28,7 +28,7 @@ func (p *Program) newStep(t *eval.Term, sc *scope) operation {
 		return &choice{transform(t.Args(), part)}
 	case t.Kind() == eval.And:
 		return sequence(transform(t.Args(), part)...)
-	case t.Kind() == eval.Exists && !t.Exhaustive():
+	case t.Kind() == eval.Exists && !t.Exhaustive() && !p.reads(t.Arg(0), sc).overlaps(p.layout.chunked):
 		if op := p.exists(t, sc, false, func(inner *scope) operation { return p.step(t.Arg(1), inner) }); op != nil {
 			return op
 		}

@@ -13,7 +13,9 @@ const (
 )
 
 // Work returns the work that m has done.
-func (m *Machine) Work() int64 { return m.work + m.hitWork() + m.evaluator.Work() }
+func (m *Machine) Work() int64 {
+	return m.work + int64(m.iterations) + m.hitWork() + m.evaluator.Work()
+}
 
 func (m *Machine) hitWork() (work int64) {
 	for i := range m.tables {
