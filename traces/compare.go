@@ -24,7 +24,7 @@ type Comparison struct {
 	File    *File     `json:"-"`
 	Pairs   []Pair    `json:"pairs"`   // the start, then one per step of the trace
 	Parting int       `json:"parting"` // index of the first pair that is not the same; -1 if there is none
-	Broken  [2]bool   `json:"broken"`  // whether the property fails at the end
+	Broken  [2]bool   `json:"broken"`  // whether the property fails: at the end, or earlier in the second run
 	Witness [2]string `json:"witness"` // what it says there
 
 	// Evidence states the result of a search of the second model, if the caller ran one because
@@ -32,7 +32,7 @@ type Comparison struct {
 	Evidence  string `json:"evidence,omitempty"`
 	Confirmed bool   `json:"confirmed,omitempty"`
 
-	// Caveat is a clause that says why a TLA+ replay without a violation proves nothing, apart from skipped steps.
+	// Caveat is a clause that says why a replay without a violation proves nothing, apart from skipped steps.
 	Caveat string `json:"caveat,omitempty"`
 
 	Recovery *Recovery `json:"recovery,omitempty"`
@@ -132,6 +132,9 @@ func compare(own *Replayed[core.State], f *File, b *executor, aids insertable, n
 	c.out.last = c.path.Last()
 	c.out.Broken[0], c.out.Witness[0] = own.Broken, own.Witness
 	c.out.Broken[1], c.out.Witness[1] = c.judge()
+	if own.Broken && !c.out.Broken[1] && f.Verdict == model.Violated {
+		c.qualify()
+	}
 	for i, w := range c.out.Witness {
 		c.out.Witness[i] = f.Labelled(w)
 	}
@@ -224,13 +227,39 @@ func (c *companion) judge() (broken bool, why string) {
 	}
 	lasso := &core.Lasso{Path: c.path, Loop: c.after[c.f.Loop.To]}
 	if _, err := closing(c.b, lasso); err != nil {
-		return false, "the cycle does not close: no step returns to the state " + model.AfterStep(c.f.Loop.To)
+		c.out.Caveat = "the cycle does not close: no step returns to the state " + model.AfterStep(c.f.Loop.To)
+		return false, c.out.Caveat
 	}
 	got, err := assess(c.b, c.property, c.f.Loop, lasso)
 	if err != nil {
+		c.out.Caveat = "it could not evaluate the property on the cycle"
 		return false, err.Error()
 	}
 	return got.Broken, got.Why
+}
+
+// qualify examines a second run that does not end in the violation of a counterexample.
+// The run may violate the property earlier, or the property may not apply to it.
+func (c *companion) qualify() {
+	if c.property == nil {
+		c.out.Caveat = "that model has no property " + c.f.Property.Name
+		return
+	}
+	if c.property.Kind.Temporal() {
+		return
+	}
+	for n := range c.path.Steps {
+		if broken, why := decided(c.b, c.property, &core.Path{Start: c.path.Start, Steps: c.path.Steps[:n]}); broken {
+			step, _ := slices.BinarySearch(c.after, n)
+			c.out.Broken[1], c.out.Witness[1] = true, whichState(step)+", "+why.Text
+			return
+		}
+	}
+	if last := c.path.Last(); c.property.Waived != nil {
+		if why := c.property.Waived(last.Ptr()); why != "" {
+			c.out.Caveat = "the property is waived " + why
+		}
+	}
 }
 
 // differences are those between the two states, but for fields in which the

@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -77,5 +78,54 @@ func TestCompareTakesTheOtherRulesOwnSteps(t *testing.T) {
 	p := got.Pairs[6]
 	if len(p.Extra) != 1 || p.Extra[0].Rule != "Ask" || p.Other == nil {
 		t.Errorf("step 6: extra steps %v, want Ask before Restart", p.Extra)
+	}
+}
+
+// counter counts to 3. Its invariant is false at one value.
+func counter(bad uint8) *model.Model[uint8] {
+	return &model.Model[uint8]{
+		Name: "counter",
+		Init: func(add func(uint8)) { add(0) },
+		Rules: []model.Rule[uint8]{{Name: "Add", Expand: func(s *uint8, out *model.Steps[uint8]) {
+			if *s < 3 {
+				*out.Step()++
+			}
+		}}},
+		Properties: []model.Property[uint8]{{Name: "good", Kind: model.Always, State: func(s *uint8) error {
+			if *s == bad {
+				return errors.New("the value is bad")
+			}
+			return nil
+		}}},
+	}
+}
+
+func TestCompareExaminesTheWholeSecondRun(t *testing.T) {
+	m := counter(3)
+	path := &model.Path[uint8]{Steps: []model.Transition[uint8]{{After: 1}, {After: 2}, {After: 3}}}
+	f, err := Record(m, path, Meta{MC: "test", Property: "good", Verdict: model.Violated})
+	if err != nil {
+		t.Fatal(err)
+	}
+	renamed, waived := counter(3), counter(9)
+	renamed.Properties[0].Name = "other"
+	waived.Properties[0].Waived = func(*uint8) string { return "after a reset" }
+	for name, c := range map[string]struct {
+		other           *model.Model[uint8]
+		witness, caveat string
+	}{
+		"fixed":             {counter(9), "", ""},
+		"violated earlier":  {counter(2), "after step 2, the value is bad", ""},
+		"violated at first": {counter(0), "in the initial state, the value is bad", ""},
+		"no such property":  {renamed, "", "that model has no property good"},
+		"waived":            {waived, "", "the property is waived after a reset"},
+	} {
+		got, err := Compare(m, f, c.other, [2]string{"a", "b"})
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		if got.Broken[1] != (c.witness != "") || got.Witness[1] != c.witness || got.Caveat != c.caveat {
+			t.Errorf("%s: violated %t, witness %q, caveat %q", name, got.Broken[1], got.Witness[1], got.Caveat)
+		}
 	}
 }

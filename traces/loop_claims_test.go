@@ -109,6 +109,9 @@ func TestLoopsThatDoNotClose(t *testing.T) {
 	b.Rules[1].Expand = func(*uint8, *model.Steps[uint8]) {} // a lamp that is never switched off
 	got, err := Compare(m, f, b, [2]string{"a", "b"})
 	if err != nil || !got.Broken[0] || got.Broken[1] || got.Witness[1] != "the cycle does not close: no step returns to the state at the start" {
-		t.Errorf("%+v, %v", got, err)
+		t.Fatalf("%+v, %v", got, err)
+	}
+	if !got.Inconclusive() {
+		t.Error("the replay counts as a fix, although the lamp never works in either model")
 	}
 }

@@ -158,3 +158,15 @@ func TestControlKeepsOutputFiles(t *testing.T) {
 	runLine(t, verdict.OK, "check c.yaml")
 	wantText(t, readText(t, "out.json"), "true")
 }
+
+func TestCheckSkipsCopiesInShardedRun(t *testing.T) {
+	broken := strings.Replace(counterConfig, "Fixed = TRUE", "Fixed = FALSE", 1)
+	workspace(t, map[string]string{
+		"s/Counter.tla": counterModule, "s/Counter.cfg": broken, "s/c.yaml": counterSpec("c", "set: {Fixed: TRUE}"),
+		"own/run.json": "{}", "own/modules/Counter.tla": counterModule, "own/modules/Counter.cfg": broken,
+	})
+	runLine(t, verdict.OK, "shard init --run s/run s/c.yaml")
+	runLine(t, verdict.OK, "check -q s")
+	runLine(t, verdict.Safety, "check -q s/run/modules")
+	runLine(t, verdict.Safety, "check -q own") // It only looks like a run.
+}

@@ -285,7 +285,7 @@ func (g *grader) must(out *report.Outcome, i int) (bool, error) {
 		g.say("Your steps still violate the property %s when they are replayed with %s. The exercise requires a violation that this protocol version prevents. %s", p.Name, c.Names[1], m.Hint)
 		return false, nil
 	}
-	if p.Verdict == m.Is {
+	if p.Verdict == m.Is || p.Verdict == model.Vacuous && m.Is == model.Holds {
 		return true, nil
 	}
 	said := mismatch(p, m.Is)

@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/schedule"
@@ -376,13 +377,22 @@ func (e *entry) Compare(f *traces.File, other Entry, set map[string]string, name
 	if err != nil {
 		return nil, err
 	}
-	b, _, err := there.build(set, f.Without)
+	b, values, err := there.build(set, f.Without)
 	if err != nil {
 		return nil, err
 	}
 	c, err := traces.CompareSystem(a, f, b, names)
 	if err != nil {
 		return nil, err
+	}
+	if required := needs(b, f.Property.Name); len(required) > 0 && f.Verdict == model.Violated && !c.Broken[1] {
+		constants, err := there.Constants(set)
+		if err != nil {
+			return nil, err
+		}
+		if lacks := model.Unmet(constants, values, required); len(lacks) > 0 {
+			c.Caveat = "the property is vacuous without " + strings.Join(wording.Conditions(there.Name(), lacks), " and ")
+		}
 	}
 	traces.RecoverSystem(c, func(constants map[string]string) (*core.System, error) {
 		lifted := map[string]string{}

@@ -42,6 +42,10 @@ func (e *entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 	if err != nil {
 		return nil, err
 	}
+	constants, err := e.Constants(job.Set)
+	if err != nil {
+		return nil, err
+	}
 	run, err := e.language.Play(m, values, sc)
 	if err != nil {
 		return nil, err
@@ -56,7 +60,13 @@ func (e *entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 	if err := p.script(); err != nil {
 		return nil, err
 	}
-	return &p.out, p.properties()
+	err = p.properties()
+	for i, v := range p.out.Properties {
+		if v.Verdict == model.Vacuous {
+			p.out.Properties[i].Lacks = model.Unmet(constants, values, needs(m, v.Name))
+		}
+	}
+	return &p.out, err
 }
 
 // played is a script that was carried out.
@@ -116,6 +126,8 @@ func (p *played) judge(property *core.Property) (v report.Property, err error) {
 	case n >= 0:
 		v.Verdict = model.Violated
 		p.out.Verdict = model.Violated
+	case !p.meetsPremise(property):
+		v.Verdict = model.Vacuous
 	}
 	if n < 0 {
 		if last := p.path.Last(); property.Waived != nil {
@@ -143,6 +155,12 @@ func (p *played) first(property *core.Property) int {
 		}
 	}
 	return -1
+}
+
+// meetsPremise reports whether the property has no premise, or some state of the run satisfies it.
+func (p *played) meetsPremise(property *core.Property) bool {
+	return property.Premise == nil || property.Premise(p.path.Start.Ptr()) ||
+		slices.ContainsFunc(p.path.Steps, func(t core.Transition) bool { return property.Premise(t.After.Ptr()) })
 }
 
 // prefix is the run up to its n-th action.

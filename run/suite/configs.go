@@ -33,6 +33,9 @@ func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) 
 	}
 	modules := map[string][]string{} // by directory
 	entries := slices.DeleteFunc(filetree.List(dir, ".tla", ".cfg"), func(e filetree.Entry) bool {
+		if isRunCopy(dir, e.Path) {
+			return true
+		}
 		if specfile.IsModule(e.Path) {
 			modules[filepath.Dir(e.Path)] = append(modules[filepath.Dir(e.Path)], e.Path)
 		}

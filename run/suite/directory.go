@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"mc/explorer"
+	"mc/internal/core"
 	"mc/run/internal/filetree"
 	"mc/run/specfile"
 )
@@ -35,6 +37,7 @@ func (s *Suite) readYAML(dir string) (all []*specfile.Spec, err error) {
 	var data, broken []string
 	for _, entry := range filetree.YAML(dir) {
 		switch {
+		case isRunCopy(dir, entry.Path):
 		case errors.Is(entry.Err, filetree.ErrBrokenLink):
 			broken = append(broken, entry.Path)
 		case entry.Err != nil:
@@ -49,6 +52,16 @@ func (s *Suite) readYAML(dir string) (all []*specfile.Spec, err error) {
 	s.skip("YAML files that are not specs", data)
 	s.skip("broken symbolic links", broken)
 	return all, problems.Err()
+}
+
+// isRunCopy reports whether a file below dir is a copy that a distributed run keeps of its input.
+// It reads the run's manifest, so that a project with similar file names loses no spec.
+func isRunCopy(dir, file string) bool {
+	if !core.IsSourceCopy(file) || filetree.RealPath(filepath.Dir(file)) == filetree.RealPath(dir) {
+		return false
+	}
+	_, err := explorer.ReadShards(filepath.Join(filepath.Dir(file), ".."))
+	return err == nil
 }
 
 func (s *Suite) skip(kind string, files []string) {

@@ -36,7 +36,8 @@ func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict b
 		p := &out.Properties[i]
 		var f Finding
 		if e, given := expect[p.Name]; given {
-			f = expected(p, e, out.Exhaustive, limited, strict)
+			// A script has only one run, so no unexplored state can satisfy a premise.
+			f = expected(p, e, out.Exhaustive || out.Script != nil && p.Verdict == model.Vacuous && e.Verdict == model.Holds, limited, strict)
 		} else {
 			f = Finding{Code: unexpected(p, limited, strict)}
 		}

@@ -10,7 +10,7 @@ about: >-
   advance after b2 left the ISR.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2}
+set: {replicas: 3, min_insync_replicas: 2, track_restarts: on}
 check: [committed-never-lost, committed-somewhere, elr-well-formed, elr-complete, unclean-restart-excluded]
 refs: [D02, B23, B26, B27, B22, C15, KIP-966]
 steps:

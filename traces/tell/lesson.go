@@ -192,7 +192,9 @@ func (c lesson) ending() string {
 		return "is not violated under " + c.side(i) + unharmed(c.Comparison, i)
 	}
 	text := fmt.Sprintf("At the end of the trace, the property %s %s. The property %s.", name, verdict(0), verdict(1))
-	if c.Inconclusive() {
+	if c.Inconclusive() && c.Caveat != "" {
+		text += " The replay is inconclusive, because " + c.Caveat + "."
+	} else if c.Inconclusive() {
 		text += " The replay skipped steps, so it does not rule out a violation."
 	}
 	if c.Evidence != "" {

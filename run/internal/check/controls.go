@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"mc/explorer"
@@ -182,7 +183,7 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 	switch anyOne := control.violates == nil; {
 	case len(result.Failed) == len(targets), anyOne && len(result.Failed) > 0:
 		result.Result, result.Detail = report.ControlDetected, strings.Join(evidence, ", and ")
-		return judgeBounds(r, out, result)
+		return control.judgeBounds(r, out, result)
 	case len(open) == 0, !anyOne && len(passed) > 0:
 		result.Result, result.Detail = report.ControlMissed, whyMissed(r.Outcome, out, passed)
 		return verdict.Unmet
@@ -326,20 +327,34 @@ func (c Control) judgeError(ctx context.Context, err error, result *report.Contr
 
 // judgeBounds qualifies a failure that a control's search found with higher bounds than the spec's.
 // If the control also changes the protocol, the failure does not show that the spec detects that change.
-func judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) verdict.Code {
+func (c Control) judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) verdict.Code {
+	if out.Script != nil { // The steps are the only bound.
+		return verdict.OK
+	}
+	constants, err := c.entry.Constants(c.spec.Constants())
+	if err != nil {
+		result.Result, result.Detail = report.ControlError, err.Error()
+		return verdict.Fault
+	}
 	var raised []string
-	for _, b := range out.Budgets {
-		if slices.ContainsFunc(r.Outcome.Budgets, func(a explorer.BudgetUse) bool { return a.Constant == b.Constant && a.Limit < b.Limit }) {
-			raised = append(raised, wording.Constant(out.Model, b.Constant))
+	changesProtocol := false
+	for _, s := range out.Constants {
+		i := slices.IndexFunc(r.Outcome.Constants, func(own report.Setting) bool { return own.Name == s.Name })
+		if i < 0 || r.Outcome.Constants[i].Text == s.Text {
+			continue
+		}
+		before, wasBudget := limitOf(r.Outcome, s.Name)
+		after, isBudget := limitOf(out, s.Name)
+		isSize := slices.ContainsFunc(constants, func(k model.Constant) bool { return k.Name == s.Name && k.Role == model.OfBounds })
+		if wasBudget && before < after || isSize && isLess(r.Outcome.Constants[i].Text, s.Text) {
+			raised = append(raised, wording.Constant(out.Model, s.Name))
+		} else if !isBudget {
+			changesProtocol = true
 		}
 	}
 	if raised == nil {
 		return verdict.OK
 	}
-	changesProtocol := slices.ContainsFunc(out.Constants, func(s report.Setting) bool {
-		isBound := slices.ContainsFunc(out.Budgets, func(b explorer.BudgetUse) bool { return b.Constant == s.Name })
-		return !isBound && slices.ContainsFunc(r.Outcome.Constants, func(own report.Setting) bool { return own.Name == s.Name && own.Text != s.Text })
-	})
 	problem := "raises the bound " + strings.Join(raised, " and the bound ") + ", so it does not show that the spec's own bounds detect a bug"
 	if !changesProtocol {
 		r.Notes = append(r.Notes, "control "+result.Name+" "+problem)
@@ -348,4 +363,21 @@ func judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) 
 	result.Result = report.ControlInconclusive
 	result.Detail += ", but the control " + problem + ". Set the bounds in the spec, not in the control"
 	return verdict.Inconclusive
+}
+
+// limitOf returns the limit of the budget that a constant sets, if there is one.
+func limitOf(out *report.Outcome, constant string) (int, bool) {
+	for _, b := range out.Budgets {
+		if b.Constant == constant {
+			return b.Limit, true
+		}
+	}
+	return 0, false
+}
+
+// isLess reports whether a and b are integers and a is the smaller.
+func isLess(a, b string) bool {
+	x, errA := strconv.Atoi(a)
+	y, errB := strconv.Atoi(b)
+	return errA == nil && errB == nil && x < y
 }

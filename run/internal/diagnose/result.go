@@ -64,10 +64,10 @@ func (d *Diagnosis) summary() *report.Diagnosis {
 func (d *Diagnosis) confirmed() bool { return d.Search.Deep && d.Search.Remaining == 0 }
 
 // Confirm adds evidence to a comparison under r whose replay skipped steps. It runs the same
-// search as the diagnosis that suggests r.
+// search as the diagnosis that suggests r. That search cannot remove a caveat, such as a vacuous property.
 func Confirm(ctx context.Context, models registry.Models, r Rules, c *traces.Comparison) error {
 	f := c.File
-	if !c.Broken[0] || !c.Inconclusive() || f.Verdict != model.Violated || f.Loop != nil || f.Property.Name == model.DeadlockName {
+	if !c.Broken[0] || !c.Inconclusive() || c.Caveat != "" || f.Verdict != model.Violated || f.Loop != nil || f.Property.Name == model.DeadlockName {
 		return nil
 	}
 	own, err := Owner(models, f)
