@@ -2,9 +2,7 @@
 package tlaitf
 
 import (
-	"strconv"
-	"strings"
-
+	"mc/internal/itfvalue"
 	"mc/internal/tlatext"
 	"mc/traces/internal/jsontext"
 )
@@ -36,28 +34,9 @@ func itf(text string, depth int) jsontext.Tree {
 	case tlatext.Record:
 		return fields
 	}
-	return Atom(text)
-}
-
-// Atom is Value for a value without parts.
-func Atom(text string) jsontext.Tree {
-	switch {
-	case text == "TRUE" || text == "FALSE" || tlatext.IsInteger(text):
-		return jsontext.Tree{Literal: []byte(strings.ToLower(text))}
-	case tlatext.IsModelValue(text):
-		return quoted(text)
-	}
-	if content, err := strconv.Unquote(text); err == nil {
-		return quoted(content)
-	}
-	return tagged("#unserializable", quoted(text))
+	return jsontext.Tree{Literal: itfvalue.AppendAtom(nil, text)}
 }
 
 func tagged(tag string, value jsontext.Tree) jsontext.Tree {
 	return jsontext.Tree{Object: []jsontext.Member{{Key: tag, Value: value}}}
-}
-
-func quoted(text string) jsontext.Tree {
-	literal, _ := jsontext.Compact(text) // A string can always be encoded.
-	return jsontext.Tree{Literal: literal}
 }

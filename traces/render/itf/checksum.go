@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/itfvalue"
 	"mc/traces/internal/jsontext"
 )
 
@@ -39,7 +40,7 @@ func sorted(t jsontext.Tree) jsontext.Tree {
 // the trace comes from mc.state, which the trace's own checksums cover.
 func (h *stateHead) accepts(members []jsontext.Member) bool {
 	variables := jsontext.Tree{Object: members}
-	orderDependent := h.Picks == nil && !variables.Member(nondetPicks).Empty()
+	orderDependent := h.Picks == nil && !variables.Member(itfvalue.NondetPicks).Empty()
 	if orderDependent {
 		return h.keysSorted || digest(variables) == h.Sum
 	}

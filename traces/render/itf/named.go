@@ -1,21 +1,13 @@
 package itf
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 	"strings"
 
+	"mc/internal/itfvalue"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
-)
-
-// The variables in which Quint has the action that led to a state and what was chosen
-// for it.
-const (
-	actionTaken = "mbt::actionTaken"
-	nondetPicks = "mbt::nondetPicks"
-	atStart     = "init" // the action that leads to the first state
 )
 
 // argumentEncoder converts an action's argument to an ITF expression.
@@ -67,13 +59,13 @@ func withAction(variables []jsontext.Member, n *traces.Named, params []string, e
 	for _, p := range n.Picks {
 		names = append(names, p.Name)
 	}
-	for i, field := range fieldNames(names) {
-		own.Object = append(own.Object, jsontext.Member{Key: field, Value: loadable(pickOf(n, names[i], encode))})
+	for i, field := range itfvalue.FieldNames(names) {
+		own.Object = append(own.Object, jsontext.Member{Key: field, Value: jsontext.Tree{Literal: itfvalue.AppendSome(nil, encode(n.Picks[i]).Text(nil))}})
 	}
 	for _, name := range params {
 		all.Object = append(all.Object, jsontext.Member{Key: name, Value: pickOf(n, name, encode)})
 	}
-	variables = append(variables, jsontext.Member{Key: actionTaken, Value: text(cmp.Or(n.Rule, atStart))}, jsontext.Member{Key: nondetPicks, Value: own})
+	variables = append(variables, jsontext.Member{Key: itfvalue.ActionTaken, Value: text(cmp.Or(n.Rule, itfvalue.Init))}, jsontext.Member{Key: itfvalue.NondetPicks, Value: own})
 	return state{variables: variables, picks: all.Text(nil)}
 }
 
@@ -86,16 +78,6 @@ func pickOf(n *traces.Named, name string, encode argumentEncoder) jsontext.Tree 
 		}
 	}
 	return jsontext.Tree{Object: []jsontext.Member{{Key: "tag", Value: text(tag)}, {Key: "value", Value: value}}}
-}
-
-// loadable adds the field "kind" to an option whose value has a form such as #bigint or #set.
-// With only a tag and a value, itf-py would take that form for a record, and fail.
-func loadable(option jsontext.Tree) jsontext.Tree {
-	if form, tagged := bytes.CutPrefix(option.Member("value").Text(nil), []byte(`{"#`)); tagged {
-		kind, _, _ := bytes.Cut(form, []byte(`"`))
-		option.Object = append(option.Object, jsontext.Member{Key: "kind", Value: text(string(kind))})
-	}
-	return option
 }
 
 func text(words string) jsontext.Tree {

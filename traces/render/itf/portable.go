@@ -1,40 +1,12 @@
 package itf
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"mc/internal/itfvalue"
 	"mc/traces/internal/jsontext"
 )
-
-// itf-py turns a record into a named tuple, so every field name must be a Python
-// identifier that is not a keyword and does not start with an underscore.
-var (
-	pythonKeywords = strings.Fields(`False None True and as assert async await break class continue def del elif else
-		except finally for from global if import in is lambda nonlocal not or pass raise return try while with yield`)
-	notIdentifier = regexp.MustCompile(`[^\pL\d_]`)
-	leadingLetter = regexp.MustCompile(`^\pL`)
-)
-
-// fieldNames returns distinct names that itf-py accepts for the fields of a record.
-func fieldNames(keys []string) (names []string) {
-	for _, key := range keys {
-		name := notIdentifier.ReplaceAllString(key, "_")
-		if !leadingLetter.MatchString(name) {
-			name = "f" + name
-		}
-		looksLikeVariant := key == "tag" && len(keys) == 2 && slices.Contains(keys, "value")
-		if looksLikeVariant || slices.Contains(pythonKeywords, name) {
-			name += "_"
-		}
-		for name != key && (slices.Contains(keys, name) || slices.Contains(names, name)) {
-			name += "_"
-		}
-		names = append(names, name)
-	}
-	return names
-}
 
 // portable rewrites the field names and literals of t that ITF readers reject.
 func portable(t jsontext.Tree) jsontext.Tree {
@@ -43,7 +15,7 @@ func portable(t jsontext.Tree) jsontext.Tree {
 		return single(t.Object[0].Key, portableList(t.Object[0].Value.Array))
 	case t.Object != nil:
 		out := jsontext.Tree{Object: []jsontext.Member{}}
-		for i, name := range fieldNames(keysOf(t.Object)) {
+		for i, name := range itfvalue.FieldNames(keysOf(t.Object)) {
 			out.Object = append(out.Object, jsontext.Member{Key: name, Value: portable(t.Object[i].Value)})
 		}
 		return out

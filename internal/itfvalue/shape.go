@@ -1,4 +1,4 @@
-package itf
+package itfvalue
 
 // This file chooses one JSON form for each place in the states of a TLA+ trace.
 //
