@@ -6,6 +6,8 @@
 // [Check] runs one subtest for each property. If a property has an unexpected verdict, its
 // subtest fails and prints the counterexample.
 //
+// [Drive] and [DriveTLA] test an implementation against a model.
+//
 // # Saved counterexamples
 //
 // Check saves a counterexample in testdata/mc/TestLock/PROPERTY.json, as go test saves a

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testgen"
 	"mc/model"
 )
 
@@ -28,6 +29,7 @@ type options struct {
 	expect    map[string]model.Verdict
 	constants map[string]string
 	short     uint64
+	walks     *testgen.Walks // nil for tests of every transition
 }
 
 // shortStates are the states of a search with -short.
@@ -59,3 +61,9 @@ func Short(states uint64) Option { return func(o *options) { o.short = states } 
 // Constants are what the model was made of, if it is of a template. Traces name them,
 // so that a program with that template can take their steps again.
 func Constants(set map[string]string) Option { return func(o *options) { o.constants = set } }
+
+// Walks makes [Drive] and [DriveTLA] run count random walks of at most depth steps, instead of
+// tests of every transition. Use it if the model is too large for those tests.
+func Walks(count, depth int, seed uint64) Option {
+	return func(o *options) { o.walks = &testgen.Walks{Count: count, Depth: depth, Seed: seed} }
+}

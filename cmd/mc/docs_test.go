@@ -78,8 +78,10 @@ func TestFirstExampleIsQuick(t *testing.T) {
 func refresh(t *testing.T, page, dir string) (fresh string, commands int) {
 	var out strings.Builder
 	inside := false
+	var file *fileBlock
 	for line := range strings.Lines(page) {
 		text := strings.TrimSuffix(line, "\n")
+		file = file.read(t, line, dir)
 		switch command, isCommand := strings.CutPrefix(text, "$ "); {
 		case strings.HasPrefix(text, consoleFence):
 			if text != consoleFence && text != slowFence {
@@ -107,6 +109,8 @@ func typed(t *testing.T, command, dir string) string {
 	command = strings.ReplaceAll(command, "go run ./cmd/mc", "mc")
 	cmd := exec.Command("sh", "-c", command)
 	cmd.Dir = withRecordings(t, dir)
+	checkout, _ := filepath.Abs("../..")
+	cmd.Env = append(cmd.Environ(), "CHECKOUT="+checkout)
 	var errs bytes.Buffer
 	cmd.Stderr = &errs
 	out, err := cmd.Output()

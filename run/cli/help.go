@@ -104,7 +104,7 @@ func (p *helpPage) overview(root *kong.Node, text helpText) {
 		}
 	}
 	for _, group := range []struct{ heading, names string }{
-		{"Model checking", "check simulate prove eval tlc translate list"},
+		{"Model checking", "check simulate prove tests eval tlc translate list"},
 		{"Counterexamples", "show replay explore graph"},
 		{text.Heading, "assess why explain matrix validate learn"},
 		{"Advanced", "run shard cert bench"},

@@ -31,6 +31,7 @@ type commands struct {
 	Check     checkCommand     `cmd:"" help:"Check invariants and liveness properties."`
 	Simulate  simulateCommand  `cmd:"" help:"Look for violations in random executions instead of checking every state."`
 	Prove     proveCommand     `cmd:"" help:"Prove invariants of a TLA+ module for executions of any length."`
+	Tests     testsCommand     `cmd:"" help:"Write behaviors of a model as tests for an implementation."`
 	Tlc       tlcCommand       `cmd:"" help:"Check a TLA+ module with TLC's command line, output and exit codes."`
 	Translate translateCommand `cmd:"" help:"Translate the PlusCal algorithm in a TLA+ module."`
 	Replay    replayCommand    `cmd:"" help:"Re-run a counterexample, optionally on another version of the protocol."`

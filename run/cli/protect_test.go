@@ -40,7 +40,7 @@ func TestNoCommandReplacesAnInput(t *testing.T) {
 		"check s.yaml -o ", "check s.yaml --report junit=", "check . --library lib --report sarif=", "check s.yaml --check Nothing --report markdown=",
 		"check Brace.tla --library lib --config other.conf --report junit=", "simulate s.yaml -o ", "graph s.yaml --format dot -o ",
 		"graph --around t.json --format dot -o ", "show t.json -o ", "bench s.yaml --profile ",
-		"prove s.yaml --invariant Inv -o ", "prove s.yaml --invariant Inv --report junit=",
+		"tests s.yaml -o ", "prove s.yaml --invariant Inv -o ", "prove s.yaml --invariant Inv --report junit=",
 	} {
 		for _, output := range []string{"Brace.tla", "other.conf", "lib/Base.tla", "soft", "hard"} {
 			_, stderr := runLine(t, verdict.Usage, command+output)

@@ -62,6 +62,13 @@ func (e *entry) build(set map[string]string, without []string) (*core.System, mo
 	return m, values, err
 }
 
+// System returns the model of a job. It is not part of Entry, because only mc's own packages can use the result.
+func (e *entry) System(job Job) (_ *core.System, err error) {
+	defer e.guard(&err)
+	m, _, err := e.build(job.Set, job.Without)
+	return m, err
+}
+
 // buildFor makes the model of a trace. A TLA+ specification keeps the constants that it was loaded with.
 func (e *entry) buildFor(f *traces.File) (*core.System, model.Values, error) {
 	if e.module != nil {

@@ -18,6 +18,9 @@ examples:
   prove:
     - {run: mc prove KafkaReplication, does: Prove that Kafka keeps committed records}
     - {run: mc prove SPEC --invariant NAME, does: Check your own inductive invariant}
+  tests:
+    - {run: mc tests SPEC -o tests/, does: Write tests that take every transition}
+    - {run: mc tests SPEC --walks 100, does: "Print 100 random walks, one on each line"}
   tlc:
     - {run: mc tlc -workers auto -config MC.cfg SPEC, does: Check a module as TLC does}
     - {run: mc tlc --launcher DIR, does: "Write DIR/bin/java, which runs mc in place of TLC"}

@@ -33,6 +33,10 @@ func Parse(text []byte) (*traces.File, error) {
 	if text := bounded.TrimBOM(text); bytes.Contains(text, []byte(`"mc.file"`)) && json.Unmarshal(text, &large) == nil && large.Meta.File != nil {
 		return readStream(bytes.NewReader(text))
 	}
+	if isExportedTest(bounded.TrimBOM(text)) {
+		return nil, &traces.FileError{Where: `key "#meta"`, Problem: "the file is an exported test, which does not record its model",
+			Remedy: "run it with a test driver"}
+	}
 	var d document
 	if err := traces.Decode(bounded.TrimBOM(text), &d); err != nil {
 		return nil, err
@@ -65,6 +69,16 @@ func Parse(text []byte) (*traces.File, error) {
 		return nil, err
 	}
 	return f, nil
+}
+
+// isExportedTest reports whether text starts with a behavior that package testgen wrote.
+func isExportedTest(text []byte) bool {
+	var test struct {
+		Meta struct {
+			Number int `json:"mc.test"`
+		} `json:"#meta"`
+	}
+	return bytes.Contains(text, []byte(`"mc.test"`)) && json.NewDecoder(bytes.NewReader(text)).Decode(&test) == nil && test.Meta.Number > 0
 }
 
 func checkLoop(loop *int, f *traces.File) error {

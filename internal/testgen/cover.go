@@ -1,0 +1,116 @@
+package testgen
+
+// This file chooses behaviors that take every edge of a Graph.
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"mc/internal/core"
+)
+
+// Cover is a list of behaviors that together take every edge of a Graph and start in every initial state.
+type Cover struct {
+	graph *Graph
+	plans []plan // shortest first
+}
+
+// plan is a behavior: a shortest path to a node, and then some edges that no other plan has in its tail.
+type plan struct {
+	node   int32
+	length int32
+	tail   []int32
+}
+
+// Cover plans the behaviors. Each follows a shortest path to an edge that is not yet taken, and continues
+// along such edges until it has depth steps. Cover may add nodes to the classes of g. If a limit
+// prevents that, the behaviors are shorter but still take every edge.
+func (g *Graph) Cover(ctx context.Context, depth int) *Cover {
+	defer g.model.limitEvaluation(ctx, g.memory)()
+	c := &Cover{graph: g}
+	used := make([]int32, len(g.nodes)) // how many of each node's edges are in a tail
+	open := func(n int32) bool { return g.nodes[n].first+used[n] < g.nodes[n].end }
+	tails := make([]int32, 0, g.Transitions())
+	for n := range int32(len(g.nodes)) {
+		if g.nodes[n].via < 0 && !open(n) {
+			c.plans = append(c.plans, plan{node: n})
+		}
+		for open(n) {
+			start, length := len(tails), g.nodes[n].depth
+			for at := n; len(tails) == start || int(length) < depth; length++ {
+				class := g.nodes[at].class
+				if !open(class) {
+					break
+				}
+				e, possible := g.edgeLike(ctx, g.nodes[class].first+used[class], at)
+				if !possible {
+					break
+				}
+				used[class]++
+				tails, at = append(tails, e), g.edges[e].to
+			}
+			c.plans = append(c.plans, plan{n, length, tails[start:]})
+		}
+	}
+	slices.SortStableFunc(c.plans, func(a, b plan) int { return cmp.Compare(a.length, b.length) })
+	return c
+}
+
+// edgeLike returns an edge from a node that has the action and the two classes of edge e.
+// It asks the model, because the states of a class need not have the same steps.
+func (g *Graph) edgeLike(ctx context.Context, e, from int32) (like int32, found bool) {
+	original, stepper := g.edges[e], g.model.stepper
+	if original.from == from {
+		return e, true
+	}
+	if ctx.Err() != nil || g.full() {
+		return 0, false
+	}
+	// After an error, the behavior ends here, and another one takes the original edge.
+	_ = stepper.RuleSuccessors(int(original.action.Rule), g.nodes[from].state.Ptr(), func(step *core.Step) {
+		if found || step.Action != original.action || !step.Within() {
+			return
+		}
+		if class, known := g.classes[g.key(step.State)]; known && class == g.nodes[original.to].class {
+			like, found = int32(len(g.edges)), true
+			g.edges = append(g.edges, edge{step.Action, from, g.add(step.State, like, g.nodes[from].depth+1)})
+			g.originals = append(g.originals, e)
+		}
+	})
+	return like, found
+}
+
+// Visit visits the behaviors until visit refuses one. It returns the number of the graph's
+// transitions that the accepted ones take. The path is valid only during the call.
+func (c *Cover) Visit(visit func(*core.Path) (accepted bool)) (taken int) {
+	g := c.graph
+	var path core.Path
+	var edges []int32
+	counted := make([]bool, g.Transitions())
+	for _, p := range c.plans {
+		n := g.nodes[p.node]
+		for edges = edges[:0]; n.via >= 0; n = g.nodes[g.edges[n.via].from] {
+			edges = append(edges, n.via)
+		}
+		slices.Reverse(edges)
+		edges = append(edges, p.tail...)
+		path.Start, path.Steps = n.state, path.Steps[:0]
+		for _, e := range edges {
+			path.Steps = append(path.Steps, core.Transition{Action: g.edges[e].action, After: g.nodes[g.edges[e].to].state})
+		}
+		if !visit(&path) {
+			break
+		}
+		for _, e := range edges {
+			if copied := int(e) - len(counted); copied >= 0 {
+				e = g.originals[copied]
+			}
+			if !counted[e] {
+				counted[e] = true
+				taken++
+			}
+		}
+	}
+	return taken
+}

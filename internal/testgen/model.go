@@ -1,0 +1,96 @@
+// Package testgen generates tests for an implementation from a model.
+//
+// A test is a behavior: a path that starts in an initial state. [Graph.Cover] returns behaviors that
+// together take every transition, and [Walks] returns random ones. A [Writer] formats them as ITF.
+//
+// Invariants:
+//   - Every state of a behavior is exactly what the model produced from the state before it.
+//   - Every step of a behavior satisfies the state constraint and the action constraint.
+package testgen
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"mc/internal/core"
+	"mc/model"
+)
+
+// DefaultDepth is the default number of steps at which a test ends.
+const DefaultDepth = 100
+
+// DefaultMaxStates is the default number of states whose transitions the tests take.
+const DefaultMaxStates = 100_000
+
+// ErrNoInitialState reports a model without behaviors.
+var ErrNoInitialState = errors.New("the model has no initial state that satisfies its constraint, so it has no behaviors")
+
+// Model is a model whose actions have their arguments. It belongs to one goroutine.
+type Model struct {
+	*core.System
+	stepper *core.Stepper
+}
+
+// NewModel refuses a model whose steps depend on more than the current state.
+func NewModel(sys *core.System) (*Model, error) {
+	const remedy = "a test must depend only on the model's variables; use a variable, a constant or \\E instead"
+	if sys.Effects != nil {
+		return nil, fmt.Errorf("cannot generate tests because of %s; %s", sys.Effects.Reason, remedy)
+	}
+	if sys.Source != nil && sys.Source.Draws {
+		return nil, fmt.Errorf("cannot generate tests: the specification uses a random operator; %s", remedy)
+	}
+	if sys.Init == nil {
+		return nil, ErrNoInitialState
+	}
+	sys = sys.ForWorker().Labelled()
+	return &Model{sys, sys.NewStepper(core.Forget)}, nil
+}
+
+// Successors visits the steps from s, including those that violate a constraint.
+func (m *Model) Successors(s core.State, visit func(step core.Transition, within bool)) error {
+	return m.stepper.Successors(s.Ptr(), func(step *core.Step) {
+		visit(core.Transition{Action: step.Action, After: m.State(step.State)}, step.Within())
+	})
+}
+
+// ActionName returns the name of an action, without its arguments.
+func (m *Model) ActionName(a model.Action) string { return m.Rules[a.Rule].Name }
+
+// limitEvaluation makes the model's own evaluation respect ctx and a memory limit, until restore is called.
+func (m *Model) limitEvaluation(ctx context.Context, memory uint64) (restore func()) {
+	if m.SetInterrupt == nil || m.LimitValues == nil {
+		return func() {}
+	}
+	m.SetInterrupt(func() bool { return ctx.Err() != nil })
+	m.LimitValues(int64(memory))
+	return func() {
+		m.SetInterrupt(func() bool { return false })
+		m.LimitValues(0)
+	}
+}
+
+// exceeds reports whether the given bytes and the model's values exceed a limit. Zero means no limit.
+func (m *Model) exceeds(bytes int, limit uint64) bool {
+	if m.SideData != nil {
+		bytes += int(m.SideData.Bytes())
+	}
+	return limit != 0 && uint64(bytes) > limit
+}
+
+// stateBytes estimates the memory of a state in a list and a map.
+func (m *Model) stateBytes() int { return 8*m.Words() + 128 }
+
+// limitOf returns the limit that ended an evaluation with err, or nil.
+func limitOf(ctx context.Context, err error) error {
+	switch {
+	case err == nil:
+		return nil
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case errors.Is(err, core.ErrMemory), errors.Is(err, core.ErrAbandoned):
+		return core.ErrMemory
+	}
+	return nil
+}

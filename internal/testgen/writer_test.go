@@ -1,0 +1,52 @@
+package testgen
+
+import (
+	"strings"
+	"testing"
+
+	"mc/internal/core"
+	"mc/model"
+)
+
+type members uint8
+
+func (m members) Named() any { return model.Names{"a", "b"}[:m] }
+
+type club struct {
+	Open    bool
+	Members members
+	Rooms   [2]struct{ Seats int8 }
+}
+
+func TestWriterFormatsGoModel(t *testing.T) {
+	m := must(NewModel(core.Of(&model.Model[club]{
+		Name: "club", Init: func(add func(club)) { add(club{}) },
+		Rules: []model.Rule[club]{{
+			Name:   "Join",
+			Params: []model.Param{{Name: "from", Show: func(uint8) string { return "a" }}, {Name: "n"}},
+			Expand: func(s *club, out *model.Steps[club]) {
+				if !s.Open {
+					next := out.Step(0, 7)
+					next.Open, next.Members, next.Rooms[0].Seats = true, 1, -2
+				}
+			},
+		}},
+	})))
+	g, w := must(Explore(t.Context(), m, Limits{})), NewWriter(m)
+	if err := w.ObserveGraph(t.Context(), g); err != nil {
+		t.Fatal(err)
+	}
+	var got []byte
+	g.Cover(t.Context(), 1).Visit(func(path *core.Path) bool {
+		got = must(w.Append(got, 1, path))
+		return true
+	})
+	want := strings.ReplaceAll(`{"#meta":{"format":"ITF","mc.test":1,"source":"club"},
+"vars":["Members","Open","Rooms","mbt::actionTaken","mbt::nondetPicks"],"states":[
+{"#meta":{"index":0},"Members":{"#set":[]},"Open":false,"Rooms":[],"mbt::actionTaken":"init","mbt::nondetPicks":{}},
+{"#meta":{"index":1},"Members":{"#set":["a"]},"Open":true,"Rooms":[{"Seats":{"#bigint":"-2"}}],"mbt::actionTaken":"Join",
+"mbt::nondetPicks":{"from_":{"tag":"Some","value":"a"},"n":{"tag":"Some","value":{"#bigint":"7"},"kind":"bigint"}}}]}`, "\n", "") + "\n"
+	if string(got) != want {
+		t.Errorf("got  %swant %s", got, want)
+	}
+}

@@ -1,0 +1,108 @@
+package mctest
+
+// This file has the API that tests an implementation against a model.
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/tla"
+)
+
+// Step is an action for an implementation to perform. [Arg] returns its arguments.
+type Step struct {
+	// Action is the name of the action. It is "init" at the start of each behavior, where the
+	// implementation must be reset. The arguments of "init" are the variables of the initial state.
+	Action string
+
+	arguments []model.Field
+	bytes     []uint8 // the arguments as a Go model has them
+}
+
+// Arg returns the named argument of a step, converted as [DriveTLA] describes. For a Go model,
+// T may also be the parameter's own type. The test fails if the step has no such argument,
+// or if its value does not fit T.
+func Arg[T any](step Step, name string) (value T) {
+	var names []string
+	for i, argument := range step.arguments {
+		if names = append(names, argument.Name); argument.Name != name {
+			continue
+		}
+		if target := reflect.ValueOf(&value).Elem(); step.bytes != nil && target.Kind() == reflect.Uint8 {
+			target.SetUint(uint64(step.bytes[i]))
+		} else if err := decode(argument.Value, target); err != nil {
+			panic(abort{fmt.Errorf("argument %s of %s: %w", name, step.Action, err)})
+		}
+		return value
+	}
+	panic(abort{fmt.Errorf("%s has no argument %q; its arguments are (%s)", step.Action, name, strings.Join(names, ", "))})
+}
+
+// DriveTLA tests an implementation against a TLA+ or PlusCal specification. It runs behaviors that
+// together take every transition, shortest first. For each step it calls apply, and then compares the
+// result of read with the model's state. An error or a panic in either function is also a failure.
+// A failure prints the shortest failing behavior that DriveTLA can find, and saves it for mc replay
+// in testdata/mc/TESTNAME/behavior.json.
+//
+// V is a struct with one exported field for each variable to compare. Names match regardless of case
+// and underscores. Values are converted to the types of the fields:
+//
+//	Boolean, integer       bool, an integer type
+//	string, model value    string; a model value also fits any other pointer, as nil
+//	sequence, tuple        a slice or an array; a struct with a field for each item
+//	set                    map[T]bool or map[T]struct{}
+//	function, record       a map; a struct, for the fields that it has
+//
+// The type any accepts all of these except sets and functions.
+//
+// If an action has several outcomes for the same arguments, the implementation may choose any of them.
+// DriveTLA then applies every enabled action in each state that the implementation reaches. The test
+// fails if that is impossible, if an action is never applied, or if the model has more than
+// 100,000 states. [With] changes that limit through MaxStates. With -short, DriveTLA runs only the tests
+// of the first states (see [Short]), and marks the test as skipped if they pass.
+func DriveTLA[V any](t *testing.T, spec *tla.Spec, apply func(Step) error, read func() V, given ...Option) {
+	t.Helper()
+	drive(t, spec.System(), implementationOf(apply, read), optionsOf(given))
+}
+
+// Drive is [DriveTLA] for a Go model. V is either S, or a struct whose fields have the names of fields of S.
+// In such a struct, a number with a String method is a string.
+func Drive[S comparable, V any](t *testing.T, m *model.Model[S], apply func(Step) error, read func() V, given ...Option) {
+	t.Helper()
+	impl := implementationOf(apply, read)
+	if reflect.TypeFor[V]() == reflect.TypeFor[S]() {
+		impl.whole = func(s core.State) any { return core.ValueOf[S](s) }
+	}
+	drive(t, core.Of(m), impl, optionsOf(given))
+}
+
+// implementation is the code under test.
+type implementation struct {
+	apply func(Step) error
+	read  func() any
+	view  reflect.Type         // of the results of read
+	whole func(core.State) any // set if view is the model's own state type
+}
+
+func implementationOf[V any](apply func(Step) error, read func() V) implementation {
+	return implementation{apply: apply, read: func() any { return read() }, view: reflect.TypeFor[V]()}
+}
+
+// comparison treats nil as empty, and includes the unexported fields of a Go model's state.
+var comparison = cmp.Options{cmpopts.EquateEmpty(), cmp.Exporter(func(reflect.Type) bool { return true })}
+
+// abort is the panic value for an error in the test or the model, as opposed to the implementation.
+type abort struct{ err error }
+
+func abortOn(err error) {
+	if err != nil {
+		panic(abort{err})
+	}
+}

@@ -1,0 +1,74 @@
+package mctest
+
+// This file searches for a shorter failure.
+
+import (
+	"slices"
+
+	"mc/internal/core"
+)
+
+// maxShorteningSteps limits the search for a failure that depends on state which the model lacks.
+const maxShorteningSteps = 50_000
+
+// shortening is the search. It ends when the follower has taken limit steps.
+type shortening struct {
+	*follower
+	best  *failure
+	limit int
+}
+
+// shorten first tries the shortest behavior to each transition. That finds a shortest failure unless the
+// fault depends on state that the model lacks. It then removes steps, and finally tries all shorter tests.
+func (d *driver) shorten(first *failure) *failure {
+	d.passed = nil
+	s := &shortening{follower: &d.follower, best: first}
+	starts := []core.State{first.start}
+	if d.graph != nil {
+		starts = d.graph.Initial()
+		d.graph.Cover(d.t.Context(), 0).Visit(func(path *core.Path) bool {
+			return len(path.Steps) < len(s.best.labels) && s.passes(s.testOf(path)) != nil
+		})
+	}
+	s.limit = s.steps + maxShorteningSteps
+	s.removeSteps()
+	for length := 1; length < len(s.best.labels); length++ {
+		for _, start := range starts {
+			s.tryAll(test{start: start}, length)
+		}
+	}
+	return s.best
+}
+
+// passes returns the last positions of a test. If the test fails, it keeps the failure and returns nil.
+func (s *shortening) passes(t test) []*position {
+	last, failed := s.run(t)
+	if failed != nil {
+		s.best = failed
+	}
+	return last
+}
+
+// removeSteps removes consecutive steps that the failure does not need, the longest runs first.
+func (s *shortening) removeSteps() {
+	for size := len(s.best.labels) - 1; size > 0; size-- {
+		for i := 0; i+size < len(s.best.labels) && s.steps < s.limit; i++ {
+			if s.passes(test{s.best.start, slices.Concat(s.best.labels[:i], s.best.labels[i+size:])}) == nil {
+				size = len(s.best.labels)
+			}
+		}
+	}
+}
+
+// tryAll runs a test and its extensions up to the given length, while that is shorter than the failure.
+func (s *shortening) tryAll(t test, length int) {
+	if length >= len(s.best.labels) || s.steps >= s.limit {
+		return
+	}
+	if last := s.passes(t); last != nil && last[0].within && len(t.labels) < length {
+		s.expand(last[0].modelState)
+		for _, label := range last[0].labels {
+			s.tryAll(test{t.start, append(slices.Clip(t.labels), label)}, length)
+		}
+	}
+}

@@ -1,0 +1,308 @@
+package cli
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/testgen"
+	"mc/internal/wording"
+	"mc/report"
+	"mc/run/cli/form"
+	"mc/run/cli/outfile"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/verdict"
+)
+
+// testsCommand is mc tests.
+type testsCommand struct {
+	Spec  string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
+	Model string `placeholder:"NAME" help:"Use a built-in model with its default settings instead of a spec file (see mc list models)."`
+	variation
+
+	Walks *int    `placeholder:"N" help:"Write N random walks instead of tests of every transition."`
+	Seed  *uint64 `placeholder:"N" help:"Random seed for --walks. Default: 1."`
+	Depth *int    `placeholder:"N" help:"End a test after N steps. A test is longer only if no shorter one reaches its last transition. Default: 100."`
+
+	MaxStates *int        `placeholder:"N" help:"Take only the transitions of the first N states, in breadth-first order. Default: 100000."`
+	MaxTests  *int        `placeholder:"N" help:"Write only the N shortest tests."`
+	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. mc explores for at most half of it, and then writes tests."`
+	Memory    report.Size `placeholder:"SIZE" help:"Memory limit for the state graph, such as 4GiB. Default: up to 75% of the available memory."`
+
+	Output string `short:"o" placeholder:"FILE" help:"Write to FILE instead of standard output. If FILE is a directory or ends in a slash, mc replaces the files test-N.itf.json there, with one file for each test."`
+}
+
+// Help describes the output.
+func (c *testsCommand) Help() string {
+	return "The tests together take every transition of the model, shortest first. Each test is one line of JSON in the Informal Trace Format (ITF), with the action and its arguments at each step. This command checks no properties."
+}
+
+func (c *testsCommand) toDirectory() bool {
+	return c.Output != "" && (os.IsPathSeparator(c.Output[len(c.Output)-1]) || isDirectory(c.Output))
+}
+
+func (c *testsCommand) files() outfile.Plan {
+	plan := singleOutput(c.Output, c.Spec)
+	if c.toDirectory() {
+		plan.Outputs, plan.Dirs = nil, []string{c.Output}
+	}
+	return plan
+}
+
+func (c *testsCommand) validate() error {
+	for _, flag := range []struct {
+		name  string
+		value *int
+	}{{"--walks", c.Walks}, {"--depth", c.Depth}, {"--max-states", c.MaxStates}, {"--max-tests", c.MaxTests}} {
+		if n := given(flag.value, 1); n < 1 {
+			return usage("%s must be at least 1, got %d", flag.name, n)
+		}
+	}
+	switch {
+	case c.Model != "" && c.Spec != "":
+		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
+	case c.Model == "" && c.Spec == "":
+		return usage("no model to write tests for; name a spec (mc list specs) or a model (--model, mc list models)")
+	case c.Walks != nil && (c.MaxStates != nil || c.MaxTests != nil):
+		return usage("--max-states and --max-tests do not apply to random walks; limit them with --walks and --depth")
+	case c.Walks == nil && c.Seed != nil:
+		return usage("--seed requires --walks; add --walks N or remove --seed")
+	}
+	return nil
+}
+
+// testExport is a run of mc tests.
+type testExport struct {
+	*testsCommand
+	model  *testgen.Model
+	writer *testgen.Writer
+	memory uint64
+
+	tests, steps int    // written so far
+	coverage     string // the end of the summary
+	stopped      error  // the limit that left tests out
+}
+
+var errMaxTests = errors.New("the test limit was reached")
+
+// Run writes the tests.
+func (c *testsCommand) Run(w *world) error {
+	if err := c.validate(); err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	context.AfterFunc(ctx, stop)
+	exploring := ctx
+	if limit := time.Duration(c.Timeout); limit > 0 {
+		var cancel, cancelExploring func()
+		ctx, cancel = context.WithTimeout(ctx, limit)
+		defer cancel()
+		exploring, cancelExploring = context.WithTimeout(ctx, limit/2)
+		defer cancelExploring()
+	}
+	w.limits = specfile.Limits{Time: time.Duration(c.Timeout), Memory: c.Memory}
+	p, err := one(w, "write tests for", c.Spec, c.Model, overrides{variation: c.variation})
+	if err != nil {
+		return err
+	}
+	if c.Output != "" && !c.toDirectory() {
+		if err := writable(c.Output); err != nil {
+			return err
+		}
+	}
+	e := &testExport{testsCommand: c, memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
+	if e.model, err = testModel(p); err != nil {
+		return err
+	}
+	generate, err := e.prepare(ctx, exploring)
+	if errors.Is(err, context.Canceled) {
+		return ended{verdict.Interrupted}
+	} else if err != nil {
+		return failed(p.spec.Name, err)
+	}
+	if err := e.write(ctx, w, generate); err != nil {
+		return err
+	}
+	return e.conclude(w, p.spec.Name)
+}
+
+// A generator passes each test to accept, until that returns false.
+type generator func(accept func(*core.Path) bool) error
+
+// testModel builds the model of a plan.
+func testModel(p plan) (*testgen.Model, error) {
+	builder, ok := p.entry.(interface {
+		System(registry.Job) (*core.System, error)
+	})
+	if !ok {
+		return nil, usage("%s: cannot generate tests for this model; register it with run.Of", p.spec.Name)
+	}
+	sys, err := builder.System(p.job)
+	if err != nil {
+		return nil, failed(p.spec.Name, err)
+	}
+	m, err := testgen.NewModel(sys)
+	if err != nil {
+		return nil, usage("%s: %v", p.spec.Name, err)
+	}
+	return m, nil
+}
+
+// prepare explores the model until exploring ends, and shows the writer every value of the tests.
+func (e *testExport) prepare(ctx, exploring context.Context) (generator, error) {
+	e.writer = testgen.NewWriter(e.model)
+	if e.Walks != nil {
+		return e.prepareWalks(ctx, exploring)
+	}
+	g, err := testgen.Explore(exploring, e.model, testgen.Limits{MaxStates: given(e.MaxStates, testgen.DefaultMaxStates), Memory: e.memory})
+	if err != nil {
+		return nil, err
+	}
+	e.stopped = g.Stopped
+	cover := g.Cover(exploring, given(e.Depth, testgen.DefaultDepth))
+	return func(accept func(*core.Path) bool) error {
+		e.coverage = coverageOf(g, cover.Visit(accept))
+		return nil
+	}, e.writer.ObserveGraph(ctx, g)
+}
+
+// prepareWalks takes the walks once for the writer. The generator takes them again, so none is stored.
+func (e *testExport) prepareWalks(ctx, exploring context.Context) (generator, error) {
+	walks := testgen.Walks{Count: *e.Walks, Depth: given(e.Depth, testgen.DefaultDepth), Seed: 1, Memory: e.memory}
+	if e.Seed != nil {
+		walks.Seed = *e.Seed
+	}
+	var finished int
+	var failure error
+	err := walks.Run(exploring, e.model, func(path *core.Path) bool {
+		failure = e.writer.Observe(path)
+		finished++
+		return failure == nil
+	})
+	if asLimitError(err) != nil && finished > 0 {
+		e.stopped, err = err, nil
+	}
+	walks.Count, walks.Memory = finished, 0
+	e.coverage = fmt.Sprintf(", of %s with seed %d", wording.Count(*e.Walks, "random walk"), walks.Seed)
+	return func(accept func(*core.Path) bool) error {
+		return walks.Run(context.WithoutCancel(ctx), e.model, accept)
+	}, cmp.Or(failure, err)
+}
+
+func coverageOf(g *testgen.Graph, taken int) string {
+	text := fmt.Sprintf(", which take %d of the %s of %s", taken, wording.Count(g.Transitions(), "transition"), wording.Count(g.Explored, "state"))
+	if g.Reduced() {
+		text += " (equivalent states count as one)"
+	}
+	if g.States > g.Explored {
+		text += fmt.Sprintf("; mc did not explore %s", wording.Count(g.States-g.Explored, "more known state"))
+	}
+	return text
+}
+
+// write sends the tests to the output.
+func (e *testExport) write(ctx context.Context, w *world, generate generator) error {
+	lines := func(out io.Writer) error {
+		buffer := bufio.NewWriterSize(out, 1<<16)
+		err := e.emit(ctx, generate, func(test []byte) error {
+			_, err := buffer.Write(test)
+			return err
+		})
+		return cmp.Or(err, written(buffer.Flush()))
+	}
+	switch {
+	case e.Output == "":
+		return lines(w.out)
+	case !e.toDirectory():
+		return create(e.Output, lines)
+	}
+	if err := clearTests(e.Output); err != nil {
+		return written(err)
+	}
+	return e.emit(ctx, generate, func(test []byte) error {
+		// Append does not wait for the disk, which matters for thousands of files.
+		return outfile.Append(filepath.Join(e.Output, testFile(e.tests+1)), test)
+	})
+}
+
+// emit formats each test and passes it to put.
+func (e *testExport) emit(ctx context.Context, generate generator, put func(test []byte) error) error {
+	var test []byte
+	var failure error
+	err := generate(func(path *core.Path) bool {
+		if ctx.Err() != nil || e.MaxTests != nil && e.tests == *e.MaxTests {
+			e.stopped = cmp.Or(ctx.Err(), errMaxTests)
+			return false
+		}
+		if test, failure = e.writer.Append(test[:0], e.tests+1, path); failure == nil {
+			failure = written(put(test))
+		}
+		if failure == nil {
+			e.tests, e.steps = e.tests+1, e.steps+len(path.Steps)
+		}
+		return failure == nil
+	})
+	return cmp.Or(failure, err)
+}
+
+func testFile(number int) string { return fmt.Sprintf("test-%06d.itf.json", number) }
+
+// clearTests creates a directory, or removes its earlier tests, which a driver would otherwise still run.
+func clearTests(dir string) error {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return err
+	}
+	entries, err := os.ReadDir(dir)
+	for _, entry := range entries {
+		number, _ := strconv.Atoi(strings.TrimSuffix(strings.TrimPrefix(entry.Name(), "test-"), ".itf.json"))
+		if entry.Name() != testFile(number) {
+			continue
+		}
+		if !entry.Type().IsRegular() {
+			return fmt.Errorf("%s is not a regular file; remove it, or choose another directory", filepath.Join(dir, entry.Name()))
+		}
+		if _, err := outfile.Remove(filepath.Join(dir, entry.Name())); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// conclude prints the summary. It goes to standard error if the tests are on standard output.
+func (e *testExport) conclude(w *world, name string) error {
+	code, remark := verdict.Inconclusive, ""
+	switch {
+	case errors.Is(e.stopped, context.Canceled):
+		code, remark = verdict.Interrupted, "The tests are incomplete, because mc was interrupted.\n"
+	case e.stopped != nil:
+		flag := map[error]string{testgen.ErrMaxStates: "--max-states", errMaxTests: "--max-tests", core.ErrMemory: "--memory", context.DeadlineExceeded: "--timeout"}[e.stopped]
+		remark = "The tests are incomplete; raise " + flag + ", or use smaller constants.\n"
+	case e.steps == 0:
+		remark = "No test takes a step, because no action is enabled in its initial state.\n"
+	default:
+		code = verdict.OK
+	}
+	out := w.prose
+	if e.Output == "" || e.Output == os.Stdout.Name() {
+		out = w.err
+	}
+	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, wording.Count(e.tests, "test"), wording.Count(e.steps, "step"), e.coverage, code, remark)
+	if code != verdict.OK {
+		return ended{code}
+	}
+	return nil
+}

@@ -1,0 +1,105 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"mc/run/verdict"
+)
+
+var testsFiles = map[string]string{
+	"Own.tla": `---- MODULE Own ----
+EXTENDS Integers, TLC
+CONSTANT Procs
+VARIABLES owner, steps
+Init == owner = <<>> /\ steps = 0
+Take(p) == p \notin DOMAIN owner /\ owner' = (p :> 1) @@ owner /\ steps' = steps + 1
+Reset == owner' = <<>> /\ steps' = steps + 1
+Next == Reset \/ \E p \in Procs : Take(p)
+Never == FALSE /\ UNCHANGED <<owner, steps>>
+Broken == owner' = owner /\ steps' = 1 \div steps
+Level == TLCGet("level") < 3 /\ Next
+Perms == Permutations(Procs)
+Few == steps < 2
+====
+`,
+	"Own.cfg":     "INIT Init NEXT Next CONSTANT Procs = {a, b} VIEW owner SYMMETRY Perms",
+	"endless.cfg": "INIT Init NEXT Next CONSTANT Procs = {a, b}",
+	"few.cfg":     "INIT Init NEXT Next CONSTANT Procs = {a, b} CONSTRAINT Few",
+	"never.cfg":   "INIT Init NEXT Never CONSTANT Procs = {a}",
+	"broken.cfg":  "INIT Init NEXT Broken CONSTANT Procs = {a}",
+	"level.cfg":   "INIT Init NEXT Level CONSTANT Procs = {a}",
+	"Two.tla":     "---- MODULE Two ----\n(* --algorithm Two\nvariable x = 0;\nprocess P \\in {1, 2} begin Set: x := self; end process;\nend algorithm; *)\n====\n",
+}
+
+func TestTestsAreBehaviorsUnderViewAndSymmetry(t *testing.T) {
+	workspace(t, testsFiles)
+	stdout, stderr := runLine(t, verdict.OK, "tests Own.tla")
+	wantText(t, stderr, "8 of the 8 transitions of 4 states (equivalent states count as one) (exit 0)")
+	for line := range strings.Lines(stdout) {
+		var test struct {
+			States []struct {
+				Owner struct {
+					Map [][2]any `json:"#map"`
+				}
+				Steps struct {
+					N int `json:"#bigint,string"`
+				}
+			}
+		}
+		if err := json.Unmarshal([]byte(line), &test); err != nil || len(test.States) < 2 {
+			t.Fatalf("%v in %s", err, line)
+		}
+		for i, s := range test.States {
+			if s.Steps.N != i || s.Owner.Map == nil {
+				t.Errorf("state %d is wrong in %s", i, line)
+			}
+		}
+	}
+}
+
+func TestTestsResults(t *testing.T) {
+	workspace(t, testsFiles)
+	for _, c := range []struct {
+		line string
+		code verdict.Code
+		want string
+	}{
+		{"Two.tla", verdict.OK, `"mbt::actionTaken":"Set","mbt::nondetPicks":{"self":{"tag":"Some","value":{"#bigint":"2"}`},
+		{"Own.tla --config few.cfg", verdict.OK, "3 tests with 3 steps, which take 3 of the 3 transitions of 4 states"},
+		{"Own.tla --without Reset", verdict.OK, "4 of the 4 transitions"},
+		{"Own.tla --walks 3 --depth 5 --seed 2", verdict.OK, "3 tests with 15 steps"},
+		{"Own.tla --depth 1 --max-tests 2", verdict.Inconclusive, "2 of the 8 transitions"},
+		{"Own.tla --config endless.cfg --max-states 1", verdict.Inconclusive, "did not explore 3 more known states"},
+		{"Own.tla --config endless.cfg --memory 8MiB --max-tests 1", verdict.Inconclusive, "incomplete"},
+		{"Own.tla --config never.cfg", verdict.Inconclusive, "No test takes a step"},
+		{"Own.tla --config never.cfg --walks 2", verdict.Inconclusive, "No test takes a step"},
+		{"Own.tla --config broken.cfg", verdict.Fault, "Own.tla:10"},
+		{"Own.tla --config level.cfg", verdict.Usage, "TLCGet"},
+		{"Own.tla --walks 0", verdict.Usage, "at least 1"},
+		{"Own.tla --seed 3", verdict.Usage, "requires --walks"},
+		{"Own.tla --walks 2 --max-states 3", verdict.Usage, "do not apply"},
+	} {
+		stdout, stderr := runLine(t, c.code, "tests "+c.line)
+		wantText(t, stdout+stderr, c.want)
+	}
+}
+
+func TestTestsDirectoryHasOnlyCurrentTests(t *testing.T) {
+	workspace(t, testsFiles)
+	runLine(t, verdict.OK, "tests Own.tla --walks 5 -o out/")
+	if err := os.WriteFile("out/test-1.itf.json", []byte("mine"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	runLine(t, verdict.OK, "tests Own.tla --walks 2 -o out")
+	runLine(t, verdict.OK, "tests Own.tla --walks 2 -o all.jsonl")
+	files, _ := filepath.Glob("out/*")
+	if len(files) != 3 || readText(t, files[0])+readText(t, files[1]) != readText(t, "all.jsonl") || readText(t, files[2]) != "mine" {
+		t.Errorf("the directory has %v", files)
+	}
+	_, stderr := runLine(t, verdict.Usage, "replay "+files[0])
+	wantText(t, stderr, "exported test")
+}
