@@ -83,9 +83,9 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	m, err := testgen.NewModel(sys)
 	abortOn(err)
 	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}}
-	runBehavior := func(path *core.Path) bool {
+	runBehavior := func(path *testgen.Behavior) bool {
 		d.tests++
-		_, failed = d.run(d.testOf(path))
+		_, failed = d.run(d.testOf(&path.Path))
 		return failed == nil
 	}
 	if walks := d.options.walks; walks != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/internal/core"
+	"mc/internal/testgen"
 )
 
 // maxShorteningSteps limits the search for a failure that depends on state which the model lacks.
@@ -26,8 +27,8 @@ func (d *driver) shorten(first *failure) *failure {
 	starts := []core.State{first.start}
 	if d.graph != nil {
 		starts = d.graph.Initial()
-		d.graph.Cover(d.t.Context(), 0).Visit(func(path *core.Path) bool {
-			return len(path.Steps) < len(s.best.labels) && s.passes(s.testOf(path)) != nil
+		d.graph.Cover(d.t.Context(), 0).Visit(func(path *testgen.Behavior) bool {
+			return len(path.Steps) < len(s.best.labels) && s.passes(s.testOf(&path.Path)) != nil
 		})
 	}
 	s.limit = s.steps + maxShorteningSteps

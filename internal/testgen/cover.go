@@ -82,22 +82,23 @@ func (g *Graph) edgeLike(ctx context.Context, e, from int32) (like int32, found 
 }
 
 // Visit visits the behaviors until visit refuses one. It returns the number of the graph's
-// transitions that the accepted ones take. The path is valid only during the call.
-func (c *Cover) Visit(visit func(*core.Path) (accepted bool)) (taken int) {
+// transitions that the accepted ones take.
+func (c *Cover) Visit(visit func(*Behavior) (accepted bool)) (taken int) {
 	g := c.graph
-	var path core.Path
+	var path Behavior
 	var edges []int32
 	counted := make([]bool, g.Transitions())
 	for _, p := range c.plans {
-		n := g.nodes[p.node]
-		for edges = edges[:0]; n.via >= 0; n = g.nodes[g.edges[n.via].from] {
-			edges = append(edges, n.via)
+		root := p.node
+		for edges = edges[:0]; g.nodes[root].via >= 0; root = g.edges[g.nodes[root].via].from {
+			edges = append(edges, g.nodes[root].via)
 		}
 		slices.Reverse(edges)
 		edges = append(edges, p.tail...)
-		path.Start, path.Steps = n.state, path.Steps[:0]
+		path.Start, path.Steps, path.nodes = g.nodes[root].state, path.Steps[:0], append(path.nodes[:0], root)
 		for _, e := range edges {
 			path.Steps = append(path.Steps, core.Transition{Action: g.edges[e].action, After: g.nodes[g.edges[e].to].state})
+			path.nodes = append(path.nodes, g.edges[e].to)
 		}
 		if !visit(&path) {
 			break

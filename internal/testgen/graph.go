@@ -22,6 +22,9 @@ var ErrMaxStates = errors.New("the state limit was reached")
 type Limits struct {
 	MaxStates int // the number of states to expand
 	Memory    uint64
+
+	// Writer, if set, observes the graph as it grows, so that a time limit also covers that work.
+	Writer *Writer
 }
 
 // Graph is the part of a state graph that an exploration found.
@@ -83,7 +86,9 @@ func Explore(ctx context.Context, m *Model, limits Limits) (*Graph, error) {
 			g.Stopped = ErrMaxStates
 			return g, nil
 		}
-		err = g.expand(n, within)
+		if err = g.expand(n, within); err == nil && limits.Writer != nil {
+			err = limits.Writer.ObserveGraph(ctx, g)
+		}
 	}
 	if g.Stopped = limitOf(ctx, err); g.Stopped != nil {
 		return g, nil

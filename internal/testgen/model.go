@@ -26,6 +26,12 @@ const DefaultMaxStates = 100_000
 // ErrNoInitialState reports a model without behaviors.
 var ErrNoInitialState = errors.New("the model has no initial state that satisfies its constraint, so it has no behaviors")
 
+// Behavior is a test. One that a visit function receives is valid only during the call.
+type Behavior struct {
+	core.Path
+	nodes []int32 // the numbers of its states, if it comes from a Graph
+}
+
 // Model is a model whose actions have their arguments. It belongs to one goroutine.
 type Model struct {
 	*core.System

@@ -129,7 +129,7 @@ func (r randomModel) stateGraph() (starts map[place]bool, edges map[classArc]boo
 }
 
 // edgesOf fails unless the path is a behavior within the constraints.
-func (r randomModel) edgesOf(t *rapid.T, path *core.Path) (edges []classArc) {
+func (r randomModel) edgesOf(t *rapid.T, path *Behavior) (edges []classArc) {
 	s := core.ValueOf[place](path.Start)
 	if s.Steps != 0 || s.At == r.excluded || !slices.Contains(r.initial, s.At) {
 		t.Fatalf("%v is not an initial state", s)
@@ -159,7 +159,7 @@ func TestCoverTakesEveryEdge(t *testing.T) {
 		cover := g.Cover(context.Background(), depth)
 		starts, edges, length := map[place]bool{}, map[classArc]bool{}, 0
 		var taken []int // after each test
-		total := cover.Visit(func(path *core.Path) bool {
+		total := cover.Visit(func(path *Behavior) bool {
 			if len(path.Steps) < length || len(path.Steps) > max(depth, g.States) {
 				t.Fatalf("a test of %d steps follows one of %d", len(path.Steps), length)
 			}
@@ -176,7 +176,7 @@ func TestCoverTakesEveryEdge(t *testing.T) {
 		}
 		last := rapid.IntRange(0, len(taken)-1).Draw(t, "last test")
 		left := last + 1
-		if got := cover.Visit(func(*core.Path) bool { left--; return left >= 0 }); got != taken[last] {
+		if got := cover.Visit(func(*Behavior) bool { left--; return left >= 0 }); got != taken[last] {
 			t.Fatalf("%d tests take %d edges, but are counted as %d", last+1, taken[last], got)
 		}
 	})
@@ -188,7 +188,7 @@ func TestWalksAreBehaviors(t *testing.T) {
 		walks := Walks{Count: 5, Depth: 7, Seed: rapid.Uint64().Draw(t, "seed")}
 		var runs [2][][]classArc
 		for i := range runs {
-			err := walks.Run(context.Background(), must(NewModel(r.system())), func(path *core.Path) bool {
+			err := walks.Run(context.Background(), must(NewModel(r.system())), func(path *Behavior) bool {
 				last := core.ValueOf[place](path.Last())
 				if n := len(path.Steps); n != 7 && slices.ContainsFunc(r.arcs, func(a arc) bool { return r.allowed(last, a) }) {
 					t.Fatalf("a walk ends after %d steps", n)
@@ -232,7 +232,7 @@ func TestLimitsStopExploration(t *testing.T) {
 		{canceled, Limits{}, context.Canceled},
 	} {
 		g := must(Explore(c.ctx, scatter(1001), c.limits))
-		taken := g.Cover(c.ctx, 100).Visit(func(*core.Path) bool { return true })
+		taken := g.Cover(c.ctx, 100).Visit(func(*Behavior) bool { return true })
 		if !errors.Is(g.Stopped, c.want) || (g.Explored == 1001) != (c.want == nil) || taken != g.Transitions() {
 			t.Errorf("%+v: stopped by %v after %d states; the tests take %d of %d edges", c.limits, g.Stopped, g.Explored, taken, g.Transitions())
 		}
@@ -252,7 +252,7 @@ func BenchmarkExport(b *testing.B) {
 				}
 				var text []byte
 				steps := 0
-				cover.Visit(func(path *core.Path) bool {
+				cover.Visit(func(path *Behavior) bool {
 					text, steps = must(w.Append(text[:0], 1, path)), steps+len(path.Steps)
 					return true
 				})

@@ -17,11 +17,11 @@ type Walks struct {
 }
 
 // Run visits the behaviors until visit returns false. If a limit ends it, the error is
-// core.ErrMemory or that of the context. The path is valid only during the call.
-func (w Walks) Run(ctx context.Context, m *Model, visit func(*core.Path) bool) error {
+// core.ErrMemory or that of the context.
+func (w Walks) Run(ctx context.Context, m *Model, visit func(*Behavior) bool) error {
 	defer m.limitEvaluation(ctx, w.Memory)()
 	var initial []core.State
-	var path core.Path
+	var path Behavior
 	within := func(step *core.Step) bool {
 		if ctx.Err() != nil || m.exceeds((len(initial)+len(path.Steps))*m.stateBytes(), w.Memory) {
 			m.stepper.Abandon()

@@ -23,6 +23,12 @@ type Writer struct {
 	states  map[core.State][]byte
 	actions map[model.Action][]byte
 	cached  int
+
+	// These fields describe the Graph, if there is one.
+	graph        *Graph
+	nodes, edges int     // how many were observed
+	texts        []byte  // the formatted states of the first nodes
+	ends         []int32 // of those states in texts, after a 0
 }
 
 // NewWriter returns a Writer for the behaviors of m.
@@ -30,16 +36,16 @@ func NewWriter(m *Model) *Writer {
 	return &Writer{model: m, states: map[core.State][]byte{}, actions: map[model.Action][]byte{}}
 }
 
-// ObserveGraph observes all behaviors of a graph.
+// ObserveGraph observes all behaviors of a graph. Call it again after the graph has grown.
 func (w *Writer) ObserveGraph(ctx context.Context, g *Graph) error {
-	for _, a := range g.Actions() {
-		w.observeAction(a)
+	for w.graph = g; w.edges < len(g.edges); w.edges++ {
+		w.observeAction(g.edges[w.edges].action)
 	}
-	for _, n := range g.nodes {
+	for ; w.nodes < len(g.nodes); w.nodes++ {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if err := w.observeState(n.state); err != nil {
+		if err := w.observeState(g.nodes[w.nodes].state); err != nil {
 			return err
 		}
 	}
@@ -47,7 +53,7 @@ func (w *Writer) ObserveGraph(ctx context.Context, g *Graph) error {
 }
 
 // Observe observes one behavior.
-func (w *Writer) Observe(path *core.Path) error {
+func (w *Writer) Observe(path *Behavior) error {
 	for _, step := range path.Steps {
 		w.observeAction(step.Action)
 		if err := w.observeState(step.After); err != nil {
@@ -58,6 +64,10 @@ func (w *Writer) Observe(path *core.Path) error {
 }
 
 func (w *Writer) observeAction(a model.Action) {
+	if _, observed := w.actions[a]; observed {
+		return
+	}
+	w.actions[a] = nil
 	for _, f := range w.model.Arguments(a) {
 		w.encoder.Observe(itfvalue.Argument, f.Name, f.Value)
 	}
@@ -79,12 +89,16 @@ func (w *Writer) observeState(s core.State) error {
 }
 
 // Append appends a behavior as one line of JSON. Tests are numbered from 1.
-func (w *Writer) Append(out []byte, number int, path *core.Path) ([]byte, error) {
+func (w *Writer) Append(out []byte, number int, path *Behavior) ([]byte, error) {
 	out = fmt.Appendf(out, `{"#meta":{"format":"ITF","mc.test":%d,"source":`, number)
 	out = fmt.Appendf(itfvalue.AppendString(out, w.model.Name), `},"vars":%s,"states":[`, w.vars)
 	state, action := path.Start, actionMembers(itfvalue.Init, nil)
 	for i := 0; ; i++ {
-		variables, err := w.state(state)
+		format := w.state
+		if path.nodes != nil {
+			format = func(s core.State) ([]byte, error) { return w.node(int(path.nodes[i]), s) }
+		}
+		variables, err := format(state)
 		if err != nil {
 			return nil, err
 		}
@@ -97,24 +111,47 @@ func (w *Writer) Append(out []byte, number int, path *core.Path) ([]byte, error)
 	}
 }
 
-// state returns the JSON members for the variables, each with a comma after it.
-func (w *Writer) state(s core.State) ([]byte, error) {
-	text, known := w.states[s]
-	if known {
-		return text, nil
-	}
+// appendState appends the JSON members for the variables, each with a comma after it.
+func (w *Writer) appendState(text []byte, s core.State) ([]byte, error) {
 	variables, err := w.model.Variables(s)
 	for _, f := range variables {
 		text = append(itfvalue.AppendString(text, f.Name), ':')
 		text = append(w.encoder.Append(text, itfvalue.Variable, f.Name, f.Value), ',')
 	}
+	return text, err
+}
+
+// node is state for node n of the graph. It formats the nodes in order and keeps them in one
+// array, because a large map is several times slower.
+func (w *Writer) node(n int, s core.State) (_ []byte, err error) {
+	if w.ends == nil {
+		w.ends = []int32{0}
+	}
+	for len(w.ends) <= n+1 && len(w.texts) < maxCached {
+		if w.texts, err = w.appendState(w.texts, w.graph.nodes[len(w.ends)-1].state); err != nil {
+			return nil, err
+		}
+		w.ends = append(w.ends, int32(len(w.texts)))
+	}
+	if n+1 < len(w.ends) {
+		return w.texts[w.ends[n]:w.ends[n+1]], nil
+	}
+	return w.state(s)
+}
+
+// state returns the result of appendState.
+func (w *Writer) state(s core.State) ([]byte, error) {
+	if text, known := w.states[s]; known {
+		return text, nil
+	}
+	text, err := w.appendState(nil, s)
 	w.makeRoom(cap(text) + w.model.stateBytes())
 	w.states[s] = text
 	return text, err
 }
 
 func (w *Writer) action(a model.Action) []byte {
-	if text, known := w.actions[a]; known {
+	if text := w.actions[a]; text != nil {
 		return text
 	}
 	arguments := w.model.Arguments(a)

@@ -37,7 +37,7 @@ func TestWriterFormatsGoModel(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []byte
-	g.Cover(t.Context(), 1).Visit(func(path *core.Path) bool {
+	g.Cover(t.Context(), 1).Visit(func(path *Behavior) bool {
 		got = must(w.Append(got, 1, path))
 		return true
 	})

@@ -141,7 +141,7 @@ func (c *testsCommand) Run(w *world) error {
 }
 
 // A generator passes each test to accept, until that returns false.
-type generator func(accept func(*core.Path) bool) error
+type generator func(accept func(*testgen.Behavior) bool) error
 
 // testModel builds the model of a plan.
 func testModel(p plan) (*testgen.Model, error) {
@@ -168,13 +168,13 @@ func (e *testExport) prepare(ctx, exploring context.Context) (generator, error) 
 	if e.Walks != nil {
 		return e.prepareWalks(ctx, exploring)
 	}
-	g, err := testgen.Explore(exploring, e.model, testgen.Limits{MaxStates: given(e.MaxStates, testgen.DefaultMaxStates), Memory: e.memory})
+	g, err := testgen.Explore(exploring, e.model, testgen.Limits{MaxStates: given(e.MaxStates, testgen.DefaultMaxStates), Memory: e.memory, Writer: e.writer})
 	if err != nil {
 		return nil, err
 	}
 	e.stopped = g.Stopped
 	cover := g.Cover(exploring, given(e.Depth, testgen.DefaultDepth))
-	return func(accept func(*core.Path) bool) error {
+	return func(accept func(*testgen.Behavior) bool) error {
 		e.coverage = coverageOf(g, cover.Visit(accept))
 		return nil
 	}, e.writer.ObserveGraph(ctx, g)
@@ -188,7 +188,7 @@ func (e *testExport) prepareWalks(ctx, exploring context.Context) (generator, er
 	}
 	var finished int
 	var failure error
-	err := walks.Run(exploring, e.model, func(path *core.Path) bool {
+	err := walks.Run(exploring, e.model, func(path *testgen.Behavior) bool {
 		failure = e.writer.Observe(path)
 		finished++
 		return failure == nil
@@ -198,7 +198,7 @@ func (e *testExport) prepareWalks(ctx, exploring context.Context) (generator, er
 	}
 	walks.Count, walks.Memory = finished, 0
 	e.coverage = fmt.Sprintf(", of %s with seed %d", wording.Count(*e.Walks, "random walk"), walks.Seed)
-	return func(accept func(*core.Path) bool) error {
+	return func(accept func(*testgen.Behavior) bool) error {
 		return walks.Run(context.WithoutCancel(ctx), e.model, accept)
 	}, cmp.Or(failure, err)
 }
@@ -243,7 +243,7 @@ func (e *testExport) write(ctx context.Context, w *world, generate generator) er
 func (e *testExport) emit(ctx context.Context, generate generator, put func(test []byte) error) error {
 	var test []byte
 	var failure error
-	err := generate(func(path *core.Path) bool {
+	err := generate(func(path *testgen.Behavior) bool {
 		if ctx.Err() != nil || e.MaxTests != nil && e.tests == *e.MaxTests {
 			e.stopped = cmp.Or(ctx.Err(), errMaxTests)
 			return false
