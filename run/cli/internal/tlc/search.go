@@ -37,7 +37,7 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 	if out.Graph != nil && len(out.Cut.Reasons) == 0 && out.Cut.Frontier == 0 {
 		r.printProgress(out.States.Depth, out.States.Generated, out.States.Distinct, 0)
 		r.infof(codeLiveness, "Checking temporal properties for the complete state space with %d total distinct states at (%s)", out.States.Distinct, now())
-		r.infof(codeLivenessDone, "Finished checking temporal properties in %s at %s", r.duration(time.Since(r.began)), now())
+		r.infof(codeLivenessDone, "Finished checking temporal properties in %s at %s", r.duration(out.Graph.Elapsed), now())
 	}
 	exit, err := r.printVerdict(out, code)
 	if err == nil && r.graph != nil && ctx.Err() == nil {
