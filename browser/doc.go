@@ -25,6 +25,7 @@
 //   - data-variable, data-change, data-watch, data-processes: a variable of a TLA+ module, a
 //     part that the step changed, a watched expression, and the table of processes
 //   - data-reloaded: the notice after an edit of the module
+//   - data-cycle: the notice about a liveness counterexample, with the first step of its cycle
 //   - data-picture, data-state, data-gone: a cluster picture, the state of a record, such as
 //     committed or lost, and a record that its replica no longer has
 //   - data-tab, data-caption, data-note, data-chooser: a comparison of the start page, the

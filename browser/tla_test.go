@@ -101,7 +101,7 @@ func TestModuleCycle(t *testing.T) {
 	p, _ := openModule(t, trace)
 	p.stands(10)
 	p.wantText(`[data-cycle="7"]`, "steps 7 to 10 repeat forever")
-	p.wantText("body", "Ack cycle starts")
-	p.wantText("body", "Consume cycle ends")
+	p.wantText("body", "7 Ack #2 cycle starts")
+	p.wantText("body", "10 Consume cycle ends")
 	p.refuseText("body", "none violated in this state")
 }
