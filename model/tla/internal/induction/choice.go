@@ -99,7 +99,9 @@ func (e *encoder) pick(s *term) option {
 		return e.pickFunction(parts, true)
 	case functions:
 		var parts []entry
-		for _, key := range e.constantsOf(e.list(r.domain, false)) {
+		keys := e.constantsOf(e.list(r.domain, false))
+		e.checkRange(keys, r.base)
+		for _, key := range keys {
 			parts = append(parts, entry{key.term, option{key.when, r.base}})
 		}
 		return e.pickFunction(parts, false)

@@ -284,6 +284,9 @@ func (e *encoder) setExpression(x *ir.Expr, s *scope) *term {
 
 // bigUnion is unionOf for the elements of a set, which the evaluator sorts first.
 func (e *encoder) bigUnion(sets []option) *term {
+	for _, s := range sets {
+		e.under(s.when, func() { e.stored(s.term) })
+	}
 	t := e.unionOf(sets)
 	if t.rule != nil {
 		t.rule.unordered = true

@@ -107,7 +107,7 @@ func (p *prover) attempt(symmetric bool) *Result {
 	})
 	started := r.Stopped == nil && hasCandidate
 	if started {
-		r.Stopped = a.solveAll()
+		r.Stopped = cmp.Or(a.solveAll(), a.problem.checkSubscript())
 	}
 	a.summarize(r, started)
 	return r

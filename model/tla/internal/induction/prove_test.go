@@ -25,10 +25,13 @@ type result = proof.Result[core.State]
 // prove checks Ind in a module with the constants P and None, whose body starts in line 4.
 func prove(t *testing.T, body string, o proof.Options) *result {
 	t.Helper()
-	base := filepath.Join(t.TempDir(), "Test")
+	base, behavior := filepath.Join(t.TempDir(), "Test"), "INIT Init NEXT Next"
+	if strings.Contains(body, "Spec ==") {
+		behavior = "SPECIFICATION Spec"
+	}
 	for extension, text := range map[string]string{
 		".tla": "---- MODULE Test ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\nCONSTANTS P, None\n" + body + "\n====\n",
-		".cfg": "INIT Init NEXT Next CONSTANTS P = {p1, p2, p3} None = None",
+		".cfg": behavior + " CONSTANTS P = {p1, p2, p3} None = None",
 	} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
@@ -127,6 +130,11 @@ Ind == x \in 0..200000`, "stopped at 6:8: unsupported: a proof cannot use a set 
 		{"an error in a type is a failure", `VARIABLE x
 Init == x = 0  Next == x' = x  Ind == x \in 0..(1 \div 0)`, "error Ind"},
 
+		{"a choice from functions whose range is not a set", `VARIABLE x
+Init == x = 0  Next == \E f \in [1..x -> 1] : x' = x  Ind == x = 0`, "Next error"},
+		{"a list of functions whose range has an operand that is not a set", `VARIABLE x
+Init == x = 0  Next == x' = Cardinality([1..x -> SUBSET 1]) - 1  Ind == x = 0`, "Next error"},
+
 		{"CHOOSE breaks the symmetry", `VARIABLE x
 Init == x = None  Next == \E p \in P : x' = (IF p = CHOOSE q \in P : TRUE THEN None ELSE p)  Ind == x = None`, "Next breaks Ind"},
 		{"a second argument may equal the first or not", `VARIABLE x
@@ -145,11 +153,31 @@ Init == x = "a"  Next == Len(x) < 3 /\ x' = x \o "a"  Ind == x \in {"a", "aa"}`,
 	}
 }
 
+// TestSubscript checks that a proof accounts for the steps that leave the subscript unchanged.
+func TestSubscript(t *testing.T) {
+	for subscript, omitted := range map[string]string{
+		`<<x, y, log>>`: "", `<<x, y>>`: "", `<<Pair(y, <<x>>)>>`: "", `[a |-> x, b |-> y]`: "", `(<<x>> \o Pair(y, log))`: "",
+		`x`: "y", `<<y, log>>`: "x", `<<x, y % 2>>`: "y", `(x + y)`: "x", `{x, y}`: "x", `(x \o y)`: "x",
+	} {
+		got := summary(prove(t, `VARIABLES x, y, log
+Pair(a, b) == <<a, b>>  Init == x = 0 /\ y = 0 /\ log = 0  Next == x' = 1 - x /\ UNCHANGED <<y, log>>
+Ind == x \in 0..1 /\ y = 0  Spec == Init /\ [][Next]_`+subscript, proof.Options{}))
+		want := "proved"
+		if omitted != "" {
+			want = "a subscript that does not list the variable " + omitted
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("subscript %s: got %q, want %q", subscript, got, want)
+		}
+	}
+}
+
 // TestStoredValues checks that an error counts in a part of a value that nothing reads.
 func TestStoredValues(t *testing.T) {
 	for _, guard := range []string{
 		`Len(<<Set>>) = 1`, `Len(<<SUBSET Set>>) = 1`, `Len(<<Recursive>>) = 1`, `Len(<<[i \in 1..2 |-> Large]>>) = 1`,
 		`[a |-> Large, b |-> 1].b = 1`, `[<<1, 2>> EXCEPT ![1] = Large][2] = 2`, `Len(Append(<<>>, Set)) = 1`, `TLCEval(Large)[5] > 0`,
+		`(\E f \in [{} -> Set] : TRUE)`, `Cardinality([{} -> Set]) = 1`, `1 \in UNION {{1}, Set}`,
 	} {
 		for low, want := range []string{"Next error", "proved"} {
 			r := prove(t, fmt.Sprintf(`VARIABLE x

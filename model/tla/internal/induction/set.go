@@ -193,6 +193,31 @@ func (e *encoder) stored(t *term) *term {
 	return t
 }
 
+// checkRange raises the doubts of the range of a set of functions where its domain is empty.
+// The evaluator lists the range even then, although no function has a value from it.
+func (e *encoder) checkRange(keys []option, base *term) {
+	empty := yes
+	for _, key := range keys {
+		empty = e.and(empty, key.when.not())
+	}
+	e.under(empty, func() { e.checkSet(e.stored(base)) })
+}
+
+// checkSet raises a doubt where s, or an operand of its rule, is not a set.
+func (e *encoder) checkSet(s *term) {
+	if s == nil {
+		return
+	}
+	e.raise(s.isSet.not())
+	if r := s.rule; r != nil {
+		e.checkSet(r.base)
+		e.checkSet(r.domain)
+		for _, part := range r.parts {
+			e.under(part.when, func() { e.checkSet(part.term) })
+		}
+	}
+}
+
 // list returns the elements of a set, which the caller must not modify.
 // If cut is set, it cuts the infinite sets to the bounds.
 func (e *encoder) list(s *term, cut bool) []option {
@@ -223,7 +248,9 @@ func (e *encoder) list(s *term, cut bool) []option {
 	case subsets:
 		elements = e.listSubsets(e.list(r.base, cut))
 	case functions:
-		for _, domain := range e.casesOf(e.subsetOf(slices.Clone(e.list(r.domain, false)))) {
+		keys := e.list(r.domain, false)
+		e.checkRange(keys, r.base)
+		for _, domain := range e.casesOf(e.subsetOf(slices.Clone(keys))) {
 			var parts []entry
 			for _, key := range domain.elements {
 				parts = append(parts, entry{key.term, option{yes, r.base}})
