@@ -32,6 +32,8 @@ type Source struct {
 
 	// Postconditions names the formulas that Conclude evaluates.
 	Postconditions []string
+	// Possible names the predicates of _POSSIBLE, which some state or step must satisfy.
+	Possible []string
 	// Conclude, if set, evaluates the postconditions after a search.
 	Conclude func(Summary) []Postcondition
 	// LikeTLC makes a false postcondition a failure even if a time limit ended the search.

@@ -114,7 +114,7 @@ func (w *worker) source() *core.Source {
 	for _, v := range s.resolved.Variables {
 		out.Names = append(out.Names, v.Name)
 	}
-	out.Postconditions = namesOf(s.postconditions)
+	out.Postconditions, out.Possible = namesOf(s.postconditions), namesOf(s.possible)
 	w.addInputs(out)
 	if s.alias != nil {
 		out.Alias = w.describeAlias

@@ -38,7 +38,7 @@ type proveCommand struct {
 
 	MaxInt    int  `default:"3" placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3."`
 	MaxLength int  `default:"3" placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`
-	Strict    bool `help:"Fail if the proof depends on a bound (verdict holds-within-bounds), or if a PlusCal translation is stale or changes the algorithm's meaning."`
+	Strict    bool `help:"Fail if the proof depends on a bound (verdict holds-within-bounds), if it leaves a PROPERTY or POSTCONDITION unchecked, or if a PlusCal translation is stale or changes the algorithm's meaning."`
 
 	Workers int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
@@ -67,6 +67,7 @@ type proving struct {
 	check     *checkCommand
 	plans     []plan
 	inductive map[*specfile.Spec][]string
+	asked     map[*specfile.Spec][]string // the names in --check, or else in the spec's own list
 	line      *progress.Line
 	told      *told
 
@@ -76,7 +77,7 @@ type proving struct {
 // Run checks the proofs one after the other, each with all workers.
 func (c *proveCommand) Run(w *world) error {
 	defer collectOften(uint64(c.Memory))()
-	p := &proving{proveCommand: c, w: w, check: c.check(), inductive: map[*specfile.Spec][]string{},
+	p := &proving{proveCommand: c, w: w, check: c.check(), inductive: map[*specfile.Spec][]string{}, asked: map[*specfile.Spec][]string{},
 		line: &progress.Line{Out: w.line, Terminal: w.errTTY}}
 	if c.MaxInt < 0 || c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
 		return usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
@@ -134,6 +135,12 @@ func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, 
 		}
 		for _, one := range cases {
 			specs, p.inductive[one] = append(specs, one), inductive
+			switch {
+			case len(p.Check) == 0:
+				p.asked[one] = slices.Clone(one.Check)
+			case !slices.Contains(p.Check, "none"):
+				p.asked[one] = p.Check
+			}
 		}
 	}
 	return specs, problems.Err()
@@ -187,7 +194,7 @@ func (p *proving) run(ctx context.Context) error {
 
 func (p *proving) prove(ctx context.Context, one plan) (*prove.Report, error) {
 	defer p.line.Clear()
-	q := prove.Request{Spec: one.spec, Module: registry.Module(one.entry), Inductive: p.inductive[one.spec], Asked: p.Check,
+	q := prove.Request{Spec: one.spec, Module: registry.Module(one.entry), Inductive: p.inductive[one.spec], Asked: p.asked[one.spec],
 		MaxInt: p.MaxInt, MaxLength: p.MaxLength, Workers: p.Workers, Strict: p.Strict, Version: version(),
 		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
 	if len(p.Invariant) > 0 && one.spec.Text == "" {

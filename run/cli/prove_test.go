@@ -80,6 +80,34 @@ func TestProveVerdicts(t *testing.T) {
 	}
 }
 
+func TestProveWithUncheckedProperties(t *testing.T) {
+	const config, spec = "INIT Init NEXT Next INVARIANT Ind\n", "name: s\nmodel: Bit.tla\nconfig: Property.cfg\n"
+	workspace(t, map[string]string{
+		"Bit.tla": "---- MODULE Bit ----\nVARIABLE x\nInit == x = TRUE\nNext == x' = ~x\nInd == x \\in BOOLEAN\nStays == []x\nDone == FALSE\n====\n",
+		"Bit.cfg": config, "Property.cfg": config + "PROPERTY Stays", "Post.cfg": config + "POSTCONDITION Done _POSSIBLE Ind",
+		"default.yaml": spec, "invariant.yaml": spec + "check: [Ind]\n", "property.yaml": spec + "check: [Ind, Stays]\n", "deadlock.yaml": spec + "check: [deadlock]\n"})
+	for _, c := range []struct {
+		line string
+		code verdict.Code
+		want string
+	}{
+		{"Bit.tla --strict", verdict.OK, "not checked: deadlock"},
+		{"Bit.tla --config Property.cfg --strict", verdict.Inconclusive, "--strict does not accept a result without PROPERTY Stays"},
+		{"Bit.tla --config Property.cfg --strict --check Ind", verdict.OK, "not checked: Stays"},
+		{"Bit.tla --config Post.cfg --strict", verdict.Inconclusive, "--strict does not accept a result without POSTCONDITION Done and _POSSIBLE Ind"},
+		{"default.yaml", verdict.OK, "not checked: PROPERTY Stays"},
+		{"default.yaml --strict", verdict.Inconclusive, "without PROPERTY Stays"},
+		{"invariant.yaml --strict", verdict.OK, "not checked: Stays"},
+		{"property.yaml", verdict.Inconclusive, "no result for Stays"},
+		{"property.yaml --check Ind", verdict.OK, "not checked: Stays"},
+		{"property.yaml --check none", verdict.OK, "not checked: Ind, Stays"},
+		{"deadlock.yaml", verdict.Inconclusive, "no result for deadlock"},
+	} {
+		stdout, _ := runLine(t, c.code, "prove --invariant Ind "+c.line)
+		wantText(t, flat(stdout), c.want)
+	}
+}
+
 func TestProveRefusesBadInput(t *testing.T) {
 	const spec = "name: s\nmodel: Even.tla\n"
 	evenWorkspace(t, map[string]string{

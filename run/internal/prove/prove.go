@@ -28,7 +28,7 @@ type Request struct {
 	Spec      *specfile.Spec // resolved
 	Module    *tla.Spec
 	Inductive []string // see proof.Options.Invariants
-	Asked     []string // the properties that the command line names
+	Asked     []string // the properties that the command line or the spec file names
 
 	MaxInt, MaxLength int
 	Workers           int // 0 means one for each CPU
@@ -179,8 +179,7 @@ func (r *Report) addOmissions() {
 		r.Ignored = append(r.Ignored, "the limit on states")
 	}
 	add(&r.NotChecked, "", module.Skipped()...)
-	add(&r.NotChecked, "PROPERTY ", module.Properties()...)
-	add(&r.NotChecked, "POSTCONDITION ", r.source.Postconditions...)
+	add(&r.NotChecked, "", r.uncheckable()...)
 	if slices.Contains(spec.Check, model.DeadlockName) || module.ChecksDeadlock() {
 		r.NotChecked = append(r.NotChecked, model.DeadlockName)
 	}
@@ -190,6 +189,19 @@ func (r *Report) addOmissions() {
 	for _, file := range r.source.Stale {
 		r.Warnings = append(r.Warnings, file+": the PlusCal translation is stale")
 	}
+}
+
+// uncheckable lists the formulas of the configuration that only a search can check.
+func (r *Report) uncheckable() (list []string) {
+	add := func(keyword string, names []string) {
+		for _, name := range names {
+			list = append(list, keyword+" "+name)
+		}
+	}
+	add("PROPERTY", r.request.Module.Properties())
+	add("POSTCONDITION", r.source.Postconditions)
+	add("_POSSIBLE", r.source.Possible)
+	return list
 }
 
 // judge sets the verdict and the exit code. A failure outranks an incomplete check.
@@ -235,9 +247,12 @@ func (r *Report) unmet() string {
 		return r.request.Flags.Strict + " does not accept a PlusCal translation that may differ from its algorithm"
 	}
 	for _, name := range r.request.Asked {
-		if name == model.DeadlockName || slices.Contains(r.request.Module.Properties(), name) {
+		if !slices.Contains(r.request.Module.Invariants(), name) {
 			return "A proof checks only invariants, so it has no result for " + name + "; use mc check for that"
 		}
+	}
+	if unchecked := r.uncheckable(); r.request.Strict && len(unchecked) > 0 {
+		return r.request.Flags.Strict + " does not accept a result without " + enumerate(unchecked) + "; use mc check for that"
 	}
 	expect := r.request.Spec.Expect
 	for _, name := range slices.Sorted(maps.Keys(expect)) {
