@@ -193,3 +193,8 @@ func (s *search) fits(c *checkpoint) bool {
 	}
 	return c.Store.Depth() == 0
 }
+
+// HasFlatStates reports whether the files of the checkpoint hold flat states, which selects the version of its manifest.
+func (c checkpoint) HasFlatStates() bool {
+	return c.Store.Ranked != nil && c.Store.Ranked.Encoding != nil
+}

@@ -15,6 +15,18 @@ import (
 // the body does.
 const manifestSchema = manifestFamily + "4"
 
+// flatSchema names the form of a checkpoint whose files hold flat states. Every other manifest
+// keeps manifestSchema.
+const flatSchema = manifestFamily + "5"
+
+// schemaOf returns the form of a manifest with the given contents.
+func schemaOf(contents any) string {
+	if c, ok := contents.(interface{ HasFlatStates() bool }); ok && c.HasFlatStates() {
+		return flatSchema
+	}
+	return manifestSchema
+}
+
 // manifestFamily is what the names of all forms begin with.
 const manifestFamily = "mc-run/"
 
@@ -34,7 +46,7 @@ func WriteManifest(d Disk, path string, contents any) error {
 	if err != nil {
 		return unwritten(path, err)
 	}
-	if err := write(f, sealBody(manifestSchema, body)); err != nil {
+	if err := write(f, sealBody(schemaOf(contents), body)); err != nil {
 		f.Close()
 		d.Remove(temporary(path))
 		return unwritten(path, err)
@@ -146,7 +158,7 @@ func openBody(path string, text []byte, older ...string) (body []byte, err error
 	if !bytes.Equal(text, sealBody(m.Schema, m.Run)) {
 		return nil, &Damaged{path, 0, "the checksum of the manifest does not match"}
 	}
-	if m.Schema != manifestSchema && !slices.Contains(older, m.Schema) {
+	if m.Schema != manifestSchema && m.Schema != flatSchema && !slices.Contains(older, m.Schema) {
 		return nil, &Foreign{path, fmt.Sprintf("it has format %q, but this program reads %q", m.Schema, manifestSchema)}
 	}
 	// Every object that mc writes has indented fields. Denser text would take far

@@ -51,6 +51,23 @@ func TestManifest(t *testing.T) {
 	}
 }
 
+type flatProgress struct{ Flat bool }
+
+func (p flatProgress) HasFlatStates() bool { return p.Flat }
+
+func TestFlatStatesHaveTheirOwnVersion(t *testing.T) {
+	for schema, want := range map[string]flatProgress{`"mc-run/4"`: {false}, `"mc-run/5"`: {true}} {
+		d := runstest.NewMemory()
+		if err := runs.WriteManifest(d, path, want); err != nil {
+			t.Fatal(err)
+		}
+		var got flatProgress
+		if err := runs.ReadManifest(d, path, &got); err != nil || got != want || !strings.Contains(string(d.Get(path)), schema) {
+			t.Errorf("read %+v, %v from\n%s\nwant %+v and the schema %s", got, err, d.Get(path), want, schema)
+		}
+	}
+}
+
 // TestManifestChange changes, cuts and extends a manifest everywhere.
 func TestManifestChange(t *testing.T) {
 	d := runstest.NewMemory()
