@@ -92,7 +92,9 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	r.frontier = p.Frontier
 	switch {
 	case previous == nil:
-		if budget >= max(minBudget, 2*r.cost) {
+		if r.perState > 0 && r.perState < 2*conversionWork {
+			r.refusal = "the evaluator does too little work per state to gain from them."
+		} else if budget >= max(minBudget, 2*r.cost) {
 			r.compile(p, budget, nil)
 		}
 	case budget > r.cost && r.repaysWidening(p, budget*budgetShare):

@@ -12,6 +12,9 @@ import (
 // pollWork is the number of steps between two calls of Heap.Poll.
 const pollWork = 1 << 12
 
+// itemsPerStep is the number of items of a node whose copying and hashing count as a step.
+const itemsPerStep = 4
+
 // step accounts for one step of an operation that may take long.
 func (h *Heap) step() {
 	if h.steps++; h.steps >= pollWork {

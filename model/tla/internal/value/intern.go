@@ -38,6 +38,7 @@ func (h *Heap) intern(v Value, depth int) Value {
 				items[i] = h.intern(item, depth+1)
 			}
 		}
+		h.steps += len(items) / itemsPerStep
 		result = h.table.intern(n.kind(), n.domain, items)
 	}
 	h.Release(mark)
@@ -70,5 +71,6 @@ func (h *Heap) keep(v Value, depth int) Value {
 			items[i] = h.keep(item, depth+1)
 		}
 	}
+	h.steps += len(items) / itemsPerStep
 	return h.table.intern(n.kind(), n.domain, items)
 }
