@@ -265,7 +265,7 @@ func (l *lowerer) asMembers(s scope, set *node) *node {
 	case set.op == opMembers && set.total:
 		return set
 	case l.isExplicit(set) && set.val.Canonical() && len(l.heap.Items(set.val)) <= maxSplitSet:
-		return &node{op: opMembers, val: set.val, args: transform(l.heap.Items(set.val), func(value.Value) *node { return l.constant(s, value.True) })}
+		return &node{op: opMembers, val: set.val, total: true, args: transform(l.heap.Items(set.val), func(value.Value) *node { return l.constant(s, value.True) })}
 	case set.op != ir.Union && set.op != ir.Difference && set.op != ir.Intersect || set.isVolatile():
 		return nil
 	}
@@ -308,9 +308,7 @@ func (l *lowerer) overMembers(op ir.Op, s scope, sets []*node, instance func(sco
 	if set.op == opConst {
 		return nil
 	}
-	if set.op != opMembers {
-		set = l.asMembers(s, set)
-	}
+	set = l.asMembers(s, set) // The binder can stop early, so no condition of a member may be able to fail.
 	listed := func(n *node) bool { return l.isExplicit(n) || l.asMembers(s, n) != nil }
 	if set == nil || op != ir.Exists && op != ir.Forall && op != ir.SetFilter || op == ir.SetFilter && set.isVolatile() ||
 		l.lowered > splitBudget || s.copies*len(set.args) > maxSplitCopies {
