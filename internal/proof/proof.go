@@ -108,7 +108,7 @@ type Obligation uint8
 
 // The kinds of obligations.
 const (
-	Initiation  Obligation = iota // every initial state satisfies each lemma
+	Initiation  Obligation = iota // every initial state satisfies each lemma and each invariant
 	Consecution                   // every step from a state of the inductive invariant preserves each lemma
 	Implication                   // the inductive invariant implies each invariant
 	Definedness                   // the inductive invariant has a value in each state that its type conditions allow

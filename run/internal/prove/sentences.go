@@ -107,7 +107,7 @@ func (r *Report) advice() (text string) {
 	}
 	text = "Nothing is proved."
 	if has(proofjson.Initiation) {
-		text += " A failure in an initial state is real: correct the lemma or the initial predicate."
+		text += " A failure in an initial state is real: correct the formula or the initial predicate."
 	}
 	if has(proofjson.Consecution, proofjson.Implication) {
 		text += " A state that satisfies the lemmas may be unreachable, so its failure need not be a bug in the model." +

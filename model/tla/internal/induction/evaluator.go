@@ -49,6 +49,9 @@ func (j *job) record(c cell, err error, states ...eval.State) {
 		j.refuseUnsupported(err)
 	}
 	f := ranked{proof.Failure[eval.State]{Obligation: c.kind, Err: err}, j.number}
+	if j.initial {
+		f.Obligation = proof.Initiation
+	}
 	for _, s := range states {
 		f.States = append(f.States, slices.Clone(s))
 	}
@@ -99,13 +102,19 @@ func (j *job) satisfiesLemmas(s eval.State) (holds, defined bool) {
 	return true, true
 }
 
-// examineLemmas records the lemmas that fail in the last of the states.
-func (j *job) examineLemmas(c cell, states ...eval.State) {
+// examineLemmas records the lemmas that fail in the last of the states, and reports whether all hold.
+func (j *job) examineLemmas(c cell, states ...eval.State) bool {
 	ready := true
 	for i := range j.lemmas {
 		c.claim = i
 		ready = j.examine(c, ready, states...) && ready
 	}
+	return ready
+}
+
+// examineInitial records the lemmas that fail in an initial state, or else the invariants. It returns true.
+func (j *job) examineInitial(s eval.State) bool {
+	return !j.examineLemmas(cell{proof.Initiation, 0, noClaim}, s) || j.examineInvariants(s)
 }
 
 // examineInvariants records the invariants that fail in a state of the inductive invariant. It returns true.

@@ -22,7 +22,8 @@ type job struct {
 	number  int
 	query   *query
 	machine *eval.Machine
-	decided int // the number of goals that checkGoals has finished
+	decided int  // the number of goals that checkGoals has finished
+	initial bool // the job examines initial states, so each failure is one of the initiation
 
 	enumerators map[*ir.Expr]*eval.Formula
 }
@@ -193,10 +194,13 @@ func (j *job) checkCandidate() bool {
 	return true
 }
 
-// checkInitiation checks the lemmas in the initial states. It reports whether some initial state is within the bounds.
+// checkInitiation checks the lemmas in the initial states. It checks the invariants there too,
+// because the implication does not cover an initial state beyond the bounds. It reports whether
+// some initial state is within the bounds.
 func (j *job) checkInitiation() bool {
 	p, c := j.problem, cell{proof.Initiation, 0, noClaim}
 	o := &p.initiation
+	j.initial = true
 	j.assume(yes)
 	isCandidate := func(variable func(i int) *term) bit {
 		all := p.definedness.when
@@ -220,7 +224,7 @@ func (j *job) checkInitiation() bool {
 		}
 		j.evaluated.Add(int64(len(states)))
 		for _, s := range states {
-			j.examineLemmas(c, s)
+			j.examineInitial(s)
 		}
 		j.initiated = true
 		return slices.ContainsFunc(states, func(s eval.State) bool {
@@ -228,10 +232,12 @@ func (j *job) checkInitiation() bool {
 		})
 	}
 	exists := j.query.possible(o.when, isCandidate(func(i int) *term { return o.variables[i].term }))
-	j.checkGoals(c, o, o.state, func(s eval.State) bool { j.examineLemmas(c, s); return true }, func(c cell) {
+	example := func(c cell) {
 		s := j.stateOf(o.state, j.query.holds)
 		j.confirm(c, j.satisfies(j.spec.Init.Expr, o.cuts, s, nil), s)
-	})
+	}
+	j.checkGoals(c, o, o.state, j.examineInitial, example)
+	j.checkGoals(cell{proof.Implication, 0, noClaim}, &p.initially, o.state, j.examineInitial, example)
 	j.initiated = true
 	return exists
 }

@@ -34,6 +34,7 @@ type problem struct {
 	definedness obligation // the lemmas in the candidate state
 	hypothesis  bit        // the candidate state satisfies the lemmas
 	initiation  obligation
+	initially   obligation // the invariants in an initial state that satisfies the lemmas
 	implication obligation
 	steps       []obligation
 	stepCuts    map[int][]cut // by action
@@ -66,10 +67,7 @@ func (p *prover) encode(symmetric bool) *problem {
 
 	before = instance{outcome: outcome{before.when, assumeAssigned(before.state)}}
 	c.definedness = e.obligation(before, p.lemmas, true)
-	c.hypothesis = before.when
-	for _, predicate := range slices.Concat(c.definedness.goals...) {
-		c.hypothesis = e.and(c.hypothesis, e.and(predicate.holds, predicate.doubt.not()))
-	}
+	c.hypothesis = e.satisfied(c.definedness)
 	c.implication = e.obligation(before, p.invariants, false)
 
 	e.mode, e.cuts = initializing, nil
@@ -77,6 +75,7 @@ func (p *prover) encode(symmetric bool) *problem {
 	e.conjoin(&start, func(assigned *state) []outcome { return e.act(p.spec.Init.Expr, nil, assigned) })
 	e.complete(&start)
 	c.initiation = e.obligation(instance{outcome: start.outcome, doubt: start.doubt}, p.lemmas, true)
+	c.initially = e.obligation(instance{outcome: outcome{e.satisfied(c.initiation), start.state}, doubt: start.doubt}, p.invariants, false)
 
 	e.mode, e.current = stepping, before.state
 	e.split(p.program.Relation(), nil, prefix{outcome: outcome{yes, e.emptyState()}, instances: 1}, func(i instance) {
@@ -108,6 +107,15 @@ func (e *encoder) obligation(i instance, claims []claim, ordered bool) obligatio
 	}
 	e.path, o.notes = outer, len(e.notes)
 	return o
+}
+
+// satisfied returns the condition that the outcome of o exists and that its claims hold without a doubt.
+func (e *encoder) satisfied(o obligation) bit {
+	all := o.when
+	for _, p := range slices.Concat(o.goals...) {
+		all = e.and(all, e.and(p.holds, p.doubt.not()))
+	}
+	return all
 }
 
 // refuseEffects returns an error for an operator whose result does not follow from the state.

@@ -23,11 +23,15 @@ import (
 type result = proof.Result[core.State]
 
 // prove checks Ind in a module with the constants P and None, whose body starts in line 4.
+// If the body defines Safe, that is the invariant of the configuration.
 func prove(t *testing.T, body string, o proof.Options) *result {
 	t.Helper()
 	base, behavior := filepath.Join(t.TempDir(), "Test"), "INIT Init NEXT Next"
 	if strings.Contains(body, "Spec ==") {
 		behavior = "SPECIFICATION Spec"
+	}
+	if strings.Contains(body, "Safe ==") {
+		behavior += " INVARIANT Safe"
 	}
 	for extension, text := range map[string]string{
 		".tla": "---- MODULE Test ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\nCONSTANTS P, None\n" + body + "\n====\n",
@@ -150,6 +154,28 @@ Init == x = "a"  Next == Len(x) < 3 /\ x' = x \o "a"  Ind == x \in {"a", "aa"}`,
 				t.Errorf("got %q, want %q (%v)", summary(r), c.want, r.Stopped)
 			}
 		})
+	}
+}
+
+// TestInitialStates checks that an invariant must hold in an initial state beyond the bounds.
+func TestInitialStates(t *testing.T) {
+	const evaluated = `ENABLED ((UNCHANGED x) \cdot (UNCHANGED x))` // Only the evaluator can compute it.
+	for _, c := range []struct{ init, lemma, safe, want string }{
+		{`TRUE`, `TRUE`, `x # 8`, "bounded"},
+		{`TRUE`, `TRUE`, `x # 7`, "breaks Safe"},
+		{`TRUE`, `TRUE`, `x # 0`, "breaks Safe"},
+		{`TRUE`, `TRUE`, `7 \div (7 - x) > 0`, "error Safe"},
+		{`TRUE`, `x # 7`, `x # 7`, "breaks Ind!2"},
+		{evaluated, `TRUE`, `x # 7`, "breaks Safe"},
+		{`TRUE`, evaluated, `x # 7`, "breaks Safe"},
+		{`TRUE`, `TRUE`, evaluated + ` /\ x # 7`, "breaks Safe"},
+		{evaluated, evaluated, evaluated, "bounded"},
+	} {
+		r := prove(t, fmt.Sprintf(`VARIABLE x
+Init == x \in {0, 7} /\ %s  Next == x' = x /\ %s  Ind == x \in Nat /\ %s  Safe == %s`, c.init, evaluated, c.lemma, c.safe), proof.Options{})
+		if summary(r) != c.want || len(r.Failures) > 0 && r.Failures[0].Obligation != proof.Initiation {
+			t.Errorf("%+v: got %q with the failures %+v", c, summary(r), r.Failures)
+		}
 	}
 }
 
