@@ -26,7 +26,7 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 		}
 	}
 	if r.walkPrefix != "" {
-		o.Visit = r.writeWalk
+		o.Visit = r.walkWriter()
 	}
 	s, err := r.entry.Walk(ctx, job, o)
 	if err != nil {

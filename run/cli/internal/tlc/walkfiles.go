@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"mc/internal/core"
 	"mc/internal/fileguard"
@@ -16,7 +17,28 @@ func (r *run) walkFile(walk uint64) string {
 	return fmt.Sprintf("%s_%d_%d", r.walkPrefix, walk%uint64(r.workers), walk/uint64(r.workers))
 }
 
-// writeWalk writes the states of a walk as the definitions of a module.
+// walkWriter returns the function that writes the walks. Naming a step evaluates the next-state action
+// again, which must not affect the simulation, so each worker has a second System for that.
+func (r *run) walkWriter() func(*core.System, uint64, *core.Path) error {
+	if !r.canRepeatSteps() {
+		return r.writeWalk
+	}
+	var seconds sync.Map
+	return func(sys *core.System, walk uint64, path *core.Path) error {
+		second, known := seconds.Load(sys)
+		if !known {
+			second = sys.ForWorker()
+			seconds.Store(sys, second)
+		}
+		return r.writeWalk(second.(*core.System), walk, path)
+	}
+}
+
+// canRepeatSteps reports whether a second evaluation gives the same steps and changes nothing.
+func (r *run) canRepeatSteps() bool { return r.system.Effects == nil && !r.system.Source.Draws }
+
+// writeWalk writes the states of a walk as the definitions of a module. A step that
+// cannot be repeated has the name of its action, without arguments.
 func (r *run) writeWalk(sys *core.System, walk uint64, path *core.Path) error {
 	var text strings.Builder
 	name, states := r.walkFile(walk), 0
@@ -35,7 +57,10 @@ func (r *run) writeWalk(sys *core.System, walk uint64, path *core.Path) error {
 		}
 		rule := sys.Rules[step.Action.Rule].Name
 		action := core.Subaction{Name: rule, Range: r.action(rule).Body}
-		candidates, _ := sys.Source.Subactions(before.Ptr()) // The step may precede an error.
+		var candidates []core.Subaction
+		if r.canRepeatSteps() {
+			candidates, _ = sys.Source.Subactions(before.Ptr()) // The step may precede an error.
+		}
 		if k := slices.IndexFunc(candidates, func(s core.Subaction) bool { return sys.State(s.After) == step.After }); k >= 0 {
 			action = candidates[k]
 		}
