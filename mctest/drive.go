@@ -64,9 +64,10 @@ func Arg[T any](step Step, name string) (value T) {
 //
 // If an action has several outcomes for the same arguments, the implementation may choose any of them.
 // DriveTLA then applies every enabled action in each state that the implementation reaches. The test
-// fails if that is impossible, if an action is never applied, or if the model has more than
-// 100,000 states. [With] changes that limit through MaxStates. With -short, DriveTLA runs only the tests
-// of the first states (see [Short]), and marks the test as skipped if they pass.
+// fails if that is impossible, if an action that the model can take is never applied, or if the model has
+// more than 100,000 states. [With] changes that limit through MaxStates. With -short, DriveTLA runs only
+// the tests of the first states (see [Short]), and marks the test as skipped if they pass. The log of a
+// test that passes names the actions that were never applied.
 func DriveTLA[V any](t *testing.T, spec *tla.Spec, apply func(Step) error, read func() V, given ...Option) {
 	t.Helper()
 	drive(t, spec.System(), implementationOf(apply, read), optionsOf(given))

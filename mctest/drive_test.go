@@ -223,6 +223,95 @@ func TestDriveGoModel(t *testing.T) {
 	}
 }
 
+type latch struct {
+	At    int8
+	Armed bool
+}
+
+// latchModel reaches the armed state through Toss, which may also not arm it, and through Lift and Arm.
+func latchModel() *model.Model[latch] {
+	rule := func(name string, from int8, to ...latch) model.Rule[latch] {
+		return model.Rule[latch]{Name: name, Expand: func(s *latch, out *model.Steps[latch]) {
+			for _, next := range to {
+				if s.At == from {
+					*out.Step() = next
+				}
+			}
+		}}
+	}
+	return &model.Model[latch]{Name: "latch", Init: func(add func(latch)) { add(latch{}) }, Rules: []model.Rule[latch]{
+		rule("Toss", 0, latch{1, false}, latch{1, true}), rule("Lift", 0, latch{At: 2}), rule("Arm", 2, latch{1, true}),
+		rule("Fire", 1, latch{At: 3}), rule("Repair", 9, latch{}),
+	}}
+}
+
+func TestDriveRepeatsStepsFromUncertainStates(t *testing.T) {
+	type place struct{ At int8 }
+	for broken, want := range map[bool]string{false: "passed", true: "3  Fire\n"} {
+		t.Chdir(t.TempDir())
+		var l latch
+		got := outcomeOf(t, core.Of(latchModel()), implementationOf(func(step Step) error {
+			if broken && l.Armed && step.Action == "Fire" {
+				return errors.New("jammed")
+			}
+			l = map[string]latch{"Toss": {1, false}, "Lift": {At: 2}, "Arm": {1, true}, "Fire": {At: 3}}[step.Action]
+			return nil
+		}, func() place { return place{l.At} }))
+		if !strings.Contains(got, want) {
+			t.Errorf("want %q in: %s", want, got)
+		}
+	}
+}
+
+func TestDriveNamesUntestedActions(t *testing.T) {
+	for _, given := range [][]Option{nil, {Walks(50, 5, 1)}} {
+		var l latch
+		d := newDriver(t, optionsOf(given))
+		failed, err := d.search(core.Of(latchModel()), implementationOf(func(step Step) error {
+			l = map[string]latch{"Toss": {1, false}, "Lift": {At: 2}, "Arm": {1, true}, "Fire": {At: 3}}[step.Action]
+			return nil
+		}, func() latch { return l }))
+		if got := d.untested(); failed != nil || err != nil || got != "No test takes 1 action of the model: Repair." {
+			t.Errorf("%v, %v: %s", failed, err, got)
+		}
+	}
+}
+
+func TestDriveSeparatesArgumentsWithOneName(t *testing.T) {
+	t.Chdir(t.TempDir())
+	m := &model.Model[latch]{Name: "latch", Init: func(add func(latch)) { add(latch{}) }, Rules: []model.Rule[latch]{{
+		Name: "Move", Params: []model.Param{{Name: "to", Show: func(uint8) string { return "away" }}},
+		Expand: func(_ *latch, out *model.Steps[latch]) {
+			*out.Step(1) = latch{At: 1}
+			*out.Step(2) = latch{At: 2}
+		},
+	}}}
+	for most, want := range map[uint8]string{2: "passed", 1: "after 1 step:"} {
+		var l latch
+		got := outcomeOf(t, core.Of(m), implementationOf(func(step Step) error {
+			if l = (latch{}); step.Action == "Move" {
+				l.At = int8(min(most, Arg[uint8](step, "to")))
+			}
+			return nil
+		}, func() latch { return l }))
+		if !strings.Contains(got, want) {
+			t.Errorf("want %q in: %s", want, got)
+		}
+	}
+}
+
+func TestDriveRefusesWhatItCannotTest(t *testing.T) {
+	impl := implementationOf(func(Step) error { return nil }, func() coin { return coin{} })
+	if got := outcomeOf(t, core.Of(coinModel()), impl, Expect("Fair", model.Violated)); !strings.Contains(got, "checks no properties") {
+		t.Errorf("with Expect: %s", got)
+	}
+	m := coinModel()
+	m.Rules[1].Name = "init"
+	if got := outcomeOf(t, core.Of(m), impl); !strings.Contains(got, "rename the action") {
+		t.Errorf("with an action named init: %s", got)
+	}
+}
+
 func TestDecode(t *testing.T) {
 	type pair struct {
 		Key   string

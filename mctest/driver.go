@@ -34,8 +34,8 @@ type driver struct {
 	tests   int
 
 	goals   map[core.State]*goal // by class
-	reached []*goal
-	applied map[string]bool // the names of actions
+	pending []*goal              // those in which an action may be untested
+	applied map[string]bool      // the names of actions
 }
 
 // goal is a state that the implementation has reached, and in which every action must be applied.
@@ -65,9 +65,15 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 		t.Skipf("-short: only the tests of the first %s ran", wording.Count(d.graph.Explored, "state"))
 	default:
 		t.Logf("%s with %s passed; the implementation reached %d of %s, and took every enabled action in each",
-			wording.Count(d.tests, "test"), wording.Count(d.steps, "step"), len(d.reached), wording.Count(d.graph.States, "state"))
+			wording.Count(d.tests, "test"), wording.Count(d.steps, "step"), len(d.goals), wording.Count(d.graph.States, "state"))
+	}
+	if note := d.untested(); failed == nil && note != "" {
+		t.Log(note)
 	}
 }
+
+// untested names the actions of the model that no test applied.
+func (d *driver) untested() string { return d.model.Untaken(d.applied) }
 
 // search returns the shortest failure that it finds. The error says why the tests are incomplete.
 func (d *driver) search(sys *core.System, impl implementation) (failed *failure, err error) {
@@ -82,7 +88,13 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	}()
 	m, err := testgen.NewModel(sys)
 	abortOn(err)
-	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}}
+	if len(d.options.expect) > 0 {
+		return nil, errors.New("a test of an implementation checks no properties; pass Expect to a check of the model instead")
+	}
+	if m.Rule(itfvalue.Init) >= 0 {
+		return nil, fmt.Errorf("the model has an action named %s, which apply cannot tell from the start of a test; rename the action", itfvalue.Init)
+	}
+	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}, named: map[string]model.Args{}, passed: d.record}
 	runBehavior := func(path *testgen.Behavior) bool {
 		d.tests++
 		_, failed = d.run(d.testOf(&path.Path))
@@ -94,7 +106,6 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 		limits := testgen.Limits{MaxStates: int(min(cmp.Or(d.options.explore.MaxStates, testgen.DefaultMaxStates), math.MaxInt32)), Memory: explorer.DefaultMemory().Bytes}
 		d.graph, err = testgen.Explore(d.t.Context(), m, limits)
 		abortOn(err)
-		d.passed = d.record
 		if d.graph.Cover(d.t.Context(), testgen.DefaultDepth).Visit(runBehavior); failed == nil {
 			failed, err = d.complete()
 		}
@@ -108,10 +119,11 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	return nil, err
 }
 
-// record notes a correct step.
+// record notes a correct step. A step from one of several positions does not count for a goal
+// that another test identifies, because the implementation may have been in a different state.
 func (d *driver) record(from, to []*position, done test) {
 	for _, p := range from {
-		if g := d.goalOf(p, false); g != nil {
+		if g := d.goalOf(p, false); g != nil && (len(from) == 1 || !g.certain) {
 			g.applied[done.labels[len(done.labels)-1]] = true
 		}
 		d.applied[d.model.ActionName(to[0].Action)] = true
@@ -121,6 +133,10 @@ func (d *driver) record(from, to []*position, done test) {
 		if g == nil || g.modelState != p.modelState {
 			continue
 		}
+		if certain && !g.certain && !g.route.start.IsZero() {
+			clear(g.applied)
+			d.pending = append(d.pending, g)
+		}
 		if g.route.start.IsZero() || certain && !g.certain || certain == g.certain && len(done.labels) < len(g.route.labels) {
 			g.route, g.certain = done, certain
 		}
@@ -129,14 +145,14 @@ func (d *driver) record(from, to []*position, done test) {
 
 // goalOf returns nil for a position outside the graph.
 func (d *driver) goalOf(p *position, create bool) *goal {
-	if !p.within {
+	if !p.within || d.graph == nil {
 		return nil
 	}
 	class, found, err := d.graph.Class(p.state)
 	abortOn(err)
 	if found && create && d.goals[class] == nil {
 		d.goals[class] = &goal{modelState: p.modelState, applied: map[string]bool{}}
-		d.reached = append(d.reached, d.goals[class])
+		d.pending = append(d.pending, d.goals[class])
 	}
 	return d.goals[class]
 }
@@ -150,8 +166,8 @@ func (d *driver) complete() (*failure, error) {
 			stopped, wording.Count(d.graph.Explored, "state"))
 	}
 	var incomplete error
-	for i := 0; i < len(d.reached); i++ {
-		g := d.reached[i]
+	for i := 0; i < len(d.pending); i++ {
+		g := d.pending[i]
 		d.expand(g.modelState)
 		for _, label := range g.labels {
 			failed, err := d.applyIn(g, label, incomplete == nil)

@@ -68,17 +68,29 @@ type follower struct {
 	impl   implementation
 	states map[core.State]*modelState
 	labels map[model.Action]string
+	named  map[string]model.Args // the arguments that each label of a Go model stands for
 
 	// passed, if set, receives the positions after each correct step, and the test up to that step.
 	passed func(from, to []*position, done test)
 	steps  int
 }
 
+// label returns the same text for two actions only if apply cannot tell them apart.
 func (f *follower) label(a model.Action) string {
-	if _, known := f.labels[a]; !known {
-		f.labels[a] = f.model.Text(a)
+	label, known := f.labels[a]
+	if known {
+		return label
 	}
-	return f.labels[a]
+	if label = f.model.Text(a); f.model.Source == nil { // Param.Show may give several values one name.
+		var args model.Args
+		count := copy(args[:len(f.model.Rules[a.Rule].Params)], a.Args[:])
+		if other, taken := f.named[label]; taken && other != args {
+			label = fmt.Sprint(label, " ", args[:count])
+		}
+		f.named[label] = args
+	}
+	f.labels[a] = label
+	return label
 }
 
 func (f *follower) testOf(path *core.Path) test {

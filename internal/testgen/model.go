@@ -12,8 +12,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"mc/internal/core"
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -63,6 +66,20 @@ func (m *Model) Successors(s core.State, visit func(step core.Transition, within
 
 // ActionName returns the name of an action, without its arguments.
 func (m *Model) ActionName(a model.Action) string { return m.Rules[a.Rule].Name }
+
+// Untaken returns a sentence that names the actions which are not in taken, or "" if there are none.
+func (m *Model) Untaken(taken map[string]bool) string {
+	var names []string
+	for _, rule := range m.Rules {
+		if !rule.Absent && !taken[rule.Name] && !slices.Contains(names, rule.Name) {
+			names = append(names, rule.Name)
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("No test takes %s of the model: %s.", wording.Count(len(names), "action"), strings.Join(names, ", "))
+}
 
 // limitEvaluation makes the model's own evaluation respect ctx and a memory limit, until restore is called.
 func (m *Model) limitEvaluation(ctx context.Context, memory uint64) (restore func()) {

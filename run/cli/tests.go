@@ -94,6 +94,8 @@ type testExport struct {
 	tests, steps int    // written so far
 	coverage     string // the end of the summary
 	stopped      error  // the limit that left tests out
+
+	taken map[string]bool // the names of the actions in those tests
 }
 
 var errMaxTests = errors.New("the test limit was reached")
@@ -124,7 +126,7 @@ func (c *testsCommand) Run(w *world) error {
 			return err
 		}
 	}
-	e := &testExport{testsCommand: c, memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
+	e := &testExport{testsCommand: c, taken: map[string]bool{}, memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
 	if e.model, err = testModel(p); err != nil {
 		return err
 	}
@@ -253,6 +255,9 @@ func (e *testExport) emit(ctx context.Context, generate generator, put func(test
 		}
 		if failure == nil {
 			e.tests, e.steps = e.tests+1, e.steps+len(path.Steps)
+			for _, step := range path.Steps {
+				e.taken[e.model.ActionName(step.Action)] = true
+			}
 		}
 		return failure == nil
 	})
@@ -295,6 +300,9 @@ func (e *testExport) conclude(w *world, name string) error {
 		remark = "No test takes a step, because no action is enabled in its initial state.\n"
 	default:
 		code = verdict.OK
+	}
+	if note := e.model.Untaken(e.taken); note != "" && e.steps > 0 {
+		remark += note + "\n"
 	}
 	out := w.prose
 	if e.Output == "" || e.Output == os.Stdout.Name() {

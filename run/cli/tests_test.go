@@ -24,11 +24,13 @@ Broken == owner' = owner /\ steps' = 1 \div steps
 Level == TLCGet("level") < 3 /\ Next
 Perms == Permutations(Procs)
 Few == steps < 2
+Empty == owner' = <<>>
 ====
 `,
 	"Own.cfg":     "INIT Init NEXT Next CONSTANT Procs = {a, b} VIEW owner SYMMETRY Perms",
 	"endless.cfg": "INIT Init NEXT Next CONSTANT Procs = {a, b}",
 	"few.cfg":     "INIT Init NEXT Next CONSTANT Procs = {a, b} CONSTRAINT Few",
+	"empty.cfg":   "INIT Init NEXT Next CONSTANT Procs = {a} CONSTRAINT Few ACTION_CONSTRAINT Empty",
 	"never.cfg":   "INIT Init NEXT Never CONSTANT Procs = {a}",
 	"broken.cfg":  "INIT Init NEXT Broken CONSTANT Procs = {a}",
 	"level.cfg":   "INIT Init NEXT Level CONSTANT Procs = {a}",
@@ -71,6 +73,7 @@ func TestTestsResults(t *testing.T) {
 		{"Two.tla", verdict.OK, `"mbt::actionTaken":"Set","mbt::nondetPicks":{"self":{"tag":"Some","value":{"#bigint":"2"}`},
 		{"Own.tla --config few.cfg", verdict.OK, "3 tests with 3 steps, which take 3 of the 3 transitions of 4 states"},
 		{"Own.tla --without Reset", verdict.OK, "4 of the 4 transitions"},
+		{"Own.tla --config empty.cfg", verdict.OK, "No test takes 1 action of the model: Take."},
 		{"Own.tla --walks 3 --depth 5 --seed 2", verdict.OK, "3 tests with 15 steps"},
 		{"Own.tla --depth 1 --max-tests 2", verdict.Inconclusive, "2 of the 8 transitions"},
 		{"Own.tla --config endless.cfg --max-states 1", verdict.Inconclusive, "did not explore 3 more known states"},
