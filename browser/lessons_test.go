@@ -157,6 +157,20 @@ func TestLessonAddress(t *testing.T) {
 	p.quiet(h)
 }
 
+// TestReleasedLessonLinks checks that the page numbers of release 7e01eacc open the same pages.
+func TestReleasedLessonLinks(t *testing.T) {
+	h := explore(t)
+	p := blank(t)
+	for lesson, scenes := range map[string]int{"kip-101": 8, "kip-966": 9} {
+		for i, title := range []string{fmt.Sprint(scenes, ". "), "Exercise 1.", "Exercise 2.", "Summary"} {
+			p.to(h, "lesson", url.Values{"lesson": {lesson}, "page": {fmt.Sprint(scenes + i)}})
+			p.wantText("#heading-lesson", title)
+		}
+		p.wantText("[data-closing]", "The lemma that", "mc prove KafkaReplication")
+	}
+	p.quiet(h)
+}
+
 // TestLessonStepThrough checks that a scene's link opens the trace at the scene's step.
 func TestLessonStepThrough(t *testing.T) {
 	h := explore(t)
@@ -207,7 +221,7 @@ func TestLessonNotation(t *testing.T) {
 	p.wantText("[data-mark]", "high watermark")
 
 	p.to(h, "lesson", page("kip-966", "8"))
-	p.wantText(`[data-lane="b3"]`, "elected, not told")
+	p.wantText(`[data-lane="b3"]`, "newly elected")
 	p.wantAligned("[data-lane]")
 	p.to(h, "worlds", spec("lesson-kip-966"))
 	p.click(`[data-action="schedule"]`, "")

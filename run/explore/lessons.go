@@ -51,6 +51,7 @@ type lessonScene struct {
 	Ending     []string         `json:"ending,omitempty"`
 	Question   string           `json:"question,omitempty"`
 	Answer     string           `json:"answer,omitempty"`
+	Closing    bool             `json:"closing,omitempty"` // shown on the summary page
 
 	Trace []string `json:"trace,omitempty"` // the actions of the whole trace of Spec
 	At    int      `json:"at,omitempty"`    // the step that the diagrams show
@@ -157,6 +158,7 @@ func (e *Engine) placeOf(text string) (*Place, error) {
 
 func sceneOf(model string, p *lesson.Part) lessonScene {
 	s := lessonScene{Title: p.Title, Spec: p.Run, At: p.Until, Paragraphs: p.Paragraphs, Terms: lessonTerms(model, p.Words), Diagrams: p.Diagrams, Ending: p.Ending}
+	s.Closing = p.Closing && p.Run == "" && len(p.Words) == 0 // The summary page shows only text.
 	for _, step := range p.Steps {
 		s.Steps = append(s.Steps, lessonStep(step))
 	}

@@ -40,6 +40,10 @@ type Scene struct {
 	Until   int      `yaml:"until"`   // the last
 	Against *Rules   `yaml:"against"` // other rules that the same schedule is put beside
 	Predict *Predict `yaml:"predict"` // what the reader is asked before it goes on
+
+	// Closing puts the text of the scene on the explorer's summary page. The scene then has no
+	// page of its own, so adding it does not change the page numbers in existing links.
+	Closing bool `yaml:"closing"`
 }
 
 // Rules are other rules than those of a run.

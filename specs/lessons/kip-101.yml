@@ -85,6 +85,7 @@ scenes:
     from: 15
     until: 15
   - title: The lemma that KIP-101 establishes
+    closing: true
     text: >-
       Two replicas that know a leader epoch start it at the same offset, and have the same records before that offset.
       A follower can therefore find where its log diverges by comparing epochs, and never needs to truncate to its high watermark.

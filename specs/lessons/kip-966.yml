@@ -102,6 +102,7 @@ scenes:
       after: 8
       sees: leo(b1) = 0 and leo(b2) = 0 and leo(b3) = 0
   - title: The lemma that KIP-966 establishes
+    closing: true
     text: >-
       Every replica that can be elected keeps all committed records. A replica that leaves an ISR below min.insync.replicas
       stays eligible, because the high watermark then stops. A replica that may have lost records leaves both the ISR and the ELR when it restarts.

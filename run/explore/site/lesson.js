@@ -68,19 +68,22 @@ export function lessonScreen(app) {
 }
 
 // pagesOf lists the pages. A scene's page shows the steps from first to last.
+// Links name a page by its index, so a closing scene shares the summary's page.
 function pagesOf(app, state, lesson) {
   const exercises = lesson.exercises || [];
+  const scenes = lesson.scenes.filter((s) => !s.closing);
+  const closing = lesson.scenes.filter((s) => s.closing);
   const scene = (s, i) => ({
     title: `${i + 1}. ${s.title}`,
     first: s.steps?.[0].number ?? s.at,
     last: s.at,
-    open: () => scenePage(app, s, lesson.scenes.slice(0, i).findLast((earlier) => earlier.film)?.film),
+    open: () => scenePage(app, s, scenes.slice(0, i).findLast((earlier) => earlier.film)?.film),
   });
   return [
     { title: 'Introduction', open: () => introduction(lesson) },
-    ...lesson.scenes.map(scene),
+    ...scenes.map(scene),
     ...exercises.map((x, i) => ({ title: `Exercise ${i + 1}. ${x.title}`, open: () => exercisePage(app, x) })),
-    { title: 'Summary', open: () => ({ root: lessonSummary(app, state, exercises) }) },
+    { title: 'Summary', open: () => ({ root: lessonSummary(app, state, exercises, closing) }) },
   ];
 }
 
@@ -171,7 +174,7 @@ function scenePage(app, scene, previous) {
   };
 }
 
-function lessonSummary(app, state, exercises) {
+function lessonSummary(app, state, exercises, closing) {
   const complete = exercises.every((x) => x.solved);
   const all = app.home.lessons || [];
   const following = all[all.findIndex((l) => l.name === state.lesson.toLowerCase()) + 1];
@@ -183,6 +186,7 @@ function lessonSummary(app, state, exercises) {
       complete ? 'You have completed this lesson.' : 'Solve the remaining exercises to complete this lesson.',
     ),
     exercises.map((x, i) => el('p', {}, `Exercise ${i + 1}, ${x.title}: ${x.solved ? 'solved' : 'not solved yet'}`)),
+    closing.map((s) => el('div', { 'data-closing': true }, el('h3', {}, s.title), (s.paragraphs || []).map((text) => el('p', {}, prose(text))))),
     el(
       'a',
       { class: 'button', href: addressOf(target) },
