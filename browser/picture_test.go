@@ -151,6 +151,10 @@ func TestBreakItYourself(t *testing.T) {
 		p.wantText("main", "lost before you took over")
 		p.click(`[data-action="challenge"]`, "")
 		p.onStep(4)
+		p.openNode("b1")
+		if hint := p.visible(".prompt .own"); len(hint) != 1 {
+			t.Errorf("got the hints %q while choosing a fault, want one", hint)
+		}
 		p.choose("b2", "Kill b2")
 		p.choose("b2", "Restart b2")
 		p.goOn(1)

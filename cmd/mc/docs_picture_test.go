@@ -189,7 +189,7 @@ func (p *readmePicture) broker(before, node *stateview.Node, all *stateview.Pict
 	case node.Leader == stateview.Acting:
 		disc, name = "ink", "b c bg"
 	case node.Leader == stateview.Elected:
-		role = "elected, not told"
+		role = "newly elected"
 	case node.Leader == stateview.Stale:
 		role = "deposed leader"
 	}

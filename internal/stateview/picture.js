@@ -123,7 +123,7 @@ function picNode(node, columns, options, clickable) {
 // picRole returns a node's own view of its role, and says so if the controller disagrees.
 function picRole(node) {
   if (node.leader === 'stale' && node.role === 'leader') return 'deposed leader';
-  return node.leader === 'elected' && node.log && !node.off ? 'elected, not told' : node.role;
+  return node.leader === 'elected' && node.log && !node.off ? 'newly elected' : node.role;
 }
 
 function picCrown() {

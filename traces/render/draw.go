@@ -58,6 +58,8 @@ type drawing struct {
 	lost    map[string]bool   // "lane step offset" of records that were committed and cut
 	missing map[string]string // "lane offset" of committed records that a replica never had
 
+	lostAt map[int][]string // the lost records, by the step at which the cluster picture first marks them
+
 	// quiet holds pictures of unchanged lanes by their text: the name under
 	// which one is drawn already. Nil draws each anew.
 	quiet map[string]string
@@ -98,6 +100,7 @@ func newDrawing(f *traces.File, c *traces.Comparison, timeline bool) *drawing {
 	for _, l := range f.Analysis().Missing {
 		d.missing[fmt.Sprint(l.From, " ", l.Offset)] = l.Names[0]
 	}
+	d.lostAt = lostByStep(f)
 	d.measure()
 	d.layOut(0, len(d.columns))
 	return d

@@ -67,13 +67,20 @@ func (d *drawing) tag(c column) tag {
 		out = tag{"bd", "violated"}
 	}
 	for i := c.from; i <= c.to; i++ {
+		if names := d.lostAt[i]; len(names) == 1 {
+			return tag{"bd", d.clipped(names[0] + " lost")}
+		} else if len(names) > 1 {
+			return tag{"bd", d.clipped("records lost")}
+		}
+	}
+	for i := c.from; i <= c.to; i++ {
 		for _, m := range d.moments[i] {
 			what := m.Records[0]
 			if n := len(m.Records); n > 1 {
 				what = fmt.Sprintf("%d records", n)
 			}
 			if m.What == traces.MomentCut {
-				return tag{"bd", d.clipped(what + " lost")}
+				return tag{"bd", d.clipped(what + " deleted")}
 			}
 			switch {
 			case m.What == traces.MomentAcked && out.class == "gd":

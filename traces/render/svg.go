@@ -70,7 +70,7 @@ func (d *drawing) legend(p *pen, y int) {
 	text := "Faded: unchanged."
 	if d.logs {
 		text = "Boxes are records, from offset 0, colored by leader epoch. Thick bar: high watermark. Outlined: " +
-			"appended in this step. Struck through: removed in this step. Hatched red: committed but lost. " + text
+			"appended in this step. Struck through: removed in this step. Hatched red: committed but missing. " + text
 	}
 	p.text("dm", 12, y, text)
 	if c != nil {

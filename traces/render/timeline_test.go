@@ -163,3 +163,20 @@ func TestOtherRulesShowWhatDiffers(t *testing.T) {
 		t.Errorf("%d of %d lanes are drawn; the test shows nothing", len(drawn), len(d.bands))
 	}
 }
+
+// TestTimelineAgreesWithPicture checks that the timeline calls a record lost at the step at
+// which the picture does.
+func TestTimelineAgreesWithPicture(t *testing.T) {
+	_, f := lossFile(t)
+	d, lost := newDrawing(f, nil, true), false
+	for i, picture := range pagePictures(f, nil)[0] {
+		want := len(picture.Lost) > 0 && !lost
+		if tag := d.tag(d.columns[i]).text; strings.HasSuffix(tag, " lost") != want {
+			t.Errorf("step %d has the tag %q, and the picture has lost %q", i, tag, picture.Lost)
+		}
+		lost = lost || want
+	}
+	if !lost {
+		t.Error("no picture has a lost record")
+	}
+}
