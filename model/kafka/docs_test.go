@@ -130,7 +130,9 @@ func releasesPage(t *testing.T, list []model.Constant) string {
 		header("Release", "Controller modes", "Base version")
 	releases := slices.Clone(kafka.Releases)
 	for _, f := range kafka.Variants.Families {
-		releases = append(releases, f.Also...)
+		if f.Versions {
+			releases = append(releases, f.Also...)
+		}
 	}
 	slices.SortFunc(releases, func(a, b model.Variant) int { return strings.Compare(a.Name, b.Name) })
 	for _, r := range releases {
