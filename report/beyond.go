@@ -20,7 +20,7 @@ type Wider struct {
 type KnownViolation struct {
 	Property    string `json:"property"`
 	Spec        string `json:"spec"`
-	Title       string `json:"title"`
+	Title       string `json:"title,omitempty"`
 	Description string `json:"description"`
 	Command     string `json:"command"`
 
