@@ -49,14 +49,22 @@ func keepsKeys(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 // sameMessages implements "same-messages OLD NEW". It requires that two outputs of
-// mc tlc -tool have the same message codes in the same order.
+// mc tlc -tool have the same message codes in the same order. The new output may also have
+// the progress messages that TLC prints around a liveness check.
 func sameMessages(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: same-messages OLD NEW")
 	}
 	start := regexp.MustCompile(`STARTMSG \d+:\d+`)
 	old, current := start.FindAllString(ts.ReadFile(args[0]), -1), start.FindAllString(ts.ReadFile(args[1]), -1)
-	if len(old) == 0 || !slices.Equal(old, current) {
+	var kept []string
+	for _, code := range current {
+		isProgress := slices.Contains([]string{"STARTMSG 2200:0", "STARTMSG 2212:0", "STARTMSG 2267:0"}, code)
+		if !isProgress || len(kept) < len(old) && old[len(kept)] == code {
+			kept = append(kept, code)
+		}
+	}
+	if len(old) == 0 || !slices.Equal(old, kept) {
 		ts.Fatalf("the messages are %q, want %q", current, old)
 	}
 }
