@@ -128,3 +128,6 @@ func isRecorded(t *testing.T, which string, table *matrix.Table) {
 		t.Errorf("%s is not recorded", m)
 	}
 }
+
+// otherBranches are the columns of specs/matrix/branches.json.
+const otherBranches = "1.0,1.1,2.2,2.3,2.4,2.5,2.6,2.7,3.0,3.2,3.4,3.8,3.9,4.2,4.4"

@@ -171,9 +171,6 @@ func TestPagesOfCells(t *testing.T) {
 	}
 }
 
-// otherBranches are the columns of specs/matrix/branches.json.
-const otherBranches = "1.0,1.1,2.2,2.3,2.4,2.5,2.6,2.7,3.0,3.2,3.4,3.8,3.9,4.2,4.4"
-
 // TestEveryBranchIsRecorded checks that the releases are all branches in order, and need no search.
 func TestEveryBranchIsRecorded(t *testing.T) {
 	rows, err := matrix.CuratedRows(shipped)
