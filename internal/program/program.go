@@ -41,7 +41,7 @@ func NameOf(executable, mainPackage string) string {
 
 var invocation = sync.OnceValue(func() *regexp.Regexp {
 	const commands = "assess|bench|cert|check|completion|eval|explain|explore|graph|help|learn|licenses|list|" +
-		"man|matrix|replay|run|shard|show|simulate|tlc|translate|validate|why"
+		"man|matrix|prove|replay|run|shard|show|simulate|tests|tlc|translate|validate|why"
 	return regexp.MustCompile(`(^|[\s("'])mc((?: |", ")(?:` + commands + `|-+\w+)\b)`)
 })
 
