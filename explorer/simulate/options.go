@@ -44,9 +44,7 @@ type Options struct {
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)
 
-	// Visit, if set, receives each walk that no violation ends, on the goroutine of its worker.
-	// An error ends the simulation. It is for mc's own packages.
-	Visit func(sys *core.System, walk uint64, path *core.Path) error
+	visit core.WalkVisitor // from the context; may be nil
 
 	_ struct{}
 }

@@ -97,6 +97,7 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 
 // WalkSystem is Walk for an untyped model. It is for mc's own packages.
 func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
+	o.visit = core.WalkVisitorOf(ctx)
 	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
 	s.control.Timeout = o.Timeout
 	defer s.control.Watch(ctx, limit.Watching{Spent: m.LoadTime})()
@@ -161,7 +162,7 @@ func (s *simulation) prepare() error {
 		return err
 	}
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
-	if s.m.NewRecoder != nil && s.o.Visit == nil { // Visit needs the states in the encoding of the model.
+	if s.m.NewRecoder != nil && s.o.visit == nil { // The visitor needs the states in the encoding of the model.
 		s.recoder = s.m.NewRecoder(s.m, core.Exact)
 	}
 	return nil

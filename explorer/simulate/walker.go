@@ -183,8 +183,8 @@ func (w *walker) take(number uint64) {
 		}
 	}
 	w.checkLiveness()
-	if w.o.Visit != nil && w.record == nil {
-		w.stopOn(w.o.Visit(w.m, number, &w.behavior))
+	if w.o.visit != nil && w.record == nil {
+		w.stopOn(w.o.visit(w.m, number, &w.behavior))
 	}
 }
 
@@ -326,7 +326,7 @@ func (w *walker) arrive() {
 	if w.record != nil {
 		w.record.Steps = append(w.record.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
 	}
-	if len(w.liveness) > 0 || w.status != nil || w.o.Visit != nil {
+	if len(w.liveness) > 0 || w.status != nil || w.o.visit != nil {
 		w.behavior.Steps = append(w.behavior.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
 	}
 	if w.sampling && w.tally.steps%sampleInterval == 1 && len(w.samples) < maxSamples {

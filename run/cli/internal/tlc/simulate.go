@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer/simulate"
+	"mc/internal/core"
 	"mc/model"
 	"mc/report"
 )
@@ -26,7 +27,7 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 		}
 	}
 	if r.walkPrefix != "" {
-		o.Visit = r.walkWriter()
+		ctx = core.WithWalkVisitor(ctx, r.walkWriter())
 	}
 	s, err := r.entry.Walk(ctx, job, o)
 	if err != nil {
