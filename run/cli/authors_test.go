@@ -118,6 +118,22 @@ func TestModuleWithoutConfiguration(t *testing.T) {
 	runLine(t, verdict.OK, check+" --set Fencing=TRUE --check Ordered")
 }
 
+func TestBrokenLinkIsNotAnAbsentFile(t *testing.T) {
+	workspace(t, map[string]string{"M.tla": "---- MODULE M ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====\n"})
+	const check = "check M.tla --set N=1"
+	runLine(t, verdict.OK, check)
+	for _, c := range []struct {
+		link string
+		code verdict.Code
+	}{{"M.cfg", verdict.BadConfig}, {"Naturals.tla", verdict.BadModule}} {
+		if err := os.Symlink("moved", c.link); err != nil {
+			t.Skip(err)
+		}
+		_, errors := runLine(t, c.code, check)
+		wantText(t, errors, c.link+": it is a broken symbolic link to moved")
+	}
+}
+
 func TestCycleStartsAtOneStep(t *testing.T) {
 	copyOf(t, "testdata/authors/cycle")
 	out, _ := runLine(t, verdict.Liveness, "check Outbox.tla -o t.json")

@@ -3,6 +3,7 @@ package source
 import (
 	"fmt"
 	"io"
+	"os"
 
 	"mc/internal/builtin"
 	"mc/internal/fileguard"
@@ -12,7 +13,8 @@ import (
 const MaxFileSize = 16 << 20
 
 // ReadFile reads and decodes a file. The error is a *Diagnostic of class Limit
-// if the file is too large, and otherwise comes from package os.
+// if the file is too large. It is fs.ErrNotExist only if the name is absent, not if it is a broken link,
+// because callers use a default for an absent file.
 func ReadFile(path string) (*File, error) {
 	f, err := open(path)
 	if err != nil {
@@ -38,5 +40,11 @@ func open(path string) (io.ReadCloser, error) {
 	if builtin.Is(path) {
 		return builtin.Open(path)
 	}
-	return fileguard.Open(path)
+	f, err := fileguard.Open(path)
+	if os.IsNotExist(err) {
+		if target, linkErr := os.Readlink(path); linkErr == nil {
+			return nil, fmt.Errorf("it is a broken symbolic link to %s; repair or remove the link", target)
+		}
+	}
+	return f, err
 }
