@@ -3,9 +3,11 @@ package traces
 import (
 	"encoding/json"
 	"fmt"
+	"math/bits"
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 
 	"mc/internal/core"
 	"mc/model"
@@ -59,6 +61,11 @@ type naming struct{ lanes []string }
 // those of a map by such names, counted from 1, as far as they are lanes; a field with
 // `name:"-"` is left out.
 func (n naming) value(out []byte, v reflect.Value, tag string) ([]byte, error) {
+	if t := v.Type(); t.PkgPath() == "mc/model/small" && strings.HasPrefix(t.Name(), "Set[") {
+		return n.set(out, v)
+	} else if t.PkgPath() == "mc/model/small" && strings.HasPrefix(t.Name(), "Queue[") {
+		return n.queue(out, v)
+	}
 	if v.CanInterface() {
 		switch known := v.Interface().(type) {
 		case model.Namer:
@@ -80,6 +87,33 @@ func (n naming) value(out []byte, v reflect.Value, tag string) ([]byte, error) {
 		return n.list(out, v)
 	}
 	return appendValue(out, v)
+}
+
+// set writes the members of a small.Set.
+func (n naming) set(out []byte, v reflect.Value) (_ []byte, err error) {
+	has, _ := v.Type().MethodByName("Has")
+	member, word := reflect.New(has.Type.In(1)).Elem(), v.Field(0).Uint()
+	members := reflect.Zero(reflect.SliceOf(member.Type()))
+	for ; word != 0; word &= word - 1 {
+		member.SetUint(uint64(bits.TrailingZeros64(word)))
+		members = reflect.Append(members, member)
+	}
+	out, err = n.items(append(out, `{"#set":`...), members, members.Len())
+	return append(out, '}'), err
+}
+
+// queue writes the items of a small.Queue, the head first.
+func (n naming) queue(out []byte, v reflect.Value) ([]byte, error) {
+	items, length := v.Field(0), int(v.Field(1).Uint())
+	if v.CanInterface() { // The methods of an item cannot be called through an unexported field.
+		own := reflect.New(v.Type())
+		own.Elem().Set(v)
+		items = reflect.MakeSlice(reflect.SliceOf(items.Type().Elem()), length, length)
+		for i := range length {
+			items.Index(i).Set(own.MethodByName("At").Call([]reflect.Value{reflect.ValueOf(i)})[0])
+		}
+	}
+	return n.items(out, items, length)
 }
 
 // named writes what a type says of itself.
@@ -149,6 +183,11 @@ func (n naming) list(out []byte, v reflect.Value) (_ []byte, err error) {
 	for (of.PkgPath() != "" || of.Kind() == reflect.Struct) && end > 0 && v.Index(end-1).IsZero() {
 		end--
 	}
+	return n.items(out, v, end)
+}
+
+// items writes the elements of an array or slice before end.
+func (n naming) items(out []byte, v reflect.Value, end int) (_ []byte, err error) {
 	out = append(out, '[')
 	for i := range end {
 		if i > 0 {

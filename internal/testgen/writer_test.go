@@ -6,6 +6,7 @@ import (
 
 	"mc/internal/core"
 	"mc/model"
+	"mc/model/small"
 )
 
 type members uint8
@@ -48,5 +49,30 @@ func TestWriterFormatsGoModel(t *testing.T) {
 "mbt::nondetPicks":{"from_":{"tag":"Some","value":"a"},"n":{"tag":"Some","value":{"#bigint":"7"},"kind":"bigint"}}}]}`, "\n", "") + "\n"
 	if string(got) != want {
 		t.Errorf("got  %swant %s", got, want)
+	}
+}
+
+type color uint8
+
+func (c color) String() string { return [...]string{"red", "green"}[c] }
+
+func TestVariablesShowSetsAndQueues(t *testing.T) {
+	type state struct {
+		Colors  small.Set8[color]
+		Empty   small.Set8[color]
+		Numbers small.Set64[uint8]
+		Waiting small.Queue[color, [3]color]
+		private small.Set8[color]
+	}
+	s := state{Colors: small.Of[uint8, color](0, 1), Numbers: small.Of[uint64, uint8](0, 63), private: small.Of[uint8, color](1)}
+	s.Waiting.Push(1)
+	s.Waiting.Push(0)
+	m := must(NewModel(core.Of(&model.Model[state]{Name: "small", Init: func(add func(state)) { add(s) }})))
+	var got []string
+	for _, v := range must(m.Variables(must(Explore(t.Context(), m, Limits{})).Initial()[0])) {
+		got = append(got, v.Value)
+	}
+	if want := `{"red", "green"}; {}; {0, 63}; <<"green", "red">>; {"green"}`; strings.Join(got, "; ") != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
