@@ -337,3 +337,57 @@ func TestDecode(t *testing.T) {
 		}
 	}
 }
+
+// TestDriveTestsEachWayIntoUncertainStates has two actions with the same outcomes, which read cannot tell apart.
+func TestDriveTestsEachWayIntoUncertainStates(t *testing.T) {
+	type place struct{ At int8 }
+	m := latchModel()
+	m.Rules = []model.Rule[latch]{m.Rules[0], m.Rules[0], m.Rules[3]}
+	m.Rules[1].Name = "Flip"
+	for _, broken := range []bool{false, true} {
+		var l latch
+		d := newDriver(t, optionsOf(nil))
+		failed, err := d.search(core.Of(m), implementationOf(func(step Step) error {
+			if broken && l.Armed && step.Action == "Fire" {
+				return errors.New("jammed")
+			}
+			l = map[string]latch{"Toss": {1, false}, "Flip": {1, true}, "Fire": {At: 3}}[step.Action]
+			return nil
+		}, func() place { return place{l.At} }))
+		if err != nil || broken != (failed != nil) || broken && !slices.Equal(failed.labels, []string{"Flip", "Fire"}) {
+			t.Errorf("broken = %t: failure %v, error %v", broken, failed, err)
+		}
+		if note := d.unidentified(); !broken && !strings.Contains(note, "reached 2 more states") {
+			t.Errorf("the note is %q", note)
+		}
+	}
+}
+
+func TestDriveSeparatesArgumentsByName(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const module = `---- MODULE Sides ----
+VARIABLE x
+Init == x = 0
+Next == (\E left \in {1} : x' = 1) \/ (\E right \in {1} : x' = 2)
+====`
+	if err := errors.Join(os.WriteFile("Sides.tla", []byte(module), 0o666), os.WriteFile("Sides.cfg", []byte("INIT Init NEXT Next"), 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	spec, err := tla.Load("Sides.tla", tla.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		left, right int
+		want        string
+	}{{1, 2, "passed"}, {1, 1, "after 1 step:"}, {2, 2, "after 1 step:"}} {
+		var s struct{ X int }
+		got := outcomeOf(t, spec.System(), implementationOf(func(step Step) error {
+			s.X = map[string]int{"left": c.left, "right": c.right}[step.arguments[0].Name]
+			return nil
+		}, func() struct{ X int } { return s }))
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}

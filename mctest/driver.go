@@ -9,7 +9,6 @@ import (
 	"math"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -22,9 +21,6 @@ import (
 	"mc/traces"
 )
 
-// maxAttempts limits the tries to bring an implementation with random outcomes back to a state.
-const maxAttempts = 1000
-
 // driver tests one implementation.
 type driver struct {
 	follower
@@ -33,21 +29,16 @@ type driver struct {
 	graph   *testgen.Graph // nil for random walks
 	tests   int
 
-	goals   map[core.State]*goal // by class
-	pending []*goal              // those in which an action may be untested
-	applied map[string]bool      // the names of actions
-}
-
-// goal is a state that the implementation has reached, and in which every action must be applied.
-type goal struct {
-	*modelState
-	route   test // the shortest test that reached the state, preferring one that identifies it
-	certain bool // route ended in this state alone
-	applied map[string]bool
+	goals     map[situation]*goal
+	pending   []*goal            // the same goals, in the order of their discovery
+	current   *goal              // that of the running test; nil outside the graph
+	classes   map[core.State]int // numbers for the classes that tests have met
+	uncertain int                // the number of goals with several classes
+	applied   map[string]bool    // the names of actions
 }
 
 func newDriver(t *testing.T, o *options) *driver {
-	return &driver{t: t, options: o, goals: map[core.State]*goal{}, applied: map[string]bool{}}
+	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}}
 }
 
 func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
@@ -65,7 +56,10 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 		t.Skipf("-short: only the tests of the first %s ran", wording.Count(d.graph.Explored, "state"))
 	default:
 		t.Logf("%s with %s passed; the implementation reached %d of %s, and took every enabled action in each",
-			wording.Count(d.tests, "test"), wording.Count(d.steps, "step"), len(d.goals), wording.Count(d.graph.States, "state"))
+			wording.Count(d.tests, "test"), wording.Count(d.steps, "step"), len(d.goals)-d.uncertain, wording.Count(d.graph.States, "state"))
+		if note := d.unidentified(); note != "" {
+			t.Log(note)
+		}
 	}
 	if note := d.untested(); failed == nil && note != "" {
 		t.Log(note)
@@ -91,10 +85,7 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	if len(d.options.expect) > 0 {
 		return nil, errors.New("a test of an implementation checks no properties; pass Expect to a check of the model instead")
 	}
-	if m.Rule(itfvalue.Init) >= 0 {
-		return nil, fmt.Errorf("the model has an action named %s, which apply cannot tell from the start of a test; rename the action", itfvalue.Init)
-	}
-	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}, named: map[string]model.Args{}, passed: d.record}
+	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}, named: map[string]string{}, passed: d.record}
 	runBehavior := func(path *testgen.Behavior) bool {
 		d.tests++
 		_, failed = d.run(d.testOf(&path.Path))
@@ -119,44 +110,6 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	return nil, err
 }
 
-// record notes a correct step. A step from one of several positions does not count for a goal
-// that another test identifies, because the implementation may have been in a different state.
-func (d *driver) record(from, to []*position, done test) {
-	for _, p := range from {
-		if g := d.goalOf(p, false); g != nil && (len(from) == 1 || !g.certain) {
-			g.applied[done.labels[len(done.labels)-1]] = true
-		}
-		d.applied[d.model.ActionName(to[0].Action)] = true
-	}
-	for _, p := range to {
-		g, certain := d.goalOf(p, true), len(to) == 1
-		if g == nil || g.modelState != p.modelState {
-			continue
-		}
-		if certain && !g.certain && !g.route.start.IsZero() {
-			clear(g.applied)
-			d.pending = append(d.pending, g)
-		}
-		if g.route.start.IsZero() || certain && !g.certain || certain == g.certain && len(done.labels) < len(g.route.labels) {
-			g.route, g.certain = done, certain
-		}
-	}
-}
-
-// goalOf returns nil for a position outside the graph.
-func (d *driver) goalOf(p *position, create bool) *goal {
-	if !p.within || d.graph == nil {
-		return nil
-	}
-	class, found, err := d.graph.Class(p.state)
-	abortOn(err)
-	if found && create && d.goals[class] == nil {
-		d.goals[class] = &goal{modelState: p.modelState, applied: map[string]bool{}}
-		d.pending = append(d.pending, d.goals[class])
-	}
-	return d.goals[class]
-}
-
 // complete applies the actions that the tests missed because the implementation chose other outcomes.
 func (d *driver) complete() (*failure, error) {
 	if stopped := d.graph.Stopped; errors.Is(stopped, testgen.ErrMaxStates) && testing.Short() {
@@ -165,17 +118,9 @@ func (d *driver) complete() (*failure, error) {
 		return nil, fmt.Errorf("the tests are incomplete: %w after %s; use smaller constants, raise MaxStates with mctest.With, or use mctest.Walks",
 			stopped, wording.Count(d.graph.Explored, "state"))
 	}
-	var incomplete error
-	for i := 0; i < len(d.pending); i++ {
-		g := d.pending[i]
-		d.expand(g.modelState)
-		for _, label := range g.labels {
-			failed, err := d.applyIn(g, label, incomplete == nil)
-			if failed != nil {
-				return failed, nil
-			}
-			incomplete = cmp.Or(incomplete, err)
-		}
+	failed, incomplete := d.meetGoals()
+	if failed != nil {
+		return failed, nil
 	}
 	for _, a := range d.graph.Actions() {
 		if name := d.model.ActionName(a); incomplete == nil && !d.applied[name] {
@@ -184,24 +129,6 @@ func (d *driver) complete() (*failure, error) {
 		}
 	}
 	return nil, incomplete
-}
-
-// applyIn brings the implementation to a goal and applies an action. Unless retry is set, it tries once.
-func (d *driver) applyIn(g *goal, label string, retry bool) (*failure, error) {
-	for attempt := 0; !g.applied[label]; attempt++ {
-		if attempt == maxAttempts || attempt > 0 && !retry {
-			return nil, fmt.Errorf("%s was not tested after %s, because the implementation did not repeat its outcomes; seed its random choices in the step init", label, d.summary(g.route))
-		}
-		d.tests++
-		last, failed := d.run(test{g.route.start, append(slices.Clip(g.route.labels), label)})
-		if failed != nil {
-			return failed, nil
-		}
-		if !g.applied[label] && !g.certain && len(last) > 1 && slices.ContainsFunc(last, func(p *position) bool { return p.modelState == g.modelState }) {
-			return nil, fmt.Errorf("%s was not tested after %s, because the result of read does not show whether it is enabled; compare more variables", label, d.summary(g.route))
-		}
-	}
-	return nil, nil
 }
 
 func (d *driver) summary(t test) string {

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
+	"strings"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -68,7 +69,7 @@ type follower struct {
 	impl   implementation
 	states map[core.State]*modelState
 	labels map[model.Action]string
-	named  map[string]model.Args // the arguments that each label of a Go model stands for
+	named  map[string]string // the action and the named arguments that each label stands for
 
 	// passed, if set, receives the positions after each correct step, and the test up to that step.
 	passed func(from, to []*position, done test)
@@ -81,14 +82,20 @@ func (f *follower) label(a model.Action) string {
 	if known {
 		return label
 	}
-	if label = f.model.Text(a); f.model.Source == nil { // Param.Show may give several values one name.
-		var args model.Args
-		count := copy(args[:len(f.model.Rules[a.Rule].Params)], a.Args[:])
-		if other, taken := f.named[label]; taken && other != args {
-			label = fmt.Sprint(label, " ", args[:count])
+	// A text omits the names of the arguments, and Param.Show may give several values one name.
+	var arguments []string
+	for i, argument := range f.model.Arguments(a) {
+		if f.model.Source == nil {
+			argument.Value = fmt.Sprint(a.Args[i])
 		}
-		f.named[label] = args
+		arguments = append(arguments, argument.Name+" = "+argument.Value)
 	}
+	label = f.model.Text(a)
+	whole := f.model.ActionName(a) + "(" + strings.Join(arguments, ", ") + ")"
+	if other, taken := f.named[label]; taken && other != whole {
+		label = whole
+	}
+	f.named[label] = whole
 	f.labels[a] = label
 	return label
 }

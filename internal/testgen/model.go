@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/itfvalue"
 	"mc/internal/wording"
 	"mc/model"
 )
@@ -41,7 +42,7 @@ type Model struct {
 	stepper *core.Stepper
 }
 
-// NewModel refuses a model whose steps depend on more than the current state.
+// NewModel refuses a model whose steps depend on more than the current state, or that has an action named like the start of a test.
 func NewModel(sys *core.System) (*Model, error) {
 	const remedy = "a test must depend only on the model's variables; use a variable, a constant or \\E instead"
 	if sys.Effects != nil {
@@ -52,6 +53,9 @@ func NewModel(sys *core.System) (*Model, error) {
 	}
 	if sys.Init == nil {
 		return nil, ErrNoInitialState
+	}
+	if i := sys.Rule(itfvalue.Init); i >= 0 && !sys.Rules[i].Absent {
+		return nil, fmt.Errorf("cannot generate tests: the model has an action named %s, which a driver cannot tell from the start of a test; rename the action", itfvalue.Init)
 	}
 	sys = sys.ForWorker().Labelled()
 	return &Model{sys, sys.NewStepper(core.Forget)}, nil

@@ -2,6 +2,7 @@ package tla
 
 import (
 	"crypto/sha256"
+	"slices"
 	"strings"
 	"sync"
 
@@ -12,7 +13,8 @@ import (
 )
 
 // labelTable fits the arguments of an action into the six bytes of a model.Action.
-// The bytes are a hash of the label, so they do not depend on the order of evaluation.
+// The bytes are a hash of the label, so they depend on the order of evaluation only if
+// two labels differ in nothing but the names of their arguments.
 type labelTable struct {
 	mutex  sync.Mutex
 	labels map[model.Action]core.Label
@@ -28,12 +30,14 @@ func (t *labelTable) add(rule uint16, label core.Label) model.Action {
 	for sum := sha256.Sum256([]byte(label.Text + label.Location)); ; sum = sha256.Sum256(sum[:]) {
 		a := model.Action{Rule: rule, Args: model.Args(sum[:])}
 		a.Args[0] |= 1 // The actions of a search have zero Args.
-		if other, taken := t.labels[a]; !taken || other.Text == label.Text && other.Location == label.Location {
+		if other, taken := t.labels[a]; !taken || other.Text == label.Text && other.Location == label.Location && slices.EqualFunc(other.Args, label.Args, sameName) {
 			t.labels[a] = label
 			return a
 		}
 	}
 }
+
+func sameName(a, b model.Field) bool { return a.Name == b.Name }
 
 // label describes an action. An action from a search has only the name of its rule.
 func (s *Spec) label(a model.Action) core.Label {

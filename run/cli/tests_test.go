@@ -34,6 +34,7 @@ Empty == owner' = <<>>
 	"never.cfg":   "INIT Init NEXT Never CONSTANT Procs = {a}",
 	"broken.cfg":  "INIT Init NEXT Broken CONSTANT Procs = {a}",
 	"level.cfg":   "INIT Init NEXT Level CONSTANT Procs = {a}",
+	"Label.tla":   "---- MODULE Label ----\n(* --algorithm Label\nvariable x = 0;\nbegin init: x := 1;\nend algorithm; *)\n====\n",
 	"Two.tla":     "---- MODULE Two ----\n(* --algorithm Two\nvariable x = 0;\nprocess P \\in {1, 2} begin Set: x := self; end process;\nend algorithm; *)\n====\n",
 }
 
@@ -82,6 +83,7 @@ func TestTestsResults(t *testing.T) {
 		{"Own.tla --config never.cfg --walks 2", verdict.Inconclusive, "No test takes a step"},
 		{"Own.tla --config broken.cfg", verdict.Fault, "Own.tla:10"},
 		{"Own.tla --config level.cfg", verdict.Usage, "TLCGet"},
+		{"Label.tla", verdict.Usage, "an action named init"},
 		{"Own.tla --walks 0", verdict.Usage, "at least 1"},
 		{"Own.tla --seed 3", verdict.Usage, "requires --walks"},
 		{"Own.tla --walks 2 --max-states 3", verdict.Usage, "do not apply"},
