@@ -5,6 +5,7 @@ package explorer
 import (
 	"context"
 	"fmt"
+	"math"
 	"time"
 
 	"mc/explorer/internal/expand"
@@ -24,6 +25,9 @@ func Check[S comparable](ctx context.Context, m *model.Model[S], opt Options) (*
 
 // CheckSystem is Check for an untyped model. It is for mc's own packages.
 func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+	if core.HasEagerFairness(ctx) {
+		opt.eagerStates = math.MaxUint64
+	}
 	s, err := newSearch(m, opt)
 	if err != nil {
 		return nil, err

@@ -151,7 +151,7 @@ func (c *formulaCheck) qualify(fates []*fate, fairCases []temporal.Case) error {
 		}
 	}
 	for _, f := range fates {
-		f.noFair, f.unsound = noFair, s.livenessCaveat()
+		f.noFair, f.unsound, f.skipped = noFair, s.livenessCaveat(), c.g.SkippedFairness()
 	}
 	return nil
 }

@@ -76,7 +76,7 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 	defer s.progress.does("checking liveness without SYMMETRY and VIEW")()
 	states, depth := cmp.Or(s.opt.maxUnreduced, maxUnreduced), max(minUnreducedDepth, unreducedDepthFactor*depth)
 	o := Options{Workers: s.opt.Workers, MaxDepth: min(depth, cmp.Or(s.limits.MaxDepth, depth)), MaxStates: min(states, cmp.Or(s.limits.MaxStates, states)),
-		Memory: cmp.Or(memoryBeside(s.limits.Memory, s.withoutValues(bytes)), NoLimit), rehearsal: true}
+		Memory: cmp.Or(memoryBeside(s.limits.Memory, s.withoutValues(bytes)), NoLimit), rehearsal: true, eagerStates: s.opt.eagerStates}
 	if s.limits.Timeout > 0 {
 		o.Timeout = max(1, s.limits.TimeLeft()+s.m.LoadTime)
 	}

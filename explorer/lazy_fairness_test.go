@@ -80,7 +80,11 @@ func TestLazyFairnessChangesNoResult(t *testing.T) {
 			}
 			for _, p := range r.Properties {
 				verdicts[p.Verdict]++
-				if results[i] += fmt.Sprintln(p.Name, p.Verdict, p.Witness); p.Run != nil {
+				witness, skipped := core.CutSkippedFairness(p.Witness)
+				if skipped && eager > 1 {
+					t.Errorf("seed %d: an eager check says that it skipped conditions", seed)
+				}
+				if results[i] += fmt.Sprintln(p.Name, p.Verdict, witness); p.Run != nil {
 					results[i] += fmt.Sprintln(*p.Run.Lasso)
 				}
 			}
@@ -123,6 +127,37 @@ Ends == []<>(x = 1600)`, bad), "SPECIFICATION Spec PROPERTY Ends")
 		_, err := explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Check: spec.Checks()})
 		if failure, ok := errors.AsType[*core.Failure](err); !ok || len(failure.Path.Steps) != bad {
 			t.Errorf("got %v, want an error at x = %d", err, bad)
+		}
+	}
+}
+
+func TestSkippedFairnessIsReported(t *testing.T) {
+	const chain, bad = `x < 20 /\ x' = x + 1`, `1 \div (x - 10) > 5`
+	for _, c := range []struct {
+		name, next, fairness, config string
+		skips, fails                 bool
+	}{
+		{"an enabling condition", chain, `WF_x(Next) /\ WF_x(` + bad + ` /\ Next)`, "", true, true},
+		{"under a view", chain, `WF_x(Next) /\ WF_x(` + bad + ` /\ Next)`, "VIEW View", true, true},
+		{"within bounds", `x' = x + 1`, `WF_x(Next) /\ WF_x(` + bad + ` /\ Next)`, "CONSTRAINT Small", true, true},
+		{"a step", chain, `WF_x(Next)`, "", true, false},
+		{"a step out of a cycle", `x' \in {x + 1 - 2 * (x % 2), x + 2} \cap 0..21`, `SF_x(Next /\ x' = x + 2) /\ WF_x(Next)`, "", true, false},
+		{"one cycle", `x' = (x + 1) % 21`, `WF_x(Next)`, "", false, false},
+		{"no fair action", chain, `[]<>(x = 20)`, "", false, false},
+	} {
+		spec := loadModule(t, fmt.Sprintf("VARIABLE x\nView == x + 1\nSmall == x < 30\nNext == %s\nSpec == x = 0 /\\ [][Next]_x /\\ %s\nEnds == <>(x >= 20)",
+			c.next, c.fairness), "SPECIFICATION Spec PROPERTY Ends CHECK_DEADLOCK FALSE "+c.config)
+		o := explorer.Options{Check: spec.Checks()}.WithEagerStates(1)
+		r, err := explorer.CheckSystem(t.Context(), spec.System(), o)
+		if err != nil {
+			t.Fatal(c.name, err)
+		}
+		if _, skipped := core.CutSkippedFairness(r.Properties[0].Witness); skipped != c.skips {
+			t.Errorf("%s: got %+v", c.name, r.Properties[0])
+		}
+		r, err = explorer.CheckSystem(core.WithEagerFairness(t.Context()), spec.System(), o)
+		if (err != nil) != c.fails || err == nil && strings.Contains(r.Properties[0].Witness, core.SkippedFairness) {
+			t.Errorf("%s: an eager check gives %+v, %v", c.name, r, err)
 		}
 	}
 }

@@ -93,8 +93,8 @@ type Options struct {
 	leastBuffer              uint64      // for tests; see store.SpillOptions
 	segments                 int         // likewise
 	firstCheck, maxUnreduced uint64      // for tests; 0 selects the constant of the same name
-	eagerStates              uint64      // likewise
 	firstNarrowDepth         int         // likewise
+	eagerStates              uint64      // 0 selects the constant of the same name
 	root                     fs.FS       // for tests: the files of the system; nil is the machine's
 	limit                    MemoryLimit // that Memory is
 	build                    *build.Info // nil is the running program

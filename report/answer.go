@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/core"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
@@ -183,7 +184,8 @@ func (t *writer) propertyRows() {
 		}
 		t.row(mark+"  "+term.Pad(p.Name, width)+"  ", p.result(t.Outcome.Model, f.Note)+p.asked())
 		if !t.printsTrace(t.style) || p.Trace != t.Trace() || p.Trace.Property.Witness != p.Witness {
-			t.wrap(strings.Repeat(" ", len(mark)+4), p.Witness)
+			witness, _ := core.CutSkippedFairness(p.Witness) // One note covers all properties.
+			t.wrap(strings.Repeat(" ", len(mark)+4), witness)
 		}
 	}
 }

@@ -32,7 +32,11 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	if taken := r.Subject.taken(); taken != "" {
 		size = taken + "; " + size
 	}
-	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (%s)\n", mark, width, r.Subject.Name, r.verdicts()+r.controlsInLine()+r.caveats(), size)
+	text := r.verdicts() + r.controlsInLine() + r.caveats()
+	if o.skippedFairness() {
+		text += "; unneeded fairness conditions were skipped"
+	}
+	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (%s)\n", mark, width, r.Subject.Name, text, size)
 	return err
 }
 

@@ -4,9 +4,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/core"
 	"mc/model"
 	"mc/traces"
 )
@@ -186,8 +188,8 @@ func (r *Report) Warnings() (lines []string) {
 		lines = append(lines, "these actions were never possible in any explored state: "+r.few(names))
 	}
 	for _, p := range r.Outcome.Properties {
-		if p.Verdict == model.Vacuous && p.Witness != "" {
-			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, p.Witness, premised(p.without(r.Outcome.Model))))
+		if witness, _ := core.CutSkippedFairness(p.Witness); p.Verdict == model.Vacuous && witness != "" {
+			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, witness, premised(p.without(r.Outcome.Model))))
 		} else if p.Verdict == model.Vacuous {
 			lines = append(lines, fmt.Sprintf("%s holds vacuously: its premise was never true%s", p.Name, premised(p.without(r.Outcome.Model))))
 		}
@@ -214,7 +216,15 @@ func (r *Report) Warnings() (lines []string) {
 	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
 		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(m.Skipped, ", "))
 	}
+	if r.Outcome.skippedFairness() {
+		lines = append(lines, core.SkippedFairness)
+	}
 	return append(lines, r.Notes...)
+}
+
+// skippedFairness reports whether a liveness check may have missed an evaluation error.
+func (o *Outcome) skippedFairness() bool {
+	return slices.ContainsFunc(o.Properties, func(p Property) bool { return strings.HasSuffix(p.Witness, core.SkippedFairness) })
 }
 
 // premised ends the sentence about a premise with what it lacks.

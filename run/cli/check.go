@@ -42,7 +42,7 @@ type checkCommand struct {
 	Resume    bool        `help:"Resume from the checkpoint in --dir."`
 	Interval  form.Span   `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
 	Widen     bool        `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
-	Strict    bool        `help:"Fail if a property was checked only in part (verdict holds-within-bounds). Also fail if a property was never tested, because its precondition was never true, or if a PlusCal translation is stale or changes the algorithm's meaning."`
+	Strict    bool        `help:"Fail if a property was checked only in part (verdict holds-within-bounds). Also fail if a property was never tested, because its precondition was never true, or if a PlusCal translation is stale or changes the algorithm's meaning. Evaluate every TLA+ fairness condition in every state."`
 
 	compileFlag
 	effectFlags

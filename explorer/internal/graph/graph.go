@@ -60,7 +60,8 @@ type Graph struct {
 	kept []([]uint64) // the memory behind
 
 	*labels
-	lazy    *laziness // nil unless the steps come from the Record
+	lazy    *laziness   // nil unless the steps come from the Record
+	skipped atomic.Bool // see SkippedFairness
 	edges   atomic.Uint64
 	own     *rower      // for rows that are not kept
 	stopped atomic.Bool // the work was given up

@@ -40,6 +40,15 @@ func (g *Graph) newLaziness() *laziness {
 	return l
 }
 
+// SkippedFairness reports whether Label has left out an atom that it would evaluate without the Record.
+func (g *Graph) SkippedFairness() bool { return g.skipped.Load() }
+
+func (g *Graph) noteSkipped() {
+	if !g.skipped.Load() { // The workers must not all write to one cache line.
+		g.skipped.Store(true)
+	}
+}
+
 func (l *laziness) together(s, t uint32) bool {
 	a, _ := l.components.Of(s)
 	b, _ := l.components.Of(t)
@@ -72,6 +81,8 @@ func (w *atomRower) labelRecorded(rank uint64) {
 		if len(w.possible) > 0 && (len(l.steps) > 0 || l.together(uint32(rank), t)) {
 			w.successors = append(w.successors[:0], g.States.State(uint64(t))...)
 			set = w.labelStep(core.PtrOf(&w.successors[0]))
+		} else if len(w.possible) > 0 {
+			g.noteSkipped()
 		}
 		w.sets = append(w.sets, set)
 	}
@@ -86,6 +97,9 @@ func (w *atomRower) findEnabled(rule uint16) {
 		if atom := fairness[i].Enabled; w.m.Temporal.State(atom, w.in) {
 			w.stateSet[atom/64] |= 1 << (atom % 64)
 			w.state.met, w.guesses[rule] = w.g.stateAtoms.id(w.stateSet), i
+			if k < len(fairness)-1 || len(w.targets) > 0 { // No step is tested for the action.
+				w.g.noteSkipped()
+			}
 			return
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/core"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
@@ -82,6 +83,9 @@ func IsBareModel(s *specfile.Spec) bool { return s.Name == s.Model && s.Hash == 
 func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.Code, error) {
 	if q.Commands == nil {
 		q.Commands = noCommands{}
+	}
+	if q.Strict {
+		ctx = core.WithEagerFairness(ctx)
 	}
 	out, cached, err := c.outcome(ctx, q)
 	if err != nil {

@@ -198,10 +198,15 @@ func skippedStates(out *report.Outcome) string {
 
 // printCaveats warns about liveness properties that TLC would count as satisfied.
 func (r *run) printCaveats(out *report.Outcome) {
+	skipped := false
 	for _, p := range out.Properties {
-		if p.Kind.Temporal() && p.Verdict != model.Holds {
-			r.warnf(codeConstraints, "The verdict on the property %s is %s: %s", p.Name, p.Verdict, p.Witness)
+		witness, found := core.CutSkippedFairness(p.Witness)
+		if skipped = skipped || found; p.Kind.Temporal() && p.Verdict != model.Holds {
+			r.warnf(codeConstraints, "The verdict on the property %s is %s: %s", p.Name, p.Verdict, witness)
 		}
+	}
+	if skipped {
+		r.infof(codeGeneral, "%s.", core.SkippedFairness)
 	}
 }
 
