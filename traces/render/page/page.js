@@ -298,7 +298,7 @@ function selftest() {
   drawn(check);
   document.querySelectorAll('.fold button').forEach(b => { const s = steps[+b.dataset.from]; b.click(); check(s.getBoundingClientRect().width > 60, 'a run of steps does not unfold'); });
   drawn(check);
-  $('play').click(); check(now === 0 && $('play').textContent === 'Pause', 'Play does not restart the trace');
+  $('end').click(); $('play').click(); check(now === 0 && $('play').textContent === 'Pause', 'Play does not restart the trace');
   key('v'); check($('play').textContent === 'Play', 'a key does not stop the player');
   const few = $('changed').querySelectorAll('tr').length;
   key('a'); check($('changed').querySelectorAll('tr').length >= few, 'a shows less'); key('a');
