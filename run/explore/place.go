@@ -44,6 +44,10 @@ func (e *Engine) build(asked Place) (*place, error) {
 	if err != nil {
 		return nil, err
 	}
+	// Override replaces the aliases of constants by their names, which is not a change of settings.
+	if err := e.suite.Override(spec, nil, nil); err != nil {
+		return nil, err
+	}
 	set, original := maps.Clone(asked.Set), maps.Clone(spec.Constants())
 	if entry, ok := e.suite.Models.Find(spec.Model); ok {
 		dropStaleSelectors(entry, set)
