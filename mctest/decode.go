@@ -192,6 +192,9 @@ func decodeMap(keys, values []string, target reflect.Value) error {
 		if err := decode(values[i], value); err != nil {
 			return err
 		}
+		if other := target.MapIndex(key); other.IsValid() && !reflect.DeepEqual(other.Interface(), value.Interface()) {
+			return fmt.Errorf("%.100s and another key of the function are the same %v; use a key type that tells them apart", keys[i], t.Key())
+		}
 		target.SetMapIndex(key, value)
 	}
 	return nil

@@ -67,7 +67,8 @@ func Arg[T any](step Step, name string) (value T) {
 // fails if that is impossible, if an action that the model can take is never applied, or if the model has
 // more than 100,000 states. [With] changes that limit through MaxStates. With -short, DriveTLA runs only
 // the tests of the first states (see [Short]), and marks the test as skipped if they pass. The log of a
-// test that passes names the actions that were never applied, and counts the states that read could not identify.
+// test that passes names the actions that were never applied. It counts the transitions that the
+// implementation was never seen to take, and the states that read could not identify.
 func DriveTLA[V any](t *testing.T, spec *tla.Spec, apply func(Step) error, read func() V, given ...Option) {
 	t.Helper()
 	drive(t, spec.System(), implementationOf(apply, read), optionsOf(given))

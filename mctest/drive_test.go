@@ -331,6 +331,7 @@ func TestDecode(t *testing.T) {
 	for text, target := range map[string]any{
 		`300`: int8(0), `-1`: uint(0), `1`: "", `TRUE`: "", `k1`: 0, `{1}`: []int{}, `<<1, 2>>`: [1]int{},
 		`[other |-> 1]`: pair{}, `<<k>>`: pair{}, `{<<1>>}`: map[any]bool{}, `[a |-> 1]`: struct{ a int }{1},
+		`([key |-> "x", more |-> 1] :> 1 @@ [key |-> "x", more |-> 2] :> 2)`: map[pair]int{},
 	} {
 		if err := decode(text, reflect.New(reflect.TypeOf(target)).Elem()); err == nil {
 			t.Errorf("%s fits %T", text, target)
@@ -388,6 +389,41 @@ Next == (\E left \in {1} : x' = 1) \/ (\E right \in {1} : x' = 2)
 		}, func() struct{ X int } { return s }))
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}
+
+func TestDriveCountsUntakenTransitions(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const module = `---- MODULE Guarded ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Put == x < 2 /\ x' = x + 1
+Get == x > 0 /\ x' = x - 1
+Guard == x < 9 /\ (Put \/ Get)
+Separate == Put \/ Get
+Joined == Guard
+====`
+	for next, want := range map[string]string{"Joined": "1 of the model's 4 transitions, such as an outcome of Guard", "Separate": ""} {
+		if err := errors.Join(os.WriteFile("Guarded.tla", []byte(module), 0o666), os.WriteFile("Guarded.cfg", []byte("INIT Init NEXT "+next), 0o666)); err != nil {
+			t.Fatal(err)
+		}
+		spec, err := tla.Load("Guarded.tla", tla.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var s struct{ X int }
+		d := newDriver(t, optionsOf(nil))
+		failed, err := d.search(spec.System(), implementationOf(func(step Step) error {
+			s.X = map[string]int{"Put": s.X + 1, "Get": s.X - 1, "Guard": s.X%2 + 1}[step.Action]
+			return nil
+		}, func() struct{ X int } { return s }))
+		if failed != nil || err != nil {
+			t.Fatal(next, failed, err)
+		}
+		if note := d.untaken(); !strings.Contains(note, want) || (note == "") != (want == "") {
+			t.Errorf("%s: the note is %q", next, note)
 		}
 	}
 }

@@ -30,15 +30,16 @@ type driver struct {
 	tests   int
 
 	goals     map[situation]*goal
-	pending   []*goal            // the same goals, in the order of their discovery
-	current   *goal              // that of the running test; nil outside the graph
-	classes   map[core.State]int // numbers for the classes that tests have met
-	uncertain int                // the number of goals with several classes
-	applied   map[string]bool    // the names of actions
+	pending   []*goal             // the same goals, in the order of their discovery
+	current   *goal               // that of the running test; nil outside the graph
+	classes   map[core.State]int  // numbers for the classes that tests have met
+	uncertain int                 // the number of goals with several classes
+	applied   map[string]bool     // the names of actions
+	taken     map[transition]bool // the steps between two identified classes
 }
 
 func newDriver(t *testing.T, o *options) *driver {
-	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}}
+	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}, taken: map[transition]bool{}}
 }
 
 func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
@@ -57,8 +58,10 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 	default:
 		t.Logf("%s with %s passed; the implementation reached %d of %s, and took every enabled action in each",
 			wording.Count(d.tests, "test"), wording.Count(d.steps, "step"), len(d.goals)-d.uncertain, wording.Count(d.graph.States, "state"))
-		if note := d.unidentified(); note != "" {
-			t.Log(note)
+		for _, note := range []string{d.unidentified(), d.untaken()} {
+			if note != "" {
+				t.Log(note)
+			}
 		}
 	}
 	if note := d.untested(); failed == nil && note != "" {

@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/core"
 	"mc/internal/testgen"
 	"mc/internal/wording"
+	"mc/model"
 )
 
 // maxAttempts limits the tries to bring an implementation with random outcomes back to a state.
@@ -24,9 +26,16 @@ type situation struct {
 // goal is a situation that the implementation has reached, and in which every action must be applied.
 type goal struct {
 	situation
+	classes []int
 	at      []*position
 	route   test // the shortest test that reached these positions
 	applied map[string]bool
+}
+
+// transition is a step between two classes.
+type transition struct {
+	from, to int
+	label    string
 }
 
 // record notes a correct step. The step counts only for the situation in which it started.
@@ -48,9 +57,12 @@ func (d *driver) record(from, to []*position, done test) {
 	if len(classes) > 1 {
 		s.before, s.label = before, label
 	}
+	if d.current != nil && from != nil && len(d.current.classes) == 1 && len(classes) == 1 {
+		d.taken[transition{d.current.classes[0], classes[0], label}] = true
+	}
 	g := d.goals[s]
 	if g == nil {
-		g = &goal{situation: s, at: to, route: done, applied: map[string]bool{}}
+		g = &goal{situation: s, classes: classes, at: to, route: done, applied: map[string]bool{}}
 		d.goals[s], d.pending = g, append(d.pending, g)
 		if len(classes) > 1 {
 			d.uncertain++
@@ -163,4 +175,22 @@ func (d *driver) unidentified() string {
 	}
 	return fmt.Sprintf("The result of read does not show whether the implementation reached %s, so the tests can miss a fault there; compare more variables.",
 		wording.Count(count, "more state"))
+}
+
+// untaken returns a sentence about the transitions that no test is known to have taken, or "" if there are none.
+func (d *driver) untaken() string {
+	var count int
+	var first string
+	d.graph.Edges(func(from core.State, a model.Action, to core.State) {
+		source, left := d.classes[from]
+		target, reached := d.classes[to]
+		if !left || !reached || !d.taken[transition{source, target, d.label(a)}] {
+			count, first = count+1, cmp.Or(first, d.label(a))
+		}
+	})
+	if count == 0 {
+		return ""
+	}
+	return fmt.Sprintf("The implementation was never seen to take %d of the model's %s, such as an outcome of %.200s. "+
+		"To require an outcome, give it an action or an argument of its own.", count, wording.Count(d.graph.Transitions(), "transition"), first)
 }

@@ -36,7 +36,7 @@ func NamedSystem(m *core.System, r *Replayed[core.State], f *File, i int) (*Name
 		return f.NamedVariables(i)
 	}
 	s := stateAt(&r.Path, i)
-	n := naming{}
+	n := naming{collections: m.OpenCollections}
 	for _, lane := range f.Frame(i).View.Lanes {
 		n.lanes = append(n.lanes, lane.Name)
 	}
@@ -54,17 +54,23 @@ func NamedSystem(m *core.System, r *Replayed[core.State], f *File, i int) (*Name
 }
 
 // naming writes parts of a state by what their types say of them.
-type naming struct{ lanes []string }
+type naming struct {
+	lanes       []string
+	collections bool // see core.System.OpenCollections
+}
 
 // value goes by, in this order, what a type says itself (model.Namer), the String of a
 // number, and its kind. Elements of an array whose field has the tag `name:"b%d"` are
 // those of a map by such names, counted from 1, as far as they are lanes; a field with
 // `name:"-"` is left out.
 func (n naming) value(out []byte, v reflect.Value, tag string) ([]byte, error) {
-	if t := v.Type(); t.PkgPath() == "mc/model/small" && strings.HasPrefix(t.Name(), "Set[") {
-		return n.set(out, v)
-	} else if t.PkgPath() == "mc/model/small" && strings.HasPrefix(t.Name(), "Queue[") {
-		return n.queue(out, v)
+	if t := v.Type(); n.collections && t.PkgPath() == "mc/model/small" {
+		switch name, _, _ := strings.Cut(t.Name(), "["); name {
+		case "Set":
+			return n.set(out, v)
+		case "Queue":
+			return n.queue(out, v)
+		}
 	}
 	if v.CanInterface() {
 		switch known := v.Interface().(type) {

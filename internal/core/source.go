@@ -90,6 +90,13 @@ type Source struct {
 
 	// UseLabels changes a copy of the System that owns this Source to its labelled form.
 	UseLabels func(sys *System)
+
+	// KeepArguments makes the labelled System that owns this Source record the arguments of its
+	// actions for Arguments, which returns them without abbreviation and with finite sets listed.
+	KeepArguments func()
+	Arguments     func(a model.Action) []model.Field
+	// Whole is like Unabbreviated, but it returns an error if a value is too long even for that.
+	Whole func(s Ptr) ([]model.Field, error)
 }
 
 // Summary describes a finished search.

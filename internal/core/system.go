@@ -80,6 +80,9 @@ type System struct {
 	NewCodec func() Codec
 	// Unportable names what keeps the model from having those two functions, if that is known.
 	Unportable string
+	// OpenCollections makes traces.NamedSystem write the members of a small.Set or a small.Queue.
+	// Otherwise it writes their private fields, which readers of released ITF exports expect.
+	OpenCollections bool
 	// LoadTime is the time that preparing the model took. It counts against a timeout.
 	LoadTime time.Duration
 

@@ -190,3 +190,10 @@ func (g *Graph) Actions() (actions []model.Action) {
 	}
 	return actions
 }
+
+// Edges visits the transitions, each with the first states of the classes that it connects.
+func (g *Graph) Edges(visit func(from core.State, a model.Action, to core.State)) {
+	for _, e := range g.edges[:g.Transitions()] {
+		visit(g.nodes[e.from].state, e.action, g.nodes[g.nodes[e.to].class].state)
+	}
+}

@@ -57,7 +57,12 @@ func NewModel(sys *core.System) (*Model, error) {
 	if i := sys.Rule(itfvalue.Init); i >= 0 && !sys.Rules[i].Absent {
 		return nil, fmt.Errorf("cannot generate tests: the model has an action named %s, which a driver cannot tell from the start of a test; rename the action", itfvalue.Init)
 	}
-	sys = sys.ForWorker().Labelled()
+	sys = sys.ForWorker().Labelled().Edit(func(s *core.System) {
+		s.OpenCollections = true
+		if s.Source != nil {
+			s.Source.KeepArguments()
+		}
+	})
 	return &Model{sys, sys.NewStepper(core.Forget)}, nil
 }
 

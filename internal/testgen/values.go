@@ -20,7 +20,7 @@ import (
 // its parameter has a Show function, and otherwise an integer.
 func (m *Model) Arguments(a model.Action) (arguments []model.Field) {
 	if m.Source != nil {
-		return m.Source.Label(a).Args
+		return m.Source.Arguments(a)
 	}
 	for i, p := range m.Rules[a.Rule].Params {
 		value := p.Text(a.Args[i])
@@ -36,7 +36,7 @@ func (m *Model) Arguments(a model.Action) (arguments []model.Field) {
 // traces.Named has them. A state that is not a struct is the variable "value".
 func (m *Model) Variables(s core.State) (variables []model.Field, err error) {
 	if m.Source != nil {
-		return m.Source.Unabbreviated(s.Ptr()), nil
+		return m.Source.Whole(s.Ptr())
 	}
 	var named *traces.Named
 	if panicked := m.stepper.Guard(func() {

@@ -7,6 +7,7 @@ import (
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/small"
+	"mc/traces"
 )
 
 type members uint8
@@ -74,5 +75,14 @@ func TestVariablesShowSetsAndQueues(t *testing.T) {
 	}
 	if want := `{"red", "green"}; {}; {0, 63}; <<"green", "red">>; {"green"}`; strings.Join(got, "; ") != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+
+	// The export of a trace keeps the form that releases wrote.
+	sys := core.Of(&model.Model[state]{Name: "small"})
+	named := must(traces.NamedSystem(sys, &traces.Replayed[core.State]{Path: core.Path{Start: must(Explore(t.Context(), m, Limits{})).Initial()[0]}}, &traces.File{}, 0))
+	for _, want := range []string{`"Colors":{"bits":3}`, `"Waiting":{"items":[1],"n":2}`} {
+		if !strings.Contains(string(named.State), want) {
+			t.Errorf("a trace has %s, without %s", named.State, want)
+		}
 	}
 }

@@ -3,6 +3,7 @@ package tla
 // This file formats states for traces and error messages.
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -23,11 +24,31 @@ func (w *worker) variables(s core.Ptr) []model.Field {
 	return fields
 }
 
+// maxWhole limits the bytes of a value that is not abbreviated.
+const maxWhole = 64 << 20
+
+func (w *worker) wholeField(name string, v value.Value) (model.Field, error) {
+	text, fits := w.heap().Whole(v, maxWhole)
+	if !fits {
+		return model.Field{}, fmt.Errorf("cannot generate tests: a value of %s is longer than %d MiB; use smaller constants", name, maxWhole>>20)
+	}
+	return model.Field{Name: name, Value: text, Kind: model.TLAValue}, nil
+}
+
+func (w *worker) wholeVariables(s core.Ptr) (_ []model.Field, err error) {
+	fields := make([]model.Field, len(w.spec.resolved.Variables))
+	for i, v := range w.spec.resolved.Declared {
+		if fields[i], err = w.wholeField(v.Name, w.state(s)[v.Index]); err != nil {
+			return nil, err
+		}
+	}
+	return fields, nil
+}
+
 func (w *worker) unabbreviated(s core.Ptr) []model.Field {
-	const traceLimit = 64 << 20
 	fields := w.variables(s)
 	for i, v := range w.spec.resolved.Declared {
-		fields[i].Value = w.heap().Show(w.state(s)[v.Index], traceLimit)
+		fields[i].Value = w.heap().Show(w.state(s)[v.Index], maxWhole)
 	}
 	return fields
 }

@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"slices"
 	"strings"
@@ -18,6 +19,13 @@ import (
 type labelTable struct {
 	mutex  sync.Mutex
 	labels map[model.Action]core.Label
+	whole  sync.Map // the []model.Field of each action; see core.Source.KeepArguments
+}
+
+func (t *labelTable) arguments(a model.Action) []model.Field {
+	kept, _ := t.whole.Load(a)
+	fields, _ := kept.([]model.Field)
+	return fields
 }
 
 // add returns the action that stands for the label.
@@ -52,10 +60,37 @@ func (s *Spec) label(a model.Action) core.Label {
 // labelledNext is the successor function of traces. Its actions identify their arguments.
 func (w *worker) labelledNext(s core.Ptr, emit func(model.Action, core.Ptr)) error {
 	defer w.endExpansion()
-	return publicError(w.beginExpansion().Describe(w.state(s), func(step eval.Step, successor eval.State) bool {
-		emit(w.spec.labels.add(uint16(step.Action), w.labelOf(step)), pointerTo(successor))
-		return true
+	var tooLong error
+	err := publicError(w.beginExpansion().Describe(w.state(s), func(step eval.Step, successor eval.State) bool {
+		a := w.spec.labels.add(uint16(step.Action), w.labelOf(step))
+		if tooLong = w.keepArguments(a, step); tooLong == nil {
+			emit(a, pointerTo(successor))
+		}
+		return tooLong == nil
 	}))
+	return cmp.Or(tooLong, err)
+}
+
+// keepArguments records the whole arguments of an action, if the worker keeps them.
+func (w *worker) keepArguments(a model.Action, step eval.Step) error {
+	if !w.keeps || w.spec.labels.arguments(a) != nil {
+		return nil
+	}
+	var fields []model.Field
+	h := w.heap()
+	for _, arg := range step.Args {
+		v := arg.Value
+		if !h.IsSet(v) || h.Size(v) <= core.MaxShown {
+			_ = value.Catch(func() { v = h.Intern(v) }) // A set that cannot be expanded stays symbolic.
+		}
+		field, err := w.wholeField(arg.Name, v)
+		if err != nil {
+			return err
+		}
+		fields = append(fields, field)
+	}
+	w.spec.labels.whole.Store(a, fields)
+	return nil
 }
 
 func (w *worker) labelOf(step eval.Step) core.Label {

@@ -94,6 +94,7 @@ func (w *worker) source() *core.Source {
 		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set, LikeTLC: s.options.LikeTLC,
 		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label,
 		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, Outline: s.outline, Subactions: w.subactions, Prove: s.prove,
+		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables,
 		UseLabels: func(sys *core.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)

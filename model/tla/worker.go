@@ -29,6 +29,7 @@ type worker struct {
 	stop     func() bool    // may be nil
 	muted    bool
 	silent   bool // an evaluation fails where it would give a new warning
+	keeps    bool // see core.Source.KeepArguments
 	_        [16]uint64
 }
 

@@ -64,6 +64,26 @@ func TestTestsAreBehaviorsUnderViewAndSymmetry(t *testing.T) {
 	}
 }
 
+func TestTestsHaveWholeArguments(t *testing.T) {
+	const module = `---- MODULE Long ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Put(s) == x = 0 /\ x' = 1
+Line == "%s"
+Next == Put(1..100) \/ Put([keys |-> 201..202]) \/ Put([i \in 1..1100 |-> Line])
+Huge == Put([i \in 1..70000 |-> Line])
+====`
+	line := strings.Repeat("a", 1000)
+	workspace(t, map[string]string{"Long.tla": strings.Replace(module, "%s", line, 1), "Long.cfg": "INIT Init NEXT Next", "huge.cfg": "INIT Init NEXT Huge"})
+	stdout, _ := runLine(t, verdict.OK, "tests Long.tla")
+	if strings.Count(stdout, line) != 1100 || !strings.Contains(stdout, `"99"`) || strings.Contains(stdout, "unserializable") {
+		t.Errorf("an argument is incomplete in %.2000s", stdout)
+	}
+	_, stderr := runLine(t, verdict.Fault, "tests Long.tla --config huge.cfg")
+	wantText(t, stderr, "a value of s is longer than 64 MiB")
+}
+
 func TestTestsResults(t *testing.T) {
 	workspace(t, testsFiles)
 	for _, c := range []struct {

@@ -46,6 +46,13 @@ func (h *Heap) Show(v Value, limit int) string {
 	return string(p.text)
 }
 
+// Whole is like Show, but it reports whether the text fits the limit instead of abbreviating it.
+func (h *Heap) Whole(v Value, limit int) (text string, fits bool) {
+	p := printer{heap: h, limit: limit}
+	p.value(v)
+	return string(p.text), !p.full()
+}
+
 // Brief is like Format, but it abbreviates long values for use in messages.
 func (h *Heap) Brief(v Value) string {
 	p := printer{heap: h, limit: briefBytes}
