@@ -14,7 +14,6 @@ import (
 	"cmp"
 	"fmt"
 	"sync"
-	"time"
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/graph"
@@ -35,7 +34,7 @@ type fifoLevels struct {
 	visiting    store.RankRange
 	rest        store.RankRange // of a resumed level
 	narrowLimit uint64          // see fifo_narrow.go
-	perState    time.Duration   // the cost of a state in the previous level
+	cost        stateCost       // see fifo_cost.go
 	first       firstEvent      // see fifo_events.go
 
 	encoding              // see fifo_recode.go
@@ -53,7 +52,7 @@ const (
 func newFIFOLevels(b *breadthFirst) (_ *fifoLevels, err error) {
 	s := b.s
 	s.limitCaches()
-	f := &fifoLevels{breadthFirst: b, perState: 10 * time.Microsecond, encoding: newEncoding(s.m)}
+	f := &fifoLevels{breadthFirst: b, cost: stateCost{perState: guessedStateWork}, encoding: newEncoding(s.m)}
 	f.set, err = storeNamed(s.opt.Store).fifo(store.RankedOptions{SpillOptions: b.spillOptions(s.m.Words(), s.stateMemory()),
 		KeyWords: s.keyWords(s.m), Rules: len(s.m.Rules), Side: s.m.SideData, Committed: f.applyLimits, Decoder: f.newDecoder}, s.opt.Dir)
 	if err != nil {
@@ -218,19 +217,18 @@ func (f *fifoLevels) reachedStateLimit() bool {
 }
 
 // visit divides states among the workers. The cost of a state varies by orders of
-// magnitude between models, so the division uses the measured cost.
+// magnitude between models, so the division uses the counted cost.
 func (f *fifoLevels) visit(level store.RankRange) error {
 	const (
-		leastShare  = 50 * time.Microsecond // repays waking a worker
-		portionTime = 2 * time.Millisecond
+		leastShare  = 12_000  // the work that repays waking a worker
+		portionWork = 500_000 // about 2 ms
 	)
 	states := max(1, level.Size())
-	work := float64(states) * float64(f.perState)
-	workers := min(uint64(f.s.opt.Workers), states, max(1, states/128, uint64(work/float64(leastShare))))
+	workers := min(uint64(f.s.opt.Workers), states, max(1, states/128, uint64(float64(states)*float64(f.cost.perState)/leastShare)))
 	for len(f.workers) < int(workers) {
 		f.addWorker()
 	}
-	size := min(maxPortion, max(1, uint64(portionTime/f.perState)))
+	size := min(maxPortion, max(1, portionWork/f.cost.perState))
 	f.visiting, f.narrowLimit = level, 0
 	if workers > 1 {
 		size = min(size, max(1, states/(16*workers)))
@@ -239,11 +237,11 @@ func (f *fifoLevels) visit(level store.RankRange) error {
 	}
 	f.work.set(store.Work{Level: &f.visiting, List: f.visiting.AppendPortions(f.work.list[:0], min(maxPortion, max(size, states>>18)))})
 	f.set.SetWorkers(int(workers))
-	began, known, depth := time.Now(), f.distinct(), len(f.sizes)
+	before, known, depth := f.workDone(), f.distinct(), len(f.sizes)
 	if err := f.visitPortions(func() error { return f.runWorkers(f.workers[:workers]) }, f.atPause); err != nil {
 		return err
 	}
-	f.perState = max(1, time.Since(began)*time.Duration(workers)/time.Duration(states+f.distinct()-known))
+	f.cost.add(f.workDone()-before, states+f.distinct()-known)
 	if len(f.sizes) > depth { // The worker has passed narrow levels.
 		f.seal()
 		f.s.progress.depth.Store(int64(len(f.sizes)))

@@ -16,7 +16,6 @@ import (
 	"io/fs"
 	"runtime/debug"
 	"slices"
-	"time"
 
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/pack"
@@ -145,8 +144,8 @@ func (f *fifoLevels) recode() error {
 	f.workers, f.checkers = nil, nil
 	f.addWorker()
 	// The old workers' caches are garbage, and the new workers may never cause a collection.
-	const repaysCollection = 50 * time.Millisecond
-	if time.Since(s.started) > repaysCollection && f.set.Len() >= 1000 {
+	const repaysCollection = 12 << 20 // work
+	if f.workDone() > repaysCollection && f.set.Len() >= 1000 {
 		debug.FreeOSMemory()
 	}
 	f.applyLimits()

@@ -94,6 +94,10 @@ type System struct {
 	// evaluations. When stop returns true, the evaluation ends in a Failure.
 	SetInterrupt func(stop func() bool)
 
+	// Work, if set, returns the work that this System and its workers have done, in units of
+	// a few nanoseconds. The count may lag, but it does not depend on the speed of the machine.
+	Work func() int64
+
 	// NewRecoder, if set, returns the Recoder for one search of this System. The argument
 	// is the System as the search uses it, after any Edit or Without.
 	NewRecoder func(original *System, r Reduction) Recoder

@@ -72,6 +72,12 @@ func (w *flatWorker) system() *core.System {
 	sys := base.WithLayout(reflect.ArrayOf(w.words, reflect.TypeFor[uint64]()))
 	sys.NewWorker, sys.NewRecoder = w.compilation.system, nil // Source keeps the original encoding, as traces do.
 	sys.NewCopy, sys.NewCodec = nil, nil
+	if base.Work != nil {
+		sys.Work = func() int64 {
+			work, _ := w.program.Work()
+			return work + base.Work()
+		}
+	}
 	sys.SetInterrupt = func(stop func() bool) {
 		w.stop = stop
 		base.SetInterrupt(stop)

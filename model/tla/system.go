@@ -19,6 +19,9 @@ func (w *worker) system() *core.System {
 	sys.Name, sys.Doc, sys.Rules = s.Name(), s.doc(), s.rules
 	meter := w.meter
 	sys.NewWorker, sys.SetInterrupt = func() *core.System { return (&worker{spec: s, meter: meter}).system() }, w.setInterrupt
+	if meter != nil {
+		sys.Work = meter.Load
+	}
 	sys.SideData, sys.Digest = s.program.Table(), w.digest
 	sys.LimitCaches, sys.LimitValues, sys.LoadTime = s.program.LimitCaches, s.program.Table().SetLimit, s.loadTime
 	sys.View, sys.Render, sys.Source = w.describe, w.render, w.source()

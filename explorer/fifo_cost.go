@@ -1,0 +1,34 @@
+package explorer
+
+// This file estimates the cost of a state for a search in FIFO order. It counts work in the unit
+// of core.System.Work, so a search divides its levels in the same way on every machine.
+
+const (
+	// guessedStateWork is the cost of a state until one is known.
+	guessedStateWork = 2500
+	// successorWork is the cost of storing a successor.
+	successorWork = 16
+)
+
+// stateCost is the work per state of the latest visits.
+type stateCost struct {
+	perState     uint64 // at least 1
+	work, states uint64 // since perState was set
+}
+
+// add counts visits. A model reports its work late, so an estimate needs enough states or work.
+func (c *stateCost) add(work, states uint64) {
+	const enoughStates, enoughWork = 256, 1 << 17
+	if c.work, c.states = c.work+work, c.states+states; c.states >= enoughStates || c.work >= enoughWork {
+		*c = stateCost{perState: max(1, c.work/c.states)}
+	}
+}
+
+// workDone returns the work of the search. Only values for the same encoding are comparable.
+func (f *fifoLevels) workDone() uint64 {
+	work := successorWork * f.s.progress.generated.Load()
+	if f.system.Work != nil {
+		work += uint64(f.system.Work())
+	}
+	return work
+}
