@@ -16,7 +16,8 @@ var (
 	candidatePattern = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`([-–—]*)[\pZ\t]*(?i:fair[\s\pZ]*)?((?i:a[a-z]{0,3}[gl][a-z]{0,8}))[\s\pZ]+(\w+)[\s\pZ]*(?:\{|\(\*|\\\*|(?:variables?|define|macro|procedure|fair|process|begin)\b)`)
 	})
-	looseMarkerPattern = sync.OnceValue(func() *regexp.Regexp {
+	leadingCandidatePattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile("^" + candidatePattern().String()) })
+	looseMarkerPattern      = sync.OnceValue(func() *regexp.Regexp {
 		return regexp.MustCompile(`(?im)^[\W_]*(?:BEGIN|END)[\W_]*TRANSLATION|chksum\(pcal\)`)
 	})
 )
@@ -25,11 +26,9 @@ var (
 // a module that is checked without a translation that Prepare made or compared. An algorithm
 // without hyphens counts only if the module has a trace of a translation.
 func Unchecked(text string) int {
-	translated, examined := looseMarkerPattern().MatchString(text), 0
-	for _, m := range candidatePattern().FindAllStringSubmatchIndex(text, -1) {
-		if m[2] == m[3] && !translated {
-			continue
-		}
+	lower, examined := strings.ToLower(text), 0
+	translated := (strings.Contains(lower, "translation") || strings.Contains(lower, "chksum")) && looseMarkerPattern().MatchString(text)
+	for _, m := range candidates(text, translated) {
 		body := text[m[6]:]
 		if end := commentEnd(body); end >= 0 {
 			body = body[:end]
@@ -45,6 +44,25 @@ func Unchecked(text string) int {
 		}
 	}
 	return -1
+}
+
+// candidates returns the matches of candidatePattern, or only those with hyphens. The pattern is
+// slow, so the latter search tries it only at each run of hyphens.
+func candidates(text string, all bool) (matches [][]int) {
+	if all {
+		return candidatePattern().FindAllStringSubmatchIndex(text, -1)
+	}
+	const hyphens = "-–—"
+	for rest := text; strings.ContainsAny(rest, hyphens); rest = strings.TrimLeft(rest, hyphens) {
+		rest = rest[strings.IndexAny(rest, hyphens):]
+		if m := leadingCandidatePattern().FindStringSubmatchIndex(rest); m != nil {
+			for i := range m {
+				m[i] += len(text) - len(rest)
+			}
+			matches = append(matches, m)
+		}
+	}
+	return matches
 }
 
 // parseBody parses an algorithm from its name onwards.
