@@ -343,9 +343,9 @@ func (f *fifoLevels) describe(r *Result[core.State]) {
 	if r.CollisionProbability = f.set.Omission(); f.recoder != nil {
 		r.Encoding = f.recoder.Notes()
 	}
+	all, buf := f.set.Range(0, f.distinct()), make([]uint64, f.packer.Words())
 	r.Values = s.sampleValues(f.system, f.distinct(), func(rank uint64) ([]uint64, error) {
-		state, _, err := f.set.State(rank)
-		return state, err
+		return all.Read(store.Portion{From: rank, To: rank + 1}, buf)
 	})
 }
 

@@ -100,6 +100,12 @@ func (r *toyRecoder) system(padding int) *core.System {
 		}
 		return errors.Unwrap(err)
 	})
+	sys.ListNext = func(s core.Ptr) (states []uint64, rules []uint16, ok bool) {
+		err := sys.Next()(s, func(a model.Action, after core.Ptr) {
+			states, rules = append(states, sys.WordsOf(after)...), append(rules, a.Rule)
+		})
+		return states, rules, err == nil && len(rules) != 2
+	}
 	for _, p := range m.Properties {
 		if state := p.State; state != nil {
 			p.State = func(s core.Ptr) error { return state(in(s)) }

@@ -56,6 +56,14 @@ func (g *BatchStepper) Next() {
 	g.phase = idle
 }
 
+// ListNext applies System.ListNext to the current state.
+func (g *BatchStepper) ListNext() (states []uint64, rules []uint16, ok bool) {
+	g.phase = expanding
+	states, rules, ok = g.sys.ListNext(g.current)
+	g.phase = idle
+	return states, rules, ok
+}
+
 // NextOf is Next for System.NextOf.
 func (g *BatchStepper) NextOf(rule int) {
 	g.phase = expanding

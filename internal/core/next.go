@@ -22,7 +22,7 @@ func (sys *System) SetNext(next NextFunc) {
 	if sys.Effects != nil {
 		next = sys.recallSteps(next)
 	}
-	sys.next, sys.Rules = next, slices.Clone(sys.Rules)
+	sys.next, sys.ListNext, sys.Rules = next, nil, slices.Clone(sys.Rules)
 	for i := range sys.Rules {
 		sys.Rules[i].Expand = func(s Ptr, out *Steps) {
 			err := next(s, func(a model.Action, after Ptr) {
@@ -54,7 +54,7 @@ func (sys *System) disableRulesExcept(kept *model.Model[Raw]) {
 	sys.Rules = slices.Clone(sys.Rules)
 	for i := range sys.Rules {
 		if r := &sys.Rules[i]; kept.Rule(r.Name) < 0 {
-			r.Absent = true
+			r.Absent, sys.ListNext = true, nil
 		}
 	}
 }

@@ -58,6 +58,11 @@ type System struct {
 	// rules, and therefore misses their errors.
 	NextOf func(rule int, s Ptr, emit func(model.Action, Ptr)) error
 
+	// ListNext, if set, returns the successors that the NextFunc would emit, one after the other,
+	// and their rules. If it reports false, the caller must use the NextFunc. The results are
+	// valid until the next call of either function. SetNext clears ListNext.
+	ListNext func(s Ptr) (states []uint64, rules []uint16, ok bool)
+
 	// Key, if set, writes the deduplication key of s to KeyWords zeroed words, like
 	// a VIEW in TLC. Of the states with one key, a search keeps the first it finds.
 	Key      func(s Ptr, key []uint64)

@@ -46,6 +46,7 @@ type flatWorker struct {
 	machine *flat.Machine
 	words   int
 	spare   *flat.Successors // nil during an expansion, because the engine may start another
+	listed  flat.Successors
 	decoded [2]eval.State
 	stop    func() bool // may be nil
 	_       [16]uint64
@@ -88,6 +89,9 @@ func (w *flatWorker) system() *core.System {
 	}
 	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return w.next(allActions, s, emit) })
 	sys.NextOf = w.next
+	if !slices.ContainsFunc(sys.Rules, func(r core.Rule) bool { return r.Absent }) {
+		sys.ListNext = w.listNext
+	}
 	sys.View = func(s core.Ptr) model.View { return base.View(w.decode(0, s)) }
 	sys.Render = func(s core.Ptr) string { return base.Render(w.decode(0, s)) }
 	sys.Digest = func(s core.Ptr, buf []byte) []byte { return base.Digest(w.decode(0, s), buf) }
@@ -147,6 +151,11 @@ func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.P
 	}
 	w.spare = out
 	return nil
+}
+
+func (w *flatWorker) listNext(s core.Ptr) ([]uint64, []uint16, bool) {
+	ok := w.machine.Next(w.packed(s), &w.listed)
+	return w.listed.States, w.listed.Actions, ok
 }
 
 func (w *flatWorker) originalNext(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {

@@ -40,10 +40,13 @@ type FIFOExpander struct {
 	link   uint64   // to the current state, without a rule
 	padded []uint64 // a copy of the successor, if the size of a state is not a whole number of words
 	keyed  bool
+	plain  bool // a successor only needs to be counted and stored
 
-	// recent is a direct-mapped cache of offered states, each after its hash. Siblings
-	// often share successors, and a repeated state needs no key or state constraint.
+	// recent is a direct-mapped cache of offered states. Siblings often share successors, and a
+	// repeated state needs no key or state constraint. The tags are parts of the hashes of those states.
+	// They are small enough to stay in the processor's cache.
 	recent []uint64
+	tags   []uint16
 	shift  int
 	_      [16]uint64
 }
@@ -59,7 +62,7 @@ func NewFIFO(o Options, out Output) *FIFOExpander {
 	}
 	if (x.keyed || m.Within != nil) && !out.CheapKeys {
 		n := bits.Len(uint(cacheWords / (1 + m.Words())))
-		x.recent, x.shift = make([]uint64, (1+m.Words())<<n), 64-n
+		x.recent, x.tags, x.shift = make([]uint64, m.Words()<<n), make([]uint16, 1<<n), 64-n
 	}
 	return x
 }
@@ -71,8 +74,10 @@ func (x *FIFOExpander) Begin(open *Roster) {
 		return
 	}
 	x.steps.WithArgs(len(open.steps) > 0)
-	if x.out.Offer != nil || x.out.Step != nil || x.keyed || x.padded != nil || x.m.Within != nil || x.m.ActionConstraint != nil || len(open.steps) > 0 || open.counts.Coverage {
-		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(a, s) })
+	x.plain = x.out.Offer == nil && x.out.Step == nil && !x.keyed && x.padded == nil && x.m.Within == nil && x.m.ActionConstraint == nil &&
+		len(open.steps) == 0 && !open.counts.Coverage
+	if !x.plain {
+		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(&a, s) })
 		return
 	}
 	x.steps.Receive(func(a model.Action, s core.Ptr) {
@@ -109,16 +114,39 @@ func (x *FIFOExpander) Expand() {
 		return
 	}
 	before := x.Tally.Generated
-	x.steps.Next()
+	if x.m.ListNext == nil || !x.offerList() {
+		x.steps.Next()
+	}
 	x.countConjuncts()
 	x.CheckExpanded(x.in, int(x.Tally.Generated-before))
+}
+
+// offerList offers all successors of the current state, if the model can list them.
+func (x *FIFOExpander) offerList() bool {
+	states, rules, ok := x.steps.ListNext()
+	if !ok {
+		return false
+	}
+	if !x.plain {
+		for i, rule := range rules {
+			x.receive(&model.Action{Rule: rule}, core.PtrOf(&states[i*x.m.Words()]))
+		}
+		return true
+	}
+	x.out.Writer.AddSuccessors(unsafe.Pointer(x.in), states, rules, x.link)
+	fired := x.Tally.Fired
+	for _, rule := range rules {
+		fired[rule]++
+	}
+	x.Tally.Generated += uint64(len(rules))
+	return true
 }
 
 // gathered receives the successors of a model without a NextFunc.
 func (x *FIFOExpander) gathered(actions []model.Action) {
 	x.count(actions)
-	for i, a := range actions {
-		x.offerStep(a, x.steps.At(i))
+	for i := range actions {
+		x.offerStep(&actions[i], x.steps.At(i))
 	}
 	if len(actions) == store.BatchSize && x.stop.Load() {
 		x.Abandon()
@@ -126,7 +154,7 @@ func (x *FIFOExpander) gathered(actions []model.Action) {
 }
 
 // receive takes a successor from a NextFunc.
-func (x *FIFOExpander) receive(a model.Action, s core.Ptr) {
+func (x *FIFOExpander) receive(a *model.Action, s core.Ptr) {
 	if x.padded != nil {
 		x.m.Copy(core.PtrOf(&x.padded[0]), s)
 		s = core.PtrOf(&x.padded[0])
@@ -147,11 +175,13 @@ func (x *FIFOExpander) countSuccessor(rule uint16) {
 	}
 }
 
-func (x *FIFOExpander) offerStep(a model.Action, after core.Ptr) {
+func (x *FIFOExpander) offerStep(a *model.Action, after core.Ptr) {
 	x.steps.Select(after)
-	x.offerState(a.Rule, after)
+	if x.m.ActionConstraint != nil || !x.m.Equal(after, x.in) { // The search already has the current state.
+		x.offerState(a.Rule, after)
+	}
 	if len(x.roster.steps) > 0 {
-		x.CheckStep(x.in, a, after)
+		x.CheckStep(x.in, *a, after)
 	}
 	x.steps.Select(nil)
 }
@@ -163,8 +193,8 @@ func (x *FIFOExpander) offerState(rule uint16, s core.Ptr) {
 	if x.recent != nil {
 		state = x.m.WordsOf(s)
 		hash = store.Hash(state, 0) | 1 // An empty entry matches no state.
-		entry = x.recent[int(hash>>x.shift)*(1+len(state)):][:1+len(state)]
-		repeated = entry[0] == hash && slices.Equal(entry[1:], state)
+		entry = x.recent[int(hash>>x.shift)*len(state):][:len(state)]
+		repeated = x.tags[hash>>x.shift] == uint16(hash) && slices.Equal(entry, state)
 	}
 	switch {
 	case !repeated && x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && !x.steps.Allows(s):
@@ -183,8 +213,8 @@ func (x *FIFOExpander) offerState(rule uint16, s core.Ptr) {
 			x.out.Writer.Add(unsafe.Pointer(unsafe.SliceData(key)), unsafe.Pointer(s), x.link|uint64(rule))
 		}
 		if entry != nil {
-			entry[0] = hash
-			copy(entry[1:], state)
+			x.tags[hash>>x.shift] = uint16(hash)
+			copy(entry, state)
 		}
 	}
 }

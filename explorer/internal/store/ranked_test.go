@@ -174,3 +174,43 @@ func TestPackedLinks(t *testing.T) {
 		t.Errorf("%d links take %d bytes", count, links.bytes(count))
 	}
 }
+
+func TestAddSuccessorsAgainstAdd(t *testing.T) {
+	for words := 1; words <= 4; words++ {
+		var results [2][][]uint64
+		for variant := range results {
+			r, err := NewRanked(RankedOptions{SpillOptions: SpillOptions{Words: words, Workers: 1}, Rules: 3, Committed: func() {}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			w, random, created := r.Writer(), rand.New(rand.NewPCG(1, 2)), make([]int64, 3)
+			w.Start(Portion{})
+			w.Add(wordAt(make([]uint64, words), 0), nil, Link(Root, 0))
+			w.Finish()
+			for rank := uint64(0); r.EndLevel(created) == nil && rank < min(r.Len(), 300); rank++ {
+				parent, from, _ := r.State(rank)
+				results[variant] = append(results[variant], append(parent, from))
+				rules := make([]uint16, 1+random.IntN(3*BatchSize)>>random.IntN(6))
+				states := slices.Repeat(parent, len(rules))
+				for i := range rules { // A third of the successors equal the parent, and the others differ in one bit.
+					if rules[i] = uint16(random.IntN(3)); rank == 0 || random.IntN(3) > 0 {
+						states[i*words+random.IntN(words)] ^= 1 << random.IntN(64)
+					}
+				}
+				if w.Start(Portion{rank, rank + 1}); variant == 0 {
+					w.AddSuccessors(wordAt(parent, 0), states, rules, Link(rank, 0))
+				} else {
+					for i, rule := range rules {
+						w.Add(wordAt(states, i*words), nil, Link(rank, rule))
+					}
+				}
+				w.Finish()
+			}
+			results[variant] = append(results[variant], []uint64{r.Len(), uint64(created[0]), uint64(created[1])})
+			r.Free()
+		}
+		if len(results[0]) != 301 || !slices.EqualFunc(results[0], results[1], slices.Equal) {
+			t.Errorf("%d words: AddSuccessors gives %v, and Add gives %v", words, results[0], results[1])
+		}
+	}
+}

@@ -81,6 +81,75 @@ func (w *RankedWriter) Add(key, state unsafe.Pointer, link uint64) {
 	}
 }
 
+// AddSuccessors offers adjacent states that are their own keys, with the rules that produced them
+// from parent. It drops those that equal parent, which must be in the set. The link has no rule.
+func (w *RankedWriter) AddSuccessors(parent unsafe.Pointer, states []uint64, rules []uint16, link uint64) {
+	for {
+		c := w.filling
+		n := min(len(rules), BatchSize-c.n)
+		switch w.words {
+		case 1:
+			c.fill1(*(*uint64)(parent), states, rules[:n], link)
+		case 2:
+			c.fill2(*(*[2]uint64)(parent), states, rules[:n], link)
+		default:
+			c.fill(unsafe.Slice((*uint64)(parent), w.words), states, rules[:n], link)
+		}
+		if c.n == BatchSize {
+			w.advance()
+		}
+		if n == len(rules) {
+			return
+		}
+		states, rules = states[n*w.words:], rules[n:]
+	}
+}
+
+// fill is AddSuccessors for states that fit. Whether a state equals parent cannot be predicted,
+// so fill copies each state, and then keeps or drops it without a branch.
+func (c *rankedBatch) fill(parent, states []uint64, rules []uint16, link uint64) {
+	for i, rule := range rules {
+		c.links[c.n%BatchSize] = link | uint64(rule)
+		c.n += isNonzero(copyChanges(wordAt(c.states, c.n*len(parent)), wordAt(states, i*len(parent)), parent))
+	}
+}
+
+// copyChanges copies as many words as old has, and returns the bits in which any of them differs from old.
+//
+//go:noinline
+func copyChanges(to, from unsafe.Pointer, old []uint64) (changes uint64) {
+	for i, was := range old {
+		word := *(*uint64)(unsafe.Add(from, 8*i))
+		*(*uint64)(unsafe.Add(to, 8*i)), changes = word, changes|(word^was)
+	}
+	return changes
+}
+
+// fill1 is fill for states of one word.
+func (c *rankedBatch) fill1(parent uint64, states []uint64, rules []uint16, link uint64) {
+	n, to := c.n, (*[BatchSize]uint64)(c.states)
+	for i, state := range states[:len(rules)] {
+		k := uint(n) % BatchSize
+		to[k], c.links[k] = state, link|uint64(rules[i])
+		n += isNonzero(state ^ parent)
+	}
+	c.n = n
+}
+
+// fill2 is fill for states of two words.
+func (c *rankedBatch) fill2(parent [2]uint64, states []uint64, rules []uint16, link uint64) {
+	n, to := c.n, (*[2 * BatchSize]uint64)(c.states)
+	for i, rule := range rules {
+		k, state := uint(n)%BatchSize, (*[2]uint64)(wordAt(states, 2*i))
+		low, high := state[0], state[1]
+		to[2*k], to[2*k+1], c.links[k] = low, high, link|uint64(rule)
+		n += isNonzero((low ^ parent[0]) | (high ^ parent[1]))
+	}
+	c.n = n
+}
+
+func isNonzero(word uint64) int { return int((word | -word) >> 63) }
+
 func wordAt(words []uint64, i int) unsafe.Pointer {
 	return unsafe.Add(unsafe.Pointer(unsafe.SliceData(words)), 8*i)
 }

@@ -3,6 +3,7 @@ package flattest
 // This file lists all that a search can learn from a System about one state.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -43,6 +44,16 @@ func observe(sys *core.System, r core.Reduction, state core.State, restore func(
 		steps = append(steps, core.Transition{Action: st.Action, After: sys.State(st.State)})
 	}); err != nil {
 		o.facts, o.failed = append(o.facts, fact{subject: "error after successors", index: len(steps), result: err.Error()}), true
+	}
+	if sys.ListNext != nil {
+		states, rules, listed := sys.ListNext(s)
+		var list []core.Transition
+		for i := 0; listed && i < len(rules); i++ {
+			list = append(list, core.Transition{Action: model.Action{Rule: rules[i]}, After: sys.State(core.PtrOf(&states[i*sys.Words()]))})
+		}
+		if listed && (o.failed || !slices.Equal(list, steps)) {
+			o.conflict = errors.New("the list of successors differs from the next-state relation")
+		}
 	}
 	for rule := range sys.Rules {
 		var own []core.State
