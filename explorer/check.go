@@ -40,23 +40,7 @@ func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core
 	if err := e.explore(ctx); err != nil {
 		return nil, err
 	}
-	r, err := e.result()
-	if err == nil && r.Encoding == nil {
-		r.Encoding = whyUncompiled(m)
-	}
-	return r, err
-}
-
-// whyUncompiled describes the encoding of a search that had no core.Recoder.
-func whyUncompiled(m *core.System) []string {
-	const prefix = "The model was not compiled to flat states, because "
-	switch {
-	case m.Uncompiled != "":
-		return []string{prefix + m.Uncompiled + "."}
-	case m.NewRecoder != nil:
-		return []string{prefix + "this search order or way of storing states does not support them."}
-	}
-	return nil
+	return e.result()
 }
 
 // An engine decides the order in which states are visited, and how they are stored. It

@@ -51,6 +51,8 @@ type ending struct {
 	Hashed  bool              `json:",omitempty"`
 	Failure *failure          `json:",omitempty"` // the error that ended such a search
 	Values  distinct.Sketches `json:",omitempty"` // of its variables
+
+	Encoding *savedNotes `json:",omitempty"` // of its tasks
 }
 
 // savedReason is a Reason without its text form.

@@ -335,14 +335,10 @@ func (f *fifoLevels) describe(r *Result[core.State]) {
 	if f.ended != nil && f.ended.Hashed {
 		n := float64(f.distinct())
 		r.Store, r.CollisionProbability, r.Values = StoreFP128, n*max(0, n-1)/0x1p129, s.countValues(f.ended.Values, 0)
-		if s.m.NewRecoder != nil {
-			r.Encoding = []string{"The files hold ordinary values. Each process decides for itself whether to expand them as flat states."}
-		}
+		r.Encoding = f.ended.Encoding.notes(s.m)
 		return
 	}
-	if r.CollisionProbability = f.set.Omission(); f.recoder != nil {
-		r.Encoding = f.recoder.Notes()
-	}
+	r.CollisionProbability, r.Encoding = f.set.Omission(), f.encodingNotes()
 	all, buf := f.set.Range(0, f.distinct()), make([]uint64, f.packer.Words())
 	r.Values = s.sampleValues(f.system, f.distinct(), func(rank uint64) ([]uint64, error) {
 		return all.Read(store.Portion{From: rank, To: rank + 1}, buf)

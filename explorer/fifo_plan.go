@@ -19,6 +19,7 @@ type fifoSearch struct {
 	Format   int               // shards.RankedFormat
 	Frontier []shards.Part     `json:",omitempty"`
 	Values   distinct.Sketches `json:",omitempty"`
+	Encoding *savedNotes       `json:",omitempty"`
 	Pending  *pendingEnd       `json:",omitempty"`
 	Failure  *failure          `json:",omitempty"`
 }
@@ -155,6 +156,7 @@ func (r *fifoTasks) combine(p *plan, done []*report) (*pendingEnd, error) {
 	for _, one := range done {
 		end.First = earlier(end.First, one.Search.First)
 		r.state.Values = distinct.Union(r.state.Values, one.Search.Values)
+		r.state.Encoding = busier(r.state.Encoding, one.Search.Encoding)
 	}
 	for i, d := range s.decisions {
 		if end.First != nil && end.First.event().before(d.eventOf(best[i])) {

@@ -60,6 +60,11 @@ func (f *fifoLevels) startRecoder() {
 	f.recoder = s.m.NewRecoder(s.m, s.reduction())
 }
 
+// encodingNotes describes the encoding of a search that has not moved to files.
+func (f *fifoLevels) encodingNotes() []string {
+	return f.s.m.EncodingNotes(f.recoder, "the memory limit leaves no room for a sample of the states")
+}
+
 // askRecoder returns the encoding that the Recoder wants, or nil.
 func (f *fifoLevels) askRecoder() (*core.Recoding, error) {
 	var last []uint64 // replaces a state that cannot be read

@@ -213,6 +213,7 @@ func (v *visitors) full() bool {
 func (t *visitTask) report(a shards.Attempt, workers []*visitor) (*report, error) {
 	s := t.s
 	made := s.newReport(a, uint64(len(t.positions)))
+	made.Search.Encoding = t.encoding.describe()
 	var failed error
 	for _, w := range workers {
 		list, err := w.out.End()

@@ -30,6 +30,36 @@ type taskEncoding struct {
 	roundEnd uint64 // a value of visited
 }
 
+// savedNotes describes the encoding of one copy of the model after some visits.
+type savedNotes struct {
+	Visited uint64
+	Notes   []string
+}
+
+// describe returns nil if e is nil or has no Recoder.
+func (e *taskEncoding) describe() *savedNotes {
+	if e == nil || e.recoder == nil {
+		return nil
+	}
+	return &savedNotes{e.visited.Load(), e.recoder.Notes()}
+}
+
+// busier returns the notes that describe more visits. Either may be nil.
+func busier(a, b *savedNotes) *savedNotes {
+	if a == nil || b != nil && b.Visited >= a.Visited {
+		return b
+	}
+	return a
+}
+
+// notes describes the encoding of a search in files. The receiver may be nil.
+func (n *savedNotes) notes(m *core.System) []string {
+	if n == nil {
+		return m.EncodingNotes(nil, "no task has reported a compilation")
+	}
+	return append([]string{"The files hold ordinary values, and each process compiles for itself. The busiest process reported:"}, n.Notes...)
+}
+
 // recode asks the Recoder for the encoding of the next visits. No worker may run.
 func (t *visitTask) recode(workers []*visitor) {
 	e := t.encoding

@@ -187,6 +187,7 @@ func (r *sharded) result() *checkpoint {
 	}
 	c, own := r.resultCheckpoint(sums), r.tasks.ownState()
 	c.Elapsed, c.Ended.Hashed, c.Ended.Failure, c.Ended.Values = r.worked, own.Format != 0, own.Failure, own.Values
+	c.Ended.Encoding = own.Encoding
 	return c
 }
 

@@ -153,8 +153,9 @@ type shardReport struct {
 	Least    [][]uint64 // by path that passes the level
 
 	// Only a search in FIFO order has these.
-	First  *savedEvent       `json:",omitempty"`
-	Values distinct.Sketches `json:",omitempty"`
+	First    *savedEvent       `json:",omitempty"`
+	Values   distinct.Sketches `json:",omitempty"`
+	Encoding *savedNotes       `json:",omitempty"`
 
 	Start int64         `json:",omitempty"` // Unix time in nanoseconds
 	Took  time.Duration `json:",omitempty"`

@@ -413,6 +413,7 @@ func (q *strictSearch) result() (*Result[core.State], error) {
 	}
 	r := &Result[core.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * s.m.Words(), PackedBits: 8 * s.m.Size(),
 		States: States{Distinct: states, Depth: len(sizes), Levels: sizes}}
+	r.Encoding = s.m.EncodingNotes(nil, "only breadth-first search and simulation support them")
 	r.Values = s.sampleValues(s.m, states, func(n uint64) ([]uint64, error) { return s.m.WordsOf(q.set.At(int(n))), nil })
 	return s.conclude(r, nil), nil
 }

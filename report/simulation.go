@@ -46,6 +46,7 @@ type Simulation struct {
 	Constrained bool // a constraint can also end a walk
 	// Inconclusive says why the walks tested too little to count as a pass. It is usually empty.
 	Inconclusive string
+	Encoding     []string // as in simulate.Result
 
 	TranslationWarnings []TranslationWarning // as in Module
 
@@ -230,6 +231,9 @@ func (t *walks) coverage() {
 	}
 	if t.style.Verbose {
 		t.rules()
+		for _, note := range t.Encoding {
+			t.printf("%s\n", note)
+		}
 	}
 }
 

@@ -33,6 +33,8 @@ type Result[S comparable] struct {
 	Interrupted bool
 	// Checked counts the steps whose checks finished. A temporal formula is checked at the end of a walk.
 	Checked uint64
+	// Encoding says how an interpreted model encoded its states, one sentence each.
+	Encoding []string
 }
 
 // Property is a property and the walk that decides it, if one does. Of the temporal
@@ -92,7 +94,7 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 		properties = append(properties, Property[S]{p.Name, p.Kind, p.Found, p.Walk, p.Step, p.Witness,
 			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop})
 	}
-	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked}, nil
+	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding}, nil
 }
 
 // WalkSystem is Walk for an untyped model. It is for mc's own packages.
@@ -358,7 +360,7 @@ func (s *simulation) totals() (walks, steps uint64) {
 
 // result sums up, and takes the walks again that decide a property.
 func (s *simulation) result() (*Result[core.State], error) {
-	r := &Result[core.State]{Workers: s.o.Workers}
+	r := &Result[core.State]{Workers: s.o.Workers, Encoding: s.m.EncodingNotes(s.recoder, "the walks are saved")}
 	if why, _ := s.control.Reason(); s.over() {
 		r.Cut, r.Interrupted = why.Kind == limit.Time, why.Kind == limit.Interrupt
 	}

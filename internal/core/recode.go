@@ -2,7 +2,10 @@ package core
 
 // This file lets a model change the encoding of its states during a search.
 
-import "errors"
+import (
+	"cmp"
+	"errors"
+)
 
 // ErrRecoding reports that the original System does not confirm a counterexample, which a
 // search may have found in another encoding.
@@ -26,11 +29,28 @@ type Recoder interface {
 	Notes() []string
 }
 
+// EncodingNotes tells users how a search or simulation of sys encoded its states, and why any part
+// was not compiled. If r is nil, the obstacle says why the search asked for no Recoder, and follows
+// "because". The result is nil for a model that is never compiled.
+func (sys *System) EncodingNotes(r Recoder, obstacle string) []string {
+	switch {
+	case r != nil:
+		return r.Notes()
+	case sys.NewRecoder == nil && sys.Uncompiled == "":
+		return nil
+	}
+	return []string{"The model was not compiled to flat states, because " + cmp.Or(sys.Uncompiled, obstacle) + "."}
+}
+
 // Progress describes a search to a Recoder.
 type Progress struct {
 	States   uint64 // distinct so far
 	Frontier uint64 // how many of the last states are still to be expanded
 	Workers  int
+
+	// Planned is set by a simulation, which stores no states and counts its steps in place of them.
+	// It is the number of further steps that the simulation expects to take, if it finds nothing.
+	Planned uint64
 
 	// State copies the state with the given rank, in the current encoding.
 	State func(rank uint64, to Ptr)

@@ -55,7 +55,7 @@ type simulateCommand struct {
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
-	Verbose bool   `short:"v" help:"Also print how often each action was taken."`
+	Verbose bool   `short:"v" help:"Also print how often each action was taken, and whether a TLA+ specification was compiled."`
 }
 
 // Help is what the command says of itself beyond a sentence.

@@ -27,7 +27,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	}
 	out := &report.Simulation{Model: e.template.Name, Constants: settings, Seed: o.Seed, Swarm: o.Swarm, Rules: r.Rules,
 		Walks: r.Walks, Steps: r.Steps, Ended: r.Ended, Depth: o.Depth, Cut: r.Cut, Interrupted: r.Interrupted, Seconds: r.Elapsed.Seconds(), Workers: r.Workers}
-	out.Unshortened = m.Effects != nil
+	out.Unshortened, out.Encoding = m.Effects != nil, r.Encoding
 	out.Stale = m.Source != nil && len(m.Source.Stale) > 0
 	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
