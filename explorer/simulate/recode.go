@@ -17,10 +17,14 @@ func (s *simulation) recode() error {
 	if len(samples) == 0 {
 		return nil
 	}
-	_, steps := s.totals()
+	walks, steps := s.totals()
+	planned := float64(1 << 62)
+	if s.o.Walks > 0 {
+		planned = min(planned, float64(s.o.Walks-s.next)*float64(steps)/float64(walks))
+	}
 	current, round := s.walkers[0], steps-s.sampled
 	s.sampled = steps
-	next := s.recoder.Recode(core.Progress{States: steps, Frontier: round, Workers: s.o.Workers,
+	next := s.recoder.Recode(core.Progress{States: steps, Frontier: round, Workers: s.o.Workers, Planned: 1 + uint64(planned),
 		State: func(rank uint64, to core.Ptr) { current.m.Copy(to, samples[rank%uint64(len(samples))].Ptr()) }})
 	if next == nil {
 		return nil

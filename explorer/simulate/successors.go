@@ -16,9 +16,18 @@ const maxPending = 1 << 12
 
 // successors holds the pending successors of the current state.
 type successors struct {
-	steps []successor
-	words []uint64 // their states
+	steps   []successor
+	words   []uint64 // their states
+	allowed uint64   // the number of steps within the constraints
 }
+
+func (s *successors) add(step successor, state []uint64) {
+	if s.steps, s.words = append(s.steps, step), append(s.words, state...); step.within {
+		s.allowed++
+	}
+}
+
+func (s *successors) clear() { s.steps, s.words, s.allowed = s.steps[:0], s.words[:0], 0 }
 
 type successor struct {
 	action model.Action
@@ -31,6 +40,9 @@ type choice struct {
 	action  model.Action
 	state   core.Ptr
 	pending int // its index among the pending successors, or -1
+
+	kept   successors // all those of the rule, if it has stuttered in the stay with the number keptIn
+	keptIn uint64
 }
 
 // drawForAllRules expands the state once and draws one step of each rule.
@@ -41,16 +53,16 @@ func (w *walker) drawForAllRules() {
 	w.generated = 0
 	w.dropPending()
 	w.stopOn(w.single.Successors(w.state, func(st *core.Step) {
-		if w.offer(w.single, st.Action, st.State); len(w.pending.steps) == maxPending {
+		if w.offer(st.Action, st.State); len(w.pending.steps) == maxPending {
 			w.stopOn(w.steps.Guard(w.checkAllPending))
 		}
 	}))
 }
 
-// offer adds a successor that g has generated to the choice for its rule, and to the pending ones.
-func (w *walker) offer(g *core.Stepper, a model.Action, after core.Ptr) {
+// offer adds a successor from drawForAllRules to the choice for its rule, and to the pending ones.
+func (w *walker) offer(a model.Action, after core.Ptr) {
 	w.generated++
-	c, within := &w.byRule[a.Rule], w.within(g, a.Rule, after)
+	c, within := &w.byRule[a.Rule], w.within(w.single, a.Rule, after)
 	if within {
 		if c.seen++; w.below(c.seen) == 0 {
 			w.m.Copy(c.state, after)
@@ -58,30 +70,55 @@ func (w *walker) offer(g *core.Stepper, a model.Action, after core.Ptr) {
 		}
 	}
 	if w.m.Source != nil && w.weights[a.Rule] > 0 {
-		w.pending.steps = append(w.pending.steps, successor{a, within})
-		w.pending.words = append(w.pending.words, w.m.WordsOf(after)...)
+		w.pending.add(successor{a, within}, w.m.WordsOf(after))
 	}
 }
 
 // drawForRule expands one rule and draws one of its steps. If the constraints allow none,
 // it checks the successors and reports false.
 func (w *walker) drawForRule(rule int) bool {
-	c := &w.byRule[rule]
-	c.seen, w.pending.steps, w.pending.words = 0, w.pending.steps[:0], w.pending.words[:0]
-	if w.steps.NextOf(rule); c.seen == 0 && len(w.pending.steps) > 0 {
+	w.seen, w.stay.generated = 0, w.generated
+	w.pending.clear()
+	if w.steps.NextOf(rule); w.generated == w.stay.generated {
+		return false
+	}
+	if w.byRule[rule].pending = w.drawFrom(&w.pending); w.seen == 0 {
 		w.checkAllPending()
 	}
-	return c.seen > 0
+	return w.seen > 0
 }
 
 // receive takes a successor from drawForRule.
 func (w *walker) receive(a model.Action, s core.Ptr) {
+	w.generated++
 	w.m.Copy(w.arrived, s)
 	w.steps.Select(w.arrived)
-	w.offer(&w.steps.Stepper, a, w.arrived)
+	w.pending.add(successor{a, w.within(&w.steps.Stepper, a.Rule, w.arrived)}, w.m.WordsOf(w.arrived))
 	if w.steps.Select(nil); len(w.pending.steps) == maxPending {
+		w.drawFrom(&w.pending)
 		w.checkAllPending()
 	}
+}
+
+// drawFrom adds the allowed steps of a list to those among which the walk chooses.
+// It returns the index of the step that replaces the previous choice, or -1.
+func (w *walker) drawFrom(list *successors) int {
+	w.seen += list.allowed
+	drawn := w.below(w.seen)
+	if drawn >= list.allowed {
+		return -1
+	}
+	i := int(drawn)
+	if list.allowed < uint64(len(list.steps)) {
+		for i = 0; drawn > 0 || !list.steps[i].within; i++ {
+			if list.steps[i].within {
+				drawn--
+			}
+		}
+	}
+	w.action = list.steps[i].action
+	w.m.Copy(w.chosen, core.PtrOf(&list.words[i*w.m.Words()]))
+	return i
 }
 
 // countUndrawn expands the rules that the walk lacks, until it is clear that the state is no deadlock.
@@ -101,7 +138,7 @@ func (w *walker) checkAllPending() {
 }
 
 func (w *walker) dropPending() {
-	w.pending.steps, w.pending.words = w.pending.steps[:0], w.pending.words[:0]
+	w.pending.clear()
 	for i := range w.byRule {
 		w.byRule[i].pending = -1
 	}
@@ -115,6 +152,7 @@ func (w *walker) checkAlternatives(rule int) {
 }
 
 func (w *walker) checkPending(wanted func(int, successor) bool) {
+	checked := w.state // Adjacent successors are often equal.
 	for i, s := range w.pending.steps {
 		if !wanted(i, s) {
 			continue
@@ -122,8 +160,10 @@ func (w *walker) checkPending(wanted func(int, successor) bool) {
 		copy(w.m.WordsOf(w.other), w.pending.words[i*w.m.Words():])
 		w.alternative = &w.pending.steps[i]
 		w.checker.CheckStep(w.state, s.action, w.other)
-		w.focus(w.at, s.action.Rule)
-		w.checkState(w.other, s.within)
+		if w.focus(w.at, s.action.Rule); !w.m.Pure || !w.m.Equal(w.other, w.state) && !w.m.Equal(w.other, checked) {
+			checked = core.PtrOf(&w.pending.words[i*w.m.Words()])
+			w.checkState(w.other, s.within)
+		}
 		w.focus(w.at-1, 0)
 	}
 	w.alternative = nil

@@ -50,6 +50,7 @@ type walker struct {
 	action model.Action // of it
 	seen   uint64       // steps of the rule so far
 	drawn  []draw       // the rules that are still to be tried in this state
+	total  uint64       // their weight
 	own    []draw       // those of this walk
 	err    error        // the defect of the model that ended the walk
 
@@ -61,6 +62,7 @@ type walker struct {
 	alternative *successor // the pending successor that is being checked
 	other       core.Ptr   // its state
 	arrived     core.Ptr   // the successor that has just been generated
+	stay        stay
 
 	sampling bool         // keep some states for the recoder
 	samples  []core.State // of this round
@@ -160,7 +162,7 @@ func (w *walker) stopOn(err error) {
 // take takes the walk of a number.
 func (w *walker) take(number uint64) {
 	w.source.Seed(w.o.Seed, number)
-	w.walk, w.at, w.alternative = number, 0, nil
+	w.walk, w.at, w.alternative, w.stay.continues = number, 0, nil, false
 	w.deal()
 	start := w.starts.choose(w.below)
 	w.m.Copy(w.state, start.Ptr())
@@ -219,7 +221,7 @@ func (w *walker) spend(rule int) {
 	for i := range w.own {
 		if d := &w.own[i]; d.rule == rule {
 			if d.left--; d.left == 0 {
-				w.own = append(w.own[:i], w.own[i+1:]...)
+				w.own, w.stay.continues = append(w.own[:i], w.own[i+1:]...), false
 			}
 			return
 		}
@@ -242,29 +244,25 @@ func (w *walker) swarm(fault bool) uint64 {
 // step takes a random step; it reports false if there is none.
 func (w *walker) step() bool {
 	w.at++
-	if w.actionFirst {
-		w.generated = 0
-	} else if w.byRule != nil {
-		w.drawForAllRules()
+	if !w.stay.continues {
+		w.enter()
 	}
-	w.drawn = append(w.drawn[:0], w.own...)
-	total := uint64(0)
-	for _, d := range w.drawn {
-		total += d.weight
-	}
-	for total > 0 {
-		i, left := 0, w.below(total)
+	for w.total > 0 {
+		i, left := 0, w.below(w.total)
 		for ; left >= w.drawn[i].weight; i++ {
 			left -= w.drawn[i].weight
 		}
-		if w.draw(w.drawn[i].rule) {
+		if rule := w.drawn[i].rule; w.redraw(rule) {
+			w.arrive(true)
+			return true
+		} else if w.draw(rule) {
 			if w.byRule != nil {
-				w.checkAlternatives(w.drawn[i].rule)
+				w.checkAlternatives(rule)
 			}
-			w.arrive()
+			w.arrive(false)
 			return true
 		}
-		total -= w.drawn[i].weight
+		w.total -= w.drawn[i].weight
 		w.drawn[i] = w.drawn[len(w.drawn)-1]
 		w.drawn = w.drawn[:len(w.drawn)-1]
 	}
@@ -272,12 +270,27 @@ func (w *walker) step() bool {
 	return false
 }
 
+// enter prepares to draw a step from a state of which nothing is known.
+func (w *walker) enter() {
+	if w.actionFirst {
+		w.generated = 0
+		w.stay.number++
+		w.pending.clear()
+	} else if w.byRule != nil {
+		w.drawForAllRules()
+	}
+	w.drawn, w.total = append(w.drawn[:0], w.own...), 0
+	for _, d := range w.drawn {
+		w.total += d.weight
+	}
+}
+
 // draw draws a step of a rule; it reports false if the rule has none.
 func (w *walker) draw(rule int) bool {
+	if w.actionFirst {
+		return w.drawForRule(rule)
+	}
 	if w.byRule != nil {
-		if w.actionFirst && !w.drawForRule(rule) {
-			return false
-		}
 		c := &w.byRule[rule]
 		w.m.Copy(w.chosen, c.state)
 		w.action = c.action
@@ -311,8 +324,10 @@ func (w *walker) gathered(actions []model.Action) {
 	}
 }
 
-// arrive goes where the step that was drawn leads.
-func (w *walker) arrive() {
+// arrive goes where the step that was drawn leads. It checks that step, unless the walk already has.
+func (w *walker) arrive(checked bool) {
+	stutters := w.byRule != nil && w.m.Equal(w.state, w.chosen)
+	w.noteStep(stutters, checked)
 	w.tally.steps++
 	r := w.action.Rule
 	w.tally.fired[r]++
@@ -332,10 +347,13 @@ func (w *walker) arrive() {
 	if w.sampling && w.tally.steps%sampleInterval == 1 && len(w.samples) < maxSamples {
 		w.samples = append(w.samples, w.m.State(w.chosen))
 	}
-	w.checker.CheckStep(w.state, w.action, w.chosen)
+	if !checked {
+		w.checker.CheckStep(w.state, w.action, w.chosen)
+	}
 	w.m.Copy(w.state, w.chosen)
-	w.focus(w.at, 0)
-	w.checker.CheckState(w.state)
+	if w.focus(w.at, 0); !checked && !(stutters && w.m.Pure) {
+		w.checker.CheckState(w.state)
+	}
 }
 
 func (w *walker) checkState(state core.Ptr, within bool) {

@@ -63,6 +63,10 @@ type System struct {
 	// valid until the next call of either function. SetNext clears ListNext.
 	ListNext func(s Ptr) (states []uint64, rules []uint16, ok bool)
 
+	// Pure says that the functions of the model only compute their results. They do not even
+	// print, so nobody can tell whether a call is repeated.
+	Pure bool
+
 	// Key, if set, writes the deduplication key of s to KeyWords zeroed words, like
 	// a VIEW in TLC. Of the states with one key, a search keeps the first it finds.
 	Key      func(s Ptr, key []uint64)

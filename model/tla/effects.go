@@ -128,6 +128,11 @@ func (s *Spec) findEffects() {
 	}
 }
 
+// isPure reports whether a search neither has effects nor prints.
+func (s *Spec) isPure() bool {
+	return s.effects == nil && !slices.ContainsFunc(s.searchFormulas(), func(f *eval.Formula) bool { return f != nil && f.Prints() })
+}
+
 // withEffects returns the indexes of the formulas that have effects.
 func withEffects(formulas []*eval.Formula) (indexes []int) {
 	for i, f := range formulas {

@@ -25,6 +25,7 @@ type compilation struct {
 
 	// These count the states that the original System expanded or produced.
 	givenUp, misfits atomic.Int64
+	actionsGivenUp   atomic.Int64      // its expansions of a single action
 	latest           [32]atomic.Uint64 // word 0 of some misfits
 }
 
@@ -163,6 +164,7 @@ func (w *flatWorker) originalNext(action int, s core.Ptr, emit func(model.Action
 	w.decodeTo(state, s)
 	receive := func(a model.Action, after core.Ptr) { emit(a, w.encode(successor, after)) }
 	if action != allActions {
+		w.actionsGivenUp.Add(1)
 		return w.base.NextOf(action, pointerTo(state), receive)
 	}
 	w.givenUp.Add(1)

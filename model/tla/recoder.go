@@ -116,6 +116,9 @@ func (r *recoder) remaining(p core.Progress, done int64) int64 {
 	if r.perState == 0 { // The search has done too little for a measurement.
 		return 2 * typicalStep * int64(min(float64(p.Frontier)*float64(p.States)/float64(max(p.States-p.Frontier, p.States/16, 1)), most>>8))
 	}
+	if p.Planned > 0 { // A violation can end a simulation at any time.
+		return int64(min(float64(p.Planned)*float64(r.perState), 8*float64(done), most))
+	}
 	level := float64(p.Frontier) * float64(r.perState)
 	growth := float64(p.Frontier) / float64(r.frontier)
 	levels := int64(min(level*min(max(2, 2*growth*growth), 20), most))
@@ -131,6 +134,9 @@ func (r *recoder) repaysWidening(p core.Progress, remaining int64) bool {
 	lost := min(r.meter.Load()-r.adopted.work, r.current.misfits.Load()*r.perState)
 	past := max(1, int64(p.States-p.Frontier)-r.adopted.states) * max(1, r.perState)
 	expected := float64(lost) * max(1, float64(remaining)/float64(past))
+	if p.Planned > 0 {
+		p.States = 0 // No state needs a conversion.
+	}
 	return 4*lost > r.cost && expected > float64(2*r.cost+int64(p.States)*conversionWork)
 }
 
@@ -277,6 +283,9 @@ func (r *recoder) Notes() []string {
 	}
 	if n := c.givenUp.Load(); n > 0 {
 		notes = append(notes, fmt.Sprintf("States that the evaluator expanded in this layout: %d.", n))
+	}
+	if n := c.actionsGivenUp.Load(); n > 0 {
+		notes = append(notes, fmt.Sprintf("Single actions that the evaluator expanded in this layout: %d.", n))
 	}
 	return notes
 }

@@ -100,6 +100,52 @@ NotSeven == x # 7
 	}
 }
 
+// A walk reuses what it knows after a stuttering step, unless the specification prints.
+func TestStutteringSteps(t *testing.T) {
+	const module = `---- MODULE M ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == x = 0
+Retry == x' \in {x, x + 1, -1} \/ UNCHANGED x
+Idle == UNCHANGED x
+Reset == x = 3 /\ x' = 0
+Next == Retry \/ Idle \/ Reset
+Within == x \in 0..3
+Prints == PrintT(x)
+====`
+	walk := func(config string) (r *simulate.Result[core.State], printed uint64) {
+		spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init NEXT Next CONSTRAINT Within "+config), tla.Options{Print: func(string) { printed++ }}))
+		r = must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 200, Depth: 200, Workers: 1, ActionFirst: true, Check: spec.Checks()}))
+		return r, printed
+	}
+	pure, _ := walk("")
+	printing, printed := walk("INVARIANT Prints")
+	if !slices.Equal(pure.Rules, printing.Rules) {
+		t.Errorf("PrintT changes the walks from %v to %v", pure.Rules, printing.Rules)
+	}
+	fired := map[string]uint64{}
+	for _, r := range pure.Rules {
+		fired[r.Name] = r.Fired
+	}
+	if least := fired["Idle"] + 3*fired["Retry"]; printed < least {
+		t.Errorf("the invariant printed %d lines, want at least %d", printed, least)
+	}
+	// A walk spends 6 steps on average at each of 0, 1 and 2, and 3 steps at 3, of which Reset is the last.
+	if got, want := float64(fired["Reset"]), float64(pure.Steps)/21; got < 0.9*want || got > 1.1*want {
+		t.Errorf("got %v resets, want about %.0f", got, want)
+	}
+}
+
+func TestSimulationSaysWhetherItCompiled(t *testing.T) {
+	path := writeSpec(t, "M", "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====", "INIT Init NEXT Next")
+	for noCompile, want := range map[bool]string{false: "too short to compile", true: "because the compiler is turned off"} {
+		r := must(simulate.WalkSystem(t.Context(), must(tla.Load(path, tla.Options{NoCompile: noCompile})).System(), simulate.Options{}))
+		if len(r.Encoding) != 1 || !strings.Contains(r.Encoding[0], want) {
+			t.Errorf("got %q, want %q", r.Encoding, want)
+		}
+	}
+}
+
 func TestModulesWrittenInTLA(t *testing.T) {
 	community := string(must(os.ReadFile("testdata/Community.tla")))
 	others := `---- MODULE Others ----

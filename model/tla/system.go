@@ -35,7 +35,7 @@ func (w *worker) system() *core.System {
 	}
 	nextOf := w.nextFunc()
 	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return nextOf(allActions, s, emit) })
-	sys.NextOf = nextOf
+	sys.NextOf, sys.Pure = nextOf, s.isPure()
 	if s.HasBehavior() {
 		sys.Conjuncts, sys.CountConjuncts = s.conjuncts, w.countConjuncts
 	}

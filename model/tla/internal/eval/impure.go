@@ -135,6 +135,9 @@ func (f *Formula) Effects() (effects effect.Set, operator string, at source.Span
 	return root.effects &^ effect.Print, operator, at
 }
 
+// Prints reports whether an evaluation of the formula may print or have another effect.
+func (f *Formula) Prints() bool { return f.fast.root.prints }
+
 // Behavior returns the initial predicate and the next-state relation, if the model has them.
 func (p *Program) Behavior() []*Formula {
 	if p.init == nil {

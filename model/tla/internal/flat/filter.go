@@ -88,31 +88,37 @@ func (p *Program) isCheapGuard(op operation) bool {
 }
 
 func (p *Program) newChoice(alternatives []alternative, inner func(operation) operation) operation {
+	if len(alternatives) < minFiltered {
+		return &choice{transform(alternatives, func(a alternative) operation { return a.filtered(inner).whole })}
+	}
 	c := new(choice)
 	for some := range slices.Chunk(alternatives, 64) {
-		f := &filter{all: 1<<len(some) - 1}
-		for _, a := range some {
-			rest := sequence(transform(a.rest, func(op operation) operation {
-				if _, nested := op.(*choice); nested && len(a.rest) == 1 { // It exceeds the limit on alternatives.
-					return op
-				}
-				return inner(op)
-			})...)
-			f.alternatives = append(f.alternatives, filtered{whole: sequence(append(slices.Clip(a.guards), rest)...), rest: rest})
-		}
-		if len(alternatives) < minFiltered {
-			return &choice{transform(f.alternatives, func(a filtered) operation { return a.whole })}
-		}
-		p.shareGuards(f.alternatives, f.all, new(int))
-		for _, g := range p.groups(some) {
-			f.groups = append(f.groups, p.newLookup(g.reads, 2, g.fill))
-		}
-		c.alternatives = append(c.alternatives, f)
+		c.alternatives = append(c.alternatives, p.newFilter(some, inner))
 	}
 	if len(c.alternatives) == 1 {
 		return c.alternatives[0]
 	}
 	return &anyOp{operands: c.alternatives} // A filter restores the next state itself.
+}
+
+// newFilter returns a filter for at most 64 alternatives. It applies inner to their other operations.
+func (p *Program) newFilter(alternatives []alternative, inner func(operation) operation) *filter {
+	f := &filter{all: 1<<len(alternatives) - 1, alternatives: transform(alternatives, func(a alternative) filtered { return a.filtered(inner) })}
+	p.shareGuards(f.alternatives, f.all, new(int))
+	for _, g := range p.groups(alternatives) {
+		f.groups = append(f.groups, p.newLookup(g.reads, 2, g.fill))
+	}
+	return f
+}
+
+func (a alternative) filtered(inner func(operation) operation) filtered {
+	rest := sequence(transform(a.rest, func(op operation) operation {
+		if _, nested := op.(*choice); nested && len(a.rest) == 1 { // It exceeds the limit on alternatives.
+			return op
+		}
+		return inner(op)
+	})...)
+	return filtered{whole: sequence(append(slices.Clip(a.guards), rest)...), rest: rest}
 }
 
 // shareGuards moves the guards with which several of the chosen alternatives continue to

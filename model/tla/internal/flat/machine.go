@@ -26,7 +26,7 @@ type Machine struct {
 
 	program      *Program
 	evaluator    *eval.Machine
-	byAction     []operation // nil until it is needed
+	single       *singleAction // nil until it is needed
 	heap         *value.Heap
 	permuter     *value.Permuter // nil until it is needed
 	images       imageCache
@@ -92,16 +92,6 @@ type Successors struct {
 func (m *Machine) Next(state []uint64, out *Successors) bool {
 	m.begin()
 	return m.expand(m.program.next, state, out)
-}
-
-// NextOf is Next for the action with the given index in eval.Program.Actions.
-func (m *Machine) NextOf(action int, state []uint64, out *Successors) bool {
-	if m.byAction == nil {
-		m.byAction = m.program.byAction()
-		m.addTables()
-	}
-	m.begin()
-	return m.expand(m.byAction[action], state, out)
 }
 
 func (m *Machine) expand(relation operation, state []uint64, out *Successors) bool {

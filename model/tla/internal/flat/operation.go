@@ -276,16 +276,22 @@ type sharedGuard struct {
 	bit   uint64 // identifies the guard within its filter
 }
 
-func (f *filter) run(m *Machine) (found bool) {
-	var disabled, doubtful uint64
+func (f *filter) run(m *Machine) bool {
+	pending, doubtful := f.candidates(m)
+	return pending != 0 && f.runSome(m, pending, doubtful)
+}
+
+// candidates returns the alternatives that the groups do not refute, and those of them with a guard that fails.
+func (f *filter) candidates(m *Machine) (pending, doubtful uint64) {
+	var disabled uint64
 	for i := range f.groups {
 		sets := f.groups[i].words(m)
 		disabled, doubtful = disabled|sets[0], doubtful|sets[1]
 	}
-	pending := f.all&^disabled | doubtful
-	if pending == 0 {
-		return false
-	}
+	return f.all&^disabled | doubtful, doubtful
+}
+
+func (f *filter) runSome(m *Machine, pending, doubtful uint64) (found bool) {
 	saved := m.saveNext()
 	var passed uint64 // the shared guards that are true
 alternatives:

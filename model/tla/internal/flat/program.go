@@ -14,7 +14,7 @@ import (
 type Program struct {
 	layout       *Layout
 	next         operation
-	byAction     func() []operation // next for each action
+	byAction     func() *actionFilters
 	predicates   map[*eval.Formula]*Predicate
 	decoders     []lookup      // by variable
 	encoders     []write       // by variable
@@ -65,7 +65,7 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 		p.addSymmetry(o.Symmetry)
 	}
 	p.next = p.relation(p.terms.Next())
-	p.byAction = sync.OnceValue(func() []operation { return p.compileActions(len(model.Actions())) })
+	p.byAction = sync.OnceValue(func() *actionFilters { return p.compileActions(len(model.Actions())) })
 	for _, f := range o.Predicates {
 		t := p.terms.Formula(f)
 		p.predicates[f] = &Predicate{p.predicate(t, nil), t.IsPrimed()}
@@ -77,17 +77,6 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 
 func (p *Program) relation(t *eval.Term) operation {
 	return p.addFilters(p.action(t, nil, place{}, newContinuation(p.emit)), map[operation]operation{})
-}
-
-// compileActions compiles the next-state relation once for each action.
-func (p *Program) compileActions(count int) []operation {
-	actions := make([]operation, count)
-	for i := range actions {
-		if !p.extend(func() { actions[i] = p.relation(p.terms.NextOf(i)) }) {
-			actions[i] = new(fallback)
-		}
-	}
-	return actions
 }
 
 // Layout returns the layout of the states of p.
