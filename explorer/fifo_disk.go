@@ -368,7 +368,7 @@ func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sum
 				out.AddExpanded(codec.Fingerprint(key), parentKey)
 			}
 			digest = s.m.Digest(core.PtrOf(&state[0]), digest[:0])
-			if t.state.Values.Add(digest); s.opt.Sums {
+			if t.state.Values.Add(digest, nil); s.opt.Sums {
 				total.Add(sum.OfBytes(digest))
 			}
 		}

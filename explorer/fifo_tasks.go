@@ -12,7 +12,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math/bits"
 	"runtime"
 	"slices"
 	"sync"
@@ -57,14 +56,16 @@ type visitor struct {
 	_     [16]uint64 // avoids false sharing between workers
 	m     *core.System
 	codec core.Codec
+	keys  *core.Stepper // of m
 
 	recoded *recodedVisitor // nil for the original encoding
-	samples [][]uint64
+	samples visitSamples
 	visits  int
 
-	// filter is a direct-mapped cache of the keys that this worker has written. They
-	// precede everything that it writes later.
-	filter [][2]uint64
+	// written holds the hashes of keys that this worker has written. Those keys precede
+	// everything that it writes later.
+	written *store.Recent
+	offers  offers
 
 	visit
 	_ [16]uint64
@@ -85,6 +86,7 @@ type visit struct {
 	first  *savedEvent
 	sum    sum.Sum
 	values distinct.Sketches
+	added  distinct.Cache // for values
 	digest []byte
 	err    error
 }
@@ -104,7 +106,10 @@ type visitTask struct {
 func (r *fifoTasks) forgetVisits() {
 	r.visitors.first.Store(nil)
 	for _, w := range r.visitors.workers {
-		w.filter = nil
+		if w.written != nil {
+			w.written.Free()
+			w.written = nil
+		}
 	}
 }
 
@@ -129,10 +134,9 @@ func (r *fifoTasks) visit(p *plan, i int) (*report, error) {
 		v.workers = append(v.workers, new(visitor))
 	}
 	workers := v.workers[:min(s.opt.Workers, t.slices)]
-	entries := max(1, min(v.filterBytes()/16/uint64(s.opt.Workers), 1<<12+32*uint64(len(t.positions)), 1<<20))
 	for _, w := range workers {
-		if n := 1 << (bits.Len64(entries) - 1); n > len(w.filter) {
-			w.filter = make([][2]uint64, n)
+		if w.written == nil {
+			w.written = store.NewRecent(min(v.filterBytes()/uint64(s.opt.Workers), 64<<20))
 		}
 		w.visit = visit{task: t, finds: make([]expand.Find, len(s.decisions)), in: r.folder.NewFrontierReader(r.state.Frontier, s.m.Words()),
 			out: r.folder.NewFrontierWriter(a, v.gatherBytes()/uint64(len(workers)))}
@@ -195,7 +199,7 @@ func (v *visitors) needModel(s *search) (err error) {
 func (v *visitors) dropModel() {
 	v.model, v.encoding = nil, nil
 	for _, w := range v.workers {
-		w.m, w.codec, w.recoded, w.samples, w.visits = nil, nil, nil, nil, 0
+		w.m, w.codec, w.keys, w.recoded, w.samples, w.visits = nil, nil, nil, nil, visitSamples{}, 0
 	}
 	runtime.GC()
 }
@@ -233,7 +237,7 @@ func (w *visitor) run() {
 	if w.m == nil {
 		w.m = t.model.ForWorker()
 		w.m.SetInterrupt(t.aborted.Load)
-		w.codec = w.m.NewCodec()
+		w.codec, w.keys = w.m.NewCodec(), w.m.NewStepper(t.s.reduction())
 	}
 	o := t.s.expanderOptions(t.s.m)
 	o.Model, o.Stop = w.adoptEncoding(), t.aborted
@@ -247,6 +251,7 @@ func (w *visitor) run() {
 	for more := t.level > 0; more && w.err == nil; {
 		w.noteError(w.x.Guard(func() { more = w.visitStates() }))
 	}
+	w.writeOffers()
 	w.err = cmp.Or(w.err, w.out.Err())
 	if w.err != nil {
 		t.paused.Store(true)
@@ -265,8 +270,9 @@ func (w *visitor) takeSlice() bool {
 		return false
 	}
 	w.rest = t.positions[i*len(t.positions)/t.slices : (i+1)*len(t.positions)/t.slices]
+	w.writeOffers()
 	w.out.Start(i)
-	return len(w.rest) > 0
+	return len(w.rest) > 0 && w.err == nil
 }
 
 // visitStates visits a few states, and reports whether the worker should continue.
@@ -294,7 +300,7 @@ func (w *visitor) visitStates() bool {
 			return false
 		}
 		w.digest = w.m.Digest(core.PtrOf(&state[0]), w.digest[:0])
-		if w.values.Add(w.digest); t.s.opt.Sums {
+		if w.values.Add(w.digest, &w.added); t.s.opt.Sums {
 			w.sum.Add(sum.OfBytes(w.digest))
 		}
 		w.x.Load(&w.encoded(state)[0], w.at.rank)
@@ -305,37 +311,14 @@ func (w *visitor) visitStates() bool {
 		if t.expands && !t.first.precedes(w.at) {
 			w.x.Expand()
 		}
-		w.err = w.x.Err()
+		w.err = cmp.Or(w.err, w.x.Err())
 		if t.full() {
 			t.paused.Store(true)
 		}
 	}
 	t.generated.Add(w.x.Tally.Generated - generated)
-	t.bytes.Store(uint64(t.model.SideData.Bytes()) + uint64(t.s.opt.Workers)*(w.out.Bytes()+16*uint64(len(w.filter))))
+	t.bytes.Store(uint64(t.model.SideData.Bytes()) + uint64(t.s.opt.Workers)*(w.out.Bytes()+w.written.Bytes()))
 	return w.out.Err() == nil
-}
-
-// offer writes a successor, unless the worker remembers an earlier one with the same key.
-func (w *visitor) offer(key, state []uint64, rule uint16) {
-	var fingerprint [2]uint64
-	if w.recoded == nil {
-		fingerprint = w.codec.Fingerprint(key)
-	} else {
-		fingerprint = w.task.encoding.hashOf(key)
-	}
-	entry := &w.filter[fingerprint[1]&uint64(len(w.filter)-1)]
-	if *entry == fingerprint {
-		return
-	}
-	if *entry = fingerprint; w.recoded != nil {
-		state = w.decoded(state)
-		fingerprint = w.codec.Fingerprint(w.recoded.keys.Identity(core.PtrOf(&state[0])))
-	}
-	credited := int(rule)
-	if w.task.level == 0 {
-		credited = -1
-	}
-	w.out.Add(w.codec, state, fingerprint, w.at.rank, w.link.Key, credited)
 }
 
 // trail returns the trail of the state being visited.
@@ -368,6 +351,7 @@ func (w *visitor) noteError(err error) {
 }
 
 func (w *visitor) endSearch(failed bool) {
+	w.writeOffers()
 	w.first = earlier(w.first, &savedEvent{Expanding: w.at.expanding, Rank: w.at.rank, Failed: failed, Trail: w.trail(), Next: w.out.Next()})
 	w.task.first.offer(&event{expanding: w.at.expanding, rank: w.at.rank})
 }

@@ -8,14 +8,14 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"mc/explorer/internal/store"
 	"mc/internal/core"
 )
 
 const (
-	// The workers pause for the Recoder whenever their visits have doubled, within these bounds.
-	leastRound, mostRound = 256, 1 << 16
-	// A worker keeps one in sampleInterval of the states that it visits, and at most maxSamples.
+	// The Recoder is asked before each task, and whenever the visits have doubled, but by at least leastRound.
+	// More calls would not pay, because a change of encoding makes the workers forget what they have written.
+	leastRound = 256
+	// A worker keeps at most maxSamples states of about the latest half of its visits, at least sampleInterval apart.
 	sampleInterval, maxSamples = 7, 1024
 )
 
@@ -64,11 +64,11 @@ func (n *savedNotes) notes(m *core.System) []string {
 func (t *visitTask) recode(workers []*visitor) {
 	e := t.encoding
 	visited := e.visited.Load()
-	e.roundEnd = visited + min(max(leastRound, visited), mostRound)
+	e.roundEnd = visited + max(leastRound, visited)
 	var samples [][]uint64
 	frontier := uint64(len(t.positions)) * uint64(t.slices-min(t.slices, int(t.taken.Load()))) / uint64(t.slices)
 	for _, w := range workers {
-		samples, frontier = append(samples, w.samples...), frontier+uint64(len(w.rest))
+		samples, frontier = append(samples, w.samples.states...), frontier+uint64(len(w.rest))
 	}
 	if e.recoder == nil || len(samples) == 0 || frontier == 0 || !t.expands {
 		return
@@ -95,14 +95,28 @@ func (t *visitTask) recode(workers []*visitor) {
 	}
 }
 
+// visitSamples is a ring of visited states in the original encoding.
+type visitSamples struct {
+	states     [][]uint64
+	added, due int // due is a number of visits
+}
+
+func (s *visitSamples) add(state []uint64, visits int) {
+	if len(s.states) < maxSamples {
+		s.states = append(s.states, slices.Clone(state))
+	} else {
+		copy(s.states[s.added%maxSamples], state)
+	}
+	s.added, s.due = s.added+1, visits+max(sampleInterval, visits/(2*maxSamples))
+}
+
 // recodedVisitor is the part of a visitor that depends on the encoding.
 type recodedVisitor struct {
 	of             *core.System // the taskEncoding.system that the other fields belong to
 	system         *core.System
 	encode, decode func(from, to core.Ptr)
-	keys           *core.Stepper // of the original encoding
-	state          []uint64      // encoded
-	successor      []uint64      // decoded
+	state          []uint64 // encoded
+	successor      []uint64 // decoded
 }
 
 // adoptEncoding returns the worker's System for the current encoding.
@@ -113,7 +127,7 @@ func (w *visitor) adoptEncoding() *core.System {
 		return w.m
 	case w.recoded == nil || w.recoded.of != e.system:
 		w.recoded = &recodedVisitor{of: e.system, system: e.system.ForWorker(), encode: e.restoring.NewInverse(), decode: e.restoring.NewConverter(),
-			keys: w.m.NewStepper(w.task.s.reduction()), state: make([]uint64, e.system.Words()), successor: make([]uint64, w.m.Words())}
+			state: make([]uint64, e.system.Words()), successor: make([]uint64, w.m.Words())}
 		w.recoded.system.SetInterrupt(w.task.aborted.Load)
 	}
 	return w.recoded.system
@@ -121,10 +135,8 @@ func (w *visitor) adoptEncoding() *core.System {
 
 // encoded returns a state that the worker visits in the current encoding.
 func (w *visitor) encoded(state []uint64) []uint64 {
-	if i := w.visits / sampleInterval % maxSamples; w.visits%sampleInterval == 0 && i < len(w.samples) {
-		copy(w.samples[i], state)
-	} else if w.visits%sampleInterval == 0 {
-		w.samples = append(w.samples, slices.Clone(state))
+	if w.visits >= w.samples.due {
+		w.samples.add(state, w.visits)
 	}
 	if w.visits++; w.recoded == nil {
 		return state
@@ -142,9 +154,4 @@ func (w *visitor) decoded(state []uint64) []uint64 {
 	clear(w.recoded.successor)
 	w.recoded.decode(core.PtrOf(&state[0]), core.PtrOf(&w.recoded.successor[0]))
 	return w.recoded.successor
-}
-
-// hashOf returns a hash of a key that is valid only for this encoding.
-func (e *taskEncoding) hashOf(key []uint64) [2]uint64 {
-	return [2]uint64{store.Hash(key, e.seed), store.Hash(key, ^e.seed*0x9e3779b97f4a7c15)}
 }

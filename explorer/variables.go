@@ -57,6 +57,7 @@ func (s *search) sampleValues(m *core.System, states uint64, read func(number ui
 	}
 	s.unlimitValues()
 	var values distinct.Sketches
+	var added distinct.Cache
 	var digest []byte
 	var sample uint64
 	for n := min(states, maxSample); sample < n; sample++ {
@@ -65,7 +66,7 @@ func (s *search) sampleValues(m *core.System, states uint64, read func(number ui
 			break
 		}
 		digest = m.Digest(core.PtrOf(&state[0]), digest[:0])
-		values.Add(digest)
+		values.Add(digest, &added)
 	}
 	if sample == states {
 		sample = 0

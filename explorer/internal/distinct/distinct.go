@@ -16,16 +16,28 @@ const size = 128
 // Sketches holds the sorted hashes of each variable. The zero value is empty.
 type Sketches [][]uint32
 
-// Add notes a state, given a hash of eight bytes for each variable.
-func (s *Sketches) Add(digest []byte) {
+// A Cache remembers some values that have been added to one Sketches. The zero value is empty.
+type Cache [1 << 10]struct{ variable, hash uint32 }
+
+// Add notes a state, given a hash of eight bytes for each variable. The cache may be nil.
+func (s *Sketches) Add(digest []byte, c *Cache) {
 	s.grow(len(digest) / 8)
 	for i, sketch := range *s {
 		hash := binary.LittleEndian.Uint64(digest[8*i:])
 		hash = (hash ^ hash>>32) * 0xd6e8feb86659fd93 // The hashes of consecutive integers are not random enough.
 		hash = (hash ^ hash>>32) * 0xd6e8feb86659fd93
-		if h := uint32(hash >> 32); len(sketch) < size || h < sketch[size-1] {
-			s.insert(i, h)
+		h := uint32(hash >> 32)
+		if len(sketch) == size && h >= sketch[size-1] {
+			continue
 		}
+		if c != nil {
+			entry := &c[(h+uint32(i))%uint32(len(c))]
+			if entry.variable == uint32(i+1) && entry.hash == h {
+				continue
+			}
+			entry.variable, entry.hash = uint32(i+1), h
+		}
+		s.insert(i, h)
 	}
 }
 

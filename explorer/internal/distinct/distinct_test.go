@@ -9,14 +9,15 @@ import (
 func TestCounts(t *testing.T) {
 	counts := []uint64{1, 7, 127, 1000, 30_000}
 	var all Sketches
+	var added Cache
 	var halves [2]Sketches
 	for state := range uint64(60_000) {
 		var digest []byte
 		for _, n := range counts {
 			digest = binary.LittleEndian.AppendUint64(digest, state%n)
 		}
-		all.Add(digest)
-		halves[state%2].Add(digest)
+		all.Add(digest, &added)
+		halves[state%2].Add(digest, nil)
 	}
 	for i, want := range counts {
 		got, estimated := all.Count(i)

@@ -74,9 +74,9 @@ func (x *FIFOExpander) Begin(open *Roster) {
 		return
 	}
 	x.steps.WithArgs(len(open.steps) > 0)
-	x.plain = x.out.Offer == nil && x.out.Step == nil && !x.keyed && x.padded == nil && x.m.Within == nil && x.m.ActionConstraint == nil &&
+	x.plain = x.out.Step == nil && !x.keyed && x.padded == nil && x.m.Within == nil && x.m.ActionConstraint == nil &&
 		len(open.steps) == 0 && !open.counts.Coverage
-	if !x.plain {
+	if !x.plain || x.out.Offer != nil {
 		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(&a, s) })
 		return
 	}
@@ -85,6 +85,9 @@ func (x *FIFOExpander) Begin(open *Roster) {
 		x.countSuccessor(a.Rule)
 	})
 }
+
+// Keyed reports whether a key can differ from its state.
+func (x *FIFOExpander) Keyed() bool { return x.keyed }
 
 // Load sets the current state. The expander does not copy it.
 func (x *FIFOExpander) Load(state *uint64, rank uint64) {
@@ -133,7 +136,16 @@ func (x *FIFOExpander) offerList() bool {
 		}
 		return true
 	}
-	x.out.Writer.AddSuccessors(unsafe.Pointer(x.in), states, rules, x.link)
+	if x.out.Offer == nil {
+		x.out.Writer.AddSuccessors(unsafe.Pointer(x.in), states, rules, x.link)
+	} else {
+		current := x.m.WordsOf(x.in)
+		for i, rule := range rules {
+			if state := states[i*len(current):][:len(current)]; !slices.Equal(state, current) {
+				x.out.Offer(state, state, rule)
+			}
+		}
+	}
 	fired := x.Tally.Fired
 	for _, rule := range rules {
 		fired[rule]++

@@ -30,6 +30,7 @@ func (f Folder) Gather(a Attempt, bytes uint64) *Gatherer {
 func (f Folder) gatherKind(a Attempt, kind Kind, bytes uint64) *Gatherer {
 	g := f.of(kind).Gather(a, bytes)
 	g.kind, g.of, g.key = a.kind(string(kind)), kind, min(g.key, fingerprintWords)
+	g.files.Plain = kind == Keys // They consist mostly of hashes.
 	return g
 }
 

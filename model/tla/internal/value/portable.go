@@ -21,8 +21,9 @@ type Codec struct {
 	sums  *[1 << sumBits]cachedSum
 	input []byte // the unfinished inputs of the hash function, innermost last
 
-	numbers        map[Value]Value // of the nodes in the block being written
-	last, lastRefs []Value         // the previous vector of that block, before and after numbering
+	numbers        numbering // of the nodes in the block being written
+	refs           []uint32  // the unfinished records of that block, innermost last
+	last, lastRefs []Value   // the previous vector of that block, before and after numbering
 
 	nodes, items []Value // scratch space of Decode
 }
@@ -36,7 +37,7 @@ type cachedSum struct {
 
 // NewCodec returns a Codec that uses the arena of h.
 func (h *Heap) NewCodec() *Codec {
-	return &Codec{heap: h, sums: new([1 << sumBits]cachedSum), numbers: map[Value]Value{}}
+	return &Codec{heap: h, sums: new([1 << sumBits]cachedSum), numbers: numbering{slots: make([]numbered, 64)}}
 }
 
 func handleAt(vector []uint64, i int) Value { return Value(vector[i/2] >> (i % 2 * 32)) }
@@ -80,13 +81,14 @@ func (c *Codec) addInput(v Value) {
 // must be empty or the result of the previous call.
 func (c *Codec) Append(block []uint32, vector []uint64) []uint32 {
 	if n := 2 * len(vector); len(block) == 0 {
-		clear(c.numbers)
+		clear(c.numbers.slots)
+		c.numbers.count = 0
 		c.last, c.lastRefs = append(c.last[:0], make([]Value, n)...), append(c.lastRefs[:0], make([]Value, n)...)
 	}
 	for i := range c.last {
 		if v := handleAt(vector, i); v != c.last[i] {
-			block = c.appendNode(block, v)
-			c.last[i], c.lastRefs[i] = v, c.ref(v)
+			block, c.lastRefs[i] = c.appendNode(block, v)
+			c.last[i] = v
 		}
 	}
 	block = append(block, makeHead(KindNone, len(c.last)))
@@ -96,33 +98,55 @@ func (c *Codec) Append(block []uint32, vector []uint64) []uint32 {
 	return block
 }
 
-func (c *Codec) ref(v Value) Value {
-	if v.isNode() {
-		return c.numbers[v]
+// appendNode adds the nodes of v that the block lacks, and returns what stands for v in the block.
+func (c *Codec) appendNode(block []uint32, v Value) ([]uint32, Value) {
+	if !v.isNode() {
+		return block, v
 	}
-	return v
-}
-
-func (c *Codec) appendNode(block []uint32, v Value) []uint32 {
-	if c.ref(v) != None || v == None {
-		return block
+	if known := c.numbers.find(v); known.node == v {
+		return block, known.ref
 	}
-	kind, domain, items := c.heap.Kind(v), c.heap.DomainID(v), c.heap.Items(v)
-	block = c.appendNode(block, domain)
+	kind, items, start := c.heap.Kind(v), c.heap.Items(v), len(c.refs)
+	block, ref := c.appendNode(block, c.heap.DomainID(v))
+	c.refs = append(c.refs, makeHead(kind, len(items)), uint32(ref))
 	for _, item := range items {
 		if kind >= KindTuple && item.isNode() {
-			block = c.appendNode(block, item)
+			block, item = c.appendNode(block, item)
+		}
+		c.refs = append(c.refs, uint32(item))
+	}
+	block, c.refs = append(block, c.refs[start:]...), c.refs[:start]
+	return block, c.numbers.add(v)
+}
+
+// numbering is a hash table of the nodes in a block.
+type numbering struct {
+	slots []numbered // a power of two
+	count int
+}
+
+type numbered struct{ node, ref Value }
+
+// find returns the slot of a node, or the empty slot where it belongs.
+func (n *numbering) find(node Value) *numbered {
+	for i := uint64(node) * golden >> 32; ; i++ {
+		if slot := &n.slots[i&uint64(len(n.slots)-1)]; slot.node == node || slot.node == None {
+			return slot
 		}
 	}
-	block = append(block, makeHead(kind, len(items)), uint32(c.ref(domain)))
-	for _, item := range items {
-		if kind >= KindTuple {
-			item = c.ref(item)
+}
+
+// add gives a new node the next number.
+func (n *numbering) add(node Value) Value {
+	if old := n.slots; 4*n.count >= len(old) {
+		n.slots = make([]numbered, 2*len(old))
+		for _, slot := range old {
+			*n.find(slot.node) = slot
 		}
-		block = append(block, uint32(item))
 	}
-	c.numbers[v] = nodeBase + Value(len(c.numbers))
-	return block
+	ref := nodeBase + Value(n.count)
+	*n.find(node), n.count = numbered{node, ref}, n.count+1
+	return ref
 }
 
 var errBadBlock = errors.New("a block of values is malformed")
