@@ -77,10 +77,11 @@ func get(c *Call) val {
 // describe returns a fact about the run.
 func (c *Call) describe(name string) val {
 	h, st := c.Heap, c.status()
+	if name == "level" { // A constraint may ask for it in every state, so it does not read the clock.
+		return h.Int(st.Level + c.Primes)
+	}
 	duration := int(time.Since(c.began).Seconds())
 	switch name {
-	case "level":
-		return h.Int(st.Level + c.Primes)
 	case "action":
 		return c.Action(h, st.Action)
 	case "spec":

@@ -145,6 +145,11 @@ func (h *Heap) Merge(f, g Value) Value {
 	}
 	oldDomain := h.Expand(h.Domain(large))
 	oldKeys, oldValues, added := h.Items(oldDomain), h.Items(large), h.Items(small)
+	if large == f && len(added) == 1 { // f @@ (key :> default) usually adds nothing.
+		if _, found := h.search(oldKeys, h.Elements(h.Domain(small))[0]); found {
+			return f
+		}
+	}
 	domain, keys := h.allocate(KindSet, None, len(oldKeys)+len(added))
 	keys = keys[:0]
 	base := h.Begin()
