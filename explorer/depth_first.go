@@ -321,7 +321,7 @@ func (d *depthFirst) result() (*Result[core.State], error) {
 	if err := s.replayTraces(s.replayNormal); err != nil {
 		return nil, err
 	}
-	r.Encoding = s.m.EncodingNotes(nil, "only breadth-first search and simulation support them")
+	r.Encoding = s.m.EncodingNotes(nil, onlyBreadthFirst)
 	r.Values = s.sampleValues(s.m, d.set.Len(), func(number uint64) ([]uint64, error) { return d.state(number), nil })
 	return s.conclude(r, nil), nil
 }

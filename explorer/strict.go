@@ -31,6 +31,7 @@ const cannotExpandTwice = "the search found a shorter path to a state, but it ca
 // strictSearch is the engine for strict order. It keeps its states in memory.
 type strictSearch struct {
 	s        *search
+	m        *core.System // search.m, or an equivalent of it in the encoding of the set
 	stepper  *core.Stepper
 	checker  *expand.Checker
 	status   *core.Status
@@ -38,6 +39,8 @@ type strictSearch struct {
 	score    func(core.Ptr) int
 	graph    *recordedGraph // nil without a liveness property
 	shown    atomic.Uint64  // the memory in progress reports
+
+	recoding strictRecoding
 
 	set     *core.Set
 	depths  []int32  // by state
@@ -59,23 +62,31 @@ func newStrictSearch(s *search, order *Search) (*strictSearch, error) {
 		return nil, err
 	}
 	s.limitCaches()
-	q := &strictSearch{s: s, stepper: s.m.NewStepper(s.reduction()), status: new(core.Status), score: s.scoring(order),
+	q := &strictSearch{s: s, status: new(core.Status), score: s.scoring(order),
 		frontier: frontier.NewPromising(), // With equal scores, this frontier is a FIFO queue.
 		current:  -1, enabledIn: make([]int, len(s.m.Rules))}
 	if order.frontier != nil {
 		q.frontier = order.frontier()
+	} else if s.m.NewRecoder != nil {
+		q.recoding.recoder = s.m.NewRecoder(s.m, s.reduction())
 	}
-	q.checker = expand.NewChecker(s.m, q.stepper, s.shared(), s.counts(), expand.KeepFirst, q.decided)
-	keyed := *s.m
-	if q.stepper.Reduces() {
-		keyed.Key = func(state core.Ptr, key []uint64) { copy(key, q.stepper.Identity(state)) }
-		keyed.KeyWords = s.keyWords(s.m)
-	}
-	q.set = keyed.NewSet()
+	q.use(s.m)
 	if len(s.temporal()) > 0 {
 		q.graph = newRecordedGraph(q)
 	}
 	return q, nil
+}
+
+// use prepares to search with m, and empties the set.
+func (q *strictSearch) use(m *core.System) {
+	s, keyed := q.s, *m
+	q.m, q.stepper = m, m.NewStepper(s.reduction())
+	q.checker = expand.NewChecker(m, q.stepper, s.shared(), s.counts(), expand.KeepFirst, q.decided)
+	if q.stepper.Reduces() {
+		keyed.Key = func(state core.Ptr, key []uint64) { copy(key, q.stepper.Identity(state)) }
+		keyed.KeyWords = s.keyWords(m)
+	}
+	q.set = keyed.NewSet()
 }
 
 func (s *search) checkStrictSupport(order *Search) error {
@@ -124,7 +135,8 @@ func (q *strictSearch) explore(ctx context.Context) error {
 	s.total.Set(&q.checker.Tally)
 	s.abortIfFull(err)
 	if err != nil && !errors.Is(err, core.ErrAbandoned) && !s.limits.Aborted.Load() {
-		return q.traceFailure(err)
+		err = q.traceFailure(err)
+		return cmp.Or(q.recoding.failure, err)
 	}
 	s.noteUnexpanded(q.frontier.Len()+q.abandoned, q.tooDeep)
 	if err != nil && s.cut.Frontier == 0 { // Init was abandoned.
@@ -139,11 +151,12 @@ func (q *strictSearch) explore(ctx context.Context) error {
 	if !s.opt.rehearsal {
 		var deepest *core.Path
 		if q.set.Len() > 0 {
-			deepest = new(q.set.Path(q.deepest))
+			deepest = q.path(q.deepest)
 		}
 		s.m.Effects.End(*q.status, deepest)
 	}
-	return s.checkLiveness(ctx, q.graph, s.total.Expanded, len(q.sizes))
+	err = s.checkLiveness(ctx, q.graph, s.total.Expanded, len(q.sizes))
+	return cmp.Or(q.recoding.failure, err)
 }
 
 func (q *strictSearch) visitStates() error {
@@ -205,6 +218,9 @@ func (q *strictSearch) visit(n int) error {
 		q.tooDeep++
 		return nil
 	}
+	if err := q.recode(n); err != nil {
+		return err
+	}
 	q.current, q.checker.Again = n, q.marks[n] == waitingAgain
 	q.marks[n] = expanded
 	q.focus(n)
@@ -235,7 +251,7 @@ func (q *strictSearch) focus(n int) {
 // predecessors returns the states before the one in focus, which is the current state or its successor.
 func (q *strictSearch) predecessors() (states []core.State) {
 	for _, n := range q.set.Chain(q.current)[:max(0, q.status.Level-1)] {
-		states = append(states, q.s.m.State(q.set.At(n)))
+		states = append(states, q.original(q.set.At(n)))
 	}
 	return states
 }
@@ -321,7 +337,7 @@ func (q *strictSearch) add(st *core.Step, depth int) (n int, waits bool) {
 // shortenPath moves state n to the lesser depth at which a step has reached it. It reports
 // whether the state must return to the frontier.
 func (q *strictSearch) shortenPath(n int, st *core.Step, depth int) (waits bool) {
-	e, same := q.s.m.Effects, q.s.m.Equal(st.State, q.set.At(n))
+	e, same := q.s.m.Effects, q.m.Equal(st.State, q.set.At(n))
 	if e != nil && e.ReadsLevel { // The constraints and the invariants have seen the greater depth.
 		q.ignoredPath = true
 	}
@@ -381,13 +397,13 @@ func (q *strictSearch) decided(i int, _ expand.Where) {
 // pathTo returns the path to the current state, and on to its successor unless that is nil.
 func (q *strictSearch) pathTo(successor core.Ptr) *core.Path {
 	if q.current < 0 {
-		return &core.Path{Start: q.s.m.State(successor)}
+		return &core.Path{Start: q.original(successor)}
 	}
-	path := q.set.Path(q.current)
+	path := q.path(q.current)
 	if successor != nil {
-		path.Steps = append(path.Steps, core.Transition{Action: q.step.Action, After: q.s.m.State(successor)})
+		path.Steps = append(path.Steps, core.Transition{Action: q.step.Action, After: q.original(successor)})
 	}
-	return &path
+	return path
 }
 
 // traceFailure adds the path and the earlier violations to an evaluation error.
@@ -399,6 +415,9 @@ func (q *strictSearch) traceFailure(err error) error {
 	q.s.addViolations(failure)
 	if failure.Path == nil && (q.current >= 0 || !failure.Successor.IsZero()) {
 		failure.Path = q.pathTo(failure.Successor.Ptr())
+		if !failure.Successor.IsZero() {
+			failure.Successor = failure.Path.Last()
+		}
 	}
 	if failure.Path != nil {
 		q.s.m.Effects.Confirm(failure.Path, "")
@@ -411,9 +430,9 @@ func (q *strictSearch) result() (*Result[core.State], error) {
 	for len(sizes) > 0 && sizes[len(sizes)-1] == 0 { // Shorter paths have emptied these depths.
 		sizes = sizes[:len(sizes)-1]
 	}
-	r := &Result[core.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * s.m.Words(), PackedBits: 8 * s.m.Size(),
+	r := &Result[core.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * q.m.Words(), PackedBits: 8 * q.m.Size(),
 		States: States{Distinct: states, Depth: len(sizes), Levels: sizes}}
-	r.Encoding = s.m.EncodingNotes(nil, "only breadth-first search and simulation support them")
-	r.Values = s.sampleValues(s.m, states, func(n uint64) ([]uint64, error) { return s.m.WordsOf(q.set.At(int(n))), nil })
+	r.Encoding = q.encodingNotes()
+	r.Values = s.sampleValues(q.m, states, func(n uint64) ([]uint64, error) { return q.m.WordsOf(q.set.At(int(n))), nil })
 	return s.conclude(r, nil), nil
 }

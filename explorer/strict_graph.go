@@ -30,7 +30,7 @@ type recordedGraph struct {
 	stateAtoms, stepAtoms   []int
 	stateValues, stepValues []bool // for each state and each edge, the value of each of those atoms
 
-	m *core.System // evaluates everything else, without effects
+	m *core.System // repeats the steps of a counterexample, in the original encoding and without effects
 }
 
 type row struct {
@@ -64,7 +64,7 @@ func (g *recordedGraph) recordBytes() uint64 {
 		return 0
 	}
 	return uint64(cap(g.rows)*int(unsafe.Sizeof(row{})) + cap(g.edges)*int(unsafe.Sizeof(edge{})) +
-		cap(g.reals)*(int(unsafe.Sizeof(core.State{}))+g.m.Size()) + cap(g.stateValues) + cap(g.stepValues))
+		cap(g.reals)*(int(unsafe.Sizeof(core.State{}))+g.q.m.Size()) + cap(g.stateValues) + cap(g.stepValues))
 }
 
 func (g *recordedGraph) state(n node) core.Ptr {
@@ -76,15 +76,15 @@ func (g *recordedGraph) state(n node) core.Ptr {
 
 // addEdge records a step from the current state, unless it stutters or repeats an earlier step.
 func (g *recordedGraph) addEdge(target int, st *core.Step) {
-	if g == nil || g.m.Equal(st.State, g.q.set.At(g.q.current)) {
+	if g == nil || g.q.m.Equal(st.State, g.q.set.At(g.q.current)) {
 		return
 	}
-	if slices.ContainsFunc(g.edges[g.ended:], func(e edge) bool { return e.to.number() == target && g.m.Equal(st.State, g.state(e.to)) }) {
+	if slices.ContainsFunc(g.edges[g.ended:], func(e edge) bool { return e.to.number() == target && g.q.m.Equal(st.State, g.state(e.to)) }) {
 		return
 	}
 	to := node(target)
-	if !g.m.Equal(st.State, g.q.set.At(target)) {
-		g.reals = append(g.reals, g.m.State(st.State))
+	if !g.q.m.Equal(st.State, g.q.set.At(target)) {
+		g.reals = append(g.reals, g.q.m.State(st.State))
 		to |= node(len(g.reals)) << 32
 	}
 	g.edges = append(g.edges, edge{to, st.Action.Rule})
@@ -95,7 +95,7 @@ func (g *recordedGraph) endRow() {
 	if g == nil {
 		return
 	}
-	live, n := g.q.s.m.Temporal, g.q.current
+	live, n := g.q.m.Temporal, g.q.current
 	if missing := n + 1 - len(g.rows); missing > 0 {
 		g.rows = append(g.rows, make([]row, missing)...)
 		g.stateValues = append(g.stateValues, make([]bool, missing*len(g.stateAtoms))...)
@@ -132,7 +132,7 @@ func (g *recordedGraph) expandedStates(_, _ uint64) (*expandedStates, error) {
 
 // system returns the model whose states are nodes.
 func (g *recordedGraph) system() *core.System {
-	sys, atoms := core.NewSystem(reflect.TypeFor[node]()), g.m.Temporal
+	sys, atoms := core.NewSystem(reflect.TypeFor[node]()), g.q.m.Temporal
 	sys.Name, sys.Rules = g.m.Name, g.m.Rules
 	if g.q.s.reductions() != nil {
 		sys.Key, sys.KeyWords = func(s core.Ptr, key []uint64) { key[0] = uint64(nodeOf(s).number()) }, 1
@@ -215,7 +215,7 @@ func (g *recordedGraph) evaluator() *core.System { return g.m }
 func (g *recordedGraph) initialStates() uint64   { return g.q.sizes[0] }
 
 func (g *recordedGraph) storedState(number uint32) (core.State, error) {
-	state := g.m.State(g.q.set.At(int(number)))
+	state := g.q.original(g.q.set.At(int(number)))
 	g.confirmState(int(number), state)
 	return state, nil
 }
@@ -229,20 +229,21 @@ func (g *recordedGraph) confirmState(number int, state core.State) {
 // appendEdge takes a recorded step if the path has reached the stored state.
 func (g *recordedGraph) appendEdge(stepper *core.Stepper, path *core.Path, from, to uint32) error {
 	before, k := path.Last(), g.findEdge(int(from), func(n node) bool { return n.number() == int(to) })
+	source, target := g.q.original(g.q.set.At(int(from))), g.q.original(g.q.set.At(int(to)))
 	switch {
 	case k < 0:
 		return errNoStep
-	case g.m.Equal(before.Ptr(), g.q.set.At(int(from))):
-		path.Steps = append(path.Steps, core.Transition{Action: model.Action{Rule: g.edges[k].rule}, After: g.m.State(g.state(g.edges[k].to))})
+	case before == source:
+		path.Steps = append(path.Steps, core.Transition{Action: model.Action{Rule: g.edges[k].rule}, After: g.q.original(g.state(g.edges[k].to))})
 		for i, atom := range g.stepAtoms {
 			g.m.Effects.ConfirmAtom(atom, before, path.Last(), g.stepValues[k*len(g.stepAtoms)+i])
 		}
 	default:
-		if err := g.q.s.appendStepLike(stepper, path, g.q.set.At(int(to))); err != nil {
+		if err := g.q.s.appendStepLike(stepper, path, target.Ptr()); err != nil {
 			return err
 		}
 	}
-	if g.m.Equal(path.Last().Ptr(), g.q.set.At(int(to))) { // The record says nothing of other states with that key.
+	if path.Last() == target { // The record says nothing of other states with that key.
 		g.confirmState(int(to), path.Last())
 	}
 	return nil
@@ -253,7 +254,7 @@ func (g *recordedGraph) traceFailure(err error, number uint64) error {
 	if !ok {
 		return err
 	}
-	failure.Path, failure.Successor = new(g.q.set.Path(int(number))), core.State{}
+	failure.Path, failure.Successor = g.q.path(int(number)), core.State{}
 	g.m.Effects.Confirm(failure.Path, "")
 	return failure
 }

@@ -48,6 +48,16 @@ func (w *walker) focus(steps int, rule uint16) {
 	st.Traces, st.Nonce = w.tally.walks, w.walk<<32+uint64(steps)+1
 }
 
+// recorded returns a state in the encoding of walker.behavior.
+func (w *walker) recorded(state core.Ptr) core.State {
+	if w.decode == nil {
+		return w.m.State(state)
+	}
+	original := w.live.New()
+	w.decode(state, original)
+	return w.live.State(original)
+}
+
 // predecessors returns the states before the one in focus.
 func (w *walker) predecessors() []core.State {
 	states := []core.State{w.behavior.Start}

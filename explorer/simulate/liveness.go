@@ -6,6 +6,7 @@ package simulate
 // is a behavior of the model.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -36,7 +37,7 @@ func (w *walker) checkLiveness() {
 		w.status.Live = false
 		defer func() { w.status.Live = true }()
 	}
-	violated, finished, err := counterexamples(w.m, &w.behavior, w.liveness)
+	violated, finished, err := counterexamples(cmp.Or(w.live, w.m), &w.behavior, w.liveness)
 	w.stopOn(err)
 	if finished {
 		w.tally.checked += uint64(w.at)

@@ -34,7 +34,7 @@ func (s *simulation) recode() error {
 		return err
 	}
 	s.restore = nil
-	if next.System != s.m {
+	if next.System != s.m && next.System != s.live {
 		s.restore = s.recoder.Restore()
 	}
 	s.startWalkers(next.System, &starts{states, s.starts.positions, s.starts.total})
@@ -51,6 +51,14 @@ func convert(r *core.Recoding, states ...core.State) (converted []core.State, er
 		}
 	})
 	return converted, err
+}
+
+// newDecoder returns the conversion from the encoding of the walkers to that of the model, or nil.
+func (s *simulation) newDecoder() func(from, to core.Ptr) {
+	if s.restore == nil {
+		return nil
+	}
+	return s.restore.NewConverter()
 }
 
 // original returns a state of the walkers in the encoding of the model.

@@ -159,13 +159,13 @@ func (s *simulation) prepare() error {
 		s.next, s.o.Walks = *s.o.Only, *s.o.Only+1
 	}
 	s.begin()
-	s.startWalkers(s.m, s.starts)
+	s.startWalkers(cmp.Or(s.live, s.m), s.starts)
 	if err := s.checkInitialStates(memory); err != nil {
 		return err
 	}
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
 	if s.m.NewRecoder != nil && s.o.visit == nil { // The visitor needs the states in the encoding of the model.
-		s.recoder = s.m.NewRecoder(s.m, core.Exact)
+		s.recoder = s.m.NewRecoder(cmp.Or(s.live, s.m), core.Exact)
 	}
 	return nil
 }
@@ -177,14 +177,14 @@ func (s *simulation) startWalkers(m *core.System, starts *starts) {
 	previous := s.walkers
 	s.walkers = nil
 	for i := range s.o.Workers {
-		worker := s.live
-		if worker == nil {
+		worker := m
+		if s.live == nil {
 			worker = s.newWorker(m)
 		}
 		w := newWalker(worker, &s.o, starts, s.decisions)
 		w.over, w.sampling, s.walkers = &s.control.Aborted, s.m.NewRecoder != nil, append(s.walkers, w)
 		if w.status = s.status; w.status != nil {
-			w.status.Predecessors = w.predecessors
+			w.status.Predecessors, w.live, w.decode = w.predecessors, s.live, s.newDecoder()
 		}
 		if previous != nil {
 			w.tally = previous[i].tally

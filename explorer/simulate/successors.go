@@ -185,7 +185,7 @@ func (w *walker) taken() *core.Path {
 	}
 	path := &core.Path{Start: w.behavior.Start, Steps: slices.Clone(w.behavior.Steps)}
 	if step := w.untaken(); step != nil {
-		path.Steps = append(path.Steps, *step)
+		path.Steps = append(path.Steps, core.Transition{Action: step.Action, After: w.recorded(step.After.Ptr())})
 	}
 	return path
 }

@@ -70,6 +70,10 @@ type walker struct {
 	behavior core.Path    // of this walk, if it is checked for any or the model has effects
 	status   *core.Status // nil unless the model has effects
 
+	// A walker of a model with effects records its behavior in the encoding of live.
+	live   *core.System
+	decode func(from, to core.Ptr) // nil if m has that encoding
+
 	over   *atomic.Bool // ends a walk early; nil if the walk is to be written down
 	tally  tally
 	finds  []find
@@ -169,7 +173,7 @@ func (w *walker) take(number uint64) {
 	if w.record != nil {
 		w.record.Start = start
 	}
-	w.beginBehavior(start)
+	w.beginBehavior(w.recorded(start.Ptr()))
 	w.tally.walks++
 	w.focus(0, 0)
 	for w.at < w.o.Depth && (w.record == nil || w.at < w.until) && !exited(w.status) {
@@ -342,7 +346,7 @@ func (w *walker) arrive(checked bool) {
 		w.record.Steps = append(w.record.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
 	}
 	if len(w.liveness) > 0 || w.status != nil || w.o.visit != nil {
-		w.behavior.Steps = append(w.behavior.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
+		w.behavior.Steps = append(w.behavior.Steps, core.Transition{Action: w.action, After: w.recorded(w.chosen)})
 	}
 	if w.sampling && w.tally.steps%sampleInterval == 1 && len(w.samples) < maxSamples {
 		w.samples = append(w.samples, w.m.State(w.chosen))

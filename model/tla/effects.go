@@ -143,10 +143,23 @@ func withEffects(formulas []*eval.Formula) (indexes []int) {
 	return indexes
 }
 
+// stepFormulas returns the formulas that generate and identify the successors of a state.
+func (s *Spec) stepFormulas() (formulas []*eval.Formula) {
+	if behavior := s.program.Behavior(); behavior != nil {
+		formulas = append(formulas, behavior[1])
+	}
+	for _, part := range s.view {
+		formulas = append(formulas, part.code)
+	}
+	return formulas
+}
+
 // whyNotCompilable says why a search may not compile the model to flat states, or returns "". The
 // compiler evaluates states out of order, and has no bank for the intermediate state of a composition.
+// A constraint or a property may have effects, because the evaluator then runs that formula.
 func (s *Spec) whyNotCompilable() string {
 	_, composes := s.program.Uses()
+	_, effectful := effectsOf(s.stepFormulas()...)
 	switch n := len(s.resolved.Variables); {
 	case s.options.NoCompile:
 		return "the compiler is turned off"
@@ -154,8 +167,10 @@ func (s *Spec) whyNotCompilable() string {
 		return "it has no variables or no behavior"
 	case n > flat.MaxVariables:
 		return fmt.Sprintf("it has more than %d variables", flat.MaxVariables)
-	case s.effects != nil:
-		return "it has effects or observes the search (" + s.effects.Reason + ")"
+	case effectful != "":
+		return "its next-state relation or VIEW has effects or observes the search (" + effectful + ")"
+	case s.possible != nil:
+		return "it uses _POSSIBLE"
 	case composes:
 		return `it composes actions with \cdot`
 	}

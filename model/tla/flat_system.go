@@ -67,13 +67,18 @@ func (s *Spec) newState() eval.State {
 	return make(eval.State, len(s.resolved.Variables), len(s.resolved.Variables)+padding)
 }
 
-func (c *compilation) system() *core.System { return c.newWorker(c.original.ForWorker()).system() }
+func (c *compilation) system() *core.System {
+	if c.spec.effects != nil { // The original has the registers and the Status of the search, which has one worker.
+		return c.newWorker(c.original).system()
+	}
+	return c.newWorker(c.original.ForWorker()).system()
+}
 
 func (w *flatWorker) system() *core.System {
 	base, s := w.base, w.spec
 	sys := base.WithLayout(reflect.ArrayOf(w.words, reflect.TypeFor[uint64]()))
 	sys.NewWorker, sys.NewRecoder = w.compilation.system, nil // Source keeps the original encoding, as traces do.
-	sys.NewCopy, sys.NewCodec = nil, nil
+	sys.NewCopy, sys.NewCodec, sys.Effects = nil, nil, nil    // Effects records states in the original encoding.
 	if base.Work != nil {
 		sys.Work = func() int64 {
 			work, _ := w.program.Work()
@@ -110,6 +115,7 @@ func (w *flatWorker) system() *core.System {
 	if base.Temporal != nil {
 		sys.Temporal = w.temporal(*base.Temporal)
 	}
+	w.replaceConstraintsWithEffects(sys)
 	w.replaceKey(sys)
 	return sys
 }
@@ -232,7 +238,7 @@ func (s *Spec) formulasOf(name string) (_ []*eval.Formula, known bool) {
 		switch {
 		case part.name() != name:
 		case part.kind == core.InitialPart:
-			return nil, part.holdsInitially()
+			return nil, part.holdsInitially() || s.effects != nil // Such a search has checked its initial states.
 		case part.kind != core.LivenessPart:
 			return part.conjuncts, true
 		}

@@ -133,6 +133,9 @@ func (w *worker) property(part *propertyPart) core.Property {
 			if status := &w.context().Status; status.Live {
 				return verdict(status.Level > 1 || w.firstFalse(propertyRole, part, w.state(s), nil) == nil)
 			}
+			if w.silent && w.spec.effects != nil { // Finding the violators would repeat the effects of Init.
+				return nil
+			}
 			if violators == nil {
 				violators = w.initialViolators(part)
 			}

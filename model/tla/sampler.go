@@ -11,7 +11,7 @@ import (
 	"mc/model/tla/internal/flat"
 )
 
-// sampler evaluates the model beside a search. Its evaluations print nothing, and their errors are ignored.
+// sampler evaluates the model beside a search. Its evaluations print nothing and have no effects, and their errors are ignored.
 type sampler struct {
 	recoder  *recoder
 	worker   *worker
@@ -118,6 +118,9 @@ func (s *sampler) step(state eval.State) (chosen eval.State) {
 	spec, observed, candidates := s.recoder.spec, 0, 0
 	allHold := func(formulas []formula, s1, s2 eval.State) bool {
 		return !slices.ContainsFunc(formulas, func(f formula) bool {
+			if f.code.HasEffects() {
+				return false
+			}
 			holds, _ := s.worker.machine(0).Holds(f.code, s1, s2)
 			return !holds
 		})

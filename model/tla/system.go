@@ -63,7 +63,7 @@ func (w *worker) system() *core.System {
 	} else {
 		sys.Asymmetric = "the configuration has no SYMMETRY"
 	}
-	if s.effects != nil {
+	if s.effects != nil && !w.silent {
 		w.addEffects(sys)
 	}
 	return sys

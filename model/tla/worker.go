@@ -28,7 +28,7 @@ type worker struct {
 	meter    *atomic.Int64  // counts the work of a System and its workers; may be nil
 	stop     func() bool    // may be nil
 	muted    bool
-	silent   bool // an evaluation fails where it would give a new warning
+	silent   bool // an evaluation fails where it would give a new warning, and a formula with effects counts as true
 	keeps    bool // see core.Source.KeepArguments
 	_        [16]uint64
 }
@@ -147,11 +147,25 @@ func (w *worker) nextFunc() func(int, core.Ptr, func(model.Action, core.Ptr)) er
 
 // holds evaluates a formula with the given role, and reports an error to the engine.
 func (w *worker) holds(r role, f *eval.Formula, s, next eval.State) bool {
-	holds, err := w.machine(0).Holds(f, s, next)
+	m := w.machine(0)
+	if f.HasEffects() {
+		if w.silent {
+			return true
+		}
+		defer w.discount(m, m.Work())
+	}
+	holds, err := m.Holds(f, s, next)
 	if err != nil {
 		core.Fail(errorIn(r, err))
 	}
 	return holds
+}
+
+// discount removes the work of m since a reading from the meter. No compilation can save the work of effects.
+func (w *worker) discount(m *eval.Machine, reading int64) {
+	if w.meter != nil {
+		w.meter.Add(reading - m.Work())
+	}
 }
 
 func (w *worker) allHold(formulas []formula, s, next eval.State) bool {

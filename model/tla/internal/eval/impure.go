@@ -135,6 +135,9 @@ func (f *Formula) Effects() (effects effect.Set, operator string, at source.Span
 	return root.effects &^ effect.Print, operator, at
 }
 
+// HasEffects reports whether Effects returns any.
+func (f *Formula) HasEffects() bool { return f.fast.root.effects&^effect.Print != 0 }
+
 // Prints reports whether an evaluation of the formula may print or have another effect.
 func (f *Formula) Prints() bool { return f.fast.root.prints }
 
@@ -242,6 +245,9 @@ func (g *generator) impure(n *node) valueCode {
 	}
 	op, _ := effect.Lookup(n.text)
 	return func(m *Machine) value.Value {
+		if m.silent && n.prints { // The evaluation is not one of the search.
+			panic(abort{errGaveUp})
+		}
 		var values [len(m.call.Args)]value.Value
 		for i, arg := range args {
 			values[i] = arg(m)

@@ -30,7 +30,10 @@ func (p *Program) addCodecs() {
 }
 
 // Decode sets the variables to those of a packed state.
-func (m *Machine) Decode(variables eval.State, state []uint64) {
+func (m *Machine) Decode(variables eval.State, state []uint64) { m.DecodeSome(variables, state, nil) }
+
+// DecodeSome is Decode, but it may skip each variable that is marked as unused.
+func (m *Machine) DecodeSome(variables eval.State, state []uint64, unused []bool) {
 	m.begin()
 	if m.load(state); m.failed() {
 		copy(variables, Misfit(m.heap, state[0]))
@@ -40,7 +43,7 @@ func (m *Machine) Decode(variables eval.State, state []uint64) {
 	for i, shape := range m.program.layout.variables {
 		if shape.Kind == eval.Leaf {
 			variables[i] = m.program.layout.fields[shape.Field].get(state)
-		} else {
+		} else if unused == nil || !unused[i] {
 			variables[i] = value.Value(m.program.decoders[i].word(m))
 		}
 	}

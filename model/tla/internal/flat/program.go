@@ -67,6 +67,10 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 	p.next = p.relation(p.terms.Next())
 	p.byAction = sync.OnceValue(func() *actionFilters { return p.compileActions(len(model.Actions())) })
 	for _, f := range o.Predicates {
+		if f.HasEffects() {
+			p.predicates[f] = p.leaveToEvaluator(f)
+			continue
+		}
 		t := p.terms.Formula(f)
 		p.predicates[f] = &Predicate{p.predicate(t, nil), t.IsPrimed()}
 	}
@@ -111,6 +115,14 @@ func (p *Program) giveUp(t *eval.Term, reason string) operation {
 	f := &fallback{note: fmt.Sprintf("%s: %s", t.Span(), reason)}
 	p.fallbacks = append(p.fallbacks, f)
 	return f
+}
+
+// leaveToEvaluator returns the Predicate for a formula with effects, which must run exactly once.
+func (p *Program) leaveToEvaluator(f *eval.Formula) *Predicate {
+	_, _, at := f.Effects()
+	code := &fallback{note: fmt.Sprintf("%s: a formula with effects is not compiled", at)}
+	p.fallbacks = append(p.fallbacks, code)
+	return &Predicate{code: code}
 }
 
 // Notes says which constructs were reached but are not compiled, and why.

@@ -31,6 +31,10 @@ type observation struct {
 // observe evaluates everything in a state. The function restore converts a state to the original encoding.
 func observe(sys *core.System, r core.Reduction, state core.State, restore func(core.State) core.State) (o observation) {
 	stepper, s := sys.NewStepper(core.Exact), state.Ptr()
+	if sys.Rehearse != nil { // Both encodings start with the same registers, and must have the same effects on them.
+		status, previous := sys.Rehearse(), []core.State{restore(state)}
+		status.Level, status.Predecessors = 2, func() []core.State { return previous }
+	}
 	var successor core.State
 	note := func(subject string, index int, evaluate func() bool) {
 		f := fact{subject: subject, index: index, successor: successor}

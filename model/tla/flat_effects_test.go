@@ -1,0 +1,170 @@
+package tla
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mc/explorer"
+	"mc/explorer/simulate"
+	"mc/internal/core"
+	"mc/internal/testtier"
+	"mc/model/tla/internal/flattest"
+)
+
+// Most of these formulas print a register that each of their evaluations changes, so the output
+// shows any that is skipped, repeated or out of order.
+const effectfulFormulas = `
+ASSUME TLCSet(1, 0)
+Tick(what) == TLCSet(1, TLCGet(1) + 1) /\ PrintT(<<"tick", what, TLCGet(1), TLCGet("level")>>)
+Shallow == TLCGet("level") < 4
+Counted == Tick(count)
+CountedStep == Tick(<<lead, node'[a]>>) /\ TLCGet(1) % 11 # 0
+Traced == Tick(Trace[(Len(Trace) + 1) \div 2]) /\ Tick(Trace[Len(Trace)])
+Drawn == Tick(RandomElement(1..100))
+Watched == Tick(msgs) /\ TLCGet(1) # 60
+Settles == <>[](Tick(seen) /\ lead = a)
+CountedInit == Init /\ Tick("init")
+CountedSpec == CountedInit /\ [][Next]_vars /\ WF_vars(A(a))
+Starts == Tick(lead)
+====
+`
+
+var effectfulConfigs = []string{"CONSTRAINT Shallow", "CONSTRAINT Bound Counted", "CONSTRAINT Counted Bound Shallow", "ACTION_CONSTRAINT CountedStep",
+	"CONSTRAINT Traced", "CONSTRAINT Drawn", "INVARIANT Watched", "PROPERTY Settles", "CONSTRAINT Counted PROPERTY Live Starts"}
+
+// eachEffectfulSpec is eachStructuredSpec for specifications with effects outside the next-state relation.
+func eachEffectfulSpec(t *testing.T, quick, full int, test func(seed int, load func(Options) *Spec)) {
+	base, count := filepath.Join(t.TempDir(), "Test"), max(testtier.Pick(quick, full), *structuredCount)
+	for seed := *firstStructured; seed < *firstStructured+count; seed++ {
+		module, config := structuredSpec(seed, seed%5 == 4)
+		module = strings.Replace(strings.Replace(module, "====\n", effectfulFormulas, 1), "FiniteSets, TLC", "FiniteSets, TLC, TLCExt", 1)
+		if config += " " + effectfulConfigs[seed%len(effectfulConfigs)]; seed%2 == 0 {
+			config = strings.Replace(config, "SPECIFICATION Spec", "SPECIFICATION CountedSpec", 1)
+		}
+		for extension, text := range map[string]string{".tla": module, ".cfg": config} {
+			if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		test(seed, func(o Options) *Spec {
+			spec, err := Load(base+".tla", o)
+			if err != nil {
+				t.Fatalf("seed %d: %v\n%s", seed, err, module)
+			}
+			return spec
+		})
+		if t.Failed() {
+			t.Fatalf("seed %d:\n%s\n%s", seed, module, config)
+		}
+	}
+}
+
+func TestAuditOfEffects(t *testing.T) {
+	eachEffectfulSpec(t, 5, 100, func(_ int, load func(Options) *Spec) {
+		if _, err := flattest.Audit(load(Options{}).System(), 6); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+// resultWithEffects lists the output, counts, traces and errors of a search or a simulation.
+func resultWithEffects(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches, simulates bool) (lines []string) {
+	spec := load(Options{NoCompile: counts == nil, Print: func(text string) { lines = append(lines, text) }})
+	sys := flattest.WithFaults(spec.System(), uint64(seed), counts)
+	addPath := func(path *core.Path) {
+		for i := 0; path != nil && i < len(path.Steps); i++ {
+			lines = append(lines, sys.Render(path.Steps[i].After.Ptr()))
+		}
+	}
+	var err error
+	if simulates {
+		var r *simulate.Result[core.State]
+		o := simulate.Options{Walks: 2*simulate.Round + 8, Depth: 2, KeepGoing: true, Check: spec.Checks(), ActionFirst: seed%4 < 2}
+		if r, err = simulate.WalkSystem(t.Context(), sys, o); err == nil {
+			lines = append(lines, fmt.Sprint(r.Rules, r.Steps, r.Ended))
+			for _, p := range r.Properties {
+				lines = append(lines, fmt.Sprint(p.Name, p.Found, p.Walk, p.Step, p.Loop))
+				addPath(p.Short)
+			}
+		}
+	} else {
+		var r *explorer.Result[core.State]
+		o := explorer.Options{Check: spec.Checks(), Symmetry: spec.Symmetry() != "", KeepGoing: seed%4 > 0, MaxDepth: 5, MaxStates: 150}
+		if r, err = explorer.CheckSystem(t.Context(), sys, o); err == nil {
+			lines = append(lines, fmt.Sprint(r.Verdict, r.States))
+			for _, p := range r.Properties {
+				lines = append(lines, fmt.Sprint(p.Name, p.Verdict))
+				addPath(p.Path)
+			}
+			_, deepest := sys.Effects.Ended()
+			addPath(deepest)
+		}
+	}
+	if failure, ok := err.(*core.Failure); ok {
+		if addPath(failure.Path); !failure.Successor.IsZero() {
+			lines = append(lines, sys.Render(failure.Successor.Ptr()))
+		}
+	}
+	return append(lines, fmt.Sprint(err))
+}
+
+func TestFaultsChangeNoEffects(t *testing.T) {
+	for name, simulates := range map[string]bool{"search": false, "simulation": true} {
+		t.Run(name, func(t *testing.T) {
+			var counts flattest.Switches
+			eachEffectfulSpec(t, len(effectfulConfigs), 200, func(seed int, load func(Options) *Spec) {
+				if diff := cmp.Diff(resultWithEffects(t, load, seed, nil, simulates), resultWithEffects(t, load, seed, &counts, simulates)); diff != "" {
+					t.Errorf("-evaluator +faults\n%.3000s", diff)
+				}
+			})
+			if t.Logf("%+v", counts); min(counts.ToCompiled, counts.ToEvaluator) == 0 {
+				t.Error("some kind of switch never occurred")
+			}
+		})
+	}
+}
+
+func TestTrialHasNoEffects(t *testing.T) {
+	eachEffectfulSpec(t, len(effectfulConfigs), 50, func(_ int, load func(Options) *Spec) {
+		printed := 0
+		sys := load(Options{Print: func(string) { printed++ }}).System()
+		progress, r := oneInitialState(sys), sys.NewRecoder(sys, core.Exact).(*recoder)
+		before := printed
+		if r.compile(progress, 1<<50, nil); r.current == nil || printed > before {
+			t.Errorf("the compilation printed %d lines: %s", printed-before, r.Notes())
+		}
+	})
+}
+
+func TestEffectsThatPreventCompilation(t *testing.T) {
+	base := filepath.Join(t.TempDir(), "Test")
+	for config, want := range map[string]string{
+		"NEXT Next CONSTRAINT Shallow": "", "NEXT Limited": "TLCGet at", "NEXT Next VIEW Shallow": "TLCGet at", "NEXT Next _POSSIBLE Small": "_POSSIBLE",
+	} {
+		for extension, text := range map[string]string{".cfg": "INIT Init " + config, ".tla": `---- MODULE Test ----
+			EXTENDS Integers, TLC
+			VARIABLE x
+			Init == x = 0
+			Next == x' = x + 1
+			Small == x < 2
+			Shallow == TLCGet("level") < 4
+			Limited == Shallow /\ Next
+			====`} {
+			if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		spec, err := Load(base+".tla", Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := spec.System().Uncompiled; !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("%s: got the reason %q, want %q", config, got, want)
+		}
+	}
+}
