@@ -6,6 +6,7 @@ package explorer
 
 import (
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"mc/internal/core"
@@ -77,10 +78,19 @@ func (t *visitTask) recode(workers []*visitor) {
 	if e.system != nil {
 		encode = e.restoring.NewInverse()
 	}
+	ahead := sync.OnceValue(func() [][]uint64 {
+		return workers[0].sampleAhead(t.positions[len(t.positions)-min(len(t.positions), int(frontier)):])
+	})
+	state := func(rank uint64, to core.Ptr) {
+		from := samples
+		if rank >= visited && len(ahead()) > 0 {
+			from = ahead()
+		}
+		encode(core.PtrOf(&from[rank%uint64(len(from))][0]), to)
+	}
 	var next *core.Recoding
 	err := t.model.NewStepper(core.Exact).Guard(func() {
-		next = e.recoder.Recode(core.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers),
-			State: func(rank uint64, to core.Ptr) { encode(core.PtrOf(&samples[rank%uint64(len(samples))][0]), to) }})
+		next = e.recoder.Recode(core.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers), State: state})
 	})
 	switch {
 	case err != nil: // The table of values is full.
@@ -93,6 +103,24 @@ func (t *visitTask) recode(workers []*visitor) {
 			e.system, e.recoder = nil, nil
 		}
 	}
+}
+
+// sampleAhead reads evenly spaced runs of the states at some positions. The states of a level resemble
+// their neighbors, so a layout that fits only the visited ones would miss much of a task.
+func (w *visitor) sampleAhead(positions []uint64) (states [][]uint64) {
+	const maxRuns, runLength, leastDistance = 32, 32, 4096 // Each run needs a block.
+	t, runs := w.task, min(maxRuns, len(positions)/leastDistance)
+	defer w.in.Close()
+	for i := 0; i < runs && w.codec != nil && t.model.SideData.Bytes() < t.threshold.Load()/2; i++ {
+		for _, position := range positions[(2*i+1)*len(positions)/(2*runs):][:runLength] {
+			state, _, err := w.in.State(w.codec, position)
+			if err != nil { // The visit of that state reports the error.
+				return states
+			}
+			states = append(states, slices.Clone(state))
+		}
+	}
+	return states
 }
 
 // visitSamples is a ring of visited states in the original encoding.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -266,5 +267,54 @@ func TestCopyRefusesChangedDataFile(t *testing.T) {
 	write("n.json", "[2]")
 	if _, err := sys.NewCopy(); err == nil || !strings.Contains(err.Error(), "n.json has changed") {
 		t.Errorf("got %v, want an error about the changed file", err)
+	}
+}
+
+// frontierSpy is a Recoder that notes the states that it can see at its first call.
+type frontierSpy struct {
+	core.Recoder
+	sys  *core.System
+	seen map[string]bool
+}
+
+func (s frontierSpy) Recode(p core.Progress) *core.Recoding {
+	if state := s.sys.New(); len(s.seen) == 0 {
+		for rank := p.States - p.Frontier; rank < p.States; rank++ {
+			p.State(rank, state)
+			s.seen[s.sys.Render(state)] = true
+		}
+	}
+	return nil
+}
+
+func TestTaskSamplesUnvisitedStates(t *testing.T) {
+	load, seen := loader(t, `VARIABLE x  Init == x \in 1..20000  Next == x' = 0`, ""), map[string]bool{}
+	sys := load().System().Edit(func(sys *core.System) {
+		newRecoder := sys.NewRecoder
+		sys.NewRecoder = func(m *core.System, r core.Reduction) core.Recoder { return frontierSpy{newRecoder(m, r), m, seen} }
+	})
+	run, err := explorer.NewShardsSystem(sys, t.TempDir(), explorer.Options{Workers: 1, Memory: 1 << 30})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer run.Close()
+	if err := run.Init(); err != nil {
+		t.Fatal(err)
+	}
+	stand, err := run.Next(t.Context(), explorer.Inline{States: 1 << 20})
+	if err != nil {
+		t.Fatal(err)
+	}
+	greatest := 0
+	for state := range seen {
+		x, _ := strconv.Atoi(strings.TrimSpace(state[strings.LastIndex(state, "=")+1:]))
+		greatest = max(greatest, x)
+	}
+	if greatest < 15_000 {
+		t.Errorf("the sample of %d states ends at x = %d", len(seen), greatest)
+	}
+	r, err := explorer.CheckSystem(t.Context(), load().System(), explorer.Options{Result: stand.Result})
+	if err != nil || r.States.Distinct != 20_001 {
+		t.Errorf("got %+v, %v", r, err)
 	}
 }
