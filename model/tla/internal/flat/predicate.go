@@ -265,11 +265,22 @@ func (p *Program) quantifier(t *eval.Term, sc *scope) operation {
 	if l == nil {
 		return nil
 	}
-	if l.body, l.exhaustive = p.predicate(t.Arg(1), inner), t.Exhaustive(); t.Kind() == eval.Exists {
+	if l.body, l.exhaustive = p.loopBody(t, inner), t.Exhaustive(); t.Kind() == eval.Exists {
 		return l
 	}
 	l.body = negate(l.body)
 	return &not{l}
+}
+
+// loopBody compiles the body of a quantifier. If its identifier selects among fields with handles,
+// the body is specialized for each element, because a table over all those fields would seldom hit.
+func (p *Program) loopBody(t *eval.Term, inner *scope) operation {
+	body := t.Arg(1)
+	general := p.predicate(body, inner)
+	if selectors := p.terms.Selectors(body); len(selectors) > 0 && selectors[0] == t.Identifier() && body.HasCode() && p.layout.hasHandle(p.reads(body, inner)) {
+		return p.selecting(body, inner, p.predicate, general)
+	}
+	return general
 }
 
 // newLoop returns a loop without a body for a quantifier, and the scope of the body. The loop may be nil.
