@@ -14,6 +14,8 @@ type Group struct {
 	index  map[Value]uint32 // the inverse of points
 	byRank []uint32         // index plus one for immediates; zero if absent
 	perms  [][]uint32       // permutations of indexes; the identity is first
+
+	generators []int // indexes in perms
 }
 
 // NewGroup returns the group that a set of permutations generates.
@@ -40,7 +42,8 @@ func (h *Heap) NewGroup(permutations Value) *Group {
 		}
 		// Each generator that is kept at least doubles the group.
 		if !seen[string(appendWords(nil, perm))] {
-			generators = append(generators, perm)
+			// The first new product is that of the identity and this permutation.
+			generators, g.generators = append(generators, perm), append(g.generators, len(g.perms))
 			g.closeUnder(generators, seen)
 		}
 	}
@@ -49,6 +52,9 @@ func (h *Heap) NewGroup(permutations Value) *Group {
 
 // Len returns the number of permutations, including the identity.
 func (g *Group) Len() int { return len(g.perms) }
+
+// Generators returns the indexes of permutations that generate g. The caller must not modify the result.
+func (g *Group) Generators() []int { return g.generators }
 
 // permutedPoints returns the domain of f, which must permute model values.
 func (h *Heap) permutedPoints(f Value) []Value {
