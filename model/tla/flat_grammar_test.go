@@ -114,10 +114,12 @@ Init == /\ node \in {[p \in Procs |-> [n |-> k, peers |-> {p}, log |-> <<>>]] : 
 Symmetry == Permutations(Procs)
 View == <<node, msgs>>
 Sizes == <<count, Cardinality(msgs)>>
+Mixed == LET own == count[lead]  rest == <<May(6 \div (2 - own) > 0), {m.to : m \in msgs}>>
+         IN [peers |-> [p \in Procs |-> node[p].peers], lead |-> lead, both |-> <<rest, count>>]
 `
 	module += fmt.Sprintf("A(p0) == %s\nB == %s\nC(p0) == %s\n", derive("Action", "p0"), derive("Action"), derive("Action", "p0"))
 	module += "D == " + derive("Special") + "\nNext == B \\/ D \\/ \\E p \\in Procs : A(p) \\/ C(p)\nSpec == Init /\\ [][Next]_vars /\\ WF_vars(A(a))\n"
 	module += fmt.Sprintf("Inv == %s\nBound == %s\nAllowed == %s\nSteps == [][%s]_vars\nLive == <>%s\n====\n", derive("Test"), derive("Test"), derive("Step"), derive("Step"), derive("Test"))
-	options := []string{"", "", "", "SYMMETRY Symmetry", "SYMMETRY Symmetry", "VIEW View", "VIEW Sizes", "VIEW View SYMMETRY Symmetry", "CONSTRAINT Bound", "ACTION_CONSTRAINT Allowed", "PROPERTY Live", "PROPERTY Live"}
+	options := []string{"", "", "", "SYMMETRY Symmetry", "SYMMETRY Symmetry", "VIEW View", "VIEW Sizes", "VIEW View SYMMETRY Symmetry", "VIEW Mixed SYMMETRY Symmetry", "CONSTRAINT Bound", "ACTION_CONSTRAINT Allowed", "PROPERTY Live", "PROPERTY Live"}
 	return module, "CONSTANTS a = a b = b c = c Nobody = Nobody SPECIFICATION Spec INVARIANT Inv PROPERTY Steps CHECK_DEADLOCK FALSE " + options[r.IntN(len(options))]
 }

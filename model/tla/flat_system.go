@@ -21,6 +21,7 @@ type compilation struct {
 	spec      *Spec
 	original  *core.System
 	reduction core.Reduction
+	view      *flatView
 	program   *flat.Program
 
 	// These count the states that the original System expanded or produced.
@@ -259,49 +260,6 @@ func (w *flatWorker) temporal(t core.Temporal) *core.Temporal {
 	t.State = func(atom int, s core.Ptr) bool { return states[atom](s) }
 	t.Step = func(atom int, before, after core.Ptr) bool { return steps[atom](before, after) }
 	return &t
-}
-
-// replaceKey applies SYMMETRY and VIEW to packed states.
-func (w *flatWorker) replaceKey(sys *core.System) {
-	base, symmetric := w.base, w.reduction == core.Symmetry && w.base.Canonical != nil
-	sys.Canonical = nil
-	variables, plain := w.spec.viewVariables()
-	switch {
-	case !symmetric && base.Key == nil:
-	case !symmetric && plain:
-		view := w.program.Layout().NewView(variables)
-		sys.KeyWords = w.words
-		sys.Key = func(s core.Ptr, key []uint64) {
-			if state := w.packed(s); !view.Mask(key, state) {
-				w.convert(func() { w.machine.Key(key, view, state) })
-			}
-		}
-	case w.program.Permutes():
-		sys.KeyWords = w.words
-		sys.Key = func(s core.Ptr, key []uint64) {
-			found := false
-			if w.convert(func() { found = w.machine.Representative(key, w.packed(s)) }); !found {
-				state := w.decode(0, s)
-				base.Canonical(state)
-				w.encode(key, state)
-			}
-		}
-	default:
-		if base.Key == nil {
-			sys.KeyWords = base.Words()
-		}
-		sys.Key = func(s core.Ptr, key []uint64) {
-			state := w.decode(0, s)
-			if symmetric {
-				base.Canonical(state)
-			}
-			if base.Key != nil {
-				base.Key(state, key)
-			} else {
-				base.Copy(core.PtrOf(&key[0]), state)
-			}
-		}
-	}
 }
 
 // predicates returns every formula that the System of a compilation evaluates.

@@ -173,8 +173,9 @@ func (r *recoder) sample(p core.Progress, e effort, v flat.Variation) *flat.Layo
 
 // newCompilation compiles the model for a layout. It panics like flat.Compile, and maxWork may be 0.
 func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilation {
-	o := flat.Options{Predicates: r.spec.predicates(), Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork}
-	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, program: flat.Compile(r.spec.program, layout, o)}
+	view := r.spec.newFlatView()
+	o := flat.Options{Predicates: r.spec.predicates(), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork}
+	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, program: flat.Compile(r.spec.program, layout, o)}
 }
 
 // adopt makes c the current compilation, unless it fails a trial.
@@ -221,10 +222,9 @@ func (r *recoder) stop(reason string) {
 	r.current, r.final = nil, true
 }
 
-// symmetry returns the group under which a Program can find representatives, or nil. With a
-// view, the result of a search depends on which image is the representative.
+// symmetry returns the group by which the search reduces its states, or nil.
 func (r *recoder) symmetry() *value.Group {
-	if r.reduction != core.Symmetry || r.original.Key != nil {
+	if r.reduction != core.Symmetry {
 		return nil
 	}
 	return r.spec.symmetry

@@ -10,8 +10,9 @@ import (
 )
 
 // viewPart is one component of a VIEW. A view is usually a tuple. Keying states by its
-// components avoids interning a new tuple for every state.
+// components avoids interning a new tuple for every state. Stored runs contain these keys.
 type viewPart struct {
+	expr     *ir.Expr
 	variable int
 	code     *eval.Formula // nil if the component is the variable
 }
@@ -28,31 +29,25 @@ func (s *Spec) compileView() error {
 	for pending := []*ir.Expr{s.resolved.View.Expr}; len(pending) > 0; pending = pending[1:] {
 		switch e := pending[0]; {
 		case e.Op == ir.Var:
-			s.view = append(s.view, viewPart{variable: e.Var.Index})
+			s.view = append(s.view, viewPart{expr: e, variable: e.Var.Index})
 		case splits < maxViewSplits && (e.Op == ir.Tuple || e.Op == ir.Record):
 			pending, splits = append(pending, e.Args...), splits+1
-		case splits < maxViewSplits && e.Op == ir.Call && len(e.Args) == 0 && !e.Def.Recursive && !e.Def.Function:
+		case splits < maxViewSplits && isAbbreviation(e):
 			pending, splits = append(pending, e.Def.Body), splits+1
 		default:
 			code, err := s.program.Formula(e)
 			if err != nil {
 				return err
 			}
-			s.view = append(s.view, viewPart{code: code})
+			s.view = append(s.view, viewPart{expr: e, code: code})
 		}
 	}
 	return nil
 }
 
-// viewVariables returns the variables of a view, and whether it consists only of them.
-func (s *Spec) viewVariables() (variables []int, plain bool) {
-	for _, part := range s.view {
-		if part.code != nil {
-			return nil, false
-		}
-		variables = append(variables, part.variable)
-	}
-	return variables, len(variables) > 0
+// isAbbreviation reports whether e is a name that its definition can replace.
+func isAbbreviation(e *ir.Expr) bool {
+	return e.Op == ir.Call && len(e.Args) == 0 && !e.Def.Recursive && !e.Def.Function
 }
 
 // viewKey packs the components of the view into key, which is zero.

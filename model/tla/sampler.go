@@ -153,7 +153,7 @@ func (s *sampler) trial(p core.Progress, c, candidate *compilation, budget int64
 	var w *flatWorker
 	var compiled *visitor
 	if candidate != nil {
-		w = (&compilation{spec: candidate.spec, reduction: candidate.reduction, program: candidate.program}).newWorker(s.system)
+		w = (&compilation{spec: candidate.spec, reduction: candidate.reduction, view: candidate.view, program: candidate.program}).newWorker(s.system)
 		work = func() int64 { return s.work() + w.machine.Work() }
 		w.stop, compiled = func() bool { return work() > s.limit+minBudget }, s.newVisitor(w.system())
 	}

@@ -91,6 +91,9 @@ func (sp *Specializer) Formula(f *Formula) *Term {
 	return term(sp.l.lower(f.expr, sp.l.outermost(sp.root, f.bound)))
 }
 
+// Expression returns an expression of the specification that has no free identifiers.
+func (sp *Specializer) Expression(e *ir.Expr) *Term { return sp.Formula(&Formula{expr: e}) }
+
 // A Kind is the operation at the root of a Term. The comments name the operands.
 type Kind uint8
 

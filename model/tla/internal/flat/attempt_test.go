@@ -38,7 +38,7 @@ func misuses(t *testing.T, name string, text any) (places []string) {
 				inspect(n.Body, false)
 				return false
 			case *ast.SelectorExpr:
-				begins := slices.Contains([]string{"begin", "Holds", "Decode", "Encode", "Key", "Representative", "Convert"}, n.Sel.Name)
+				begins := slices.Contains([]string{"begin", "Holds", "Decode", "Encode", "Key", "Representative", "Least", "Component", "Convert"}, n.Sel.Name)
 				if begins && !mayBegin || slices.Contains([]string{"attempt", "abandoned", "speculative"}, n.Sel.Name) {
 					places = append(places, files.Position(n.Pos()).String())
 				}

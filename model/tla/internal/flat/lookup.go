@@ -231,7 +231,13 @@ func (l *lookup) makeRoom(m *Machine, t *table) bool {
 		t.strikes = min(t.strikes+1, maxStrikes)
 		t.bypass = 64 << t.strikes
 	}
-	clear(t.entries)
-	t.count = 0
+	t.empty()
 	return pays
+}
+
+func (t *table) empty() {
+	if t.count > 0 { // Otherwise the entries may be noEntries, which all machines share.
+		clear(t.entries)
+	}
+	t.count = 0
 }

@@ -28,7 +28,7 @@ type Machine struct {
 	evaluator    *eval.Machine
 	single       *singleAction // nil until it is needed
 	heap         *value.Heap
-	permuter     *value.Permuter // nil until it is needed
+	permuter     *value.Permuter // nil without symmetry
 	images       imageCache
 	inputs       []value.Value
 	lists        []value.Value
@@ -48,6 +48,9 @@ func (p *Program) NewMachine(cancelled func() bool) *Machine {
 	m := &Machine{program: p, evaluator: p.terms.NewMachine(), cancelled: cancelled}
 	m.heap, m.next = m.evaluator.Heap(), m.registers[nextBase:][:p.layout.Words]
 	m.evaluator.Interrupt(cancelled)
+	if p.symmetry != nil {
+		m.permuter = m.heap.NewPermuter(p.symmetry)
+	}
 	m.forget()
 	return m
 }

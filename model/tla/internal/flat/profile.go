@@ -23,11 +23,11 @@ const (
 
 // A Profile describes the values that the variables have had.
 type Profile struct {
-	heap         *value.Heap
-	variables    []*position
-	observed     int             // states
-	permuter     *value.Permuter // nil without symmetry
-	permutations int
+	heap       *value.Heap
+	variables  []*position
+	observed   int             // states
+	permuter   *value.Permuter // nil without symmetry
+	generators []int
 }
 
 // A position is a variable or a part of one. The values of a function other than a
@@ -47,8 +47,8 @@ type position struct {
 // NewProfile returns a Profile that has observed nothing. The symmetry may be nil.
 func NewProfile(h *value.Heap, variables int, symmetry *value.Group) *Profile {
 	p := &Profile{heap: h}
-	if symmetry != nil && symmetry.Len() <= maxImageWords {
-		p.permuter, p.permutations = h.NewPermuter(symmetry), symmetry.Len()
+	if symmetry != nil {
+		p.permuter, p.generators = h.NewPermuter(symmetry), symmetry.Generators()
 	}
 	for range variables {
 		p.variables = append(p.variables, new(position))
@@ -189,11 +189,15 @@ func (p *Profile) plan(at *position, form Form) *plan {
 
 // addImages closes a set of values under the symmetry, because a search keeps few of the images of a state.
 func addImages[V any](p *Profile, set map[value.Value]V) {
-	for v, mark := range maps.Clone(set) {
-		for i := 1; i < p.permutations && len(set) <= max(maxElements, maxDictionary); i++ {
-			image := p.permuter.Image(i, v)
+	if p.permuter == nil {
+		return
+	}
+	// The order is fixed, because the limit can end the loop.
+	for pending := slices.Sorted(maps.Keys(set)); len(pending) > 0 && len(set) <= max(maxElements, maxDictionary); pending = pending[1:] {
+		for _, generator := range p.generators {
+			image := p.permuter.Image(generator, pending[0])
 			if _, present := set[image]; !present {
-				set[image] = mark
+				set[image], pending = set[pending[0]], append(pending, image)
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/value"
 )
 
@@ -16,9 +17,12 @@ type Program struct {
 	next         operation
 	byAction     func() *actionFilters
 	predicates   map[*eval.Formula]*Predicate
+	functions    []*lookup     // nil for one that is not compiled
 	decoders     []lookup      // by variable
 	encoders     []write       // by variable
-	images       []imageLookup // see addSymmetry
+	symmetry     *value.Group  // may be nil
+	stages       []stage       // see Machine.Least
+	images       []imageLookup // see Machine.Representative
 	imageOf      []int         // by field, the index in images
 	tableBudget  int           // the bytes by which the tables of one Machine may grow
 	lookups      atomic.Int32
@@ -48,6 +52,7 @@ type Predicate struct {
 // Options configures Compile.
 type Options struct {
 	Predicates []*eval.Formula
+	Functions  []*ir.Expr   // state functions, for Machine.Component
 	Symmetry   *value.Group // may be nil
 	TableBytes int          // limits the tables of each Machine
 	// MaxWork ends a compilation with eval.ErrCancelled once its Cost is greater. Zero means no limit.
@@ -57,12 +62,13 @@ type Options struct {
 // Compile compiles the next-state relation of a model and some of its predicates.
 // It panics with errors that eval.Catch returns.
 func Compile(model *eval.Program, layout *Layout, o Options) *Program {
-	p := &Program{layout: layout, predicates: map[*eval.Formula]*Predicate{}, tableBudget: o.TableBytes, maxWork: o.MaxWork,
+	p := &Program{layout: layout, predicates: map[*eval.Formula]*Predicate{}, symmetry: o.Symmetry, tableBudget: o.TableBytes, maxWork: o.MaxWork,
 		steps: map[termKey]operation{}, sieves: map[sieveKey]*sieve{},
 		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}, never: map[operation]bool{}}
 	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.maxWork > 0 && p.cost() > p.maxWork })
 	if p.addCodecs(); o.Symmetry != nil {
-		p.addSymmetry(o.Symmetry)
+		p.addStages()
+		p.addImages()
 	}
 	p.next = p.relation(p.terms.Next())
 	p.byAction = sync.OnceValue(func() *actionFilters { return p.compileActions(len(model.Actions())) })
@@ -73,6 +79,9 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 		}
 		t := p.terms.Formula(f)
 		p.predicates[f] = &Predicate{p.predicate(t, nil), t.IsPrimed()}
+	}
+	for _, e := range o.Functions {
+		p.functions = append(p.functions, p.function(p.terms.Expression(e)))
 	}
 	p.maxWork = 0
 	clear(p.sieves)
