@@ -50,7 +50,6 @@ type walker struct {
 	action model.Action // of it
 	seen   uint64       // steps of the rule so far
 	drawn  []draw       // the rules that are still to be tried in this state
-	total  uint64       // their weight
 	own    []draw       // those of this walk
 	err    error        // the defect of the model that ended the walk
 
@@ -62,6 +61,7 @@ type walker struct {
 	alternative *successor // the pending successor that is being checked
 	other       core.Ptr   // its state
 	arrived     core.Ptr   // the successor that has just been generated
+	refuted     []bool     // by rule; see core.System.Refute
 	stay        stay
 
 	sampling bool         // keep some states for the recoder
@@ -124,7 +124,7 @@ func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.D
 		}
 	}
 	if o.ActionFirst && m.NextOf != nil {
-		w.actionFirst, w.arrived = true, m.New()
+		w.actionFirst, w.arrived, w.refuted = true, m.New(), make([]bool, len(m.Rules))
 		w.steps.Receive(w.receive)
 	}
 	return w
@@ -248,25 +248,30 @@ func (w *walker) swarm(fault bool) uint64 {
 // step takes a random step; it reports false if there is none.
 func (w *walker) step() bool {
 	w.at++
-	if !w.stay.continues {
-		w.enter()
+	if w.actionFirst {
+		return w.stepActionFirst()
 	}
-	for w.total > 0 {
-		i, left := 0, w.below(w.total)
+	if w.byRule != nil {
+		w.drawForAllRules()
+	}
+	w.drawn = append(w.drawn[:0], w.own...)
+	total := uint64(0)
+	for _, d := range w.drawn {
+		total += d.weight
+	}
+	for total > 0 {
+		i, left := 0, w.below(total)
 		for ; left >= w.drawn[i].weight; i++ {
 			left -= w.drawn[i].weight
 		}
-		if rule := w.drawn[i].rule; w.redraw(rule) {
-			w.arrive(true)
-			return true
-		} else if w.draw(rule) {
+		if w.draw(w.drawn[i].rule) {
 			if w.byRule != nil {
-				w.checkAlternatives(rule)
+				w.checkAlternatives(w.drawn[i].rule)
 			}
 			w.arrive(false)
 			return true
 		}
-		w.total -= w.drawn[i].weight
+		total -= w.drawn[i].weight
 		w.drawn[i] = w.drawn[len(w.drawn)-1]
 		w.drawn = w.drawn[:len(w.drawn)-1]
 	}
@@ -274,26 +279,8 @@ func (w *walker) step() bool {
 	return false
 }
 
-// enter prepares to draw a step from a state of which nothing is known.
-func (w *walker) enter() {
-	if w.actionFirst {
-		w.generated = 0
-		w.stay.number++
-		w.pending.clear()
-	} else if w.byRule != nil {
-		w.drawForAllRules()
-	}
-	w.drawn, w.total = append(w.drawn[:0], w.own...), 0
-	for _, d := range w.drawn {
-		w.total += d.weight
-	}
-}
-
 // draw draws a step of a rule; it reports false if the rule has none.
 func (w *walker) draw(rule int) bool {
-	if w.actionFirst {
-		return w.drawForRule(rule)
-	}
 	if w.byRule != nil {
 		c := &w.byRule[rule]
 		w.m.Copy(w.chosen, c.state)

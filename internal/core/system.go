@@ -58,6 +58,9 @@ type System struct {
 	// rules, and therefore misses their errors.
 	NextOf func(rule int, s Ptr, emit func(model.Action, Ptr)) error
 
+	// Refute, if set, quickly finds some rules for which NextOf would do nothing. It sets refuted, by rule.
+	Refute func(s Ptr, refuted []bool)
+
 	// ListNext, if set, returns the successors that the NextFunc would emit, one after the other,
 	// and their rules. If it reports false, the caller must use the NextFunc. The results are
 	// valid until the next call of either function. SetNext clears ListNext.

@@ -96,6 +96,7 @@ func (w *flatWorker) system() *core.System {
 	}
 	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return w.next(allActions, s, emit) })
 	sys.NextOf = w.next
+	sys.Refute = func(s core.Ptr, refuted []bool) { w.machine.Refute(w.packed(s), refuted) }
 	if !slices.ContainsFunc(sys.Rules, func(r core.Rule) bool { return r.Absent }) {
 		sys.ListNext = w.listNext
 	}

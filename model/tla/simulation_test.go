@@ -136,6 +136,19 @@ Prints == PrintT(x)
 	}
 }
 
+func TestActionFirstFollowsWeights(t *testing.T) {
+	const module = "---- MODULE M ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 0\nA == x' = 1 - x\nB == x' = x\nC == x' \\in 0..1\n" +
+		"Never == x = 2 /\\ x' = 0\nNext == A \\/ B \\/ C \\/ Never\n===="
+	spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init NEXT Next"), tla.Options{}))
+	weights := map[string]int{"A": 1, "B": 3, "C": 6, "Never": 20}
+	r := must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 200, ActionFirst: true, Weights: weights}))
+	for _, rule := range r.Rules[:3] {
+		if got, want := float64(rule.Fired), float64(r.Steps)*float64(weights[rule.Name])/10; got < 0.93*want || got > 1.07*want {
+			t.Errorf("%s was taken %v times, want about %v", rule.Name, got, want)
+		}
+	}
+}
+
 func TestSimulationSaysWhetherItCompiled(t *testing.T) {
 	path := writeSpec(t, "M", "---- MODULE M ----\nVARIABLE x\nInit == x = 0\nNext == x' = x\n====", "INIT Init NEXT Next")
 	for noCompile, want := range map[bool]string{false: "too short to compile", true: "because the compiler is turned off"} {

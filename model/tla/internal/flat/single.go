@@ -57,8 +57,8 @@ type candidates struct {
 	pending, doubtful uint64
 }
 
-// NextOf is Next for the action with the given index in eval.Program.Actions.
-func (m *Machine) NextOf(action int, state []uint64, out *Successors) bool {
+// focus returns the singleAction of m for a state. It is nil if the actions are not compiled.
+func (m *Machine) focus(state []uint64) *singleAction {
 	s := m.single
 	if s == nil {
 		f := m.program.byAction()
@@ -67,37 +67,62 @@ func (m *Machine) NextOf(action int, state []uint64, out *Successors) bool {
 		m.addTables()
 	}
 	if s.byAction == nil {
-		return false
+		return nil
 	}
 	if !slices.Equal(s.state, state[:len(s.state)]) {
 		copy(s.state, state)
 		clear(s.results)
 	}
-	if s.parts = s.byAction[action]; s.isRefuted() {
-		out.States, out.Actions = out.States[:0], out.Actions[:0]
-		return true
+	return s
+}
+
+// Refute marks some actions that have neither a successor nor an error in a state, and unmarks the others.
+func (m *Machine) Refute(state []uint64, refuted []bool) {
+	s := m.focus(state)
+	m.begin()
+	m.require(s != nil)
+	m.load(state)
+	for i := 0; !m.failed() && i < len(s.filters); i++ {
+		s.candidates(m, i)
 	}
+	if m.failed() {
+		clear(refuted)
+		return
+	}
+	for action, parts := range s.byAction {
+		var pending uint64
+		for _, part := range parts {
+			pending |= s.results[part.filter].pending & part.alternatives
+		}
+		refuted[action] = pending == 0
+	}
+}
+
+// NextOf is Next for the action with the given index in eval.Program.Actions.
+func (m *Machine) NextOf(action int, state []uint64, out *Successors) bool {
+	s := m.focus(state)
+	if s == nil {
+		return false
+	}
+	s.parts = s.byAction[action]
 	m.begin()
 	return m.expand(s, state, out)
 }
 
-func (s *singleAction) isRefuted() bool {
-	for _, part := range s.parts {
-		if r := &s.results[part.filter]; !r.known || r.pending&part.alternatives != 0 {
-			return false
-		}
+// candidates returns the result of a filter for the latest state.
+func (s *singleAction) candidates(m *Machine, filter int) *candidates {
+	r := &s.results[filter]
+	if !r.known {
+		r.pending, r.doubtful = s.filters[filter].candidates(m)
+		r.known = !m.failed()
 	}
-	return true
+	return r
 }
 
 func (s *singleAction) run(m *Machine) bool {
 	for _, part := range s.parts {
-		f, r := s.filters[part.filter], &s.results[part.filter]
-		if !r.known {
-			r.pending, r.doubtful = f.candidates(m)
-			r.known = !m.failed()
-		}
-		if pending := r.pending & part.alternatives; m.failed() || pending != 0 && f.runSome(m, pending, r.doubtful) {
+		r := s.candidates(m, part.filter)
+		if pending := r.pending & part.alternatives; m.failed() || pending != 0 && s.filters[part.filter].runSome(m, pending, r.doubtful) {
 			return true
 		}
 	}

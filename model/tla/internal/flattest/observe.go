@@ -59,9 +59,16 @@ func observe(sys *core.System, r core.Reduction, state core.State, restore func(
 			o.conflict = errors.New("the list of successors differs from the next-state relation")
 		}
 	}
+	refuted := make([]bool, len(sys.Rules))
+	if sys.Refute != nil {
+		sys.Refute(s, refuted)
+	}
 	for rule := range sys.Rules {
 		var own []core.State
 		note("the action alone", rule, func() bool {
+			if refuted[rule] {
+				return true
+			}
 			if err := sys.NextOf(rule, s, func(_ model.Action, after core.Ptr) { own = append(own, sys.State(after)) }); err != nil {
 				core.Fail(err)
 			}

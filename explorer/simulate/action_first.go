@@ -1,0 +1,68 @@
+package simulate
+
+// This file chooses the rule of a step under Options.ActionFirst. Each rule draws a rank, and
+// the walk tries the rules in the order of their ranks. A rank depends only on one random number
+// and the rule. Skipping the rules that the model refutes therefore does not change a walk.
+
+import "math"
+
+// stepActionFirst is step for Options.ActionFirst.
+func (w *walker) stepActionFirst() bool {
+	if !w.stay.continues {
+		w.enter()
+	}
+	for key := w.source.Uint64(); len(w.drawn) > 0; {
+		i := w.firstRanked(key)
+		switch rule := w.drawn[i].rule; {
+		case w.redraw(rule):
+			w.arrive(true)
+			return true
+		case w.drawForRule(rule):
+			w.checkAlternatives(rule)
+			w.arrive(false)
+			return true
+		}
+		w.drawn[i] = w.drawn[len(w.drawn)-1]
+		w.drawn = w.drawn[:len(w.drawn)-1]
+	}
+	w.checkEnd()
+	return false
+}
+
+// enter prepares to draw a step from a state of which nothing is known.
+func (w *walker) enter() {
+	w.generated, w.drawn = 0, w.drawn[:0]
+	w.stay.number++
+	if w.pending.clear(); w.m.Refute != nil {
+		w.m.Refute(w.state, w.refuted)
+	}
+	for _, d := range w.own {
+		if !w.refuted[d.rule] {
+			w.drawn = append(w.drawn, d)
+		}
+	}
+}
+
+// firstRanked returns the index in w.drawn of the rule with the least rank. With weights, a rank
+// has an exponential distribution, so that a rule comes first in proportion to its weight.
+func (w *walker) firstRanked(key uint64) (first int) {
+	weighted, least := w.o.Swarm || len(w.o.Weights) > 0, uint64(math.MaxUint64)
+	for i, d := range w.drawn {
+		rank := splitMix(key, uint64(d.rule))
+		if weighted { // The bits of non-negative numbers have the order of those numbers.
+			rank = math.Float64bits(math.Abs(math.Log(float64(rank>>11+1)/(1<<53))) / float64(d.weight))
+		}
+		if rank < least {
+			first, least = i, rank
+		}
+	}
+	return first
+}
+
+// splitMix returns output n of the generator SplitMix64 with a seed.
+func splitMix(seed, n uint64) uint64 {
+	x := seed + (n+1)*0x9e3779b97f4a7c15
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return x ^ x>>31
+}
