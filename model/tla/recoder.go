@@ -117,7 +117,7 @@ func (r *recoder) remaining(p core.Progress, done int64) int64 {
 		return 2 * typicalStep * int64(min(float64(p.Frontier)*float64(p.States)/float64(max(p.States-p.Frontier, p.States/16, 1)), most>>8))
 	}
 	if p.Planned > 0 { // A violation can end a simulation at any time.
-		return int64(min(float64(p.Planned)*float64(r.perState), 8*float64(done), most))
+		return int64(min(float64(min(p.Planned, 8*p.States))*float64(r.perState), most))
 	}
 	level := float64(p.Frontier) * float64(r.perState)
 	growth := float64(p.Frontier) / float64(r.frontier)
