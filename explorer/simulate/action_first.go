@@ -4,7 +4,10 @@ package simulate
 // the walk tries the rules in the order of their ranks. A rank depends only on one random number
 // and the rule. Skipping the rules that the model refutes therefore does not change a walk.
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // stepActionFirst is step for Options.ActionFirst.
 func (w *walker) stepActionFirst() bool {
@@ -31,16 +34,18 @@ func (w *walker) stepActionFirst() bool {
 
 // enter prepares to draw a step from a state of which nothing is known.
 func (w *walker) enter() {
-	w.generated, w.drawn = 0, w.drawn[:0]
+	w.generated = 0
 	w.stay.number++
 	if w.pending.clear(); w.m.Refute != nil {
 		w.m.Refute(w.state, w.refuted)
 	}
-	for _, d := range w.own {
-		if !w.refuted[d.rule] {
-			w.drawn = append(w.drawn, d)
+	drawn, n := slices.Grow(w.drawn[:0], len(w.own))[:len(w.own)], 0
+	for _, d := range w.own { // This form needs no branch, which the processor would often mispredict.
+		if drawn[n] = d; !w.refuted[d.rule] {
+			n++
 		}
 	}
+	w.drawn = drawn[:n]
 }
 
 // firstRanked returns the index in w.drawn of the rule with the least rank. With weights, a rank

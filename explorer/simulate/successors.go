@@ -157,11 +157,10 @@ func (w *walker) checkPending(wanted func(int, successor) bool) {
 		if !wanted(i, s) {
 			continue
 		}
-		copy(w.m.WordsOf(w.other), w.pending.words[i*w.m.Words():])
-		w.alternative = &w.pending.steps[i]
+		w.alternative, w.other = &w.pending.steps[i], core.PtrOf(&w.pending.words[i*w.m.Words()])
 		w.checker.CheckStep(w.state, s.action, w.other)
 		if w.focus(w.at, s.action.Rule); !w.m.Pure || !w.m.Equal(w.other, w.state) && !w.m.Equal(w.other, checked) {
-			checked = core.PtrOf(&w.pending.words[i*w.m.Words()])
+			checked = w.other
 			w.checkState(w.other, s.within)
 		}
 		w.focus(w.at-1, 0)

@@ -114,7 +114,7 @@ func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.D
 		last: make([]uint64, len(m.Rules))}
 	const batch = 64 // Another size would change the walks of a seed.
 	w.steps, w.single = m.NewBatchStepper(core.Exact, batch, w.gathered), m.NewStepper(core.Exact)
-	w.state, w.chosen, w.other = w.steps.Current(), m.New(), m.New()
+	w.state, w.chosen = w.steps.Current(), m.New()
 	w.checker = expand.NewChecker(m, &w.steps.Stepper, decisions, expand.Counts{}, expand.KeepFirst, w.decided)
 	w.checker.Begin(expand.Open(decisions, expand.Counts{}))
 	w.steps.WithArgs(true)
