@@ -18,6 +18,7 @@ const (
 	maxNumbers       = 1 << 14 // the same for integers, which are cheap to enumerate
 	minChunked       = 512     // items of a value that is split into chunks
 	fewLarge         = 64      // observed values of that size, up to which a field has a dictionary
+	fewSets          = 64      // observed values, below which a set of records has a dictionary
 	elementsPerEntry = 16      // the greatest ratio of the possible elements of a split set to its size
 )
 
@@ -121,6 +122,10 @@ func (p *Profile) universe(at *position, form Form) value.Value {
 	// If the second half of the sample still found many elements, the sample has missed others.
 	n := len(elements)
 	if !form.splitsSets() || n == 0 || n > maxElements || form != Bits && n > few && (n > elementsPerEntry*at.largest || len(at.values) < n || recent > 2+n/10) {
+		return value.None
+	}
+	// A sample can miss a rare record. A dictionary has room for further values, and a bit set has none.
+	if form != Bits && len(at.values) < fewSets && slices.ContainsFunc(elements, p.heap.IsFunc) {
 		return value.None
 	}
 	slices.SortFunc(elements, p.heap.Order)
