@@ -74,14 +74,25 @@ func (f *fifoLevels) askRecoder() (*core.Recoding, error) {
 			return nil, failure
 		}
 	}
-	next := f.recoder.Recode(core.Progress{States: f.set.Len(), Frontier: f.lastSize(), Workers: f.s.opt.Workers, State: func(rank uint64, to core.Ptr) {
+	p := f.s.recoderProgress(f.set.Len(), f.lastSize(), len(f.sizes))
+	p.Workers, p.State = f.s.opt.Workers, func(rank uint64, to core.Ptr) {
 		state, _, err := f.set.State(rank)
 		if err != nil {
 			state, failure = last, err
 		}
 		f.system.Copy(to, core.PtrOf(&state[0]))
-	}})
+	}
+	next := f.recoder.Recode(p)
 	return next, failure
+}
+
+// recoderProgress describes a search with one worker whose frontier has the given depth.
+func (s *search) recoderProgress(states, frontier uint64, depth int) core.Progress {
+	p := core.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates}
+	if s.limits.MaxDepth > 0 {
+		p.MaxLevels = max(1, s.limits.MaxDepth-depth)
+	}
+	return p
 }
 
 // newDecoder is store.RankedOptions.Decoder.

@@ -29,8 +29,9 @@ func (q *strictSearch) recode(n int) error {
 	}
 	r.depth = q.depths[n]
 	old, states := q.set, uint64(q.set.Len())
-	next := r.recoder.Recode(core.Progress{States: states, Frontier: states - uint64(n), Workers: 1,
-		State: func(rank uint64, to core.Ptr) { q.m.Copy(to, old.At(int(rank))) }})
+	p := s.recoderProgress(states, states-uint64(n), int(r.depth))
+	p.State = func(rank uint64, to core.Ptr) { q.m.Copy(to, old.At(int(rank))) }
+	next := r.recoder.Recode(p)
 	if next == nil {
 		return nil
 	}

@@ -48,6 +48,10 @@ type Progress struct {
 	Frontier uint64 // how many of the last states are still to be expanded
 	Workers  int
 
+	// These are the limits of a search, or 0 if it has none.
+	MaxStates uint64
+	MaxLevels int // that it may still expand, including the frontier
+
 	// Planned is set by a simulation, which stores no states and counts its steps in place of them.
 	// It is the number of further steps that the simulation expects to take, if it finds nothing.
 	Planned uint64

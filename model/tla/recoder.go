@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"sync/atomic"
 
 	"mc/internal/core"
@@ -49,7 +50,8 @@ type recoder struct {
 	retired  int64         // the work of earlier Programs, less that of earlier searches
 	frontier uint64        // of the previous level
 	since    milestone     // where the current measurement began
-	adopted  milestone     // of the original System, when the encoding last changed
+	metered  milestone     // of the original System, before the previous level
+	lost     int64         // the work of the original System since the encoding last changed
 	perState int64         // the cost of a state to the original System
 	cost     int64         // of the last compilation
 	reviewAt int64         // the work of the search at the next review
@@ -88,25 +90,26 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	} else if previous == nil && now.work-r.since.work >= minMeasured {
 		r.perState, r.since = now.perStateSince(r.since), now
 	}
-	budget := r.remaining(p, now.work) / budgetShare
-	r.frontier = p.Frontier
+	budget, metered := r.remaining(p, now.work)/budgetShare, milestone{r.meter.Load(), now.states}
+	lostPerState := float64(metered.work-r.metered.work) / float64(max(1, metered.states-r.metered.states))
+	r.frontier, r.metered, r.lost = p.Frontier, metered, r.lost+metered.work-r.metered.work
 	switch {
 	case previous == nil:
 		if r.perState > 0 && r.perState < 2*conversionWork {
 			r.refusal = "the evaluator does too little work per state to gain from them."
 		} else if budget >= max(minBudget, 2*r.cost) {
-			r.compile(p, budget, nil)
+			r.compile(p, budget, budget/8, nil)
 		}
-	case budget > r.cost && r.repaysWidening(p, budget*budgetShare):
-		r.compile(p, budget, nil)
+	case budget > r.cost && r.repaysWidening(p, budget*budgetShare, lostPerState):
+		r.compile(p, budget, min(budget/8, max(r.cost, now.work/trialShare)), nil)
 	case now.work > r.reviewAt && now.states > r.since.states:
-		r.review(p, now)
+		r.review(p, now, budget*budgetShare)
 	}
 	if r.current == previous {
 		return nil
 	}
 	r.retired += now.work - r.work()
-	r.since, r.adopted, r.reviewAt = now, milestone{r.meter.Load(), now.states}, now.work+4*r.cost
+	r.since, r.lost, r.reviewAt = now, 0, now.work+4*r.cost
 	return r.recoding(previous, r.current)
 }
 
@@ -119,33 +122,53 @@ func (r *recoder) remaining(p core.Progress, done int64) int64 {
 	if p.Planned > 0 { // A violation can end a simulation at any time.
 		return int64(min(float64(min(p.Planned, 8*p.States))*float64(r.perState), most))
 	}
-	level := float64(p.Frontier) * float64(r.perState)
 	growth := float64(p.Frontier) / float64(r.frontier)
-	levels := int64(min(level*min(max(2, 2*growth*growth), 20), most))
-	if growth < 1 {
-		return levels
+	work := float64(p.Frontier) * float64(r.perState) * min(max(2, 2*growth*growth), 20)
+	if growth >= 1 {
+		work = max(work, float64(done))
 	}
-	return max(levels, done)
+	return int64(min(work, expansionsWithinLimits(p, growth)*float64(r.perState), most))
 }
 
-// repaysWidening reports whether the states that do not fit the layout are expected to cost more
-// than a new layout, given the work that the original System would still need.
-func (r *recoder) repaysWidening(p core.Progress, remaining int64) bool {
-	lost := min(r.meter.Load()-r.adopted.work, r.current.misfits.Load()*r.perState)
-	past := max(1, int64(p.States-p.Frontier)-r.adopted.states) * max(1, r.perState)
-	expected := float64(lost) * max(1, float64(remaining)/float64(past))
-	if p.Planned > 0 {
-		p.States = 0 // No state needs a conversion.
+// expansionsWithinLimits estimates the states that the limits of a search let it expand, if each
+// level is larger than the previous one by the given factor.
+func expansionsWithinLimits(p core.Progress, growth float64) float64 {
+	states := math.Inf(1)
+	if growth = max(growth, 1.01); p.MaxLevels > 0 {
+		states = float64(p.Frontier) * (math.Pow(growth, float64(p.MaxLevels)) - 1) / (growth - 1)
 	}
-	return 4*lost > r.cost && expected > float64(2*r.cost+int64(p.States)*conversionWork)
+	if p.MaxStates > 0 {
+		states = min(states, float64(p.MaxStates-min(p.States, p.MaxStates))/growth)
+	}
+	return states
 }
 
-// compile samples the states, and replaces the current Program if it finishes within the budget.
-// If accept is not nil, it must also accept the layout.
-func (r *recoder) compile(p core.Progress, budget int64, accept func(*flat.Layout) bool) {
+// changeWork estimates the work of another compilation, and of converting the states.
+func (r *recoder) changeWork(p core.Progress) int64 {
+	if p.Planned > 0 { // A simulation stores no states.
+		return 2 * r.cost
+	}
+	return 2*r.cost + int64(p.States)*conversionWork
+}
+
+// repaysWidening reports whether the states that do not fit the layout are expected to cost more than
+// a new layout. It is given the work that the original System would still need, and what that did for
+// each state of the previous level.
+func (r *recoder) repaysWidening(p core.Progress, remaining int64, lostPerState float64) bool {
+	const spreading = 2 // The successors of a state that does not fit seldom fit.
+	misfits := r.current.misfits.Load() * r.perState
+	// The original System also evaluates what is not compiled, and a new layout does not change that.
+	share := min(1, float64(misfits)/float64(max(1, r.lost)))
+	expected := spreading * share * lostPerState * float64(remaining) / float64(max(1, r.perState))
+	return 4*min(r.lost, misfits) > r.cost && expected > float64(r.changeWork(p))
+}
+
+// compile samples the states for the given work, and replaces the current Program if it finishes
+// within the budget. If accept is not nil, it must also accept the layout.
+func (r *recoder) compile(p core.Progress, budget, sampling int64, accept func(*flat.Layout) bool) {
 	var c *compilation
 	err := eval.Catch(func() {
-		layout := r.sample(p, effortWithin(budget/8, p), flat.Variation{})
+		layout := r.sample(p, effortWithin(sampling, p), flat.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*flat.MaxWords))
 		} else if accept == nil || accept(layout) {
@@ -180,7 +203,7 @@ func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilatio
 
 // adopt makes c the current compilation, unless it fails a trial.
 func (r *recoder) adopt(p core.Progress, c *compilation, budget int64) {
-	risky := p.Frontier >= largeLevel || p.States/p.Frontier >= longChain
+	risky := r.current == nil && (p.Frontier >= largeLevel || p.States/p.Frontier >= longChain)
 	if !risky {
 		budget = 0
 	}
@@ -197,18 +220,19 @@ func (r *recoder) adopt(p core.Progress, c *compilation, budget int64) {
 const evaluatorIsFaster = "the evaluator is faster for this model"
 
 // review checks that the current Program pays, and whether a larger sample gives a better layout.
-func (r *recoder) review(p core.Progress, now milestone) {
+// It is given the work that the original System would still need.
+func (r *recoder) review(p core.Progress, now milestone, remaining int64) {
 	c, perState, budget := r.current, now.perStateSince(r.since), now.work/trialShare
 	r.since, r.reviewAt = now, 3*now.work
-	if 3*perState > r.perState { // Deeper states also cost the evaluator more.
-		// The evaluator's caches are emptier in a trial than in a search, so it gets an allowance.
-		if original := r.sampler.trial(p, c, nil, budget).original; original > 0 && 3*perState > 2*original {
+	if 2*perState > r.perState { // Deeper states also cost the evaluator more.
+		if original := r.sampler.trial(p, c, nil, budget).original; original > 0 && perState > original {
 			r.stop(evaluatorIsFaster)
 			return
 		}
 	}
-	if handles := c.program.Layout().Handles(); handles > 0 && now.work > 8*r.cost {
-		r.compile(p, 8*budget, func(l *flat.Layout) bool { return l.Handles() < handles })
+	compiled := float64(remaining) * float64(perState) / float64(max(1, r.perState))
+	if handles := c.program.Layout().Handles(); handles > 0 && now.work > 8*r.cost && compiled > 4*float64(r.changeWork(p)) {
+		r.compile(p, 8*budget, budget, func(l *flat.Layout) bool { return l.Handles() < handles })
 	}
 }
 

@@ -111,9 +111,13 @@ func coveringPaths(paths []*node) []*node {
 		return paths
 	}
 	slices.SortFunc(paths, func(a, b *node) int {
-		return cmp.Or(a.variable()-b.variable(), a.pathLength-b.pathLength, a.id-b.id)
+		if order := a.variable() - b.variable(); order != 0 || a == b {
+			return order
+		}
+		return cmp.Or(a.pathLength-b.pathLength, a.id-b.id)
 	})
-	var result []*node
+	paths = slices.Compact(paths)
+	result := make([]*node, 0, len(paths))
 	for len(paths) > 0 {
 		end, start := 1, len(result)
 		for end < len(paths) && paths[end].variable() == paths[0].variable() {
