@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/core"
 	"mc/model"
 	"mc/model/tla"
 	"mc/model/tla/internal/flattest"
@@ -67,6 +68,11 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"guard before a false constant":      `\E k \in DOMAIN f : (Bad(n) /\ Off /\ n' = 0) \/ (k > 5 /\ n' = n)`,
 		"guard on an element and the state":  `\E k \in DOMAIN f : Bad(k + n) /\ k > 5 /\ n' = n`,
 		"guard on the value of an element":   `\E k \in DOMAIN f : 1 \div f[k] > 5 /\ k > 5 /\ n' = n`,
+		"filter after the witness":           `n' = n /\ ~\E k \in {j \in DOMAIN f : j = 1 \/ Bad(f[j])} : k = 1`,
+		"filter after a counterexample":      `n' = n /\ ~\A k \in {j \in DOMAIN f : j = 1 \/ Bad(n)} : k = 2`,
+		"filter after the step of ENABLED":   `n' = n /\ ENABLED (\E k \in {j \in DOMAIN f : j = 1 \/ Bad(n)} : n' = k)`,
+		"filter before a refused element":    `\E k \in {j \in DOMAIN f : Bad(n)} : k > 5 /\ n' = n`,
+		"other set of an empty filter":       `\E k \in DOMAIN n, i \in {j \in DOMAIN f : j > 5} : n' = n`,
 		"domain of a number":                 `\E k \in DOMAIN n : k > 5 /\ n' = n`,
 		"other set of an empty split set":    `\E k \in DOMAIN n, i \in s[1] : i > 5 /\ n' = n`,
 		"ENABLED in a value":                 `n' = Cardinality({i \in {1, 2} : ENABLED (n' = i /\ (i = 1 \/ Bad(n)))})`,
@@ -99,10 +105,37 @@ func TestSievesKeepSuccessors(t *testing.T) {
 		`A == \E m \in DOMAIN bag, r \in nodes : Takes(m, "a", r) /\ Take(m) /\ n' = r; ` +
 		`B == \E r, q \in nodes, m \in DOMAIN bag : n # r /\ r # q /\ Takes(m, "b", r) /\ Take(m) /\ n' = q; ` +
 		`C == \E m \in DOMAIN bag : bag[m] = 2 /\ \E o \in DOMAIN bag : (\A i \in 0..n : bag[o] + i < bag[m] + 1) /\ Take(o) /\ n' = bag[m]; ` +
-		`Next == (Send \/ A \/ B \/ C) /\ UNCHANGED nodes; I == \A m \in DOMAIN bag : m.kind = "a" /\ bag[m] > 0 => m.to # n; P == [][Send \/ A \/ C]_bag`
+		`Live == {m \in DOMAIN bag : bag[m] > 0}; D == \E m \in Live : m.to = 1 /\ \E o \in {o \in DOMAIN bag : o.kind = m.kind /\ bag[o] > n} : Take(o) /\ n' = bag[m]; ` +
+		`Next == (Send \/ A \/ B \/ C \/ D) /\ UNCHANGED nodes; I == \A m \in DOMAIN bag : m.kind = "a" /\ bag[m] > 0 => m.to # n; P == [][Send \/ A \/ C]_bag`
 	counts, err := flattest.Audit(must(tla.Load(writeEffects(t, body, "INVARIANT I PROPERTY P"), tla.Options{})).System(), 80)
 	if err != nil || counts.Errors != 0 || counts.States != 80 || 2*counts.GivenUp > counts.Compared {
 		t.Errorf("%+v: %v", counts, err)
+	}
+}
+
+// TestCompiledKeys checks that flat states count as one exactly where the evaluator's states do. The
+// views hide variables that decide the representative, so any other image would give another count.
+func TestCompiledKeys(t *testing.T) {
+	const body = `CONSTANT P; VARIABLES hidden, vote, log, clock; Init == hidden = [p \in P |-> 0] /\ vote = [p \in P |-> {}] /\ log = [p \in P |-> <<>>] /\ clock = 0; ` +
+		`Next == clock < 4 /\ clock' = clock + 1 /\ \E p \in P : (hidden' = [hidden EXCEPT ![p] = 1 - @] /\ UNCHANGED <<vote, log>>) ` +
+		`\/ (log' = [log EXCEPT ![p] = Append(@, clock)] /\ UNCHANGED <<vote, hidden>>) \/ (\E q \in P : vote[p] = {} /\ vote' = [vote EXCEPT ![p] = {q}] /\ UNCHANGED <<log, hidden>>); ` +
+		`S == Permutations(P); Plain == <<vote, log, clock>>; Whole == IF clock > 2 THEN {vote} ELSE {hidden}; ` +
+		`Computed == LET sizes == [p \in P |-> Len(log[p])]  both == <<vote, clock % 2>> IN [z |-> sizes, a |-> both, m |-> clock]`
+	for _, config := range []string{"SYMMETRY S", "SYMMETRY S VIEW Plain", "SYMMETRY S VIEW Computed", "SYMMETRY S VIEW Whole", "VIEW Computed"} {
+		path := writeEffects(t, body, "CONSTANT P = {a, b, c, d} "+config)
+		count := func(compile func(*core.System) *core.System) string {
+			spec := must(tla.Load(path, tla.Options{}))
+			return fmt.Sprint(must(explorer.CheckSystem(t.Context(), compile(spec.System()), explorer.Options{Workers: 1, Check: []string{}, Symmetry: spec.Symmetry() != ""})).States)
+		}
+		want := count(func(sys *core.System) *core.System { return sys.Edit(func(sys *core.System) { sys.NewRecoder = nil }) })
+		if got := count(func(sys *core.System) *core.System { return flattest.Compiled(sys, 100) }); got != want {
+			t.Errorf("%s: got %s, want %s", config, got, want)
+		}
+		for seed := range uint64(6) {
+			if got := count(func(sys *core.System) *core.System { return flattest.WithFaults(sys, seed, new(flattest.Switches)) }); got != want {
+				t.Errorf("%s, with the faults of seed %d: got %s, want %s", config, seed, got, want)
+			}
+		}
 	}
 }
 

@@ -405,6 +405,14 @@ func (t *Term) DomainOf() *Term {
 	return nil
 }
 
+// Filter returns S and P if t is {x \in S : P}, and otherwise nil. Term.Identifier gives x.
+func (t *Term) Filter() (set, condition *Term) {
+	if t.op != ir.SetFilter || len(t.args) != 2 {
+		return nil, nil
+	}
+	return t.Arg(0), t.Arg(1)
+}
+
 // Uses reports whether an identifier is free in t.
 func (t *Term) Uses(identifier *Term) bool { return slices.Contains(t.free, (*node)(identifier)) }
 

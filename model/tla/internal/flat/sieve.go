@@ -120,6 +120,9 @@ type sievedLoop struct {
 	// passed has the guards that precede a part of the condition, and that do not read the
 	// element. If one fails, the loop skips nothing, so that the body decides whether it is reached.
 	passed []operation
+	// filter is the condition of a set of the form {x \in S : P}, or nil. It precedes the body,
+	// and runs for every element even if the loop ends early, because it can fail.
+	filter operation
 }
 
 func (l *sievedLoop) run(m *Machine) (found bool) {
@@ -127,8 +130,8 @@ func (l *sievedLoop) run(m *Machine) (found bool) {
 	if state == nil {
 		return false
 	}
-	if len(state.elements) == 0 {
-		return l.checkOthers(m)
+	if len(state.elements) == 0 || l.filter != nil {
+		l.checkOthers(m)
 	}
 	if len(l.passed) > 0 && !m.speculate(func() { (&anyOp{l.passed, true}).run(m) }) {
 		bit = 0
@@ -138,10 +141,14 @@ func (l *sievedLoop) run(m *Machine) (found bool) {
 	}
 	bound := (*[2]uint64)(m.registers[l.register:])
 	outer, saved := *bound, l.save(m)
+	ended := false
 	for i := range state.elements {
 		if e := &state.elements[i]; e.loops&bit == bit {
 			*bound = [2]uint64{uint64(e.element), uint64(e.value)}
-			if l.iterate(m, saved, &found) {
+			if (l.filter == nil || l.filter.run(m)) && !ended {
+				ended = l.iterate(m, saved, &found)
+			}
+			if ended && l.filter == nil || m.failed() {
 				break
 			}
 		}
@@ -151,29 +158,40 @@ func (l *sievedLoop) run(m *Machine) (found bool) {
 	return found
 }
 
-// newSievedLoop is newLoop for a quantifier over a field with a handle, or over its domain.
-// The loop is nil for any other quantifier. The caller must set its body, and then call share.
+// newSievedLoop is newLoop for a quantifier over a field with a handle, over its domain, or over
+// a subset of either with a condition. The loop is nil for any other quantifier. The caller must
+// set its body, and then call share.
 func (p *Program) newSievedLoop(t *eval.Term, sc *scope) (*sievedLoop, *scope) {
-	whole := t.Arg(0)
+	whole, condition := t.Arg(0).Filter()
+	if whole == nil {
+		whole = t.Arg(0)
+	}
 	f := whole.DomainOf()
 	if f != nil {
 		whole = f
 	}
 	shape := whole.Shape()
-	if shape == nil || shape.Kind != eval.Leaf || whole.IsPrimed() || !p.layout.hasHandle(p.reads(whole, sc)) {
+	if shape == nil || shape.Kind != eval.Leaf || t.Arg(0).IsPrimed() || !p.layout.hasHandle(p.reads(whole, sc)) {
 		return nil, nil
 	}
 	l, inner := p.newLoop(t, sc)
-	if l == nil {
+	if l == nil || inner.bind(nil) == nil {
 		return nil, nil
 	}
-	if inner = inner.bind(nil); inner == nil {
-		return nil, nil
+	// The identifiers of both binders have the same registers.
+	scopeOf := func(binder *eval.Term) *scope {
+		inner := sc.bind(binder.Identifier()).bind(nil)
+		inner.sieved = true
+		if f != nil {
+			inner.identifier, inner.standsFor = p.terms.ValueAt(f, binder)
+		}
+		return inner
 	}
-	if inner.sieved = true; f != nil {
-		inner.identifier, inner.standsFor = p.terms.ValueAt(f, t)
+	sieved := &sievedLoop{loop: *l, sieve: &sieve{field: &p.layout.fields[shape.Field], overDomain: f != nil}}
+	if condition != nil {
+		sieved.filter = p.sievedTest(condition, scopeOf(t.Arg(0)), false)
 	}
-	return &sievedLoop{loop: *l, sieve: &sieve{field: &p.layout.fields[shape.Field], overDomain: f != nil}}, inner
+	return sieved, scopeOf(t)
 }
 
 // share makes a loop with a body use the sieve of the other loops over its set.
@@ -184,7 +202,11 @@ func (p *Program) share(l *sievedLoop) operation {
 	} else {
 		l.sieve.id, p.sieves[key] = int(p.sieveCount.Add(1))-1, l.sieve
 	}
-	if condition, _ := p.elementCondition(l.body, l.register, &l.passed); condition != constant(true) {
+	body := l.body
+	if l.filter != nil {
+		body = sequence(l.filter, body)
+	}
+	if condition, _ := p.elementCondition(body, l.register, &l.passed); condition != constant(true) {
 		l.bit, l.sieve.conditions = 1<<len(l.sieve.conditions), append(l.sieve.conditions, sieveCondition{condition, l.register})
 	} else {
 		l.passed = nil
