@@ -27,6 +27,8 @@ func (w *flatWorker) replaceKey(sys *core.System) {
 			}
 			viewKey(key, state)
 		}
+	case symmetric && !w.program.HasImages():
+		sys.KeyWords, sys.Key = w.words, func(s core.Ptr, key []uint64) { w.leastImage(key, w.packed(s)) }
 	case symmetric:
 		sys.KeyWords = w.words
 		sys.Key = func(s core.Ptr, key []uint64) {

@@ -48,6 +48,9 @@ func (f Form) leaf(at *position) *plan {
 type Variation struct {
 	Forms  []Form // by variable; a variable without an entry is Inferred
 	Faults Faults // also applies to every Program for the layout
+
+	// AllImages makes a Program compute all images of a state even if the least one costs less.
+	AllImages bool
 }
 
 func (v Variation) formOf(variable int) Form {

@@ -4,12 +4,18 @@ package flat
 
 import (
 	"math/bits"
+	"slices"
 
+	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/value"
 )
 
-// maxImageWords limits the total size of the images of a state.
-const maxImageWords = 1024
+const (
+	// maxImageWords limits the total size of the images of a state.
+	maxImageWords = 1024
+	// maxStageWeight is the weight up to which the table of a stage usually has a variable's value.
+	maxStageWeight = 4 * narrow
+)
 
 // addImages adds lookups that each give the images of some fields under every permutation.
 // It adds none if that would cost more than the search for the least image.
@@ -18,6 +24,10 @@ func (p *Program) addImages() {
 	words := group.Len() * l.Words
 	// The images of the many values of a field without a dictionary would fill the table of values.
 	if words > maxImageWords || len(l.handles) > 0 {
+		return
+	}
+	isWide := func(variable *eval.Shape) bool { return l.weight(l.region(variable, currentBase)) > maxStageWeight }
+	if !l.allImages && !slices.ContainsFunc(l.variables, isWide) {
 		return
 	}
 	limit := min(narrow, float32(13-bits.Len(uint(words))))
@@ -92,9 +102,10 @@ func (c *imageCache) replace(m *Machine, index int) {
 
 // Representative sets key to the least encoding among the images of a state under
 // Options.Symmetry. It reports false, for all those images alike, if one does not fit.
+// The Program must have images.
 func (m *Machine) Representative(key, state []uint64) bool {
 	m.begin()
-	if m.load(state); m.failed() || len(m.program.images) == 0 {
+	if m.load(state); m.failed() {
 		return false
 	}
 	m.images.update(m)
@@ -112,3 +123,6 @@ func (m *Machine) Representative(key, state []uint64) bool {
 	copy(key, images[least:least+n])
 	return m.images.misfits == 0
 }
+
+// HasImages reports whether Machine.Representative is available. It is then faster than Machine.Least.
+func (p *Program) HasImages() bool { return len(p.images) > 0 }

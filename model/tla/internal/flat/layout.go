@@ -32,6 +32,7 @@ type Layout struct {
 	nextBit      int
 	spare        int // the bits that each dictionary has beyond its needs
 	faults       Faults
+	allImages    bool // see Variation
 }
 
 // A field is a range of bits within one word.
@@ -58,7 +59,7 @@ func (p *Profile) Layout(previous *Layout, v Variation) *Layout {
 		plans = append(plans, p.plan(at, v.formOf(i)))
 	}
 	arrange := func(spare int) *Layout {
-		l := &Layout{nextBit: 1, spare: spare, faults: v.Faults, dictionaries: map[*position]*dictionary{}}
+		l := &Layout{nextBit: 1, spare: spare, faults: v.Faults, allImages: v.AllImages, dictionaries: map[*position]*dictionary{}}
 		for i, pl := range plans {
 			l.variables = append(l.variables, l.place(p.heap, pl, i))
 		}

@@ -118,7 +118,7 @@ func (a *auditor) compare(p pass, forms []flat.Form) error {
 	n := uint64(p.sample)
 	p.faults.Seed = uint64(a.counts.Layouts)
 	progress := core.Progress{States: n, Frontier: n, State: func(rank uint64, to core.Ptr) { a.current.Copy(to, a.encoded[rank].Ptr()) }}
-	recoding, err := a.recoder.CompileNow(progress, p.sample+1, 0, flat.Variation{Forms: forms, Faults: p.faults})
+	recoding, err := a.recoder.CompileNow(progress, p.sample+1, 0, flat.Variation{Forms: forms, Faults: p.faults, AllImages: a.counts.Layouts%2 == 0})
 	if isTooLarge(err) {
 		a.counts.TooLarge++
 		return nil

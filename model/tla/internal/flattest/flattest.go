@@ -112,7 +112,7 @@ func WithFaults(sys *core.System, seed uint64, counts *Switches) *core.System {
 }
 
 func randomVariation(random *rand.Rand, variables int) flat.Variation {
-	v := flat.Variation{Forms: make([]flat.Form, variables), Faults: flat.Faults{
+	v := flat.Variation{Forms: make([]flat.Form, variables), AllImages: random.IntN(2) == 0, Faults: flat.Faults{
 		Seed:    random.Uint64(),
 		Lookups: []float64{0.002, 0.02, 0.1}[random.IntN(3)],
 		Values:  []float64{0, 0.02, 0.1}[random.IntN(3)],
