@@ -90,7 +90,7 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	} else if previous == nil && now.work-r.since.work >= minMeasured {
 		r.perState, r.since = now.perStateSince(r.since), now
 	}
-	budget, metered := r.remaining(p, now.work)/budgetShare, milestone{r.meter.Load(), now.states}
+	budget, metered := r.remaining(p)/budgetShare, milestone{r.meter.Load(), now.states}
 	lostPerState := float64(metered.work-r.metered.work) / float64(max(1, metered.states-r.metered.states))
 	r.frontier, r.metered, r.lost = p.Frontier, metered, r.lost+metered.work-r.metered.work
 	switch {
@@ -101,7 +101,7 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 			r.compile(p, budget, budget/8, nil)
 		}
 	case budget > r.cost && r.repaysWidening(p, budget*budgetShare, lostPerState):
-		r.compile(p, budget, min(budget/8, max(r.cost, now.work/trialShare)), nil)
+		r.compile(p, budget, min(budget/8, now.work/trialShare), nil)
 	case now.work > r.reviewAt && now.states > r.since.states:
 		r.review(p, now, budget*budgetShare)
 	}
@@ -114,7 +114,7 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 }
 
 // remaining estimates the work that the original System would need for the rest of the search.
-func (r *recoder) remaining(p core.Progress, done int64) int64 {
+func (r *recoder) remaining(p core.Progress) int64 {
 	const typicalStep, most = 100, 1 << 56
 	if r.perState == 0 { // The search has done too little for a measurement.
 		return 2 * typicalStep * int64(min(float64(p.Frontier)*float64(p.States)/float64(max(p.States-p.Frontier, p.States/16, 1)), most>>8))
@@ -123,11 +123,12 @@ func (r *recoder) remaining(p core.Progress, done int64) int64 {
 		return int64(min(float64(min(p.Planned, 8*p.States))*float64(r.perState), most))
 	}
 	growth := float64(p.Frontier) / float64(r.frontier)
-	work := float64(p.Frontier) * float64(r.perState) * min(max(2, 2*growth*growth), 20)
-	if growth >= 1 {
-		work = max(work, float64(done))
+	// The sizes of the levels usually form a bell. At its top, about half of the states have been found.
+	states := float64(p.States) * min(1+6*(growth-1), 12)
+	if growth < 1 {
+		states = min(float64(p.States), float64(p.Frontier)/(1-growth)/2+float64(p.Frontier))
 	}
-	return int64(min(work, expansionsWithinLimits(p, growth)*float64(r.perState), most))
+	return int64(min(min(states, expansionsWithinLimits(p, growth))*float64(r.perState), most))
 }
 
 // expansionsWithinLimits estimates the states that the limits of a search let it expand, if each
@@ -168,7 +169,7 @@ func (r *recoder) repaysWidening(p core.Progress, remaining int64, lostPerState 
 func (r *recoder) compile(p core.Progress, budget, sampling int64, accept func(*flat.Layout) bool) {
 	var c *compilation
 	err := eval.Catch(func() {
-		layout := r.sample(p, effortWithin(sampling, p), flat.Variation{})
+		layout := r.sample(p, r.effortWithin(sampling, p), flat.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*flat.MaxWords))
 		} else if accept == nil || accept(layout) {

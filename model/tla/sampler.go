@@ -73,10 +73,17 @@ type effort struct {
 	work   int64  // 0 if there is no limit
 }
 
-// effortWithin returns the effort for a search that can afford the given work.
-func effortWithin(budget int64, p core.Progress) effort {
+// effortWithin returns the effort for a search that can afford the given work. A larger sample
+// may save a compilation, so it can always take half the work of one.
+func (r *recoder) effortWithin(budget int64, p core.Progress) effort {
 	const stored, minSteps = 128, 500
-	return effort{stored, max(minSteps, p.States/64), budget}
+	var share int64
+	if r.current != nil {
+		share = r.current.program.Cost() / 2
+	} else {
+		share = r.cost / 2
+	}
+	return effort{stored, max(minSteps, p.States/64, uint64(share/max(1, r.perState))), max(budget, share)}
 }
 
 // layout extends the sample, and returns a layout for it or nil.

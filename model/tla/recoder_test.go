@@ -1,0 +1,31 @@
+package tla
+
+import (
+	"testing"
+
+	"mc/internal/core"
+)
+
+func TestRemainingWork(t *testing.T) {
+	for _, c := range []struct {
+		name            string
+		progress        core.Progress
+		previous        uint64 // the size of the previous level
+		atLeast, atMost int64  // states
+	}{
+		{"slow growth", core.Progress{States: 10_000, Frontier: 1100}, 1000, 10_000, 30_000},
+		{"fast growth", core.Progress{States: 10_000, Frontier: 8000}, 1600, 50_000, 200_000},
+		{"long plateau", core.Progress{States: 10_000, Frontier: 10}, 10, 10_000, 10_000},
+		{"end", core.Progress{States: 10_000, Frontier: 100}, 400, 100, 200},
+		{"last level", core.Progress{States: 10_000, Frontier: 8000, MaxLevels: 1}, 1600, 7999, 8000},
+		{"two levels", core.Progress{States: 10_000, Frontier: 4000, MaxLevels: 2}, 2000, 11_999, 12_000},
+		{"near the limit on states", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 10_500}, 1600, 100, 100},
+		{"beyond the limit on states", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 9000}, 1600, 0, 0},
+		{"distant limits", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 1 << 60, MaxLevels: 1 << 30}, 1600, 50_000, 200_000},
+	} {
+		r := &recoder{perState: 1, frontier: c.previous}
+		if got := r.remaining(c.progress); got < c.atLeast || got > c.atMost {
+			t.Errorf("%s: got %d, want %d to %d", c.name, got, c.atLeast, c.atMost)
+		}
+	}
+}
