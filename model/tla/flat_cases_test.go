@@ -113,6 +113,14 @@ func TestSievesKeepSuccessors(t *testing.T) {
 	}
 }
 
+// TestGuardOnAnUnchangedVariable audits a primed guard that no write precedes, so that a filter runs it.
+func TestGuardOnAnUnchangedVariable(t *testing.T) {
+	const body = `VARIABLES x, y; Init == x \in 0..2 /\ y = 0; A == x' = x /\ x' = 1 /\ y' = 1 - y; B == y' = y /\ y' # x /\ x' = y; Next == A \/ B`
+	if counts, err := flattest.Audit(must(tla.Load(writeEffects(t, body, ""), tla.Options{})).System(), 10); err != nil || counts.States != 4 {
+		t.Errorf("%+v: %v", counts, err)
+	}
+}
+
 // TestCompiledKeys checks that flat states count as one exactly where the evaluator's states do. The
 // views hide variables that decide the representative, so any other image would give another count.
 func TestCompiledKeys(t *testing.T) {

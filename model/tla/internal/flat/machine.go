@@ -84,6 +84,13 @@ func (m *Machine) load(state []uint64) {
 	m.require(Fits(state))
 }
 
+// loadUnchanged is load for an action. The next state starts as a copy of the current one, so
+// x' = x needs no write, and even the first guard can read x'.
+func (m *Machine) loadUnchanged(state []uint64) {
+	m.load(state)
+	m.restoreNext(state[:len(m.next)])
+}
+
 // Successors lists the steps from one state.
 type Successors struct {
 	States  []uint64 // adjacent
@@ -102,8 +109,7 @@ func (m *Machine) expand(relation operation, state []uint64, out *Successors) bo
 	if m.out != out {
 		m.out = out
 	}
-	if m.load(state); !m.failed() {
-		m.restoreNext(state[:len(m.next)])
+	if m.loadUnchanged(state); !m.failed() {
 		relation.run(m)
 	}
 	if m.states++; m.states == reportInterval {

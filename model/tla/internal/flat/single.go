@@ -81,7 +81,7 @@ func (m *Machine) Refute(state []uint64, refuted []bool) {
 	s := m.focus(state)
 	m.begin()
 	m.require(s != nil)
-	m.load(state)
+	m.loadUnchanged(state)
 	for i := 0; !m.failed() && i < len(s.filters); i++ {
 		s.candidates(m, i)
 	}

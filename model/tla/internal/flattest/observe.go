@@ -43,6 +43,10 @@ func observe(sys *core.System, r core.Reduction, state core.State, restore func(
 		}
 		o.facts = append(o.facts, f)
 	}
+	refuted := make([]bool, len(sys.Rules))
+	if sys.Refute != nil { // This comes first, so that it finds the registers of another state.
+		sys.Refute(s, refuted)
+	}
 	var steps []core.Transition
 	if err := stepper.Successors(s, func(st *core.Step) {
 		steps = append(steps, core.Transition{Action: st.Action, After: sys.State(st.State)})
@@ -58,10 +62,6 @@ func observe(sys *core.System, r core.Reduction, state core.State, restore func(
 		if listed && (o.failed || !slices.Equal(list, steps)) {
 			o.conflict = errors.New("the list of successors differs from the next-state relation")
 		}
-	}
-	refuted := make([]bool, len(sys.Rules))
-	if sys.Refute != nil {
-		sys.Refute(s, refuted)
 	}
 	for rule := range sys.Rules {
 		var own []core.State
