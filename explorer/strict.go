@@ -80,6 +80,9 @@ func newStrictSearch(s *search, order *Search) (*strictSearch, error) {
 // use prepares to search with m, and empties the set.
 func (q *strictSearch) use(m *core.System) {
 	s, keyed := q.s, *m
+	if m.SetInterrupt != nil {
+		m.SetInterrupt(s.limits.Aborted.Load)
+	}
 	q.m, q.stepper = m, m.NewStepper(s.reduction())
 	q.checker = expand.NewChecker(m, q.stepper, s.shared(), s.counts(), expand.KeepFirst, q.decided)
 	if q.stepper.Reduces() {
@@ -120,9 +123,6 @@ func (q *strictSearch) bytes() uint64 {
 func (q *strictSearch) explore(ctx context.Context) error {
 	s := q.s
 	defer s.watch(ctx, func(p *Progress) { p.Memory = q.shown.Load() })()
-	if s.m.SetInterrupt != nil {
-		s.m.SetInterrupt(s.limits.Aborted.Load)
-	}
 	switch {
 	case s.m.Effects == nil:
 	case s.opt.rehearsal:

@@ -15,7 +15,7 @@ const period = time.Minute
 // begin prepares the one worker of a model with effects.
 func (s *simulation) begin() {
 	if s.m.Effects != nil {
-		s.live = s.newWorker(s.m)
+		s.live = s.m.ForWorker()
 		s.o.Workers, s.status, s.due = 1, s.live.Begin(), time.Now().Add(period)
 	}
 }

@@ -173,13 +173,17 @@ func (s *simulation) prepare() error {
 func (s *simulation) likeTLC() bool { return s.m.Source != nil && s.m.Source.LikeTLC }
 
 // startWalkers replaces the walkers by walkers of m, which keep their counts.
+// Their evaluations end when the simulation does.
 func (s *simulation) startWalkers(m *core.System, starts *starts) {
 	previous := s.walkers
 	s.walkers = nil
 	for i := range s.o.Workers {
 		worker := m
 		if s.live == nil {
-			worker = s.newWorker(m)
+			worker = m.ForWorker()
+		}
+		if worker.SetInterrupt != nil {
+			worker.SetInterrupt(s.over)
 		}
 		w := newWalker(worker, &s.o, starts, s.decisions)
 		w.over, w.sampling, s.walkers = &s.control.Aborted, s.m.NewRecoder != nil, append(s.walkers, w)
@@ -194,15 +198,6 @@ func (s *simulation) startWalkers(m *core.System, starts *starts) {
 
 // over reports whether the timeout or an interrupt has ended the simulation.
 func (s *simulation) over() bool { return s.control.Aborted.Load() }
-
-// newWorker returns a worker context of m whose evaluations end when the simulation does.
-func (s *simulation) newWorker(m *core.System) *core.System {
-	worker := m.ForWorker()
-	if worker.SetInterrupt != nil {
-		worker.SetInterrupt(s.over)
-	}
-	return worker
-}
 
 // interrupted reports whether the end of the simulation may have caused err.
 func (s *simulation) interrupted(err error) bool {

@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -139,6 +140,54 @@ func TestTrialHasNoEffects(t *testing.T) {
 			t.Errorf("the compilation printed %d lines: %s", printed-before, r.Notes())
 		}
 	})
+}
+
+// A search or simulation must be able to interrupt each System that it changes to.
+func TestCompiledModelWithEffectsIsInterruptible(t *testing.T) {
+	eachEffectfulSpec(t, 1, 1, func(_ int, load func(Options) *Spec) {
+		for name, check := range map[string]func(context.Context, *core.System) error{
+			"search": func(ctx context.Context, sys *core.System) error {
+				_, err := explorer.CheckSystem(ctx, sys, explorer.Options{Check: []string{}, MaxDepth: 3})
+				return err
+			},
+			"simulation": func(ctx context.Context, sys *core.System) error {
+				_, err := simulate.WalkSystem(ctx, sys, simulate.Options{Check: []string{}, Walks: simulate.Round + 1, Depth: 2, KeepGoing: true})
+				return err
+			},
+		} {
+			var counts interruptCounts
+			sys := flattest.Compiled(load(Options{Print: func(string) {}}).System(), 16).Edit(func(sys *core.System) {
+				newRecoder := sys.NewRecoder
+				sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder {
+					return interruptCounter{newRecoder(original, r), &counts}
+				}
+			})
+			if err := check(t.Context(), sys); err != nil || counts.systems == 0 || counts.interruptible != counts.systems {
+				t.Errorf("%s: %d of %d compiled systems can be interrupted; error: %v", name, counts.interruptible, counts.systems, err)
+			}
+		}
+	})
+}
+
+type interruptCounts struct{ systems, interruptible int }
+
+// interruptCounter counts the Systems of a Recoder, and those that receive an interrupt function.
+type interruptCounter struct {
+	core.Recoder
+	*interruptCounts
+}
+
+func (c interruptCounter) Recode(p core.Progress) *core.Recoding {
+	next := c.Recoder.Recode(p)
+	if next != nil {
+		c.systems++
+		setInterrupt := next.System.SetInterrupt
+		next.System.SetInterrupt = func(stop func() bool) {
+			c.interruptible++
+			setInterrupt(stop)
+		}
+	}
+	return next
 }
 
 func TestEffectsThatPreventCompilation(t *testing.T) {
