@@ -3,6 +3,7 @@ package explorer
 // This file defines the manifest of a run directory. The field names are a stored format.
 
 import (
+	"slices"
 	"time"
 
 	"mc/explorer/internal/distinct"
@@ -196,7 +197,11 @@ func (s *search) fits(c *checkpoint) bool {
 	return c.Store.Depth() == 0
 }
 
-// HasFlatStates reports whether the files of the checkpoint hold flat states, which selects the version of its manifest.
-func (c checkpoint) HasFlatStates() bool {
-	return c.Store.Ranked != nil && c.Store.Ranked.Encoding != nil
+// HasEncoding selects the version of the manifest; see runs.HasEncoding.
+func (c checkpoint) HasEncoding() bool {
+	return c.Store.Ranked != nil && c.Store.Ranked.Encoding != nil || c.Ended != nil && c.Ended.Encoding != nil ||
+		c.Tasks != nil && (c.Tasks.Plan.HasEncoding() || slices.ContainsFunc(c.Tasks.Done, (*report).HasEncoding))
 }
+
+func (c shardSearch) HasEncoding() bool { return c.Ranked.Encoding != nil }
+func (r shardReport) HasEncoding() bool { return r.Encoding != nil }

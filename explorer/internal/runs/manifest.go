@@ -15,13 +15,19 @@ import (
 // the body does.
 const manifestSchema = manifestFamily + "4"
 
-// flatSchema names the form of a checkpoint whose files hold flat states. Every other manifest
-// keeps manifestSchema.
+// flatSchema names the form of a manifest that describes an encoding of states, which
+// manifestSchema has no fields for. Every other manifest keeps manifestSchema.
 const flatSchema = manifestFamily + "5"
+
+// HasEncoding reports whether the contents of a manifest, or a part of them, need flatSchema.
+func HasEncoding(contents any) bool {
+	c, ok := contents.(interface{ HasEncoding() bool })
+	return ok && c.HasEncoding()
+}
 
 // schemaOf returns the form of a manifest with the given contents.
 func schemaOf(contents any) string {
-	if c, ok := contents.(interface{ HasFlatStates() bool }); ok && c.HasFlatStates() {
+	if HasEncoding(contents) {
 		return flatSchema
 	}
 	return manifestSchema
@@ -70,7 +76,7 @@ func WriteOnce(d Disk, path, who string, contents any) (first bool, err error) {
 	if err != nil {
 		return false, unwritten(path, err)
 	}
-	if err = write(f, sealBody(manifestSchema, body)); err != nil {
+	if err = write(f, sealBody(schemaOf(contents), body)); err != nil {
 		f.Close()
 	} else {
 		first, err = publishOnce(d, f, own, path)

@@ -53,7 +53,7 @@ func TestManifest(t *testing.T) {
 
 type flatProgress struct{ Flat bool }
 
-func (p flatProgress) HasFlatStates() bool { return p.Flat }
+func (p flatProgress) HasEncoding() bool { return p.Flat }
 
 func TestFlatStatesHaveTheirOwnVersion(t *testing.T) {
 	for schema, want := range map[string]flatProgress{`"mc-run/4"`: {false}, `"mc-run/5"`: {true}} {

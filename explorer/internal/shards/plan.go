@@ -34,6 +34,9 @@ type Plan[T any] struct {
 	Search     T
 }
 
+// HasEncoding selects the version of the plan's file; see runs.HasEncoding.
+func (p *Plan[T]) HasEncoding() bool { return p != nil && runs.HasEncoding(p.Search) }
+
 // Task is a part of the work.
 type Task struct {
 	Pieces []Piece  `json:",omitempty"` // of the level
@@ -169,6 +172,9 @@ type Report[T any] struct {
 	Seconds float64 // that it took
 	Search  T
 }
+
+// HasEncoding selects the version of the report's file; see runs.HasEncoding.
+func (r *Report[T]) HasEncoding() bool { return r != nil && runs.HasEncoding(r.Search) }
 
 // Done tells whether a task has a report.
 func (f Folder) Done(a Attempt) (bool, error) { return f.there(reportName(a.Plan, a.Task)) }
