@@ -9,6 +9,7 @@ import (
 	"mc/internal/core"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/flat"
+	"mc/model/tla/internal/value"
 )
 
 // sampler evaluates the model beside a search. Its evaluations print nothing and have no effects, and their errors are ignored.
@@ -107,7 +108,9 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 	}
 	// Random walks reach values that the search will meet only much later.
 	var state eval.State
-	for step := uint64(0); step < e.steps && (s.limit == 0 || s.work() < s.limit); step++ {
+	table := s.recoder.spec.program.Table()
+	full := table.Bytes() + walkBytes(table)
+	for step := uint64(0); step < e.steps && (s.limit == 0 || s.work() < s.limit) && table.Bytes() <= full; step++ {
 		if state == nil || step%walkLength == 0 {
 			if state = inFrontier(); len(starts) > 0 && s.random.IntN(2) == 0 {
 				state = starts[s.random.IntN(len(starts))]
@@ -117,6 +120,17 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 	}
 	s.cost = s.work() - began
 	return s.profile.Layout(previous, v)
+}
+
+// walkBytes returns the memory by which the walks of one sample may enlarge a table. They ignore a limit
+// on the depth and any constraint with effects, so their values can be far larger than those of the search.
+func walkBytes(t *value.Table) int64 {
+	const least, share = 16 << 20, 16
+	bytes := max(least, t.Bytes()/2)
+	if limit := t.Limit(); limit > 0 {
+		return min(bytes, (limit-t.Bytes())/share)
+	}
+	return bytes
 }
 
 // step observes the successors of a state. It returns a random one within the constraints, or nil.

@@ -84,6 +84,9 @@ func (t *Table) Bytes() int64 { return t.bytes.Load() }
 // the limit. Zero removes the limit.
 func (t *Table) SetLimit(bytes int64) { t.limit.Store(bytes) }
 
+// Limit returns the argument of the last call of SetLimit, or zero.
+func (t *Table) Limit() int64 { return t.limit.Load() }
+
 func (t *Table) charge(bytes int64) {
 	if limit := t.limit.Load(); t.bytes.Add(bytes) > limit && limit > 0 && bytes > 0 {
 		t.bytes.Add(-bytes)
