@@ -122,7 +122,7 @@ func (r *recoder) remaining(p core.Progress) int64 {
 	if p.Planned > 0 { // A violation can end a simulation at any time.
 		return int64(min(float64(min(p.Planned, 8*p.States))*float64(r.perState), most))
 	}
-	growth := float64(p.Frontier) / float64(r.frontier)
+	growth := float64(p.Frontier) / float64(max(1, r.frontier))
 	// The sizes of the levels usually form a bell. At its top, about half of the states have been found.
 	states := float64(p.States) * min(1+6*(growth-1), 12)
 	if growth < 1 {

@@ -22,6 +22,7 @@ func TestRemainingWork(t *testing.T) {
 		{"near the limit on states", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 10_500}, 1600, 100, 100},
 		{"beyond the limit on states", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 9000}, 1600, 0, 0},
 		{"distant limits", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 1 << 60, MaxLevels: 1 << 30}, 1600, 50_000, 200_000},
+		{"no previous level", core.Progress{States: 10_000, Frontier: 8000, MaxLevels: 1}, 0, 7999, 8000},
 	} {
 		r := &recoder{perState: 1, frontier: c.previous}
 		if got := r.remaining(c.progress); got < c.atLeast || got > c.atMost {
