@@ -222,25 +222,27 @@ func TestEffectsThatPreventCompilation(t *testing.T) {
 // TestSampleLeavesMemoryForTheSearch uses a value that doubles in each step, and a bound that a walk cannot apply.
 func TestSampleLeavesMemoryForTheSearch(t *testing.T) {
 	base := filepath.Join(t.TempDir(), "Test")
-	for extension, text := range map[string]string{".cfg": "INIT Init NEXT Next CONSTRAINT Shallow", ".tla": `---- MODULE Test ----
+	for extension, text := range map[string]string{".cfg": "CONSTANT P = {a, b, c, d} INIT Init NEXT Next CONSTRAINT Shallow SYMMETRY S", ".tla": `---- MODULE Test ----
 		EXTENDS Integers, Sequences, TLC
+		CONSTANT P
+		S == Permutations(P)
 		VARIABLE x
 		Init == x = <<>>
-		Next == \E i \in 1..2 : x' = x \o x \o <<i>>
+		Next == \E p \in P : x' = x \o x \o <<p>>
 		Shallow == TLCGet("level") < 4
 		====`} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for limit, most := range map[int64]int64{0: 64 << 20, 16 << 20: 4 << 20} {
+	for limit, most := range map[int64]int64{0: 96 << 20, 16 << 20: 4 << 20} {
 		spec, err := Load(base+".tla", Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		sys, table := spec.System(), spec.program.Table()
 		sys.LimitValues(limit)
-		progress, r := oneInitialState(sys), sys.NewRecoder(sys, core.Exact).(*recoder)
+		progress, r := oneInitialState(sys), sys.NewRecoder(sys, core.Symmetry).(*recoder)
 		before := table.Bytes()
 		if r.sample(progress, effort{stored: 1, steps: 100}, flat.Variation{}); table.Bytes()-before > most {
 			t.Errorf("with the limit %d, the sample took %d bytes", limit, table.Bytes()-before)

@@ -9,7 +9,6 @@ import (
 	"mc/internal/core"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/flat"
-	"mc/model/tla/internal/value"
 )
 
 // sampler evaluates the model beside a search. Its evaluations print nothing and have no effects, and their errors are ignored.
@@ -106,11 +105,11 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 	for rank := uint64(0); rank < p.States; rank += 1 + s.random.Uint64N(1+p.States/e.stored) {
 		s.observe(read(rank))
 	}
-	// Random walks reach values that the search will meet only much later.
+	// Random walks reach values that the search will meet only much later. They ignore a limit on the
+	// depth and any constraint with effects, so they can also reach far larger values.
 	var state eval.State
-	table := s.recoder.spec.program.Table()
-	full := table.Bytes() + walkBytes(table)
-	for step := uint64(0); step < e.steps && (s.limit == 0 || s.work() < s.limit) && table.Bytes() <= full; step++ {
+	hasMemory := s.recoder.spec.program.Table().Allowance()
+	for step := uint64(0); step < e.steps && (s.limit == 0 || s.work() < s.limit) && hasMemory(); step++ {
 		if state == nil || step%walkLength == 0 {
 			if state = inFrontier(); len(starts) > 0 && s.random.IntN(2) == 0 {
 				state = starts[s.random.IntN(len(starts))]
@@ -120,17 +119,6 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 	}
 	s.cost = s.work() - began
 	return s.profile.Layout(previous, v)
-}
-
-// walkBytes returns the memory by which the walks of one sample may enlarge a table. They ignore a limit
-// on the depth and any constraint with effects, so their values can be far larger than those of the search.
-func walkBytes(t *value.Table) int64 {
-	const least, share = 16 << 20, 16
-	bytes := max(least, t.Bytes()/2)
-	if limit := t.Limit(); limit > 0 {
-		return min(bytes, (limit-t.Bytes())/share)
-	}
-	return bytes
 }
 
 // step observes the successors of a state. It returns a random one within the constraints, or nil.

@@ -54,6 +54,7 @@ func (p *Profile) Layout(previous *Layout, v Variation) *Layout {
 			at.demand = max(at.demand, d.demand())
 		}
 	}
+	p.hasMemory = p.heap.Table().Allowance()
 	var plans []*plan
 	for i, at := range p.variables {
 		plans = append(plans, p.plan(at, v.formOf(i)))

@@ -29,6 +29,7 @@ type Profile struct {
 	observed   int             // states
 	permuter   *value.Permuter // nil without symmetry
 	generators []int
+	hasMemory  func() bool // for the images of the layout under construction
 }
 
 // A position is a variable or a part of one. The values of a function other than a
@@ -198,7 +199,7 @@ func addImages[V any](p *Profile, set map[value.Value]V) {
 		return
 	}
 	// The order is fixed, because the limit can end the loop.
-	for pending := slices.Sorted(maps.Keys(set)); len(pending) > 0 && len(set) <= max(maxElements, maxDictionary); pending = pending[1:] {
+	for pending := slices.Sorted(maps.Keys(set)); len(pending) > 0 && len(set) <= max(maxElements, maxDictionary) && p.hasMemory(); pending = pending[1:] {
 		for _, generator := range p.generators {
 			image := p.permuter.Image(generator, pending[0])
 			if _, present := set[image]; !present {

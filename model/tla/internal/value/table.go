@@ -84,8 +84,17 @@ func (t *Table) Bytes() int64 { return t.bytes.Load() }
 // the limit. Zero removes the limit.
 func (t *Table) SetLimit(bytes int64) { t.limit.Store(bytes) }
 
-// Limit returns the argument of the last call of SetLimit, or zero.
-func (t *Table) Limit() int64 { return t.limit.Load() }
+// Allowance returns a function that reports whether t has grown little since this call.
+// Optional work must end once it is false, because a table never frees a value.
+func (t *Table) Allowance() (remains func() bool) {
+	const least, share = 16 << 20, 32
+	start := t.Bytes()
+	growth := max(least, start/2)
+	if limit := t.limit.Load(); limit > 0 {
+		growth = min(growth, (limit-start)/share)
+	}
+	return func() bool { return t.Bytes()-start <= growth }
+}
 
 func (t *Table) charge(bytes int64) {
 	if limit := t.limit.Load(); t.bytes.Add(bytes) > limit && limit > 0 && bytes > 0 {
