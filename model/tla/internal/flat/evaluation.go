@@ -58,6 +58,7 @@ func (m *Machine) evaluate(e evaluation, use func(value.Value) bool) {
 		return
 	}
 	m.inputs, m.work = m.inputs[:0], m.work+evaluationWork
+	m.evaluations++
 	for _, in := range c.inputs {
 		if in.field == nil {
 			m.inputs = append(m.inputs, value.Value(m.registers[in.register]))

@@ -24,7 +24,8 @@ type lookup struct {
 	stride        int // the words of a key and its result
 	// fill computes a result, which is zero on entry. It may give up.
 	fill func(m *Machine, result []uint64)
-	// cheap is set if fill costs little more than a lookup, so that a table needs many hits.
+	// cheap is set if fill usually costs little more than a lookup. A table then needs many
+	// hits, unless fill turns out to need the evaluator.
 	cheap bool
 }
 
@@ -46,6 +47,8 @@ type table struct {
 	count   int32
 	bypass  int32 // the number of lookups that ignore the table
 	strikes uint8
+	// evaluations counts the calls of the evaluator for the misses, in the same period as hits.
+	evaluations uint32
 }
 
 // noEntries is the content of a table that has never had an entry.
@@ -160,7 +163,9 @@ func (l *lookup) find(m *Machine) []uint64 {
 			return entry[len(key):]
 		}
 	}
+	before := m.evaluations
 	result := l.compute(m)
+	m.tables[l.id].evaluations += m.evaluations - before
 	if t := &m.tables[l.id]; !m.failed() && len(key) > 0 && (t.hasRoom() || l.makeRoom(m, t)) {
 		entry := t.entry(key, l.stride)
 		copy(entry[copy(entry, key):], result)
@@ -210,9 +215,10 @@ probing:
 // makeRoom enlarges or empties a full table. It reports false if the table is not worth its cost.
 func (l *lookup) makeRoom(m *Machine, t *table) bool {
 	size, hits, misses := int(t.mask+1), t.hits, int64(t.count)/2
-	t.hits, m.work = 0, m.work+hits*hitWork
+	cheap := l.cheap && 2*int64(t.evaluations) < misses
+	t.hits, t.evaluations, m.work = 0, 0, m.work+hits*hitWork
 	limit, pays := maxEntries, 4*hits > misses
-	if l.cheap {
+	if cheap {
 		limit, pays = maxEntries/16, hits > misses
 	}
 	switch growth := 8 * size * l.stride; {

@@ -36,6 +36,7 @@ type Machine struct {
 	specialized  []operation   // the first stands for any operation once the Machine has failed
 	tableBytes   int
 	iterations   int
+	evaluations  uint32 // wraps around
 	sieves       []*sieveState
 	work, states int64  // see Work
 	reported     int64  // the work that the Program has counted
