@@ -1,6 +1,7 @@
 package flat
 
 import (
+	"cmp"
 	"maps"
 	"math/bits"
 	"slices"
@@ -18,7 +19,7 @@ const (
 	maxNumbers       = 1 << 14 // the same for integers, which are cheap to enumerate
 	minChunked       = 512     // items of a value that is split into chunks
 	fewLarge         = 64      // observed values of that size, up to which a field has a dictionary
-	fewSets          = 64      // observed values, below which a set of records has a dictionary
+	fewSets          = 64      // observed values, below which a set may have a dictionary instead of bits
 	elementsPerEntry = 16      // the greatest ratio of the possible elements of a split set to its size
 )
 
@@ -41,6 +42,7 @@ type position struct {
 	parts    []*position
 	elements map[value.Value]int // of all values, with Profile.observed when each was new; nil unless all are sets
 	largest  int                 // the size of the largest set
+	split    int                 // the number of elements when the sets could first be split
 
 	longest int // the most items of any set or function
 	demand  int // the number of values that earlier layouts suggest
@@ -125,8 +127,11 @@ func (p *Profile) universe(at *position, form Form) value.Value {
 	if !form.splitsSets() || n == 0 || n > maxElements || form != Bits && n > few && (n > elementsPerEntry*at.largest || len(at.values) < n || recent > 2+n/10) {
 		return value.None
 	}
-	// A sample can miss a rare record. A dictionary has room for further values, and a bit set has none.
-	if form != Bits && len(at.values) < fewSets && slices.ContainsFunc(elements, p.heap.IsFunc) {
+	// A sample that has missed an element may miss others. A dictionary has room for further
+	// values, and a bit set has none.
+	at.split = cmp.Or(at.split, n)
+	if form != Bits && len(at.values) < fewSets && n > at.split {
+		at.demand = max(at.demand, 2*len(at.values))
 		return value.None
 	}
 	slices.SortFunc(elements, p.heap.Order)
