@@ -13,10 +13,11 @@ type stage struct {
 
 // addStages gives each variable to a stage. Variables with few values share one.
 func (p *Program) addStages() {
+	const maxSharedWeight = 20 // Variables depend on each other, so they have far fewer values than that suggests.
 	l := p.layout
 	for rest := l.variables; len(rest) > 0; {
 		own, n := l.region(rest[0], currentBase), 1
-		for ; n < len(rest) && l.weight(own)+l.weight(l.region(rest[n], currentBase)) <= narrow-boundWeight/2; n++ {
+		for ; n < len(rest) && l.weight(own)+l.weight(l.region(rest[n], currentBase)) <= maxSharedWeight; n++ {
 			own = own.union(l.region(rest[n], currentBase))
 		}
 		shapes := rest[:n]
