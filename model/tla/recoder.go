@@ -232,7 +232,7 @@ func (r *recoder) review(p core.Progress, now milestone, remaining int64) {
 		}
 	}
 	compiled := float64(remaining) * float64(perState) / float64(max(1, r.perState))
-	if handles := c.program.Layout().Handles(); handles > 0 && now.work > 8*r.cost && compiled > 4*float64(r.changeWork(p)) {
+	if handles := c.program.Layout().Handles(); handles > 0 && compiled > 4*float64(r.changeWork(p)) {
 		r.compile(p, 8*budget, budget, func(l *flat.Layout) bool { return l.Handles() < handles })
 	}
 }

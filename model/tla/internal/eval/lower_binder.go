@@ -63,7 +63,7 @@ func (l *lowerer) unrollable(op ir.Op, s scope, set *node) []value.Value {
 		return nil
 	case l.isExplicit(set):
 		elements = l.heap.Items(set.val)
-	case l.splitting != nil && op == ir.Exists && set.op == opConst && l.heap.PowerSetBase(set.val) != value.None && l.heap.Size(set.val) <= maxCopies:
+	case l.splitting != nil && op == ir.Exists && set.op == opConst && l.heap.PowerSetBase(set.val) != value.None && l.heap.Size(set.val) <= maxSplitSet:
 		if set = l.listed(s, set); l.isExplicit(set) { // A quantifier takes the subsets in ascending order.
 			elements = l.heap.Items(set.val)
 		}

@@ -13,7 +13,7 @@ type stage struct {
 
 // addStages gives each variable to a stage. Variables with few values share one.
 func (p *Program) addStages() {
-	const maxSharedWeight = 20 // Variables depend on each other, so they have far fewer values than that suggests.
+	const maxSharedWeight = 15 // Variables depend on each other, so they have far fewer values than that suggests.
 	l := p.layout
 	for rest := l.variables; len(rest) > 0; {
 		own, n := l.region(rest[0], currentBase), 1
