@@ -45,6 +45,11 @@
 // The compiler takes a term apart until each part reads so few bits that its table
 // almost always has the answer.
 //
+// # Symmetry and views
+//
+// [Machine.Least] and [Machine.Representative] find one image of a state under a symmetry
+// group. A [View] masks variables, and [Machine.Component] computes the other parts of a view.
+//
 // # Giving up
 //
 // A Machine gives up on a state if an evaluation fails, a value does not fit the layout,

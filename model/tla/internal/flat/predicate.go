@@ -272,12 +272,13 @@ func (p *Program) quantifier(t *eval.Term, sc *scope) operation {
 	return &not{l}
 }
 
-// loopBody compiles the body of a quantifier. If its identifier selects among fields with handles,
+// loopBody compiles the body of a quantifier. If its identifier selects among fields with many values,
 // the body is specialized for each element, because a table over all those fields would seldom hit.
 func (p *Program) loopBody(t *eval.Term, inner *scope) operation {
 	body := t.Arg(1)
 	general := p.predicate(body, inner)
-	if selectors := p.terms.Selectors(body); len(selectors) > 0 && selectors[0] == t.Identifier() && body.HasCode() && p.layout.hasHandle(p.reads(body, inner)) {
+	reads, selectors := p.reads(body, inner), p.terms.Selectors(body)
+	if len(selectors) > 0 && selectors[0] == t.Identifier() && body.HasCode() && (p.layout.hasHandle(reads) || p.layout.weight(reads) > 2*narrow+boundWeight) {
 		return p.selecting(body, inner, p.predicate, general)
 	}
 	return general
