@@ -13,7 +13,6 @@ import (
 	"mc/explorer"
 	"mc/explorer/simulate"
 	"mc/internal/core"
-	"mc/internal/testtier"
 	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"
 )
@@ -41,29 +40,14 @@ var effectfulConfigs = []string{"CONSTRAINT Shallow", "CONSTRAINT Bound Counted"
 
 // eachEffectfulSpec is eachStructuredSpec for specifications with effects outside the next-state relation.
 func eachEffectfulSpec(t *testing.T, quick, full int, test func(seed int, load func(Options) *Spec)) {
-	base, count := filepath.Join(t.TempDir(), "Test"), max(testtier.Pick(quick, full), *structuredCount)
-	for seed := *firstStructured; seed < *firstStructured+count; seed++ {
+	eachGeneratedSpec(t, quick, full, func(seed int) (string, string) {
 		module, config := structuredSpec(seed, seed%5 == 4)
 		module = strings.Replace(strings.Replace(module, "====\n", effectfulFormulas, 1), "FiniteSets, TLC", "FiniteSets, TLC, TLCExt", 1)
 		if config += " " + effectfulConfigs[seed%len(effectfulConfigs)]; seed%2 == 0 {
 			config = strings.Replace(config, "SPECIFICATION Spec", "SPECIFICATION CountedSpec", 1)
 		}
-		for extension, text := range map[string]string{".tla": module, ".cfg": config} {
-			if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
-				t.Fatal(err)
-			}
-		}
-		test(seed, func(o Options) *Spec {
-			spec, err := Load(base+".tla", o)
-			if err != nil {
-				t.Fatalf("seed %d: %v\n%s", seed, err, module)
-			}
-			return spec
-		})
-		if t.Failed() {
-			t.Fatalf("seed %d:\n%s\n%s", seed, module, config)
-		}
-	}
+		return module, config
+	}, test)
 }
 
 func TestAuditOfEffects(t *testing.T) {
@@ -124,7 +108,7 @@ func TestFaultsChangeNoEffects(t *testing.T) {
 					t.Errorf("-evaluator +faults\n%.3000s", diff)
 				}
 			})
-			if t.Logf("%+v", counts); min(counts.ToCompiled, counts.ToEvaluator) == 0 {
+			if t.Logf("%+v", counts); *structuredCount == 0 && min(counts.ToCompiled, counts.ToEvaluator) == 0 {
 				t.Error("some kind of switch never occurred")
 			}
 		})

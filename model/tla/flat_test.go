@@ -25,12 +25,17 @@ var (
 
 // eachStructuredSpec calls test with a function that loads a random specification. One in riskPeriod is risky.
 func eachStructuredSpec(t *testing.T, quick, full, riskPeriod int, test func(seed int, load func(Options) *Spec)) {
+	eachGeneratedSpec(t, quick, full, func(seed int) (string, string) { return structuredSpec(seed, seed%riskPeriod == 0) }, test)
+}
+
+// eachGeneratedSpec calls test with a function that loads the module and configuration for a seed.
+func eachGeneratedSpec(t *testing.T, quick, full int, generate func(seed int) (module, config string), test func(seed int, load func(Options) *Spec)) {
 	base, count := filepath.Join(t.TempDir(), "Test"), testtier.Pick(quick, full)
 	if *structuredCount > 0 {
 		count = *structuredCount
 	}
 	for seed := *firstStructured; seed < *firstStructured+count; seed++ {
-		module, config := structuredSpec(seed, seed%riskPeriod == 0)
+		module, config := generate(seed)
 		for extension, text := range map[string]string{".tla": module, ".cfg": config} {
 			if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
 				t.Fatal(err)
