@@ -1,4 +1,0 @@
----- MODULE MC ----
-EXTENDS TwoPhase
-Consistent == TC!TCConsistent
-====
