@@ -99,7 +99,12 @@ Next == \E k \in 1..14 : f' = [f EXCEPT ![k] = TRUE]
 	table, limit := sys.SideData, sys.LimitValues
 	r, err := explorer.CheckSystem(t.Context(), sys.Edit(func(m *core.System) {
 		if m.SideData == table { // The search allows the values 8 MiB beyond their share.
-			m.LimitValues = func(bytes int64) { limit(max(0, bytes-8<<20)) }
+			m.LimitValues = func(bytes int64) {
+				if bytes < int64(o.Memory)+8<<20 { // Only a conversion has a lower limit. The sample needs room to find the layout.
+					bytes = max(0, bytes-8<<20)
+				}
+				limit(bytes)
+			}
 		}
 	}), o)
 	if err != nil || !r.Complete || r.States.Distinct != 1<<14 || len(warnings) != 1 {
