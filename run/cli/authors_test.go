@@ -127,7 +127,7 @@ func TestBrokenLinkIsNotAnAbsentFile(t *testing.T) {
 		code verdict.Code
 	}{{"M.cfg", verdict.BadConfig}, {"Naturals.tla", verdict.BadModule}} {
 		if err := os.Symlink("moved", c.link); err != nil {
-			t.Skip(err)
+			t.Skipf("this system does not let the test create a symbolic link: %v", err)
 		}
 		_, errors := runLine(t, c.code, check)
 		wantText(t, errors, c.link+": it is a broken symbolic link to moved")
