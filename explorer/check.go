@@ -23,8 +23,22 @@ func Check[S comparable](ctx context.Context, m *model.Model[S], opt Options) (*
 	return typedResult[S](r), err
 }
 
-// CheckSystem is Check for an untyped model. It is for mc's own packages.
+// CheckSystem is Check for an untyped model, such as a TLA+ specification. After the search, it
+// evaluates each postcondition of a specification once, whatever Options.Check selects. Their
+// results follow those of the selected properties, and count in the verdict.
 func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+	r, err := runSearch(ctx, m, opt)
+	if err != nil {
+		return nil, err
+	}
+	if err := addPostconditions(ctx, m, opt, r); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// runSearch decides the selected properties, and frees the states.
+func runSearch(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
 	if core.HasEagerFairness(ctx) {
 		opt.eagerStates = math.MaxUint64
 	}

@@ -94,6 +94,10 @@ type PropertyResult[S comparable] struct {
 	Fairness string
 	Run      *RunResult[S]
 	Excuse   *Excuse[S]
+
+	// Postcondition marks a POSTCONDITION or a predicate of _POSSIBLE in a TLA+ specification.
+	// It describes the whole search, so its violation has no Path.
+	Postcondition bool
 }
 
 // Breaks counts what decides a property: what breaks a claim, or is a goal. Those

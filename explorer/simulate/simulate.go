@@ -35,6 +35,8 @@ type Result[S comparable] struct {
 	Checked uint64
 	// Encoding says how an interpreted model encoded its states, one sentence each.
 	Encoding []string
+	// Inconclusive says why the walks tested too little to count as a pass. It is usually empty.
+	Inconclusive string
 }
 
 // Property is a property and the walk that decides it, if one does. Of the temporal
@@ -51,6 +53,8 @@ type Property[S comparable] struct {
 	Premise bool           // it was true somewhere, or there is none
 	// Loop is the index of the state in Short at which the cycle of a liveness counterexample starts.
 	Loop int
+	// Postcondition marks a formula that describes all walks. Its violation has neither Path nor Short.
+	Postcondition bool
 }
 
 // Rule tells how often a rule was taken.
@@ -92,13 +96,26 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 	var properties []Property[S]
 	for _, p := range r.Properties {
 		properties = append(properties, Property[S]{p.Name, p.Kind, p.Found, p.Walk, p.Step, p.Witness,
-			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop})
+			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop, p.Postcondition})
 	}
-	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding}, nil
+	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding, r.Inconclusive}, nil
 }
 
-// WalkSystem is Walk for an untyped model. It is for mc's own packages.
+// WalkSystem is Walk for an untyped model, such as a TLA+ specification. After the walks, it
+// evaluates each postcondition of a specification once, and appends the results to the properties.
 func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
+	r, err := runWalks(ctx, m, o)
+	if err != nil {
+		return nil, err
+	}
+	if err := addPostconditions(ctx, m, o, r); err != nil {
+		return nil, err
+	}
+	r.Inconclusive = whyInconclusive(r)
+	return r, nil
+}
+
+func runWalks(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
 	o.visit = core.WalkVisitorOf(ctx)
 	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
 	s.control.Timeout = o.Timeout

@@ -149,7 +149,9 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 	for _, p := range r.Properties {
 		v := report.Property{Name: p.Name, Kind: p.Kind, Verdict: p.Verdict, Witness: p.Witness, Breaks: p.Breaks,
 			Fairness: p.Fairness, Lacks: model.Unmet(constants, values, needs(m, p.Name))}
-		if claim, found := m.Property(p.Name); found {
+		if p.Postcondition {
+			v.Part = core.PostconditionPart
+		} else if claim, found := m.Property(p.Name); found {
 			v.Impact, v.Asked, v.Part = claim.Impact, claim.Asked, m.PartKind(claim)
 		}
 		if p.Path != nil {
@@ -179,7 +181,10 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 		out.Properties = append(out.Properties, v)
 	}
 	mergeParts(m, out)
-	if err := concludeSearch(ctx, m, r, job, out); err != nil {
+	if m.Source != nil {
+		describeEffects(m, r.Cut, out.Module)
+	}
+	if err := explainMismatch(m, r, job, out); err != nil {
 		return nil, err
 	}
 	if job.Options.Check == nil {

@@ -3,11 +3,13 @@ package registry
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"mc/explorer"
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/schedule"
@@ -112,4 +114,20 @@ func (e *entry) describeModule(system *core.System, job Job) *report.Module {
 		m.Symmetry = s.Symmetry()
 	}
 	return m
+}
+
+// describeEffects adds the inputs and the effects of a finished search to out.
+func describeEffects(m *core.System, cut explorer.Cut, out *report.Module) {
+	out.Effects, out.Seed = !m.Source.Repeatable, m.Source.Seed
+	if m.Effects != nil {
+		status, _ := m.Effects.Ended()
+		out.Order, out.Exited = m.Effects.Reason, status.Exit && cut.Frontier > 0 && cut.Reasons == nil
+	}
+	files, variables := m.Source.Inputs()
+	for _, f := range files {
+		out.Inputs = append(out.Inputs, f.Path)
+	}
+	for _, name := range slices.Sorted(maps.Keys(variables)) {
+		out.Inputs = append(out.Inputs, "$"+name)
+	}
 }

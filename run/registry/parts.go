@@ -4,8 +4,7 @@ package registry
 // joins those parts, so that users see one property under its own name.
 
 import (
-	"slices"
-
+	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
 	"mc/report"
@@ -20,9 +19,6 @@ func (v *Vocabulary) addPart(m *core.System, p *core.Property) {
 	v.Properties = append(v.Properties, Property{Name: m.WholeName(p), Kind: p.Kind.String(), Doc: p.Doc, Ref: p.Ref, Temporal: p.Kind.Temporal()})
 }
 
-// severity orders the verdicts of parts. The last one that occurs is that of the property.
-var severity = []model.Verdict{model.Holds, model.HoldsWithinBounds, model.Vacuous, model.Inconclusive, model.Violated}
-
 // mergeParts replaces the results of parts by one result for each property.
 func mergeParts(m *core.System, out *report.Outcome) {
 	var merged []report.Property
@@ -35,13 +31,12 @@ func mergeParts(m *core.System, out *report.Outcome) {
 			out.First = part.Name
 		}
 		n := len(merged)
-		if n == 0 || part.Part == "" || merged[n-1].Name != part.Name {
+		if n == 0 || part.Part == "" || part.Part == core.PostconditionPart || merged[n-1].Name != part.Name {
 			merged = append(merged, part)
 			continue
 		}
 		whole := &merged[n-1]
-		worse := slices.Index(severity, part.Verdict) - slices.Index(severity, whole.Verdict)
-		if isFirst || worse > 0 || worse == 0 && part.Verdict != model.Violated {
+		if isFirst || conclude.PartReplaces(part.Verdict, whole.Verdict) {
 			*whole = part
 		}
 		if whole.Verdict != model.Violated {

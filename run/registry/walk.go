@@ -27,7 +27,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	}
 	out := &report.Simulation{Model: e.template.Name, Constants: settings, Seed: o.Seed, Swarm: o.Swarm, Rules: r.Rules,
 		Walks: r.Walks, Steps: r.Steps, Ended: r.Ended, Depth: o.Depth, Cut: r.Cut, Interrupted: r.Interrupted, Seconds: r.Elapsed.Seconds(), Workers: r.Workers}
-	out.Unshortened, out.Encoding = m.Effects != nil, r.Encoding
+	out.Unshortened, out.Encoding, out.Inconclusive = m.Effects != nil, r.Encoding, r.Inconclusive
 	out.Stale = m.Source != nil && len(m.Source.Stale) > 0
 	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
@@ -38,7 +38,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 		}
 		out.Properties = append(out.Properties, *p)
 	}
-	return out, concludeWalks(m, r, o, out)
+	return out, nil
 }
 
 // walked is what the walks say of a property, with the trace of what is left of
@@ -46,6 +46,10 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 func walked(m *core.System, p *simulate.Property[core.State], job Job, constants map[string]string) (*report.Walked, error) {
 	out := &report.Walked{Name: p.Name, Kind: p.Kind, Found: p.Found, Walk: p.Walk, Step: p.Step, Premise: p.Premise,
 		Witness: p.Witness}
+	if p.Postcondition {
+		out.Part = core.PostconditionPart
+		return out, nil
+	}
 	if claim, known := m.Property(p.Name); known {
 		out.Impact, out.Part = claim.Impact, m.PartKind(claim)
 		if whole := m.WholeName(claim); len(m.Parts(whole)) == 1 {

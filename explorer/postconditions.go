@@ -1,0 +1,73 @@
+package explorer
+
+// This file evaluates the postconditions of a TLA+ specification after its search.
+
+import (
+	"context"
+
+	"mc/internal/conclude"
+	"mc/internal/core"
+	"mc/model"
+)
+
+// addPostconditions appends a result for each postcondition, and updates the verdict.
+//
+// A postcondition describes a complete search, and a violation that ends the check takes
+// precedence over its failure. TLC also treats a search that its time limit stopped as complete.
+func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Result[core.State]) error {
+	if m.Source == nil || m.Source.Conclude == nil || conclude.IsAuxiliary(ctx) {
+		return nil
+	}
+	summary := summarize(m, r)
+	summary.Cancelled = func() bool { return ctx.Err() != nil }
+	preceded := !opt.KeepGoing && !opt.Continue && r.Verdict == model.Violated
+	mayFail := !preceded && (r.Complete || m.Source.LikeTLC && r.Cut.By(Timeout))
+	for _, result := range m.Source.Conclude(summary) {
+		p := PropertyResult[core.State]{Name: result.Name, Kind: model.Always, Postcondition: true}
+		failed, aborted := result.Err != nil || result.Failure != "", mayFail && result.Err != nil && ctx.Err() != nil
+		switch {
+		case !failed || !mayFail || aborted:
+			record := conclude.Record{Complete: r.Complete, Restriction: r.Restriction, Drawn: m.Source.Draws,
+				StoppedAtFirst: preceded && (failed || !r.Complete), Aborted: aborted}
+			p.Verdict, p.Witness = record.Verdict(conclude.Property{Postcondition: true})
+		case result.Err != nil:
+			return result.Err
+		default:
+			p.Verdict, p.Witness = model.Violated, result.Failure
+		}
+		if aborted && !r.Cut.By(Interrupted) {
+			r.Cut.Reasons = append(r.Cut.Reasons, Reason{Kind: Interrupted})
+		}
+		r.Properties = append(r.Properties, p)
+	}
+	verdicts := make([]model.Verdict, len(r.Properties))
+	for i, p := range r.Properties {
+		verdicts[i] = p.Verdict
+	}
+	r.Verdict = model.Overall(verdicts, r.Exhaustive)
+	return nil
+}
+
+// summarize returns the counters and the first counterexample of a search.
+func summarize(m *core.System, r *Result[core.State]) (s core.Summary) {
+	s.Status = core.Status{Generated: r.States.Generated, Distinct: r.States.Distinct, Queue: r.Cut.Frontier, Diameter: uint64(r.States.Depth)}
+	if len(r.States.Levels) > 0 {
+		s.Initial = r.States.Levels[0]
+	}
+	if m.Effects != nil {
+		s.Status, _ = m.Effects.Ended()
+	}
+	for _, p := range r.Properties {
+		switch {
+		case p.Path != nil && p.Name == r.FirstViolated:
+			s.Counterexample, s.Closing = &core.Lasso{Path: *p.Path}, nil
+		case p.Run != nil && s.Counterexample == nil:
+			if s.Counterexample = p.Run.Lasso; p.Run.Lasso.Loop < len(p.Run.Lasso.Steps) {
+				if step, found, _ := m.Labelled().ClosingStep(p.Run.Lasso); found {
+					s.Closing = &step
+				}
+			}
+		}
+	}
+	return s
+}

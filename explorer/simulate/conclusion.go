@@ -1,0 +1,54 @@
+package simulate
+
+// This file completes the result of a simulation after its last walk.
+
+import (
+	"context"
+	"slices"
+
+	"mc/internal/conclude"
+	"mc/internal/core"
+	"mc/model"
+)
+
+func isViolation(p Property[core.State]) bool { return p.Found && !p.Kind.IsGoal() }
+
+// addPostconditions appends a result for each postcondition. After a violation that ends
+// the simulation, they are evaluated only for their effects.
+func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result[core.State]) error {
+	if m.Source == nil || m.Source.Conclude == nil || r.Interrupted {
+		return nil
+	}
+	summary := core.Summary{Status: core.Status{Generated: r.Walks + r.Steps, Traces: r.Walks}}
+	summary.Cancelled = func() bool { return ctx.Err() != nil }
+	if m.Effects != nil {
+		summary.Status, _ = m.Effects.Ended()
+	}
+	if i := slices.IndexFunc(r.Properties, isViolation); i >= 0 {
+		summary.Counterexample = &core.Lasso{Path: *r.Properties[i].Short}
+	}
+	for _, result := range m.Source.Conclude(summary) {
+		switch {
+		case summary.Counterexample != nil && (!o.KeepGoing || m.Source.LikeTLC && r.Walks == 0):
+		case result.Err != nil && ctx.Err() != nil:
+			r.Interrupted = true
+		case result.Err != nil:
+			return result.Err
+		default:
+			r.Properties = append(r.Properties, Property[core.State]{Name: result.Name, Kind: model.Always, Postcondition: true,
+				Found: result.Failure != "", Witness: result.Failure, Premise: true})
+		}
+	}
+	return nil
+}
+
+// whyInconclusive says why the walks tested too little to count as a pass, or returns "".
+func whyInconclusive(r *Result[core.State]) string {
+	open := r.Properties == nil || slices.ContainsFunc(r.Properties, func(p Property[core.State]) bool { return !p.Found })
+	record := conclude.Record{Sampled: true, Steps: r.Steps, Unchecked: r.Checked == 0}
+	verdict, why := record.Verdict(conclude.Property{Kind: model.Always})
+	if verdict != model.Inconclusive || !open || slices.ContainsFunc(r.Properties, isViolation) {
+		return ""
+	}
+	return why
+}
