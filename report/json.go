@@ -7,6 +7,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/jsonsplice"
+	"mc/internal/judge"
 	"mc/model"
 	"mc/traces"
 )
@@ -201,7 +202,7 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 		}
 		out.Properties = append(out.Properties, q)
 	}
-	out.Trace, err = inlineTrace(encoder, o.withFormerNames(r.firstTrace()))
+	out.Trace, err = inlineTrace(encoder, o.withFormerNames(r.selectTrace(judge.InOrder)))
 	return out, err
 }
 

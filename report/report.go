@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/model"
 	"mc/traces"
 )
@@ -128,43 +129,31 @@ func (r *Report) open() bool {
 }
 
 // Trace returns the trace that the text shows: that of the first cause in a grouped report,
-// else that of the first property that has one, or the whole run of a script, or nil.
+// else that of a failure, else the first trace. It returns nil if there is no trace.
 func (r *Report) Trace() *traces.File {
 	if r.Grouped() {
 		return r.Causes[0].Trace
 	}
-	return r.firstTrace()
+	return r.selectTrace(judge.InOrder)
 }
 
-func (r *Report) firstTrace() *traces.File {
-	for _, p := range r.Outcome.Properties {
-		if r.Outcome.Module != nil && p.Name == r.Outcome.First && p.Trace != nil && !r.propertiesMet() {
-			return p.Trace // TLC reports this one. Expected violations keep the order of the spec.
-		}
-	}
-	for i := range r.Outcome.Properties {
-		if t := r.Outcome.Properties[i].Trace; t != nil {
-			return t
-		}
-	}
-	if sc := r.Outcome.Script; sc != nil {
-		return sc.Trace
-	}
-	return nil
-}
+// Wrong returns the trace of a property or a script whose result is unexpected, or nil.
+func (r *Report) Wrong() *traces.File { return r.selectTrace(judge.OnlyFailures) }
 
-// Wrong is the trace of the first property that is not as expected and has one, or
-// the run of a script that is not, or nil.
-func (r *Report) Wrong() *traces.File {
-	for i, f := range r.Findings {
-		if t := r.Outcome.Properties[i].Trace; t != nil && !f.Met {
-			return t
+// selectTrace chooses among the traces of the properties and the whole run of a script.
+func (r *Report) selectTrace(otherwise judge.Preference) *traces.File {
+	var candidates []judge.Candidate[traces.File]
+	for i, p := range r.Outcome.Properties {
+		c := judge.Candidate[traces.File]{Trace: p.Trace, Earliest: r.Outcome.Module != nil && p.Name == r.Outcome.First}
+		if i < len(r.Findings) {
+			c.Unmet, c.Open = !r.Findings[i].Met, r.Findings[i].Open
 		}
+		candidates = append(candidates, c)
 	}
-	if sc := r.Outcome.Script; sc != nil && !r.propertiesMet() {
-		return sc.Trace
+	if script := r.Outcome.Script; script != nil {
+		candidates = append(candidates, judge.Candidate[traces.File]{Trace: script.Trace, Unmet: !r.propertiesMet()})
 	}
-	return nil
+	return judge.Trace(candidates, otherwise)
 }
 
 // Unfired are the rules that never fired though the whole space was visited

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/jsonsplice"
+	"mc/internal/judge"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
@@ -90,21 +91,23 @@ func (p *Walked) Word() string {
 	return "no violation found"
 }
 
-// Trace is the first that is there, violations first; nil if there is none.
+// Trace returns the property whose trace the text shows, or nil. An unexpected violation comes
+// first, then an expected one, and then a goal.
 func (s *Simulation) Trace() *Walked {
-	for _, goal := range []bool{false, true} {
-		for i := range s.Properties {
-			if p := &s.Properties[i]; p.Trace != nil && p.Kind.IsGoal() == goal {
-				return p
-			}
+	var candidates []judge.Candidate[Walked]
+	for i, p := range s.Properties {
+		if p.Trace != nil {
+			candidates = append(candidates, judge.Candidate[Walked]{Trace: &s.Properties[i], Unmet: failsSimulation(p), Goal: p.Kind.IsGoal()})
 		}
 	}
-	return nil
+	return judge.Trace(candidates, judge.ViolationsFirst)
 }
 
-// Broken reports whether a claim is violated that nobody expected to be.
-func (s *Simulation) Broken() bool {
-	return slices.ContainsFunc(s.Properties, func(p Walked) bool { return p.Found && !p.Kind.IsGoal() && !p.Expected })
+// Broken reports whether the walks found an unexpected violation.
+func (s *Simulation) Broken() bool { return slices.ContainsFunc(s.Properties, failsSimulation) }
+
+func failsSimulation(p Walked) bool {
+	return judge.Sampled{Kind: p.Kind, Found: p.Found, Expected: p.Expected}.Fails()
 }
 
 // Text says what was walked and what was found, and tells one trace.

@@ -3,6 +3,8 @@ package verdict
 import (
 	"fmt"
 	"slices"
+
+	"mc/internal/judge"
 )
 
 // Code is an exit code of mc.
@@ -30,9 +32,14 @@ const (
 	TooLarge       Code = 152
 )
 
-// precedence lists the codes from the one that wins when several things fail.
-var precedence = []Code{Usage, BadModule, BadConfig, IO, Fault, InvariantFault, LivenessFault, TooLarge, Interrupted,
-	Assumption, Assertion, Safety, Liveness, Deadlock, Unmet, Inconclusive, OK}
+// precedence orders the codes. An error comes before every result.
+var precedence = func() []Code {
+	codes := []Code{Usage, BadModule, BadConfig, IO, Fault, InvariantFault, LivenessFault, TooLarge}
+	for _, code := range judge.Precedence {
+		codes = append(codes, Code(code))
+	}
+	return codes
+}()
 
 // meanings are the codes in ascending order, each with what it says.
 var meanings = []struct {

@@ -99,7 +99,7 @@ func TestWorse(t *testing.T) {
 // a code of its own kind.
 func TestEveryKindHasACode(t *testing.T) {
 	for _, kind := range model.Kinds() {
-		_, has := breaches[kind]
+		has := OfSimulation(&report.Simulation{Properties: []report.Walked{{Kind: kind, Found: true}}}) != OK
 		if has == kind.IsGoal() {
 			t.Errorf("%s: a code for its violation: %v; a goal cannot be violated, all else can", kind, has)
 		}

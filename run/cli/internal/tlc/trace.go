@@ -6,45 +6,38 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/model"
 	"mc/report"
-	"mc/run/verdict"
 	"mc/traces"
 )
 
 // printViolation prints a violation with its counterexample, and returns TLC's exit code for it.
 func (r *run) printViolation(p report.Property) int {
 	name, kind, part, f := strings.TrimSuffix(p.Name, " ("+p.Part+")"), p.Kind, p.Part, p.Trace
-	code := verdict.Safety
 	switch {
 	case part == core.PostconditionPart:
 		r.errorf(codePostcondition, "Postcondition %s at %s is false.\n%s", name, location(r.outline.Postconditions[name]), p.Witness)
-		return int(verdict.Assumption)
 	case kind.Temporal():
 		r.printTemporalViolation(name)
 		r.errorf(codeCounterexample, "The following behavior constitutes a counter-example:\n")
 		r.printStates(f)
-		if r.hasFiniteCounterexamples(name) {
-			return int(verdict.Safety)
-		}
-		return int(verdict.Liveness)
 	case part == core.InitialPart:
 		r.errorf(codeInitialProperty, "Property %s is violated by the initial state:\n%s", name, formatState(r.fields(f.Start.View)))
-		return int(verdict.Liveness)
 	case kind == model.Deadlock:
 		r.errorf(codeDeadlock, "Deadlock reached.")
-		code = verdict.Deadlock
+		r.printBehavior(f)
 	case part == core.ActionPart:
 		r.errorf(codeActionProperty, "Action property %s is violated.", name)
-		code = verdict.Liveness
+		r.printBehavior(f)
 	case len(f.Steps) == 0:
 		r.errorf(codeInitialInvariant, "Invariant %s is violated by the initial state:\n%s", name, formatState(r.fields(f.Start.View)))
-		return int(code)
 	default:
 		r.errorf(codeInvariant, "Invariant %s is violated.", name)
+		r.printBehavior(f)
 	}
-	r.printBehavior(f)
-	return int(code)
+	o := judge.Options{TemporalAsSafety: kind.Temporal() && r.hasFiniteCounterexamples(name)}
+	return int(judge.Violation(judge.Property{Kind: kind, Part: part}, o))
 }
 
 // printTemporalViolation prints the line of current TLC, which names the property, and that of

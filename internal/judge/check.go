@@ -1,0 +1,147 @@
+package judge
+
+import (
+	"fmt"
+
+	"mc/model"
+)
+
+// Options select the rules of a caller. The zero value has those of mc check.
+type Options struct {
+	// Strict rejects a result with omissions, and an unexpected vacuous or bounded verdict.
+	Strict bool
+
+	// ExactVerdict accepts only the expected verdict, as mctest does. Otherwise "holds" also
+	// satisfies "holds-within-bounds", and "vacuous" in an exhaustive search satisfies "holds".
+	ExactVerdict bool
+
+	// AlwaysSafety gives every violation the code Safety, as the simulation of a Go model does.
+	AlwaysSafety bool
+
+	// TemporalAsSafety gives a temporal formula the code Safety. TLC does that if it can check
+	// the formula without a search for cycles.
+	TemporalAsSafety bool
+}
+
+// Result describes a finished search or script.
+type Result struct {
+	Properties []Property
+	Verdict    model.Verdict // of the whole search; it decides a result without properties
+	Exhaustive bool
+	Limited    bool // a limit or an interrupt stopped the search; a constraint is not a limit
+	Scripted   bool // the result is that of a script
+	Omissions  Omissions
+}
+
+// Property is the verdict on one property, with the expected one.
+type Property struct {
+	Kind    model.Kind
+	Part    string // the kind of conjunct of a TLA+ PROPERTY, or core.PostconditionPart
+	Script  bool   // the property stands for the assertions of a script
+	Verdict model.Verdict
+	Length  int // the number of states in the trace
+	Expect  Expectation
+}
+
+// Expectation is an expected verdict. The zero value expects that a property holds, or that a goal is reached.
+type Expectation struct {
+	Verdict model.Verdict
+	Length  int // the number of states in the trace; 0 accepts any
+}
+
+// Judgement is the decision on a result.
+type Judgement struct {
+	Code     Code
+	Findings []Finding // one for each property, in order
+}
+
+// Finding is the decision on one property.
+type Finding struct {
+	Code Code
+	Note string // such as "as expected"; may be empty
+}
+
+// Check compares the verdicts of a search or a script with the expected ones.
+func Check(r Result, o Options) (j Judgement) {
+	objection := r.Omissions.objection(o)
+	for _, p := range r.Properties {
+		f := r.compare(p, o)
+		if objection != "" && f.Code == OK {
+			f = Finding{Inconclusive, objection}
+		}
+		j.Findings, j.Code = append(j.Findings, f), worse(j.Code, f.Code)
+	}
+	if len(r.Properties) == 0 {
+		incomplete := r.Limited || r.Verdict == model.Inconclusive || o.Strict && r.Verdict != model.Holds
+		j.Code = codeIf(incomplete || objection != "", Inconclusive)
+	}
+	return j
+}
+
+func (r Result) compare(p Property, o Options) Finding {
+	got, want := p.Verdict, p.Expect.Verdict
+	switch {
+	case want == "":
+		return Finding{Code: r.defaultCode(p, o)}
+	case got == want && got == model.Vacuous && r.Limited: // An unexplored state could violate the property.
+		return Finding{Inconclusive, "as expected so far, but a limit stopped the search"}
+	case got == want && (p.Expect.Length == 0 || p.Expect.Length == p.Length):
+		return Finding{OK, "as expected"}
+	case got == want:
+		return Finding{Unmet, p.Expect.note()}
+	case o.ExactVerdict:
+	case want == model.HoldsWithinBounds && got == model.Holds:
+		return Finding{OK, "as expected, and the search was exhaustive"}
+	case want == model.Holds && got == model.Vacuous && (r.Exhaustive || r.Scripted): // No other state can satisfy the premise.
+		return Finding{codeIf(o.Strict, Unmet), "expected holds"}
+	}
+	return Finding{r.mismatchCode(p, o), p.Expect.note()}
+}
+
+// defaultCode returns the code for a property without an expectation.
+func (r Result) defaultCode(p Property, o Options) Code {
+	switch p.Verdict {
+	case model.Holds, model.Reached:
+		return OK
+	case model.HoldsWithinBounds:
+		return codeIf(r.Limited || o.Strict, Inconclusive)
+	case model.Vacuous:
+		if r.Limited {
+			return Inconclusive
+		}
+		return codeIf(o.Strict, Unmet)
+	case model.Violated:
+		return Violation(p, o)
+	case model.Unreachable:
+		return Unmet
+	}
+	return Inconclusive
+}
+
+// mismatchCode returns the code for a verdict that differs from the expected one.
+func (r Result) mismatchCode(p Property, o Options) Code {
+	switch {
+	case p.Verdict == model.Violated:
+		return Violation(p, o)
+	case p.Verdict == model.Reached:
+		return Unmet
+	case p.Verdict == model.HoldsWithinBounds, p.Verdict == model.Inconclusive, !r.Exhaustive:
+		return Inconclusive // A larger search could give the expected verdict.
+	}
+	return Unmet
+}
+
+func codeIf(fails bool, code Code) Code {
+	if fails {
+		return code
+	}
+	return OK
+}
+
+// note describes an unmet expectation. Specs count states and results count steps, so it gives both.
+func (e Expectation) note() string {
+	if e.Length == 0 {
+		return "expected " + string(e.Verdict)
+	}
+	return fmt.Sprintf("expected %s: %d states (%d-step trace)", e.Verdict, e.Length, e.Length-1)
+}

@@ -1,0 +1,11 @@
+// Package judge decides whether the result of a check is a pass.
+//
+// The explorer gives each property a verdict. This package makes the three decisions that follow,
+// for mc's commands, its reports and package mctest:
+//
+//   - [Check] and [Simulation] compare the verdicts with the expected ones.
+//   - [Violation] gives the exit code of an unexpected violation.
+//   - [Trace] selects the trace to show.
+//
+// Where released callers differ, a field of [Options] or a [Preference] names the difference.
+package judge

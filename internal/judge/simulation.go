@@ -1,0 +1,47 @@
+package judge
+
+import "mc/model"
+
+// Walks describes a finished simulation.
+type Walks struct {
+	Properties   []Sampled
+	Interrupted  bool
+	Inconclusive bool // the walks tested too little to count as a pass
+	Omissions    Omissions
+}
+
+// Sampled is the result of a simulation for one property.
+type Sampled struct {
+	Kind     model.Kind
+	Part     string // as in Property
+	Found    bool   // a walk violated the property, or reached the goal
+	Expected bool   // see Sampled.Meets
+}
+
+// Meets reports whether the walks confirm the expected verdict. They can confirm only a violation or a reached goal.
+func (p Sampled) Meets(want model.Verdict) bool {
+	if p.Kind.IsGoal() {
+		return p.Found && want == model.Reached
+	}
+	return p.Found && want == model.Violated
+}
+
+// Fails reports whether p is an unexpected violation. Walks can miss an expected one, so its absence is no failure.
+func (p Sampled) Fails() bool { return p.Found && !p.Kind.IsGoal() && !p.Expected }
+
+// Simulation returns the exit code of a simulation. A violation takes precedence over an
+// interrupt, which is a normal way to end the walks.
+func Simulation(w Walks, o Options) (code Code) {
+	for _, p := range w.Properties {
+		if p.Fails() {
+			code = worse(code, Violation(Property{Kind: p.Kind, Part: p.Part}, o))
+		}
+	}
+	switch {
+	case code != OK:
+		return code
+	case w.Interrupted:
+		return Interrupted
+	}
+	return codeIf(w.Inconclusive || w.Omissions.objection(o) != "", Inconclusive)
+}
