@@ -1,13 +1,16 @@
 package mctest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/conclude"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/tell"
@@ -24,34 +27,71 @@ func check(t *testing.T, m *core.System, o *options) {
 	c := &checking{m: m, o: o, dir: home(t), known: map[string]*traces.File{}}
 	names := c.asked()
 	for name := range o.expect {
-		if !slices.Contains(names, name) {
+		if !slices.Contains(names, name) && !isPostcondition(m, name) {
 			t.Fatalf("mctest: an expectation names %q, which is not a property of the model", name)
 		}
 	}
 	left := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.breaksAgain(t, name) })
 	var result *explorer.Result[core.State]
-	if len(left) > 0 || len(names) == 0 {
-		explore := o.explore
-		explore.Check = left
-		var err error
-		if result, err = explorer.CheckSystem(t.Context(), m, explore); err != nil {
-			t.Fatalf("mctest: %v", err)
-		}
-		t.Logf("%d states, %d generated, depth %d in %v", result.States.Distinct, result.States.Generated, result.States.Depth, result.Elapsed)
+	if len(c.known) == 0 || len(left) > 0 && !o.failFast {
+		result = c.search(t, left)
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
-			if f := c.known[name]; f != nil {
+			switch f := c.known[name]; {
+			case f != nil:
 				c.fail(t, f, "the trace saved in "+saved(c.dir, name)+" still violates the property; the search was skipped")
-				return
+			case result == nil:
+				t.Skip("not checked: a saved trace still violates another property")
+			default:
+				c.report(t, name, result, c.resultOf(result, name))
 			}
-			i := slices.Index(left, name)
-			c.judge(t, result, &result.Properties[i])
 		})
 	}
-	if result != nil && len(left) == len(names) {
+	if result == nil {
+		return
+	}
+	for _, p := range result.Properties {
+		if p.Postcondition {
+			t.Run(p.Name, func(t *testing.T) { c.report(t, p.Name, result, &p) })
+		}
+	}
+	if len(c.known) == 0 && !c.failedFast(result) {
 		t.Run("counts", func(t *testing.T) { golden(t, c.dir, result) })
 	}
+}
+
+// search checks the named properties. An error ends the test.
+func (c *checking) search(t *testing.T, names []string) *explorer.Result[core.State] {
+	t.Helper()
+	o := c.o.explore
+	o.Check, o.StopAtFirst = names, o.StopAtFirst || c.o.failFast
+	r, err := explorer.CheckSystem(t.Context(), c.m, o)
+	if err != nil {
+		t.Fatalf("mctest: %v", err)
+	}
+	t.Logf("%d states, %d generated, depth %d in %v", r.States.Distinct, r.States.Generated, r.States.Depth, r.Elapsed)
+	// Without properties, the search of a specification still checks its assertions.
+	if c.m.Source != nil && len(r.Properties) == 0 && !passes(r) {
+		reportUndecided(t, r.Verdict, r.Cut)
+	}
+	return r
+}
+
+// failedFast reports whether an unexpected violation ended the search.
+func (c *checking) failedFast(r *explorer.Result[core.State]) bool {
+	return c.o.failFast && r.Verdict == model.Violated
+}
+
+// resultOf returns the result of a property. For a TLA+ PROPERTY, it is that of the worst part.
+func (c *checking) resultOf(r *explorer.Result[core.State], name string) (worst *explorer.PropertyResult[core.State]) {
+	for _, part := range c.m.Parts(name) {
+		i := slices.IndexFunc(r.Properties, func(p explorer.PropertyResult[core.State]) bool { return p.Name == part.Name })
+		if p := &r.Properties[i]; worst == nil || p.Name == r.FirstViolated || conclude.PartReplaces(p.Verdict, worst.Verdict) {
+			worst = p
+		}
+	}
+	return worst
 }
 
 // checking is the check of one model.
@@ -66,6 +106,7 @@ type checking struct {
 // be asked for, and those of which something is expected.
 func (c *checking) asked() []string {
 	names := append([]string{}, c.o.explore.Check...)
+	names = slices.DeleteFunc(names, func(name string) bool { return isPostcondition(c.m, name) && c.m.Parts(name) == nil })
 	add := func(name string, onRequest bool) {
 		_, expected := c.o.expect[name]
 		if !slices.Contains(names, name) && (expected || c.o.explore.Check == nil && !onRequest) {
@@ -73,29 +114,47 @@ func (c *checking) asked() []string {
 		}
 	}
 	for i := range c.m.Properties {
-		add(c.m.Properties[i].Name, c.m.Properties[i].OnRequest)
+		add(c.m.WholeName(&c.m.Properties[i]), c.m.Properties[i].OnRequest)
 	}
 	add(model.DeadlockName, true)
 	return names
 }
 
-// judge holds a property to what is expected of it.
-func (c *checking) judge(t *testing.T, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) {
+// passes reports whether the judge accepts the given properties of a search.
+func passes(r *explorer.Result[core.State], properties ...judge.Property) bool {
+	result := judge.Result{Properties: properties, Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0}
+	return judge.Check(result, judge.Options{ExactVerdict: true}).Code == judge.OK
+}
+
+// report passes or fails the subtest of a property.
+func (c *checking) report(t *testing.T, name string, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) {
 	t.Helper()
 	want, given := c.o.expect[p.Name]
-	cut := len(r.Cut.Reasons) > 0
-	found := p.Verdict == model.Violated || p.Verdict == model.Reached
-	switch {
-	case given && p.Verdict == want && !(cut && want == model.Vacuous):
-	case !given && (p.Verdict == model.Holds || p.Verdict == model.Reached || !cut && p.Verdict == model.HoldsWithinBounds):
-	case !given && !cut && p.Verdict == model.Vacuous:
-		t.Log("holds vacuously: its premise was never true")
-	case cut && !found && testing.Short():
-		t.Logf("not decided within %v", r.Cut.Reasons)
-	case cut && !found:
-		t.Errorf("not decided: %s, stopped by %v", p.Verdict, r.Cut.Reasons)
+	if !given {
+		want, given = c.o.expect[name]
+	}
+	switch passed := passes(r, judge.Property{Kind: p.Kind, Verdict: p.Verdict, Expect: judge.Expectation{Verdict: want}}); {
+	case passed && !given && p.Verdict == model.Vacuous:
+		t.Log("holds vacuously: " + cmp.Or(p.Witness, "its premise was never true"))
+	case passed && !given && p.Verdict == model.HoldsWithinBounds:
+		t.Log("holds within bounds: " + cmp.Or(p.Witness, "the search was not exhaustive"))
+	case passed:
+	case p.Verdict == model.Inconclusive && c.failedFast(r):
+		t.Skip("not decided: " + p.Witness)
+	case len(r.Cut.Reasons) > 0 && !p.Verdict.HasTrace():
+		reportUndecided(t, p.Verdict, r.Cut)
 	default:
 		c.wrong(t, r, p, given, want)
+	}
+}
+
+// reportUndecided reports a verdict that a limit left open. It is a failure except in a short test.
+func reportUndecided(t *testing.T, verdict model.Verdict, cut explorer.Cut) {
+	t.Helper()
+	if testing.Short() {
+		t.Logf("not decided within %v", cut.Reasons)
+	} else {
+		t.Errorf("not decided: %s, stopped by %v", verdict, cut.Reasons)
 	}
 }
 
@@ -115,12 +174,12 @@ func (c *checking) wrong(t *testing.T, r *explorer.Result[core.State], p *explor
 		t.Errorf("%s: %s, and its trace cannot be recorded: %v", said, p.Witness, err)
 		return
 	case f == nil:
-		t.Errorf("%s %s", said, p.Witness)
+		t.Error(strings.TrimSuffix(said+": "+p.Witness, ": "))
 		return
 	}
 	c.fail(t, f, said)
-	if p.Verdict == model.Violated {
-		save(t, c.dir, p.Name, f)
+	if p.Verdict == model.Violated && c.m.Effects == nil { // Only a search can confirm a violation that depends on effects.
+		save(t, c.dir, f.Property.Name, f)
 	}
 }
 

@@ -4,7 +4,7 @@
 //	func BenchmarkLock(b *testing.B) { mctest.Bench(b, newLock()) }
 //
 // [Check] runs one subtest for each property. If a property has an unexpected verdict, its
-// subtest fails and prints the counterexample.
+// subtest fails and prints the counterexample. [CheckTLA] does the same for a TLA+ specification.
 //
 // [Drive] and [DriveTLA] test an implementation against a model.
 //

@@ -60,6 +60,8 @@ func TestChild(t *testing.T) {
 		m := stairs(true, 8)
 		m.Properties[0] = model.Invariant("within", "Nobody is far above.", func(*uint16) error { return nil })
 		mctest.Check(t, m)
+	case "tla":
+		checkCounter(t)
 	case "typo":
 		mctest.Check(t, stairs(false, 8), mctest.Expect("whithin", model.Violated))
 	case "never":

@@ -29,6 +29,7 @@ type options struct {
 	expect    map[string]model.Verdict
 	constants map[string]string
 	short     uint64
+	failFast  bool           // the first violation ends the check
 	walks     *testgen.Walks // nil for tests of every transition
 }
 

@@ -55,6 +55,9 @@ func modes() (list []*mode) {
 		&mode{name: "tlc dfid", command: tlcSearch, flags: "-dfid 1000", run: runTLC},
 		&mode{name: "tlc deque", command: tlcSearch, flags: "-Dtlc2.tool.queue.IStateQueue=StateDeque", words: []string{explorer.DepthFirst}, run: runTLC},
 		&mode{name: "tlc simulate", command: tlcSimulate, flags: "-seed 1 -depth 30", lacks: []string{"initial predicate"}, run: runTLC},
+		&mode{name: "library", command: library, run: runLibrary},
+		&mode{name: "library walks", command: libraryWalks, run: runLibraryWalks},
+		&mode{name: "mctest", command: library, slow: true, run: runGoTest},
 	)
 }
 

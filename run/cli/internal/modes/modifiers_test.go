@@ -19,12 +19,14 @@ const (
 	simulate
 	tlcSearch
 	tlcSimulate
+	library
+	libraryWalks
 )
 
 // flags holds the arguments of a modifier for each command that has the modifier.
 type flags map[command]string
 
-var everywhere = flags{check: "", shardTasks: "", shardInline: "", simulate: "", tlcSearch: "", tlcSimulate: ""}
+var everywhere = flags{check: "", shardTasks: "", shardInline: "", simulate: "", tlcSearch: "", tlcSimulate: "", library: "", libraryWalks: ""}
 
 type modifier struct {
 	name   string
@@ -51,15 +53,15 @@ var features = []*modifier{
 	{name: "constraint", config: "CONSTRAINT Constraint\n", flags: everywhere},
 	{name: "effect", config: "CONSTRAINT Effect\n", flags: everywhere, words: []string{"TLCGet"}},
 	{name: "continue", config: "INVARIANT " + decoy + "\n", words: []string{"--continue"},
-		flags: searches("--continue").and("--keep-going", simulate).and("-continue", tlcSearch, tlcSimulate)},
+		flags: searches("--continue").and("--continue", library, libraryWalks).and("--keep-going", simulate).and("-continue", tlcSearch, tlcSimulate)},
 	{name: "goal", flags: searches("--goal n=1").and("--goal n=1", simulate), words: []string{"--goal"}},
 }
 
 // limits holds the modifier for each of the explorer's reasons for stopping.
 var limits = map[explorer.ReasonKind]*modifier{
 	// This depth is just enough for every failure.
-	explorer.MaxDepth:  {name: "max-depth", flags: searches("--max-depth 5").and("-dfid 5", tlcSearch)},
-	explorer.MaxStates: {name: "max-states", flags: searches("--max-states 12")},
+	explorer.MaxDepth:  {name: "max-depth", flags: searches("--max-depth 5").and("--max-depth 5", library).and("-dfid 5", tlcSearch)},
+	explorer.MaxStates: {name: "max-states", flags: searches("--max-states 12").and("--max-states 12", library)},
 	explorer.Timeout: {name: "timeout", pause: 50 * time.Millisecond,
 		flags: flags{check: "--timeout 50ms", shardInline: "--timeout 50ms", simulate: "--timeout 50ms"}},
 	explorer.Memory:      {name: "memory", flags: flags{}.and("--memory 256KiB", check, simulate).and("-Xmx256k", tlcSearch, tlcSimulate)},
