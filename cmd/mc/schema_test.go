@@ -17,7 +17,9 @@ import (
 
 	"mc/internal/testtier"
 	"mc/model"
+	"mc/run/assess"
 	"mc/run/specfile"
+	"mc/run/suite"
 )
 
 var update = flag.Bool("update", false, "rewrite the files that tests generate")
@@ -65,6 +67,10 @@ func TestSchemaTakesSpecs(t *testing.T) {
 			t.Errorf("%s: %v", file, err)
 		}
 	}
+	if err := schema.Validate(map[string]any{"name": "x", "model": "kafka", "release": 3.9,
+		"set": map[string]any{"replication.factor": 2, "unclean.leader.election.enable": false, "flush.messages": 9}}); err != nil {
+		t.Error(err)
+	}
 	for _, bad := range []map[string]any{
 		{"name": "x", "model": "none"},
 		{"name": "x"},
@@ -91,12 +97,20 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 	for _, entry := range all {
 		if key := entry.Variants().Key(); key != "" {
 			properties[key] = text("The version of " + entry.Variants().Subject + " to model. This key is a shorthand for the constant of the same name under `set`.")
+			properties["release"] = text("The release to model, such as 3.9. This key is another name for `" + key + "`, and takes the values of `--release`.")
+			for _, p := range []*jsonschema.Schema{properties[key], properties["release"]} {
+				p.Type, p.Types = "", []string{"string", "number"}
+			}
 		}
 	}
 	s := &jsonschema.Schema{
 		Schema: "https://json-schema.org/draft/2020-12/schema",
 		Title:  "mc spec", Type: "object", Required: []string{"name", "model"},
 		Properties: properties, AdditionalProperties: nothing(),
+	}
+	know, err := assess.Read(&suite.Suite{Models: all, Specs: shippedSpecs})
+	if err != nil {
+		t.Fatal(err)
 	}
 	names := &jsonschema.Schema{}
 	properties["model"].AnyOf = []*jsonschema.Schema{names, {Pattern: `\.tla$`}}
@@ -106,10 +120,19 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 			t.Fatal(err)
 		}
 		names.Enum = append(names.Enum, entry.Name())
+		set := constantsSchema(constants)
+		if entry.Name() == know.Model {
+			addSettings(set, know.Settings)
+			for _, key := range []string{entry.Variants().Key(), "release"} { // Releases have too many names to list.
+				p := set.Properties[key]
+				p.Enum, p.Examples, p.Types = nil, p.Enum, []string{"string", "number"}
+			}
+			set.Properties["release"].Deprecated, set.Properties["release"].Description = false, properties["release"].Description
+		}
 		var name any = entry.Name()
 		s.AllOf = append(s.AllOf, &jsonschema.Schema{
 			If:   &jsonschema.Schema{Properties: map[string]*jsonschema.Schema{"model": {Const: &name}}},
-			Then: &jsonschema.Schema{Properties: map[string]*jsonschema.Schema{"set": constantsSchema(constants)}},
+			Then: &jsonschema.Schema{Properties: map[string]*jsonschema.Schema{"set": set}},
 		})
 	}
 	return s
@@ -141,7 +164,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as `holds`. Write `{violated: 10}` to expect a violation whose counterexample has 10 states."},
 		"controls": {Type: "object", PropertyNames: &jsonschema.Schema{Pattern: "^[a-z0-9][a-z0-9-]*$"},
 			Description: "Named changes under which the check must fail. If the check passes under one, the bounds are too small to detect that bug, and mc exits with code 1. " +
-				"A control has the constants to change (`set`), another version (such as `generation`), or both. Its optional key `violates` lists the properties that must fail.",
+				"A control has the constants to change (`set`), another version (`release`), or both. Its optional key `violates` lists the properties that must fail.",
 			AdditionalProperties: &jsonschema.Schema{Type: "object", MinProperties: jsonschema.Ptr(1), AdditionalProperties: &jsonschema.Schema{Types: []string{"string", "number"}},
 				Properties: map[string]*jsonschema.Schema{
 					"set":      {Type: "object", Description: "The constants that the control changes."},
@@ -234,6 +257,31 @@ func constantsSchema(constants []model.Constant) *jsonschema.Schema {
 		}
 	}
 	return s
+}
+
+// addSettings adds the configuration settings to the schema of a model's constants.
+func addSettings(s *jsonschema.Schema, settings []assess.Setting) {
+	for _, setting := range settings {
+		for _, name := range setting.Names {
+			p := jsonschema.Schema{Description: "The Kafka setting of this name."}
+			switch {
+			case s.Properties[name] != nil:
+				continue
+			case setting.Sets != "":
+				p = *s.Properties[setting.Sets]
+			case setting.Others != "":
+				p.Types, p.Pattern = []string{"integer", "string"}, "^[0-9]+$"
+			default:
+				for _, value := range slices.Sorted(maps.Keys(setting.Values)) {
+					p.Enum = append(p.Enum, value)
+					if unquoted := any(nil); json.Unmarshal([]byte(value), &unquoted) == nil {
+						p.Enum = append(p.Enum, unquoted)
+					}
+				}
+			}
+			s.Properties[name], s.PropertyOrder = &p, append(s.PropertyOrder, name)
+		}
+	}
 }
 
 // words are strings as the values of an enum.

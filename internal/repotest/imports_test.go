@@ -26,7 +26,7 @@ type pkg struct {
 // A home is a path with all below it.
 var homes = map[string][]string{
 	"github.com/alecthomas/kong":           {"mc/run/cli"},
-	"github.com/goccy/go-yaml":             {"mc/run/specfile", "mc/run/matrix", "mc/run/assess", "mc/run/explain", "mc/run/lesson", "mc/cmd/mc", "mc/run/drive", "mc/internal/kafka/kafkaconfig", "mc/internal/yamllimit"},
+	"github.com/goccy/go-yaml":             {"mc/run/specfile", "mc/run/internal/names", "mc/run/matrix", "mc/run/assess", "mc/run/explain", "mc/run/lesson", "mc/cmd/mc", "mc/run/drive", "mc/internal/kafka/kafkaconfig", "mc/internal/yamllimit"},
 	"github.com/agnivade/levenshtein":      {"mc/run/search", "mc/internal/kafka/kafkaconfig"},
 	"github.com/kljensen/snowball":         {"mc/run/search"},
 	"github.com/google/go-cmp":             {"mc"},

@@ -6,6 +6,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -168,7 +169,7 @@ type Remedy struct {
 
 // Of the files, beside the specs of a suite.
 const (
-	configurationFile = "assess/configuration.yml"
+	configurationFile = names.SettingsFile
 	harmsFile         = "assess/harms.yml"
 )
 

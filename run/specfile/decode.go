@@ -160,17 +160,23 @@ func (d *decoder) mapping(path string, n ast.Node, known map[string]reader) {
 // unknown complains of a key, unless it may be one that the model of the spec
 // knows.
 func (d *decoder) unknown(path, key string, at, value ast.Node, known []string) {
-	hint := model.DidYouMean(key, known)
-	near := hint != ""
-	if !near {
-		hint = "; valid keys are " + strings.Join(known, ", ")
+	if _, isScalar := text(value); path == key && key == releaseKey && !isScalar {
+		d.complain(value, "%s must be a version, got %s", key, kind(value))
+		return
+	} else if path == key && key != releaseKey && model.DidYouMean(key, []string{releaseKey}) != "" {
+		known = append(known, releaseKey)
 	}
-	mistake := &Problem{d.place(at), fmt.Sprintf("unknown key %q%s", key, hint)}
+	near := model.DidYouMean(key, known) != ""
+	mistake := &Problem{d.place(at), unknownKey(key, known)}
 	if word, ok := text(value); ok && path == key && !near {
 		d.spec.foreign = append(d.spec.foreign, foreign{key, word, mistake})
 		return
 	}
 	d.problems = append(d.problems, mistake)
+}
+
+func unknownKey(key string, known []string) string {
+	return fmt.Sprintf("unknown key %q%s", key, or(model.DidYouMean(key, known), "; valid keys are "+strings.Join(known, ", ")))
 }
 
 // entries calls each for the pairs of a mapping, and notes their places.

@@ -111,15 +111,36 @@ type foreign struct {
 	mistake    *Problem
 }
 
-// Adopt takes the key of a spec that names the variant by the model's constant
-// for variants, which is empty if it has none. All others are complained of.
+// releaseKey selects the variant of any model, as the flag --release does.
+const releaseKey = "release"
+
+// selects reports whether f sets the given constant for variants.
+func (f foreign) selects(constant string) bool {
+	return constant != "" && (f.key == constant || f.key == releaseKey)
+}
+
+// problem reports f as an unknown key of a model with the given constant for variants.
+func (f foreign) problem(constant string) *Problem {
+	if constant == "" {
+		return f.mistake
+	}
+	known := append(Keys(), constant, releaseKey)
+	slices.Sort(known)
+	return &Problem{f.mistake.Place, unknownKey(f.key, slices.Compact(known))}
+}
+
+// Adopt sets Variant from the key release, or from the key that is named after the model's
+// constant for variants. constant is empty if the model has none. Adopt reports all other unknown keys.
 func (s *Spec) Adopt(constant string) (problems Problems) {
 	for _, f := range s.foreign {
-		if f.key != constant {
-			problems = append(problems, f.mistake)
+		if !f.selects(constant) {
+			problems = append(problems, f.problem(constant))
 			continue
 		}
-		s.Variant = Variant{f.key, f.value}
+		if s.Variant.Constant != "" {
+			problems = append(problems, s.Complain(f.key, "%s is another name for %s; keep one of them", releaseKey, constant))
+		}
+		s.Variant, s.places[constant] = Variant{constant, f.value}, s.places[f.key]
 		if s.Set[constant] != "" {
 			problems = append(problems, s.Complain("set."+constant, "%s is given twice; keep one of %[1]s: and set: {%[1]s: ...}", constant))
 		}
@@ -130,7 +151,7 @@ func (s *Spec) Adopt(constant string) (problems Problems) {
 
 // Drop forgets the value that a key of its own gives to a constant.
 func (s *Spec) Drop(constant string) {
-	s.foreign = slices.DeleteFunc(s.foreign, func(f foreign) bool { return f.key == constant })
+	s.foreign = slices.DeleteFunc(s.foreign, func(f foreign) bool { return f.selects(constant) })
 	if s.Variant.Constant == constant {
 		s.Variant = Variant{}
 	}

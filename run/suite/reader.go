@@ -33,10 +33,11 @@ func (r *Reader) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	if !ok {
 		return nil, spec.Complain("model", "there is no model %q%s; see mc list models", spec.Model, model.Nearest(spec.Model, r.suite.Models.Names()))
 	}
-	of := &resolver{suite: r.suite, spec: spec, problems: spec.Adopt(entry.Variants().Key())}
+	of := &resolver{suite: r.suite, spec: spec}
 	if !r.current(entry, spec.Set) {
 		of.current(entry)
 	}
+	of.problems = append(of.problems, spec.Adopt(entry.Variants().Key())...)
 	of.variant(entry)
 	if spec.Script() != nil {
 		of.scriptDefaults(entry)

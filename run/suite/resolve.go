@@ -9,6 +9,7 @@ import (
 	"mc/internal/wording"
 	"mc/model"
 	"mc/model/schedule"
+	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/run/specfile"
 )
@@ -35,9 +36,9 @@ func (s *Suite) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 		return nil, spec.Complain("model", "there is no model %q%s; see mc list models", spec.Model, s.NoModel(spec.Model))
 	}
 	spec.Warnings = nil
-	r.problems = spec.Adopt(entry.Variants().Key())
-	r.refuseModuleKeys()
 	r.current(entry)
+	r.problems = append(r.problems, spec.Adopt(entry.Variants().Key())...)
+	r.refuseModuleKeys()
 	given := maps.Clone(spec.Set)
 	r.variant(entry)
 	r.script(entry)
@@ -164,20 +165,15 @@ func (r *resolver) start(entry registry.Entry) {
 	}
 }
 
-// current gives constants the names that they have now.
+// current gives constants their own names.
 func (r *resolver) current(entry registry.Entry) {
-	current, err := entry.Current(r.spec.Set)
-	if err != nil {
+	err := r.suite.useOwnNames(entry, r.spec, "")
+	if e, ok := errors.AsType[*names.SettingError](err); ok {
+		r.complain("set."+e.Name, "%v", e)
+		maps.DeleteFunc(r.spec.Set, func(name, _ string) bool { return names.IsSetting(name) })
+		r.current(entry) // The constants may be wrong too.
+	} else if err != nil {
 		r.refused(entry, err)
-		return
-	}
-	if maps.Equal(current, r.spec.Set) {
-		return
-	}
-	for _, old := range slices.Sorted(maps.Keys(r.spec.Set)) {
-		if name := currentName(entry, old); name != old {
-			r.spec.Rename(old, name)
-		}
 	}
 }
 
@@ -223,53 +219,6 @@ func (r *resolver) formerVariant(entry registry.Entry) bool {
 	r.spec.Asked, _ = registry.Present(entry, set)
 	r.spec.Taken = "modeled with the uncorrected preset of an earlier mc version; a new check may give a different result"
 	return true
-}
-
-// currentName is the name that a constant has now.
-func currentName(entry registry.Entry, name string) string {
-	current, err := entry.Current(map[string]string{name: ""})
-	for present := range current {
-		if err == nil {
-			return present
-		}
-	}
-	return name
-}
-
-// Override gives constants of a spec other values, by their present names or
-// former ones; place says where a value comes from.
-func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place func(name string) string) error {
-	if specfile.IsModule(spec.Model) { // Loading the module validates the values.
-		maps.Copy(spec.Set, values)
-		return nil
-	}
-	entry, ok := s.Models.Find(spec.Model)
-	if !ok {
-		return nil // Resolve complains of that
-	}
-	(&resolver{spec: spec}).current(entry)
-	if _, err := entry.Current(values); err != nil {
-		return err
-	}
-	for name, value := range values {
-		now := currentName(entry, name)
-		if now == entry.Variants().Key() {
-			spec.Drop(now)
-			s.dropSelectors(entry, spec, value, values)
-		}
-		registry.Assign(entry, spec.Set, now, value, values)
-		spec.Override("set."+now, place(name))
-	}
-	return nil
-}
-
-// dropSelectors removes the spec's exact version, and a mode that its new variant
-// lacks. It leaves the constants in keep alone.
-func (s *Suite) dropSelectors(entry registry.Entry, spec *specfile.Spec, variant string, keep map[string]string) {
-	moved, err := s.Models.Under(entry, variant, spec.Set)
-	maps.DeleteFunc(spec.Set, func(name, value string) bool {
-		return err == nil && entry.Variants().Selects(name) && keep[name] == "" && moved.Set[name] != value
-	})
 }
 
 // constants checks every value against the model's constants, and that those
@@ -345,45 +294,75 @@ func (r *resolver) place(entry registry.Entry, err error, report func(path, form
 	}
 }
 
-// property finds a property that the spec names at path.
-func (r *resolver) property(path, name string) (registry.Property, bool) {
-	p, ok := r.vocabulary.Property(name)
-	if !ok {
-		known := append(r.vocabulary.PropertyNames(), model.DeadlockName)
+// properties returns the properties that the name at path refers to.
+func (r *resolver) properties(path, name string) []registry.Property {
+	found := names.Properties(r.spec.Model, r.vocabulary, name)
+	if found == nil {
+		known := append(names.PropertyNames(r.spec.Model, r.vocabulary), model.DeadlockName)
 		if specfile.IsModule(r.spec.Model) {
 			r.complain(path, "%s is not checked%s; add it to the configuration as an INVARIANT or PROPERTY", name, model.Nearest(name, known))
 		} else {
 			r.complain(path, "%s has no property %q%s; see mc list properties", r.spec.Model, name, model.Nearest(name, known))
 		}
 	}
-	return p, ok
+	return found
 }
 
 func (r *resolver) check() {
 	if r.spec.Check == nil {
 		return
 	}
-	names := []string{}
+	resolved := []string{}
 	for _, name := range r.spec.Check {
-		if p, ok := r.property("check."+name, name); ok && !slices.Contains(names, p.Name) {
-			names = append(names, p.Name)
+		found := r.properties("check."+name, name)
+		if len(found) > 1 && r.expectsViolation(found[0]) {
+			found = found[:1]
+		}
+		for _, p := range found {
+			if !slices.Contains(resolved, p.Name) {
+				resolved = append(resolved, p.Name)
+			}
 		}
 	}
-	r.spec.Check = names
+	r.spec.Check = resolved
 }
 
+// expectsViolation reports whether the spec expects a violation of the guarantee with
+// the given main property. The guarantee's other properties may then have any verdict.
+func (r *resolver) expectsViolation(main registry.Property) bool {
+	for name, e := range r.spec.Expect {
+		if found := names.Properties(r.spec.Model, r.vocabulary, name); len(found) > 1 && found[0].Name == main.Name && e.HasTrace() {
+			return true
+		}
+	}
+	return false
+}
+
+// expect resolves the names of the expectations. A guarantee holds only if all its properties
+// do, so they are all checked. An expected violation refers to the first one that is checked.
 func (r *resolver) expect() {
-	resolved := map[string]specfile.Expectation{}
+	resolved, fromFile := map[string]specfile.Expectation{}, map[string]bool{}
 	for _, name := range slices.Sorted(maps.Keys(r.spec.Expect)) {
-		path := "expect." + name
-		p, ok := r.property(path, name)
-		if !ok {
-			continue
-		}
-		if !r.checked(p) {
+		path, e := "expect."+name, r.spec.Expect[name]
+		found := r.properties(path, name)
+		switch i := slices.IndexFunc(found, r.checked); {
+		case found != nil && i < 0:
 			r.complain(path, "expect lists the property %q, which is not checked; add it to check", name)
+			continue
+		case found != nil && e.HasTrace():
+			found = found[i : i+1]
 		}
-		resolved[p.Name] = r.spec.Expect[name]
+		for _, p := range found {
+			if r.spec.Check != nil && !r.checked(p) {
+				r.spec.Check = append(r.spec.Check, p.Name)
+			}
+			// A flag replaces what the file expects under another name.
+			if _, twice := resolved[p.Name]; twice && fromFile[p.Name] == (r.spec.Line(path) > 0) && resolved[p.Name] != e {
+				r.complain(path, "%s has two different expectations; keep one of them", p.Name)
+			} else if !twice || fromFile[p.Name] {
+				resolved[p.Name], fromFile[p.Name] = e, r.spec.Line(path) > 0
+			}
+		}
 	}
 	r.spec.Expect = resolved
 }

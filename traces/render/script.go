@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/tell"
@@ -32,8 +33,12 @@ func renderScript(w io.Writer, f *traces.File, _ Options) error {
 	}
 	line("model: %s", f.Model)
 	line("set:")
-	for _, key := range slices.Sorted(maps.Keys(f.Constants)) {
-		line("  %s: %s", key, strconv.Quote(f.Constants[key]))
+	set := map[string]string{}
+	for name, value := range f.Constants {
+		set[wording.Constant(f.Model, name)] = value
+	}
+	for _, key := range slices.Sorted(maps.Keys(set)) {
+		line("  %s: %s", key, strconv.Quote(set[key]))
 	}
 	if len(f.Without) > 0 {
 		line("without: [%s]", quoted(f.Without))

@@ -17,6 +17,7 @@ import (
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"
+	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -26,7 +27,7 @@ import (
 // Control is a control of a spec, ready to run.
 type Control struct {
 	name     string
-	violates []string
+	violates [][]string     // for each name under violates, the properties of which one must fail
 	spec     *specfile.Spec // with the control's changes
 	entry    registry.Entry
 
@@ -71,12 +72,13 @@ func isLimit(err error) bool {
 func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control, resolve Resolver) (c Control, err error) {
 	c = Control{name: given.Name, spec: spec}
 	path, variantKey := "controls."+given.Name, ""
-	if entry, ok := s.Models.Find(spec.Model); ok {
+	entry, ok := s.Models.Find(spec.Model)
+	if ok {
 		variantKey = entry.Variants().Key()
 	}
 	switch key := given.Variant.Constant; {
-	case key != "" && key != variantKey:
-		return c, spec.Complain(path+"."+key, "unknown key %q%s; put constants under set", key, model.DidYouMean(key, []string{"set", "violates", variantKey}))
+	case key != "" && (variantKey == "" || !names.IsVariantKey(entry, key)):
+		return c, spec.Complain(path+"."+key, "unknown key %q%s; put constants under set", key, model.DidYouMean(key, []string{"set", "violates", "release", variantKey}))
 	case key != "" && given.Set[key] != "":
 		return c, spec.Complain(path+"."+key, "%s is given twice; keep one of them", key)
 	}
@@ -87,6 +89,9 @@ func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control,
 		return spec.Complain(path+"."+name, "").Place.String()
 	}
 	if err := s.Override(spec, changesOf(given), place); err != nil {
+		if e, ok := errors.AsType[*names.SettingError](err); ok {
+			err = spec.Complain(path+".set."+e.Name, "%v", e)
+		}
 		return c, err
 	}
 	if c.entry, err = resolve(s, spec); err != nil {
@@ -97,10 +102,13 @@ func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control,
 		return c, err
 	}
 	for _, name := range given.Violates {
-		p, known := vocabulary.Property(name)
-		switch {
+		var group []string
+		for _, p := range names.Properties(spec.Model, vocabulary, name) {
+			group = append(group, p.Name)
+		}
+		switch known := group != nil; {
 		case name == report.ScriptClaim && spec.Script() != nil:
-			p.Name = name
+			group = []string{name}
 		case !known && name == assertion && specfile.IsModule(spec.Model):
 			c.wantsAssertion = true
 			if len(given.Violates) > 1 {
@@ -108,9 +116,9 @@ func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control,
 			}
 			continue
 		case !known:
-			return c, spec.Complain(path+".violates", "violates cannot name the property %q%s; name an invariant or a temporal property of the spec", name, model.Nearest(name, vocabulary.PropertyNames()))
+			return c, spec.Complain(path+".violates", "violates cannot name the property %q%s; name an invariant or a temporal property of the spec", name, model.Nearest(name, names.PropertyNames(spec.Model, vocabulary)))
 		}
-		c.violates = append(c.violates, p.Name)
+		c.violates = append(c.violates, group)
 	}
 	return c, nil
 }
@@ -180,11 +188,11 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 			passed = append(passed, before.Name)
 		}
 	}
-	switch anyOne := control.violates == nil; {
-	case len(result.Failed) == len(targets), anyOne && len(result.Failed) > 0:
+	switch {
+	case control.isMetBy(result.Failed):
 		result.Result, result.Detail = report.ControlDetected, strings.Join(evidence, ", and ")
 		return control.judgeBounds(r, out, result)
-	case len(open) == 0, !anyOne && len(passed) > 0:
+	case !control.isMetBy(slices.Concat(result.Failed, open)):
 		result.Result, result.Detail = report.ControlMissed, whyMissed(r.Outcome, out, passed)
 		return verdict.Unmet
 	}
@@ -195,6 +203,16 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 	return verdict.Inconclusive
 }
 
+// isMetBy reports whether the failure of the given properties satisfies the control.
+func (c Control) isMetBy(failed []string) bool {
+	for _, group := range c.violates {
+		if !slices.ContainsFunc(group, func(name string) bool { return slices.Contains(failed, name) }) {
+			return false
+		}
+	}
+	return len(failed) > 0
+}
+
 // targets returns the properties of the spec's own search whose failure satisfies the control.
 // A changed model often deadlocks, cannot follow a script or misses a goal for reasons that have nothing
 // to do with the bug. These failures count only if the control names them, or nothing else can fail.
@@ -203,16 +221,16 @@ func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
 		return []report.Property{{Name: assertion}}, nil
 	}
 	able := slices.DeleteFunc(slices.Clone(own.Properties), func(p report.Property) bool { return p.Verdict == model.Violated })
-	for _, name := range c.violates {
-		if !slices.ContainsFunc(able, func(p report.Property) bool { return p.Name == name }) {
-			return nil, fmt.Errorf("violates lists %s, which the spec does not check or expects to be violated; name a property that holds", name)
+	for _, group := range c.violates {
+		if !slices.ContainsFunc(able, func(p report.Property) bool { return slices.Contains(group, p.Name) }) {
+			return nil, fmt.Errorf("violates lists %s, which the spec does not check or expects to be violated; name a property that holds", group[0])
 		}
 	}
 	if len(able) == 0 {
 		return nil, errors.New("the spec checks no property that holds, so no control can make it fail; add a property to check")
 	}
 	if c.violates != nil {
-		return slices.DeleteFunc(able, func(p report.Property) bool { return !slices.Contains(c.violates, p.Name) }), nil
+		return slices.DeleteFunc(able, func(p report.Property) bool { return !slices.Contains(slices.Concat(c.violates...), p.Name) }), nil
 	}
 	incidental := func(p report.Property) bool { return p.Script || p.Kind == model.Deadlock }
 	reached := func(p report.Property) bool { return p.Verdict == model.Reached }
@@ -229,7 +247,7 @@ func (c Control) request(q Request, targets []report.Property) Request {
 	o := q.Job.Options
 	o.Dir, o.Resume, o.Checkpoint, o.Result, o.Note = "", false, 0, "", ""
 	o.Continue, o.Coverage, o.Sums = false, false, false
-	o.Check, o.StopAtFirst = []string{}, c.violates == nil
+	o.Check, o.StopAtFirst = []string{}, len(c.violates) <= 1
 	for _, p := range targets {
 		if !p.Script && p.Part != core.PostconditionPart && !c.wantsAssertion { // Every run checks these.
 			o.Check = append(o.Check, p.Name)

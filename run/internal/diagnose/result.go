@@ -72,7 +72,7 @@ func Confirm(ctx context.Context, models registry.Models, r Rules, c *traces.Com
 	}
 	own, err := Owner(models, f)
 	if err == nil {
-		r, err = r.current(own)
+		r, err = r.current(own, f)
 	}
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,6 +11,7 @@ import (
 
 	"mc/model"
 	"mc/model/ask"
+	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -53,7 +55,7 @@ func (r Rules) Compare(models registry.Models, f *traces.File) (*traces.Comparis
 	if err != nil {
 		return nil, err
 	}
-	if r, err = r.current(own); err != nil {
+	if r, err = r.current(own, f); err != nil {
 		return nil, err
 	}
 	other, set, err := r.target(models, own, f)
@@ -127,18 +129,46 @@ func asked(f *traces.File) (all []ask.Question) {
 	return all
 }
 
-// current gives constants the names that they have now.
-func (r Rules) current(own registry.Entry) (Rules, error) {
-	values := map[string]string{}
+// current replaces the aliases, former names and settings in r.Set by constants.
+func (r Rules) current(own registry.Entry, f *traces.File) (Rules, error) {
+	given, key := map[string]string{}, own.Variants().Key()
 	for _, v := range r.Set {
-		values[v.Name] = v.Text
+		given[v.Name] = v.Text
 	}
-	values, err := own.Current(values)
+	variant := cmp.Or(r.As, f.Constants[key])
+	assignments, err := names.Constants(own, names.ReadBuiltin, variant, given)
+	if e, ok := errors.AsType[*names.SettingError](err); ok {
+		return r, &Refused{Rules{Set: []Value{{e.Name, e.Value}}}, e.Err.Error()}
+	} else if err != nil {
+		return r, err
+	}
+	values := map[string]string{}
+	for _, a := range assignments {
+		values[a.Constant] = a.Value
+		if a.Constant == key && a.Given != key && !names.IsSetting(a.Given) && r.As != "" && r.As != a.Value {
+			return r, &Refused{r, "these are two different versions; give one of them"}
+		}
+	}
+	for _, a := range assignments {
+		if a.IsReset() {
+			values[a.Constant] = defaultValue(own, cmp.Or(values[key], variant), a.Constant)
+		}
+	}
 	r.Set = nil
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		r.Set = append(r.Set, Value{name, values[name]})
 	}
-	return r, err
+	return r, nil
+}
+
+// defaultValue returns the default of a constant in a variant.
+func defaultValue(entry registry.Entry, variant, constant string) string {
+	var v registry.Variant
+	if variant != "" {
+		v, _ = registry.Models{entry}.Under(entry, variant, nil) // Compare reports an unknown variant.
+	}
+	values, _ := registry.Values(entry, v.Set)
+	return values[constant]
 }
 
 // target is the other model with its constants.

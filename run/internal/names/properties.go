@@ -1,0 +1,43 @@
+package names
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"mc/internal/wording"
+	"mc/run/registry"
+)
+
+// Properties returns the properties that name refers to, or nil if there are none.
+// Several properties may check one guarantee; the main one comes first.
+func Properties(modelName string, v *registry.Vocabulary, name string) (found []registry.Property) {
+	if p, ok := v.Property(name); ok {
+		return []registry.Property{p}
+	}
+	words := significantWords(name)
+	matches := func(phrase string) bool { return slices.Equal(significantWords(phrase), words) }
+	for _, p := range v.Properties {
+		if slices.ContainsFunc(wording.Guarantees(modelName, p.Name), matches) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// PropertyNames returns the names to suggest in place of an unknown one.
+func PropertyNames(modelName string, v *registry.Vocabulary) []string {
+	known := v.PropertyNames()
+	for _, p := range v.Properties {
+		known = append(known, wording.Guarantees(modelName, p.Name)...)
+	}
+	return known
+}
+
+// significantWords splits a phrase into words, ignoring case, punctuation, articles and "are".
+func significantWords(phrase string) []string {
+	words := strings.FieldsFunc(strings.ToLower(phrase), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return slices.DeleteFunc(words, func(word string) bool {
+		return slices.Contains([]string{"a", "an", "any", "the", "is", "are"}, word)
+	})
+}
