@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"mc/explorer/internal/build"
-	"mc/internal/builtin"
 	"mc/internal/core"
 )
 
@@ -113,11 +112,7 @@ func (s *search) originMismatch(saved *origin) string {
 	case saved.Model != now.Model:
 		return fmt.Sprintf("the saved run checks model %s, not %s", saved.Model, now.Model)
 	case changed >= 0:
-		path := s.sources()[changed].Path
-		if earlier, ok := builtin.Earlier(path, saved.Sources); ok {
-			return fmt.Sprintf("%q has changed since the run was saved (to finish the run, check %s with the same constants)", path, earlier)
-		}
-		return fmt.Sprintf("%q has changed since the run was saved", path)
+		return fmt.Sprintf("%q has changed since the run was saved", s.sources()[changed].Path)
 	case saved.Symmetry != now.Symmetry:
 		return "the saved run has a different symmetry setting"
 	case saved.Identity != now.Identity:

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
+	"mc/internal/builtin"
 )
 
 // Kept is the result of a run in its directory.
@@ -49,6 +50,10 @@ type SavedRun struct {
 	Depth   int    // levels found
 	Elapsed time.Duration
 	Sharded bool // the run is sharded; Shards.Stand reports its progress
+
+	// BuiltinRelease is the earlier release of the program whose built-in TLA+ files
+	// the run checks. It is empty unless those files have changed since.
+	BuiltinRelease string
 }
 
 // ReadRun reads the manifest of a run directory. Where there is none, the error
@@ -68,7 +73,7 @@ func ReadRun(dir string) (*SavedRun, error) {
 	r := &SavedRun{Dir: dir, Note: c.Note, Begun: c.Begun, Ended: c.Ended != nil, States: totalStates(c.Sizes), Depth: len(c.Sizes),
 		Elapsed: c.Elapsed, Sharded: c.sharded()}
 	if c.Origin != nil {
-		r.Model = c.Origin.Model
+		r.Model, r.BuiltinRelease = c.Origin.Model, builtin.ReleaseWith(c.Origin.Sources)
 	}
 	return r, nil
 }

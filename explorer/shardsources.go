@@ -16,9 +16,10 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/internal/bounded"
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 )
 
-func copyName(f core.SourceFile) string { return cmp.Or(f.Copy, filepath.Base(f.Path)) }
+func copyName(f core.SourceFile) string { return cmp.Or(f.Copy, sourcefs.Base(f.Path)) }
 
 // sourceNames returns the names of the copies of the source files.
 func (s *search) sourceNames() (names []string, err error) {

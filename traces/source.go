@@ -14,6 +14,7 @@ import (
 	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/internal/textenc"
 )
 
@@ -66,13 +67,7 @@ func sourceOf(from *core.Source) *Source {
 	for _, f := range files {
 		s.Files = append(s.Files, SourceFile{f.Path, f.Digest})
 	}
-	cwd, _ := os.Getwd()
-	return s.withPaths(func(p string) string {
-		if relative, err := filepath.Rel(cwd, p); err == nil && filepath.IsLocal(relative) {
-			p = relative
-		}
-		return filepath.ToSlash(p)
-	})
+	return s.withPaths(sourcefs.Portable)
 }
 
 // withPaths returns a copy of s in which every path except Dir is converted.
@@ -133,8 +128,8 @@ func (s *Source) released() *Source {
 }
 
 func (s *Source) exists() bool {
-	info, err := os.Stat(s.Module)
-	return err == nil && info.Mode().IsRegular() || builtin.Is(s.Module)
+	info, err := sourcefs.Stat(s.Module)
+	return err == nil && info.Mode().IsRegular()
 }
 
 // closest returns the first candidate whose modules and configuration are unchanged, or else
@@ -143,7 +138,7 @@ func closest(candidates []*Source) *Source {
 	for _, rootOnly := range []bool{false, true} {
 		for _, c := range candidates {
 			matters := func(path string) bool {
-				return path == c.Module || !rootOnly && (path == c.Config || filepath.Ext(path) == ".tla")
+				return path == c.Module || !rootOnly && (path == c.Config || sourcefs.Ext(path) == ".tla")
 			}
 			if !slices.ContainsFunc(c.Files, func(f SourceFile) bool { return matters(f.Path) && !f.unchanged() }) {
 				return c
@@ -179,22 +174,22 @@ func sameDirectory(a, b string) bool {
 
 // under resolves the relative paths of s against dir.
 func (s *Source) under(dir string) *Source {
-	return s.withPaths(func(p string) string {
-		if filepath.IsAbs(p) || builtin.Is(p) {
-			return filepath.FromSlash(p)
-		}
-		return filepath.Join(dir, p)
-	})
+	return s.withPaths(func(p string) string { return sourcefs.Resolve(dir, p) })
 }
 
 // movedTo returns s with the root module in dir. The other files keep their place
 // relative to the module if they exist there, and otherwise their original path.
 func (s *Source) movedTo(dir, from string) *Source {
 	original := s.under(from)
+	if builtin.Is(s.Module) {
+		return original
+	}
+	base := filepath.Dir(original.Module)
 	return original.withPaths(func(p string) string {
-		module, _ := filepath.Abs(original.Module) // Rel fails if there is no working directory.
-		file, _ := filepath.Abs(p)
-		relative, err := filepath.Rel(filepath.Dir(module), file)
+		if builtin.Is(p) {
+			return p
+		}
+		relative, err := filepath.Rel(sourcefs.Abs(base), sourcefs.Abs(p))
 		if err != nil {
 			return p
 		}

@@ -1,16 +1,13 @@
 package main
 
 import (
-	"errors"
-	"fmt"
 	"os"
-	"os/exec"
 	"runtime/debug"
-	"strconv"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"mc/cmd/mc/internal/scripttest"
 	"mc/internal/testtier"
 )
 
@@ -52,8 +49,8 @@ func TestScripts(t *testing.T) {
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		ContinueOnError:     true,
-		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"exits": exits},
-		Condition:           condition,
+		Cmds:                scripttest.Commands,
+		Condition:           scripttest.Condition,
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("MC_CACHE", "off")
 			env.Setenv("GOMAXPROCS", childProcs)
@@ -61,40 +58,6 @@ func TestScripts(t *testing.T) {
 			return nil
 		},
 	})
-}
-
-// condition is what a line of a story may depend on: [thorough] is for the
-// full test tier; [zero] for a
-// device that never ends, [full] for one that is always full.
-func condition(name string) (bool, error) {
-	switch name {
-	case "thorough":
-		return testtier.Full(), nil
-	case "zero", "full":
-		_, err := os.Stat("/dev/" + name)
-		return err == nil, nil
-	}
-	return false, fmt.Errorf("there is no condition %q", name)
-}
-
-// exits runs a command that must end with an exact code, as in
-// "exits 12 mc check x.yaml". No failure may show a stack.
-func exits(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) < 2 {
-		ts.Fatalf("usage: exits CODE COMMAND ARGS...")
-	}
-	want, err := strconv.Atoi(args[0])
-	ts.Check(err)
-	got := 0
-	var failed *exec.ExitError
-	if err := ts.Exec(args[1], args[2:]...); errors.As(err, &failed) {
-		got = failed.ExitCode()
-	} else {
-		ts.Check(err)
-	}
-	if got != want {
-		ts.Fatalf("exit code %d, want %d", got, want)
-	}
 }
 
 // peakFile is the variable with the name of the file that a child writes its

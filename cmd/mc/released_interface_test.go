@@ -3,10 +3,11 @@ package main
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
+
+	"mc/cmd/mc/internal/scripttest"
 )
 
 // releasedMatches returns the fixtures of all releases that match pattern.
@@ -55,7 +56,7 @@ func TestReleasedJSONKeys(t *testing.T) {
 			if err := json.Unmarshal(text, &old); err != nil {
 				t.Fatal(err)
 			}
-			for _, key := range missingKeys(old, current) {
+			for _, key := range scripttest.MissingKeys(old, current) {
 				t.Errorf("%s: the output no longer has %s", file, key)
 			}
 		}
@@ -74,34 +75,4 @@ func TestTraceWithFormerNamesReplays(t *testing.T) {
 	}
 	successfulOutput(t, "replay", file)
 	successfulOutput(t, "replay", file, "--set", "drop_stale_responses=off")
-}
-
-// missingKeys returns the keys of the JSON document old that current lacks or has with another type.
-func missingKeys(old, current any) (missing []string) {
-	present := typedKeys("", current, map[string]bool{})
-	for key := range typedKeys("", old, map[string]bool{}) {
-		if !present[key] {
-			missing = append(missing, key)
-		}
-	}
-	return missing
-}
-
-// typedKeys adds the path and type of every value in a JSON document to keys.
-// It skips raw states and the memory limit, which depends on the system.
-func typedKeys(path string, value any, keys map[string]bool) map[string]bool {
-	keys[fmt.Sprintf("%s (%T)", path, value)] = true
-	switch value := value.(type) {
-	case map[string]any:
-		for key, child := range value {
-			if key != "state" && key != "memory" {
-				typedKeys(path+"."+key, child, keys)
-			}
-		}
-	case []any:
-		for _, child := range value {
-			typedKeys(path+"[]", child, keys)
-		}
-	}
-	return keys
 }

@@ -6,13 +6,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"mc/cmd/mc/internal/scripttest"
 	"mc/internal/testtier"
 )
 
@@ -21,7 +20,7 @@ func runWithFixtures(t *testing.T, script, programs string) {
 	testscript.Run(t, testscript.Params{
 		Files:               []string{filepath.Join("testdata", "saved-runs", script)},
 		RequireExplicitExec: true,
-		Cmds:                map[string]func(*testscript.TestScript, bool, []string){"exits": exits, "keeps-keys": keepsKeys, "same-messages": sameMessages},
+		Cmds:                scripttest.Commands,
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("MC_CACHE", "off")
 			env.Setenv("GOMAXPROCS", childProcs)
@@ -32,42 +31,6 @@ func runWithFixtures(t *testing.T, script, programs string) {
 }
 
 func TestReleasedRunDirectories(t *testing.T) { runWithFixtures(t, "released.txt", "") }
-
-func TestRelease7e01eacc(t *testing.T) { runWithFixtures(t, "released-7e01eacc.txt", "") }
-
-// keepsKeys implements "keeps-keys OLD NEW". It requires every key of the JSON file OLD in NEW.
-func keepsKeys(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) != 2 {
-		ts.Fatalf("usage: keeps-keys OLD NEW")
-	}
-	var old, current any
-	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[0])), &old))
-	ts.Check(json.Unmarshal([]byte(ts.ReadFile(args[1])), &current))
-	if missing := missingKeys(old, current); len(missing) > 0 {
-		ts.Fatalf("%s lacks these keys of %s: %q", args[1], args[0], missing)
-	}
-}
-
-// sameMessages implements "same-messages OLD NEW". It requires that two outputs of
-// mc tlc -tool have the same message codes in the same order. The new output may also have
-// the progress messages that TLC prints around a liveness check.
-func sameMessages(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) != 2 {
-		ts.Fatalf("usage: same-messages OLD NEW")
-	}
-	start := regexp.MustCompile(`STARTMSG \d+:\d+`)
-	old, current := start.FindAllString(ts.ReadFile(args[0]), -1), start.FindAllString(ts.ReadFile(args[1]), -1)
-	var kept []string
-	for _, code := range current {
-		isProgress := slices.Contains([]string{"STARTMSG 2200:0", "STARTMSG 2212:0", "STARTMSG 2267:0"}, code)
-		if !isProgress || len(kept) < len(old) && old[len(kept)] == code {
-			kept = append(kept, code)
-		}
-	}
-	if len(old) == 0 || !slices.Equal(old, kept) {
-		ts.Fatalf("the messages are %q, want %q", current, old)
-	}
-}
 
 // sourceEdit replaces the first occurrence of a text in a source file.
 type sourceEdit struct{ file, old, new string }

@@ -1,4 +1,4 @@
-// Package bounded reads input up to a size limit.
+// Package bounded reads input up to a size limit. A file may be built in; see package sourcefs.
 package bounded
 
 import (
@@ -8,9 +8,8 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 
-	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 )
 
 // MiB is the unit of all limits.
@@ -32,7 +31,7 @@ func ReadAll(r io.Reader, limit int64) ([]byte, error) {
 
 // ReadFile reads a file, pipe or device of at most limit bytes.
 func ReadFile(name string, limit int64) ([]byte, error) {
-	f, err := fileguard.Open(name)
+	f, err := sourcefs.Open(name)
 	if err != nil {
 		return nil, err
 	}
@@ -45,8 +44,8 @@ func ReadFile(name string, limit int64) ([]byte, error) {
 
 // OpenRegular opens a regular file of at most limit bytes. Use it for files found
 // in a directory, where opening a named pipe would block forever.
-func OpenRegular(name string, limit int64) (*os.File, error) {
-	info, err := os.Stat(name)
+func OpenRegular(name string, limit int64) (fs.File, error) {
+	info, err := sourcefs.Stat(name)
 	switch {
 	case err != nil:
 		return nil, err
@@ -55,7 +54,7 @@ func OpenRegular(name string, limit int64) (*os.File, error) {
 	case info.Size() > limit:
 		return nil, &fs.PathError{Op: "open", Path: name, Err: TooLarge(limit)}
 	}
-	return fileguard.Open(name)
+	return sourcefs.Open(name)
 }
 
 // ReadRegular reads a regular file of at most limit bytes.

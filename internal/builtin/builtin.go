@@ -1,12 +1,13 @@
 // Package builtin gives paths to the TLA+ files that are embedded in the program.
 //
 // Loaders, saved traces and reports identify a module by its path. An embedded file has
-// a path such as builtin:/tla/Spec.tla, which is valid on every machine.
+// a path such as builtin:/tla/Spec.tla, which is valid on every machine. It is not a
+// path of the operating system. Package sourcefs handles paths of both kinds.
 package builtin
 
 import (
 	"io/fs"
-	"path/filepath"
+	"path"
 	"strings"
 	"sync/atomic"
 )
@@ -26,13 +27,17 @@ func Mount(files fs.FS) {
 func Path(name string) string { return prefix + name }
 
 // Is reports whether path refers to an embedded file, whether or not that file exists.
-func Is(path string) bool { return strings.HasPrefix(filepath.ToSlash(path), prefix) }
+func Is(path string) bool { return strings.HasPrefix(path, prefix) }
 
-// Open opens the embedded file that path refers to.
-func Open(path string) (fs.File, error) {
-	name, files := strings.TrimPrefix(filepath.ToSlash(path), prefix), mounted.Load()
-	if files == nil || !Is(path) {
-		return nil, &fs.PathError{Op: "open", Path: path, Err: fs.ErrNotExist}
+// Name is the inverse of Path. It reports false for the path of a user's file.
+func Name(path string) (name string, ok bool) { return strings.CutPrefix(path, prefix) }
+
+// Open opens the embedded file with the given path.
+func Open(file string) (fs.File, error) {
+	name, embedded := Name(file)
+	files := mounted.Load()
+	if name = path.Clean(name); files == nil || !embedded || !fs.ValidPath(name) {
+		return nil, &fs.PathError{Op: "open", Path: file, Err: fs.ErrNotExist}
 	}
 	return (*files).Open(name)
 }

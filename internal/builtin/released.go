@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -13,15 +12,15 @@ import (
 )
 
 // releasedDir keeps the embedded files that have changed since a release, so that the
-// traces of that release still replay. Release R had released/R/NAME as NAME.
+// traces and runs of that release still open. Release R had released/R/NAME as NAME.
 const releasedDir = "released"
 
 // Recorded takes the SHA-256 digests that a trace records for its files, by path. It returns
 // a function that converts the path of an embedded file to that of the release with those
 // digests. The function changes no path if the current files match, or if no release does.
 func Recorded(digests map[string]string) func(path string) string {
-	for _, dir := range append([]string{""}, releases()...) {
-		convert := func(path string) string { return within(dir, path) }
+	for _, release := range append([]string{""}, releases()...) {
+		convert := func(path string) string { return InRelease(release, path) }
 		matches := true
 		for path, digest := range digests {
 			matches = matches && (!Is(path) || digestOf(convert(path)) == digest)
@@ -33,31 +32,53 @@ func Recorded(digests map[string]string) func(path string) string {
 	return func(path string) string { return path }
 }
 
-// Earlier returns the path of an embedded file in an earlier release, if it had one of the digests there.
-func Earlier(path string, digests []string) (earlier string, ok bool) {
-	for _, dir := range releases() {
-		if earlier = within(dir, path); Is(path) && slices.Contains(digests, digestOf(earlier)) {
-			return earlier, true
+// ReleaseWith returns the earlier release whose embedded files have most of the digests.
+// It returns "" if the current files have as many.
+func ReleaseWith(digests []string) (best string) {
+	if len(digests) == 0 {
+		return ""
+	}
+	most := 0
+	for _, release := range releases() {
+		then, now := 0, 0
+		_ = fs.WalkDir(*mounted.Load(), releasedDir+"/"+release, func(name string, _ fs.DirEntry, _ error) error { // The callback never fails.
+			_, current, _ := Release(Path(name))
+			if hasDigest(Path(name), digests) {
+				then++
+			}
+			if hasDigest(current, digests) {
+				now++
+			}
+			return nil
+		})
+		if then > max(now, most) {
+			best, most = release, then
 		}
 	}
-	return "", false
+	return best
 }
 
-// releases returns the directory of each earlier release, with a final slash.
-func releases() (dirs []string) {
+func hasDigest(path string, digests []string) bool {
+	digest := digestOf(path)
+	return digest != "" && slices.Contains(digests, digest)
+}
+
+// releases returns the names of the earlier releases.
+func releases() (names []string) {
 	if files := mounted.Load(); files != nil {
 		entries, _ := fs.ReadDir(*files, releasedDir) // A program need not keep any.
 		for _, release := range entries {
-			dirs = append(dirs, releasedDir+"/"+release.Name()+"/")
+			names = append(names, release.Name())
 		}
 	}
-	return dirs
+	return names
 }
 
-// within moves the path of an embedded file below dir, and leaves any other path unchanged.
-func within(dir, path string) string {
-	if name, embedded := strings.CutPrefix(filepath.ToSlash(path), prefix); embedded {
-		return Path(dir + name)
+// InRelease returns the path of a current embedded file in an earlier release.
+// It leaves other paths unchanged, and all paths if release is "".
+func InRelease(release, path string) string {
+	if name, embedded := Name(path); embedded && release != "" && !strings.HasPrefix(name, releasedDir+"/") {
+		return Path(releasedDir + "/" + release + "/" + name)
 	}
 	return path
 }
@@ -79,7 +100,7 @@ func digestOf(path string) string {
 // Release reports whether path refers to a file of an earlier release. If so, it returns
 // the name of the release and the path of the current file.
 func Release(path string) (release, current string, ok bool) {
-	rest, ok := strings.CutPrefix(filepath.ToSlash(path), Path(releasedDir+"/"))
+	rest, ok := strings.CutPrefix(path, Path(releasedDir+"/"))
 	release, name, _ := strings.Cut(rest, "/")
 	return release, Path(name), ok
 }

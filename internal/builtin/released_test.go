@@ -28,11 +28,14 @@ func TestRecordedFindsTheRelease(t *testing.T) {
 			t.Errorf("%v: got %s and %s", c, got, convert("Own.tla"))
 		}
 	}
-	if got, _ := Earlier(config, []string{digest("m1"), digest("c1")}); got != Path("released/one/tla/M.cfg") {
-		t.Errorf("Earlier returned %q", got)
+	for texts, want := range map[[2]string]string{{"m1", "c1"}: "one", {"m1", "c2"}: "two", {"m1", "own"}: "one",
+		{"m3", "c2"}: "", {"m3", "c1"}: "", {"own", "c2"}: "", {"own", "own"}: ""} {
+		if got := ReleaseWith([]string{digest(texts[0]), digest(texts[1]), ""}); got != want {
+			t.Errorf("the release with %q is %q, want %q", texts, got, want)
+		}
 	}
-	if got, ok := Earlier("Own.tla", []string{""}); ok {
-		t.Errorf("Earlier returned %q for a user's file", got)
+	if earlier := InRelease("one", module); InRelease("two", earlier) != earlier {
+		t.Errorf("InRelease moved %s to another release", earlier)
 	}
 	if name, ok := Find(files, "Gone.tla"); ok {
 		t.Errorf("Find returned %s, a file of an earlier release", name)

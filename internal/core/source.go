@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/internal/proof"
 	"mc/model"
 )
@@ -158,6 +159,9 @@ const SourceDir = "modules"
 // IsSourceCopy reports whether a file is in the SourceDir of a sharded run.
 func IsSourceCopy(path string) bool {
 	const manifest = "run.json"
+	if builtin.Is(path) {
+		return false
+	}
 	dir, err := filepath.Abs(filepath.Dir(path))
 	if err != nil || filepath.Base(dir) != SourceDir {
 		return false

@@ -17,6 +17,8 @@ import (
 	"os"
 	"slices"
 	"sync"
+
+	"mc/internal/builtin"
 )
 
 // record holds the files of the running commands. Each map gives the value of
@@ -48,7 +50,7 @@ func add(set map[string]int, names []string) {
 	record.Lock()
 	defer record.Unlock()
 	for _, name := range names {
-		if _, known := set[name]; !known && name != "" && record.running > 0 {
+		if _, known := set[name]; !known && name != "" && !builtin.Is(name) && record.running > 0 {
 			set[name] = record.begun
 		}
 	}

@@ -33,6 +33,7 @@ var homes = map[string][]string{
 	"github.com/emirpasic/gods":            {"mc"},
 	"gonum.org/v1/gonum":                   {"mc"},
 	"github.com/magiconair/properties":     {"mc/run/assess", "mc/internal/kafka/kafkaconfig"},
+	"github.com/rogpeppe/go-internal":      {"mc/cmd/mc/internal/scripttest"},
 	"pgregory.net/rapid":                   {"mc/internal/proptest"},
 	"github.com/klauspost/compress":        {"mc/explorer/internal/runs", "mc/internal/kafka/logbundle"},
 	"golang.org/x/sys":                     {"mc/explorer/internal"},

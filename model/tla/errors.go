@@ -3,9 +3,9 @@ package tla
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/value"
@@ -120,5 +120,5 @@ func location(at source.Span) string {
 		return ""
 	}
 	p := at.Position()
-	return fmt.Sprintf("%s:%d", source.Escape(filepath.Base(p.File)), p.Line)
+	return fmt.Sprintf("%s:%d", source.Escape(sourcefs.Base(p.File)), p.Line)
 }

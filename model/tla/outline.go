@@ -4,11 +4,11 @@ package tla
 
 import (
 	"cmp"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
@@ -20,7 +20,7 @@ func rangeOf(at source.Span) core.Range {
 	}
 	at = at.OnDisk() // TLC's clients expect positions in a PlusCal translation.
 	start, end := at.Position(), at.EndPosition()
-	module := strings.TrimSuffix(filepath.Base(start.File), filepath.Ext(start.File))
+	module := strings.TrimSuffix(sourcefs.Base(start.File), sourcefs.Ext(start.File))
 	return core.Range{File: start.File, Module: module, Line: start.Line, Column: start.Column, EndLine: end.Line, EndColumn: max(1, end.Column-1)}
 }
 

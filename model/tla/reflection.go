@@ -3,10 +3,10 @@ package tla
 // This file builds the records with which TLCGet and CounterExample describe the specification.
 
 import (
-	"path/filepath"
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
@@ -19,7 +19,7 @@ func namedRecord(h *value.Heap, name string, at source.Span) value.Value {
 	if at.IsValid() {
 		begin, end = at.Position(), at.EndPosition()
 	}
-	module := strings.TrimSuffix(filepath.Base(begin.File), filepath.Ext(begin.File))
+	module := strings.TrimSuffix(sourcefs.Base(begin.File), sourcefs.Ext(begin.File))
 	return effect.Record(h, "name", name, "location", effect.Record(h,
 		"beginLine", begin.Line, "beginColumn", begin.Column, "endLine", end.Line, "endColumn", max(0, end.Column-1), "module", module))
 }

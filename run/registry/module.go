@@ -4,13 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/model/tla"
@@ -64,8 +63,12 @@ func withTrace(m *core.System, job Job, constants map[string]string, err error) 
 	}
 	if failure.Path != nil {
 		cause, _, _ := strings.Cut(failure.Err.Error(), "\n")
-		if cwd, err := os.Getwd(); err == nil { // A trace does not store the working directory.
-			cause = strings.TrimPrefix(cause, cwd+string(filepath.Separator))
+		if m.Source != nil { // A trace does not store the working directory.
+			for _, file := range m.Source.Files {
+				if rest, ok := strings.CutPrefix(cause, file.Path); ok {
+					cause = sourcefs.Portable(file.Path) + rest
+				}
+			}
 		}
 		job.Spec.Title = "This trace ends in an error at " + cause
 		// The error matters more than its trace, so a trace that cannot be recorded is omitted.

@@ -2,17 +2,18 @@ package specfile
 
 import (
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
+
+	"mc/internal/sourcefs"
 )
 
 // IsModule reports whether a model name or path refers to a TLA+ module.
-func IsModule(name string) bool { return strings.EqualFold(filepath.Ext(name), ".tla") }
+func IsModule(name string) bool { return strings.EqualFold(sourcefs.Ext(name), ".tla") }
 
 // ForModule returns the spec that checks a TLA+ module as its configuration says.
 func ForModule(path string) *Spec {
-	s := New(strings.TrimSuffix(filepath.Base(path), filepath.Ext(path)), Place{File: path})
+	s := New(strings.TrimSuffix(sourcefs.Base(path), sourcefs.Ext(path)), Place{File: path})
 	s.Model = path
 	return s
 }
@@ -23,8 +24,8 @@ func (s *Spec) resolveModulePaths() {
 		return
 	}
 	resolve := func(path *string) {
-		if *path = filepath.FromSlash(*path); *path != "" && !filepath.IsAbs(*path) {
-			*path = filepath.Join(filepath.Dir(s.file), *path)
+		if *path != "" {
+			*path = sourcefs.Resolve(sourcefs.Dir(s.file), *path)
 		}
 	}
 	resolve(&s.Model)

@@ -89,6 +89,9 @@ type Spec struct {
 	// release. Its variant gets the defaults that it had in that release.
 	Uncorrected bool
 
+	// BuiltinRelease selects the built-in TLA+ files of an earlier mc, to continue a run that it saved.
+	BuiltinRelease string
+
 	// Warnings lists problems that do not prevent a run. Resolving the spec sets it.
 	Warnings Problems
 

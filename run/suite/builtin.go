@@ -1,12 +1,16 @@
 package suite
 
 import (
+	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/internal/builtin"
+	"mc/internal/sourcefs"
 	"mc/model"
 )
 
@@ -16,7 +20,7 @@ import (
 // an edited one, because the built-in file could pass where that one fails.
 func (r *resolver) useBuiltinFiles() {
 	spec, specs := r.spec, r.suite.Specs
-	dir := filepath.Dir(spec.File())
+	dir := sourcefs.Dir(spec.File())
 	if spec.Text == "" || builtin.Is(spec.Model) || filepath.Dir(spec.Model) != dir {
 		return
 	}
@@ -24,6 +28,9 @@ func (r *resolver) useBuiltinFiles() {
 		return
 	}
 	replace := func(key string, path *string) {
+		if builtin.Is(*path) {
+			return
+		}
 		name := filepath.Base(*path)
 		file, ok := builtin.Find(specs.Files, name)
 		if _, err := os.Lstat(*path); !ok || !errors.Is(err, os.ErrNotExist) || filepath.Dir(*path) != dir {
@@ -55,6 +62,49 @@ func (r *resolver) useBuiltinFiles() {
 	default:
 		if replace("model", &config); builtin.Is(config) {
 			spec.Config = config
+		}
+	}
+}
+
+// useEarlierRelease replaces the spec's built-in files with those of its BuiltinRelease.
+func (r *resolver) useEarlierRelease() {
+	spec := r.spec
+	paths := []*string{&spec.Model, &spec.Config}
+	for i := range spec.Library {
+		paths = append(paths, &spec.Library[i])
+	}
+	for _, path := range paths {
+		if earlier := builtin.InRelease(spec.BuiltinRelease, *path); earlier != *path {
+			r.warn("model", "the built-in files have changed since release %s saved this run, so the result is for %s", spec.BuiltinRelease, earlier)
+			*path = earlier
+		}
+	}
+}
+
+// A defaultHint explains why the default configuration of a built-in module omits a property.
+// The hints for M.tla are in the built-in file M.hints.json.
+type defaultHint struct {
+	Property string
+	Constant string // The hint does not apply if the user sets this constant.
+	Text     string
+}
+
+// warnAboutDefaults prints the hints for the properties that the user checks or expects.
+func (r *resolver) warnAboutDefaults() {
+	spec := r.spec
+	if !builtin.Is(spec.Model) || spec.Config != "" || r.suite.Warn == nil {
+		return
+	}
+	var hints []defaultHint
+	data, err := bounded.ReadFile(trimExtension(spec.Model)+".hints.json", bounded.MiB)
+	if err != nil || json.Unmarshal(data, &hints) != nil {
+		return
+	}
+	for _, hint := range hints {
+		_, isSet := spec.Set[hint.Constant]
+		expected, isExpected := spec.Expect[hint.Property]
+		if !isSet && (isExpected && expected.Verdict != model.Violated || !isExpected && slices.Contains(spec.Check, hint.Property)) {
+			r.suite.Warn(hint.Text)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/run/internal/filetree"
 )
 
@@ -80,6 +81,9 @@ func (c *Changes) Changed(ctx context.Context, file string) (bool, error) {
 
 // place is the repository of a file, and its name there.
 func (c *Changes) place(ctx context.Context, file string) (top, name string, err error) {
+	if builtin.Is(file) {
+		return "", "", nil
+	}
 	whole, err := filepath.EvalSymlinks(filetree.RealPath(file))
 	if file == "" || err != nil {
 		return "", "", nil // it comes with the program, or from a pipe

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/internal/bounded"
+	"mc/internal/sourcefs"
 	"mc/internal/textenc"
 	"mc/run/internal/filetree"
 	"mc/run/specfile"
@@ -27,7 +28,7 @@ type unusedConfig struct {
 func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) {
 	var used []os.FileInfo
 	for _, spec := range specs {
-		if info, err := os.Stat(cmp.Or(spec.Config, trimExtension(spec.Model)+".cfg")); err == nil && specfile.IsModule(spec.Model) {
+		if info, err := sourcefs.Stat(cmp.Or(spec.Config, trimExtension(spec.Model)+".cfg")); err == nil && specfile.IsModule(spec.Model) {
 			used = append(used, info)
 		}
 	}
@@ -58,7 +59,7 @@ func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) 
 	return configs
 }
 
-func trimExtension(path string) string { return strings.TrimSuffix(path, filepath.Ext(path)) }
+func trimExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }
 
 // moduleFor returns the module with the longest name that begins the name of config.
 // If there is none, it returns the only module, or else "".

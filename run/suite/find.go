@@ -2,13 +2,12 @@ package suite
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
 	"mc/internal/builtin"
+	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/run/specfile"
 )
@@ -21,13 +20,15 @@ import (
 // A spec that is found by a former name or path has that name, so that all output uses
 // it. [Specs.Current] returns the name under which tables and catalogs list the spec.
 func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
-	info, err := os.Stat(name)
+	info, err := sourcefs.Stat(name)
 	switch {
+	case err == nil && builtin.Is(name) && !specfile.IsModule(name) && sourcefs.Ext(name) != ".cfg":
+		return nil, &specfile.Problem{Place: specfile.Place{File: name}, Message: "is not a module or a configuration; select a built-in spec by its name"}
 	case err == nil && info.IsDir():
 		return s.readDirectory(name)
-	case (err == nil || builtin.Exists(name)) && specfile.IsModule(name):
+	case err == nil && specfile.IsModule(name):
 		return one(specfile.ForModule(name), nil)
-	case err == nil && strings.EqualFold(filepath.Ext(name), ".cfg"):
+	case err == nil && strings.EqualFold(sourcefs.Ext(name), ".cfg"):
 		return one(moduleOfConfig(name))
 	case err == nil:
 		return one(specfile.Read(name))
@@ -47,7 +48,7 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	if file, ok := s.renamedFile(name); ok {
 		spec, err := specfile.Read(file)
 		if err == nil {
-			spec.Name = nameOf(filepath.Base(name))
+			spec.Name = nameOf(sourcefs.Base(name))
 		}
 		return one(spec, err)
 	}
@@ -82,12 +83,12 @@ func (s *Suite) parseAs(name, file string) (*specfile.Spec, error) {
 // renamedFile returns the current path of a built-in spec's file in a checkout or a
 // release archive, given the path that the file had before the spec was renamed.
 func (s *Suite) renamedFile(former string) (string, bool) {
-	name, isSpec := strings.CutSuffix(filepath.Base(former), ".yaml")
+	name, isSpec := strings.CutSuffix(sourcefs.Base(former), ".yaml")
 	if !isSpec {
 		return "", false
 	}
 	current := s.Specs.Current(name)
-	file := filepath.Join(filepath.Dir(former), current+".yaml")
+	file := sourcefs.Resolve(sourcefs.Dir(former), current+".yaml")
 	if !isFile(file) {
 		return "", false
 	}

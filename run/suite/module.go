@@ -9,12 +9,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/builtin"
+	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/registry"
@@ -22,13 +21,13 @@ import (
 )
 
 func isFile(path string) bool {
-	info, err := os.Stat(path)
+	info, err := sourcefs.Stat(path)
 	return err == nil && !info.IsDir()
 }
 
 // moduleOfConfig returns the spec for a TLC configuration, whose module has the same name.
 func moduleOfConfig(config string) (*specfile.Spec, error) {
-	module := strings.TrimSuffix(config, filepath.Ext(config)) + ".tla"
+	module := strings.TrimSuffix(config, sourcefs.Ext(config)) + ".tla"
 	if !isFile(module) {
 		return nil, &specfile.Problem{Place: specfile.Place{File: config},
 			Message: fmt.Sprintf("is a TLC configuration, and %s does not exist; name the module, and this file as its configuration", module)}
@@ -43,6 +42,8 @@ func moduleOfConfig(config string) (*specfile.Spec, error) {
 func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	r := &resolver{suite: s, spec: spec, problems: spec.Adopt("")}
 	r.useBuiltinFiles()
+	r.useEarlierRelease()
+	r.warnAboutDefaults()
 	if r.refuseGoFeatures(); len(r.problems) > 0 {
 		return nil, r.problems.Err()
 	}
@@ -110,7 +111,7 @@ func (s *Suite) load(spec *specfile.Spec) (*tla.Spec, error) {
 // refuseGoFeatures complains about a missing module, and about keys that need a model in Go.
 func (r *resolver) refuseGoFeatures() {
 	spec := r.spec
-	if _, err := os.Stat(spec.Model); errors.Is(err, os.ErrNotExist) && !builtin.Exists(spec.Model) {
+	if _, err := sourcefs.Stat(spec.Model); errors.Is(err, os.ErrNotExist) {
 		r.complain("model", "the module %s does not exist; check the path", spec.Model)
 	}
 	for _, key := range []struct {

@@ -157,6 +157,9 @@ func (s Specs) Parse(file string) (*specfile.Spec, error) {
 
 // embeddedPath converts a path that Shown could return to one that the TLA+ loader can open.
 func (s Specs) embeddedPath(shown string) string {
+	if builtin.Is(shown) {
+		return shown
+	}
 	name, err := filepath.Rel(filepath.FromSlash(path.Clean(s.Dir)), shown)
 	if shown == "" || err != nil || !filepath.IsLocal(name) {
 		return shown

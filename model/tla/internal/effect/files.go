@@ -9,13 +9,11 @@ import (
 	"io/fs"
 	"maps"
 	"net/url"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/value"
 )
 
@@ -62,13 +60,6 @@ func (r *Runtime) Logs() []Log {
 
 func digest(data []byte) string { return fmt.Sprintf("%x", sha256.Sum256(data)) }
 
-func absolute(path string) string {
-	if full, err := filepath.Abs(path); err == nil {
-		return full
-	}
-	return path
-}
-
 // copyName returns the name under which a sharded run keeps a file, beside the root module.
 func copyName(path string) string { return url.QueryEscape(path) + ".mc-input" }
 
@@ -76,16 +67,16 @@ func copyName(path string) string { return url.QueryEscape(path) + ".mc-input" }
 // to the working directory. If no file is there, it may be relative to the root module.
 func (r *Runtime) find(path string) string {
 	if len(r.Sources) > 0 && !r.Mutates && core.IsSourceCopy(r.Sources[0]) {
-		copied := filepath.Join(filepath.Dir(r.Sources[0]), copyName(path))
-		if _, err := os.Stat(copied); err == nil {
+		copied := sourcefs.Resolve(sourcefs.Dir(r.Sources[0]), copyName(path))
+		if _, err := sourcefs.Stat(copied); err == nil {
 			return copied
 		}
 	}
-	if _, err := os.Stat(path); r.Mutates || filepath.IsAbs(path) || !errors.Is(err, fs.ErrNotExist) || len(r.Sources) == 0 {
+	if _, err := sourcefs.Stat(path); r.Mutates || sourcefs.IsAbs(path) || !errors.Is(err, fs.ErrNotExist) || len(r.Sources) == 0 {
 		return path
 	}
-	beside := filepath.Join(filepath.Dir(r.Sources[0]), path)
-	if _, err := os.Stat(beside); err == nil || builtin.Is(beside) && builtin.Exists(beside) {
+	beside := sourcefs.Resolve(sourcefs.Dir(r.Sources[0]), path)
+	if _, err := sourcefs.Stat(beside); err == nil {
 		return beside
 	}
 	return path
@@ -95,7 +86,7 @@ func (r *Runtime) find(path string) string {
 func (r *Runtime) record(in Input) {
 	defer r.lock()()
 	switch i := slices.IndexFunc(r.inputs, func(old Input) bool { return old.Path == in.Path }); {
-	case r.written[absolute(in.Path)]:
+	case r.written[sourcefs.Abs(in.Path)]:
 	case i < 0:
 		r.inputs = append(r.inputs, in)
 	default:

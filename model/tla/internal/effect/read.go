@@ -12,12 +12,11 @@ import (
 	"io"
 	"io/fs"
 	"iter"
-	"os"
 	"time"
 
 	"mc/internal/bounded"
-	"mc/internal/builtin"
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/value"
 )
 
@@ -49,7 +48,7 @@ func await(h *heap, slow func()) {
 
 // isStream reports whether a path names a pipe or a device, whose use may block.
 func isStream(path string) bool {
-	info, err := os.Stat(path)
+	info, err := sourcefs.Stat(path)
 	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
 }
 
@@ -77,13 +76,7 @@ func (f *dataFile) access(operation func()) {
 func openData(h *heap, path string) *dataFile {
 	f := &dataFile{heap: h, path: path, stream: isStream(path), hash: sha256.New()}
 	var file fs.File
-	f.access(func() {
-		if builtin.Is(path) {
-			file, f.err = builtin.Open(path)
-		} else {
-			file, f.err = fileguard.Open(path)
-		}
-	})
+	f.access(func() { file, f.err = sourcefs.Open(path) })
 	if f.err != nil {
 		return f
 	}

@@ -7,11 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/value"
 )
 
@@ -100,7 +100,7 @@ func (c *Call) writeAs(names []string, path string, data []byte) error {
 	case has("TRUNCATE_EXISTING") || len(names) == 0:
 		mode = replacing
 	}
-	switch _, err := os.Stat(path); {
+	switch _, err := sourcefs.Stat(path); {
 	case !c.acts() || !c.AllowWrite:
 	case err == nil && has("CREATE_NEW"):
 		return &fs.PathError{Op: "create", Path: path, Err: fs.ErrExist}

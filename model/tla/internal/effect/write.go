@@ -3,11 +3,14 @@ package effect
 // This file writes files for the operators, and decides which files a specification may write.
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 
+	"mc/internal/builtin"
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/value"
 )
 
@@ -43,6 +46,9 @@ func (c *Call) write(path string, data []byte, mode writeMode) (err error) {
 		c.warnOnce("this command does not let a specification write files, so " + path + " was not written")
 		return nil
 	}
+	if builtin.Is(path) {
+		return errors.New("built-in files are read-only")
+	}
 	c.refuseCode(path)
 	if err := c.checkOutput(path, mode.appends); err != nil {
 		value.FailAs(value.Unsupported, "%v", err) // TLC would write the file, so AssertError must not catch this.
@@ -54,7 +60,7 @@ func (c *Call) write(path string, data []byte, mode writeMode) (err error) {
 	}
 	defer c.lock()()
 	if err == nil {
-		c.written[absolute(path)] = true
+		c.written[sourcefs.Abs(path)] = true
 	}
 	return err
 }
@@ -75,8 +81,8 @@ func (c *Call) refuseCode(path string) {
 // checkOutput returns an error if a file is an input of the command or of the model.
 func (c *Call) checkOutput(path string, appends bool) error {
 	defer c.lock()()
-	output, err := os.Stat(path)
-	if err != nil || !output.Mode().IsRegular() || c.written[absolute(path)] {
+	output, err := sourcefs.Stat(path)
+	if err != nil || !output.Mode().IsRegular() || c.written[sourcefs.Abs(path)] {
 		return nil
 	}
 	protected := slices.Clone(c.Sources)
@@ -86,7 +92,7 @@ func (c *Call) checkOutput(path string, appends bool) error {
 		}
 	}
 	for _, name := range protected {
-		if input, err := os.Stat(name); err == nil && os.SameFile(input, output) {
+		if input, err := sourcefs.Stat(name); err == nil && os.SameFile(input, output) {
 			return &fileguard.ConflictError{Output: path, Input: name}
 		}
 	}

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/model/tla/internal/config"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
@@ -76,20 +76,20 @@ func (l *loader) record(module string, file *source.File) {
 		Stale: l.algorithms[file].Stale != "" || slices.Contains(l.unchecked, file), TranslationWarnings: l.algorithms[file].faults})
 }
 
-func withoutExtension(path string) string { return strings.TrimSuffix(path, filepath.Ext(path)) }
+func withoutExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }
 
 func (l *loader) loadRoot() *module {
 	l.rootFile = l.read(l.Module, source.Semantic, source.Span{})
 	if l.rootFile == nil {
 		panic(semanticError(source.Span{}, "the file %s does not exist", l.Module))
 	}
-	return l.loadFile(withoutExtension(filepath.Base(l.Module)), l.rootFile)
+	return l.loadFile(withoutExtension(sourcefs.Base(l.Module)), l.rootFile)
 }
 
 func (l *loader) loadFile(name string, file *source.File) *module {
 	tree := l.parse(file)
 	if tree.Name.Name != name {
-		panic(semanticError(tree.Name.Span, "the file %s contains module %s", filepath.Base(file.Name), tree.Name.Name).
+		panic(semanticError(tree.Name.Span, "the file %s contains module %s", sourcefs.Base(file.Name), tree.Name.Name).
 			WithRemedy("give the file and the module the same name").WithCause(core.BadImport))
 	}
 	l.record(name, file)
@@ -126,9 +126,9 @@ func (l *loader) load(name syntax.Ident) *module {
 	if i := slices.Index(l.loading, name.Name); i >= 0 {
 		panic(semanticError(name.Span, "module %s imports itself: %s -> %[1]s", name.Name, strings.Join(l.loading[i:], " -> ")).WithCause(core.BadImport))
 	}
-	dirs := append([]string{filepath.Dir(l.Module)}, l.Library...)
+	dirs := append([]string{sourcefs.Dir(l.Module)}, l.Library...)
 	for _, dir := range dirs {
-		if file := l.read(filepath.Join(dir, name.Name+".tla"), source.Semantic, name.Span); file != nil {
+		if file := l.read(sourcefs.Resolve(dir, name.Name+".tla"), source.Semantic, name.Span); file != nil {
 			return l.loadFile(name.Name, file)
 		}
 	}
@@ -145,7 +145,7 @@ func (l *loader) load(name syntax.Ident) *module {
 	if near := suggestion(name.Name, Modules()); near != "" {
 		d.WithNote(source.Span{}, "%s", near)
 	}
-	panic(d.WithRemedy("put the file next to %s, or add its directory to the module search path", filepath.Base(l.Module)).WithNeed(core.NeedsLibrary))
+	panic(d.WithRemedy("put the file next to %s, or add its directory to the module search path", sourcefs.Base(l.Module)).WithNeed(core.NeedsLibrary))
 }
 
 func (l *loader) loadConfig(root *module) *config.Config {
@@ -156,8 +156,8 @@ func (l *loader) loadConfig(root *module) *config.Config {
 	file := l.read(path, source.Configuration, source.Span{})
 	var cfg *config.Config
 	switch {
-	case file != nil && strings.EqualFold(filepath.Ext(path), ".tla"):
-		cfg = must(config.ParseEmbedded(file, withoutExtension(filepath.Base(path))))
+	case file != nil && strings.EqualFold(sourcefs.Ext(path), ".tla"):
+		cfg = must(config.ParseEmbedded(file, withoutExtension(sourcefs.Base(path))))
 		if cfg == nil && file.Text == l.rootFile.Text {
 			cfg = l.defaultConfig(root)
 		}

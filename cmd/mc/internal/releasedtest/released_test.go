@@ -1,0 +1,82 @@
+// Package releasedtest runs mc on the files that earlier releases wrote, and on its built-in TLA+ files.
+package releasedtest
+
+import (
+	"bytes"
+	"compress/gzip"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"mc/cmd/mc/internal/scripttest"
+	"mc/invariants/kafka"
+	"mc/model/examples/diehard"
+	"mc/model/kafka/recording"
+	"mc/model/kafka/script"
+	"mc/model/kafkaspec"
+	"mc/run"
+	"mc/specs"
+)
+
+func TestMain(m *testing.M) {
+	testscript.Main(m, map[string]func(){"mc": func() {
+		models := run.Models{run.OfRecorded(*kafka.Template, script.Language(), recording.Open), run.Of(diehard.Template)}
+		for _, template := range kafkaspec.Templates() {
+			models = append(models, run.Of(template))
+		}
+		run.Main(models, run.Specs{Files: specs.Files, Dir: "specs"})
+	}})
+}
+
+func TestRelease7e01eacc(t *testing.T) { runScripts(t, "7e01eacc", "since-7e01eacc", "7e01eacc") }
+
+func TestReleaseCaf6cdcf(t *testing.T) { runScripts(t, "caf6cdcf", "since-7e01eacc", "caf6cdcf") }
+
+func TestBuiltinFiles(t *testing.T) { runScripts(t, "", "builtin") }
+
+// runScripts runs each script in its own copy of the files of a release, if one is given.
+func runScripts(t *testing.T, release string, scripts ...string) {
+	params := testscript.Params{RequireExplicitExec: true, ContinueOnError: true, Cmds: scripttest.Commands, Condition: scripttest.Condition}
+	for _, name := range scripts {
+		params.Files = append(params.Files, filepath.Join("testdata", name+".txt"))
+	}
+	params.Setup = func(env *testscript.Env) error {
+		env.Vars = append(env.Vars, "MC_CACHE=off", "GOMAXPROCS=2", "GOGC=400")
+		if release == "" {
+			return nil
+		}
+		if err := os.CopyFS(env.WorkDir, os.DirFS("../../../../testdata/released/"+release)); err != nil {
+			return err
+		}
+		return filepath.WalkDir(env.WorkDir, gunzip)
+	}
+	testscript.Run(t, params)
+}
+
+// gunzip replaces a compressed file with its content. It ignores other files.
+func gunzip(file string, _ fs.DirEntry, err error) error {
+	name, isCompressed := strings.CutSuffix(file, ".gz")
+	if err != nil || !isCompressed {
+		return err
+	}
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	reader, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return err
+	}
+	if data, err = io.ReadAll(reader); err != nil {
+		return err
+	}
+	if err := os.WriteFile(name, data, 0o666); err != nil {
+		return err
+	}
+	return os.Remove(file)
+}
