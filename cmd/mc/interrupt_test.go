@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -39,6 +40,14 @@ func announcingMain() {
 	os.Exit(int(mc(os.Args[1:], os.Stdout, os.Stderr)))
 }
 
+// requireSignals skips the test on Windows, where Go cannot send a signal that a process can handle.
+func requireSignals(t *testing.T) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("Go cannot send SIGINT or SIGTERM on Windows")
+	}
+}
+
 // hugeBounds make a search of a kafkaspec model too large to finish.
 var hugeBounds = []string{"--set", "log_size=4", "--set", "max_records=4", "--set", "max_leader_epoch=4", "--check", "none"}
 
@@ -46,6 +55,7 @@ var hugeBounds = []string{"--set", "log_size=4", "--set", "max_records=4", "--se
 // of searches have started. It returns stdout and the last line of stderr.
 func interruptCheck(t *testing.T, searches int, args ...string) (stdout, last string) {
 	t.Helper()
+	requireSignals(t)
 	cmd := exec.CommandContext(t.Context(), "mc-announcing", slices.Concat([]string{"check"}, args, hugeBounds)...)
 	var out bytes.Buffer
 	cmd.Stdout = &out
@@ -98,6 +108,7 @@ func TestInterruptSuite(t *testing.T) {
 // returns stderr. It starts over if the search finishes before the signal arrives.
 func terminateAfterCheckpoint(t *testing.T, dir string, args []string) string {
 	t.Helper()
+	requireSignals(t)
 	for range 100 {
 		cmd := exec.Command("mc", args...)
 		var stdout, stderr bytes.Buffer

@@ -91,7 +91,7 @@ func TestBroken(t *testing.T) {
 func TestCommands(t *testing.T) {
 	dir := t.TempDir()
 	program := filepath.Join(dir, "lock")
-	if out, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-o", dir, ".").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	trace := filepath.Join(dir, "trace.json")

@@ -48,7 +48,7 @@ func TestMutants(t *testing.T) {
 // compile makes a program, or a test, of the mutated sources.
 func compile(t *testing.T, dir, overlay, command string, args ...string) string {
 	t.Helper()
-	program := filepath.Join(dir, command)
+	program := filepath.Join(dir, command+".exe") // Windows requires the extension.
 	args = append([]string{command, "-pgo=off", "-overlay", overlay, "-o", program}, args...)
 	if out, err := exec.Command("go", args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

@@ -249,6 +249,7 @@ func TestDigestCoversInputs(t *testing.T) {
 
 func TestWrites(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
+	t.Setenv("USERPROFILE", os.Getenv("HOME"))
 	t.Chdir(t.TempDir())
 	path := writeEffects(t, fromZero+`Next == x' = x + 1 /\ CSVWrite("%2$s,%1$s", <<x, "s">>, "out.csv"); I == x < 2`, "INVARIANT I")
 	outcomeOf(t, path, tla.Runtime{}, "")

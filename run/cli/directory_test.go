@@ -2,6 +2,7 @@ package cli
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -31,7 +32,7 @@ func TestCheckDirectoryChecksEveryConfiguration(t *testing.T) {
 
 	add("d/a/Brace_small.cfg", braceConfig)
 	stdout, _ = runLine(t, verdict.Safety, "check d -v")
-	_, command, _ := strings.Cut(stdout, "mc check d/a/Brace.tla --config d/a/Brace_small.cfg")
+	_, command, _ := strings.Cut(strings.ReplaceAll(filepath.ToSlash(stdout), "'", ""), "mc check d/a/Brace.tla --config d/a/Brace_small.cfg")
 	if command == "" {
 		t.Errorf("no command for the configuration in:\n%s", stdout)
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -86,6 +87,9 @@ func holds(t *testing.T, name string, c course) {
 
 // carriedOut is the code that a driver ends with.
 func carriedOut(t *testing.T, name, state string) (code int, output string) {
+	if runtime.GOOS == "windows" {
+		t.Skip("the drivers and the stand-ins for their schedulers are Unix scripts")
+	}
 	words := map[string][]string{
 		"make":    {"make", "-f", "drive", "-j", "2", "RUN=" + state + "/run"},
 		"dask":    {"python3", "drive", state + "/run"},

@@ -1,6 +1,7 @@
 package specfile
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -145,9 +146,10 @@ func TestRead(t *testing.T) {
 	if err := os.WriteFile(big, make([]byte, maxFile+1), 0o644); err != nil {
 		t.Fatal(err)
 	}
+	_, isDirectory := os.ReadFile(dir) // Each system has its own message.
 	for file, want := range map[string]string{
 		filepath.Join(dir, "none.yaml"): "no such file; check the path",
-		dir:                             "is a directory",
+		dir:                             errors.Unwrap(isDirectory).Error(),
 		big:                             "is larger than 128 KiB",
 	} {
 		if _, err := Read(file); err == nil || !strings.Contains(err.Error(), want) {

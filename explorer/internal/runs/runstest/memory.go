@@ -38,14 +38,14 @@ func (m *Memory) Put(path string, data []byte) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	i := &inode{data: slices.Clone(data), synced: len(data)}
-	m.names[path], m.durable[path] = i, i
+	m.names[filepath.Clean(path)], m.durable[filepath.Clean(path)] = i, i
 }
 
 // Get is the contents of a file, or nil if there is none.
 func (m *Memory) Get(path string) []byte {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if i := m.names[path]; i != nil {
+	if i := m.names[filepath.Clean(path)]; i != nil {
 		return append([]byte{}, i.data...)
 	}
 	return nil
@@ -86,7 +86,7 @@ func (m *Memory) Create(path string) (runs.File, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	i := &inode{}
-	m.names[path] = i
+	m.names[filepath.Clean(path)] = i
 	return &handle{m, i}, nil
 }
 
@@ -94,7 +94,7 @@ func (m *Memory) Create(path string) (runs.File, error) {
 func (m *Memory) Open(path string) (runs.File, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	i := m.names[path]
+	i := m.names[filepath.Clean(path)]
 	if i == nil {
 		return nil, &fs.PathError{Op: "open", Path: path, Err: fs.ErrNotExist}
 	}
@@ -114,12 +114,12 @@ func (m *Memory) Sync(path string) error {
 func (m *Memory) Rename(from, to string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	i := m.names[from]
+	i := m.names[filepath.Clean(from)]
 	if i == nil {
 		return &fs.PathError{Op: "rename", Path: from, Err: fs.ErrNotExist}
 	}
-	delete(m.names, from)
-	m.names[to] = i
+	delete(m.names, filepath.Clean(from))
+	m.names[filepath.Clean(to)] = i
 	return nil
 }
 
@@ -127,14 +127,14 @@ func (m *Memory) Rename(from, to string) error {
 func (m *Memory) Link(from, to string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.names[to] != nil {
+	if m.names[filepath.Clean(to)] != nil {
 		return &fs.PathError{Op: "link", Path: to, Err: fs.ErrExist}
 	}
-	i := m.names[from]
+	i := m.names[filepath.Clean(from)]
 	if i == nil {
 		return &fs.PathError{Op: "link", Path: from, Err: fs.ErrNotExist}
 	}
-	m.names[to] = i
+	m.names[filepath.Clean(to)] = i
 	return nil
 }
 
@@ -142,10 +142,10 @@ func (m *Memory) Link(from, to string) error {
 func (m *Memory) Remove(path string) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.names[path] == nil {
+	if m.names[filepath.Clean(path)] == nil {
 		return &fs.PathError{Op: "remove", Path: path, Err: fs.ErrNotExist}
 	}
-	delete(m.names, path)
+	delete(m.names, filepath.Clean(path))
 	return nil
 }
 
