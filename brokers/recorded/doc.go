@@ -3,7 +3,7 @@
 //
 //	go test ./brokers/recorded -v
 //
-// testdata has them packed, a folder each; docs/operations.md says what they are.
+// testdata has them packed, a folder each; docs/reference/validate.md says what they are.
 //
 // mc must accept each recording and identify its lost records. The tests also corrupt
 // recordings in 15 ways to check that mc detects inconsistencies. mc can miss one such

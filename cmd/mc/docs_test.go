@@ -143,37 +143,21 @@ func same(a, b string) bool {
 	return varying.ReplaceAllString(a, "~") == varying.ReplaceAllString(b, "~")
 }
 
-// TestOwnModelPage holds the code on the page for authors of models to be that
-// of the examples: first the one that the tests of the engine run, which
-// -update copies, then parts of others.
+// TestOwnModelPage checks that each Go block of the guide to Go models is an excerpt
+// of a tested example, apart from its indentation.
 func TestOwnModelPage(t *testing.T) {
-	const page = "../../docs/writing-models.md"
-	text, err := os.ReadFile(page)
-	if err != nil {
-		t.Fatal(err)
+	const page, example = "docs/writing-models.md", "explorer/example_test.go"
+	read := func(file string) string { return strings.ReplaceAll(contents("../../"+file), "\t", "") }
+	sources := []string{example, example, example, "model/examples/twophase/twophase.go", "examples/lock/main.go"}
+	blocks := strings.Split(read(page), "```go\n")[1:]
+	if len(blocks) != len(sources) {
+		t.Fatalf("%s has %d Go blocks, want %d", page, len(blocks), len(sources))
 	}
-	example, err := os.ReadFile("../../explorer/example_test.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	before, rest, found := strings.Cut(string(text), "```go\n")
-	_, after, closed := strings.Cut(rest, "```\n")
-	if !found || !closed {
-		t.Fatal("the page shows no code")
-	}
-	generated(t, page, before+"```go\n"+string(example)+"```\n"+after)
-
-	for _, file := range []string{"model/examples/twophase/twophase.go", "examples/lock/main.go"} {
-		source, err := os.ReadFile("../../" + file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		_, rest, _ := strings.Cut(after, "```go\n")
-		excerpt, left, found := strings.Cut(rest, "```\n")
-		if !found || !strings.Contains(string(source), excerpt) {
+	for i, file := range sources {
+		excerpt, _, closed := strings.Cut(blocks[i], "```\n")
+		if !closed || !strings.Contains(read(file), excerpt) {
 			t.Errorf("%s shows code that is not in %s:\n%s", page, file, excerpt)
 		}
-		after = left
 	}
 }
 

@@ -75,7 +75,7 @@ func TestResultTextStatesLimits(t *testing.T) {
 }
 
 func TestTutorialSpecPassesBriefly(t *testing.T) {
-	page, err := os.ReadFile("../../docs/getting-started.md")
+	page, err := os.ReadFile("../../docs/ci.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,12 +19,12 @@ func TestGuideWorkflow(t *testing.T) {
 	if _, err := exec.LookPath("git"); err != nil || runtime.GOOS == "windows" {
 		t.Skip("the workflow needs git and a Unix shell")
 	}
-	blocks := yamlBlocks("ci.md")
+	blocks := yamlBlocks("ci.md") // the spec, then the workflow
 	var workflow struct {
 		Env  map[string]string
 		Jobs map[string]struct{ Steps []struct{ Run string } }
 	}
-	if err := yaml.Unmarshal([]byte(blocks[0]), &workflow); err != nil {
+	if err := yaml.Unmarshal([]byte(blocks[1]), &workflow); err != nil {
 		t.Fatal(err)
 	}
 	var commands []string
@@ -60,14 +60,14 @@ func TestGuideWorkflow(t *testing.T) {
 		trace    bool
 	}{
 		{"", "", 0, "::notice::1 spec, 2 results as expected", false},
-		{"generation: kip-101", "generation: hw-truncation", 12, "::error file=specs/leader-epochs.yaml", true},
+		{"generation: kip-101", "generation: hw-truncation", 12, "::error file=specs/one-crash.yaml", true},
 		{"session_expirations: 2", "session_expirations: 1", 1, "the bounds are too small", false},
 	} {
-		if err := os.WriteFile(filepath.Join(repository, "specs", "leader-epochs.yaml"), []byte(strings.Replace(blocks[1], c.old, c.new, 1)), 0o666); err != nil {
+		if err := os.WriteFile(filepath.Join(repository, "specs", "one-crash.yaml"), []byte(strings.Replace(blocks[0], c.old, c.new, 1)), 0o666); err != nil {
 			t.Fatal(err)
 		}
 		out, code := shell(repository, commands[1], "PATH="+bin+":"+os.Getenv("PATH"), "GITHUB_WORKSPACE="+repository, "GITHUB_STEP_SUMMARY="+summary)
-		_, err := os.Stat(filepath.Join(repository, "mc-traces", "leader-epochs.html"))
+		_, err := os.Stat(filepath.Join(repository, "mc-traces", "one-crash.html"))
 		if code != c.code || !strings.Contains(out, c.output) || (err == nil) != c.trace {
 			t.Errorf("with %q: exit code %d, want %d and %q; saved trace: %v\n%s", c.new, code, c.code, c.output, err, out)
 		}

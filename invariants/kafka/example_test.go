@@ -14,7 +14,7 @@ func Example() {
 	for _, version := range []string{"hw-truncation", "kip-101"} {
 		m, _, err := kafka.Template.Build(map[string]string{
 			"generation": version, "replicas": "2", "max_leader_epoch": "1",
-			"kills": "1", "restart_before_fence": "on", "lag_timeouts": "0",
+			"process_crashes": "1", "restart_before_fence": "on", "lag_timeouts": "0",
 		})
 		if err != nil {
 			log.Fatal(err)

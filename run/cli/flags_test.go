@@ -115,7 +115,7 @@ func kebab(name string) string {
 func stories(t *testing.T) string {
 	t.Helper()
 	var all strings.Builder
-	for _, pattern := range []string{"../../cmd/mc/testdata/*.txt", "../../cmd/mc/*_test.go", "../../docs/*.md", "../../README.md"} {
+	for _, pattern := range []string{"../../cmd/mc/testdata/*.txt", "../../cmd/mc/*_test.go", "../../docs/*.md", "../../docs/reference/*.md", "../../README.md"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %d files, %v", pattern, len(files), err)
@@ -125,7 +125,10 @@ func stories(t *testing.T) string {
 			if err != nil {
 				t.Fatal(err)
 			}
-			all.Write(text)
+			// The generated command reference names every flag.
+			if !strings.HasPrefix(string(text), "<!-- Generated") {
+				all.Write(text)
+			}
 		}
 	}
 	return all.String()

@@ -6,5 +6,5 @@
 //	trace.Closed, err = cure.ClosedBy(models, owner, trace)
 //
 // This package forwards to the diagnosis that mc's commands use, which
-// docs/counterexamples.md describes.
+// docs/reference/checking.md describes.
 package cure

@@ -7,7 +7,7 @@ import (
 	"mc/internal/bounded"
 )
 
-// Limits of a recording. docs/files.md lists them.
+// Limits of a recording. docs/reference/files.md lists them.
 const (
 	maxSteps   = 64 * bounded.MiB // steps.jsonl
 	maxJSON    = bounded.MiB      // config.json or a line of steps.jsonl

@@ -57,7 +57,7 @@ func TestBrokenGoRules(t *testing.T) {
 	}
 }
 
-// TestHwWithinIsrNeeds removes each rule that docs/kafka-model.md calls necessary from the
+// TestHwWithinIsrNeeds removes each rule that docs/reference/kafka-module.md calls necessary from the
 // module, and expects a violation. The unchanged module passes within the same bounds.
 func TestHwWithinIsrNeeds(t *testing.T) {
 	testtier.FullOnly(t)

@@ -3,6 +3,18 @@
 // simulation give up and change its encoding at random points.
 //
 // Both modes take the System of a TLA+ model.
+//
+// Only a long search compiles a model, so an ordinary test may never reach compiled code. The
+// tests of model/tla run both modes on random specifications.
+//
+// The audit compares compiled code with the evaluator in each state: the successors, their
+// order, the property values and the errors. It tries every form of layout, and keeps each
+// variable in turn as a handle. TestCorpusAudit audits the public specifications, and -audited
+// N sets the number of states for each model.
+//
+// Fault injection makes lookups, writes and layouts give up at random points. It also switches
+// a search or simulation between compiled code and the evaluator at random. No result may
+// change. To inject faults into TestCorpus, add -modes faults.
 package flattest
 
 import (
