@@ -38,6 +38,9 @@ func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
 	p, known := m.Property(partOf(m, f.Property.Name, path, f.Loop != nil))
 	known = known && !p.Kind.Temporal()
 	for _, step := range m.alternatives(at.Ptr()) {
+		if m.overBudget() {
+			break
+		}
 		title := m.Story(step.Action, at.Ptr(), step.After.Ptr()).Title
 		c := Choice{Action: m.Text(step.Action), Title: f.Labelled(title), Leads: stateIndex(path, step.After)}
 		if known && m.Source != nil {
@@ -59,7 +62,11 @@ func (m *executor) alternatives(s core.Ptr) []core.Transition {
 	if m.Source == nil {
 		return m.successors(s)
 	}
-	steps, _ := m.successorsUntilError(s)
+	var steps []core.Transition
+	_ = m.eachSuccessor(m.State(s), func(t core.Transition) bool {
+		steps = append(steps, t)
+		return true
+	})
 	return steps
 }
 

@@ -7,13 +7,16 @@ package traces
 //     symmetry nor Forgets is applied.
 //   - The first model error is kept. No rule runs after it, and run returns it
 //     instead of any conclusion that was drawn from the missing successors.
+//   - The end of the budget counts as a model error, except within an explanation.
 //   - An overflow is an error only if the caller needs the step that did not fit.
 //     A valid trace may pass through a state in which another action overflows.
 
 import (
 	"cmp"
+	"context"
 	"errors"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -24,11 +27,48 @@ type executor struct {
 	rules *core.Stepper // generates successors
 	guard *core.Stepper // recovers panics in all other code of the model
 	err   error
+
+	ctx          context.Context // ends the operation
+	aliasStopped error           // why the remaining states lack their ALIAS
 }
 
 func newExecutor(sys *core.System) *executor {
 	sys = sys.ForWorker().Labelled()
-	return &executor{System: sys, rules: sys.NewStepper(core.Exact), guard: sys.NewStepper(core.Exact)}
+	m := &executor{System: sys, rules: sys.NewStepper(core.Exact), guard: sys.NewStepper(core.Exact), ctx: sys.Budget.Context()}
+	m.pollBudget()
+	return m
+}
+
+// newRecorder returns an executor whose budget limits only explanations. The steps of a
+// counterexample belong to the verdict, and a search has already evaluated them.
+func newRecorder(sys *core.System) *executor {
+	m := newExecutor(sys)
+	m.ctx = context.Background()
+	return m
+}
+
+// pollBudget makes long evaluations end with the budget.
+func (m *executor) pollBudget() {
+	if m.SetInterrupt != nil {
+		m.SetInterrupt(m.overBudget)
+	}
+}
+
+// overBudget reports whether the budget has ended, and if so fails the operation.
+func (m *executor) overBudget() bool {
+	err := budget.Err(m.ctx)
+	m.fail(err)
+	return err != nil
+}
+
+// optionally is core.System.Optionally within an operation.
+func (m *executor) optionally(explain func()) (stopped error) {
+	defer m.pollBudget()
+	var failure error
+	if stopped = m.Optionally(func() { failure = m.guard.Guard(explain) }); stopped == nil {
+		m.fail(failure)
+	}
+	return stopped
 }
 
 // run calls operation and returns its error, unless the model failed or panicked.

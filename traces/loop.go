@@ -44,7 +44,7 @@ func RecordLasso[S comparable](m *model.Model[S], lasso *model.Lasso[S], meta Me
 
 // RecordLassoSystem is RecordLasso for an untyped model. It is for mc's own packages.
 func RecordLassoSystem(sys *core.System, lasso *core.Lasso, meta Meta) (*File, error) {
-	m := newExecutor(sys)
+	m := newRecorder(sys)
 	return execute(m, func() (*File, error) { return recordLasso(m, lasso, meta) })
 }
 

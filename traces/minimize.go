@@ -2,10 +2,13 @@ package traces
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"math/bits"
 	"slices"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/traces/internal/views"
@@ -18,6 +21,9 @@ type MinimizeOptions struct {
 	// that were come to are considered, beside reordering and leaving out.
 	States int
 	Memory uint64
+
+	// Context, if set, ends the minimization early. The result is then the original trace.
+	Context context.Context
 }
 
 // Shortfall is what there was too little of for a search to consider every
@@ -29,6 +35,7 @@ const (
 	Complete Shortfall = iota
 	ShortOfStates
 	ShortOfMemory
+	ShortOfTime // a time limit or an interrupt
 )
 
 // String says what happened, as a sentence.
@@ -38,6 +45,8 @@ func (s Shortfall) String() string {
 		return "minimization stopped at its state limit"
 	case ShortOfMemory:
 		return "minimization ran out of memory"
+	case ShortOfTime:
+		return "minimization was stopped by the time limit or an interrupt"
 	}
 	return "every trace was considered"
 }
@@ -78,8 +87,19 @@ func Minimize[S comparable](m *model.Model[S], property string, path *model.Path
 
 // MinimizeSystem is Minimize for an untyped model. It is for mc's own packages.
 func MinimizeSystem(sys *core.System, property string, path *core.Path, opt MinimizeOptions) (*Minimized[core.State], error) {
-	m := newExecutor(sys)
-	return execute(m, func() (*Minimized[core.State], error) { return minimize(m, property, path, opt) })
+	// The search counts its states, but not the values and labels of an interpreted model.
+	ctx, stop := budget.Start(cmp.Or(opt.Context, sys.Budget.Context()), budget.Limits{Memory: opt.Memory, Metered: sys.Source == nil})
+	defer stop()
+	m := newExecutor(sys.WithBudget(ctx))
+	out, err := execute(m, func() (*Minimized[core.State], error) { return minimize(m, property, path, opt) })
+	if err == nil || err != budget.Err(ctx) {
+		return out, err
+	}
+	out = &Minimized[core.State]{Path: *path, Short: ShortOfTime}
+	if errors.Is(err, core.ErrMemory) {
+		out.Short = ShortOfMemory
+	}
+	return out, m.guard.Guard(func() { out.Cost = newWeigher(m).path(path) })
 }
 
 func minimize(m *executor, property string, path *core.Path, opt MinimizeOptions) (*Minimized[core.State], error) {
@@ -87,7 +107,7 @@ func minimize(m *executor, property string, path *core.Path, opt MinimizeOptions
 	if !a.met(path) {
 		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}
-	w := &weigher{m: m, lanes: map[string]int{}, records: map[string]int{}}
+	w := newWeigher(m)
 	best := a.reorder(a.only(path, slice(a, path)))
 	out := &Minimized[core.State]{Path: *best, Cost: w.path(best)}
 	other, short := a.search(w, best.Start, len(best.Steps), newAllowance(opt))
@@ -162,6 +182,10 @@ type weigher struct {
 	m       *executor
 	lanes   map[string]int // numbered as they are met
 	records map[string]int
+}
+
+func newWeigher(m *executor) *weigher {
+	return &weigher{m: m, lanes: map[string]int{}, records: map[string]int{}}
 }
 
 // load is what a prefix of a path has used so far. Lanes and records beyond

@@ -101,6 +101,9 @@ func (g *shortestGraph) expand(depth int) (next []int) {
 		before := g.m.State(g.states.At(from))
 		steps := g.m.successors(before.Ptr())
 		for i, step := range steps {
+			if g.m.overBudget() {
+				return nil
+			}
 			if g.met(&core.Path{Start: before, Steps: steps[i : i+1]}) && g.left.take(0, g.stateBytes()) {
 				g.last[from] = append(g.last[from], step)
 			}
@@ -160,7 +163,7 @@ type descent struct {
 
 func (d *descent) down(at int, l load) {
 	here := stop{at, l}
-	if d.seen[here] || d.best != nil && l.cost(len(d.best)).compare(d.cost) >= 0 || !d.g.left.take(0, 2*entryBytes) {
+	if d.g.m.overBudget() || d.seen[here] || d.best != nil && l.cost(len(d.best)).compare(d.cost) >= 0 || !d.g.left.take(0, 2*entryBytes) {
 		return
 	}
 	d.seen[here] = true

@@ -36,7 +36,7 @@ func Record[S comparable](m *model.Model[S], path *model.Path[S], meta Meta) (*F
 
 // RecordSystem is Record for an untyped model. It is for mc's own packages.
 func RecordSystem(sys *core.System, path *core.Path, meta Meta) (*File, error) {
-	m := newExecutor(sys)
+	m := newRecorder(sys)
 	f, err := execute(m, func() (*File, error) { return unlabelled(m, path, meta) })
 	if err == nil && m.Start != nil {
 		f.Label(m.Start.Labels)
@@ -152,13 +152,12 @@ func event(m *executor, p *core.Property, before core.Ptr, step *core.Transition
 }
 
 func canStep(m *executor, before core.Ptr, step *core.Transition) bool {
-	var steps []core.Transition
-	var err error
 	if m.Source != nil {
-		steps, err = m.successorsUntilError(before)
-	} else {
-		steps, err = m.ruleSuccessors(int(step.Action.Rule), before)
+		_, found, err := m.rules.FindStep(before, *step)
+		m.fail(err)
+		return found
 	}
+	steps, err := m.ruleSuccessors(int(step.Action.Rule), before)
 	if slices.Contains(steps, *step) {
 		return true
 	}

@@ -2,7 +2,6 @@ package traces
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"mc/internal/core"
@@ -235,9 +234,10 @@ func notEnabled(m *executor, s core.Ptr, e *Event, i int) *Divergence {
 	}
 	_, overflow := m.ruleSuccessors(m.Rule(e.Rule), s)
 	m.fail(overflow)
+	listed := map[string]bool{}
 	m.visitSuccessors(s, func(step *core.Step) {
-		if text := m.Text(step.Action); !slices.Contains(d.Enabled, text) {
-			d.Enabled = append(d.Enabled, text)
+		if text := m.Text(step.Action); !listed[text] {
+			listed[text], d.Enabled = true, append(d.Enabled, text)
 		}
 	})
 	d.Detail = "the action is not enabled in this state"

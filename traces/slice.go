@@ -1,6 +1,7 @@
 package traces
 
 import (
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -16,6 +17,20 @@ func MarkAside[S comparable](m *model.Model[S], f *File) (int, error) {
 
 // MarkAsideSystem is MarkAside for an untyped model. It is for mc's own packages.
 func MarkAsideSystem(sys *core.System, f *File) (int, error) {
+	if sys.Source == nil {
+		return markAside(sys, f)
+	}
+	ctx, stop := budget.StartOptional(sys.Budget.Context())
+	defer stop()
+	aside, err := markAside(sys.WithBudget(ctx), f)
+	if err != nil && err == budget.Err(ctx) {
+		f.reasons = append(f.reasons, []string{"The steps that the violation does not need are not marked, because " + budget.Omission(err) + "."})
+		return 0, nil
+	}
+	return aside, err
+}
+
+func markAside(sys *core.System, f *File) (int, error) {
 	r, err := ReplaySystem(sys, f)
 	if err != nil {
 		return 0, err

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/traces/internal/views"
@@ -113,7 +114,11 @@ func whyDisabled(m *executor, s core.Ptr, e *Event) string {
 	if m.Rule(e.Rule) < 0 {
 		return fmt.Sprintf("%s has no action %s", m.Name, e.Rule)
 	}
-	list, _, _ := m.Source.Disabled(s) // The search has reported any evaluation error.
+	var list []core.Disabled
+	// The search has reported any evaluation error.
+	if stopped := m.optionally(func() { list, _, _ = m.Source.Disabled(s) }); stopped != nil {
+		return "the false conjunct is omitted, because " + budget.Omission(stopped)
+	}
 	for _, exact := range []bool{true, false} {
 		for _, d := range list {
 			if exact && core.SameAction(d.Text, e.Action) || !exact && d.Text == e.Rule {

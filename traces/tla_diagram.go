@@ -6,11 +6,12 @@ package traces
 // no problem with it is an error of theirs.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/traces/internal/diagram"
@@ -21,7 +22,6 @@ import (
 const (
 	maxDiagramStates = 2000
 	maxDiagramBytes  = 4 << 20
-	maxDiagramTime   = 10 * time.Second
 )
 
 // drawing is the result of a module's diagram operator: a view for each state, an error, or neither.
@@ -35,7 +35,12 @@ func draw(m *executor, path *core.Path) *drawing {
 	if m.Source == nil || m.Source.LikeTLC || m.Source.Alias != nil || !m.Source.Defines(diagram.Operator) {
 		return &drawing{}
 	}
-	all, err := evaluateDiagram(m.ForWorker().Labelled(), path)
+	var all []model.View
+	var err error
+	sys := m.ForWorker().Labelled()
+	if stopped := sys.Optionally(func() { all, err = evaluateDiagram(sys, path) }); stopped != nil {
+		err = errors.New(budget.Omission(stopped))
+	}
 	if err != nil {
 		cause, _, _ := strings.Cut(err.Error(), "\n")
 		return &drawing{err: fmt.Errorf("cannot draw the operator %s: %s", diagram.Operator, cause)}
@@ -47,9 +52,6 @@ func evaluateDiagram(sys *core.System, path *core.Path) (all []model.View, err e
 	if len(path.Steps) >= maxDiagramStates {
 		return nil, fmt.Errorf("the trace has more than %d states", maxDiagramStates)
 	}
-	deadline := time.Now().Add(maxDiagramTime)
-	late := func() bool { return time.Now().After(deadline) }
-	sys.SetInterrupt(late)
 	x, err := sys.Source.NewScope(false).Compile("diagram", diagram.Operator)
 	if err != nil {
 		return nil, err
@@ -62,8 +64,6 @@ func evaluateDiagram(sys *core.System, path *core.Path) (all []model.View, err e
 		text, err := x.Value(stateAt(path, i).Ptr(), nil)
 		if size += len(text); size > maxDiagramBytes {
 			return nil, fmt.Errorf("its values exceed %d MiB", maxDiagramBytes>>20)
-		} else if late() {
-			return nil, fmt.Errorf("its evaluation takes more than %v", maxDiagramTime)
 		}
 		var view model.View
 		if err == nil {

@@ -17,6 +17,7 @@ import (
 )
 
 // Limits on the states that the search keeps: for all steps together, and at least for each step.
+// The search also generates about maxFollowed states at most for one step.
 const maxFollowed, minFollowed = 50_000, 16
 
 // attempt is one way to take the first steps of a trace.
@@ -91,7 +92,7 @@ func (r *follower) noteFinalError() {
 		return
 	}
 	for _, a := range r.attempts {
-		if _, err := r.m.successorsUntilError(a.step.After.Ptr()); err != nil {
+		if err := r.m.eachSuccessor(a.step.After, func(core.Transition) bool { return true }); err != nil {
 			cause, _, _ := strings.Cut(err.Error(), "\n")
 			r.attempts, r.caveat = []*attempt{a}, "it ends in an error at "+cause
 			return
@@ -100,6 +101,9 @@ func (r *follower) noteFinalError() {
 }
 
 func (r *follower) distance(s core.State, recorded map[string]string) (n int) {
+	if r.m.overBudget() {
+		return 0
+	}
 	for _, v := range r.m.Source.Variables(s.Ptr()) {
 		if value, known := recorded[v.Name]; known {
 			n += len(diffValues(stateLane, v.Name, value, v.Value))
@@ -111,13 +115,16 @@ func (r *follower) distance(s core.State, recorded map[string]string) (n int) {
 // start keeps the initial states that agree with the recorded one. If there is none, it keeps all.
 func (r *follower) start(recorded map[string]string) error {
 	var agreeing []*attempt
-	for _, s := range r.m.initialStates() {
+	r.m.eachInitial(func(s core.State) bool {
 		a := &attempt{step: core.Transition{After: s}, distance: r.distance(s, recorded)}
-		r.attempts = append(r.attempts, a)
+		if len(r.attempts) <= maxFollowed { // One state too many makes narrow report the limit.
+			r.attempts = append(r.attempts, a)
+		}
 		if a.distance == 0 {
 			agreeing = append(agreeing, a)
 		}
-	}
+		return len(agreeing) <= maxFollowed
+	})
 	if len(r.attempts) == 0 {
 		return fmt.Errorf("traces: %s has no initial state", r.m.Name)
 	}
@@ -136,15 +143,20 @@ func (r *follower) step(i int, recorded map[string]string) (failure error) {
 	// A liveness property, or one with effects, can tell apart two runs that reach the same state.
 	keepAll := r.f.Loop != nil || r.m.Effects != nil
 	for _, a := range r.attempts {
-		steps, err := r.m.successorsUntilError(a.step.After.Ptr())
+		if len(next) > maxFollowed { // narrow reports the limit.
+			break
+		}
+		outcomes, err := r.outcomes(a.step.After, r.f.Steps[i-1].Action)
+		if r.m.overBudget() {
+			return r.m.err
+		}
 		failure = cmp.Or(failure, err)
-		outcomes := distinct(r.m.Outcomes(steps, r.f.Steps[i-1].Action))
 		for _, t := range outcomes {
 			one := &attempt{parent: a, step: t, outcomes: len(outcomes), distance: a.distance, loopStart: a.loopStart}
-			if len(r.attempts) > 1 || len(outcomes) > 1 { // Comparing large values is slow.
-				one.distance += r.distance(t.After, recorded)
-			}
 			if keepAll || !seen[t.After] {
+				if len(r.attempts) > 1 || len(outcomes) > 1 { // Comparing large values is slow.
+					one.distance += r.distance(t.After, recorded)
+				}
 				seen[t.After], next = true, append(next, one)
 				continue
 			}
@@ -168,12 +180,16 @@ func (r *follower) step(i int, recorded map[string]string) (failure error) {
 	return nil
 }
 
-func distinct(steps []core.Transition) []core.Transition {
+// outcomes returns the steps of an action from s to distinct states. It stops once they exceed maxFollowed.
+func (r *follower) outcomes(s core.State, action string) (steps []core.Transition, err error) {
 	seen := map[core.State]bool{}
-	return slices.DeleteFunc(steps, func(t core.Transition) bool {
-		defer func() { seen[t.After] = true }()
-		return seen[t.After]
+	err = r.m.eachSuccessor(s, func(t core.Transition) bool {
+		if !seen[t.After] && r.m.Outcomes([]core.Transition{t}, action) != nil {
+			seen[t.After], steps = true, append(steps, t)
+		}
+		return len(steps) <= maxFollowed
 	})
+	return steps, err
 }
 
 // narrow orders the attempts for state i, judges them, and drops those that exceed the limit.

@@ -8,8 +8,8 @@ package traces
 import (
 	"fmt"
 	"slices"
-	"time"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/temporal"
 	"mc/model"
@@ -19,8 +19,6 @@ const (
 	maxInstances   = 3    // of one action in a deadlock
 	maxUnfair      = 8    // actions in one list
 	maxCycleStates = 2000 // in a cycle that gets reasons
-
-	maxReasonTime = 10 * time.Second // Finding false conjuncts evaluates the actions without optimizations.
 )
 
 // Reasons explains a TLA+ counterexample that ends in a deadlock, in stuttering or in a cycle. Each
@@ -33,20 +31,22 @@ func findReasons(m *executor, path *core.Path, f *File) {
 	if m.Source == nil || m.Source.LikeTLC || f.Verdict != model.Violated {
 		return
 	}
+	var stopped error
 	switch property := core.PartName(f.Property.Name, core.LivenessPart); {
 	case f.Property.Name == model.DeadlockName:
-		f.reasons = disabledActions(m, path.Last())
+		stopped = m.optionally(func() { f.reasons = disabledActions(m, path.Last()) })
 	case f.Loop == nil || m.Temporal == nil || len(path.Steps)-f.Loop.To >= maxCycleStates:
 	case !temporal.All(m.Temporal.Properties[property]).IsSafety(): // Fairness cannot prevent a finite violation.
-		f.reasons = unfairActions(m, &core.Lasso{Path: *path, Loop: f.Loop.To})
+		stopped = m.optionally(func() { f.reasons = unfairActions(m, &core.Lasso{Path: *path, Loop: f.Loop.To}) })
+	}
+	if stopped != nil {
+		f.reasons = [][]string{{"The reasons why the actions make no progress are omitted, because " + budget.Omission(stopped) + "."}}
 	}
 }
 
 // disabledActions lists the first false conjunct of each action, the nearest misses first.
 func disabledActions(m *executor, s core.State) [][]string {
-	sys, deadline := m.ForWorker().Labelled(), time.Now().Add(maxReasonTime)
-	sys.SetInterrupt(func() bool { return time.Now().After(deadline) })
-	list, omitted, err := sys.Source.Disabled(s.Ptr())
+	list, omitted, err := m.Source.Disabled(s.Ptr())
 	if err != nil {
 		return nil
 	}
@@ -101,13 +101,9 @@ func offersIn(m *executor, lasso *core.Lasso) (offers []*offer, length int) {
 	}
 	next, byLabel := append(slices.Clone(states[1:]), end), map[string]*offer{}
 	for i, s := range states {
-		steps, err := m.successorsUntilError(s.Ptr())
-		if err != nil {
-			return nil, 0
-		}
-		for _, step := range steps {
+		err := m.eachSuccessor(s, func(step core.Transition) bool {
 			if step.After == s {
-				continue
+				return true
 			}
 			label := m.Source.Label(step.Action)
 			o := byLabel[label.Text]
@@ -120,6 +116,10 @@ func offersIn(m *executor, lasso *core.Lasso) (offers []*offer, length int) {
 			}
 			o.taken = o.taken || step.After == next[i]
 			o.leaves = o.leaves || step.After != end && !inCycle[step.After]
+			return true
+		})
+		if err != nil {
+			return nil, 0
 		}
 	}
 	return offers, len(states)

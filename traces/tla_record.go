@@ -12,6 +12,7 @@ import (
 	"maps"
 	"slices"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/traces/internal/jsontext"
@@ -79,11 +80,33 @@ func (f *File) NamedVariables(i int) (*Named, error) {
 	return out, nil
 }
 
-// successorsUntilError returns the steps from s that precede an evaluation error, and that
-// error. A search reports a violation among these steps, so they are valid in a trace.
-func (m *executor) successorsUntilError(s core.Ptr) (steps []core.Transition, err error) {
-	err = m.rules.Successors(s, func(step *core.Step) { steps = append(steps, m.transition(step)) })
-	return steps, err
+// eachSuccessor visits the steps from s until visit returns false or an evaluation fails.
+// A search reports a violation among the steps that precede an error, so they are valid in a trace.
+func (m *executor) eachSuccessor(s core.State, visit func(core.Transition) bool) error {
+	if m.err != nil {
+		return m.err
+	}
+	return ignoreAbandoned(m.rules.Successors(s.Ptr(), func(step *core.Step) {
+		if !visit(m.transition(step)) {
+			m.rules.Abandon()
+		}
+	}))
+}
+
+// eachInitial visits the initial states until visit returns false. An error fails the operation.
+func (m *executor) eachInitial(visit func(core.State) bool) {
+	m.fail(ignoreAbandoned(m.rules.Initial(func(step *core.Step) {
+		if !visit(m.State(step.State)) {
+			m.rules.Abandon()
+		}
+	})))
+}
+
+func ignoreAbandoned(err error) error {
+	if err == core.ErrAbandoned {
+		return nil
+	}
+	return err
 }
 
 // withArguments returns path with the arguments of its actions, which a search of a
@@ -94,10 +117,14 @@ func withArguments(m *executor, path *core.Path) *core.Path {
 	}
 	out := &core.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
 	for i, step := range path.Steps {
-		steps, _ := m.successorsUntilError(stateAt(path, i).Ptr()) // canStep reports an error that matters.
-		k := slices.IndexFunc(steps, func(t core.Transition) bool { return t.Action.Rule == step.Action.Rule && t.After == step.After })
-		if k >= 0 && !slices.Contains(steps, step) {
-			out.Steps[i] = steps[k]
+		before := stateAt(path, i).Ptr()
+		labelled, found, _ := m.rules.FindStep(before, step) // canStep reports an error that matters.
+		if !found {                                          // The arguments may be those of another specification.
+			step.Action.Args = model.Args{}
+			labelled, found, _ = m.rules.FindStep(before, step)
+		}
+		if found {
+			out.Steps[i] = labelled
 		}
 	}
 	return out
@@ -115,8 +142,21 @@ func (e *Event) setLabel(label core.Label) {
 // refer to the next state, and the last state is its own successor unless a cycle follows.
 func applyAlias(m *executor, frame *Frame, path *core.Path, i int) {
 	if m.Source != nil && m.Source.Alias != nil {
-		frame.View = m.Source.Alias(stateAt(path, i).Ptr(), stateAt(path, min(i+1, len(path.Steps))).Ptr())
+		frame.View = m.alias(stateAt(path, i).Ptr(), stateAt(path, min(i+1, len(path.Steps))).Ptr())
 	}
+}
+
+// alias returns the ALIAS of s. Once an ALIAS has exceeded the budget, it returns the variables and the reason.
+func (m *executor) alias(s, next core.Ptr) (view model.View) {
+	if m.aliasStopped == nil {
+		m.aliasStopped = m.optionally(func() { view = m.Source.Alias(s, next) })
+	}
+	if m.aliasStopped != nil {
+		view = m.Describe(s)
+		reason := fmt.Sprintf("%q", "The ALIAS is omitted, because "+budget.Omission(m.aliasStopped))
+		view.Lanes[0].Fields = append(view.Lanes[0].Fields, model.Field{Name: "ALIAS_error", Value: reason, Kind: model.TLAValue})
+	}
+	return view
 }
 
 // explained is decided, but the witness of a TLA+ invariant names the conjunct that is
@@ -127,7 +167,10 @@ func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why
 		if n := len(path.Steps); n > 0 {
 			before = stateAt(path, n-1).Ptr()
 		}
-		if reason, location := m.Source.Explain(p.Name, before, path.Last().Ptr()); reason != "" {
+		var reason string
+		if stopped := m.optionally(func() { reason, location = m.Source.Explain(p.Name, before, path.Last().Ptr()) }); stopped != nil {
+			why.Text += "; the false conjunct is omitted, because " + budget.Omission(stopped)
+		} else if reason != "" {
 			return true, model.Witness{Text: reason}, location
 		}
 	}
@@ -144,11 +187,11 @@ func closeSourceLoop(m *executor, lasso *core.Lasso, f *File) error {
 		return cmp.Or(err, fmt.Errorf("traces: no step leads from the last state to state %d", lasso.Loop))
 	}
 	after := m.Describe(step.After.Ptr())
-	if alias := m.Source.Alias; alias != nil {
+	if m.Source.Alias != nil {
 		n := len(f.Steps)
-		f.Frame(n).View = alias(lasso.Last().Ptr(), step.After.Ptr())
+		f.Frame(n).View = m.alias(lasso.Last().Ptr(), step.After.Ptr())
 		f.Steps[n-1].Changes = Diff(f.Frame(n-1).View, f.Frame(n).View)
-		after = alias(step.After.Ptr(), lasso.Steps[lasso.Loop].After.Ptr())
+		after = m.alias(step.After.Ptr(), lasso.Steps[lasso.Loop].After.Ptr())
 	}
 	label := m.Source.Label(step.Action)
 	f.Loop.Action, f.Loop.Title, f.Loop.Ref, f.Loop.View = label.Text, label.Text, label.Location, &after

@@ -7,6 +7,7 @@ package traces
 // can match one frame. The replay follows all of them.
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -97,29 +98,32 @@ func (r *variableReplay) start() error {
 	if err != nil {
 		return err
 	}
-	starts := r.m.initialStates()
-	for n, s := range starts {
+	var last core.State
+	starts := 0
+	r.m.eachInitial(func(s core.State) bool {
 		variables := r.variables(s, recorded)
-		if n == 0 {
-			if err := checkDeclared(variables, recorded); err != nil {
-				return err
-			}
+		if last, starts = s, starts+1; starts == 1 {
+			err = checkDeclared(variables, recorded)
 		}
-		if agree(variables, recorded) {
-			r.candidates = append(r.candidates, candidate{core.Transition{After: s}, -1})
-			if len(variables) == len(recorded) {
-				break
-			}
+		if err != nil || !agree(variables, recorded) {
+			return err == nil
 		}
-	}
-	if len(r.candidates) > 0 {
-		return nil
+		r.candidates = append(r.candidates, candidate{core.Transition{After: s}, -1})
+		return !r.identifiesState(recorded)
+	})
+	if err != nil || len(r.candidates) > 0 {
+		return err
 	}
 	d := &Divergence{Kind: StartDiffers, Detail: "the trace's first state is not an initial state of the specification"}
-	if len(starts) == 1 {
-		r.describe(d, recorded, starts[0])
+	if starts == 1 {
+		r.describe(d, recorded, last)
 	}
 	return d
+}
+
+// identifiesState reports whether a replay needs only the first state that has the recorded values.
+func (r *variableReplay) identifiesState(recorded map[string]string) bool {
+	return len(recorded) == len(r.m.Source.Names) && r.m.Effects == nil
 }
 
 func checkDeclared(variables []model.Field, recorded map[string]string) error {
@@ -139,16 +143,14 @@ func (r *variableReplay) step(i int) error {
 	}
 	end, seen := len(r.candidates), map[core.State]bool{}
 	for n := r.latest; n < end; n++ {
-		steps, failure := r.m.successorsUntilError(r.candidates[n].step.After.Ptr())
-		if err == nil {
-			err = failure
-		}
-		for _, t := range steps {
-			if !seen[t.After] && sameLabel(r.m, t.Action, &r.f.Steps[i-1]) && agree(r.variables(t.After, recorded), recorded) {
-				seen[t.After] = true
-				r.candidates = append(r.candidates, candidate{t, n})
+		err = cmp.Or(err, r.m.eachSuccessor(r.candidates[n].step.After, func(t core.Transition) bool {
+			if seen[t.After] || !sameLabel(r.m, t.Action, &r.f.Steps[i-1]) || !agree(r.variables(t.After, recorded), recorded) {
+				return true
 			}
-		}
+			seen[t.After] = true
+			r.candidates = append(r.candidates, candidate{t, n})
+			return !r.identifiesState(recorded) && len(r.candidates) <= maxCandidates+i
+		}))
 		if len(r.candidates) > maxCandidates+i {
 			return fmt.Errorf("traces: step %d: more than %d states match the trace, because it lacks variables of the specification; "+
 				"check the specification to get a new trace", i, maxCandidates)
@@ -174,6 +176,9 @@ func sameLabel(m *executor, a model.Action, e *Event) bool {
 func (r *variableReplay) divergence(i int, recorded map[string]string) (d *Divergence) {
 	e, from := &r.f.Steps[i-1], r.candidates[r.latest].step.After.Ptr()
 	for _, move := range movesOf(r.m, from, e) {
+		if r.m.overBudget() {
+			break
+		}
 		other := &Divergence{Step: i, Action: e.Action, Kind: StateDiffers, Detail: "the action leads to a different state"}
 		if r.describe(other, recorded, move.After); d == nil || len(other.Changes) < len(d.Changes) {
 			d = other

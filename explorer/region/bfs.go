@@ -32,13 +32,14 @@ type collector struct {
 	distance  []int // by state: steps from an initial state or from the run
 }
 
-func newCollector(sys *core.System, o Options[core.Raw]) *collector {
+func newCollector(ctx context.Context, sys *core.System, o Options[core.Raw]) *collector {
+	sys.StopWith(ctx)
 	return &collector{sys: sys, stepper: sys.NewStepper(core.Forget), options: o, seen: sys.NewSet(), beyond: sys.NewSet()}
 }
 
 // ExploreSystem is Explore for an untyped model. It is for mc's own packages.
 func ExploreSystem(ctx context.Context, sys *core.System, o Options[core.Raw]) (*Region[core.State], error) {
-	c := newCollector(sys, o)
+	c := newCollector(ctx, sys, o)
 	err := c.stepper.Initial(func(st *core.Step) {
 		if st.Within() {
 			c.add(st.State, st.Normal(), -1, 0)
@@ -53,7 +54,7 @@ func ExploreSystem(ctx context.Context, sys *core.System, o Options[core.Raw]) (
 // AroundSystem is Around for an untyped model. It is for mc's own packages.
 func AroundSystem(ctx context.Context, sys *core.System, run *core.Lasso, o Options[core.Raw]) (*Region[core.State], error) {
 	o.MaxStates = max(o.MaxStates, run.States())
-	c := newCollector(sys, o)
+	c := newCollector(ctx, sys, o)
 	c.aroundRun = true
 	var numbers []int
 	if err := c.stepper.Guard(func() { numbers = c.addRun(run) }); err != nil {

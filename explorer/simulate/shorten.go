@@ -33,12 +33,10 @@ func (s *shortener) labelled(path *core.Path) *core.Path {
 	}
 	out := &core.Path{Start: path.Start}
 	for _, step := range path.Steps {
-		s.note(s.stepper.RuleSuccessors(int(step.Action.Rule), out.Last().Ptr(), func(st *core.Step) {
-			if s.sys.Equal(st.State, step.After.Ptr()) {
-				step.Action = st.Action
-				s.stepper.Abandon()
-			}
-		}))
+		labelled, found, err := s.stepper.FindStep(out.Last().Ptr(), step)
+		if s.note(err); found {
+			step = labelled
+		}
 		out.Steps = append(out.Steps, step)
 	}
 	return out
@@ -47,6 +45,10 @@ func (s *shortener) labelled(path *core.Path) *core.Path {
 // shorten removes ever shorter ranges of steps, starting with halves and from the
 // end, until every step is needed. It also removes steps that become disabled.
 func (s *shortener) shorten(path *core.Path) *core.Path {
+	if s.sys.SetInterrupt != nil {
+		s.sys.SetInterrupt(s.over)
+		defer s.sys.SetInterrupt(nil)
+	}
 	best := path
 	for size := len(path.Steps) / 2; size >= 1; {
 		less := s.removeRange(best, size)

@@ -1,9 +1,9 @@
 package core
 
-import "errors"
+import "mc/internal/budget"
 
 // ErrMemory reports that an evaluation needs more memory than System.LimitValues allows.
-var ErrMemory = errors.New("the memory limit was reached")
+var ErrMemory = budget.ErrMemory
 
 // Failure reports that an interpreted model could not evaluate an expression.
 // Unlike an [Error], it keeps the model's own error value.

@@ -67,6 +67,10 @@ type Source struct {
 	// Label returns the name and the arguments of an action of a labelled System.
 	Label func(a model.Action) Label
 
+	// StepsTo passes the labelled actions of a rule that lead from s to next to accept, until it
+	// returns true. It avoids listing the other successors, and ends silently at an evaluation error.
+	StepsTo func(s Ptr, rule int, next Ptr, accept func(model.Action) bool)
+
 	// NewScope returns a Scope with the definitions of the root module. Unless readFiles is
 	// set, its expressions cannot choose a file to read.
 	NewScope func(readFiles bool) Scope

@@ -21,6 +21,7 @@ import (
 	"time"
 	"unsafe"
 
+	"mc/internal/budget"
 	"mc/internal/wording"
 	"mc/model"
 )
@@ -97,6 +98,8 @@ type System struct {
 	OpenCollections bool
 	// LoadTime is the time that preparing the model took. It counts against a timeout.
 	LoadTime time.Duration
+	// Budget, if set, limits replays and explanations. A search has its own context and limits.
+	Budget *budget.Budget
 
 	// Digest, if set, appends bytes to buf that identify s in every process. A model
 	// needs it if the bytes of a state vary between runs.
@@ -198,7 +201,7 @@ func (sys *System) ForWorker() *System {
 		return sys
 	}
 	worker := *sys.NewWorker()
-	worker.NewWorker = sys.NewWorker
+	worker.NewWorker, worker.Budget = sys.NewWorker, sys.Budget
 	return &worker
 }
 

@@ -15,6 +15,8 @@ import (
 const (
 	// maxDisabled limits the instances of one action that get an explanation.
 	maxDisabled = 50
+	// maxInstances is the number of instances after which an instanceSet adds only the nearest misses.
+	maxInstances = 5000
 	// maxOperands limits the operands whose values an explanation shows.
 	maxOperands = 6
 )
@@ -23,37 +25,70 @@ const (
 // the number of instances that it omits. After an error, the list ends at the failing action.
 func (w *worker) disabled(s core.Ptr) (list []core.Disabled, omitted int, err error) {
 	quiet := &worker{spec: w.spec, stop: w.stop, muted: true}
-	attempts, err := quiet.machine(0).Attempts(w.state(s))
-	type instance struct {
-		label   core.Label
-		attempt eval.Attempt
+	set := &instanceSet{w: quiet, byKey: map[instanceKey]*eval.Attempt{}, actions: make([]nearestMisses, len(w.spec.rules))}
+	err = quiet.machine(0).Attempts(w.state(s), set.add)
+	instances := slices.DeleteFunc(set.list, func(a *eval.Attempt) bool { return a.Enabled || a.False == nil })
+	nearest := slices.SortedStableFunc(slices.Values(instances), func(a, b *eval.Attempt) int { return b.Passed - a.Passed })
+	count, kept := map[int]int{}, map[*eval.Attempt]bool{}
+	for _, a := range nearest {
+		count[a.Action]++
+		kept[a] = count[a.Action] <= maxDisabled
 	}
-	var instances []*instance
-	byLabel := map[string]*instance{} // An action can have several alternatives with one label.
-	for _, a := range attempts {
-		label := quiet.labelOf(a.Step)
-		switch known := byLabel[label.Text]; {
-		case known == nil:
-			byLabel[label.Text] = &instance{label, a}
-			instances = append(instances, byLabel[label.Text])
-		case !known.attempt.Enabled && (a.Enabled || a.Passed > known.attempt.Passed):
-			known.attempt = a
+	slices.SortStableFunc(instances, func(a, b *eval.Attempt) int { return a.Action - b.Action })
+	for _, a := range instances {
+		if kept[a] {
+			list = append(list, quiet.explainAttempt(quiet.labelOf(a.Step), *a, w.state(s)))
 		}
 	}
-	instances = slices.DeleteFunc(instances, func(i *instance) bool { return i.attempt.Enabled || i.attempt.False == nil })
-	nearest := slices.SortedStableFunc(slices.Values(instances), func(a, b *instance) int { return b.attempt.Passed - a.attempt.Passed })
-	count, kept := map[int]int{}, map[*instance]bool{}
-	for _, i := range nearest {
-		count[i.attempt.Action]++
-		kept[i] = count[i.attempt.Action] <= maxDisabled
+	return list, set.dropped + len(instances) - len(list), publicError(err)
+}
+
+// instanceSet collects the instances of actions in bounded memory. An instance can have
+// several alternatives, of which the set keeps the one that gets furthest.
+type instanceSet struct {
+	w       *worker
+	list    []*eval.Attempt
+	byKey   map[instanceKey]*eval.Attempt
+	actions []nearestMisses
+	dropped int // the disabled alternatives that are not in list
+}
+
+type instanceKey struct{ name, args string }
+
+// nearestMisses counts the instances of an action that have the most true conjuncts.
+type nearestMisses struct {
+	passed, count int
+	closed        bool // An enabled instance was dropped, and a later alternative might belong to it.
+}
+
+func (s *instanceSet) add(a eval.Attempt) {
+	args := make([]value.Value, len(a.Args))
+	for i, arg := range a.Args {
+		args[i] = s.w.expandSmallSet(arg.Value)
 	}
-	slices.SortStableFunc(instances, func(a, b *instance) int { return a.attempt.Action - b.attempt.Action })
-	for _, i := range instances {
-		if kept[i] {
-			list = append(list, quiet.explainAttempt(i.label, i.attempt, w.state(s)))
+	key, nearest := instanceKey{a.Name, stateKey(args)}, &s.actions[a.Action]
+	if known := s.byKey[key]; known != nil {
+		if !known.Enabled && (a.Enabled || a.Passed > known.Passed) {
+			*known = a
 		}
+		return
 	}
-	return list, len(instances) - len(list), publicError(err)
+	if !a.Enabled && a.Passed > nearest.passed {
+		nearest.passed, nearest.count = a.Passed, 0
+	}
+	isNearest := !a.Enabled && a.Passed == nearest.passed
+	if isNearest {
+		nearest.count++
+	}
+	switch {
+	case len(s.list) < maxInstances, isNearest && nearest.count <= maxDisabled && !nearest.closed:
+		s.byKey[key] = new(a)
+		s.list = append(s.list, s.byKey[key])
+	case a.Enabled:
+		nearest.closed = true
+	default:
+		s.dropped++
+	}
 }
 
 func (w *worker) explainAttempt(label core.Label, a eval.Attempt, state eval.State) core.Disabled {

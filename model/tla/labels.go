@@ -71,6 +71,14 @@ func (w *worker) labelledNext(s core.Ptr, emit func(model.Action, core.Ptr)) err
 	return cmp.Or(tooLong, err)
 }
 
+// stepsTo implements core.Source.StepsTo.
+func (w *worker) stepsTo(s core.Ptr, rule int, next core.Ptr, accept func(model.Action) bool) {
+	defer w.endExpansion()
+	_ = w.beginExpansion().DescribeTo(w.state(s), rule, w.state(next), func(step eval.Step) bool {
+		return !accept(w.spec.labels.add(uint16(rule), w.labelOf(step)))
+	})
+}
+
 // keepArguments records the whole arguments of an action, if the worker keeps them.
 func (w *worker) keepArguments(a model.Action, step eval.Step) error {
 	if !w.keeps || w.spec.labels.arguments(a) != nil {

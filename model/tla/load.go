@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/tla/internal/eval"
@@ -97,7 +98,7 @@ func Load(path string, o Options) (*Spec, error) {
 	}
 	resolved, scope, err := resolve.LoadWithScope(selected)
 	if o.Context != nil && o.Context.Err() != nil {
-		return nil, o.Context.Err()
+		return nil, budget.Err(o.Context)
 	}
 	if err != nil {
 		return nil, publicError(err)
@@ -105,9 +106,12 @@ func Load(path string, o Options) (*Spec, error) {
 	var loaded atomic.Bool
 	defer loaded.Store(true)
 	s := &Spec{path: path, options: o, resolved: resolved, scope: scope}
+	if o.Context != nil {
+		s.budget = budget.From(o.Context)
+	}
 	err = s.compile(func() bool { return !loaded.Load() && o.Context != nil && o.Context.Err() != nil })
 	if o.Context != nil && o.Context.Err() != nil {
-		return nil, o.Context.Err()
+		return nil, budget.Err(o.Context)
 	}
 	if err != nil {
 		return nil, publicError(err)

@@ -12,6 +12,7 @@ import (
 	"mc/explorer"
 	"mc/internal/core"
 	"mc/model"
+	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/flattest"
 )
 
@@ -24,7 +25,8 @@ func TestAttemptsAgreeWithNext(t *testing.T) {
 			var want []string
 			err := sys.Next()(s.Ptr(), func(a model.Action, _ core.Ptr) { want = append(want, sys.Text(a)) })
 			w := &worker{spec: spec}
-			attempts, observedErr := w.machine(0).Attempts(spec.state(s.Ptr()))
+			var attempts []eval.Attempt
+			observedErr := w.machine(0).Attempts(spec.state(s.Ptr()), func(a eval.Attempt) { attempts = append(attempts, a) })
 			if err != nil || observedErr != nil {
 				if err == nil {
 					t.Errorf("only the observed relation fails: %v", observedErr)

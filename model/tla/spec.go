@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/tla/internal/effect"
@@ -25,6 +26,7 @@ type Spec struct {
 	scope    resolve.Scope
 	program  *eval.Program
 	loadTime time.Duration
+	budget   *budget.Budget // of the command that loaded the specification; may be nil
 
 	rules  []core.Rule
 	labels labelTable

@@ -25,7 +25,7 @@ func (w *worker) system() *core.System {
 	sys.SideData, sys.Digest = s.program.Table(), w.digest
 	sys.LimitCaches, sys.LimitValues, sys.LoadTime = s.program.LimitCaches, s.program.Table().SetLimit, s.loadTime
 	sys.View, sys.Render, sys.Source = w.describe, w.render, w.source()
-	sys.Init = w.initialStates
+	sys.Init, sys.Budget = w.initialStates, s.budget
 	if sys.Unportable = s.unportable(); sys.Unportable == "" {
 		sys.NewCopy, sys.NewCodec = s.newCopy, w.newCodec
 	}
@@ -95,7 +95,7 @@ func (w *worker) source() *core.Source {
 	s := w.spec
 	out := &core.Source{
 		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set, LikeTLC: s.options.LikeTLC,
-		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label,
+		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label, StepsTo: w.stepsTo,
 		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, Outline: s.outline, Subactions: w.subactions, Prove: s.prove,
 		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables,
 		UseLabels: func(sys *core.System) {

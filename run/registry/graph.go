@@ -7,6 +7,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/region"
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/report/graph"
@@ -64,7 +65,7 @@ func (e *entry) GraphAround(ctx context.Context, f *traces.File, steps, most int
 // fault is an error of the model, unless the work was given up.
 func (e *entry) fault(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
-		return ctx.Err()
+		return budget.Err(ctx)
 	}
 	if errors.As(err, new(*core.Error)) || errors.As(err, new(*core.Failure)) {
 		return publicError(err)

@@ -21,6 +21,8 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	if err != nil {
 		return nil, err
 	}
+	m, stop := startBudget(ctx, m, o.Timeout, o.Memory)
+	defer stop()
 	r, err := simulate.WalkSystem(ctx, m, o)
 	if err != nil {
 		return nil, withTrace(m, job, notable(settings), err)

@@ -8,9 +8,12 @@ package limit
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"mc/internal/budget"
 )
 
 // Kind identifies a limit. Run directories store these numbers.
@@ -170,8 +173,8 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 		timeout = time.After(c.TimeLeft())
 	}
 	done, interrupted := make(chan struct{}), ctx.Done()
-	halt := func(kind Kind) {
-		c.HaltAt(kind)
+	halt := func(why Reason) {
+		c.Halt(why)
 		if w.Grace >= 0 && abort == nil {
 			abort = time.After(w.Grace)
 		}
@@ -186,9 +189,9 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 				return
 			case <-interrupted:
 				interrupted = nil
-				halt(Interrupt)
+				halt(reasonFor(ctx))
 			case <-timeout:
-				halt(Time)
+				halt(c.At(Time))
 			case <-abort:
 				c.Abort()
 			case now := <-tick.C:
@@ -201,5 +204,17 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 	return func() {
 		close(done)
 		watcher.Wait()
+	}
+}
+
+// reasonFor returns why ctx has ended: a limit of the command's budget, or an interrupt.
+func reasonFor(ctx context.Context) Reason {
+	switch exceeded, ok := errors.AsType[*budget.Exceeded](budget.Err(ctx)); {
+	case !ok:
+		return Reason{Kind: Interrupt}
+	case exceeded.Time > 0:
+		return Reason{Time, uint64(exceeded.Time)}
+	default:
+		return Reason{Memory, exceeded.Memory}
 	}
 }

@@ -3,7 +3,8 @@ package machine
 import (
 	"io/fs"
 	"math"
-	"runtime/debug"
+
+	"mc/internal/budget"
 )
 
 // Room is memory that a process may still take.
@@ -28,7 +29,7 @@ const none = math.MaxUint64
 // is. Root holds the files of the system, from / on.
 func Memory(root fs.FS) (least Room, known bool) {
 	least.Bytes = none
-	rooms := append(ofSystem(root), ofRuntime(debug.SetMemoryLimit(-1))...)
+	rooms := append(ofSystem(root), ofRuntime(budget.RuntimeLimit())...)
 	for _, r := range rooms {
 		if r.Bytes < least.Bytes {
 			least = r

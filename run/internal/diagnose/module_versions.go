@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/tlatext"
 	"mc/model"
 	"mc/run/internal/expression"
@@ -20,11 +20,8 @@ import (
 // versionsOperator is the definition that maps the name of each version to the values of its constants.
 const versionsOperator = "ProtocolVersions"
 
-// moduleTime limits the evaluation of versionsOperator, and the search after a replay.
-const moduleTime = 20 * time.Second
-
 // ModuleVersion returns the constants that select a named version of a TLA+ specification.
-// The error is a *registry.NoVariant.
+// The error is a *registry.NoVariant, unless the budget has ended.
 func ModuleVersion(entry registry.Entry, name string) (map[string]string, error) {
 	sys := registry.Module(entry).System()
 	refuse := func(format string, args ...any) (map[string]string, error) {
@@ -34,12 +31,14 @@ func ModuleVersion(entry registry.Entry, name string) (map[string]string, error)
 	if !sys.Source.Defines(versionsOperator) {
 		return refuse("%s has no named versions; name a .tla file, or add a definition such as %s", sys.Name, example)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), moduleTime)
-	defer cancel()
+	ctx := sys.Budget.Context()
 	e, text := expression.New(sys, false), ""
 	x, err := e.Compile(versionsOperator)
 	if err == nil {
 		text, err = e.Value(ctx, x, 0)
+	}
+	if stopped := budget.Err(ctx); stopped != nil {
+		return nil, stopped
 	}
 	if err != nil {
 		cause, _, _ := strings.Cut(err.Error(), "\n")
@@ -81,8 +80,10 @@ func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Compari
 	}
 	module, name := registry.Module(changed), f.Property.Name
 	symmetry := f.Symmetry && f.Loop == nil && module.Symmetry() != ""
+	ctx, stop := budget.StartOptional(ctx)
+	defer stop()
 	out, err := changed.Check(ctx, registry.Job{Without: f.Without, Options: explorer.Options{
-		Timeout: moduleTime, Symmetry: symmetry, Check: []string{name}, MaxStates: mostStates}})
+		Memory: budget.Memory(ctx) / 2, Symmetry: symmetry, Check: []string{name}, MaxStates: mostStates}})
 	search := "A separate search under " + c.Label(1)
 	switch {
 	case err != nil:

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/stateview"
 )
@@ -65,15 +66,15 @@ func (e *Evaluator) Value(ctx context.Context, x *core.Expression, step int) (st
 		states[i] = e.States[at].Ptr()
 	}
 	if ctx.Err() != nil {
-		return "", ctx.Err()
+		return "", budget.Err(ctx)
 	}
-	e.sys.SetInterrupt(func() bool { return ctx.Err() != nil })
+	e.sys.StopWith(ctx)
 	if follows {
 		x.Follow(e.States[:step+2-count])
 	}
 	text, err := x.Value(states[0], states[1])
 	if err != nil && ctx.Err() != nil {
-		return "", ctx.Err()
+		return "", budget.Err(ctx)
 	}
 	return text, err
 }

@@ -4,6 +4,7 @@ package prove
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/proof"
 	"mc/internal/proofjson"
@@ -35,8 +37,7 @@ func (r *Report) addFailure(sys *core.System, f proof.Failure[core.State]) {
 	}
 	if len(f.States) > 1 {
 		x.next = sys.Source.Variables(f.States[1].Ptr())
-		if step, err := findStep(sys, f.States[0], f.Action, x.next); err == nil {
-			label := sys.Source.Label(step.Action)
+		if label, found := r.labelOf(sys, f); found {
 			out.Step, out.StepAt = label.Text, label.Location
 		}
 	}
@@ -55,16 +56,39 @@ func (r *Report) addFailure(sys *core.System, f proof.Failure[core.State]) {
 	r.Failures, r.examples = append(r.Failures, out), append(r.examples, x)
 }
 
+// labelOf finds the arguments of the step of f. If that exceeds the budget, it adds a warning.
+func (r *Report) labelOf(sys *core.System, f proof.Failure[core.State]) (label core.Label, found bool) {
+	if r.labelsStopped != nil {
+		return label, false
+	}
+	r.labelsStopped = sys.Optionally(func() {
+		for i, rule := range sys.Rules {
+			if rule.Name == f.Action && !found {
+				sys.Source.StepsTo(f.States[0].Ptr(), i, f.States[1].Ptr(), func(a model.Action) bool {
+					label, found = sys.Source.Label(a), true
+					return true
+				})
+			}
+		}
+	})
+	if r.labelsStopped != nil {
+		r.Warnings = append(r.Warnings, "the arguments of some steps are omitted, because "+budget.Omission(r.labelsStopped))
+	}
+	return label, found && r.labelsStopped == nil
+}
+
 // findStep returns a step of the named action from s to the state with the given variables.
+// It lists the steps as a replay does.
 func findStep(sys *core.System, s core.State, action string, next []model.Field) (found core.Transition, err error) {
-	ok := false
-	err = sys.NewStepper(core.Exact).Successors(s.Ptr(), func(step *core.Step) {
-		if !ok && sys.Rules[step.Action.Rule].Name == action && maps.Equal(valuesOf(sys.Source.Variables(step.State)), valuesOf(next)) {
+	ok, stepper := false, sys.NewStepper(core.Exact)
+	err = stepper.Successors(s.Ptr(), func(step *core.Step) {
+		if sys.Rules[step.Action.Rule].Name == action && maps.Equal(valuesOf(sys.Source.Variables(step.State)), valuesOf(next)) {
 			found, ok = core.Transition{Action: step.Action, After: sys.State(step.State)}, true
+			stepper.Abandon()
 		}
 	})
 	switch {
-	case ok: // The error of another action is a failure of its own.
+	case ok:
 		return found, nil
 	case err != nil:
 		return found, fmt.Errorf("a replay cannot list the steps from its state: %w", err)
@@ -121,24 +145,31 @@ func (r *Report) Trace(i int) (f *traces.File, err error) {
 	if r.examples[i].state == nil {
 		return nil, nil
 	}
+	ctx, stop := r.resumeBudget()
+	defer stop()
+	ctx, stopOptional := budget.StartOptional(ctx)
+	defer stopOptional()
 	// A trace names its property by a definition, and a lemma need not be one.
 	if failure.Error == "" {
 		for _, property := range slices.Concat([]string{failure.Formula}, r.Inductive) {
-			if f, err = r.record(i, property); err == nil && f.Property.Witness != "" {
+			if f, err = r.record(ctx, i, property); err == nil && f.Property.Witness != "" {
 				return f, nil
 			}
 		}
 	}
-	if f, err = r.record(i, ""); err != nil {
+	if f, err = r.record(ctx, i, ""); err != nil {
+		if stopped := budget.Err(ctx); stopped != nil {
+			err = errors.New(budget.Omission(stopped))
+		}
 		return nil, fmt.Errorf("cannot save the example of failure %d as a trace: %w", i+1, err)
 	}
 	return f, nil
 }
 
 // record records the example of failure i as a violation of property, which may be "".
-func (r *Report) record(i int, property string) (*traces.File, error) {
+func (r *Report) record(ctx context.Context, i int, property string) (*traces.File, error) {
 	failure, x, spec := r.Failures[i], r.examples[i], r.request.Spec
-	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: maps.Clone(spec.Set), Check: []string{}}
+	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: maps.Clone(spec.Set), Check: []string{}, Context: ctx}
 	meta := traces.Meta{MC: r.MC, Spec: traces.Spec{Name: spec.Name, Title: headline(failure)}, Constants: r.Constants,
 		Property: property, Verdict: model.Inconclusive}
 	if failure.Obligation != proofjson.Initiation {
@@ -157,6 +188,7 @@ func (r *Report) record(i int, property string) (*traces.File, error) {
 		return nil, err
 	}
 	sys, path := module.System().Labelled(), new(core.Path)
+	sys.StopWith(ctx)
 	same := false
 	err = sys.NewStepper(core.Exact).Initial(func(s *core.Step) {
 		path.Start, same = sys.State(s.State), maps.Equal(valuesOf(sys.Source.Variables(s.State)), failure.State)

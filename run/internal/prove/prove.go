@@ -14,11 +14,14 @@ import (
 	"slices"
 	"time"
 
+	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/proof"
 	"mc/internal/proofjson"
 	"mc/model"
 	"mc/model/tla"
+	"mc/report"
 	"mc/run/specfile"
 	"mc/run/verdict"
 )
@@ -52,6 +55,9 @@ type Report struct {
 	source   *core.Source
 	examples []example // for each of Document.Failures
 	caveat   string    // why a complete proof does not exit with 0
+
+	resumeBudget  func() (_ context.Context, stop func()) // starts what is left of the budget of the proof
+	labelsStopped error                                   // why the remaining steps lack their arguments
 }
 
 // NotAModule returns the error for a model in Go.
@@ -86,29 +92,46 @@ func Refuse(s *specfile.Spec) error {
 func Run(ctx context.Context, q Request) (*Report, error) {
 	sys := q.Module.System()
 	began := time.Now()
-	w := startWatch(ctx, q)
-	result, err := sys.Source.Prove(proof.Options{Context: w.ctx, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
-		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: w.advance})
-	stopped := context.Cause(w.ctx)
-	w.stop()
-	if err != nil && stopped != nil && (errors.Is(err, stopped) || errors.Is(err, context.Canceled)) {
+	limits := budget.Limits{Time: q.Spec.Limits.Time, Spent: sys.LoadTime, Memory: cmp.Or(uint64(q.Spec.Limits.Memory), explorer.DefaultMemory().Bytes)}
+	limited, stop := budget.Start(ctx, limits)
+	defer stop()
+	advance, stopProgress := reportProgress(q.Progress)
+	result, err := sys.Source.Prove(proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
+		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance})
+	stopProgress()
+	stopped := context.Cause(limited)
+	if err != nil && stopped != nil && (errors.Is(err, stopped) || errors.Is(err, limited.Err())) {
 		result, err = &proof.Result[core.State]{Stopped: stopped}, nil
 	}
 	if err != nil {
 		return nil, err
 	}
-	if result.Stopped != nil && ctx.Err() != nil {
+	if exceeded, ok := errors.AsType[*budget.Exceeded](result.Stopped); ok {
+		result.Stopped = q.Flags.withRemedy(exceeded)
+	} else if result.Stopped != nil && ctx.Err() != nil {
 		result.Stopped = errInterrupted
 	}
-	r := newReport(q, result)
+	r := newReport(q, sys.WithBudget(limited).Labelled(), result)
+	r.resumeBudget = func() (context.Context, func()) {
+		limits.Spent = sys.LoadTime + time.Since(began)
+		return budget.Start(ctx, limits)
+	}
 	r.Seconds = time.Since(began).Seconds()
 	return r, nil
 }
 
 var errInterrupted = errors.New("interrupted")
 
-func newReport(q Request, result *proof.Result[core.State]) *Report {
-	sys := q.Module.System().Labelled()
+// withRemedy describes the limit that stopped a proof.
+func (f Flags) withRemedy(e *budget.Exceeded) error {
+	if e.Time > 0 {
+		return fmt.Errorf("the time limit of %v ended; raise %s, or use smaller constants or bounds", e.Time, f.Timeout)
+	}
+	return fmt.Errorf("the memory limit of %v was reached; raise %s, or use fewer workers, smaller constants or smaller bounds", report.Size(e.Memory), f.Memory)
+}
+
+// newReport describes a result. sys is labelled.
+func newReport(q Request, sys *core.System, result *proof.Result[core.State]) *Report {
 	r := &Report{request: q, source: sys.Source, Document: proofjson.Document{
 		Schema: proofjson.Schema, MC: q.Version, Spec: q.Spec.Name, Title: q.Spec.Title,
 		Module: sys.Source.Module, Config: sys.Source.Config, Constants: q.Module.Constants(), Inductive: q.Inductive,

@@ -52,7 +52,7 @@ func TestIncompleteProofNeverPasses(t *testing.T) {
 		{proof.Result[core.State]{Stopped: unsupported, Vacuous: true, Failures: failure}, verdict.Safety},
 	} {
 		c.result.Invariants = []proof.Invariant{{Formula: proof.Formula{Name: "Implied"}, Implied: proof.Holds}}
-		r := newReport(q, &c.result)
+		r := newReport(q, q.Module.System().Labelled(), &c.result)
 		if r.Code != c.want {
 			t.Errorf("%+v: got exit code %d, want %d", c.result, r.Code, c.want)
 		}
@@ -83,7 +83,7 @@ func manyFailures(t *testing.T, actions int) *Report {
 		result.Failures = append(result.Failures, proof.Failure[core.State]{Obligation: proof.Consecution, Action: a.Name,
 			Formula: result.Lemmas[i%lemmas].Name, States: states[i : i+2], Reason: "x < 0 is false"})
 	}
-	return newReport(q, &result)
+	return newReport(q, q.Module.System().Labelled(), &result)
 }
 
 func TestManyFailuresFitATerminal(t *testing.T) {

@@ -74,6 +74,13 @@ func (g *generator) assignment(n *node, p position, next testCode) testCode {
 		if n.op == ir.SubsetEq {
 			set = m.heap.PowerSet(set)
 		}
+		if i := index - width; m.wanted != nil && !p.enabled && 0 <= i && i < len(m.next) {
+			*variable = m.wanted.successor[i]
+			more := !m.at(n).Member(*variable, set) || next(m)
+			*variable = value.None
+			m.retract()
+			return more
+		}
 		it := m.at(n).Iter(set)
 		r := m.beginRegion()
 		for *variable = it.Next(); *variable != value.None && next(m); *variable = it.Next() {

@@ -69,6 +69,9 @@ func (m *Machine) arguments(entries []*environment, codes []valueCode) (args []N
 func (g *generator) step(n *node, p position, next testCode) testCode {
 	body, step := g.action(n.args[0], p, next), g.stepCode(n)
 	return func(m *Machine) bool {
+		if m.wanted != nil && m.wanted.action != step.action {
+			return true
+		}
 		m.step = step
 		return body(m)
 	}
@@ -76,6 +79,27 @@ func (g *generator) step(n *node, p position, next testCode) testCode {
 
 // Describe is like Next, but it is slower and describes each step.
 func (m *Machine) Describe(s State, yield func(step Step, successor State) bool) error {
+	return m.nextPlain(s, func(_ int, successor State) bool { return yield(m.describe(m.step), successor) })
+}
+
+// wantedStep restricts an enumeration to one action and one successor.
+type wantedStep struct {
+	action    int
+	successor State
+}
+
+// DescribeTo is like Describe for the steps of one action from s to t. It skips
+// the other actions, and tests x' \in S without listing S.
+func (m *Machine) DescribeTo(s State, action int, t State, yield func(Step) bool) error {
+	m.wanted = &wantedStep{action, t}
+	defer func() { m.wanted = nil }()
+	return m.nextPlain(s, func(taken int, successor State) bool {
+		return taken != action || !slices.Equal(successor, t) || yield(m.describe(m.step))
+	})
+}
+
+// nextPlain is Next without optimizations.
+func (m *Machine) nextPlain(s State, yield func(int, State) bool) error {
 	if m.program.next == nil {
 		return nil
 	}
@@ -83,7 +107,7 @@ func (m *Machine) Describe(s State, yield func(step Step, successor State) bool)
 	if err != nil {
 		return err
 	}
-	m.yield = func(_ int, successor State) bool { return yield(m.describe(m.step), successor) }
+	m.yield = yield
 	_, err = m.execute(u, u.test, s, nil)
 	return err
 }

@@ -65,8 +65,9 @@ type Machine struct {
 	stack      []*activation
 	lambda     *lambda
 	step       *stepCode
-	next       State // bank 1
-	successor  State // the copy of next that yield receives
+	next       State       // bank 1
+	successor  State       // the copy of next that yield receives
+	wanted     *wantedStep // set during DescribeTo
 	result     value.Value
 	yield      func(action int, successor State) bool
 	inCallback bool

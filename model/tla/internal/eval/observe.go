@@ -138,7 +138,8 @@ type observer struct {
 	// Only Machine.Attempts uses the remaining fields.
 	explain    bool
 	current    *Attempt // nil outside an action
-	attempts   []Attempt
+	visit      func(Attempt)
+	entered    []bool          // by action
 	unentered  map[int]Attempt // for each action, the first reason for skipping it
 	successors int
 }
@@ -207,7 +208,8 @@ func (g *generator) observedStep(n *node, p position, next testCode) testCode {
 		o.current = &a
 		more := body(m)
 		a.Enabled = o.successors > before
-		o.current, o.attempts = nil, append(o.attempts, a)
+		o.current, o.entered[a.Action] = nil, true
+		o.visit(a)
 		return more
 	}
 }
@@ -244,27 +246,24 @@ func (m *Machine) Count(s State, counters []uint64) error {
 	return m.observe(s, observer{counts: counters}, func(int, State) bool { return true })
 }
 
-// Attempts evaluates the next-state relation in s, and returns what became of each instance of
+// Attempts evaluates the next-state relation in s, and visits what became of each instance of
 // each action. An action without an instance has one Attempt without arguments, whose False is
-// the quantifier or guard around the action. After an error, the list is incomplete.
-func (m *Machine) Attempts(s State) ([]Attempt, error) {
+// the quantifier or guard around the action. After an error, some instances are missing.
+func (m *Machine) Attempts(s State, visit func(Attempt)) error {
 	defer m.mute()()
-	err := m.observe(s, observer{explain: true, unentered: map[int]Attempt{}}, func(int, State) bool {
+	entered, unentered := make([]bool, len(m.program.actions)), map[int]Attempt{}
+	err := m.observe(s, observer{explain: true, visit: visit, entered: entered, unentered: unentered}, func(int, State) bool {
 		m.observer.successors++
 		return true
 	})
-	attempts, unentered := m.observer.attempts, m.observer.unentered
 	m.observer = observer{}
-	for _, a := range attempts {
-		delete(unentered, a.Action)
-	}
 	for i, action := range m.program.actions {
-		if a, found := unentered[i]; found && err == nil {
+		if a, found := unentered[i]; found && !entered[i] && err == nil {
 			a.Step = Step{Action: i, Name: action.Name, Span: action.Span}
-			attempts = append(attempts, a)
+			visit(a)
 		}
 	}
-	return attempts, err
+	return err
 }
 
 func (m *Machine) observe(s State, o observer, yield func(int, State) bool) error {

@@ -118,3 +118,23 @@ func TestCancellationEndsAHardSearch(t *testing.T) {
 		t.Errorf("Solve returned %v, want %v", err, cause)
 	}
 }
+
+// afterConflict is a context that ends with the first conflict of a solver.
+type afterConflict struct {
+	context.Context
+	solver *Solver
+}
+
+func (c afterConflict) Err() error {
+	if c.solver.conflicts > 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+func TestCancellationNeedsNoFurtherConflict(t *testing.T) {
+	s := pigeons(20)
+	if _, err := s.Solve(afterConflict{context.Background(), s}); err == nil || s.conflicts != 1 {
+		t.Errorf("Solve returned %v after %d conflicts", err, s.conflicts)
+	}
+}

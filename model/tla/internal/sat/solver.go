@@ -32,7 +32,6 @@ const (
 const (
 	noLiteral = ^Literal(0)
 
-	pollConflicts    = 256  // conflicts between two checks for cancellation
 	restartConflicts = 20   // the least number of conflicts between two restarts
 	restartMargin    = 1.15 // a restart needs this ratio of recent to average glue
 	firstReduction   = 2000 // conflicts before learned clauses are first deleted
@@ -111,15 +110,15 @@ func (s *Solver) Solve(ctx context.Context, assumptions ...Literal) (bool, error
 	}
 	defer s.backtrack(0)
 	for restartAt := s.conflicts + restartConflicts; !s.refuted; {
+		if ctx.Err() != nil { // In a large formula, a few conflicts can take seconds.
+			return false, context.Cause(ctx)
+		}
 		if conflict := s.propagate(); conflict != noClause {
 			if len(s.levels) == 0 {
 				s.refuted = true
 				break
 			}
 			s.learn(conflict)
-			if s.conflicts%pollConflicts == 0 && ctx.Err() != nil {
-				return false, context.Cause(ctx)
-			}
 			continue
 		}
 		var next Literal
