@@ -27,11 +27,12 @@ func Check[S comparable](ctx context.Context, m *model.Model[S], opt Options) (*
 // evaluates each postcondition of a specification once, whatever Options.Check selects. Their
 // results follow those of the selected properties, and count in the verdict.
 func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+	began := time.Now()
 	r, err := runSearch(ctx, m, opt)
 	if err != nil {
 		return nil, err
 	}
-	if err := addPostconditions(ctx, m, opt, r); err != nil {
+	if err := addPostconditions(ctx, m, opt, r, time.Since(began)); err != nil {
 		return nil, err
 	}
 	return r, nil

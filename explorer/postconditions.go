@@ -4,7 +4,10 @@ package explorer
 
 import (
 	"context"
+	"time"
 
+	"mc/explorer/internal/limit"
+	"mc/internal/budget"
 	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
@@ -14,17 +17,16 @@ import (
 //
 // A postcondition describes a complete search, and a violation that ends the check takes
 // precedence over its failure. TLC also treats a search that its time limit stopped as complete.
-func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Result[core.State]) error {
+func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Result[core.State], spent time.Duration) error {
 	if m.Source == nil || m.Source.Conclude == nil || conclude.IsAuxiliary(ctx) {
 		return nil
 	}
-	summary := summarize(m, r)
-	summary.Cancelled = func() bool { return ctx.Err() != nil }
+	results, stopped := m.Conclude(ctx, budget.Limits{Time: opt.Timeout, Spent: spent, Memory: r.Memory.Bytes}, summarize(m, r))
 	preceded := !opt.KeepGoing && !opt.Continue && r.Verdict == model.Violated
 	mayFail := !preceded && (r.Complete || m.Source.LikeTLC && r.Cut.By(Timeout))
-	for _, result := range m.Source.Conclude(summary) {
+	for _, result := range results {
 		p := PropertyResult[core.State]{Name: result.Name, Kind: model.Always, Postcondition: true}
-		failed, aborted := result.Err != nil || result.Failure != "", mayFail && result.Err != nil && ctx.Err() != nil
+		failed, aborted := result.Err != nil || result.Failure != "", mayFail && result.Err != nil && stopped != nil
 		switch {
 		case !failed || !mayFail || aborted:
 			record := conclude.Record{Complete: r.Complete, Restriction: r.Restriction, Drawn: m.Source.Draws,
@@ -35,8 +37,8 @@ func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Resu
 		default:
 			p.Verdict, p.Witness = model.Violated, result.Failure
 		}
-		if aborted && !r.Cut.By(Interrupted) {
-			r.Cut.Reasons = append(r.Cut.Reasons, Reason{Kind: Interrupted})
+		if reason := reasonOf(limit.ReasonFor(stopped)); aborted && !r.Cut.By(reason.Kind) {
+			r.Cut.Reasons = append(r.Cut.Reasons, reason)
 		}
 		r.Properties = append(r.Properties, p)
 	}

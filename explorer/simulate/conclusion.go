@@ -3,9 +3,11 @@ package simulate
 // This file completes the result of a simulation after its last walk.
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"mc/internal/budget"
 	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
@@ -20,14 +22,14 @@ func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result
 		return nil
 	}
 	summary := core.Summary{Status: core.Status{Generated: r.Walks + r.Steps, Traces: r.Walks}}
-	summary.Cancelled = func() bool { return ctx.Err() != nil }
 	if m.Effects != nil {
 		summary.Status, _ = m.Effects.Ended()
 	}
 	if i := slices.IndexFunc(r.Properties, isViolation); i >= 0 {
 		summary.Counterexample = &core.Lasso{Path: *r.Properties[i].Short}
 	}
-	for _, result := range m.Source.Conclude(summary) {
+	results, _ := m.Conclude(ctx, budget.Limits{Time: o.Timeout, Spent: r.Elapsed, Memory: cmp.Or(o.Memory, budget.Memory(m.Budget.Context()))}, summary)
+	for _, result := range results {
 		switch {
 		case summary.Counterexample != nil && (!o.KeepGoing || m.Source.LikeTLC && r.Walks == 0):
 		case result.Err != nil && ctx.Err() != nil:

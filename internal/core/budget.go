@@ -4,6 +4,7 @@ package core
 
 import (
 	"context"
+	"time"
 
 	"mc/internal/budget"
 )
@@ -41,4 +42,26 @@ func (sys *System) Optionally(explain func()) (stopped error) {
 	}
 	explain()
 	return stopped
+}
+
+// Conclude evaluates the postconditions within what a search has left of its limits. If the budget
+// ends an evaluation, the Err of that result is stopped. A search often uses all of its time, so
+// the postconditions may exceed the limit by a tenth or by a second. TLC does not limit their time.
+func (sys *System) Conclude(ctx context.Context, l budget.Limits, summary Summary) (results []Postcondition, stopped error) {
+	if l.Spent = min(l.Spent+sys.LoadTime, l.Time-max(time.Second, l.Time/10)); sys.Source.LikeTLC {
+		l.Time = 0
+	}
+	ctx, stop := budget.Start(ctx, l)
+	defer stop()
+	summary.Cancelled = func() bool {
+		stopped = budget.Err(ctx)
+		return stopped != nil
+	}
+	results = sys.Source.Conclude(summary)
+	for i, result := range results {
+		if result.Err != nil && stopped != nil {
+			results[i].Err = stopped
+		}
+	}
+	return results, stopped
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/wording"
 	"mc/model"
@@ -354,7 +355,7 @@ func (e *entry) Replay(f *traces.File) (_ *Replayed, err error) {
 	}
 	choices := func(i int) []traces.Choice {
 		list, err := traces.ChoicesSystem(m, r, f, i)
-		if err != nil {
+		if err != nil && err != budget.Err(m.Budget.Context()) { // The command reports the end of its budget.
 			panic(publicError(err))
 		}
 		return list

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/report"
@@ -28,7 +29,11 @@ func explainMismatch(m *core.System, r *explorer.Result[core.State], job Job, ou
 	}
 	m.Effects.Confirm(deepest, "")
 	last := deepest.Last().Ptr()
-	mismatch := m.Source.Mismatch(last)
+	var mismatch *core.Mismatch
+	if stopped := m.Optionally(func() { mismatch = m.Source.Mismatch(last) }); stopped != nil {
+		p.Witness += "; the rejected log entry is omitted, because " + budget.Omission(stopped)
+		return nil
+	}
 	if mismatch == nil {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/stateview"
 	"mc/run/internal/expression"
@@ -35,7 +36,12 @@ func (s *Session) Watch(ctx context.Context, text string, from int) stateview.Wa
 // disabled is impossible for a TLA+ specification.
 func (c *course) disabled() (all []Impossible) {
 	// Session.Err reports an error. The actions before the failing one still have their reasons.
-	list, omitted, err := c.m.Source.Disabled(c.path.Last().Ptr())
+	var list []core.Disabled
+	var omitted int
+	var err error
+	if stopped := c.m.Optionally(func() { list, omitted, err = c.m.Source.Disabled(c.path.Last().Ptr()) }); stopped != nil {
+		return []Impossible{{Action: "all actions", Why: "the false conjuncts are omitted, because " + budget.Omission(stopped)}}
+	}
 	enabled := c.next()
 	for i, rule := range c.m.Rules {
 		if rule.Absent {

@@ -189,7 +189,7 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 				return
 			case <-interrupted:
 				interrupted = nil
-				halt(reasonFor(ctx))
+				halt(ReasonFor(budget.Err(ctx)))
 			case <-timeout:
 				halt(c.At(Time))
 			case <-abort:
@@ -207,9 +207,9 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 	}
 }
 
-// reasonFor returns why ctx has ended: a limit of the command's budget, or an interrupt.
-func reasonFor(ctx context.Context) Reason {
-	switch exceeded, ok := errors.AsType[*budget.Exceeded](budget.Err(ctx)); {
+// ReasonFor converts a result of budget.Err, which reports a limit of the command's budget, or an interrupt.
+func ReasonFor(err error) Reason {
+	switch exceeded, ok := errors.AsType[*budget.Exceeded](err); {
 	case !ok:
 		return Reason{Kind: Interrupt}
 	case exceeded.Time > 0:
