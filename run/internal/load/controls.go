@@ -1,0 +1,130 @@
+package load
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/names"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/suite"
+)
+
+// This file resolves the controls of a spec.
+
+// Control is a control of a spec, ready to run.
+type Control struct {
+	Name     string
+	Violates [][]string     // for each name under violates, the properties of which one must fail
+	Spec     *specfile.Spec // with the control's changes
+	Entry    registry.Entry
+
+	WantsAssertion bool // an Assert must fail, instead of a property
+}
+
+// Assertion is the name under violates for the Assert calls of a TLA+ specification.
+const Assertion = "assertion"
+
+// resolveControls prepares the controls of a spec, which must be valid but not yet resolved:
+// resolving adds the defaults of the spec's own variant, which a control may replace.
+func (l *Loader) resolveControls(s *suite.Suite, unresolved *specfile.Spec) ([]Control, error) {
+	// A control must not repeat the spec's output, or replace the files that the spec writes.
+	quiet := *s
+	quiet.Print, quiet.Warn, quiet.Runtime.AllowWrite = nil, nil, false
+	var all []Control
+	var problems specfile.Problems
+	for _, given := range unresolved.Controls {
+		c, err := l.resolveControl(&quiet, unresolved.Clone(), given)
+		found := specfile.ProblemsOf(err)
+		switch {
+		case IsLimit(err), errors.Is(err, context.Canceled):
+			return nil, fmt.Errorf("control %s: %w", given.Name, err)
+		case err != nil && found == nil:
+			found = specfile.Problems{unresolved.Complain("controls."+given.Name, "%v", err)}
+		}
+		for _, p := range found {
+			p.Message = "control " + given.Name + ": " + p.Message
+		}
+		all, problems = append(all, c), append(problems, found...)
+	}
+	return all, problems.Err()
+}
+
+func (l *Loader) resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control) (c Control, err error) {
+	c = Control{Name: given.Name, Spec: spec}
+	path, variantKey := "controls."+given.Name, ""
+	entry, ok := s.Models.Find(spec.Model)
+	if ok {
+		variantKey = entry.Variants().Key()
+	}
+	switch key := given.Variant.Constant; {
+	case key != "" && (variantKey == "" || !names.IsVariantKey(entry, key)):
+		return c, spec.Complain(path+"."+key, "unknown key %q%s; put constants under set", key, model.DidYouMean(key, []string{"set", "violates", "release", variantKey}))
+	case key != "" && given.Set[key] != "":
+		return c, spec.Complain(path+"."+key, "%s is given twice; keep one of them", key)
+	}
+	place := func(name string) string {
+		if name != given.Variant.Constant {
+			name = "set." + name
+		}
+		return spec.Complain(path+"."+name, "").Place.String()
+	}
+	if err := s.Override(spec, ControlChanges(given), place); err != nil {
+		if e, ok := errors.AsType[*names.SettingError](err); ok {
+			err = spec.Complain(path+".set."+e.Name, "%v", e)
+		}
+		return c, err
+	}
+	if c.Entry, err = l.resolveSpec(s, spec); err != nil {
+		return c, err
+	}
+	vocabulary, err := c.Entry.Vocabulary(spec.Constants())
+	if err != nil {
+		return c, err
+	}
+	for _, name := range given.Violates {
+		var group []string
+		for _, p := range names.Properties(spec.Model, vocabulary, name) {
+			group = append(group, p.Name)
+		}
+		switch known := group != nil; {
+		case name == report.ScriptClaim && spec.Script() != nil:
+			group = []string{name}
+		case !known && name == Assertion && specfile.IsModule(spec.Model):
+			c.WantsAssertion = true
+			if len(given.Violates) > 1 {
+				return c, spec.Complain(path+".violates", "a failed assertion ends the search; list the other properties in a separate control")
+			}
+			continue
+		case !known:
+			return c, spec.Complain(path+".violates", "violates cannot name the property %q%s; name an invariant or a temporal property of the spec", name, model.Nearest(name, names.PropertyNames(spec.Model, vocabulary)))
+		}
+		c.Violates = append(c.Violates, group)
+	}
+	return c, nil
+}
+
+// ControlChanges returns the constants that a control sets, including its variant.
+func ControlChanges(c specfile.Control) map[string]string {
+	set := maps.Clone(c.Set)
+	if c.Variant.Constant != "" {
+		set[c.Variant.Constant] = c.Variant.Value
+	}
+	return set
+}
+
+// reasonToSkipControls returns why the overrides turn off the controls of a target, or "".
+func reasonToSkipControls(t *Target) string {
+	switch o := t.Overrides; {
+	case len(o.Check) > 0 || o.HasPredicates():
+		return "flags select the properties"
+	case t.Origin == FromBuiltin && (o.ChangesCheck() || len(o.Expect) > 0):
+		// Commands that vary a built-in spec had their exit codes before that spec had controls.
+		return "flags change this built-in spec"
+	}
+	return ""
+}

@@ -1,0 +1,178 @@
+// Package load turns the names on a command line into models that are ready to run.
+//
+// Every command builds a [Request] and passes it to [New]. [Loader.Specs] then finds the specs
+// (find.go), applies the overrides (overrides.go), resolves each spec against its model, and
+// returns a [Target] for each. [Loader.Trace] reads a trace instead, and a [SavedRun] restores
+// the spec of a run directory.
+package load
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"mc/internal/fileguard"
+	"mc/model/tla"
+	"mc/report"
+	"mc/run/internal/tlaload"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/suite"
+)
+
+// Loader loads the inputs of one request. Its Suite has the request's permissions.
+type Loader struct {
+	Host
+	Request
+}
+
+// New returns the loader of a request.
+func New(host Host, req Request) *Loader {
+	host.Suite.Runtime, host.Suite.NoCompile = req.Runtime, req.NoCompile
+	if req.Print != nil {
+		host.Suite.Print = req.Print
+	}
+	host.Suite.Loaded = func([]string) error {
+		if err := host.CheckOutputs(); err != nil {
+			return &requestError{err}
+		}
+		return nil
+	}
+	return &Loader{host, req}
+}
+
+// Specs loads every spec of the request. If some specs are invalid, the error covers all of them.
+func (l *Loader) Specs(ctx context.Context) (*Selection, error) {
+	selection, err := l.Find()
+	invalid := &Error{Problems: specfile.ProblemsOf(err)}
+	if selection == nil {
+		return nil, err
+	}
+	for i := range selection.Targets {
+		t := &selection.Targets[i]
+		err := l.resolve(ctx, t)
+		switch {
+		case errors.Is(err, context.Canceled), errors.As(err, new(*requestError)):
+			return nil, err
+		case err != nil:
+			invalid.add(t.Spec, l.AddHint(err))
+			continue
+		}
+		for _, warning := range t.Spec.Warnings {
+			l.warn(warning.Error())
+		}
+		invalid.Valid = append(invalid.Valid, *t)
+	}
+	if err := invalid.orNil(); err != nil {
+		return nil, err
+	}
+	return selection, nil
+}
+
+// One loads the only spec of the request, which must not be a script.
+// The purpose, such as "simulate", appears in errors.
+func (l *Loader) One(ctx context.Context, purpose string) (Target, error) {
+	selection, err := l.Specs(ctx)
+	if err != nil {
+		return Target{}, err
+	}
+	if n := len(selection.Targets); n != 1 {
+		return Target{}, fmt.Errorf("%s matches %d specs; name the one to %s", cmp.Or(l.Model, strings.Join(l.Names, " ")), n, purpose)
+	}
+	t := selection.Targets[0]
+	if t.Spec.Script() != nil {
+		return Target{}, fmt.Errorf("%s is a script, which runs fixed steps instead of a search; run it with mc check", t.Spec.Name)
+	}
+	return t, nil
+}
+
+// Spec loads a spec that the caller supplies, such as that of a certificate, in place of the
+// request's names. It leaves the spec's warnings to the caller.
+func (l *Loader) Spec(ctx context.Context, spec *specfile.Spec) (Target, error) {
+	t, err := l.newTarget(spec, l.Overrides)
+	if err == nil {
+		err = l.resolve(ctx, &t)
+	}
+	return t, err
+}
+
+// Definitions loads the definitions and constants of the TLA+ module in the request's Model.
+// Without a module, it loads only the standard definitions.
+func (l *Loader) Definitions(ctx context.Context) (*tla.Spec, error) {
+	set, err := ParseAssignments(l.Option("set"), l.Set)
+	if err != nil {
+		return nil, err
+	}
+	o := tla.Options{DefinitionsOnly: true, Config: FindConfig(l.Config, l.Model), Library: l.SearchPath(), Set: set,
+		Context: ctx, Memory: l.Search.Memory, Runtime: l.Runtime, Print: l.Suite.Print, Warn: l.Suite.Warn}
+	module, err := tlaload.Load(l.Model, o, l.Search.Timeout)
+	return module, l.AddHint(err)
+}
+
+// resolve completes a target that Find returned.
+func (l *Loader) resolve(ctx context.Context, t *Target) (err error) {
+	if s := t.Spec; specfile.IsModule(s.Model) {
+		// An error may keep mc from opening these files, but no output may replace them.
+		fileguard.Protect(s.Model, cmp.Or(s.Config, strings.TrimSuffix(s.Model, filepath.Ext(s.Model))+".cfg"))
+		// Loading a module evaluates its constants and assumptions within the spec's limits.
+		s.Limits.Time = cmp.Or(l.Search.Timeout, s.Limits.Time)
+		s.Limits.Memory = cmp.Or(report.Size(l.Search.Memory), s.Limits.Memory)
+	}
+	models, unresolved := l.suiteWith(ctx), t.Spec.Clone()
+	if t.Entry, err = l.resolveSpec(models, t.Spec); err != nil {
+		return err
+	}
+	t.Job = l.job(t)
+	if l.WithControls && len(t.Spec.Controls) > 0 {
+		if t.SkipControls = reasonToSkipControls(t); t.SkipControls == "" {
+			t.Controls, err = l.resolveControls(models, unresolved)
+		}
+	}
+	return err
+}
+
+// suiteWith returns a copy of the suite that stops loading a module when ctx ends.
+func (l *Loader) suiteWith(ctx context.Context) *suite.Suite {
+	s := l.Suite
+	s.AdjustModule = func(o *tla.Options) {
+		o.Context = ctx
+		if l.Suite.AdjustModule != nil {
+			l.Suite.AdjustModule(o)
+		}
+	}
+	return &s
+}
+
+// runawayLimit is the smallest state limit of a built-in spec that only guards against a
+// runaway search. A time limit in the request replaces such a limit.
+const runawayLimit = 50_000_000
+
+// job combines the search options of the request with those of a resolved spec.
+func (l *Loader) job(t *Target) registry.Job {
+	o, own := l.Search, suite.Options(t.Spec)
+	if o.Timeout > 0 && t.Origin == FromBuiltin && own.MaxStates >= runawayLimit {
+		own.MaxStates = 0
+	}
+	o.Check, o.Fairness, o.Symmetry, o.StopAtFirst = own.Check, own.Fairness, own.Symmetry, own.StopAtFirst
+	o.MaxDepth, o.MaxStates = cmp.Or(o.MaxDepth, own.MaxDepth), cmp.Or(o.MaxStates, own.MaxStates)
+	o.Timeout, o.Memory = cmp.Or(o.Timeout, own.Timeout), cmp.Or(o.Memory, own.Memory)
+	if o.Dir != "" {
+		o.Note, o.Warn = l.newSavedRun(t.Spec).encode(), l.warn
+	}
+	job := suite.Job(t.Spec, o, l.Version)
+	job.Minimize = l.Minimize
+	return job
+}
+
+// Option returns an option and its values as a message shows them.
+func (h Host) Option(name string, values ...string) string {
+	return strings.Join(append([]string{h.OptionPrefix + name}, values...), " ")
+}
+
+// Notifyf formats a notice for Notify.
+func (h Host) Notifyf(format string, args ...any) { h.Notify(fmt.Sprintf(format, args...)) }
+
+func (h Host) warn(message string) { h.Notify("warning: " + message) }

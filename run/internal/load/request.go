@@ -1,0 +1,88 @@
+package load
+
+import (
+	"mc/explorer"
+	"mc/model/tla"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/suite"
+)
+
+// Host describes the program that loads specs. All fields are required.
+type Host struct {
+	Suite   suite.Suite // the built-in models and specs
+	Version string
+
+	// OptionPrefix precedes the name of an option, such as "set", in messages.
+	OptionPrefix string
+	// Notify receives warnings and notices, one line at a time.
+	Notify func(message string)
+	// AddHint may add a remedy to an error in a TLA+ specification.
+	AddHint func(error) error
+	// CheckOutputs returns an error if an output would replace a file that has been read.
+	CheckOutputs func() error
+}
+
+// Request selects specs and says how to load them.
+type Request struct {
+	// Names lists files, directories, built-in specs, tickets, or one protocol version. Model names
+	// a model to use without a spec. If both are empty, Overrides.Release selects the model.
+	Names []string
+	Model string
+
+	Overrides
+
+	// Search has the options of the search. A limit that is not zero replaces the spec's limit.
+	// The limits on time and memory also apply to loading. The spec supplies the properties.
+	Search   explorer.Options
+	Minimize bool // see [registry.Job]
+
+	// These fields apply to TLA+ specifications; see [tla.Options].
+	// A nil Print keeps the function of the host's suite.
+	Runtime   tla.Runtime
+	NoCompile bool
+	Print     func(string)
+
+	WithConfigs  bool // a directory also selects the TLC configurations that no spec names
+	WithControls bool // the controls of each spec are resolved too
+
+	// Select, if set, may replace or refuse the specs before the overrides apply.
+	Select func([]*specfile.Spec) ([]*specfile.Spec, error)
+
+	// Args is the command line, which a run directory stores.
+	Args []string
+	// Saved, if set, supplies the spec as it was when that run started.
+	Saved *SavedRun
+}
+
+// Origin says where a spec comes from.
+type Origin int
+
+const (
+	// FromFile is a user's spec file, or a TLA+ module without a spec file.
+	FromFile Origin = iota
+	// FromBuiltin is a built-in spec or an exact copy of one.
+	FromBuiltin
+	// FromModel is a Go model that was named without a spec.
+	FromModel
+)
+
+// Target is a resolved spec, ready to run.
+type Target struct {
+	Spec  *specfile.Spec
+	Entry registry.Entry // the model
+	Job   registry.Job   // the constants and the options of the search
+
+	Origin    Origin
+	Overrides Overrides // as applied to Spec
+
+	Controls     []Control
+	SkipControls string // if set, the reason why the spec's controls do not apply
+}
+
+// Selection is the result of a request.
+type Selection struct {
+	Targets []Target
+	// Unmatched lists the TLC configurations in the named directories whose module is unknown.
+	Unmatched []string
+}

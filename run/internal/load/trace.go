@@ -1,0 +1,164 @@
+package load
+
+// This file loads traces and their models.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"mc/internal/fileguard"
+	"mc/run/internal/diagnose"
+	"mc/run/internal/filetree"
+	"mc/run/internal/tlaload"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/suite"
+	"mc/traces"
+	"mc/traces/render"
+)
+
+// TraceError reports a file that is not a valid trace, or a trace whose model is unavailable.
+type TraceError struct{ error }
+
+func (e *TraceError) Unwrap() error { return e.error }
+
+// SearchError reports that the search for the trace of a spec failed.
+type SearchError struct{ error }
+
+func (e *SearchError) Unwrap() error { return e.error }
+
+// ErrModuleAsTrace reports that a TLA+ module was named in place of a trace.
+var ErrModuleAsTrace = errors.New("a TLA+ module is not a trace")
+
+// Trace reads a trace file, or standard input if name is "-". If name is a spec, Trace runs the
+// spec and returns its trace. The overrides of the request do not apply to that spec.
+func (l *Loader) Trace(ctx context.Context, name string) (*traces.File, error) {
+	if name == "-" {
+		return l.readTrace(name, os.Stdin)
+	}
+	if specfile.IsModule(name) {
+		return nil, ErrModuleAsTrace
+	}
+	file, err := fileguard.Open(name)
+	if err != nil {
+		if _, isBuiltin := l.Suite.Path(name); isBuiltin {
+			return l.traceOfSpec(ctx, name)
+		}
+		return nil, specfile.Unreadable(name, err)
+	}
+	defer file.Close()
+	if IsSpecFile(name) {
+		return l.traceOfSpec(ctx, name)
+	}
+	return l.readTrace(name, file)
+}
+
+// IsSpecFile reports whether a file has the extension of a spec and does not hold a trace.
+func IsSpecFile(name string) bool {
+	if ext := strings.ToLower(filepath.Ext(name)); ext != ".yaml" && ext != ".yml" || filetree.IsDir(name) {
+		return false
+	}
+	file, err := fileguard.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	_, err = render.Read(file)
+	return err != nil
+}
+
+func (l *Loader) readTrace(name string, in io.Reader) (*traces.File, error) {
+	f, err := render.Read(in)
+	if errors.As(err, new(*fs.PathError)) {
+		return nil, specfile.Unreadable(name, err)
+	}
+	if err != nil {
+		return nil, &TraceError{err}
+	}
+	f.SetPath(name)
+	return f, l.protectSources(f)
+}
+
+// protectSources keeps the outputs of the command from replacing the TLA+ files of a trace.
+func (l *Loader) protectSources(f *traces.File) error {
+	if f.Source == nil {
+		return nil
+	}
+	source, err := f.Source.Find()
+	if err != nil {
+		source = f.Source
+	}
+	for _, file := range source.Files {
+		fileguard.Protect(file.Path)
+	}
+	return l.CheckOutputs()
+}
+
+func (l *Loader) traceOfSpec(ctx context.Context, name string) (*traces.File, error) {
+	selection, err := New(l.Host, Request{Names: []string{name}, Search: l.Search, Runtime: l.Runtime}).Specs(ctx)
+	if err != nil {
+		return nil, err
+	}
+	t := selection.Targets[0]
+	out, err := suite.Run(ctx, t.Entry, t.Spec, t.Job)
+	if err != nil {
+		return nil, &SearchError{err}
+	}
+	for _, p := range out.Properties {
+		if p.Trace != nil {
+			return p.Trace, l.protectSources(p.Trace)
+		}
+	}
+	switch {
+	case out.Script != nil:
+		return out.Script.Trace, nil
+	case ctx.Err() != nil:
+		return nil, &SearchError{ctx.Err()}
+	case len(out.Cut.Reasons) > 0:
+		return nil, fmt.Errorf("%s has no trace, because %s stopped its search first; see mc check %[1]s", name, out.Cut.Reasons[0])
+	}
+	return nil, fmt.Errorf("%s has no trace, because its search finds no counterexample or example; see mc check %[1]s", name)
+}
+
+// ModelOf returns the model that recorded a trace, and gives the trace's constants their current names.
+func (l *Loader) ModelOf(ctx context.Context, f *traces.File) (entry registry.Entry, err error) {
+	if f.Source != nil {
+		entry, err = l.ModuleFor(ctx, nil, f)
+	} else {
+		entry, err = diagnose.Owner(l.Suite.Models, f)
+	}
+	if _, inModule := ModuleCode(err); err != nil && !inModule && ctx.Err() == nil {
+		return nil, &TraceError{err}
+	}
+	return entry, err
+}
+
+// ModuleFor loads a TLA+ specification on which to replay f; see [tlaload.Replay.Load].
+func (l *Loader) ModuleFor(ctx context.Context, source *traces.Source, f *traces.File) (registry.Entry, error) {
+	entry, err := tlaload.Replay{AllowExec: l.Runtime.AllowExec, Memory: l.Search.Memory, Timeout: l.Search.Timeout}.Load(ctx, source, f)
+	return entry, l.AddHint(err)
+}
+
+// RegressionTraces returns the counterexamples that the named directories keep as regression tests.
+// They belong to the unchanged specs, so there are none if the request changes the check.
+func (l *Loader) RegressionTraces() (all []suite.Saved, err error) {
+	if l.ChangesCheck() || l.Saved != nil {
+		return nil, nil
+	}
+	for _, name := range l.Names {
+		if filetree.IsDir(name) {
+			saved, err := l.Suite.Saved(name)
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, saved...)
+		}
+	}
+	return all, nil
+}

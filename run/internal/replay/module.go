@@ -1,0 +1,219 @@
+package replay
+
+// This file replays a TLA+ trace on a changed specification.
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/internal/builtin"
+	"mc/internal/core"
+	"mc/internal/program"
+	"mc/internal/tlatext"
+	"mc/run/internal/diagnose"
+	"mc/run/internal/expression"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
+	"mc/run/internal/shell"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/traces"
+)
+
+// Evaluator returns the model of a TLA+ trace, and an evaluator for expressions in its states.
+// The module may have been edited, if it still allows every step.
+func Evaluator(ctx context.Context, l *load.Loader, f *traces.File) (*core.System, *expression.Evaluator, error) {
+	entry, err := l.ModelOf(ctx, f)
+	if err != nil {
+		return nil, nil, err
+	}
+	noteEdits(l, entry, f)
+	sys := registry.Module(entry).System()
+	replayed, err := traces.ReplaySystem(sys, f)
+	if err != nil && (replayed == nil || replayed.Path.Start == core.State{} || len(replayed.Path.Steps) < len(f.Steps)) {
+		return nil, nil, fmt.Errorf("%w; restore the module that recorded the trace, or record a new trace", err)
+	}
+	e := expression.New(sys, true)
+	e.States = expression.StatesOf(replayed.Path)
+	return sys, e, nil
+}
+
+// UsesEarlierModule reports whether f replays on the built-in module of an earlier release.
+func UsesEarlierModule(f *traces.File) (earlier bool) {
+	if f.Source != nil {
+		if source, err := f.Source.Find(); err == nil {
+			_, _, earlier = builtin.Release(source.Module)
+		}
+	}
+	return earlier
+}
+
+// noteEdits reports how a TLA+ specification may differ from the one that the user expects.
+func noteEdits(l *load.Loader, entry registry.Entry, f *traces.File) {
+	module := registry.Module(entry)
+	if module == nil {
+		return
+	}
+	if effects := module.System().Effects; effects != nil {
+		l.Notifyf("warning: the specification depends on the search (%s), but a replay visits only the states of the trace", effects.Reason)
+	}
+	if changed := f.Source.Changed(module.System()); len(changed) > 0 {
+		l.Notifyf("changed since the trace was recorded: %s", strings.Join(changed, ", "))
+	}
+	noteRelease(l, module.Files()[0])
+	noteNamesake(l, module.Files()[0])
+}
+
+// noteRelease says so if a replay uses the built-in module of an earlier release.
+func noteRelease(l *load.Loader, module string) {
+	if release, current, ok := builtin.Release(module); ok {
+		l.Notifyf("using the built-in module of release %s, which recorded the trace; %s has changed since", release, current)
+	}
+}
+
+// noteNamesake says which module a replay uses, if the current directory has another of that name.
+func noteNamesake(l *load.Loader, module string) {
+	name := filepath.Base(module)
+	used, _ := os.Stat(module)
+	if other, err := os.Stat(name); err == nil && !os.SameFile(used, other) {
+		l.Notifyf("replaying on %s; to use %s in the current directory instead, add %s",
+			shell.Quote(module), shell.Quote(name), l.Option("as", shell.Quote(name)))
+	}
+}
+
+// moduleChange replays a trace on another module, version or configuration, or with other constants.
+type moduleChange struct {
+	loader *load.Loader
+	trace  *traces.File
+	as     string
+	set    map[string]string
+}
+
+func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) {
+	l, f := m.loader, m.trace
+	source, err := m.source()
+	if err != nil {
+		return nil, err
+	}
+	labels := m.labels()
+	if m.as != "" && !specfile.IsModule(m.as) {
+		if err := m.addVersion(ctx, source); err != nil {
+			return nil, err
+		}
+		labels[0] = m.recordedValues()
+	}
+	otherFiles, recorded := specfile.IsModule(m.as) || l.Config != "", source.Set
+	source.Set = map[string]string{}
+	maps.Copy(source.Set, recorded)
+	maps.Copy(source.Set, m.set)
+	for _, name := range slices.Sorted(maps.Keys(recorded)) {
+		if _, replaced := m.set[name]; otherFiles && !replaced && name != core.StartSetting {
+			l.Notifyf("warning: the trace was recorded with %s, which still overrides the configuration; use %s to change it",
+				l.Option("set", shell.Quote(name+"="+recorded[name])), l.Option("set"))
+		}
+	}
+	entry, err := l.ModuleFor(ctx, source, f)
+	if err != nil {
+		return nil, err
+	}
+	if otherFiles {
+		noteRelease(l, source.Module)
+	} else {
+		noteEdits(l, entry, f)
+	}
+	c, err := entry.Compare(f, entry, nil, labels)
+	if err != nil {
+		return nil, err
+	}
+	diagnose.SearchModule(ctx, entry, c)
+	if release, _, ok := builtin.Release(source.Module); ok && !c.Broken[1] {
+		c.Evidence = strings.TrimSpace(fmt.Sprintf("%s This result is for the built-in module of release %s. "+
+			"The current module may have other counterexamples; search it with %s.", c.Evidence, release, program.Hint("mc check")))
+	}
+	return c, nil
+}
+
+// source returns the specification of the trace with the files that the change names.
+func (m *moduleChange) source() (*traces.Source, error) {
+	source, err := m.trace.Source.Find()
+	switch {
+	case err != nil && !specfile.IsModule(m.as):
+		return nil, err
+	case err != nil:
+		source = &traces.Source{Set: m.trace.Source.Set}
+	}
+	if specfile.IsModule(m.as) {
+		source.Module = m.as
+		source.Config = cmp.Or(filetree.Existing(m.as[:len(m.as)-len(".tla")]+".cfg"), source.Config)
+	}
+	source.Config = cmp.Or(load.FindConfig(m.loader.Config, source.Module), source.Config)
+	source.Library = slices.Concat(m.loader.SearchPath(), source.Library)
+	return source, nil
+}
+
+// addVersion adds the constants of the named version to m.set.
+func (m *moduleChange) addVersion(ctx context.Context, source *traces.Source) error {
+	if _, current, released := builtin.Release(source.Module); released { // Earlier releases named no versions.
+		source = &traces.Source{Module: current}
+	}
+	entry, err := m.loader.ModuleFor(ctx, source, m.trace)
+	if err != nil {
+		return err
+	}
+	version, err := diagnose.ModuleVersion(entry, m.as)
+	if err != nil {
+		return fmt.Errorf("%s %v", m.loader.Option("as"), err)
+	}
+	for _, name := range slices.Sorted(maps.Keys(version)) {
+		if value, given := m.set[name]; given && !tlatext.Equal(strings.TrimSpace(value), version[name]) {
+			return contradiction(m.loader, m.as, name, value)
+		}
+		m.set[name] = version[name]
+	}
+	return nil
+}
+
+// recordedRun labels the recorded run if no value or file name distinguishes it.
+const recordedRun = "the recorded specification"
+
+// labels returns the names of the recorded run and of the changed one.
+func (m *moduleChange) labels() [2]string {
+	var before, after []string
+	if m.as != "" {
+		before, after = append(before, path.Base(m.trace.Source.Module)), append(after, m.as)
+	}
+	if config := m.loader.Config; config != "" {
+		before, after = append(before, path.Base(m.trace.Source.Config)), append(after, config)
+	}
+	if len(m.set) > 0 {
+		before = append(before, m.recordedValues())
+	}
+	for _, name := range slices.Sorted(maps.Keys(m.set)) {
+		after = append(after, name+"="+m.set[name])
+	}
+	labels := [2]string{strings.Join(before, " "), cmp.Or(strings.Join(after, " "), "the changed library")}
+	if labels[0] == "" || labels[0] == labels[1] || slices.Contains(before, recordedRun) {
+		labels[0] = recordedRun
+	}
+	return labels
+}
+
+// recordedValues lists the values that the changed constants have in the trace.
+func (m *moduleChange) recordedValues() string {
+	var words []string
+	for _, name := range slices.Sorted(maps.Keys(m.set)) {
+		value, known := m.trace.Constants[name]
+		if !known {
+			return recordedRun
+		}
+		words = append(words, name+"="+value)
+	}
+	return strings.Join(words, " ")
+}

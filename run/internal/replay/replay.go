@@ -1,0 +1,162 @@
+// Package replay takes the steps of a trace again, on its own model or on a changed one.
+package replay
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/internal/bounded"
+	"mc/internal/builtin"
+	"mc/internal/textenc"
+	"mc/model"
+	"mc/model/schedule"
+	"mc/run/cure"
+	"mc/run/internal/diagnose"
+	"mc/run/internal/load"
+	"mc/run/internal/names"
+	"mc/run/registry"
+	"mc/traces"
+	"mc/traces/render"
+)
+
+// Run replays a trace on the current form of its model.
+func Run(ctx context.Context, l *load.Loader, f *traces.File) (*registry.Replayed, error) {
+	entry, err := l.ModelOf(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	noteEdits(l, entry, f)
+	return entry.Replay(f)
+}
+
+// Try replays a trace to recover the details that only its model knows. It prints nothing,
+// and returns nil if the model is unavailable or no longer allows the steps.
+func Try(ctx context.Context, l *load.Loader, f *traces.File) *registry.Replayed {
+	entry, err := l.ModelOf(ctx, f)
+	if err != nil {
+		return nil
+	}
+	replayed, err := entry.Replay(f)
+	if err != nil {
+		return nil
+	}
+	return replayed
+}
+
+// Annotate restores the parts of a TLA+ trace that a file or the cache does not store: the
+// reasons for a deadlock or a cycle, and the diagram if the caller wants it.
+func Annotate(ctx context.Context, l *load.Loader, f *traces.File, diagram bool) {
+	if f.Loop != nil || f.Property.Name == model.DeadlockName || diagram && mentionsDiagram(f) {
+		Try(ctx, l, f)
+	}
+}
+
+// mentionsDiagram avoids loading a specification without the operator, which can be slow.
+func mentionsDiagram(f *traces.File) bool {
+	source, err := f.Source.Find()
+	return err == nil && slices.ContainsFunc(source.Files, func(file traces.SourceFile) bool {
+		if builtin.Is(file.Path) {
+			return true
+		}
+		data, _ := bounded.ReadRegular(file.Path, 16*bounded.MiB) // An unreadable file defines nothing.
+		return strings.Contains(textenc.Decode(data), "TraceDiagram")
+	})
+}
+
+// Compare replays a trace on a changed model. The change consists of the loader's overrides and
+// of as, which names a protocol version, a model or a TLA+ module, and may be empty.
+// A step that the changed model rejects is a result and not an error.
+func Compare(ctx context.Context, l *load.Loader, f *traces.File, as string) (*traces.Comparison, error) {
+	set, err := load.ParseAssignments(l.Option("set"), l.Set)
+	if err != nil {
+		return nil, err
+	}
+	if f.Source != nil {
+		return (&moduleChange{l, f, as, set}).compare(ctx)
+	}
+	own, err := l.ModelOf(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	if version, err := own.Variants().Resolve(as); err == nil && version.Said != "" {
+		l.Notifyf("%s: %s", as, version.Said)
+	}
+	change := diagnose.Rules{As: as}
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		if as != "" && names.IsVariantKey(own, name) && set[name] != as {
+			return nil, contradiction(l, as, name, set[name])
+		}
+		change.Set = append(change.Set, diagnose.Value{Name: name, Text: set[name]})
+	}
+	c, err := change.Compare(l.Suite.Models, f)
+	if unknown, ok := errors.AsType[*registry.NoVariant](err); ok {
+		return nil, fmt.Errorf("%s: %s", l.Option("as", unknown.Name), unknown.Reason)
+	} else if err != nil {
+		return nil, err
+	}
+	return c, diagnose.Confirm(ctx, l.Suite.Models, change, c)
+}
+
+func contradiction(l *load.Loader, as, name, value string) error {
+	return fmt.Errorf("%s contradicts %s; give one of them", l.Option("as", as), l.Option("set", name+"="+value))
+}
+
+// WithFix replays the trace of a Go model with the fix that the trace names. If findFix is set, it
+// first looks for that fix. It returns nil if no fix is known or the trace does not replay.
+func WithFix(ctx context.Context, l *load.Loader, f *traces.File, findFix bool) *traces.Comparison {
+	if f.Source != nil {
+		return nil
+	}
+	own, err := l.ModelOf(ctx, f)
+	if err == nil && findFix && violatesSafety(own, f) {
+		f.Closed, err = cure.ClosedBy(l.Suite.Models, own, f)
+	}
+	if err != nil {
+		return nil
+	}
+	c, err := cure.Beside(l.Suite.Models, own, f)
+	if err != nil {
+		return nil
+	}
+	return c
+}
+
+// violatesSafety reports whether f is a counterexample to an invariant or an action property.
+func violatesSafety(own registry.Entry, f *traces.File) bool {
+	vocabulary, err := own.Vocabulary(f.Constants)
+	if err != nil || f.Verdict != model.Violated || f.Property.Name == model.DeadlockName {
+		return false
+	}
+	p, known := vocabulary.Property(f.Property.Name)
+	return known && !p.Temporal
+}
+
+// AddDetails replays the named trace, and adds the details that only its model knows to o.
+// A failed replay is an error only if the format is a script for a real system.
+func AddDetails(ctx context.Context, l *load.Loader, f *traces.File, name string, format render.Format, o *render.Options) (err error) {
+	replayed := Try(ctx, l, f)
+	if replayed != nil {
+		o.Named, o.Choices = replayed.Named, replayed.Choices
+	}
+	const refusal = "%s: cannot generate a reproduction script: %v"
+	switch {
+	case !format.Drives:
+		return nil
+	case replayed == nil:
+		return fmt.Errorf(refusal, name, "the current model does not allow the trace's steps; run mc replay for details")
+	case replayed.Drive == nil:
+		return fmt.Errorf(refusal, name, "model "+f.Model+" does not map its actions to a real system")
+	}
+	script := schedule.Course{Title: f.Spec.Title, Property: f.Property.Name, Of: name}
+	for i := range f.Steps {
+		script.Steps = append(script.Steps, f.Steps[i].Title)
+	}
+	if o.Driver, err = replayed.Drive(script); errors.As(err, new(*schedule.Undriven)) {
+		return fmt.Errorf(refusal, name, err)
+	}
+	return err
+}

@@ -1,0 +1,64 @@
+// Package tlaload loads TLA+ specifications for every command, so that specs, traces and
+// expressions get the same limits and the same error messages.
+package tlaload
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"mc/explorer"
+	"mc/model"
+	"mc/model/tla"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+// Load loads a module. Without o.Memory, the default memory limit applies. A zero timeout means no time limit.
+func Load(path string, o tla.Options, timeout time.Duration) (*tla.Spec, error) {
+	o.Memory = cmp.Or(o.Memory, explorer.DefaultMemory().Bytes)
+	if timeout > 0 {
+		ctx, cancel := context.WithTimeout(cmp.Or(o.Context, context.Background()), timeout)
+		defer cancel()
+		o.Context = ctx
+	}
+	module, err := tla.Load(path, o)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = fmt.Errorf("%s: the time limit of %v ended before the constants and assumptions were evaluated: %w", path, timeout, err)
+	}
+	return module, err
+}
+
+// Replay holds the limits and permissions for the specification of a trace.
+// Such a specification neither prints nor writes files.
+type Replay struct {
+	AllowExec bool
+	Memory    uint64
+	Timeout   time.Duration
+}
+
+// Load loads source with the property and the predicates of f, whether or not the configuration
+// lists that property. If source is nil, Load uses the current form of the files that f names.
+func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File) (_ registry.Entry, err error) {
+	if source == nil {
+		if source, err = f.Source.Find(); err != nil {
+			return nil, err
+		}
+	}
+	o := tla.Options{Config: source.Config, Library: source.Library, Set: source.Set,
+		Context: ctx, Memory: r.Memory, Runtime: tla.Runtime{Seed: f.Source.Seed, AllowExec: r.AllowExec}}
+	if f.Property.Name != "" {
+		o.Check = []string{f.Property.Name}
+	}
+	for _, q := range f.Asked {
+		isGoal := q.Kind == model.Reachable.String() || q.Kind == model.ReachableStep.String()
+		o.Predicates = append(o.Predicates, tla.Predicate{Name: q.Name, Goal: isGoal, Text: q.Text})
+	}
+	module, err := Load(source.Module, o, r.Timeout)
+	if err != nil {
+		return nil, err
+	}
+	return registry.OfModule(module), nil
+}
