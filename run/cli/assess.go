@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"os/signal"
 	"slices"
 	"strings"
 	"time"
@@ -15,7 +14,9 @@ import (
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/assess"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"
+	"mc/run/internal/shell"
 	"mc/run/verdict"
 )
 
@@ -41,8 +42,8 @@ type assessCommand struct {
 }
 
 // Run assesses each distinct configuration in the input.
-func (c *assessCommand) Run(w *world) error {
-	if err := refusal(explorer.Options{Workers: c.Workers}.Validate()); err != nil {
+func (c *assessCommand) Run(env *environment) error {
+	if err := exit.Options(explorer.Options{Workers: c.Workers}); err != nil {
 		return err
 	}
 	switch {
@@ -51,7 +52,7 @@ func (c *assessCommand) Run(w *world) error {
 	case c.Risk < 0:
 		return usage("--risk must be a number from the report, not %d", c.Risk)
 	}
-	know, err := assess.Read(&w.Suite)
+	know, err := assess.Read(&env.Suite)
 	if err != nil {
 		return usage("%v", err)
 	}
@@ -63,10 +64,9 @@ func (c *assessCommand) Run(w *world) error {
 	if err != nil {
 		return usage("--survive: %v", err)
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := interruptible()
 	defer stop()
-	context.AfterFunc(ctx, stop) // a second Ctrl-C ends the process at once
-	line := &progress.Line{Out: w.line, Terminal: w.errTTY}
+	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
 	o := assess.Options{Survive: survive, Workers: c.Workers, Timeout: c.Timeout, States: c.MaxStates, Memory: uint64(c.Memory), Brief: c.Brief,
 		Command: shown}
 	if !c.Quiet {
@@ -82,7 +82,7 @@ func (c *assessCommand) Run(w *world) error {
 			if err != nil {
 				return usageUnless(err)
 			}
-			reports = append(reports, func() (verdict.Code, error) { return c.compare(w, know, upgrade) })
+			reports = append(reports, func() (verdict.Code, error) { return c.compare(env, know, upgrade) })
 			return nil
 		}
 		answer, err := assess.Run(ctx, know, setup, o)
@@ -90,7 +90,7 @@ func (c *assessCommand) Run(w *world) error {
 			return err
 		}
 		answers = append(answers, answer)
-		reports = append(reports, func() (verdict.Code, error) { return c.assess(w, know, answer, len(setups) > 1) })
+		reports = append(reports, func() (verdict.Code, error) { return c.assess(env, know, answer, len(setups) > 1) })
 		return nil
 	}
 	var failure error
@@ -102,14 +102,14 @@ func (c *assessCommand) Run(w *world) error {
 		failure = one(setups[i])
 	}
 	if len(answers) > 1 && failure == nil && !c.JSON {
-		if err := written(know.SummaryText(w.prose, answers, w.colors, w.columns)); err != nil {
+		if err := exit.IO(know.SummaryText(env.prose, answers, env.colors, env.columns)); err != nil {
 			return err
 		}
 	}
 	worst := verdict.OK
 	for i, report := range reports {
 		if len(setups) > 1 && !c.JSON && (i > 0 || target == "") {
-			fmt.Fprintf(w.prose, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
+			fmt.Fprintf(env.prose, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
 		}
 		code, err := report()
 		if err != nil {
@@ -118,15 +118,15 @@ func (c *assessCommand) Run(w *world) error {
 		worst = verdict.Worse(worst, code)
 	}
 	if errors.Is(failure, context.Canceled) {
-		return ended{verdict.Interrupted}
+		return exit.Status(verdict.Interrupted)
 	} else if failure != nil {
 		return failure
 	}
 	if worst == verdict.Inconclusive && !c.JSON {
-		fmt.Fprintln(w.prose, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
+		fmt.Fprintln(env.prose, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
 	}
 	if worst != verdict.OK {
-		return ended{worst}
+		return exit.Status(worst)
 	}
 	return nil
 }
@@ -164,7 +164,7 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 }
 
 // assess reports the risks of one setup. several says that the input has other setups.
-func (c *assessCommand) assess(w *world, know *assess.Know, answer *assess.Answer, several bool) (code verdict.Code, err error) {
+func (c *assessCommand) assess(env *environment, know *assess.Know, answer *assess.Answer, several bool) (code verdict.Code, err error) {
 	if loss, avoidable := answer.Loses(); loss && c.FailOn == "loss" || avoidable && c.FailOn != "" {
 		code = verdict.Safety
 	} else if answer.Expired {
@@ -173,28 +173,28 @@ func (c *assessCommand) assess(w *world, know *assess.Know, answer *assess.Answe
 	risks := len(answer.Found) + len(answer.Beyond)
 	switch {
 	case c.JSON:
-		return code, written(answer.JSON(w.out))
+		return code, exit.IO(answer.JSON(env.out))
 	case c.Risk > risks && !several && !answer.Expired:
 		return code, usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
 	case c.Risk > 0 && c.Risk <= risks:
-		return code, written(know.RiskText(w.prose, answer, c.Risk, w.colors, w.columns))
+		return code, exit.IO(know.RiskText(env.prose, answer, c.Risk, env.colors, env.columns))
 	}
-	err = know.Text(w.prose, answer, w.colors, w.columns)
+	err = know.Text(env.prose, answer, env.colors, env.columns)
 	if err == nil && risks > 0 {
-		_, err = fmt.Fprintln(w.prose, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
+		_, err = fmt.Fprintln(env.prose, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
 	}
-	return code, written(err)
+	return code, exit.IO(err)
 }
 
 // compare reports what an upgrade changes.
-func (c *assessCommand) compare(w *world, know *assess.Know, upgrade *assess.Upgrade) (code verdict.Code, err error) {
+func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *assess.Upgrade) (code verdict.Code, err error) {
 	if upgrade.Expired {
 		code = verdict.Inconclusive
 	}
 	if c.JSON {
-		return code, written(upgrade.JSON(w.out))
+		return code, exit.IO(upgrade.JSON(env.out))
 	}
-	return code, written(know.UpgradeText(w.prose, upgrade, w.colors, w.columns))
+	return code, exit.IO(know.UpgradeText(env.prose, upgrade, env.colors, env.columns))
 }
 
 // usageUnless is a mistake of whoever asked, unless it was interrupted.
@@ -207,12 +207,12 @@ func usageUnless(err error) error {
 
 // shown is the command that shows a run.
 func shown(set map[string]string, model, property, goal string) string {
-	words := []string{program.Hint("mc check --model"), quoted(model)}
+	words := []string{program.Hint("mc check --model"), shell.Quote(model)}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
-		words = append(words, "--set", quoted(name+"="+set[name]))
+		words = append(words, "--set", shell.Quote(name+"="+set[name]))
 	}
 	if goal != "" {
-		return strings.Join(append(words, "--check", "none", "--goal", quoted(goal)), " ")
+		return strings.Join(append(words, "--check", "none", "--goal", shell.Quote(goal)), " ")
 	}
-	return strings.Join(append(words, "--check", quoted(property)), " ")
+	return strings.Join(append(words, "--check", shell.Quote(property)), " ")
 }

@@ -6,19 +6,19 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"os/exec"
-	"os/signal"
 	"runtime/pprof"
 	"slices"
-	"syscall"
 
 	"mc/explorer"
 	"mc/internal/program"
 	"mc/run/bench"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"
+	"mc/run/internal/load"
 	"mc/run/registry"
-	"mc/run/specfile"
 	"mc/run/verdict"
 )
 
@@ -38,25 +38,25 @@ type benchCommand struct {
 }
 
 // Run measures the cases and prints a report.
-func (c *benchCommand) Run(w *world) error {
-	set, err := pairs("--set", c.Set)
+func (c *benchCommand) Run(env *environment) error {
+	set, err := load.ParseAssignments("--set", c.Set)
 	if err != nil {
 		return err
 	}
-	cases, err := c.cases(w, set)
-	if err != nil {
-		return err
-	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interruptible()
 	defer stop()
+	cases, err := c.cases(ctx, env, set)
+	if err != nil {
+		return err
+	}
 	switch {
 	case c.One != "":
-		return c.measure(ctx, w, cases)
+		return c.measure(ctx, env, cases)
 	case c.Profile != "":
-		return c.profile(ctx, w)
+		return c.profile(ctx, env)
 	}
-	line := &progress.Line{Out: w.err, Terminal: w.errTTY}
-	plan := bench.Plan{Cases: cases, Runs: c.Runs, Command: c.process(w), Version: version(), Fixed: len(c.Specs) == 0,
+	line := &progress.Line{Out: env.err, Terminal: env.errTTY}
+	plan := bench.Plan{Cases: cases, Runs: c.Runs, Command: c.process(env), Version: version(), Fixed: len(c.Specs) == 0,
 		Say: func(round int, name string) {
 			if !c.Quiet {
 				line.Step(fmt.Sprintf("%s: round %d of %d: %s", program.Name(), round, c.Runs, name))
@@ -65,19 +65,19 @@ func (c *benchCommand) Run(w *world) error {
 	report, err := plan.Run(ctx)
 	switch {
 	case ctx.Err() != nil:
-		fmt.Fprintln(w.err, "mc: interrupted; the incomplete measurements were discarded")
-		return ended{verdict.Interrupted}
+		fmt.Fprintln(env.err, "mc: interrupted; the incomplete measurements were discarded")
+		return exit.Status(verdict.Interrupted)
 	case err != nil:
-		return &faultError{err}
+		return exit.Fault(err)
 	case c.JSON:
-		return written(report.JSON(w.out))
+		return exit.IO(report.JSON(env.out))
 	}
-	return written(report.Text(w.out))
+	return exit.IO(report.Text(env.out))
 }
 
 // cases are what to measure; those of specs are looked at before anything
 // runs.
-func (c *benchCommand) cases(w *world, set map[string]string) ([]bench.Case, error) {
+func (c *benchCommand) cases(ctx context.Context, env *environment, set map[string]string) ([]bench.Case, error) {
 	switch {
 	case c.Runs < 1:
 		return nil, usage("--runs must be 1 or more, got %d", c.Runs)
@@ -97,7 +97,7 @@ func (c *benchCommand) cases(w *world, set map[string]string) ([]bench.Case, err
 		return cases, nil // the process that started this one has looked at them
 	}
 	for _, k := range cases {
-		if _, _, err := prepare(w, k); err != nil {
+		if _, _, err := prepare(ctx, env, k); err != nil {
 			return nil, err
 		}
 	}
@@ -105,23 +105,23 @@ func (c *benchCommand) cases(w *world, set map[string]string) ([]bench.Case, err
 }
 
 // process is this program, told to measure one case.
-func (c *benchCommand) process(w *world) func(bench.Case) *exec.Cmd {
+func (c *benchCommand) process(env *environment) func(bench.Case) *exec.Cmd {
 	return func(k bench.Case) *exec.Cmd {
 		self, err := os.Executable()
 		if err != nil {
 			self = os.Args[0]
 		}
-		return exec.Command(self, append(slices.Clone(w.args), "--one", k.Name)...)
+		return exec.Command(self, append(slices.Clone(env.args), "--one", k.Name)...)
 	}
 }
 
 // measure is the work of such a process.
-func (c *benchCommand) measure(ctx context.Context, w *world, cases []bench.Case) error {
+func (c *benchCommand) measure(ctx context.Context, env *environment, cases []bench.Case) error {
 	i := slices.IndexFunc(cases, func(k bench.Case) bool { return k.Name == c.One })
 	if i < 0 {
 		return usage("unknown benchmark %q", c.One)
 	}
-	entry, job, err := prepare(w, cases[i])
+	entry, job, err := prepare(ctx, env, cases[i])
 	if err != nil {
 		return err
 	}
@@ -133,64 +133,48 @@ func (c *benchCommand) measure(ctx context.Context, w *world, cases []bench.Case
 		return bench.CountsOf(out.States), nil
 	})
 	if err != nil {
-		return failed(c.One, err)
+		return exit.Search(c.One, err)
 	}
-	return written(json.NewEncoder(w.out).Encode(s))
+	return exit.IO(json.NewEncoder(env.out).Encode(s))
 }
 
 // profile explores what stands for all runs, and records where the time goes.
-func (c *benchCommand) profile(ctx context.Context, w *world) error {
+func (c *benchCommand) profile(ctx context.Context, env *environment) error {
 	var samples bytes.Buffer
 	if err := pprof.StartCPUProfile(&samples); err != nil {
-		return &faultError{fmt.Errorf("bench: %w", err)}
+		return exit.Fault(fmt.Errorf("bench: %w", err))
 	}
 	for _, k := range bench.Typical() {
-		entry, job, err := prepare(w, k)
+		entry, job, err := prepare(ctx, env, k)
 		if err == nil {
 			_, err = entry.Check(ctx, job)
 		}
 		if err != nil {
 			pprof.StopCPUProfile()
-			return failed(k.Name, err)
+			return exit.Search(k.Name, err)
 		}
 	}
 	pprof.StopCPUProfile()
 	if err := create(c.Profile, func(f io.Writer) error { _, err := samples.WriteTo(f); return err }); err != nil {
-		return &faultError{fmt.Errorf("bench: cannot write the profile: %w", err)}
+		return exit.Fault(fmt.Errorf("bench: cannot write the profile: %w", err))
 	}
 	return nil
 }
 
 // prepare makes the job of a case that runs a model; others need none.
-func prepare(w *world, k bench.Case) (entry registry.Entry, job registry.Job, err error) {
+func prepare(ctx context.Context, env *environment, k bench.Case) (entry registry.Entry, job registry.Job, err error) {
 	if k.Kind != bench.Engine {
 		return nil, job, nil
 	}
-	spec := specfile.New(k.Model, specfile.Place{Flag: "--model " + k.Model})
-	if k.Spec != "" {
-		found, err := w.Find(k.Spec)
-		if err != nil {
-			return nil, job, err
-		}
-		if len(found) != 1 {
-			return nil, job, usage("%s is a directory; name the specs to measure one by one", k.Spec)
-		}
-		spec = found[0]
+	flags := overrideFlags{Check: k.Check}
+	if k.Check != nil && len(k.Check) == 0 {
+		flags.Check = []string{"none"}
 	}
-	if spec.Script() != nil {
-		return nil, job, usage("cannot benchmark %s: it is a script, which runs fixed steps instead of a search", k.Spec)
+	for _, name := range slices.Sorted(maps.Keys(k.Set)) {
+		flags.Set = append(flags.Set, name+"="+k.Set[name])
 	}
-	if err := w.Override(spec, k.Set, setFlag(k.Set)); err != nil {
-		return nil, job, usage("--set %v", err)
-	}
-	if k.Check != nil {
-		spec.Check = k.Check
-	}
-	if entry, err = w.Resolve(spec); err != nil {
-		return nil, job, err
-	}
-	w.warnAbout(spec)
-	return entry, registry.Job{Set: spec.Constants(), Without: spec.Without, Options: explorer.Options{
-		Workers: k.Workers, Store: k.Store, Check: spec.Check, Symmetry: spec.Symmetry == specfile.On,
-	}}, nil
+	t, err := env.loadOne(ctx, "benchmark", flags.request(k.Model, k.Spec))
+	o := t.Job.Options // A benchmark ignores the limits of its spec.
+	t.Job.Options = explorer.Options{Workers: k.Workers, Store: k.Store, Check: o.Check, Symmetry: o.Symmetry}
+	return t.Entry, t.Job, err
 }

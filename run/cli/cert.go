@@ -6,10 +6,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"time"
 
 	"mc/explorer"
@@ -18,7 +16,9 @@ import (
 	"mc/report"
 	"mc/run/cert"
 	"mc/run/cli/form"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -41,19 +41,14 @@ type certRun struct {
 	Quiet   bool        `short:"q" help:"Do not print progress on standard error."`
 }
 
-// establish runs a plan and certifies what it found. What was cut is not certified.
-func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, error) {
-	o := &p.job.Options
-	o.Sums, o.KeepGoing = true, true
-	override(&o.Workers, c.Workers)
-	override(&o.Memory, uint64(c.Memory))
-	override(&o.Timeout, time.Duration(c.Timeout))
-	if c.Timeout > 0 && w.guarded(p.spec) {
-		o.MaxStates = 0
-	}
-	dir := o.Dir
-	override(&dir, c.Dir)
-	asked := *o
+// search returns the options of a search for a certificate.
+func (c *certRun) search() explorer.Options {
+	return explorer.Options{Workers: c.Workers, Memory: uint64(c.Memory), Timeout: time.Duration(c.Timeout), Sums: true, KeepGoing: true}
+}
+
+// establish searches a target and returns its certificate. A search that a limit stops has none.
+func (c *certRun) establish(ctx context.Context, env *environment, p load.Target) (*cert.File, error) {
+	asked, dir := p.Job.Options, c.Dir
 	asked.Dir = dir
 	if dir != "" {
 		// The note distinguishes this command's unfinished search from any other run.
@@ -61,26 +56,26 @@ func (c *certRun) establish(ctx context.Context, w *world, p plan) (*cert.File, 
 		saved, err := explorer.ReadRun(dir)
 		asked.Resume = err == nil && saved.Note == asked.Note
 	}
-	if err := refusal(asked.Validate()); err != nil {
+	if err := exit.Options(asked); err != nil {
 		return nil, err
 	}
-	p.job = suite.Job(p.spec, asked, version())
-	line := &progress.Line{Out: w.line, Terminal: w.errTTY, Name: p.spec.Name}
+	p.Job = suite.Job(p.Spec, asked, version())
+	line := &progress.Line{Out: env.status, Terminal: env.errTTY, Name: p.Spec.Name}
 	if !c.Quiet {
-		p.job.Options.Progress = line.Show
+		p.Job.Options.Progress = line.Show
 	}
-	out, err := p.entry.Check(ctx, p.job)
+	out, err := p.Entry.Check(ctx, p.Job)
 	if cleared := line.Apart(func() error { return nil }); cleared != nil || err != nil {
-		return nil, failed(p.spec.Name, errors.Join(err, cleared))
+		return nil, exit.Search(p.Spec.Name, errors.Join(err, cleared))
 	}
 	if ctx.Err() != nil {
-		fmt.Fprintf(w.err, "mc: interrupted; no certificate was written or verified\n")
-		return nil, ended{verdict.Interrupted}
+		fmt.Fprintf(env.err, "mc: interrupted; no certificate was written or verified\n")
+		return nil, exit.Status(verdict.Interrupted)
 	}
-	f, err := cert.Of(p.entry, p.spec, p.job, out)
+	f, err := cert.Of(p.Entry, p.Spec, p.Job, out)
 	var unfit *cert.Unfit
 	if errors.As(err, &unfit) {
-		return nil, &codedError{fmt.Errorf("%s: %v; use --max-depth N to record the states up to depth N", p.spec.Name, unfit), verdict.Inconclusive}
+		return nil, exit.WithCode(fmt.Errorf("%s: %v; use --max-depth N to record the states up to depth N", p.Spec.Name, unfit), verdict.Inconclusive)
 	}
 	if err == nil && out.Run.Checkpoint != "" {
 		_, err = explorer.Discard(dir) // The search has reached the depth to certify.
@@ -93,8 +88,8 @@ type certNewCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Use a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties to check. With \"none\", mc checks no property and records only state counts and checksums."`
-	variation
-	asking
+	modelFlags
+	predicateFlags
 	Fairness string `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). With \"none\", no action is required to run."`
 	Symmetry string `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 	Store    string `placeholder:"NAME" help:"How to store visited states. ${stores}."`
@@ -104,51 +99,40 @@ type certNewCommand struct {
 }
 
 // Run certifies.
-func (c *certNewCommand) Run(w *world) error {
-	switch {
-	case c.Model != "" && c.Spec != "":
-		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
-	case c.Model == "" && c.Spec == "":
-		return usage("nothing to certify; name a spec (mc list specs) or a model (--model, mc list models)")
-	case c.Workers < 0 || c.MaxDepth < 0 || c.Timeout < 0:
+func (c *certNewCommand) Run(env *environment) error {
+	if c.Workers < 0 || c.MaxDepth < 0 || c.Timeout < 0 {
 		return usage("--workers, --max-depth and --timeout cannot be negative; omit them to use the defaults")
 	}
-	p, err := one(w, "certify", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check, Fairness: c.Fairness, Symmetry: c.Symmetry})
+	ctx, stop := interruptible()
+	defer stop()
+	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check, Fairness: c.Fairness, Symmetry: c.Symmetry}.request(c.Model, c.Spec)
+	req.Search = c.search()
+	req.Search.Store, req.Search.MaxDepth = c.Store, c.MaxDepth
+	p, err := env.loadOne(ctx, "certify", req)
 	if err != nil {
 		return err
 	}
-	w.warnControlsUnchecked(p.spec)
-	if err := refuseModule(p.spec, "certificates", "write the expected verdicts in a spec file"); err != nil {
+	env.warnControlsUnchecked(p.Spec)
+	if err := load.RequireGoModel(p.Spec, "certificates", "write the expected verdicts in a spec file"); err != nil {
 		return err
 	}
-	p.job.Options.Store = c.Store
-	override(&p.job.Options.MaxDepth, c.MaxDepth)
 	if c.Output != "" {
 		if err := writable(c.Output); err != nil {
 			return err
 		}
 	}
-	ctx, stop := stoppable()
-	defer stop()
-	f, err := c.establish(ctx, w, p)
+	f, err := c.establish(ctx, env, p)
 	if err != nil {
 		return err
 	}
 	if c.Output == "" {
-		_, err := w.out.Write(f.Text())
-		return written(err)
+		_, err := env.out.Write(f.Text())
+		return exit.IO(err)
 	}
 	if err := create(c.Output, func(out io.Writer) error { _, err := out.Write(f.Text()); return err }); err != nil {
 		return err
 	}
-	return written(f.Line(w.out, w.columns, c.Output))
-}
-
-// stoppable ends with Ctrl-C; a second one ends the process.
-func stoppable() (context.Context, context.CancelFunc) {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop)
-	return ctx, stop
+	return exit.IO(f.Line(env.out, env.columns, c.Output))
 }
 
 // certVerifyCommand is mc cert verify.
@@ -159,7 +143,7 @@ type certVerifyCommand struct {
 }
 
 // Run verifies.
-func (c *certVerifyCommand) Run(w *world) error {
+func (c *certVerifyCommand) Run(env *environment) error {
 	if c.Spot < 0 || c.Workers < 0 || c.Timeout < 0 {
 		return usage("--spot, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
@@ -171,7 +155,9 @@ func (c *certVerifyCommand) Run(w *world) error {
 	if err != nil {
 		return noCert(c.File, err)
 	}
-	p, err := certified(w, c.File, f)
+	ctx, stop := interruptible()
+	defer stop()
+	p, err := c.load(ctx, env, c.File, f)
 	if err != nil {
 		return err
 	}
@@ -180,20 +166,18 @@ func (c *certVerifyCommand) Run(w *world) error {
 		depth = 0 // that is all of it
 	}
 	if depth > 0 {
-		p.job.Options.MaxDepth = depth
+		p.Job.Options.MaxDepth = depth
 	}
-	ctx, stop := stoppable()
-	defer stop()
-	again, err := c.establish(ctx, w, p)
+	again, err := c.establish(ctx, env, p)
 	if err != nil {
 		return err
 	}
 	differences := cert.Compare(f, again, depth)
-	if err := f.Verified(w.out, w.columns, c.File, again, depth, differences); err != nil {
-		return written(err)
+	if err := f.Verified(env.out, env.columns, c.File, again, depth, differences); err != nil {
+		return exit.IO(err)
 	}
 	if len(differences) > 0 {
-		return ended{verdict.Unmet}
+		return exit.Status(verdict.Unmet)
 	}
 	return nil
 }
@@ -224,22 +208,22 @@ func noCert(file string, err error) error {
 	return usage("%s: %v; to create a certificate, run mc cert new SPEC -o FILE", file, err)
 }
 
-// certified is the run that a certificate is of.
-func certified(w *world, file string, f *cert.File) (plan, error) {
+// load loads the search that a certificate records.
+func (c *certRun) load(ctx context.Context, env *environment, file string, f *cert.File) (load.Target, error) {
 	s := f.Adopt(file)
-	if entry, ok := w.Models.Find(s.Model); ok {
+	if entry, ok := env.Models.Find(s.Model); ok {
 		s.Uncorrected = f.Constants[entry.Variants().VersionKey()] == ""
 	}
-	entry, err := w.Resolve(s)
+	search := c.search()
+	search.Store, search.SumLayout = f.Store, f.Layout
+	target, err := env.loader(load.Request{Search: search}).Spec(ctx, s)
 	if err != nil {
-		return plan{}, usage("this program cannot repeat the check recorded in %s: %v", file, err)
+		return load.Target{}, usage("this program cannot repeat the check recorded in %s: %v", file, err)
 	}
 	if s.Uncorrected && s.Asked != "" {
-		w.warnAboutRun(file + ": " + s.Asked + ": " + s.Taken)
+		env.Warn(file + ": " + s.Asked + ": " + s.Taken)
 	}
-	o := suite.Options(s)
-	o.Store, o.SumLayout = f.Store, f.Layout
-	return plan{spec: s, entry: entry, job: registry.Job{Spec: suite.Job(s, o, version()).Spec, Version: version(), Set: s.Constants(), Without: s.Without, Options: o}}, nil
+	return target, nil
 }
 
 // certDiffCommand is mc cert diff.
@@ -266,15 +250,17 @@ func (c *certDiffCommand) Help() string {
 const defaultPairs = 200_000
 
 // Run compares.
-func (c *certDiffCommand) Run(w *world) error {
+func (c *certDiffCommand) Run(env *environment) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	var plans [2]plan
+	ctx, stop := interruptible()
+	defer stop()
+	var plans [2]load.Target
 	var files [2]*cert.File
 	for i, given := range []string{c.A, c.B} {
 		var err error
-		if plans[i], files[i], err = c.side(w, given); err != nil {
+		if plans[i], files[i], err = c.side(ctx, env, given); err != nil {
 			return err
 		}
 	}
@@ -283,38 +269,36 @@ func (c *certDiffCommand) Run(w *world) error {
 			return err
 		}
 	}
-	ctx, stop := stoppable()
-	defer stop()
 	var notes []string
 	for i := range files {
 		if files[i] != nil {
 			notes = append(notes, files[i].Foreign([]string{c.A, c.B}[i])...)
 			continue
 		}
-		if other := files[1-i]; other != nil && other.Model.Name == plans[i].entry.Name() {
-			plans[i].job.Options.SumLayout = other.Layout
+		if other := files[1-i]; other != nil && other.Model.Name == plans[i].Entry.Name() {
+			plans[i].Job.Options.SumLayout = other.Layout
 		}
 		var err error
-		if files[i], err = c.establish(ctx, w, plans[i]); err != nil {
+		if files[i], err = c.establish(ctx, env, plans[i]); err != nil {
 			return err
 		}
 	}
 	d := cert.Between(files[0], files[1])
 	d.Notes, d.More = append(d.Notes, notes...), "raise --max-states to compare more states"
-	if most := given(c.MaxStates, defaultPairs); most > 0 && plans[0].entry != nil && plans[1].entry != nil {
-		apart, err := plans[0].entry.Between(ctx, plans[0].job, plans[1].entry, plans[1].job, most)
+	if most := given(c.MaxStates, defaultPairs); most > 0 && plans[0].Entry != nil && plans[1].Entry != nil {
+		apart, err := plans[0].Entry.Between(ctx, plans[0].Job, plans[1].Entry, plans[1].Job, most)
 		var strangers *registry.Strangers
 		switch {
 		case errors.Is(err, context.Canceled):
-			return ended{verdict.Interrupted}
+			return exit.Status(verdict.Interrupted)
 		case errors.As(err, &strangers):
 			d.Apartness = "Behaviors were not compared: " + strangers.Error() + "."
 		case err != nil:
-			return failed(plans[0].spec.Name, err)
+			return exit.Search(plans[0].Spec.Name, err)
 		}
 		d.Apart = apart
 	}
-	return c.print(w, d)
+	return c.print(env, d)
 }
 
 func (c *certDiffCommand) contradictions() error {
@@ -331,52 +315,54 @@ func (c *certDiffCommand) contradictions() error {
 }
 
 // side is one of the two: a certificate, or what is to be run.
-func (c *certDiffCommand) side(w *world, given string) (plan, *cert.File, error) {
+func (c *certDiffCommand) side(ctx context.Context, env *environment, given string) (load.Target, *cert.File, error) {
 	if ext := filepath.Ext(given); ext != ".yaml" && ext != ".yml" && !specfile.IsModule(given) {
 		if info, err := os.Stat(given); err == nil && info.Mode().IsRegular() {
-			return c.kept(w, given)
+			return c.readSide(ctx, env, given)
 		}
 	}
 	words := strings.Fields(given)
 	if len(words) == 0 {
-		return plan{}, nil, usage("an argument is empty; name a certificate, a spec, or a model with its constants")
+		return load.Target{}, nil, usage("an argument is empty; name a certificate, a spec, or a model with its constants")
 	}
 	spec, model := words[0], ""
-	if _, is := w.Models.Find(spec); is && spec != "" {
-		if _, embedded := w.Specs.Path(spec); !embedded {
+	if _, is := env.Models.Find(spec); is && spec != "" {
+		if _, embedded := env.Specs.Path(spec); !embedded {
 			spec, model = "", spec
 		}
 	}
-	p, err := one(w, "compare", spec, model, overrides{variation: variation{Set: append(words[1:], c.Set...)}, Check: c.Check})
+	req := overrideFlags{modelFlags: modelFlags{Set: append(words[1:], c.Set...)}, Check: c.Check}.request(model, spec)
+	req.Search = c.search()
+	p, err := env.loadOne(ctx, "compare", req)
 	if err == nil {
-		err = refuseModule(p.spec, "mc cert diff", "compare the output of mc check --json --digests")
+		err = load.RequireGoModel(p.Spec, "mc cert diff", "compare the output of mc check --json --digests")
 	}
 	return p, nil, err
 }
 
-// kept is a certificate, and the run that it is of, if this program can make it.
-func (c *certDiffCommand) kept(w *world, file string) (plan, *cert.File, error) {
+// readSide reads a certificate, and loads its search if this program has the model.
+func (c *certDiffCommand) readSide(ctx context.Context, env *environment, file string) (load.Target, *cert.File, error) {
 	if len(c.Set)+len(c.Check) > 0 {
-		return plan{}, nil, usage("the certificate %s already specifies its constants and properties; remove --set and --check", file)
+		return load.Target{}, nil, usage("the certificate %s already specifies its constants and properties; remove --set and --check", file)
 	}
 	text, err := readCert(file)
 	if err != nil {
-		return plan{}, nil, err
+		return load.Target{}, nil, err
 	}
 	f, err := cert.Parse(text)
 	if err != nil {
-		return plan{}, nil, noCert(file, err)
+		return load.Target{}, nil, noCert(file, err)
 	}
-	p, err := certified(w, file, f)
+	p, err := c.load(ctx, env, file, f)
 	if err != nil {
-		fmt.Fprintf(w.err, "mc: %v; comparing only the recorded results\n", err)
-		return plan{}, f, nil
+		fmt.Fprintf(env.err, "mc: %v; comparing only the recorded results\n", err)
+		return load.Target{}, f, nil
 	}
 	return p, f, nil
 }
 
-func (c *certDiffCommand) print(w *world, d *cert.Diff) error {
-	write := func(out io.Writer) error { return d.Text(out, w.style(false)) }
+func (c *certDiffCommand) print(env *environment, d *cert.Diff) error {
+	write := func(out io.Writer) error { return d.Text(out, env.style(false)) }
 	switch {
 	case c.JSON || c.Format == "json":
 		write = d.JSON
@@ -389,7 +375,7 @@ func (c *certDiffCommand) print(w *world, d *cert.Diff) error {
 		return create(c.Output, write)
 	}
 	if c.JSON || c.Format == "json" || c.Format == "markdown" {
-		return written(write(w.out))
+		return exit.IO(write(env.out))
 	}
-	return written(write(w.prose))
+	return exit.IO(write(env.prose))
 }

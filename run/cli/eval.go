@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
 	"strconv"
 	"strings"
 	"time"
@@ -16,9 +15,13 @@ import (
 	"mc/internal/core"
 	"mc/model/tla"
 	"mc/report"
+	"mc/run/cli/internal/exit"
 	"mc/run/internal/expression"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
 	"mc/run/internal/repl"
-	"mc/run/registry"
+	"mc/run/internal/replay"
+	"mc/run/internal/shell"
 	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/traces"
@@ -30,6 +33,7 @@ type evalCommand struct {
 
 	Module string `placeholder:"FILE" help:"Use the definitions of this TLA+ module, and the constants of its configuration if it has one."`
 	moduleFlags
+	execFlag
 	Set     []string      `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant of the module. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Trace   string        `placeholder:"FILE" help:"Evaluate in a state of this trace (from mc check -o), with the module that the trace names."`
 	Step    string        `placeholder:"N|all" help:"Evaluate in the state after step N of the trace, or in all of its states. Step 0 is the initial state. An expression with primes is evaluated on step N itself. Default: the last step."`
@@ -43,18 +47,17 @@ const allSteps = -1
 // evaluation is a session of mc eval.
 type evaluation struct {
 	*expression.Evaluator
-	w       *world
+	env     *environment
 	step    int
 	timeout time.Duration
 }
 
 // Run prints the value of the expression, or of each expression on standard input.
-func (c *evalCommand) Run(w *world) error {
+func (c *evalCommand) Run(env *environment) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	w.connectModules(w.out)
-	e := &evaluation{w: w, timeout: c.Timeout}
+	e := &evaluation{env: env, timeout: c.Timeout}
 	sys, err := c.load(e)
 	if err != nil {
 		return err
@@ -66,7 +69,7 @@ func (c *evalCommand) Run(w *world) error {
 		}
 	}
 	if c.Expression == nil {
-		return e.loop(repl.NewReader(os.Stdin, w.streams[0]))
+		return e.loop(repl.NewReader(os.Stdin, env.streams[0]))
 	}
 	return e.print(*c.Expression)
 }
@@ -86,34 +89,31 @@ func (c *evalCommand) contradictions() error {
 		return usage("--module %s: name a .tla file", c.Module)
 	case c.Timeout < 0:
 		return usage("--timeout must not be negative")
-	case x != nil && specfile.IsModule(*x) && onDiskOnly(*x) != "":
-		return usage("%s is a file, not an expression; use --module %s", *x, quoted(*x))
-	case x != nil && strings.HasSuffix(*x, ".json") && onDiskOnly(*x) != "":
-		return usage("%s is a file, not an expression; use --trace %s", *x, quoted(*x))
+	case x != nil && specfile.IsModule(*x) && filetree.Existing(*x) != "":
+		return usage("%s is a file, not an expression; use --module %s", *x, shell.Quote(*x))
+	case x != nil && strings.HasSuffix(*x, ".json") && filetree.Existing(*x) != "":
+		return usage("%s is a file, not an expression; use --trace %s", *x, shell.Quote(*x))
 	}
 	return nil
 }
 
 // load gives e its Evaluator, and returns the model.
 func (c *evalCommand) load(e *evaluation) (*core.System, error) {
+	ctx, stop := interruptible()
+	defer stop()
+	req := load.Request{Model: c.Module, Overrides: c.overrides(), Runtime: c.runtime(), Print: e.env.printToStdout()}
+	req.Set, req.Search.Timeout, req.Search.Memory = c.Set, c.Timeout, uint64(c.Memory)
+	loader := e.env.loader(req)
 	if c.Trace != "" {
-		f, err := e.w.openTrace(c.Trace)
+		f, err := loader.Trace(ctx, c.Trace)
 		if err != nil {
-			return nil, err
+			return nil, exit.Trace(c.Trace, err)
 		}
-		sys, evaluator, err := e.w.evaluatorOf(c.Trace, f)
+		sys, evaluator, err := evaluatorOf(ctx, loader, c.Trace, f)
 		e.Evaluator, e.step = evaluator, len(f.Steps)
 		return sys, err
 	}
-	set, err := pairs("--set", c.Set)
-	if err != nil {
-		return nil, err
-	}
-	o := tla.Options{DefinitionsOnly: true, Library: c.libraries(), Set: set, Print: e.w.Print, Warn: e.w.Warn}
-	if c.Config != "" {
-		o.Config = configPath(c.Config, c.Module)
-	}
-	module, err := tla.Load(c.Module, o)
+	module, err := loader.Definitions(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -122,24 +122,13 @@ func (c *evalCommand) load(e *evaluation) (*core.System, error) {
 	return sys, nil
 }
 
-// evaluatorOf replays a TLA+ trace. The module may have been edited, if it still allows every step.
-func (w *world) evaluatorOf(file string, f *traces.File) (*core.System, *expression.Evaluator, error) {
+// evaluatorOf replays a TLA+ trace.
+func evaluatorOf(ctx context.Context, loader *load.Loader, file string, f *traces.File) (*core.System, *expression.Evaluator, error) {
 	if f.Source == nil {
 		return nil, nil, usage("%s is a trace of the Go model %s; TLA+ expressions need the trace of a TLA+ module", file, f.Model)
 	}
-	entry, err := owner(w, file, f)
-	if err != nil {
-		return nil, nil, err
-	}
-	w.noteEdits(entry, f)
-	sys := registry.Module(entry).System()
-	replayed, err := traces.ReplaySystem(sys, f)
-	if err != nil && (replayed == nil || replayed.Path.Start == core.State{} || len(replayed.Path.Steps) < len(f.Steps)) {
-		return nil, nil, refused(file, fmt.Errorf("%w; restore the module that recorded the trace, or record a new trace", err))
-	}
-	e := expression.New(sys, true)
-	e.States = expression.StatesOf(replayed.Path)
-	return sys, e, nil
+	sys, e, err := replay.Evaluator(ctx, loader, f)
+	return sys, e, exit.Trace(file, err)
 }
 
 func (e *evaluation) selectStep(text string) error {
@@ -162,7 +151,7 @@ func (e *evaluation) print(text string) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := interruptible()
 	defer stop()
 	if e.timeout > 0 {
 		ctx, stop = context.WithTimeout(ctx, e.timeout)
@@ -187,14 +176,14 @@ func (e *evaluation) printValue(ctx context.Context, x *core.Expression, step in
 	case errors.Is(err, expression.ErrNoState):
 		return usage("an expression with primes needs a step, and no step leads to the initial state; select a later step")
 	case errors.Is(err, context.Canceled):
-		return &codedError{errors.New("interrupted"), verdict.Interrupted}
+		return exit.WithCode(errors.New("interrupted"), verdict.Interrupted)
 	case errors.Is(err, context.DeadlineExceeded):
-		return asLimitError(fmt.Errorf("the evaluation took longer than %v: %w", e.timeout, err))
+		return exit.AddHint(fmt.Errorf("the evaluation took longer than %v: %w", e.timeout, err))
 	case err != nil:
-		return cmp.Or(asLimitError(err), err)
+		return exit.AddHint(err)
 	}
-	_, err = fmt.Fprintln(e.w.out, prefix+value)
-	return written(err)
+	_, err = fmt.Fprintln(e.env.out, prefix+value)
+	return exit.IO(err)
 }
 
 const replHelp = `Type a TLA+ expression, or a definition such as Double(n) == 2 * n.
@@ -207,7 +196,7 @@ and Ctrl-C discards a line or stops an evaluation.
 // loop evaluates each entry of the input. Unless a person types them, the first error decides the exit code.
 func (e *evaluation) loop(in *repl.Reader) error {
 	if in.Interactive() {
-		fmt.Fprintln(e.w.out, "Type a TLA+ expression or definition, or :help.")
+		fmt.Fprintln(e.env.out, "Type a TLA+ expression or definition, or :help.")
 	}
 	var entry string
 	var failure error
@@ -228,16 +217,16 @@ func (e *evaluation) loop(in *repl.Reader) error {
 		if incomplete(err) && strings.TrimSpace(line) != "" {
 			continue
 		}
-		if entry = ""; errors.As(err, new(*outputError)) {
+		if entry = ""; exit.IsIO(err) {
 			return err
 		}
 		if err != nil {
-			fmt.Fprintf(e.w.err, "mc: %v\n", err)
-			failure = cmp.Or[error](failure, ended{codeOf(err)})
+			fmt.Fprintf(e.env.err, "mc: %v\n", err)
+			failure = cmp.Or[error](failure, exit.Status(exit.Code(err)))
 		}
 	}
 	if in.Interactive() {
-		fmt.Fprintln(e.w.out)
+		fmt.Fprintln(e.env.out)
 		return nil
 	}
 	return failure
@@ -262,8 +251,8 @@ func (e *evaluation) enter(entry string) error {
 	case len(words) == 0, strings.HasPrefix(words[0], `\*`) && !strings.Contains(entry, "\n"):
 		return nil
 	case words[0] == ":help":
-		_, err := io.WriteString(e.w.out, replHelp)
-		return written(err)
+		_, err := io.WriteString(e.env.out, replHelp)
+		return exit.IO(err)
 	case words[0] == ":step":
 		return e.selectStep(strings.Join(words[1:], " "))
 	case words[0][0] == ':':

@@ -3,14 +3,13 @@ package cli
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
-	"os/signal"
 	"runtime"
 	"slices"
 	"strings"
 
 	"mc/internal/program"
+	"mc/run/cli/internal/exit"
 	"mc/run/explain"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -35,18 +34,20 @@ type whyCommand struct {
 type article struct {
 	JSON bool `name:"json" help:"Print the full explanation as JSON (schema mc.explain/1)."`
 
-	results
+	cacheFlags
 }
 
 // Run gathers the article and prints it.
-func (c *explainCommand) Run(w *world) error { return c.tell(w, c.Topic, c.Full) }
+func (c *explainCommand) Run(env *environment) error { return c.tell(env, c.Topic, c.Full) }
 
 // Run does the same; the words need no quotation marks.
-func (c *whyCommand) Run(w *world) error { return c.tell(w, strings.Join(c.Words, " "), true) }
+func (c *whyCommand) Run(env *environment) error {
+	return c.tell(env, strings.Join(c.Words, " "), true)
+}
 
 // tell prints what there is to say on a topic.
-func (c *article) tell(w *world, topic string, full bool) error {
-	l, err := explain.Open(&w.Suite)
+func (c *article) tell(env *environment, topic string, full bool) error {
+	l, err := explain.Open(&env.Suite)
 	if err != nil {
 		return err
 	}
@@ -61,38 +62,38 @@ func (c *article) tell(w *world, topic string, full bool) error {
 	if !found {
 		return usage("no explanation for %q%s; for valid names, run mc list specs|properties|actions|constants|glossary. For a log line, metric or error, run mc why TEXT", topic, l.Suggest(topic))
 	}
-	for _, sense := range w.several(topic) {
+	for _, sense := range env.several(topic) {
 		article.Senses = append(article.Senses, explain.Sense{Is: sense.Is, Ask: commandFor(sense)})
 	}
 	for i, told := range article.Scenarios {
 		if slices.Contains(told.Formerly, topic) {
-			w.Renamed(topic, told.Name)
+			env.Renamed(topic, told.Name)
 			article.Scenarios[i].Name = topic
 		}
 	}
 	if !full && !c.JSON {
-		if err := c.contradictions(); err != nil {
+		if err := c.validateCache(); err != nil {
 			return err
 		}
-		return written(article.Summary(w.prose, bool(w.colors), w.columns))
+		return exit.IO(article.Summary(env.prose, bool(env.colors), env.columns))
 	}
-	kept, err := c.results.open(w)
+	kept, err := c.openCache(env)
 	if err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := interruptible()
 	defer stop()
 	err = article.Tell(ctx, kept, runtime.GOMAXPROCS(0))
 	switch {
 	case errors.Is(err, context.Canceled):
-		return ended{verdict.Interrupted}
+		return exit.Status(verdict.Interrupted)
 	case err != nil:
-		return &faultError{err}
+		return exit.Fault(err)
 	}
 	if c.JSON {
-		return written(article.JSON(w.out))
+		return exit.IO(article.JSON(env.out))
 	}
-	return written(article.Text(w.prose, bool(w.colors), w.columns))
+	return exit.IO(article.Text(env.prose, bool(env.colors), env.columns))
 }
 
 func explainHints() explain.Hints {
@@ -131,8 +132,8 @@ func commandsFor(s *explain.Scenario, breaks bool) []string {
 }
 
 // several are the things that a name means; what is but one needs no telling apart.
-func (w *world) several(name string) []suite.Sense {
-	all := w.Senses(name)
+func (env *environment) several(name string) []suite.Sense {
+	all := env.Senses(name)
 	if len(all) < 2 {
 		return nil
 	}
@@ -153,27 +154,4 @@ func commandFor(s suite.Sense) string {
 		return program.Hint("mc list specs --kip ") + number
 	}
 	return program.Hint("mc list specs --ticket ") + s.Ref
-}
-
-// tellApart says of names that were typed for specs what else could be meant by them, and
-// how to ask for that; that it is a model of that name, too, is nothing else.
-func (w *world) tellApart(names []string, plans []plan) {
-	for _, p := range plans {
-		if !slices.Contains(names, p.spec.Name) {
-			continue
-		}
-		var here string
-		var others []string
-		for _, s := range w.Senses(p.spec.Name) {
-			switch {
-			case s.Spec == p.spec.Name:
-				here = s.Is
-			case s.Ref == "" && s.Model != p.spec.Model:
-				others = append(others, s.Is+"; to check that instead, run "+commandFor(s))
-			}
-		}
-		if here != "" && len(others) > 0 {
-			fmt.Fprintf(w.err, "mc: using %[2]s. The name %[1]s can also mean %[3]s\n", p.spec.Name, here, strings.Join(others, ", and "))
-		}
-	}
 }

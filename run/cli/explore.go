@@ -2,19 +2,21 @@ package cli
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
-	"os/signal"
 	"path/filepath"
 	"runtime"
+	"strings"
 
 	"mc/internal/bounded"
 	"mc/report"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
 	"mc/run/explore"
+	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/term"
 )
@@ -24,6 +26,7 @@ type exploreCommand struct {
 	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. If you omit this argument, you can choose a spec in the browser."`
 
 	moduleFlags
+	execFlag
 
 	Text    bool        `help:"Explore in the terminal instead of a browser."`
 	Port    int         `placeholder:"N" help:"Port to listen on at 127.0.0.1. Default: any free port."`
@@ -36,7 +39,7 @@ type exploreCommand struct {
 }
 
 // Run serves the page, or writes it, or asks in the terminal.
-func (c *exploreCommand) Run(w *world) error {
+func (c *exploreCommand) Run(env *environment) error {
 	if c.Output != "" && c.Engine == "" {
 		c.Engine = installedEngine()
 	}
@@ -44,12 +47,12 @@ func (c *exploreCommand) Run(w *world) error {
 		return err
 	}
 	if c.Output != "" {
-		if err := w.protect(c); err != nil { // The engine may be a default.
+		if err := env.protect(c); err != nil { // The engine may be a default.
 			return err
 		}
-		return c.write(explore.New(&w.Suite, version()))
+		return c.write(explore.New(&env.Suite, version()))
 	}
-	e, err := c.engine(w)
+	e, err := c.engine(env)
 	switch {
 	case err != nil:
 		return err
@@ -61,20 +64,24 @@ func (c *exploreCommand) Run(w *world) error {
 	case c.Text && e.Opening == nil:
 		return errors.New("--text requires a spec, a trace file or a model")
 	case c.Text:
-		return e.Prompt(bufio.NewScanner(os.Stdin), w.terminal())
+		return e.Prompt(bufio.NewScanner(os.Stdin), env.terminal())
 	}
-	return c.serve(w, e)
+	return c.serve(env, e)
 }
 
 // terminal is where an exploration in text is shown.
-func (w *world) terminal() explore.Terminal {
-	return explore.Terminal{Out: w.prose, Color: bool(w.colors), Width: w.columns, Typed: term.IsTerminal(os.Stdin)}
+func (env *environment) terminal() explore.Terminal {
+	return explore.Terminal{Out: env.prose, Color: bool(env.colors), Width: env.columns, Typed: term.IsTerminal(os.Stdin)}
 }
 
 func (c *exploreCommand) contradictions() error {
 	switch {
 	case c.Text && c.Output != "":
 		return usage("--text and -o %s cannot be used together", c.Output)
+	case c.overrides().ChangesCheck() && c.opensTrace():
+		return usage("a trace names its own module and configuration; remove %s, or pass it to mc replay", suggest.Flags(c.overrides()))
+	case c.overrides().ChangesCheck() && c.What == "":
+		return usage("%s applies to a TLA+ module; name the module to explore", suggest.Flags(c.overrides()))
 	case c.Engine != "" && c.Output == "":
 		return usage("--engine requires -o")
 	case c.Output != "" && c.What != "":
@@ -89,72 +96,64 @@ func (c *exploreCommand) contradictions() error {
 	return nil
 }
 
-// engine is ready to answer, and knows what it was started with.
-func (c *exploreCommand) engine(w *world) (*explore.Engine, error) {
-	e := explore.New(&w.Suite, version())
+// engine returns an explorer that opens at the spec, model or trace of the command line.
+func (c *exploreCommand) engine(env *environment) (*explore.Engine, error) {
+	req := load.Request{Names: []string{c.What}, Overrides: c.overrides(), Runtime: c.runtime()}
+	if _, isModel := env.Models.Find(c.What); isModel {
+		req.Names, req.Model = nil, c.What
+	}
+	loader := env.loader(req)
+	e := explore.New(&loader.Suite, version())
 	e.Workers, e.Memory, e.Command = c.Workers, uint64(c.Memory), shown
-	if c.What == "" {
-		return e, nil
-	}
-	if _, is := w.Models.Find(c.What); is {
-		e.Opening = &explore.Opening{Place: explore.Place{Model: c.What}}
-		return e, nil
-	}
-	if _, embedded := w.Path(c.What); !embedded && filepath.Ext(c.What) == ".json" {
-		f, err := w.openTrace(c.What)
-		if err != nil {
-			return nil, err
-		}
-		if e.Opening, err = e.Trace(f); err != nil {
-			return nil, refused(c.What, err)
-		}
-		return e, nil
-	}
-	return e, c.spec(w, e)
-}
-
-// spec opens a spec: one that comes with the program, or a file.
-func (c *exploreCommand) spec(w *world, e *explore.Engine) error {
-	specs, err := w.Find(c.What)
 	switch {
-	case err != nil:
-		return err
-	case len(specs) != 1:
-		return usage("%s contains %d specs; name the one to explore", c.What, len(specs))
+	case c.What == "":
+		return e, nil
+	case !c.opensTrace():
+		return e, c.openSpec(loader, e)
 	}
-	c.moduleFlags.apply(specs[0])
-	if _, embedded := w.Path(specs[0].Name); !embedded || specfile.IsModule(specs[0].Model) || specs[0].Config != "" {
-		e.Own = specs[0]
+	f, err := loader.Trace(context.Background(), c.What) // Reading a trace file evaluates nothing.
+	if err == nil {
+		e.Opening, err = e.Trace(f)
 	}
-	e.Opening = &explore.Opening{Place: explore.Place{Spec: specs[0].Name}}
-	if err := e.Ready(); err != nil {
-		return usageOf(err)
-	}
-	return nil
+	return e, exit.Trace(c.What, err)
 }
 
-// usageOf words what is wrong with a spec.
-func usageOf(err error) error {
-	if problems := specfile.ProblemsOf(err); problems != nil {
-		return problems
+func (c *exploreCommand) opensTrace() bool { return strings.EqualFold(filepath.Ext(c.What), ".json") }
+
+// openSpec passes the spec to the explorer, which resolves it again after every edit.
+func (c *exploreCommand) openSpec(loader *load.Loader, e *explore.Engine) error {
+	selection, err := loader.Find()
+	if err != nil {
+		return err
 	}
-	return cmp.Or(asModuleError(err), usage("%v", err))
+	if n := len(selection.Targets); n != 1 {
+		return usage("%s contains %d specs; name the one to explore", c.What, n)
+	}
+	t := selection.Targets[0]
+	e.Opening = &explore.Opening{Place: explore.Place{Spec: t.Spec.Name}}
+	switch {
+	case t.Origin == load.FromFile || specfile.IsModule(t.Spec.Model) || loader.ChangesCheck():
+		e.Own = t.Spec
+	case t.Origin == load.FromModel:
+		e.Opening.Place = explore.Place{Model: t.Spec.Model, Set: t.Spec.Set}
+	}
+	return exit.AddHint(e.Ready())
 }
 
 // serve answers the page until the process is interrupted.
-func (c *exploreCommand) serve(w *world, e *explore.Engine) error {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+func (c *exploreCommand) serve(env *environment, e *explore.Engine) error {
+	ctx, stop := interruptible()
 	defer stop()
 	server, err := e.Listen(c.Port)
 	if err != nil {
 		return usage("cannot listen on port %d: %v; choose another --port, or use --text", c.Port, err)
 	}
-	if _, err := fmt.Fprintf(w.prose, "Explorer running at %s (press Ctrl-C to stop)\n", server.URL); err != nil {
-		return written(err)
+	if _, err := fmt.Fprintf(env.prose, "Explorer running at %s (press Ctrl-C to stop)\n", server.URL); err != nil {
+		return exit.IO(err)
 	}
 	if c.Open {
 		if err := visit(server.URL); err != nil {
-			fmt.Fprintf(w.err, "mc: cannot start a browser (%v); open the URL above manually\n", err)
+			fmt.Fprintf(env.err, "mc: cannot start a browser (%v); open the URL above manually\n", err)
 		}
 	}
 	return server.Serve(ctx)
@@ -184,7 +183,7 @@ func (c *exploreCommand) write(e *explore.Engine) error {
 		return usage("--engine %s requires wasm_exec.js from the same Go version in its directory: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
 	}
 	if err := e.Export(c.Output, engine, loader); err != nil {
-		return &outputError{err}
+		return exit.IO(err)
 	}
 	return nil
 }

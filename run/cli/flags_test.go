@@ -18,6 +18,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/testtier"
+	"mc/run/cli/internal/exit"
 	"mc/run/verdict"
 	"mc/traces"
 )
@@ -201,14 +202,14 @@ func TestCodeOf(t *testing.T) {
 		want verdict.Code
 	}{
 		{usage("no such thing"), verdict.Usage},
-		{&outputError{io.ErrShortWrite}, verdict.IO},
-		{&faultError{&explorer.ModelError{Model: "m", Detail: "overflow"}}, verdict.Fault},
+		{exit.IO(io.ErrShortWrite), verdict.IO},
+		{exit.Fault(&explorer.ModelError{Model: "m", Detail: "overflow"}), verdict.Fault},
 		{fmt.Errorf("t.json: %w", &explorer.ModelError{Model: "m", Detail: "panic: boo"}), verdict.Fault},
 		{fmt.Errorf("t.json: %w", &traces.Divergence{Step: 3}), verdict.Fault},
 		{&traces.FileError{Where: "line 1"}, verdict.Usage},
 		{errors.Join(usage("a"), usage("b")), verdict.Usage},
 	} {
-		if got := codeOf(tc.err); got != tc.want {
+		if got := exit.Code(tc.err); got != tc.want {
 			t.Errorf("%v: code %d, want %d", tc.err, got, tc.want)
 		}
 	}

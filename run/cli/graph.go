@@ -5,14 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"os/signal"
 	"path/filepath"
 	"strings"
-	"syscall"
 
 	"mc/model"
 	"mc/report/graph"
+	"mc/run/cli/internal/exit"
+	"mc/run/internal/load"
 	"mc/run/verdict"
 	"mc/traces"
 )
@@ -22,8 +21,9 @@ type graphCommand struct {
 	Spec  string   `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Draw a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check []string `name:"check" placeholder:"PROPERTY" help:"Comma-separated properties whose violations to highlight, or \"none\". If a property is a goal to reach, mc highlights the states that satisfy it."`
-	variation
-	asking
+	modelFlags
+	predicateFlags
+	execFlag
 
 	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, or a built-in spec that produces a counterexample. Use - to read the trace from standard input."`
 	Steps     *int   `placeholder:"K" help:"With --around, include states up to K steps from the trace. Default: 1."`
@@ -53,7 +53,7 @@ var graphFormats = []struct {
 }{{"dot", (*graph.Graph).DOT}, {"svg", (*graph.Graph).SVG}, {"json", (*graph.Graph).JSON}}
 
 // Run draws.
-func (c *graphCommand) Run(w *world) error {
+func (c *graphCommand) Run(env *environment) error {
 	write, err := c.writer()
 	if err != nil {
 		return err
@@ -61,25 +61,25 @@ func (c *graphCommand) Run(w *world) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interruptible()
 	defer stop()
-	g, err := c.graph(ctx, w)
+	g, err := c.graph(ctx, env)
 	if errors.Is(err, context.Canceled) {
-		return ended{verdict.Interrupted}
+		return exit.Status(verdict.Interrupted)
 	}
 	if err != nil {
 		return err
 	}
 	if g.Note = c.note(g); g.Note != "" {
-		fmt.Fprintf(w.err, "mc: %s\n", g.Note)
+		fmt.Fprintf(env.err, "mc: %s\n", g.Note)
 	}
 	if c.Output != "" {
 		err = create(c.Output, func(f io.Writer) error { return write(g, f) })
 	} else {
-		err = written(write(g, w.out))
+		err = exit.IO(write(g, env.out))
 	}
 	if err == nil && c.Strict && g.Cut {
-		return ended{verdict.Inconclusive}
+		return exit.Status(verdict.Inconclusive)
 	}
 	return err
 }
@@ -111,11 +111,9 @@ func (c *graphCommand) contradictions() error {
 	switch {
 	case around && c.Spec != "":
 		return usage("cannot use both --around and the spec %s, because the trace already specifies its model; remove one of them", c.Spec)
-	case around && (c.Model != "" || c.Release != "" || len(c.Set)+len(c.Check)+len(c.Without) > 0):
-		return usage("--around reads the model, constants and property from the trace; remove --model, --release, --set, --check and --without")
-	case c.Model != "" && c.Spec != "":
-		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
-	case !around && c.Model == "" && c.Spec == "":
+	case around && (c.Model != "" || c.request().ChangesCheck()):
+		return usage("--around reads the model, constants and property from the trace; remove --model, --release, --set, --check, --without, --never, --goal, --config and --library")
+	case !around && c.Model == "" && c.Spec == "" && c.Release == "":
 		return usage("nothing to draw; name a spec (mc list specs), a model (--model, mc list models) or a trace (--around)")
 	case c.Steps != nil && !around:
 		return usage("--steps requires --around; add --around TRACE or remove --steps")
@@ -127,42 +125,49 @@ func (c *graphCommand) contradictions() error {
 	return nil
 }
 
+func (c *graphCommand) request() load.Request {
+	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check}.request(c.Model, c.Spec)
+	req.Runtime = c.runtime()
+	return req
+}
+
 // graph collects what is to be drawn.
-func (c *graphCommand) graph(ctx context.Context, w *world) (*graph.Graph, error) {
+func (c *graphCommand) graph(ctx context.Context, env *environment) (*graph.Graph, error) {
 	if c.Around != "" {
-		return c.around(ctx, w)
+		return c.around(ctx, env)
 	}
-	p, err := one(w, "draw", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check})
+	p, err := env.loadOne(ctx, "draw", c.request())
 	if err != nil {
 		return nil, err
 	}
-	g, err := p.entry.Graph(ctx, p.job, given(c.MaxStates, defaultDrawn))
+	g, err := p.Entry.Graph(ctx, p.Job, given(c.MaxStates, defaultDrawn))
 	if errors.Is(err, context.Canceled) {
 		return nil, err
 	}
 	if err != nil {
-		return nil, failed(p.spec.Name, err)
+		return nil, exit.Search(p.Spec.Name, err)
 	}
-	g.Heading = p.spec.Name
+	g.Heading = p.Spec.Name
 	return g, nil
 }
 
 // around collects the states of a trace and those near it.
-func (c *graphCommand) around(ctx context.Context, w *world) (*graph.Graph, error) {
-	f, err := w.openTrace(c.Around)
+func (c *graphCommand) around(ctx context.Context, env *environment) (*graph.Graph, error) {
+	loader := env.loader(c.request())
+	f, err := loader.Trace(ctx, c.Around)
 	if err != nil {
-		return nil, err
+		return nil, exit.Trace(c.Around, err)
 	}
-	entry, err := owner(w, c.Around, f)
+	entry, err := loader.ModelOf(ctx, f)
 	if err != nil {
-		return nil, err
+		return nil, exit.Trace(c.Around, err)
 	}
 	g, err := entry.GraphAround(ctx, f, given(c.Steps, 1), given(c.MaxStates, defaultDrawn))
 	if errors.Is(err, context.Canceled) {
 		return nil, err
 	}
 	if err != nil {
-		return nil, refused(c.Around, err)
+		return nil, exit.Trace(c.Around, err)
 	}
 	g.Heading = heading(f)
 	return g, nil

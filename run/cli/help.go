@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"mc/internal/program"
+	"mc/run/cli/internal/exit"
 	"mc/run/verdict"
 	"mc/term"
 )
@@ -27,26 +28,26 @@ type helpPage struct {
 	width int
 }
 
-func (w *world) newHelpPage() *helpPage {
-	return &helpPage{width: min(cmp.Or(w.columns, helpWidth), helpWidth)}
+func (env *environment) newHelpPage() *helpPage {
+	return &helpPage{width: min(cmp.Or(env.columns, helpWidth), helpWidth)}
 }
 
 // printHelp prints the help of the selected command, or the overview.
-func (w *world) printHelp(_ kong.HelpOptions, ctx *kong.Context) error {
-	p := w.newHelpPage()
-	w.adaptHelp(ctx.Model.Node)
+func (env *environment) printHelp(_ kong.HelpOptions, ctx *kong.Context) error {
+	p := env.newHelpPage()
+	env.adaptHelp(ctx.Model.Node)
 	if command := ctx.Selected(); command != nil {
-		p.command(command, w.helpText())
+		p.command(command, env.helpText())
 	} else {
-		p.overview(ctx.Model.Node, w.helpText())
+		p.overview(ctx.Model.Node, env.helpText())
 	}
-	_, err := io.WriteString(w.out, p.String())
+	_, err := io.WriteString(env.out, p.String())
 	return err
 }
 
 // printExitCodes is mc help exit-codes.
-func (w *world) printExitCodes() error {
-	p := w.newHelpPage()
+func (env *environment) printExitCodes() error {
+	p := env.newHelpPage()
 	p.WriteString("Exit codes\n")
 	for _, code := range exitTerms() {
 		p.row(code.Word, 3, code.Means)
@@ -56,8 +57,8 @@ func (w *world) printExitCodes() error {
 	p.paragraph("If mc cannot write to standard output, it exits with 74. mc ignores failures to write to standard error. " +
 		"mc also exits with 74 if a search that uses --dir runs out of system memory. " +
 		"To see what that search had found before it failed, use mc run show DIR.")
-	_, err := io.WriteString(w.out, p.String())
-	return written(err)
+	_, err := io.WriteString(env.out, p.String())
+	return exit.IO(err)
 }
 
 // paragraph writes a blank line and wrapped text.

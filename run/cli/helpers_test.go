@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/run/cli/internal/cireport"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
@@ -29,7 +30,7 @@ func workspace(t *testing.T, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	t.Setenv(cacheDir, off)
-	for _, name := range []string{stepSummary, "GITHUB_WORKSPACE", "GITHUB_WORKFLOW_REF"} {
+	for _, name := range []string{cireport.StepSummary, "GITHUB_WORKSPACE", "GITHUB_WORKFLOW_REF"} {
 		t.Setenv(name, "")
 	}
 	for name, text := range files {

@@ -1,16 +1,24 @@
 package cli
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/alecthomas/kong"
 
+	"mc/explorer"
+	"mc/internal/program"
 	"mc/run/assess"
+	"mc/run/cli/internal/cireport"
+	"mc/run/cli/manual"
 	"mc/run/lesson"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/verdict"
+	"mc/traces/render"
 )
 
 // helpFile is the optional file among a program's specs that adapts the help to its models.
@@ -31,16 +39,16 @@ type example struct {
 }
 
 // helpText returns the program's own help text, completed with text that fits any model.
-func (w *world) helpText() helpText {
+func (env *environment) helpText() helpText {
 	text := helpText{Summary: "An explicit-state model checker.", Heading: "Modeled system", Examples: maps.Clone(genericExamples)}
 	var own helpText
-	if data, err := w.Specs.Data(helpFile); err != nil || specfile.Beside(data, &own) != nil {
+	if data, err := env.Specs.Data(helpFile); err != nil || specfile.Beside(data, &own) != nil {
 		return text
 	}
-	if _, ok := w.Models.Find(own.Model); ok {
+	if _, ok := env.Models.Find(own.Model); ok {
 		text.Model = own.Model
-		override(&text.Summary, own.Summary)
-		override(&text.Heading, own.Heading)
+		text.Summary = cmp.Or(own.Summary, text.Summary)
+		text.Heading = cmp.Or(own.Heading, text.Heading)
 		maps.Copy(text.Examples, own.Examples)
 	}
 	return text
@@ -48,20 +56,20 @@ func (w *world) helpText() helpText {
 
 // adaptHelp fits the help to a program that has no help file. It hides the commands for
 // which the program has no data, and prefers the tag "generic" to the tag "help".
-func (w *world) adaptHelp(root *kong.Node) {
-	if w.helpText().Model != "" {
+func (env *environment) adaptHelp(root *kong.Node) {
+	if env.helpText().Model != "" {
 		return
 	}
 	for _, command := range root.Children {
 		switch command.Name {
 		case "assess":
-			_, err := assess.Read(&w.Suite)
+			_, err := assess.Read(&env.Suite)
 			command.Hidden = err != nil
 		case "learn":
-			book, err := lesson.Open(&w.Suite)
+			book, err := lesson.Open(&env.Suite)
 			command.Hidden = err != nil || len(book.Lessons) == 0
 		case "validate":
-			command.Hidden = !slices.ContainsFunc(w.Models, registry.Entry.Reads)
+			command.Hidden = !slices.ContainsFunc(env.Models, registry.Entry.Reads)
 		}
 		useGenericHelp(command)
 	}
@@ -69,12 +77,12 @@ func (w *world) adaptHelp(root *kong.Node) {
 
 // useGenericHelp applies the tag "generic" throughout a command. The value "-" hides a flag.
 func useGenericHelp(command *kong.Node) {
-	override(&command.Help, command.Tag.Get("generic"))
+	command.Help = cmp.Or(command.Tag.Get("generic"), command.Help)
 	for _, argument := range command.Positional {
-		override(&argument.Help, argument.Tag.Get("generic"))
+		argument.Help = cmp.Or(argument.Tag.Get("generic"), argument.Help)
 	}
 	for _, flag := range command.Flags {
-		override(&flag.Help, flag.Tag.Get("generic"))
+		flag.Help = cmp.Or(flag.Tag.Get("generic"), flag.Help)
 		flag.Hidden = flag.Hidden || flag.Help == "-"
 	}
 	for _, child := range command.Children {
@@ -153,4 +161,37 @@ var commandExits = map[string]map[verdict.Code]string{
 	"translate":   {verdict.Unmet: "a translation is not up to date (with --check)", verdict.BadModule: "error in the algorithm"},
 	"cert new":    {verdict.Inconclusive: "stopped at a limit"},
 	"cert verify": {verdict.Unmet: "the results differ", verdict.Inconclusive: "stopped at a limit"},
+}
+
+// helpVariables returns the values of the ${name} references in help texts.
+func helpVariables() kong.Vars {
+	return kong.Vars{"program": program.Name(), "version": program.Name() + " " + version(),
+		"formats": strings.Join(render.Names(), ", "),
+		"shells":  strings.Join(manual.Shells(), ", "),
+		"reports": cireport.Help(), "stores": storeHelp(explorer.Stores()), "searches": searchHelp(explorer.Searches())}
+}
+
+// storeHelp and searchHelp describe what there is, the default first.
+func storeHelp(stores []explorer.Store) string {
+	lines := make([]string, len(stores))
+	for i, s := range stores {
+		lines[i] = fmt.Sprintf("%q %s", s.Name, s.Doc)
+	}
+	return strings.Join(lines, ". ") + ". Default: " + stores[0].Name
+}
+
+func searchHelp(searches []explorer.Search) string {
+	var lines, shortest []string
+	for _, s := range searches {
+		line := s.Name
+		if !strings.HasPrefix(s.Doc, s.Name) {
+			line += " (" + s.Doc + ")"
+		}
+		lines = append(lines, line)
+		if s.Shortest {
+			shortest = append(shortest, s.Name)
+		}
+	}
+	return strings.Join(lines, ", ") + ". Default: " + searches[0].Name +
+		". Only " + strings.Join(shortest, " and ") + " guarantees a shortest trace"
 }

@@ -7,8 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/run/cli/internal/exit"
 	"mc/run/explore"
 	"mc/run/registry"
+	"mc/run/suite"
 	"mc/term"
 	"mc/traces"
 	"mc/traces/tell"
@@ -16,7 +18,8 @@ import (
 
 // walk is a trace that a person goes through step by step.
 type walk struct {
-	w     *world
+	env   *environment
+	suite *suite.Suite // with the permissions of the command
 	f     *traces.File
 	r     *registry.Replayed
 	other *traces.Comparison // nil without other rules
@@ -77,14 +80,14 @@ w: go to the cause    s: print the full state    x: explore other actions from t
 
 // leave goes on from the present step with whatever the reader chooses.
 func (k *walk) leave(lines *bufio.Scanner) error {
-	e := explore.New(&k.w.Suite, version())
+	e := explore.New(k.suite, version())
 	open, err := e.Trace(k.f)
 	if err != nil {
-		return refused("the trace", err)
+		return exit.Trace("the trace", err)
 	}
 	open.At = k.now
 	e.Opening = open
-	return e.Prompt(lines, k.w.terminal())
+	return e.Prompt(lines, k.env.terminal())
 }
 
 // obey carries out one line and reports whether it was the last.
@@ -172,6 +175,6 @@ func (k *walk) enabled() error {
 }
 
 func (k *walk) say(format string, args ...any) error {
-	_, err := fmt.Fprintf(k.w.prose, format, args...)
-	return written(err)
+	_, err := fmt.Fprintf(k.env.prose, format, args...)
+	return exit.IO(err)
 }

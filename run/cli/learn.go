@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/program"
 	"mc/model"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/pager"
 	"mc/run/lesson"
 	"mc/run/specfile"
@@ -33,13 +34,13 @@ type learnLessonCommand struct {
 }
 
 // Run lists the lessons, or tells one.
-func (c *learnLessonCommand) Run(w *world) error {
-	book, err := lesson.Open(&w.Suite)
+func (c *learnLessonCommand) Run(env *environment) error {
+	book, err := lesson.Open(&env.Suite)
 	if err != nil {
 		return err
 	}
 	if c.Name == "" {
-		return c.list(w, book)
+		return c.list(env, book)
 	}
 	l, found := book.Find(c.Name)
 	switch {
@@ -48,25 +49,25 @@ func (c *learnLessonCommand) Run(w *world) error {
 	case c.Exercise != 0 && c.Print:
 		return usage("--exercise and --print cannot be used together")
 	case c.Exercise != 0:
-		return c.exercise(w, l)
+		return c.exercise(env, l)
 	case c.Output != "" && !c.Print:
 		return usage("--output requires --exercise or --print")
 	}
-	told, err := book.Tell(l, w.columns)
+	told, err := book.Tell(l, env.columns)
 	if err != nil {
-		return &faultError{err}
+		return exit.Fault(err)
 	}
 	if c.Print {
-		return c.write(w, func(out io.Writer) error { return lesson.Print(out, told) })
+		return c.write(env, func(out io.Writer) error { return lesson.Print(out, told) })
 	}
-	t := &lesson.Teller{Out: w.prose, Color: w.colors, Width: w.columns, Commands: exerciseCommands}
-	if w.columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
-		p := &pager.Pager{Out: w.out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(w.streams[0]) }}
-		t.Out = term.Fold(p, w.columns)
+	t := &lesson.Teller{Out: env.prose, Color: env.colors, Width: env.columns, Commands: exerciseCommands}
+	if env.columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
+		p := &pager.Pager{Out: env.out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(env.streams[0]) }}
+		t.Out = term.Fold(p, env.columns)
 		t.Pause = func() error { return p.Wait("Press Enter to see the answer, or type q to quit: ") }
 	}
 	if err := t.Tell(told); !errors.Is(err, io.EOF) {
-		return written(err)
+		return exit.IO(err)
 	}
 	return nil // the reader has had enough
 }
@@ -77,41 +78,41 @@ func exerciseCommands(name string, n int) []string {
 }
 
 // list names the lessons; what is of one makes no sense without one.
-func (c *learnLessonCommand) list(w *world, book *lesson.Book) error {
+func (c *learnLessonCommand) list(env *environment, book *lesson.Book) error {
 	if c.Print || c.Exercise != 0 || c.Output != "" || c.All {
 		return usage("missing lesson name; run mc learn to list the lessons")
 	}
 	if len(book.Lessons) == 0 {
-		_, err := fmt.Fprintln(w.prose, "There are no lessons.")
-		return written(err)
+		_, err := fmt.Fprintln(env.prose, "There are no lessons.")
+		return exit.IO(err)
 	}
 	for _, l := range book.Lessons {
-		if _, err := fmt.Fprintf(w.prose, "%-8s  %s\n", l.Name, l.Title); err != nil {
-			return written(err)
+		if _, err := fmt.Fprintf(env.prose, "%-8s  %s\n", l.Name, l.Title); err != nil {
+			return exit.IO(err)
 		}
 	}
-	_, err := fmt.Fprintf(w.prose, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
-	return written(err)
+	_, err := fmt.Fprintf(env.prose, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
+	return exit.IO(err)
 }
 
 // exercise writes the file of an exercise.
-func (c *learnLessonCommand) exercise(w *world, l *lesson.Lesson) error {
+func (c *learnLessonCommand) exercise(env *environment, l *lesson.Lesson) error {
 	if c.Exercise < 1 || c.Exercise > len(l.Exercises) {
 		return usage("lesson %s has no exercise %d (number of exercises: %d)", l.Name, c.Exercise, len(l.Exercises))
 	}
 	if _, err := os.Stat(c.Output); c.Output != "" && err == nil {
 		return usage("%s already exists and was not overwritten; choose another file name", c.Output)
 	}
-	return c.write(w, func(out io.Writer) error {
+	return c.write(env, func(out io.Writer) error {
 		_, err := io.WriteString(out, l.File(c.Exercise, 0))
 		return err
 	})
 }
 
 // write writes to the file that was named, or to standard output.
-func (c *learnLessonCommand) write(w *world, to func(io.Writer) error) error {
+func (c *learnLessonCommand) write(env *environment, to func(io.Writer) error) error {
 	if c.Output == "" {
-		return written(to(w.out))
+		return exit.IO(to(env.out))
 	}
 	return create(c.Output, to)
 }
@@ -123,8 +124,8 @@ type learnCheckCommand struct {
 }
 
 // Run grades the file: exit code 1 if it is not right.
-func (c *learnCheckCommand) Run(w *world) error {
-	book, err := lesson.Open(&w.Suite)
+func (c *learnCheckCommand) Run(env *environment) error {
+	book, err := lesson.Open(&env.Suite)
 	if err != nil {
 		return err
 	}
@@ -137,15 +138,15 @@ func (c *learnCheckCommand) Run(w *world) error {
 		return err
 	}
 	if c.JSON {
-		e := json.NewEncoder(w.out)
+		e := json.NewEncoder(env.out)
 		e.SetIndent("", "  ")
 		e.SetEscapeHTML(false)
 		err = e.Encode(grade)
 	} else {
-		err = grade.Text(w.prose)
+		err = grade.Text(env.prose)
 	}
 	if err == nil && !grade.Right {
-		return ended{verdict.Unmet}
+		return exit.Status(verdict.Unmet)
 	}
-	return written(err)
+	return exit.IO(err)
 }

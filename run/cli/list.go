@@ -10,7 +10,9 @@ import (
 
 	"mc/internal/program"
 	"mc/model"
+	"mc/run/cli/internal/exit"
 	"mc/run/internal/catalog"
+	"mc/run/internal/load"
 	"mc/run/listing"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -33,37 +35,39 @@ type listCommand struct {
 }
 
 // listNames are what can be listed.
-func (w *world) listNames() []string { return listing.Names(listing.Lists(w.Models)) }
+func (env *environment) listNames() []string { return listing.Names(listing.Lists(env.Models)) }
 
 // Run prints the list.
-func (c *listCommand) Run(w *world) error {
-	models := w.Models
+func (c *listCommand) Run(env *environment) error {
+	models := env.Models
 	if specfile.IsModule(c.Model) {
-		entry, err := w.Resolve(specfile.ForModule(c.Model))
+		ctx, stop := interruptible()
+		defer stop()
+		target, err := env.loadOne(ctx, "list", load.Request{Model: c.Model})
 		if err != nil {
 			return err
 		}
-		models = registry.Models{entry}
+		models = registry.Models{target.Entry}
 	} else if c.Model != "" {
 		entry, ok := models.Find(c.Model)
 		if !ok {
-			return usage("--model %s: unknown model%s; see mc list models", c.Model, w.NoModel(c.Model))
+			return usage("--model %s: unknown model%s; see mc list models", c.Model, env.NoModel(c.Model))
 		}
 		models = registry.Models{entry}
 	}
-	lists := listing.Lists(w.Models)
+	lists := listing.Lists(env.Models)
 	i := slices.IndexFunc(lists, func(l listing.List) bool { return l.Name == c.What })
 	switch {
 	case c.What == "":
-		return usage("list needs an argument, such as specs, models or properties. All choices: %s", strings.Join(w.listNames(), ", "))
+		return usage("list needs an argument, such as specs, models or properties. All choices: %s", strings.Join(env.listNames(), ", "))
 	case i < 0:
-		return usage("unknown list %q%s; choose one of %s", c.What, model.Nearest(c.What, w.listNames()), strings.Join(w.listNames(), ", "))
+		return usage("unknown list %q%s; choose one of %s", c.What, model.Nearest(c.What, env.listNames()), strings.Join(env.listNames(), ", "))
 	}
 	filter, err := c.filter(lists, lists[i])
 	if err != nil {
 		return err
 	}
-	l, err := lists[i].Of(&w.Suite, models, filter)
+	l, err := lists[i].Of(&env.Suite, models, filter)
 	var none *listing.NoImpact
 	if errors.As(err, &none) {
 		return usage("--impact %s: %v", c.Impact, err)
@@ -75,25 +79,25 @@ func (c *listCommand) Run(w *world) error {
 		return err
 	}
 	if l.Said != "" {
-		fmt.Fprintf(w.err, "mc: %s\n", l.Said)
+		fmt.Fprintf(env.err, "mc: %s\n", l.Said)
 	}
 	if l.Left == 0 && *filter != (listing.Filter{}) {
-		fmt.Fprintf(w.err, "mc: no %s match; remove one of these filters: %s\n", c.What, strings.Join(c.given(), ", "))
+		fmt.Fprintf(env.err, "mc: no %s match; remove one of these filters: %s\n", c.What, strings.Join(c.given(), ", "))
 	}
 	if c.JSON {
-		e := json.NewEncoder(w.out)
+		e := json.NewEncoder(env.out)
 		e.SetIndent("", "  ")
-		return written(e.Encode(l.Rows))
+		return exit.IO(e.Encode(l.Rows))
 	}
 	browsing := c.What == "specs" && !c.All && c.Model == "" && len(c.given()) == 0
-	if browsing && w.columns > 0 {
+	if browsing && env.columns > 0 {
 		l.Page = l.Overview(program.Hint("mc list catalog --grep '^GROUP$'"), "--all", "--kip, --ticket or --grep")
 	}
-	if err := written(l.Page.Text(w.prose, w.columns)); err != nil {
+	if err := exit.IO(l.Page.Text(env.prose, env.columns)); err != nil {
 		return err
 	}
-	if sections, _ := catalog.Read(w.Specs); browsing && w.columns == 0 && sections != nil {
-		fmt.Fprintln(w.err, program.Hint("mc: this list includes regression variants; mc list catalog shows one spec for each bug or lesson"))
+	if sections, _ := catalog.Read(env.Specs); browsing && env.columns == 0 && sections != nil {
+		fmt.Fprintln(env.err, program.Hint("mc: this list includes regression variants; mc list catalog shows one spec for each bug or lesson"))
 	}
 	return nil
 }

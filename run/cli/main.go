@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"encoding/json"
-	"fmt"
 	"io"
 	"reflect"
 	"slices"
@@ -10,23 +8,15 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/builtin"
 	"mc/internal/fileguard"
 	"mc/internal/program"
-	"mc/model"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/launcher"
-	"mc/run/cli/manual"
-	"mc/run/explain"
-	"mc/run/internal/actions"
-	"mc/run/licenses"
-	"mc/run/listing"
 	"mc/run/suite"
 	"mc/run/verdict"
-	"mc/term"
-	"mc/traces/render"
 )
 
-// commands is the command line of mc; each command is a file of its own.
+// commands is the grammar of the command line. The parser fills in one command and calls its Run method.
 type commands struct {
 	Check     checkCommand     `cmd:"" help:"Check invariants and liveness properties."`
 	Simulate  simulateCommand  `cmd:"" help:"Look for violations in random executions instead of checking every state."`
@@ -59,50 +49,19 @@ type commands struct {
 	Version kong.VersionFlag `help:"Print the version and exit."`
 }
 
-// Main is the whole command line of a program that can check what the suite
-// has: it carries out one line and returns the exit code.
+// Main runs one command line with the models and specs of a suite, and returns the exit code.
 func Main(s suite.Suite, args []string, out, err io.Writer) verdict.Code {
 	defer fileguard.Begin()()
-	args = launcher.Arguments(args)
-	builtin.Mount(s.Specs.Files)
-	s.Listing = func(kind, model string) string { return program.Name() + " list " + kind + " --model " + model }
-	kept, stderr := &keptError{w: fileguard.Stream(out)}, fileguard.Stream(err)
-	colors := term.Paint(term.IsTerminal(out) && term.ColorsWanted())
-	shown := term.Filter(actions.Escape(kept), colors)
-	w := &world{args: args, out: shown, prose: term.Fold(shown, term.Columns(out)), kept: kept, colors: colors,
-		columns: term.Columns(out), err: term.Fold(term.Filter(actions.Escape(stderr), false), term.Columns(err)), line: stderr,
-		errTTY: term.IsTerminal(err), Suite: s}
-	w.err = program.Messages(w.err)
-	if !w.errTTY {
-		w.line = actions.Escape(stderr)
-	}
-	w.streams = []io.Writer{out, err}
-	w.Skipped = func(kind string, files []string) {
-		fmt.Fprintf(w.err, "mc: skipped %s: %s\n", kind, strings.Join(files, ", "))
-	}
-	w.Renamed, w.Loaded = w.renamed(), func([]string) error { return w.checkOutputs() }
-	w.connectModules(w.err)
-	code := w.carryOut(spelled(args))
-	if lost := written(kept.err); lost != nil && code != codeOf(lost) {
-		return w.finish(lost)
+	env := newEnvironment(s, launcher.Arguments(args), out, err)
+	code := env.exitCode(env.runCommand(expandAliases(env.args)))
+	if failure := exit.IO(env.stdout.err); failure != nil && code != exit.Code(failure) {
+		return env.exitCode(failure)
 	}
 	return code
 }
 
-// renamed says once of each spec that was asked for by a former name what it is called
-// now.
-func (w *world) renamed() func(former, now string) {
-	said := map[string]bool{}
-	return func(former, now string) {
-		if !said[former] {
-			fmt.Fprintf(w.err, "mc: %s is now called %s\n", former, now)
-		}
-		said[former] = true
-	}
-}
-
-// spelled are arguments with the words that are short for flags.
-func spelled(args []string) []string {
+// expandAliases rewrites the command lines that stand for flags, such as "help check".
+func expandAliases(args []string) []string {
 	switch {
 	case len(args) == 0, slices.Equal(args, []string{"help", "help"}):
 		return []string{"--help"}
@@ -116,44 +75,50 @@ func spelled(args []string) []string {
 	return args
 }
 
-// carryOut parses and runs one command.
-func (w *world) carryOut(args []string) (code verdict.Code) {
+// runCommand parses a command line, and calls the Run method of its command.
+func (env *environment) runCommand(args []string) (err error) {
 	defer func() {
 		switch p := recover().(type) {
 		case nil:
-		case left: // help or version were asked for
-			code = verdict.Code(p)
+		case exit.Status: // The parser has printed the help or the version.
+			err = p
 		default:
 			panic(p)
 		}
 	}()
 	if slices.Equal(args, []string{"exit-codes", "--help"}) {
-		return w.finish(w.printExitCodes())
+		return env.printExitCodes()
 	}
-	w.json = asksForJSON(args)
-	command, wrong := w.parser(&commands{}, args).Parse(args)
-	if hint := tlcFlagHint(args); wrong != nil && hint != "" {
-		return w.finish(usage("%s", hint))
+	env.json = asksForJSON(args)
+	parsed, err := env.parser(&commands{}, args).Parse(args)
+	if env.stdout.err != nil {
+		return nil // Main reports the failure of standard output.
 	}
-	if wrong != nil && w.kept.err == nil {
-		problem := wrong.Error()
-		if argument, ok := strings.CutPrefix(problem, `expected "<`); ok && !strings.HasPrefix(args[0], "-") {
-			name, _, _ := strings.Cut(argument, ">")
-			return w.finish(usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0]))
-		}
-		if !strings.HasSuffix(problem, "?") {
-			problem += "."
-		}
-		return w.finish(usage("%s Run mc --help to list the commands and flags.", problem))
+	if err != nil {
+		return syntaxError(args, err)
 	}
-	if wrong != nil {
-		return verdict.OK // but for the stream, which Main looks at
+	command := parsed.Selected().Target
+	env.json = printsJSON(command)
+	if err := env.protect(command.Addr().Interface()); err != nil {
+		return err
 	}
-	w.json = printsJSON(command.Selected().Target)
-	if err := w.protect(command.Selected().Target.Addr().Interface()); err != nil {
-		return w.finish(err)
+	return parsed.Run()
+}
+
+// syntaxError adds a remedy to an error of the parser.
+func syntaxError(args []string, err error) error {
+	if hint := tlcFlagHint(args); hint != "" {
+		return usage("%s", hint)
 	}
-	return w.finish(command.Run())
+	problem := err.Error()
+	if argument, ok := strings.CutPrefix(problem, `expected "<`); ok && !strings.HasPrefix(args[0], "-") {
+		name, _, _ := strings.Cut(argument, ">")
+		return usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0])
+	}
+	if !strings.HasSuffix(problem, "?") {
+		problem += "."
+	}
+	return usage("%s Run mc --help to list the commands and flags.", problem)
 }
 
 // omitOtherCommands returns an option that omits the commands that args does not name.
@@ -176,166 +141,8 @@ func omitOtherCommands(args []string) kong.Option {
 }
 
 // parser returns a parser that reads args into c.
-func (w *world) parser(c *commands, args []string) *kong.Kong {
-	return kong.Must(c, kong.Name(program.Name()), kong.Bind(w), w.vars(), kong.Writers(w.out, w.err), omitOtherCommands(args),
-		kong.Exit(func(code int) { panic(left(code)) }),
-		kong.PostBuild(acceptAutoWorkers), kong.Help(w.printHelp))
-}
-
-// licensesCommand is mc licenses.
-type licensesCommand struct {
-	Text bool `help:"Print the full license texts."`
-}
-
-// Run names the modules that the program contains, with their licenses.
-func (c *licensesCommand) Run(w *world) error {
-	if c.Text {
-		return written(licenses.Texts(w.out, licenses.Program()))
-	}
-	return written(licenses.Table(w.out, licenses.Program()))
-}
-
-// completionCommand is mc completion.
-type completionCommand struct {
-	Shell string `arg:"" name:"shell" help:"The shell: ${shells}."`
-	Name  string `default:"${program}" placeholder:"NAME" help:"The name under which this program is installed."`
-}
-
-// Run prints the script.
-func (c *completionCommand) Run(w *world) error {
-	if !slices.Contains(manual.Shells(), c.Shell) {
-		return usage("unsupported shell %s%s; use one of %s", c.Shell, model.Nearest(c.Shell, manual.Shells()),
-			strings.Join(manual.Shells(), ", "))
-	}
-	return written(manual.Script(w.out, c.Shell, c.Name))
-}
-
-// manCommand is mc man.
-type manCommand struct{}
-
-// Run prints the manual page.
-func (c *manCommand) Run(w *world, k *kong.Kong) error {
-	k.Model.Help = w.helpText().Summary
-	w.adaptHelp(k.Model.Node)
-	about := manual.About{Version: program.Name() + " " + version(), Sections: sections}
-	return written(manual.Page(program.Messages(w.out), k.Model, about))
-}
-
-// completeCommand is mc complete, which only the scripts of mc completion type.
-type completeCommand struct {
-	Words []string `arg:"" optional:"" passthrough:"" help:"The command line, without the program."`
-}
-
-// Run prints the words, and what each is.
-func (c *completeCommand) Run(w *world, k *kong.Kong) error {
-	w.adaptHelp(k.Model.Node)
-	words := c.Words
-	if len(words) > 0 && words[0] == "--" {
-		words = words[1:]
-	}
-	for _, one := range manual.Complete(k.Model, words, w.candidates) {
-		if _, err := fmt.Fprintf(w.out, "%s\t%s\n", one.Word, program.Hint(one.Means)); err != nil {
-			return written(err)
-		}
-	}
-	return nil
-}
-
-// left is the exit code of a parser that has said all there is to say.
-type left int
-
-// keptError is a stream that remembers the first error of writing to it, for
-// those who do not look.
-type keptError struct {
-	w    io.Writer
-	err  error
-	used bool // something was written
-}
-
-func (k *keptError) Write(p []byte) (int, error) {
-	n, err := k.w.Write(p)
-	k.used = k.used || n > 0
-	if err != nil && k.err == nil {
-		k.err = err
-	}
-	return n, err
-}
-
-// completes are the lists of mc list that hold what an argument may be, or the value
-// of a flag.
-var completes = map[string][]string{
-	"spec": {"specs"}, "a": {"specs", "models"}, "b": {"specs", "models"}, "trace": {"specs"}, "--model": {"models"}, "--check": {"properties"}, "--without": {"rules"},
-	"--fairness": {"fairness"}, "--columns": {listing.Variants}, "--under": {listing.Variants}, "--release": {listing.Variants}, "--set": {"axes", "switches"},
-}
-
-// candidates are the names that an argument may be, or the value of a flag.
-func (w *world) candidates(argument string) (out []manual.Candidate) {
-	for _, name := range completes[argument] {
-		out = append(out, w.listed(name)...)
-	}
-	switch argument {
-	case "what":
-		out = words(w.listNames())
-	case "shell":
-		out = words(manual.Shells())
-	case "--format":
-		out = words(render.Names())
-	case "topic":
-		if l, err := explain.Open(&w.Suite); err == nil {
-			out = words(l.Names())
-		}
-	case "--set":
-		for i := range out {
-			out[i].Word += "="
-		}
-	}
-	return out
-}
-
-func words(names []string) (out []manual.Candidate) {
-	for _, n := range names {
-		out = append(out, manual.Candidate{Word: n})
-	}
-	return out
-}
-
-// listed are the names of a list of mc list, each once. A list that cannot be made has
-// none: nobody who presses a key wants to hear why.
-func (w *world) listed(name string) (out []manual.Candidate) {
-	lists := listing.Lists(w.Models)
-	i := slices.IndexFunc(lists, func(l listing.List) bool { return l.Name == name })
-	l, err := lists[i].Of(&w.Suite, w.Models, &listing.Filter{})
-	if err != nil {
-		return nil
-	}
-	text, err := json.Marshal(l.Rows)
-	var rows []struct{ Name, Title, Doc string }
-	if err != nil || json.Unmarshal(text, &rows) != nil {
-		return nil
-	}
-	for _, r := range rows {
-		c := manual.Candidate{Word: r.Name, Means: r.Title + r.Doc}
-		if !slices.ContainsFunc(out, func(o manual.Candidate) bool { return o.Word == c.Word }) {
-			out = append(out, c)
-		}
-	}
-	return out
-}
-
-// sections are what the manual page says beside commands and flags.
-var sections = []manual.Section{
-	{Name: "exit codes", Terms: exitTerms()},
-	{Name: "environment", Terms: []manual.Term{
-		{Word: "NO_COLOR", Means: "Disables colored output if set to a non-empty value."},
-		{Word: "GOMAXPROCS", Means: "Number of CPUs to use. By default, mc runs one worker per CPU."},
-		{Word: "GOMEMLIMIT", Means: "Caps the default memory limit, which applies when --memory is not set."}}},
-	{Name: "see also", Terms: []manual.Term{
-		{Means: "mc explain TOPIC describes a ticket, constant or property. mc list prints the available names."}}},
-}
-
-func exitTerms() (terms []manual.Term) {
-	for _, c := range verdict.Codes() {
-		terms = append(terms, manual.Term{Word: fmt.Sprint(int(c)), Means: c.String()})
-	}
-	return terms
+func (env *environment) parser(c *commands, args []string) *kong.Kong {
+	return kong.Must(c, kong.Name(program.Name()), kong.Bind(env), helpVariables(), kong.Writers(env.out, env.err), omitOtherCommands(args),
+		kong.Exit(func(code int) { panic(exit.Status(code)) }),
+		kong.PostBuild(acceptAutoWorkers), kong.Help(env.printHelp))
 }

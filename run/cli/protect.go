@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -9,13 +8,11 @@ import (
 	"strings"
 
 	"mc/internal/fileguard"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
 	"mc/run/explore"
 	"mc/run/internal/filetree"
-	"mc/run/specfile"
-	"mc/run/suite"
 	"mc/run/verdict"
-	"mc/traces"
 )
 
 // fileWriter is a command that writes files. Its plan is checked before it runs.
@@ -23,64 +20,41 @@ type fileWriter interface{ files() outfile.Plan }
 
 // protect declares the files of a command and checks its outputs. The declared inputs
 // allow an early refusal. Package fileguard adds every file that the command opens.
-func (w *world) protect(command any) error {
+func (env *environment) protect(command any) error {
 	if c, ok := command.(fileWriter); ok {
-		w.files = c.files()
+		env.files = c.files()
 	}
-	w.files.Streams = w.streams
-	fileguard.Protect(w.files.Inputs...)
-	if err := w.checkOutputs(); err != nil {
+	env.files.Streams = env.streams
+	fileguard.Protect(env.files.Inputs...)
+	if err := env.checkOutputs(); err != nil {
 		return err
 	}
 	// The check has passed, so an output in a log directory is an earlier trace.
-	if len(w.files.Logs) > 0 {
-		fileguard.AllowUpdate(w.files.Outputs...)
+	if len(env.files.Logs) > 0 {
+		fileguard.AllowUpdate(env.files.Outputs...)
 	}
 	return nil
 }
 
 // checkOutputs checks the outputs of the command against the inputs known so far.
-func (w *world) checkOutputs() error {
-	if err := w.files.Check(); err != nil {
-		return &codedError{err, verdict.Usage}
+func (env *environment) checkOutputs() error {
+	if err := env.files.Check(); err != nil {
+		return exit.WithCode(err, verdict.Usage)
 	}
 	return nil
 }
 
-// protectModule protects the module and configuration of a spec, which an error may keep
-// mc from opening.
-func protectModule(s *specfile.Spec) {
-	if specfile.IsModule(s.Model) {
-		fileguard.Protect(s.Model, cmp.Or(s.Config, strings.TrimSuffix(s.Model, filepath.Ext(s.Model))+".cfg"))
-	}
-}
-
 // checkOutputsAfterError is checkOutputs for a command whose specs did not load. Such a
 // spec may name files that mc has not opened, so every file that could be one is an input.
-func (w *world) checkOutputsAfterError() error {
-	for _, output := range w.files.Outputs {
+func (env *environment) checkOutputsAfterError() error {
+	for _, output := range env.files.Outputs {
 		for _, name := range []string{output, filetree.RealPath(output)} {
 			if slices.Contains([]string{".tla", ".cfg", ".yaml", ".yml"}, strings.ToLower(filepath.Ext(name))) {
 				fileguard.Protect(output)
 			}
 		}
 	}
-	return w.checkOutputs()
-}
-
-// protectSources protects the TLA+ files that a trace refers to.
-func (w *world) protectSources(f *traces.File) error {
-	if f.Source == nil {
-		return nil
-	}
-	source, err := f.Source.Find()
-	if err != nil {
-		source = f.Source
-	}
-	for _, file := range source.Files {
-		fileguard.Protect(file.Path)
-	}
-	return w.checkOutputs()
+	return env.checkOutputs()
 }
 
 // singleOutput returns the plan of a command with one output. An input that is a
@@ -160,42 +134,4 @@ func (c *exploreCommand) files() outfile.Plan {
 		}
 	}
 	return plan
-}
-
-func (c *checkCommand) files() outfile.Plan {
-	plan := c.filesFor(nil)
-	plan.Inputs = append(plan.Inputs, c.savedTraces()...)
-	return plan
-}
-
-// savedTraces lists the traces that the directories on the command line keep.
-func (c *checkCommand) savedTraces() (files []string) {
-	for _, name := range c.Specs {
-		files = append(files, entryPaths(filetree.List(filepath.Join(name, suite.SavedIn), ".json"))...)
-	}
-	return files
-}
-
-// filesFor returns the plan of a check, including the files that -o DIR/ writes for
-// the loaded specs. It omits a suite's saved traces, which -o DIR/ may update.
-func (c *checkCommand) filesFor(plans []plan) outfile.Plan {
-	files := withRunDir(singleOutput(c.Output, c.Specs...), c.Dir)
-	if c.manyTraces() {
-		files.Outputs, files.Dirs = nil, []string{c.Output}
-		seen := map[string]bool{} // outputsWritable reports duplicate spec names.
-		for _, p := range plans {
-			if name := p.spec.Name; !seen[name] {
-				seen[name] = true
-				files.Outputs = append(files.Outputs, c.traceFile(name, "json"), c.traceFile(name, "html"))
-			}
-		}
-	}
-	files.Outputs = append(files.Outputs, c.reportFiles()...)
-	if slices.Contains(c.Report, "github") {
-		files.Outputs = append(files.Outputs, os.Getenv(stepSummary))
-	}
-	if c.looking != nil {
-		files.Inputs = append(files.Inputs, c.looking.File)
-	}
-	return files
 }

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"testing"
 
+	"mc/run/cli/internal/cireport"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
@@ -47,7 +48,7 @@ func TestNoCommandReplacesAnInput(t *testing.T) {
 			wantText(t, stderr, "would replace the input")
 		}
 	}
-	t.Setenv(stepSummary, "hard")
+	t.Setenv(cireport.StepSummary, "hard")
 	runLine(t, verdict.Usage, "check s.yaml --report github")
 	wantUnchanged(t, files)
 }

@@ -1,30 +1,32 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"os/signal"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
+	"mc/explorer"
 	"mc/internal/fileguard"
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/form"
+	"mc/run/cli/internal/cireport"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
 	"mc/run/cli/progress"
+	"mc/run/internal/check"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
 	"mc/run/internal/prove"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/term"
-	"mc/traces/render"
-	"mc/traces/tell"
 )
 
 // proveCommand is mc prove.
@@ -52,63 +54,67 @@ type proveCommand struct {
 	Verbose bool     `short:"v" help:"Also print the table of lemmas for a successful proof, the symmetry that was used, and the time."`
 }
 
-// check returns the command that loads the same specs and writes the same reports.
-func (c *proveCommand) check() *checkCommand {
-	return &checkCommand{Specs: c.Specs, Workers: c.Workers, Timeout: c.Timeout, Report: c.Report, JSON: c.JSON, Output: c.Output, allConfigs: true,
-		overrides: overrides{variation: variation{moduleFlags: c.moduleFlags, Set: c.Set}, Check: c.Check}}
+func (c *proveCommand) request() load.Request {
+	req := overrideFlags{modelFlags: modelFlags{moduleFlags: c.moduleFlags, Set: c.Set}, Check: c.Check}.request("", c.Specs...)
+	req.Search = explorer.Options{Workers: c.Workers, Timeout: time.Duration(c.Timeout), Memory: uint64(c.Memory)}
+	req.WithConfigs = true
+	return req
 }
 
-func (c *proveCommand) files() outfile.Plan { return c.check().filesFor(nil) }
+func (c *proveCommand) outputs() suiteOutputs {
+	return suiteOutputs{request: c.request(), traces: traceOutput(c.Output), reports: c.Report}
+}
+
+func (c *proveCommand) files() outfile.Plan { return c.outputs().plan(nil) }
 
 // proving is a run of mc prove.
 type proving struct {
 	*proveCommand
-	w         *world
-	check     *checkCommand
-	plans     []plan
+	*load.Selection
+	env       *environment
+	loader    *load.Loader
 	inductive map[*specfile.Spec][]string
 	asked     map[*specfile.Spec][]string // the names in --check, or else in the spec's own list
 	line      *progress.Line
-	told      *told
+	ci        *cireport.Results
 
 	saved bool // -o FILE has been written
 }
 
 // Run checks the proofs one after the other, each with all workers.
-func (c *proveCommand) Run(w *world) error {
+func (c *proveCommand) Run(env *environment) error {
 	defer collectOften(uint64(c.Memory))()
-	p := &proving{proveCommand: c, w: w, check: c.check(), inductive: map[*specfile.Spec][]string{}, asked: map[*specfile.Spec][]string{},
-		line: &progress.Line{Out: w.line, Terminal: w.errTTY}}
+	p := &proving{proveCommand: c, env: env, inductive: map[*specfile.Spec][]string{}, asked: map[*specfile.Spec][]string{},
+		line: &progress.Line{Out: env.status, Terminal: env.errTTY}}
 	if c.MaxInt < 0 || c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
 		return usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
 	if slices.ContainsFunc(c.Invariant, func(text string) bool { return strings.TrimSpace(text) == "" }) {
 		return usage("--invariant is empty; name a definition of the module")
 	}
-	if err := p.check.contradictions(); err != nil {
+	req := c.request()
+	if err := cmp.Or(validateRequest("prove", req), cireport.Validate(c.Report, c.JSON)); err != nil {
 		return err
 	}
 	for _, name := range c.Specs {
-		if _, isModel := w.Models.Find(name); isModel && onDiskOnly(name)+onDiskOnly(name+".tla") == "" {
+		if _, isModel := env.Models.Find(name); isModel && filetree.Existing(name)+filetree.Existing(name+".tla") == "" {
 			return prove.NotAModule(name)
 		}
 	}
-	if !c.JSON {
-		w.connectModules(w.out)
-	}
-	w.limits, p.check.selectSpecs = specfile.Limits{Time: time.Duration(c.Timeout), Memory: c.Memory}, p.selectSpecs
+	ctx, stop := interruptible()
+	defer stop()
+	req.Print, req.Select = env.printToStdout(), p.selectSpecs
+	p.loader = env.loader(req)
 	var err error
-	if p.plans, err = p.check.plans(w); err != nil {
-		return p.check.tellMistakes(w, err)
+	if p.Selection, err = p.loader.Specs(ctx); err != nil {
+		return env.reportLoadError(c.Report, err)
 	}
-	if err := p.check.outputsWritable(p.plans); err != nil {
+	if err := c.outputs().prepare(p.Targets); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	context.AfterFunc(ctx, stop) // A second Ctrl-C ends the process at once.
-	p.told = newTold(p.plans)
-	return p.check.handOut(ctx, w, p.told, p.run(ctx))
+	p.ci = cireport.NewResults(p.Targets)
+	err = p.run(ctx)
+	return cmp.Or(env.writeReports(c.Report, p.ci), err)
 }
 
 // selectSpecs replaces a built-in module by the cases of its theorem, and refuses the specs that have no proof.
@@ -117,7 +123,7 @@ func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, 
 	for _, s := range loaded {
 		cases, inductive := []*specfile.Spec{s}, p.Invariant
 		if s.Text == "" {
-			own, theirs, err := prove.Builtin(p.w.Specs, s.Model)
+			own, theirs, err := prove.Builtin(p.env.Specs, s.Model)
 			if err != nil {
 				return nil, err
 			}
@@ -148,15 +154,15 @@ func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, 
 
 func (p *proving) run(ctx context.Context) error {
 	code, incomplete, proved := verdict.OK, verdict.OK, 0
-	for i := 0; i < len(p.plans) && ctx.Err() == nil; i++ {
-		r, err := p.prove(ctx, p.plans[i])
-		p.told.note(i, nil, err)
+	for i := 0; i < len(p.Targets) && ctx.Err() == nil; i++ {
+		r, err := p.prove(ctx, p.Targets[i])
+		result := p.ci.Set(p.Targets[i].Spec, nil, err)
 		switch {
-		case err != nil && len(p.plans) == 1:
+		case err != nil && len(p.Targets) == 1:
 			return err
 		case err != nil: // The other specs still run.
-			p.report(p.plans[i].spec.Name, codeOf(err), err)
-			code = verdict.Worse(code, codeOf(err))
+			p.report(p.Targets[i].Spec.Name, exit.Code(err), err)
+			code = verdict.Worse(code, exit.Code(err))
 			continue
 		case r.Incomplete():
 			incomplete = verdict.Worse(incomplete, r.Code)
@@ -165,69 +171,71 @@ func (p *proving) run(ctx context.Context) error {
 		default:
 			code = verdict.Worse(code, r.Code)
 		}
-		p.told.results[i].Proof = r.Findings()
+		result.Proof = r.Findings()
 		unsaved := p.save(r)
 		if err := errors.Join(p.print(r, i), unsaved); err != nil {
 			return err
 		}
 	}
-	for _, config := range p.check.unmatched {
-		p.report(config, verdict.Inconclusive, p.told.addUnmatched(config))
+	for _, config := range p.Unmatched {
+		err := check.UnmatchedError(config)
+		p.ci.Add(config, nil, err)
+		p.report(config, verdict.Inconclusive, err)
 		code = verdict.Worse(code, verdict.Inconclusive)
 	}
 	if code != verdict.Safety { // A failure outranks an incomplete check.
 		code = verdict.Worse(code, incomplete)
 	}
-	if ctx.Err() != nil && proved < len(p.plans) {
+	if ctx.Err() != nil && proved < len(p.Targets) {
 		code = verdict.Worse(code, verdict.Interrupted)
 	}
-	if p.Output != "" && !p.check.manyTraces() && !p.saved {
-		if err := p.check.noTrace(p.w); err != nil {
+	if p.Output != "" && !traceOutput(p.Output).isDir() && !p.saved {
+		if err := traceOutput(p.Output).removeStale(p.loader); err != nil {
 			return err
 		}
 	}
-	if total := len(p.told.results); total != 1 && !p.JSON {
-		fmt.Fprintf(p.w.prose, "\n%d of %d proofs passed (exit %d)\n", proved, total, code)
+	if total := len(p.Targets) + len(p.Unmatched); total != 1 && !p.JSON {
+		fmt.Fprintf(p.env.prose, "\n%d of %d proofs passed (exit %d)\n", proved, total, code)
 	}
-	return ended{code}
+	return exit.Status(code)
 }
 
-func (p *proving) prove(ctx context.Context, one plan) (*prove.Report, error) {
+func (p *proving) prove(ctx context.Context, one load.Target) (*prove.Report, error) {
 	defer p.line.Clear()
-	q := prove.Request{Spec: one.spec, Module: registry.Module(one.entry), Inductive: p.inductive[one.spec], Asked: p.asked[one.spec],
+	q := prove.Request{Spec: one.Spec, Module: registry.Module(one.Entry), Inductive: p.inductive[one.Spec], Asked: p.asked[one.Spec],
 		MaxInt: p.MaxInt, MaxLength: p.MaxLength, Workers: p.Workers, Strict: p.Strict, Version: version(),
 		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
-	if len(p.Invariant) > 0 && one.spec.Text == "" {
-		one.spec.Title = "" // The title of a built-in case is about its own invariant.
+	if len(p.Invariant) > 0 && one.Spec.Text == "" {
+		one.Spec.Title = "" // The title of a built-in case is about its own invariant.
 	}
 	if !p.Quiet {
-		q.Progress = func(line string) { p.line.Say(term.Visible(one.spec.Name) + ": " + line) }
+		q.Progress = func(line string) { p.line.Say(term.Visible(one.Spec.Name) + ": " + line) }
 	}
 	return prove.Run(ctx, q)
 }
 
 // report prints the error of one of several specs.
 func (p *proving) report(spec string, code verdict.Code, err error) {
-	fmt.Fprintf(p.w.err, "mc: %s: %v\n", spec, err)
-	p.w.printErrorJSON(spec, code, err)
+	fmt.Fprintf(p.env.err, "mc: %s: %v\n", spec, err)
+	p.env.printErrorJSON(spec, code, err)
 }
 
 func (p *proving) print(r *prove.Report, i int) error {
 	if p.JSON {
-		encoder := json.NewEncoder(p.w.out)
+		encoder := json.NewEncoder(p.env.out)
 		encoder.SetEscapeHTML(false)
-		return written(encoder.Encode(r.Document))
+		return exit.IO(encoder.Encode(r.Document))
 	}
 	if i > 0 {
-		fmt.Fprintln(p.w.out)
+		fmt.Fprintln(p.env.out)
 	}
-	style := prove.Style{Style: p.w.style(p.Verbose), Exit: len(p.plans)+len(p.check.unmatched) == 1}
+	style := prove.Style{Style: p.env.style(p.Verbose), Exit: len(p.Targets)+len(p.Unmatched) == 1}
 	style.Whole = p.Full
-	if err := r.Text(p.w.out, style); err != nil {
-		return written(err)
+	if err := r.Text(p.env.out, style); err != nil {
+		return exit.IO(err)
 	}
 	if len(r.Failures) > 0 && r.Failures[0].State != nil && p.Output == "" {
-		fmt.Fprintln(p.w.prose, program.Hint("To inspect the first failure, add -o step.json and run mc explore step.json."))
+		fmt.Fprintln(p.env.prose, program.Hint("To inspect the first failure, add -o step.json and run mc explore step.json."))
 	}
 	return nil
 }
@@ -235,7 +243,7 @@ func (p *proving) print(r *prove.Report, i int) error {
 // save writes the traces that -o asks for. In a directory, it numbers them as the text
 // numbers the failures, and removes the traces that an earlier run left.
 func (p *proving) save(r *prove.Report) error {
-	if !p.check.manyTraces() {
+	if !traceOutput(p.Output).isDir() {
 		for i := 0; p.Output != "" && !p.saved && i < len(r.Failures); i++ {
 			if err := p.saveFailure(r, i, p.Output); err != nil {
 				return err
@@ -244,11 +252,11 @@ func (p *proving) save(r *prove.Report) error {
 		return nil
 	}
 	for i := 0; ; i++ {
-		file := p.check.traceFile(r.Spec, fmt.Sprint(i+1, ".json"))
+		file := traceOutput(p.Output).file(r.Spec, fmt.Sprint(i+1, ".json"))
 		removed, err := fileguard.Remove(file)
 		switch {
 		case err != nil:
-			return &outputError{err}
+			return exit.IO(err)
 		case i < len(r.Failures):
 			if err := p.saveFailure(r, i, file); err != nil {
 				return err
@@ -262,16 +270,12 @@ func (p *proving) save(r *prove.Report) error {
 func (p *proving) saveFailure(r *prove.Report, i int, file string) error {
 	f, err := r.Trace(i)
 	if err != nil { // The result stands without its trace.
-		fmt.Fprintf(p.w.err, "mc: warning: %v\n", err)
+		fmt.Fprintf(p.env.err, "mc: warning: %v\n", err)
 	}
 	if f == nil {
 		return nil
 	}
-	format, known := render.For(file)
-	if !known {
-		format, _ = render.Find("json")
-	}
-	if err := saveTrace(file, f, "", format.Name, render.Options{Text: tell.Options{Unicode: true}}); err != nil {
+	if err := saveTrace(file, f, "", formatOf(file).Name, renderOptions("")); err != nil {
 		return err
 	}
 	r.Failures[i].Trace, p.saved = file, true

@@ -3,11 +3,8 @@ package cli
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"os/signal"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -18,9 +15,11 @@ import (
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/form"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
 	"mc/run/drive"
-	"mc/run/registry"
-	"mc/run/suite"
+	"mc/run/internal/load"
+	"mc/run/internal/shell"
 	"mc/run/verdict"
 )
 
@@ -40,7 +39,7 @@ type shardInitCommand struct {
 	Model string `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Dir   string `name:"run" required:"" placeholder:"DIR" help:"Directory for the run. It must be empty or not exist yet."`
 
-	overrides
+	overrideFlags
 
 	MaxDepth  int       `placeholder:"N" help:"Stop the search at depth N."`
 	MaxStates uint64    `placeholder:"N" help:"Stop once the search has found more than N distinct states. mc then reports how many steps deep it searched completely."`
@@ -50,106 +49,78 @@ type shardInitCommand struct {
 	Digests   bool      `help:"Compute one checksum per search depth, for comparing two searches. Add -v or --json to print the checksums."`
 }
 
-// check is the check that is carried out in tasks.
-func (c *shardInitCommand) check() *checkCommand {
-	check := &checkCommand{Model: c.Model, overrides: c.overrides, MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: c.Timeout,
-		Continue: c.Continue, Coverage: c.Coverage, Digests: c.Digests, Quiet: true}
-	if c.Spec != "" {
-		check.Specs = []string{c.Spec}
-	}
-	return check
+// newRun converts the flags of the command line args to the check that the tasks perform.
+func (c *shardInitCommand) newRun(args []string) *checkRun {
+	req := c.request(c.Model, c.Spec)
+	req.Args = args
+	req.Search = explorer.Options{MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout),
+		Continue: c.Continue, Coverage: c.Coverage, Sums: c.Digests, Keep: true}
+	return &checkRun{request: req}
 }
 
 // Run begins the run.
-func (c *shardInitCommand) Run(w *world) error {
+func (c *shardInitCommand) Run(env *environment) error {
 	if strings.ContainsAny(c.Dir, "\n\r") {
 		return usage("the directory name %q contains a line break, but task commands must fit on one line; choose another name", c.Dir)
 	}
-	check := c.check()
-	check.withControls = true // An invalid control must not wait for the end of the run.
-	p, err := check.sharded(w)
+	check := c.newRun(env.args)
+	check.request.WithControls = true // An invalid control must not wait for the end of the run.
+	ctx, stop := interruptible()
+	defer stop()
+	run, err := openShards(ctx, env, c.Dir, check)
 	if err != nil {
-		return check.tellMistakes(w, err)
-	}
-	run, err := openShards(w, p, c.Dir, check, share{}, check.shardNote(w, p))
-	if err != nil {
-		return shardFailed(p.spec.Name, err)
+		return err
 	}
 	defer run.Close()
 	if err := run.Init(); err != nil {
-		return shardFailed(p.spec.Name, err)
+		return exit.Shard(run.name, err)
 	}
-	_, err = fmt.Fprintf(w.err, "mc: created a distributed run in the directory %s. To list its tasks, run mc shard next --run %[1]s. To get a script for a job scheduler, run mc shard drive.\n", quoted(c.Dir))
-	return written(err)
+	_, err = fmt.Fprintf(env.err, "mc: created a distributed run in the directory %s. To list its tasks, run mc shard next --run %[1]s. To get a script for a job scheduler, run mc shard drive.\n", shell.Quote(c.Dir))
+	return exit.IO(err)
 }
 
-// shardNote is the note of a sharded run, which names its copies of a module and configuration.
-func (c *checkCommand) shardNote(w *world, p plan) string {
-	n := c.newNote(w, p.spec)
-	if module := registry.Module(p.entry); module != nil {
-		n.Module, n.Config = filepath.Base(module.Files()[0]), filepath.Base(module.Config())
-	}
-	return n.String()
+// shardedRun is an open distributed run.
+type shardedRun struct {
+	explorer.Shards
+	check *checkRun
+	name  string // of the spec
 }
 
-// sharded is the one plan of a check that is carried out in tasks.
-func (c *checkCommand) sharded(w *world) (plan, error) {
-	if err := c.contradictions(); err != nil {
-		return plan{}, err
+// openShards loads the spec of a check, and opens its distributed run in dir.
+func openShards(ctx context.Context, env *environment, dir string, check *checkRun) (*shardedRun, error) {
+	if err := check.validate(env); err != nil {
+		return nil, err
 	}
-	plans, err := c.plans(w)
-	switch {
-	case err != nil:
-		return plan{}, err
-	case len(plans) != 1:
-		return plan{}, usage("%s matches %d specs, but a distributed run checks one; name a single spec", c.Specs[0], len(plans))
-	case plans[0].spec.Script() != nil:
-		return plan{}, usage("%s is a script, which runs fixed steps instead of a search; run it with mc check", plans[0].spec.Name)
-	}
-	return plans[0], nil
-}
-
-// share is what one process takes of a machine; nothing is the default.
-type share struct {
-	memory  uint64
-	workers int
-}
-
-// openShards is the search of a plan in tasks.
-func openShards(w *world, p plan, dir string, check *checkCommand, s share, note string) (explorer.Shards, error) {
-	o := check.options(w, p.spec)
-	o.Dir = dir // it is saved, and so has an identity
-	job := suite.Job(p.spec, o, version())
-	job.Options.Dir, job.Options.Note = "", note
-	job.Options.Workers, job.Options.Warn = s.workers, w.warnAboutRun
-	override(&job.Options.Memory, s.memory)
-	return p.entry.Shards(job, dir)
-}
-
-// begun is the check that a directory holds in tasks.
-func begun(w *world, dir string) (*checkCommand, plan, error) {
-	text, err := explorer.ReadShards(dir)
-	var nothing *explorer.NothingToResume
-	if errors.As(err, &nothing) || errors.Is(err, syscall.ENOTDIR) {
-		return nil, plan{}, usage("%s contains no distributed run; create one with mc shard init", dir)
-	} else if err != nil {
-		return nil, plan{}, shardFailed(dir, err)
-	}
-	var n note
-	var again commands
-	if err := json.Unmarshal([]byte(text), &n); err != nil || len(n.Args) == 0 {
-		return nil, plan{}, usage("the run in %s was created by a different program; continue it with that program", dir)
-	}
-	if _, err := w.parser(&again, n.Args).Parse(n.Args); err != nil {
-		return nil, plan{}, usage("the run in %s was saved by a different version of mc (%v); use that version", dir, err)
-	}
-	check := again.Shard.Init.check()
-	check.looking, n.dir = &n, dir
-	p, err := check.sharded(w)
+	loader := env.loader(check.request)
+	target, err := loader.One(ctx, "distribute")
 	if err != nil {
-		return nil, plan{}, check.tellMistakes(w, err)
+		return nil, err
 	}
-	return check, p, nil
+	shards, err := loader.Shards(target, dir)
+	if err != nil {
+		return nil, exit.Shard(target.Spec.Name, err)
+	}
+	return &shardedRun{shards, check, target.Spec.Name}, nil
+}
+
+// reopenShards opens an existing distributed run with the limits of this process. Zero selects a default.
+func reopenShards(ctx context.Context, env *environment, dir string, memory report.Size, workers int) (*shardedRun, error) {
+	note, err := explorer.ReadShards(dir)
+	if errors.As(err, new(*explorer.NothingToResume)) || errors.Is(err, syscall.ENOTDIR) {
+		return nil, usage("%s contains no distributed run; create one with mc shard init", dir)
+	} else if err != nil {
+		return nil, exit.Shard(dir, err)
+	}
+	saved, ok := load.ParseSavedRun(dir, note)
+	if !ok {
+		return nil, usage("the run in %s was created by a different program; continue it with that program", dir)
+	}
+	check, err := env.parseSavedCommand(saved)
+	if err != nil {
+		return nil, err
+	}
+	check.request.Search.Memory, check.request.Search.Workers = uint64(memory), workers
+	return openShards(ctx, env, dir, check)
 }
 
 // shardNextCommand is mc shard next.
@@ -169,7 +140,7 @@ type shardNextCommand struct {
 }
 
 // Run prints the tasks.
-func (c *shardNextCommand) Run(w *world) error {
+func (c *shardNextCommand) Run(env *environment) error {
 	if c.Workers < 0 || c.TaskWorkers < 0 || c.MaxDepth < 0 {
 		return usage("--workers, --task-workers and --max-depth cannot be negative; omit them to use the defaults")
 	}
@@ -180,28 +151,24 @@ func (c *shardNextCommand) Run(w *world) error {
 	if strings.ContainsAny(dir+c.Program, "\n\r") {
 		return usage("a task must fit on one line, but the directory %q or the program %q contains a line break; rename it", dir, c.Program)
 	}
-	check, p, err := begun(w, c.Dir)
+	ctx, stop := interruptible()
+	defer stop()
+	run, err := reopenShards(ctx, env, c.Dir, c.Memory, c.Workers)
 	if err != nil {
 		return err
 	}
-	run, err := openShards(w, p, c.Dir, check, share{uint64(c.Memory), c.Workers}, "")
-	if err != nil {
-		return shardFailed(p.spec.Name, err)
-	}
 	defer run.Close()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
 	stand, err := run.Next(ctx, explorer.Inline{States: c.Inline, Target: time.Duration(c.Target),
 		MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout)})
 	if err != nil {
-		return notNext(ctx, p.spec.Name, err)
+		return notNext(ctx, run.name, err)
 	}
 	if !c.Quiet {
-		fmt.Fprintln(w.err, "mc: "+cmp.Or(howToContinue(c.Dir, stand), howFar(c.Dir, stand)))
+		fmt.Fprintln(env.err, "mc: "+cmp.Or(suggest.RaiseShardLimit(c.Dir, stand), howFar(c.Dir, stand)))
 	}
 	for _, task := range stand.Tasks {
-		if _, err := fmt.Fprintln(w.out, c.line(dir, task)); err != nil {
-			return written(err)
+		if _, err := fmt.Fprintln(env.out, c.line(dir, task)); err != nil {
+			return exit.IO(err)
 		}
 	}
 	return nil
@@ -212,52 +179,16 @@ func notNext(ctx context.Context, spec string, err error) error {
 	var refused *explorer.Refused
 	switch {
 	case errors.As(err, &refused):
-		return &codedError{err, verdict.Code(refused.Code)}
+		return exit.WithCode(err, verdict.Code(refused.Code))
 	case ctx.Err() != nil && errors.Is(err, ctx.Err()):
-		return &codedError{fmt.Errorf("interrupted; repeat the command to continue"), verdict.Interrupted}
+		return exit.WithCode(fmt.Errorf("interrupted; repeat the command to continue"), verdict.Interrupted)
 	}
-	return shardFailed(spec, err)
-}
-
-// shardFailed is failed with remedies that apply to a sharded run.
-func shardFailed(spec string, err error) error {
-	var (
-		nothing *explorer.NothingToResume
-		taken   *explorer.Taken
-		busy    *explorer.Busy
-		none    *explorer.NoDirectory
-		foreign *explorer.Foreign
-		damaged *explorer.Damaged
-		text    string
-	)
-	switch {
-	case errors.As(err, &nothing):
-		text = fmt.Sprintf("%s has no plan because mc shard init did not finish; repeat that command", nothing.Dir)
-	case errors.As(err, &taken):
-		text = fmt.Sprintf("%s is not empty: it contains %s; give a --run directory that is empty or does not exist", taken.Dir, explorer.Named(taken.Names))
-	case errors.As(err, &busy):
-		text = fmt.Sprintf("another process is using %s; repeat the command when it has finished", busy.Dir)
-	case errors.As(err, &none):
-		text = fmt.Sprintf("--run %s is not a usable directory (%v); give one that is empty or does not exist", quoted(none.Dir), none.Err)
-	case errors.As(err, &foreign):
-		text = fmt.Sprintf("%s does not match this run: %s; use the program that wrote it, or start a new run with mc shard init", foreign.Path, foreign.What)
-	case errors.As(err, &damaged):
-		text = fmt.Sprintf("%s is damaged at byte %d: %s; restore the file, or start a new run with mc shard init", damaged.Path, damaged.Offset, damaged.What)
-	default:
-		return failed(spec, err)
-	}
-	return coded(err, fmt.Errorf("%s: %s", spec, text))
-}
-
-// codedError ends a command with a code that somebody else has given it.
-type codedError struct {
-	error
-	code verdict.Code
+	return exit.Shard(spec, err)
 }
 
 // line is the command line of a task.
 func (c *shardNextCommand) line(dir, task string) string {
-	words := []string{quoted(c.Program), "shard", "do", "--run", quoted(dir), task}
+	words := []string{shell.Quote(c.Program), "shard", "do", "--run", shell.Quote(dir), task}
 	if c.TaskMemory > 0 {
 		words = append(words, "--memory", fmt.Sprintf("%dB", uint64(c.TaskMemory)))
 	}
@@ -267,27 +198,10 @@ func (c *shardNextCommand) line(dir, task string) string {
 	return strings.Join(words, " ")
 }
 
-// howToContinue gives the command that continues a run which a limit stopped.
-// It returns "" for other runs.
-func howToContinue(dir string, s *explorer.Stand) string {
-	var flag string
-	switch twice := 2 * max(s.Used, s.Stopped.Limit); s.Stopped.Kind {
-	case explorer.MaxDepth:
-		flag = fmt.Sprintf("--max-depth %d", twice)
-	case explorer.MaxStates:
-		flag = fmt.Sprintf("--max-states %d", twice)
-	case explorer.Timeout:
-		flag = fmt.Sprintf("--timeout %v", time.Duration(twice).Truncate(time.Minute)+time.Minute)
-	default:
-		return ""
-	}
-	return fmt.Sprintf(program.Hint("the run stopped at %s and its progress is saved; continue with a higher limit: mc shard next --run %s %s"), s.Stopped, quoted(dir), flag)
-}
-
 // howFar is how far a run is, in a line.
 func howFar(dir string, s *explorer.Stand) string {
 	if s.Ended {
-		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show --run %s"), distinctStates(s.States), s.Depth, quoted(dir))
+		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show --run %s"), distinctStates(s.States), s.Depth, shell.Quote(dir))
 	}
 	what := map[string]string{"expand": "explore", "judge": "check", "merge": "merge", "seek": "trace the counterexample back through"}[s.Work]
 	tasks := fmt.Sprintf("%d tasks are left", len(s.Tasks))
@@ -315,25 +229,23 @@ type shardDoCommand struct {
 }
 
 // Run does the task. What no retry cures is written down for mc shard next.
-func (c *shardDoCommand) Run(w *world) error {
+func (c *shardDoCommand) Run(env *environment) error {
 	if c.Workers < 1 {
 		return usage("--workers must be at least 1")
 	}
-	check, p, err := begun(w, c.Dir)
+	ctx, stop := interruptible()
+	defer stop()
+	run, err := reopenShards(ctx, env, c.Dir, c.Memory, min(c.Workers, 4*runtime.NumCPU()))
 	if err != nil {
 		return err
-	}
-	run, err := openShards(w, p, c.Dir, check, share{uint64(c.Memory), min(c.Workers, 4*runtime.NumCPU())}, "")
-	if err != nil {
-		return shardFailed(p.spec.Name, err)
 	}
 	defer run.Close()
 	var early *explorer.TooEarly
 	var busy *explorer.Busy // Another task is migrating the run.
 	until := time.Now().Add(time.Duration(c.Wait))
 	for {
-		err = run.Do(context.Background(), c.Task)
-		if !errors.As(err, &early) && !errors.As(err, &busy) || time.Now().After(until) {
+		err = run.Do(ctx, c.Task)
+		if !errors.As(err, &early) && !errors.As(err, &busy) || time.Now().After(until) || ctx.Err() != nil {
 			break
 		}
 		time.Sleep(200 * time.Millisecond)
@@ -341,9 +253,12 @@ func (c *shardDoCommand) Run(w *world) error {
 	if err == nil {
 		return nil
 	}
-	text := shardFailed(p.spec.Name, err)
+	if ctx.Err() != nil {
+		return ctx.Err() // The task can be repeated.
+	}
+	text := exit.Shard(run.name, err)
 	if lasting(err) {
-		err := run.Refuse(c.Task, int(codeOf(text)), text.Error())
+		err := run.Refuse(c.Task, int(exit.Code(text)), text.Error())
 		return errors.Join(text, err)
 	}
 	return text
@@ -369,35 +284,36 @@ type shardShowCommand struct {
 }
 
 // Run prints the result, or how far the run is.
-func (c *shardShowCommand) Run(w *world) error { return c.show(w, ended{verdict.Inconclusive}) }
+func (c *shardShowCommand) Run(env *environment) error {
+	return showShards(env, c.Dir, resultFlags{JSON: c.JSON, Output: c.Output, Full: c.Full, Verbose: c.Verbose}, verdict.Inconclusive)
+}
 
-// show prints the result. For a run in progress it prints the progress and returns unfinished.
-func (c *shardShowCommand) show(w *world, unfinished error) error {
-	check, p, err := begun(w, c.Dir)
+// showShards prints the result of a distributed run. For a run in progress, it prints the progress and exits with unfinished.
+func showShards(env *environment, dir string, output resultFlags, unfinished verdict.Code) error {
+	ctx, stop := interruptible()
+	defer stop()
+	run, err := reopenShards(ctx, env, dir, 0, 0)
 	if err != nil {
 		return err
-	}
-	run, err := openShards(w, p, c.Dir, check, share{}, "")
-	if err != nil {
-		return shardFailed(p.spec.Name, err)
 	}
 	stand, err := run.Stand()
 	run.Close()
 	if err != nil {
-		return shardFailed(p.spec.Name, err)
+		return exit.Shard(run.name, err)
 	}
 	if !stand.Ended {
-		if c.JSON || c.Output != "" {
-			return usage("the run in %s is unfinished and has no result yet: %s", c.Dir, howFar(c.Dir, stand))
+		if output.JSON || output.Output != "" {
+			return usage("the run in %s is unfinished and has no result yet: %s", dir, howFar(dir, stand))
 		}
-		if _, err := fmt.Fprintln(w.prose, howFar(c.Dir, stand)); err != nil {
-			return written(err)
+		if _, err := fmt.Fprintln(env.prose, howFar(dir, stand)); err != nil {
+			return exit.IO(err)
 		}
-		return unfinished
+		return exit.Status(unfinished)
 	}
-	check.result, check.stopped = stand.Result, howToContinue(c.Dir, stand)
-	check.JSON, check.Output, check.Full, check.Verbose = c.JSON, c.Output, c.Full, c.Verbose
-	return check.Run(w)
+	check := run.check
+	check.resultFlags, check.resumeHint = output, suggest.RaiseShardLimit(dir, stand)
+	check.request.Search.Result, check.request.Runtime = stand.Result, effectFlags{}.runtime(0, check.request.NoDeadlock)
+	return check.run(env)
 }
 
 // shardDriveCommand is mc shard drive.
@@ -406,11 +322,11 @@ type shardDriveCommand struct {
 }
 
 // Run prints a driver as it is, or what there are.
-func (c *shardDriveCommand) Run(w *world) error {
+func (c *shardDriveCommand) Run(env *environment) error {
 	if c.Name == "" {
 		for _, d := range drive.Drivers {
-			if _, err := fmt.Fprintf(w.prose, "%-10s  %s\n", d.Name, d.What); err != nil {
-				return written(err)
+			if _, err := fmt.Fprintf(env.prose, "%-10s  %s\n", d.Name, d.What); err != nil {
+				return exit.IO(err)
 			}
 		}
 		return nil
@@ -419,6 +335,6 @@ func (c *shardDriveCommand) Run(w *world) error {
 	if !found {
 		return usage("unknown scheduler %q; use one of %s", c.Name, drive.Names())
 	}
-	_, err := fmt.Fprint(w.out, program.Hint(driver.Text()))
-	return written(err)
+	_, err := fmt.Fprint(env.out, program.Hint(driver.Text()))
+	return exit.IO(err)
 }

@@ -3,23 +3,23 @@ package cli
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"os"
 	"runtime/debug"
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/program"
 	"mc/internal/stateview"
 	"mc/model"
-	"mc/model/schedule"
 	"mc/report"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
 	"mc/run/cure"
-	"mc/run/registry"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
+	"mc/run/internal/replay"
+	"mc/run/internal/shell"
 	"mc/traces"
 	"mc/traces/render"
-	"mc/traces/tell"
 )
 
 // showCommand is mc show.
@@ -36,140 +36,103 @@ type showCommand struct {
 
 	Source bool `help:"Print the text of a built-in spec, TLA+ module or TLC configuration instead of a trace. Name a module or configuration with its extension."`
 
-	elsewhere
+	compareFlags
+	execFlag
 	variablesFlag
 }
 
 // Run renders the trace, beside what other rules make of it if they are asked
 // for.
-func (c *showCommand) Run(w *world) error {
+func (c *showCommand) Run(env *environment) error {
 	if c.Source {
-		return c.printSource(w)
+		return c.printSource(env)
 	}
 	c.choose()
 	format, ok := render.Find(c.Format)
 	if names := render.Names(); !ok {
 		return usage("--format %s: unknown format%s; use one of %s", c.Format, model.Nearest(c.Format, names), strings.Join(names, ", "))
 	}
-	if c.asked() && !format.Beside {
+	if c.compares() && !format.Beside {
 		besides := render.Names(func(f render.Format) bool { return f.Beside })
 		return usage("--format %s cannot compare protocol versions; use one of %s", c.Format, strings.Join(besides, ", "))
 	}
-	if c.asked() && c.Alone {
+	if c.compares() && c.Alone {
 		return usage("--alone disables the comparison that --as and --set request; use only one of them")
 	}
-	if c.asked() && len(c.Watch) > 0 {
+	if c.compares() && len(c.Watch) > 0 {
 		return usage("--watch does not apply to the comparison that --as and --set request; use only one of them")
 	}
 	if c.Memory != 0 && !c.Minimize {
 		return usage("--memory requires --minimize; add --minimize or remove --memory")
 	}
-	f, err := w.openTrace(c.Trace)
+	ctx, stop := interruptible()
+	defer stop()
+	loader := env.loader(load.Request{Overrides: load.Overrides{Set: c.Set}, Runtime: c.runtime()})
+	f, err := loader.Trace(ctx, c.Trace)
 	if err != nil {
-		return err
+		return exit.Trace(c.Trace, err)
 	}
 	if f.Source != nil && format.Name == "script" {
 		return usage("--format script does not support TLA+ traces; use --format json, which mc can replay")
 	}
 	from := c.Trace
-	if c.Minimize || isSpecFile(from) {
+	if c.Minimize || load.IsSpecFile(from) {
 		from = "" // The new trace is recorded in the working directory.
 	}
 	if c.Minimize {
-		if f, err = c.least(w, f); err != nil {
+		if f, err = c.least(ctx, env, loader, f); err != nil {
 			return err
 		}
 	}
-	c.present(w, f, !format.ReadsBack)
-	o := render.Options{Replay: program.Hint("mc replay ") + quoted(c.Trace), Text: tell.Options{Unicode: true}}
-	if o.Watches, err = c.watches(w, f); err != nil {
+	c.prepareTrace(ctx, loader, f, !format.ReadsBack)
+	o := renderOptions(suggest.Command("replay", c.Trace))
+	if o.Watches, err = c.watches(ctx, loader, f); err != nil {
 		return err
 	}
-	var again recalled
 	if f.Source == nil || format.Branches || format.Drives { // A TLA+ trace has all that the other formats show.
-		again = recall(w, f)
-	}
-	again.into(&o)
-	if format.Drives {
-		if o.Driver, err = again.driver(c.Trace, f); err != nil {
+		if err := replay.AddDetails(ctx, loader, f, c.Trace, format, &o); err != nil {
 			return err
 		}
 	}
-	if c.asked() {
-		if o.Comparison, err = c.compare(w, c.Trace, f, moduleFlags{}); err != nil {
-			return refused(c.Trace, err)
+	if c.compares() {
+		if o.Comparison, err = replay.Compare(ctx, loader, f, c.As); err != nil {
+			return exit.Trace(c.Trace, err)
 		}
 	} else if format.Compares && !c.Alone {
-		spec := c.Trace
-		if _, err := os.Stat(spec); err == nil || spec == "-" {
-			spec = "" // a file of a trace says it
-		}
-		o.Comparison = beside(w, spec, f)
+		isSpec := c.Trace != "-" && filetree.Existing(c.Trace) == "" || load.IsSpecFile(c.Trace)
+		o.Comparison = replay.WithFix(ctx, loader, f, isSpec) // A trace file already names its fix.
 	}
 	if c.Output != "" {
 		return saveTrace(c.Output, f, from, c.Format, o)
 	}
-	o.Text.Color, o.Text.Width = bool(w.colors), w.columns
+	o.Text.Color, o.Text.Width = bool(env.colors), env.columns
 	if c.Format == "text" {
-		return written(render.Render(w.prose, f, c.Format, o))
+		return exit.IO(render.Render(env.prose, f, c.Format, o))
 	}
-	return written(render.Render(w.out, f, c.Format, o))
+	return exit.IO(render.Render(env.out, f, c.Format, o))
 }
 
 // watches evaluates the expressions of --watch.
-func (c *showCommand) watches(w *world, f *traces.File) (watches []stateview.Watch, err error) {
+func (c *showCommand) watches(ctx context.Context, loader *load.Loader, f *traces.File) (watches []stateview.Watch, err error) {
 	if len(c.Watch) == 0 {
 		return nil, nil
 	}
 	if c.Format != "html" {
-		return nil, usage("--watch requires the format html; to print the values, use mc eval --trace %s --step all", quoted(c.Trace))
+		return nil, usage("--watch requires the format html; to print the values, use mc eval --trace %s --step all", shell.Quote(c.Trace))
 	}
-	sys, e, err := w.evaluatorOf(c.Trace, f)
+	sys, e, err := evaluatorOf(ctx, loader, c.Trace, f)
 	if err != nil {
 		return nil, err
 	}
 	sys.LimitValues(int64(explorer.DefaultMemory().Bytes))
 	for _, text := range c.Watch {
-		watch, err := e.Watch(context.Background(), text, 0)
+		watch, err := e.Watch(ctx, text, 0)
 		if err != nil {
 			return nil, err
 		}
 		watches = append(watches, watch)
 	}
 	return watches, nil
-}
-
-// beside is f under the rules that close it; what a spec broke just now may not say of
-// which. If none are known, or this mc does not do what f says, f is shown alone.
-func beside(w *world, spec string, f *traces.File) *traces.Comparison {
-	if f.Source != nil {
-		return nil
-	}
-	own, err := cure.Owner(w.Models, f)
-	if err != nil {
-		return nil
-	}
-	if spec != "" && closable(own, f) {
-		if f.Closed, err = cure.ClosedBy(w.Models, own, f); err != nil {
-			return nil
-		}
-	}
-	c, err := cure.Beside(w.Models, own, f)
-	if err != nil {
-		return nil
-	}
-	return c
-}
-
-// closable reports whether other rules can close what f shows: a claim of its model
-// about states or steps.
-func closable(own registry.Entry, f *traces.File) bool {
-	words, err := own.Vocabulary(f.Constants)
-	if err != nil || f.Verdict != model.Violated || f.Property.Name == model.DeadlockName {
-		return false
-	}
-	p, known := words.Property(f.Property.Name)
-	return known && !p.Temporal
 }
 
 // choose fills in the format that is asked for by no name.
@@ -184,22 +147,22 @@ func (c *showCommand) choose() {
 }
 
 // least is the trace that breaks the same property with the least.
-func (c *showCommand) least(w *world, f *traces.File) (*traces.File, error) {
+func (c *showCommand) least(ctx context.Context, env *environment, loader *load.Loader, f *traces.File) (*traces.File, error) {
 	if f.Property.Name == "" {
 		return nil, usage("cannot minimize %s: the trace is not a counterexample to any property; remove --minimize", c.Trace)
 	}
-	entry, err := owner(w, c.Trace, f)
+	entry, err := loader.ModelOf(ctx, f)
 	if err != nil {
-		return nil, err
+		return nil, exit.Trace(c.Trace, err)
 	}
 	limit := cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)
 	defer keepTo(limit)()
 	least, short, err := entry.Minimize(f, traces.MinimizeOptions{Memory: limit})
 	if err != nil {
-		return nil, refused(c.Trace, err)
+		return nil, exit.Trace(c.Trace, err)
 	}
-	fmt.Fprintf(w.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", len(least.Steps), len(f.Steps), mayBeLess(short, limit))
-	if least.Closed, err = cure.ClosedBy(w.Models, entry, least); err != nil {
+	fmt.Fprintf(env.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", len(least.Steps), len(f.Steps), mayBeLess(short, limit))
+	if least.Closed, err = cure.ClosedBy(env.Models, entry, least); err != nil {
 		return nil, err
 	}
 	return least, nil
@@ -227,67 +190,4 @@ func mayBeLess(short traces.Shortfall, limit uint64) string {
 		return fmt.Sprintf("; a simpler trace may exist: %v; raise --memory above %v to search further", short, report.Size(limit))
 	}
 	return fmt.Sprintf("; a simpler trace may exist: %v", short)
-}
-
-// recalled is a trace that its model was seen to follow; nil if it does not.
-type recalled struct{ *registry.Replayed }
-
-// recall finds again what the witness of f speaks of, if the model still does
-// what f says. If not, or if this mc does not have the model, f is shown
-// without.
-func recall(w *world, f *traces.File) recalled {
-	entry, err := cure.Owner(w.Models, f)
-	if err != nil {
-		return recalled{}
-	}
-	again, err := entry.Replay(f)
-	if err != nil {
-		return recalled{}
-	}
-	return recalled{again}
-}
-
-// into gives a rendering what only the model knows.
-func (r recalled) into(o *render.Options) {
-	if r.Replayed != nil {
-		o.Named, o.Choices = r.Named, r.Choices
-	}
-}
-
-// driver is the trace as a driver of a real system.
-func (r recalled) driver(file string, f *traces.File) (string, error) {
-	if r.Replayed == nil {
-		return "", usage("%s: cannot generate a reproduction script: the current model does not allow the trace's steps; run mc replay for details", file)
-	}
-	if r.Drive == nil {
-		return "", usage("%s: cannot generate a reproduction script: model %s does not map its actions to a real system", file, f.Model)
-	}
-	about := schedule.Course{Title: f.Spec.Title, Property: f.Property.Name, Of: file}
-	for i := range f.Steps {
-		about.Steps = append(about.Steps, f.Steps[i].Title)
-	}
-	text, err := r.Drive(about)
-	var stands *schedule.Undriven
-	if errors.As(err, &stands) {
-		return "", usage("%s: cannot generate a reproduction script: %v", file, err)
-	}
-	return text, err
-}
-
-// refused tells a trace that is damaged or foreign from a sound one whose
-// steps are not what its model does.
-func refused(file string, err error) error {
-	var parted *traces.Divergence
-	var foreign *traces.FileError
-	var broken *explorer.ModelError
-	text := ofTrace(err)
-	switch {
-	case errors.As(err, &parted):
-		return &faultError{usage("%s: %s", file, text)}
-	case errors.As(err, &foreign):
-		return usage("%s: %s", file, text)
-	case errors.As(err, &broken):
-		return failed(file, err)
-	}
-	return err
 }

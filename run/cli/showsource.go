@@ -7,24 +7,25 @@ import (
 	"slices"
 
 	"mc/internal/builtin"
+	"mc/run/cli/internal/exit"
 )
 
 // printSource prints a built-in file. It ignores files on disk, so that the output
 // can be redirected to a file of the same name.
-func (c *showCommand) printSource(w *world) error {
-	if c.Format != "" || c.Minimize || c.Memory != 0 || c.Alone || c.asked() {
+func (c *showCommand) printSource(env *environment) error {
+	if c.Format != "" || c.Minimize || c.Memory != 0 || c.Alone || c.compares() {
 		return usage("--source prints a file unchanged; remove every other flag except -o")
 	}
-	file, ok := w.Path(c.Trace)
+	file, ok := env.Path(c.Trace)
 	for _, extension := range []string{"", ".tla"} {
 		if name := path.Base(c.Trace) + extension; !ok && slices.Contains([]string{".tla", ".cfg", ".yaml", ".ndjson"}, path.Ext(name)) {
-			file, ok = builtin.Find(w.Specs.Files, name)
+			file, ok = builtin.Find(env.Specs.Files, name)
 		}
 	}
 	if !ok {
 		return usage("there is no built-in spec, TLA+ module or configuration %q; see mc list specs", c.Trace)
 	}
-	text, err := fs.ReadFile(w.Specs.Files, file)
+	text, err := fs.ReadFile(env.Specs.Files, file)
 	if err != nil {
 		return err
 	}
@@ -34,6 +35,6 @@ func (c *showCommand) printSource(w *world) error {
 			return err
 		})
 	}
-	_, err = w.out.Write(text)
-	return written(err)
+	_, err = env.out.Write(text)
+	return exit.IO(err)
 }

@@ -7,12 +7,9 @@ import (
 	"fmt"
 	"maps"
 	"math"
-	"os"
-	"os/signal"
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"mc/explorer/simulate"
@@ -20,11 +17,13 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/cli/form"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
+	"mc/run/internal/load"
+	"mc/run/internal/shell"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/verdict"
-	"mc/traces/render"
-	"mc/traces/tell"
 )
 
 // simulateCommand is mc simulate.
@@ -33,8 +32,8 @@ type simulateCommand struct {
 	Model      string   `placeholder:"NAME" help:"Simulate a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says."`
-	variation
-	asking
+	modelFlags
+	predicateFlags
 	compileFlag
 	effectFlags
 	variablesFlag
@@ -67,55 +66,53 @@ func (c *simulateCommand) Help() string {
 const defaultWalks = 10_000
 
 // Run walks.
-func (c *simulateCommand) Run(w *world) error {
+func (c *simulateCommand) Run(env *environment) error {
 	o, err := c.options()
 	if err != nil {
 		return err
 	}
 	defer collectOften(uint64(c.Memory))()
-	w.NoCompile, w.Runtime = c.NoCompile, c.runtime(c.Seed, c.NoDeadlock)
-	w.Runtime.Simulate, w.Runtime.Depth, w.Runtime.Traces = true, o.Depth, cmp.Or(int(min(o.Walks, math.MaxInt32)), -1)
-	w.limits = specfile.Limits{Time: o.Timeout, Memory: c.Memory}
-	p, err := c.plan(w)
+	ctx, stop := interruptible()
+	defer stop()
+	req := c.request(o)
+	p, err := c.load(ctx, env, req)
 	if err != nil {
 		return err
 	}
-	o.Check, o.StopAtFirst = p.job.Options.Check, p.job.Options.StopAtFirst
-	maps.DeleteFunc(o.Weights, func(rule string, _ int) bool { return slices.Contains(p.job.Without, rule) })
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	context.AfterFunc(ctx, stop)
+	o.Check, o.StopAtFirst = p.Job.Options.Check, p.Job.Options.StopAtFirst
+	maps.DeleteFunc(o.Weights, func(rule string, _ int) bool { return slices.Contains(p.Job.Without, rule) })
 	if c.Output != "" {
 		if err := writable(c.Output); err != nil {
 			return err
 		}
 	}
-	c.progress(w, &o)
-	s, err := p.entry.Walk(ctx, p.job, o)
+	c.progress(env, &o)
+	s, err := p.Entry.Walk(ctx, p.Job, o)
 	if err != nil {
-		return errors.Join(failed(p.spec.Name, err), saveErrorTrace(c.Output, err))
+		return errors.Join(exit.Search(p.Spec.Name, err), traceOutput(c.Output).saveError(p.Spec.Name, err))
 	}
-	c.told(w, p, s)
+	c.annotate(env, p, s)
+	loader := env.loader(req)
 	for _, q := range s.Properties {
-		c.present(w, q.Trace, false)
+		c.prepareTrace(ctx, loader, q.Trace, false)
 	}
-	if err := c.save(w, s); err != nil {
+	if err := c.save(ctx, loader, s); err != nil {
 		return err
 	}
-	if err := c.print(w, s); err != nil {
-		return written(err)
+	if err := c.print(env, s); err != nil {
+		return exit.IO(err)
 	}
 	switch {
-	case s.Broken() && specfile.IsModule(p.spec.Model):
-		return ended{verdict.OfSimulation(s)}
+	case s.Broken() && specfile.IsModule(p.Spec.Model):
+		return exit.Status(verdict.OfSimulation(s))
 	case s.Broken():
-		return ended{verdict.Safety}
+		return exit.Status(verdict.Safety)
 	case ctx.Err() != nil:
-		return ended{verdict.Interrupted}
+		return exit.Status(verdict.Interrupted)
 	case s.Cut && s.Steps == 0:
-		return &limitError{errors.New("the time limit ended before the first step"), "--timeout"}
+		return exit.AddHint(fmt.Errorf("the time limit ended before the first step: %w", context.DeadlineExceeded))
 	case s.Inconclusive != "" || c.Strict && (s.Stale || len(s.TranslationWarnings) > 0):
-		return ended{verdict.Inconclusive}
+		return exit.Status(verdict.Inconclusive)
 	}
 	return nil
 }
@@ -125,10 +122,6 @@ func (c *simulateCommand) options() (simulate.Options, error) {
 	o := simulate.Options{Seed: c.Seed, Only: c.Walk, Depth: simulate.DefaultDepth, Timeout: time.Duration(c.Timeout),
 		Memory: uint64(c.Memory), Swarm: c.Swarm, ActionFirst: c.ActionFirst, KeepGoing: c.KeepGoing, Workers: c.Workers, Weights: map[string]int{}}
 	switch {
-	case c.Model != "" && c.Spec != "":
-		return o, usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
-	case c.Model == "" && c.Spec == "":
-		return o, usage("nothing to simulate; name a spec (mc list specs) or a model (--model, mc list models)")
 	case c.Workers < 0:
 		return o, usage("--workers cannot be negative; omit it to use the default")
 	case c.Depth != nil && *c.Depth < 1:
@@ -169,47 +162,55 @@ func weight(given string) (rule string, n int, err error) {
 	return rule, n, nil
 }
 
-// plan is the spec or the model that is to be walked.
-func (c *simulateCommand) plan(w *world) (plan, error) {
-	p, err := one(w, "simulate", c.Spec, c.Model, overrides{variation: c.variation, asking: c.asking, Check: c.Check, NoDeadlock: c.NoDeadlock})
+func (c *simulateCommand) request(o simulate.Options) load.Request {
+	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check, NoDeadlock: c.NoDeadlock}.request(c.Model, c.Spec)
+	req.Search.Timeout, req.Search.Memory = o.Timeout, o.Memory
+	req.NoCompile, req.Runtime = c.NoCompile, c.runtime(c.Seed, c.NoDeadlock)
+	req.Runtime.Simulate, req.Runtime.Depth, req.Runtime.Traces = true, o.Depth, cmp.Or(int(min(o.Walks, math.MaxInt32)), -1)
+	return req
+}
+
+// load loads the spec, and refuses the weights and properties that do not apply to it.
+func (c *simulateCommand) load(ctx context.Context, env *environment, req load.Request) (load.Target, error) {
+	p, err := env.loadOne(ctx, "simulate", req)
 	if err != nil {
-		return plan{}, err
+		return load.Target{}, err
 	}
-	w.warnControlsUnchecked(p.spec)
-	v, err := p.entry.Vocabulary(p.job.Set)
+	env.warnControlsUnchecked(p.Spec)
+	v, err := p.Entry.Vocabulary(p.Job.Set)
 	if err != nil {
-		return plan{}, err
+		return load.Target{}, err
 	}
 	if err := c.weighable(&p, v); err != nil {
-		return plan{}, err
+		return load.Target{}, err
 	}
 	return p, walkable(&p, v)
 }
 
 // weighable refuses weights of rules that the model does not have, or that are
 // left out of it; that one of those is not drawn need not be said.
-func (c *simulateCommand) weighable(p *plan, v *registry.Vocabulary) error {
+func (c *simulateCommand) weighable(p *load.Target, v *registry.Vocabulary) error {
 	for _, given := range c.Weight {
 		rule, n, err := weight(given)
 		switch {
 		case err != nil:
 			return err
 		case !slices.Contains(v.RuleNames(), rule):
-			return usage("--weight %s: %s has no action %q%s; see mc list actions", given, p.entry.Name(), rule,
+			return usage("--weight %s: %s has no action %q%s; see mc list actions", given, p.Entry.Name(), rule,
 				model.Nearest(rule, v.RuleNames()))
-		case n == 0 || !slices.Contains(p.job.Without, rule):
+		case n == 0 || !slices.Contains(p.Job.Without, rule):
 		case slices.Contains(c.Without, rule):
 			return usage("--weight %s has no effect because --without %s disables the action; remove one of them", given, rule)
 		default:
-			return usage("--weight %s has no effect because the spec %s disables the action; remove the weight", given, p.spec.Name)
+			return usage("--weight %s has no effect because the spec %s disables the action; remove the weight", given, p.Spec.Name)
 		}
 	}
 	return nil
 }
 
 // walkable refuses to walk for claims alone that no walk decides.
-func walkable(p *plan, v *registry.Vocabulary) error {
-	names := p.job.Options.Check
+func walkable(p *load.Target, v *registry.Vocabulary) error {
+	names := p.Job.Options.Check
 	if names == nil {
 		for _, q := range v.Properties {
 			if !q.OnRequest {
@@ -218,71 +219,68 @@ func walkable(p *plan, v *registry.Vocabulary) error {
 		}
 	}
 	for _, name := range names {
-		if q, _ := v.Property(name); !q.Temporal || specfile.IsModule(p.spec.Model) {
+		if q, _ := v.Property(name); !q.Temporal || specfile.IsModule(p.Spec.Model) {
 			return nil
 		}
 	}
 	if len(names) == 0 {
 		return nil
 	}
-	return usage("%s: cannot simulate %s: finite random walks cannot check liveness properties; use mc check, or select other properties with --check", p.spec.Name, strings.Join(names, ", "))
+	return usage("%s: cannot simulate %s: finite random walks cannot check liveness properties; use mc check, or select other properties with --check", p.Spec.Name, strings.Join(names, ", "))
 }
 
-func (c *simulateCommand) progress(w *world, o *simulate.Options) {
-	if c.Quiet || !w.errTTY {
+func (c *simulateCommand) progress(env *environment, o *simulate.Options) {
+	if c.Quiet || !env.errTTY {
 		return
 	}
 	last := time.Now()
 	o.Progress = func(walks, steps uint64) {
 		if time.Since(last) >= time.Second {
 			last = time.Now()
-			fmt.Fprintf(w.err, "mc: %d walks, %d steps\n", walks, steps)
+			fmt.Fprintf(env.err, "mc: %d walks, %d steps\n", walks, steps)
 		}
 	}
 }
 
-// told adds what the command line and the spec say.
-func (c *simulateCommand) told(w *world, p plan, s *report.Simulation) {
-	s.Subject = report.Subject{Name: p.spec.Name, Title: p.spec.Title, Without: p.spec.Without, Asked: p.spec.Asked, Taken: p.spec.Taken}
+// annotate adds the spec's expectations and the commands that repeat a walk.
+func (c *simulateCommand) annotate(env *environment, p load.Target, s *report.Simulation) {
+	s.Subject = report.Subject{Name: p.Spec.Name, Title: p.Spec.Title, Without: p.Spec.Without, Asked: p.Spec.Asked, Taken: p.Spec.Taken}
 	for i := range s.Properties {
 		q := &s.Properties[i]
-		e := p.spec.Expect[strings.TrimSuffix(q.Name, " ("+q.Part+")")]
+		e := p.Spec.Expect[strings.TrimSuffix(q.Name, " ("+q.Part+")")]
 		q.Expected = q.Found && string(e.Verdict) == q.Word()
 	}
 	s.Again = func(walk uint64) string {
 		if c.Walk != nil {
-			return w.again()
+			return suggest.Repeat(env.args)
 		}
-		return fmt.Sprintf("%s --walk %d", w.again(), walk)
+		return fmt.Sprintf("%s --walk %d", suggest.Repeat(env.args), walk)
 	}
 }
 
 // save writes the trace to the file that -o names.
-func (c *simulateCommand) save(w *world, s *report.Simulation) error {
+func (c *simulateCommand) save(ctx context.Context, loader *load.Loader, s *report.Simulation) error {
 	p := s.Trace()
 	switch {
 	case c.Output == "":
 		return nil
 	case p == nil:
-		return (&checkCommand{Output: c.Output}).noTrace(w)
+		return traceOutput(c.Output).removeStale(loader)
 	}
-	format, known := render.For(c.Output)
-	if !known {
-		format, _ = render.Find("json")
-	}
+	format := formatOf(c.Output)
 	if format.ReadsBack {
-		s.Replay = program.Hint("mc replay ") + quoted(c.Output)
+		s.Replay = program.Hint("mc replay ") + shell.Quote(c.Output)
 	}
-	o := render.Options{Replay: s.Replay, Text: tell.Options{Unicode: true}}
-	if err := recallFor(w, format, p.Trace, &o); err != nil {
+	o := renderOptions(s.Replay)
+	if err := addModelDetails(ctx, loader, format, p.Trace, &o); err != nil {
 		return err
 	}
 	return saveTrace(c.Output, p.Trace, "", format.Name, o)
 }
 
-func (c *simulateCommand) print(w *world, s *report.Simulation) error {
+func (c *simulateCommand) print(env *environment, s *report.Simulation) error {
 	if c.JSON {
-		return s.JSON(w.out)
+		return s.JSON(env.out)
 	}
-	return s.Text(w.prose, w.style(c.Verbose))
+	return s.Text(env.prose, env.style(c.Verbose))
 }

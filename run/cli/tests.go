@@ -8,11 +8,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"mc/explorer"
@@ -21,9 +19,10 @@ import (
 	"mc/internal/wording"
 	"mc/report"
 	"mc/run/cli/form"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
+	"mc/run/internal/load"
 	"mc/run/registry"
-	"mc/run/specfile"
 	"mc/run/verdict"
 )
 
@@ -31,7 +30,7 @@ import (
 type testsCommand struct {
 	Spec  string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module, or the name of a built-in spec (see mc list specs)."`
 	Model string `placeholder:"NAME" help:"Use a built-in model with its default settings instead of a spec file (see mc list models)."`
-	variation
+	modelFlags
 
 	Walks *int    `placeholder:"N" help:"Write N random walks instead of tests of every transition."`
 	Seed  *uint64 `placeholder:"N" help:"Random seed for --walks. Default: 1."`
@@ -50,13 +49,9 @@ func (c *testsCommand) Help() string {
 	return "The tests together take every transition of the model, shortest first. Each test is one line of JSON in the Informal Trace Format (ITF), with the action and its arguments at each step. This command checks no properties."
 }
 
-func (c *testsCommand) toDirectory() bool {
-	return c.Output != "" && (os.IsPathSeparator(c.Output[len(c.Output)-1]) || isDirectory(c.Output))
-}
-
 func (c *testsCommand) files() outfile.Plan {
 	plan := singleOutput(c.Output, c.Spec)
-	if c.toDirectory() {
+	if isDirectory(c.Output) {
 		plan.Outputs, plan.Dirs = nil, []string{c.Output}
 	}
 	return plan
@@ -72,10 +67,6 @@ func (c *testsCommand) validate() error {
 		}
 	}
 	switch {
-	case c.Model != "" && c.Spec != "":
-		return usage("cannot use both --model and the spec %s; remove one of them", c.Spec)
-	case c.Model == "" && c.Spec == "":
-		return usage("no model to write tests for; name a spec (mc list specs) or a model (--model, mc list models)")
 	case c.Walks != nil && (c.MaxStates != nil || c.MaxTests != nil):
 		return usage("--max-states and --max-tests do not apply to random walks; limit them with --walks and --depth")
 	case c.Walks == nil && c.Seed != nil:
@@ -101,13 +92,12 @@ type testExport struct {
 var errMaxTests = errors.New("the test limit was reached")
 
 // Run writes the tests.
-func (c *testsCommand) Run(w *world) error {
+func (c *testsCommand) Run(env *environment) error {
 	if err := c.validate(); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interruptible()
 	defer stop()
-	context.AfterFunc(ctx, stop)
 	exploring := ctx
 	if limit := time.Duration(c.Timeout); limit > 0 {
 		var cancel, cancelExploring func()
@@ -116,12 +106,13 @@ func (c *testsCommand) Run(w *world) error {
 		exploring, cancelExploring = context.WithTimeout(ctx, limit/2)
 		defer cancelExploring()
 	}
-	w.limits = specfile.Limits{Time: time.Duration(c.Timeout), Memory: c.Memory}
-	p, err := one(w, "write tests for", c.Spec, c.Model, overrides{variation: c.variation})
+	req := overrideFlags{modelFlags: c.modelFlags}.request(c.Model, c.Spec)
+	req.Search.Timeout, req.Search.Memory = time.Duration(c.Timeout), uint64(c.Memory)
+	p, err := env.loadOne(ctx, "write tests for", req)
 	if err != nil {
 		return err
 	}
-	if c.Output != "" && !c.toDirectory() {
+	if c.Output != "" && !isDirectory(c.Output) {
 		if err := writable(c.Output); err != nil {
 			return err
 		}
@@ -132,34 +123,34 @@ func (c *testsCommand) Run(w *world) error {
 	}
 	generate, err := e.prepare(ctx, exploring)
 	if errors.Is(err, context.Canceled) {
-		return ended{verdict.Interrupted}
+		return exit.Status(verdict.Interrupted)
 	} else if err != nil {
-		return failed(p.spec.Name, err)
+		return exit.Search(p.Spec.Name, err)
 	}
-	if err := e.write(ctx, w, generate); err != nil {
+	if err := e.write(ctx, env, generate); err != nil {
 		return err
 	}
-	return e.conclude(w, p.spec.Name)
+	return e.conclude(env, p.Spec.Name)
 }
 
 // A generator passes each test to accept, until that returns false.
 type generator func(accept func(*testgen.Behavior) bool) error
 
 // testModel builds the model of a plan.
-func testModel(p plan) (*testgen.Model, error) {
-	builder, ok := p.entry.(interface {
+func testModel(p load.Target) (*testgen.Model, error) {
+	builder, ok := p.Entry.(interface {
 		System(registry.Job) (*core.System, error)
 	})
 	if !ok {
-		return nil, usage("%s: cannot generate tests for this model; register it with run.Of", p.spec.Name)
+		return nil, usage("%s: cannot generate tests for this model; register it with run.Of", p.Spec.Name)
 	}
-	sys, err := builder.System(p.job)
+	sys, err := builder.System(p.Job)
 	if err != nil {
-		return nil, failed(p.spec.Name, err)
+		return nil, exit.Search(p.Spec.Name, err)
 	}
 	m, err := testgen.NewModel(sys)
 	if err != nil {
-		return nil, usage("%s: %v", p.spec.Name, err)
+		return nil, usage("%s: %v", p.Spec.Name, err)
 	}
 	return m, nil
 }
@@ -195,7 +186,7 @@ func (e *testExport) prepareWalks(ctx, exploring context.Context) (generator, er
 		finished++
 		return failure == nil
 	})
-	if asLimitError(err) != nil && finished > 0 {
+	if load.IsLimit(err) && finished > 0 {
 		e.stopped, err = err, nil
 	}
 	walks.Count, walks.Memory = finished, 0
@@ -217,23 +208,23 @@ func coverageOf(g *testgen.Graph, taken int) string {
 }
 
 // write sends the tests to the output.
-func (e *testExport) write(ctx context.Context, w *world, generate generator) error {
+func (e *testExport) write(ctx context.Context, env *environment, generate generator) error {
 	lines := func(out io.Writer) error {
 		buffer := bufio.NewWriterSize(out, 1<<16)
 		err := e.emit(ctx, generate, func(test []byte) error {
 			_, err := buffer.Write(test)
 			return err
 		})
-		return cmp.Or(err, written(buffer.Flush()))
+		return cmp.Or(err, exit.IO(buffer.Flush()))
 	}
 	switch {
 	case e.Output == "":
-		return lines(w.out)
-	case !e.toDirectory():
+		return lines(env.out)
+	case !isDirectory(e.Output):
 		return create(e.Output, lines)
 	}
 	if err := clearTests(e.Output); err != nil {
-		return written(err)
+		return exit.IO(err)
 	}
 	return e.emit(ctx, generate, func(test []byte) error {
 		// Append does not wait for the disk, which matters for thousands of files.
@@ -251,7 +242,7 @@ func (e *testExport) emit(ctx context.Context, generate generator, put func(test
 			return false
 		}
 		if test, failure = e.writer.Append(test[:0], e.tests+1, path); failure == nil {
-			failure = written(put(test))
+			failure = exit.IO(put(test))
 		}
 		if failure == nil {
 			e.tests, e.steps = e.tests+1, e.steps+len(path.Steps)
@@ -288,7 +279,7 @@ func clearTests(dir string) error {
 }
 
 // conclude prints the summary. It goes to standard error if the tests are on standard output.
-func (e *testExport) conclude(w *world, name string) error {
+func (e *testExport) conclude(env *environment, name string) error {
 	code, remark := verdict.Inconclusive, ""
 	switch {
 	case errors.Is(e.stopped, context.Canceled):
@@ -304,13 +295,13 @@ func (e *testExport) conclude(w *world, name string) error {
 	if note := e.model.Untaken(e.taken); note != "" && e.steps > 0 {
 		remark += note + "\n"
 	}
-	out := w.prose
+	out := env.prose
 	if e.Output == "" || e.Output == os.Stdout.Name() {
-		out = w.err
+		out = env.err
 	}
 	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, wording.Count(e.tests, "test"), wording.Count(e.steps, "step"), e.coverage, code, remark)
 	if code != verdict.OK {
-		return ended{code}
+		return exit.Status(code)
 	}
 	return nil
 }

@@ -1,17 +1,16 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"os"
-	"os/signal"
 	"slices"
 	"strings"
-	"syscall"
 
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/launcher"
 	"mc/run/cli/internal/tlc"
-	"mc/run/verdict"
+	"mc/run/internal/load"
+	"mc/run/internal/shell"
 )
 
 // tlcCommand is mc tlc.
@@ -47,27 +46,25 @@ func separateTLCArguments(args []string) []string {
 }
 
 // Run writes the launcher, or acts as TLC or as java.
-func (c *tlcCommand) Run(w *world) error {
+func (c *tlcCommand) Run(env *environment) error {
 	if c.Launcher != "" {
-		return c.writeLauncher(w)
+		return c.writeLauncher(env)
 	}
 	call := launcher.Call{Class: tlc.Checker, Args: c.Args}
 	if c.Java {
 		if call = launcher.Parse(c.Args, os.Getenv); tlc.Tools[call.Class] == nil {
-			return ended{verdict.Code(launcher.Forward(call, c.Args, w.streams[0], w.streams[1]))}
+			return exit.Status(launcher.Forward(call, c.Args, env.streams[0], env.streams[1]))
 		}
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	ctx, stop := interruptible()
 	defer stop()
-	context.AfterFunc(ctx, stop)
-	w.Runtime = c.runtime(0, false)
-	host := tlc.Host{Suite: w.Suite, Version: version(), Out: w.out, JVMOptions: call.Options, ClassPath: call.ClassPath, FindConfig: configPath}
-	return ended{verdict.Code(tlc.Tools[call.Class](ctx, host, call.Args))}
+	host := tlc.Host{Suite: env.loader(load.Request{Runtime: c.runtime(0, false)}).Suite, Version: version(), Out: env.out, JVMOptions: call.Options, ClassPath: call.ClassPath, FindConfig: load.FindConfig}
+	return exit.Status(tlc.Tools[call.Class](ctx, host, call.Args))
 }
 
-func (c *tlcCommand) writeLauncher(w *world) error {
+func (c *tlcCommand) writeLauncher(env *environment) error {
 	if len(c.Args) > 0 {
-		return usage("--launcher takes only a directory; remove %s", quoted(c.Args[0]))
+		return usage("--launcher takes only a directory; remove %s", shell.Quote(c.Args[0]))
 	}
 	var flags []string
 	if c.AllowExec {
@@ -77,7 +74,25 @@ func (c *tlcCommand) writeLauncher(w *world) error {
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(w.out, "Wrote the launcher %s\nFor scripts, put its directory first on PATH. If a script needs a jar, give it the placeholder %s\nFor VS Code, set tlaplus.java.home to %s\n",
+	_, err = fmt.Fprintf(env.out, "Wrote the launcher %s\nFor scripts, put its directory first on PATH. If a script needs a jar, give it the placeholder %s\nFor VS Code, set tlaplus.java.home to %s\n",
 		launcher.Path(home), launcher.Jar(home), home)
-	return written(err)
+	return exit.IO(err)
+}
+
+// tlcFlags maps TLC's options to mc's equivalents.
+var tlcFlags = map[string]string{
+	"-config": "--config", "-deadlock": "--no-deadlock", "-workers": "--workers", "-continue": "--continue",
+	"-coverage": "--coverage", "-metadir": "--dir", "-checkpoint": "--checkpoint", "-recover": "--resume",
+	"-simulate": "mc simulate", "-depth": "mc simulate --depth", "-seed": "mc simulate --seed",
+	"-dump": "mc graph", "-dumpTrace": "-o trace.json", "-tool": "--json",
+}
+
+// tlcFlagHint explains the first TLC option in args, or returns "".
+func tlcFlagHint(args []string) string {
+	for _, arg := range args {
+		if own, ok := tlcFlags[arg]; ok {
+			return fmt.Sprintf("%s is an option of TLC; use %s instead", arg, own)
+		}
+	}
+	return ""
 }

@@ -1,14 +1,131 @@
 package cli
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"io"
 	"path/filepath"
 	"strings"
 
+	"mc/internal/fileguard"
+	"mc/report"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
 	"mc/run/internal/filetree"
+	"mc/run/internal/load"
+	"mc/run/internal/replay"
+	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/render"
+	"mc/traces/tell"
 )
+
+// This file writes traces to files.
+
+// traceOutput is the argument of -o: a file, a directory, or "" for no output.
+type traceOutput string
+
+func (o traceOutput) isDir() bool { return isDirectory(string(o)) }
+
+// file returns the file for the trace of a spec. The extension applies only in a directory.
+func (o traceOutput) file(spec, extension string) string {
+	if !o.isDir() {
+		return string(o)
+	}
+	return filepath.Join(string(o), strings.ReplaceAll(spec, "/", "-")+"."+extension)
+}
+
+// saveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
+// A directory receives the trace and the HTML report of a failure only.
+func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.Report) error {
+	switch {
+	case o == "":
+		return nil
+	case o.isDir():
+		return o.saveFailure(ctx, l, r)
+	case r.Trace() == nil:
+		return o.removeStale(l)
+	}
+	f, format := r.Trace(), formatOf(string(o))
+	if format.ReadsBack {
+		r.Saved = string(o)
+	}
+	options := renderOptions(suggest.Replay(r, f))
+	if err := addModelDetails(ctx, l, format, f, &options); err != nil {
+		return err
+	}
+	if format.Compares {
+		options.Comparison = replay.WithFix(ctx, l, f, false)
+	}
+	return saveTrace(string(o), f, "", format.Name, options)
+}
+
+func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, r *report.Report) error {
+	f, trace := r.Wrong(), o.file(r.Subject.Name, "json")
+	for _, file := range []string{o.file(r.Subject.Name, "html"), trace} {
+		if f == nil {
+			if _, err := fileguard.Remove(file); err != nil {
+				return exit.IO(err)
+			}
+			continue
+		}
+		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
+		if format.Compares {
+			options.Comparison = replay.WithFix(ctx, l, f, false)
+		}
+		if err := saveTrace(file, f, "", format.Name, options); err != nil {
+			return err
+		}
+		r.Saved = trace
+	}
+	return nil
+}
+
+// saveError writes the trace that leads to an evaluation error, if err has one.
+func (o traceOutput) saveError(spec string, err error) error {
+	e, ok := errors.AsType[*registry.EvaluationError](err)
+	if !ok || e.Trace == nil || o == "" {
+		return nil
+	}
+	file := o.file(spec, "json")
+	return saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(suggest.Command("replay", file)))
+}
+
+// removeStale reports that there is no trace, and removes that of an earlier run, which could be mistaken for one.
+func (o traceOutput) removeStale(l *load.Loader) error {
+	removed, err := fileguard.Remove(string(o))
+	switch {
+	case err != nil:
+		return exit.IO(err)
+	case removed:
+		l.Notifyf("the check produced no trace; removed %s, left by an earlier run", o)
+	default:
+		l.Notifyf("the check produced no trace, so %s was not written", o)
+	}
+	return nil
+}
+
+// formatOf returns the format that the extension of a file selects. The default is JSON.
+func formatOf(file string) render.Format {
+	format, known := render.For(file)
+	if !known {
+		format, _ = render.Find("json")
+	}
+	return format
+}
+
+func renderOptions(replayCommand string) render.Options {
+	return render.Options{Replay: replayCommand, Text: tell.Options{Unicode: true}}
+}
+
+// addModelDetails replays a trace if its format shows details that only the model knows.
+func addModelDetails(ctx context.Context, l *load.Loader, format render.Format, f *traces.File, o *render.Options) error {
+	if format.Names && f.Source == nil || format.Branches || format.Drives {
+		return replay.AddDetails(ctx, l, f, cmp.Or(f.Spec.Name, "the trace"), format, o)
+	}
+	return nil
+}
 
 // saveTrace writes f to a file. from is the file that f was read from, or "".
 func saveTrace(file string, f *traces.File, from, format string, o render.Options) error {

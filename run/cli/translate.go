@@ -13,6 +13,8 @@ import (
 	"mc/internal/pluscal"
 	"mc/internal/pluscal/pcaltrans"
 	"mc/internal/program"
+	"mc/run/cli/internal/exit"
+	"mc/run/internal/shell"
 	"mc/run/verdict"
 )
 
@@ -29,18 +31,18 @@ func (c *translateCommand) Help() string {
 }
 
 // Run translates each module, even if an earlier one has an error.
-func (c *translateCommand) Run(w *world) error {
+func (c *translateCommand) Run(env *environment) error {
 	code := verdict.OK
 	for _, path := range c.Modules {
 		if filepath.Ext(path) == "" && !isDirectory(path) {
 			path += ".tla"
 		}
-		code = verdict.Worse(code, w.finish(c.translate(w, path)))
+		code = verdict.Worse(code, env.exitCode(c.translate(env, path)))
 	}
-	return ended{code}
+	return exit.Status(code)
 }
 
-func (c *translateCommand) translate(w *world, path string) error {
+func (c *translateCommand) translate(env *environment, path string) error {
 	text, err := pcaltrans.ReadForUpdate(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -48,7 +50,7 @@ func (c *translateCommand) translate(w *world, path string) error {
 	case isDirectory(path):
 		return usage("%s is a directory; name the modules in it", path)
 	case errors.As(err, new(*fs.PathError)):
-		return &outputError{err}
+		return exit.IO(err)
 	case err != nil:
 		return err
 	}
@@ -59,25 +61,25 @@ func (c *translateCommand) translate(w *world, path string) error {
 	r, err := pluscal.Translate(text, pluscal.Options{})
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
 		message := fmt.Sprintf("%s: syntax error: %s\n  %s", place(e.Pos), e.Msg, e.Note())
-		return &codedError{errors.New(strings.TrimSpace(message)), verdict.BadModule}
+		return exit.WithCode(errors.New(strings.TrimSpace(message)), verdict.BadModule)
 	} else if err != nil {
 		return usage("%s: %v", path, err)
 	}
 	for _, warning := range r.Warnings {
-		fmt.Fprintf(w.err, "mc: warning: %s: %s\n", place(warning.Pos), warning.Msg)
+		fmt.Fprintf(env.err, "mc: warning: %s: %s\n", place(warning.Pos), warning.Msg)
 	}
 	if r.Options.ReportLabels {
 		for _, l := range r.AddedLabels {
-			fmt.Fprintf(w.out, "%s: added the label %s at %v\n", path, l.Name, l.At)
+			fmt.Fprintf(env.out, "%s: added the label %s at %v\n", path, l.Name, l.At)
 		}
 	}
 	switch {
 	case sameLines(text, r.Text):
-		fmt.Fprintf(w.out, "%s: the translation is up to date\n", path)
+		fmt.Fprintf(env.out, "%s: the translation is up to date\n", path)
 		return nil
 	case c.Check:
-		fmt.Fprintf(w.out, "%s: the translation is not up to date; run %s translate %s\n", path, program.Name(), quoted(path))
-		return ended{verdict.Unmet}
+		fmt.Fprintf(env.out, "%s: the translation is not up to date; run %s translate %s\n", path, program.Name(), shell.Quote(path))
+		return exit.Status(verdict.Unmet)
 	case r.Handwritten:
 		if err := fileguard.Writable(path); err != nil {
 			return notUpdated(path, err)
@@ -86,17 +88,17 @@ func (c *translateCommand) translate(w *world, path string) error {
 		if err != nil {
 			return notUpdated(path, fmt.Errorf("its old translation may contain edits, and saving a copy failed: %w", err))
 		}
-		fmt.Fprintf(w.out, "%s: the old translation was edited or has no checksum; saved a copy as %s\n", path, backup)
+		fmt.Fprintf(env.out, "%s: the old translation was edited or has no checksum; saved a copy as %s\n", path, backup)
 	}
 	if err := fileguard.Update(path, []byte(r.Text)); err != nil {
 		return notUpdated(path, err)
 	}
-	fmt.Fprintf(w.out, "%s: wrote the translation\n", path)
+	fmt.Fprintf(env.out, "%s: wrote the translation\n", path)
 	return nil
 }
 
 func notUpdated(path string, err error) error {
-	return written(fmt.Errorf("cannot update %s: %w", path, err))
+	return exit.IO(fmt.Errorf("cannot update %s: %w", path, err))
 }
 
 // sameLines ignores spaces at the ends of lines, which the translator writes and many editors remove.

@@ -2,12 +2,9 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"os/signal"
 	"slices"
 	"strings"
 
@@ -15,7 +12,9 @@ import (
 	"mc/internal/program"
 	"mc/model/evidence"
 	"mc/report"
+	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"
+	"mc/run/internal/shell"
 	"mc/run/registry"
 	"mc/run/verdict"
 )
@@ -43,8 +42,8 @@ type validateCommand struct {
 }
 
 // Run checks the logs and prints the result.
-func (c *validateCommand) Run(w *world) error {
-	entry, err := c.entry(w)
+func (c *validateCommand) Run(env *environment) error {
+	entry, err := c.entry(env)
 	if err != nil {
 		return err
 	}
@@ -53,10 +52,9 @@ func (c *validateCommand) Run(w *world) error {
 		return err
 	}
 	o := registry.ValidateOptions{Version: version(), Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	ctx, stop := interruptible()
 	defer stop()
-	context.AfterFunc(ctx, stop)
-	line := &progress.Line{Out: w.line, Terminal: w.errTTY}
+	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
 	if !c.Quiet {
 		q.Progress = line.Say
 		o.Progress = func(told, lines, places int) {
@@ -68,13 +66,13 @@ func (c *validateCommand) Run(w *world) error {
 	var bad *evidence.InputError
 	switch {
 	case err != nil && ctx.Err() != nil:
-		return &codedError{errors.New("interrupted before the logs were checked"), verdict.Interrupted}
+		return exit.WithCode(errors.New("interrupted before the logs were checked"), verdict.Interrupted)
 	case errors.As(err, &bad):
 		return usage("%v", err)
 	case err != nil:
-		return &faultError{err}
+		return exit.Fault(err)
 	}
-	if err := c.print(w, v); err != nil {
+	if err := c.print(env, v); err != nil {
 		return err
 	}
 	code := validationCode(v)
@@ -82,13 +80,14 @@ func (c *validateCommand) Run(w *world) error {
 		code = verdict.Interrupted
 	}
 	if c.Output != "" && v.Trace == nil {
-		return &codedError{fmt.Errorf("%s was not written, because the model has no trace for %s", c.Output, v.Logs.Partitions[0].Name),
-			cmp.Or(code, verdict.Inconclusive)}
+		return exit.WithCode(fmt.Errorf("%s was not written, because the model has no trace for %s", c.Output, v.Logs.Partitions[0].Name),
+			cmp.Or(code, verdict.Inconclusive))
+
 	}
 	if code == verdict.OK {
 		return nil
 	}
-	return ended{code}
+	return exit.Status(code)
 }
 
 // validationCode returns the exit code of a result. A loss takes precedence.
@@ -111,9 +110,9 @@ func validationCode(v *report.Validation) verdict.Code {
 }
 
 // entry is the model that the recording is held against.
-func (c *validateCommand) entry(w *world) (registry.Entry, error) {
+func (c *validateCommand) entry(env *environment) (registry.Entry, error) {
 	var names []string
-	for _, e := range w.Models {
+	for _, e := range env.Models {
 		if !e.Reads() {
 			continue
 		}
@@ -145,24 +144,24 @@ func (c *validateCommand) query() (evidence.Query, error) {
 }
 
 // print writes the trace and the result. It prints the result even if the trace cannot be written.
-func (c *validateCommand) print(w *world, v *report.Validation) (err error) {
+func (c *validateCommand) print(env *environment, v *report.Validation) (err error) {
 	if c.Output != "" && v.Trace != nil {
 		err = create(c.Output, func(out io.Writer) error { return v.Trace.Write(out) })
 	}
 	if c.JSON {
-		return cmp.Or(err, written(v.JSON(w.out)))
+		return cmp.Or(err, exit.IO(v.JSON(env.out)))
 	}
-	if err := cmp.Or(err, written(v.Text(w.prose, w.style(c.Verbose), c.Steps))); err != nil {
+	if err := cmp.Or(err, exit.IO(v.Text(env.prose, env.style(c.Verbose), c.Steps))); err != nil {
 		return err
 	}
-	if hints := c.hints(w, v); len(hints) > 0 {
-		_, err = fmt.Fprintf(w.out, "\n%s\n", strings.Join(hints, "\n"))
+	if hints := c.hints(env, v); len(hints) > 0 {
+		_, err = fmt.Fprintf(env.out, "\n%s\n", strings.Join(hints, "\n"))
 	}
-	return written(err)
+	return exit.IO(err)
 }
 
 // hints returns the lines that suggest what to run next.
-func (c *validateCommand) hints(w *world, v *report.Validation) (lines []string) {
+func (c *validateCommand) hints(env *environment, v *report.Validation) (lines []string) {
 	switch {
 	case v.Full:
 		lines = append(lines, "To search further, raise --memory.")
@@ -183,12 +182,12 @@ func (c *validateCommand) hints(w *world, v *report.Validation) (lines []string)
 			lines = append(lines, "The model has no trace for "+v.Logs.Partitions[0].Name+", so there are no steps to print.")
 		}
 	case c.Output != "":
-		lines = append(lines, "To view the trace of "+v.Logs.Traced+":", program.Hint("  mc show ")+quoted(c.Output),
+		lines = append(lines, "To view the trace of "+v.Logs.Traced+":", program.Hint("  mc show ")+shell.Quote(c.Output),
 			program.Hint("To try the same steps on another release, use mc replay with --as RELEASE."))
 	case len(v.Broken) > 0:
 		command := program.Hint("  mc validate -o trace.json")
-		for _, arg := range w.args[slices.Index(w.args, "validate")+1:] {
-			command += " " + quoted(arg)
+		for _, arg := range env.args[slices.Index(env.args, "validate")+1:] {
+			command += " " + shell.Quote(arg)
 		}
 		lines = append(lines, "To save the events that mc reconstructed from the logs as a trace file, run:", command)
 	}

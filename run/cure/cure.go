@@ -8,6 +8,7 @@ import (
 	"mc/explorer"
 	"mc/report"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -30,7 +31,7 @@ func Owner(models registry.Models, f *traces.File) (registry.Entry, error) {
 // LoadModule loads a TLA+ specification with the property of f, whether or not the
 // configuration lists that property.
 func LoadModule(source *traces.Source, f *traces.File) (registry.Entry, error) {
-	return diagnose.LoadModule(source, f)
+	return tlaload.Replay{}.Load(context.Background(), source, f)
 }
 
 // Tell names the fix of each counterexample in out.

@@ -4,7 +4,6 @@ package suite
 
 import (
 	"cmp"
-	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -16,6 +15,7 @@ import (
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 )
@@ -90,22 +90,13 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 func (s *Suite) load(spec *specfile.Spec) (*tla.Spec, error) {
 	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: spec.Set, Check: spec.Check, Print: s.Print, Warn: s.Warn,
 		Memory: cmp.Or(uint64(spec.Limits.Memory), explorer.DefaultMemory().Bytes), NoCompile: s.NoCompile, Runtime: s.Runtime}
-	if spec.Limits.Time > 0 {
-		ctx, cancel := context.WithTimeout(context.Background(), spec.Limits.Time)
-		defer cancel()
-		o.Context = ctx
-	}
 	if s.AdjustModule != nil {
 		s.AdjustModule(&o)
 	}
 	for _, q := range spec.Questions {
 		o.Predicates = append(o.Predicates, tla.Predicate(q))
 	}
-	module, err := tla.Load(spec.Model, o)
-	if errors.Is(err, context.DeadlineExceeded) {
-		err = fmt.Errorf("%s: the time limit of %v ended before the constants and assumptions were evaluated: %w", spec.Model, spec.Limits.Time, err)
-	}
-	return module, err
+	return tlaload.Load(spec.Model, o, spec.Limits.Time)
 }
 
 // refuseGoFeatures complains about a missing module, and about keys that need a model in Go.

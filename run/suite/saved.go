@@ -1,6 +1,7 @@
 package suite
 
 import (
+	"context"
 	"errors"
 	"io/fs"
 	"os"
@@ -12,6 +13,8 @@ import (
 	"mc/report"
 	"mc/run/cure"
 	"mc/run/internal/filetree"
+	"mc/run/internal/tlaload"
+	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
 	"mc/traces/render"
@@ -72,7 +75,7 @@ func readTrace(file string) (*traces.File, error) {
 // they still break the property. The error says why they cannot be taken.
 func (s *Suite) Again(saved Saved) (*report.Outcome, error) {
 	f := saved.Trace
-	entry, err := cure.Owner(s.Models, f)
+	entry, err := s.modelOf(f)
 	if err != nil {
 		return nil, err
 	}
@@ -89,6 +92,14 @@ func (s *Suite) Again(saved Saved) (*report.Outcome, error) {
 	}
 	return &report.Outcome{Model: f.Model, Verdict: p.Verdict, Properties: []report.Property{p},
 		Script: &report.Script{Steps: len(f.Steps), Actions: len(f.Steps), Trace: f}}, nil
+}
+
+// modelOf loads the model of a trace with the permissions of the suite.
+func (s *Suite) modelOf(f *traces.File) (registry.Entry, error) {
+	if f.Source == nil {
+		return cure.Owner(s.Models, f)
+	}
+	return tlaload.Replay{AllowExec: s.Runtime.AllowExec}.Load(context.Background(), nil, f)
 }
 
 // kindOf is the kind of a property that a file has in a word.

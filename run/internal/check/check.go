@@ -3,7 +3,7 @@
 // [Checker.Run] is the only place that decides a verdict. It searches the model, diagnoses
 // each counterexample, repeats the search with wider bounds if the request allows it, and
 // adds the known violations that the bounds may hide. It then runs the spec's controls.
-// Commands parse flags and print.
+// [Checker.RunAll] does so for several specs, and combines their exit codes.
 package check
 
 import (
@@ -21,6 +21,7 @@ import (
 	"mc/report"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/load"
 	"mc/run/matrix"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -45,11 +46,9 @@ type Checker struct {
 	}
 }
 
-// Request is one check. Spec, Entry and Job are required; see [suite.Suite.Resolve] and [suite.Job].
+// Request is one check. Only the Spec, Entry and Job of its Target are required.
 type Request struct {
-	Spec  *specfile.Spec
-	Entry registry.Entry
-	Job   registry.Job
+	load.Target
 
 	Strict   bool     // holds-within-bounds and vacuous are failures
 	Modified bool     // the caller changed constants of the spec
@@ -59,12 +58,6 @@ type Request struct {
 	// this check. Timeout, if positive, limits them together with the main search.
 	Confirm bool
 	Timeout time.Duration
-
-	// Controls are the resolved controls of the spec; see [ResolveControls].
-	// SkipControls, if set, is the reason why they do not apply to this check.
-	Controls     []Control
-	SkipControls string
-	Builtin      bool // the spec is built in, so Strict accepts skipped controls
 
 	undiagnosed bool // the caller needs only the verdicts
 

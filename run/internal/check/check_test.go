@@ -10,6 +10,7 @@ import (
 	"mc/model/kafka/script"
 	"mc/report"
 	"mc/run/internal/check"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -29,7 +30,7 @@ func request(t *testing.T, set map[string]string, states uint64, properties ...s
 	if err != nil {
 		t.Fatal(err)
 	}
-	return check.Request{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test"), Modified: true}
+	return check.Request{Target: load.Target{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test")}, Modified: true}
 }
 
 func run(t *testing.T, q check.Request) (*report.Report, verdict.Code) {

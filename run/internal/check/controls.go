@@ -1,6 +1,6 @@
 package check
 
-// This file resolves and runs the controls of a spec.
+// This file runs the controls of a spec.
 
 import (
 	"context"
@@ -17,120 +17,13 @@ import (
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"
-	"mc/run/internal/names"
-	"mc/run/registry"
-	"mc/run/specfile"
+	"mc/run/internal/load"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
 
-// Control is a control of a spec, ready to run.
-type Control struct {
-	name     string
-	violates [][]string     // for each name under violates, the properties of which one must fail
-	spec     *specfile.Spec // with the control's changes
-	entry    registry.Entry
-
-	wantsAssertion bool // an Assert must fail, instead of a property
-}
-
-// assertion is the name under violates for the Assert calls of a TLA+ specification.
-const assertion = "assertion"
-
-// Resolver resolves a spec against a suite, as [suite.Suite.Resolve] does.
-type Resolver func(*suite.Suite, *specfile.Spec) (registry.Entry, error)
-
-// ResolveControls prepares the controls of a spec, which must be valid but not yet resolved:
-// resolving adds the defaults of the spec's own variant, which a control may replace.
-func ResolveControls(s *suite.Suite, unresolved *specfile.Spec, resolve Resolver) ([]Control, error) {
-	// A control must not repeat the spec's output, or replace the files that the spec writes.
-	quiet := *s
-	quiet.Print, quiet.Warn, quiet.Runtime.AllowWrite = nil, nil, false
-	var all []Control
-	var problems specfile.Problems
-	for _, given := range unresolved.Controls {
-		c, err := resolveControl(&quiet, unresolved.Clone(), given, resolve)
-		found := specfile.ProblemsOf(err)
-		switch {
-		case isLimit(err):
-			return nil, fmt.Errorf("control %s: %w", given.Name, err)
-		case err != nil && found == nil:
-			found = specfile.Problems{unresolved.Complain("controls."+given.Name, "%v", err)}
-		}
-		for _, p := range found {
-			p.Message = "control " + given.Name + ": " + p.Message
-		}
-		all, problems = append(all, c), append(problems, found...)
-	}
-	return all, problems.Err()
-}
-
-func isLimit(err error) bool {
-	return errors.Is(err, core.ErrMemory) || errors.Is(err, context.DeadlineExceeded)
-}
-
-func resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control, resolve Resolver) (c Control, err error) {
-	c = Control{name: given.Name, spec: spec}
-	path, variantKey := "controls."+given.Name, ""
-	entry, ok := s.Models.Find(spec.Model)
-	if ok {
-		variantKey = entry.Variants().Key()
-	}
-	switch key := given.Variant.Constant; {
-	case key != "" && (variantKey == "" || !names.IsVariantKey(entry, key)):
-		return c, spec.Complain(path+"."+key, "unknown key %q%s; put constants under set", key, model.DidYouMean(key, []string{"set", "violates", "release", variantKey}))
-	case key != "" && given.Set[key] != "":
-		return c, spec.Complain(path+"."+key, "%s is given twice; keep one of them", key)
-	}
-	place := func(name string) string {
-		if name != given.Variant.Constant {
-			name = "set." + name
-		}
-		return spec.Complain(path+"."+name, "").Place.String()
-	}
-	if err := s.Override(spec, changesOf(given), place); err != nil {
-		if e, ok := errors.AsType[*names.SettingError](err); ok {
-			err = spec.Complain(path+".set."+e.Name, "%v", e)
-		}
-		return c, err
-	}
-	if c.entry, err = resolve(s, spec); err != nil {
-		return c, err
-	}
-	vocabulary, err := c.entry.Vocabulary(spec.Constants())
-	if err != nil {
-		return c, err
-	}
-	for _, name := range given.Violates {
-		var group []string
-		for _, p := range names.Properties(spec.Model, vocabulary, name) {
-			group = append(group, p.Name)
-		}
-		switch known := group != nil; {
-		case name == report.ScriptClaim && spec.Script() != nil:
-			group = []string{name}
-		case !known && name == assertion && specfile.IsModule(spec.Model):
-			c.wantsAssertion = true
-			if len(given.Violates) > 1 {
-				return c, spec.Complain(path+".violates", "a failed assertion ends the search; list the other properties in a separate control")
-			}
-			continue
-		case !known:
-			return c, spec.Complain(path+".violates", "violates cannot name the property %q%s; name an invariant or a temporal property of the spec", name, model.Nearest(name, names.PropertyNames(spec.Model, vocabulary)))
-		}
-		c.violates = append(c.violates, group)
-	}
-	return c, nil
-}
-
-// changesOf returns the constants that a control sets, including its variant.
-func changesOf(c specfile.Control) map[string]string {
-	set := maps.Clone(c.Set)
-	if c.Variant.Constant != "" {
-		set[c.Variant.Constant] = c.Variant.Value
-	}
-	return set
-}
+// controlCheck searches and judges one control.
+type controlCheck struct{ load.Control }
 
 // runControls adds the results of the spec's controls to r, and returns their exit code.
 func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) (code verdict.Code) {
@@ -139,12 +32,12 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 		skip = "the spec's own check did not pass"
 	}
 	for _, given := range q.Spec.Controls {
-		result, set := report.Control{Name: given.Name}, changesOf(given)
+		result, set := report.Control{Name: given.Name}, load.ControlChanges(given)
 		for _, name := range slices.Sorted(maps.Keys(set)) {
 			result.Changes = append(result.Changes, report.Key{Name: name, Value: set[name]})
 		}
-		switch i := slices.IndexFunc(q.Controls, func(c Control) bool { return c.name == given.Name }); {
-		case skip != "" && r.Met && q.Strict && !q.Builtin:
+		switch i := slices.IndexFunc(q.Controls, func(c load.Control) bool { return c.Name == given.Name }); {
+		case skip != "" && r.Met && q.Strict && q.Origin != load.FromBuiltin:
 			result.Result, result.Detail = report.ControlInconclusive, "the check did not run because "+skip+", and a strict check requires it"
 			code = verdict.Worse(code, verdict.Inconclusive)
 		case skip != "":
@@ -153,7 +46,7 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 			result.Result, result.Detail = report.ControlError, "the control was not resolved"
 			code = verdict.Worse(code, verdict.Inconclusive)
 		default:
-			code = verdict.Worse(code, c.runControl(ctx, q, q.Controls[i], r, &result))
+			code = verdict.Worse(code, c.runControl(ctx, q, controlCheck{q.Controls[i]}, r, &result))
 		}
 		r.Controls = append(r.Controls, result)
 	}
@@ -162,7 +55,7 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 }
 
 // runControl searches the model with a control's changes, and fills in result.
-func (c *Checker) runControl(ctx context.Context, q Request, control Control, r *report.Report, result *report.Control) verdict.Code {
+func (c *Checker) runControl(ctx context.Context, q Request, control controlCheck, r *report.Report, result *report.Control) verdict.Code {
 	targets, err := control.targets(r.Outcome)
 	if err != nil {
 		result.Result, result.Detail = report.ControlError, err.Error()
@@ -173,8 +66,8 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 		return control.judgeError(ctx, err, result)
 	}
 	result.States = out.States.Distinct
-	if control.wantsAssertion { // A failed assertion would have been an error.
-		out.Properties = []report.Property{{Name: assertion, Verdict: model.Holds}}
+	if control.WantsAssertion { // A failed assertion would have been an error.
+		out.Properties = []report.Property{{Name: load.Assertion, Verdict: model.Holds}}
 	}
 	var evidence, passed, open []string
 	for _, before := range targets {
@@ -204,8 +97,8 @@ func (c *Checker) runControl(ctx context.Context, q Request, control Control, r 
 }
 
 // isMetBy reports whether the failure of the given properties satisfies the control.
-func (c Control) isMetBy(failed []string) bool {
-	for _, group := range c.violates {
+func (c controlCheck) isMetBy(failed []string) bool {
+	for _, group := range c.Violates {
 		if !slices.ContainsFunc(group, func(name string) bool { return slices.Contains(failed, name) }) {
 			return false
 		}
@@ -216,12 +109,12 @@ func (c Control) isMetBy(failed []string) bool {
 // targets returns the properties of the spec's own search whose failure satisfies the control.
 // A changed model often deadlocks, cannot follow a script or misses a goal for reasons that have nothing
 // to do with the bug. These failures count only if the control names them, or nothing else can fail.
-func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
-	if c.wantsAssertion {
-		return []report.Property{{Name: assertion}}, nil
+func (c controlCheck) targets(own *report.Outcome) ([]report.Property, error) {
+	if c.WantsAssertion {
+		return []report.Property{{Name: load.Assertion}}, nil
 	}
 	able := slices.DeleteFunc(slices.Clone(own.Properties), func(p report.Property) bool { return p.Verdict == model.Violated })
-	for _, group := range c.violates {
+	for _, group := range c.Violates {
 		if !slices.ContainsFunc(able, func(p report.Property) bool { return slices.Contains(group, p.Name) }) {
 			return nil, fmt.Errorf("violates lists %s, which the spec does not check or expects to be violated; name a property that holds", group[0])
 		}
@@ -229,8 +122,8 @@ func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
 	if len(able) == 0 {
 		return nil, errors.New("the spec checks no property that holds, so no control can make it fail; add a property to check")
 	}
-	if c.violates != nil {
-		return slices.DeleteFunc(able, func(p report.Property) bool { return !slices.Contains(slices.Concat(c.violates...), p.Name) }), nil
+	if c.Violates != nil {
+		return slices.DeleteFunc(able, func(p report.Property) bool { return !slices.Contains(slices.Concat(c.Violates...), p.Name) }), nil
 	}
 	incidental := func(p report.Property) bool { return p.Script || p.Kind == model.Deadlock }
 	reached := func(p report.Property) bool { return p.Verdict == model.Reached }
@@ -243,19 +136,19 @@ func (c Control) targets(own *report.Outcome) ([]report.Property, error) {
 }
 
 // request returns the search of the control. It has the limits of q, but no saved run.
-func (c Control) request(q Request, targets []report.Property) Request {
+func (c controlCheck) request(q Request, targets []report.Property) Request {
 	o := q.Job.Options
 	o.Dir, o.Resume, o.Checkpoint, o.Result, o.Note = "", false, 0, "", ""
 	o.Continue, o.Coverage, o.Sums = false, false, false
-	o.Check, o.StopAtFirst = []string{}, len(c.violates) <= 1
+	o.Check, o.StopAtFirst = []string{}, len(c.Violates) <= 1
 	for _, p := range targets {
-		if !p.Script && p.Part != core.PostconditionPart && !c.wantsAssertion { // Every run checks these.
+		if !p.Script && p.Part != core.PostconditionPart && !c.WantsAssertion { // Every run checks these.
 			o.Check = append(o.Check, p.Name)
 		}
 	}
-	job := suite.Job(c.spec, o, q.Job.Version)
-	job.Spec.Name += "/" + c.name // The cache must not confuse this outcome with a diagnosed one.
-	return Request{Spec: c.spec, Entry: c.entry, Job: job, undiagnosed: true}
+	job := suite.Job(c.Spec, o, q.Job.Version)
+	job.Spec.Name += "/" + c.Name // The cache must not confuse this outcome with a diagnosed one.
+	return Request{Target: load.Target{Spec: c.Spec, Entry: c.Entry, Job: job}, undiagnosed: true}
 }
 
 // opposite returns the verdict with which a property fails that had the given verdict.
@@ -320,12 +213,12 @@ func scriptFailure(out *report.Outcome) string {
 
 // judgeError records an error of a control's search. Only a failed assertion that the control
 // asks for counts as the required failure.
-func (c Control) judgeError(ctx context.Context, err error, result *report.Control) verdict.Code {
+func (c controlCheck) judgeError(ctx context.Context, err error, result *report.Control) verdict.Code {
 	result.Result, result.Detail = report.ControlInconclusive, err.Error()
 	switch {
 	case ctx.Err() != nil:
 		return verdict.Interrupted
-	case isLimit(err):
+	case load.IsLimit(err):
 		return verdict.Inconclusive
 	}
 	result.Result = report.ControlError
@@ -334,22 +227,22 @@ func (c Control) judgeError(ctx context.Context, err error, result *report.Contr
 		return verdict.Fault
 	}
 	code := verdict.Code(e.ExitCode())
-	if code == verdict.Assertion && c.wantsAssertion {
-		result.Result, result.Failed = report.ControlDetected, []string{assertion}
+	if code == verdict.Assertion && c.WantsAssertion {
+		result.Result, result.Failed = report.ControlDetected, []string{load.Assertion}
 		return verdict.OK
 	} else if code == verdict.Assertion {
-		result.Detail += "\nIf that is the intended failure, add violates: " + assertion
+		result.Detail += "\nIf that is the intended failure, add violates: " + load.Assertion
 	}
 	return code
 }
 
 // judgeBounds qualifies a failure that a control's search found with higher bounds than the spec's.
 // If the control also changes the protocol, the failure does not show that the spec detects that change.
-func (c Control) judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) verdict.Code {
+func (c controlCheck) judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) verdict.Code {
 	if out.Script != nil { // The steps are the only bound.
 		return verdict.OK
 	}
-	constants, err := c.entry.Constants(c.spec.Constants())
+	constants, err := c.Entry.Constants(c.Spec.Constants())
 	if err != nil {
 		result.Result, result.Detail = report.ControlError, err.Error()
 		return verdict.Fault

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/run/internal/check"
+	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -34,7 +35,7 @@ func TestSpecOfAnUncorrectedModel(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, code := run(t, check.Request{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test")})
+		r, code := run(t, check.Request{Target: load.Target{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test")}})
 		if code != c.code || strings.Contains(strings.Join(r.Notes, "\n"), remedy) != c.noted {
 			t.Errorf("with %q: exit code %d and notes %q", c.to, code, r.Notes)
 		}

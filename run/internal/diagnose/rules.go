@@ -2,6 +2,7 @@ package diagnose
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,6 +13,7 @@ import (
 	"mc/model"
 	"mc/model/ask"
 	"mc/run/internal/names"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -80,7 +82,7 @@ func (r Rules) remedy() string {
 // present names afterwards.
 func Owner(models registry.Models, f *traces.File) (registry.Entry, error) {
 	if f.Source != nil {
-		return moduleOf(f)
+		return tlaload.Replay{}.Load(context.Background(), nil, f)
 	}
 	entry, ok := models.Find(f.Model)
 	if !ok {

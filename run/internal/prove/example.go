@@ -19,6 +19,7 @@ import (
 	"mc/internal/proofjson"
 	"mc/model"
 	"mc/model/tla"
+	"mc/run/internal/tlaload"
 	"mc/traces"
 )
 
@@ -183,7 +184,7 @@ func (r *Report) record(ctx context.Context, i int, property string) (*traces.Fi
 		conjuncts = append(conjuncts, v.Name+" = "+parenthesized(v.Value))
 	}
 	o.Set[core.StartSetting] = strings.Join(conjuncts, ` /\ `)
-	module, err := tla.Load(spec.Model, o)
+	module, err := tlaload.Load(spec.Model, o, spec.Limits.Time)
 	if err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"
+	"mc/run/internal/load"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
@@ -22,7 +23,7 @@ import (
 func (r *run) runSearch(ctx context.Context) (int, error) {
 	o := r.searchOptions()
 	checker := check.Checker{Suite: &r.host.Suite}
-	result, code, err := checker.Run(ctx, check.Request{Spec: r.spec, Entry: r.entry, Job: suite.Job(r.spec, o, r.host.Version)})
+	result, code, err := checker.Run(ctx, check.Request{Target: load.Target{Spec: r.spec, Entry: r.entry, Job: suite.Job(r.spec, o, r.host.Version)}})
 	if err != nil {
 		return 0, err
 	}

@@ -1,0 +1,185 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"mc/internal/program"
+	"mc/report"
+	"mc/run/cli/internal/cireport"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
+	"mc/run/cli/progress"
+	"mc/run/internal/check"
+	"mc/run/internal/load"
+	"mc/term"
+)
+
+// checkPrinter prints the results of mc check, and writes its traces and CI reports.
+type checkPrinter struct {
+	*checkRun
+	env    *environment
+	loader *load.Loader
+	batch  *check.Batch
+
+	progress  *progress.Line
+	nameWidth int // of the longest name of a spec
+	ci        *cireport.Results
+	printed   []*report.Report
+}
+
+// newCheckPrinter returns the printer of a batch, and connects the batch's requests to it.
+func newCheckPrinter(env *environment, c *checkRun, loader *load.Loader, batch *check.Batch) *checkPrinter {
+	p := &checkPrinter{checkRun: c, env: env, loader: loader, batch: batch, progress: &progress.Line{Out: env.status, Terminal: env.errTTY}}
+	var targets []load.Target
+	for i := range batch.Requests {
+		q := &batch.Requests[i]
+		p.connect(q)
+		targets, p.nameWidth = append(targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
+	}
+	p.ci = cireport.NewResults(targets)
+	return p
+}
+
+func (p *checkPrinter) suggestions(t load.Target) suggest.Check {
+	return suggest.Check{Loader: p.loader, Target: t, TraceDir: traceOutput(p.Output).isDir()}
+}
+
+// connect sets the callbacks through which a request reports its progress.
+func (p *checkPrinter) connect(q *check.Request) {
+	commands := p.suggestions(q.Target)
+	q.Commands = commands
+	if !p.Quiet {
+		show := p.progress.Say
+		if p.Widen || p.Verbose {
+			show = (&progress.Line{Out: p.env.err, Terminal: p.env.errTTY}).Step
+		}
+		q.Step = func(line string) { show(program.Name() + ": " + line) }
+		q.Job.Options.Progress = p.progress.Of(term.Visible(q.Spec.Name))
+	}
+	if p.batch.Size() == 1 && !p.JSON && !p.Verbose && !p.Full {
+		q.Loss = func(r *report.Report) {
+			r.Subject.Changed, r.Again, r.Advice.Compare = suggest.Flags(q.Overrides), r.Causes[0].Command, commands.Compare
+			_ = p.progress.Apart(func() error { return r.Interim(p.env.prose, p.env.style(false)) }) // The final report meets the same error.
+		}
+	}
+}
+
+// notify prints a notice without garbling the progress line.
+func (p *checkPrinter) notify(message string) {
+	_ = p.progress.Apart(func() error { p.env.notify(message); return nil })
+}
+
+// result prints one result. An error ends the check.
+func (p *checkPrinter) result(ctx context.Context, result check.Result) error {
+	switch {
+	case result.Request != nil && result.Err != nil:
+		return p.specError(result)
+	case result.Request != nil:
+		return p.specReport(ctx, result)
+	}
+	p.ci.Add(result.Name, result.Report, result.Err)
+	if result.Err != nil {
+		p.notify(result.Err.Error())
+		p.env.printErrorJSON(result.Name, result.Code, result.Err)
+		return nil
+	}
+	result.Report.Advice = suggest.Advice
+	return exit.IO(p.progress.Apart(func() error { return p.print(result.Report, nil) }))
+}
+
+func (p *checkPrinter) specError(result check.Result) error {
+	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(result.Name, result.Err))
+	p.ci.Set(result.Request.Spec, nil, err)
+	if result.Fatal {
+		return err
+	}
+	p.notify(fmt.Sprintf("%s: %v", result.Name, err))
+	p.env.printErrorJSON(result.Name, result.Code, err)
+	return nil
+}
+
+// specReport saves the trace of a spec and prints its report, even if the trace cannot be saved.
+func (p *checkPrinter) specReport(ctx context.Context, result check.Result) error {
+	r, target := result.Report, &result.Request.Target
+	for _, property := range r.Outcome.Properties {
+		p.prepareTrace(ctx, p.loader, property.Trace, r.Cached)
+	}
+	p.suggestions(*target).Advise(r)
+	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r)
+	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {
+		r.Exit = new(int(result.Code)) // Nothing else can change the exit code.
+	}
+	p.ci.Set(target.Spec, r, unsaved)
+	if err := cmp.Or(exit.IO(p.progress.Apart(func() error { return p.print(r, target) })), unsaved); err != nil {
+		return mentionSavedResult(r, err)
+	}
+	p.printed = append(p.printed, r)
+	return nil
+}
+
+// print prints a report. The target is nil for a regression trace.
+func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
+	out, style := p.env.prose, p.env.style(p.Verbose)
+	style.Whole = p.Full
+	switch {
+	case p.JSON:
+		return r.JSON(p.env.out)
+	case target != nil && len(p.batch.Requests) == 1:
+		r.Again = p.suggestions(*target).Repeat(r)
+		shown := *r
+		if r.Grouped() && p.request.Saved == nil {
+			shown.Again = r.Causes[0].Command
+		}
+		if r.Grouped() && !p.Widen && !p.Verbose {
+			shown.Widened = nil // The causes summarize its tables.
+		}
+		return shown.Text(out, style)
+	case p.Verbose:
+		if target != nil {
+			r.Again = p.suggestions(*target).Alone()
+		}
+		return r.Text(out, style)
+	case target == nil:
+		return r.Line(out, style, 0)
+	}
+	return r.Line(out, style, p.nameWidth)
+}
+
+// finish prints the summary of a check that ended without an error, and writes the CI reports in
+// any case. It deletes a result from its run directory only after every output is complete.
+func (p *checkPrinter) finish(ctx context.Context, s check.Summary, err error) error {
+	p.progress.Clear()
+	if err == nil && s.Interrupted != nil {
+		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, s.NotRun))
+	}
+	if err == nil && !p.JSON && (len(p.batch.Requests) != 1 || p.batch.Size() != 1) {
+		err = exit.IO(s.Totals.Summary(p.env.prose, p.env.style(false), suggest.Advice))
+	}
+	if err := p.env.writeReports(p.Report, p.ci); err != nil {
+		for _, r := range p.printed {
+			err = mentionSavedResult(r, err)
+		}
+		return err
+	}
+	if err != nil || p.request.Saved != nil || p.env.stdout.err != nil || ctx.Err() != nil {
+		return err
+	}
+	for _, r := range p.printed {
+		if err := r.Outcome.Run.Kept.Release(); err != nil {
+			return exit.IO(err)
+		}
+	}
+	return nil
+}
+
+// mentionSavedResult adds to the failure of an output that the run directory still has the result, if it does.
+func mentionSavedResult(r *report.Report, err error) error {
+	if hint := suggest.SavedResult(r); hint != "" {
+		return exit.IO(fmt.Errorf("%w; %s", err, hint))
+	}
+	return err
+}

@@ -1,0 +1,93 @@
+package cireport
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/model/tla"
+	"mc/report"
+	"mc/report/pipeline"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+// Results holds one result for each spec of a command, followed by those of other files.
+type Results struct {
+	specs []*specfile.Spec
+	list  []pipeline.Result
+}
+
+// NewResults returns the results of targets that have not run. Each is a failure until [Results.Set] replaces it.
+func NewResults(targets []load.Target) *Results {
+	results := new(Results)
+	for _, t := range targets {
+		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Failed: "not run: mc exited before it reached this spec"}
+		r.Line = func(property string) int {
+			if name, ok := strings.CutPrefix(property, "control/"); ok {
+				return t.Spec.Line("controls." + name)
+			}
+			return t.Spec.Line("expect."+property, "expect", "check", "steps", "model")
+		}
+		if module := registry.Module(t.Entry); module != nil {
+			r.Definition = func(property string) (string, int) {
+				at, _ := module.Position(property)
+				return at.File, at.Line
+			}
+		}
+		results.specs, results.list = append(results.specs, t.Spec), append(results.list, r)
+	}
+	return results
+}
+
+// OfLoadError returns a failure for each invalid spec, at the line of its error.
+// It returns nil if err does not belong to a spec.
+func OfLoadError(err error) *Results {
+	var list []pipeline.Result
+	for _, p := range specfile.ProblemsOf(err) {
+		name := strings.TrimSuffix(filepath.Base(p.Place.File), filepath.Ext(p.Place.File))
+		list = append(list, pipeline.Result{Name: cmp.Or(name, "command line"), File: filetree.Existing(p.Place.File),
+			Line: func(string) int { return p.Place.Line }, Failed: p.Error()})
+	}
+	if invalid, ok := errors.AsType[*load.Error](err); ok {
+		for _, m := range invalid.Modules {
+			r := pipeline.Result{Name: m.Spec.Name, File: filetree.Existing(m.Spec.File())}
+			setError(&r, m.Err)
+			list = append(list, r)
+		}
+		list = append(list, NewResults(invalid.Valid).list...)
+	}
+	if list == nil {
+		return nil
+	}
+	return &Results{list: list}
+}
+
+// Set records the report and the error of a target's spec. Either may be nil.
+func (rs *Results) Set(spec *specfile.Spec, r *report.Report, err error) *pipeline.Result {
+	result := &rs.list[slices.Index(rs.specs, spec)]
+	result.Report, result.Failed = r, ""
+	setError(result, err)
+	return result
+}
+
+// Add records the report or the error of a file that is not a spec.
+func (rs *Results) Add(file string, r *report.Report, err error) {
+	result := pipeline.Result{Name: file, File: file, Report: r}
+	setError(&result, err)
+	rs.list = append(rs.list, result)
+}
+
+// setError places an error in a TLA+ specification at its own line.
+func setError(r *pipeline.Result, err error) {
+	if err != nil {
+		r.Failed = err.Error()
+	}
+	if e, ok := errors.AsType[*tla.Error](err); ok && filetree.Existing(e.File) != "" {
+		r.File, r.Line, r.Definition = e.File, func(string) int { return e.Line }, nil
+	}
+}

@@ -1,0 +1,164 @@
+// Package suggest builds the command lines that mc prints with a result.
+package suggest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/program"
+	"mc/internal/wording"
+	"mc/report"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
+	"mc/run/internal/shell"
+	"mc/run/specfile"
+	"mc/traces"
+)
+
+// Command returns a command line of this program.
+func Command(args ...string) string { return program.Name() + " " + shell.Join(args...) }
+
+// flag returns the arguments that pass each non-empty value to a flag.
+func flag(name string, values ...string) (args []string) {
+	for _, value := range values {
+		if value != "" {
+			args = append(args, name, value)
+		}
+	}
+	return args
+}
+
+// Flags returns the flags for the overrides that change a check.
+func Flags(o load.Overrides) string { return shell.Join(overrideArgs(o)...) }
+
+func overrideArgs(o load.Overrides) []string {
+	args := slices.Concat(flag("--config", o.Config), flag("--library", o.Library...))
+	if o.NoDeadlock {
+		args = append(args, "--no-deadlock")
+	}
+	return slices.Concat(args, flag("--release", o.Release), flag("--set", o.Set...), flag("--without", o.Without...),
+		flag("--check", strings.Join(o.Check, ",")), flag("--never", o.Never...), flag("--goal", o.Goal...), flag("--fairness", o.Fairness))
+}
+
+// Repeat returns a command line without the flags that only select its output.
+func Repeat(args []string) string {
+	var kept []string
+	for i := 0; i < len(args); i++ {
+		switch arg := args[i]; {
+		case arg == "-o" || arg == "--output":
+			i++
+		case slices.Contains([]string{"-q", "--quiet", "-v", "--verbose", "--full"}, arg):
+		case strings.HasPrefix(arg, "-o"), strings.HasPrefix(arg, "--output="):
+		default:
+			kept = append(kept, arg)
+		}
+	}
+	return Command(kept...)
+}
+
+// Advice is the advice that applies to every report of mc check.
+var Advice = report.Advice{
+	Exact:    "use --store exact to rule out hash collisions",
+	Rules:    "-v lists them",
+	Script:   "use -v to print the trace or -o to save it",
+	Traces:   "to see a counterexample, check one spec or add -v",
+	Replay:   Replay,
+	Continue: "use --continue to check the rest",
+	Whole:    showAll,
+}
+
+// showAll says how to print every step of a trace. For a diagram, a second line says how to print the variables.
+func showAll(r *report.Report, f *traces.File) string {
+	text := "repeat the command with --full"
+	switch {
+	case r.Saved != "":
+		text = Command("show", r.Saved)
+	case r.Again != "":
+		text = r.Again + " --full"
+	case f.Spec.Name != "" && f.Source == nil:
+		text = Command("check", f.Spec.Name, "--full")
+	}
+	if drawn, _ := f.Diagram(); drawn != f {
+		text += "\nVariables: " + text + " --variables"
+	}
+	return text
+}
+
+// Replay says how to replay a trace, and how to save it first if it is not in a file.
+func Replay(r *report.Report, f *traces.File) string {
+	check := "write the trace with"
+	switch {
+	case r.Saved != "":
+		return Command("replay", r.Saved)
+	case r.Again != "":
+		check = r.Again
+	case f.Spec.Name != "" && f.Spec.Name != f.Model && f.Source == nil:
+		check = Command("check", f.Spec.Name)
+	}
+	return check + " -o trace.json, then " + Command("replay", "trace.json")
+}
+
+// Check builds the commands for one target of mc check.
+type Check struct {
+	Loader *load.Loader
+	load.Target
+	TraceDir bool // -o names a directory, which receives only the trace of a failure
+}
+
+// Advise fills in the parts of a report that name flags.
+func (c Check) Advise(r *report.Report) {
+	disk := diskFlags(c.Job.Options.Search, r.Outcome.Run.Store)
+	r.Subject.Changed, r.GoOn, r.Advice = Flags(c.Overrides), c.howToResume(r.Outcome), Advice
+	r.Advice.Spill = fmt.Sprintf("use %s to spill states to disk", disk)
+	r.Advice.Limit = fmt.Sprintf("use a lower --memory and %s to spill states to disk", disk)
+	r.Advice.Compare = c.Compare
+}
+
+// Alone returns the command that checks only this target, or "" if its spec is not on disk.
+func (c Check) Alone() string {
+	s := c.Spec
+	if filetree.Existing(s.File()) == "" {
+		return ""
+	}
+	args := []string{"check", s.File()}
+	if s.Text == "" && c.Overrides.Config == "" && s.Config != strings.TrimSuffix(s.Model, ".tla")+".cfg" {
+		args = append(args, flag("--config", s.Config)...)
+	}
+	return Command(append(args, overrideArgs(c.Overrides)...)...)
+}
+
+// Compare returns the command that replays a counterexample with its fix.
+// Only an unchanged built-in spec can be replayed by name; other traces need a file.
+func (c Check) Compare(r *report.Report, f *traces.File) string {
+	replay := func(trace string) string {
+		args := []string{"replay", trace}
+		for word := range strings.FieldsSeq(f.Closed.Rules) {
+			if strings.Contains(word, "=") {
+				args = append(args, "--set", wording.Rules(f.Model, word))
+			} else {
+				args = append(args, "--as", word)
+			}
+		}
+		return Command(args...)
+	}
+	if r.Saved != "" && (!c.TraceDir || r.Wrong() == f) {
+		return replay(r.Saved)
+	}
+	name := specName(c.Spec, c.Origin)
+	sameTrace := !c.Overrides.ChangesCheck() && c.Loader.Saved == nil && c.Job.Options.Shortest() && !r.ViolatedBeyond && len(r.Causes) == 0
+	if sameTrace && c.Origin == load.FromBuiltin && filetree.Existing(name) == "" {
+		return replay(name)
+	}
+	check := cmp.Or(r.Again, Command(slices.Concat([]string{"check", name}, overrideArgs(c.Overrides))...))
+	return check + " -o trace.json; " + replay("trace.json")
+}
+
+// specName returns the argument that selects a spec.
+func specName(s *specfile.Spec, origin load.Origin) string {
+	if origin == load.FromBuiltin {
+		return s.Name
+	}
+	return s.File()
+}

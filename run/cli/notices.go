@@ -1,0 +1,89 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"mc/internal/program"
+	"mc/run/internal/load"
+	"mc/run/specfile"
+)
+
+// announceNames reports what each name on the command line selected, unless that is
+// evident, and suggests the starter specs on the same topic.
+func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
+	for _, t := range targets {
+		if slices.Contains(l.Names, t.Spec.Name) {
+			env.announceOtherMeanings(t.Spec)
+		}
+	}
+	for _, name := range l.Names {
+		if _, err := os.Stat(name); err == nil {
+			continue
+		}
+		if _, exact := env.Specs.Path(name); !exact {
+			env.announceTopic(l, name)
+		}
+		if starters := env.starterCommands(name); len(starters) > 0 {
+			fmt.Fprintf(env.err, "mc: for a short introduction, run %s\n", strings.Join(starters, " or "))
+		}
+	}
+}
+
+// announceTopic reports what a ticket, KIP or protocol version selected.
+func (env *environment) announceTopic(l *load.Loader, name string) {
+	if _, renamed := env.Specs.Former(name); renamed {
+		return // Loading the spec reported its new name.
+	}
+	if found, _ := env.Find(name); len(found) == 1 && specfile.IsModule(found[0].Model) {
+		return
+	} else if len(found) == 1 {
+		fmt.Fprintf(env.err, "mc: %s selects the built-in spec %s\n", name, found[0].Name)
+	} else if len(found) > 1 {
+		fmt.Fprintf(env.err, "mc: %s selects the %d built-in specs that refer to it\n", name, len(found))
+	} else if model, set, ok := l.ProtocolVersion(name); ok {
+		fmt.Fprintf(env.err, "mc: %s is a protocol version; checking --model %s --set %s\n", name, model, set)
+	}
+}
+
+// starterCommands returns the commands that check the starter specs of a topic. These are
+// the specs named after the topic that are in the top directory, while others are below it.
+func (env *environment) starterCommands(topic string) (commands []string) {
+	topic = strings.ToLower(topic)
+	files := env.Specs.Paths()
+	if slices.Contains(files, topic+".yaml") {
+		return nil
+	}
+	for _, file := range files {
+		if !strings.Contains(file, "/") && strings.HasPrefix(file, topic+"-") {
+			commands = append(commands, "mc check "+strings.TrimSuffix(file, ".yaml"))
+		}
+	}
+	return commands
+}
+
+// announceOtherMeanings says what else the name of a built-in spec can mean, apart from the spec's own model.
+func (env *environment) announceOtherMeanings(spec *specfile.Spec) {
+	var chosen string
+	var others []string
+	for _, s := range env.Senses(spec.Name) {
+		switch {
+		case s.Spec == spec.Name:
+			chosen = s.Is
+		case s.Ref == "" && s.Model != spec.Model:
+			others = append(others, s.Is+"; to check that instead, run "+commandFor(s))
+		}
+	}
+	if chosen != "" && len(others) > 0 {
+		env.notify(fmt.Sprintf("using %s. The name %s can also mean %s", chosen, spec.Name, strings.Join(others, ", and ")))
+	}
+}
+
+// warnControlsUnchecked tells the author of a spec that this command does not run its controls.
+func (env *environment) warnControlsUnchecked(s *specfile.Spec) {
+	if len(s.Controls) > 0 && load.OriginOf(env.Specs, s) != load.FromBuiltin {
+		fmt.Fprintf(env.err, "mc: warning: the controls of %s were not checked; only %s runs controls\n", s.Name, program.Hint("mc check"))
+	}
+}

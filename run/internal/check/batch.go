@@ -1,0 +1,160 @@
+package check
+
+// This file checks several specs and combines their exit codes.
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/load"
+	"mc/run/specfile"
+	"mc/run/suite"
+	"mc/run/verdict"
+)
+
+// Batch is everything that one command checks.
+type Batch struct {
+	Traces    []suite.Saved // regression traces, which are replayed first
+	Requests  []Request
+	Unmatched []string // see [load.Selection]
+	Strict    bool     // applies to Traces
+}
+
+// Size returns the number of items in the batch.
+func (b Batch) Size() int { return len(b.Traces) + len(b.Requests) + len(b.Unmatched) }
+
+// Result is the result of one item of a batch. It has either a Report or an Err.
+type Result struct {
+	Name    string
+	Request *Request // nil for a regression trace or an unmatched configuration
+	Report  *report.Report
+	Err     error
+	Code    verdict.Code
+
+	// Fatal is set if Err ends the batch. In a batch of several specs, an error in a
+	// TLA+ specification is only the result of that spec.
+	Fatal bool
+}
+
+// Summary is the result of a batch.
+type Summary struct {
+	Code   verdict.Code // the most severe code of any item
+	Totals report.Totals
+
+	// Interrupted is set if an interrupt left work undone. It is the report of the last spec that started.
+	Interrupted *report.Report
+	NotRun      int // the number of specs that did not start
+}
+
+// RunAll checks a batch. It passes each result to emit, in the order of the batch and on the
+// caller's goroutine. A fatal result or an error from emit ends the batch.
+func (c *Checker) RunAll(ctx context.Context, b Batch, emit func(Result) error) (s Summary, err error) {
+	start := time.Now()
+	for _, saved := range b.Traces {
+		result, err := c.replay(saved, b)
+		if err != nil {
+			c.warnf("%s: the saved trace can no longer be replayed: %v", saved.File, err)
+			continue
+		}
+		s.addTrace(result)
+		if err := emit(result); err != nil {
+			return s, err
+		}
+	}
+	if err := c.runSpecs(ctx, b.Requests, &s, emit); err != nil {
+		return s, err
+	}
+	for _, config := range b.Unmatched {
+		result := Result{Name: config, Err: UnmatchedError(config), Code: verdict.Inconclusive}
+		s.addSpec(result)
+		if err := emit(result); err != nil {
+			return s, err
+		}
+	}
+	s.Totals.Took = time.Since(start)
+	return s, nil
+}
+
+// UnmatchedError returns the error for a TLC configuration whose module is unknown.
+func UnmatchedError(config string) error {
+	return fmt.Errorf("%s was not checked, because mc cannot read it or cannot tell which module it belongs to; "+
+		"start its name with the module's name, or name both files in a YAML spec", config)
+}
+
+// runSpecs checks the specs concurrently.
+func (c *Checker) runSpecs(ctx context.Context, requests []Request, s *Summary, emit func(Result) error) (err error) {
+	run := func(ctx context.Context, i int) Result {
+		result := Result{Name: requests[i].Spec.Name, Request: &requests[i]}
+		if result.Report, result.Code, result.Err = c.Run(ctx, requests[i]); result.Err != nil {
+			code, inModule := load.ModuleCode(result.Err)
+			result.Code, result.Fatal = code, !inModule || len(requests) == 1
+		}
+		return result
+	}
+	jobs := 1
+	if c.Crew != nil {
+		jobs = c.Crew.Jobs
+	}
+	var last *report.Report
+	incomplete := false
+	suite.InOrder(ctx, len(requests), jobs, run, func(_ int, result Result) bool {
+		s.addSpec(result)
+		if last = result.Report; last != nil {
+			incomplete = incomplete || last.Interrupted() || last.WideningStopped || last.Outcome.Run.Kept != nil
+		}
+		if err = emit(result); err == nil && result.Fatal {
+			err = result.Err
+		}
+		return err == nil
+	})
+	if s.NotRun = len(requests) - s.Totals.Specs; ctx.Err() != nil && (s.NotRun > 0 || incomplete) {
+		s.Code, s.Interrupted = verdict.Worse(s.Code, verdict.Interrupted), last
+	}
+	return err
+}
+
+// replay takes the steps of a regression trace. A violation fails unless the trace's spec expects it.
+func (c *Checker) replay(saved suite.Saved, b Batch) (Result, error) {
+	out, err := c.Suite.Again(saved)
+	if err != nil {
+		return Result{}, err
+	}
+	spec, property := saved.Trace.Spec, saved.Trace.Property.Name
+	expect := map[string]specfile.Expectation{}
+	for _, q := range b.Requests {
+		isSource := q.Spec.Name == spec.Name || slices.Contains(q.Spec.Formerly, spec.Name)
+		if isSource && q.Spec.Expect[property].Verdict == model.Violated {
+			expect[property] = specfile.Expectation{Verdict: out.Verdict}
+		}
+	}
+	judged := verdict.Judge(out, expect, b.Strict)
+	r := &report.Report{Subject: report.Subject{Name: saved.File, Title: spec.Title}, Outcome: out,
+		Findings: judged.Told(), Met: judged.Expected, Saved: saved.File}
+	return Result{Name: saved.File, Report: r, Code: judged.Code}, nil
+}
+
+func (s *Summary) addTrace(result Result) {
+	s.Code = verdict.Worse(s.Code, result.Code)
+	s.Totals.Saved++
+	if result.Code != verdict.OK {
+		s.Totals.Broken++
+	}
+}
+
+func (s *Summary) addSpec(result Result) {
+	s.Code = verdict.Worse(s.Code, result.Code)
+	s.Totals.Specs++
+	if result.Code != verdict.OK {
+		s.Totals.Failed++
+	}
+	if r := result.Report; r != nil {
+		s.Totals.Unchecked += len(result.Request.Spec.Liveness)
+		if r.Cached {
+			s.Totals.Cached++
+		}
+	}
+}
