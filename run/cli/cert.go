@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"mc/explorer"
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/report"
 	"mc/run/cert"
@@ -316,7 +316,7 @@ func (c *certDiffCommand) contradictions() error {
 
 // side is one of the two: a certificate, or what is to be run.
 func (c *certDiffCommand) side(ctx context.Context, env *environment, given string) (load.Target, *cert.File, error) {
-	if ext := filepath.Ext(given); ext != ".yaml" && ext != ".yml" && !specfile.IsModule(given) {
+	if ext := sourcefs.Ext(given); ext != ".yaml" && ext != ".yml" && !specfile.IsModule(given) {
 		if info, err := os.Stat(given); err == nil && info.Mode().IsRegular() {
 			return c.readSide(ctx, env, given)
 		}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/internal/bounded"
+	"mc/internal/sourcefs"
 	"mc/report"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
@@ -118,7 +119,7 @@ func (c *exploreCommand) engine(env *environment) (*explore.Engine, error) {
 	return e, exit.Trace(c.What, err)
 }
 
-func (c *exploreCommand) opensTrace() bool { return strings.EqualFold(filepath.Ext(c.What), ".json") }
+func (c *exploreCommand) opensTrace() bool { return strings.EqualFold(sourcefs.Ext(c.What), ".json") }
 
 // openSpec passes the spec to the explorer, which resolves it again after every edit.
 func (c *exploreCommand) openSpec(loader *load.Loader, e *explore.Engine) error {

@@ -2,11 +2,11 @@ package cli
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
 	"mc/internal/program"
+	"mc/internal/sourcefs"
 	"mc/run/internal/load"
 	"mc/run/specfile"
 )
@@ -20,7 +20,7 @@ func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
 		}
 	}
 	for _, name := range l.Names {
-		if _, err := os.Stat(name); err == nil {
+		if _, err := sourcefs.Stat(name); err == nil {
 			continue
 		}
 		if _, exact := env.Specs.Path(name); !exact {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
 	"mc/run/explore"
@@ -49,7 +50,7 @@ func (env *environment) checkOutputs() error {
 func (env *environment) checkOutputsAfterError() error {
 	for _, output := range env.files.Outputs {
 		for _, name := range []string{output, filetree.RealPath(output)} {
-			if slices.Contains([]string{".tla", ".cfg", ".yaml", ".yml"}, strings.ToLower(filepath.Ext(name))) {
+			if slices.Contains([]string{".tla", ".cfg", ".yaml", ".yml"}, strings.ToLower(sourcefs.Ext(name))) {
 				fileguard.Protect(output)
 			}
 		}

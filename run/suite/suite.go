@@ -145,6 +145,11 @@ func (s Specs) Parse(file string) (*specfile.Spec, error) {
 	if err != nil {
 		return nil, err
 	}
+	return s.ParseText(file, data)
+}
+
+// ParseText is Parse with another text for the file, such as that of an earlier release.
+func (s Specs) ParseText(file string, data []byte) (*specfile.Spec, error) {
 	spec, err := specfile.Parse(s.Shown(file), data)
 	if err == nil && specfile.IsModule(spec.Model) {
 		spec.Model, spec.Config = s.embeddedPath(spec.Model), s.embeddedPath(spec.Config)

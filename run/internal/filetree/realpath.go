@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"mc/internal/builtin"
 )
 
 const separator = string(filepath.Separator)
@@ -20,6 +22,9 @@ func RealPath(path string) string {
 
 // Resolve returns the RealPath of path and the locations of the links on the way.
 func Resolve(path string) (real string, links []string) {
+	if builtin.Is(path) {
+		return path, nil
+	}
 	if filepath.Separator != '/' { // Windows removes ".." before it resolves links.
 		path, _ = filepath.Abs(path)
 	} else if wd, err := os.Getwd(); err == nil && !filepath.IsAbs(path) {

@@ -7,9 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"path/filepath"
 	"slices"
 
+	"mc/internal/builtin"
+	"mc/internal/sourcefs"
 	"mc/run/internal/filetree"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -28,11 +29,10 @@ func (l *Loader) Find() (*Selection, error) {
 	}
 	selection := &Selection{Unmatched: found.unmatched}
 	for _, spec := range found.specs {
-		t, err := l.newTarget(spec, found.overrides)
+		t, err := l.continuedTarget(spec, found.overrides)
 		if err != nil {
 			return nil, err
 		}
-		l.restoreSaved(spec)
 		selection.Targets = append(selection.Targets, t)
 	}
 	return selection, found.problems.Err()
@@ -165,9 +165,13 @@ func FindConfig(given, module string) string {
 	if given == "" {
 		return ""
 	}
+	dir := sourcefs.Dir(module)
+	if builtin.Is(dir) {
+		dir = "." // A built-in file must not take the place of a missing one.
+	}
 	for _, path := range []string{given, given + ".cfg"} {
-		for _, candidate := range []string{path, filepath.Join(filepath.Dir(module), path)} {
-			if filetree.Existing(candidate) != "" && !filetree.IsDir(candidate) {
+		for _, candidate := range []string{path, sourcefs.Resolve(dir, path)} {
+			if info, err := sourcefs.Stat(candidate); err == nil && !info.IsDir() {
 				return candidate
 			}
 		}

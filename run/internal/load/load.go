@@ -11,10 +11,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/model/tla"
 	"mc/report"
 	"mc/run/internal/tlaload"
@@ -116,7 +116,7 @@ func (l *Loader) Definitions(ctx context.Context) (*tla.Spec, error) {
 func (l *Loader) resolve(ctx context.Context, t *Target) (err error) {
 	if s := t.Spec; specfile.IsModule(s.Model) {
 		// An error may keep mc from opening these files, but no output may replace them.
-		fileguard.Protect(s.Model, cmp.Or(s.Config, strings.TrimSuffix(s.Model, filepath.Ext(s.Model))+".cfg"))
+		fileguard.Protect(s.Model, cmp.Or(s.Config, strings.TrimSuffix(s.Model, sourcefs.Ext(s.Model))+".cfg"))
 		// Loading a module evaluates its constants and assumptions within the spec's limits.
 		s.Limits.Time = cmp.Or(l.Search.Timeout, s.Limits.Time)
 		s.Limits.Memory = cmp.Or(report.Size(l.Search.Memory), s.Limits.Memory)

@@ -3,6 +3,7 @@ package load
 // This file stores a request in a run directory, and restores its spec.
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -11,7 +12,9 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/builtin"
 	"mc/internal/core"
+	"mc/internal/sourcefs"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -31,6 +34,8 @@ type SavedRun struct {
 	Config string `json:"config,omitempty"`
 
 	Dir string `json:"-"` // where the run is now
+
+	builtinRelease string // see explorer.SavedRun
 }
 
 // ParseSavedRun decodes the note of the run in dir. It reports false if the note has no command.
@@ -55,27 +60,65 @@ func (r *SavedRun) encode() string {
 
 func (r *SavedRun) copyOf(name string) string { return filepath.Join(r.Dir, core.SourceDir, name) }
 
-// restoreSaved gives a spec the files and presets of the run that the request continues, if any.
-func (l *Loader) restoreSaved(spec *specfile.Spec) {
-	if run := l.Saved; run != nil {
-		spec.Uncorrected = !run.Corrected
-		if run.Module != "" {
-			spec.Model, spec.Config, spec.Library = run.copyOf(run.Module), run.copyOf(run.Config), nil
-		}
-		return
+// continuedRun returns the run that the request continues, or nil.
+func (l *Loader) continuedRun() *SavedRun {
+	run, dir := l.Saved, l.Search.Dir
+	if run != nil {
+		dir = run.Dir
+	} else if !l.Search.Resume {
+		return nil
 	}
-	if !l.Search.Resume {
-		return
-	}
-	manifest, err := explorer.ReadRun(l.Search.Dir)
+	manifest, err := explorer.ReadRun(dir)
 	if err != nil {
-		return // The search reports the error.
+		return run // The search reports the error.
 	}
-	if run, ok := ParseSavedRun(l.Search.Dir, manifest.Note); ok {
-		spec.Uncorrected = !run.Corrected
-	} else {
-		spec.Uncorrected = manifest.Model == ""
+	if run == nil {
+		var hasCommand bool
+		if run, hasCommand = ParseSavedRun(dir, manifest.Note); !hasCommand {
+			run.Corrected = manifest.Model != ""
+		}
 	}
+	run.builtinRelease = manifest.BuiltinRelease
+	return run
+}
+
+// continuedTarget is newTarget with the files and presets of the run that the request continues, if any.
+func (l *Loader) continuedTarget(spec *specfile.Spec, o Overrides) (Target, error) {
+	run := l.continuedRun()
+	if run == nil {
+		return l.newTarget(spec, o)
+	}
+	saved := l.savedBuiltinSpec(run, spec)
+	t, err := l.newTarget(cmp.Or(saved, spec), o)
+	if saved != nil {
+		spec, t.Origin = saved, FromBuiltin
+	}
+	spec.Uncorrected, spec.BuiltinRelease = !run.Corrected, run.builtinRelease
+	if l.Saved != nil && run.Module != "" {
+		spec.Model, spec.Config, spec.Library = run.copyOf(run.Module), run.copyOf(run.Config), nil
+	}
+	return t, err
+}
+
+// savedBuiltinSpec returns a built-in TLA+ spec as it was when the run began, because its current
+// text may not fit the module of that time. It returns nil for any other spec.
+func (l *Loader) savedBuiltinSpec(run *SavedRun, spec *specfile.Spec) *specfile.Spec {
+	specs := l.Suite.Specs
+	if run.Text == "" || run.Module != "" || !specfile.IsModule(spec.Model) {
+		return nil
+	}
+	file, ok := specs.Path(specs.Current(run.File))
+	if !ok || l.Saved == nil && (spec.File() != specs.Shown(file) || !builtin.Is(spec.Model)) {
+		return nil
+	}
+	saved, err := specs.ParseText(file, []byte(run.Text))
+	if err != nil {
+		return nil // The search then compares the run with the current spec.
+	}
+	if saved.Text != spec.Text {
+		l.warn(fmt.Sprintf("the built-in spec %s has changed since this run was saved, so mc uses the saved spec", spec.Name))
+	}
+	return saved
 }
 
 // Shards opens the distributed search of a target in dir.
@@ -87,7 +130,7 @@ func (l *Loader) Shards(t Target, dir string) (explorer.Shards, error) {
 	if l.Saved == nil {
 		run := l.newSavedRun(t.Spec)
 		if module := registry.Module(t.Entry); module != nil {
-			run.Module, run.Config = filepath.Base(module.Files()[0]), filepath.Base(module.Config())
+			run.Module, run.Config = sourcefs.Base(module.Files()[0]), sourcefs.Base(module.Config())
 		}
 		job.Options.Note = run.encode()
 	}

@@ -9,10 +9,10 @@ import (
 	"io"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"strings"
 
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/filetree"
 	"mc/run/internal/tlaload"
@@ -61,7 +61,7 @@ func (l *Loader) Trace(ctx context.Context, name string) (*traces.File, error) {
 
 // IsSpecFile reports whether a file has the extension of a spec and does not hold a trace.
 func IsSpecFile(name string) bool {
-	if ext := strings.ToLower(filepath.Ext(name)); ext != ".yaml" && ext != ".yml" || filetree.IsDir(name) {
+	if ext := strings.ToLower(sourcefs.Ext(name)); ext != ".yaml" && ext != ".yml" || filetree.IsDir(name) {
 		return false
 	}
 	file, err := fileguard.Open(name)

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"mc/internal/core"
 	"mc/internal/proof"
 	"mc/internal/proofjson"
+	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/internal/tlaload"
@@ -111,7 +111,7 @@ func valuesOf(variables []model.Field) map[string]string {
 // position converts a location such as "Module.tla:42" to a path and a line.
 func (r *Report) position(location string) (file string, line int) {
 	for _, f := range r.source.Files {
-		if number, ok := strings.CutPrefix(location, filepath.Base(f.Path)+":"); ok {
+		if number, ok := strings.CutPrefix(location, sourcefs.Base(f.Path)+":"); ok {
 			line, _ = strconv.Atoi(number) // Line 0 stands for the whole file.
 			return f.Path, line
 		}

@@ -9,13 +9,13 @@ import (
 	"maps"
 	"os"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/internal/builtin"
 	"mc/internal/core"
 	"mc/internal/program"
+	"mc/internal/sourcefs"
 	"mc/internal/tlatext"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/expression"
@@ -80,9 +80,9 @@ func noteRelease(l *load.Loader, module string) {
 
 // noteNamesake says which module a replay uses, if the current directory has another of that name.
 func noteNamesake(l *load.Loader, module string) {
-	name := filepath.Base(module)
-	used, _ := os.Stat(module)
-	if other, err := os.Stat(name); err == nil && !os.SameFile(used, other) {
+	name := sourcefs.Base(module)
+	used, _ := sourcefs.Stat(module)
+	if other, err := sourcefs.Stat(name); err == nil && !os.SameFile(used, other) {
 		l.Notifyf("replaying on %s; to use %s in the current directory instead, add %s",
 			shell.Quote(module), shell.Quote(name), l.Option("as", shell.Quote(name)))
 	}

@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"mc/internal/sourcefs"
 )
 
 // jvmOptions are the options of java that matter to TLC.
@@ -56,7 +58,7 @@ func (o *jvmOptions) parse(h Host) error {
 // searchPath returns the directories in which TLC looks for modules after that of the root module.
 func (o *jvmOptions) searchPath(module string) []string {
 	dirs := slices.Concat(o.library, o.classPath)
-	if !filepath.IsAbs(module) && filepath.Dir(module) != "." {
+	if !sourcefs.IsAbs(module) && filepath.Dir(module) != "." {
 		dirs = append(dirs, ".")
 	}
 	return dirs

@@ -14,6 +14,7 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/program"
+	"mc/internal/sourcefs"
 	"mc/model/tla"
 )
 
@@ -66,7 +67,7 @@ func parserArguments(args []string) (modules []string, errorCodes bool, err erro
 }
 
 func moduleName(file string) string {
-	return strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
+	return strings.TrimSuffix(sourcefs.Base(file), sourcefs.Ext(file))
 }
 
 // printParserResult prints the files and the error in the form from which editors take their

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/builtin"
 	"mc/internal/core"
 	"mc/internal/fileguard"
 	"mc/internal/program"
@@ -205,6 +206,9 @@ func (r *run) checkOutputs() error {
 func (r *run) stateDirectory() string {
 	if r.metadir != "" {
 		return r.metadir
+	}
+	if builtin.Is(r.module) {
+		return "states"
 	}
 	return filepath.Join(filepath.Dir(r.module), "states")
 }
