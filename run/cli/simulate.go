@@ -19,6 +19,7 @@ import (
 	"mc/run/cli/form"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
+	"mc/run/internal/check"
 	"mc/run/internal/load"
 	"mc/run/internal/shell"
 	"mc/run/registry"
@@ -91,6 +92,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err != nil {
 		return errors.Join(exit.Search(p.Spec.Name, err), traceOutput(c.Output).saveError(p.Spec.Name, err))
 	}
+	code := check.JudgeSimulation(s, p.Spec, c.Strict)
 	c.annotate(env, p, s)
 	loader := env.loader(req)
 	for _, q := range s.Properties {
@@ -102,19 +104,10 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err := c.print(env, s); err != nil {
 		return exit.IO(err)
 	}
-	switch {
-	case s.Broken() && specfile.IsModule(p.Spec.Model):
-		return exit.Status(verdict.OfSimulation(s))
-	case s.Broken():
-		return exit.Status(verdict.Safety)
-	case ctx.Err() != nil:
-		return exit.Status(verdict.Interrupted)
-	case s.Cut && s.Steps == 0:
+	if code == verdict.Inconclusive && s.Cut && s.Steps == 0 {
 		return exit.AddHint(fmt.Errorf("the time limit ended before the first step: %w", context.DeadlineExceeded))
-	case s.Inconclusive != "" || c.Strict && (s.Stale || len(s.TranslationWarnings) > 0):
-		return exit.Status(verdict.Inconclusive)
 	}
-	return nil
+	return exit.Status(code)
 }
 
 // options are those of the walks, but for the properties.
@@ -242,14 +235,9 @@ func (c *simulateCommand) progress(env *environment, o *simulate.Options) {
 	}
 }
 
-// annotate adds the spec's expectations and the commands that repeat a walk.
+// annotate adds the description of the spec and the commands that repeat a walk.
 func (c *simulateCommand) annotate(env *environment, p load.Target, s *report.Simulation) {
 	s.Subject = report.Subject{Name: p.Spec.Name, Title: p.Spec.Title, Without: p.Spec.Without, Asked: p.Spec.Asked, Taken: p.Spec.Taken}
-	for i := range s.Properties {
-		q := &s.Properties[i]
-		e := p.Spec.Expect[strings.TrimSuffix(q.Name, " ("+q.Part+")")]
-		q.Expected = q.Found && string(e.Verdict) == q.Word()
-	}
 	s.Again = func(walk uint64) string {
 		if c.Walk != nil {
 			return suggest.Repeat(env.args)

@@ -13,12 +13,14 @@ import (
 
 	"mc/internal/fileguard"
 	"mc/internal/sourcefs"
+	"mc/report"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/filetree"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
+	"mc/run/verdict"
 	"mc/traces"
 	"mc/traces/render"
 )
@@ -110,14 +112,11 @@ func (l *Loader) traceOfSpec(ctx context.Context, name string) (*traces.File, er
 	if err != nil {
 		return nil, &SearchError{err}
 	}
-	for _, p := range out.Properties {
-		if p.Trace != nil {
-			return p.Trace, l.protectSources(p.Trace)
-		}
-	}
-	switch {
-	case out.Script != nil:
-		return out.Script.Trace, nil
+	judged := verdict.Judge(out, t.Spec.Expect, false)
+	r := report.Report{Outcome: out, Findings: judged.Told(), Met: judged.Expected}
+	switch f := r.Trace(); {
+	case f != nil:
+		return f, l.protectSources(f)
 	case ctx.Err() != nil:
 		return nil, &SearchError{ctx.Err()}
 	case len(out.Cut.Reasons) > 0:

@@ -1,0 +1,9 @@
+\* expect: exit 0, Late
+---- MODULE FailingReplay ----
+EXTENDS Naturals
+VARIABLE x
+Init == x = 0
+Next == x' = (x + 1) % 6
+Early == x # 2
+Late == x # 4
+====

@@ -1,0 +1,27 @@
+package check
+
+// This file applies the expectations of a spec to a simulation.
+
+import (
+	"strings"
+
+	"mc/internal/core"
+	"mc/internal/judge"
+	"mc/report"
+	"mc/run/specfile"
+	"mc/run/verdict"
+)
+
+// JudgeSimulation marks the results in s that the spec expects, and returns the exit code.
+func JudgeSimulation(s *report.Simulation, spec *specfile.Spec, strict bool) verdict.Code {
+	walks := judge.Walks{Interrupted: s.Interrupted, Inconclusive: s.Inconclusive != "" || s.Cut && s.Steps == 0,
+		Omissions: judge.Omissions{StaleTranslation: s.Stale, AlteredTranslation: len(s.TranslationWarnings) > 0}}
+	for i, p := range s.Properties {
+		whole := strings.TrimSuffix(p.Name, core.PartName("", p.Part))
+		sampled := judge.Sampled{Kind: p.Kind, Part: p.Part, Found: p.Found}
+		sampled.Expected = sampled.Meets(spec.Expect[whole].Verdict)
+		s.Properties[i].Expected = sampled.Expected
+		walks.Properties = append(walks.Properties, sampled)
+	}
+	return verdict.Code(judge.Simulation(walks, judge.Options{Strict: strict, AlwaysSafety: !specfile.IsModule(spec.Model)}))
+}
