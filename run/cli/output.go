@@ -73,7 +73,9 @@ func (o suiteOutputs) plan(targets []load.Target) outfile.Plan {
 // regressionTraces lists the trace files that the named directories keep.
 func (o suiteOutputs) regressionTraces() (files []string) {
 	for _, name := range o.request.Names {
-		files = append(files, entryPaths(filetree.List(filepath.Join(name, suite.SavedIn), ".json"))...)
+		if filetree.IsDir(name) {
+			files = append(files, entryPaths(filetree.List(filepath.Join(name, suite.SavedIn), ".json"))...)
+		}
 	}
 	return files
 }

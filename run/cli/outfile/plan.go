@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/internal/fileguard"
+	"mc/internal/sourcefs"
 	"mc/run/internal/filetree"
 )
 
@@ -82,7 +83,7 @@ func (a identity) same(b identity) bool { return a.path == b.path || os.SameFile
 
 func identify(names []string) (files []identity) {
 	for _, name := range names {
-		if info, err := os.Stat(name); name != "" && (err != nil || info.Mode().IsRegular()) {
+		if info, err := sourcefs.Stat(name); name != "" && (err != nil || info.Mode().IsRegular()) {
 			files = append(files, identity{name, canonical(name), info})
 		}
 	}

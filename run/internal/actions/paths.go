@@ -6,16 +6,17 @@ import (
 	"path/filepath"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/run/internal/filetree"
 )
 
 // RepositoryPath returns file relative to the repository root, with forward
 // slashes. The root is the first of these that contains the file: the repository
 // of the working directory, that of the file, GITHUB_WORKSPACE, and the working
-// directory. The result is empty if none does.
+// directory. The result is empty if none does. A built-in file keeps its path.
 func RepositoryPath(file string) string {
-	if file == "" {
-		return ""
+	if file == "" || builtin.Is(file) {
+		return file
 	}
 	wd, real := filetree.RealPath("."), filetree.RealPath(file)
 	link := filepath.Join(filetree.RealPath(filepath.Dir(file)), filepath.Base(file))

@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -79,10 +78,7 @@ func printParserResult(p *printer, root string, files []string, err error) (sema
 		files = append(slices.DeleteFunc(files, func(f string) bool { return f == details.Range.File }), details.Range.File)
 	}
 	for _, file := range files {
-		if absolute, err := filepath.Abs(file); err == nil {
-			file = absolute
-		}
-		p.line("Parsing file " + file)
+		p.line("Parsing file " + sourcefs.Abs(file))
 	}
 	if err == nil {
 		for _, file := range slices.Backward(files) {
