@@ -4,6 +4,7 @@ import (
 	"encoding/xml"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strings"
 )
 
@@ -68,11 +69,11 @@ func junit(w io.Writer, s *Suite) error {
 }
 
 func (r *Result) junit(s *Suite) junitSuite {
-	suite, took := junitSuite{Name: r.Name, File: r.File}, 0.0
+	suite, took := junitSuite{Name: r.Name, File: filepath.ToSlash(r.File)}, 0.0
 	for _, c := range r.claims(s) {
 		suite.Tests++
 		took += c.took
-		one := junitCase{Name: c.name, Class: r.Name, Time: seconds(c.took), File: c.file, Line: c.line}
+		one := junitCase{Name: c.name, Class: r.Name, Time: seconds(c.took), File: filepath.ToSlash(c.file), Line: c.line}
 		if one.Name == "" {
 			one.Name = r.Name
 		}

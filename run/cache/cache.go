@@ -97,7 +97,11 @@ func (c *Cache) Read(key string, value any) error {
 	if c == nil {
 		return ErrNone
 	}
-	data, err := bounded.ReadRegular(c.file(key), maxEntry)
+	var data []byte
+	err := whileShared(func() (err error) {
+		data, err = bounded.ReadRegular(c.file(key), maxEntry)
+		return err
+	})
 	switch {
 	case errors.Is(err, os.ErrNotExist):
 		return ErrNone
@@ -141,7 +145,7 @@ func (c *Cache) Put(key string, value any) error {
 		err = closed
 	}
 	if err == nil {
-		err = os.Rename(f.Name(), c.file(key))
+		err = whileShared(func() error { return os.Rename(f.Name(), c.file(key)) })
 	}
 	if err != nil {
 		os.Remove(f.Name())

@@ -91,7 +91,9 @@ func TestTracesDoNotStoreTheWorkingDirectory(t *testing.T) {
 	for _, output := range saved {
 		runLine(t, verdict.Safety, "check "+filepath.Join(root, "p", "specs", "Brace.tla")+" -o "+output)
 	}
-	t.Chdir(root)
+	if err := os.Chdir(root); err != nil { // t.Chdir would keep p/specs open, and return to it.
+		t.Fatal(err)
+	}
 	runLine(t, verdict.OK, "show p/specs/a.json -o p/out/d.json")
 	saved["out/d.json"] = ""
 	if err := os.Rename("p", "moved"); err != nil {

@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -374,7 +375,7 @@ func TestOSDisk(t *testing.T) {
 	if _, err := load(d, filepath.Join(dir, "x"), want.head); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a removed file gives %v", err)
 	}
-	if err := d.SyncDir(filepath.Join(dir, "none")); err == nil {
+	if err := d.SyncDir(filepath.Join(dir, "none")); err == nil && runtime.GOOS != "windows" { // Windows does not sync directories.
 		t.Error("a directory that is not there was synced")
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,7 +33,7 @@ func Condition(name string) (bool, error) {
 		return testtier.Full(), nil
 	case "zero", "full", "stdin":
 		_, err := os.Stat("/dev/" + name)
-		return err == nil, nil
+		return err == nil && runtime.GOOS != "windows", nil // Wine shows the devices of its host.
 	}
 	return false, fmt.Errorf("there is no condition %q", name)
 }

@@ -29,7 +29,8 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 	}
 	out := result.Outcome
 	if o.Dir != "" && r.recover == "" && out.Run.Checkpoint == "" {
-		_ = os.RemoveAll(o.Dir) // The search created the directory, and what remains is an empty lock.
+		_ = out.Run.Kept.Release() // Windows cannot remove the lock while it is open.
+		_ = os.RemoveAll(o.Dir)    // The search created the directory, and what remains is an empty lock.
 	}
 	if len(out.States.Levels) > 0 && !r.progressed {
 		n := out.States.Levels[0]
