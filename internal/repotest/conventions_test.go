@@ -148,6 +148,7 @@ func TestVectorCode(t *testing.T) {
 var ownFiles = []string{
 	"internal/fileguard/", "internal/filesum/", "explorer/internal/runs/", "run/cache/", "run/bench/machine.go",
 	"run/cli/outfile/plan.go", "traces/internal/toy/", "model/tla/internal/corpustest/",
+	"run/internal/ownfile/", // It inspects outputs, which must not become inputs.
 }
 
 // TestFilesGoThroughTheGuard checks that no command can read or replace a user's file

@@ -123,6 +123,22 @@ func TestOldBinariesGo(t *testing.T) {
 	}
 }
 
+// TestPruneKeepsOtherFiles gives the directory of an old build a result and a user's file.
+func TestPruneKeepsOtherFiles(t *testing.T) {
+	dir := t.TempDir()
+	for i := range binaries + 1 {
+		if err := os.Mkdir(filepath.Join(dir, fmt.Sprintf("%032x", i)), 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	old := &Cache{filepath.Join(dir, fmt.Sprintf("%032x", 0))}
+	err := errors.Join(old.Put(Key("a"), result{}), os.WriteFile(old.file(Key("b")), []byte(`{"key":"mine"}`), 0o644),
+		os.Chtimes(old.dir, time.Time{}, time.Now().Add(-time.Hour)), prune(dir))
+	if left, _ := os.ReadDir(old.dir); err != nil || len(left) != 1 || left[0].Name() != Key("b")+".json" {
+		t.Errorf("%v are left, want only the user's file; error: %v", left, err)
+	}
+}
+
 // TestNoCache holds that a nil cache keeps nothing and complains of nothing.
 func TestNoCache(t *testing.T) {
 	var c *Cache
@@ -148,12 +164,12 @@ func TestBounded(t *testing.T) {
 		builds = append(builds, aged{path: build})
 		for j := range 5 {
 			hours := -2*j - i // b's are an hour older than a's
-			file(t, filepath.Join(build, fmt.Sprint(j, ".json")), 10, time.Duration(hours)*time.Hour)
+			file(t, filepath.Join(build, fmt.Sprint(j, ".json")), 1000, time.Duration(hours)*time.Hour)
 		}
 	}
-	file(t, filepath.Join(dir, "a", "new-1"), 1, -2*abandoned)
-	file(t, filepath.Join(dir, "a", "new-2"), 1, 0)
-	if err := bound(builds, 45); err != nil {
+	file(t, filepath.Join(dir, "a", "new-1"), 100, -2*abandoned)
+	file(t, filepath.Join(dir, "a", "new-2"), 100, 0)
+	if err := bound(builds, 4500); err != nil {
 		t.Fatal(err)
 	}
 	left, err := filepath.Glob(filepath.Join(dir, "*", "*"))
@@ -170,7 +186,7 @@ func TestBounded(t *testing.T) {
 
 func file(t *testing.T, name string, size int, age time.Duration) {
 	t.Helper()
-	if err := os.WriteFile(name, make([]byte, size), 0o644); err != nil {
+	if err := os.WriteFile(name, fmt.Appendf(nil, "%-*s", size, `{"key":"k","sum":"00","body":1}`), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	when := time.Now().Add(age)

@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"mc/run/internal/ownfile"
 )
 
 // binaries is how many builds keep their results; those of older ones go.
@@ -32,16 +34,19 @@ func prune(dir string) error {
 		return err
 	}
 	kept := builds[:min(binaries, len(builds))]
+	if err := bound(builds[len(kept):], -1); err != nil {
+		return err
+	}
 	for _, old := range builds[len(kept):] {
-		if err := os.RemoveAll(old.path); err != nil {
-			return fmt.Errorf("cache: %w", err)
+		if os.Remove(old.path) != nil { // It holds other files, and must not look like a recent build.
+			_ = os.Chtimes(old.path, time.Time{}, old.ModTime())
 		}
 	}
 	return bound(kept, mostBytes)
 }
 
 // bound removes the oldest results of all builds until they take no more than so many
-// bytes.
+// bytes. It leaves all other files alone.
 func bound(builds []aged, most int64) error {
 	var all []aged
 	for _, b := range builds {
@@ -57,6 +62,9 @@ func bound(builds []aged, most int64) error {
 		total += f.Size()
 		left := strings.HasPrefix(f.Name(), "new-") && time.Since(f.ModTime()) > abandoned
 		if total <= most && !left {
+			continue
+		}
+		if own := left && f.Size() == 0 || ownfile.CacheEntry.Matches(f.path); !own {
 			continue
 		}
 		if err := os.Remove(f.path); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/fileguard"
 	"mc/report"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
@@ -42,6 +43,8 @@ type matrixCommand struct {
 	Workers int  `placeholder:"N" help:"Number of table cells to check in parallel. Default: one per CPU."`
 	Quiet   bool `short:"q" help:"Do not print progress."`
 	Verbose bool `short:"v" help:"For a single version, print the whole table with its search results instead of the list of that version's bugs."`
+
+	pages *fileguard.Set // the files of the output directory
 }
 
 // Run fills the table and writes it.
@@ -73,6 +76,8 @@ func (c *matrixCommand) Run(env *environment) error {
 	if c.Changed && len(columns) < 2 {
 		return usage("--changed needs at least two columns, but got only %s; use --columns A,B", c.Columns)
 	}
+	c.pages = new(fileguard.Set)
+	defer c.pages.Discard()
 	table, err := c.fill(env, rows, columns)
 	if err != nil {
 		return err
@@ -204,9 +209,9 @@ func (c *matrixCommand) tells(env *environment, o *matrix.Options) error {
 	o.Tell = func(s matrix.Story) (string, error) {
 		page := s.Name + "." + htmlFormat
 		told := render.Options{Replay: suggest.Cell(env.Specs, s), Text: tell.Options{Unicode: true}}
-		return page, create(filepath.Join(c.Output, page), func(f io.Writer) error {
+		return page, exit.IO(c.pages.Write(filepath.Join(c.Output, page), func(f io.Writer) error {
 			return render.Render(f, s.Trace, htmlFormat, told)
-		})
+		}))
 	}
 	return nil
 }
@@ -234,7 +239,10 @@ func (c *matrixCommand) write(env *environment, t *matrix.Table) error {
 	}[c.Format]
 	switch {
 	case isDirectory(c.Output):
-		return create(filepath.Join(c.Output, "index.html"), render)
+		if err := c.pages.Write(filepath.Join(c.Output, "index.html"), render); err != nil {
+			return exit.IO(err)
+		}
+		return exit.IO(c.pages.Commit())
 	case c.Output != "":
 		return create(c.Output, render)
 	}

@@ -6,12 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"mc/explorer"
-	"mc/internal/fileguard"
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/form"
@@ -22,6 +22,7 @@ import (
 	"mc/run/internal/check"
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
+	"mc/run/internal/ownfile"
 	"mc/run/internal/prove"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -245,29 +246,27 @@ func (p *proving) print(r *prove.Report, i int) error {
 func (p *proving) save(r *prove.Report) error {
 	if !traceOutput(p.Output).isDir() {
 		for i := 0; p.Output != "" && !p.saved && i < len(r.Failures); i++ {
-			if err := p.saveFailure(r, i, p.Output); err != nil {
+			if err := p.saveFailure(r, i, p.Output, create); err != nil {
 				return err
 			}
 		}
 		return nil
 	}
-	for i := 0; ; i++ {
-		file := traceOutput(p.Output).file(r.Spec, fmt.Sprint(i+1, ".json"))
-		removed, err := fileguard.Remove(file)
-		switch {
-		case err != nil:
+	path := func(number int) string { return traceOutput(p.Output).file(r.Spec, fmt.Sprint(number, ".json")) }
+	series, err := ownfile.Trace.NewSeries(path)
+	if err != nil {
+		return exit.IO(err)
+	}
+	defer series.Discard()
+	for i := range r.Failures {
+		if err := p.saveFailure(r, i, path(i+1), series.Write); err != nil {
 			return exit.IO(err)
-		case i < len(r.Failures):
-			if err := p.saveFailure(r, i, file); err != nil {
-				return err
-			}
-		case !removed:
-			return nil
 		}
 	}
+	return exit.IO(series.Commit())
 }
 
-func (p *proving) saveFailure(r *prove.Report, i int, file string) error {
+func (p *proving) saveFailure(r *prove.Report, i int, file string, write func(string, func(io.Writer) error) error) error {
 	f, err := r.Trace(i)
 	if err != nil { // The result stands without its trace.
 		fmt.Fprintf(p.env.err, "mc: warning: %v\n", err)
@@ -275,7 +274,7 @@ func (p *proving) saveFailure(r *prove.Report, i int, file string) error {
 	if f == nil {
 		return nil
 	}
-	if err := saveTrace(file, f, "", formatOf(file).Name, renderOptions("")); err != nil {
+	if err := write(file, traceWriter(file, f, "", formatOf(file).Name, renderOptions(""))); err != nil {
 		return err
 	}
 	r.Failures[i].Trace, p.saved = file, true

@@ -9,8 +9,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"strconv"
-	"strings"
 	"time"
 
 	"mc/explorer"
@@ -22,6 +20,7 @@ import (
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
 	"mc/run/internal/load"
+	"mc/run/internal/ownfile"
 	"mc/run/registry"
 	"mc/run/verdict"
 )
@@ -127,7 +126,10 @@ func (c *testsCommand) Run(env *environment) error {
 	} else if err != nil {
 		return exit.Search(p.Spec.Name, err)
 	}
-	if err := e.write(ctx, env, generate); err != nil {
+	if err := e.write(ctx, env, generate); errors.Is(err, errKeepEarlier) {
+		fmt.Fprintf(env.err, "mc: %v\n", errKeepEarlier)
+		return exit.Status(verdict.Interrupted)
+	} else if err != nil {
 		return err
 	}
 	return e.conclude(env, p.Spec.Name)
@@ -221,15 +223,44 @@ func (e *testExport) write(ctx context.Context, env *environment, generate gener
 	case e.Output == "":
 		return lines(env.out)
 	case !isDirectory(e.Output):
-		return create(e.Output, lines)
+		replaces := ownfile.Test.Matches(e.Output)
+		return create(e.Output, func(out io.Writer) error { return cmp.Or(lines(out), e.checkFinished(replaces)) })
 	}
-	if err := clearTests(e.Output); err != nil {
+	return e.writeDirectory(ctx, generate)
+}
+
+// writeDirectory writes a file for each test. It removes the earlier tests, which a driver would otherwise still run.
+func (e *testExport) writeDirectory(ctx context.Context, generate generator) error {
+	path := func(number int) string { return filepath.Join(e.Output, fmt.Sprintf("test-%06d.itf.json", number)) }
+	series, err := ownfile.Test.NewSeries(path)
+	if err != nil {
 		return exit.IO(err)
 	}
-	return e.emit(ctx, generate, func(test []byte) error {
-		// Append does not wait for the disk, which matters for thousands of files.
-		return outfile.Append(filepath.Join(e.Output, testFile(e.tests+1)), test)
+	defer series.Discard()
+	err = e.emit(ctx, generate, func(test []byte) error {
+		file := path(e.tests + 1)
+		if info, err := os.Lstat(file); err == nil && !info.Mode().IsRegular() {
+			return fmt.Errorf("%s is not a regular file; remove it, or choose another directory", file)
+		}
+		return series.Write(file, func(out io.Writer) error {
+			_, err := out.Write(test)
+			return err
+		})
 	})
+	if err = cmp.Or(err, e.checkFinished(series.Replaces)); err != nil {
+		return err
+	}
+	return exit.IO(series.Commit())
+}
+
+var errKeepEarlier = errors.New("interrupted; the earlier tests are unchanged")
+
+// checkFinished keeps an interrupted run from replacing earlier tests.
+func (e *testExport) checkFinished(replaces bool) error {
+	if replaces && errors.Is(e.stopped, context.Canceled) {
+		return errKeepEarlier
+	}
+	return nil
 }
 
 // emit formats each test and passes it to put.
@@ -253,29 +284,6 @@ func (e *testExport) emit(ctx context.Context, generate generator, put func(test
 		return failure == nil
 	})
 	return cmp.Or(failure, err)
-}
-
-func testFile(number int) string { return fmt.Sprintf("test-%06d.itf.json", number) }
-
-// clearTests creates a directory, or removes its earlier tests, which a driver would otherwise still run.
-func clearTests(dir string) error {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return err
-	}
-	entries, err := os.ReadDir(dir)
-	for _, entry := range entries {
-		number, _ := strconv.Atoi(strings.TrimSuffix(strings.TrimPrefix(entry.Name(), "test-"), ".itf.json"))
-		if entry.Name() != testFile(number) {
-			continue
-		}
-		if !entry.Type().IsRegular() {
-			return fmt.Errorf("%s is not a regular file; remove it, or choose another directory", filepath.Join(dir, entry.Name()))
-		}
-		if _, err := outfile.Remove(filepath.Join(dir, entry.Name())); err != nil {
-			return err
-		}
-	}
-	return err
 }
 
 // conclude prints the summary. It goes to standard error if the tests are on standard output.

@@ -14,6 +14,7 @@ import (
 	"mc/run/cli/internal/suggest"
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
+	"mc/run/internal/ownfile"
 	"mc/run/internal/replay"
 	"mc/run/registry"
 	"mc/traces"
@@ -63,23 +64,31 @@ func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.R
 
 func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, r *report.Report) error {
 	f, trace := r.Wrong(), o.file(r.Subject.Name, "json")
+	var files fileguard.Set
+	defer files.Discard()
 	for _, file := range []string{o.file(r.Subject.Name, "html"), trace} {
 		if f == nil {
-			if _, err := fileguard.Remove(file); err != nil {
+			if _, err := ownfile.Trace.Remove(file); err != nil {
 				return exit.IO(err)
 			}
 			continue
+		}
+		if err := ownfile.Trace.CheckReplace(file); err != nil {
+			return exit.IO(err)
 		}
 		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
 		if format.Compares {
 			options.Comparison = replay.WithFix(ctx, l, f, false)
 		}
-		if err := saveTrace(file, f, "", format.Name, options); err != nil {
-			return err
+		if err := files.Write(file, traceWriter(file, f, "", format.Name, options)); err != nil {
+			return exit.IO(err)
 		}
+	}
+	err := files.Commit()
+	if err == nil && f != nil {
 		r.Saved = trace
 	}
-	return nil
+	return exit.IO(err)
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.
@@ -89,17 +98,24 @@ func (o traceOutput) saveError(spec string, err error) error {
 		return nil
 	}
 	file := o.file(spec, "json")
+	if o.isDir() {
+		if err := ownfile.Trace.CheckReplace(file); err != nil {
+			return exit.IO(err)
+		}
+	}
 	return saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(suggest.Command("replay", file)))
 }
 
 // removeStale reports that there is no trace, and removes that of an earlier run, which could be mistaken for one.
 func (o traceOutput) removeStale(l *load.Loader) error {
-	removed, err := fileguard.Remove(string(o))
+	removed, err := ownfile.Trace.Remove(string(o))
 	switch {
 	case err != nil:
 		return exit.IO(err)
 	case removed:
 		l.Notifyf("the check produced no trace; removed %s, left by an earlier run", o)
+	case ownfile.Trace.IsForeign(string(o)):
+		l.Notifyf("the check produced no trace; %s is unchanged, because mc does not recognize it as its own", o)
 	default:
 		l.Notifyf("the check produced no trace, so %s was not written", o)
 	}
@@ -129,6 +145,11 @@ func addModelDetails(ctx context.Context, l *load.Loader, format render.Format, 
 
 // saveTrace writes f to a file. from is the file that f was read from, or "".
 func saveTrace(file string, f *traces.File, from, format string, o render.Options) error {
+	return create(file, traceWriter(file, f, from, format, o))
+}
+
+// traceWriter returns the function that writes the content of the file for saveTrace.
+func traceWriter(file string, f *traces.File, from, format string, o render.Options) func(io.Writer) error {
 	if s := f.Source; s != nil && s.Dir != "" {
 		trace, source := *f, *s
 		dir := filepath.FromSlash(s.Dir)
@@ -138,7 +159,7 @@ func saveTrace(file string, f *traces.File, from, format string, o render.Option
 		source.Dir = relativeDir(filetree.RealPath(filepath.Dir(file)), filetree.RealPath(dir))
 		trace.Source, f = &source, &trace
 	}
-	return create(file, func(out io.Writer) error { return render.Render(out, f, format, o) })
+	return func(out io.Writer) error { return render.Render(out, f, format, o) }
 }
 
 // relativeDir returns the path from base to dir. It returns "" if that path would spell

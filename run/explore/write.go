@@ -45,6 +45,8 @@ func write(path string, engine, loader []byte, start string) error {
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return err
 	}
+	var files fileguard.Set
+	defer files.Discard()
 	err := fs.WalkDir(Site(), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -56,13 +58,16 @@ func write(path string, engine, loader []byte, start string) error {
 		if name == "index.html" {
 			text = []byte(withStart(string(text), start))
 		}
-		return fileguard.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), text)
+		return files.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), text)
 	})
 	if err != nil {
 		return err
 	}
-	if err := fileguard.WriteBytes(filepath.Join(path, "wasm_exec.js"), loader); err != nil {
+	if err := files.WriteBytes(filepath.Join(path, "wasm_exec.js"), loader); err != nil {
 		return err
 	}
-	return fileguard.WriteBytes(filepath.Join(path, "mc.wasm"), engine)
+	if err := files.WriteBytes(filepath.Join(path, "mc.wasm"), engine); err != nil {
+		return err
+	}
+	return files.Commit()
 }

@@ -30,7 +30,9 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 	out := result.Outcome
 	if o.Dir != "" && r.recover == "" && out.Run.Checkpoint == "" {
 		_ = out.Run.Kept.Release() // Windows cannot remove the lock while it is open.
-		_ = os.RemoveAll(o.Dir)    // The search created the directory, and what remains is an empty lock.
+		// The search created the directory and left an empty lock. Any other file keeps the directory.
+		_ = os.Remove(filepath.Join(o.Dir, "lock"))
+		_ = os.Remove(o.Dir)
 	}
 	if len(out.States.Levels) > 0 && !r.progressed {
 		n := out.States.Levels[0]
