@@ -57,7 +57,7 @@ func (r *sharded) Next(ctx context.Context, o Inline) (*Stand, error) {
 			if err := ctx.Err(); err != nil {
 				return nil, err
 			}
-			if done[i], err = r.perform(p, i); err != nil {
+			if done[i], err = r.performUntil(ctx, p, i); err != nil {
 				return nil, err
 			}
 		}

@@ -49,7 +49,7 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 	if err := r.restore(p); err != nil {
 		return err
 	}
-	made, err := r.perform(p, a.Task)
+	made, err := r.performUntil(ctx, p, a.Task)
 	if err == nil {
 		err = shards.Publish(r.folder, made)
 	}
@@ -85,6 +85,26 @@ func (r *sharded) Refuse(task string, code int, text string) error {
 		return err
 	}
 	return r.folder.Refuse(shards.Failure{Attempt: a, Code: code, Text: text})
+}
+
+// performUntil is perform, but it abandons the task of an interpreted model when ctx ends.
+// Such a model can take arbitrarily long for one state.
+func (r *sharded) performUntil(ctx context.Context, p *plan, i int) (*report, error) {
+	if r.s.m.SetInterrupt == nil {
+		return r.perform(p, i)
+	}
+	aborted := make(chan struct{})
+	stop := context.AfterFunc(ctx, func() {
+		r.s.limits.Aborted.Store(true)
+		close(aborted)
+	})
+	made, err := r.perform(p, i)
+	if stop() {
+		return made, err
+	}
+	<-aborted
+	r.s.limits.Aborted.Store(false)
+	return nil, ctx.Err()
 }
 
 // perform does a task of a plan.

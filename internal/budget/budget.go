@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// Limits are the limits of a budget. Zero adds no limit to those of the enclosing budget.
+// Limits are the limits of a budget. Zero keeps the limit of the enclosing budget.
 type Limits struct {
 	Time   time.Duration
 	Spent  time.Duration // the part of Time that earlier work has used, such as loading
@@ -103,9 +103,7 @@ func Memory(ctx context.Context) uint64 {
 
 // Start begins a budget within that of ctx. The caller must call stop when the work is done.
 func Start(ctx context.Context, l Limits) (_ context.Context, stop func()) {
-	if outer := Memory(ctx); outer > 0 {
-		l.Memory = min(cmp.Or(l.Memory, outer), outer)
-	}
+	l.Memory = cmp.Or(l.Memory, Memory(ctx))
 	var heap uint64
 	if l.Memory > 0 && !l.Metered {
 		heap = max(heapWithin(l.Memory), HeapBytes()+minGrowth)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/report"
 	"mc/run/cli/form"
 	"mc/run/cli/internal/exit"
@@ -99,8 +100,7 @@ func (c *checkRun) run(env *environment) error {
 	if err := c.validate(env); err != nil {
 		return err
 	}
-	defer collectOften(c.request.Search.Memory)()
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Memory: c.request.Search.Memory, Metered: true})
 	defer stop()
 
 	c.request.WithConfigs, c.request.WithControls, c.request.Print = true, true, env.printToStdout()

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/model/tla"
 	"mc/report"
@@ -99,7 +100,7 @@ func (c *evalCommand) contradictions() error {
 
 // load gives e its Evaluator, and returns the model.
 func (c *evalCommand) load(e *evaluation) (*core.System, error) {
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Time: c.Timeout, Memory: uint64(c.Memory), Metered: c.Trace == ""})
 	defer stop()
 	req := load.Request{Model: c.Module, Overrides: c.overrides(), Runtime: c.runtime(), Print: e.env.printToStdout()}
 	req.Set, req.Search.Timeout, req.Search.Memory = c.Set, c.Timeout, uint64(c.Memory)
@@ -151,12 +152,8 @@ func (e *evaluation) print(text string) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Time: e.timeout, Metered: true})
 	defer stop()
-	if e.timeout > 0 {
-		ctx, stop = context.WithTimeout(ctx, e.timeout)
-		defer stop()
-	}
 	if e.step != allSteps {
 		return e.printValue(ctx, x, e.step, "")
 	}
@@ -178,7 +175,7 @@ func (e *evaluation) printValue(ctx context.Context, x *core.Expression, step in
 	case errors.Is(err, context.Canceled):
 		return exit.WithCode(errors.New("interrupted"), verdict.Interrupted)
 	case errors.Is(err, context.DeadlineExceeded):
-		return exit.AddHint(fmt.Errorf("the evaluation took longer than %v: %w", e.timeout, err))
+		return exit.AddHint(fmt.Errorf("the evaluation took longer than %v: %w", e.timeout, context.DeadlineExceeded))
 	case err != nil:
 		return exit.AddHint(err)
 	}

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -24,6 +23,7 @@ type graphCommand struct {
 	modelFlags
 	predicateFlags
 	execFlag
+	limitFlags
 
 	Around    string `placeholder:"TRACE" help:"Draw only a trace and the states near it. TRACE is a trace file, or a built-in spec that produces a counterexample. Use - to read the trace from standard input."`
 	Steps     *int   `placeholder:"K" help:"With --around, include states up to K steps from the trace. Default: 1."`
@@ -61,12 +61,11 @@ func (c *graphCommand) Run(env *environment) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	ctx, stop := interruptible()
-	defer stop()
-	g, err := c.graph(ctx, env)
-	if errors.Is(err, context.Canceled) {
-		return exit.Status(verdict.Interrupted)
-	}
+	var g *graph.Graph
+	err = c.withinLimits(func(ctx context.Context) (err error) {
+		g, err = c.graph(ctx, env)
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -127,7 +126,7 @@ func (c *graphCommand) contradictions() error {
 
 func (c *graphCommand) request() load.Request {
 	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check}.request(c.Model, c.Spec)
-	req.Runtime = c.runtime()
+	req.Runtime, req.Search = c.runtime(), c.search()
 	return req
 }
 
@@ -141,9 +140,6 @@ func (c *graphCommand) graph(ctx context.Context, env *environment) (*graph.Grap
 		return nil, err
 	}
 	g, err := p.Entry.Graph(ctx, p.Job, given(c.MaxStates, defaultDrawn))
-	if errors.Is(err, context.Canceled) {
-		return nil, err
-	}
 	if err != nil {
 		return nil, exit.Search(p.Spec.Name, err)
 	}
@@ -163,9 +159,6 @@ func (c *graphCommand) around(ctx context.Context, env *environment) (*graph.Gra
 		return nil, exit.Trace(c.Around, err)
 	}
 	g, err := entry.GraphAround(ctx, f, given(c.Steps, 1), given(c.MaxStates, defaultDrawn))
-	if errors.Is(err, context.Canceled) {
-		return nil, err
-	}
 	if err != nil {
 		return nil, exit.Trace(c.Around, err)
 	}

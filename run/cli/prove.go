@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/form"
@@ -84,7 +85,6 @@ type proving struct {
 
 // Run checks the proofs one after the other, each with all workers.
 func (c *proveCommand) Run(env *environment) error {
-	defer collectOften(uint64(c.Memory))()
 	p := &proving{proveCommand: c, env: env, inductive: map[*specfile.Spec][]string{}, asked: map[*specfile.Spec][]string{},
 		line: &progress.Line{Out: env.status, Terminal: env.errTTY}}
 	if c.MaxInt < 0 || c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
@@ -102,7 +102,7 @@ func (c *proveCommand) Run(env *environment) error {
 			return prove.NotAModule(name)
 		}
 	}
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	req.Print, req.Select = env.printToStdout(), p.selectSpecs
 	p.loader = env.loader(req)

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"strings"
 
@@ -25,6 +26,7 @@ type replayCommand struct {
 	moduleFlags
 	variablesFlag
 	execFlag
+	limitFlags
 
 	From  int `placeholder:"N" help:"Print the trace from step N."`
 	Until int `placeholder:"N" help:"Print the trace up to step N."`
@@ -36,45 +38,55 @@ type replayCommand struct {
 
 // Run replays the trace. With a change, it compares the recorded run with the new one.
 func (c *replayCommand) Run(env *environment) error {
-	ctx, stop := interruptible()
-	defer stop()
-	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime()}
+	var prompt *walk
+	err := c.withinLimits(func(ctx context.Context) (err error) {
+		prompt, err = c.replay(ctx, env)
+		return err
+	})
+	if prompt == nil {
+		return err
+	}
+	return prompt.stroll() // The prompt has no limits, and Ctrl-C ends the process.
+}
+
+// replay prints the result, or returns the prompt of an interactive replay.
+func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, error) {
+	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
 	req.Set = c.Set
 	loader, changed := env.loader(req), c.compares() || req.ChangesCheck()
 	f, err := loader.Trace(ctx, c.Trace)
 	if err != nil {
-		return exit.Trace(c.Trace, err)
+		return nil, exit.Trace(c.Trace, err)
 	}
 	if f.Source == nil && c.overrides().ChangesCheck() {
 		flag, _, _ := strings.Cut(suggest.Flags(c.overrides()), " ")
-		return usage("%s applies only to the trace of a TLA+ specification; remove the flag", flag)
+		return nil, usage("%s applies only to the trace of a TLA+ specification; remove the flag", flag)
 	}
 	if err := cmp.Or(c.window(f), c.checkStrict(f, changed)); err != nil {
-		return err
+		return nil, err
 	}
 	c.prepareTrace(ctx, loader, f, changed) // Any other replay adds the diagram itself.
 	var comparison *traces.Comparison
 	if changed {
 		if comparison, err = replay.Compare(ctx, loader, f, c.As); err != nil {
-			return exit.Trace(c.Trace, err)
+			return nil, exit.Trace(c.Trace, err)
 		}
 	}
 	if changed && !c.Interactive {
 		if err := tell.Comparison(env.prose, comparison, c.text(env)); err != nil || !c.Strict {
-			return exit.IO(err)
+			return nil, exit.IO(err)
 		}
-		return strictResult(comparison)
+		return nil, strictResult(comparison)
 	}
 	replayed, err := replay.Run(ctx, loader, f)
 	if err != nil {
-		return exit.Trace(c.Trace, err)
+		return nil, exit.Trace(c.Trace, err)
 	}
 	if !c.Interactive {
-		return c.printSuccess(env, f)
+		return nil, c.printSuccess(env, f)
 	}
-	stop() // Ctrl-C at the prompt ends the process.
 	k := &walk{env: env, suite: &loader.Suite, f: f, r: replayed, other: comparison, text: c.text(env), from: c.From, until: cmp.Or(c.Until, len(f.Steps))}
-	return k.stroll()
+	return k, nil
 }
 
 // checkStrict refuses --strict if the replay has no verdict for it to report.

@@ -4,16 +4,15 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"runtime/debug"
 	"strings"
 
-	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/stateview"
 	"mc/model"
 	"mc/report"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
-	"mc/run/cure"
+	"mc/run/internal/diagnose"
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/replay"
@@ -28,9 +27,8 @@ type showCommand struct {
 	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. The format \"script\" is a YAML file that replays the same steps. The format \"itf\" is JSON for TLA+ tools such as Apalache. The format \"sequence\" is a Mermaid sequence diagram. The format \"cluster\" lists operations that reproduce the trace on a real cluster. By default, the extension of the -o file selects the format; without -o, the format is text."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 
-	Minimize bool        `help:"Search for a simpler counterexample: one that violates the same property with fewer steps, brokers or faults." generic:"Search for a counterexample to the same property with fewer steps, nodes and faults."`
-	Memory   report.Size `placeholder:"SIZE" help:"Memory limit for --minimize, such as 512MiB. Default: up to 75% of the available memory."`
-	Alone    bool        `help:"Leave the comparison with the fixed protocol out of the HTML report. By default, the report also shows how the same steps play out once the bug is fixed."`
+	Minimize bool `help:"Search for a simpler counterexample: one that violates the same property with fewer steps, brokers or faults." generic:"Search for a counterexample to the same property with fewer steps, nodes and faults."`
+	Alone    bool `help:"Leave the comparison with the fixed protocol out of the HTML report. By default, the report also shows how the same steps play out once the bug is fixed."`
 
 	Watch []string `sep:"none" placeholder:"EXPRESSION" help:"In the HTML page of a TLA+ trace, show the value of this expression at every step. Repeatable."`
 
@@ -38,6 +36,7 @@ type showCommand struct {
 
 	compareFlags
 	execFlag
+	limitFlags
 	variablesFlag
 }
 
@@ -62,12 +61,22 @@ func (c *showCommand) Run(env *environment) error {
 	if c.compares() && len(c.Watch) > 0 {
 		return usage("--watch does not apply to the comparison that --as and --set request; use only one of them")
 	}
-	if c.Memory != 0 && !c.Minimize {
-		return usage("--memory requires --minimize; add --minimize or remove --memory")
+	limits := c.limitFlags
+	if c.Minimize && c.Memory > 0 { // The limit is for the minimization, and the program needs memory beside it.
+		limits.Memory += 32 << 20
 	}
-	ctx, stop := interruptible()
-	defer stop()
-	loader := env.loader(load.Request{Overrides: load.Overrides{Set: c.Set}, Runtime: c.runtime()})
+	return limits.withinLimits(func(ctx context.Context) error {
+		if err := c.render(ctx, env, format); err != nil || ctx.Err() == nil {
+			return err
+		}
+		env.notify("warning: the output may lack details that only the model provides")
+		return budget.Err(ctx)
+	})
+}
+
+// render loads the trace and writes it in a format.
+func (c *showCommand) render(ctx context.Context, env *environment, format render.Format) error {
+	loader := env.loader(load.Request{Overrides: load.Overrides{Set: c.Set}, Runtime: c.runtime(), Search: c.search()})
 	f, err := loader.Trace(ctx, c.Trace)
 	if err != nil {
 		return exit.Trace(c.Trace, err)
@@ -124,7 +133,7 @@ func (c *showCommand) watches(ctx context.Context, loader *load.Loader, f *trace
 	if err != nil {
 		return nil, err
 	}
-	sys.LimitValues(int64(explorer.DefaultMemory().Bytes))
+	sys.LimitValues(int64(budget.Memory(ctx)))
 	for _, text := range c.Watch {
 		watch, err := e.Watch(ctx, text, 0)
 		if err != nil {
@@ -155,30 +164,16 @@ func (c *showCommand) least(ctx context.Context, env *environment, loader *load.
 	if err != nil {
 		return nil, exit.Trace(c.Trace, err)
 	}
-	limit := cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)
-	defer keepTo(limit)()
-	least, short, err := entry.Minimize(f, traces.MinimizeOptions{Memory: limit})
+	limit := cmp.Or(uint64(c.Memory), budget.Memory(ctx))
+	least, short, err := entry.Minimize(f, traces.MinimizeOptions{Memory: limit, Context: ctx})
 	if err != nil {
 		return nil, exit.Trace(c.Trace, err)
 	}
 	fmt.Fprintf(env.err, "mc: the minimized trace has %d steps (originally %d) and replays correctly%s\n", len(least.Steps), len(f.Steps), mayBeLess(short, limit))
-	if least.Closed, err = cure.ClosedBy(env.Models, entry, least); err != nil {
+	if least.Closed, err = diagnose.FindFix(ctx, env.Models, entry, least); err != nil && ctx.Err() == nil {
 		return nil, err
 	}
 	return least, nil
-}
-
-// keepTo has the collector keep the heap to a limit and what the process needs,
-// unless it is to keep to less, until the returned function is called. The pages
-// of the program itself, 14 MiB of the 20 that it may have, do not count here.
-func keepTo(limit uint64) (end func()) {
-	const process = 4 << 20
-	old := debug.SetMemoryLimit(-1)
-	if limit == 0 {
-		return func() {}
-	}
-	debug.SetMemoryLimit(int64(min(uint64(old), limit+process)))
-	return func() { debug.SetMemoryLimit(old) }
 }
 
 // mayBeLess says why a trace may not be the least.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"mc/explorer/simulate"
+	"mc/internal/budget"
 	"mc/internal/program"
 	"mc/model"
 	"mc/report"
@@ -72,8 +73,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	defer collectOften(uint64(c.Memory))()
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	req := c.request(o)
 	p, err := c.load(ctx, env, req)

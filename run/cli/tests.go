@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/testgen"
 	"mc/internal/wording"
@@ -95,16 +95,10 @@ func (c *testsCommand) Run(env *environment) error {
 	if err := c.validate(); err != nil {
 		return err
 	}
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Time: time.Duration(c.Timeout), Memory: uint64(c.Memory), Metered: true})
 	defer stop()
-	exploring := ctx
-	if limit := time.Duration(c.Timeout); limit > 0 {
-		var cancel, cancelExploring func()
-		ctx, cancel = context.WithTimeout(ctx, limit)
-		defer cancel()
-		exploring, cancelExploring = context.WithTimeout(ctx, limit/2)
-		defer cancelExploring()
-	}
+	exploring, stopExploring := budget.Start(ctx, budget.Limits{Time: time.Duration(c.Timeout), Spent: time.Duration(c.Timeout) / 2, Metered: true})
+	defer stopExploring()
 	req := overrideFlags{modelFlags: c.modelFlags}.request(c.Model, c.Spec)
 	req.Search.Timeout, req.Search.Memory = time.Duration(c.Timeout), uint64(c.Memory)
 	p, err := env.loadOne(ctx, "write tests for", req)
@@ -116,7 +110,7 @@ func (c *testsCommand) Run(env *environment) error {
 			return err
 		}
 	}
-	e := &testExport{testsCommand: c, taken: map[string]bool{}, memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
+	e := &testExport{testsCommand: c, taken: map[string]bool{}, memory: budget.Memory(ctx)}
 	if e.model, err = testModel(p); err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package cure
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"mc/explorer"
 	"mc/report"
@@ -41,13 +40,7 @@ func Tell(models registry.Models, own registry.Entry, out *report.Outcome) error
 
 // ClosedBy returns the fix that removes counterexample f, or nil if none is known.
 func ClosedBy(models registry.Models, own registry.Entry, f *traces.File) (*traces.Cure, error) {
-	if f.Source != nil { // A TLA+ specification has no known fixes.
-		return nil, nil
-	}
-	c := diagnose.Counterexample{Models: models, Entry: own, Trace: f}
-	limit := diagnose.Limit{States: diagnose.SearchLimit(f), Budget: diagnose.NewBudget(0)}
-	d, err := diagnose.Diagnose(context.Background(), c, slices.Values(diagnose.Candidates(c, nil)), limit)
-	return d.Cure(own), err
+	return diagnose.FindFix(context.Background(), models, own, f)
 }
 
 // Finding returns the proposed fix of the bug found by mc that causes counterexample f.
@@ -62,21 +55,5 @@ func Finding(own registry.Entry, f *traces.File) *traces.Cure {
 // Beside replays f with the fix that f names. It returns nil if f names none, or one
 // that the model no longer has.
 func Beside(models registry.Models, own registry.Entry, f *traces.File) (*traces.Comparison, error) {
-	if f.Closed == nil {
-		return nil, nil
-	}
-	var r Rules
-	for word := range strings.FieldsSeq(f.Closed.Rules) {
-		if name, text, isConstant := strings.Cut(word, "="); isConstant {
-			r.Set = append(r.Set, Value{Name: name, Text: text})
-		} else {
-			r.As = word
-		}
-	}
-	c := diagnose.Counterexample{Models: models, Entry: own, Trace: f}
-	d, err := diagnose.Diagnose(context.Background(), c, diagnose.Only(diagnose.Fix{Rules: r, Suspected: true}), diagnose.Limit{})
-	if d == nil {
-		return nil, err
-	}
-	return d.Replay, diagnose.Confirm(context.Background(), models, r, d.Replay)
+	return diagnose.ReplayWithFix(context.Background(), models, own, f)
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -51,7 +52,7 @@ func (t *trial) search(ctx context.Context, fixed registry.Variant, states uint6
 	}
 	f, o := t.Trace, t.limit.Options
 	out, err := fixed.Entry.Check(ctx, registry.Job{Set: fixed.Set, Without: f.Without, Options: explorer.Options{
-		Workers: cmp.Or(o.Workers, 1), Timeout: o.Timeout, Memory: o.Memory, Symmetry: f.Symmetry, Check: []string{f.Property.Name}, MaxStates: states}})
+		Workers: cmp.Or(o.Workers, 1), Timeout: o.Timeout, Memory: cmp.Or(o.Memory, budget.Memory(ctx)), Symmetry: f.Symmetry, Check: []string{f.Property.Name}, MaxStates: states}})
 	if err != nil {
 		return Search{}, err
 	}

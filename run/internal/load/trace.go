@@ -11,6 +11,8 @@ import (
 	"os"
 	"strings"
 
+	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/fileguard"
 	"mc/internal/sourcefs"
 	"mc/report"
@@ -118,7 +120,11 @@ func (l *Loader) traceOfSpec(ctx context.Context, name string) (*traces.File, er
 	case f != nil:
 		return f, l.protectSources(f)
 	case ctx.Err() != nil:
-		return nil, &SearchError{ctx.Err()}
+		return nil, &SearchError{budget.Err(ctx)}
+	case l.Search.Timeout > 0 && out.Cut.By(explorer.Timeout):
+		return nil, &SearchError{&budget.Exceeded{Time: l.Search.Timeout}}
+	case l.Search.Memory > 0 && out.Cut.By(explorer.Memory):
+		return nil, &SearchError{&budget.Exceeded{Memory: l.Search.Memory}}
 	case len(out.Cut.Reasons) > 0:
 		return nil, fmt.Errorf("%s has no trace, because %s stopped its search first; see mc check %[1]s", name, out.Cut.Reasons[0])
 	}

@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"mc/internal/bounded"
+	"mc/internal/budget"
 	"mc/internal/builtin"
 	"mc/internal/textenc"
 	"mc/model"
 	"mc/model/schedule"
-	"mc/run/cure"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/load"
 	"mc/run/internal/names"
@@ -51,7 +51,13 @@ func Try(ctx context.Context, l *load.Loader, f *traces.File) *registry.Replayed
 // reasons for a deadlock or a cycle, and the diagram if the caller wants it.
 func Annotate(ctx context.Context, l *load.Loader, f *traces.File, diagram bool) {
 	if f.Loop != nil || f.Property.Name == model.DeadlockName || diagram && mentionsDiagram(f) {
-		Try(ctx, l, f)
+		ctx, stop := budget.Start(ctx, budget.Limits{Time: l.Search.Timeout, Metered: true})
+		defer stop()
+		ctx, stopOptional := budget.StartOptional(ctx)
+		defer stopOptional()
+		if Try(ctx, l, f) == nil && ctx.Err() != nil {
+			l.Notifyf("warning: the trace may lack its diagram and explanations, because %s", budget.Omission(budget.Err(ctx)))
+		}
 	}
 }
 
@@ -98,7 +104,11 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, as string) (*t
 	} else if err != nil {
 		return nil, err
 	}
-	return c, diagnose.Confirm(ctx, l.Suite.Models, change, c)
+	if err = diagnose.Confirm(ctx, l.Suite.Models, change, c); err != nil && ctx.Err() != nil {
+		c.Evidence, c.Confirmed = "A limit or an interrupt stopped the separate search for other counterexamples.", false
+		return c, nil
+	}
+	return c, err
 }
 
 func contradiction(l *load.Loader, as, name, value string) error {
@@ -113,12 +123,12 @@ func WithFix(ctx context.Context, l *load.Loader, f *traces.File, findFix bool) 
 	}
 	own, err := l.ModelOf(ctx, f)
 	if err == nil && findFix && violatesSafety(own, f) {
-		f.Closed, err = cure.ClosedBy(l.Suite.Models, own, f)
+		f.Closed, err = diagnose.FindFix(ctx, l.Suite.Models, own, f)
 	}
 	if err != nil {
 		return nil
 	}
-	c, err := cure.Beside(l.Suite.Models, own, f)
+	c, err := diagnose.ReplayWithFix(ctx, l.Suite.Models, own, f)
 	if err != nil {
 		return nil
 	}

@@ -10,23 +10,24 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/registry"
 	"mc/traces"
 )
 
-// Load loads a module. Without o.Memory, the default memory limit applies. A zero timeout means no time limit.
+// Load loads a module. A zero timeout or o.Memory keeps the limit of the budget in o.Context.
+// The replays and explanations of the module also obey that budget.
 func Load(path string, o tla.Options, timeout time.Duration) (*tla.Spec, error) {
-	o.Memory = cmp.Or(o.Memory, explorer.DefaultMemory().Bytes)
-	if timeout > 0 {
-		ctx, cancel := context.WithTimeout(cmp.Or(o.Context, context.Background()), timeout)
-		defer cancel()
-		o.Context = ctx
+	ctx, stop := budget.Start(cmp.Or(o.Context, context.Background()), budget.Limits{Time: timeout, Memory: o.Memory, Metered: true})
+	defer stop()
+	if o.Context, o.Memory = ctx, budget.Memory(ctx); o.Memory == 0 {
+		o.Memory = explorer.DefaultMemory().Bytes
 	}
 	module, err := tla.Load(path, o)
-	if errors.Is(err, context.DeadlineExceeded) {
-		err = fmt.Errorf("%s: the time limit of %v ended before the constants and assumptions were evaluated: %w", path, timeout, err)
+	if exceeded, ok := errors.AsType[*budget.Exceeded](err); ok && exceeded.Time > 0 {
+		err = fmt.Errorf("%s: the time limit of %v ended before the constants and assumptions were evaluated: %w", path, exceeded.Time, context.DeadlineExceeded)
 	}
 	return module, err
 }

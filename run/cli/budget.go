@@ -1,0 +1,67 @@
+package cli
+
+// This file starts the budget of a command, and reports its end.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/budget"
+	"mc/report"
+	"mc/run/cli/form"
+	"mc/run/cli/internal/exit"
+	"mc/run/verdict"
+)
+
+// startBudget returns a context that ends at the limits, or on SIGINT or SIGTERM.
+// A second signal ends the process at once.
+func startBudget(l budget.Limits) (context.Context, context.CancelFunc) {
+	signaled, stopSignals := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(signaled, stopSignals)
+	l.Memory = cmp.Or(l.Memory, explorer.DefaultMemory().Bytes)
+	ctx, stop := budget.Start(signaled, l)
+	return ctx, func() {
+		stop()
+		stopSignals()
+	}
+}
+
+// interruptible is startBudget for a command in which each search has its own limits.
+func interruptible() (context.Context, context.CancelFunc) {
+	return startBudget(budget.Limits{Metered: true})
+}
+
+// limitFlags are limits that apply to a command as a whole.
+type limitFlags struct {
+	Timeout form.Span   `placeholder:"D" help:"Time limit, such as 60s."`
+	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
+}
+
+// search returns the limits for a load.Request.
+func (f limitFlags) search() explorer.Options {
+	return explorer.Options{Timeout: time.Duration(f.Timeout), Memory: uint64(f.Memory)}
+}
+
+// withinLimits calls work under a budget. If work fails after the budget has ended, the error names the limit.
+func (f limitFlags) withinLimits(work func(context.Context) error) error {
+	if f.Timeout < 0 {
+		return usage("--timeout must not be negative")
+	}
+	ctx, stop := startBudget(budget.Limits{Time: time.Duration(f.Timeout), Memory: uint64(f.Memory)})
+	defer stop()
+	err := work(ctx)
+	switch stopped := budget.Err(ctx); {
+	case err == nil, stopped == nil, exit.IsIO(err), errors.As(err, new(exit.Status)):
+		return err
+	case stopped == context.Canceled:
+		return exit.WithCode(errors.New("interrupted"), verdict.Interrupted)
+	default:
+		return exit.AddHint(stopped)
+	}
+}
