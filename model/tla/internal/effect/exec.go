@@ -37,11 +37,15 @@ func (c *Call) run(env, words, args val) val {
 		value.FailAs(value.Forbidden, "the specification runs the command %q, and running commands is not allowed", command[0])
 	}
 	if !c.acts() {
-		defer c.lock()()
-		if c.commands[key] == value.None {
+		unlock := c.lock()
+		result, searched := c.commands[key], c.latest != c.initial || c.Status.Live
+		if unlock(); result != value.None {
+			return result
+		}
+		// A replay has no search whose results it could reuse, so it runs each command once.
+		if searched {
 			value.FailAs(value.Unsupported, "the command %q can run only during a search", command[0])
 		}
-		return c.commands[key]
 	}
 	c.perform(Run)
 	variables := os.Environ()
