@@ -155,7 +155,7 @@ func (e *Engine) openSteps(f *traces.File) (*Opening, error) {
 	if err != nil {
 		return nil, err
 	}
-	if o.Steps, err = p.course(f); err != nil && o.Place.Spec != "" { // it was run with other values
+	if o.Steps, err = p.course(f); o.Place.Spec != "" && (err != nil || !p.hasSettingsOf(f)) {
 		o.Place = Place{Model: f.Model, Set: e.activeConstants(f), Without: f.Without, Init: f.Init}
 		if p, err = e.at(o.Place); err == nil {
 			o.Steps, err = p.course(f)

@@ -149,3 +149,10 @@ func (p *place) locate(f *traces.File) (start int, steps []string, err error) {
 func goal(c registry.Property) bool {
 	return slices.ContainsFunc(model.Kinds(), func(k model.Kind) bool { return k.String() == c.Kind && k.IsGoal() })
 }
+
+// hasSettingsOf reports whether the place has the constants and the disabled actions of a trace.
+func (p *place) hasSettingsOf(f *traces.File) bool {
+	own, ownErr := registry.Values(p.entry, p.spec.Constants())
+	recorded, err := registry.Values(p.entry, f.Constants)
+	return ownErr == nil && err == nil && maps.Equal(own, recorded) && slices.Equal(p.spec.Without, f.Without)
+}
