@@ -50,7 +50,7 @@ func (r *Report) caveats() (text string) {
 	if o.Verdict == model.Violated && r.WideningStopped {
 		text += "; the search with wider bounds stopped at a limit"
 	}
-	return text + o.translationCaveat()
+	return text + o.Omissions().Suffix()
 }
 
 // widerBounds qualifies the verdict of a property that only wider bounds violate.

@@ -29,6 +29,7 @@ type result struct {
 	Expected   bool              `json:"expected"`
 	Exhaustive bool              `json:"exhaustive"`
 	Properties []property        `json:"properties"`
+	Omissions  judge.Omissions   `json:"omissions,omitempty"`
 	Controls   []Control         `json:"controls,omitempty"`
 	States     states            `json:"states"`
 	Forgets    string            `json:"forgets,omitempty"`
@@ -155,8 +156,8 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 		Schema: Schema, Spec: r.Subject.Name, Model: o.Model, Module: o.Module, Constants: map[string]any{},
 		Asked: r.Subject.Asked, Taken: r.Subject.Taken, Beyond: r.Beyond, Fixed: r.Fixed, Causes: r.Causes, Controls: r.Controls,
 		Verdict: o.Verdict, Impact: o.Impact(), Expected: r.Met, Exhaustive: o.Exhaustive,
-		Properties: []property{},
-		States:     states{o.States.Distinct, o.States.Generated, o.States.Depth, o.States.Levels, o.Sums}, Forgets: o.Forgets,
+		Properties: []property{}, Omissions: o.Omissions(),
+		States: states{o.States.Distinct, o.States.Generated, o.States.Depth, o.States.Levels, o.Sums}, Forgets: o.Forgets,
 		Cut: cut(o.Cut), Actions: map[string]action{}, Deadlocks: o.Deadlocks, Bounds: o.boundsByName(), Coverage: o.coverageByName(),
 		OutDegree:            outDegree{o.OutDegree.Min, o.OutDegree.Mean, o.OutDegree.Max},
 		CollisionProbability: o.Run.CollisionProbability, Store: o.Run.Store, Workers: o.Run.Workers, Cached: r.Cached,

@@ -3,8 +3,6 @@ package report
 // This file words what is specific to a TLA+ specification.
 
 import (
-	"fmt"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,27 +41,6 @@ type TranslationWarning struct {
 	File    string `json:"file"`
 	Line    int    `json:"line"`
 	Message string `json:"message"`
-}
-
-// translationCaveat qualifies a verdict about a translation that may not match its algorithm.
-func translationCaveat(stale bool, warnings []TranslationWarning) (text string) {
-	if len(warnings) > 0 {
-		text = fmt.Sprintf("; warning: the PlusCal translation changes the algorithm's meaning at %s:%d", filepath.Base(warnings[0].File), warnings[0].Line)
-	}
-	if len(warnings) > 1 {
-		text += " and " + plural(len(warnings)-1, "other place")
-	}
-	if stale {
-		text += "; the PlusCal translation is stale"
-	}
-	return text
-}
-
-func (o *Outcome) translationCaveat() string {
-	if o.Module == nil {
-		return ""
-	}
-	return translationCaveat(len(o.Module.Stale) > 0, o.Module.TranslationWarnings)
 }
 
 // onlyAssumptions reports whether the model has no states to search.

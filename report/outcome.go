@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
@@ -35,6 +36,9 @@ type Outcome struct {
 
 	Module *Module // nil unless the model is a TLA+ specification
 	First  string  // the property that the search found violated first, if any
+
+	// Omitted holds the omissions that no other field implies. It is for mc's own packages.
+	Omitted judge.Omissions
 }
 
 // Setting is a constant with its value.

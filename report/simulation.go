@@ -50,6 +50,7 @@ type Simulation struct {
 	Encoding     []string // as in simulate.Result
 
 	TranslationWarnings []TranslationWarning // as in Module
+	Omitted             judge.Omissions      // as in Outcome
 
 	Again  func(walk uint64) string // the command that takes a walk again; nil: it is not said
 	Replay string                   // how the steps of the trace that is told are taken again
@@ -155,7 +156,7 @@ func (t *walks) head() {
 	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Undecided() }) {
 		word += "; liveness was not checked"
 	}
-	word += translationCaveat(t.Stale, t.TranslationWarnings)
+	word += t.Omissions().Suffix()
 	t.printf("%s: %s\n", t.style.paint(term.Bold, t.Subject.Name), word)
 	if taken := t.Subject.taken(); taken != "" {
 		t.printf("%s\n", taken)
@@ -285,6 +286,7 @@ type simulation struct {
 	Why        string          `json:"inconclusive,omitempty"`
 
 	TranslationWarnings []TranslationWarning `json:"translation_warnings,omitempty"`
+	Omissions           judge.Omissions      `json:"omissions,omitempty"`
 }
 
 type walked struct {
@@ -312,7 +314,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 	out := simulation{Schema: SimulationSchema, Spec: s.Subject.Name, Model: s.Model, Asked: s.Subject.Asked, Taken: s.Subject.Taken,
 		Constants: map[string]any{}, Seed: s.Seed, Swarm: s.Swarm, Walks: s.Walks, WalkDepth: s.Depth, Steps: s.Steps, Ended: s.Ended,
 		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never(), Stale: s.Stale}
-	out.Why, out.TranslationWarnings = s.Inconclusive, s.TranslationWarnings
+	out.Why, out.TranslationWarnings, out.Omissions = s.Inconclusive, s.TranslationWarnings, s.Omissions()
 	for _, c := range s.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}

@@ -195,7 +195,7 @@ func (r *Report) Said(i int) string {
 	if p.foundByMC() {
 		said += "; cause: a bug " + wording.FoundByMC
 	}
-	return said + p.asked() + r.beyondOf(p.Name) + r.Outcome.translationCaveat()
+	return said + p.asked() + r.beyondOf(p.Name) + r.Outcome.Omissions().Of(p.Name).Suffix()
 }
 
 func (t *writer) counts() {

@@ -35,6 +35,7 @@ type Result struct {
 
 // Property is the verdict on one property, with the expected one.
 type Property struct {
+	Name    string
 	Kind    model.Kind
 	Part    string // the kind of conjunct of a TLA+ PROPERTY, or core.PostconditionPart
 	Script  bool   // the property stands for the assertions of a script
@@ -63,17 +64,14 @@ type Finding struct {
 
 // Check compares the verdicts of a search or a script with the expected ones.
 func Check(r Result, o Options) (j Judgement) {
-	objection := r.Omissions.objection(o)
+	j.Code = r.Omissions.Code(o)
 	for _, p := range r.Properties {
-		f := r.compare(p, o)
-		if objection != "" && f.Code == OK {
-			f = Finding{Inconclusive, objection}
-		}
+		f := r.Omissions.Qualify(r.compare(p, o), p.Name, o)
 		j.Findings, j.Code = append(j.Findings, f), worse(j.Code, f.Code)
 	}
 	if len(r.Properties) == 0 {
 		incomplete := r.Limited || r.Verdict == model.Inconclusive || o.Strict && r.Verdict != model.Holds
-		j.Code = codeIf(incomplete || objection != "", Inconclusive)
+		j.Code = worse(j.Code, codeIf(incomplete, Inconclusive))
 	}
 	return j
 }

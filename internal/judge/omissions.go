@@ -1,19 +1,82 @@
 package judge
 
-// Omissions describes what a result leaves out, apart from the states beyond a limit.
-// [Options.Strict] does not accept a result with an omission.
-type Omissions struct {
-	StaleTranslation   bool // a PlusCal translation does not match its algorithm
-	AlteredTranslation bool // a PlusCal translation changes the meaning of its algorithm
+import (
+	"slices"
+	"strings"
+)
+
+// Omission is something that a result leaves out. Every report shows it beside the verdict,
+// and [Options.Strict] rejects it. The bounds that a spec sets are not omissions, and neither
+// are the states beyond a limit, which the verdict itself describes.
+type Omission struct {
+	Kind OmissionKind `json:"kind"`
+
+	// Property names the only property whose verdict is affected. If it is empty, all are.
+	Property string `json:"property,omitempty"`
+
+	// Text is a clause that can stand alone, such as "Safe is waived after a crash".
+	Text string `json:"message"`
+
+	// Detail, if set, replaces Text where a report has room for the cause or the remedy.
+	Detail string `json:"detail,omitempty"`
+
+	// File and Line locate the cause in a TLA+ module, if it has a place there.
+	File string `json:"file,omitempty"`
+	Line int    `json:"line,omitempty"`
 }
 
-// objection returns the note for a verdict that the options reject because of an omission, or "".
-func (m Omissions) objection(o Options) string {
-	switch {
-	case o.Strict && m.StaleTranslation:
-		return "in the stale translation"
-	case o.Strict && m.AlteredTranslation:
-		return "in a translation that changes the algorithm's meaning"
+// OmissionKind classifies an omission. JSON results and SARIF rules contain the values, so they must not change.
+type OmissionKind string
+
+// The kinds of omissions.
+const (
+	Waiver               OmissionKind = "waiver"                // a property did not apply in a checked state
+	MissingConfig        OmissionKind = "missing-configuration" // nothing names the properties of a module
+	UnfinishedEvaluation OmissionKind = "unfinished-evaluation" // a limit ended the evaluation of a formula
+	SkippedControl       OmissionKind = "skipped-control"       // a control of the spec did not run
+	SkippedFairness      OmissionKind = "skipped-fairness"      // a fairness condition was not evaluated in every state
+	DisabledAction       OmissionKind = "disabled-action"       // ENABLED is true for an action that the search never takes
+	StaleTranslation     OmissionKind = "stale-translation"     // a PlusCal translation does not match its algorithm
+	AlteredTranslation   OmissionKind = "altered-translation"   // a PlusCal translation changes its algorithm's meaning
+	UncheckedProperty    OmissionKind = "unchecked-property"    // a configured property was not checked
+	UncheckedAssumption  OmissionKind = "unchecked-assumption"  // an ASSUME was not evaluated
+	ExceededBound        OmissionKind = "exceeded-bound"        // an initial state or a step leaves the bounds of a proof
+	SmallBounds          OmissionKind = "small-bounds"          // the bounds are too small for a known violation
+)
+
+// Omissions lists what a result leaves out.
+type Omissions []Omission
+
+// Of returns the omissions that affect the verdict on a property.
+func (list Omissions) Of(property string) Omissions {
+	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool { return m.Property != "" && m.Property != property })
+}
+
+// Suffix returns the text that follows a verdict. Each clause starts with a semicolon.
+func (list Omissions) Suffix() string {
+	var text strings.Builder
+	for _, m := range list {
+		text.WriteString("; " + m.Text)
 	}
-	return ""
+	return text.String()
+}
+
+// Code returns the exit code of a result that has these omissions and passes otherwise.
+func (list Omissions) Code(o Options) Code { return codeIf(o.Strict && len(list) > 0, Inconclusive) }
+
+// Qualify returns the finding on a property after the omissions are taken into account.
+func (list Omissions) Qualify(f Finding, property string, o Options) Finding {
+	own := list.Of(property)
+	has := func(kind OmissionKind) bool {
+		return slices.ContainsFunc(own, func(m Omission) bool { return m.Kind == kind })
+	}
+	switch {
+	case f.Code != OK || own.Code(o) == OK:
+		return f
+	case has(StaleTranslation):
+		return Finding{Inconclusive, "in the stale translation"}
+	case has(AlteredTranslation):
+		return Finding{Inconclusive, "in a translation that changes the algorithm's meaning"}
+	}
+	return Finding{Code: Inconclusive}
 }

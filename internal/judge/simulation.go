@@ -43,5 +43,5 @@ func Simulation(w Walks, o Options) (code Code) {
 	case w.Interrupted:
 		return Interrupted
 	}
-	return codeIf(w.Inconclusive || w.Omissions.objection(o) != "", Inconclusive)
+	return worse(w.Omissions.Code(o), codeIf(w.Inconclusive, Inconclusive))
 }

@@ -143,6 +143,8 @@ func (c claim) rule() (id, doc string) {
 		return notChecked, "A spec could not be checked."
 	case c.name == translationRule:
 		return c.name, "A PlusCal translation has the same meaning as its algorithm."
+	case c.omission != "":
+		return c.name, "A result leaves out no part of its check."
 	case strings.HasPrefix(c.name, controlPrefix):
 		return "control", "The check fails under each of its controls, so its bounds are large enough to detect their bugs."
 	case c.name == "":

@@ -1,11 +1,13 @@
 package pipeline
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
 
+	"mc/internal/judge"
 	"mc/internal/proof"
 	"mc/report"
 	"mc/term"
@@ -48,6 +50,9 @@ type Result struct {
 	// Proof takes the place of Report for the check of an inductive invariant. It is for mc's own packages.
 	Proof []proof.Finding
 
+	// Omissions lists what the proof leaves out. It is for mc's own packages.
+	Omissions judge.Omissions
+
 	// Definition, if set, returns where a TLA+ property is defined. The file is empty if that is not known.
 	Definition func(property string) (file string, line int)
 }
@@ -78,6 +83,8 @@ type claim struct {
 	trace *traces.File
 
 	example string // of a failed proof obligation
+
+	omission judge.OmissionKind // set if the claim stands for an omission
 }
 
 // title names a claim among those of all specs.
@@ -120,7 +127,7 @@ func (r *Result) checked(s *Suite) (all []claim) {
 		all = append(all, c)
 	}
 	if len(all) == 0 {
-		all = []claim{{of: r, file: r.File, line: r.line(""), state: open, said: string(o.Verdict)}}
+		all = []claim{{of: r, file: r.File, line: r.line(""), state: open, said: string(o.Verdict) + o.Omissions().Suffix()}}
 		if r.Report.Met {
 			all[0].state = met
 		}
@@ -147,7 +154,7 @@ func (r *Result) controls(s *Suite) (all []claim) {
 func (r *Result) proved(s *Suite) (all []claim) {
 	states := map[proof.Outcome]state{proof.Holds: met, proof.Fails: unmet, proof.Undecided: open}
 	for _, f := range r.Proof {
-		c := claim{of: r, suite: s, name: f.Name, file: r.File, line: r.line(f.Name), state: states[f.Outcome], said: f.Text, took: f.Seconds, example: f.Example}
+		c := claim{of: r, suite: s, name: f.Name, file: r.File, line: r.line(f.Name), state: states[f.Outcome], said: f.Text + r.Omissions.Of(f.Name).Suffix(), took: f.Seconds, example: f.Example}
 		c.moveTo(f.File, f.Line)
 		all = append(all, c)
 	}
@@ -208,27 +215,30 @@ func (c claim) story() string {
 	return term.Visible(out.String())
 }
 
-// findings are the claims that are not as expected, followed by a warning for each doubt about a
-// PlusCal translation. They serve the formats that omit the other claims, and so their caveats.
+// findings are the claims that are not as expected, followed by a warning for each omission.
+// They serve the formats that do not list the other claims.
 func (s *Suite) findings() []claim {
 	all, _ := s.claims()
 	all = slices.DeleteFunc(all, func(c claim) bool { return c.state == met })
 	for i := range s.Results {
-		r := &s.Results[i]
-		if r.Report == nil || r.Report.Outcome.Module == nil {
-			continue
+		all = append(all, s.Results[i].omitted(s)...)
+	}
+	return all
+}
+
+// omitted returns a warning for each omission of the result.
+func (r *Result) omitted(s *Suite) (all []claim) {
+	list := r.Omissions
+	if r.Report != nil {
+		list = r.Report.Outcome.Omissions()
+	}
+	for _, m := range list {
+		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}
+		if m.Kind == judge.StaleTranslation || m.Kind == judge.AlteredTranslation {
+			c.name = translationRule
 		}
-		warn := func(file string, line int, text string) {
-			c := claim{of: r, suite: s, name: translationRule, file: r.File, state: open, said: term.Visible(text)}
-			c.moveTo(file, line)
-			all = append(all, c)
-		}
-		for _, w := range r.Report.Outcome.Module.TranslationWarnings {
-			warn(w.File, w.Line, w.Message)
-		}
-		for _, file := range r.Report.Outcome.Module.Stale {
-			warn(file, 0, "the PlusCal translation is stale")
-		}
+		c.moveTo(m.File, m.Line)
+		all = append(all, c)
 	}
 	return all
 }

@@ -22,11 +22,9 @@ type Judgement struct {
 // Judge compares each property of the outcome with what expect says of it.
 func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict bool) Judgement {
 	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil}
-	if m := out.Module; m != nil {
-		r.Omissions = judge.Omissions{StaleTranslation: len(m.Stale) > 0, AlteredTranslation: len(m.TranslationWarnings) > 0}
-	}
+	r.Omissions = out.Omissions()
 	for _, p := range out.Properties {
-		r.Properties = append(r.Properties, judge.Property{Kind: p.Kind, Part: p.Part, Script: p.Script,
+		r.Properties = append(r.Properties, judge.Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Script: p.Script,
 			Verdict: p.Verdict, Length: p.States(), Expect: judge.Expectation(expect[p.Name])})
 	}
 	decided := judge.Check(r, judge.Options{Strict: strict})

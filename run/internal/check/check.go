@@ -107,7 +107,8 @@ func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.C
 		return nil, 0, err
 	}
 	dropUnprovenCause(q, r)
-	return r, verdict.Worse(code, c.runControls(ctx, q, r)), nil
+	code = verdict.Worse(code, c.runControls(ctx, q, r))
+	return r, verdict.Worse(code, judgeOmissions(q, r)), nil
 }
 
 // outcome returns the diagnosed result of the main search, from the cache if possible.

@@ -15,7 +15,7 @@ import (
 // JudgeSimulation marks the results in s that the spec expects, and returns the exit code.
 func JudgeSimulation(s *report.Simulation, spec *specfile.Spec, strict bool) verdict.Code {
 	walks := judge.Walks{Interrupted: s.Interrupted, Inconclusive: s.Inconclusive != "" || s.Cut && s.Steps == 0,
-		Omissions: judge.Omissions{StaleTranslation: s.Stale, AlteredTranslation: len(s.TranslationWarnings) > 0}}
+		Omissions: s.Omissions()}
 	for i, p := range s.Properties {
 		whole := strings.TrimSuffix(p.Name, core.PartName("", p.Part))
 		sampled := judge.Sampled{Kind: p.Kind, Part: p.Part, Found: p.Found}
