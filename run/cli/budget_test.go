@@ -45,9 +45,10 @@ var endlessCommands = map[string]endlessCommand{
 	"graph":       {lines: []string{"Wide.tla", "--around trace.json"}},
 	"cert new":    {lines: []string{"--model tree"}},
 	"cert verify": {lines: []string{"cert.json"}},
-	"cert diff":   {lines: []string{"tree tree"}},
+	"cert diff":   {lines: []string{"tree tree", "cert.json cert.json --max-states 2000000000"}},
 	"tlc":         {lines: []string{"Wide.tla"}, lacks: bothLimits},
 	"list":        {lines: []string{"actions --model Loading.tla"}, lacks: bothLimits},
+	"bench":       {lines: []string{"Loading.tla"}, lacks: bothLimits},
 	"shard init":  {lines: []string{"Loading.tla --run run"}, lacks: "--memory"},
 	// A distributed run checks its time limit only between depths.
 	"shard next": {setup: "shard init Wide.tla --run run", lines: []string{"--run run"}, lacks: "--timeout"},
@@ -57,7 +58,7 @@ var endlessCommands = map[string]endlessCommand{
 var otherCommands = map[string][]string{
 	"evaluates no model":                             {"translate", "why", "licenses", "completion", "man", "complete", "run show", "run discard", "shard drive"},
 	"needs the Kafka model or the built-in specs":    {"matrix", "explain", "learn lesson", "learn check", "assess", "validate"},
-	"shares its evaluation with check or shard next": {"bench", "shard do", "shard show"},
+	"shares its evaluation with check or shard next": {"shard do", "shard show"},
 	"runs until the user ends it":                    {"explore"},
 }
 
@@ -157,7 +158,7 @@ func runChild(t *testing.T, line, name string) (verdict.Code, string) {
 
 // signalWhenBusy sends a signal to this process once it evaluates a model.
 func signalWhenBusy(s os.Signal) {
-	busy, stacks := regexp.MustCompile(`eval\.\(\*loop\)|induction\.|explorer\.CheckSystem.*(?s:.*)\(\*certRun\)`), make([]byte, 1<<20)
+	busy, stacks := regexp.MustCompile(`eval\.\(\*loop\)|induction\.|/between\.|explorer\.CheckSystem.*(?s:.*)\(\*certRun\)`), make([]byte, 1<<20)
 	for !busy.Match(stacks[:runtime.Stack(stacks, true)]) {
 		time.Sleep(5 * time.Millisecond)
 	}
@@ -237,5 +238,13 @@ func TestWideActions(t *testing.T) {
 		if code, out := runChild(t, c.line+" --memory 100MiB", ""); code != c.code || !strings.Contains(out, c.want) {
 			t.Errorf("mc %s: exit code %d, want %d and %q in: %s", c.line, code, c.code, c.want, out)
 		}
+	}
+}
+
+func TestExplorerObeysItsMemoryLimit(t *testing.T) {
+	endlessWorkspace(t)
+	for module, want := range map[string]string{"Wide.tla": "the steps from this state are not listed", "Loading.tla": "raise --memory"} {
+		_, out := runChild(t, "explore --text "+module, "memory")
+		wantText(t, out, want)
 	}
 }

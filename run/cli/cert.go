@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/fileguard"
 	"mc/internal/sourcefs"
 	"mc/model"
@@ -286,11 +287,13 @@ func (c *certDiffCommand) Run(env *environment) error {
 	d := cert.Between(files[0], files[1])
 	d.Notes, d.More = append(d.Notes, notes...), "raise --max-states to compare more states"
 	if most := given(c.MaxStates, defaultPairs); most > 0 && plans[0].Entry != nil && plans[1].Entry != nil {
+		ctx, stop := budget.Start(ctx, budget.Limits{Time: time.Duration(c.Timeout), Memory: uint64(c.Memory)})
+		defer stop()
 		apart, err := plans[0].Entry.Between(ctx, plans[0].Job, plans[1].Entry, plans[1].Job, most)
 		var strangers *registry.Strangers
 		switch {
-		case errors.Is(err, context.Canceled):
-			return exit.Status(verdict.Interrupted)
+		case err != nil && ctx.Err() != nil:
+			return exit.AddHint(budget.Err(ctx))
 		case errors.As(err, &strangers):
 			d.Apartness = "Behaviors were not compared: " + strangers.Error() + "."
 		case err != nil:

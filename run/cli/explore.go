@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,7 +12,9 @@ import (
 	"runtime"
 	"strings"
 
+	"mc/explorer"
 	"mc/internal/bounded"
+	"mc/internal/budget"
 	"mc/internal/sourcefs"
 	"mc/report"
 	"mc/run/cli/internal/exit"
@@ -53,7 +56,10 @@ func (c *exploreCommand) Run(env *environment) error {
 		}
 		return c.write(explore.New(&env.Suite, version()))
 	}
-	e, err := c.engine(env)
+	// The explorer waits for input, so a signal must still end the process.
+	ctx, stop := budget.Start(context.Background(), budget.Limits{Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes), Metered: true})
+	defer stop()
+	e, err := c.engine(ctx, env)
 	switch {
 	case err != nil:
 		return err
@@ -98,13 +104,13 @@ func (c *exploreCommand) contradictions() error {
 }
 
 // engine returns an explorer that opens at the spec, model or trace of the command line.
-func (c *exploreCommand) engine(env *environment) (*explore.Engine, error) {
+func (c *exploreCommand) engine(ctx context.Context, env *environment) (*explore.Engine, error) {
 	req := load.Request{Names: []string{c.What}, Overrides: c.overrides(), Runtime: c.runtime()}
 	if _, isModel := env.Models.Find(c.What); isModel {
 		req.Names, req.Model = nil, c.What
 	}
 	loader := env.loader(req)
-	e := explore.New(&loader.Suite, version())
+	e := explore.New(loader.SuiteWith(ctx), version())
 	e.Workers, e.Memory, e.Command = c.Workers, uint64(c.Memory), shown
 	switch {
 	case c.What == "":
@@ -112,7 +118,7 @@ func (c *exploreCommand) engine(env *environment) (*explore.Engine, error) {
 	case !c.opensTrace():
 		return e, c.openSpec(loader, e)
 	}
-	f, err := loader.Trace(context.Background(), c.What) // Reading a trace file evaluates nothing.
+	f, err := loader.Trace(ctx, c.What)
 	if err == nil {
 		e.Opening, err = e.Trace(f)
 	}

@@ -164,7 +164,11 @@ func (x *prompt) show() error {
 			return err
 		}
 	}
-	if len(choices) == 0 {
+	if failure := x.p.session.Err(); failure != nil { // The actions before the failing one remain available.
+		if err := x.say("     Error: %v\n", failure); err != nil {
+			return err
+		}
+	} else if len(choices) == 0 {
 		return x.say("     No action is enabled in this state.\n")
 	}
 	for i, c := range choices {

@@ -76,7 +76,7 @@ func (c *course) replay(f *traces.File) (core.Path, error) {
 
 // Err returns the error, if any, of evaluating the actions in the present state.
 func (s *Session) Err() error {
-	err := s.c.m.NewStepper(core.Exact).Successors(s.c.path.Last().Ptr(), func(*core.Step) {})
+	err := s.c.expand(s.c.path.Last(), func(*core.Step) {})
 	if failure, ok := errors.AsType[*core.Failure](err); ok {
 		return failure
 	}
@@ -122,9 +122,12 @@ func (c *course) named(all []core.Transition) []string {
 
 // from are the transitions out of a state.
 func (c *course) from(now core.State) (all []core.Transition) {
-	mustExpand(c.m.NewStepper(core.Exact).Successors(now.Ptr(), func(st *core.Step) {
+	mustExpand(c.expand(now, func(st *core.Step) {
 		all = append(all, core.Transition{Action: st.Action, After: c.m.State(st.State)})
 	}))
+	if c.tooWide[now] != nil {
+		return nil
+	}
 	return all
 }
 

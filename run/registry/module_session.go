@@ -4,6 +4,7 @@ package registry
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -35,6 +36,10 @@ func (s *Session) Watch(ctx context.Context, text string, from int) stateview.Wa
 
 // disabled is impossible for a TLA+ specification.
 func (c *course) disabled() (all []Impossible) {
+	enabled := c.next()
+	if c.tooWide[c.path.Last()] != nil {
+		return nil
+	}
 	// Session.Err reports an error. The actions before the failing one still have their reasons.
 	var list []core.Disabled
 	var omitted int
@@ -42,7 +47,6 @@ func (c *course) disabled() (all []Impossible) {
 	if stopped := c.m.Optionally(func() { list, omitted, err = c.m.Source.Disabled(c.path.Last().Ptr()) }); stopped != nil {
 		return []Impossible{{Action: "all actions", Why: "the false conjuncts are omitted, because " + budget.Omission(stopped)}}
 	}
-	enabled := c.next()
 	for i, rule := range c.m.Rules {
 		if rule.Absent {
 			continue
@@ -61,4 +65,17 @@ func (c *course) disabled() (all []Impossible) {
 		all = append(all, Impossible{Action: fmt.Sprint(omitted, " more"), Why: "the list omits the instances with the fewest true conjuncts"})
 	}
 	return all
+}
+
+// expand visits the successors of a state within the budget of an explanation.
+// If they exceed it, expand returns a *core.Failure, and does not try that state again.
+func (c *course) expand(state core.State, visit func(*core.Step)) (err error) {
+	if err := c.tooWide[state]; err != nil {
+		return err
+	}
+	if stopped := c.m.Optionally(func() { err = c.m.NewStepper(core.Exact).Successors(state.Ptr(), visit) }); stopped != nil {
+		err = &core.Failure{Err: errors.New("the steps from this state are not listed, because " + budget.Omission(stopped) + "; use smaller constants")}
+		c.tooWide = map[core.State]error{state: err}
+	}
+	return err
 }

@@ -119,6 +119,8 @@ type course struct {
 	known      []core.Transition
 	knownNames []string
 
+	tooWide map[core.State]error // the latest state whose steps exceeded the budget
+
 	replayed     *traces.File // the latest trace that was opened
 	replayedPath core.Path
 

@@ -3,7 +3,6 @@ package suite
 // This file finds and resolves the specs of TLA+ modules.
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -11,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/explorer"
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
@@ -89,7 +87,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 // load loads the module of a spec within the spec's limits on time and memory.
 func (s *Suite) load(spec *specfile.Spec) (*tla.Spec, error) {
 	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: spec.Set, Check: spec.Check, Print: s.Print, Warn: s.Warn,
-		Memory: cmp.Or(uint64(spec.Limits.Memory), explorer.DefaultMemory().Bytes), NoCompile: s.NoCompile, Runtime: s.Runtime}
+		Memory: uint64(spec.Limits.Memory), NoCompile: s.NoCompile, Runtime: s.Runtime}
 	if s.AdjustModule != nil {
 		s.AdjustModule(&o)
 	}

@@ -121,7 +121,7 @@ func (l *Loader) resolve(ctx context.Context, t *Target) (err error) {
 		s.Limits.Time = cmp.Or(l.Search.Timeout, s.Limits.Time)
 		s.Limits.Memory = cmp.Or(report.Size(l.Search.Memory), s.Limits.Memory)
 	}
-	models, unresolved := l.suiteWith(ctx), t.Spec.Clone()
+	models, unresolved := l.SuiteWith(ctx), t.Spec.Clone()
 	if t.Entry, err = l.resolveSpec(models, t.Spec); err != nil {
 		return err
 	}
@@ -134,8 +134,8 @@ func (l *Loader) resolve(ctx context.Context, t *Target) (err error) {
 	return err
 }
 
-// suiteWith returns a copy of the suite that stops loading a module when ctx ends.
-func (l *Loader) suiteWith(ctx context.Context) *suite.Suite {
+// SuiteWith returns a copy of the suite whose TLA+ specifications load and run under the budget of ctx.
+func (l *Loader) SuiteWith(ctx context.Context) *suite.Suite {
 	s := l.Suite
 	s.AdjustModule = func(o *tla.Options) {
 		o.Context = ctx
