@@ -121,8 +121,7 @@ func (c *testsCommand) Run(env *environment) error {
 		return exit.Search(p.Spec.Name, err)
 	}
 	if err := e.write(ctx, env, generate); errors.Is(err, errKeepEarlier) {
-		fmt.Fprintf(env.err, "mc: %v\n", errKeepEarlier)
-		return exit.Status(verdict.Interrupted)
+		return e.explainKept()
 	} else if err != nil {
 		return err
 	}
@@ -247,14 +246,42 @@ func (e *testExport) writeDirectory(ctx context.Context, generate generator) err
 	return exit.IO(series.Commit())
 }
 
-var errKeepEarlier = errors.New("interrupted; the earlier tests are unchanged")
+var errKeepEarlier = errors.New("the earlier tests are unchanged")
 
-// checkFinished keeps an interrupted run from replacing earlier tests.
+// checkFinished keeps a run that was cut short from replacing earlier tests.
 func (e *testExport) checkFinished(replaces bool) error {
-	if replaces && errors.Is(e.stopped, context.Canceled) {
+	if replaces && e.cutShort() {
 		return errKeepEarlier
 	}
 	return nil
+}
+
+// cutShort reports whether an interrupt, the time limit or the memory limit stopped the run.
+// The limits on states and tests are different, because they select the same tests in every run.
+func (e *testExport) cutShort() bool {
+	return e.stopped != nil && e.stopped != testgen.ErrMaxStates && e.stopped != errMaxTests
+}
+
+// explainKept returns the error of a run that kept the earlier tests.
+func (e *testExport) explainKept() error {
+	if errors.Is(e.stopped, context.Canceled) {
+		return exit.WithCode(fmt.Errorf("interrupted; %v", errKeepEarlier), verdict.Interrupted)
+	}
+	return exit.WithCode(fmt.Errorf("%s: the new tests are incomplete, so %v; raise %s, or choose another output",
+		e.Output, errKeepEarlier, e.limitFlag()), verdict.Inconclusive)
+}
+
+// limitFlag returns the flag of the limit that stopped the run.
+func (e *testExport) limitFlag() string {
+	switch {
+	case e.stopped == testgen.ErrMaxStates:
+		return "--max-states"
+	case e.stopped == errMaxTests:
+		return "--max-tests"
+	case errors.Is(e.stopped, core.ErrMemory):
+		return "--memory"
+	}
+	return "--timeout"
 }
 
 // emit formats each test and passes it to put.
@@ -263,7 +290,9 @@ func (e *testExport) emit(ctx context.Context, generate generator, put func(test
 	var failure error
 	err := generate(func(path *testgen.Behavior) bool {
 		if ctx.Err() != nil || e.MaxTests != nil && e.tests == *e.MaxTests {
-			e.stopped = cmp.Or(ctx.Err(), errMaxTests)
+			if ctx.Err() != nil || !e.cutShort() {
+				e.stopped = cmp.Or(ctx.Err(), errMaxTests)
+			}
 			return false
 		}
 		if test, failure = e.writer.Append(test[:0], e.tests+1, path); failure == nil {
@@ -287,8 +316,7 @@ func (e *testExport) conclude(env *environment, name string) error {
 	case errors.Is(e.stopped, context.Canceled):
 		code, remark = verdict.Interrupted, "The tests are incomplete, because mc was interrupted.\n"
 	case e.stopped != nil:
-		flag := map[error]string{testgen.ErrMaxStates: "--max-states", errMaxTests: "--max-tests", core.ErrMemory: "--memory", context.DeadlineExceeded: "--timeout"}[e.stopped]
-		remark = "The tests are incomplete; raise " + flag + ", or use smaller constants.\n"
+		remark = "The tests are incomplete; raise " + e.limitFlag() + ", or use smaller constants.\n"
 	case e.steps == 0:
 		remark = "No test takes a step, because no action is enabled in its initial state.\n"
 	default:

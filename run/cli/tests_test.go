@@ -128,3 +128,24 @@ func TestTestsDirectoryHasOnlyCurrentTests(t *testing.T) {
 	_, stderr := runLine(t, verdict.Usage, "replay "+files[0])
 	wantText(t, stderr, "exported test")
 }
+
+func TestLimitKeepsEarlierTests(t *testing.T) {
+	workspace(t, map[string]string{
+		"Ring.tla": "---- MODULE Ring ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % N\n====\n",
+		"Ring.cfg": "CONSTANT N = 3\nINIT Init\nNEXT Next\n",
+	})
+	for output, file := range map[string]string{"out/": "out/test-000001.itf.json", "all.jsonl": "all.jsonl"} {
+		command := "tests Ring.tla -o " + output
+		runLine(t, verdict.OK, command)
+		complete := readText(t, file)
+		_, stderr := runLine(t, verdict.Inconclusive, command+" --set N=100000000 --max-states 100000000 --max-tests 1 --memory 8MiB")
+		wantText(t, stderr, "the earlier tests are unchanged; raise --memory")
+		if readText(t, file) != complete {
+			t.Errorf("a run that reached the memory limit replaced %s", file)
+		}
+		runLine(t, verdict.Inconclusive, command+" --max-states 1")
+		if readText(t, file) == complete {
+			t.Errorf("--max-states did not replace %s", file)
+		}
+	}
+}
