@@ -93,6 +93,7 @@ type checkRun struct {
 	checkFlags
 	request    load.Request
 	resumeHint string // if set, replaces the advice on how to continue the search
+	withheld   string // if set, a warning about the flags of a saved run that do not apply
 }
 
 // run loads the specs, checks them and prints the results.

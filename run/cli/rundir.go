@@ -55,6 +55,9 @@ func (c *runShowCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
+	if check.withheld != "" {
+		env.Warn(check.withheld)
+	}
 	check.resultFlags, check.request.Search.Resume = output, true
 	if err := env.protect(check); err != nil {
 		return err
@@ -88,6 +91,11 @@ func (env *environment) parseSavedCommand(saved *load.SavedRun) (*checkRun, erro
 	}
 	check := command.newRun(args)
 	check.request.Saved, check.Quiet = saved, true
+	// The directory may come from someone else, so it grants no permission and names no output.
+	if len(check.Report) > 0 || check.request.Runtime.AllowExec {
+		check.withheld = "mc does not repeat the --report and --allow-exec flags of a saved run. To use them, run: " + suggest.Resume(args)
+	}
+	check.Report, check.Cache, check.request.Runtime.AllowExec = nil, "", false
 	return check, nil
 }
 
