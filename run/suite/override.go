@@ -4,6 +4,7 @@ package suite
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 
 	"mc/run/internal/names"
@@ -51,7 +52,7 @@ func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place fu
 
 // useOwnNames replaces the aliases, former names and settings in spec.Set by constants.
 // The meaning of a setting depends on the variant. If newVariant is not empty, it therefore
-// replaces the spec's variant first, and the settings that it does not have are dropped.
+// replaces the spec's variant first, and the settings that it does not have are dropped with a warning.
 func (s *Suite) useOwnNames(entry registry.Entry, spec *specfile.Spec, newVariant string) error {
 	key := entry.Variants().Key()
 	if newVariant != "" {
@@ -62,6 +63,9 @@ func (s *Suite) useOwnNames(entry registry.Entry, spec *specfile.Spec, newVarian
 	}
 	assignments, err := names.Constants(entry, s.Specs.Data, variantOf(entry, spec), spec.Set)
 	if e, ok := errors.AsType[*names.SettingError](err); ok && newVariant != "" && errors.Is(err, names.ErrLaterRelease) {
+		if s.Warn != nil {
+			s.Warn(fmt.Sprintf("%s: mc ignores %s=%s in release %s, because %v", spec.Name, e.Name, e.Value, newVariant, e.Err))
+		}
 		delete(spec.Set, e.Name)
 		return s.useOwnNames(entry, spec, newVariant)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 
 	"mc/model"
 	"mc/report"
@@ -31,14 +32,18 @@ const Assertion = "assertion"
 
 // resolveControls prepares the controls of a spec, which must be valid but not yet resolved:
 // resolving adds the defaults of the spec's own variant, which a control may replace.
-func (l *Loader) resolveControls(s *suite.Suite, unresolved *specfile.Spec) ([]Control, error) {
+func (l *Loader) resolveControls(s *suite.Suite, t *Target, unresolved *specfile.Spec) ([]Control, error) {
 	// A control must not repeat the spec's output, or replace the files that the spec writes.
 	quiet := *s
 	quiet.Print, quiet.Warn, quiet.Runtime.AllowWrite = nil, nil, false
 	var all []Control
 	var problems specfile.Problems
 	for _, given := range unresolved.Controls {
-		c, err := l.resolveControl(&quiet, unresolved.Clone(), given)
+		var c Control
+		spec, changes, err := l.controlBase(t, unresolved, given)
+		if err == nil {
+			c, err = l.resolveControl(&quiet, spec, given, changes)
+		}
 		found := specfile.ProblemsOf(err)
 		switch {
 		case IsLimit(err), errors.Is(err, context.Canceled):
@@ -54,7 +59,41 @@ func (l *Loader) resolveControls(s *suite.Suite, unresolved *specfile.Spec) ([]C
 	return all, problems.Err()
 }
 
-func (l *Loader) resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control) (c Control, err error) {
+// controlBase returns the spec that a control starts from, and the changes that remain to be made.
+// A setting stands for different constants in different variants. If the control selects
+// a variant, the settings of the spec and of the overrides are therefore converted again.
+func (l *Loader) controlBase(t *Target, unresolved *specfile.Spec, given specfile.Control) (*specfile.Spec, map[string]string, error) {
+	changes := ControlChanges(given)
+	flags, _ := ParseAssignments("", t.Overrides.Set) // The target has accepted them.
+	hasSetting := slices.ContainsFunc(slices.AppendSeq(slices.Collect(maps.Keys(flags)), maps.Keys(t.written.Set)), names.IsSetting)
+	if !hasSetting {
+		return unresolved.Clone(), changes, nil
+	}
+	keys := slices.DeleteFunc(slices.Collect(maps.Keys(changes)), func(name string) bool { return !names.IsVariantKey(t.Entry, name) })
+	if len(keys) != 1 {
+		return unresolved.Clone(), changes, nil
+	}
+	variant := changes[keys[0]]
+	if _, err := t.Entry.Variants().Resolve(variant); err != nil {
+		return unresolved.Clone(), changes, nil // Resolving the control reports the error with its place.
+	}
+	delete(changes, keys[0])
+	spec, o, named := t.written.Clone(), t.Overrides, *l
+	spec.Uncorrected = unresolved.Uncorrected
+	named.Suite.Warn = func(message string) { l.warn("control " + given.Name + " of " + message) }
+	o.Release, o.Set = variant, nil
+	for name, value := range flags {
+		_, err := names.Constants(t.Entry, l.Suite.Specs.Data, variant, map[string]string{name: value})
+		if errors.Is(err, names.ErrLaterRelease) {
+			spec.Set[name] = value // It is dropped with a warning, like a setting of the spec.
+		} else if !names.IsVariantKey(t.Entry, name) {
+			o.Set = append(o.Set, name+"="+value)
+		}
+	}
+	return spec, changes, named.apply(o, spec)
+}
+
+func (l *Loader) resolveControl(s *suite.Suite, spec *specfile.Spec, given specfile.Control, changes map[string]string) (c Control, err error) {
 	c = Control{Name: given.Name, Spec: spec}
 	path, variantKey := "controls."+given.Name, ""
 	entry, ok := s.Models.Find(spec.Model)
@@ -73,7 +112,7 @@ func (l *Loader) resolveControl(s *suite.Suite, spec *specfile.Spec, given specf
 		}
 		return spec.Complain(path+"."+name, "").Place.String()
 	}
-	if err := s.Override(spec, ControlChanges(given), place); err != nil {
+	if err := s.Override(spec, changes, place); err != nil {
 		if e, ok := errors.AsType[*names.SettingError](err); ok {
 			err = spec.Complain(path+".set."+e.Name, "%v", e)
 		}

@@ -135,7 +135,7 @@ func (l *Loader) specOfRelease() (*specfile.Spec, error) {
 }
 
 func (l *Loader) newTarget(spec *specfile.Spec, o Overrides) (Target, error) {
-	t := Target{Spec: spec, Origin: OriginOf(l.Suite.Specs, spec), Overrides: o}
+	t := Target{Spec: spec, Origin: OriginOf(l.Suite.Specs, spec), Overrides: o, written: spec.Clone()}
 	return t, l.apply(o, spec)
 }
 

@@ -128,7 +128,7 @@ func (l *Loader) resolve(ctx context.Context, t *Target) (err error) {
 	t.Job = l.job(t)
 	if l.WithControls && len(t.Spec.Controls) > 0 {
 		if t.SkipControls = reasonToSkipControls(t); t.SkipControls == "" {
-			t.Controls, err = l.resolveControls(models, unresolved)
+			t.Controls, err = l.resolveControls(models, t, unresolved)
 		}
 	}
 	return err

@@ -78,6 +78,8 @@ type Target struct {
 
 	Controls     []Control
 	SkipControls string // if set, the reason why the spec's controls do not apply
+
+	written *specfile.Spec // Spec before the overrides, with its settings not yet converted to constants
 }
 
 // Selection is the result of a request.

@@ -1,6 +1,7 @@
 package names_test
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"os"
@@ -12,8 +13,8 @@ import (
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
 	"mc/run/cli"
-	"mc/run/internal/check"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/load"
 	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -62,14 +63,13 @@ func resolve(text string, flags map[string]string) (*specfile.Spec, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = shipped.Override(spec, flags, func(name string) string { return name })
+	req := load.Request{WithControls: true}
+	for name, value := range flags {
+		req.Set = append(req.Set, name+"="+value)
+	}
+	target, err := load.New(load.Host{Suite: shipped, Notify: func(string) {}}, req).Spec(context.Background(), spec)
 	if err == nil && spec.Controls != nil {
-		_, err = check.ResolveControls(&shipped, spec, func(s *suite.Suite, control *specfile.Spec) (registry.Entry, error) {
-			spec = control
-			return s.Resolve(control)
-		})
-	} else if err == nil {
-		_, err = shipped.Resolve(spec)
+		spec = target.Controls[0].Spec
 	}
 	return spec, err
 }
@@ -195,12 +195,32 @@ func TestOverridesOfSettings(t *testing.T) {
 		{"release: 4.0.1\nset: {" + elr + ": 1}", "records=1", "kafka_version=4.0.1"},
 		{"release: 4.1\nset: {" + elr + ": 1}", "release=4.0", "elr=on"},
 		{"release: 4.1\nset: {" + elr + ": 1}", "release=3.9", "elr=off"},
+		{"release: 4.1\nset: {" + elr + ": 1}\ncontrols: {c: {release: 4.0}}", "records=1", "elr=on"},
+		{"release: 4.1\ncontrols: {c: {release: 4.0}}", elr + "=1", "elr=on"},
+		{"release: 4.1\ncontrols: {c: {release: 3.9}}", elr + "=1", "elr=off"},
+		{"release: 4.0\nset: {" + elr + ": 0}\ncontrols: {c: {release: 4.1}}", "records=1", "elr=off"},
+		{"set: {replication.factor: 2}\ncontrols: {c: {release: 2.1}}", "replicas=4", "replicas=4"},
+		{"set: {replication.factor: 2}\ncontrols: {c: {release: 2.1}}", "release=3.7", "generation=2.1"},
 	} {
 		name, value, _ := strings.Cut(test.flag, "=")
 		spec := must(resolve(test.spec, map[string]string{name: value}))
 		name, value, _ = strings.Cut(test.want, "=")
 		if got := must(registry.Values(entry, spec.Constants()))[name]; got != value {
 			t.Errorf("%q with %s: %s=%s, want %s", test.spec, test.flag, name, got, value)
+		}
+	}
+}
+
+func TestDroppedSettingWarns(t *testing.T) {
+	const spec = head + "release: 4.1\nset: {eligible.leader.replicas.version: 1}\n"
+	for _, args := range [][]string{
+		{writeSpec(t, spec), "--release", "3.9"},
+		{writeSpec(t, spec), "--set", "release=3.9"},
+		{writeSpec(t, spec+"controls: {c: {release: 3.9}}")},
+	} {
+		got := mc(t, 3, append([]string{"check", "--max-states", "1"}, args...)...)
+		if strings.Count(got, "ignores eligible.leader.replicas.version=1 in release 3.9") != 1 {
+			t.Errorf("%q: want one warning:\n%s", args, got)
 		}
 	}
 }
