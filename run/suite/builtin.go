@@ -1,17 +1,16 @@
 package suite
 
 import (
-	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
 	"mc/model"
+	"mc/run/internal/names"
 )
 
 // useBuiltinFiles lets a saved copy of a built-in spec run in any directory. If the module or
@@ -81,29 +80,16 @@ func (r *resolver) useEarlierRelease() {
 	}
 }
 
-// A defaultHint explains why the default configuration of a built-in module omits a property.
-// The hints for M.tla are in the built-in file M.hints.json.
-type defaultHint struct {
-	Property string
-	Constant string // The hint does not apply if the user sets this constant.
-	Text     string
-}
-
 // warnAboutDefaults prints the hints for the properties that the user checks or expects.
 func (r *resolver) warnAboutDefaults() {
 	spec := r.spec
-	if !builtin.Is(spec.Model) || spec.Config != "" || r.suite.Warn == nil {
+	if spec.Config != "" || r.suite.Warn == nil {
 		return
 	}
-	var hints []defaultHint
-	data, err := bounded.ReadFile(trimExtension(spec.Model)+".hints.json", bounded.MiB)
-	if err != nil || json.Unmarshal(data, &hints) != nil {
-		return
-	}
-	for _, hint := range hints {
+	for _, hint := range names.Hints(spec.Model) {
 		_, isSet := spec.Set[hint.Constant]
 		expected, isExpected := spec.Expect[hint.Property]
-		if !isSet && (isExpected && expected.Verdict != model.Violated || !isExpected && slices.Contains(spec.Check, hint.Property)) {
+		if hint.Text != "" && !isSet && (isExpected && expected.Verdict != model.Violated || !isExpected && slices.Contains(spec.Check, hint.Property)) {
 			r.suite.Warn(hint.Text)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
+	"mc/run/internal/names"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -40,6 +41,9 @@ func moduleOfConfig(config string) (*specfile.Spec, error) {
 func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	r := &resolver{suite: s, spec: spec, problems: spec.Adopt("")}
 	r.useBuiltinFiles()
+	for i, name := range spec.Check {
+		spec.Check[i] = names.Definition(spec.Model, name)
+	}
 	r.useEarlierRelease()
 	r.warnAboutDefaults()
 	if r.refuseGoFeatures(); len(r.problems) > 0 {

@@ -12,17 +12,34 @@ import (
 // Properties returns the properties that name refers to, or nil if there are none.
 // Several properties may check one guarantee; the main one comes first.
 func Properties(modelName string, v *registry.Vocabulary, name string) (found []registry.Property) {
-	if p, ok := v.Property(name); ok {
+	if p, ok := v.Property(Definition(modelName, name)); ok {
 		return []registry.Property{p}
 	}
-	words := significantWords(name)
-	matches := func(phrase string) bool { return slices.Equal(significantWords(phrase), words) }
 	for _, p := range v.Properties {
-		if slices.ContainsFunc(wording.Guarantees(modelName, p.Name), matches) {
+		if isGuarantee(name, modelName, p.Name) {
 			found = append(found, p)
 		}
 	}
 	return found
+}
+
+// Definition returns the definition that states the named guarantee in a built-in TLA+ module.
+// It returns any other name unchanged.
+func Definition(module, name string) string {
+	for _, hint := range Hints(module) {
+		if isGuarantee(name, hint.Guarantee.Model, hint.Guarantee.Property) {
+			return hint.Property
+		}
+	}
+	return name
+}
+
+// isGuarantee reports whether name is an English name of the guarantee that a property checks.
+func isGuarantee(name, modelName, property string) bool {
+	words := significantWords(name)
+	return slices.ContainsFunc(wording.Guarantees(modelName, property), func(phrase string) bool {
+		return slices.Equal(significantWords(phrase), words)
+	})
 }
 
 // PropertyNames returns the names to suggest in place of an unknown one.
