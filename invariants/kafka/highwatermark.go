@@ -34,6 +34,32 @@ func (c *catalogue) hwFamily() {
 	c.always("strong-isr", []string{"K03f"}, "KIP-320",
 		"Every running replica in the controller's ISR must have the same records as the leader, up to the leader's high watermark. This property also applies to a replaced leader that still acts as leader.", c.strongIsr)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && !c.p.UncleanPossible())
+	c.always("every-hw-within-isr", nil, "KIP-101",
+		"No broker's high watermark may exceed the LEO of any replica in the controller's ISR, running or stopped. "+
+			"A power failure violates this property in every version.",
+		func(s *State) error { return c.everyHWWithinIsr(s, true) })
+	c.promisedIf(false)
+	c.always("every-hw-within-running-isr", nil, "KIP-101, KIP-966",
+		"No broker's high watermark may exceed the LEO of any running replica in the controller's ISR.",
+		func(s *State) error { return c.everyHWWithinIsr(s, false) })
+	c.promisedIf(false)
+}
+
+// everyHWWithinIsr is HwWithinIsr of the TLA+ module, or HwWithinRunningIsr if it skips stopped members.
+func (c *catalogue) everyHWWithinIsr(s *State, includeStopped bool) error {
+	highest := 0
+	for b := range c.p.Brokers {
+		if s.Brokers[b].HW > s.Brokers[highest].HW {
+			highest = b
+		}
+	}
+	hw := s.Brokers[highest].HW
+	for f := range c.p.Brokers {
+		if b := &s.Brokers[f]; b.Log.End < hw && s.Controller.Isr.Has(f) && (includeStopped || !b.Down()) {
+			return wrong("%s is %d, but %s has LEO %d and is in the ISR", hwOf(highest), hw, name(f), b.Log.End)
+		}
+	}
+	return nil
 }
 
 func controllerIsr(s *State, _ int) kafka.Set { return s.Controller.Isr }

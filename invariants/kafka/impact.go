@@ -42,6 +42,9 @@ var impacts = map[string]string{
 	"hw-within-local-isr":      inside,
 	"strong-isr":               inside,
 
+	"every-hw-within-isr":         inside,
+	"every-hw-within-running-isr": inside,
+
 	"hw-within-recorded":         inside,
 	"leader-hw-monotone":         inside,
 	"leader-hw-behind-committed": inside,

@@ -14,6 +14,7 @@ import (
 	"mc/run/cli/outfile"
 	"mc/run/internal/check"
 	"mc/run/internal/load"
+	"mc/run/internal/modes"
 	"mc/run/suite"
 )
 
@@ -22,6 +23,8 @@ type checkCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
+	Mode string `placeholder:"MODE" help:"Check the guarantees of a mode, without a spec. ${modes}." generic:"-"`
+	parameterFlags
 	overrideFlags
 
 	Workers   int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
@@ -30,7 +33,7 @@ type checkCommand struct {
 	MaxStates uint64      `placeholder:"N" help:"Stop once the search has found more than N distinct states. mc then reports how many steps deep it searched completely."`
 	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. Built-in specs have a default limit on the number of states, which this flag removes."`
 	Continue  bool        `help:"Keep searching after a violation, and count all states or steps that violate each property."`
-	Coverage  bool        `help:"Report how often each action was possible, how often it ran, and how often a fault limit blocked it. For each property with a precondition, also report how often the precondition was true. For a TLA+ module, also count each conjunct of each action."`
+	Coverage  bool        `help:"Report how often each action was possible, how often it ran, and how often a bound blocked it. For each property with a precondition, also report how often the precondition was true. For a TLA+ module, also count each conjunct of each action."`
 	Digests   bool        `help:"Compute one checksum per search depth, for comparing two searches. Add -v or --json to print the checksums."`
 	Minimize  bool        `help:"If several counterexamples are equally short, show the one with the fewest brokers and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
 	Search    string      `placeholder:"ORDER" help:"Search order: ${searches}."`
@@ -53,7 +56,7 @@ type checkFlags struct {
 
 	Jobs         int        `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
 	Shard        form.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
-	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. A change to any Go file makes mc check all specs."`
+	ChangedSince string     `placeholder:"REV" help:"Check only the specs changed since this Git revision. A change to Go code other than tests selects all specs."`
 
 	cacheFlags
 	variablesFlag
@@ -84,6 +87,9 @@ func (c *checkCommand) newRun(args []string) *checkRun {
 		Continue: c.Continue, Coverage: c.Coverage, Sums: c.Digests,
 		Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval), Keep: true}
 	req.Runtime, req.NoCompile = c.runtime(c.Seed, c.NoDeadlock), c.NoCompile
+	if values := c.values(); c.Mode != "" || len(values) > 0 {
+		req.Question = &modes.Question{Mode: c.Mode, Release: c.Release, Values: values}
+	}
 	req.Minimize, req.Args = c.Minimize, args
 	return &checkRun{checkFlags: c.checkFlags, request: req}
 }

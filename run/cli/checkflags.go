@@ -23,6 +23,9 @@ func (c *checkRun) validate(env *environment) error {
 		env.Warn("--checkpoint has no effect because --store " + o.Store + " does not support checkpoints")
 		o.Checkpoint = 0
 	}
+	if selectsNothing(c.request) && env.modes() != nil {
+		return usage("%w, or start with one of these:%s", validateRequest("check", c.request), suggest.Start(env.modes()))
+	}
 	return cmp.Or(validateRequest("check", c.request), cireport.Validate(c.Report, c.JSON), c.validateCache())
 }
 
@@ -32,6 +35,9 @@ func (c *checkRun) validateTargets(ctx context.Context, env *environment, target
 	for _, t := range targets {
 		if err := load.RequireGoModel(t.Spec, "--widen", "raise their constants with --set"); err != nil && c.Widen {
 			return err
+		}
+		if t.Scenario != nil && c.Widen {
+			return usage("--widen needs a spec; write one with mc init, or allow more faults")
 		}
 		if t.Spec.Script() != nil {
 			scripts++

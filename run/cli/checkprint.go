@@ -13,6 +13,7 @@ import (
 	"mc/run/cli/internal/suggest"
 	"mc/run/cli/progress"
 	"mc/run/internal/check"
+	"mc/run/internal/compare"
 	"mc/run/internal/load"
 	"mc/term"
 )
@@ -128,6 +129,14 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 	switch {
 	case p.JSON:
 		return r.JSON(p.env.out)
+	case target != nil && p.showsGuarantees(target):
+		r.Again = p.suggestions(*target).Repeat(r)
+		cell := &compare.Cell{Scenario: target.Scenario, Report: r}
+		text, err := cell.Text(style)
+		if err == nil {
+			_, err = fmt.Fprint(out, text, suggest.AfterModes(compare.Table{{cell}}))
+		}
+		return err
 	case target != nil && len(p.batch.Requests) == 1:
 		r.Again = p.suggestions(*target).Repeat(r)
 		shown := *r
@@ -147,6 +156,13 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 		return r.Line(out, style, 0)
 	}
 	return r.Line(out, style, p.nameWidth)
+}
+
+// showsGuarantees reports whether the short result of a scenario covers everything that the flags ask for.
+func (p *checkPrinter) showsGuarantees(t *load.Target) bool {
+	o, search := t.Overrides, p.request.Search
+	o.Release = ""
+	return t.Scenario != nil && !o.ChangesCheck() && !o.Deadlock && len(o.Expect) == 0 && !p.Verbose && !p.Full && !search.Coverage && !search.Continue
 }
 
 // finish prints the summary of a check that ended without an error, and writes the CI reports in

@@ -71,7 +71,7 @@ func validateRequest(purpose string, req load.Request) error {
 	switch {
 	case req.Model != "" && len(req.Names) > 0:
 		return usage("cannot use both --model and the spec %s; remove one of them", req.Names[0])
-	case req.Model == "" && len(req.Names) == 0 && req.Release == "":
+	case selectsNothing(req):
 		return usage("nothing to %s; name a spec (mc list specs) or a model (--model, mc list models)", purpose)
 	case req.Symmetry != "" && req.Symmetry != "on" && req.Symmetry != "off":
 		return usage("--symmetry must be on or off, got %q", req.Symmetry)
@@ -86,6 +86,10 @@ func validateRequest(purpose string, req load.Request) error {
 		return usage("--check none checks no properties, so --expect %s cannot be met; remove one of them", req.Expect[0])
 	}
 	return exit.Options(req.Search)
+}
+
+func selectsNothing(req load.Request) bool {
+	return req.Model == "" && len(req.Names) == 0 && req.Release == "" && req.Question == nil
 }
 
 // compileFlag turns off the compiler of TLA+ specifications.

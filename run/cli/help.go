@@ -105,8 +105,8 @@ func (p *helpPage) overview(root *kong.Node, text helpText) {
 		}
 	}
 	for _, group := range []struct{ heading, names string }{
-		{"Model checking", "check simulate prove tests eval tlc translate list"},
-		{"Counterexamples", "show replay explore graph"},
+		{"Everyday commands", "compare check replay explore init"},
+		{"Model checking", "show graph simulate prove tests eval tlc translate list"},
 		{text.Heading, "assess why explain matrix validate learn"},
 		{"Advanced", "run shard cert bench"},
 		{"Other", "completion man licenses"},
@@ -166,7 +166,11 @@ func (p *helpPage) groupedFlags(all []*kong.Flag) {
 		p.flags("Flags", rest)
 		return
 	}
-	for _, group := range flagGroups {
+	groups := flagGroups
+	if names := parameterNames(rest); names != "" {
+		groups = slices.Concat([]flagGroup{{"Everyday flags", "mode release" + names + " output"}}, groups)
+	}
+	for _, group := range groups {
 		var members []*kong.Flag
 		for name := range strings.FieldsSeq(group.names) {
 			if i := slices.IndexFunc(rest, func(f *kong.Flag) bool { return f.Name == name }); i >= 0 {
@@ -177,6 +181,16 @@ func (p *helpPage) groupedFlags(all []*kong.Flag) {
 		p.flags(group.heading, members)
 	}
 	p.flags("Other flags", rest)
+}
+
+// parameterNames lists the flags that the modes supply, each after a space.
+func parameterNames(flags []*kong.Flag) (names string) {
+	for _, f := range flags {
+		if f.Tag.Has("parameter") {
+			names += " " + f.Name
+		}
+	}
+	return names
 }
 
 func (p *helpPage) flags(heading string, flags []*kong.Flag) {

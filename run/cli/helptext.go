@@ -65,6 +65,8 @@ func (env *environment) adaptHelp(root *kong.Node) {
 		case "assess":
 			_, err := assess.Read(&env.Suite)
 			command.Hidden = err != nil
+		case "compare", "init":
+			command.Hidden = env.modes() == nil
 		case "learn":
 			book, err := lesson.Open(&env.Suite)
 			command.Hidden = err != nil || len(book.Lessons) == 0
@@ -122,8 +124,10 @@ var genericExamples = map[string][]example{
 	"man":         {{"mc man", "Print the man page in roff format"}},
 }
 
+type flagGroup struct{ heading, names string }
+
 // flagGroups sorts long lists of flags under headings. Unlisted flags go under "Other flags".
-var flagGroups = []struct{ heading, names string }{
+var flagGroups = []flagGroup{
 	{"Selection", "topic partition since until"},
 	{"Model", "model config library release controller as set without replication-factor survive compare columns"},
 	{"Properties", "invariant check deadlock no-deadlock never goal expect fairness strict fail-on"},
@@ -148,6 +152,7 @@ var checkExits = map[verdict.Code]string{
 // commandExits adds to exitLabels, by command.
 var commandExits = map[string]map[verdict.Code]string{
 	"check": checkExits, "run show": checkExits, "shard show": checkExits,
+	"compare":     {verdict.OK: "every cell has a verdict, whether it holds or fails", verdict.Inconclusive: "a search stopped at a limit", verdict.Interrupted: "interrupted"},
 	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Inconclusive: "no walk took a step, or another inconclusive result", verdict.Safety: "violation"},
 	"prove":       {verdict.OK: "proved", verdict.Inconclusive: "stopped at a limit, no initial state, a requested property that is not an invariant, or a partial result (with --strict)", verdict.Assumption: "false assumption", verdict.Safety: "an obligation fails", verdict.Interrupted: "interrupted", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration, or an unsupported construct"},
 	"tests":       {verdict.OK: "all tests written", verdict.Inconclusive: "stopped at a limit, or no test takes a step", verdict.Fault: "error in the model", verdict.Interrupted: "interrupted", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration"},

@@ -19,6 +19,8 @@ import (
 // commands is the grammar of the command line. The parser fills in one command and calls its Run method.
 type commands struct {
 	Check     checkCommand     `cmd:"" help:"Check invariants and liveness properties."`
+	Compare   compareCommand   `cmd:"" help:"Show which faults each mode of the protocol survives."`
+	Init      initCommand      `cmd:"" help:"Write a spec and a GitHub workflow that checks it."`
 	Simulate  simulateCommand  `cmd:"" help:"Look for violations in random executions instead of checking every state."`
 	Prove     proveCommand     `cmd:"" help:"Prove invariants of a TLA+ module for executions of any length."`
 	Tests     testsCommand     `cmd:"" help:"Write behaviors of a model as tests for an implementation."`
@@ -142,7 +144,7 @@ func omitOtherCommands(args []string) kong.Option {
 
 // parser returns a parser that reads args into c.
 func (env *environment) parser(c *commands, args []string) *kong.Kong {
-	return kong.Must(c, kong.Name(program.Name()), kong.Bind(env), helpVariables(), kong.Writers(env.out, env.err), omitOtherCommands(args),
+	return kong.Must(c, kong.Name(program.Name()), kong.Bind(env), helpVariables(), env.declareModeFlags(c), kong.Writers(env.out, env.err), omitOtherCommands(args),
 		kong.Exit(func(code int) { panic(exit.Status(code)) }),
 		kong.PostBuild(acceptAutoWorkers), kong.Help(env.printHelp))
 }

@@ -4,19 +4,26 @@ summary: A model checker for Kafka partition replication, and for TLA+ and PlusC
 heading: Kafka
 examples:
   mc:
-    - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
-    - {run: mc assess --release 3.9, does: List the risks of running Kafka 3.9}
+    - {run: mc compare, does: "Compare the legacy, epoch and elr modes"}
+    - {run: mc check --mode legacy -o trace.json, does: Find the data loss that KIP-101 fixed}
+    - {run: mc replay trace.json --as epoch, does: Run the same steps with leader epochs}
     - {run: mc check Spec.tla, does: Check a TLA+ or PlusCal module}
+  compare:
+    - {run: mc compare, does: Check each mode against crashes and power failures}
+    - {run: mc compare --replicas 2 -o traces, does: Use two replicas and save the counterexamples}
+  init:
+    - {run: mc init --mode epoch, does: Check epoch mode with one crash in CI}
   check:
-    - {run: mc check kip-101-data-loss, does: Find the bug that KIP-101 fixed}
-    - {run: mc check kip-101-data-loss --release 3.9, does: Run the same check on Kafka 3.9}
+    - {run: mc check --mode legacy -o trace.json, does: Find and save the KIP-101 data loss}
+    - {run: mc check --release 3.9 --power-failures 1, does: Check a release against a fault}
+    - {run: mc check kip-101-data-loss, does: Check a built-in spec}
     - {run: mc check kip-101-data-loss --set min.insync.replicas=1, does: Change a Kafka setting}
     - {run: "mc check kip-101-data-loss --never 'hw(f) falls'", does: Fail if any follower f lowers its HW}
     - {run: mc check Spec.tla, does: Check a TLA+ module with its Spec.cfg}
   simulate:
     - {run: mc simulate kip-101-data-loss --walks 1000, does: Run 1000 random walks}
   prove:
-    - {run: mc prove KafkaReplication, does: Prove that Kafka keeps committed records}
+    - {run: mc prove KafkaReplication, does: Prove the invariants of the Kafka module}
     - {run: mc prove SPEC --invariant NAME, does: Check your own inductive invariant}
   tests:
     - {run: mc tests SPEC -o tests/, does: Write tests that take every transition}

@@ -65,7 +65,7 @@ func (t *twin) tellsLogStart() bool           { return t.keepsLogStart() && t.on
 func (t *twin) keepsStartOnDisk() bool        { return t.tellsLogStart() && t.keepsCheckpoint() }
 func (t *twin) asksForRange() bool            { return t.keepsLogStart() || t.is("range_questions", "in-steps") }
 func (t *twin) derived() bool                 { return t.is("epoch_cache", "derived") }
-func (t *twin) keepsCache() bool              { return !t.derived() && !t.is("truncation", "high-watermark") }
+func (t *twin) keepsCache() bool              { return !t.derived() && !t.truncatesToHW() }
 func (t *twin) registersAcks(how string) bool { return t.is("track_acks", how) }
 
 func (t *twin) keepsRecoveryPoint() bool {
@@ -121,4 +121,8 @@ func (t *twin) spend(s *state, key string) bool {
 	}
 	*used++
 	return true
+}
+
+func (t *twin) truncatesToHW() bool {
+	return t.is("truncation", "high-watermark") || t.is("truncation", "fenced-high-watermark")
 }

@@ -189,7 +189,7 @@ func (t *twin) becomeFollower(s *state, f int, n news) {
 		b.fellows[o] = fellow{end: none, leaderEnd: none}
 	}
 	b.role, b.leader, b.epoch = follower, n.leader, n.epoch
-	if sameLeader && !t.on("truncate_every_epoch_bump") && !t.is("truncation", "high-watermark") {
+	if sameLeader && !t.on("truncate_every_epoch_bump") && !t.truncatesToHW() {
 		return
 	}
 	b.mustAsk, b.failed, b.unnamed = false, false, false
@@ -199,7 +199,7 @@ func (t *twin) becomeFollower(s *state, f int, n news) {
 	case t.byController() && s.ctl.stopping.has(f) && !n.isr.has(f): // nobody fetches, nobody cuts
 	case t.on("truncation_of_removed_kills_thread") && t.cacheOf(b).latest() == none:
 		b.answer = answer{kind: hwCut, epoch: none, from: b.leader}
-	case t.is("truncation", "high-watermark"), t.cacheOf(b).latest() == none:
+	case t.truncatesToHW(), t.cacheOf(b).latest() == none:
 		b.answer = answer{}
 		t.cutAtHW(b)
 	case !t.onFetch():

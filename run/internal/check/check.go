@@ -159,6 +159,9 @@ func (c *Checker) search(ctx context.Context, q Request) (*report.Outcome, error
 // diagnose names the fix of each counterexample. Reading the fixes of the known scenarios
 // takes time, so they are candidates only if the spec does not announce the result.
 func (c *Checker) diagnose(ctx context.Context, q Request, out *report.Outcome, unexpected bool) error {
+	if s := q.Scenario; s != nil && s.Mode != nil && !q.Modified {
+		return diagnoseMode(ctx, q, out)
+	}
 	// Bugs list their specs by current name, and the traces have the name that the user gave.
 	for _, p := range out.Properties {
 		if f := p.Trace; f != nil && slices.Contains(q.Spec.Formerly, f.Spec.Name) {

@@ -34,7 +34,7 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 			reported = append(reported, p.Known[0].Specs...)
 		}
 	}
-	if properties == nil && !r.Grouped() || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || c.unmodifiedBuiltin(q) {
+	if properties == nil && !r.Grouped() || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || q.Scenario != nil || c.unmodifiedBuiltin(q) {
 		return nil
 	}
 	record, err := c.record()
@@ -71,7 +71,7 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 				Description: v.Description(), Command: q.Commands.Recorded(inRequestedRelease(q, v.Story)), Unconfirmed: v.Unconfirmed})
 		}
 	}
-	return nil
+	return c.noteSmallBounds(ctx, q, r)
 }
 
 // inRequestedRelease names the release of a search as the user named it.

@@ -184,7 +184,7 @@ func (r Rules) target(models registry.Models, own registry.Entry, f *traces.File
 	}
 	if as != "" {
 		var err error
-		if v, err = models.As(own, as, f.Constants); err != nil {
+		if v, err = variantFor(models, own, f, as); err != nil {
 			return nil, nil, err
 		}
 	}
@@ -202,6 +202,10 @@ func (r Rules) target(models registry.Models, own registry.Entry, f *traces.File
 // names of the two sets of rules: their variants, or, where only constants
 // differ, the values of these.
 func (r Rules) names(own registry.Entry, f *traces.File) [2]string {
+	if _, from, to := modeChange(own, f, r.As); from != nil {
+		r.As = to.Name + " mode"
+		return [2]string{from.Name + " mode", r.String()}
+	}
 	name, ok := registry.Present(own, f.Constants)
 	if !ok {
 		name = path.Base(f.Model)

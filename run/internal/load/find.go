@@ -12,6 +12,7 @@ import (
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
 	"mc/run/internal/filetree"
+	"mc/run/internal/modes"
 	"mc/run/specfile"
 	"mc/run/suite"
 )
@@ -20,7 +21,11 @@ import (
 // have no Entry or Job. If some spec files are invalid, Find returns the others with the error.
 func (l *Loader) Find() (*Selection, error) {
 	found := &foundSpecs{overrides: l.Overrides}
-	err := l.read(found)
+	read := l.read
+	if l.Question != nil {
+		read = l.readQuestion
+	}
+	err := read(found)
 	if err == nil && len(found.problems) == 0 && l.Select != nil {
 		found.specs, err = l.Select(found.specs)
 	}
@@ -33,6 +38,7 @@ func (l *Loader) Find() (*Selection, error) {
 		if err != nil {
 			return nil, err
 		}
+		t.Scenario = found.scenario
 		selection.Targets = append(selection.Targets, t)
 	}
 	return selection, found.problems.Err()
@@ -42,6 +48,7 @@ type foundSpecs struct {
 	specs     []*specfile.Spec
 	problems  specfile.Problems // of the invalid spec files
 	unmatched []string
+	scenario  *modes.Scenario
 	overrides Overrides // those of the request, and a protocol version that was given as a name
 }
 
@@ -84,6 +91,7 @@ func (l *Loader) readName(found *foundSpecs, name string) (err error) {
 		return nil
 	}
 	model, assignment, isVersion := l.ProtocolVersion(name)
+	catalog, _, _ := l.Modes() // Most programs have none.
 	_, isModel := l.Suite.Models.Find(name)
 	switch problems := specfile.ProblemsOf(err); {
 	case isVersion && len(l.Names) == 1:
@@ -91,6 +99,8 @@ func (l *Loader) readName(found *foundSpecs, name string) (err error) {
 		found.overrides.Set = slices.Concat([]string{assignment}, l.Set)
 	case isVersion:
 		return fmt.Errorf("%s is a protocol version, not a spec; check it separately, or apply it to a spec with %s", name, l.Option("set", assignment))
+	case catalog.Mode(name) != nil && filetree.Existing(name) == "":
+		return fmt.Errorf("%q is a mode, not a spec; run mc check %s", name, l.Option("mode", name))
 	case isModel:
 		return fmt.Errorf("%q is a model, not a spec; run mc check %s", name, l.Option("model", name))
 	case problems != nil:

@@ -3,6 +3,7 @@ package load
 import (
 	"mc/explorer"
 	"mc/model/tla"
+	"mc/run/internal/modes"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -29,6 +30,9 @@ type Request struct {
 	// a model to use without a spec. If both are empty, Overrides.Release selects the model.
 	Names []string
 	Model string
+
+	// Question, if set, selects a mode or its parameters. It needs no Names or Model.
+	Question *modes.Question
 
 	Overrides
 
@@ -72,6 +76,8 @@ type Target struct {
 	Spec  *specfile.Spec
 	Entry registry.Entry // the model
 	Job   registry.Job   // the constants and the options of the search
+
+	Scenario *modes.Scenario // set if Spec was built from a question
 
 	Origin    Origin
 	Overrides Overrides // as applied to Spec

@@ -88,7 +88,7 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, as string) (*t
 	if err != nil {
 		return nil, err
 	}
-	if version, err := own.Variants().Resolve(as); err == nil && version.Said != "" {
+	if version, err := own.Variants().Resolve(as); err == nil && version.Said != "" && !diagnose.ChangesMode(own, f, as) {
 		l.Notifyf("%s: %s", as, version.Said)
 	}
 	change := diagnose.Rules{As: as}

@@ -22,12 +22,14 @@ var Switches = declare(model.OfVariant, []Entry{
 			"own high watermark. With `epoch-offset`, the follower truncates to the end offset in the OffsetsForLeaderEpoch " +
 			"response. With `epoch-pair`, the follower uses OffsetsForLeaderEpoch to find the last epoch that its log shares " +
 			"with the leader's log. If the shared epoch ends at different offsets in the two logs, the follower truncates to " +
-			"the lower offset. With `on-fetch`, the Fetch response tells the follower where the logs diverge.",
-		Field: choice(func(p *config) *protocol.Truncation { return &p.Truncation },
-			"high-watermark", "epoch-offset", "epoch-pair", "on-fetch"),
+			"the lower offset. With `on-fetch`, the Fetch response tells the follower where the logs diverge. " +
+			"`fenced-high-watermark` is `high-watermark`, except that `fence_fetch` still applies; no release has this combination.",
+		Field:   choiceFunc(setTruncation, "high-watermark", "epoch-offset", "epoch-pair", "on-fetch", "fenced-high-watermark"),
+		Spelled: map[string]string{"epoch": "on-fetch", "legacy": "fenced-high-watermark"},
 		Default: "high-watermark epoch-offset epoch-pair epoch-pair on-fetch on-fetch on-fetch",
 		Values: map[string]Phrases{
-			"high-watermark": {Behavior: "a follower truncates its log to its own high watermark"},
+			"high-watermark":        {Behavior: "a follower truncates its log to its own high watermark"},
+			"fenced-high-watermark": {Behavior: "a follower truncates its log to its own high watermark"},
 			"epoch-offset": {
 				Behavior: "a follower truncates its log to the offset that the leader returns for OffsetsForLeaderEpoch",
 				Fix:      "a follower must use an OffsetsForLeaderEpoch request to find where to truncate its log",
@@ -62,7 +64,7 @@ var Switches = declare(model.OfVariant, []Entry{
 		Doc:     "The leader rejects Fetch requests whose leader epoch differs from its own.",
 		Field:   onOff(func(p *config) *bool { return &p.FenceFetch }),
 		Default: "-- off off on on on on",
-		OnlyIf:  withLeaderEpochs,
+		OnlyIf:  withLeaderEpochs + "|fenced-high-watermark",
 		Values: map[string]Phrases{
 			"on": {
 				Behavior: "the leader rejects Fetch requests from a follower in a different leader epoch",
@@ -1950,3 +1952,10 @@ var Switches = declare(model.OfVariant, []Entry{
 		},
 	},
 })
+
+// setTruncation selects the truncation rule. The last choice has the rule of the first.
+func setTruncation(p *config, v int) {
+	if p.Truncation = protocol.Truncation(v); p.Truncation > protocol.TruncateOnFetch {
+		p.Truncation = protocol.TruncateToHighWatermark
+	}
+}

@@ -46,6 +46,9 @@ func covered(t *testing.T, v version, bounds string) *kafka.Protocol {
 	t.Helper()
 	set := map[string]string{"generation": "kip-966", "reapply_same_partition_epoch": "off",
 		"reelection_resets_follower_state": "on", "next_leader": "any"}
+	if !v.epochTruncation {
+		set["truncation"] = "fenced-high-watermark"
+	}
 	if !v.elr {
 		set["elr"] = "off"
 	}
@@ -60,9 +63,6 @@ func covered(t *testing.T, v version, bounds string) *kafka.Protocol {
 	p, err := kafka.NewProtocol(values)
 	if err != nil {
 		t.Fatal(err)
-	}
-	if !v.epochTruncation {
-		p.Truncation = kafka.HighWatermark // The constant would also turn off fencing.
 	}
 	return p
 }

@@ -1,0 +1,71 @@
+package suggest
+
+// This file builds the commands that follow the results of modes.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/run/internal/compare"
+	"mc/run/internal/modes"
+)
+
+// CheckScenario returns the command that checks a scenario.
+func CheckScenario(s *modes.Scenario, flags ...string) string {
+	return Command(slices.Concat([]string{"check"}, s.Args("--"), flags)...)
+}
+
+// Example returns the lines that show a failing cell and replay it under the next mode.
+func Example(t compare.Table) string {
+	cell, next := t.Example()
+	if cell == nil {
+		return ""
+	}
+	file := cell.Report.Saved
+	show := Command("show", file)
+	if file == "" {
+		file = "trace.json"
+		show = CheckScenario(cell.Scenario, "-o", file)
+	}
+	text := "Show a failure: " + show + "\n"
+	if cell.Mode == nil && next != nil && next.Mode == nil {
+		text += "Then replay it: " + Command("replay", file, "--as", next.Release) + "\n"
+	} else if later := cell.Catalog.After(cell.Column()); cell.Mode != nil && len(later) > 0 {
+		text += "Then replay it: " + Command("replay", file, "--as", later[0].Name) + "\n"
+	}
+	return text
+}
+
+// AfterModes returns the last lines of a result: advice on an incomplete search, and a pointer to releases.
+func AfterModes(t compare.Table) (text string) {
+	first := t[0][0]
+	if !t.Complete() {
+		var flags []string
+		for _, p := range first.Catalog.Parameters {
+			if p.AtMost == "" && first.Values[p.Name] > p.Min {
+				flags = append(flags, "--"+p.Name)
+			}
+		}
+		text = fmt.Sprintf("A search stopped early. Raise its limit: --max-states (default %d), --memory or --timeout.\n", first.Catalog.MaxStates)
+		if flags != nil {
+			text += "For a smaller search, lower " + strings.Join(flags, " or ") + ".\n"
+		}
+	}
+	if first.Mode != nil {
+		return text + first.Catalog.Caveat + ": try --release " + first.Catalog.ExampleRelease + ".\n"
+	}
+	return text + "For this release's bugs under other faults, run " + Command("check", "--release", first.Release) + "\n"
+}
+
+// Start lists the commands with which a new user can begin, one on each line.
+func Start(c *modes.Catalog) string {
+	var text strings.Builder
+	row := func(purpose string, args ...string) { fmt.Fprintf(&text, "\n  %-24s %s", Command(args...), purpose) }
+	row("compare the modes under several faults", "compare")
+	for _, m := range c.Modes {
+		row(m.Summary, "check", "--mode", m.Name)
+	}
+	row("write a spec and a CI workflow", "init")
+	return text.String()
+}

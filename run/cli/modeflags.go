@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"mc/run/internal/load"
+	"mc/run/internal/modes"
+)
+
+// This file declares the flags that a program's modes supply.
+
+// parameterFlags has one flag for each parameter of the modes.
+type parameterFlags struct{ kong.Plugins }
+
+// modes returns the program's modes, or nil. A command that needs them reports why they are missing.
+func (env *environment) modes() *modes.Catalog {
+	catalog, _, _ := load.Host{Suite: env.Suite}.Modes()
+	return catalog
+}
+
+// declareModeFlags adds the flags of the parameters to c, and returns the help variables of the modes.
+func (env *environment) declareModeFlags(c *commands) kong.Vars {
+	catalog := env.modes()
+	if catalog == nil {
+		return kong.Vars{"modes": "none"}
+	}
+	var fields []reflect.StructField
+	for i, p := range catalog.Parameters {
+		tag := fmt.Sprintf(`name:%q help:%q placeholder:"N" parameter:""`, p.Name, p.Help)
+		if p.Aliases != nil {
+			tag += fmt.Sprintf(" aliases:%q", strings.Join(p.Aliases, ","))
+		}
+		fields = append(fields, reflect.StructField{Name: fmt.Sprint("P", i), Type: reflect.TypeFor[*int](), Tag: reflect.StructTag(tag)})
+	}
+	for _, flags := range []*parameterFlags{&c.Check.parameterFlags, &c.Compare.parameterFlags, &c.Init.parameterFlags} {
+		flags.Plugins = kong.Plugins{reflect.New(reflect.StructOf(fields)).Interface()}
+	}
+	var summaries []string
+	for _, m := range catalog.Modes {
+		summaries = append(summaries, m.Name+": "+m.Summary)
+	}
+	return kong.Vars{"modes": strings.Join(summaries, "; ")}
+}
+
+// values returns the parameters that the command line sets.
+func (f parameterFlags) values() map[string]int {
+	values := map[string]int{}
+	for _, flags := range f.Plugins {
+		for field, value := range reflect.ValueOf(flags).Elem().Fields() {
+			if !value.IsNil() {
+				values[field.Tag.Get("name")] = int(value.Elem().Int())
+			}
+		}
+	}
+	return values
+}

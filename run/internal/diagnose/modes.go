@@ -1,0 +1,54 @@
+package diagnose
+
+// This file moves a trace from one mode to another.
+
+import (
+	"context"
+	"slices"
+
+	"mc/run/internal/modes"
+	"mc/run/internal/names"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+// modeChange returns the mode of f and the mode with the given name. Either may be nil.
+func modeChange(own registry.Entry, f *traces.File, name string) (c *modes.Catalog, from, to *modes.Mode) {
+	if name == "" || own.Variants().Key() == "" {
+		return nil, nil, nil
+	}
+	c, _ = modes.Read(names.ReadBuiltin) // The commands that need the catalog report its errors.
+	if to = c.Mode(name); to == nil || c.Model != own.Name() {
+		return nil, nil, nil
+	}
+	return c, c.ModeOf(own, f.Constants), to
+}
+
+// ChangesMode reports whether replaying f under the given name changes only its mode.
+// For a trace that was not recorded in a mode, the name selects a protocol version.
+func ChangesMode(own registry.Entry, f *traces.File, name string) bool {
+	_, from, _ := modeChange(own, f, name)
+	return from != nil
+}
+
+// variantFor returns the model of f under the named mode or protocol version.
+func variantFor(models registry.Models, own registry.Entry, f *traces.File, name string) (registry.Variant, error) {
+	switch c, from, to := modeChange(own, f, name); {
+	case from != nil:
+		set, err := to.Apply(own, f.Constants)
+		return registry.Variant{Entry: own, Set: set}, err
+	case to != nil && to.Version == "":
+		name = c.Version
+	}
+	return models.As(own, name, f.Constants)
+}
+
+// FindMode returns the first of the given modes that removes counterexample f, or nil.
+func FindMode(ctx context.Context, own registry.Entry, f *traces.File, candidates []modes.Mode) (*traces.Cure, error) {
+	var fixes []Fix
+	for _, m := range candidates {
+		fixes = append(fixes, Fix{Rules: Rules{As: m.Name}, Tickets: []string{m.Ref}, Suspected: true})
+	}
+	d, err := Diagnose(ctx, Counterexample{Entry: own, Trace: f}, slices.Values(fixes), Limit{States: SearchLimit(f)})
+	return d.Cure(own), err
+}

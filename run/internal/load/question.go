@@ -1,0 +1,84 @@
+package load
+
+// This file builds the spec of a request that selects a mode or sets its parameters.
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/internal/wording"
+	"mc/run/internal/modes"
+	"mc/run/internal/names"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+// Modes returns the program's modes and their model.
+func (h Host) Modes() (*modes.Catalog, registry.Entry, error) {
+	c, err := modes.Read(h.Suite.Specs.Data)
+	if err != nil {
+		return nil, nil, err
+	}
+	if c != nil {
+		if entry, ok := h.Suite.Models.Find(c.Model); ok {
+			return c, entry, nil
+		}
+	}
+	return nil, nil, errors.New("no model in this program has modes")
+}
+
+// readQuestion adds the spec of the request's question. If the request names specs,
+// they keep their bounds, and each parameter only sets its constant.
+func (l *Loader) readQuestion(found *foundSpecs) error {
+	c, entry, err := l.Modes()
+	if err != nil {
+		return err
+	}
+	q := *l.Question
+	if len(l.Names) > 0 || l.Model != "" && l.Model != c.Model {
+		if q.Mode != "" {
+			return fmt.Errorf("%s needs no spec or model; remove %s", l.Option("mode", q.Mode), l.Model+strings.Join(l.Names, " "))
+		}
+		for _, p := range c.Parameters {
+			if n, given := q.Values[p.Name]; given {
+				found.overrides.Set = append(slices.Clip(found.overrides.Set), p.Constant+"="+strconv.Itoa(n))
+			}
+		}
+		return l.read(found)
+	}
+	if q.Values, err = l.parameters(c, entry); err != nil {
+		return err
+	}
+	if found.scenario, err = c.Scenario(q, l.OptionPrefix); err != nil {
+		return err
+	}
+	place := specfile.Place{Flag: strings.Join(found.scenario.Args(l.OptionPrefix)[:2], " ")}
+	found.specs = []*specfile.Spec{found.scenario.Spec(entry.Variants().Key(), place)}
+	return nil
+}
+
+// parameters returns the values of the question, and those that the overrides give to the same constants.
+func (l *Loader) parameters(c *modes.Catalog, entry registry.Entry) (map[string]int, error) {
+	values := map[string]int{}
+	maps.Copy(values, l.Question.Values)
+	// Applying the overrides reports their errors.
+	set, _ := ParseAssignments("", l.Set)
+	assignments, _ := names.Constants(entry, l.Suite.Specs.Data, l.Release, set)
+	for _, a := range assignments {
+		for _, p := range c.Parameters {
+			n, err := strconv.Atoi(a.Value)
+			if err != nil || p.Constant != wording.Constant(c.Model, a.Constant) {
+				continue
+			}
+			if other, given := values[p.Name]; given && other != n {
+				return nil, fmt.Errorf("cannot use both %s and %s; remove one of them", l.Option(p.Name, strconv.Itoa(other)), l.Option("set", a.Given+"="+a.Value))
+			}
+			values[p.Name] = n
+		}
+	}
+	return values, nil
+}

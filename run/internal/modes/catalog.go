@@ -1,0 +1,135 @@
+// Package modes turns a short question, such as "this mode with two crashes", into a spec.
+//
+// A mode is one design of a protocol. A program declares its modes in a [Catalog] among its
+// specs, with the numbers that users may choose and the bounds that those numbers need.
+// [Catalog.Scenario] completes a [Question], and [Scenario.Spec] writes the spec to check.
+package modes
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"mc/run/internal/names"
+	"mc/run/specfile"
+)
+
+// File is the path of the catalog among a program's specs.
+const File = "help/modes.yml"
+
+// Catalog declares the modes of one model.
+type Catalog struct {
+	Model          string
+	Product        string // precedes the number of a release
+	Caveat         string // how the modes differ from releases, without a final period
+	ExampleRelease string `yaml:"example_release"`
+	SpecName       string `yaml:"spec_name"`  // of a starter spec
+	MaxStates      uint64 `yaml:"max_states"` // the default limit of one search
+
+	Modes   []Mode    // oldest first; the last one is the default
+	Version string    // the protocol version on which the modes are based
+	Design  []Setting // changes to that version, which do not apply to a release
+	Search  []Setting // settings of every search, which must allow symmetry reduction
+
+	Parameters []Parameter
+	Bounds     []Bound
+
+	// Probe has the bounds of a short search for a loss that a user's spec may hide.
+	Probe struct{ Raise, Lower []Bound }
+
+	Guarantees []Guarantee      // the main one comes first
+	Rows       []map[string]int // the faults of each row of a comparison
+	Controls   []Control        // a starter spec gets the first one that applies
+}
+
+// Mode is one design of the protocol. All modes set the same constants.
+type Mode struct {
+	Name, Summary string
+	Ref           string // the proposal that the mode adds to the previous one
+	Version       string // what the protocol version of the same name models, if there is one
+	Set           []Setting
+}
+
+// Setting is a constant with its value and an optional comment.
+type Setting struct{ Name, Value, Doc string }
+
+// Parameter is a number that users choose.
+type Parameter struct {
+	Name, Help        string
+	Aliases           []string
+	Constant          string
+	Default, Min, Max int
+	AtMost            string `yaml:"at_most"` // an earlier parameter that limits this one
+	Fault             bool   // choosing any fault sets the defaults of all faults to 0
+	One, Many         string // the text for the value 1, and the format for other values
+}
+
+// Bound is a constant whose value follows from the parameters.
+type Bound struct {
+	Name, Doc string
+	Largest   []string // sums such as "a + b - 1"; the value is the largest of them
+}
+
+// Guarantee is an invariant with its English name.
+type Guarantee struct {
+	Property, Text string
+	Weaker         Weakening
+}
+
+// Weakening replaces an invariant that no mode can keep under some fault.
+type Weakening struct {
+	With     string // the parameter of that fault
+	Property string
+	Note     string // states the difference
+}
+
+// Control is a change of constants that violates the main guarantee.
+type Control struct {
+	Name  string
+	Modes []string       // the modes to which it applies; nil means all modes and releases
+	Needs map[string]int // the smallest values of parameters
+	Set   string         // a YAML mapping
+}
+
+// Read returns the catalog of a program, or nil if the program has none.
+func Read(read names.ReadFile) (*Catalog, error) {
+	data, err := read(File)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	c := new(Catalog)
+	if err == nil {
+		err = specfile.Beside(data, c)
+	}
+	if err == nil && (len(c.Modes) == 0 || len(c.Guarantees) == 0) {
+		err = errors.New("the file must list modes and guarantees")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", File, err)
+	}
+	return c, nil
+}
+
+// Names returns the names of the modes.
+func (c *Catalog) Names() (list []string) {
+	for _, m := range c.Modes {
+		list = append(list, m.Name)
+	}
+	return list
+}
+
+// Mode returns the mode with the given name, or nil. A nil catalog has no modes.
+func (c *Catalog) Mode(name string) *Mode {
+	if c == nil {
+		return nil
+	}
+	if i := slices.Index(c.Names(), strings.ToLower(name)); i >= 0 {
+		return &c.Modes[i]
+	}
+	return nil
+}
+
+// After returns the modes that follow the named one.
+func (c *Catalog) After(name string) []Mode { return c.Modes[slices.Index(c.Names(), name)+1:] }

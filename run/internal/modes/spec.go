@@ -1,0 +1,97 @@
+package modes
+
+// This file writes the spec of a scenario.
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/run/specfile"
+)
+
+// Spec returns the unresolved spec that checks every guarantee. key is the model's constant
+// for versions, and errors in the spec are reported at place.
+func (s *Scenario) Spec(key string, place specfile.Place) *specfile.Spec {
+	c := s.Catalog
+	spec := specfile.New(c.Model, place)
+	spec.Name, spec.Symmetry, spec.Limits.States = s.Name(), specfile.On, c.MaxStates
+	if spec.Set[key] = s.Release; s.Mode != nil {
+		spec.Set[key] = c.Version
+	}
+	for _, setting := range slices.Concat(s.chosen(), s.derived()) {
+		spec.Set[setting.Name] = setting.Value
+	}
+	for _, g := range c.Guarantees {
+		spec.Check = append(spec.Check, s.Property(g))
+	}
+	return spec
+}
+
+// chosen returns the settings that the question determines directly.
+func (s *Scenario) chosen() (list []Setting) {
+	if s.Mode != nil {
+		list = slices.Clone(s.Mode.Set)
+	}
+	for _, p := range s.Catalog.Parameters {
+		list = append(list, Setting{Name: p.Constant, Value: strconv.Itoa(s.Values[p.Name])})
+	}
+	return list
+}
+
+// derived returns all other settings.
+func (s *Scenario) derived() (list []Setting) {
+	for _, b := range s.Catalog.Bounds {
+		list = append(list, Setting{b.Name, strconv.Itoa(b.Value(s.Values)), b.Doc})
+	}
+	if list = append(list, s.Catalog.Search...); s.Mode != nil {
+		list = append(list, s.Catalog.Design...)
+	}
+	return list
+}
+
+// Starter returns the text of a commented spec with a control, for users to edit.
+// It checks the weaker form of each guarantee, so that users can add any fault.
+func (s *Scenario) Starter(key string) string {
+	c := s.Catalog
+	var text strings.Builder
+	line := func(format string, args ...any) { fmt.Fprintf(&text, format+"\n", args...) }
+	settings := func(list []Setting) {
+		for _, setting := range list {
+			line("%s", strings.TrimRight(fmt.Sprintf("  %-23s # %s", setting.Name+": "+setting.Value, setting.Doc), " #"))
+		}
+	}
+	line("name: %s\nmodel: %s", c.SpecName, c.Model)
+	if s.Mode == nil {
+		line("release: %q", s.Release)
+	} else {
+		line("%s: %s", key, c.Version)
+	}
+	line("set:")
+	settings(s.chosen())
+	line("  # mc chose the rest. To look up a constant, run mc explain NAME.")
+	settings(s.derived())
+	line("symmetry: on\nlimits: {states: %d}\ncheck:", c.MaxStates)
+	for _, g := range c.Guarantees {
+		if line("  # %s.", g.Text); g.Weaker.Property == "" {
+			line("  - %s", g.Property)
+		} else {
+			line("  # %s\n  - %s", g.Weaker.Note, g.Weaker.Property)
+		}
+	}
+	if i := slices.IndexFunc(c.Controls, s.allows); i >= 0 {
+		line("# A control is a change that must cause a violation. It shows that this check can fail.")
+		line("controls:\n  %s: {set: %s, violates: %s}", c.Controls[i].Name, c.Controls[i].Set, c.Guarantees[0].Property)
+	}
+	return text.String()
+}
+
+func (s *Scenario) allows(c Control) bool {
+	for name, least := range c.Needs {
+		if s.Values[name] < least {
+			return false
+		}
+	}
+	return c.Modes == nil || s.Mode != nil && slices.Contains(c.Modes, s.Mode.Name)
+}

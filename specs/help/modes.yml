@@ -1,0 +1,86 @@
+# The modes and flags of mc check --mode, mc compare and mc init.
+# The type Catalog in run/internal/modes describes each key.
+model: kafka
+product: Kafka
+caveat: The modes are Kafka's current design. Releases have further bugs
+example_release: "3.9"
+spec_name: replication
+max_states: 20000000
+
+modes:
+  - name: legacy
+    summary: followers truncate to their high watermark
+    version: Kafka 0.10.2
+    set:
+      - {name: truncation, value: fenced-high-watermark, doc: "epoch and elr mode: on-fetch"}
+      - {name: elr, value: "off", doc: "elr mode: on"}
+  - name: epoch
+    summary: followers truncate by leader epoch (KIP-101)
+    ref: KIP-101
+    version: Kafka 0.11
+    set:
+      - {name: truncation, value: on-fetch, doc: "legacy mode: fenced-high-watermark"}
+      - {name: elr, value: "off", doc: "elr mode: on"}
+  - name: elr
+    summary: leader epochs and eligible leader replicas (KIP-966)
+    ref: KIP-966
+    set:
+      - {name: truncation, value: on-fetch, doc: "legacy mode: fenced-high-watermark"}
+      - {name: elr, value: "on", doc: "legacy and epoch mode: off"}
+
+version: kip-966
+design:
+  - {name: reapply_same_partition_epoch, value: "off", doc: omits a bug of Kafka 4}
+  - {name: reelection_resets_follower_state, value: "on", doc: omits a bug of Kafka 4}
+search:
+  - {name: next_leader, value: any, doc: any eligible replica can win an election}
+
+parameters:
+  - {name: replicas, aliases: [brokers, replication-factor], constant: replicas, default: 3, min: 1, max: 5,
+     one: 1 replica, many: "%d replicas", help: "Number of replicas. Default: 3."}
+  - {name: min-isr, aliases: [min-insync-replicas], constant: min_insync_replicas, default: 2, min: 1, max: 5, at_most: replicas,
+     one: min ISR 1, many: "min ISR %d", help: "The topic's min.insync.replicas. Default: 2."}
+  - {name: records, constant: records, default: 1, min: 1, max: 4,
+     one: 1 record, many: "%d records", help: "Number of records to produce. Default: 1."}
+  - {name: crashes, constant: process_crashes, fault: true, default: 1, max: 7,
+     one: 1 crash, many: "%d crashes", help: "Maximum number of broker crashes, which keep unflushed records. Default: 1, unless you name another fault."}
+  - {name: power-failures, constant: power_failures, fault: true, max: 7,
+     one: 1 power failure, many: "%d power failures", help: "Maximum number of power failures, which lose unflushed records."}
+
+# The legacy loss takes two elections. The KIP-966 loss removes every replica from the ISR, one
+# of them by a lag timeout, which leaves it electable. A broker restarts only after its session expires.
+bounds:
+  - {name: session_expirations, largest: ["2", replicas - 1, crashes + power-failures], doc: "at least 2, replicas - 1, and one for each fault"}
+  - {name: lag_timeouts, largest: ["1"]}
+  - {name: session_recoveries, largest: ["0"]}
+  - {name: max_leader_epoch, largest: ["7"]}
+
+probe:
+  raise:
+    - {name: session_expirations, largest: ["2", replicas]}
+    - {name: max_leader_epoch, largest: ["7"]}
+  lower:
+    - {name: lag_timeouts, largest: ["0"]}
+    - {name: session_recoveries, largest: ["0"]}
+    - {name: records, largest: ["1"]}
+
+guarantees:
+  - property: committed-on-leader
+    text: Committed offsets are never lost
+  - property: every-hw-within-isr
+    text: The high watermark never exceeds an ISR member's log end offset
+    weaker:
+      with: power-failures
+      property: every-hw-within-running-isr
+      note: Running ISR members only. A broker that loses power stays in the ISR until its session expires.
+
+rows:
+  - {crashes: 0}
+  - {crashes: 1}
+  - {power-failures: 1}
+  - {crashes: 1, power-failures: 1}
+
+controls:
+  - {name: without-elr, modes: [elr], needs: {power-failures: 1}, set: "{elr: off}"}
+  - {name: legacy-truncation, modes: [epoch, elr], needs: {replicas: 3}, set: "{truncation: fenced-high-watermark}"}
+  - {name: only-copy-loses-power, set: "{min_insync_replicas: 1, power_failures: 1}"}
