@@ -56,8 +56,8 @@ var endlessCommands = map[string]endlessCommand{
 
 // otherCommands lists the remaining commands under the reason why the table omits them.
 var otherCommands = map[string][]string{
-	"evaluates no model":                             {"translate", "why", "licenses", "completion", "man", "complete", "run show", "run discard", "shard drive"},
-	"needs the Kafka model or the built-in specs":    {"matrix", "explain", "learn lesson", "learn check", "assess", "validate"},
+	"evaluates no model":                             {"init", "translate", "why", "licenses", "completion", "man", "complete", "run show", "run discard", "shard drive"},
+	"needs the Kafka model or the built-in specs":    {"compare", "matrix", "explain", "learn lesson", "learn check", "assess", "validate"},
 	"shares its evaluation with check or shard next": {"shard do", "shard show"},
 	"runs until the user ends it":                    {"explore"},
 }

@@ -23,7 +23,7 @@ type checkCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
-	Mode string `placeholder:"MODE" help:"Check the guarantees of a mode, without a spec. ${modes}." generic:"-"`
+	Mode string `aliases:"as" placeholder:"MODE" help:"Check the guarantees of a mode, without a spec. ${modes}." generic:"-"`
 	parameterFlags
 	overrideFlags
 
@@ -44,7 +44,7 @@ type checkCommand struct {
 
 	compileFlag
 	effectFlags
-	Seed uint64 `placeholder:"N" help:"Seed for the random operators of a TLA+ specification, such as RandomElement. Default: 0."`
+	Seed uint64 `placeholder:"N" help:"Seed for the random operators of a TLA+ module, such as RandomElement. Default: 0."`
 
 	checkFlags
 }

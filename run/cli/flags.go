@@ -33,7 +33,7 @@ type modelFlags struct {
 	moduleFlags
 	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a Kafka setting, such as min.insync.replicas=2, or a parameter of the model (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. For example, \"Fetch\" disables all fetches, and \"Fetch b2\" disables only the fetches that broker b2 sends. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
-	Release string   `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)." generic:"Model the behavior of this release (see mc list variants)."`
+	Release string   `placeholder:"RELEASE" help:"Model the behavior of this release, such as 3.9 (see mc list releases)." generic:"Model the behavior of this release (see mc list versions)."`
 }
 
 // predicateFlags add properties that the model does not define.
@@ -46,10 +46,10 @@ type predicateFlags struct {
 type overrideFlags struct {
 	modelFlags
 	predicateFlags
-	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
+	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
 	Deadlock   bool     `help:"Also check for deadlock: a state in which no action is possible. A state also counts as a deadlock if only a bound, such as the maximum number of records, blocks its actions."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. This flag is the equivalent of TLC's -deadlock."`
-	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. To require a counterexample of exactly N states, write violated:N. Repeatable."`
+	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. To require a counterexample of exactly N states (N - 1 steps), write violated:N. Repeatable."`
 	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). With \"none\", no action is required to run."`
 	Symmetry   string   `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 }
@@ -94,12 +94,12 @@ func selectsNothing(req load.Request) bool {
 
 // compileFlag turns off the compiler of TLA+ specifications.
 type compileFlag struct {
-	NoCompile bool `help:"Do not compile a TLA+ specification to flat states. The results are the same, but most searches are slower."`
+	NoCompile bool `help:"Do not compile a TLA+ module to flat states. The results are the same, but most searches are slower."`
 }
 
 // effectFlags control the operators of TLA+ specifications that have effects.
 type effectFlags struct {
-	AllowExec bool `help:"Let a TLA+ specification run commands, and write executable files, launchers, .git and the dotfiles of your home directory."`
+	AllowExec bool `help:"Let a TLA+ module run commands, and write executable files, launchers, .git and the dotfiles of your home directory."`
 }
 
 // runtime returns the settings of a command that lets specifications write files.
@@ -109,7 +109,7 @@ func (f effectFlags) runtime(seed uint64, noDeadlock bool) tla.Runtime {
 
 // execFlag is the permission of a command that lets no specification write files.
 type execFlag struct {
-	AllowExec bool `help:"Let a TLA+ specification run commands."`
+	AllowExec bool `help:"Let a TLA+ module run commands."`
 }
 
 func (f execFlag) runtime() tla.Runtime { return tla.Runtime{AllowExec: f.AllowExec} }

@@ -110,7 +110,7 @@ var genericExamples = map[string][]example{
 	"matrix":      {{"mc matrix SPEC", "Check a spec on each protocol version"}},
 	"run show":    {{"mc run show DIR", "Show a run saved by mc check --dir DIR"}},
 	"run discard": {{"mc run discard DIR", "Delete the run saved in DIR"}},
-	"shard init":  {{"mc shard init SPEC --run DIR", "Create a distributed run"}},
+	"shard init":  {{"mc shard init SPEC --run DIR", "Create a sharded run"}},
 	"shard next":  {{"mc shard next --run DIR", "Print the remaining tasks, or nothing if the run has finished"}},
 	"shard do":    {{"mc shard do TASK --run DIR", "Run one task"}},
 	"shard show":  {{"mc shard show --run DIR", "Print the progress or the result"}},
@@ -146,6 +146,8 @@ var checkExits = map[verdict.Code]string{
 	verdict.OK: "all results as expected", verdict.Unmet: "a result differs from what the spec expects", verdict.Inconclusive: "the search stopped before it reached a verdict",
 	verdict.Deadlock: "deadlock", verdict.Safety: "safety violation", verdict.Liveness: "liveness violation",
 	verdict.Fault: "error in the model", verdict.Interrupted: "interrupted",
+	verdict.Assumption: "a TLA+ assumption is false", verdict.Assertion: "a TLA+ assertion failed",
+	verdict.LivenessFault: "a TLA+ temporal property has no value", verdict.TooLarge: "a TLA+ module is too large",
 	verdict.InvariantFault: "a TLA+ invariant has no value", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration",
 }
 

@@ -39,8 +39,8 @@ type commands struct {
 	Assess    assessCommand    `cmd:"" help:"Find data-loss and availability risks."`
 	Validate  validateCommand  `cmd:"" help:"Check broker logs for data loss." generic:"Check logs against the model."`
 	Bench     benchCommand     `cmd:"" help:"Measure the model checker's speed and memory use."`
-	Shard     shardCommand     `cmd:"" help:"Distribute a search across processes or machines."`
-	Run       runCommand       `cmd:"" help:"Show or delete a search that was saved to disk."`
+	Shard     shardCommand     `cmd:"" help:"Divide a search among processes or machines (a sharded run)."`
+	Run       runCommand       `cmd:"" help:"Show or delete a saved run."`
 	List      listCommand      `cmd:"" help:"List specs, models, properties, actions or constants."`
 
 	Licenses   licensesCommand   `cmd:"" help:"List third-party modules and their licenses."`
@@ -113,6 +113,9 @@ func syntaxError(args []string, err error) error {
 		return usage("%s", hint)
 	}
 	problem := err.Error()
+	if args[0] == "check" && slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--trace") }) {
+		return usage("unknown flag --trace. To save a counterexample, use -o FILE; to run a saved one, use mc replay FILE")
+	}
 	if argument, ok := strings.CutPrefix(problem, `expected "<`); ok && !strings.HasPrefix(args[0], "-") {
 		name, _, _ := strings.Cut(argument, ">")
 		return usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0])

@@ -15,6 +15,9 @@ import (
 // evident, and suggests the starter specs on the same topic.
 func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
 	for _, t := range targets {
+		if t.Scenario != nil {
+			return // The result names the mode or release.
+		}
 		if slices.Contains(l.Names, t.Spec.Name) {
 			env.announceOtherMeanings(t.Spec)
 		}
@@ -23,11 +26,23 @@ func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
 		if _, err := sourcefs.Stat(name); err == nil {
 			continue
 		}
+		env.announceMode(name)
 		if _, exact := env.Specs.Path(name); !exact {
 			env.announceTopic(l, name)
 		}
 		if starters := env.starterCommands(name); len(starters) > 0 {
 			fmt.Fprintf(env.err, "mc: for a short introduction, run %s\n", strings.Join(starters, " or "))
+		}
+	}
+}
+
+// announceMode points from the name of a proposal to the mode that has it.
+func (env *environment) announceMode(name string) {
+	if catalog := env.modes(); catalog != nil {
+		for _, m := range catalog.Modes {
+			if strings.EqualFold(m.Ref, name) {
+				env.notify("to check the current design with " + m.Ref + ", run " + program.Hint("mc check --mode "+m.Name))
+			}
 		}
 	}
 }

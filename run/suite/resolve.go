@@ -9,6 +9,7 @@ import (
 	"mc/internal/wording"
 	"mc/model"
 	"mc/model/schedule"
+	"mc/run/internal/modes"
 	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -246,7 +247,7 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 			r.complain(r.spec.ConstantPath(name), "%s has no constants; remove %q", entry.Name(), name)
 		} else if i < 0 {
 			r.complain(r.spec.ConstantPath(name), "%s has no constant %q%s; %s", entry.Name(), name,
-				model.Nearest(name, slices.Concat(shown, names)),
+				r.nearestConstant(name, slices.Concat(shown, names)),
 				r.suite.listing(shown, "constants", entry.Name()))
 		} else if _, err := constants[i].Parse(set[name]); err != nil {
 			r.complain(r.spec.ConstantPath(name), "%v", err)
@@ -258,6 +259,14 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 		}
 		r.expandSplit(constants)
 	}
+}
+
+// nearestConstant suggests a replacement for an unknown constant, which may be a parameter of the modes.
+func (r *resolver) nearestConstant(name string, known []string) string {
+	if c, _ := modes.Read(r.suite.Specs.Data); c != nil && c.Model == r.spec.Model && c.ConstantFor(name) != "" {
+		return ` (did you mean "` + c.ConstantFor(name) + `"?)`
+	}
+	return model.Nearest(name, known)
 }
 
 // expandSplit replaces each former switch in the spec with the switches it was split into.

@@ -32,7 +32,9 @@ version: kip-966
 design:
   - {name: reapply_same_partition_epoch, value: "off", doc: omits a bug of Kafka 4}
   - {name: reelection_resets_follower_state, value: "on", doc: omits a bug of Kafka 4}
+  - {name: hw_waits_for_caught_up, value: "off", doc: the leader commits as early as it can}
 search:
+  - {name: fetch_response_hw, value: after, doc: a response has the newest high watermark}
   - {name: next_leader, value: any, doc: any eligible replica can win an election}
 
 parameters:
@@ -40,7 +42,7 @@ parameters:
      one: 1 replica, many: "%d replicas", help: "Number of replicas. Default: 3."}
   - {name: min-isr, aliases: [min-insync-replicas], constant: min_insync_replicas, default: 2, min: 1, max: 5, at_most: replicas,
      one: min ISR 1, many: "min ISR %d", help: "The topic's min.insync.replicas. Default: 2."}
-  - {name: records, constant: records, default: 1, min: 1, max: 4,
+  - {name: records, constant: records, default: 1, min: 1, max: 20,
      one: 1 record, many: "%d records", help: "Number of records to produce. Default: 1."}
   - {name: crashes, constant: process_crashes, fault: true, default: 1, max: 7,
      one: 1 crash, many: "%d crashes", help: "Maximum number of broker crashes, which keep unflushed records. Default: 1, unless you name another fault."}

@@ -135,6 +135,9 @@ func (c *Checker) outcome(ctx context.Context, q Request) (out *report.Outcome, 
 	if out, err = c.search(ctx, q); err != nil {
 		return nil, false, err
 	}
+	if q.Scenario != nil && !q.Job.Minimize {
+		reorderTraces(ctx, q, out)
+	}
 	if !q.undiagnosed {
 		if err := c.diagnose(ctx, q, out, !verdict.Judge(out, q.Spec.Expect, q.Strict).Expected); err != nil {
 			return nil, false, err

@@ -27,6 +27,18 @@ func (q Request) Undiagnosed() Request {
 	return q
 }
 
+// reorderTraces puts the steps of each counterexample in the order that is easiest to read.
+// It searches for no other traces, and keeps a trace that it cannot reorder.
+func reorderTraces(ctx context.Context, q Request, out *report.Outcome) {
+	for i := range out.Properties {
+		if p := &out.Properties[i]; diagnose.Applies(p) && q.shortest() {
+			if f, _, err := q.Entry.Minimize(p.Trace, traces.MinimizeOptions{States: 1, Context: ctx}); err == nil {
+				p.Trace, p.Witness = f, f.Property.Witness
+			}
+		}
+	}
+}
+
 // diagnoseMode names the later mode that removes the first counterexample.
 func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) (err error) {
 	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }); i >= 0 {

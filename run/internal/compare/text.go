@@ -86,10 +86,11 @@ func (p *page) footnotes(cells ...*Cell) {
 // chosenBounds describes the bounds that the user did not choose.
 func (c *Cell) chosenBounds() string {
 	var limits []string
-	for _, b := range c.Report.Outcome.Budgets {
-		name := wording.Constant(c.Catalog.Model, b.Constant)
-		if b.Limit > 0 && !slices.ContainsFunc(c.Catalog.Parameters, func(p modes.Parameter) bool { return p.Constant == name }) {
-			limits = append(limits, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
+	for _, chosen := range c.Catalog.Bounds {
+		for _, b := range c.Report.Outcome.Budgets {
+			if b.Limit > 0 && wording.Constant(c.Catalog.Model, b.Constant) == chosen.Name {
+				limits = append(limits, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
+			}
 		}
 	}
 	if counts := wording.Counts(c.Catalog.Model, limits); counts != nil {
@@ -104,8 +105,8 @@ func (c *Cell) Row() string { return cmp.Or(strings.Join(c.Faults(), " + "), "no
 // Text returns the table, with one section for each guarantee. The first cell must have run.
 func (t Table) Text(style report.Style) string {
 	p, first := &page{style: style}, t[0][0]
-	p.wrap(strings.Join(first.Sizes(), ", "))
-	p.wrap("mc adds up to: " + first.chosenBounds())
+	p.wrap("Bounds: " + strings.Join(first.Sizes(), ", "))
+	p.wrap("mc also allows: " + first.chosenBounds())
 	for _, row := range t {
 		if c := row[0]; c.Report != nil && c.chosenBounds() != first.chosenBounds() {
 			p.wrap("With " + c.Row() + ": " + c.chosenBounds())
@@ -147,7 +148,7 @@ func (c *Cell) Text(style report.Style) (string, error) {
 		p.wrap("Release: " + r.Subject.Setup)
 	}
 	p.wrap("Bounds: " + strings.Join(append(c.Sizes(), c.Faults()...), ", "))
-	p.wrap("mc adds up to: " + c.chosenBounds())
+	p.wrap("mc also allows: " + c.chosenBounds())
 	rows := [][]entry{{{}}}
 	for _, g := range c.Catalog.Guarantees {
 		rows = append(rows, []entry{{}, c.entry(g), {text: g.Text + c.mark(g)}})

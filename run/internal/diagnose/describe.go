@@ -69,7 +69,7 @@ func (f Fix) finding() wording.Finding {
 
 // label names the fix inside a sentence.
 func (d *Diagnosis) label() string {
-	if d.Rules.Set == nil {
+	if d.Rules.Set == nil && d.Replay.Names[1] == d.Rules.String() { // The label of a mode already says what it is.
 		return "version " + d.Replay.Label(1)
 	}
 	return d.Replay.Label(1)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"mc/internal/wording"
+	"mc/run/internal/filetree"
 	"mc/run/internal/modes"
 	"mc/run/internal/names"
 	"mc/run/registry"
@@ -38,10 +39,11 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 	if err != nil {
 		return err
 	}
-	q := *l.Question
-	if len(l.Names) > 0 || l.Model != "" && l.Model != c.Model {
+	q, specs := l.completeQuestion(c)
+	if len(specs) > 0 || l.Model != "" && l.Model != c.Model {
 		if q.Mode != "" {
-			return fmt.Errorf("%s needs no spec or model; remove %s", l.Option("mode", q.Mode), l.Model+strings.Join(l.Names, " "))
+			return fmt.Errorf("%s needs no spec or model; remove %s, or replay a counterexample with mc replay TRACE %s",
+				l.Option("mode", q.Mode), l.Model+strings.Join(specs, " "), l.Option("as", q.Mode))
 		}
 		for _, p := range c.Parameters {
 			if n, given := q.Values[p.Name]; given {
@@ -59,6 +61,28 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 	place := specfile.Place{Flag: strings.Join(found.scenario.Args(l.OptionPrefix)[:2], " ")}
 	found.specs = []*specfile.Spec{found.scenario.Spec(entry.Variants().Key(), place)}
 	return nil
+}
+
+// completeQuestion returns the question and the names of specs. A single name may instead
+// be the model, or supply the mode or release.
+func (l *Loader) completeQuestion(c *modes.Catalog) (q modes.Question, specs []string) {
+	if q = *l.Question; len(l.Names) != 1 || filetree.Existing(l.Names[0]) != "" {
+		return q, l.Names
+	}
+	name := l.Names[0]
+	_, _, isVersion := l.ProtocolVersion(name)
+	switch _, isSpec := l.Suite.Specs.Path(name); {
+	case name == c.Model:
+	case isSpec || q.Mode != "" || q.Release != "":
+		return q, l.Names
+	case c.Mode(name) != nil:
+		q.Mode = name
+	case isVersion:
+		q.Release = name
+	default:
+		return q, l.Names
+	}
+	return q, nil
 }
 
 // parameters returns the values of the question, and those that the overrides give to the same constants.

@@ -133,3 +133,14 @@ func (c *Catalog) Mode(name string) *Mode {
 
 // After returns the modes that follow the named one.
 func (c *Catalog) After(name string) []Mode { return c.Modes[slices.Index(c.Names(), name)+1:] }
+
+// ConstantFor returns the constant of the parameter with the given name or alias, or "".
+func (c *Catalog) ConstantFor(name string) string {
+	name = strings.ReplaceAll(name, "_", "-")
+	for _, p := range c.Parameters {
+		if p.Name == name || slices.Contains(p.Aliases, name) {
+			return p.Constant
+		}
+	}
+	return ""
+}

@@ -26,6 +26,11 @@ func (s *Scenario) Spec(key string, place specfile.Place) *specfile.Spec {
 	for _, g := range c.Guarantees {
 		spec.Check = append(spec.Check, s.Property(g))
 	}
+	if s.Mode == nil { // The diagnosis of a release tries the cited fixes first.
+		for _, m := range c.Modes[1:] {
+			spec.Refs = append(spec.Refs, m.Ref)
+		}
+	}
 	return spec
 }
 
