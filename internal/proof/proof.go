@@ -70,6 +70,13 @@ type Invariant struct {
 	Implied Outcome
 }
 
+// Excess is a way to leave the bounds. The state before the step may be unreachable.
+type Excess struct {
+	Action   string // empty for the initial predicate
+	Variable string // or the identifier that \E binds
+	Choice   bool   // the value is chosen from an infinite set, and not computed
+}
+
 // Result is the result of a check. State is the type of the model's states.
 type Result[State any] struct {
 	Lemmas     []Formula // the conjuncts of the inductive invariant
@@ -83,8 +90,14 @@ type Result[State any] struct {
 
 	// UsesMaxInt and UsesMaxLength tell whether the result depends on that bound.
 	UsesMaxInt, UsesMaxLength bool
-	// Vacuous is set if the model has no initial state within the bounds. The obligations
-	// then say nothing about any execution.
+	// Excesses has an entry for the initial predicate and for each action that may leave the
+	// bounds. They are examined only if the obligations hold within the bounds.
+	Excesses []Excess
+	// StaysInBounds is set if the obligations were checked within bounds that no execution
+	// leaves. The invariants then hold in every execution, so the result depends on no bound.
+	StaysInBounds bool
+	// Vacuous is set if the model has no initial state within the bounds, or if it has Excesses
+	// and no step within the bounds. The obligations then say nothing about any step.
 	Vacuous bool
 	// Stopped is the reason why some obligation is undecided, or nil. It is the cause of
 	// the cancelled Context, or an error that names an unsupported construct and its place.
@@ -109,7 +122,7 @@ type Obligation uint8
 // The kinds of obligations.
 const (
 	Initiation  Obligation = iota // every initial state satisfies each lemma and each invariant
-	Consecution                   // every step from a state of the inductive invariant preserves each lemma
+	Consecution                   // every step from a state of the inductive invariant preserves each lemma, and each invariant if it leaves the bounds
 	Implication                   // the inductive invariant implies each invariant
 	Definedness                   // the inductive invariant has a value in each state that its type conditions allow
 )

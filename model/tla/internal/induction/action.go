@@ -137,6 +137,7 @@ func (e *encoder) takeApart(x *ir.Expr, s *scope, assigned *state) (outcomes []o
 	}
 	switch x.Op {
 	case ir.And:
+		defer e.requiring(x, s)()
 		outcomes = only(yes, assigned)
 		for _, conjunct := range x.Args {
 			outcomes = e.then(outcomes, func(assigned *state) []outcome { return e.act(conjunct, s, assigned) })
@@ -166,7 +167,7 @@ func (e *encoder) takeApart(x *ir.Expr, s *scope, assigned *state) (outcomes []o
 			if right, _ := e.resolved(x.Args[1], s); x.Op == ir.Eq && e.mode == stepping && right.Op == ir.Var && right.Var == v {
 				return e.keep(x.Args[1], s, assigned)
 			}
-			return e.assign(v, assigned, func() bit { return e.test(x, s) }, func() []option { return e.assignable(x, s) })
+			return e.assign(v, assigned, func() bit { return e.test(x, s) }, func() []option { return e.assignable(v, x, s) })
 		}
 	case ir.Unchanged:
 		return e.keep(x.Args[0], s, assigned)
@@ -200,17 +201,34 @@ func (e *encoder) target(x *ir.Expr, s *scope, primed bool) *ir.Variable {
 }
 
 // assignable returns the values that x' = e, x' \in S or x' \subseteq S allows.
-func (e *encoder) assignable(x *ir.Expr, s *scope) []option {
-	right := e.eval(x.Args[1], s)
-	switch {
-	case x.Op == ir.Eq:
-		return []option{{yes, e.settle(right)}}
-	case e.mode != enumerating:
-		return []option{e.pickAt(x.Args[1], right, x.Op)}
-	case x.Op == ir.SubsetEq:
-		return e.listSubsets(e.list(right, false))
+func (e *encoder) assignable(v *ir.Variable, x *ir.Expr, s *scope) []option {
+	var right *term
+	if x.Op == ir.Eq {
+		right = e.settle(e.eval(x.Args[1], s))
+	} else {
+		right = e.allowedBy(x, s)
 	}
-	return e.list(right, false)
+	switch {
+	case e.mode == generating && e.readsUnassigned:
+		e.dependent[v] = true
+		return nil
+	case x.Op == ir.Eq:
+		return []option{{yes, right}}
+	case e.mode == enumerating:
+		return e.list(right, false)
+	case e.mode == generating && needsCut(right) && !e.permits(v, x, s):
+		return nil
+	}
+	return []option{e.pickAt(cut{site: x.Args[1], op: x.Op, name: v.Name}, right, v)}
+}
+
+// allowedBy returns the set of the values of v that satisfy v \in S or v \subseteq S.
+func (e *encoder) allowedBy(x *ir.Expr, s *scope) *term {
+	set := e.eval(x.Args[1], s)
+	if x.Op == ir.SubsetEq {
+		return e.setOf(rule{form: subsets, base: set})
+	}
+	return set
 }
 
 // assign gives a variable each of the values. Where the variable has a value, it applies the test instead.
@@ -260,7 +278,7 @@ func (e *encoder) witnesses(b ir.Bound, set *term, unrolled int) []option {
 	if e.mode == enumerating || set.rule == nil && len(set.elements) <= unrolled {
 		return e.list(set, false)
 	}
-	chosen := e.pickAt(b.Set, set, ir.Exists)
+	chosen := e.pickAt(cut{site: b.Set, op: ir.Exists, name: b.Params[0].Name}, set, nil)
 	if set.rule != nil { // The evaluator sorts the elements, so any two must be comparable.
 		other := e.pick(set)
 		e.under(e.and(chosen.when, other.when), func() { e.equal(chosen.term, other.term) })

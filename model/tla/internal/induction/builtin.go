@@ -98,6 +98,10 @@ func (e *encoder) onConstants(name string, native builtin.Op, constants []*term,
 		if args[i] = c.constant; c.moves {
 			return e.unsupported("the operator %s on interchangeable values", name)
 		}
+		// The text of a set depends on how the set was written, which a term does not record.
+		if (name == "ToString" || name == "SVGElemToString") && containsSet(c) {
+			return e.unsupported("the operator %s on a set", name)
+		}
 	}
 	h, result := e.heap, value.None
 	mark, base := h.Mark(), h.Begin()
@@ -113,6 +117,10 @@ func (e *encoder) onConstants(name string, native builtin.Op, constants []*term,
 		return e.void
 	}
 	return e.constant(result)
+}
+
+func containsSet(t *term) bool {
+	return t.isSet != no || slices.ContainsFunc(t.entries, func(x entry) bool { return containsSet(x.key) || containsSet(x.term) })
 }
 
 // onTerms applies an operator without splitting its operands into cases. It returns nil if it cannot.

@@ -26,7 +26,9 @@ type choices struct {
 type cut struct {
 	site   *ir.Expr // the set, or the right operand of \subseteq
 	op     ir.Op    // Exists, In or SubsetEq
+	name   string   // of the variable or identifier that gets the value
 	chosen option
+	omits  bit // true wherever the bounds may exclude a value that has an outcome
 }
 
 func (e *encoder) cutInt() int {
@@ -62,17 +64,22 @@ func (e *encoder) selectors(n int) []bit {
 	return selectors[:n]
 }
 
-// pickAt is like pick for the value of an expression, and records a choice from an infinite set.
-func (e *encoder) pickAt(site *ir.Expr, s *term, op ir.Op) option {
-	if op == ir.SubsetEq {
-		s = e.setOf(rule{form: subsets, base: s})
-	}
+// pickAt is like pick, and completes and records c if the set is infinite. The choice
+// assigns v, or else v is nil.
+func (e *encoder) pickAt(c cut, s *term, v *ir.Variable) option {
 	before := e.cutCount
-	chosen := e.pick(s)
-	if e.cutCount > before {
-		e.cuts = append(e.cuts, cut{site, op, chosen})
+	switch c.chosen = e.pick(s); {
+	case e.cutCount == before:
+	case e.mode != generating:
+		if c.omits = e.mayProceed(); v != nil {
+			e.widen(&c, v, s)
+		}
+		e.cuts = append(e.cuts, c)
+	case v == nil:
+		e.readsUnassigned = e.readsUnassigned || !e.lastResort // This postpones the conjunct.
+		e.cutTypes = append(e.cutTypes, cutType{name: c.name})
 	}
-	return chosen
+	return c.chosen
 }
 
 // pick returns a term that can be each element of a set, and the condition that it is an element.

@@ -8,6 +8,7 @@
 // invariant choose the state before a step, and the step runs in TLC's order: x' = e assigns,
 // and a disjunction or \E chooses. Nat, Int and Seq are cut to the bounds only in a choice.
 // A successor that lies outside the type conditions or the bounds is therefore never lost.
+// If all obligations hold, bounds.go asks whether any execution can leave the bounds.
 //
 // # Doubt
 //

@@ -56,8 +56,12 @@ type encoder struct {
 
 	free map[*ir.Variable]bool // the variables that the invariant does not restrict; see candidate
 
+	required  []closure // the conjunctions around the current part of an action; see lookahead.go
+	tentative bool      // the evaluation need not reach the current expression
+
 	mode mode
 	choices
+	generator
 	frame
 	recursion
 

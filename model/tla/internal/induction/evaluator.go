@@ -52,6 +52,9 @@ func (j *job) record(c cell, err error, states ...eval.State) {
 	if j.initial {
 		f.Obligation = proof.Initiation
 	}
+	if j.after != "" {
+		f.Obligation, f.Action = proof.Consecution, j.after
+	}
 	for _, s := range states {
 		f.States = append(f.States, slices.Clone(s))
 	}
@@ -117,10 +120,10 @@ func (j *job) examineInitial(s eval.State) bool {
 	return !j.examineLemmas(cell{proof.Initiation, 0, noClaim}, s) || j.examineInvariants(s)
 }
 
-// examineInvariants records the invariants that fail in a state of the inductive invariant. It returns true.
-func (j *job) examineInvariants(s eval.State) bool {
+// examineInvariants records the invariants that fail in the last of the states. It returns true.
+func (j *job) examineInvariants(states ...eval.State) bool {
 	for i := range j.invariants {
-		j.examine(cell{proof.Implication, 0, i}, true, s)
+		j.examine(cell{proof.Implication, 0, i}, true, states...)
 	}
 	return true
 }

@@ -124,7 +124,10 @@ func literal(h *value.Heap, x *ir.Expr) value.Value {
 
 func (e *encoder) variable(v *ir.Variable) *term {
 	if e.free[v] && e.mode != initializing {
-		panic(stop{unrestricted(v)})
+		if !e.tentative {
+			panic(stop{unrestricted(v)})
+		}
+		e.raise(yes)
 	}
 	return e.unread(v)
 }

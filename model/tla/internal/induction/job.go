@@ -22,8 +22,9 @@ type job struct {
 	number  int
 	query   *query
 	machine *eval.Machine
-	decided int  // the number of goals that checkGoals has finished
-	initial bool // the job examines initial states, so each failure is one of the initiation
+	decided int    // the number of goals that checkGoals has finished
+	initial bool   // the job examines initial states, so each failure is one of the initiation
+	after   string // the job examines the invariants after a step of this action
 
 	enumerators map[*ir.Expr]*eval.Formula
 }
@@ -185,6 +186,7 @@ func (j *job) checkCandidate() bool {
 		if !holds {
 			return true
 		}
+		j.doubtedStates = append(j.doubtedStates, s)
 		decided := j.examineInvariants(s)
 		for action := range j.actions {
 			decided = j.examineSteps(s, action) && decided
@@ -202,15 +204,6 @@ func (j *job) checkInitiation() bool {
 	o := &p.initiation
 	j.initial = true
 	j.assume(yes)
-	isCandidate := func(variable func(i int) *term) bit {
-		all := p.definedness.when
-		for i, x := range p.definedness.variables {
-			if !p.free[j.spec.Variables[i]] {
-				all = p.and(all, p.same(x.term, variable(i)))
-			}
-		}
-		return all
-	}
 	if j.possible(c, o.doubt) {
 		j.query.minimize(p.inputs, o.doubt)
 		states, complete := j.enumerate(c, j.spec.Init.Expr, o.cuts)
@@ -226,12 +219,12 @@ func (j *job) checkInitiation() bool {
 		for _, s := range states {
 			j.examineInitial(s)
 		}
-		j.initiated = true
+		j.initiated, j.initialStates = true, states
 		return slices.ContainsFunc(states, func(s eval.State) bool {
-			return j.query.possible(isCandidate(func(i int) *term { return p.constant(s[i]) }))
+			return j.query.possible(p.isCandidate(p.constantState(s)))
 		})
 	}
-	exists := j.query.possible(o.when, isCandidate(func(i int) *term { return o.variables[i].term }))
+	exists := j.query.possible(o.when, p.isCandidate(o.state))
 	example := func(c cell) {
 		s := j.stateOf(o.state, j.query.holds)
 		j.confirm(c, j.satisfies(j.spec.Init.Expr, o.cuts, s, nil), s)
@@ -256,7 +249,7 @@ func (j *job) run(step int) error {
 		}
 		j.assume(p.hypothesis)
 		if step < 0 {
-			j.checkGoals(c, o, before, j.examineInvariants, func(c cell) {
+			j.checkGoals(c, o, before, func(s eval.State) bool { return j.examineInvariants(s) }, func(c cell) {
 				s := j.stateOf(before, j.query.holds)
 				holds, _ := j.satisfiesLemmas(s)
 				j.confirm(c, holds, s)
@@ -266,11 +259,7 @@ func (j *job) run(step int) error {
 		evaluate := func(s eval.State) bool { return j.examineSteps(s, c.action) }
 		j.resolve(c, o, before, evaluate, o.doubt)
 		j.checkEnabled(o)
-		j.checkGoals(c, o, before, evaluate, func(c cell) {
-			s, t := j.stateOf(before, j.query.holds), j.stateOf(o.state, j.query.holds)
-			holds, _ := j.satisfiesLemmas(s)
-			j.confirm(c, holds && j.satisfies(j.actions[c.action], p.stepCuts[c.action], s, t), s, t)
-		})
+		j.checkGoals(c, o, before, evaluate, func(c cell) { j.confirmStep(c, o) })
 	})
 	if err != nil {
 		j.locked(func() {
@@ -290,6 +279,13 @@ func (j *job) checkEnabled(o *obligation) {
 	if !enabled && j.query.possible(o.when, o.doubt.not()) {
 		j.locked(func() { j.enabled[o.action] = true })
 	}
+}
+
+// confirmStep records the failure of a claim after the step of o in the last solution.
+func (j *job) confirmStep(c cell, o *obligation) {
+	s, t := j.stateOf(j.problem.definedness.state, j.query.holds), j.stateOf(o.state, j.query.holds)
+	holds, _ := j.satisfiesLemmas(s)
+	j.confirm(c, holds && j.satisfies(j.actions[o.action], j.problem.stepCuts[o.action], s, t), s, t)
 }
 
 // confirm records the failure of a claim in the last of the states. The premise tells whether

@@ -44,14 +44,15 @@ type problem struct {
 func (p *prover) encode(symmetric bool) *problem {
 	e := newEncoder(p.ctx, p.spec, p.program)
 	e.maxInt, e.maxLength = p.options.MaxInt, p.options.MaxLength
-	for _, f := range p.formulas() {
-		ir.Walk(f, func(x *ir.Expr) bool {
-			e.hasKSubset = e.hasKSubset || x.Op == ir.Builtin && x.Text == "FiniteSetsExt!kSubset"
-			return true
-		})
-	}
+	e.hasKSubset = slices.ContainsFunc(p.formulas(), func(f *ir.Expr) bool { return usesBuiltin(f, "FiniteSetsExt!kSubset") })
 	if symmetric {
-		e.classes, e.symmetric = findSymmetry(e.heap, p.spec.ModelValues, p.invariant, p.spec.Next.Expr), map[value.Value]int{}
+		inSteps := []*ir.Expr{p.invariant, p.spec.Next.Expr}
+		if usesBuiltin(p.invariant, "Naturals!Nat", "Integers!Int", "Sequences!Seq") { // See checkBounds.
+			for _, c := range p.invariants {
+				inSteps = append(inSteps, c.Expr)
+			}
+		}
+		e.classes, e.symmetric = findSymmetry(e.heap, p.spec.ModelValues, inSteps...), map[value.Value]int{}
 		for i, class := range e.classes {
 			for _, v := range class {
 				e.symmetric[v] = i

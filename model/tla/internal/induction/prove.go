@@ -109,6 +109,9 @@ func (p *prover) attempt(symmetric bool) *Result {
 	if started {
 		r.Stopped = cmp.Or(a.solveAll(), a.problem.checkSubscript())
 	}
+	if started && r.Stopped == nil && !r.Vacuous && len(a.failures) == 0 && (r.UsesMaxInt || r.UsesMaxLength) {
+		r.Stopped = catchStop(func() { a.checkBounds(r) })
+	}
 	a.summarize(r, started)
 	return r
 }
@@ -156,6 +159,9 @@ type ranked struct {
 type attempt struct {
 	*prover
 	problem *problem
+
+	// The evaluator has decided these states, because the initial predicate or a lemma has a doubt.
+	initialStates, doubtedStates []eval.State
 
 	mutex              sync.Mutex
 	failures           map[cell]ranked

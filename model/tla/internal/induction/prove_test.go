@@ -34,7 +34,7 @@ func prove(t *testing.T, body string, o proof.Options) *result {
 		behavior += " INVARIANT Safe"
 	}
 	for extension, text := range map[string]string{
-		".tla": "---- MODULE Test ----\nEXTENDS Integers, Sequences, FiniteSets, TLC\nCONSTANTS P, None\n" + body + "\n====\n",
+		".tla": "---- MODULE Test ----\nEXTENDS Integers, Sequences, FiniteSets, TLC, FiniteSetsExt, SequencesExt\nCONSTANTS P, None\n" + body + "\n====\n",
 		".cfg": behavior + " CONSTANTS P = {p1, p2, p3} None = None",
 	} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {

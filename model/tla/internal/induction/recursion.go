@@ -15,6 +15,14 @@ type recursion struct {
 	reachability            *query
 }
 
+// canReach reports whether some input reaches the current expression while the condition is true.
+func (e *encoder) canReach(condition bit) bool {
+	if e.reachability == nil {
+		e.reachability = newQuery(e.ctx, &e.circuit, false)
+	}
+	return e.reachability.possible(e.path, condition)
+}
+
 // recurse runs f as the body of a recursive call. If it skips f, it raises a doubt.
 func (e *encoder) recurse(f func()) {
 	depth, conditionalDepth, callPath := e.depth, e.conditionalDepth, e.callPath
@@ -22,10 +30,7 @@ func (e *encoder) recurse(f func()) {
 	if depth == 0 {
 		e.tooDeep = false
 	} else if e.path != callPath && e.path != yes {
-		if e.reachability == nil {
-			e.reachability = newQuery(e.ctx, &e.circuit, false)
-		}
-		if !e.reachability.possible(e.path) {
+		if !e.canReach(yes) {
 			e.raise(yes)
 			return
 		}

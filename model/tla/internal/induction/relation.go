@@ -86,6 +86,7 @@ func (e *encoder) split(part eval.Part, s *scope, p prefix, visit func(instance)
 			e.split(disjunct, s, p, visit)
 		}
 	case x.Op == ir.And:
+		defer e.requiring(x, s)()
 		i := slices.Index(x.Args, parts[0].Expr)
 		for _, guard := range x.Args[:i] {
 			e.conjoin(&p, conjunct(guard))

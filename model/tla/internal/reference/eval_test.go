@@ -21,6 +21,7 @@ func domain(variable *name) []any {
 type key struct{ use, variable *name }
 
 type state struct {
+	cut    bool // a solver has chosen from an infinite set for this state
 	values map[key]any
 	uses   []*name // the uses whose abstract variables have values of their own
 	// ordered is set if a solver assigns the variables. Reading one too early is then an error.
@@ -66,7 +67,7 @@ func (s step) holds(t *term) bool { return as[bool](s.eval(t)) }
 func (s step) unchanged(t *term) bool { return equal(step{now: s.next}.eval(t), s.eval(t)) }
 
 func (s step) enabled(uses []*name, action *term) bool {
-	s.next = &state{map[key]any{}, uses, s.now.ordered}
+	s.next = &state{false, map[key]any{}, uses, s.now.ordered}
 	if s.now.ordered {
 		return solver{s, true, -1}.solve(action, func() bool { return true })
 	}

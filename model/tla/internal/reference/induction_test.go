@@ -1,6 +1,7 @@
 package reference
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -123,6 +124,7 @@ func (p *problem) truth(predicate string, at point) truth {
 type solutions struct {
 	points []point
 	failed bool
+	cut    bool // a value was chosen from an infinite set
 }
 
 // solve returns the successors of a state under an action, or the states of a predicate if from is empty.
@@ -147,7 +149,7 @@ func (p *problem) solve(formula string, from point) solutions {
 			target.search(func() bool { return s.holds(t) && add() })
 		}
 	})
-	result := solutions{transform(slices.Sorted(maps.Keys(found)), func(text string) point { return found[text] }), !ok}
+	result := solutions{transform(slices.Sorted(maps.Keys(found)), func(text string) point { return found[text] }), !ok, target.cut}
 	p.steps[[2]string{formula, from.text}] = result
 	return result
 }
@@ -158,9 +160,10 @@ type facts map[string]bool
 // The names of the facts.
 func breaks(action, lemma string) string { return action + " breaks " + lemma }
 func fails(formula string) string        { return formula + " has an error" }
+func exceeds(action string) string       { return action + " leaves the bounds" }
 func disabled(action string) string      { return action + " is disabled" }
 
-const proved, vacuous = "proved", "vacuous"
+const proved, vacuous, unbounded = "proved", "vacuous", "proved without bounds"
 
 // enumerate decides each obligation by evaluating it in every state.
 func (p *problem) enumerate() facts {
@@ -220,6 +223,69 @@ func (p *problem) enumerate() facts {
 			delete(result, fact)
 		}
 	}
-	result[proved] = ok
+	if result[proved] = ok; ok {
+		p.checkBounds(result, inside)
+	}
 	return result
+}
+
+// checkBounds adds the facts about the states beyond the bounds, given that the obligations hold inside them.
+func (p *problem) checkBounds(result facts, inside region) {
+	closed, cut, moves := true, false, false
+	for _, action := range append([]string{"Start"}, p.actions...) {
+		from, leaves, chooses := inside, false, false
+		if action == "Start" {
+			from = region{{}}
+		}
+		for _, at := range from {
+			s := p.solve(action, at)
+			chooses, moves = chooses || s.cut, moves || action != "Start" && len(s.points) > 0
+			for _, beyond := range region(s.points).without(inside) {
+				leaves = true
+				for _, invariant := range p.invariants {
+					if p.truth(invariant, beyond) != isTrue {
+						result[breaks("Ind", invariant)], result[proved] = true, false
+					}
+				}
+			}
+		}
+		if leaves || !chooses { // Another conjunct may limit a choice. See checkLargerBounds.
+			result[exceeds(action)] = leaves
+		}
+		closed, cut = closed && !leaves, cut || chooses
+	}
+	switch {
+	case !result[proved]:
+		maps.DeleteFunc(result, func(fact string, _ bool) bool { return strings.HasSuffix(fact, exceeds("")) })
+	case !moves && !closed:
+		result[vacuous], result[proved] = true, false
+	case !moves && cut:
+		delete(result, vacuous)
+		delete(result, proved)
+	case !closed || !cut:
+		result[unbounded] = closed
+	}
+}
+
+// checkLargerBounds returns an error if larger bounds add an initial state or a step to the executions of p.
+func (p *problem) checkLargerBounds() (err error) {
+	defer func() {
+		if r := recover(); r != nil && r != (unspecified{}) {
+			panic(r)
+		}
+	}()
+	larger, candidates := *p, region(p.solve("Types", point{}).points)
+	larger.maxInt, larger.maxLength = p.maxInt+1, p.maxLength+1
+	larger.load()
+	reached := slices.Clone(region(larger.solve("Start", point{}).points))
+	for i := 0; i < len(reached); i++ {
+		at := reached[i]
+		if !candidates.has(at) || larger.truth("Ind", at) != isTrue {
+			return fmt.Errorf("mc's result has no bounds, but the state %s is reachable for the reference evaluator", at.text)
+		}
+		for _, action := range p.actions {
+			reached = append(reached, region(larger.solve(action, at).points).without(reached)...)
+		}
+	}
+	return nil
 }

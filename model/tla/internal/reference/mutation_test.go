@@ -31,6 +31,9 @@ func TestBrokenEncoder(t *testing.T) {
 		{"an assignment in a branch is never tested", "action.go", "if old.when == yes || e.mode != generating {", "if old.when == yes {"},
 		{"a definition ignores the next state", "scope.go", " && (!r.readsNext || r.next == e.next)", ""},
 		{"a recursion ends early", "recursion.go", "			e.raise(yes)\n			return\n		}\n", "			return\n		}\n		if e.conditionalDepth > 0 {\n			return\n		}\n"},
+		{"the bound on integers is one too large", "bounds.go", "e.atLeast(n, limit+1)", "e.atLeast(n, limit+2)"},
+		{"the elements of a set have no bounds", "bounds.go", "return all(x.elements, r.base)", "return yes"},
+		{"a choice omits nothing", "choice.go", "c.omits = e.mayProceed()", "c.omits = no"},
 		{"ENABLED sees only the last step", "action.go", "found = e.or(found, o.when)", "found = o.when"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

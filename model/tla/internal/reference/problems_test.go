@@ -110,6 +110,11 @@ func typedProblem(g *typedGenerator) *problem {
 	if p == nil {
 		return nil
 	}
+	return g.addSteps(p, c)
+}
+
+// addSteps completes a problem that has only its variables. It returns p or nil.
+func (g *typedGenerator) addSteps(p *problem, c typedContext) *problem {
 	p.define("Begin", g.action(typedContext{depth: 1}, c.variables, ""))
 	for i := range 1 + g.IntN(3) {
 		c.depth = 1 + g.IntN(2)
@@ -129,6 +134,36 @@ func typedProblem(g *typedGenerator) *problem {
 	}
 	c.depth = 2
 	return g.conclude(p, func() string { return `\A i \in Procs : ` + g.expression("B", c.with("i", "M")) })
+}
+
+// boundsProblem returns a problem with an infinite type. Its invariant is often false in one state beyond the bounds.
+func boundsProblem(g *typedGenerator) *problem {
+	p, c := g.declare()
+	if p == nil || !p.solve("Types", point{}).cut || g.addSteps(p, c) == nil {
+		return nil
+	}
+	var beyond region
+	candidates := region(p.solve("Types", point{}).points)
+	inside := candidates.where(func(at point) bool { return p.truth("Ind", at) == isTrue })
+	for _, at := range inside {
+		for _, action := range p.actions {
+			beyond = append(beyond, region(p.solve(action, at).points).without(candidates)...)
+		}
+	}
+	if len(beyond) > 0 && g.IntN(3) == 0 {
+		p.invariants = append(p.invariants, p.define("Near", `\lnot `+beyond[g.IntN(len(beyond)):][:1].formula(nil)))
+	}
+	if len(inside) > 0 && g.IntN(4) > 0 { // Start usually chooses from an infinite set.
+		head, rest, _ := strings.Cut(p.modules[rootModule], "\nStart == ")
+		_, tail, _ := strings.Cut(rest, "\n")
+		var conjuncts []string
+		for i, v := range inside[g.IntN(len(inside))].value.values {
+			conjuncts = append(conjuncts, c.variables[i].text+" = ("+text(v)+")")
+		}
+		p.modules[rootModule] = head + "\nStart == " + strings.Join(conjuncts, ` /\ `) + "\n" + tail
+		p.load()
+	}
+	return p
 }
 
 // processProblem returns a problem about processes, which is often symmetric or nearly so.

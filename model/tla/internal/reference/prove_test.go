@@ -53,6 +53,10 @@ func factsOf(p *problem, r *proof.Result[core.State]) facts {
 	for i, invariant := range p.invariants {
 		result[breaks("Ind", invariant)] = r.Invariants[i].Implied != proof.Holds
 	}
+	result[unbounded] = r.Proved() && !r.UsesMaxInt && !r.UsesMaxLength
+	for _, x := range r.Excesses {
+		result[exceeds(actions[x.Action])] = true
+	}
 	for _, f := range r.Failures {
 		if f.Obligation == proof.Definedness {
 			result[fails("Ind")] = true
@@ -88,6 +92,9 @@ func compareProofs(t *testing.T, first, end, percentEvaluated int, generate func
 					err = errors.Join(err, fmt.Errorf("%q is %v for mc, and %v for the reference evaluator", fact, got[fact], expected[fact]))
 				}
 			}
+			if r.StaysInBounds {
+				err = errors.Join(err, p.checkLargerBounds())
+			}
 			for i := 0; err != nil && i < len(r.Failures); i++ {
 				f := r.Failures[i]
 				err = fmt.Errorf("%w\nfailure of %q %q: %s %v", err, f.Action, f.Formula, f.Reason, f.Err)
@@ -97,6 +104,10 @@ func compareProofs(t *testing.T, first, end, percentEvaluated int, generate func
 			count("with an error", slices.ContainsFunc(r.Failures, func(f proof.Failure[core.State]) bool { return f.Err != nil }))
 			count("with symmetry", len(r.Symmetric) > 0)
 			count("with a bound", r.UsesMaxInt || r.UsesMaxLength)
+			count("closed under their steps", r.StaysInBounds)
+			count("with a state beyond the bounds", slices.ContainsFunc(r.Excesses, func(x proof.Excess) bool { return !x.Choice }))
+			count("with a choice beyond the bounds", slices.ContainsFunc(r.Excesses, func(x proof.Excess) bool { return x.Choice }))
+			count("with a failure beyond the bounds", len(r.Excesses) > 0 && len(r.Failures) > 0)
 			count("left to the evaluator", r.Evaluated > 0)
 		}
 		if count("problems", true); err != nil {
@@ -125,6 +136,7 @@ func TestRandomProofs(t *testing.T) {
 	}{
 		{"values", typedProblem, 120, 3500, 4, []string{"with an error", "with a bound"}},
 		{"processes", processProblem, 60, 1500, 10, []string{"with symmetry"}},
+		{"bounds", boundsProblem, 60, 2000, 4, []string{"closed under their steps", "with a state beyond the bounds", "with a choice beyond the bounds"}},
 		// The circuit lacks ENABLED with a variable that an instance replaces by an expression.
 		{"instances", instanceProblem, 20, 500, 70, nil},
 	} {

@@ -40,6 +40,11 @@ func (s solver) choices(from any) set {
 	if _, ok := from.(infinite); ok && s.variables < 0 { // A proof does not cut a set within ENABLED.
 		panic(unspecified{})
 	}
+	if _, ok := from.(infinite); ok && s.primed {
+		s.next.cut = true
+	} else if ok {
+		s.now.cut = true
+	}
 	return choices(from)
 }
 
