@@ -1,6 +1,8 @@
 // Package proofjson defines what mc prove --json prints for each spec.
 package proofjson
 
+import "mc/internal/judge"
+
 // Schema names the format of a Document.
 const Schema = "mc.proof/1"
 
@@ -10,7 +12,7 @@ const (
 	HoldsWithinBounds = "holds-within-bounds"
 	NotProved         = "not-proved"   // an obligation fails
 	Inconclusive      = "inconclusive" // the check stopped first
-	Vacuous           = "vacuous"      // the model has no initial state within the bounds
+	Vacuous           = "vacuous"      // the model has no initial state, or no step, within the bounds
 )
 
 // The outcomes of an obligation, besides Holds.
@@ -44,6 +46,8 @@ type Document struct {
 	MaxInt    *int   `json:"max_int,omitempty"`
 	MaxLength *int   `json:"max_length,omitempty"`
 	Stopped   string `json:"stopped,omitempty"` // why some obligations are undecided
+
+	Omissions judge.Omissions `json:"omissions,omitempty"`
 
 	Lemmas     []Lemma     `json:"lemmas"`
 	Actions    []Action    `json:"actions"`

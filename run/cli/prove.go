@@ -40,9 +40,9 @@ type proveCommand struct {
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`
 
-	MaxInt    int  `default:"3" placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3."`
-	MaxLength int  `default:"3" placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`
-	Strict    bool `help:"Fail if the proof depends on a bound (verdict holds-within-bounds), if it leaves a PROPERTY or POSTCONDITION unchecked, or if a PlusCal translation is stale or changes the algorithm's meaning."`
+	MaxInt    *int `placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3, unless a built-in proof has its own bound."`
+	MaxLength *int `placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`
+	Strict    bool `help:"Fail if the result leaves something out, such as the steps beyond a bound (verdict holds-within-bounds) or a PROPERTY."`
 
 	Workers int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory  report.Size `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
@@ -73,21 +73,21 @@ func (c *proveCommand) files() outfile.Plan { return c.outputs().plan(nil) }
 type proving struct {
 	*proveCommand
 	*load.Selection
-	env       *environment
-	loader    *load.Loader
-	inductive map[*specfile.Spec][]string
-	asked     map[*specfile.Spec][]string // the names in --check, or else in the spec's own list
-	line      *progress.Line
-	ci        *cireport.Results
+	env      *environment
+	loader   *load.Loader
+	settings map[*specfile.Spec]prove.Defaults
+	asked    map[*specfile.Spec][]string // the names in --check, or else in the spec's own list
+	line     *progress.Line
+	ci       *cireport.Results
 
 	saved bool // -o FILE has been written
 }
 
 // Run checks the proofs one after the other, each with all workers.
 func (c *proveCommand) Run(env *environment) error {
-	p := &proving{proveCommand: c, env: env, inductive: map[*specfile.Spec][]string{}, asked: map[*specfile.Spec][]string{},
+	p := &proving{proveCommand: c, env: env, settings: map[*specfile.Spec]prove.Defaults{}, asked: map[*specfile.Spec][]string{},
 		line: &progress.Line{Out: env.status, Terminal: env.errTTY}}
-	if c.MaxInt < 0 || c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
+	if c.MaxInt != nil && *c.MaxInt < 0 || c.MaxLength != nil && *c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
 		return usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
 	if slices.ContainsFunc(c.Invariant, func(text string) bool { return strings.TrimSpace(text) == "" }) {
@@ -122,17 +122,17 @@ func (c *proveCommand) Run(env *environment) error {
 func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, err error) {
 	var problems specfile.Problems
 	for _, s := range loaded {
-		cases, inductive := []*specfile.Spec{s}, p.Invariant
+		cases, inductive, maxInt := []*specfile.Spec{s}, p.Invariant, 0
 		if s.Text == "" {
 			own, theirs, err := prove.Builtin(p.env.Specs, s.Model)
 			if err != nil {
 				return nil, err
 			}
 			if own != nil {
-				cases = own
+				cases, maxInt = own, theirs.MaxInt
 			}
 			if inductive == nil {
-				inductive = theirs
+				inductive = theirs.Inductive
 			}
 		}
 		if refusal := prove.Refuse(s); refusal != nil {
@@ -141,7 +141,7 @@ func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, 
 			return nil, usage("name the inductive invariant of %s with --invariant; it must include a type invariant that lists the values of each variable", s.Name)
 		}
 		for _, one := range cases {
-			specs, p.inductive[one] = append(specs, one), inductive
+			specs, p.settings[one] = append(specs, one), prove.Defaults{Inductive: inductive, MaxInt: maxInt}
 			switch {
 			case len(p.Check) == 0:
 				p.asked[one] = slices.Clone(one.Check)
@@ -172,7 +172,7 @@ func (p *proving) run(ctx context.Context) error {
 		default:
 			code = verdict.Worse(code, r.Code)
 		}
-		result.Proof = r.Findings()
+		result.Proof, result.Omissions = r.Findings(), r.Omissions
 		unsaved := p.save(r)
 		if err := errors.Join(p.print(r, i), unsaved); err != nil {
 			return err
@@ -203,8 +203,11 @@ func (p *proving) run(ctx context.Context) error {
 
 func (p *proving) prove(ctx context.Context, one load.Target) (*prove.Report, error) {
 	defer p.line.Clear()
-	q := prove.Request{Spec: one.Spec, Module: registry.Module(one.Entry), Inductive: p.inductive[one.Spec], Asked: p.asked[one.Spec],
-		MaxInt: p.MaxInt, MaxLength: p.MaxLength, Workers: p.Workers, Strict: p.Strict, Version: version(),
+	settings := p.settings[one.Spec]
+	maxInt, maxLength := cmp.Or(settings.MaxInt, prove.DefaultBound), prove.DefaultBound
+	q := prove.Request{Spec: one.Spec, Module: registry.Module(one.Entry), Inductive: settings.Inductive, Asked: p.asked[one.Spec],
+		MaxInt: *cmp.Or(p.MaxInt, &maxInt), MaxLength: *cmp.Or(p.MaxLength, &maxLength), ExplicitBounds: p.MaxInt != nil || p.MaxLength != nil,
+		Workers: p.Workers, Strict: p.Strict, Version: version(),
 		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
 	if len(p.Invariant) > 0 && one.Spec.Text == "" {
 		one.Spec.Title = "" // The title of a built-in case is about its own invariant.

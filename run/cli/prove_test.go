@@ -57,9 +57,9 @@ func TestProveVerdicts(t *testing.T) {
 		code verdict.Code
 		want []string
 	}{
-		{proveEven, verdict.OK, []string{"Even: holds-within-bounds (exit 0)", "implies NotThree", "up to 3 in magnitude (--max-int)", "never enabled: Stuck"}},
+		{proveEven, verdict.OK, []string{"Even: holds-within-bounds; Add may take x beyond the bounds (exit 0)", "implies NotThree", "up to 3 in magnitude (--max-int)", "never enabled: Stuck"}},
 		{proveEven + " --max-int 9 --workers 1 -v", verdict.OK, []string{"up to 9 in magnitude", "IsEven . . .", "solver call"}},
-		{proveEven + " --strict", verdict.Inconclusive, []string{"holds-within-bounds (exit 3)", "--strict does not accept"}},
+		{proveEven + " --strict", verdict.Inconclusive, []string{"holds-within-bounds; Add may take x beyond the bounds (exit 3)", "--strict does not accept"}},
 		{proveEven + " --check none", verdict.OK, []string{"It holds in executions", "not checked: NotThree"}},
 		{proveEven + " --check NotThree,Grows", verdict.Inconclusive, []string{"implies NotThree", "no result for Grows"}},
 		{proveEven + " --check deadlock", verdict.Inconclusive, []string{"no result for deadlock"}},
@@ -92,11 +92,11 @@ func TestProveWithUncheckedProperties(t *testing.T) {
 		want string
 	}{
 		{"Bit.tla --strict", verdict.OK, "not checked: deadlock"},
-		{"Bit.tla --config Property.cfg --strict", verdict.Inconclusive, "--strict does not accept a result without PROPERTY Stays"},
+		{"Bit.tla --config Property.cfg --strict", verdict.Inconclusive, "holds; PROPERTY Stays was not checked (exit 3)"},
 		{"Bit.tla --config Property.cfg --strict --check Ind", verdict.OK, "not checked: Stays"},
-		{"Bit.tla --config Post.cfg --strict", verdict.Inconclusive, "--strict does not accept a result without POSTCONDITION Done and _POSSIBLE Ind"},
+		{"Bit.tla --config Post.cfg --strict", verdict.Inconclusive, "holds; POSTCONDITION Done was not checked; _POSSIBLE Ind was not checked (exit 3)"},
 		{"default.yaml", verdict.OK, "not checked: PROPERTY Stays"},
-		{"default.yaml --strict", verdict.Inconclusive, "without PROPERTY Stays"},
+		{"default.yaml --strict", verdict.Inconclusive, "--strict does not accept"},
 		{"invariant.yaml --strict", verdict.OK, "not checked: Stays"},
 		{"property.yaml", verdict.Inconclusive, "no result for Stays"},
 		{"property.yaml --check Ind", verdict.OK, "not checked: Stays"},

@@ -2,6 +2,7 @@
 # inductive invariant, and each case changes the constants of its configuration.
 - modules: [KafkaReplication, KafkaInductive]
   inductive: [IndInv]
+  max_int: 6  # The counterexample of tla-kip-966-data-loss reaches partition epoch 4.
   cases:
     - name: kafka-without-power-failures
       title: If power never fails, no number of crashes loses a committed record.

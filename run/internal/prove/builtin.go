@@ -20,6 +20,7 @@ const proofsFile = "tla/proofs.yml"
 type theorem struct {
 	Modules   []string `yaml:"modules"` // the names that select it; the last one is the root module
 	Inductive []string `yaml:"inductive"`
+	MaxInt    int      `yaml:"max_int"`
 	Cases     []struct {
 		Name  string            `yaml:"name"`
 		Title string            `yaml:"title"`
@@ -28,19 +29,25 @@ type theorem struct {
 	} `yaml:"cases"`
 }
 
-// Builtin returns a spec for each case of the theorem about a built-in module, and the
-// inductive invariant. It returns no specs if the module has no theorem.
-func Builtin(specs suite.Specs, module string) (cases []*specfile.Spec, inductive []string, err error) {
+// Defaults are the settings of a proof that apply unless the user chooses others.
+type Defaults struct {
+	Inductive []string
+	MaxInt    int // 0 means DefaultBound
+}
+
+// Builtin returns a spec for each case of the theorem about a built-in module, and their
+// settings. It returns no specs if the module has no theorem.
+func Builtin(specs suite.Specs, module string) (cases []*specfile.Spec, defaults Defaults, err error) {
 	data, err := specs.Data(proofsFile)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil, nil
+		return nil, defaults, nil
 	}
 	var theorems []theorem
 	if err == nil {
 		err = specfile.Beside(data, &theorems)
 	}
 	if err != nil {
-		return nil, nil, fmt.Errorf("%s: %w", specs.Shown(proofsFile), err)
+		return nil, defaults, fmt.Errorf("%s: %w", specs.Shown(proofsFile), err)
 	}
 	pathOf := func(name string) string { return builtin.Path(path.Join(path.Dir(proofsFile), name+".tla")) }
 	for _, t := range theorems {
@@ -53,7 +60,7 @@ func Builtin(specs suite.Specs, module string) (cases []*specfile.Spec, inductiv
 			maps.Copy(s.Set, c.Set)
 			cases = append(cases, s)
 		}
-		return cases, t.Inductive, nil
+		return cases, Defaults{t.Inductive, t.MaxInt}, nil
 	}
-	return nil, nil, nil
+	return nil, defaults, nil
 }

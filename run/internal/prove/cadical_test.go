@@ -34,7 +34,7 @@ func TestKafkaProofWithCaDiCaL(t *testing.T) {
 	if code := solve(strings.NewReader("p cnf 1 1\n1 0\n")); code != satisfiable {
 		t.Fatalf("%s exits with %d on a satisfiable formula", cadical, code)
 	}
-	cases, inductive, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
+	cases, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
 	if err != nil || len(cases) == 0 {
 		t.Fatalf("the module has no proof: %v", err)
 	}
@@ -45,7 +45,7 @@ func TestKafkaProofWithCaDiCaL(t *testing.T) {
 				t.Fatal(err)
 			}
 			formulas, subjects := 0, map[string]bool{}
-			r, err := spec.System().Source.Prove(proof.Options{Context: t.Context(), Invariants: inductive, MaxInt: 3, MaxLength: 3, Workers: 1,
+			r, err := spec.System().Source.Prove(proof.Options{Context: t.Context(), Invariants: defaults.Inductive, MaxInt: 3, MaxLength: 3, Workers: 1,
 				Refuted: func(name string, formula io.WriterTo) {
 					var text bytes.Buffer
 					if _, err := formula.WriteTo(&text); err != nil {

@@ -25,6 +25,9 @@ func (r *Report) Findings() (all []proof.Finding) {
 		for line := range strings.Lines(notes.String()) {
 			text += " " + strings.TrimSpace(line) + ";"
 		}
+		if len(r.Omissions) > 0 { // The report appends them as clauses.
+			text = strings.TrimSuffix(text, ".")
+		}
 		all = append(all, proof.Finding{Name: r.inductive(), Outcome: outcome, Text: strings.TrimSuffix(text, ";")})
 	}
 	named := map[string]bool{r.inductive(): len(all) > 0}

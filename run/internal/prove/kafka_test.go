@@ -53,7 +53,7 @@ func readText(t *testing.T, name string) string {
 // proveKafka checks the case with power failures on an edited copy of the module.
 func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *Report {
 	t.Helper()
-	cases, inductive, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
+	cases, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
 	if err != nil || len(cases) != 2 {
 		t.Fatalf("got %d cases, want 2: %v", len(cases), err)
 	}
@@ -77,7 +77,7 @@ func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *R
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(context.Background(), Request{Spec: spec, Module: module, Inductive: inductive, MaxInt: bound, MaxLength: bound})
+	r, err := Run(context.Background(), Request{Spec: spec, Module: module, Inductive: defaults.Inductive, MaxInt: bound, MaxLength: bound})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -147,5 +147,14 @@ func TestTheoremNeedsItsConditions(t *testing.T) {
 	r := proveKafka(t, nil, map[string]string{"MaxCrashes": "1"}, 1)
 	if len(r.Failures) == 0 || r.Failures[0].Formula != "NoLastResort" || r.Failures[0].Obligation != proofjson.Initiation {
 		t.Errorf("one crash and one power failure give %s with the failures %v, want NoLastResort to be false initially", r.Verdict, r.Failures)
+	}
+}
+
+// TestKafkaEpochBound checks that the theorem covers the counterexample of tla-kip-966-data-loss.
+func TestKafkaEpochBound(t *testing.T) {
+	const lastPartitionEpoch = 4
+	_, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
+	if err != nil || defaults.MaxInt < lastPartitionEpoch {
+		t.Errorf("the bound on integers is %d, want at least %d: %v", defaults.MaxInt, lastPartitionEpoch, err)
 	}
 }

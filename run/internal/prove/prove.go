@@ -17,6 +17,7 @@ import (
 	"mc/explorer"
 	"mc/internal/budget"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/proof"
 	"mc/internal/proofjson"
 	"mc/model"
@@ -26,6 +27,9 @@ import (
 	"mc/run/verdict"
 )
 
+// DefaultBound is the default of Request.MaxInt and Request.MaxLength.
+const DefaultBound = 3
+
 // Request is a proof to check. The limits on time and memory are those of the spec.
 type Request struct {
 	Spec      *specfile.Spec // resolved
@@ -34,7 +38,8 @@ type Request struct {
 	Asked     []string // the properties that the command line or the spec file names
 
 	MaxInt, MaxLength int
-	Workers           int // 0 means one for each CPU
+	ExplicitBounds    bool // the user chose MaxInt or MaxLength
+	Workers           int  // 0 means one for each CPU
 	Strict            bool
 	Version           string
 	Flags             Flags
@@ -54,7 +59,9 @@ type Report struct {
 	request  Request
 	source   *core.Source
 	examples []example // for each of Document.Failures
-	caveat   string    // why a complete proof does not exit with 0
+
+	staysInBounds bool // see proof.Result
+	noStep        bool // the proof is vacuous although an initial state is within the bounds
 
 	resumeBudget  func() (_ context.Context, stop func()) // starts what is left of the budget of the proof
 	labelsStopped error                                   // why the remaining steps lack their arguments
@@ -147,7 +154,9 @@ func newReport(q Request, sys *core.System, result *proof.Result[core.State]) *R
 	for _, f := range result.Failures {
 		r.addFailure(sys, f)
 	}
-	r.addOmissions()
+	r.addUnused()
+	r.Omissions = r.omissions(result)
+	r.staysInBounds, r.noStep = result.StaysInBounds, result.Vacuous && len(result.Excesses) > 0
 	r.judge(result)
 	r.ExitCode = int(r.Code)
 	return r
@@ -181,8 +190,8 @@ func (r *Report) addObligations(result *proof.Result[core.State]) {
 	}
 }
 
-// addOmissions lists what a search would use or check, but a proof does not.
-func (r *Report) addOmissions() {
+// addUnused lists what a search would use or check, but a proof does not.
+func (r *Report) addUnused() {
 	module, spec := r.request.Module, r.request.Spec
 	add := func(list *[]string, keyword string, names ...string) {
 		for _, name := range names {
@@ -249,7 +258,7 @@ func (r *Report) judge(result *proof.Result[core.State]) {
 		if r.bounded() {
 			r.Verdict = proofjson.HoldsWithinBounds
 		}
-		if r.caveat = r.unmet(); r.caveat != "" {
+		if r.unmet() != "" {
 			r.Code = verdict.Inconclusive
 		}
 	}
@@ -263,30 +272,26 @@ func (r *Report) proved() bool {
 
 // unmet says why a complete proof is less than what was asked for, or returns "".
 func (r *Report) unmet() string {
-	switch {
-	case r.request.Strict && r.bounded():
-		return r.request.Flags.Strict + " does not accept a result within bounds"
-	case r.request.Strict && len(r.Warnings) > 0:
-		return r.request.Flags.Strict + " does not accept a PlusCal translation that may differ from its algorithm"
+	if names := r.unanswered(); len(names) > 0 {
+		return "A proof checks only the listed invariants, so it has no result for " + enumerate(names) + "; use mc check for that"
 	}
-	for _, name := range r.request.Asked {
-		if !slices.Contains(r.request.Module.Invariants(), name) {
-			return "A proof checks only invariants, so it has no result for " + name + "; use mc check for that"
-		}
-	}
-	if unchecked := r.uncheckable(); r.request.Strict && len(unchecked) > 0 {
-		return r.request.Flags.Strict + " does not accept a result without " + enumerate(unchecked) + "; use mc check for that"
+	if r.Omissions.Code(judge.Options{Strict: r.request.Strict}) != judge.OK {
+		return r.request.Flags.Strict + " does not accept a result that leaves something out"
 	}
 	expect := r.request.Spec.Expect
 	for _, name := range slices.Sorted(maps.Keys(expect)) {
-		if !slices.Contains(r.request.Module.Invariants(), name) {
-			return "The spec expects " + name + " to hold, but a proof does not check it"
-		}
 		if r.bounded() && expect[name].Verdict == model.Holds {
 			return "The spec expects " + name + " to hold without bounds"
 		}
 	}
 	return ""
+}
+
+// unanswered lists the properties that were asked for or have an expectation, and are not among the invariants.
+func (r *Report) unanswered() []string {
+	names := slices.AppendSeq(slices.Clone(r.request.Asked), maps.Keys(r.request.Spec.Expect))
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return slices.Contains(r.request.Module.Invariants(), name) })
 }
 
 // Incomplete reports whether the check stopped before it found a failure or a proof.

@@ -76,6 +76,9 @@ func (r *Report) conclusion() string {
 	case proofjson.Inconclusive:
 		return "Nothing is proved, and no failure was found."
 	case proofjson.Vacuous:
+		if r.noStep {
+			return "Nothing is proved, because no action is enabled within these bounds: " + r.bounds() + "."
+		}
 		if r.bounded() {
 			return "Nothing is proved, because the model has no initial state within these bounds: " + r.bounds() + "."
 		}
@@ -88,14 +91,17 @@ func (r *Report) conclusion() string {
 		}
 	}
 	text := fmt.Sprintf("%s is inductive (%s, %s)", r.inductive(), count(len(r.Lemmas), "lemma"), count(len(r.Actions), "action"))
+	if r.staysInBounds {
+		text = "No initial state or step leaves the bounds. Within them, " + text
+	}
 	if len(implied) > 0 {
 		text += " and implies " + enumerate(implied) + ". These invariants hold"
 	} else {
 		text += ". It holds"
 	}
 	text += " in " + r.scope() + "."
-	if r.caveat != "" {
-		text += " " + r.caveat + "."
+	if unmet := r.unmet(); unmet != "" {
+		text += " " + unmet + "."
 	}
 	return text
 }

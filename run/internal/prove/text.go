@@ -52,6 +52,11 @@ func (r *Report) Text(w io.Writer, style Style) error {
 	if r.Stopped != "" {
 		p.diagnostic("", "The check stopped: "+r.Stopped)
 	}
+	for _, m := range r.Omissions {
+		if m.Detail != "" {
+			p.wrap("", "note: "+m.Detail)
+		}
+	}
 	p.notes()
 	_, err := io.WriteString(w, p.String())
 	return err
@@ -102,6 +107,7 @@ func (p *printer) heading() {
 	case p.Code == 0:
 		color = term.BoldGreen
 	}
+	line += term.Visible(p.Omissions.Suffix())
 	if p.style.Exit {
 		line += fmt.Sprintf(" (exit %d)", p.Code)
 	}
@@ -214,8 +220,8 @@ func (p *printer) notes() {
 	p.list("never enabled:", disabled)
 	p.list("not checked:", p.NotChecked)
 	p.list("ignored:", p.Ignored)
-	for _, warning := range p.Warnings {
-		p.wrap("", "warning: "+warning)
+	if p.labelsStopped != nil {
+		p.wrap("", "warning: "+p.labelWarning())
 	}
 	if p.style.Verbose {
 		p.list("verified symmetry:", symmetric)

@@ -1,0 +1,66 @@
+package prove
+
+// This file lists what a proof leaves out.
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/internal/judge"
+	"mc/internal/proof"
+	"mc/report"
+)
+
+// omissions returns what the result leaves out.
+func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissions) {
+	if r.bounded() && (result.Proved() || result.Vacuous && len(result.Excesses) > 0) {
+		list = append(list, r.exceededBound(result.Excesses))
+	}
+	unchecked := r.uncheckable()
+	for _, name := range r.unanswered() {
+		if !slices.Contains(r.request.Module.Properties(), name) {
+			unchecked = append(unchecked, name)
+		}
+	}
+	for _, name := range unchecked {
+		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Text: name + " was not checked"})
+	}
+	module := &report.Module{Stale: r.source.Stale}
+	for _, w := range r.source.TranslationWarnings {
+		module.TranslationWarnings = append(module.TranslationWarnings, report.TranslationWarning{File: w.File, Line: w.Line, Message: w.Message})
+	}
+	return append(list, (&report.Outcome{Module: module}).Omissions()...)
+}
+
+// exceededBound returns one omission for all the ways to leave the bounds.
+func (r *Report) exceededBound(excesses []proof.Excess) judge.Omission {
+	m := judge.Omission{Kind: judge.ExceededBound, Text: "an execution may leave the bounds"}
+	if len(excesses) == 0 {
+		return m
+	}
+	var effects []string
+	actions := map[string][]string{}
+	for _, x := range excesses {
+		effect := " may take " + x.Variable + " beyond the bounds"
+		if x.Choice || x.Action == "" {
+			effect = " may choose " + x.Variable + " beyond the bounds"
+		}
+		if actions[effect] == nil {
+			effects = append(effects, effect)
+		}
+		actions[effect] = append(actions[effect], cmp.Or(x.Action, "the initial predicate"))
+	}
+	at := r.formula(excesses[0].Action)
+	m.Text, m.File, m.Line = actions[effects[0]][0]+effects[0], at.File, at.Line
+	if len(excesses) > 1 {
+		m.Text += fmt.Sprintf(" (and %s)", count(len(excesses)-1, "more action"))
+		for i, effect := range effects {
+			effects[i] = enumerate(actions[effect]) + effect
+		}
+		m.Detail = strings.Join(effects, "; ")
+	}
+	return m
+}
