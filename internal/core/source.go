@@ -100,8 +100,25 @@ type Source struct {
 	// actions for Arguments, which returns them without abbreviation and with finite sets listed.
 	KeepArguments func()
 	Arguments     func(a model.Action) []model.Field
+	// ForTests prepares the labelled System that owns this Source for generated tests.
+	ForTests func() (*TestSource, error)
 	// Whole is like Unabbreviated, but it returns an error if a value is too long even for that.
 	Whole func(s Ptr) ([]model.Field, error)
+}
+
+// TestSource has what generated tests need from a Source. Its actions are inner actions: in
+// Next == (A \/ B) /\ UNCHANGED h, they are A and B, whereas the rule is Next.
+type TestSource struct {
+	Next   NextFunc
+	Names  [][]string            // of the inner actions of each rule
+	Calls  map[model.Action]Call // the actions that Next has emitted, and their outer actions
+	Fields map[string]bool       // the field names of records, as opposed to the keys of functions
+}
+
+// Call is an instance of an action.
+type Call struct {
+	Name  string
+	Outer model.Action // the action that a trace has for the same step
 }
 
 // Summary describes a finished search.

@@ -97,7 +97,7 @@ func (w *worker) source() *core.Source {
 		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set, LikeTLC: s.options.LikeTLC,
 		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label, StepsTo: w.stepsTo,
 		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, Outline: s.outline, Subactions: w.subactions, Prove: s.prove,
-		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables,
+		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables, ForTests: w.forTests,
 		UseLabels: func(sys *core.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)

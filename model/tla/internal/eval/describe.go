@@ -68,6 +68,9 @@ func (m *Machine) arguments(entries []*environment, codes []valueCode) (args []N
 
 func (g *generator) step(n *node, p position, next testCode) testCode {
 	body, step := g.action(n.args[0], p, next), g.stepCode(n)
+	if g.lowerer.inner != nil {
+		return nestedStep(step, body)
+	}
 	return func(m *Machine) bool {
 		if m.wanted != nil && m.wanted.action != step.action {
 			return true

@@ -40,6 +40,7 @@ type Program struct {
 	validatesLog bool      // the next-state relation reads a log
 	init, next   *Formula
 	observed     func() (*unit, error)      // the next-state relation with probes
+	inner        func() (*unit, error)      // the next-state relation with inner actions
 	byAction     func() ([]*Formula, error) // the next-state relation for each action
 	actions      []Action
 	actionIndex  map[string]int
@@ -78,6 +79,7 @@ const (
 	nextRole
 	stepTestRole // like expressionRole; see Program.StepTest
 	observedRole // like nextRole, with probes
+	innerRole    // like nextRole, with inner actions
 	// The role firstActionRole+i is nextRole for action i alone.
 	firstActionRole
 )
@@ -141,6 +143,7 @@ func Compile(spec *ir.Spec, options Options) (*Program, error) {
 	})
 	p.listActions()
 	p.observed = sync.OnceValues(func() (*unit, error) { return p.compile(spec.Next.Expr, observedRole, nil, false) })
+	p.inner = sync.OnceValues(func() (*unit, error) { return p.compile(spec.Next.Expr, innerRole, nil, false) })
 	p.byAction = sync.OnceValues(p.compileActions)
 	var err error
 	if p.init, err = p.formula(spec.Init.Expr, initRole, nil); err != nil {
@@ -181,6 +184,9 @@ func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (u
 		}
 	}()
 	l := p.newLowerer(optimize)
+	if r == innerRole {
+		l.inner, r = p.newInnerActions(), nextRole
+	}
 	if r >= firstActionRole {
 		l.single, r = &singleAction{int(r - firstActionRole), map[Part]bool{}}, nextRole
 	}

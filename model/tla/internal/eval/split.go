@@ -24,6 +24,7 @@ type naming struct {
 	final  bool // further calls are helpers of the action and do not rename it
 
 	subaction *subaction // nil while TLC would split further; only lowering sets it
+	place     place      // set only while inner actions are lowered
 }
 
 // subaction is the part of the next-state relation at which TLC stops splitting it.
@@ -135,7 +136,12 @@ func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*en
 			name.subaction.Name, name.subaction.params = e.Def.Name, nil
 		}
 	}
+	if l.inner != nil && parts != nil {
+		name.place = l.inner.within(e, outer.place)
+	}
 	switch {
+	case parts == nil && l.inner != nil:
+		return l.outerStep(e, s, name, params, bound)
 	case parts == nil && params == nil:
 		return l.step(e, s, name, bound)
 	case parts == nil:
