@@ -13,6 +13,42 @@ import (
 	"mc/model"
 )
 
+// decoder converts values, and remembers the names that each struct type has met.
+type decoder struct {
+	structs []reflect.Type
+	names   map[reflect.Type][]string
+}
+
+// decode converts a single value.
+func decode(text string, target reflect.Value) error { return new(decoder).decode(text, target) }
+
+func (d *decoder) note(t reflect.Type, names []string) {
+	if d.names == nil {
+		d.names = map[reflect.Type][]string{}
+	}
+	for _, name := range names {
+		if d.names[t] == nil {
+			d.structs = append(d.structs, t)
+		}
+		if !slices.Contains(d.names[t], name) {
+			d.names[t] = append(d.names[t], name)
+		}
+	}
+}
+
+// unmatched reports a field of a struct that none of the decoded records had.
+func (d *decoder) unmatched() error {
+	for _, t := range d.structs {
+		for field := range t.Fields() {
+			if indexOf(d.names[t], field) < 0 {
+				return fmt.Errorf("the field %s of %v matches nothing in any state, so it was not tested; remove it, or name it after one of the model's fields: %s",
+					field.Name, t, strings.Join(d.names[t], ", "))
+			}
+		}
+	}
+	return nil
+}
+
 // sameName reports whether a Go field has the name of a variable or of a record's field.
 func sameName(field, name string) bool {
 	return strings.EqualFold(strings.ReplaceAll(field, "_", ""), strings.ReplaceAll(name, "_", ""))
@@ -27,7 +63,7 @@ func indexOf(names []string, field reflect.StructField) int {
 }
 
 // decodeState returns a struct of the given type. Each of its fields must be a variable.
-func decodeState(variables []model.Field, view reflect.Type) (any, error) {
+func (d *decoder) decodeState(variables []model.Field, view reflect.Type) (any, error) {
 	var names, values []string
 	for _, v := range variables {
 		names, values = append(names, v.Name), append(values, v.Value)
@@ -42,19 +78,20 @@ func decodeState(variables []model.Field, view reflect.Type) (any, error) {
 		}
 	}
 	state := reflect.New(view).Elem()
-	err := decodeFields(names, values, state)
+	err := d.decodeFields(names, values, state)
 	return state.Interface(), err
 }
 
 // decodeFields sets the fields of a struct that have one of the names.
-func decodeFields(names, values []string, target reflect.Value) error {
+func (d *decoder) decodeFields(names, values []string, target reflect.Value) error {
+	d.note(target.Type(), names)
 	matched := false
 	for field, value := range target.Fields() {
 		if !field.IsExported() {
 			return fmt.Errorf("the field %s of %v is not exported", field.Name, target.Type())
 		}
 		if i := indexOf(names, field); i >= 0 {
-			if err := decode(values[i], value); err != nil {
+			if err := d.decode(values[i], value); err != nil {
 				return fmt.Errorf("%s: %w", names[i], err)
 			}
 			matched = true
@@ -67,7 +104,7 @@ func decodeFields(names, values []string, target reflect.Value) error {
 }
 
 // decode stores a value in target, which is zero.
-func decode(text string, target reflect.Value) error {
+func (d *decoder) decode(text string, target reflect.Value) error {
 	v, t := tlatext.Parse(text, 0), target.Type()
 	switch kind := t.Kind(); {
 	case kind == reflect.Pointer:
@@ -75,10 +112,10 @@ func decode(text string, target reflect.Value) error {
 			return nil
 		}
 		target.Set(reflect.New(t.Elem()))
-		return decode(text, target.Elem())
+		return d.decode(text, target.Elem())
 	case kind == reflect.Interface && t.NumMethod() == 0 && v.Kind != tlatext.Set && v.Kind != tlatext.Function:
 		value := reflect.New(naturalType(text, v.Kind)).Elem()
-		err := decode(text, value)
+		err := d.decode(text, value)
 		target.Set(value)
 		return err
 	case v.Kind == tlatext.Atom && decodeAtom(text, target):
@@ -88,27 +125,27 @@ func decode(text string, target reflect.Value) error {
 		if t.Elem().Kind() == reflect.Struct {
 			member = "<<>>"
 		}
-		return decodeMap(v.Items, slices.Repeat([]string{member}, len(v.Items)), target)
+		return d.decodeMap(v.Items, slices.Repeat([]string{member}, len(v.Items)), target)
 	case v.Kind == tlatext.Set:
 		return fmt.Errorf("the set %.100s does not fit %v; use a map[T]bool", text, t)
 	case v.Kind != tlatext.Atom && kind == reflect.Map:
-		return decodeMap(domainOf(v), v.Items, target)
+		return d.decodeMap(domainOf(v), v.Items, target)
 	case v.Kind == tlatext.Record && kind == reflect.Struct:
-		return decodeFields(v.Keys, v.Items, target)
+		return d.decodeFields(v.Keys, v.Items, target)
 	case v.Kind == tlatext.Function && kind == reflect.Struct:
-		return decodeFields(v.Keys, v.Items, target) // The keys are model values.
+		return d.decodeFields(v.Keys, v.Items, target) // The keys are model values.
 	case v.Kind == tlatext.Sequence && kind == reflect.Struct && (len(v.Items) == 0 || len(v.Items) == t.NumField()):
 		var names []string
 		for i := range v.Items {
 			names = append(names, t.Field(i).Name)
 		}
-		return decodeFields(names, v.Items, target)
+		return d.decodeFields(names, v.Items, target)
 	case v.Kind == tlatext.Sequence && (kind == reflect.Slice || kind == reflect.Array && len(v.Items) <= t.Len()):
 		if kind == reflect.Slice {
 			target.Set(reflect.MakeSlice(t, len(v.Items), len(v.Items)))
 		}
 		for i, item := range v.Items {
-			if err := decode(item, target.Index(i)); err != nil {
+			if err := d.decode(item, target.Index(i)); err != nil {
 				return err
 			}
 		}
@@ -178,18 +215,18 @@ func domainOf(v tlatext.Value) (keys []string) {
 	return keys
 }
 
-func decodeMap(keys, values []string, target reflect.Value) error {
+func (d *decoder) decodeMap(keys, values []string, target reflect.Value) error {
 	t := target.Type()
 	target.Set(reflect.MakeMap(t))
 	for i := range keys {
 		key, value := reflect.New(t.Key()).Elem(), reflect.New(t.Elem()).Elem()
-		if err := decode(keys[i], key); err != nil {
+		if err := d.decode(keys[i], key); err != nil {
 			return err
 		}
 		if !key.Comparable() {
 			return fmt.Errorf("the value %.100s cannot be a key of %v; use a struct or an array as the key", keys[i], t)
 		}
-		if err := decode(values[i], value); err != nil {
+		if err := d.decode(values[i], value); err != nil {
 			return err
 		}
 		if other := target.MapIndex(key); other.IsValid() && !reflect.DeepEqual(other.Interface(), value.Interface()) {

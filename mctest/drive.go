@@ -22,6 +22,10 @@ type Step struct {
 	// implementation must be reset. The arguments of "init" are the variables of the initial state.
 	Action string
 
+	// Disabled reports that the model does not allow the step; see [Refusals]. Use it to check that
+	// the implementation reports the refusal. Skipping such a step leaves its guard untested.
+	Disabled bool
+
 	arguments []model.Field
 	bytes     []uint8 // the arguments as a Go model has them
 }
@@ -49,7 +53,7 @@ func Arg[T any](step Step, name string) (value T) {
 // together take every transition, shortest first. For each step it calls apply, and then compares the
 // result of read with the model's state. An error or a panic in either function is also a failure.
 // A failure prints the shortest failing behavior that DriveTLA can find, and saves it for mc replay
-// in testdata/mc/TESTNAME/behavior.json.
+// in testdata/mc/TESTNAME/behavior.json. Pass [Refusals] to find missing guards too.
 //
 // V is a struct with one exported field for each variable to compare. Names match regardless of case
 // and underscores. Values are converted to the types of the fields:
@@ -60,11 +64,15 @@ func Arg[T any](step Step, name string) (value T) {
 //	set                    map[T]bool or map[T]struct{}
 //	function, record       a map; a struct, for the fields that it has
 //
-// The type any accepts all of these except sets and functions.
+// The type any accepts all of these except sets and functions. Each field of a nested struct must
+// match in some state.
+//
+// The steps of Next == (A \/ B) /\ UNCHANGED h are named A and B. Release caf6cdcf named them Next, so without
+// Refusals, DriveTLA first tries that name. It starts again with A and B if apply ignores or rejects Next.
 //
 // If an action has several outcomes for the same arguments, the implementation may choose any of them.
 // DriveTLA then applies every enabled action in each state that the implementation reaches. The test
-// fails if that is impossible, if an action that the model can take is never applied, or if the model has
+// fails if DriveTLA cannot return to a state, if it never applies a planned action, or if the model has
 // more than 100,000 states. [With] changes that limit through MaxStates. With -short, DriveTLA runs only
 // the tests of the first states (see [Short]), and marks the test as skipped if they pass. The log of a
 // test that passes names the actions that were never applied. It counts the transitions that the

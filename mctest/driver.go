@@ -36,16 +36,19 @@ type driver struct {
 	uncertain int                 // the number of goals with several classes
 	applied   map[string]bool     // the names of actions
 	taken     map[transition]bool // the steps between two identified classes
+
+	walked map[*modelState]bool // the states whose refusals a walk has tried
+	outer  *outerRun            // nil unless the actions have their outer names
 }
 
 func newDriver(t *testing.T, o *options) *driver {
-	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}, taken: map[transition]bool{}}
+	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}, taken: map[transition]bool{},
+		walked: map[*modelState]bool{}}
 }
 
 func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 	t.Helper()
-	d := newDriver(t, o)
-	failed, err := d.search(sys, impl)
+	d, failed, err := searchWithEitherNames(t, sys, impl, o)
 	switch {
 	case failed != nil:
 		t.Error(d.describe(failed))
@@ -64,8 +67,10 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 			}
 		}
 	}
-	if note := d.untested(); failed == nil && note != "" {
-		t.Log(note)
+	for _, note := range []string{d.untested(), d.guards()} {
+		if failed == nil && note != "" {
+			t.Log(note)
+		}
 	}
 }
 
@@ -88,21 +93,16 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	if len(d.options.expect) > 0 {
 		return nil, errors.New("a test of an implementation checks no properties; pass Expect to a check of the model instead")
 	}
-	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}, named: map[string]string{}, passed: d.record}
-	runBehavior := func(path *testgen.Behavior) bool {
-		d.tests++
-		_, failed = d.run(d.testOf(&path.Path))
-		return failed == nil
-	}
-	if walks := d.options.walks; walks != nil {
-		abortOn(walks.Run(d.t.Context(), m, runBehavior))
-	} else {
-		limits := testgen.Limits{MaxStates: int(min(cmp.Or(d.options.explore.MaxStates, testgen.DefaultMaxStates), math.MaxInt32)), Memory: explorer.DefaultMemory().Bytes}
-		d.graph, err = testgen.Explore(d.t.Context(), m, limits)
+	m.OuterNames = d.outer != nil
+	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}, named: map[string]model.Action{}, passed: d.afterStep}
+	if d.options.refusals {
+		d.refusals, err = testgen.NewRefusals(m, d.options.except)
 		abortOn(err)
-		if d.graph.Cover(d.t.Context(), testgen.DefaultDepth).Visit(runBehavior); failed == nil {
-			failed, err = d.complete()
-		}
+	}
+	if d.options.walks != nil {
+		failed, err = d.runWalks()
+	} else {
+		failed, err = d.runCover()
 	}
 	if failed != nil {
 		return d.shorten(failed), nil
@@ -110,7 +110,51 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	if err == nil && d.steps == 0 {
 		err = errors.New("no test takes a step, so nothing was tested")
 	}
-	return nil, err
+	return nil, cmp.Or(err, d.unmatchedField())
+}
+
+// afterStep implements follower.passed.
+func (d *driver) afterStep(from, to []*position, done test) (refusals []string) {
+	d.record(from, to, done)
+	if d.outer != nil && from != nil {
+		d.outer.note(&d.follower, to[0], done.labels[len(done.labels)-1])
+	}
+	if d.refusals == nil || !d.isFirstVisit(to) {
+		return nil
+	}
+	return d.disabledIn(to)
+}
+
+// runCover runs the tests of every transition.
+func (d *driver) runCover() (failed *failure, err error) {
+	limits := testgen.Limits{MaxStates: int(min(cmp.Or(d.options.explore.MaxStates, testgen.DefaultMaxStates), math.MaxInt32)), Memory: explorer.DefaultMemory().Bytes}
+	d.graph, err = testgen.Explore(d.t.Context(), d.model, limits)
+	abortOn(err)
+	for _, a := range d.graph.Actions() {
+		d.refusals.Add(a)
+	}
+	d.graph.Cover(d.t.Context(), testgen.DefaultDepth).Visit(func(path *testgen.Behavior) bool {
+		d.tests++
+		_, failed = d.run(d.testOf(&path.Path))
+		return failed == nil
+	})
+	if failed != nil {
+		return failed, nil
+	}
+	return d.complete()
+}
+
+// unmatchedField reports a field of the result of read that no known state of the model has.
+func (d *driver) unmatchedField() error {
+	if d.graph != nil && d.decoder.unmatched() != nil {
+		if d.graph.Stopped != nil {
+			return nil // The tests are already incomplete.
+		}
+		d.graph.Edges(func(_ core.State, _ model.Action, to core.State) {
+			_, _ = d.decoder.decodeState(d.variables(to), d.impl.view) // A state that was not reached need not fit.
+		})
+	}
+	return d.decoder.unmatched()
 }
 
 // complete applies the actions that the tests missed because the implementation chose other outcomes.
@@ -125,13 +169,18 @@ func (d *driver) complete() (*failure, error) {
 	if failed != nil {
 		return failed, nil
 	}
-	for _, a := range d.graph.Actions() {
-		if name := d.model.ActionName(a); incomplete == nil && !d.applied[name] {
-			incomplete = fmt.Errorf("the action %s was never tested, because the implementation never chose an outcome that enables it; "+
-				"make that choice an argument of an action, or remove %[1]s from the model", name)
+	return nil, cmp.Or(incomplete, d.neverApplied(d.graph.Actions()))
+}
+
+// neverApplied reports a planned action whose name no step had.
+func (d *driver) neverApplied(planned []model.Action) error {
+	for _, a := range planned {
+		if name := d.model.ActionName(a); !d.applied[name] {
+			return fmt.Errorf("the action %s was never tested, because read never showed an outcome that enables it; "+
+				"make that outcome an argument of an action, compare more variables, or remove %[1]s from the model", name)
 		}
 	}
-	return nil, incomplete
+	return nil
 }
 
 func (d *driver) summary(t test) string {
@@ -152,6 +201,9 @@ func (d *driver) describe(f *failure) string {
 	text.WriteString(strings.ReplaceAll(f.problem, "\u00a0", " ")) // go-cmp varies its spaces at random.
 	file := saved(home(d.t), "behavior")
 	about := traces.Spec{Name: d.t.Name(), Title: "The implementation does not follow the last step of this behavior"}
+	if n := len(f.labels); n > 0 && isRefusal(f.labels[n-1]) {
+		about.Title = "After this behavior, the implementation does not refuse " + strings.TrimSuffix(f.labels[n-1], disabledMark)
+	}
 	trace, err := traces.RecordSystem(d.model.System, f.path, traces.Meta{MC: "mctest", Spec: about, Constants: d.options.constants, Verdict: model.Violated})
 	if err == nil {
 		leave(d.t, trace)

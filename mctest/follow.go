@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"strings"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -20,7 +19,8 @@ import (
 	"mc/model"
 )
 
-// test is an initial state and the labels of some actions, such as "Put(k1, 2)".
+// test is an initial state and the labels of some actions, such as "Put(k1, 2)". The label
+// of an action that the implementation must refuse ends in disabledMark.
 type test struct {
 	start  core.State
 	labels []string
@@ -46,10 +46,11 @@ type position struct {
 	before *position // nil in an initial state
 }
 
-func (p *position) path() *core.Path {
+// pathTo returns the path with the actions that a trace has.
+func (f *follower) pathTo(p *position) *core.Path {
 	path := &core.Path{}
 	for ; p.before != nil; p = p.before {
-		path.Steps = append(path.Steps, p.Transition)
+		path.Steps = append(path.Steps, core.Transition{Action: f.model.Outer(p.Action), After: p.After})
 	}
 	slices.Reverse(path.Steps)
 	path.Start = p.state
@@ -65,15 +66,18 @@ type failure struct {
 
 // follower runs tests.
 type follower struct {
-	model  *testgen.Model
-	impl   implementation
-	states map[core.State]*modelState
-	labels map[model.Action]string
-	named  map[string]string // the action and the named arguments that each label stands for
+	model    *testgen.Model
+	impl     implementation
+	states   map[core.State]*modelState
+	labels   map[model.Action]string
+	named    map[string]model.Action // an action for each label
+	decoder  decoder
+	refusals *testgen.Refusals // nil unless guards are tested
 
-	// passed, if set, receives the positions after each correct step, and the test up to that step.
-	passed func(from, to []*position, done test)
-	steps  int
+	// passed, if set, receives the positions after each correct step, and the test up to that step
+	// without its refusals. It returns the refusals to try next.
+	passed         func(from, to []*position, done test) []string
+	steps, refused int
 }
 
 // label returns the same text for two actions only if apply cannot tell them apart.
@@ -82,20 +86,12 @@ func (f *follower) label(a model.Action) string {
 	if known {
 		return label
 	}
-	// A text omits the names of the arguments, and Param.Show may give several values one name.
-	var arguments []string
-	for i, argument := range f.model.Arguments(a) {
-		if f.model.Source == nil {
-			argument.Value = fmt.Sprint(a.Args[i])
-		}
-		arguments = append(arguments, argument.Name+" = "+argument.Value)
-	}
 	label = f.model.Text(a)
-	whole := f.model.ActionName(a) + "(" + strings.Join(arguments, ", ") + ")"
-	if other, taken := f.named[label]; taken && other != whole {
-		label = whole
+	if other, taken := f.named[label]; taken && f.model.Signature(other) != f.model.Signature(a) {
+		label = f.model.Signature(a)
 	}
-	f.named[label] = whole
+	f.refusals.Add(a)
+	f.named[label] = a
 	f.labels[a] = label
 	return label
 }
@@ -122,7 +118,7 @@ func (f *follower) lookUp(s core.State) *modelState {
 	if f.impl.whole != nil {
 		m.view = f.impl.whole(s)
 	} else {
-		view, err := decodeState(f.variables(s), f.impl.view)
+		view, err := f.decoder.decodeState(f.variables(s), f.impl.view)
 		abortOn(err)
 		m.view = view
 	}
@@ -151,26 +147,71 @@ func (m *modelState) enables(label string) bool {
 // run runs a test until it fails, or until the next action may be disabled or the implementation may have
 // left the constraints. It returns the last positions.
 func (f *follower) run(t test) ([]*position, *failure) {
-	var from []*position
-	next := []*position{{modelState: f.lookUp(t.start), outcome: outcome{within: true}}}
-	step := Step{Action: itfvalue.Init, arguments: f.variables(t.start)}
-	for i := 0; ; i++ {
-		done := test{t.start, t.labels[:i:i]}
-		to, nearest, problem := f.take(step, next)
-		if problem != "" {
-			return nil, &failure{done, nearest.path(), problem}
+	r := f.replay(t)
+	return r.at, r.failed
+}
+
+// replay is run for a test that may continue.
+func (f *follower) replay(t test) *running {
+	r := f.begin(t.start)
+	for _, label := range t.labels {
+		if r.failed != nil || !r.apply(label) {
+			break
 		}
-		if f.passed != nil {
-			f.passed(from, to, done)
-		}
-		if i == len(t.labels) {
-			return to, nil
-		}
-		if from, next = to, f.successors(to, t.labels[i]); next == nil {
-			return to, nil
-		}
-		step = f.stepOf(next[0].Action)
 	}
+	return r
+}
+
+// running is a test in progress.
+type running struct {
+	*follower
+	at      []*position // nil after a failure
+	done    test
+	allowed []string // the labels of done without the refusals
+	failed  *failure
+}
+
+func (f *follower) begin(start core.State) *running {
+	r := &running{follower: f, done: test{start: start}}
+	r.advance(Step{Action: itfvalue.Init, arguments: f.variables(start)}, []*position{{modelState: f.lookUp(start), outcome: outcome{within: true}}})
+	return r
+}
+
+// apply takes a step, unless one of the positions does not allow it.
+func (r *running) apply(label string) (possible bool) {
+	if isRefusal(label) {
+		return r.refuse(label)
+	}
+	next := r.successors(r.at, label)
+	if next == nil {
+		return false
+	}
+	r.steps++
+	r.done.labels, r.allowed = append(r.done.labels, label), append(r.allowed, label)
+	r.advance(r.stepOf(next[0].Action), next)
+	return true
+}
+
+// advance takes a step that must lead to one of the next positions.
+func (r *running) advance(step Step, next []*position) {
+	from := r.at
+	if !r.check(step, next) || r.passed == nil {
+		return
+	}
+	for _, label := range r.passed(from, r.at, test{r.done.start, slices.Clip(r.allowed)}) {
+		if r.refuse(label); r.failed != nil {
+			return
+		}
+	}
+}
+
+// check calls the implementation, and reports whether it is then in one of the positions.
+func (r *running) check(step Step, next []*position) bool {
+	agree, nearest, problem := r.take(step, next)
+	if r.at = agree; problem != "" {
+		r.failed = &failure{r.done, r.pathTo(nearest), problem}
+	}
+	return r.failed == nil
 }
 
 func (f *follower) stepOf(a model.Action) Step {
@@ -224,6 +265,9 @@ func (f *follower) take(step Step, allowed []*position) (agree []*position, near
 			nearest, diff = p, d
 		}
 	}
+	if step.Disabled {
+		return nil, nearest, "the state changed (-model +implementation):\n" + diff
+	}
 	if len(allowed) > 1 {
 		return nil, nearest, fmt.Sprintf("the state is none of the %d that the model allows; the nearest is (-model +implementation):\n%s", len(allowed), diff)
 	}
@@ -240,10 +284,7 @@ func (f *follower) call(step Step) (got any, problem string) {
 			problem = fmt.Sprintf("the implementation panicked: %v\n%s", p, debug.Stack())
 		}
 	}()
-	if step.Action != itfvalue.Init {
-		f.steps++
-	}
-	if err := f.impl.apply(step); err != nil {
+	if err := f.impl.apply(step); err != nil && !step.Disabled {
 		return nil, fmt.Sprintf("apply returned an error: %v\n", err)
 	}
 	return f.impl.read(), ""

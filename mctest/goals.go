@@ -30,6 +30,7 @@ type goal struct {
 	at      []*position
 	route   test // the shortest test that reached these positions
 	applied map[string]bool
+	refused bool // the disabled actions were tried
 }
 
 // transition is a step between two classes.

@@ -31,6 +31,8 @@ type options struct {
 	short     uint64
 	failFast  bool           // the first violation ends the check
 	walks     *testgen.Walks // nil for tests of every transition
+	refusals  bool
+	except    []string // the actions without refusals
 }
 
 // shortStates are the states of a search with -short.
@@ -64,7 +66,18 @@ func Short(states uint64) Option { return func(o *options) { o.short = states } 
 func Constants(set map[string]string) Option { return func(o *options) { o.constants = set } }
 
 // Walks makes [Drive] and [DriveTLA] run count random walks of at most depth steps, instead of
-// tests of every transition. Use it if the model is too large for those tests.
+// tests of every transition. Use it if the model is too large for those tests. If the implementation
+// chooses another outcome than a walk planned, the walk continues from that outcome.
 func Walks(count, depth int, seed uint64) Option {
 	return func(o *options) { o.walks = &testgen.Walks{Count: count, Depth: depth, Seed: seed} }
+}
+
+// Refusals makes [Drive] and [DriveTLA] test the guards of the actions. At the first visit to a state,
+// they also apply each action that the model disables there but takes elsewhere with the same arguments.
+// The result of read must not change. For such a step, apply may return an error, but must not panic.
+//
+// In except, name the actions whose guard is only a bound of the model or an assumption about the
+// environment. An action that only a CONSTRAINT excludes does not count as disabled.
+func Refusals(except ...string) Option {
+	return func(o *options) { o.refusals, o.except = true, append(o.except, except...) }
 }

@@ -12,7 +12,7 @@ import (
 // maxShorteningSteps limits the search for a failure that depends on state which the model lacks.
 const maxShorteningSteps = 50_000
 
-// shortening is the search. It ends when the follower has taken limit steps.
+// shortening is the search. It ends when the follower has taken limit steps and refusals.
 type shortening struct {
 	*follower
 	best  *failure
@@ -24,6 +24,7 @@ type shortening struct {
 func (d *driver) shorten(first *failure) *failure {
 	d.passed = nil
 	s := &shortening{follower: &d.follower, best: first}
+	s.removeRefusals()
 	starts := []core.State{first.start}
 	if d.graph != nil {
 		starts = d.graph.Initial()
@@ -31,7 +32,7 @@ func (d *driver) shorten(first *failure) *failure {
 			return len(path.Steps) < len(s.best.labels) && s.passes(s.testOf(&path.Path)) != nil
 		})
 	}
-	s.limit = s.steps + maxShorteningSteps
+	s.limit = s.steps + s.refused + maxShorteningSteps
 	s.removeSteps()
 	for length := 1; length < len(s.best.labels); length++ {
 		for _, start := range starts {
@@ -50,10 +51,17 @@ func (s *shortening) passes(t test) []*position {
 	return last
 }
 
+// removeRefusals removes all refusals before the last step, if the failure needs none of them.
+func (s *shortening) removeRefusals() {
+	if labels, last := s.best.labels, len(s.best.labels)-1; slices.ContainsFunc(labels, isRefusal) {
+		s.passes(test{s.best.start, append(slices.DeleteFunc(slices.Clone(labels[:last]), isRefusal), labels[last])})
+	}
+}
+
 // removeSteps removes consecutive steps that the failure does not need, the longest runs first.
 func (s *shortening) removeSteps() {
 	for size := len(s.best.labels) - 1; size > 0; size-- {
-		for i := 0; i+size < len(s.best.labels) && s.steps < s.limit; i++ {
+		for i := 0; i+size < len(s.best.labels) && s.steps+s.refused < s.limit; i++ {
 			if s.passes(test{s.best.start, slices.Concat(s.best.labels[:i], s.best.labels[i+size:])}) == nil {
 				size = len(s.best.labels)
 			}
@@ -63,12 +71,12 @@ func (s *shortening) removeSteps() {
 
 // tryAll runs a test and its extensions up to the given length, while that is shorter than the failure.
 func (s *shortening) tryAll(t test, length int) {
-	if length >= len(s.best.labels) || s.steps >= s.limit {
+	if length >= len(s.best.labels) || s.steps+s.refused >= s.limit {
 		return
 	}
 	if last := s.passes(t); last != nil && last[0].within && len(t.labels) < length {
 		s.expand(last[0].modelState)
-		for _, label := range last[0].labels {
+		for _, label := range slices.Concat(last[0].labels, s.disabledIn(last)) {
 			s.tryAll(test{t.start, append(slices.Clip(t.labels), label)}, length)
 		}
 	}

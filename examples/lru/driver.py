@@ -1,4 +1,4 @@
-"""Runs the tests that "mc tests LRU.tla -o DIR/" wrote against an OrderedDict: driver.py DIR."""
+"""Runs the tests that "mc tests LRU.tla --refusals -o DIR/" wrote against an OrderedDict: driver.py DIR."""
 
 import json
 import sys

@@ -71,5 +71,5 @@ func TestLRU(t *testing.T) {
 		t.Fatal(err)
 	}
 	var a adapter
-	mctest.DriveTLA(t, spec, a.apply, a.read)
+	mctest.DriveTLA(t, spec, a.apply, a.read, mctest.Refusals())
 }

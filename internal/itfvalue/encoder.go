@@ -24,12 +24,28 @@ const (
 // Encoder gives all values of a variable or parameter the same JSON form. Call Observe for
 // every value before the first call of Append. The zero Encoder is ready to use.
 type Encoder struct {
+	// ExactNames keeps the field names that FieldNames would change.
+	ExactNames bool
+
+	// Fields, if not nil, has the field names of records. A record with another key is a #map.
+	Fields map[string]bool
+
 	roles     [Argument + 1]shape // their parts are the variables and the parameters
 	ambiguous map[string]bool     // nil until the shapes are settled
 }
 
 // Observe notes a value of the named variable or parameter.
-func (e *Encoder) Observe(role Role, name, value string) { e.roles[role].part(name).observe(value, 0) }
+func (e *Encoder) Observe(role Role, name, value string) {
+	e.roles[role].part(name).observe(value, 0, e.Fields)
+}
+
+// Names returns the JSON keys for the fields of a record.
+func (e *Encoder) Names(fields []string) []string {
+	if e.ExactNames {
+		return fields
+	}
+	return FieldNames(fields)
+}
 
 // Append appends the JSON of a value that was observed.
 func (e *Encoder) Append(out []byte, role Role, name, value string) []byte {
@@ -77,7 +93,7 @@ func (e *Encoder) append(out []byte, s *shape, value string, depth int) []byte {
 	case v.Kind == tlatext.Sequence:
 		items("[", "]", item)
 	default:
-		names := FieldNames(v.Keys)
+		names := e.Names(v.Keys)
 		items("{", "}", func(i int) {
 			out = append(AppendString(out, names[i]), ':')
 			item(i)

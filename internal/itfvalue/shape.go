@@ -6,6 +6,7 @@ package itfvalue
 // three in the course of a trace. Readers of ITF expect the same form in every state.
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -73,8 +74,8 @@ func (s *shape) remember(text string, json []byte) {
 	}
 }
 
-// observe adds a value to the shape.
-func (s *shape) observe(text string, depth int) {
+// observe adds a value to the shape. For fields, see Encoder.Fields.
+func (s *shape) observe(text string, depth int, fields map[string]bool) {
 	if _, seen := s.texts[text]; seen {
 		return
 	}
@@ -84,15 +85,18 @@ func (s *shape) observe(text string, depth int) {
 		s.noteLength(len(v.Items))
 	}
 	s.kinds[v.Kind] = true
+	if v.Kind == tlatext.Record && fields != nil && slices.ContainsFunc(v.Keys, func(key string) bool { return !fields[key] }) {
+		s.kinds[tlatext.Function] = true
+	}
 	if content, err := strconv.Unquote(text); v.Kind == tlatext.Atom && err == nil {
 		s.noteString(content, true)
 	} else if v.Kind == tlatext.Atom && tlatext.IsModelValue(text) {
 		s.noteString(text, false)
 	}
 	for i, item := range v.Items {
-		s.item(v, i).observe(item, depth+1)
+		s.item(v, i).observe(item, depth+1, fields)
 		if v.Kind == tlatext.Function {
-			s.part(anyKey).observe(v.Keys[i], depth+1)
+			s.part(anyKey).observe(v.Keys[i], depth+1, fields)
 		}
 	}
 }

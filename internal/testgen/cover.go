@@ -25,7 +25,8 @@ type plan struct {
 
 // Cover plans the behaviors. Each follows a shortest path to an edge that is not yet taken, and continues
 // along such edges until it has depth steps. Cover may add nodes to the classes of g. If a limit
-// prevents that, the behaviors are shorter but still take every edge.
+// prevents that, the behaviors are shorter but still take every edge. No behavior is a prefix of
+// another, except that depth 0 gives a shortest behavior for each edge.
 func (g *Graph) Cover(ctx context.Context, depth int) *Cover {
 	defer g.model.limitEvaluation(ctx, g.memory)()
 	c := &Cover{graph: g}
@@ -53,8 +54,40 @@ func (g *Graph) Cover(ctx context.Context, depth int) *Cover {
 			c.plans = append(c.plans, plan{n, length, tails[start:]})
 		}
 	}
+	if depth > 0 {
+		c.dropPrefixes()
+	}
 	slices.SortStableFunc(c.plans, func(a, b plan) int { return cmp.Compare(a.length, b.length) })
 	return c
+}
+
+// dropPrefixes removes each plan that another one continues. Two plans share only edges of
+// the tree of shortest paths, so a prefix lies within that tree.
+func (c *Cover) dropPrefixes() {
+	g := c.graph
+	continued := make([]bool, len(g.nodes)) // a plan follows the tree to this node, and has a further step
+	follow := func(p plan) (end int32, inTree bool) {
+		end = p.node
+		for _, e := range p.tail {
+			continued[end] = true
+			if end = g.edges[e].to; g.nodes[end].via != e {
+				return end, false
+			}
+		}
+		return end, true
+	}
+	for _, p := range c.plans {
+		follow(p)
+	}
+	for n, node := range slices.Backward(g.nodes) {
+		if continued[n] && node.via >= 0 {
+			continued[g.edges[node.via].from] = true
+		}
+	}
+	c.plans = slices.DeleteFunc(c.plans, func(p plan) bool {
+		end, inTree := follow(p)
+		return inTree && continued[end]
+	})
 }
 
 // edgeLike returns an edge from a node that has the action and the two classes of edge e.

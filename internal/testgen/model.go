@@ -13,12 +13,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"mc/internal/core"
 	"mc/internal/itfvalue"
-	"mc/internal/wording"
-	"mc/model"
 )
 
 // DefaultDepth is the default number of steps at which a test ends.
@@ -39,6 +36,12 @@ type Behavior struct {
 // Model is a model whose actions have their arguments. It belongs to one goroutine.
 type Model struct {
 	*core.System
+
+	// OuterNames gives each action the name and arguments that it has in a trace. The
+	// steps of Next == (A \/ B) /\ UNCHANGED h are then named Next, instead of A and B.
+	OuterNames bool
+
+	source  *core.TestSource // nil for a Go model
 	stepper *core.Stepper
 }
 
@@ -54,16 +57,23 @@ func NewModel(sys *core.System) (*Model, error) {
 	if sys.Init == nil {
 		return nil, ErrNoInitialState
 	}
-	if i := sys.Rule(itfvalue.Init); i >= 0 && !sys.Rules[i].Absent {
+	m := &Model{System: sys.ForWorker().Labelled().Edit(func(s *core.System) { s.OpenCollections = true })}
+	if m.Source != nil {
+		m.Source.KeepArguments()
+		var err error
+		if m.source, err = m.Source.ForTests(); err != nil {
+			return nil, err
+		}
+	}
+	if i := sys.Rule(itfvalue.Init); i >= 0 && !sys.Rules[i].Absent || slices.Contains(m.ActionNames(), itfvalue.Init) {
 		return nil, fmt.Errorf("cannot generate tests: the model has an action named %s, which a driver cannot tell from the start of a test; rename the action", itfvalue.Init)
 	}
-	sys = sys.ForWorker().Labelled().Edit(func(s *core.System) {
-		s.OpenCollections = true
-		if s.Source != nil {
-			s.Source.KeepArguments()
-		}
-	})
-	return &Model{sys, sys.NewStepper(core.Forget)}, nil
+	stepping := *m.System
+	if m.source != nil {
+		stepping.SetNext(m.source.Next)
+	}
+	m.stepper = stepping.NewStepper(core.Forget)
+	return m, nil
 }
 
 // Successors visits the steps from s, including those that violate a constraint.
@@ -71,23 +81,6 @@ func (m *Model) Successors(s core.State, visit func(step core.Transition, within
 	return m.stepper.Successors(s.Ptr(), func(step *core.Step) {
 		visit(core.Transition{Action: step.Action, After: m.State(step.State)}, step.Within())
 	})
-}
-
-// ActionName returns the name of an action, without its arguments.
-func (m *Model) ActionName(a model.Action) string { return m.Rules[a.Rule].Name }
-
-// Untaken returns a sentence that names the actions which are not in taken, or "" if there are none.
-func (m *Model) Untaken(taken map[string]bool) string {
-	var names []string
-	for _, rule := range m.Rules {
-		if !rule.Absent && !taken[rule.Name] && !slices.Contains(names, rule.Name) {
-			names = append(names, rule.Name)
-		}
-	}
-	if len(names) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("No test takes %s of the model: %s.", wording.Count(len(names), "action"), strings.Join(names, ", "))
 }
 
 // limitEvaluation makes the model's own evaluation respect ctx and a memory limit, until restore is called.

@@ -154,15 +154,22 @@ func must[T any](value T, err error) T {
 
 func TestCoverTakesEveryEdge(t *testing.T) {
 	proptest.CheckN(t, 1000, func(t *rapid.T) {
-		r, depth := drawModel(t), rapid.SampledFrom([]int{0, 3, 100}).Draw(t, "depth")
+		r, depth := drawModel(t), rapid.SampledFrom([]int{0, 1, 3, 100}).Draw(t, "depth")
 		g := must(Explore(context.Background(), must(NewModel(r.system())), Limits{}))
 		cover := g.Cover(context.Background(), depth)
 		starts, edges, length := map[place]bool{}, map[classArc]bool{}, 0
 		var taken []int // after each test
+		var earlier []core.Path
 		total := cover.Visit(func(path *Behavior) bool {
 			if len(path.Steps) < length || len(path.Steps) > max(depth, g.States) {
 				t.Fatalf("a test of %d steps follows one of %d", len(path.Steps), length)
 			}
+			for _, p := range earlier {
+				if depth > 0 && p.Start == path.Start && slices.Equal(p.Steps, path.Steps[:len(p.Steps)]) {
+					t.Fatalf("a test of %d steps is a prefix of another", len(p.Steps))
+				}
+			}
+			earlier = append(earlier, core.Path{Start: path.Start, Steps: slices.Clone(path.Steps)})
 			starts[core.ValueOf[place](path.Start)], length = true, len(path.Steps)
 			for _, e := range r.edgesOf(t, path) {
 				edges[e] = true

@@ -5,6 +5,7 @@ package testgen
 import (
 	"context"
 	"fmt"
+	"strconv"
 
 	"mc/internal/core"
 	"mc/internal/itfvalue"
@@ -17,6 +18,15 @@ const maxCached = 64 << 20
 // Writer formats behaviors. A variable has the same JSON form in all of them, so the Writer must
 // observe every behavior before it formats the first one.
 type Writer struct {
+	// Refusals, if set, adds a step for each disabled action at the first visit to a state.
+	Refusals *Refusals
+	// Room, if not 0, limits the bytes of one behavior.
+	Room uint64
+
+	quint   bool
+	visited map[core.State]bool // the states whose refusals were written
+	refused int                 // the number of those refusals
+
 	model   *Model
 	encoder itfvalue.Encoder
 	vars    []byte // the JSON list of the variables
@@ -33,7 +43,15 @@ type Writer struct {
 
 // NewWriter returns a Writer for the behaviors of m.
 func NewWriter(m *Model) *Writer {
-	return &Writer{model: m, states: map[core.State][]byte{}, actions: map[model.Action][]byte{}}
+	return &Writer{model: m, visited: map[core.State]bool{}, states: map[core.State][]byte{}, actions: map[model.Action][]byte{}}
+}
+
+// UseQuint selects the form of ITF that quint-connect reads. Call it before the first observation.
+func (w *Writer) UseQuint() {
+	w.quint, w.encoder.ExactNames = true, true
+	if w.model.source != nil {
+		w.encoder.Fields = w.model.source.Fields
+	}
 }
 
 // ObserveGraph observes all behaviors of a graph. Call it again after the graph has grown.
@@ -68,6 +86,7 @@ func (w *Writer) observeAction(a model.Action) {
 		return
 	}
 	w.actions[a] = nil
+	w.Refusals.Add(a)
 	for _, f := range w.model.Arguments(a) {
 		w.encoder.Observe(itfvalue.Argument, f.Name, f.Value)
 	}
@@ -88,27 +107,83 @@ func (w *Writer) observeState(s core.State) error {
 	return err
 }
 
-// Append appends a behavior as one line of JSON. Tests are numbered from 1.
+// Append appends a behavior as one line of JSON. Tests are numbered from 1. If the line
+// exceeds Room, the error is ErrMaxSize.
 func (w *Writer) Append(out []byte, number int, path *Behavior) ([]byte, error) {
-	out = fmt.Appendf(out, `{"#meta":{"format":"ITF","mc.test":%d,"source":`, number)
+	start, test := len(out), strconv.Itoa(number)
+	if w.quint {
+		test = strconv.Quote(test) // The itf crate accepts only strings in #meta.
+	}
+	out = fmt.Appendf(out, `{"#meta":{"format":"ITF","mc.test":%s,"source":`, test)
 	out = fmt.Appendf(itfvalue.AppendString(out, w.model.Name), `},"vars":%s,"states":[`, w.vars)
-	state, action := path.Start, actionMembers(itfvalue.Init, nil)
-	for i := 0; ; i++ {
-		format := w.state
-		if path.nodes != nil {
-			format = func(s core.State) ([]byte, error) { return w.node(int(path.nodes[i]), s) }
+	action, err := w.initAction(path.Start)
+	if err != nil {
+		return nil, err
+	}
+	const end = "]}\n"
+	index := 0
+	add := func(meta string, variables, action []byte) (fits bool) {
+		if index > 0 {
+			out = append(out, ',')
 		}
-		variables, err := format(state)
+		out = fmt.Appendf(out, `{"#meta":{"index":%d%s},%s%s}`, index, meta, variables, action)
+		index++
+		return w.Room == 0 || uint64(len(out)+len(end)-start) <= w.Room
+	}
+	state, meta := path.Start, ""
+	for i := 0; ; i++ {
+		variables, err := w.stateOf(path, i, state)
 		if err != nil {
 			return nil, err
 		}
-		out = fmt.Appendf(out, `{"#meta":{"index":%d},`, i)
-		out = append(append(append(out, variables...), action...), '}')
-		if i == len(path.Steps) {
-			return append(out, "]}\n"...), nil
+		disabled, err := w.disabledIn(state)
+		if err != nil {
+			return nil, err
 		}
-		out, state, action = append(out, ','), path.Steps[i].After, w.action(path.Steps[i].Action)
+		fits := add(meta, variables, action)
+		for _, a := range disabled {
+			fits = fits && add(`,"mc.disabled":"true"`, variables, w.action(a))
+		}
+		if !fits {
+			return nil, ErrMaxSize
+		}
+		if i == len(path.Steps) {
+			return append(out, end...), nil
+		}
+		step := path.Steps[i]
+		state, action, meta = step.After, w.action(step.Action), ""
+		if inner := w.model.InnerName(step.Action); inner != w.model.ActionName(step.Action) {
+			meta = string(itfvalue.AppendString([]byte(`,"mc.action":`), inner))
+		}
 	}
+}
+
+// stateOf formats s, which is state i of a behavior.
+func (w *Writer) stateOf(path *Behavior, i int, s core.State) ([]byte, error) {
+	if path.nodes != nil {
+		return w.node(int(path.nodes[i]), s)
+	}
+	return w.state(s)
+}
+
+// disabledIn returns the refusals to write after s.
+func (w *Writer) disabledIn(s core.State) ([]model.Action, error) {
+	if w.Refusals == nil || w.visited[s] {
+		return nil, nil
+	}
+	disabled, err := w.Refusals.In(s)
+	w.visited[s], w.refused = true, w.refused+len(disabled)
+	return disabled, err
+}
+
+// initAction formats the first action. quint-connect hides the state from a driver, so
+// there the variables are also the arguments.
+func (w *Writer) initAction(s core.State) (_ []byte, err error) {
+	var variables []model.Field
+	if w.quint {
+		variables, err = w.model.Variables(s)
+	}
+	return w.actionMembers(itfvalue.Init, itfvalue.Variable, variables), err
 }
 
 // appendState appends the JSON members for the variables, each with a comma after it.
@@ -154,26 +229,29 @@ func (w *Writer) action(a model.Action) []byte {
 	if text := w.actions[a]; text != nil {
 		return text
 	}
-	arguments := w.model.Arguments(a)
-	var names []string
-	for _, f := range arguments {
-		names = append(names, f.Name)
-	}
-	var picks []byte
-	for i, field := range itfvalue.FieldNames(names) {
-		if i > 0 {
-			picks = append(picks, ',')
-		}
-		picks = append(itfvalue.AppendString(picks, field), ':')
-		picks = itfvalue.AppendSome(picks, w.encoder.Append(nil, itfvalue.Argument, names[i], arguments[i].Value))
-	}
-	text := actionMembers(w.model.ActionName(a), picks)
+	text := w.actionMembers(w.model.ActionName(a), itfvalue.Argument, w.model.Arguments(a))
 	w.makeRoom(cap(text))
 	w.actions[a] = text
 	return text
 }
 
-func actionMembers(name string, picks []byte) []byte {
+func (w *Writer) actionMembers(name string, role itfvalue.Role, arguments []model.Field) []byte {
+	var names []string
+	for _, f := range arguments {
+		names = append(names, f.Name)
+	}
+	var picks []byte
+	for i, field := range w.encoder.Names(names) {
+		if i > 0 {
+			picks = append(picks, ',')
+		}
+		picks = append(itfvalue.AppendString(picks, field), ':')
+		if value := w.encoder.Append(nil, role, names[i], arguments[i].Value); w.quint {
+			picks = fmt.Appendf(picks, `{"tag":"Some","value":%s}`, value)
+		} else {
+			picks = itfvalue.AppendSome(picks, value)
+		}
+	}
 	return fmt.Appendf(nil, "%q:%s,%q:{%s}", itfvalue.ActionTaken, itfvalue.AppendString(nil, name), itfvalue.NondetPicks, picks)
 }
 

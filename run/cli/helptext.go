@@ -132,11 +132,11 @@ var flagGroups = []flagGroup{
 	{"Model", "model config library release controller as set without replication-factor survive compare columns"},
 	{"Properties", "invariant check deadlock no-deadlock never goal expect fairness strict fail-on"},
 	{"Search", "search store symmetry continue widen workers seed walk weight swarm keep-going causes"},
-	{"Limits", "timeout memory max-states max-tests max-depth max-int max-length walks depth places"},
+	{"Limits", "timeout memory max-states max-tests max-size max-depth max-int max-length walks depth places"},
 	{"Tasks", "inline target program task-memory task-workers"},
 	{"Saved runs and results", "run dir resume checkpoint cache no-cache recorded"},
 	{"Multiple specs and CI", "jobs shard changed-since report"},
-	{"Output", "output format json full brief risk changed steps verbose quiet minimize coverage digests"},
+	{"Output", "output format refusals except json full brief risk changed steps verbose quiet minimize coverage digests"},
 }
 
 // exitLabels are short forms of the exit codes that any command can return.

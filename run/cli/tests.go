@@ -1,14 +1,13 @@
 package cli
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
-	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
 	"mc/internal/budget"
@@ -20,7 +19,7 @@ import (
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
 	"mc/run/internal/load"
-	"mc/run/internal/ownfile"
+	"mc/run/internal/testfiles"
 	"mc/run/registry"
 	"mc/run/verdict"
 )
@@ -35,8 +34,13 @@ type testsCommand struct {
 	Seed  *uint64 `placeholder:"N" help:"Random seed for --walks. Default: 1."`
 	Depth *int    `placeholder:"N" help:"End a test after N steps. A test is longer only if no shorter one reaches its last transition. Default: 100."`
 
+	Refusals bool     `help:"At the first visit to each state, add a step for each disabled action. Such a step leaves the state unchanged, so it finds a missing guard."`
+	Except   []string `placeholder:"ACTION" help:"Comma-separated actions that --refusals omits, because their guard is only a bound or an assumption."`
+	Format   string   `placeholder:"itf|quint" help:"The form of ITF: itf for the Python library itf-py, or quint for the Rust library quint-connect. Default: itf."`
+
 	MaxStates *int        `placeholder:"N" help:"Take only the transitions of the first N states, in breadth-first order. Default: 100000."`
-	MaxTests  *int        `placeholder:"N" help:"Write only the N shortest tests."`
+	MaxTests  *int        `placeholder:"N" help:"Write only the N shortest tests. Without --max-states, mc explores only as many states as N tests can visit."`
+	MaxSize   report.Size `placeholder:"SIZE" help:"Stop before the tests together exceed this size. Default: 1GiB."`
 	Timeout   form.Span   `placeholder:"D" help:"Time limit, such as 60s. mc explores for at most half of it, and then writes tests."`
 	Memory    report.Size `placeholder:"SIZE" help:"Memory limit for the state graph, such as 4GiB. Default: up to 75% of the available memory."`
 
@@ -68,27 +72,26 @@ func (c *testsCommand) validate() error {
 	switch {
 	case c.Walks != nil && (c.MaxStates != nil || c.MaxTests != nil):
 		return usage("--max-states and --max-tests do not apply to random walks; limit them with --walks and --depth")
+	case !slices.Contains([]string{"", "itf", "quint"}, strings.ToLower(c.Format)):
+		return usage("unknown format %q; use --format itf or --format quint", c.Format)
+	case len(c.Except) > 0 && !c.Refusals:
+		return usage("--except requires --refusals; add --refusals, or disable an action with --without")
 	case c.Walks == nil && c.Seed != nil:
 		return usage("--seed requires --walks; add --walks N or remove --seed")
 	}
 	return nil
 }
 
-// testExport is a run of mc tests.
-type testExport struct {
-	*testsCommand
-	model  *testgen.Model
-	writer *testgen.Writer
-	memory uint64
-
-	tests, steps int    // written so far
-	coverage     string // the end of the summary
-	stopped      error  // the limit that left tests out
-
-	taken map[string]bool // the names of the actions in those tests
+func (c *testsCommand) options(ctx context.Context) testgen.ExportOptions {
+	o := testgen.ExportOptions{
+		Walks: given(c.Walks, 0), Seed: 1, Depth: given(c.Depth, 0), MaxStates: given(c.MaxStates, 0), MaxTests: given(c.MaxTests, 0),
+		MaxSize: uint64(c.MaxSize), Memory: budget.Memory(ctx), Quint: strings.EqualFold(c.Format, "quint"), Refusals: c.Refusals, Except: c.Except,
+	}
+	if c.Seed != nil {
+		o.Seed = *c.Seed
+	}
+	return o
 }
-
-var errMaxTests = errors.New("the test limit was reached")
 
 // Run writes the tests.
 func (c *testsCommand) Run(env *environment) error {
@@ -110,26 +113,29 @@ func (c *testsCommand) Run(env *environment) error {
 			return err
 		}
 	}
-	e := &testExport{testsCommand: c, taken: map[string]bool{}, memory: budget.Memory(ctx)}
-	if e.model, err = testModel(p); err != nil {
+	m, err := testModel(p)
+	if err != nil {
 		return err
 	}
-	generate, err := e.prepare(ctx, exploring)
-	if errors.Is(err, context.Canceled) {
+	e, err := testgen.NewExport(m, c.options(ctx))
+	if err != nil {
+		return usage("%s: %v", p.Spec.Name, err)
+	}
+	if err := e.Prepare(ctx, exploring); errors.Is(err, context.Canceled) {
 		return exit.Status(verdict.Interrupted)
 	} else if err != nil {
 		return exit.Search(p.Spec.Name, err)
 	}
-	if err := e.write(ctx, env, generate); errors.Is(err, errKeepEarlier) {
-		return e.explainKept()
-	} else if err != nil {
-		return err
+	switch err := c.write(ctx, env, e); {
+	case errors.Is(err, testfiles.ErrKeptEarlier):
+		return c.explainKept(e.Stopped)
+	case errors.As(err, new(*core.Error)):
+		return exit.Search(p.Spec.Name, err)
+	case err != nil:
+		return exit.IO(err)
 	}
-	return e.conclude(env, p.Spec.Name)
+	return c.conclude(env, p.Spec.Name, m, e)
 }
-
-// A generator passes each test to accept, until that returns false.
-type generator func(accept func(*testgen.Behavior) bool) error
 
 // testModel builds the model of a plan.
 func testModel(p load.Target) (*testgen.Model, error) {
@@ -150,186 +156,65 @@ func testModel(p load.Target) (*testgen.Model, error) {
 	return m, nil
 }
 
-// prepare explores the model until exploring ends, and shows the writer every value of the tests.
-func (e *testExport) prepare(ctx, exploring context.Context) (generator, error) {
-	e.writer = testgen.NewWriter(e.model)
-	if e.Walks != nil {
-		return e.prepareWalks(ctx, exploring)
-	}
-	g, err := testgen.Explore(exploring, e.model, testgen.Limits{MaxStates: given(e.MaxStates, testgen.DefaultMaxStates), Memory: e.memory, Writer: e.writer})
-	if err != nil {
-		return nil, err
-	}
-	e.stopped = g.Stopped
-	cover := g.Cover(exploring, given(e.Depth, testgen.DefaultDepth))
-	return func(accept func(*testgen.Behavior) bool) error {
-		e.coverage = coverageOf(g, cover.Visit(accept))
-		return nil
-	}, e.writer.ObserveGraph(ctx, g)
-}
-
-// prepareWalks takes the walks once for the writer. The generator takes them again, so none is stored.
-func (e *testExport) prepareWalks(ctx, exploring context.Context) (generator, error) {
-	walks := testgen.Walks{Count: *e.Walks, Depth: given(e.Depth, testgen.DefaultDepth), Seed: 1, Memory: e.memory}
-	if e.Seed != nil {
-		walks.Seed = *e.Seed
-	}
-	var finished int
-	var failure error
-	err := walks.Run(exploring, e.model, func(path *testgen.Behavior) bool {
-		failure = e.writer.Observe(path)
-		finished++
-		return failure == nil
-	})
-	if load.IsLimit(err) && finished > 0 {
-		e.stopped, err = err, nil
-	}
-	walks.Count, walks.Memory = finished, 0
-	e.coverage = fmt.Sprintf(", of %s with seed %d", wording.Count(*e.Walks, "random walk"), walks.Seed)
-	return func(accept func(*testgen.Behavior) bool) error {
-		return walks.Run(context.WithoutCancel(ctx), e.model, accept)
-	}, cmp.Or(failure, err)
-}
-
-func coverageOf(g *testgen.Graph, taken int) string {
-	text := fmt.Sprintf(", which take %d of the %s of %s", taken, wording.Count(g.Transitions(), "transition"), wording.Count(g.Explored, "state"))
-	if g.Reduced() {
-		text += " (equivalent states count as one)"
-	}
-	if g.States > g.Explored {
-		text += fmt.Sprintf("; mc did not explore %s", wording.Count(g.States-g.Explored, "more known state"))
-	}
-	return text
-}
-
 // write sends the tests to the output.
-func (e *testExport) write(ctx context.Context, env *environment, generate generator) error {
-	lines := func(out io.Writer) error {
-		buffer := bufio.NewWriterSize(out, 1<<16)
-		err := e.emit(ctx, generate, func(test []byte) error {
-			_, err := buffer.Write(test)
-			return err
-		})
-		return cmp.Or(err, exit.IO(buffer.Flush()))
-	}
+func (c *testsCommand) write(ctx context.Context, env *environment, e *testgen.Export) error {
 	switch {
-	case e.Output == "":
-		return lines(env.out)
-	case !isDirectory(e.Output):
-		replaces := ownfile.Test.Matches(e.Output)
-		return create(e.Output, func(out io.Writer) error { return cmp.Or(lines(out), e.checkFinished(replaces)) })
+	case c.Output == "":
+		return testfiles.WriteLines(ctx, e, env.out)
+	case isDirectory(c.Output):
+		return testfiles.WriteDirectory(ctx, e, c.Output)
 	}
-	return e.writeDirectory(ctx, generate)
-}
-
-// writeDirectory writes a file for each test. It removes the earlier tests, which a driver would otherwise still run.
-func (e *testExport) writeDirectory(ctx context.Context, generate generator) error {
-	path := func(number int) string { return filepath.Join(e.Output, fmt.Sprintf("test-%06d.itf.json", number)) }
-	series, err := ownfile.Test.NewSeries(path)
-	if err != nil {
-		return exit.IO(err)
-	}
-	defer series.Discard()
-	err = e.emit(ctx, generate, func(test []byte) error {
-		file := path(e.tests + 1)
-		if info, err := os.Lstat(file); err == nil && !info.Mode().IsRegular() {
-			return fmt.Errorf("%s is not a regular file; remove it, or choose another directory", file)
-		}
-		return series.Write(file, func(out io.Writer) error {
-			_, err := out.Write(test)
-			return err
-		})
-	})
-	if err = cmp.Or(err, e.checkFinished(series.Replaces)); err != nil {
-		return err
-	}
-	return exit.IO(series.Commit())
-}
-
-var errKeepEarlier = errors.New("the earlier tests are unchanged")
-
-// checkFinished keeps a run that was cut short from replacing earlier tests.
-func (e *testExport) checkFinished(replaces bool) error {
-	if replaces && e.cutShort() {
-		return errKeepEarlier
-	}
-	return nil
-}
-
-// cutShort reports whether an interrupt, the time limit or the memory limit stopped the run.
-// The limits on states and tests are different, because they select the same tests in every run.
-func (e *testExport) cutShort() bool {
-	return e.stopped != nil && e.stopped != testgen.ErrMaxStates && e.stopped != errMaxTests
+	return testfiles.WriteFile(ctx, e, c.Output)
 }
 
 // explainKept returns the error of a run that kept the earlier tests.
-func (e *testExport) explainKept() error {
-	if errors.Is(e.stopped, context.Canceled) {
-		return exit.WithCode(fmt.Errorf("interrupted; %v", errKeepEarlier), verdict.Interrupted)
+func (c *testsCommand) explainKept(stopped error) error {
+	if errors.Is(stopped, context.Canceled) {
+		return exit.WithCode(fmt.Errorf("interrupted; %v", testfiles.ErrKeptEarlier), verdict.Interrupted)
 	}
 	return exit.WithCode(fmt.Errorf("%s: the new tests are incomplete, so %v; raise %s, or choose another output",
-		e.Output, errKeepEarlier, e.limitFlag()), verdict.Inconclusive)
+		c.Output, testfiles.ErrKeptEarlier, c.limitFlag(stopped)), verdict.Inconclusive)
 }
 
 // limitFlag returns the flag of the limit that stopped the run.
-func (e *testExport) limitFlag() string {
+func (c *testsCommand) limitFlag(stopped error) string {
 	switch {
-	case e.stopped == testgen.ErrMaxStates:
+	case errors.Is(stopped, testgen.ErrMaxStates):
 		return "--max-states"
-	case e.stopped == errMaxTests:
+	case errors.Is(stopped, testgen.ErrMaxTests):
 		return "--max-tests"
-	case errors.Is(e.stopped, core.ErrMemory):
+	case errors.Is(stopped, testgen.ErrMaxSize):
+		return fmt.Sprintf("--max-size, which limits their total size to %v", cmp.Or(c.MaxSize, testgen.DefaultMaxSize))
+	case errors.Is(stopped, core.ErrMemory):
 		return "--memory"
 	}
 	return "--timeout"
 }
 
-// emit formats each test and passes it to put.
-func (e *testExport) emit(ctx context.Context, generate generator, put func(test []byte) error) error {
-	var test []byte
-	var failure error
-	err := generate(func(path *testgen.Behavior) bool {
-		if ctx.Err() != nil || e.MaxTests != nil && e.tests == *e.MaxTests {
-			if ctx.Err() != nil || !e.cutShort() {
-				e.stopped = cmp.Or(ctx.Err(), errMaxTests)
-			}
-			return false
-		}
-		if test, failure = e.writer.Append(test[:0], e.tests+1, path); failure == nil {
-			failure = exit.IO(put(test))
-		}
-		if failure == nil {
-			e.tests, e.steps = e.tests+1, e.steps+len(path.Steps)
-			for _, step := range path.Steps {
-				e.taken[e.model.ActionName(step.Action)] = true
-			}
-		}
-		return failure == nil
-	})
-	return cmp.Or(failure, err)
-}
-
 // conclude prints the summary. It goes to standard error if the tests are on standard output.
-func (e *testExport) conclude(env *environment, name string) error {
+func (c *testsCommand) conclude(env *environment, name string, m *testgen.Model, e *testgen.Export) error {
 	code, remark := verdict.Inconclusive, ""
 	switch {
-	case errors.Is(e.stopped, context.Canceled):
+	case errors.Is(e.Stopped, context.Canceled):
 		code, remark = verdict.Interrupted, "The tests are incomplete, because mc was interrupted.\n"
-	case e.stopped != nil:
-		remark = "The tests are incomplete; raise " + e.limitFlag() + ", or use smaller constants.\n"
-	case e.steps == 0:
+	case e.Stopped != nil:
+		remark = "The tests are incomplete; raise " + c.limitFlag(e.Stopped) + ", or use smaller constants.\n"
+	case e.Steps == 0:
 		remark = "No test takes a step, because no action is enabled in its initial state.\n"
 	default:
 		code = verdict.OK
 	}
-	if note := e.model.Untaken(e.taken); note != "" && e.steps > 0 {
+	for _, note := range e.Notes() {
 		remark += note + "\n"
 	}
+	if groups := m.Groups(); groups != "" && m.OuterNames {
+		remark += "The action " + groups + ". Each step has its own name in mc.action; --refusals also puts that name in mbt::actionTaken.\n"
+	}
 	out := env.prose
-	if e.Output == "" || e.Output == os.Stdout.Name() {
+	if c.Output == "" || c.Output == os.Stdout.Name() {
 		out = env.err
 	}
-	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, wording.Count(e.tests, "test"), wording.Count(e.steps, "step"), e.coverage, code, remark)
+	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, wording.Count(e.Tests, "test"), wording.Count(e.Steps, "step"), e.Coverage, code, remark)
 	if code != verdict.OK {
 		return exit.Status(code)
 	}

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -27,6 +28,15 @@ Few == steps < 2
 Empty == owner' = <<>>
 ====
 `,
+	"Ghost.tla": `---- MODULE Ghost ----
+VARIABLES n, h
+Init == n = 0 /\ h = [k \in {"a"} |-> [from |-> TRUE]]
+Up(from) == n = from /\ n' = 1
+Down == n = 1 /\ n' = 0
+Next == (Up(0) \/ Down) /\ UNCHANGED h
+====
+`,
+	"Ghost.cfg":   "INIT Init NEXT Next",
 	"Own.cfg":     "INIT Init NEXT Next CONSTANT Procs = {a, b} VIEW owner SYMMETRY Perms",
 	"endless.cfg": "INIT Init NEXT Next CONSTANT Procs = {a, b}",
 	"few.cfg":     "INIT Init NEXT Next CONSTANT Procs = {a, b} CONSTRAINT Few",
@@ -96,7 +106,7 @@ func TestTestsResults(t *testing.T) {
 		{"Own.tla --without Reset", verdict.OK, "4 of the 4 transitions"},
 		{"Own.tla --config empty.cfg", verdict.OK, "No test takes 1 action of the model: Take."},
 		{"Own.tla --walks 3 --depth 5 --seed 2", verdict.OK, "3 tests with 15 steps"},
-		{"Own.tla --depth 1 --max-tests 2", verdict.Inconclusive, "2 of the 8 transitions"},
+		{"Own.tla --depth 1 --max-tests 2", verdict.Inconclusive, "2 tests with 3 steps, which take 3 of the 8 transitions"},
 		{"Own.tla --config endless.cfg --max-states 1", verdict.Inconclusive, "did not explore 3 more known states"},
 		{"Own.tla --config endless.cfg --memory 8MiB --max-tests 1", verdict.Inconclusive, "incomplete"},
 		{"Own.tla --config never.cfg", verdict.Inconclusive, "No test takes a step"},
@@ -104,6 +114,20 @@ func TestTestsResults(t *testing.T) {
 		{"Own.tla --config broken.cfg", verdict.Fault, "Own.tla:10"},
 		{"Own.tla --config level.cfg", verdict.Usage, "TLCGet"},
 		{"Label.tla", verdict.Usage, "an action named init"},
+		{"Ghost.tla", verdict.OK, "The action Next stands for Up, Down."},
+		{"Ghost.tla", verdict.OK, `"mc.action":"Up"},"n":{"#bigint":"1"},"h":{"a":{"from_":true}},"mbt::actionTaken":"Next"`},
+		{"Ghost.tla --format quint", verdict.OK, `"mc.test":"1"`},
+		{"Ghost.tla --format quint", verdict.OK, `"h":{"#map":[["a",{"from":true}]]},"mbt::actionTaken":"Up","mbt::nondetPicks":{"from":{"tag":"Some","value":{"#bigint":"0"}}}`},
+		{"Ghost.tla --format quint", verdict.OK, `"init","mbt::nondetPicks":{"n":`},
+		{"Ghost.tla --refusals", verdict.OK, `{"index":1,"mc.disabled":"true"},"n":{"#bigint":"0"},"h":{"a":{"from_":true}},"mbt::actionTaken":"Down"`},
+		{"Ghost.tla --refusals --walks 3", verdict.OK, "also try 2 disabled actions."},
+		{"Ghost.tla --refusals --except Up", verdict.OK, "1 disabled action. They do not test the guards of Up."},
+		{"Ghost.tla --refusals --except Left", verdict.Usage, "the actions are Up, Down"},
+		{"Ghost.tla --except Up", verdict.Usage, "requires --refusals"},
+		{"Ghost.tla --format xml", verdict.Usage, "unknown format"},
+		{"Own.tla --config endless.cfg --max-tests 1", verdict.Inconclusive, "of 101 states"},
+		{"Own.tla --config endless.cfg --without Take --max-states 1000", verdict.Inconclusive, "1 test with 1000 steps"},
+		{"Own.tla --walks 1000000000 --max-size 64KiB", verdict.Inconclusive, "raise --max-size, which limits their total size to 64KiB"},
 		{"Own.tla --walks 0", verdict.Usage, "at least 1"},
 		{"Own.tla --seed 3", verdict.Usage, "requires --walks"},
 		{"Own.tla --walks 2 --max-states 3", verdict.Usage, "do not apply"},
@@ -115,7 +139,9 @@ func TestTestsResults(t *testing.T) {
 
 func TestTestsDirectoryHasOnlyCurrentTests(t *testing.T) {
 	workspace(t, testsFiles)
-	runLine(t, verdict.OK, "tests Own.tla --walks 5 -o out/")
+	runLine(t, verdict.OK, "tests Own.tla --walks 5 --format quint -o out/")
+	_, refusal := runLine(t, verdict.Usage, "replay out/test-000005.itf.json")
+	wantText(t, refusal, "exported test")
 	if err := os.WriteFile("out/test-1.itf.json", []byte("mine"), 0o666); err != nil {
 		t.Fatal(err)
 	}
@@ -146,6 +172,18 @@ func TestLimitKeepsEarlierTests(t *testing.T) {
 		runLine(t, verdict.Inconclusive, command+" --max-states 1")
 		if readText(t, file) == complete {
 			t.Errorf("--max-states did not replace %s", file)
+		}
+	}
+}
+
+func TestTestsStopAtTheSizeLimit(t *testing.T) {
+	workspace(t, testsFiles)
+	all, _ := runLine(t, verdict.OK, "tests Own.tla --walks 2")
+	runLine(t, verdict.OK, fmt.Sprintf("tests Own.tla --walks 2 --max-size %dB", len(all)))
+	first := strings.SplitAfter(all, "\n")[0]
+	for _, size := range []int{len(first), len(all) - 1} {
+		if got, _ := runLine(t, verdict.Inconclusive, fmt.Sprintf("tests Own.tla --walks 2 --max-size %dB", size)); got != first {
+			t.Errorf("a limit of %d bytes gave %d bytes, want %d", size, len(got), len(first))
 		}
 	}
 }

@@ -75,10 +75,10 @@ func Parse(text []byte) (*traces.File, error) {
 func isExportedTest(text []byte) bool {
 	var test struct {
 		Meta struct {
-			Number int `json:"mc.test"`
+			Number json.Number `json:"mc.test"`
 		} `json:"#meta"`
 	}
-	return bytes.Contains(text, []byte(`"mc.test"`)) && json.NewDecoder(bytes.NewReader(text)).Decode(&test) == nil && test.Meta.Number > 0
+	return bytes.Contains(text, []byte(`"mc.test"`)) && json.NewDecoder(bytes.NewReader(text)).Decode(&test) == nil && test.Meta.Number != ""
 }
 
 func checkLoop(loop *int, f *traces.File) error {

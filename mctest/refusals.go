@@ -1,0 +1,74 @@
+package mctest
+
+// This file applies the actions that the model disables.
+
+import (
+	"fmt"
+	"strings"
+
+	"mc/internal/core"
+)
+
+// disabledMark follows the label of an action that the implementation must refuse.
+const disabledMark = "   <- disabled"
+
+func isRefusal(label string) bool { return strings.HasSuffix(label, disabledMark) }
+
+// disabledIn returns the labels of the refusals that all the positions require.
+func (f *follower) disabledIn(at []*position) (labels []string) {
+	var states []core.State
+	for _, p := range at {
+		if f.refusals == nil || !p.within {
+			return nil
+		}
+		states = append(states, p.state)
+	}
+	disabled, err := f.refusals.In(states...)
+	abortOn(err)
+	for _, a := range disabled {
+		labels = append(labels, f.label(a)+disabledMark)
+	}
+	return labels
+}
+
+// refuse applies a disabled action, unless one of the positions may allow it.
+func (r *running) refuse(label string) (possible bool) {
+	action := strings.TrimSuffix(label, disabledMark)
+	for _, p := range r.at {
+		if !p.within {
+			return false
+		}
+		if r.expand(p.modelState); len(p.outcomes[action]) > 0 {
+			return false
+		}
+	}
+	step := r.stepOf(r.named[action])
+	step.Disabled = true
+	r.refused++
+	r.done.labels = append(r.done.labels, label)
+	if !r.check(step, r.at) {
+		r.failed.problem = fmt.Sprintf("the model disables %s here, but %sadd the missing guard, or exclude the action with mctest.Refusals(%q)\n", action, r.failed.problem, step.Action)
+	}
+	return true
+}
+
+// isFirstVisit reports whether the refusals of the current positions are still to be tried, and notes the visit.
+func (d *driver) isFirstVisit(at []*position) (first bool) {
+	switch {
+	case d.current != nil:
+		first, d.current.refused = !d.current.refused, true
+	case len(at) > 1:
+		first = true
+	case at[0].within:
+		first, d.walked[at[0].modelState] = !d.walked[at[0].modelState], true
+	}
+	return first
+}
+
+// guards says how far the guards were tested.
+func (d *driver) guards() string {
+	if d.refusals == nil {
+		return "No test tries a disabled action, so a missing guard passes; add mctest.Refusals()."
+	}
+	return d.refusals.Summary(d.refused)
+}
