@@ -28,6 +28,8 @@ type Spec struct {
 	loadTime time.Duration
 	budget   *budget.Budget // of the command that loaded the specification; may be nil
 
+	skippedAssumptions []*Error
+
 	rules  []core.Rule
 	labels labelTable
 

@@ -106,6 +106,7 @@ func (c *proveCommand) Run(env *environment) error {
 	defer stop()
 	req.Print, req.Select = env.printToStdout(), p.selectSpecs
 	p.loader = env.loader(req)
+	prove.Prepare(&p.loader.Suite)
 	var err error
 	if p.Selection, err = p.loader.Specs(ctx); err != nil {
 		return env.reportLoadError(c.Report, err)

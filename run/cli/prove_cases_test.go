@@ -18,11 +18,31 @@ func TestProveCases(t *testing.T) {
 		{"FullQueue --invariant TypeOK --check none --max-length 4 --strict", verdict.OK, "No initial state or step leaves the bounds"},
 		{"RetryLimit --invariant Ind", verdict.Safety, "retries' = 6"},
 		{"NoStepInBounds --invariant Ind", verdict.Inconclusive, "vacuous; the initial predicate may choose stock beyond the bounds"},
+		{"AssumeOverNat --invariant Ind", verdict.OK, "holds; the assumption at AssumeOverNat.tla:4 was not checked"},
+		{"AssumeOverNat --invariant Ind --strict", verdict.Inconclusive, "was not checked"},
+		{"GuardedNat --invariant Ind --max-length 3", verdict.OK, "holds-within-bounds; Write may take source"},
+		{"NatReplaced --invariant Ind", verdict.Safety, "The configuration replaces Nat"},
+		{"PointwiseType --invariant Ind --max-int 3", verdict.OK, "holds (exit 0)"},
+		{"InlineSet --invariant Ind", verdict.OK, "holds (exit 0)"},
 		{"IntervalText --invariant Ind", verdict.Safety, "Inv does not follow from the lemmas"},
 	} {
 		module, flags, _ := strings.Cut(c.line, " ")
 		stdout, _ := runLine(t, c.code, "prove testdata/prove/"+module+".tla "+flags)
 		wantText(t, flat(stdout), c.want)
+	}
+}
+
+func TestProveChecksFiniteAssumptions(t *testing.T) {
+	const infinite = `(\E n \in Nat : Start = 2 * n)`
+	for assumption, code := range map[string]verdict.Code{
+		infinite: verdict.Safety, infinite + ` /\ Start > 0`: verdict.Assumption, infinite + ` /\ 1 \div Start \in Nat`: verdict.Assumption,
+		`\A n \in Nat : n < 9 => n # 8`: verdict.Assumption,
+	} {
+		evenWorkspace(t, map[string]string{"Even.tla": strings.Replace(evenModule, `Start \in Int`, assumption, 1)})
+		if runLine(t, code, proveEven+" --check Small -o step.json"); code == verdict.Safety {
+			runLine(t, verdict.OK, "replay step.json")
+		}
+		runLine(t, verdict.Assumption, "check Even.tla")
 	}
 }
 

@@ -19,6 +19,7 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 	if r.bounded() && (result.Proved() || result.Vacuous && len(result.Excesses) > 0) {
 		list = append(list, r.exceededBound(result.Excesses))
 	}
+	list = append(list, r.skippedAssumptions()...)
 	unchecked := r.uncheckable()
 	for _, name := range r.unanswered() {
 		if !slices.Contains(r.request.Module.Properties(), name) {

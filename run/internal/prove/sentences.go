@@ -111,7 +111,7 @@ func (r *Report) advice() (text string) {
 	has := func(kinds ...string) bool {
 		return slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return slices.Contains(kinds, f.Obligation) })
 	}
-	text = "Nothing is proved."
+	text = "Nothing is proved." + r.replacementAdvice()
 	if has(proofjson.Initiation) {
 		text += " A failure in an initial state is real: correct the formula or the initial predicate."
 	}

@@ -292,7 +292,7 @@ func (e *encoder) exists(x *ir.Expr, s *scope, assigned *state) (outcomes []outc
 		unrolled = maxListed
 	}
 	var lists [][]option
-	for i, set := range e.boundSets(x, s) {
+	for i, set := range e.choiceSets(x, s) {
 		lists = append(lists, e.witnesses(x.Bounds[i], set, unrolled))
 	}
 	e.eachCombination(lists, func(when bit, values []*term) {

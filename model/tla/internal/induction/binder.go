@@ -24,7 +24,7 @@ func (e *encoder) boundSets(x *ir.Expr, s *scope) []*term {
 // boundElements returns the elements of the set of each bound, and whether their order is known.
 func (e *encoder) boundElements(x *ir.Expr, s *scope) (lists [][]option, ordered bool) {
 	ordered = true
-	for _, set := range e.boundSets(x, s) {
+	for _, set := range e.boundSets(e.computable(x), s) {
 		elements := e.list(set, false)
 		lists, ordered = append(lists, elements), ordered && e.isOrdered(elements)
 	}
@@ -102,7 +102,10 @@ func (e *encoder) deferred() func(f func()) {
 
 // filter returns {x \in S : P}.
 func (e *encoder) filter(x *ir.Expr, s *scope) *term {
-	base := e.boundSets(x, s)[0]
+	base := e.boundSets(e.computable(x), s)[0]
+	if e.computable(x) != x && sizeOf(base) > maxEager { // A choice from it remains within the bounds.
+		base = e.boundSets(x, s)[0]
+	}
 	keep := func(t *term) bit { return e.test(x.Args[0], e.bind(x.Bounds, s, []*term{t})) }
 	if sizeOf(base) <= maxEager {
 		base = e.settle(base)

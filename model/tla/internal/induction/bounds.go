@@ -172,10 +172,14 @@ func (e *encoder) mayExceed(s *state) (found bit) {
 
 // omittedBy returns a bit that is true if s satisfies a type condition, but not within the bounds.
 func (e *encoder) omittedBy(t cutType, s *state) (omitted bit) {
-	if t.condition == nil {
+	if t.condition == nil && t.derived == nil {
 		return yes
 	}
 	doubt := e.capture(func() {
+		if t.derived != nil {
+			omitted = e.canPick(s.variables[t.variable.Index].term, t.derived).not()
+			return
+		}
 		e.within(s, nil, func() {
 			x, set := e.eval(t.condition.Args[0], t.scope), e.allowedBy(t.condition, t.scope)
 			omitted = e.both(e.member(x, set), func() bit { return e.canPick(x, set).not() })
@@ -234,10 +238,6 @@ func needsCut(s *term) bool {
 }
 
 // usesBuiltin reports whether x uses one of the native operators.
-func usesBuiltin(x *ir.Expr, names ...string) (found bool) {
-	ir.Walk(x, func(x *ir.Expr) bool {
-		found = found || x.Op == ir.Builtin && slices.Contains(names, x.Text)
-		return !found
-	})
-	return found
+func usesBuiltin(x *ir.Expr, names ...string) bool {
+	return contains(x, func(x *ir.Expr) bool { return x.Op == ir.Builtin && slices.Contains(names, x.Text) })
 }

@@ -21,6 +21,10 @@ type cutType struct {
 	name      string
 	condition *ir.Expr // x \in S or x \subseteq S; nil if it cannot be evaluated in another state
 	scope     *scope
+
+	// A type from pointwise.go has these fields instead of a condition.
+	variable *ir.Variable
+	derived  *term
 }
 
 // A generator decides which conjuncts of the inductive invariant may assign variables.
@@ -42,8 +46,8 @@ type generator struct {
 // for every value as long as no formula reads the variable.
 func (e *encoder) candidate(invariant *ir.Expr) outcome {
 	e.mode, e.permitted = generating, map[typeKey]bool{}
-	o, conjuncts := outcome{yes, e.emptyState()}, newClaim("", invariant).conjuncts
-	for more := true; more && !o.isComplete(); {
+	o, conjuncts := outcome{yes, e.emptyState()}, Conjuncts(invariant)
+	for more, derived := true, false; more && !o.isComplete(); {
 		e.postponed, e.dependent = nil, map[*ir.Variable]bool{}
 		outcomes := only(o.when, o.state)
 		for _, x := range conjuncts {
@@ -60,6 +64,9 @@ func (e *encoder) candidate(invariant *ir.Expr) outcome {
 		more = outcomes[0].countAssigned() > o.countAssigned() || e.permitMore()
 		if outcomes[0].state != o.state {
 			o = outcomes[0]
+		}
+		if e.lastResort && !derived {
+			o, derived = e.assignDerived(invariant, o), true
 		}
 	}
 	o.state = &state{slices.Clone(o.variables)}
@@ -97,7 +104,7 @@ func (e *encoder) permits(v *ir.Variable, x *ir.Expr, s *scope) bool {
 	if s.dependsOnInputs() {
 		x = nil
 	}
-	e.cutTypes = append(e.cutTypes, cutType{v.Name, x, s})
+	e.cutTypes = append(e.cutTypes, cutType{name: v.Name, condition: x, scope: s})
 	return true
 }
 
@@ -119,12 +126,8 @@ func (s *state) countAssigned() (n int) {
 }
 
 // lacksVariableOf reports whether x mentions a variable that may have no value in s.
-func (s *state) lacksVariableOf(x *ir.Expr) (found bool) {
-	ir.Walk(x, func(x *ir.Expr) bool {
-		found = found || x.Op == ir.Var && s.variables[x.Var.Index].when != yes
-		return !found
-	})
-	return found
+func (s *state) lacksVariableOf(x *ir.Expr) bool {
+	return contains(x, func(x *ir.Expr) bool { return x.Op == ir.Var && s.variables[x.Var.Index].when != yes })
 }
 
 // mayAssign reports whether a run of the state predicate x may add an assignment to a state.

@@ -50,9 +50,11 @@ type encoder struct {
 	void       *term // the term of an evaluation that never has a value
 	equalities map[[2]*term]predicate
 	globals    map[*ir.Def]*binding
-	classes    [][]value.Value     // of interchangeable model values; see symmetry.go
-	symmetric  map[value.Value]int // the index in classes of each such value
-	hasKSubset bool                // the model uses kSubset, whose elements CHOOSE does not visit in ascending order
+	reusables  map[*ir.Expr]*reusable
+	binders    map[*ir.Expr]*ir.Expr // the results of computable
+	classes    [][]value.Value       // of interchangeable model values; see symmetry.go
+	symmetric  map[value.Value]int   // the index in classes of each such value
+	hasKSubset bool                  // the model uses kSubset, whose elements CHOOSE does not visit in ascending order
 
 	free map[*ir.Variable]bool // the variables that the invariant does not restrict; see candidate
 
@@ -75,6 +77,7 @@ func newEncoder(ctx context.Context, spec *ir.Spec, program *eval.Program) *enco
 	e := &encoder{
 		circuit: newCircuit(), ctx: ctx, spec: spec, program: program, heap: program.Table().NewHeap(),
 		userFiles: map[string]bool{}, constants: map[value.Value]*term{}, void: new(term),
+		reusables: map[*ir.Expr]*reusable{}, binders: map[*ir.Expr]*ir.Expr{},
 		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*binding{}, free: map[*ir.Variable]bool{}, at: spec.Next.Expr, path: yes,
 	}
 	e.onGate = e.spend
@@ -98,7 +101,7 @@ type note struct {
 func (n *note) refusal() error {
 	d := source.Errorf(source.Unsupported, n.at.Span, "a proof cannot use %s", n.construct)
 	if n.infinite {
-		return d.WithRemedy("use a finite set, or replace the infinite one in the configuration")
+		return d.WithRemedy("use a finite set here, or limit an integer by a guard such as k <= n")
 	}
 	return d.WithRemedy("rewrite the expression, or choose smaller constants or bounds")
 }

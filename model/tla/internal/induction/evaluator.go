@@ -146,7 +146,8 @@ func (j *job) enumerate(c cell, x *ir.Expr, cuts []cut, from ...eval.State) (sta
 	x = j.withWitnesses(x, cuts)
 	var err error
 	if j.enumerators[x] == nil {
-		j.enumerators[x], err = j.program.Enumerator(x, from == nil)
+		guarded := rewriteBinders(x, func(x *ir.Expr) *ir.Expr { return withGuardedRanges(x, guardLevel(from == nil)) })
+		j.enumerators[x], err = j.program.Enumerator(guarded, from == nil)
 	}
 	if err == nil {
 		err = j.machine.Enumerate(j.enumerators[x], slices.Concat(from...), func(s eval.State) bool {
@@ -164,7 +165,7 @@ func (j *job) enumerate(c cell, x *ir.Expr, cuts []cut, from ...eval.State) (sta
 // An error in another instance of the action does not contradict that; its own check reports it.
 func (j *job) satisfies(x *ir.Expr, cuts []cut, s, t eval.State) bool {
 	// The variables have their values, so only \E has to choose.
-	f, err := j.program.Formula(j.withWitnesses(x, slices.DeleteFunc(slices.Clone(cuts), func(c cut) bool { return c.op != ir.Exists })))
+	f, err := j.program.Formula(Computable(j.withWitnesses(x, slices.DeleteFunc(slices.Clone(cuts), func(c cut) bool { return c.op != ir.Exists }))))
 	holds := false
 	if err == nil {
 		holds, err = j.machine.Holds(f, s, t)

@@ -12,7 +12,12 @@ import (
 // eval returns the value of x in the current frame.
 func (e *encoder) eval(x *ir.Expr, s *scope) *term {
 	outer := e.enter(x)
-	t := e.dispatch(x, s)
+	var t *term
+	if s != nil && isCostly(x) {
+		t = e.reuse(x, s)
+	} else {
+		t = e.dispatch(x, s)
+	}
 	e.at = outer
 	return t
 }

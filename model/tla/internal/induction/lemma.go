@@ -35,6 +35,9 @@ func newClaim(name string, x *ir.Expr) claim {
 	return c
 }
 
+// Conjuncts returns the conjuncts of a predicate and of the definitions that it names.
+func Conjuncts(x *ir.Expr) []*ir.Expr { return newClaim("", x).conjuncts }
+
 // isName reports whether x names a definition without parameters.
 func isName(x *ir.Expr) bool {
 	return x.Op == ir.Call && len(x.Args) == 0 && !x.Def.Local && !x.Def.Recursive

@@ -47,7 +47,7 @@ func (p *prover) encode(symmetric bool) *problem {
 	e.hasKSubset = slices.ContainsFunc(p.formulas(), func(f *ir.Expr) bool { return usesBuiltin(f, "FiniteSetsExt!kSubset") })
 	if symmetric {
 		inSteps := []*ir.Expr{p.invariant, p.spec.Next.Expr}
-		if usesBuiltin(p.invariant, "Naturals!Nat", "Integers!Int", "Sequences!Seq") { // See checkBounds.
+		if mayBeInfinite(p.invariant) { // See checkBounds.
 			for _, c := range p.invariants {
 				inSteps = append(inSteps, c.Expr)
 			}

@@ -59,7 +59,7 @@ func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, options
 		return nil, err
 	}
 	for _, c := range slices.Concat(p.lemmas, p.invariants) {
-		code, err := program.Formula(c.Expr)
+		code, err := program.Formula(Computable(c.Expr))
 		if err != nil {
 			return nil, err
 		}

@@ -97,7 +97,7 @@ func (e *encoder) split(part eval.Part, s *scope, p prefix, visit func(instance)
 		e.split(parts[0], s, p, visit)
 	case x.Op == ir.Exists:
 		sets := slices.Repeat([]*term{e.void}, len(x.Bounds))
-		e.advance(&p, func() { sets = e.boundSets(x, s) })
+		e.advance(&p, func() { sets = e.choiceSets(x, s) })
 		e.splitBounds(x.Bounds, sets, s, p, func(s *scope, p prefix) { e.split(parts[0], s, p, visit) })
 	default:
 		_, s = e.unfold(x, s)

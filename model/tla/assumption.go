@@ -1,0 +1,42 @@
+package tla
+
+// This file checks the assumptions of a specification that is loaded for a proof.
+
+import (
+	"errors"
+	"slices"
+
+	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/induction"
+	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/source"
+)
+
+// SkippedAssumptions returns an error for each conjunct of an assumption that
+// [Options.SkipInfiniteAssumptions] left unchecked.
+func (s *Spec) SkippedAssumptions() []*Error { return slices.Clone(s.skippedAssumptions) }
+
+// checkFiniteParts checks each conjunct of an assumption that does not need the elements of an infinite set.
+func (s *Spec) checkFiniteParts(m *eval.Machine, assumption ir.Formula) error {
+	if !induction.RangesOverInfiniteSet(assumption.Expr) {
+		return s.checkAssumption(m, assumption)
+	}
+	for _, conjunct := range induction.Conjuncts(induction.Computable(assumption.Expr)) {
+		code, err := s.program.Formula(conjunct)
+		if err != nil {
+			return err
+		}
+		holds, err := m.Holds(code, nil, nil)
+		d, _ := errors.AsType[*source.Diagnostic](err)
+		switch {
+		case d != nil && d.Class == source.Evaluation && induction.RangesOverInfiniteSet(conjunct):
+			skipped, _ := errors.AsType[*Error](publicError(source.Errorf(source.Unsupported, conjunct.Span, "%s", d.Message)))
+			s.skippedAssumptions = append(s.skippedAssumptions, skipped)
+		case err != nil:
+			return errorIn(assumptionRole, err)
+		case !holds:
+			return s.falseAssumption(m, formula{assumption, code})
+		}
+	}
+	return nil
+}

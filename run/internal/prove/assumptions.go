@@ -1,0 +1,45 @@
+package prove
+
+// This file handles what a module or its configuration says about infinite sets.
+
+import (
+	"fmt"
+
+	"mc/internal/judge"
+	"mc/internal/sourcefs"
+	"mc/model/tla"
+	"mc/run/suite"
+)
+
+// Prepare makes a suite load its modules for proofs.
+func Prepare(s *suite.Suite) {
+	adjust := s.AdjustModule
+	s.AdjustModule = func(o *tla.Options) {
+		if o.SkipInfiniteAssumptions = true; adjust != nil {
+			adjust(o)
+		}
+	}
+}
+
+func (r *Report) skippedAssumptions() (list judge.Omissions) {
+	for _, e := range r.request.Module.SkippedAssumptions() {
+		text := fmt.Sprintf("the assumption at %s:%d was not checked", sourcefs.Base(e.File), e.Line)
+		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, File: e.File, Line: e.Line, Text: text, Detail: text + ": " + e.Message})
+	}
+	return list
+}
+
+// replacementAdvice names the infinite sets that the configuration replaces, or returns "".
+func (r *Report) replacementAdvice() string {
+	var names []string
+	for _, name := range []string{"Nat", "Int", "Seq"} {
+		if r.Constants[name] != "" {
+			names = append(names, name)
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return fmt.Sprintf(" The configuration replaces %s, so a step that leaves the replacement breaks the type invariant."+
+		" In that case, remove the replacement; %s and %s bound a proof instead.", enumerate(names), r.request.Flags.MaxInt, r.request.Flags.MaxLength)
+}
