@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"path"
 	"path/filepath"
 	"strings"
@@ -125,6 +126,10 @@ func (d *driver) afterStep(from, to []*position, done test) (refusals []string) 
 	return d.disabledIn(to)
 }
 
+// extraSteps is the number of random steps after each planned test. They can reveal that its
+// last step damaged state which read does not show.
+const extraSteps = 2
+
 // runCover runs the tests of every transition.
 func (d *driver) runCover() (failed *failure, err error) {
 	limits := testgen.Limits{MaxStates: int(min(cmp.Or(d.options.explore.MaxStates, testgen.DefaultMaxStates), math.MaxInt32)), Memory: explorer.DefaultMemory().Bytes}
@@ -133,9 +138,10 @@ func (d *driver) runCover() (failed *failure, err error) {
 	for _, a := range d.graph.Actions() {
 		d.refusals.Add(a)
 	}
+	random := rand.New(rand.NewPCG(1, 1))
 	d.graph.Cover(d.t.Context(), testgen.DefaultDepth).Visit(func(path *testgen.Behavior) bool {
 		d.tests++
-		_, failed = d.run(d.testOf(&path.Path))
+		failed = d.walk(&path.Path, len(path.Steps)+extraSteps, random)
 		return failed == nil
 	})
 	if failed != nil {

@@ -26,7 +26,7 @@ func (d *driver) runWalks() (failed *failure, incomplete error) {
 	var missed []model.Action
 	abortOn(walks.Run(d.t.Context(), d.model, func(plan *testgen.Behavior) bool {
 		d.tests++
-		failed = d.walk(&plan.Path, random)
+		failed = d.walk(&plan.Path, walks.Depth, random)
 		for _, step := range plan.Steps {
 			if !d.applied[d.model.ActionName(step.Action)] {
 				missed = append(missed, step.Action)
@@ -37,10 +37,10 @@ func (d *driver) runWalks() (failed *failure, incomplete error) {
 	return failed, d.neverApplied(missed)
 }
 
-// walk applies the actions of a plan while they are enabled, and then chooses its own.
-func (d *driver) walk(plan *core.Path, random *rand.Rand) *failure {
+// walk applies the actions of a plan while they are enabled, and then chooses its own up to the given depth.
+func (d *driver) walk(plan *core.Path, depth int, random *rand.Rand) *failure {
 	r := d.replay(d.testOf(plan))
-	for r.failed == nil && len(r.allowed) < d.options.walks.Depth {
+	for r.failed == nil && len(r.allowed) < depth {
 		choices := d.choicesIn(r.at)
 		if len(choices) == 0 {
 			break
