@@ -41,6 +41,7 @@ const (
 	UncheckedProperty    OmissionKind = "unchecked-property"    // a configured property was not checked
 	UncheckedAssumption  OmissionKind = "unchecked-assumption"  // an ASSUME was not evaluated
 	ExceededBound        OmissionKind = "exceeded-bound"        // an initial state or a step leaves the bounds of a proof
+	FixedConstant        OmissionKind = "fixed-constant"        // a proof covers only the configured value of a constant that should be arbitrary
 	SmallBounds          OmissionKind = "small-bounds"          // the bounds are too small for a known violation
 )
 

@@ -32,6 +32,8 @@ type Options struct {
 	// another solver can confirm it. The formula writes itself in the DIMACS format.
 	// Calls may overlap.
 	Refuted func(name string, formula io.WriterTo)
+
+	UnboundedOptions
 }
 
 // Outcome is the result of an obligation.
@@ -88,7 +90,7 @@ type Result[State any] struct {
 	// with a possible evaluation error. The order is that of the fields above.
 	Failures []Failure[State]
 
-	// UsesMaxInt and UsesMaxLength tell whether the result depends on that bound.
+	// UsesMaxInt and UsesMaxLength tell whether the bounded proof depends on that bound.
 	UsesMaxInt, UsesMaxLength bool
 	// Excesses has an entry for the initial predicate and for each action that may leave the
 	// bounds. They are examined only if the obligations hold within the bounds.
@@ -102,6 +104,11 @@ type Result[State any] struct {
 	// Stopped is the reason why some obligation is undecided, or nil. It is the cause of
 	// the cancelled Context, or an error that names an unsupported construct and its place.
 	Stopped error
+
+	// General is the attempt without bounds for the constants in Options.Any, and Unbounded is the
+	// one for their configured values. Each is nil unless it took place. If one of them is
+	// proved, the fields above describe that proof, and otherwise the bounded one.
+	General, Unbounded *Unbounded
 
 	// Symmetric lists the sets of model values that were shown to be interchangeable and
 	// were used to skip instances of actions.

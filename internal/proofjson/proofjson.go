@@ -42,10 +42,15 @@ type Document struct {
 
 	Verdict  string `json:"verdict"`
 	ExitCode int    `json:"exit_code"`
-	// MaxInt and MaxLength are set if the result depends on them.
+	// MaxInt and MaxLength are set if the bounded proof depends on them.
 	MaxInt    *int   `json:"max_int,omitempty"`
 	MaxLength *int   `json:"max_length,omitempty"`
 	Stopped   string `json:"stopped,omitempty"` // why some obligations are undecided
+
+	// Any is the proof without bounds for arbitrary constants, and Unbounded is the one for their configured values.
+	Any       *Attempt `json:"any,omitempty"`
+	Unbounded *Attempt `json:"unbounded,omitempty"`
+	Caveat    string   `json:"caveat,omitempty"` // what a built-in theorem is not about
 
 	Omissions judge.Omissions `json:"omissions,omitempty"`
 
@@ -61,6 +66,26 @@ type Document struct {
 
 	Queries int     `json:"queries"` // calls of the SAT solver
 	Seconds float64 `json:"seconds"`
+}
+
+// Attempt is an attempt to prove the obligations without bounds.
+type Attempt struct {
+	Proved  bool   `json:"proved"`
+	Open    []Cell `json:"open,omitempty"`
+	Stopped string `json:"stopped,omitempty"`
+	Queries int    `json:"queries"`
+
+	// Sets and Integers name the arbitrary constants, and Assumptions has the conditions on them.
+	Sets        []string `json:"sets,omitempty"`
+	Integers    []string `json:"integers,omitempty"`
+	Assumptions []string `json:"assumptions,omitempty"`
+}
+
+// Cell names an obligation. Its fields are those of a Failure.
+type Cell struct {
+	Obligation string `json:"obligation"`
+	Formula    string `json:"formula,omitempty"`
+	Action     string `json:"action,omitempty"`
 }
 
 // Formula is a named formula with its place.

@@ -4,6 +4,8 @@ package tla
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/internal/proof"
@@ -36,7 +38,11 @@ func (s *Spec) prove(o proof.Options) (*proof.Result[core.State], error) {
 		}
 		inductive = append(inductive, ir.Formula{Name: text, Span: e.Span, Expr: e})
 	}
-	found, err := induction.Prove(s.resolved, s.program, inductive, o, func(m *eval.Machine, name string, f *eval.Formula, state eval.State) (string, string) {
+	arbitrary, err := s.constantsNamed(o.Any)
+	if err != nil {
+		return nil, publicError(err)
+	}
+	found, err := induction.Prove(s.resolved, s.program, inductive, arbitrary, o, func(m *eval.Machine, name string, f *eval.Formula, state eval.State) (string, string) {
 		quiet := &worker{spec: s, machines: []*eval.Machine{m}, muted: true}
 		return quiet.explainFormula(name, f, state, nil)
 	})
@@ -49,6 +55,12 @@ func (s *Spec) prove(o proof.Options) (*proof.Result[core.State], error) {
 		Excesses: found.Excesses, StaysInBounds: found.StaysInBounds,
 		Symmetric: found.Symmetric, Instances: found.Instances, Queries: found.Queries, Gates: found.Gates, Evaluated: found.Evaluated,
 	}
+	result.General, result.Unbounded = found.General, found.Unbounded
+	for _, attempt := range []*proof.Unbounded{result.General, result.Unbounded} {
+		if attempt != nil {
+			attempt.Stopped = publicError(attempt.Stopped)
+		}
+	}
 	for _, f := range found.Failures {
 		failure := proof.Failure[core.State]{Obligation: f.Obligation, Action: f.Action, Formula: f.Formula, Err: publicError(f.Err), Reason: f.Reason, Location: f.Location}
 		for _, state := range f.States {
@@ -57,4 +69,32 @@ func (s *Spec) prove(o proof.Options) (*proof.Result[core.State], error) {
 		result.Failures = append(result.Failures, failure)
 	}
 	return result, nil
+}
+
+// constantsNamed returns a use of each constant, without repetitions.
+func (s *Spec) constantsNamed(names []string) (uses []*ir.Expr, err error) {
+	var known []string
+	for _, c := range s.resolved.Constants {
+		if s.scope.Defines(c.Name) {
+			known = append(known, c.Name)
+		}
+	}
+	for i, name := range names {
+		if !slices.Contains(known, name) {
+			d := source.Errorf(source.Configuration, source.Span{}, "%q cannot be arbitrary, because the configuration sets no such constant", name)
+			if len(known) > 0 {
+				d.WithRemedy("name one of %s", strings.Join(known, ", "))
+			}
+			return nil, d
+		}
+		e, err := s.scope.Expression(source.NewFile("<constant>", []byte(name)))
+		if err != nil || e.Op != ir.Call {
+			return nil, source.Errorf(source.Configuration, source.Span{}, "%s cannot be arbitrary, because it is an operator", name).
+				WithRemedy("name an integer or a set of model values")
+		}
+		if !slices.Contains(names[:i], name) {
+			uses = append(uses, e)
+		}
+	}
+	return uses, nil
 }

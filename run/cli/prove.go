@@ -40,7 +40,9 @@ type proveCommand struct {
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`
 
-	MaxInt    *int `placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3, unless a built-in proof has its own bound."`
+	Any []string `placeholder:"CONSTANT" help:"Prove the invariants for any value of a constant that the assumptions allow: any integer, or any nonempty finite set in place of a set of model values. Repeatable."`
+
+	MaxInt    *int `placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3, unless a built-in proof has its own bound. With this flag or --max-length, mc tries no proof without bounds."`
 	MaxLength *int `placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`
 	Strict    bool `help:"Fail if the result leaves something out, such as the steps beyond a bound (verdict holds-within-bounds) or a PROPERTY."`
 
@@ -51,9 +53,10 @@ type proveCommand struct {
 	Report  []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. The formats are those of mc check."`
 	JSON    bool     `name:"json" help:"Print one JSON object per spec (schema mc.proof/1)."`
 	Output  string   `short:"o" placeholder:"FILE" help:"Write the first failure to FILE as a trace; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace there for each failure."`
+	SMTLIB  string   `name:"smtlib" placeholder:"DIR" help:"Write the queries of the proof without bounds to DIR as SMT-LIB scripts, which another solver can check."`
 	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
 	Full    bool     `help:"Print the state and the step of every failure."`
-	Verbose bool     `short:"v" help:"Also print the table of lemmas for a successful proof, the symmetry that was used, and the time."`
+	Verbose bool     `short:"v" help:"Also print the table of lemmas for a successful proof, the constants of a built-in theorem, the symmetry that was used, and the time."`
 }
 
 func (c *proveCommand) request() load.Request {
@@ -67,7 +70,11 @@ func (c *proveCommand) outputs() suiteOutputs {
 	return suiteOutputs{request: c.request(), traces: traceOutput(c.Output), reports: c.Report}
 }
 
-func (c *proveCommand) files() outfile.Plan { return c.outputs().plan(nil) }
+func (c *proveCommand) files() outfile.Plan {
+	plan := c.outputs().plan(nil)
+	plan.Dirs = append(plan.Dirs, c.SMTLIB)
+	return plan
+}
 
 // proving is a run of mc prove.
 type proving struct {
@@ -92,6 +99,9 @@ func (c *proveCommand) Run(env *environment) error {
 	}
 	if slices.ContainsFunc(c.Invariant, func(text string) bool { return strings.TrimSpace(text) == "" }) {
 		return usage("--invariant is empty; name a definition of the module")
+	}
+	if (c.MaxInt != nil || c.MaxLength != nil) && (len(c.Any) > 0 || c.SMTLIB != "") {
+		return usage("--any and --smtlib need a proof without bounds; omit --max-int and --max-length")
 	}
 	req := c.request()
 	if err := cmp.Or(validateRequest("prove", req), cireport.Validate(c.Report, c.JSON)); err != nil {
@@ -123,14 +133,14 @@ func (c *proveCommand) Run(env *environment) error {
 func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, err error) {
 	var problems specfile.Problems
 	for _, s := range loaded {
-		cases, inductive, maxInt := []*specfile.Spec{s}, p.Invariant, 0
+		cases, inductive, settings := []*specfile.Spec{s}, p.Invariant, prove.Defaults{}
 		if s.Text == "" {
 			own, theirs, err := prove.Builtin(p.env.Specs, s.Model)
 			if err != nil {
 				return nil, err
 			}
 			if own != nil {
-				cases, maxInt = own, theirs.MaxInt
+				cases, settings = own, theirs
 			}
 			if inductive == nil {
 				inductive = theirs.Inductive
@@ -141,8 +151,9 @@ func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, 
 		} else if inductive == nil {
 			return nil, usage("name the inductive invariant of %s with --invariant; it must include a type invariant that lists the values of each variable", s.Name)
 		}
+		settings.Inductive = inductive
 		for _, one := range cases {
-			specs, p.settings[one] = append(specs, one), prove.Defaults{Inductive: inductive, MaxInt: maxInt}
+			specs, p.settings[one] = append(specs, one), settings
 			switch {
 			case len(p.Check) == 0:
 				p.asked[one] = slices.Clone(one.Check)
@@ -208,15 +219,37 @@ func (p *proving) prove(ctx context.Context, one load.Target) (*prove.Report, er
 	maxInt, maxLength := cmp.Or(settings.MaxInt, prove.DefaultBound), prove.DefaultBound
 	q := prove.Request{Spec: one.Spec, Module: registry.Module(one.Entry), Inductive: settings.Inductive, Asked: p.asked[one.Spec],
 		MaxInt: *cmp.Or(p.MaxInt, &maxInt), MaxLength: *cmp.Or(p.MaxLength, &maxLength), ExplicitBounds: p.MaxInt != nil || p.MaxLength != nil,
-		Workers: p.Workers, Strict: p.Strict, Version: version(),
+		Any: p.Any, Statement: settings.Statement, Workers: p.Workers, Strict: p.Strict, Version: version(),
 		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
-	if len(p.Invariant) > 0 && one.Spec.Text == "" {
-		one.Spec.Title = "" // The title of a built-in case is about its own invariant.
+	if one.Spec.Text == "" && (len(p.Invariant)+len(p.Check) > 0 || p.Config != "" || !q.Statement.Covers(p.Set)) {
+		one.Spec.Title = "" // The title of a built-in case is about its own invariants and constants.
 	}
 	if !p.Quiet {
 		q.Progress = func(line string) { p.line.Say(term.Visible(one.Spec.Name) + ": " + line) }
 	}
+	if p.SMTLIB != "" {
+		return p.proveWithScripts(ctx, q)
+	}
 	return prove.Run(ctx, q)
+}
+
+func (p *proving) proveWithScripts(ctx context.Context, q prove.Request) (r *prove.Report, err error) {
+	if q.Scripts, err = prove.NewScripts(p.SMTLIB, q.Spec.Name); err != nil {
+		return nil, exit.IO(err)
+	}
+	defer q.Scripts.Discard()
+	if r, err = prove.Run(ctx, q); err != nil {
+		return nil, err
+	}
+	queries, err := q.Scripts.Commit()
+	if err != nil {
+		return nil, exit.IO(err)
+	}
+	if queries == 0 {
+		p.line.Clear()
+		fmt.Fprintf(p.env.err, "mc: warning: %s has no SMT-LIB scripts, because no proof without bounds reached the solver\n", q.Spec.Name)
+	}
+	return r, nil
 }
 
 // report prints the error of one of several specs.

@@ -215,4 +215,6 @@ func TestProofsPage(t *testing.T) {
 	}
 	stdout, _ = runLine(t, verdict.OK, line+" --invariant LockIsHeld --strict")
 	wantText(t, stdout, "Lock: holds (exit 0)")
+	stdout, _ = runLine(t, verdict.OK, line+" --invariant LockIsHeld --any Procs")
+	wantText(t, flat(stdout), "for any nonempty finite set Procs")
 }

@@ -92,7 +92,7 @@ scenes:
 
 
       This is the lemma EpochsStartAlike of the TLA+ module KafkaInductive, which also includes the fix of KIP-279.
-      "mc prove KafkaReplication" shows that every step preserves the lemma, with three brokers, epochs up to 6 and log lengths up to 3.
+      "mc prove KafkaReplication" shows that every step preserves the lemma, with three brokers and no bound on epochs or logs.
 exercises:
   - title: Predict the follower's offsets
     kind: numbers

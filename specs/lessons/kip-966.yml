@@ -109,7 +109,7 @@ scenes:
 
 
       This is the lemma CandidatesKeep of the TLA+ module KafkaInductive. If power can fail, it relies on the lemma NoLastResort: too few restarts remain to empty both the ISR and the ELR. That lemma needs the ELR, and fewer crashes and power failures than min.insync.replicas.
-      "mc prove KafkaReplication" shows that every step preserves both lemmas, with three brokers, epochs up to 6 and log lengths up to 3.
+      "mc prove KafkaReplication" shows that every step preserves both lemmas, with three brokers and no bound on epochs or logs.
 exercises:
   - title: Lose a record with one power failure
     kind: schedule

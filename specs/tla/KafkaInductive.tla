@@ -5,13 +5,13 @@
 (*                                                                          *)
 (* "mc prove KafkaReplication" checks this in two cases: power never fails, *)
 (* or there are fewer crashes and power failures than min ISR. Neither case *)
-(* has a budget for records, lag timeouts, fences or unfences. The check    *)
-(* bounds Nat and Seq, and so the epochs and the length of the logs.        *)
+(* has a budget for records, lag timeouts, fences or unfences. The epochs   *)
+(* and the lengths of the logs have no bound either.                        *)
 EXTENDS KafkaReplication
 
 CONSTANT Unlimited  \* a budget that never runs out
 
-ASSUME MaxPowerFailures \in Nat
+ASSUME MinIsr >= 1 /\ MaxPowerFailures \in Nat
 
 FewerThanMinIsr == EffectiveMinIsr - 1
 
@@ -109,11 +109,9 @@ CacheDescribesLog == \A r \in Replicas :
   /\ \A x \in epochCache[r] :
        /\ x.start <= Leo(r) /\ x.epoch <= controller.leaderEpoch /\ NotBehind(r, x.epoch)
        /\ x.start < Leo(r) => log[r][x.start + 1] = x.epoch
-       /\ x.start > 0 => log[r][x.start] < x.epoch
+       /\ \A i \in 1..Leo(r) : i <= x.start <=> log[r][i] < x.epoch
        /\ \A y \in epochCache[r] : x.start = y.start => x = y
-  /\ \A i \in 1..Leo(r) :
-       \/ i > 1 /\ log[r][i - 1] = log[r][i]
-       \/ [epoch |-> log[r][i], start |-> i - 1] \in epochCache[r]
+  /\ \A i \in 1..Leo(r) : \E x \in epochCache[r] : x.epoch = log[r][i]
 
 \* Two replicas that know an epoch start it at the same offset, and have the same records
 \* before that offset.

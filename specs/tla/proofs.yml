@@ -3,6 +3,11 @@
 - modules: [KafkaReplication, KafkaInductive]
   inductive: [IndInv]
   max_int: 6  # The counterexample of tla-kip-966-data-loss reaches partition epoch 4.
+  statement:
+    parameters:
+      - {constant: Replicas, given: the brokers, any: any number of brokers}
+      - {constant: MinIsr, given: min ISR, any: any min ISR}
+    caveat: This theorem is about the module KafkaReplication, which omits known bugs of Kafka releases.
   cases:
     - name: kafka-without-power-failures
       title: If power never fails, no number of crashes loses a committed record.

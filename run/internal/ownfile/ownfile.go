@@ -26,6 +26,7 @@ type Kind struct {
 var (
 	Trace      = Kind{"trace", 1 << 20, func(start []byte) bool { return isTrace(start) && !hasNotes(start) }}
 	Test       = Kind{"test", 512, startsWith(`\{\s*"#meta":\s*\{[^{}]*"mc\.test":`)}
+	Script     = Kind{"script", 64, startsWith(`; mc prove: `)}
 	CacheEntry = Kind{"cache entry", 256, startsWith(`\{"key":"[^"]*","sum":"[0-9a-f]*","body":`)}
 )
 

@@ -20,7 +20,7 @@ type Series struct {
 	Replaces bool
 }
 
-var lastNumber = regexp.MustCompile(`(\d+)\D*$`)
+var lastNumber = regexp.MustCompile(`(\d+)\D*(\.smt2)?$`)
 
 // NewSeries starts a series whose files have the given paths, and creates its directory.
 // The caller must call Discard, whether or not it calls Commit.

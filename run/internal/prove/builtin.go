@@ -18,9 +18,10 @@ const proofsFile = "tla/proofs.yml"
 
 // A theorem is an entry of the proofsFile.
 type theorem struct {
-	Modules   []string `yaml:"modules"` // the names that select it; the last one is the root module
-	Inductive []string `yaml:"inductive"`
-	MaxInt    int      `yaml:"max_int"`
+	Modules   []string  `yaml:"modules"` // the names that select it; the last one is the root module
+	Inductive []string  `yaml:"inductive"`
+	MaxInt    int       `yaml:"max_int"`
+	Statement Statement `yaml:"statement"`
 	Cases     []struct {
 		Name  string            `yaml:"name"`
 		Title string            `yaml:"title"`
@@ -33,6 +34,7 @@ type theorem struct {
 type Defaults struct {
 	Inductive []string
 	MaxInt    int // 0 means DefaultBound
+	Statement Statement
 }
 
 // Builtin returns a spec for each case of the theorem about a built-in module, and their
@@ -60,7 +62,7 @@ func Builtin(specs suite.Specs, module string) (cases []*specfile.Spec, defaults
 			maps.Copy(s.Set, c.Set)
 			cases = append(cases, s)
 		}
-		return cases, Defaults{t.Inductive, t.MaxInt}, nil
+		return cases, Defaults{t.Inductive, t.MaxInt, t.Statement}, nil
 	}
 	return nil, defaults, nil
 }

@@ -22,6 +22,10 @@ func (r *Report) Findings() (all []proof.Finding) {
 		if r.Stopped != "" {
 			text = "The check stopped: " + firstLine(r.Stopped)
 		}
+		text = strings.Join(append([]string{text}, r.shortfalls()...), " ")
+		if r.Caveat != "" && r.proved() {
+			text += " " + r.Caveat
+		}
 		for line := range strings.Lines(notes.String()) {
 			text += " " + strings.TrimSpace(line) + ";"
 		}

@@ -50,14 +50,17 @@ func readText(t *testing.T, name string) string {
 	return strings.ReplaceAll(string(text), "\r\n", "\n")
 }
 
-// proveKafka checks the case with power failures on an edited copy of the module.
-func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *Report {
+// The indexes of the cases of the theorem.
+const withoutPowerFailures, withPowerFailures = 0, 1
+
+// kafkaRequest returns a case of the theorem about an edited copy of the module.
+func kafkaRequest(t *testing.T, index int, edits []edit, set map[string]string) Request {
 	t.Helper()
 	cases, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
 	if err != nil || len(cases) != 2 {
 		t.Fatalf("got %d cases, want 2: %v", len(cases), err)
 	}
-	spec, dir := cases[1], t.TempDir()
+	spec, dir := cases[index], t.TempDir()
 	for _, name := range []string{"KafkaReplication.tla", "KafkaInductive.tla", "KafkaInductive.cfg"} {
 		text := readText(t, name)
 		for _, e := range edits {
@@ -77,7 +80,15 @@ func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *R
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(context.Background(), Request{Spec: spec, Module: module, Inductive: defaults.Inductive, MaxInt: bound, MaxLength: bound})
+	return Request{Spec: spec, Module: module, Inductive: defaults.Inductive, Statement: defaults.Statement}
+}
+
+// proveKafka checks the case with power failures within a bound.
+func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *Report {
+	t.Helper()
+	q := kafkaRequest(t, withPowerFailures, edits, set)
+	q.MaxInt, q.MaxLength, q.ExplicitBounds = bound, bound, true
+	r, err := Run(context.Background(), q)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,6 +137,7 @@ func TestDeletedRuleBreaksALemma(t *testing.T) {
 			}
 			if r := proveKafka(t, d.Edits, nil, 2); lemma != "" {
 				wantBroken(t, r, lemma)
+				wantOpen(t, r)
 			} else if !r.proved() {
 				t.Errorf("got %s without the rule, want a proof", r.Verdict)
 			}
@@ -156,5 +168,25 @@ func TestKafkaEpochBound(t *testing.T) {
 	_, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
 	if err != nil || defaults.MaxInt < lastPartitionEpoch {
 		t.Errorf("the bound on integers is %d, want at least %d: %v", defaults.MaxInt, lastPartitionEpoch, err)
+	}
+}
+
+func TestTheoremIsStated(t *testing.T) {
+	r := proveKafka(t, nil, map[string]string{"Replicas": "{b1}"}, 1)
+	for _, verbose := range []bool{false, true} {
+		var out strings.Builder
+		var style Style
+		style.Verbose = verbose
+		if err := r.Text(&out, style); err != nil {
+			t.Fatal(err)
+		}
+		const want = "lose no committed record, for the brokers {b1}, min ISR 2 and the bounds below. " +
+			"This theorem is about the module KafkaReplication, which omits known bugs of Kafka releases."
+		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, want) || strings.Contains(text, "constants:") != verbose {
+			t.Errorf("with Verbose = %v, got:\n%s", verbose, &out)
+		}
+	}
+	if s := r.request.Statement; !s.Covers([]string{"MinIsr = 3"}) || s.Covers([]string{"MinIsr=3", "MaxCrashes=0"}) {
+		t.Error("a title must remain for other parameters, and not for other faults")
 	}
 }

@@ -20,6 +20,9 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 		list = append(list, r.exceededBound(result.Excesses))
 	}
 	list = append(list, r.skippedAssumptions()...)
+	if result.Proved() && r.lacksAny() {
+		list = append(list, r.fixedConstants())
+	}
 	unchecked := r.uncheckable()
 	for _, name := range r.unanswered() {
 		if !slices.Contains(r.request.Module.Properties(), name) {

@@ -36,9 +36,12 @@ type Request struct {
 	Module    *tla.Spec
 	Inductive []string // see proof.Options.Invariants
 	Asked     []string // the properties that the command line or the spec file names
+	Any       []string // see proof.UnboundedOptions
+	Statement Statement
+	Scripts   *Scripts // may be nil
 
 	MaxInt, MaxLength int
-	ExplicitBounds    bool // the user chose MaxInt or MaxLength
+	ExplicitBounds    bool // the user chose MaxInt or MaxLength, so the proof keeps its bounds
 	Workers           int  // 0 means one for each CPU
 	Strict            bool
 	Version           string
@@ -60,6 +63,7 @@ type Report struct {
 	source   *core.Source
 	examples []example // for each of Document.Failures
 
+	interrupted   bool // a signal ended the proof without bounds
 	staysInBounds bool // see proof.Result
 	noStep        bool // the proof is vacuous although an initial state is within the bounds
 
@@ -104,7 +108,7 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 	defer stop()
 	advance, stopProgress := reportProgress(q.Progress)
 	result, err := sys.Source.Prove(proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
-		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance})
+		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance, UnboundedOptions: q.unboundedOptions()})
 	stopProgress()
 	stopped := context.Cause(limited)
 	if err != nil && stopped != nil && (errors.Is(err, stopped) || errors.Is(err, limited.Err())) {
@@ -113,10 +117,11 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	if exceeded, ok := errors.AsType[*budget.Exceeded](result.Stopped); ok {
-		result.Stopped = q.Flags.withRemedy(exceeded)
-	} else if result.Stopped != nil && ctx.Err() != nil {
-		result.Stopped = errInterrupted
+	result.Stopped = q.Flags.explain(ctx, result.Stopped)
+	for _, attempt := range []*proof.Unbounded{result.General, result.Unbounded} {
+		if attempt != nil {
+			attempt.Stopped = q.Flags.explain(ctx, attempt.Stopped)
+		}
 	}
 	r := newReport(q, sys.WithBudget(limited).Labelled(), result)
 	r.resumeBudget = func() (context.Context, func()) {
@@ -128,6 +133,17 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 }
 
 var errInterrupted = errors.New("interrupted")
+
+// explain returns the reason why a proof stopped, in the words of the command.
+func (f Flags) explain(ctx context.Context, stopped error) error {
+	if exceeded, ok := errors.AsType[*budget.Exceeded](stopped); ok {
+		return f.withRemedy(exceeded)
+	}
+	if stopped != nil && ctx.Err() != nil {
+		return errInterrupted
+	}
+	return stopped
+}
 
 // withRemedy describes the limit that stopped a proof.
 func (f Flags) withRemedy(e *budget.Exceeded) error {
@@ -150,6 +166,7 @@ func newReport(q Request, sys *core.System, result *proof.Result[core.State]) *R
 	if result.UsesMaxLength {
 		r.MaxLength = &q.MaxLength
 	}
+	r.Any, r.Unbounded, r.Caveat = r.describeAttempt(result.General), r.describeAttempt(result.Unbounded), q.Statement.Caveat
 	r.addObligations(result)
 	for _, f := range result.Failures {
 		r.addFailure(sys, f)
@@ -255,16 +272,20 @@ func (r *Report) judge(result *proof.Result[core.State]) {
 		r.Verdict, r.Code = proofjson.Vacuous, verdict.Inconclusive
 	default:
 		r.Verdict = proofjson.Holds
-		if r.bounded() {
+		if r.bounded() || r.lacksAny() {
 			r.Verdict = proofjson.HoldsWithinBounds
 		}
 		if r.unmet() != "" {
 			r.Code = verdict.Inconclusive
 		}
 	}
+	if r.interrupted {
+		r.Code = verdict.Interrupted
+	}
 }
 
-func (r *Report) bounded() bool { return r.MaxInt != nil || r.MaxLength != nil }
+// bounded reports whether the result depends on a bound.
+func (r *Report) bounded() bool { return (r.MaxInt != nil || r.MaxLength != nil) && !r.isUnbounded() }
 
 func (r *Report) proved() bool {
 	return r.Verdict == proofjson.Holds || r.Verdict == proofjson.HoldsWithinBounds
@@ -274,6 +295,9 @@ func (r *Report) proved() bool {
 func (r *Report) unmet() string {
 	if names := r.unanswered(); len(names) > 0 {
 		return "A proof checks only the listed invariants, so it has no result for " + enumerate(names) + "; use mc check for that"
+	}
+	if r.lacksAny() {
+		return "Nothing is proved for other values of " + enumerate(r.request.Any)
 	}
 	if r.Omissions.Code(judge.Options{Strict: r.request.Strict}) != judge.OK {
 		return r.request.Flags.Strict + " does not accept a result that leaves something out"

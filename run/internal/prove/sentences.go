@@ -65,7 +65,7 @@ func (r *Report) scope() string {
 	if r.bounded() {
 		return "executions of any length whose states and choices stay within these bounds: " + r.bounds()
 	}
-	return "executions of any length"
+	return "executions of any length" + r.generality()
 }
 
 // conclusion says what the check has shown.

@@ -52,6 +52,9 @@ func (r *Report) Text(w io.Writer, style Style) error {
 	if r.Stopped != "" {
 		p.diagnostic("", "The check stopped: "+r.Stopped)
 	}
+	for _, sentence := range r.shortfalls() {
+		p.wrap("", sentence)
+	}
 	for _, m := range r.Omissions {
 		if m.Detail != "" {
 			p.wrap("", "note: "+m.Detail)
@@ -113,12 +116,20 @@ func (p *printer) heading() {
 	}
 	fmt.Fprintln(p, p.paint(color, line))
 	if p.Title != "" && p.proved() { // A title states a result.
-		p.wrap("", p.Title)
+		p.wrap("", p.theorem())
+	}
+	if p.Caveat != "" && p.proved() {
+		p.wrap("", p.Caveat)
+	}
+	if p.statesTheorem() && !p.style.Verbose {
+		return
 	}
 	p.wrap("", "module "+p.Module+", configuration "+p.Config)
 	var constants []string
 	for _, name := range slices.Sorted(maps.Keys(p.Constants)) {
 		switch value := p.Constants[name]; {
+		case p.isArbitrary(name):
+			constants = append(constants, "any "+name)
 		case strings.HasPrefix(value, "<-"):
 			constants = append(constants, name+" "+value)
 		case value != name:

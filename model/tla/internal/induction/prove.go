@@ -39,8 +39,9 @@ type prover struct {
 }
 
 // Prove checks that the conjunction of the given state predicates is an inductive invariant of
-// spec, and that it implies the invariants of spec. It does not use options.Invariants.
-func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, options proof.Options, explain Explain) (*Result, error) {
+// spec, and that it implies the invariants of spec. The formulas and the expressions in arbitrary
+// are the resolved forms of options.Invariants and options.Any.
+func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, arbitrary []*ir.Expr, options proof.Options, explain Explain) (*Result, error) {
 	p := &prover{ctx: options.Context, spec: spec, program: program, options: options, explain: explain,
 		invariant: &ir.Expr{Op: ir.And, Level: ir.StateLevel, Span: inductive[0].Span}, lemmas: lemmasOf(inductive), code: map[*ir.Expr]*eval.Formula{}}
 	if p.ctx == nil {
@@ -65,9 +66,18 @@ func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, options
 		}
 		p.code[c.Expr] = code
 	}
-	result := p.attempt(!options.NoSymmetry)
-	if result.Stopped == errAsymmetric {
+	constants, err := p.arbitraryConstants(arbitrary)
+	if err != nil {
+		return nil, err
+	}
+	var result *Result
+	if options.Stages == proof.OnlyUnbounded {
+		result = p.withoutBoundedStage()
+	} else if result = p.attempt(!options.NoSymmetry); result.Stopped == errAsymmetric {
 		result = p.attempt(false)
+	}
+	if options.Stages != proof.OnlyBounded {
+		p.dropBounds(result, constants)
 	}
 	return result, nil
 }
@@ -90,13 +100,7 @@ func (p *prover) attempt(symmetric bool) *Result {
 		return r
 	}
 	r.UsesMaxInt, r.UsesMaxLength, r.Gates = a.problem.usesMaxInt, a.problem.usesMaxLength, len(a.problem.gates)
-	for _, class := range a.problem.classes {
-		var names []string
-		for _, v := range class {
-			names = append(names, a.problem.heap.Text(v))
-		}
-		r.Symmetric = append(r.Symmetric, names)
-	}
+	r.Symmetric = namesOf(a.problem.heap, a.problem.classes)
 	// The first job may extend the circuit, and the others rely on its result.
 	first := a.newJob(p.ctx, 0)
 	hasCandidate := false

@@ -3,13 +3,18 @@
 // The solver uses conflict-driven clause learning, with two watched literals, activity-based
 // decisions, saved phases, and restarts that follow the glue of learned clauses. It is
 // incremental: clauses can be added between calls, and each call can assume some literals.
+// A literal can also bound the difference of two integers.
 // Its answers do not depend on time.
 package sat
 
 import (
 	"context"
+	"errors"
 	"slices"
 )
+
+// ErrWork means that a Solver has exceeded its MaxWork.
+var ErrWork = errors.New("the solver reached its limit")
 
 // Literal is a variable or its negation.
 type Literal uint32
@@ -48,7 +53,12 @@ type assignment struct {
 
 // Solver holds a formula. The zero Solver has no variables and no clauses.
 type Solver struct {
+	// Work counts the assignments that the solver has tried. If MaxWork is positive,
+	// Solve returns ErrWork once Work exceeds it.
+	Work, MaxWork int64
+
 	clauses
+	differences
 	values     []int8 // by literal
 	variables  []assignment
 	order      activityHeap
@@ -113,7 +123,10 @@ func (s *Solver) Solve(ctx context.Context, assumptions ...Literal) (bool, error
 		if ctx.Err() != nil { // In a large formula, a few conflicts can take seconds.
 			return false, context.Cause(ctx)
 		}
-		if conflict := s.propagate(); conflict != noClause {
+		if s.MaxWork > 0 && s.Work > s.MaxWork {
+			return false, ErrWork
+		}
+		if conflict := s.propagateAll(); conflict != noClause {
 			if len(s.levels) == 0 {
 				s.refuted = true
 				break
@@ -154,6 +167,11 @@ func (s *Solver) decide() Literal {
 		v := s.order.pop()
 		switch l := Literal(2 * v); {
 		case s.values[l] != unassigned:
+		case s.isConstraint(l): // The current values need no repair.
+			if s.satisfies(s.edges[l]) {
+				return l
+			}
+			return l.Not()
 		case s.variables[v].phase:
 			return l
 		default:
@@ -175,6 +193,8 @@ func (s *Solver) backtrack(n int) {
 	if n >= len(s.levels) {
 		return
 	}
+	s.Work += int64(len(s.trail) - s.levels[n])
+	s.retract(s.levels[n])
 	for _, l := range s.trail[s.levels[n]:] {
 		s.values[l], s.values[l.Not()] = unassigned, unassigned
 		s.order.push(int32(l.variable()))

@@ -1,0 +1,125 @@
+package unbounded_test
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	"mc/internal/proof"
+)
+
+// expect requires that a result is "proved" or "open", or that it stopped with a text.
+func expect(m *model, r *proof.Unbounded, want string) {
+	m.Helper()
+	got := "open"
+	switch {
+	case r.Proved() && want != "proved":
+		m.Fatalf("%s, want %q:\n%s", falseProof, want, m.text)
+	case r.Proved():
+		return
+	case r.Stopped != nil:
+		got = r.Stopped.Error()
+	}
+	if !strings.Contains(got, want) {
+		m.Errorf("got %q with %v, want %q:\n%s", got, r.Open, want, m.text)
+	}
+}
+
+const caseWork = 500_000
+
+// TestClaims proves predicates from type conditions, for any P, Q and N. Each open claim is false or undefined.
+func TestClaims(t *testing.T) {
+	for want, claims := range map[string][]string{
+		"proved": {
+			`\A i \in Nat : \E k \in Nat : k > i`, `\A k \in Nat : k \in 1..Len(s) => s[k] \in Int`, `x + Len(s) >= 0`, `x % 3 < 3`,
+			`t # {} => Least(t) <= Greatest(t)`, `(CHOOSE n \in Nat : n > x) > x`, `(CHOOSE p \in P : TRUE) = (CHOOSE q \in P : TRUE)`,
+			`P # {}`, `P \cap Q = {}`, `None \notin P`, `N > 0`, `Cardinality(1..N) = N`, `Cardinality(u) <= Cardinality(P)`,
+			`a \notin u => Cardinality(u \cup {a}) = Cardinality(u) + 1`, `a # b => Cardinality(P) >= 2`, `Cardinality(u \cup {None}) > 0`,
+			`SelectSeq(s, LAMBDA n : n > 0) \in Seq(Nat)`, `Len(SelectSeq(s, LAMBDA n : n > 0)) <= Len(s)`,
+			`Len(<<` + strings.Repeat("x, ", 70) + `x>>) = 71`,
+		},
+		"open": {
+			`x < 1000000`, `Len(s) < 1000`, `\E k \in Nat : \A i \in Nat : k > i`, `Least(t) <= Greatest(t)`, `s[1] = s[1]`, `x # "x"`, `{x, "x"} # {}`,
+			`(CHOOSE n \in 0..x : TRUE) = x`, `(CHOOSE p \in P : TRUE) = a`, `x \div y <= x`, `2 * x # 4000`, `x + y + Len(s) # 9`,
+			`N = 2`, `N > 1`, `Cardinality(P) > 1`, `Cardinality(P) < 9`, `Cardinality(P) = Cardinality(Q)`, `a = b`, `\E p \in P : p # a`,
+			`Cardinality(u \cup {a}) > Cardinality(u)`, `Cardinality(u \cup {a}) <= Cardinality(u)`, `Cardinality(u \cup {a, b}) >= 2`,
+			`a \notin u /\ b \notin u => Cardinality(u \cup {a, b}) = Cardinality(u) + 2`, `\A p \in P, q \in Q : p = q`,
+			`Len(s) > 1 => s[1] = s[2]`, `x \in t /\ y >= x => y \in t`, `Len(SelectSeq(s, LAMBDA n : n > 0)) # 1`,
+			`<<` + strings.Repeat("x, ", 70) + `1>>[71] = 0`,
+			// An axiom about these maxima would be contradictory.
+			`Greatest(Nat) < 0`, `Greatest({c.v + 1 : c \in [v : {None} \cup 1..x]}) < 0`,
+		},
+		"ENABLED":                {`ENABLED Next`},
+		"the operator ToString":  {`ToString(x) # ""`},
+		"a quantifier over sets": {`\A part \in SUBSET t : part \subseteq t`},
+		"a CHOOSE among values":  {`(CHOOSE c \in {<<x>>, <<y>>} : TRUE) # <<>>`},
+		"the recursive function": {`LET g[n \in Nat] == IF n = 0 THEN 0 ELSE g[n - 1] IN g[x] = 0`},
+		"a recursion that":       {`LET RECURSIVE G(_) G(n) == IF n = 0 THEN 0 ELSE G(n - 1) IN G(x) = 0`},
+		"beyond 32 bits":         {`2147483647 + 1 > 0`},
+		"the Cardinality of":     {`Cardinality(Nat) >= 0`},
+		"because P is arbitrary": {`First \notin P`},
+	} {
+		for _, claim := range claims {
+			names := variablesOf("x " + claim)
+			m := load(t, declare(names, "")+"CONSTANT First\nASSUME N >= 1\nNext == UNCHANGED Others\nClaim == "+claim+"\nInit == "+
+				conjunction(names, func(name string) string { return name + ` \in ` + variables[name].initial }), "First = p1 INVARIANT Claim"+initAndNext)
+			expect(m, m.proveUnbounded("TypeOK", caseWork, "P", "Q", "N"), want)
+		}
+	}
+}
+
+func TestSpecifications(t *testing.T) {
+	for _, c := range []struct{ name, init, next, invariant, want string }{
+		{"a counter", `x = 0 /\ y = 0`, `x' = x + 1 /\ y' \in 0..x'`, `y \in 0..x /\ x \in Nat`, "proved"},
+		{"a choice from Nat", `x \in Nat /\ x > 9 /\ y = 0`, `\E n \in Nat : x' = n /\ y' = y`, `x \in Nat`, "proved"},
+		{"a large choice", `x = 0 /\ y = 0`, `\E n \in Nat : x' = n /\ y' = y`, `x \in Nat /\ x # 77`, "open"},
+		{"a large initial state", `x \in Nat /\ y = 0`, `UNCHANGED <<x, y>>`, `x \in Nat /\ x # 77`, "open"},
+		{"no initial state", `x \in Nat /\ x * x = 2 /\ y = 0`, `UNCHANGED <<x, y>>`, `x \in Nat`, "no initial state"},
+		{"an unassigned variable", `x = 0 /\ y = 0`, `x' = x + 1 /\ (x < 9 => y' = y)`, `x \in Nat`, "open"},
+		{"an error in a second disjunct", `x = 0 /\ y = 0`, `(\A p \in P : x = 9 \/ 1 % (9 - x) >= 0) /\ UNCHANGED <<x, y>>`, `x \in Nat /\ x < 10`, "open"},
+		{"an error before an impossible step", `x = 0 /\ y = 0`, `1 % (9 - x) >= 0 /\ \E n \in {} : Keep \/ Keep`, `x \in Nat`, "open"},
+		{"a variable without a type", `x = 0 /\ y = 0`, `x' = y /\ y' = y`, `x \in Nat`, "the variable y"},
+		{"an infinite set in a state", `x = {0} /\ y = 0`, `x' = Nat /\ y' = y`, `x \subseteq Nat /\ 0 \in x /\ Greatest(x) >= 0`, "open"},
+		{"two arguments may differ", `x = 0 /\ y = 0`, `\E p, q \in P : Keep \/ Set(IF p = q THEN 0 ELSE -1)`, `x \in Nat`, "open"},
+		{"CHOOSE breaks the symmetry", `x = 0 /\ y = 0`, `\E p \in P : Keep \/ Set(IF p = CHOOSE q \in P : TRUE THEN 0 ELSE -1)`, `x \in Nat`, "open"},
+		{"a constant breaks the symmetry", `x = 0 /\ y = 0`, `\E p \in P : Keep \/ Set(IF p = First THEN 0 ELSE -1)`, `x \in Nat`, "open"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			m := load(t, "CONSTANT First VARIABLES x, y\nSet(n) == x' = n /\\ y' = y\nKeep == Set(x)\nInit == "+c.init+"\nNext == "+c.next, "First = p1"+initAndNext)
+			expect(m, m.proveUnbounded(c.invariant, caseWork), c.want)
+		})
+	}
+}
+
+func TestSubscript(t *testing.T) {
+	m := load(t, `VARIABLES x, y Spec == x = 0 /\ y = 0 /\ [][x' = x + 1 /\ y' = y]_x`, "SPECIFICATION Spec")
+	expect(m, m.proveUnbounded(`x \in Nat`, caseWork), "proved")
+	expect(m, m.proveUnbounded(`x \in Nat /\ y = 0`, caseWork), "does not list the variable y")
+}
+
+func TestArbitraryConstantInAnInstance(t *testing.T) {
+	m := load(t, `---- MODULE Inner ----
+CONSTANT K
+Value == K
+====
+Plain == INSTANCE Inner WITH K <- N
+With(K) == INSTANCE Inner
+VARIABLE x
+Init == x = 2  Next == x' = x`, initAndNext)
+	for _, invariant := range []string{`x = Plain!Value`, `x = With(N)!Value`} {
+		expect(m, m.proveUnbounded(invariant, caseWork), "proved")
+		expect(m, m.proveUnbounded(invariant, caseWork, "N"), "open")
+	}
+}
+
+func TestCancellation(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	m := load(t, `VARIABLE x Init == x = 0  Next == x' = x + 1 \/ x' = x + 2`, initAndNext)
+	r := m.prove(`x \in Nat`, proof.Options{Context: ctx, MaxInt: 3,
+		UnboundedOptions: proof.UnboundedOptions{Stages: proof.BothStages, Export: func(proof.Cell, string, string) { cancel() }}})
+	if !r.Proved() || r.Unbounded == nil || !errors.Is(r.Unbounded.Stopped, context.Canceled) {
+		t.Errorf("got %+v, want a bounded proof and a cancelled attempt", r)
+	}
+}

@@ -1,0 +1,89 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"mc/run/verdict"
+)
+
+const proveTickets = "prove Tickets.tla --invariant TypeOK --invariant Issued"
+
+func ticketsWorkspace(t *testing.T) {
+	t.Helper()
+	workspace(t, map[string]string{
+		"Tickets.cfg": "CONSTANTS Procs = {a, b} Spare = {b} Step = 1 Name = \"n\" INIT Init NEXT Next CHECK_DEADLOCK FALSE",
+		"Tickets.tla": `---- MODULE Tickets ----
+EXTENDS Integers, FiniteSets, TLC
+CONSTANTS Procs, Spare, Step, Name
+ASSUME Step > 0
+VARIABLES next, ticket
+Init == next = 1 /\ ticket = [p \in Procs |-> 0]
+Take(p) == ticket' = [ticket EXCEPT ![p] = next] /\ next' = next + Step
+Stuck == next < 0 /\ UNCHANGED <<next, ticket>>
+Late == next > 50 /\ UNCHANGED <<next, ticket>>
+Next == Stuck \/ Late \/ \E p \in Procs : Take(p)
+TypeOK == next \in Nat /\ ticket \in [Procs -> Nat]
+Issued == \A p \in Procs : ticket[p] < next
+Few == Cardinality({p \in Procs : ticket[p] > 0}) < 3
+Small == next < 100
+Printable == ToString(next) # ""
+Endless == \E n \in Nat : n > next
+====
+`})
+}
+
+func TestProveWithoutBounds(t *testing.T) {
+	ticketsWorkspace(t)
+	for _, c := range []struct {
+		flags string
+		code  verdict.Code
+		want  []string
+	}{
+		{"--strict -v", verdict.OK, []string{"Tickets: holds (exit 0)", "with no bound on integers or sequences.", "never enabled: Stuck verified"}},
+		{"--json", verdict.OK, []string{`"verdict":"holds"`, `"max_int":3`, `"unbounded":{"proved":true`}},
+		{"--max-int 3", verdict.OK, []string{"holds-within-bounds"}},
+		{"--max-length 3", verdict.OK, []string{"holds-within-bounds"}},
+		{"--invariant Endless", verdict.OK, []string{"Tickets: holds (exit 0)"}},
+		{"--invariant Small", verdict.OK, []string{"holds-within-bounds", "leaves 1 obligation open, which may be true or false: Take preserves Small."}},
+		{"--check Small --json", verdict.OK, []string{`"open":[{"obligation":"implication","formula":"Small"}]`}},
+		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:15", "cannot use the operator ToString"}},
+		{"--any Procs --any Step --any Procs", verdict.OK, []string{"holds (exit 0)", "any Procs, Spare = {b}, any Step",
+			"for any nonempty finite set Procs and any integer Step, provided that Step > 0."}},
+		{"--any Procs,Step --json", verdict.OK, []string{`"sets":["Procs"],"integers":["Step"],"assumptions":["Step > 0"]`}},
+		{"--any Procs --check Few", verdict.Inconclusive, []string{"holds-within-bounds; proved only for the configured Procs (exit 3)", "Procs = {a, b}", "the lemmas imply Few"}},
+	} {
+		stdout, _ := runLine(t, c.code, proveTickets+" "+c.flags)
+		wantText(t, flat(stdout), c.want...)
+	}
+	for flags, want := range map[string]string{
+		"--any procs": "name one of Procs", "--any next": "no such constant", "--any Name": "neither an integer nor", "--any Procs,Spare": "both contain b",
+	} {
+		_, stderr := runLine(t, verdict.BadConfig, proveTickets+" "+flags)
+		wantText(t, flat(stderr), want)
+	}
+	_, stderr := runLine(t, verdict.Usage, proveTickets+" --any Procs --max-int 3")
+	wantText(t, stderr, "omit --max-int")
+}
+
+func TestProveWritesScripts(t *testing.T) {
+	ticketsWorkspace(t)
+	count := func(kind string) int {
+		files, _ := filepath.Glob("smt/Tickets.*." + kind + ".smt2")
+		return len(files)
+	}
+	const first = "smt/Tickets.0001.obligation.smt2"
+	runLine(t, verdict.OK, proveTickets+" --check Small --smtlib smt")
+	wantText(t, readText(t, first), `; mc prove: open: "the lemmas imply Small"`, "(check-sat)")
+	proved := count("refutation")
+	runLine(t, verdict.OK, proveTickets+" --smtlib smt")
+	if proved == 0 || count("obligation") != proved || count("refutation") != proved {
+		t.Errorf("the second run left %d obligations and %d refutations, want %d of each", count("obligation"), count("refutation"), proved)
+	}
+	if err := os.WriteFile(first, []byte("notes"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	_, stderr := runLine(t, verdict.IO, proveTickets+" --smtlib smt")
+	wantText(t, stderr+readText(t, first), "is not a script that mc wrote", "notes")
+}

@@ -1,0 +1,132 @@
+package prove
+
+// This file reports the attempts to prove the obligations without bounds.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"mc/internal/judge"
+	"mc/internal/proof"
+	"mc/internal/proofjson"
+)
+
+// maxNamedCells limits the open obligations that a sentence names.
+const maxNamedCells = 8
+
+func (q Request) unboundedOptions() proof.UnboundedOptions {
+	if q.ExplicitBounds {
+		return proof.UnboundedOptions{Stages: proof.OnlyBounded}
+	}
+	o := proof.UnboundedOptions{Stages: proof.BothStages, Any: q.Any}
+	if q.Scripts != nil {
+		o.Export = q.Scripts.add
+	}
+	return o
+}
+
+func cellOf(c proof.Cell) proofjson.Cell {
+	return proofjson.Cell{Obligation: obligations[c.Obligation], Action: c.Action, Formula: c.Formula}
+}
+
+// describeAttempt returns nil if the attempt did not take place.
+func (r *Report) describeAttempt(u *proof.Unbounded) *proofjson.Attempt {
+	if u == nil {
+		return nil
+	}
+	a := &proofjson.Attempt{Proved: u.Proved(), Assumptions: u.Assumptions, Queries: u.Queries}
+	for _, c := range u.Open {
+		a.Open = append(a.Open, cellOf(c))
+	}
+	for _, c := range u.Arbitrary {
+		if c.IsSet {
+			a.Sets = append(a.Sets, c.Name)
+		} else {
+			a.Integers = append(a.Integers, c.Name)
+		}
+	}
+	if u.Stopped != nil {
+		a.Stopped, r.interrupted = u.Stopped.Error(), r.interrupted || errors.Is(u.Stopped, errInterrupted)
+	}
+	return a
+}
+
+func succeeded(a *proofjson.Attempt) bool { return a != nil && a.Proved }
+
+// isUnbounded reports whether the result rests on a proof without bounds.
+func (r *Report) isUnbounded() bool { return succeeded(r.Any) || succeeded(r.Unbounded) }
+
+// lacksAny reports whether arbitrary constants were asked for, and the result does not cover them.
+func (r *Report) lacksAny() bool { return len(r.request.Any) > 0 && !succeeded(r.Any) }
+
+func (r *Report) fixedConstants() judge.Omission {
+	return judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + enumerate(r.request.Any)}
+}
+
+// generality continues a sentence about the executions that a proof covers.
+func (r *Report) generality() (text string) {
+	if r.isUnbounded() {
+		text = ", with no bound on integers or sequences"
+	}
+	if !succeeded(r.Any) {
+		return text
+	}
+	var constants []string
+	for _, name := range r.Any.Sets {
+		constants = append(constants, "any nonempty finite set "+name)
+	}
+	for _, name := range r.Any.Integers {
+		constants = append(constants, "any integer "+name)
+	}
+	text += ", for " + enumerate(constants)
+	conditions := r.Any.Assumptions
+	if len(r.Any.Sets) > 1 {
+		conditions = append([]string{"the sets are disjoint"}, conditions...)
+	}
+	if len(conditions) > 0 {
+		text += ", provided that " + enumerate(conditions)
+	}
+	return text
+}
+
+// claimOf states an obligation.
+func claimOf(c proofjson.Cell) string {
+	switch {
+	case c.Formula == "":
+		return cmp.Or(c.Action, "the initial predicate") + " has no evaluation error and stores no infinite set"
+	case c.Obligation == proofjson.Initiation:
+		return c.Formula + " holds initially"
+	case c.Obligation == proofjson.Consecution:
+		return c.Action + " preserves " + c.Formula
+	case c.Obligation == proofjson.Implication:
+		return "the lemmas imply " + c.Formula
+	}
+	return c.Formula + " always has a value"
+}
+
+// shortfalls says why the attempts did not succeed.
+func (r *Report) shortfalls() (sentences []string) {
+	add := func(a *proofjson.Attempt, subject string) {
+		if a == nil {
+			return
+		}
+		var claims []string
+		for _, c := range a.Open[:min(len(a.Open), maxNamedCells)] {
+			claims = append(claims, claimOf(c))
+		}
+		if n := len(a.Open) - len(claims); n > 0 {
+			claims = append(claims, fmt.Sprintf("and %d more", n))
+		}
+		if len(claims) > 0 {
+			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, count(len(a.Open), "obligation"), strings.Join(claims, "; ")))
+		}
+		if a.Stopped != "" && a.Stopped != r.Stopped {
+			sentences = append(sentences, subject+" stopped: "+firstLine(a.Stopped)+".")
+		}
+	}
+	add(r.Any, "The proof for any "+enumerate(r.request.Any))
+	add(r.Unbounded, "The proof without bounds")
+	return sentences
+}
