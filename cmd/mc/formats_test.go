@@ -15,6 +15,7 @@ import (
 	"github.com/google/jsonschema-go/jsonschema"
 
 	"mc/explorer"
+	"mc/internal/comparejson"
 	"mc/internal/errorjson"
 	"mc/internal/proofjson"
 	"mc/internal/testtier"
@@ -87,6 +88,7 @@ var formats = []format{
 	{cert.DiffSchema, reflect.TypeFor[cert.Diff](), []string{
 		"mc cert diff -q --json kip-279 kip-320 --set replicas=2 --set max_leader_epoch=1 --max-states 200",
 		"mc cert diff -q --json kip-279 'kip-320 max_leader_epoch=1' --max-states 2000", "mc cert diff -q --json die-hard die-hard"}},
+	{comparejson.Schema, reflect.TypeFor[comparejson.Document](), []string{"mc compare -q --replicas 1 --json"}},
 	{proofjson.Schema, reflect.TypeFor[proofjson.Document](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nI == x = 0\nN == x'"'"' = x + 2\nP == x \\in Nat /\\ x # 3\n====' >M.tla; ` +
 			"echo INIT I NEXT N INVARIANT P >M.cfg; mc prove -q --json M.tla --invariant P --max-int 5 --max-length 2"}},

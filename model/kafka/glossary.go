@@ -101,14 +101,14 @@ var glossary = []model.Term{
 		See:      []string{"epoch mode", "hw-truncation", "kip-101-data-loss"},
 		Sentence: "In legacy mode, a follower truncates its log to its own high watermark, which can delete committed records.",
 		Picture:  picture("the-high-watermark", "A follower learns the high watermark one fetch after the leader. In legacy mode, a follower that restarts deletes every record after its own mark."),
-		Doc: "Kafka worked this way before KIP-101. In mc replay, the version `legacy` selects " +
+		Doc: "Kafka worked this way before KIP-101. mc compare checks this mode. If you replay the trace of a built-in spec, the version `legacy` selects " +
 			"the protocol version hw-truncation of the kafka model, and EpochTruncation = FALSE in the TLA+ module KafkaReplication.",
 	},
 	{Names: []string{"epoch mode", "epoch", "epoch truncation", "leader epoch truncation"},
 		See:      []string{"legacy mode", "leader epoch", "KIP-101", "kip-101-fixed"},
 		Sentence: "In epoch mode, a follower uses leader epochs to find where its log diverges from the leader's, and truncates only there.",
 		Picture:  picture("truncation", "Leader b2 reported that epoch 0 ends at offset 1, so b1 kept record \"a\" and deleted only the uncommitted record \"b\".", "epochs"),
-		Doc: "KIP-101 introduced this mode. In mc replay, the version `epoch` selects the protocol version " +
+		Doc: "KIP-101 introduced this mode. mc compare checks this mode. If you replay the trace of a built-in spec, the version `epoch` selects the protocol version " +
 			"kip-101 of the kafka model, which lacks all later fixes, and EpochTruncation = TRUE in the TLA+ module KafkaReplication.",
 	},
 	{Names: []string{"divergence", "diverging logs", "log divergence"},

@@ -140,7 +140,7 @@ func stories(t *testing.T) string {
 func tagged(command reflect.Type) (all []reflect.StructField) {
 	for f := range command.Fields() {
 		switch {
-		case f.Anonymous:
+		case f.Anonymous && f.Type.Kind() == reflect.Struct:
 			all = append(all, tagged(f.Type)...)
 		case f.Tag != "":
 			all = append(all, f)

@@ -172,7 +172,7 @@ var commandExits = map[string]map[verdict.Code]string{
 
 // helpVariables returns the values of the ${name} references in help texts.
 func helpVariables() kong.Vars {
-	return kong.Vars{"program": program.Name(), "version": program.Name() + " " + version(),
+	return kong.Vars{"modes": "This program has no modes", "program": program.Name(), "version": program.Name() + " " + version(),
 		"formats": strings.Join(render.Names(), ", "),
 		"shells":  strings.Join(manual.Shells(), ", "),
 		"reports": cireport.Help(), "stores": storeHelp(explorer.Stores()), "searches": searchHelp(explorer.Searches())}

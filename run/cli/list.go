@@ -13,6 +13,7 @@ import (
 	"mc/run/cli/internal/exit"
 	"mc/run/internal/catalog"
 	"mc/run/internal/load"
+	"mc/run/internal/modes"
 	"mc/run/listing"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -21,12 +22,12 @@ import (
 
 // listCommand is mc list.
 type listCommand struct {
-	What  string `arg:"" optional:"" help:"What to list, such as catalog (one spec for each bug or lesson), specs, models, properties, actions or constants. To see all choices, run mc list without an argument."`
+	What  string `arg:"" optional:"" help:"What to list, such as catalog (one spec for each bug or lesson), specs, models, versions, properties, actions or constants. To see all choices, run mc list without an argument."`
 	Model string `placeholder:"NAME" help:"List only entries for this model or TLA+ module."`
 
 	Kip     string `placeholder:"N" help:"List only entries that cite this KIP, such as 966 or KIP-966." generic:"-"`
 	Ticket  string `placeholder:"TICKET" help:"List only entries that cite this ticket, such as 7128 or KAFKA-7128." generic:"List only entries that cite this ticket."`
-	Release string `placeholder:"VARIANT" help:"List only entries for this release. For specs, mc lists those that model the release or find a violation in it. For properties, mc lists those that the release violates. For on/off settings of the model, mc lists those that are on in that release."`
+	Release string `placeholder:"VERSION" help:"List only entries for this release. For specs, mc lists those that model the release or find a violation in it. For properties, mc lists those that the release violates. For on/off settings of the model, mc lists those that are on in that release."`
 	Impact  string `placeholder:"IMPACT" help:"List only entries whose impact (the consequence for users) contains this text, such as \"record lost\"."`
 	Grep    string `placeholder:"REGEX" help:"List only entries whose name or description matches REGEX, ignoring case."`
 
@@ -54,6 +55,12 @@ func (c *listCommand) Run(env *environment) error {
 			return usage("--model %s: unknown model%s; see mc list models", c.Model, env.NoModel(c.Model))
 		}
 		models = registry.Models{entry}
+	}
+	if catalog := env.modes(); c.What == "modes" && catalog != nil {
+		return c.listModes(env, catalog)
+	}
+	if c.What == "versions" && !slices.Contains(env.listNames(), c.What) {
+		c.What = listing.Variants
 	}
 	lists := listing.Lists(env.Models)
 	i := slices.IndexFunc(lists, func(l listing.List) bool { return l.Name == c.What })
@@ -98,6 +105,17 @@ func (c *listCommand) Run(env *environment) error {
 	}
 	if sections, _ := catalog.Read(env.Specs); browsing && env.columns == 0 && sections != nil {
 		fmt.Fprintln(env.err, program.Hint("mc: this list includes regression variants; mc list catalog shows one spec for each bug or lesson"))
+	}
+	return nil
+}
+
+// listModes prints the values of --mode.
+func (c *listCommand) listModes(env *environment, catalog *modes.Catalog) error {
+	if c.JSON || c.Model != "" || len(c.given()) > 0 {
+		return usage("mc list modes takes no flags; remove them")
+	}
+	for _, m := range catalog.Modes {
+		fmt.Fprintf(env.out, "%-7s %s\n", m.Name, m.Summary)
 	}
 	return nil
 }

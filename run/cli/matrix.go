@@ -28,7 +28,7 @@ import (
 type matrixCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"The specs to show as table rows: spec files, directories or names of built-in specs. Default: the known bugs."`
 
-	Columns   string `placeholder:"COLUMNS" help:"The Kafka versions to show as table columns, such as 3.9,4.1. Use \"releases\" for every Kafka release branch. By default, the table has one column for each major redesign of replication, such as KIP-101." generic:"Comma-separated protocol versions to compare (see mc list variants)."`
+	Columns   string `placeholder:"COLUMNS" help:"The Kafka versions to show as table columns, such as 3.9,4.1. Use \"releases\" for every Kafka release branch. By default, the table has one column for each major redesign of replication, such as KIP-101." generic:"Comma-separated protocol versions to compare (see mc list versions)."`
 	Format    string `placeholder:"FORMAT" help:"Output format: text, markdown, json or html. Default: the format that the extension of -o FILE implies, or text."`
 	JSON      bool   `name:"json" help:"Short for --format json."`
 	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. If FILE is a directory name that ends in a slash, mc writes the table as HTML, with an HTML report for each counterexample."`

@@ -26,7 +26,7 @@ func (env *environment) modes() *modes.Catalog {
 func (env *environment) declareModeFlags(c *commands) kong.Vars {
 	catalog := env.modes()
 	if catalog == nil {
-		return kong.Vars{"modes": "none"}
+		return kong.Vars{}
 	}
 	var fields []reflect.StructField
 	for i, p := range catalog.Parameters {

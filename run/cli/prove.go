@@ -35,7 +35,7 @@ import (
 type proveCommand struct {
 	Specs []string `arg:"" name:"spec" help:"A TLA+ module (Spec.tla), a spec file that names one, a directory of spec files and TLC configurations, or the name of a built-in module."`
 
-	Invariant []string `sep:"none" placeholder:"NAME" help:"The inductive invariant: a definition of the module, or a TLA+ expression. Repeat the flag to prove a conjunction. A built-in proof needs none."`
+	Invariant []string `sep:"none" placeholder:"NAME" help:"A lemma of the inductive invariant: a definition of the module, or a TLA+ expression. Repeat the flag to prove a conjunction. A built-in proof needs none."`
 	moduleFlags
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`

@@ -159,7 +159,7 @@ func (c *replayCommand) printSuccess(env *environment, f *traces.File) error {
 
 // compareFlags select a changed model on which to take the steps of a trace.
 type compareFlags struct {
-	As  string   `placeholder:"VARIANT" help:"Run the trace's steps on another version and compare the results. The version can be a Kafka release, a protocol version such as kip-101, legacy or epoch, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
+	As  string   `aliases:"mode" placeholder:"VERSION" help:"Run the trace's steps on another version and compare the results. The version can be a mode (legacy, epoch or elr), a Kafka release, a protocol version such as kip-101, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
 	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
 }
 

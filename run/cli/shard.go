@@ -25,10 +25,10 @@ import (
 
 // shardCommand is mc shard.
 type shardCommand struct {
-	Init shardInitCommand `cmd:"" help:"Create a distributed run in a directory that all machines can access."`
+	Init shardInitCommand `cmd:"" help:"Create a sharded run in a directory that all machines can access."`
 	Next shardNextCommand `cmd:"" help:"Collect the results of finished tasks, and print a command for each task that remains. If a task is small, mc runs it directly and prints no command for it."`
 	Do   shardDoCommand   `cmd:"" help:"Run one task. Repeating a task, even concurrently, is safe."`
-	Show shardShowCommand `cmd:"" help:"Print the progress of a distributed run, or its result if it has finished."`
+	Show shardShowCommand `cmd:"" help:"Print the progress of a sharded run, or its result if it has finished."`
 
 	Drive shardDriveCommand `cmd:"" help:"Print a script that runs the tasks on a job scheduler."`
 }

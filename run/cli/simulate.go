@@ -44,11 +44,11 @@ type simulateCommand struct {
 	Walks       *uint64     `placeholder:"N" help:"Number of random walks. Default: 10000, or unlimited with --timeout."`
 	Depth       *int        `placeholder:"N" help:"Maximum number of steps per random walk. Default: 100."`
 	Timeout     form.Span   `placeholder:"D" help:"Time limit, such as 60s."`
-	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for the values of a TLA+ specification, such as 4GiB. Default: up to 75% of the available memory."`
+	Memory      report.Size `placeholder:"SIZE" help:"Memory limit for the values of a TLA+ module, such as 4GiB. Default: up to 75% of the available memory."`
 	Walk        *uint64     `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight      []string    `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
 	Swarm       bool        `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. Some walks also allow fewer faults than the spec does."`
-	ActionFirst bool        `help:"For a TLA+ specification, choose an action first and evaluate only that action, as TLC does. This is faster, but a seed gives different walks."`
+	ActionFirst bool        `help:"For a TLA+ module, choose an action first and evaluate only that action, as TLC does. This is faster, but a seed gives different walks."`
 	KeepGoing   bool        `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers     int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Strict      bool        `help:"Fail if a PlusCal translation is stale or changes the algorithm's meaning."`
@@ -56,7 +56,7 @@ type simulateCommand struct {
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
-	Verbose bool   `short:"v" help:"Also print how often each action was taken, and whether a TLA+ specification was compiled."`
+	Verbose bool   `short:"v" help:"Also print how often each action was taken, and whether a TLA+ module was compiled."`
 }
 
 // Help is what the command says of itself beyond a sentence.

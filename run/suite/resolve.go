@@ -264,7 +264,7 @@ func (r *resolver) constants(entry registry.Entry, given map[string]string) {
 // nearestConstant suggests a replacement for an unknown constant, which may be a parameter of the modes.
 func (r *resolver) nearestConstant(name string, known []string) string {
 	if c, _ := modes.Read(r.suite.Specs.Data); c != nil && c.Model == r.spec.Model && c.ConstantFor(name) != "" {
-		return ` (did you mean "` + c.ConstantFor(name) + `"?)`
+		return model.Nearest(c.ConstantFor(name), known)
 	}
 	return model.Nearest(name, known)
 }

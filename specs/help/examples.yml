@@ -7,6 +7,7 @@ examples:
     - {run: mc compare, does: "Compare the legacy, epoch and elr modes"}
     - {run: mc check --mode legacy -o trace.json, does: Find the data loss that KIP-101 fixed}
     - {run: mc replay trace.json --as epoch, does: Run the same steps with leader epochs}
+    - {run: mc check kip-101-data-loss, does: Check a built-in spec}
     - {run: mc check Spec.tla, does: Check a TLA+ or PlusCal module}
   compare:
     - {run: mc compare, does: Check each mode against crashes and power failures}

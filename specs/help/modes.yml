@@ -11,6 +11,7 @@ modes:
   - name: legacy
     summary: followers truncate to their high watermark
     version: Kafka 0.10.2
+    warning: Legacy mode is still unsafe. It loses records with three replicas, or with two and planned elections.
     set:
       - {name: truncation, value: fenced-high-watermark, doc: "epoch and elr mode: on-fetch"}
       - {name: elr, value: "off", doc: "elr mode: on"}

@@ -81,6 +81,14 @@ func (p *page) footnotes(cells ...*Cell) {
 			p.wrap("* " + g.Weaker.Note)
 		}
 	}
+	for _, m := range cells[0].Catalog.Modes {
+		passes := func(c *Cell) bool {
+			return c.Mode != nil && c.Mode.Name == m.Name && c.count(model.Holds) == len(c.Catalog.Guarantees)
+		}
+		if m.Warning != "" && slices.ContainsFunc(cells, passes) {
+			p.wrap(m.Warning)
+		}
+	}
 }
 
 // chosenBounds describes the bounds that the user did not choose.
@@ -134,7 +142,9 @@ func (t Table) Text(style report.Style) string {
 			rows = append(rows, []entry{{text: c.Mode.Name}, {text: c.Mode.Summary}})
 		}
 	}
-	p.grid(rows)
+	if p.grid(rows); len(rows) > 1 {
+		p.WriteByte('\n')
+	}
 	return p.String()
 }
 

@@ -49,6 +49,7 @@ type Mode struct {
 	Name, Summary string
 	Ref           string // the proposal that the mode adds to the previous one
 	Version       string // what the protocol version of the same name models, if there is one
+	Warning       string // follows a result in which the mode passes
 	Set           []Setting
 }
 

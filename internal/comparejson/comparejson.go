@@ -1,0 +1,33 @@
+// Package comparejson defines the JSON output of mc compare.
+package comparejson
+
+// Schema identifies the format of a Document.
+const Schema = "mc.compare/1"
+
+// Document is the JSON form of a table.
+type Document struct {
+	Schema   string `json:"schema"`
+	Complete bool   `json:"complete"`
+	Cells    []Cell `json:"cells"`
+}
+
+// Cell is the JSON form of a cell.
+type Cell struct {
+	Mode       string         `json:"mode,omitempty"`
+	Release    string         `json:"release,omitempty"`
+	Parameters map[string]int `json:"parameters"`
+	Bounds     map[string]int `json:"bounds"`
+	Guarantees []Guarantee    `json:"guarantees"`
+	States     uint64         `json:"states"`
+	Command    string         `json:"command"`
+	Trace      string         `json:"trace,omitempty"`
+}
+
+// Guarantee is the verdict on one guarantee in one cell.
+type Guarantee struct {
+	Name     string `json:"name"`
+	Property string `json:"property"`
+	Note     string `json:"note,omitempty"`
+	Verdict  string `json:"verdict"`
+	Steps    int    `json:"steps,omitempty"`
+}

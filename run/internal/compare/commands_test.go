@@ -1,0 +1,130 @@
+package compare_test
+
+import (
+	"encoding/json"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"mc/internal/comparejson"
+	"mc/invariants/kafka"
+	"mc/model/kafka/script"
+	"mc/run"
+	"mc/run/cli"
+	"mc/run/suite"
+	"mc/run/verdict"
+	"mc/specs"
+)
+
+// mc runs a command line, and checks its exit code and that its output matches the patterns.
+func mc(t *testing.T, line string, want verdict.Code, patterns ...string) string {
+	t.Helper()
+	s := suite.Suite{Models: run.Models{run.OfLanguage(*kafka.Template, script.Language())}, Specs: suite.Specs{Files: specs.Files}}
+	var out strings.Builder
+	if code := cli.Main(s, strings.Fields(strings.TrimPrefix(line, "mc ")), &out, &out); code != want {
+		t.Fatalf("%s: exit code %d, want %d\n%s", line, code, want, &out)
+	}
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).MatchString(out.String()) {
+			t.Errorf("%s: the output does not match %q\n%s", line, pattern, &out)
+		}
+	}
+	return out.String()
+}
+
+// after returns the rest of the line that has a label.
+func after(text, label string) string {
+	_, rest, _ := strings.Cut(text, label)
+	line, _, _ := strings.Cut(rest, "\n")
+	return line
+}
+
+func TestCommandsOfTheTable(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for flags, code := range map[string]verdict.Code{"": verdict.Safety, " -o traces": verdict.OK} {
+		text := mc(t, "compare --replicas 2 --power-failures 1"+flags, verdict.OK, `1 power failure +FAILS.*FAILS.*holds\n`, `\* Running ISR members only`)
+		mc(t, after(text, "Show a failure: "), code, `loses power`)
+		mc(t, after(text, "Then replay it: ")+" --strict", verdict.OK, `under epoch mode, but not under elr mode`)
+	}
+	mc(t, "replay traces/epoch-1-power-failure.json --as legacy --strict", verdict.Unmet)
+
+	var d comparejson.Document
+	if err := json.Unmarshal([]byte(mc(t, "compare -q --json --replicas 1", verdict.OK)), &d); err != nil || len(d.Cells) != 12 || !d.Complete {
+		t.Fatalf("got %+v, %v", d, err)
+	}
+	for _, c := range d.Cells {
+		mc(t, c.Command, map[string]verdict.Code{"violated": verdict.Safety}[c.Guarantees[0].Verdict], c.Mode+" mode: ")
+	}
+}
+
+func TestLegacyLossAndItsFix(t *testing.T) {
+	t.Chdir(t.TempDir())
+	text := mc(t, "check --mode legacy --crashes 0 -o t.json", verdict.Safety, `(?s)commits record.*truncates.*empty log`, `Fixed by KIP-101`)
+	mc(t, after(text, "To see the fix, run: ")+" --strict", verdict.OK, `under legacy mode, but not under epoch mode`)
+}
+
+func TestResultsAndErrors(t *testing.T) {
+	for _, c := range []struct {
+		line    string
+		code    verdict.Code
+		pattern string
+	}{
+		{"check --mode EPOCH --brokers 2", verdict.OK, `min ISR 2, 1 record, 1 crash\nmc also allows: 2 broker session`},
+		{"check elr --replicas 2 --power-failures 1", verdict.OK, `1 record, 1 power failure\n`},
+		{"check --as legacy --replicas 2", verdict.OK, `still unsafe`},
+		{"check --mode legacy --replicas 2 --set planned_elections=2", verdict.Safety, `committed-on-leader +violated`},
+		{"check --mode elr --replicas 2 --set power_failures=1", verdict.OK, `every-hw-within-running-isr`},
+		{"check --release 3.9 --replicas 2 --power-failures 1", verdict.Safety, `KIP-966`},
+		{"check --mode elr --replicas 5 --max-states 100", verdict.Inconclusive, `(?s)incomplete.*lower --replicas`},
+		{"compare --max-states 100", verdict.Inconclusive, `(?s)incomplete.*--max-states`},
+		{"compare --replicas 5 --timeout 1ms", verdict.Inconclusive, `incomplete`},
+		{"check epoch --max-states 1", verdict.Inconclusive, `^mc: epoch here means Kafka 0.11.*--mode epoch`},
+		{"check", verdict.Usage, `(?s)mc compare.*--mode legacy.*mc init`},
+		{"check elr", verdict.Usage, `--mode elr`},
+		{"check --trace t.json", verdict.Usage, `-o FILE`},
+		{"check --mode new", verdict.Usage, `legacy, epoch, elr`},
+		{"check --mode elr --release 3.9", verdict.Usage, `cannot use both`},
+		{"check --replicas 2 --set replication.factor=3", verdict.Usage, `cannot use both`},
+		{"check --min-isr 4", verdict.Usage, `must not exceed --replicas, which is 3`},
+		{"check --records 0", verdict.Usage, `from 1 to`},
+		{"check kip-101-fixed --mode elr", verdict.Usage, `remove kip-101-fixed`},
+		{"check kip-101-fixed --set brokers=3", verdict.Usage, `did you mean "replicas"`},
+		{"compare --release 9.x", verdict.Usage, `--release 9.x`},
+		{"list modes", verdict.OK, `epoch +followers truncate by leader epoch`},
+	} {
+		t.Run(c.line, func(t *testing.T) { mc(t, c.line, c.code, c.pattern) })
+	}
+}
+
+func TestInit(t *testing.T) {
+	read := func(file string) string {
+		data, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.ReplaceAll(string(data), "\r\n", "\n")
+	}
+	const spec, workflow = "specs/replication.yaml", ".github/workflows/mc.yml"
+	guide := read("../../../docs/ci.md")
+	t.Chdir(t.TempDir())
+	check := after(mc(t, "init --replicas 2 --power-failures 1", verdict.OK), "Run the check: ")
+	if !strings.Contains(guide, "```yaml\n"+read(workflow)+"```") {
+		t.Error("docs/ci.md and run/internal/starter/workflow.yml have different workflows")
+	}
+	mc(t, check+" --strict", verdict.OK, `control without-elr: the check fails as required`)
+
+	for file, text := range map[string]string{spec: strings.Replace(read(spec), "elr: on", "elr: off", 1), workflow: "edited"} {
+		if err := os.WriteFile(file, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	mc(t, "init", verdict.Usage, `already exists`)
+	mc(t, check, verdict.Safety)
+	if err := os.Remove(spec); err != nil {
+		t.Fatal(err)
+	}
+	if mc(t, "init", verdict.OK, `Kept `); read(workflow) != "edited" {
+		t.Error("mc init replaced the workflow")
+	}
+}
