@@ -18,10 +18,11 @@ type container struct {
 	fromFiles []Property // variables of env_file, which the others override
 	variables []Property
 	command   []Property // settings on the command line
-	service   bool       // the container is a Compose service
-	custom    bool       // the command does not appear to start a broker
-	external  string     // the place that refers to a configuration in another file
-	required  bool       // that other file is missing from the input
+	mounts    []mount
+	service   bool   // the container is a Compose service
+	custom    bool   // the command does not appear to start a broker
+	external  string // the place that refers to a configuration in another file
+	required  bool   // that other file is missing from the input
 }
 
 var (
@@ -64,7 +65,7 @@ func (r *reader) compose(services *node) {
 // A value that is defined elsewhere becomes a reference to the variable.
 func envEntry(n *node) Property {
 	name, value, defined := strings.Cut(n.text, "=")
-	if n.key != "" {
+	if n.key != "" && (n.key != "set" || !n.has("name")) { // Terraform passes Helm values in set blocks.
 		name, value, defined = n.key, n.text, true
 	} else if n.has("name") {
 		name, value, defined = n.get("name").text, n.get("value").text, !n.has("valueFrom")
@@ -82,6 +83,7 @@ func (r *reader) readContainer(c *container, n *node) {
 	for _, item := range slices.Concat(n.get("environment").children, n.get("env").children) {
 		c.variables = append(c.variables, envEntry(item))
 	}
+	c.mounts = append(c.mounts, serviceMounts(n)...)
 	for _, item := range n.get("env_file").items() {
 		if f := r.findEnvFile(n.file, cmp.Or(item.text, item.get("path").text)); f != nil {
 			c.fromFiles, f.used = lastWins(append(c.fromFiles, f.variables...)), true
@@ -176,6 +178,7 @@ func (r *reader) addContainer(c *container) *scope {
 		settings = append(settings, p)
 	}
 	s := r.addNode(c.name, lastWins(settings))
+	s.container, r.mounts = c, append(r.mounts, c.mounts...)
 	s.external, s.required = c.external, c.required
 	// A container without settings of its own runs the configuration that was given with it.
 	s.complete = !r.supplied || anyName(settings, brokerOnly)

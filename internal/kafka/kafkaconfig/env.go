@@ -91,13 +91,17 @@ func (r *reader) addEnvFiles() (empty []string) {
 		}
 	}
 	for _, f := range unused {
-		before, image := r.recognized, ""
+		before, image, run := r.recognized, "", &container{}
 		for _, line := range f.unread {
 			r.createTopics(line.Value, line.Place)
 			if !runsImage.MatchString(line.Value) {
 				continue
 			}
+			run.mounts = append(run.mounts, commandMounts(line)...)
 			for word := range strings.FieldsSeq(line.Value) {
+				if brokerImage.MatchString(word) && strings.Contains(word, "/") && !strings.Contains(word, ":/") {
+					run.image = Property{Value: word, Place: line.Place}
+				}
 				if m := brokerImage.FindStringSubmatch(word); m != nil && m[2] != "" && parsed(m[2]).Name != "" {
 					image = word
 					r.addImage(word, line.Place)
@@ -110,7 +114,10 @@ func (r *reader) addEnvFiles() (empty []string) {
 			}
 		}
 		if settings := r.fromEnvironment(f.variables, image); len(settings) > 0 || image != "" {
-			r.addBroker(f.name, settings)
+			r.mounts = append(r.mounts, run.mounts...)
+			if s := r.addBroker(f.name, settings); run.image.Value != "" {
+				s.container = run
+			}
 		}
 		if r.recognized == before {
 			empty = append(empty, f.name)

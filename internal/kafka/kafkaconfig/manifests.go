@@ -26,6 +26,7 @@ func (r *reader) readYAML(file, text string) error {
 		switch {
 		case slices.ContainsFunc(d.get("services").children, isService):
 			r.compose(d.get("services"))
+			r.readNamedVolumes(d.get("volumes"))
 			for _, section := range d.children {
 				if strings.HasPrefix(section.key, "x-") { // An anchor matters only where a service uses it.
 					r.exempt(section, unrelated)
@@ -52,6 +53,7 @@ func (r *reader) walk(n *node, s *scope) {
 	}
 	r.readMSKFact(key, n)
 	r.identifyNode(n)
+	r.readStorage(n, s)
 	if like.setting != "" && n.text != "" && slices.Contains(words(n.key), "msk") {
 		r.identifyMSK(n)
 	}
@@ -87,7 +89,7 @@ func (r *reader) walk(n *node, s *scope) {
 		r.exempt(n, unrelated)
 	case key == "containers" || key == "initcontainers":
 		for _, item := range n.children {
-			r.readContainer(r.container(item.place()+item.get("name").text), item)
+			r.readContainer(r.podContainer(item), item)
 		}
 	case key == "configurationarn", key == "configurationinfo" && n.has("arn"), key == "serverproperties" && unresolved.MatchString(n.text):
 		r.nodes.get(n.place()).external = n.place()
@@ -142,6 +144,7 @@ func (r *reader) settingOf(n *node) likeness {
 
 func (r *reader) walkChildren(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(n.key), "serverproperties")
+	r.readPodVolumes(n)
 	before := r.recognized
 	for _, child := range n.children {
 		if !strings.HasSuffix(squash(child.key), "topics") || child.text != "" {
@@ -162,6 +165,11 @@ func (r *reader) walkChildren(n *node, s *scope) {
 			if reference := n.get(key); reference.text != "" {
 				r.nodes.get(reference.place()).external = reference.place()
 			}
+		}
+	}
+	if r.recognized > before {
+		for _, child := range n.children {
+			r.checkPersistenceFlag(child)
 		}
 	}
 	r.chartRelease(n, r.recognized > before && !n.has("kafka"))
@@ -219,6 +227,9 @@ func (r *reader) modeSwitch(n *node, s *scope) {
 	enabled := n.get("enabled")
 	value := strings.ToLower(enabled.text)
 	r.exempt(n, unrelated)
+	if value != "false" {
+		r.checkStorage(n) // The topics do not survive the loss of the metadata.
+	}
 	if mode := map[string]string{"true": KRaft, "false": ZooKeeper}[value]; n.key == KRaft && mode != "" {
 		r.add(s, Property{Controller, mode, enabled.place()})
 		r.recognized++

@@ -135,19 +135,3 @@ func (r *reader) checkBrokerCount(topic, blocked, setting string, factor Value) 
 	}
 	r.problems = append(r.problems, Problem{blocked, text, "the number of brokers to at least " + factor.Text})
 }
-
-// checkStorage checks whether a section of a Strimzi resource or a chart gives pods a persistent volume.
-func (r *reader) checkStorage(n *node) {
-	report := func(setting *node, change string) {
-		r.problems = append(r.problems, Problem{"",
-			fmt.Sprintf("The storage at %s is not persistent, so a replaced pod loses its log.", setting.place()), change})
-	}
-	if enabled := n.get("persistence", "enabled"); squash(enabled.text) == "false" {
-		report(enabled, "persistence.enabled=true")
-	}
-	for _, volume := range append([]*node{n.get("storage")}, n.get("storage", "volumes").children...) {
-		if kind := volume.get("type"); kind.text == "ephemeral" {
-			report(kind, "the storage type to persistent-claim")
-		}
-	}
-}

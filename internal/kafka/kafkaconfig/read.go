@@ -72,6 +72,7 @@ type reader struct {
 	nodes, topics scopes
 	shared        *scope // applies to every node
 	containers    map[string]*container
+	mounts        []mount // of all brokers
 	envFiles      []*envFile
 	overridden    map[string]string // arguments by canonical name
 	rest          []Property
@@ -125,6 +126,7 @@ func (r *reader) readArguments() error {
 			p.Name = name
 		}
 		name := canonical(p.Name)
+		r.shared.noteDirs(Property{name, p.Value, CommandLine})
 		switch p.Value = strings.TrimSpace(p.Value); {
 		case slices.Contains(clusterSettings, name):
 			r.addAt(r.shared, Property{name, p.Value, CommandLine}, argument)

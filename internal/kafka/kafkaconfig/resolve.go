@@ -50,6 +50,7 @@ func (r *reader) resolve() (*Cluster, error) {
 		r.checkPlatform(g.Settings)
 	}
 	r.checkControllers(inherited)
+	r.checkLogDirs()
 	c.Warnings, c.Problems = r.warnings, r.problems
 	return c, nil
 }

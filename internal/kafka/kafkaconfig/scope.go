@@ -7,8 +7,10 @@ import (
 
 // scope holds the settings of one node or topic.
 type scope struct {
-	name   string
-	values map[string][]entry
+	name      string
+	values    map[string][]entry
+	dirs      map[string]Property // the settings that name log directories
+	container *container          // nil unless the node is defined by a container
 
 	complete       bool   // a setting that this node omits has its default
 	controllerOnly bool   // the node is a KRaft controller and not a broker
@@ -16,10 +18,13 @@ type scope struct {
 	external       string // the place that refers to a configuration in another file
 	required       bool   // that other file is known to be missing from the input
 	sample         string // the place of an image that starts from Kafka's sample server.properties
+	file           string // the properties file that configures the whole node
 	existing       bool   // a tool listed this topic, so the default replication factor may not apply
 }
 
-func newScope(name string) *scope { return &scope{name: name, values: map[string][]entry{}} }
+func newScope(name string) *scope {
+	return &scope{name: name, values: map[string][]entry{}, dirs: map[string]Property{}}
+}
 
 func (s *scope) put(name string, e entry) {
 	repeats := func(old entry) bool { return old.Text == e.Text && old.level == e.level }
@@ -55,6 +60,7 @@ func (r *reader) add(s *scope, p Property) { r.addAt(s, p, static) }
 // addAt records a setting at a level of precedence.
 func (r *reader) addAt(s *scope, p Property, at level) {
 	r.identifyByKey(p.Name, p.Value, p.Place)
+	s.noteDirs(p)
 	if brokerOnly(p.Name) || relevant(p.Name) || slices.Contains(r.Known, p.Name) {
 		r.recognized++
 	}
@@ -63,7 +69,7 @@ func (r *reader) addAt(s *scope, p Property, at level) {
 	}
 	switch unset := p.Value == "" || p.Value == "null" || p.Value == "[]"; {
 	case p.Name != Controller && !relevant(p.Name):
-		if !r.listed[p.Name] && dottedName.MatchString(p.Name) {
+		if !r.listed[p.Name] && s.dirs[p.Name].Value == "" && dottedName.MatchString(p.Name) {
 			r.listed[p.Name] = true
 			r.rest = append(r.rest, p)
 		}
@@ -110,14 +116,14 @@ func (r *reader) addAll(s *scope, settings []Property) {
 
 // addBroker records a properties or environment file, which configures one
 // node or is a fragment that applies to all nodes.
-func (r *reader) addBroker(name string, settings []Property) {
+func (r *reader) addBroker(name string, settings []Property) *scope {
 	r.sawBroker, r.supplied = true, true
 	if anyName(settings, isServerSetting) {
-		r.addNode(name, settings)
 		r.selfManaged = true
-	} else {
-		r.addAll(r.shared, settings)
+		return r.addNode(name, settings)
 	}
+	r.addAll(r.shared, settings)
+	return r.shared
 }
 
 func isServerSetting(name string) bool { return slices.Contains(serverSettings, name) }

@@ -44,7 +44,9 @@ func (r *reader) readProperties(file, text string) error {
 		r.sawProducer = r.sawProducer || strings.Contains(filepath.Base(file), "producer")
 		r.addAll(r.shared, settings)
 	case broker || !topic || anyName(settings, func(name string) bool { return name == metadataVersion }):
-		r.addBroker(file, settings)
+		if s := r.addBroker(file, settings); s.complete && anyName(settings, func(name string) bool { return strings.HasSuffix(name, "listeners") }) {
+			s.file = file // A file without listeners is probably an excerpt.
+		}
 	default:
 		s := r.topics.get(file)
 		s.existing = true
