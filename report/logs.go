@@ -87,6 +87,8 @@ type Partition struct {
 	Missing   []MissingEvidence `json:"missing_evidence,omitempty"`
 	AtRisk    *RecordsAtRisk    `json:"at_risk,omitempty"`
 	Shortened []ShortenedLog    `json:"shortened_logs,omitempty"`
+	// Stray names the -stray folders that may hold the partition's records.
+	Stray []Citation `json:"stray_logs,omitempty"`
 	// Custody shows how each leader got the committed records.
 	Custody []CustodyLink `json:"custody,omitempty"`
 	// Observed states what an excerpt shows about a partition whose result is unknown.

@@ -50,6 +50,19 @@ func (t *validated) incident() {
 	t.advice("Action", maxActions, func(p *Partition) []string { return p.Actions })
 }
 
+func (t *validated) strayFolders() {
+	var all []Citation
+	for i := range t.Logs.Partitions {
+		all = append(all, t.Logs.Partitions[i].Stray...)
+	}
+	if len(all) > 0 {
+		t.printf("\nStray folders, which Kafka neither serves nor deletes:\n")
+	}
+	t.list("  ", "folder", len(all), maxRows, func(i int) {
+		t.line("  %s  %s", t.position(all[i].File, all[i].Line), all[i].Says)
+	})
+}
+
 func namesOf(partitions []*Partition) (names []string) {
 	for _, p := range partitions {
 		names = append(names, p.Name)

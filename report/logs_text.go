@@ -34,6 +34,7 @@ func (t *validated) logs() {
 		t.partition(p)
 	}
 	t.table()
+	t.strayFolders()
 	t.groups("Replicas that came back with fewer records:", func(p *Partition) (texts []string) {
 		for _, s := range p.Shortened {
 			texts = append(texts, s.Summary)

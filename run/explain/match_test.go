@@ -82,6 +82,10 @@ func TestMatches(t *testing.T) {
 	const change = "partition change for t-0 with topic ID Z-Vr-1F7SISzcCvL3ZDQLA: "
 	for _, c := range [][2]string{
 		{"LogTruncationException", "name LogTruncationException"},
+		{"INCONSISTENT_TOPIC_ID", "name INCONSISTENT_TOPIC_ID"},
+		{"WARN Received INCONSISTENT_TOPIC_ID from the leader for partition t-0.", "template INCONSISTENT_TOPIC_ID"},
+		{"INFO Found stray log dir Log(dir=/d/t-0, topicId=X, topic=t, partition=0, highWatermark=0, logStartOffset=0, logEndOffset=900): the topicId X does not exist in the metadata image.", "template stray-log"},
+		{"WARN [QuorumController id=1] Performing controller activation. The metadata log appears to be empty. Appending 6 bootstrap record(s)", "template metadata-log-empty"},
 		{"kafkastorageexception", "name directory-stopped"},
 		{"min.insync.replicas = 2", "name min.insync.replicas"},
 		{"reassignment  stuck", "name reassignment stuck"},

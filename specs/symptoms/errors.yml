@@ -220,3 +220,32 @@ entries:
     releases: all
     next: Check that the brokers are reachable and that the partition has a leader.
     see: [produce_timeouts, REQUEST_TIMED_OUT]
+  - name: INCONSISTENT_TOPIC_ID
+    words:
+      - "INCONSISTENT_TOPIC_ID"
+      - "InconsistentTopicIdException"
+      - "UNKNOWN_TOPIC_ID"
+      - "UnknownTopicIdException"
+      - "does not match the topic ID for partition <partition>"
+    templates: [fetch-inconsistent-topic-id]
+    by: a broker
+    is: depends
+    means: >-
+      The broker's metadata lacks the requested topic ID, or its log has another one. This is expected briefly after a topic
+      is created or deleted. If the error persists, the topic may have been created again after a loss of metadata.
+    releases: since 2.8
+    next: Copy the partition's folder. Compare its partition.metadata file with the ID that kafka-topics describes.
+    see: [KRaft]
+  - name: INCONSISTENT_CLUSTER_ID
+    words:
+      - "INCONSISTENT_CLUSTER_ID"
+      - "InconsistentClusterIdException"
+      - "Invalid cluster.id in: <file>"
+    by: a broker or a controller
+    is: harm
+    means: >-
+      The node's disk belongs to another cluster. Either the node connects to the wrong cluster, or ZooKeeper or the
+      controllers lost their data.
+    releases: since 2.4
+    next: Restore the metadata or correct the address. If you delete meta.properties instead, the broker may discard its logs.
+    see: [KRaft]

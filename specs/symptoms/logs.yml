@@ -633,15 +633,40 @@ entries:
   - name: replica-deleted
     words:
       - "Log for partition <partition> is renamed to <directory> and is scheduled for deletion"
-    templates: [log-deleted, log-stray, topic-deleted]
+    templates: [log-deleted, topic-deleted]
     by: a broker or the controller
     is: depends
     means: >-
       Kafka is removing a topic or one of its replicas. This is expected after a topic deletion, a reassignment or a
-      move between log directories. A broker also renames a log directory if it finds that the partition is not assigned
-      to it; Kafka calls this a stray log.
+      move between log directories. During startup, it can also mean that the controllers lost their metadata.
     next: If you did not intend the removal, back up the renamed directory immediately.
     see: [reassignment]
+  - name: stray-log
+    words:
+      - "Found stray log dir <log>"
+      - "Log in <directory> marked stray and renamed to <directory>"
+      - "stray log"
+    templates: [log-stray]
+    by: a broker during startup
+    is: depends
+    means: >-
+      The cluster's metadata does not assign this log to the broker. This is expected if the topic was deleted or
+      reassigned while the broker was down. Otherwise the metadata was lost or restored from an old copy. A folder
+      whose name ends in -stray still holds its records, but older releases delete the log instead.
+    next: Copy the folder, and pass the logs of all brokers and controllers to `mc validate`.
+    see: [KRaft]
+  - name: metadata-log-empty
+    words:
+      - "The metadata log appears to be empty"
+      - "lost metadata"
+    templates: [metadata-empty]
+    by: the active controller
+    is: depends
+    means: >-
+      The controller starts a new metadata log. This is expected once, in a new cluster or a migration from ZooKeeper.
+      At any other time, the cluster has forgotten its topics, and each broker discards its logs as stray when it restarts.
+    next: If the cluster had topics, copy the brokers' data before any restart. Check the volume of metadata.log.dir.
+    see: [KRaft]
   - name: future-replica
     words:
       - "The current replica is successfully replaced with the future replica for <partition>"

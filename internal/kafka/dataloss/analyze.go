@@ -17,6 +17,9 @@
 // is serving at the end, survivors.go compares the replicas' logs with the
 // highest high watermark. Records that no replica has are Lost. Records that
 // only a stopped or ineligible replica has are AtRisk.
+//
+// Only a logged deletion ends the custody of a topic (deletion.go). A topic that
+// disappears without one is never cleared (lostmetadata.go).
 package dataloss
 
 import (
@@ -112,7 +115,7 @@ func (r *Report) judge(p *Partition, events []Event) {
 	histories := incarnations(orderByNode(events))
 	current := -1 // the incarnation at the end of the period
 	for i, history := range histories {
-		if slices.ContainsFunc(history, func(e *Event) bool { return r.overlaps(e.at, 0) && (i == 0 || !e.mayBeReplayed()) }) {
+		if (i == 0 || r.in.succeeds(history)) && slices.ContainsFunc(history, func(e *Event) bool { return r.overlaps(e.at, 0) && (i == 0 || !e.mayBeReplayed()) }) {
 			current = i
 		}
 	}
@@ -124,14 +127,12 @@ func (r *Report) judge(p *Partition, events []Event) {
 		if i == current || slices.ContainsFunc(chain, func(l Link) bool { return l.Broken }) {
 			p.Custody = append(p.Custody, chain...)
 		}
-		if i == current {
-			t.checkSurvivors()
-		}
 		var next []*Event
-		if i+1 < len(histories) {
-			next = histories[i+1]
+		if n := slices.IndexFunc(histories[i+1:], r.in.succeeds); n >= 0 {
+			next = histories[i+1+n]
 		}
-		t.checkDeletion(next)
+		t.checkRollback()
+		t.checkEnd(next, i == current)
 		p.Shortened = append(p.Shortened, t.shortenedLogs()...)
 		if !lost && (i == 0 || len(t.replicas) > 0) {
 			p.incarnation, p.Replicas = i, t.replicasAt(t.lastEpoch())
@@ -163,6 +164,7 @@ func (r *Report) judge(p *Partition, events []Event) {
 	default:
 		p.Verdict = NoLossSeen
 	}
+	p.nameStrays()
 	p.advise()
 	if p.Verdict == Unknown && r.in.messages <= maxExcerpt && !slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.Class == Possible }) {
 		p.observe(events, r.in.notices)

@@ -20,7 +20,7 @@ import (
 //     may have changed on disk (see lapses.go).
 //  3. Each leader must be a holder. Otherwise the chain is broken, unless a
 //     holder later joins the ISR with no record that this leader lacked.
-//  4. A holder must remain at the end of the logs, or until the topic is deleted.
+//  4. A holder must remain at the end of the logs, or until a logged deletion.
 //
 // Leader epochs and partition epochs order these events.
 type custody struct {

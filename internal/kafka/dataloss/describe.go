@@ -31,6 +31,8 @@ func describe(e *Event) string {
 // describeChange describes a controller's message.
 func describeChange(e *Event) string {
 	switch {
+	case e.Kind == kafkalog.MetadataEmpty:
+		return "The controller starts with an empty metadata log."
 	case e.Kind == kafkalog.PartitionCreated, e.Kind == kafkalog.PartitionState && e.ISR != nil:
 		return fmt.Sprintf("The controller lists the ISR as %s.", isrText(e.ISR))
 	case e.Kind != kafkalog.PartitionChanged && e.Kind != kafkalog.UncleanElection:
@@ -59,19 +61,20 @@ func isrText(isr []int32) string {
 // notices describes the messages that change no records but that excerpts often
 // contain, by template id.
 var notices = map[string]string{
-	"election-failed":          "fails, as the controller, to change the partition's state",
-	"fetch-out-of-range":       "fetches an offset outside the leader's log",
-	"fetch-partition-error":    "receives an error from the leader and retries",
-	"fetch-unknown-partition":  "receives an error from the leader and retries",
-	"follower-append-failed":   "fails to append fetched records",
-	"follower-epoch-older":     "waits for a newer leader epoch",
-	"isr-update-failed":        "fails to change the ISR",
-	"leader-recovering":        "leads after an unclean election",
-	"partition-failed":         "stops replicating the partition until the next leader epoch",
-	"role-transition":          "changes its role",
-	"segment-recovery":         "recovers its log after an unclean shutdown",
-	"truncation-epoch-unknown": "has no leader epoch in common with the leader",
-	"truncation-failed":        "fails to truncate its log",
+	"election-failed":             "fails, as the controller, to change the partition's state",
+	"fetch-inconsistent-topic-id": "has a different topic ID than the leader",
+	"fetch-out-of-range":          "fetches an offset outside the leader's log",
+	"fetch-partition-error":       "receives an error from the leader and retries",
+	"fetch-unknown-partition":     "receives an error from the leader and retries",
+	"follower-append-failed":      "fails to append fetched records",
+	"follower-epoch-older":        "waits for a newer leader epoch",
+	"isr-update-failed":           "fails to change the ISR",
+	"leader-recovering":           "leads after an unclean election",
+	"partition-failed":            "stops replicating the partition until the next leader epoch",
+	"role-transition":             "changes its role",
+	"segment-recovery":            "recovers its log after an unclean shutdown",
+	"truncation-epoch-unknown":    "has no leader epoch in common with the leader",
+	"truncation-failed":           "fails to truncate its log",
 }
 
 // describeReplica returns the predicate of a sentence about the broker that wrote e.
@@ -125,7 +128,12 @@ func describeReplica(e *Event) string {
 	case kafkalog.LogCorrupt:
 		return "discards a corrupt part of its log"
 	case kafkalog.LogDeleted:
+		if e.isStray() {
+			return "renames its log to " + e.Value
+		}
 		return "deletes its replica"
+	case kafkalog.LogOrphaned:
+		return "finds that the metadata does not list its log, which has " + position
 	case kafkalog.LogStartMoved:
 		return fmt.Sprintf("deletes the records below offset %d", e.StartOffset)
 	case kafkalog.LogEndSeen:

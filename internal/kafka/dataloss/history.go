@@ -38,6 +38,9 @@ func (e *Event) isRestart() bool {
 	return false
 }
 
+// isStray reports whether the broker is renaming its log to a -stray folder.
+func (e *Event) isStray() bool { return e.Kind == kafkalog.LogDeleted && e.Value != "" }
+
 // isElection reports whether a controller is starting a leader epoch.
 func (e *Event) isElection() bool {
 	return e.Kind == kafkalog.PartitionCreated && !e.Snapshot ||

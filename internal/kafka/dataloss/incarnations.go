@@ -42,7 +42,9 @@ func segments(events []*Event) []*segment {
 	var s *segment
 	start := 0
 	for i, e := range events {
-		if sameNode := i > 0 && events[i-1].Node == e.Node; !sameNode || s.endsBefore(e) {
+		// The message before the creation of a log gives that log's topic id.
+		announces := e.Kind == kafkalog.ReplicaCreated && i+1 < len(events) && events[i+1].Node == e.Node && events[i+1].Kind == kafkalog.LogCreated
+		if sameNode := i > 0 && events[i-1].Node == e.Node; !sameNode || s.endsBefore(e) || announces && s.endsBefore(events[i+1]) {
 			next := &segment{}
 			if sameNode {
 				next.previous = s
@@ -64,10 +66,10 @@ func segments(events []*Event) []*segment {
 }
 
 // incarnations splits events, which are sorted by node, wherever the topic was
-// deleted and created again. Topic ids decide where the messages have them.
+// created again. Topic ids decide where the messages have them.
 // Otherwise a new incarnation shows as an empty log in a lower leader epoch.
 func incarnations(events []*Event) [][]*Event {
-	all := segments(events)
+	all, leftovers := splitLeftovers(segments(events))
 	ordered := slices.Clone(all)
 	slices.SortStableFunc(ordered, func(a, b *segment) int { return cmp.Compare(a.events[0].at, b.events[0].at) })
 	byID := map[string]int{}
@@ -94,5 +96,31 @@ func incarnations(events []*Event) [][]*Event {
 	for _, s := range all {
 		result[s.incarnation] = append(result[s.incarnation], s.events...)
 	}
-	return result
+	return append(leftovers, result...)
+}
+
+// splitLeftovers separates the topics of which the logs show only an orphaned
+// log. Such a topic precedes the others, however late a broker finds the log.
+func splitLeftovers(all []*segment) (rest []*segment, leftovers [][]*Event) {
+	active, index := map[string]bool{}, map[string]int{}
+	for _, s := range all {
+		active[s.topicID] = active[s.topicID] || s.first != nil || !slices.ContainsFunc(s.events, func(e *Event) bool { return e.Kind == kafkalog.LogOrphaned })
+	}
+	for _, s := range all {
+		if active[s.topicID] {
+			rest = append(rest, s)
+			continue
+		}
+		if _, ok := index[s.topicID]; !ok {
+			index[s.topicID], leftovers = len(leftovers), append(leftovers, nil)
+		}
+		leftovers[index[s.topicID]] = append(leftovers[index[s.topicID]], s.events...)
+	}
+	return rest, leftovers
+}
+
+// succeeds reports whether an incarnation replaces those that appear before it. A
+// restarted node can also mention a topic that was deleted before the logs begin.
+func (in *input) succeeds(history []*Event) bool {
+	return slices.ContainsFunc(history, (*Event).isRole) || !slices.ContainsFunc(history, func(e *Event) bool { return in.deletedTopics[e.TopicID] != nil })
 }

@@ -44,7 +44,10 @@ type input struct {
 	nodes    map[int32]*node
 	// brokersFrom is the time of the oldest line of any broker.
 	brokersFrom   int64
-	deletedTopics map[string]*Event // by topic id
+	deletedTopics map[string]*Event   // by topic id
+	deletedNames  map[string][]*Event // by topic name
+	// metadataResets holds the starts of a controller with an empty metadata log.
+	metadataResets []*Event
 }
 
 // source is the lines of one file that have the same container or host prefix.

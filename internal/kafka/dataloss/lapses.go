@@ -138,6 +138,8 @@ func (t *timeline) currentLapse(id int32) *lapse {
 	l, clean := t.report.in.diskLapse(id, r.dir, t.lastActive(r), t.report.endOfPeriod(), r.openings[n:])
 	switch {
 	case l != nil:
+	case r.deleted && r.deletion.isStray():
+		l = &lapse{what: "renamed its log to a -stray folder"}
 	case r.deleted:
 		l = &lapse{what: "deleted its replica"}
 	case r.restarted && !clean && len(r.roles) > 0:

@@ -130,7 +130,8 @@ func (t *timeline) downSince(id int32, r *replica) int64 {
 }
 
 // closedWith reports whether e gives the final log end offset of a broker that
-// is still stopped at the given time. Closing a log writes a producer snapshot.
+// is still stopped or starting at the given time. Closing a log writes a producer
+// snapshot, and loading it again would replace e as the latest evidence.
 func (in *input) closedWith(e *Event, at int64) bool {
 	n := in.nodes[e.Node]
 	if n == nil || e.Kind != kafkalog.LogEndSeen {
@@ -139,7 +140,7 @@ func (in *input) closedWith(e *Event, at int64) bool {
 	stopped := false
 	for _, x := range slices.Backward(n.lifecycle) {
 		switch {
-		case x.at > at:
+		case x.at > at, x.Kind == kafkalog.Starting && !stopped && !e.notBefore(x):
 		case x.Kind == kafkalog.Starting:
 			return false
 		case x.Kind == kafkalog.Stopped:

@@ -167,11 +167,16 @@ func (r *Report) readNodeEvents() {
 	}
 	slices.SortStableFunc(in.nodeEvents, byTime)
 	in.nodeEvents = dropDuplicates(in.nodeEvents)
-	in.deletedTopics = map[string]*Event{}
+	in.deletedTopics, in.deletedNames = map[string]*Event{}, map[string][]*Event{}
 	for _, e := range in.nodeEvents {
 		n := in.nodes[e.Node]
 		switch e.Kind {
+		case kafkalog.MetadataEmpty:
+			in.metadataResets = append(in.metadataResets, e)
 		case kafkalog.TopicDeleted:
+			if in.deletedTopics[e.TopicID] == nil { // A restarted controller repeats the message.
+				in.deletedNames[e.Topic] = append(in.deletedNames[e.Topic], e)
+			}
 			if e.TopicID != "" && in.deletedTopics[e.TopicID] == nil {
 				in.deletedTopics[e.TopicID] = e
 			}

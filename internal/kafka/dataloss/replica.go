@@ -53,6 +53,12 @@ type replica struct {
 	watermark   *Event
 	deleted     bool
 	deletion    *Event // the latest deletion of the log, or nil
+	// instructed reports that the broker was hosting the replica at that deletion.
+	// A starting broker also removes the logs that the controller has forgotten.
+	instructed bool
+	// unclaimed reports that the broker has found the log but does not host it yet.
+	unclaimed bool
+	strays    []*Event // the renamings to -stray folders
 	// retired holds the times at which the running broker deleted the log, by epoch.
 	retired map[int32]int64
 	contents
@@ -116,6 +122,9 @@ func (r *replica) read(e *Event) {
 	}
 	r.dir = cmp.Or(r.dir, e.Dir)
 	r.track(e)
+	if e.isRole() || e.isRestart() || e.Kind == kafkalog.HighWatermarkLoaded || e.Kind == kafkalog.LogOrphaned {
+		r.unclaimed = e.Kind == kafkalog.LogLoaded || e.Kind == kafkalog.LogOrphaned
+	}
 	switch e.Kind {
 	case kafkalog.BecomeLeader, kafkalog.BecomeFollower:
 		r.enter(e)
@@ -131,7 +140,11 @@ func (r *replica) read(e *Event) {
 		r.loaded = true
 	case kafkalog.LogDeleted:
 		r.deleted, r.deletion, r.watermark = true, e, nil
-		if !r.restarted {
+		r.instructed = !r.unclaimed && !e.isStray()
+		if e.isStray() {
+			r.strays = append(r.strays, e)
+		}
+		if r.instructed && !r.restarted {
 			if r.retired == nil {
 				r.retired = map[int32]int64{}
 			}

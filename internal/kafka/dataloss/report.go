@@ -13,7 +13,7 @@ type Verdict string
 // The verdicts.
 const (
 	Lost       Verdict = "lost"
-	AtRisk     Verdict = "at risk" // the next election can discard committed records
+	AtRisk     Verdict = "at risk" // committed records survive only on replicas that are not serving
 	NoLossSeen Verdict = "no loss seen"
 	Unknown    Verdict = "unknown"
 )
@@ -95,6 +95,8 @@ type Partition struct {
 	Unsettled bool
 	Risk      *Risk // nil unless an election can discard records
 	Shortened []ShortenedLog
+	// Stray names the -stray folders of a partition that is not cleared.
+	Stray []Evidence
 	// LostEarlier reports a loss of committed records before the period.
 	LostEarlier bool
 	// Cause is the root cause of the verdict, and Actions are the next steps, the
@@ -105,8 +107,9 @@ type Partition struct {
 	Preserve []int32
 
 	events      *eventList
-	incarnation int    // the incarnation that History returns
-	doubt       string // the cause of a broken link, or ""
+	incarnation int      // the incarnation that History returns
+	strays      []*Event // the renamings of logs whose topic was not deleted
+	doubt       string   // the cause of a broken link, or ""
 }
 
 // Name returns the partition's name as Kafka logs it.

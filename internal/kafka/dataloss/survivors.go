@@ -1,7 +1,6 @@
 package dataloss
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
@@ -33,20 +32,13 @@ type survivor struct {
 // a leader serves, it has every committed record that the other rules have not
 // reported as lost.
 func (t *timeline) checkSurvivors() {
-	now := t
-	if end := t.report.endOfPeriod(); slices.ContainsFunc(t.events, func(e *Event) bool { return e.at > end }) {
-		now = t.during(t.report)
-		now.findLosses()
-		now.partition, now.findings = t.partition, nil
-		defer func() { t.findings = append(t.findings, now.findings...) }()
-	}
-	if o := now.findOutage(); o != nil {
+	if o := t.findOutage(); o != nil {
 		o.assess()
 	}
-	if len(now.epochs) == 0 || now.isDeleted() {
+	if len(t.epochs) == 0 {
 		return
 	}
-	if missing := now.checkLastHolder(); missing != nil {
+	if missing := t.checkLastHolder(); missing != nil {
 		t.partition.Custody = append(t.partition.Custody, *missing)
 	}
 }
@@ -59,51 +51,10 @@ func (t *timeline) during(r *Report) *timeline {
 	return newTimeline(r, &Partition{Topic: t.partition.Topic, events: t.partition.events}, events)
 }
 
-// checkDeletion applies rule 4 of the chain of custody just before the topic was
-// deleted. The history of the next topic with that name may be nil.
-func (t *timeline) checkDeletion(next []*Event) {
-	if next == nil && !t.isDeleted() {
-		return
-	}
-	at := int64(math.MaxInt64)
-	note := func(e *Event) {
-		if e != nil && e.at != 0 {
-			at = min(at, e.at)
-		}
-	}
-	for _, e := range next {
-		note(e)
-	}
-	for _, e := range t.events {
-		note(t.report.in.deletedTopics[e.TopicID])
-	}
-	for id := range t.custody.holders {
-		if r := t.replica(id); r != nil && r.deleted {
-			note(r.deletion)
-		}
-	}
-	if at == math.MaxInt64 || !t.report.overlaps(at, at) {
-		return
-	}
-	earlier := *t.report
-	earlier.Until = timeOf(at - 1)
-	before := t.during(&earlier)
-	if before.custody.last == nil {
-		return
-	}
-	before.deleting = true
-	if missing := before.checkLastHolder(); missing != nil {
-		p := t.partition
-		missing.Summary = cmp.Or(before.partition.doubt, doubtDown) + " The topic was then deleted."
-		p.Custody, p.doubt = append(p.Custody, *missing), cmp.Or(p.doubt, missing.Summary)
-		p.addGap(Gap{missing.Summary, collectConsumed})
-	}
-}
-
-// findOutage returns nil if the partition has a serving leader or was deleted.
+// findOutage returns nil if the partition has a serving leader.
 func (t *timeline) findOutage() *outage {
 	last := t.lastEpoch()
-	if last == nil || t.isDeleted() {
+	if last == nil {
 		return nil
 	}
 	o := &outage{timeline: t, since: math.MaxInt64, offline: last.leader == kafkalog.NoLeader}
@@ -126,13 +77,6 @@ func (t *timeline) findOutage() *outage {
 	o.committed = t.highestWatermark()
 	o.listCopies()
 	return o
-}
-
-func (t *timeline) isDeleted() bool {
-	if len(t.replicas) > 0 && !slices.ContainsFunc(t.replicas, func(r *replica) bool { return !r.deleted }) {
-		return true
-	}
-	return len(t.report.in.deletedTopics) > 0 && slices.ContainsFunc(t.events, func(e *Event) bool { return t.report.in.deletedTopics[e.TopicID] != nil })
 }
 
 // leaderGone returns the time at which the leader of ep stopped serving, or

@@ -75,8 +75,12 @@ const (
 	HighWatermarkLoaded
 	// LogCorrupt says that recovery discarded part of a log: (Offset).
 	LogCorrupt
-	// LogDeleted says that the broker deletes its replica or sets it aside.
+	// LogDeleted says that the broker deletes its replica or sets it aside. In the
+	// second case, Value is the path of the -stray folder.
 	LogDeleted
+	// LogOrphaned says that a starting broker has the log of a partition that the
+	// metadata lacks: TopicID, Offset (log end offset), StartOffset, Dir.
+	LogOrphaned
 	// LogMoved says that a future log replaced the current log.
 	LogMoved
 	// LogStartMoved: StartOffset.
@@ -119,6 +123,8 @@ const (
 	ControlledShutdown
 	// ControllerElected says that Broker became the active controller.
 	ControllerElected
+	// MetadataEmpty says that the active controller starts a new metadata log.
+	MetadataEmpty
 	// ConfigChanged sets the dynamic setting Name to Value for Topic, for
 	// Broker or, with neither, for the cluster. An empty Value deletes it.
 	ConfigChanged

@@ -53,6 +53,7 @@ var placeholders = map[string]placeholder{
 	"metadataVersion": {token: (*Parser).readMetadataVersion},
 	"dir":             {span: (*Parser).readDir},
 	"folder":          {span: (*Parser).readFolder},
+	"strayFolder":     {span: (*Parser).readStrayFolder},
 	"text":            {span: (*Parser).readText},
 	"resource":        {span: (*Parser).readResource},
 	"state":           {span: (*Parser).readState},
@@ -153,6 +154,8 @@ func (p *Parser) readFolder(b []byte) bool {
 	}
 	return p.readDir(b[:max(slash, 0)])
 }
+
+func (p *Parser) readStrayFolder(b []byte) bool { return p.readText(b) && p.readFolder(b) }
 
 func (p *Parser) readText(b []byte) bool {
 	if b = skipSpace(b); string(b) != "null" {

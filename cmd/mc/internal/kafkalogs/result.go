@@ -33,7 +33,7 @@ var conformances = map[windows.Verdict]report.Conformance{
 
 func partitionOf(p *dataloss.Partition) report.Partition {
 	out := report.Partition{Name: p.Name(), Topic: p.Topic, Index: p.Index, Replicas: p.Replicas, Data: dataResults[p.Verdict],
-		Offline: p.Offline, LostEarlier: p.LostEarlier, Cause: p.Cause, Actions: p.Actions, Preserve: p.Preserve, Observed: citations(p.Observed)}
+		Offline: p.Offline, LostEarlier: p.LostEarlier, Cause: p.Cause, Actions: p.Actions, Preserve: p.Preserve, Observed: citations(p.Observed), Stray: citations(p.Stray)}
 	if r := p.Risk; r != nil {
 		out.AtRisk = &report.RecordsAtRisk{Summary: r.Summary, AtLeast: r.AtLeast, Holders: r.Holders, Evidence: citations(r.Evidence)}
 		if r.First <= r.Last {

@@ -1,0 +1,152 @@
+package dataloss
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"mc/internal/kafka/kafkalog"
+)
+
+// never is the time of an event that the period does not contain.
+const never int64 = math.MaxInt64
+
+// checkEnd examines how an incarnation ends: with a logged deletion, without one,
+// or with the period. The history of the next topic with that name may be nil.
+func (t *timeline) checkEnd(next []*Event, current bool) {
+	now, end := t, t.report.endOfPeriod()
+	if slices.ContainsFunc(t.events, func(e *Event) bool { return e.at > end }) {
+		now = t.during(t.report)
+		now.findLosses()
+		now.partition, now.findings = t.partition, nil
+		defer func() { t.findings = append(t.findings, now.findings...) }()
+	}
+	if len(now.events) == 0 {
+		return
+	}
+	d := now.findDisappearance(next)
+	if at := now.deletedAt(d); at != never {
+		now.checkDeletion(min(at, d.at))
+		return
+	}
+	for _, r := range now.replicas {
+		t.partition.strays = append(t.partition.strays, now.strayFolders(r)...)
+	}
+	switch {
+	case d.at != never || d.reset != nil:
+		now.reportDisappearance(d)
+	case current:
+		now.checkSurvivors()
+	}
+}
+
+// deletedAt returns the time of the first evidence that the topic was deleted on
+// request, or never.
+func (t *timeline) deletedAt(d disappearance) int64 {
+	in, at, identified := t.report.in, never, false
+	note := func(e *Event) {
+		if e != nil && e.at <= t.report.endOfPeriod() {
+			at = min(at, e.at)
+		}
+	}
+	for _, e := range t.events {
+		note(in.deletedTopics[e.TopicID])
+		identified = identified || e.TopicID != ""
+	}
+	until := never
+	if d.successor != nil {
+		until = d.successor.at
+	}
+	for _, e := range during(in.deletedNames[t.partition.Topic], d.first, until) {
+		if e.TopicID == "" || !identified {
+			note(e)
+		}
+	}
+	for _, r := range t.replicas {
+		// A broker that loads a new metadata log deletes the topics that this log lacks.
+		if t.deletedWithTopic(r) && (d.reset == nil || r.deletion.at < d.reset.at) {
+			note(r.deletion)
+		}
+	}
+	return at
+}
+
+// deletedWithTopic reports whether the controller told r to delete its log, other
+// than for a reassignment. After a reassignment, the other replicas enter a new epoch.
+func (t *timeline) deletedWithTopic(r *replica) bool {
+	// In ZooKeeper mode, a broker deletes a log only on request.
+	if !r.deleted || r.deletion.isStray() || !r.instructed && !t.report.ZooKeeper {
+		return false
+	}
+	if ep := t.lastEpoch(); ep != nil && ep.replicas != nil && !slices.Contains(ep.replicas, r.id) {
+		return false
+	}
+	return !slices.ContainsFunc(t.replicas, func(other *replica) bool {
+		return other.epoch > r.epoch || !other.deleted && len(other.roles) > 0 && other.lastRole().at > r.deletion.at+minSkew
+	})
+}
+
+// checkDeletion applies rule 4 of the chain of custody just before the deletion.
+func (t *timeline) checkDeletion(at int64) {
+	if at == 0 {
+		return
+	}
+	t.keepLossesBefore(at, at)
+	before := t.before(at)
+	if before.custody.last == nil || !t.report.overlaps(at, at) {
+		return
+	}
+	before.deleting = true
+	if missing := before.checkLastHolder(); missing != nil {
+		p := t.partition
+		missing.Summary = cmp.Or(before.partition.doubt, doubtDown) + " The topic was then deleted."
+		p.Custody, p.doubt = append(p.Custody, *missing), cmp.Or(p.doubt, missing.Summary)
+		p.addGap(Gap{missing.Summary, collectConsumed})
+	}
+}
+
+// before returns the timeline up to the given time, with a scratch partition.
+func (t *timeline) before(at int64) *timeline {
+	earlier := *t.report
+	if at != never && at != 0 {
+		earlier.Until = timeOf(at - 1)
+	}
+	return t.during(&earlier)
+}
+
+// keepLossesBefore adds the losses that the logs would prove if they ended at the
+// given time. Those losses last until the second time, or indefinitely if it is 0.
+func (t *timeline) keepLossesBefore(at, until int64) {
+	before := t.before(at)
+	before.findLosses()
+	before.findings = nil
+	if o := before.findOutage(); o != nil {
+		o.assess()
+	}
+	for _, f := range before.findings {
+		if t.report.overlaps(0, until) {
+			t.findings = append(t.findings, f)
+		} else if f.class == Committed {
+			t.partition.LostEarlier = true
+		}
+	}
+}
+
+// strayFolders returns the renamings whose folders the broker has not lost since.
+func (t *timeline) strayFolders(r *replica) []*Event {
+	return slices.DeleteFunc(slices.Clone(r.strays), func(e *Event) bool {
+		return t.report.in.startOfKind(r.id, kafkalog.EmptyStart, e.Dir, e.at+1, t.report.endOfPeriod()) != nil
+	})
+}
+
+// nameStrays reports the -stray folders. Those of a cleared partition are
+// leftovers of reassignments.
+func (p *Partition) nameStrays() {
+	if p.Verdict != NoLossSeen && len(p.strays) > 0 {
+		p.Stray, p.Actions = cite(p.strays...), slices.Insert(p.Actions, 0, actionKeepStrays)
+		for _, e := range p.strays {
+			p.preserve([]int32{e.Node})
+		}
+	}
+	p.strays = nil // The next partition reuses the events.
+}

@@ -1,0 +1,166 @@
+package dataloss
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
+)
+
+// runMetadata is like run, with further steps that concern the topic as a whole.
+func (c *cluster) runMetadata(script string) *cluster {
+	const renamed = "Log for partition t-0 is renamed to /d/t-0.ab-delete and is scheduled for deletion"
+	topicID := c.topicID()
+	for step := range strings.FieldsSeq(script) {
+		c.now = c.now.Add(5 * time.Second)
+		switch verb, id := strings.TrimRight(step, "123"), int(step[len(step)-1]-'0'); verb {
+		case "reset":
+			c.log(simController, "controller", "[QuorumController id=9] Performing controller activation. The metadata log appears to be empty.")
+		case "remove":
+			c.log(simController, "controller", "[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID %s.", c.topicID())
+		case "completed":
+			c.log(simController, "controller", "[Topic Deletion Manager 9] Deletion of topic t successfully completed")
+		case "replay": // A restarted controller repeats the records of an earlier topic.
+			c.log(simController, "controller", "[QuorumController id=9] Replayed PartitionRecord for new partition t-0 with topic ID Old and PartitionRegistration(replicas=[1], isr=[1], leader=1, leaderEpoch=0, partitionEpoch=0).")
+			c.log(simController, "controller", "[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID Old.")
+		case "create":
+			c.create()
+		case "rollback":
+			c.epoch, c.version, c.leader, c.isr = 0, 0, 1, []int{1, 2, 3}
+		case "delete":
+			c.log(id, "server", renamed)
+			c.brokers[id].down = true
+		case "stray", "purge": // Older releases delete a stray log.
+			c.log(id, "server", "[BrokerServer id=%d] Starting broker", id)
+			c.log(id, "server", "Found stray log dir Log(dir=/d/t-0, topicId=%s, topic=t, partition=0, highWatermark=0, logStartOffset=0, logEndOffset=%d): the topicId %[1]s does not exist in the metadata image.", topicID, len(c.brokers[id].records))
+			if verb == "purge" {
+				c.log(id, "server", renamed)
+			} else {
+				c.log(id, "server", "Log in /d/t-0 marked stray and renamed to /d/t-0.ab-stray")
+			}
+		default:
+			c.run(step)
+		}
+	}
+	return c
+}
+
+func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
+	const (
+		stopped = "stop3 stop2 stop1 "
+		strays  = "stray1 stray2 stray3 "
+		wiped   = "stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1 "
+	)
+	for _, c := range []struct {
+		script, want string
+		folders      int
+	}{
+		{"delete1 delete2 delete3", "no loss seen", 0},
+		{"delete1 delete2 delete3 reset create", "no loss seen", 0},
+		{"stop3 delete1 delete2", "no loss seen", 0},
+		{"stop3 delete1 delete2 stray3 create", "no loss seen", 0},
+		{stopped + "remove " + strays + "create", "no loss seen", 0},
+		{"replay", "no loss seen", 0},
+		{"completed create", "no loss seen", 0},
+
+		{"create", "unknown", 0},
+		{"create remove", "unknown", 0},
+		{stopped + strays, "unknown", 3},
+		{stopped + "stray3", "unknown", 1},
+		{stopped + "purge1 purge2 purge3", "unknown", 0},
+		{"lag3 delete3 move2 stop1 stop2 stray1 stray2", "unknown", 2}, // a reassignment
+		{stopped + "rollback boot1 boot2 boot3", "unknown", 0},
+		{"stop3 write fetch2 stop2 stop1 rollback start3", "at risk", 0},
+
+		{"reset", "at risk", 0},
+		{stopped + "reset " + strays, "at risk", 3},
+		{stopped + "reset " + strays + "create", "lost 0-0", 3},
+		{stopped + "reset purge1 purge2 purge3", "lost 0-0", 0},
+		{"reset delete1 delete2 delete3", "lost 0-0", 0},
+
+		{wiped, "lost 1-2", 0},
+		{wiped + "remove", "lost 1-2", 0},
+		{wiped + "delete1 create", "lost 1-2", 0},
+		{wiped + "stray2 stray3 create", "lost 1-2", 2},
+	} {
+		for _, s := range []style{{life: true}, {life: true, coarse: true, console: true}} {
+			_, p := newCluster(s).runMetadata(replicated + "move2 move1 " + c.script).analyze(t)
+			if summary(p) != c.want || len(p.Stray) != c.folders {
+				t.Errorf("%s, %+v: got %s, %d folders, %v; want %s, %d folders", c.script, s, summary(p), len(p.Stray), p.Gaps, c.want, c.folders)
+			}
+		}
+	}
+}
+
+func TestRestartWithoutMetadata(t *testing.T) {
+	const lost, replaced = "metadata-lost.txt", "empty-disk-and-new-topic.txt"
+	for _, c := range []struct {
+		file, without string
+		options       Options
+		want, detail  string
+	}{
+		{lost, "", Options{}, "at risk, risk 0-899, preserve [1]", "/data/pay-0.0123456789abcdef0123456789abcdef-stray"},
+		{lost, " 09:0", Options{}, "at risk, risk 0-899, preserve [1]", causeMetadataLost},
+		{lost, "QuorumController", Options{}, "unknown, preserve [1]", doubtForgotten},
+		{lost, "Found stray", Options{}, "at risk, preserve [1]", "-stray"},
+		{lost, "", Options{Until: "09:30"}, "no loss seen", ""},
+		{replaced, " 10:06:", Options{}, "lost 0-899", "with an empty disk"},
+		{replaced, "", Options{}, "lost 0-899", "with an empty disk"},
+		{replaced, " 09:0", Options{}, "lost 0-899", causeMetadataLost},
+		{replaced, "QuorumController", Options{}, "lost 0-899", "with an empty disk"},
+		{replaced, "", Options{Since: "10:06:01"}, "no loss seen", "earlier=true"},
+	} {
+		data, err := os.ReadFile("testdata/" + c.file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		lines := slices.DeleteFunc(slices.Collect(bytes.Lines(data)), func(l []byte) bool { return c.without != "" && bytes.Contains(l, []byte(c.without)) })
+		r, err := AnalyzeFS(t.Context(), fstest.MapFS{"server.log": {Data: bytes.Join(lines, nil)}}, c.options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := r.Partitions[0]
+		details := fmt.Sprint(p.Cause, p.Stray, p.Gaps, "earlier=", p.LostEarlier)
+		if state(p) != c.want || !strings.Contains(details, c.detail) || strings.Contains(details, "then deleted") {
+			t.Errorf("%+v: got %s; %s", c, state(p), details)
+		}
+	}
+}
+
+// TestEndingsOfRandomHistories compares the verdicts before and after the end of a topic.
+func TestEndingsOfRandomHistories(t *testing.T) {
+	steps := strings.Split("write,stop#,crash#,start#,boot#,unclean#,write fetch1 fetch2 fetch3,move#,lag#,stop# wipe# boot#", ",")
+	proptest.CheckN(t, 100, func(t *rapid.T) {
+		c := newCluster(style{life: true, coarse: rapid.Bool().Draw(t, "coarse")})
+		c.log(simController, "controller", "[ControllerServer id=%d] Starting controller", simController)
+		script := replicated
+		for range 12 {
+			script += strings.ReplaceAll(rapid.SampledFrom(steps).Draw(t, "step"), "#", fmt.Sprint(rapid.IntRange(1, 3).Draw(t, "broker"))) + " "
+		}
+		_, before := c.run(script).analyze(t)
+		c.now = c.now.Add(time.Minute)
+		cause := rapid.SampledFrom([]string{"remove", "running brokers", "reset", "none"}).Draw(t, "cause")
+		deliberate, ending := cause == "remove" || cause == "running brokers" && c.leader > 0, ""
+		for id := 1; id <= 3; id++ {
+			if deliberate && !c.brokers[id].down {
+				ending = fmt.Sprintf(" delete%d", id) + ending
+			} else {
+				ending += fmt.Sprintf(" stray%d", id)
+			}
+		}
+		ending = cause + ending + rapid.SampledFrom([]string{"", " create"}).Draw(t, "successor")
+		_, after := c.runMetadata(ending).analyze(t)
+		if before.Verdict == Lost && after.Verdict != Lost || !deliberate && after.Verdict == NoLossSeen ||
+			deliberate && (before.Verdict == NoLossSeen && after.Verdict != NoLossSeen || before.Verdict != Lost && after.Verdict == Lost) {
+			t.Fatalf("%s: %s became %s %v after %s", script, summary(before), summary(after), after.Gaps, ending)
+		}
+	})
+}
