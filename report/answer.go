@@ -106,8 +106,21 @@ func grouped(n uint64) string {
 	return text
 }
 
+// noLongerViolated returns the properties that a completed script satisfies, although it expects a violation.
+func (r *Report) noLongerViolated() (names []string) {
+	if r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated {
+		return nil
+	}
+	for i, f := range r.Findings {
+		if p := r.Outcome.Properties[i]; !p.Script && p.Verdict == model.Holds && p.Waived == "" && !f.Met && !f.Open {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
 func (r *Report) printsTrace(style Style) bool {
-	return r.Trace() != nil && (r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated || !r.propertiesMet() || style.Verbose || style.Whole)
+	return r.Trace() != nil && (r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated || !r.propertiesMet() && r.noLongerViolated() == nil || style.Verbose || style.Whole)
 }
 
 func (t *writer) wrap(indent, text string) {

@@ -85,7 +85,7 @@ func (r *Report) verdictOf(i int) string {
 	if p.Script && p.Verdict == model.Holds {
 		word = p.Name + " completed"
 	}
-	if p.Script && p.Witness != "" {
+	if (p.Script || r.Outcome.Script != nil && p.Verdict == model.Holds) && p.Witness != "" {
 		word += ": " + p.Witness
 	}
 	if p.Trace != nil {

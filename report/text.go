@@ -150,6 +150,9 @@ func (t *writer) summary() string {
 	} else if failures != "" {
 		return t.style.paint(term.BoldRed, failures+"; "+word)
 	}
+	if gone := t.noLongerViolated(); gone != nil {
+		word = "the steps no longer violate " + strings.Join(gone, ", ")
+	}
 	if t.open() {
 		if t.Outcome.Verdict == model.Inconclusive && t.WideningStopped && t.limit() == "" {
 			return t.style.paint(term.BoldAmber, word)

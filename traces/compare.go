@@ -27,8 +27,8 @@ type Comparison struct {
 	Broken  [2]bool   `json:"broken"`  // whether the property fails: at the end, or earlier in the second run
 	Witness [2]string `json:"witness"` // what it says there
 
-	// Evidence states the result of a search of the second model, if the caller ran one because
-	// the replay skipped steps. Confirmed means that it covered the trace's depth and found no violation.
+	// Evidence states the result of a search of the second model, if the caller ran one.
+	// Confirmed means that it covered the trace's depth and found no violation.
 	Evidence  string `json:"evidence,omitempty"`
 	Confirmed bool   `json:"confirmed,omitempty"`
 
@@ -37,7 +37,17 @@ type Comparison struct {
 
 	Recovery *Recovery `json:"recovery,omitempty"`
 
-	last core.State // of the second run
+	// Others lists further violations in the second run; see [Comparison.CheckProperties].
+	Others []Violation `json:"others,omitempty"`
+
+	// Remains means that the search of Evidence found another counterexample.
+	// Search is a command that searches the second model, if the caller knows one.
+	Remains bool   `json:"remains,omitempty"`
+	Search  string `json:"-"`
+
+	last         core.State      // of the second run
+	runs         [2]*replayedRun // the first is nil if only its recording is known
+	premiseUnmet bool            // no state of the second run satisfies the premise of the property
 }
 
 // Pair is one step of the schedule under both sets of rules.
@@ -86,7 +96,7 @@ func CompareSystem(a *core.System, f *File, b *core.System, names [2]string) (*C
 	if err != nil {
 		return nil, err
 	}
-	return execute(other, func() (*Comparison, error) {
+	c, err := execute(other, func() (*Comparison, error) {
 		aids := aidsOf(other, enabled)
 		c, err := compare(own, f, other, func(_ int, x model.Action) bool { return aids[x.Rule] }, names)
 		if err != nil || !c.Broken[0] || !c.Inconclusive() || f.Loop != nil {
@@ -101,6 +111,10 @@ func CompareSystem(a *core.System, f *File, b *core.System, names [2]string) (*C
 		}
 		return c, nil
 	})
+	if err == nil {
+		c.runs[0] = runOf(original, &own.Path, nil)
+	}
+	return c, err
 }
 
 // Inconclusive reports whether the second model ended without a violation after it skipped
@@ -129,7 +143,7 @@ func compare(own *Replayed[core.State], f *File, b *executor, aids insertable, n
 			return nil, err
 		}
 	}
-	c.out.last = c.path.Last()
+	c.out.last, c.out.runs[1] = c.path.Last(), runOf(b, &c.path, c.after)
 	c.out.Broken[0], c.out.Witness[0] = own.Broken, own.Witness
 	c.out.Broken[1], c.out.Witness[1] = c.judge()
 	if own.Broken && !c.out.Broken[1] && f.Verdict == model.Violated {
@@ -230,6 +244,7 @@ func (c *companion) judge() (broken bool, why string) {
 		c.out.Caveat = "the cycle does not close: no step returns to the state " + model.AfterStep(c.f.Loop.To)
 		return false, c.out.Caveat
 	}
+	c.out.runs[1].cycle = lasso
 	got, err := assess(c.b, c.property, c.f.Loop, lasso)
 	if err != nil {
 		c.out.Caveat = "it could not evaluate the property on the cycle"
@@ -255,6 +270,7 @@ func (c *companion) qualify() {
 			return
 		}
 	}
+	c.out.premiseUnmet = !slices.ContainsFunc(c.out.runs[1].visits, func(v visit) bool { return c.b.guard.Premise(c.property, v.step.After.Ptr()) })
 	if last := c.path.Last(); c.property.Waived != nil {
 		if why := c.property.Waived(last.Ptr()); why != "" {
 			c.out.Caveat = "the property is waived " + why

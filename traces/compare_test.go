@@ -2,6 +2,7 @@ package traces
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -126,6 +127,34 @@ func TestCompareExaminesTheWholeSecondRun(t *testing.T) {
 		}
 		if got.Broken[1] != (c.witness != "") || got.Witness[1] != c.witness || got.Caveat != c.caveat {
 			t.Errorf("%s: violated %t, witness %q, caveat %q", name, got.Broken[1], got.Witness[1], got.Caveat)
+		}
+	}
+}
+
+func TestCompareChecksOtherProperties(t *testing.T) {
+	withSecond := func(bad, alsoBad uint8) *model.Model[uint8] {
+		m, second := counter(bad), counter(alsoBad).Properties[0]
+		second.Name = "second"
+		m.Properties = append(m.Properties, second)
+		return m
+	}
+	path := &model.Path[uint8]{Steps: []model.Transition[uint8]{{After: 1}, {After: 2}, {After: 3}}}
+	f, err := Record(counter(3), path, Meta{MC: "test", Property: "good", Verdict: model.Violated})
+	if err != nil {
+		t.Fatal(err)
+	}
+	violated := []Violation{{Property: "second", Witness: "after step 2, the value is bad"}}
+	for _, c := range []struct {
+		before, after uint8
+		names         []string
+		want          []Violation
+	}{{9, 9, nil, nil}, {9, 2, nil, violated}, {2, 2, nil, nil}, {2, 2, []string{"good", "second"}, violated}} {
+		got, err := Compare(withSecond(3, c.before), f, withSecond(9, c.after), [2]string{"a", "b"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := got.CheckProperties(c.names); err != nil || !slices.Equal(got.Others, c.want) {
+			t.Errorf("%+v: got %v, %v", c, got.Others, err)
 		}
 	}
 }

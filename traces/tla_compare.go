@@ -26,6 +26,10 @@ func compareModules(f *File, b *executor, names [2]string) (*Comparison, error) 
 	}
 	c := &Comparison{Names: names, Parting: -1, Witness: [2]string{f.Property.Witness, r.witness}}
 	c.Broken = [2]bool{f.Verdict == model.Violated || f.Verdict == model.Reached, r.decided}
+	c.runs[1] = &replayedRun{m: b, visits: r.visits, dropped: r.dropped, end: r.attempts[0]}
+	if r.closed {
+		c.runs[1].cycle = r.attempts[0].lasso(f.Loop.To)
+	}
 	if !r.decided {
 		c.Caveat = r.caveat
 	}

@@ -20,6 +20,9 @@ import (
 // The search also generates about maxFollowed states at most for one step.
 const maxFollowed, minFollowed = 50_000, 16
 
+// maxVisits limits the steps that are kept for the evaluation of other properties.
+const maxVisits = 4 * maxFollowed
+
 // attempt is one way to take the first steps of a trace.
 type attempt struct {
 	parent    *attempt // nil in an initial state
@@ -54,12 +57,28 @@ func (a *attempt) lasso(loop int) *core.Lasso {
 	return out
 }
 
+// observed returns the end of the attempt, as far back as a property of m can observe it.
+func (a *attempt) observed(m *executor) *core.Path {
+	switch {
+	case m.Effects != nil:
+		path := &a.lasso(0).Path
+		m.Effects.Place(path)
+		return path
+	case a.parent != nil:
+		return &core.Path{Start: a.parent.step.After, Steps: []core.Transition{a.step}}
+	}
+	return &core.Path{Start: a.step.After}
+}
+
 // follower searches for the run of m that takes the actions of f. It prefers a run that
 // decides the property, and then the one whose states are nearest to the recorded ones.
 type follower struct {
 	m        *executor
 	f        *File
 	attempts []*attempt // the nearest first
+	visits   []visit
+	dropped  bool // visits is incomplete
+	closed   bool // the first attempt closes the cycle of the trace
 
 	decided bool
 	witness string
@@ -208,17 +227,18 @@ func (r *follower) narrow(i int) {
 
 // judge makes a the only attempt if it is the first to decide a safety property or a goal.
 func (r *follower) judge(a *attempt, i int) {
-	if r.decided || a.skipped {
+	if a.skipped {
 		return
 	}
-	path := &core.Path{Start: a.step.After}
-	if a.parent != nil {
-		path = &core.Path{Start: a.parent.step.After, Steps: []core.Transition{a.step}}
+	if len(r.visits) < maxVisits+i {
+		r.visits = append(r.visits, visit{a, i})
+	} else {
+		r.dropped = true
 	}
-	if r.m.Effects != nil { // The property may observe the whole trace.
-		path = &a.lasso(0).Path
-		r.m.Effects.Place(path)
+	if r.decided {
+		return
 	}
+	path := a.observed(r.m)
 	for _, p := range r.m.Parts(r.f.Property.Name) {
 		if p.Kind.Temporal() {
 			continue
@@ -249,6 +269,7 @@ func (r *follower) judgeCycle() error {
 		if !loop.Stays() && !slices.ContainsFunc(r.m.Outcomes(r.m.successors(a.step.After.Ptr()), loop.Action), closesCycle) {
 			continue
 		}
+		r.closed = true
 		got, err := assess(r.m, parts[len(parts)-1], loop, a.lasso(loop.To))
 		if err != nil {
 			return err

@@ -121,7 +121,7 @@ func (r Result) mismatchCode(p Property, o Options) Code {
 	switch {
 	case p.Verdict == model.Violated:
 		return Violation(p, o)
-	case p.Verdict == model.Reached:
+	case p.Verdict == model.Reached, p.Verdict == model.Holds && r.Scripted: // A script has no larger search.
 		return Unmet
 	case p.Verdict == model.HoldsWithinBounds, p.Verdict == model.Inconclusive, !r.Exhaustive:
 		return Inconclusive // A larger search could give the expected verdict.

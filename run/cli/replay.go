@@ -3,7 +3,9 @@ package cli
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/internal/program"
@@ -33,7 +35,7 @@ type replayCommand struct {
 
 	Interactive bool `short:"i" help:"Step through the trace interactively."`
 
-	Strict bool `help:"With --as, --set or --config, fail if the steps still violate the property, or if the replay is inconclusive. By default, every comparison exits with code 0."`
+	Strict bool `help:"With --as, --set or --config, fail if the steps violate a configured property, or if the replay is inconclusive. By default, every comparison exits with code 0."`
 }
 
 // Run replays the trace. With a change, it compares the recorded run with the new one.
@@ -68,7 +70,7 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	c.prepareTrace(ctx, loader, f, changed) // Any other replay adds the diagram itself.
 	var comparison *traces.Comparison
 	if changed {
-		if comparison, err = replay.Compare(ctx, loader, f, c.As); err != nil {
+		if comparison, err = replay.Compare(ctx, loader, f, c.Trace, c.As); err != nil {
 			return nil, exit.Trace(c.Trace, err)
 		}
 	}
@@ -80,13 +82,29 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	}
 	replayed, err := replay.Run(ctx, loader, f)
 	if err != nil {
-		return nil, exit.Trace(c.Trace, err)
+		return nil, exit.Trace(c.Trace, c.suggestComparison(f, err))
 	}
 	if !c.Interactive {
 		return nil, c.printSuccess(env, f)
 	}
 	k := &walk{env: env, suite: &loader.Suite, f: f, r: replayed, other: comparison, text: c.text(env), from: c.From, until: cmp.Or(c.Until, len(f.Steps))}
 	return k, nil
+}
+
+// suggestComparison adds to the divergence of a TLA+ trace the command that tests the edited module as a fix.
+func (c *replayCommand) suggestComparison(f *traces.File, err error) error {
+	if f.Source == nil || !errors.As(err, new(*traces.Divergence)) {
+		return err
+	}
+	source, missing := f.Source.Find()
+	if missing != nil {
+		return err
+	}
+	args := []string{"replay", c.Trace, "--as", source.Module}
+	if source.Config != "" && source.Config != strings.TrimSuffix(source.Module, ".tla")+".cfg" {
+		args = append(args, "--config", source.Config)
+	}
+	return fmt.Errorf("%w\nTo take the same actions on the edited module, run: %s", err, suggest.Command(args...))
 }
 
 // checkStrict refuses --strict if the replay has no verdict for it to report.
@@ -106,10 +124,10 @@ func (c *replayCommand) checkStrict(f *traces.File, changed bool) error {
 // strictResult returns the exit code of a comparison under --strict.
 func strictResult(c *traces.Comparison) error {
 	switch {
-	case c.Inconclusive():
-		return exit.Status(verdict.Inconclusive)
-	case c.Broken[1]:
+	case c.Broken[1], slices.ContainsFunc(c.Others, func(v traces.Violation) bool { return !v.Expected }):
 		return exit.Status(verdict.Unmet)
+	case c.Inconclusive(), c.Remains:
+		return exit.Status(verdict.Inconclusive)
 	}
 	return nil
 }

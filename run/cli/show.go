@@ -82,7 +82,7 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 		return exit.Trace(c.Trace, err)
 	}
 	if f.Source != nil && format.Name == "script" {
-		return usage("--format script does not support TLA+ traces; use --format json, which mc can replay")
+		return usage("--format script does not support TLA+ traces; to undo steps, choose others and save the new trace, run: %s", suggest.Command("explore", c.Trace))
 	}
 	from := c.Trace
 	if c.Minimize || load.IsSpecFile(from) {
@@ -104,7 +104,7 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 		}
 	}
 	if c.compares() {
-		if o.Comparison, err = replay.Compare(ctx, loader, f, c.As); err != nil {
+		if o.Comparison, err = replay.Compare(ctx, loader, f, c.Trace, c.As); err != nil {
 			return exit.Trace(c.Trace, err)
 		}
 	} else if format.Compares && !c.Alone {

@@ -15,6 +15,7 @@ import (
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/ownfile"
+	"mc/run/internal/regression"
 	"mc/run/internal/replay"
 	"mc/run/registry"
 	"mc/traces"
@@ -63,10 +64,14 @@ func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.R
 }
 
 func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, r *report.Report) error {
-	f, trace := r.Wrong(), o.file(r.Subject.Name, "json")
+	f := r.Wrong()
+	trace := regression.FileFor(o.file(r.Subject.Name, "json"), f)
+	if f == nil && regression.IsKept(trace) {
+		return nil
+	}
 	var files fileguard.Set
 	defer files.Discard()
-	for _, file := range []string{o.file(r.Subject.Name, "html"), trace} {
+	for _, file := range []string{strings.TrimSuffix(trace, ".json") + ".html", trace} {
 		if f == nil {
 			if _, err := ownfile.Trace.Remove(file); err != nil {
 				return exit.IO(err)
@@ -99,6 +104,7 @@ func (o traceOutput) saveError(spec string, err error) error {
 	}
 	file := o.file(spec, "json")
 	if o.isDir() {
+		file = regression.FileFor(file, e.Trace)
 		if err := ownfile.Trace.CheckReplace(file); err != nil {
 			return exit.IO(err)
 		}
@@ -108,6 +114,10 @@ func (o traceOutput) saveError(spec string, err error) error {
 
 // removeStale reports that there is no trace, and removes that of an earlier run, which could be mistaken for one.
 func (o traceOutput) removeStale(l *load.Loader) error {
+	if regression.IsKept(string(o)) && filetree.Existing(string(o)) != "" {
+		l.Notifyf("the check produced no trace; %s is kept as a regression test", o)
+		return nil
+	}
 	removed, err := ownfile.Trace.Remove(string(o))
 	switch {
 	case err != nil:

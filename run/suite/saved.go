@@ -11,10 +11,8 @@ import (
 	"mc/internal/fileguard"
 	"mc/model"
 	"mc/report"
-	"mc/run/cure"
 	"mc/run/internal/filetree"
-	"mc/run/internal/tlaload"
-	"mc/run/registry"
+	"mc/run/internal/regression"
 	"mc/run/specfile"
 	"mc/traces"
 	"mc/traces/render"
@@ -22,7 +20,7 @@ import (
 
 // SavedIn is where a suite keeps traces of failures, below its directory; tests of
 // models in Go keep them there, too.
-var SavedIn = filepath.Join("testdata", "mc")
+var SavedIn = filepath.FromSlash(regression.Dir)
 
 // Saved is a trace that a suite keeps.
 type Saved struct {
@@ -52,6 +50,8 @@ func (s *Suite) Saved(dir string) (all []Saved, err error) {
 			s.skip("traces of mc prove, which may start in an unreachable state", []string{entry.Path})
 		} else if f.Verdict == model.Violated {
 			all = append(all, Saved{entry.Path, f})
+		} else {
+			s.skip("traces that violate no property", []string{entry.Path})
 		}
 	}
 	return all, nil
@@ -74,43 +74,9 @@ func readTrace(file string) (*traces.File, error) {
 // Again takes the steps of a saved trace on the model as it is now, and says whether
 // they still break the property. The error says why they cannot be taken.
 func (s *Suite) Again(saved Saved) (*report.Outcome, error) {
-	f := saved.Trace
-	entry, err := s.modelOf(f)
+	entry, err := regression.Model(context.Background(), s.Models, s.Runtime.AllowExec, saved.Trace)
 	if err != nil {
 		return nil, err
 	}
-	r, err := entry.Replay(f)
-	var parted *traces.Divergence
-	harmless := errors.As(err, &parted) && parted.Kind == traces.NotBroken
-	if err != nil && !harmless {
-		return nil, err
-	}
-	p := report.Property{Name: f.Property.Name, Kind: kindOf(f.Property), Verdict: model.Holds}
-	if !harmless && r.Broken {
-		f.Property.Witness = r.Witness
-		p.Verdict, p.Witness, p.Trace = model.Violated, r.Witness, f
-	}
-	return &report.Outcome{Model: f.Model, Verdict: p.Verdict, Properties: []report.Property{p},
-		Script: &report.Script{Steps: len(f.Steps), Actions: len(f.Steps), Trace: f}}, nil
-}
-
-// modelOf loads the model of a trace with the permissions of the suite.
-func (s *Suite) modelOf(f *traces.File) (registry.Entry, error) {
-	if f.Source == nil {
-		return cure.Owner(s.Models, f)
-	}
-	return tlaload.Replay{AllowExec: s.Runtime.AllowExec}.Load(context.Background(), nil, f)
-}
-
-// kindOf is the kind of a property that a file has in a word.
-func kindOf(p traces.Property) model.Kind {
-	if p.Name == model.DeadlockName {
-		return model.Deadlock
-	}
-	for k := model.Always; k <= model.ReachableStep; k++ {
-		if k.String() == p.Kind {
-			return k
-		}
-	}
-	return model.Always
+	return regression.ByStates(entry, saved.Trace)
 }

@@ -65,13 +65,16 @@ func sides(c *traces.Comparison) (out []pageSide) {
 	for i, name := range c.Names {
 		if c.Broken[i] {
 			out = append(out, pageSide{"violated under " + name, ""})
-		} else if i == 1 && c.Caveat != "" {
+		} else if i == 1 && (c.Caveat != "" || c.Remains && !c.Inconclusive()) {
 			out = append(out, pageSide{"inconclusive under " + name, ""})
 		} else if i == 1 && c.Inconclusive() {
 			out = append(out, pageSide{"inconclusive under " + name + " (steps skipped)", ""})
 		} else {
 			out = append(out, pageSide{"not violated under " + name, "good"})
 		}
+	}
+	for _, v := range c.Others {
+		out = append(out, pageSide{v.Property + " violated under " + c.Names[1], ""})
 	}
 	return out
 }

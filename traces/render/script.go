@@ -19,7 +19,7 @@ import (
 // again, or to be changed by hand.
 func renderScript(w io.Writer, f *traces.File, _ Options) error {
 	if f.Source != nil {
-		return errors.New("traces: the script format does not support TLA+ specifications; use the json format, which can be replayed")
+		return errors.New("traces: the script format does not support TLA+ specifications; to change the steps, open the trace in the explorer")
 	}
 	var out strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&out, format+"\n", args...) }

@@ -197,6 +197,9 @@ func (c lesson) ending() string {
 	} else if c.Inconclusive() {
 		text += " The replay skipped steps, so it does not rule out a violation."
 	}
+	for _, sentence := range objections(c.Comparison) {
+		text += " " + sentence
+	}
 	if c.Evidence != "" {
 		text += " " + c.Evidence
 	}

@@ -16,6 +16,9 @@ import (
 // overview prints the answer of a comparison, the final logs and the differences.
 func (t *teller) overview(c *traces.Comparison) {
 	t.wrap("", comparisonAnswer(c))
+	for _, sentence := range objections(c) {
+		t.wrap("", sentence)
+	}
 	for _, sentence := range survivors(c) {
 		t.wrap("  ", sentence)
 	}
@@ -23,6 +26,9 @@ func (t *teller) overview(c *traces.Comparison) {
 		if witness != "" && (c.Broken[i] || c.File.Loop != nil) {
 			t.wrap("  ", "Under "+side(c, i)+": "+words.Sentence(witness))
 		}
+	}
+	for _, v := range c.Others {
+		t.wrap("  ", fmt.Sprintf("%s under %s: %s", v.Property, side(c, 1), words.Sentence(v.Witness)))
 	}
 	var skipped []string
 	for _, p := range c.Pairs {
@@ -37,6 +43,9 @@ func (t *teller) overview(c *traces.Comparison) {
 		if sentence != "" {
 			t.wrap("", sentence)
 		}
+	}
+	if c.Search != "" && (c.Inconclusive() || c.Remains) {
+		t.line("To search the changed model, run: %s", c.Search)
 	}
 	t.diagramProblem("")
 	switch {
@@ -79,6 +88,28 @@ func version(name string) string {
 		return name
 	}
 	return "version " + name
+}
+
+// objections says why a change may be no fix, even if the steps no longer violate the property of the trace.
+func objections(c *traces.Comparison) (out []string) {
+	var names []string
+	for _, v := range c.Others {
+		name := v.Property
+		if name == model.DeadlockName {
+			name = "the deadlock check"
+		}
+		if v.Expected {
+			name += " (as the spec expects)"
+		}
+		names = append(names, name)
+	}
+	if names != nil {
+		out = append(out, fmt.Sprintf("Under %s, the steps violate %s.", side(c, 1), words.List(names)))
+	}
+	if c.Remains && !c.Inconclusive() {
+		out = append(out, "The result is inconclusive, because other steps still violate the property.")
+	}
+	return out
 }
 
 func comparisonAnswer(c *traces.Comparison) string {

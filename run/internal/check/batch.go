@@ -5,13 +5,10 @@ package check
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
-	"mc/model"
 	"mc/report"
 	"mc/run/internal/load"
-	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
@@ -55,11 +52,7 @@ type Summary struct {
 func (c *Checker) RunAll(ctx context.Context, b Batch, emit func(Result) error) (s Summary, err error) {
 	start := time.Now()
 	for _, saved := range b.Traces {
-		result, err := c.replay(saved, b)
-		if err != nil {
-			c.warnf("%s: the saved trace can no longer be replayed: %v", saved.File, err)
-			continue
-		}
+		result := c.replay(ctx, saved, b)
 		s.addTrace(result)
 		if err := emit(result); err != nil {
 			return s, err
@@ -115,26 +108,6 @@ func (c *Checker) runSpecs(ctx context.Context, requests []Request, s *Summary, 
 		s.Code, s.Interrupted = verdict.Worse(s.Code, verdict.Interrupted), last
 	}
 	return err
-}
-
-// replay takes the steps of a regression trace. A violation fails unless the trace's spec expects it.
-func (c *Checker) replay(saved suite.Saved, b Batch) (Result, error) {
-	out, err := c.Suite.Again(saved)
-	if err != nil {
-		return Result{}, err
-	}
-	spec, property := saved.Trace.Spec, saved.Trace.Property.Name
-	expect := map[string]specfile.Expectation{}
-	for _, q := range b.Requests {
-		isSource := q.Spec.Name == spec.Name || slices.Contains(q.Spec.Formerly, spec.Name)
-		if isSource && q.Spec.Expect[property].Verdict == model.Violated {
-			expect[property] = specfile.Expectation{Verdict: out.Verdict}
-		}
-	}
-	judged := verdict.Judge(out, expect, b.Strict)
-	r := &report.Report{Subject: report.Subject{Name: saved.File, Title: spec.Title}, Outcome: out,
-		Findings: judged.Told(), Met: judged.Expected, Saved: saved.File}
-	return Result{Name: saved.File, Report: r, Code: judged.Code}, nil
 }
 
 func (s *Summary) addTrace(result Result) {

@@ -54,6 +54,9 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 		fixes = append(fixes, m.knownFixes(bug)...)
 	}
 	fixes = slices.Concat(fixes, m.reverted(), m.findings(), m.released(), m.versions(bugs == nil), m.settings())
+	for i := range fixes {
+		fixes[i].Tickets = m.withoutIncluded(fixes[i].Tickets)
+	}
 	rank := func(f Fix) int {
 		switch {
 		case f.LastResort && f.Kind == Version && f.Suspected:
@@ -90,10 +93,11 @@ type catalog struct {
 	values    map[string]string
 	variants  *model.Variants
 	later     []model.Variant // the versions after the trace's, the nearest first
+	included  []string        // see Included
 }
 
 func newCatalog(c Counterexample) (m *catalog, err error) {
-	m = &catalog{Counterexample: c, variants: c.Entry.Variants()}
+	m = &catalog{Counterexample: c, variants: c.Entry.Variants(), included: Included(c.Entry, c.Trace.Constants)}
 	if m.constants, err = c.Entry.Constants(c.Trace.Constants); err != nil {
 		return nil, err
 	}
@@ -236,7 +240,7 @@ func (m *catalog) versions(trustCited bool) (fixes []Fix) {
 		models = registry.Models{m.Entry}
 	}
 	for _, name := range models.Later(m.Entry, m.Trace.Constants) {
-		tickets := slices.DeleteFunc(m.introduced(name), func(ref string) bool { return !m.cites([]string{ref}) })
+		tickets := slices.DeleteFunc(m.withoutIncluded(m.introduced(name)), func(ref string) bool { return !m.cites([]string{ref}) })
 		cited := len(tickets) > 0
 		fixes = append(fixes, Fix{Rules: Rules{As: name}, Kind: Version, Tickets: tickets, Suspected: cited, LastResort: !cited || !trustCited})
 	}
@@ -264,6 +268,11 @@ func (m *catalog) introduced(name string) []string {
 	}
 	tickets = slices.DeleteFunc(tickets, func(ref string) bool { return slices.Contains(unchanged, ref) && !slices.Contains(changed, ref) })
 	return union(tickets, changed)
+}
+
+// withoutIncluded returns the tickets whose fixes the model of the trace lacks.
+func (m *catalog) withoutIncluded(tickets []string) []string {
+	return slices.DeleteFunc(slices.Clone(tickets), func(ref string) bool { return slices.Contains(m.included, ref) })
 }
 
 // settings returns the protective values that no version selects.

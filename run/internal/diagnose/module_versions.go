@@ -3,6 +3,7 @@ package diagnose
 // This file reads the named versions of a TLA+ specification, and searches a changed specification.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/budget"
+	"mc/internal/core"
 	"mc/internal/tlatext"
 	"mc/model"
 	"mc/run/internal/expression"
@@ -41,8 +43,7 @@ func ModuleVersion(entry registry.Entry, name string) (map[string]string, error)
 		return nil, stopped
 	}
 	if err != nil {
-		cause, _, _ := strings.Cut(err.Error(), "\n")
-		return refuse("cannot evaluate %s as a constant: %s", versionsOperator, cause)
+		return refuse("cannot evaluate %s as a constant: %s", versionsOperator, firstLine(err))
 	}
 	names, versions := fieldsOf(text)
 	i := slices.Index(names, name)
@@ -62,6 +63,11 @@ func ModuleVersion(entry registry.Entry, name string) (map[string]string, error)
 	return set, nil
 }
 
+func firstLine(err error) string {
+	line, _, _ := strings.Cut(err.Error(), "\n")
+	return line
+}
+
 // fieldsOf returns the fields of a record in TLA+ syntax, or nil for another value.
 func fieldsOf(text string) (names, values []string) {
 	v := tlatext.Parse(text, 0)
@@ -71,29 +77,42 @@ func fieldsOf(text string) (names, values []string) {
 	return names, v.Items
 }
 
-// SearchModule searches the changed specification if a replay could not follow a counterexample,
-// and states the result in c.Evidence. The replay itself stays inconclusive.
-func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Comparison) {
+// SearchModule searches the changed specification if a replay ends without the violation, and states
+// the result in c.Evidence. An inconclusive replay stays so, because a module does not say which
+// of its constants are bounds. isVersion means that the change is only a named version.
+func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Comparison, isVersion bool) {
 	f := c.File
-	if !c.Inconclusive() || f.Verdict != model.Violated || f.Property.Name == "" {
+	if c.Broken[1] || f.Verdict != model.Violated || f.Property.Name == "" {
 		return
+	}
+	c.Caveat = cmp.Or(c.Caveat, c.Unreached())
+	states := uint64(mostStates)
+	if !c.Inconclusive() {
+		if isVersion && keepsLostRecords(c) || core.HasOwnStart(f.Source.Set) {
+			return
+		}
+		states = max(SearchLimit(f), unexpectedStates)
 	}
 	module, name := registry.Module(changed), f.Property.Name
 	symmetry := f.Symmetry && f.Loop == nil && module.Symmetry() != ""
 	ctx, stop := budget.StartOptional(ctx)
 	defer stop()
 	out, err := changed.Check(ctx, registry.Job{Without: f.Without, Options: explorer.Options{
-		Memory: budget.Memory(ctx) / 2, Symmetry: symmetry, Check: []string{name}, MaxStates: mostStates}})
+		Memory: budget.Memory(ctx) / 2, Symmetry: symmetry, Check: []string{name}, MaxStates: states}})
 	search := "A separate search under " + c.Label(1)
 	switch {
 	case err != nil:
-		cause, _, _ := strings.Cut(err.Error(), "\n")
-		c.Evidence = fmt.Sprintf("%s failed: %s.", search, cause)
+		c.Caveat = cmp.Or(c.Caveat, "a search of the changed specification failed")
+		c.Evidence = fmt.Sprintf("%s failed: %s.", search, firstLine(err))
 	case out.Properties[0].Trace != nil:
+		c.Remains = true
 		c.Evidence = fmt.Sprintf("%s finds another counterexample, so %s is still violated.", search, name)
 	case out.Exhaustive && out.Properties[0].Verdict == model.Holds:
 		c.Evidence = fmt.Sprintf("%s finds no violation of %s in any of the %d states that the configuration allows.", search, name, out.States.Distinct)
 	case len(out.Cut.Reasons) > 0:
+		if !out.Cut.By(explorer.MaxStates) {
+			c.Caveat = cmp.Or(c.Caveat, searchStopped)
+		}
 		c.Evidence = fmt.Sprintf("%s was stopped by %s, so other steps may still violate %s. Run mc check for a complete search.", search, out.Cut.Reasons[0], name)
 	default:
 		c.Evidence = fmt.Sprintf("%s finds no violation but is incomplete, so other steps may still violate %s.", search, name)

@@ -41,5 +41,8 @@ func ReplayWithFix(ctx context.Context, models registry.Models, own registry.Ent
 	if d == nil {
 		return nil, err
 	}
+	if !d.Replay.Inconclusive() { // The diagnosis that named the fix has searched the model.
+		return d.Replay, nil
+	}
 	return d.Replay, Confirm(ctx, models, r, d.Replay)
 }

@@ -10,7 +10,6 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"
-	"mc/traces"
 )
 
 // Applies reports whether p has a counterexample that can be diagnosed: a finite trace
@@ -62,24 +61,3 @@ func (d *Diagnosis) summary() *report.Diagnosis {
 
 // confirmed reports whether a search as deep as the counterexample found no violation.
 func (d *Diagnosis) confirmed() bool { return d.Search.Deep && d.Search.Remaining == 0 }
-
-// Confirm adds evidence to a comparison under r whose replay skipped steps. It runs the same
-// search as the diagnosis that suggests r. That search cannot remove a caveat, such as a vacuous property.
-func Confirm(ctx context.Context, models registry.Models, r Rules, c *traces.Comparison) error {
-	f := c.File
-	if !c.Broken[0] || !c.Inconclusive() || c.Caveat != "" || f.Verdict != model.Violated || f.Loop != nil || f.Property.Name == model.DeadlockName {
-		return nil
-	}
-	own, err := Owner(models, f)
-	if err == nil {
-		r, err = r.current(own, f)
-	}
-	if err != nil {
-		return err
-	}
-	d, err := Diagnose(ctx, Counterexample{Models: models, Entry: own, Trace: f}, Only(Fix{Rules: r, Suspected: true}), Limit{States: SearchLimit(f)})
-	if d != nil {
-		c.Evidence, c.Confirmed = d.evidence(), d.confirmed()
-	}
-	return err
-}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"mc/explorer"
@@ -145,19 +146,23 @@ func (l *Loader) ModelOf(ctx context.Context, f *traces.File) (entry registry.En
 }
 
 // ModuleFor loads a TLA+ specification on which to replay f; see [tlaload.Replay.Load].
-func (l *Loader) ModuleFor(ctx context.Context, source *traces.Source, f *traces.File) (registry.Entry, error) {
-	entry, err := tlaload.Replay{AllowExec: l.Runtime.AllowExec, Memory: l.Search.Memory, Timeout: l.Search.Timeout}.Load(ctx, source, f)
+func (l *Loader) ModuleFor(ctx context.Context, source *traces.Source, f *traces.File, others ...string) (registry.Entry, error) {
+	entry, err := tlaload.Replay{AllowExec: l.Runtime.AllowExec, Memory: l.Search.Memory, Timeout: l.Search.Timeout, Others: others}.Load(ctx, source, f)
 	return entry, l.AddHint(err)
 }
 
 // RegressionTraces returns the counterexamples that the named directories keep as regression tests.
 // They belong to the unchanged specs, so there are none if the request changes the check.
 func (l *Loader) RegressionTraces() (all []suite.Saved, err error) {
-	if l.ChangesCheck() || l.Saved != nil {
+	if l.Saved != nil {
 		return nil, nil
 	}
 	for _, name := range l.Names {
-		if filetree.IsDir(name) {
+		if dir := filepath.Join(name, suite.SavedIn); l.ChangesCheck() {
+			if filetree.IsDir(dir) {
+				l.Notifyf("skipped the saved traces in %s, because the command changes the specs", dir)
+			}
+		} else if filetree.IsDir(name) {
 			saved, err := l.Suite.Saved(name)
 			if err != nil {
 				return nil, err

@@ -17,6 +17,7 @@ import (
 	"mc/internal/program"
 	"mc/internal/sourcefs"
 	"mc/internal/tlatext"
+	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/expression"
 	"mc/run/internal/filetree"
@@ -92,6 +93,7 @@ func noteNamesake(l *load.Loader, module string) {
 type moduleChange struct {
 	loader *load.Loader
 	trace  *traces.File
+	spec   *specfile.Spec // nil if unknown
 	as     string
 	set    map[string]string
 }
@@ -102,7 +104,7 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 	if err != nil {
 		return nil, err
 	}
-	labels := m.labels()
+	labels, isVersion := m.labels(), m.as != "" && !specfile.IsModule(m.as) && len(m.set) == 0 && l.Config == ""
 	if m.as != "" && !specfile.IsModule(m.as) {
 		if err := m.addVersion(ctx, source); err != nil {
 			return nil, err
@@ -128,17 +130,64 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 	} else {
 		noteEdits(l, entry, f)
 	}
-	c, err := entry.Compare(f, entry, nil, labels)
+	c, err := m.follow(ctx, entry, source, labels)
 	if err != nil {
 		return nil, err
 	}
-	diagnose.SearchModule(ctx, entry, c)
+	target := []string{source.Module}
+	if source.Config != "" && source.Config != strings.TrimSuffix(source.Module, ".tla")+".cfg" {
+		target = append(target, l.Option("config"), source.Config)
+	}
+	for _, dir := range source.Library {
+		target = append(target, l.Option("library"), dir)
+	}
+	c.Search = searchCommand(l, f, source.Set, target...)
+	diagnose.SearchModule(ctx, entry, c, isVersion)
 	if release, _, ok := builtin.Release(source.Module); ok && !c.Broken[1] {
 		c.Evidence = strings.TrimSpace(fmt.Sprintf("%s This result is for the built-in module of release %s. "+
 			"The current module may have other counterexamples; search it with %s.", c.Evidence, release, program.Hint("mc check")))
 	}
 	return c, nil
 }
+
+// follow takes the actions of the trace and evaluates every configured property.
+// The entry has only the property of the trace, if the trace names one.
+func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source *traces.Source, labels [2]string) (*traces.Comparison, error) {
+	f, module := m.trace, registry.Module(entry)
+	if startsAnywhere(f) {
+		return entry.Compare(f, entry, nil, labels)
+	}
+	sys, names := module.System(), propertiesOf(m.spec)
+	if names == nil {
+		names = module.Skipped()
+		for i := range sys.Properties {
+			names = append(names, sys.WholeName(&sys.Properties[i]))
+		}
+		names = slices.Compact(names)
+	}
+	var unloaded error
+	if slices.ContainsFunc(names, func(name string) bool { return len(sys.Parts(name)) == 0 }) {
+		var complete registry.Entry
+		if complete, unloaded = m.loader.ModuleFor(ctx, source, f, names...); unloaded == nil {
+			entry = complete
+		}
+	}
+	c, err := entry.Compare(f, entry, nil, labels)
+	if err != nil {
+		return nil, err
+	}
+	if module.ChecksDeadlock() && !c.Inconclusive() && !slices.Contains(names, model.DeadlockName) {
+		names = append(names, model.DeadlockName)
+	}
+	if unloaded != nil {
+		cause, _, _ := strings.Cut(unloaded.Error(), "\n")
+		c.Caveat = cmp.Or(c.Caveat, "the other configured properties cannot be loaded: "+cause)
+	}
+	return c, checkProperties(c, names, m.spec)
+}
+
+// startsAnywhere reports whether f is the trace of a failed proof, whose first state may be unreachable.
+func startsAnywhere(f *traces.File) bool { return f.Source != nil && core.HasOwnStart(f.Source.Set) }
 
 // source returns the specification of the trace with the files that the change names.
 func (m *moduleChange) source() (*traces.Source, error) {

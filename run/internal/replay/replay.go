@@ -73,16 +73,17 @@ func mentionsDiagram(f *traces.File) bool {
 	})
 }
 
-// Compare replays a trace on a changed model. The change consists of the loader's overrides and
+// Compare replays the named trace on a changed model. The change consists of the loader's overrides and
 // of as, which names a protocol version, a model or a TLA+ module, and may be empty.
 // A step that the changed model rejects is a result and not an error.
-func Compare(ctx context.Context, l *load.Loader, f *traces.File, as string) (*traces.Comparison, error) {
+func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as string) (*traces.Comparison, error) {
 	set, err := load.ParseAssignments(l.Option("set"), l.Set)
 	if err != nil {
 		return nil, err
 	}
+	spec := specOf(l, f, name)
 	if f.Source != nil {
-		return (&moduleChange{l, f, as, set}).compare(ctx)
+		return (&moduleChange{l, f, spec, as, set}).compare(ctx)
 	}
 	own, err := l.ModelOf(ctx, f)
 	if err != nil {
@@ -104,11 +105,15 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, as string) (*t
 	} else if err != nil {
 		return nil, err
 	}
-	if err = diagnose.Confirm(ctx, l.Suite.Models, change, c); err != nil && ctx.Err() != nil {
-		c.Evidence, c.Confirmed = "A limit or an interrupt stopped the separate search for other counterexamples.", false
-		return c, nil
+	changed, constants, err := change.Model(l.Suite.Models, own, f)
+	if err != nil {
+		return nil, err
 	}
-	return c, err
+	c.Search = searchCommand(l, f, constants, l.Option("model"), changed)
+	if err := checkProperties(c, propertiesOf(spec), spec); err != nil {
+		return nil, err
+	}
+	return c, diagnose.Confirm(ctx, l.Suite.Models, change, c)
 }
 
 func contradiction(l *load.Loader, as, name, value string) error {

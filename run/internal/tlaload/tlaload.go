@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"mc/explorer"
@@ -38,6 +39,7 @@ type Replay struct {
 	AllowExec bool
 	Memory    uint64
 	Timeout   time.Duration
+	Others    []string // properties to load beside that of the trace
 }
 
 // Load loads source with the property and the predicates of f, whether or not the configuration
@@ -52,6 +54,11 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 		Context: ctx, Memory: r.Memory, Runtime: tla.Runtime{Seed: f.Source.Seed, AllowExec: r.AllowExec}}
 	if f.Property.Name != "" {
 		o.Check = []string{f.Property.Name}
+	}
+	for _, name := range r.Others {
+		if !slices.Contains(o.Check, name) {
+			o.Check = append(o.Check, name)
+		}
 	}
 	for _, q := range f.Asked {
 		isGoal := q.Kind == model.Reachable.String() || q.Kind == model.ReachableStep.String()

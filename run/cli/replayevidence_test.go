@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"mc/run/verdict"
+)
+
+// Fix 1 creates money, fix 2 does so in one of two outcomes, and fix 3 is right.
+const bankModule = `---- MODULE Bank ----
+EXTENDS Integers
+CONSTANTS Fix, Total, Size, Turns
+VARIABLES from, to, n
+Init == from = Total /\ to = 0 /\ n = 0
+Pay == /\ n < Turns /\ n' = n + 1
+       /\ IF Fix > 0 /\ from = 0 THEN from' = 0 /\ to' \in <<{to + 1}, {to, to + 2}, {to}>>[Fix]
+          ELSE from' = from - 1 /\ to' = to + 1
+Next == Pay
+NoOverdraft == from >= 0
+Conserved == from + to = Total
+Indexed == [i \in 0..Size |-> i][n] >= 0
+====
+`
+
+const bankConfig = "CONSTANTS Fix = 0 Total = 1 Size = 9 Turns = 4 INIT Init NEXT Next INVARIANTS NoOverdraft Conserved Indexed"
+
+func TestReplayChecksConfiguredProperties(t *testing.T) {
+	workspace(t, map[string]string{"Bank.tla": bankModule, "Bank.cfg": bankConfig,
+		"one.yaml": "name: one\nmodel: Bank.tla\ncheck: [NoOverdraft]\n"})
+	runLine(t, verdict.Safety, "check -q Bank.tla -o t.json")
+	runLine(t, verdict.Safety, "check -q one.yaml -o one.json")
+	runLine(t, 76, "check -q Bank.tla --set Size=0 -o error.json")
+	for _, c := range []struct {
+		args, text string
+		code       verdict.Code
+	}{
+		{"t.json --strict --set Fix=1", "the steps violate Conserved", verdict.Unmet},
+		{"t.json --strict --set Fix=2", "after step 2 with another outcome", verdict.Unmet},
+		{"t.json --strict --set Fix=3", "finds no violation", verdict.OK},
+		{"t.json --strict --set Fix=3 --set Turns=2", "violate the deadlock check", verdict.Unmet},
+		{"t.json --strict --set Fix=3 --set Size=1", "Indexed cannot be evaluated", verdict.Inconclusive},
+		{"t.json --strict --set Total=2", "other steps still violate the property", verdict.Inconclusive},
+		{"one.json --strict --set Fix=1", "but not under", verdict.OK},
+		{"error.json --set Fix=3", "outside the domain", verdict.OK},
+	} {
+		out, _ := runLine(t, c.code, "replay "+c.args)
+		wantText(t, strings.Join(strings.Fields(out), " "), c.text)
+	}
+}
+
+func TestRegressionTraceOfEditedModule(t *testing.T) {
+	workspace(t, map[string]string{"s/Bank.tla": bankModule, "s/Bank.cfg": bankConfig + " CHECK_DEADLOCK FALSE"})
+	const check, trace = "check -q s --strict --no-cache -o s/testdata/mc/", "s/testdata/mc/Bank.json"
+	runLine(t, verdict.Safety, check)
+	runLine(t, verdict.Safety, check)
+	saved := readText(t, trace)
+	edit := func(code verdict.Code, text string, replacements ...string) {
+		t.Helper()
+		if err := os.WriteFile("s/Bank.tla", []byte(strings.NewReplacer(replacements...).Replace(bankModule)), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		out, stderr := runLine(t, code, check)
+		wantText(t, out+stderr, text)
+		if readText(t, trace) != saved {
+			t.Errorf("the check after the edit %q changed the trace", replacements)
+		}
+	}
+	edit(verdict.OK, "Bank.json  NoOverdraft holds", "Fix > 0", "TRUE", "[Fix]", "[3]")
+	_, stderr := runLine(t, verdict.Fault, "replay "+trace)
+	_, suggested, _ := strings.Cut(stderr, "run: ")
+	out, _ := runLine(t, verdict.OK, strings.Join(strings.Fields(strings.ReplaceAll(suggested, "'", ""))[1:], " ")+" --strict")
+	wantText(t, out, "but not under")
+
+	edit(verdict.OK, "step 2, Pay, is no longer enabled", "n < Turns", "from > 0")
+	edit(verdict.Inconclusive, "Bank has no action Pay", "n < Turns", "from > 0", "Pay", "Transfer")
+	edit(verdict.Safety, "Bank.json  NoOverdraft violated after 1 step", "from - 1", "from - 2")
+	runLine(t, verdict.OK, "replay s/testdata/mc/Bank.2.json")
+}

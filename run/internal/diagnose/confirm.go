@@ -1,0 +1,98 @@
+package diagnose
+
+// This file decides whether a replay without a violation is evidence of a fix.
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"mc/model"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+// Confirm qualifies a comparison under r whose second run does not violate the property.
+//
+// A run that skips steps, or never reaches the situation of the counterexample, is inconclusive.
+// A search can confirm it if r changes the protocol, but not if r only takes the situation away.
+// It is the same search as that of the diagnosis that suggests r.
+func Confirm(ctx context.Context, models registry.Models, r Rules, c *traces.Comparison) error {
+	f := c.File
+	if !c.Broken[0] || c.Broken[1] || c.Caveat != "" || f.Verdict != model.Violated || f.Loop != nil {
+		return nil
+	}
+	own, err := Owner(models, f)
+	if err == nil {
+		r, err = r.current(own, f)
+	}
+	if err != nil {
+		return err
+	}
+	counterexample := Counterexample{Models: models, Entry: own, Trace: f}
+	m, err := newCatalog(counterexample)
+	if err != nil {
+		return err
+	}
+	bound, protocolOnly := m.classify(r)
+	skipped, unreached := c.Inconclusive(), c.Unreached()
+	switch {
+	case unreached != "" && !protocolOnly:
+		c.Caveat = unreached
+	case skipped && bound != "":
+		c.Caveat = fmt.Sprintf("it skipped steps after a change of the bound %s", bound)
+	case r.Set == nil && keepsLostRecords(c), f.Property.Name == "":
+		return nil
+	}
+	confirmable := c.Caveat == ""
+	if !skipped {
+		if c.Caveat = unreached; !confirmable {
+			return nil
+		}
+	}
+	d, states := &Diagnosis{Fix: Fix{Rules: r}, Replay: c}, SearchLimit(f)
+	if !skipped {
+		states = max(states, unexpectedStates)
+	}
+	var fixed registry.Variant
+	if fixed.Entry, fixed.Set, err = r.target(models, own, f); err != nil {
+		return err
+	}
+	if d.Search, err = (&trial{Counterexample: counterexample}).search(ctx, fixed, states); err != nil {
+		c.Caveat = "a search of the changed model failed: " + firstLine(err)
+		return nil
+	}
+	c.Evidence, c.Confirmed, c.Remains = d.evidence(), confirmable && d.confirmed(), d.Search.Remaining > 0
+	switch {
+	case c.Confirmed:
+		c.Caveat = ""
+	case ctx.Err() != nil && !c.Remains:
+		c.Caveat = searchStopped
+	}
+	return nil
+}
+
+const searchStopped = "a limit or an interrupt stopped the search for other counterexamples"
+
+// keepsLostRecords reports whether the second run takes every step and commits the records that the
+// first run loses. Such a run is direct evidence that a version fixes this loss, whatever other bugs it has.
+func keepsLostRecords(c *traces.Comparison) bool {
+	return len(c.File.Analysis().Losses) > 0 && !c.Inconclusive() && c.Unreached() == ""
+}
+
+// classify returns a bound that r changes, if any. It also reports whether every change of r is one
+// of the protocol or a protective setting.
+func (m *catalog) classify(r Rules) (bound string, protocolOnly bool) {
+	protocolOnly = true
+	for _, c := range m.constants {
+		i := slices.IndexFunc(r.Set, func(v Value) bool { return v.Name == c.Name })
+		if i < 0 || r.Set[i].Text == m.values[c.Name] || r.Set[i].Text == c.Prevents.By {
+			continue
+		}
+		if c.Role == model.OfBounds {
+			bound = c.Display()
+		}
+		protocolOnly = protocolOnly && (c.Role == model.OfVariant || c.Name == m.variants.Key() || m.variants.Selects(c.Name))
+	}
+	return bound, protocolOnly
+}

@@ -1,0 +1,47 @@
+package regression
+
+import (
+	"bytes"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/internal/bounded"
+	"mc/internal/fileguard"
+	"mc/traces"
+	"mc/traces/render"
+)
+
+// Dir is the directory of a suite that holds its regression traces.
+const Dir = "testdata/mc"
+
+// IsKept reports whether a file is among the regression traces of a suite. A passing check must not remove it.
+func IsKept(file string) bool {
+	absolute, err := filepath.Abs(file)
+	return err == nil && strings.Contains(filepath.ToSlash(absolute), "/"+Dir+"/")
+}
+
+// FileFor returns the JSON file in which to save f. That is the given file, unless it is a regression
+// trace with other steps. The name then gets a number.
+func FileFor(file string, f *traces.File) string {
+	stem := strings.TrimSuffix(file, ".json")
+	for n := 2; f != nil && IsKept(file) && holdsOtherTrace(file, f); n++ {
+		file = fmt.Sprintf("%s.%d.json", stem, n)
+	}
+	return file
+}
+
+func holdsOtherTrace(file string, f *traces.File) bool {
+	data, err := bounded.ReadRegular(file, 256*bounded.MiB)
+	if err != nil {
+		return false
+	}
+	old, err := render.Read(bytes.NewReader(data))
+	if err != nil {
+		return false
+	}
+	fileguard.AllowUpdate(file) // Reading the trace has made it an input.
+	return old.Property.Name != f.Property.Name ||
+		!slices.EqualFunc(old.Steps, f.Steps, func(a, b traces.Event) bool { return a.Action == b.Action })
+}

@@ -1,0 +1,97 @@
+package replay
+
+// This file finds the properties that are configured beside that of a trace, and the search to run after a replay.
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+
+	"mc/internal/builtin"
+	"mc/internal/program"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/run/internal/filetree"
+	"mc/run/internal/load"
+	"mc/run/internal/shell"
+	"mc/run/specfile"
+	"mc/traces"
+)
+
+// specOf returns the spec that produced the trace with the given name, or nil. A trace file records only
+// the name and the hash of its spec, so that spec must be built in or in a nearby file of its name.
+func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
+	if f.Spec.Name == "" {
+		return nil
+	}
+	embedded, err := l.Suite.Embedded(f.Spec.Name)
+	if err == nil && embedded.Hash == f.Spec.Hash {
+		return embedded
+	}
+	files, dirs := []string{name}, []string{filepath.Dir(name), "."}
+	if f.Source != nil {
+		if source, err := f.Source.Find(); err == nil {
+			dirs = append(dirs, filepath.Dir(source.Module))
+		}
+	}
+	for _, dir := range dirs {
+		stem := filepath.Join(dir, filepath.Base(f.Spec.Name))
+		files = append(files, stem+".yaml", stem+".yml")
+	}
+	for _, file := range files {
+		if filetree.Existing(file) == "" || !load.IsSpecFile(file) {
+			continue
+		}
+		if spec, err := specfile.Read(file); err == nil && spec.Name == f.Spec.Name {
+			return spec
+		}
+	}
+	if err == nil && f.Source != nil && builtin.Is(f.Source.Module) { // The hash of such a spec also covers its module.
+		return embedded
+	}
+	return nil
+}
+
+// propertiesOf returns the properties that a spec lists, or nil if it is unknown or uses the defaults.
+func propertiesOf(spec *specfile.Spec) []string {
+	if spec == nil {
+		return nil
+	}
+	return slices.Clone(spec.Check)
+}
+
+// checkProperties evaluates the named properties in the new run. The spec may be nil.
+func checkProperties(c *traces.Comparison, names []string, spec *specfile.Spec) error {
+	err := c.CheckProperties(names)
+	for i, v := range c.Others {
+		c.Others[i].Expected = spec != nil && spec.Expect[v.Property].Verdict == model.Violated
+	}
+	return err
+}
+
+// searchCommand returns the command that searches a changed model for a violation of the property of f.
+// The target is the arguments that select the model. The result is "" if no command has the start of f.
+func searchCommand(l *load.Loader, f *traces.File, set map[string]string, target ...string) string {
+	if f.Init != nil || startsAnywhere(f) {
+		return ""
+	}
+	args := append([]string{"check"}, target...)
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		args = append(args, l.Option("set"), wording.Constant(f.Model, name)+"="+set[name])
+	}
+	for _, action := range f.Without {
+		args = append(args, l.Option("without"), action)
+	}
+	switch asked := slices.IndexFunc(f.Asked, func(q traces.Question) bool { return q.Name == f.Property.Name }); {
+	case asked >= 0 && f.Verdict == model.Reached:
+		args = append(args, l.Option("goal"), f.Asked[asked].Text)
+	case asked >= 0:
+		args = append(args, l.Option("never"), f.Asked[asked].Text)
+	case f.Property.Name != "":
+		args = append(args, l.Option("check"), f.Property.Name)
+	}
+	if f.Source == nil && f.Loop != nil && f.Loop.Fairness != "" {
+		args = append(args, l.Option("fairness"), f.Loop.Fairness)
+	}
+	return program.Name() + " " + shell.Join(args...)
+}

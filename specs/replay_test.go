@@ -1,0 +1,68 @@
+package specs_test
+
+import (
+	"bytes"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"mc/run/verdict"
+)
+
+// wantReplay runs a command, and checks its exit code and its unwrapped output.
+func wantReplay(t *testing.T, line string, code verdict.Code, text string) string {
+	t.Helper()
+	var out bytes.Buffer
+	got := mc(strings.Fields(line), &out, &out)
+	if got != code || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), text) {
+		t.Errorf("mc %s: exit code %d, want %d and %q\n%s", line, got, code, text, &out)
+	}
+	return out.String()
+}
+
+func TestReplayAcceptsOnlyFixes(t *testing.T) {
+	t.Chdir(t.TempDir())
+	wantReplay(t, "check -q kip-101-data-loss -o go.json", verdict.OK, "")
+	wantReplay(t, "check -q tla-kip-101-data-loss -o tla.json", verdict.OK, "")
+	for _, fix := range []string{"go.json --as epoch", "go.json --set truncation=epoch-offset", "tla.json --as epoch", "tla.json --set EpochTruncation=TRUE"} {
+		wantReplay(t, "replay --strict "+fix, verdict.OK, "but not under")
+	}
+	for _, c := range []struct {
+		change, reason string
+		search         verdict.Code
+	}{
+		{"go.json --set replicas=3", "the steps never commit record r1", verdict.Safety},
+		{"go.json --set records=0", "the steps never commit record r1", verdict.OK},
+		{"go.json --set process_crashes=0", "a change of the bound process_crashes", verdict.OK},
+		{"tla.json --set Replicas={b1,b2,b3}", "the steps never commit record r1", verdict.Safety},
+	} {
+		out := wantReplay(t, "replay --strict "+c.change, verdict.Inconclusive, c.reason)
+		search := regexp.MustCompile(`run: \S+ (check .*)`).FindStringSubmatch(out)
+		if search == nil {
+			t.Fatalf("%s names no search:\n%s", c.change, out)
+		}
+		wantReplay(t, strings.ReplaceAll(search[1], "'", ""), c.search, "")
+	}
+}
+
+func TestDiagnosisNamesNoFixThatIsPresent(t *testing.T) {
+	wantReplay(t, "check -q kip-101-fixed --set power_failures=1 --check hw-within-controller-isr", verdict.Safety,
+		"flushed to disk. Under version kip-966, the same steps no longer")
+}
+
+func TestEditedScript(t *testing.T) {
+	t.Chdir(t.TempDir())
+	script := wantReplay(t, "show kip-101-data-loss --format script", verdict.OK, "do: Kill b2")
+	insert := func(action, text string) string {
+		edited := strings.Replace(script, "do: Kill b2", "do: "+action+"\n  - do: Kill b2", 1)
+		if err := os.WriteFile("edited.yaml", []byte(edited), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		return wantReplay(t, "check -q edited.yaml", verdict.Unmet, text)
+	}
+	if out := insert("Respond b2", "the steps no longer violate committed-on-leader"); strings.Count(out, "\n") > 20 {
+		t.Errorf("the result is not brief:\n%s", out)
+	}
+	insert("Kill b1", "set by process_crashes=1")
+}

@@ -1,0 +1,180 @@
+package traces
+
+// This file examines the second run of a comparison beyond the property of the trace.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/model"
+	"mc/traces/internal/words"
+)
+
+// Violation is a property, other than that of the trace, that the second run of a comparison violates.
+type Violation struct {
+	Property string `json:"property"`
+	Witness  string `json:"witness"`            // names the step
+	Expected bool   `json:"expected,omitempty"` // the spec of the trace expects this violation
+}
+
+// replayedRun keeps the states of one side of a comparison.
+type replayedRun struct {
+	m       *executor
+	visits  []visit     // in the order of the steps, with every outcome that the replay tried
+	dropped bool        // a limit kept some outcomes out of visits
+	end     *attempt    // the last state of the run that the comparison shows
+	cycle   *core.Lasso // nil unless the trace has a cycle that this run closes
+}
+
+// visit is a state that a run reaches in a step of the trace.
+type visit struct {
+	*attempt
+	traceStep int
+}
+
+// runOf returns the run of a path. after has the number of steps taken at each state of the trace.
+func runOf(m *executor, path *core.Path, after []int) *replayedRun {
+	r := &replayedRun{m: m}
+	for n, step := range append([]core.Transition{{After: path.Start}}, path.Steps...) {
+		traceStep, _ := slices.BinarySearch(after, n)
+		r.end = &attempt{parent: r.end, step: step}
+		r.visits = append(r.visits, visit{r.end, traceStep})
+	}
+	return r
+}
+
+// violation returns the witness of the first violation of a property, or "". The attempt is nil
+// if the cycle violates the property.
+func (r *replayedRun) violation(name string, loop *Loop) (at *attempt, witness string, err error) {
+	for _, p := range r.m.Parts(name) {
+		switch {
+		case p.Kind.IsGoal():
+		case !p.Kind.Temporal():
+			for _, v := range r.visits {
+				if r.m.overBudget() {
+					return nil, "", r.m.err
+				}
+				if violated, why, _ := explained(r.m, p, v.observed(r.m)); violated {
+					where := whichState(v.traceStep)
+					if !slices.Contains(r.end.history(), v.attempt) {
+						where += " with another outcome"
+					}
+					return v.attempt, where + ", " + why.Text, nil
+				}
+			}
+		case r.cycle != nil:
+			if got, err := assess(r.m, p, loop, r.cycle); err != nil {
+				return nil, "", err
+			} else if got.Broken {
+				return nil, "in the cycle, " + got.Why, nil
+			}
+		}
+	}
+	return nil, "", nil
+}
+
+// CheckProperties evaluates further properties in the second run, and sets c.Others. A property that
+// cannot be evaluated gives a Caveat. Goals are ignored, as are liveness properties without a cycle.
+//
+// For a Go model, nil selects the default safety properties that the first run satisfies.
+func (c *Comparison) CheckProperties(names []string) error {
+	first, second := c.runs[0], c.runs[1]
+	if second == nil {
+		return errNoRuns
+	}
+	if names == nil && first != nil {
+		for _, p := range first.m.Properties {
+			if p.OnRequest || p.Kind.Temporal() {
+				continue
+			}
+			if witness, err := first.check(p.Name, nil); err == nil && witness == "" {
+				names = append(names, p.Name)
+			}
+		}
+	}
+	c.Others = nil
+	for _, name := range names {
+		if parts := second.m.Parts(name); len(parts) == 0 || second.m.WholeName(parts[0]) == c.File.Property.Name {
+			continue
+		}
+		switch witness, err := second.check(name, c.File.Loop); {
+		case second.m.err != nil:
+			return second.m.err
+		case err != nil:
+			cause, _, _ := strings.Cut(err.Error(), "\n")
+			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("%s cannot be evaluated: %s", name, cause))
+		case witness != "":
+			c.Others = append(c.Others, Violation{Property: name, Witness: c.File.Labelled(witness)})
+		case second.dropped:
+			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("it evaluated %s in only %d of the possible steps", name, len(second.visits)))
+		}
+	}
+	return nil
+}
+
+var errNoRuns = errors.New("traces: the comparison does not come from a replay")
+
+// check is violation with the panics of the model turned into errors.
+func (r *replayedRun) check(name string, loop *Loop) (string, error) {
+	return execute(r.m, func() (string, error) {
+		_, witness, err := r.violation(name, loop)
+		return witness, err
+	})
+}
+
+// Counterexample returns the second run up to its violation of the trace's property, or nil if it has none.
+func (c *Comparison) Counterexample() (*File, error) {
+	r, f := c.runs[1], c.File
+	if r == nil {
+		return nil, errNoRuns
+	}
+	var at *attempt
+	var witness string
+	err := r.m.run(func() (err error) { at, witness, err = r.violation(f.Property.Name, f.Loop); return err })
+	if err != nil || witness == "" {
+		return nil, err
+	}
+	meta := Meta{MC: f.MC, Spec: f.Spec, Constants: f.Constants, Without: f.Without, Property: f.Property.Name, Verdict: f.Verdict}
+	if at == nil {
+		meta.Fairness = f.Loop.Fairness
+		return RecordLassoSystem(r.m.System, r.cycle, meta)
+	}
+	return RecordSystem(r.m.System, &at.lasso(0).Path, meta)
+}
+
+// Unreached returns a clause that says why the second run never reaches the situation in which the
+// first run violates the property. It returns "" if no such reason is known.
+func (c *Comparison) Unreached() string {
+	var committed commits
+	for i, p := range c.Pairs {
+		committed.note(p.Frame.View, i)
+	}
+	for _, l := range c.File.Analysis().Losses {
+		for _, name := range l.Names {
+			if !slices.ContainsFunc(committed.all, func(x commit) bool { return x.text == name }) {
+				return "the steps never commit record " + words.Name(name)
+			}
+		}
+	}
+	if c.premiseUnmet {
+		return "the steps never satisfy the premise of the property"
+	}
+	return ""
+}
+
+// FollowSystem takes the actions of f on a model that may no longer reproduce its states.
+// The first run of the comparison is the recorded one. FollowSystem is for mc's own packages.
+func FollowSystem(sys *core.System, f *File) (*Comparison, error) {
+	names := [2]string{"the recorded model", "the current model"}
+	if f.Source != nil {
+		return CompareSystem(sys, f, sys, names)
+	}
+	m, recorded := newExecutor(sys), &Replayed[core.State]{Broken: f.Verdict == model.Violated, Witness: f.Property.Witness}
+	return execute(m, func() (*Comparison, error) {
+		return compare(recorded, f, m, func(int, model.Action) bool { return false }, names)
+	})
+}
