@@ -210,6 +210,9 @@ func setOf(operands []any, elements []any, contains func(any) bool) any {
 func functions(domain set, ranges []any) any {
 	list := []any{function{domain: domain}}
 	for _, s := range ranges {
+		if _, ok := s.(infinite); ok && len(list)*len(choices(s)) > 1<<16 {
+			panic(unspecified{})
+		}
 		var longer []any
 		for _, f := range list {
 			for _, v := range choices(s) {
@@ -225,6 +228,9 @@ func functions(domain set, ranges []any) any {
 }
 
 func subsets(s any) any {
+	if _, ok := s.(infinite); ok && len(choices(s)) > 12 { // Larger bounds can make the list too long.
+		panic(unspecified{})
+	}
 	list := []any{set{}}
 	for _, v := range choices(s) {
 		for _, smaller := range list {
