@@ -51,6 +51,7 @@ func TestBounds(t *testing.T) {
 		{`x \in Nat /\ x % 9 = 0`, `x' = x`, `x = 0`, `TRUE`, "bounded, Init chooses x"},
 		{`x = 0`, `x' \in Nat /\ x' % 9 = 0`, `x = 0`, `TRUE`, "bounded, Next chooses x"},
 		{`x = 0`, `x' \in Nat /\ (x = 1 => x' = 0)`, `x \in Nat`, `TRUE`, "bounded, Next chooses x"},
+		{`x = 0`, `\E p \in P : ((p = CHOOSE q \in P : TRUE) => x' = 0) /\ x' \in Nat`, `x \in Nat`, `TRUE`, "bounded, Next chooses x"},
 		{`x = 0`, `x' \in Nat /\ x' = x'`, `x \in Nat`, `TRUE`, "bounded, Next chooses x"},
 
 		{`x \in {0, 9}` + evaluated, `x' = x`, `x \in Nat`, `TRUE`, "bounded, Init exceeds x"},

@@ -156,6 +156,9 @@ func (j *job) enumerate(c cell, x *ir.Expr, cuts []cut, from ...eval.State) (sta
 		})
 	}
 	if j.isFailure(err) {
+		if len(j.problem.classes) > 0 && mayBeInfinite(x) { // The cuts may lack those of an instance that was skipped.
+			panic(stop{errAsymmetric})
+		}
 		j.record(c, err, from...)
 	}
 	return states, err == nil && cuts == nil && len(states) < maxEnumerated
