@@ -88,11 +88,11 @@ func TestLogsInView(t *testing.T) {
 			p := blank(t)
 			p.size(size[0], size[1], "light")
 			for _, c := range []struct {
-				name           string
-				brokers, steps int
-			}{{"kip-101", 2, 9}, {"kip-966", 3, 16}} {
+				name    string
+				brokers int
+			}{{"kip-101", 2}, {"kip-966", 3}} {
 				p.to(h, "start", url.Values{"tab": {c.name}})
-				for step := range c.steps + 1 {
+				for step := range p.lastStep() + 1 {
 					p.onStep(step)
 					p.wantLogsInView(fmt.Sprintf("tab %s, step %d", c.name, step), 2*c.brokers)
 					p.press(kb.ArrowRight)

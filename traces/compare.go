@@ -45,6 +45,13 @@ type Comparison struct {
 	Remains bool   `json:"remains,omitempty"`
 	Search  string `json:"-"`
 
+	Constants map[string]string `json:"-"` // of the second model, if the caller has set them
+	Added     int               `json:"-"` // the number of steps that [Comparison.PlayedOut] appended
+	Assumed   string            `json:"-"` // a sentence on any setting that those steps required
+
+	firstLast core.State // the last state of the first run
+	builders  [2]builder
+
 	last         core.State      // of the second run
 	runs         [2]*replayedRun // the first is nil if only its recording is known
 	premiseUnmet bool            // no state of the second run satisfies the premise of the property
@@ -143,6 +150,7 @@ func compare(own *Replayed[core.State], f *File, b *executor, aids insertable, n
 			return nil, err
 		}
 	}
+	c.out.firstLast = own.Path.Last()
 	c.out.last, c.out.runs[1] = c.path.Last(), runOf(b, &c.path, c.after)
 	c.out.Broken[0], c.out.Witness[0] = own.Broken, own.Witness
 	c.out.Broken[1], c.out.Witness[1] = c.judge()

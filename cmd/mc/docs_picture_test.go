@@ -16,14 +16,14 @@ import (
 
 // startTab is a comparison of the explorer's start page.
 type startTab struct {
-	Captions []string
-	Film     struct {
+	Captions, Hide []string
+	Film           struct {
 		Steps []string
 		Sides []struct {
 			Title, Subtitle string
 			Frames          []struct {
-				Note    string
-				Picture stateview.Picture
+				Title, Note string
+				Picture     stateview.Picture
 			}
 		}
 	}
@@ -109,11 +109,11 @@ func TestDocsPicture(t *testing.T) {
 		t.Fatal(err)
 	}
 	tab := startTabs(t)[0]
-	if !slices.EqualFunc(trace.Steps, tab.Film.Steps, func(e traces.Event, name string) bool { return e.Action == name }) {
+	if !slices.EqualFunc(trace.Steps, tab.Film.Steps[:len(trace.Steps)], func(e traces.Event, name string) bool { return e.Action == name }) {
 		t.Fatalf("README.md no longer matches: the counterexample does not have the steps %q", tab.Film.Steps)
 	}
-	var p readmePicture
-	last := len(tab.Film.Steps)
+	p := readmePicture{hide: tab.Hide}
+	last := len(tab.Captions) - 1
 	slots := last + 2 // The last step stays twice as long.
 	share := 100 / float64(slots)
 	p.printf(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d">`, 2*pictureSide, pictureHeight)
@@ -131,11 +131,18 @@ func TestDocsPicture(t *testing.T) {
 	for step, caption := range tab.Captions {
 		p.printf(`<g class="step" style="--at:%ds">`, step*pictureSeconds)
 		p.text("b l", 16, 34, fmt.Sprintf("%d/%d", step, last))
-		p.text("l", 56, 34, caption)
+		p.text("l", 70, 34, caption)
 		for i, side := range tab.Film.Sides {
 			p.printf(`<g transform="translate(%d)">`, i*pictureSide+20)
 			p.state(&side.Frames[max(step-1, 0)].Picture, &side.Frames[step].Picture)
-			p.text("b", 0, 378, side.Frames[step].Note)
+			frame := side.Frames[step]
+			if frame.Note == "" && step > len(tab.Film.Steps) {
+				p.text("s", 0, 378, frame.Title)
+			}
+			if frame.Picture.Safe != nil && tab.Film.Sides[0].Frames[step].Picture.Lost != nil {
+				p.text("b e blue", pictureSide-40, 81, "✓ "+strings.Join(frame.Picture.Safe, ", ")+" is kept")
+			}
+			p.text("b", 0, 378, frame.Note)
 			p.printf("</g>")
 		}
 		p.printf("</g>")
@@ -143,7 +150,10 @@ func TestDocsPicture(t *testing.T) {
 	generated(t, "../../docs/kip-101-comparison.svg", p.String()+"</svg>\n")
 }
 
-type readmePicture struct{ strings.Builder }
+type readmePicture struct {
+	strings.Builder
+	hide []string // the fields to omit
+}
 
 func (p *readmePicture) state(before, now *stateview.Picture) {
 	if now.Lost != nil {
@@ -157,7 +167,9 @@ func (p *readmePicture) state(before, now *stateview.Picture) {
 		}
 		var facts []string
 		for _, f := range node.Facts {
-			facts = append(facts, cmp.Or(f.Label, f.Name)+" "+f.Value)
+			if !slices.Contains(p.hide, f.Name) {
+				facts = append(facts, cmp.Or(f.Label, f.Name)+" "+f.Value)
+			}
 		}
 		p.box("lane", 0, y, pictureRight, height, 9)
 		p.text("b", 10, y+20, node.Name)

@@ -64,7 +64,7 @@ const (
 // essential has the fields that the picture always shows, and their labels.
 var essential = map[string]string{
 	leaderField: "", epochField: "epoch", "ISR": "", "ELR": "", "AlterPartition": "", "acked": "acknowledged",
-	epochsField: "epoch cache", "pending": "pending ISR change", "in flight": "in flight",
+	epochsField: "epoch cache", "pending": "pending ISR change", "in flight": "in flight", minISRField: "",
 }
 
 // Painter describes the states of one trace, in order.
@@ -75,6 +75,8 @@ type Painter struct {
 	Model string
 	// Brief omits the fields that are shown only on request.
 	Brief bool
+	// Durability adds min ISR and marks the unflushed records.
+	Durability Durability
 
 	previous *model.View
 	ledger   ledger
@@ -82,6 +84,7 @@ type Painter struct {
 
 // Next describes the next state. The messages are those of the step that led to it.
 func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
+	view = p.Durability.completed(view)
 	before := cmp.Or(p.previous, &view)
 	p.previous = &view
 	leaders := leadersOf(view)
@@ -99,6 +102,9 @@ func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
 		node.Facts = p.facts(view, was, lane)
 		if lane.Log != nil {
 			node.Log = p.ledger.log(was, lane)
+			for offset := range lane.Log.Cells {
+				node.Log.Records[offset].Unflushed = p.Durability.Unflushed(lane, offset)
+			}
 			out.Columns = max(out.Columns, min(lane.Log.Capacity, 3))
 		}
 		out.Nodes = append(out.Nodes, node)

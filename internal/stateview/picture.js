@@ -19,7 +19,7 @@ function picEl(tag, attributes, ...children) {
 
 // pictureOf returns an empty picture. Its show(picture, {animate, details, hide, stricken})
 // draws a state, and with animate moves there from the state on screen. The option details is
-// 'changed' or 'all', hide lists fields to omit, and stricken lists nodes to frame.
+// 'changed' or 'all', hide lists fields and labels to omit, and stricken lists nodes to frame.
 // If choose is given, a click on a node calls choose(name), and select(name) marks a node.
 export function pictureOf(label, choose) {
   const root = picEl('div', { class: 'pic', role: 'group', 'aria-label': label, 'data-picture': true });
@@ -115,7 +115,7 @@ function picNode(node, columns, options, clickable) {
           (node.sets || []).filter(wanted).map((set) => tag(set, set)),
         ),
       ),
-    node.log && picLog(node.log, columns),
+    node.log && picLog(node.log, columns, options.hide),
     picEl('div', { class: 'pic-facts' }, facts.map((f) => picFact(f, options.details || !node.log))),
   );
 }
@@ -140,19 +140,19 @@ function picFact(fact, withOld) {
   );
 }
 
-function picLog(log, columns) {
+function picLog(log, columns, hide) {
   const records = log.records || [];
-  const cells = records.map((r, i) => picRecord(r, picAbsent.includes(r.state) && r.offset < log.end && i > 0));
+  const cells = records.map((r, i) => picRecord(r, picAbsent.includes(r.state) && r.offset < log.end && i > 0, hide));
   const beyond = records.findIndex((r) => picAbsent.includes(r.state) || r.offset >= log.hw);
   while (cells.length < columns) cells.push(picEl('span', { class: 'pic-record pic-free' }, cells.length === 0 && 'empty'));
   const text = picEl('span', {}, picEl('span', { class: 'pic-long' }, 'high watermark'), picEl('span', { class: 'pic-short' }, 'HW'), ` ${log.hw}`);
   cells.splice(beyond < 0 ? records.length : beyond, 0, picEl('span', { class: 'pic-mark', 'data-mark': log.hw }, text));
-  const words = records.map((r) => `offset ${r.offset}: ${r.text} of epoch ${r.epoch}, ${r.state}`).join('; ') || 'empty';
+  const words = records.map((r) => `offset ${r.offset}: ${r.text} of epoch ${r.epoch}, ${r.state}${r.unflushed ? ', unflushed' : ''}`).join('; ') || 'empty';
   return picEl('div', { class: 'pic-log', 'data-log': true, role: 'img', 'aria-label': `log: ${words}; high watermark ${log.hw}` }, cells);
 }
 
 // picRecord draws a record. A displaced record is one whose offset another record has taken.
-function picRecord(r, displaced) {
+function picRecord(r, displaced, hide) {
   const absent = picAbsent.includes(r.state);
   const note = displaced ? `was at ${r.offset}` : `e${r.epoch}`;
   return picEl(
@@ -166,6 +166,7 @@ function picRecord(r, displaced) {
     },
     r.text && picEl('span', { class: 'pic-value' }, picEl('b', {}, r.text), picEl('small', {}, note)),
     picEl('span', { class: 'pic-state' }, picSigns[r.state], picEl('span', {}, ` ${r.state}`)),
+    r.unflushed && !hide?.includes('unflushed') && picEl('span', { class: 'pic-unflushed', 'data-unflushed': true }, 'unflushed'),
   );
 }
 
@@ -263,7 +264,7 @@ function picAnimateRecord(root, cell, record, old, sender, timing, arrival) {
     return;
   }
   // A copy in the old state covers the cell until the step takes effect.
-  const cover = picRecord(old, false);
+  const cover = picRecord(old, false, ['unflushed']);
   for (const name of ['data-cell', 'data-gone', 'title']) cover.removeAttribute(name);
   cover.classList.add('pic-cover');
   cover.style.left = `${cell.offsetLeft}px`;

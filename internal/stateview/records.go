@@ -25,6 +25,8 @@ type Record struct {
 	Epoch  int    `json:"epoch"`
 	State  string `json:"state"`
 	Count  int    `json:"count,omitempty"` // of a run
+
+	Unflushed bool `json:"unflushed,omitempty"`
 }
 
 // The values of Record.State. With the last three, the replica does not have the record.
@@ -193,7 +195,8 @@ func fold(nodes []Node) (columns int) {
 		records := node.Log.Records
 		logs, columns, starts[node.Log.HW] = append(logs, node.Log), max(columns, len(records)), true
 		for i, r := range records {
-			if i == 0 || records[i-1].State != r.State || records[i-1].Epoch != r.Epoch || records[i-1].Offset != r.Offset-1 {
+			if i == 0 || records[i-1].State != r.State || records[i-1].Epoch != r.Epoch || records[i-1].Offset != r.Offset-1 ||
+				records[i-1].Unflushed != r.Unflushed {
 				starts[r.Offset] = true
 			}
 		}

@@ -12,6 +12,10 @@ type Diagram struct {
 
 	// Truncation is the field that decides where a replica truncates its log.
 	Truncation Labeled
+
+	// Durability returns the number of replicas that a commit needs under the given
+	// constants, and whether a replica can lose the records that it has not flushed.
+	Durability func(constants map[string]string) (minISR int, volatile bool)
 }
 
 // Set is a field that lists replicas, such as "{b1, b2}".
@@ -45,6 +49,19 @@ type Recovery struct {
 
 	Outage    string            // a clause that describes a state that is not serving
 	Constants map[string]string // lift the bounds that would prevent a recovery
+
+	// Leader returns the leader that a replica follows or is, or "" if the replica is
+	// out of contact or has outdated metadata.
+	Leader func(field func(lane, name string) string, role func(lane string) string, replica string) string
+
+	// CatchUp lists the rules by which replicas return and copy the leader's log.
+	// The rules in WhenDown apply only to a replica that is down.
+	CatchUp, WhenDown []string
+
+	// Remedy has the constants that an operator changes if a replica cannot catch up
+	// with a working leader. RemedyNote is the sentence that says so.
+	Remedy     map[string]string
+	RemedyNote string
 }
 
 // RecoveryOf returns the recovery settings of a model, or nil.

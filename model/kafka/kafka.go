@@ -34,8 +34,23 @@ var Template = core.WithVocabulary(model.Template[State]{
 func vocabulary() *wording.Vocabulary {
 	v := catalog.Vocabulary()
 	v.Fields, v.Kinds = narrate.FieldLabels(), map[string]string{"generation": "version"}
-	v.Diagram, v.Recovery = narrate.Diagram, narrate.Recovery
+	diagram := *narrate.Diagram
+	diagram.Durability = durability
+	v.Diagram, v.Recovery = &diagram, narrate.Recovery
 	return v
+}
+
+// durability returns min ISR and whether a broker can lose power. Both are zero if the constants are invalid.
+func durability(set map[string]string) (minISR int, volatile bool) {
+	constants, set, err := (&model.Template[State]{Constants: catalog.Constants}).Under(set)
+	if err != nil {
+		return 0, false
+	}
+	values, err := model.Resolve(constants, set)
+	if err != nil {
+		return 0, false
+	}
+	return values["min_insync_replicas"], catalog.Configure(values).CanLosePower()
 }
 
 // Model returns the protocol's initial state and actions.

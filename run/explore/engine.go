@@ -112,7 +112,7 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		}
 		return at, err
 	case askPlay:
-		return e.film(p, q)
+		return e.film(p, q, false)
 	case askWatch:
 		return p.watch(ctx, q)
 	case AskSeek:

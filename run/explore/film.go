@@ -31,7 +31,7 @@ type film struct {
 type filmSide struct {
 	Title    string      `json:"title,omitempty" yaml:"title"`
 	Subtitle string      `json:"subtitle,omitempty" yaml:"subtitle"`
-	Frames   []filmFrame `json:"frames" yaml:"-"` // the initial state, then one for each step
+	Frames   []filmFrame `json:"frames" yaml:"-"` // the initial state, one for each step, and those of the ending
 }
 
 type filmFrame struct {
@@ -41,7 +41,8 @@ type filmFrame struct {
 }
 
 // film takes the steps of a request. With Settle, the cluster then continues by itself.
-func (e *Engine) film(p *place, q Question) (*film, error) {
+// With ending, a comparison that loses a record goes on until the replicas agree.
+func (e *Engine) film(p *place, q Question, ending bool) (*film, error) {
 	out := &film{Place: q.Place, Labels: q.Labels}
 	steps, err := e.continued(p, q, out)
 	if err != nil {
@@ -65,6 +66,10 @@ func (e *Engine) film(p *place, q Question) (*film, error) {
 			return nil, err
 		}
 		out.Other = &q.Other
+		if ending {
+			c = c.PlayedOut()
+			f = c.File
+		}
 	}
 	out.Steps, out.Sides = append([]string{}, names...), sidesOf(f, c, nil)
 	return out, nil
@@ -153,7 +158,7 @@ func sidesOf(f *traces.File, c *traces.Comparison, show map[string]string) []fil
 
 // picturesOf describes each state of a trace.
 func picturesOf(f *traces.File, painter stateview.Painter) []*stateview.Picture {
-	painter.Model = f.Model
+	painter.Model, painter.Durability = f.Model, stateview.DurabilityOf(f.Model, f.Constants)
 	pictures := []*stateview.Picture{painter.Next(f.Start.View, nil)}
 	for i := range f.Steps {
 		pictures = append(pictures, painter.Next(f.Frame(i+1).View, f.Steps[i].Arrows))
@@ -163,7 +168,7 @@ func picturesOf(f *traces.File, painter stateview.Painter) []*stateview.Picture 
 
 // otherPictures describes each state of the second version of a comparison.
 func otherPictures(c *traces.Comparison, painter stateview.Painter) (pictures []*stateview.Picture) {
-	painter.Model = c.File.Model
+	painter.Model, painter.Durability = c.File.Model, stateview.DurabilityOf(c.File.Model, c.Constants)
 	for i := range c.Pairs {
 		var messages []model.Arrow
 		for _, step := range stepsOfPair(&c.Pairs[i]) {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"slices"
 	"strconv"
 
 	"mc/run/specfile"
@@ -22,22 +23,35 @@ type playground struct {
 	WhenDown  []string       `yaml:"when_down"` // the rules that apply by themselves to a node that is down
 	Automatic []string       `yaml:"automatic"` // the rules that always apply by themselves
 	Tabs      []struct {
-		Name      string      `yaml:"name"` // also that of a lesson
-		Label     string      `yaml:"label"`
-		Title     string      `yaml:"title"`
-		Spec      string      `yaml:"spec"`
-		Against   string      `yaml:"against"` // a protocol version
-		Hide      []string    `yaml:"hide"`    // fields that do not matter to the comparison
-		Sides     [2]filmSide `yaml:"sides"`
-		Start     string      `yaml:"start"` // the caption of the initial state
-		Challenge string      `yaml:"challenge"`
-		From      int         `yaml:"challenge_from"` // the step at which the challenge starts
-		Steps     []struct {
-			Do      string   `yaml:"do"`
-			Caption string   `yaml:"caption"`
-			Notes   []string `yaml:"notes"` // one for each side
-		} `yaml:"steps"`
+		Name      string         `yaml:"name"` // also that of a lesson
+		Label     string         `yaml:"label"`
+		Title     string         `yaml:"title"`
+		Spec      string         `yaml:"spec"`
+		Against   string         `yaml:"against"` // a protocol version
+		Hide      []string       `yaml:"hide"`    // fields that do not matter to the comparison
+		Sides     [2]filmSide    `yaml:"sides"`
+		Start     string         `yaml:"start"` // the caption of the initial state
+		Challenge string         `yaml:"challenge"`
+		From      int            `yaml:"challenge_from"` // the step at which the challenge starts
+		Hints     []hint         `yaml:"hints"`          // the steps of the challenge
+		Limit     string         `yaml:"limit"`          // what the fix does not prevent
+		Steps     []scriptedStep `yaml:"steps"`
+		Ending    string         `yaml:"ending"` // the caption while the replicas catch up
+		End       scriptedStep   `yaml:"end"`    // the text of the last picture
 	} `yaml:"tabs"`
+}
+
+type scriptedStep struct {
+	Do      string   `yaml:"do"`
+	Caption string   `yaml:"caption"`
+	Notes   []string `yaml:"notes"` // one for each side
+}
+
+// hint tells a reader to take a step.
+type hint struct {
+	Do     string `json:"do" yaml:"do"`
+	Text   string `json:"text" yaml:"text"`
+	Button string `json:"button" yaml:"button"`
 }
 
 // startTab is a comparison of the start page. The response to askStart is a list of them.
@@ -48,6 +62,8 @@ type startTab struct {
 	Challenge string   `json:"challenge"`
 	Hide      []string `json:"hide,omitempty"`
 	From      int      `json:"from"`
+	Hints     []hint   `json:"hints,omitempty"`
+	Limit     string   `json:"limit,omitempty"`
 	Captions  []string `json:"captions"`
 	Film      *film    `json:"film"`
 }
@@ -120,17 +136,24 @@ func (e *Engine) startTabs() ([]startTab, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
 		}
-		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide, Captions: []string{t.Start}}
+		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide,
+			Hints: t.Hints, Limit: t.Limit, Captions: []string{t.Start}}
 		q := Question{Place: own, Other: *other}
 		for _, step := range t.Steps {
-			q.Steps, tab.Captions = append(q.Steps, step.Do), append(tab.Captions, step.Caption)
+			q.Steps = append(q.Steps, step.Do)
 		}
 		p, err := e.at(own)
 		if err == nil {
-			tab.Film, err = e.film(p, q)
+			tab.Film, err = e.film(p, q, true)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
+		}
+		if added := len(tab.Film.Sides[0].Frames) - 1 - len(t.Steps); added > 0 {
+			t.Steps = slices.Concat(t.Steps, slices.Repeat([]scriptedStep{{Caption: t.Ending}}, added-1), []scriptedStep{t.End})
+		}
+		for _, step := range t.Steps {
+			tab.Captions = append(tab.Captions, step.Caption)
 		}
 		for n := range tab.Film.Sides {
 			side := &tab.Film.Sides[n]

@@ -416,5 +416,7 @@ func (e *entry) Compare(f *traces.File, other Entry, set map[string]string, name
 		m, _, err := there.build(lifted, nil)
 		return m, err
 	})
+	c.Constants = set
+	traces.AttachSystems(c, e.template.Build, there.template.Build)
 	return c, nil
 }

@@ -12,6 +12,7 @@ when_down: [Fence]
 automatic: [Learn, Lookup, AlterPartition, AlterPartitionAnswer, Respond, Fetch]
 
 # Each step is an action of the model. The notes replace the model's titles below the two pictures.
+# After the last step, each side catches up by itself under the caption "ending", until the picture "end".
 tabs:
   - name: kip-101
     label: KIP-101
@@ -22,8 +23,17 @@ tabs:
       - {title: High-watermark truncation, subtitle: before Kafka 0.11}
       - {title: Leader epoch truncation, subtitle: KIP-101}
     start: Two versions of Kafka take the same steps. b1 is the leader, and b2 is in sync.
-    challenge: To lose r1, crash b2 and restart it before its session expires. Go on until b2 deletes r1. Then crash b1, and go on again.
+    hide: [min ISR, unflushed]
+    challenge: To lose r1, make b2 delete it and then become the leader.
     challenge_from: 4
+    hints:
+      - {do: Kill b2, button: Crash b2, text: b2 does not know yet that r1 is committed. Crash it now.}
+      - {do: Restart b2, button: Restart b2, text: "Restart b2 before its session expires, so that it stays in the ISR."}
+      - {do: Learn b2, button: Let b2 follow b1, text: "Let b2 become a follower again, and watch its log."}
+      - {do: Kill b1, button: Crash b1, text: Crash b1 before b2 can fetch r1 again.}
+      - {do: Fence b1, button: Expire b1's session, text: "Let b1's session expire, so that the controller elects b2."}
+      - {do: Learn b2, button: Let b2 lead, text: Let b2 learn that it is the leader.}
+    limit: KIP-101 changes only how followers truncate. It does not stop a replica that has lost records from becoming the leader.
     steps:
       - {do: Produce b1 all, caption: A producer writes record r1 to the leader with acks=all.}
       - {do: Fetch b2, caption: The follower b2 asks the leader for new records. The response is in flight.}
@@ -42,6 +52,12 @@ tabs:
       - do: Learn b2
         caption: b2 takes over. Every replica must now match b2's log, so b1's copy cannot help.
         notes: [The acknowledged record is lost. b1 will truncate its copy., "b2 never truncated, so the acknowledged record survives."]
+      - {do: Unfence b1, caption: b1 reconnects to the controller.}
+      - {do: Learn b1, caption: b1 becomes a follower of b2.}
+    ending: b1 must match b2's log. With unclean leader election on, the default before 0.11, it may truncate.
+    end:
+      caption: Both replicas now have the leader's log.
+      notes: [No broker has the acknowledged record., Every broker has the acknowledged record.]
 
   - name: kip-966
     label: KIP-966
@@ -53,8 +69,18 @@ tabs:
       - {title: Without ELR, subtitle: before KIP-966}
       - {title: With ELR, subtitle: "eligible leader replicas, KIP-966"}
     start: Two versions of Kafka take the same steps, with three replicas and min.insync.replicas=2.
-    challenge: To lose r1, expire the sessions of b2 and b3. Then cut b1's power, expire its session, restart it and go on.
+    challenge: To lose r1, leave b1 alone in the ISR and then cut its power.
     challenge_from: 7
+    hints:
+      - {do: Fence b2, button: Expire b2's session, text: "Expire b2's session, so that b2 leaves the ISR."}
+      - {do: Fence b3, button: Expire b3's session, text: "Expire b3's session too, so that the ISR falls below min ISR."}
+      - {do: LossyCrash b1, button: Cut b1's power, text: b1 has not flushed r1. Cut its power.}
+      - {do: Fence b1, button: Expire b1's session, text: "Let b1's session expire, so that b1 can register again."}
+      - {do: Restart b1, button: Restart b1, text: Restart b1 before another broker returns.}
+      - {do: Learn b1, button: Update b1, text: Let b1 learn whether it is the leader.}
+      - {do: Unfence b3, button: Reconnect b3, text: "Without ELR, r1 is lost. With ELR, the controller waits for b3. Reconnect b3."}
+      - {do: Learn b3, button: Update b3, text: Let b3 learn the result of the election.}
+    limit: With min ISR 2, KIP-966 protects committed records against only one crash or power failure.
     steps:
       - {do: Produce b1 all, caption: A producer writes record r1 to the leader with acks=all.}
       - {do: Fetch b2, caption: The follower b2 asks the leader for new records. The response is in flight.}
@@ -90,3 +116,9 @@ tabs:
       - do: Learn b3
         caption: b3 learns the result too. Every replica must now match the leader's log.
         notes: [The acknowledged record is lost. b2 and b3 will truncate their copies., "The leader came from the ELR, so the acknowledged record survives."]
+      - {do: Unfence b2, caption: b2 reconnects too.}
+      - {do: Learn b2, caption: b2 learns who the leader is.}
+    ending: The followers make their logs match that of the leader.
+    end:
+      caption: All three replicas now have the leader's log.
+      notes: [No broker has the acknowledged record., Every broker has the acknowledged record.]

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/stateview"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -32,6 +33,9 @@ const (
 type drawing struct {
 	f *traces.File
 	c *traces.Comparison
+
+	end        int                     // the last step of the trace itself
+	durability [2]stateview.Durability // of each version
 
 	// timeline joins the columns: the lanes go through all of them, and their
 	// names and the steps' titles stand beside and above, outside the drawing.
@@ -87,8 +91,12 @@ func (b band) bottom() int { return b.y + b.height }
 func newDrawing(f *traces.File, c *traces.Comparison, timeline bool) *drawing {
 	d := &drawing{f: f, c: c, timeline: timeline, moments: byStep(f), lost: map[string]bool{}, missing: map[string]string{}}
 	d.lanes, d.columns = participants(f), columnsOf(f, c, !timeline && !lacksValues(f))
+	d.end, d.durability[0] = lastOwnStep(f, c), stateview.DurabilityOf(f.Model, f.Constants)
+	if c != nil {
+		d.durability[1] = stateview.DurabilityOf(f.Model, c.Constants)
+	}
 	d.decides = deciding(f)
-	d.notes = notes.New(f.Model, f.Property.Doc, len(f.Steps), func(i int) []model.Turn { return f.Steps[i].Turns }, f.Last().View)
+	d.notes = notes.New(f.Model, f.Property.Doc, d.end, func(i int) []model.Turn { return f.Steps[i].Turns }, f.Frame(d.end).View)
 	if f.Source != nil {
 		d.notes = notes.OfModule(len(f.Steps), func(i int) model.View { return f.Frame(i).View })
 	}
@@ -116,7 +124,7 @@ func lacksValues(f *traces.File) bool {
 // rules take differently.
 func columnsOf(f *traces.File, c *traces.Comparison, together bool) []column {
 	out := []column{{0, 0}}
-	plain := func(i int) bool { return i < len(f.Steps) && (c == nil || c.Pairs[i].Kind == traces.Same) }
+	plain := func(i int) bool { return i < lastOwnStep(f, c) && (c == nil || c.Pairs[i].Kind == traces.Same) }
 	for i := 1; i <= len(f.Steps); {
 		to := i
 		for together && plain(i) && plain(to+1) && f.Steps[to].Action == f.Steps[i-1].Action {
@@ -142,7 +150,7 @@ func (d *drawing) otherViews(c column) (was, is model.View) {
 }
 
 // last reports that a column shows where the run ends.
-func (d *drawing) last(c column) bool { return c.to == len(d.f.Steps) }
+func (d *drawing) last(c column) bool { return c.to == d.end }
 
 // layOut gives every band the height that it needs in the columns from first
 // up to, but not including, past.
@@ -338,7 +346,9 @@ func (d *drawing) otherHead(columns []column) int {
 	lines := 1
 	if d.timeline {
 		lines = len(d.under(d.c.Label(1)))
-		for _, c := range columns {
+	}
+	for _, c := range columns {
+		if d.timeline || c.to > d.end {
 			lines = max(lines, len(d.fitted(d.otherTag(c).text, 2)))
 		}
 	}

@@ -215,6 +215,10 @@ func (d *drawing) otherTag(c column) tag {
 	kind := d.c.Pairs[c.to].Kind
 	under := "under " + d.c.Label(1)
 	switch {
+	case d.showsOutcome(c):
+		return d.outcome(d.c.Pairs[c.to].Frame.View)
+	case c.to > d.end:
+		return tag{"no", d.c.Pairs[c.to].Other.Title}
 	case d.last(c) && d.c.Broken[1]:
 		return tag{"bd", "also violated"}
 	case d.last(c) && d.c.Broken[0] && d.c.Inconclusive():

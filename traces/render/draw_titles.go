@@ -45,6 +45,8 @@ func (d *drawing) titles(p *pen, c column) {
 		number = "start"
 	case c.from < c.to:
 		number = fmt.Sprintf("steps %d to %d", c.from, c.to)
+	case c.to > d.end:
+		number += " (continued)"
 	case d.f.Steps[c.to-1].Aside:
 		number += " (incidental)"
 	}
@@ -62,6 +64,9 @@ func (d *drawing) titles(p *pen, c column) {
 type tag struct{ class, text string }
 
 func (d *drawing) tag(c column) tag {
+	if d.showsOutcome(c) {
+		return d.outcome(d.f.Last().View)
+	}
 	var out tag
 	if d.last(c) && d.f.Verdict == model.Violated {
 		out = tag{"bd", "violated"}

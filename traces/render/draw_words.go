@@ -98,7 +98,7 @@ func (d *drawing) fieldLines(b band, c column) (out []tag) {
 			}
 		}
 	}
-	return append(out, d.changed(b, before, after, c, told)...)
+	return slices.Concat(out, d.changed(b, before, after, c, told), d.durabilityLines(0, views.Lane(after, b.name)))
 }
 
 // otherLines are those under the other rules.
@@ -107,7 +107,7 @@ func (d *drawing) otherLines(b band, c column) []tag {
 	if d.same(c) && b.log {
 		before = after
 	}
-	return d.changed(b, before, after, c, "")
+	return append(d.changed(b, before, after, c, ""), d.durabilityLines(1, views.Lane(after, b.name))...)
 }
 
 // changed words the changes of fields in a lane, but for one that is told already.

@@ -40,7 +40,7 @@ type page struct {
 	Under                                                []string // what rules, beside the steps
 	Recovery                                             []string // the steps that continue the other version's run
 	Lead                                                 string   // what went wrong, above the picture
-	Other, Lesson                                        string
+	Other, Lesson, Ending                                string
 	Sides                                                []pageSide
 	WrongLabel, EndLabel, Replay                         string
 	Last, States, Width, Height, Names                   int
@@ -115,12 +115,12 @@ func chapters(f *traces.File, d *drawing) []pageChapter {
 	}
 	out := []pageChapter{{Heading: begins[0]}}
 	quiet, until := tell.Quiet(f), 0
-	for i := range f.States() {
+	for i := range d.f.States() {
 		if begins[i] != "" && i > 0 {
 			out = append(out, pageChapter{Heading: begins[i]})
 		}
 		at := &out[len(out)-1]
-		c := newPageColumn(f, d, i)
+		c := newPageColumn(d.f, d, i)
 		c.Row = len(at.Steps)%d.perPrintedRow() == 0
 		if c.Until = quiet[i]; c.Until > 0 {
 			until = c.Until
@@ -149,6 +149,8 @@ func newPageColumn(f *traces.File, d *drawing, i int) pageColumn {
 	c.Number, c.Changes = fmt.Sprintf("step %d", i), changesLabel(f, i)
 	if f.Steps[i-1].Aside {
 		c.Number += " (incidental)"
+	} else if i > d.end {
+		c.Number += " (continued)"
 	}
 	return c
 }
@@ -167,7 +169,8 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	if f.Source != nil && o.Comparison == nil && !views.HasLogs(f.Start.View) {
 		return renderModuleHTML(w, f, o)
 	}
-	d := newDrawing(f, o.Comparison, true)
+	played, compared := playedOut(f, o.Comparison)
+	d := newDrawing(played, compared, true)
 	js, css := sharedView("picture")
 	d.quiet = map[string]string{}
 	p := page{
@@ -175,7 +178,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
 		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
-		Last: len(f.Steps), States: f.States(), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d.width),
+		Ending: d.endingNote(), Last: len(played.Steps), States: f.States(), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d),
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
 		CSS: template.CSS(css + pageStyle(d)), JS: template.JS(js + pageJS), Hatch: template.HTML(hatch),
 	}
@@ -228,6 +231,7 @@ type pageData struct {
 	Timeline []pageMoment `json:"timeline"`
 	Width    int          `json:"width"`   // of a column
 	Wrong    int          `json:"wrong"`   // the step to open at
+	End      int          `json:"end"`     // the last step of the trace itself
 	Parting  int          `json:"parting"` // -1 without a comparison
 	Names    [2]string    `json:"names"`
 
@@ -256,6 +260,7 @@ type pageLane struct {
 }
 
 type pageOther struct {
+	Title   string          `json:"title,omitempty"`
 	Words   string          `json:"words"`
 	Extra   []string        `json:"extra,omitempty"`
 	Changes []traces.Change `json:"changes,omitempty"`
@@ -267,8 +272,10 @@ type pageMoment struct {
 	Class string `json:"class,omitempty"`
 }
 
-func newPageData(f *traces.File, c *traces.Comparison, width int) pageData {
-	d := pageData{Width: width, Wrong: tell.Wrong(f, c), Parting: -1, Pictures: pack(pagePictures(f, c))}
+// newPageData describes the steps of a drawing, which may continue the trace and its comparison.
+func newPageData(trace *traces.File, comparison *traces.Comparison, drawn *drawing) pageData {
+	f, c := drawn.f, drawn.c
+	d := pageData{Width: drawn.width, Wrong: tell.Wrong(trace, comparison), End: drawn.end, Parting: -1, Pictures: pack(pagePictures(f, c))}
 	for i := range f.States() {
 		s := pageStep{Title: f.Title(i), Parts: f.Frame(i).Parts, Lanes: pageLanes(f, i), Scene: f.Frame(i).View.Picture}
 		if i > 0 {
@@ -283,10 +290,10 @@ func newPageData(f *traces.File, c *traces.Comparison, width int) pageData {
 	if c != nil {
 		d.Parting, d.Names = c.Parting, [2]string{c.Label(0), c.Label(1)}
 	}
-	for _, chapter := range f.Chapters() {
+	for _, chapter := range trace.Chapters() {
 		d.Steps[begin(chapter)].Begins = tell.Chapter(chapter)
 	}
-	d.Timeline = pageTimeline(f, c)
+	d.Timeline = pageTimeline(trace, comparison)
 	return d
 }
 
@@ -320,7 +327,7 @@ func newPageOther(c *traces.Comparison, i int) *pageOther {
 	case p.Kind == traces.NotTaken:
 		o.Words = "This step is not enabled in this version and is skipped."
 	case p.Other != nil:
-		o.Words = tell.Account(p.Other)
+		o.Title, o.Words = p.Other.Title, tell.Account(p.Other)
 	}
 	return o
 }

@@ -80,7 +80,7 @@ func pagePictures(f *traces.File, c *traces.Comparison) [][]*stateview.Picture {
 	if f.Source != nil && !stateview.HasLogs(f.Start.View) {
 		return nil
 	}
-	painter := stateview.Painter{Model: f.Model, Brief: true}
+	painter := stateview.Painter{Model: f.Model, Brief: true, Durability: stateview.DurabilityOf(f.Model, f.Constants)}
 	other := painter
 	sides := [][]*stateview.Picture{{painter.Next(f.Start.View, nil)}}
 	for i := range f.Steps {
@@ -89,7 +89,7 @@ func pagePictures(f *traces.File, c *traces.Comparison) [][]*stateview.Picture {
 	if c == nil {
 		return sides
 	}
-	sides = append(sides, nil)
+	sides, other.Durability = append(sides, nil), stateview.DurabilityOf(f.Model, c.Constants)
 	for _, pair := range c.Pairs {
 		var messages []model.Arrow
 		for _, extra := range pair.Extra {

@@ -19,9 +19,10 @@ const pictureWidth = 1200
 // renderSVG draws the whole trace: heading, the steps in rows of columns, and
 // what the signs mean.
 func renderSVG(w io.Writer, f *traces.File, o Options) error {
-	d := newDrawing(f, o.Comparison, false)
+	played, c := playedOut(f, o.Comparison)
+	d := newDrawing(played, c, false)
 	p := &pen{}
-	y := pictureHead(p, f, o.Comparison)
+	y := pictureHead(p, f, o.Comparison, d.endingNote())
 	perRow := max((pictureWidth-16)/(d.width+4), 1)
 	d.width = max(d.width, (pictureWidth-16)/perRow-4)
 	for first := 0; first < len(d.columns); first += perRow {
@@ -29,7 +30,7 @@ func renderSVG(w io.Writer, f *traces.File, o Options) error {
 		d.layOut(first, past) // each row is as high as it needs to be
 		for i := first; i < past; i++ {
 			fmt.Fprintf(p, `<g transform="translate(%d %d)"><title>%s</title><rect class="card" width="%d" height="%d" rx="8"/>`,
-				8+(i-first)*(d.width+4), y, escapeXML(stepLabel(f, d.columns[i].to)), d.width, d.height)
+				8+(i-first)*(d.width+4), y, escapeXML(stepLabel(played, d.columns[i].to)), d.width, d.height)
 			p.Write(d.draw(i))
 			p.WriteString("</g>\n")
 		}
@@ -39,7 +40,7 @@ func renderSVG(w io.Writer, f *traces.File, o Options) error {
 	return writeSVG(w, f, p, max(pictureWidth, d.width+16), y+28)
 }
 
-func pictureHead(p *pen, f *traces.File, c *traces.Comparison) int {
+func pictureHead(p *pen, f *traces.File, c *traces.Comparison, ending string) int {
 	y := 28
 	p.text("h1", 12, y, term.Clip(tell.Heading(f), 110))
 	y += 20
@@ -54,6 +55,9 @@ func pictureHead(p *pen, f *traces.File, c *traces.Comparison) int {
 	sentences := slices.Concat(tell.Losses(f), tell.Closed(f), tell.Finding(f), tell.Evidence(f))
 	if c != nil {
 		sentences = append(sentences, tell.Lesson(c))
+	}
+	if ending != "" {
+		sentences = append(sentences, ending)
 	}
 	for _, s := range sentences {
 		for _, line := range breakText(s, 185, 6) {

@@ -35,6 +35,7 @@ export function addressOf(state) {
   }
   if (state.screen === 'start') put('tab', state.tab);
   if (['start', 'lesson'].includes(state.screen) && state.step !== undefined) q.append('step', state.step);
+  if (state.screen === 'start') state.steps.forEach((step) => q.append('do', step));
   const text = q.toString();
   return `#${state.screen}${text ? `?${text}` : ''}`;
 }

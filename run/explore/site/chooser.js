@@ -9,6 +9,13 @@ function subjectOfChoice(choice, nodes) {
   return choice.lane || nodes.findLast((n) => !n.log)?.name;
 }
 
+// cannotLag reports whether an ISR member is not offered to lag, and has the leader's whole log.
+function cannotLag(name, choices, nodes) {
+  const [node, leader] = [nodes.find((n) => n.name === name), nodes.find((n) => n.leader === 'acting')];
+  const complete = leader && node !== leader && !node.off && node.sets?.includes('ISR') && node.log?.end === leader.log.end;
+  return complete && !choices.some((c) => lagRules.includes(c.rule));
+}
+
 // chooserOf returns the bar, which is hidden until open(name, possible, nodes) lists the steps
 // of a node. Without possible, the bar says that it is waiting.
 export function chooserOf(take, closed) {
@@ -32,6 +39,7 @@ export function chooserOf(take, closed) {
     return [
       distinct.map(({ c, text }) => button(c, text, 'fault')),
       others.map((c) => button(c, sentence(c.title).slice(0, -1))),
+      cannotLag(name, own, nodes) && el('span', { class: 'dim' }, `${name} cannot lag while it has every record. Click the clients to write another.`),
       own.length === 0 && el('span', { class: 'dim' }, `No step involves ${name} in this state.`),
     ];
   }

@@ -2,6 +2,7 @@
 // reader can click a node and continue with steps of their own.
 import { action, announce, el, sentence, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
+import { hintOf, lossReason } from './advice.js';
 import { chooserOf } from './chooser.js';
 import { pictureOf, pictureVerdict } from './picture.js';
 import { playerOf } from './player.js';
@@ -10,11 +11,14 @@ import { playerOf } from './player.js';
 //
 //   captions   one for each state, in place of the model's titles
 //   challenge  how to lose a record, starting at the step from
+//   hints      the steps of the challenge
+//   limit      what the second version does not prevent
 //   hide       the fields that the pictures omit
 //   guided     the page has its own controls, so the player appears only in the reader's run
 //   manual     the cluster takes no step by itself, and the film's own steps cannot be changed
 //   locked     the nodes cannot be clicked
 //   moved      called with the steps on screen and whether the reader has changed them
+//   located    called with the last of the film's own steps on screen, and the reader's steps after it
 export function theaterOf(app, script, options = {}) {
   const t = { app, script, options, film: script, at: 0, fork: null, turn: 0 };
   const pace = (at) => (at === 0 ? 2200 : 1500 + (captionOf(t, at).length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
@@ -43,8 +47,8 @@ export function theaterOf(app, script, options = {}) {
       Object.assign(t, { film: script, fork: null });
       drawFilm(t, at);
     },
-    // follow shows steps that continue the film.
-    follow: (steps) => playOwnSteps(t, steps, script.steps.length),
+    // follow shows steps that leave the film after the step fork.
+    follow: (steps, fork = script.steps.length) => playOwnSteps(t, steps, fork),
     stop() {
       t.turn++;
       t.player.pause();
@@ -86,11 +90,13 @@ function drawFilm(t, at) {
     side.root.dataset.verdict = verdict.kind;
     if (side.note) side.note.textContent = frames[i].note || (differ ? sentence(frames[i].title) : '');
   });
-  t.player.set(at, t.film.steps.length);
+  t.player.set(at, t.fork === null ? t.film.sides[0].frames.length - 1 : t.film.steps.length);
   t.player.root.hidden = Boolean(t.options.guided) && t.fork === null;
   show(t.prompt, promptOf(t), '[data-action="play"]');
   if (!t.player.playing) announce([t.caption, ...t.sides.flatMap((s) => [s.note, s.verdict])].map((e) => e?.textContent || '').join(' '));
   t.options.moved?.(t.film.steps.slice(0, at), t.fork !== null);
+  const left = Math.min(t.fork ?? at, at);
+  t.options.located?.(left, t.film.steps.slice(left, at));
 }
 
 // promptOf says what the reader can do next.
@@ -98,10 +104,15 @@ function promptOf(t) {
   const { film, at, options } = t;
   if (options.locked) return [];
   if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
+  if (t.fork === null && at > film.steps.length) {
+    return [el('p', {}, el('strong', {}, 'Break it yourself: '), `click a broker to go back to step ${film.steps.length} and choose a fault.`), challengeButton(t)];
+  }
   if (t.fork === null) {
-    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'at any step, click a broker to crash it, cut its power or let it lag.'), challengeButton(t)];
+    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'click a broker to choose a fault, such as a crash or a power cut.'), challengeButton(t)];
   }
   const next = at < film.steps.length && film.sides[0].frames[at + 1];
+  const hint = options.hints && t.fork === options.from && at >= t.fork ? hintOf(options.hints, film.steps.slice(t.fork, at)) : {};
+  const hinted = hintButton(t, hint);
   const explorer = addressOf({ ...emptyState('run'), place: film.place, steps: film.steps, at });
   const leave = () => {
     const fork = t.fork;
@@ -110,12 +121,20 @@ function promptOf(t) {
     drawFilm(t, fork);
   };
   return [
-    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), adviceOf(t)),
-    next && action('go-on', { class: 'primary', onclick: () => (t.player.pause(), drawFilm(t, at + 1)) }, `Go on: ${next.title}`),
+    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), adviceOf(t, hint)),
+    hinted,
+    next && action('go-on', { class: hinted ? null : 'primary', onclick: () => (t.player.pause(), drawFilm(t, at + 1)) }, `Go on: ${next.title}`),
     challengeButton(t),
     action('leave-run', { onclick: leave }, 'Back to the example'),
     el('a', { href: explorer, 'data-action': 'open-run' }, 'Open in the explorer'),
   ];
+}
+
+// hintButton takes the hinted step, or returns to the last state that had a hint.
+function hintButton(t, { next, strayed, done }) {
+  const button = (text, go) => action('hint', { class: 'primary', onclick: () => (t.player.pause(), go()) }, text);
+  if (strayed) return button('Back to the last hint', () => drawFilm(t, t.fork + done));
+  return next && button(next.button, () => takeOwnStep(t, next.do));
 }
 
 function challengeButton(t) {
@@ -129,12 +148,18 @@ function challengeButton(t) {
 }
 
 // adviceOf describes the reader's run.
-function adviceOf(t) {
+function adviceOf(t, hint) {
   const lostAt = (at) => t.film.sides.map((side) => Boolean(side.frames[at].picture.lost));
   const lost = lostAt(t.at);
   if (lostAt(t.fork).includes(true)) return 'The record was lost before you took over.';
-  if (lost.includes(true)) return lost.includes(false) ? 'You lost a record in one version. The other version has not lost it.' : 'You lost a record.';
-  if (t.fork === t.options.from) return `Click a broker to choose its fault. ${t.options.challenge}`;
+  if (hint.next) return `${hint.done ? '' : `${t.options.challenge} `}Hint ${hint.done + 1} of ${t.options.hints.length}: ${hint.next.text}`;
+  if (!lost.includes(false)) {
+    const reasons = t.film.sides.map((side) => lossReason(side.frames.slice(0, t.at + 1)));
+    const told = new Set(reasons).size > 1 ? reasons.map((reason, i) => `${t.script.sides[i].title}: ${reason}`) : [reasons[0]];
+    return [lost.length > 1 ? 'You lost a record in both versions.' : 'You lost a record.', ...told, t.options.limit].join(' ');
+  }
+  if (lost.includes(true)) return 'You lost a record in one version. The other version has not lost it.';
+  if (hint.strayed) return `You have left the hinted steps. ${t.options.challenge}`;
   return t.at < t.film.steps.length ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.';
 }
 
@@ -151,6 +176,7 @@ async function openChooser(t, name) {
   if (t.selected === name) return t.chooser.close();
   t.player.pause();
   if (t.options.manual && t.at < t.script.steps.length) drawFilm(t, t.script.steps.length);
+  if (t.at > t.film.steps.length) drawFilm(t, t.film.steps.length); // In the ending, the two versions take different steps.
   const turn = ++t.turn;
   const { nodes } = t.film.sides[0].frames[t.at].picture;
   selectNode(t, name);

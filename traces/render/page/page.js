@@ -80,7 +80,9 @@ function remember() {
 function tell() {
   const s = data.steps[now];
   const rule = [s.ref && 'See ' + s.ref, s.aside && 'the violation does not depend on this step'].filter(Boolean).join(' · ');
-  $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + ' of ' + last + ': ' : 'Start: ') + s.title + '. '), s.words || '', ' ', el('span', { class: 'rule' }, rule && '(' + rule + ')'));
+  const continued = now > data.end, title = continued ? 'the replicas catch up after the end of the trace' : s.title;
+  const words = continued ? [s, s.other].map((side, n) => 'Under ' + data.names[n] + ': ' + side.title + '.').join(' ') : s.words;
+  $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + ' of ' + last + ': ' : 'Start: ') + title + '. '), words || '', ' ', el('span', { class: 'rule' }, rule && '(' + rule + ')'));
   const lanes = (s.lanes || []).filter(l => showAll || l.rows.some(r => r[1] !== r[2]));
   $('changed').replaceChildren(el('h2', {}, showAll ? 'Full state' : now ? 'What this step changed' : 'Initial state'),
     s.scene ? el('pre', {}, s.scene.join('\n')) : '', ...lanes.map(card),
@@ -145,12 +147,13 @@ function dark() { return getComputedStyle(root).colorScheme === 'dark' || root.s
 const actions = {
   play: () => play(!playing),
   first: () => show(0, true), prev: () => show(now - 1, true), next: () => show(now + 1, true),
-  wrong: () => show(data.wrong, true), end: () => show(last, true),
+  wrong: () => show(data.wrong, true), end: () => show(data.end, true),
   single: () => single(mode('single', !body.classList.contains('single'))), project: () => project(!body.classList.contains('project')),
   all: () => all(!showAll), theme: () => theme(dark() ? 'light' : 'dark'),
 };
 for (const id in actions) $(id).onclick = actions[id];
-const keys = { ' ': 'play', ArrowLeft: 'prev', ArrowRight: 'next', Home: 'first', End: 'end', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
+actions.last = () => show(last, true);
+const keys = { ' ': 'play', ArrowLeft: 'prev', ArrowRight: 'next', Home: 'first', End: 'last', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
 addEventListener('keydown', e => {
   const act = e.key === 'Escape' && body.classList.contains('project') ? 'project' : keys[e.key];
   if (!act || act === 'play' && e.target.closest?.('button,summary') || e.ctrlKey || e.metaKey || e.altKey) return;
@@ -208,7 +211,7 @@ document.addEventListener('fullscreenchange', () => { if (!document.fullscreenEl
 addEventListener('beforeprint', () => { if ($('more')) $('more').open = true; });
 $('explain').onclick = () => { $('why').scrollIntoView({ block: 'end' }); $('why').focus({ preventScroll: true }); };
 
-$('wrong').hidden = data.wrong === last; // then the end says it all
+$('wrong').hidden = data.wrong === data.end; // then the end says it all
 
 // failing returns the boxes of the lanes that the violation is about, if they are displayed.
 function failing() {
@@ -291,14 +294,14 @@ function selftest() {
   check(now === last && $('next').disabled, 'the walk does not end at the last step');
   $('first').click(); check(now === 0 && $('prev').disabled, 'First');
   key('w'); check(now === data.wrong, 'w leads to ' + now);
-  key('v'); check(now === last, 'v leads to ' + now);
+  key('v'); check(now === data.end, 'v leads to ' + now);
   $('range').value = 0; $('range').dispatchEvent(new Event('input')); check(now === 0, 'the slider leads to ' + now);
   buttons[last].click(); check(now === last, 'a click on a column leads to ' + now);
   document.querySelectorAll('#timeline button').forEach((b, i) => { b.click(); check(now === data.timeline[i].step, 'timeline ' + i); });
   drawn(check);
   document.querySelectorAll('.fold button').forEach(b => { const s = steps[+b.dataset.from]; b.click(); check(s.getBoundingClientRect().width > 60, 'a run of steps does not unfold'); });
   drawn(check);
-  $('end').click(); $('play').click(); check(now === 0 && $('play').textContent === 'Pause', 'Play does not restart the trace');
+  key('End'); $('play').click(); check(now === 0 && $('play').textContent === 'Pause', 'Play does not restart the trace');
   key('v'); check($('play').textContent === 'Play', 'a key does not stop the player');
   const few = $('changed').querySelectorAll('tr').length;
   key('a'); check($('changed').querySelectorAll('tr').length >= few, 'a shows less'); key('a');

@@ -1,6 +1,10 @@
 package narrate
 
-import "mc/internal/wording"
+import (
+	"strings"
+
+	"mc/internal/wording"
+)
 
 // Diagram selects the state that decides elections and truncations.
 var Diagram = &wording.Diagram{
@@ -23,4 +27,17 @@ var Recovery = &wording.Recovery{
 	},
 	Outage:    "the partition has no working leader",
 	Constants: map[string]string{"unfences": "15", "max_leader_epoch": "7"},
+	Leader: func(field func(lane, name string) string, role func(lane string) string, broker string) string {
+		leader := field(controllerLane, "leader")
+		follows := role(broker) == "follower of "+leader+" (epoch "+field(controllerLane, "leader epoch")+")"
+		if broker != leader && !follows || strings.Contains(field(controllerLane, "fenced"), broker) {
+			return ""
+		}
+		return leader
+	},
+	CatchUp: []string{"Unfence", "Restart", "Start", "Register", "Learn", "Lookup", "Fetch", "FetchWaits", "Respond",
+		"AskLatest", "AskEarliest", "AskEarliestLocal"},
+	WhenDown:   []string{"Fence"},
+	Remedy:     map[string]string{"unclean_elections": "1"},
+	RemedyNote: "It also enables unclean leader election, the default before Kafka 0.11. Otherwise, the follower with the longer log would exit instead of truncating.",
 }

@@ -1,0 +1,76 @@
+package browser
+
+import (
+	"net/url"
+	"slices"
+	"testing"
+)
+
+func (p *tab) lastStep() int {
+	p.t.Helper()
+	p.until("the player is shown", `() => document.querySelector('[data-field="step"]')`)
+	return value[int](p, `() => Number(document.querySelector('[data-field="step"]').max)`)
+}
+
+// reopen opens the current address of the start page in a new tab.
+func (p *tab) reopen(t *testing.T, h *host) *tab {
+	t.Helper()
+	query, err := url.ParseQuery(value[string](p, `() => location.hash.split("?")[1]`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return laptop(t, h, "start", query)
+}
+
+// TestHints loses a record by clicking only the highlighted button, and shares the run by its address.
+func TestHints(t *testing.T) {
+	h := explore(t)
+	for _, name := range []string{"kip-101", "kip-966"} {
+		p := laptop(t, h, "start", url.Values{"tab": {name}})
+		p.click(`[data-action="challenge"]`, "")
+		step := p.playerStep()
+		p.choose("b1", "Kill b1")
+		p.click(".prompt .primary", "Back to the last hint")
+		p.onStep(step)
+		var hints []string
+		for len(p.visible(`[data-action="hint"]`)) > 0 {
+			hint := value[string](p, `() => document.querySelector(".prompt .own").textContent`)
+			if slices.Contains(hints, hint) {
+				t.Fatalf("%s repeats the hint %q", name, hint)
+			}
+			hints, step = append(hints, hint), step+1
+			p.click(".prompt .primary", "")
+			p.onStep(step)
+		}
+		p.wantVerdicts("lost", "safe")
+		p = p.reopen(t, h)
+		p.onStep(step)
+		p.wantText(".prompt", "You lost a record in one version")
+		p.quiet(h)
+	}
+}
+
+// TestStartPageReasons checks what the page says about a loss on both sides, a missing fault and a wrong link.
+func TestStartPageReasons(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "start", url.Values{"step": {"4"}, "do": {"LossyCrash b2", "Restart b2", "Fence b1", "Learn b2"}})
+	p.onStep(8)
+	p.wantText(".prompt", "both versions", "In step 5, b2 loses power", "b2 then leads without r1", "KIP-101 changes only")
+
+	p.to(h, "start", url.Values{"step": {"4"}, "do": {"LossyCrash b2", "LossyCrash b1"}})
+	p.onStep(6)
+	p.wantText(".prompt", "In step 6, b1 loses power", "No copy is left")
+
+	p.to(h, "start", url.Values{"tab": {"kip-966"}, "step": {"7"}})
+	p.wantText(`[data-lane="controller"]`, "min ISR 2")
+	p.wantText(`[data-lane="b1"] [data-cell]`, "unflushed")
+	p.openNode("b2")
+	p.wantText("[data-chooser]", "b2 cannot lag while it has every record")
+	p.choose("clients", "Produce b1 all")
+	p.openNode("b2")
+	p.wantText("[data-chooser]", "Let it lag")
+	p.quiet(h)
+
+	p.to(h, "start", url.Values{"do": {"Restart b2"}})
+	p.until("the step is refused", `() => document.querySelector("[data-error]")?.textContent.includes("not enabled")`)
+}

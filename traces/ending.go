@@ -1,0 +1,155 @@
+package traces
+
+// This file continues both runs of a comparison until the replicas agree.
+
+import (
+	"maps"
+	"slices"
+
+	"mc/internal/core"
+	"mc/internal/stateview"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/traces/internal/views"
+)
+
+// builder returns a model with the given constants and with all of its actions.
+type builder = func(constants map[string]string) (*core.System, model.Values, error)
+
+// AttachSystems gives a comparison the means to rebuild its two models, which
+// [Comparison.PlayedOut] needs. It is for mc's own packages.
+func AttachSystems(c *Comparison, first, second builder) { c.builders = [2]builder{first, second} }
+
+// PlayedOut returns a comparison for display, in which both runs continue until every replica
+// has the leader's log or can get no closer to it. The added steps ignore the trace's bounds,
+// and do not affect the verdicts. The run that finishes first is padded with steps that have
+// no action, so the result cannot be replayed.
+//
+// PlayedOut returns c itself unless the first run has lost a record and the model defines
+// how replicas catch up.
+func (c *Comparison) PlayedOut() *Comparison {
+	if c == nil || c.builders[0] == nil || c.Added > 0 || c.File.Source != nil || c.File.Loop != nil {
+		return c
+	}
+	settings := wording.RecoveryOf(c.File.Model)
+	if settings == nil || settings.Leader == nil || !losesRecord(c.File) {
+		return c
+	}
+	out, f := *c, *c.File
+	first, second := out.ending(0, settings), out.ending(1, settings)
+	if out.Added = max(len(first), len(second)); out.Added == 0 {
+		return c
+	}
+	out.File, out.Pairs, f.Steps = &f, slices.Clone(c.Pairs), slices.Clone(f.Steps)
+	for i := range out.Added {
+		own, other := stepOrPause(first, i, f.Last()), stepOrPause(second, i, &out.Pairs[len(out.Pairs)-1].Frame)
+		f.Steps = append(f.Steps, own)
+		out.Pairs = append(out.Pairs, Pair{Step: len(f.Steps), Kind: Differs, Other: &other, Frame: other.Frame, Changes: DiffShared(own.View, other.View)})
+	}
+	analysis := *c.File.Analysis()
+	analysis.Cuts = cuts(&f)
+	analysis.Timeline = timeline(&f, analysis.Cuts)
+	f.analysis = &analysis
+	return &out
+}
+
+func losesRecord(f *File) (lost bool) {
+	painter := stateview.Painter{Brief: true}
+	for i := range f.States() {
+		lost = painter.Next(f.Frame(i).View, nil).Lost != nil
+	}
+	return lost
+}
+
+func stepOrPause(steps []Event, i int, last *Frame) Event {
+	if i < len(steps) {
+		return steps[i]
+	}
+	return Event{Title: "no further step", Frame: *last}
+}
+
+// ending returns the steps that continue one run. It sets c.Assumed if they need the model's remedy.
+func (c *Comparison) ending(side int, settings *wording.Recovery) (steps []Event) {
+	constants := map[string]string{}
+	maps.Copy(constants, [2]map[string]string{c.File.Constants, c.Constants}[side])
+	maps.Copy(constants, settings.Constants)
+	steps, state, stuck := c.continued(c.builders[side], constants, [2]core.State{c.firstLast, c.last}[side], settings)
+	if !stuck {
+		return steps
+	}
+	maps.Copy(constants, settings.Remedy)
+	more, _, _ := c.continued(c.builders[side], constants, state, settings)
+	if more != nil {
+		c.Assumed = settings.RemedyNote
+	}
+	return append(steps, more...)
+}
+
+// continued lets the replicas catch up, and reports whether one is left behind a working leader.
+// It returns no steps if the model cannot be built or run.
+func (c *Comparison) continued(build builder, constants map[string]string, state core.State, settings *wording.Recovery) (steps []Event, last core.State, stuck bool) {
+	sys, _, err := build(constants)
+	if err != nil {
+		return nil, state, false
+	}
+	m := newExecutor(sys)
+	err = m.run(func() error {
+		run := &companion{b: m, f: c.File}
+		run.property, _ = m.Property(c.File.Property.Name)
+		for moves := catchUp(m, state, settings); moves != nil; moves = catchUp(m, state, settings) {
+			for _, move := range moves {
+				e, err := run.tell(state.Ptr(), &move)
+				if err != nil {
+					return err
+				}
+				steps, state = append(steps, e), move.After
+			}
+		}
+		replicas, serving := behind(m.Describe(state.Ptr()), settings)
+		stuck = serving && replicas > 0
+		return nil
+	})
+	if err != nil {
+		return nil, state, false
+	}
+	return steps, state, stuck
+}
+
+// catchUp returns the fewest steps after which fewer replicas are behind, or nil if it finds none.
+func catchUp(m *executor, start core.State, settings *wording.Recovery) []core.Transition {
+	before, _ := behind(m.Describe(start.Ptr()), settings)
+	seen := core.NewSet(m.Size())
+	seen.Add(start.Ptr(), -1, model.Action{})
+	for n := 0; before > 0 && n < min(seen.Len(), maxRecoveryStates); n++ {
+		view := m.Describe(seen.At(n))
+		if now, _ := behind(view, settings); now < before {
+			return seen.Path(n).Steps
+		}
+		for _, name := range slices.Concat(settings.CatchUp, settings.WhenDown) { // Earlier rules win a tie.
+			m.visitSuccessors(seen.At(n), func(step *core.Step) {
+				rule := &m.Rules[step.Action.Rule]
+				if rule.Name == name && (!slices.Contains(settings.WhenDown, name) || views.Lane(view, rule.Params[0].Show(step.Action.Args[0])).Off) {
+					seen.Add(step.State, n, step.Action)
+				}
+			})
+		}
+	}
+	return nil
+}
+
+// behind counts the replicas that do not follow a working leader or do not have its log.
+func behind(v model.View, settings *wording.Recovery) (replicas int, serving bool) {
+	field := func(lane, name string) string { return views.Field(views.Lane(v, lane), name) }
+	role := func(lane string) string { return views.Role(views.Lane(v, lane)) }
+	serving = settings.Serving(field, role)
+	for _, lane := range v.Lanes {
+		if lane.Log == nil {
+			continue
+		}
+		leader := views.Lane(v, settings.Leader(field, role, lane.Name))
+		if !serving || leader.Log == nil || !slices.Equal(lane.Log.Cells, leader.Log.Cells) {
+			replicas++
+		}
+	}
+	return replicas, serving
+}
