@@ -311,6 +311,7 @@ func TestPictureBeforeEngine(t *testing.T) {
 		p.click(`[data-action="step"]`, "")
 		p.onStep(1)
 		p.wantText("[data-cell]", "r1")
+		p.wantText("[data-modes]", "fails in")
 		p.wantText("main", "Loading the catalog")
 	}
 }

@@ -3,6 +3,7 @@ package browser
 import (
 	"net/url"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -73,4 +74,25 @@ func TestStartPageReasons(t *testing.T) {
 
 	p.to(h, "start", url.Values{"do": {"Restart b2"}})
 	p.until("the step is refused", `() => document.querySelector("[data-error]")?.textContent.includes("not enabled")`)
+}
+
+// TestModeTable plays each failing cell to its end.
+func TestModeTable(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "start", nil)
+	p.wantText("[data-modes]", "Committed offsets are never lost", "holds", "fails in")
+	for _, name := range p.names("[data-result]", "data-result") {
+		p.click(`[data-result="`+name+`"]`, "")
+		p.until(name+" plays", `(name) => document.querySelector("[data-result][aria-current]")?.dataset.result === name && document.querySelector("[data-log]")`, name)
+		copies := value[[]int](p, `() => {
+			const slider = document.querySelector('[data-field="step"]');
+			slider.value = slider.max;
+			slider.dispatchEvent(new Event("input"));
+			return [...document.querySelectorAll("[data-world]")].map((side) => side.querySelectorAll("[data-cell]").length);
+		}`)
+		if strings.HasSuffix(name, ".committed-on-leader") && !slices.Equal(copies, []int{0, 3}[:len(copies)]) {
+			t.Errorf("%s ends with %v copies", name, copies)
+		}
+	}
+	p.quiet(h)
 }

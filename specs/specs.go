@@ -12,5 +12,5 @@ import (
 // Files holds the specs and data files. A renamed spec can also be opened by its former path.
 var Files fs.FS = withFormerPaths{files}
 
-//go:embed *.yaml */*.yaml */*.yml matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson released
+//go:embed *.yaml */*.yaml */*.yml help/*.json matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson released
 var files embed.FS

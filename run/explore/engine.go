@@ -89,6 +89,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.lesson(q.Lesson)
 	case askStart:
 		return e.startTabs()
+	case askTable:
+		return e.table()
 	case AskGrade:
 		return e.grade(ctx, q.Text)
 	case askRevision:
@@ -111,8 +113,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 			return atCycle{at, c}, nil
 		}
 		return at, err
-	case askPlay:
-		return e.film(p, q, false)
+	case askPlay, askPlayOut:
+		return e.film(p, q, q.Op == askPlayOut)
 	case askWatch:
 		return p.watch(ctx, q)
 	case AskSeek:

@@ -49,6 +49,8 @@ const (
 	askRevision Op = "revision" // a string that changes when a file of a TLA+ module does
 	askStart    Op = "start"    // []startTab: the comparisons of the start page
 	askPlay     Op = "play"     // film: the pictures of the steps, also on Other if that is set
+	askPlayOut  Op = "play-out" // film: the same, continued after a loss until the replicas agree
+	askTable    Op = "table"    // modeTable: the stored results of mc compare
 )
 
 // Place is a model with constants, as a spec says or by itself.

@@ -22,7 +22,11 @@ func (e *Engine) Export(path string, engine, loader []byte) error {
 	if err != nil {
 		return err
 	}
-	text, err := json.Marshal(tabs) // The encoder escapes "<", so the text cannot end its element.
+	table, err := e.table()
+	if err != nil {
+		return err
+	}
+	text, err := json.Marshal(map[string]any{"tabs": tabs, "table": table}) // The encoder escapes "<", so the text cannot end its element.
 	if err != nil {
 		return err
 	}

@@ -60,13 +60,13 @@ export async function begin() {
   const stored = document.getElementById('mc-start');
   const first = stateOf(location.hash).screen;
   app.home = { specs: [], models: [], formats: [], cluster: false, pending: true };
-  app.tabs = stored && JSON.parse(stored.textContent);
+  if (stored) ({ tabs: app.tabs, table: app.table } = JSON.parse(stored.textContent));
   const early = ['run', 'worlds'].includes(first) || (first === 'start' && app.tabs?.length > 0);
   const blocks = !early || first === 'start';
   if (early) route();
   if (blocks) busy(true);
   try {
-    [app.home, app.tabs] = await Promise.all([homeOf(app), app.tabs || app.carrier.ask({ op: 'start' })]);
+    [app.home, app.tabs, app.table] = await Promise.all([homeOf(app), app.tabs || app.carrier.ask({ op: 'start' }), app.table || app.carrier.ask({ op: 'table' })]);
   } catch (e) {
     const error = el('p', { class: 'error', 'data-error': true }, e.message);
     if (!early) main.replaceChildren(error);

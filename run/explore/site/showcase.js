@@ -1,46 +1,68 @@
-// The top of the start page: one tab for each comparison, which plays as soon as it opens.
-import { el, show } from './dom.js';
+// The top of the start page: one tab for each comparison, which plays as soon as it opens, and the table of modes.
+import { el, sentence, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
+import { failingCell, modeTableOf, tabOfCell } from './modes.js';
 import { prefersStill } from './player.js';
 import { theaterOf } from './theater.js';
 
-// showcaseOf returns the section. Its open(state) shows the tab and the step that an address names.
+// showcaseOf returns the section. Its open(state) shows the tab and the steps that an address names.
 export function showcaseOf(app, tabs) {
   const root = el('section', { class: 'showcase', 'aria-labelledby': 'heading-showcase' });
   let theater = null;
+  let wanted = null; // the state that was opened last
   const link = (tab, current) =>
     el(
       'a',
       { href: addressOf({ ...emptyState('start'), tab: tab.name }), 'data-tab': tab.name, 'aria-current': tab === current ? 'page' : null },
       tab.label,
     );
+  const frame = (tab, ...content) =>
+    show(root, [
+      el('header', {}, el('h1', { id: 'heading-showcase' }, tab.title), el('nav', { class: 'tabs', 'aria-label': 'Examples' }, tabs.map((t) => link(t, tab)))),
+      content,
+      app.table?.cells && modeTableOf(app.table, tab.name),
+    ]);
+  function play(tab, state) {
+    const { place, steps, sides } = tab.film;
+    const more = tab.label
+      ? el('a', { href: addressOf({ ...emptyState('lesson'), lesson: tab.name }) }, `Take the ${tab.label} lesson`)
+      : el('a', { href: addressOf({ ...emptyState('run'), place, steps, at: steps.length }) }, 'Open this trace in the explorer');
+    let opened = false;
+    // The address follows the reader, but not the example while it plays by itself.
+    const located = (step, own) => {
+      const position = theater.forked || !theater.player.playing ? { step, steps: own } : {};
+      if (opened) history.replaceState(null, '', addressOf({ ...emptyState('start'), tab: tab.name, ...position }));
+    };
+    theater = theaterOf(app, tab.film, { ...tab, located });
+    frame(tab, theater.root, el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", more, '.'));
+    theater.show(Math.min(state.step ?? 0, sides[0].frames.length - 1));
+    opened = true;
+    const shared = steps.slice(0, state.step ?? 0);
+    if (state.steps.length && !tab.locked) theater.follow([...shared, ...state.steps], shared.length);
+    else if (state.step === undefined && !prefersStill()) theater.player.play(true);
+  }
+  function stop() {
+    theater?.stop();
+    theater = wanted = null;
+  }
   return {
     root,
-    open(state) {
-      const tab = tabs.find((t) => t.name === state.tab) || tabs[0];
-      const lesson = addressOf({ ...emptyState('lesson'), lesson: tab.name });
-      theater?.stop();
-      let opened = false;
-      // The address follows the reader, but not the example while it plays by itself.
-      const located = (step, steps) => {
-        const position = theater.forked || !theater.player.playing ? { step, steps } : {};
-        if (opened) history.replaceState(null, '', addressOf({ ...emptyState('start'), tab: tab.name, ...position }));
-      };
-      theater = theaterOf(app, tab.film, { ...tab, located });
-      show(root, [
-        el('header', {}, el('h1', { id: 'heading-showcase' }, tab.title), el('nav', { class: 'tabs', 'aria-label': 'Examples' }, tabs.map((t) => link(t, tab)))),
-        theater.root,
-        el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", el('a', { href: lesson }, `Take the ${tab.label} lesson`), '.'),
-      ]);
-      theater.show(Math.min(state.step ?? 0, tab.film.sides[0].frames.length - 1));
-      opened = true;
-      const shared = tab.film.steps.slice(0, state.step ?? 0);
-      if (state.steps.length) theater.follow([...shared, ...state.steps], shared.length);
-      else if (state.step === undefined && !prefersStill()) theater.player.play(true);
+    stop,
+    async open(state) {
+      stop();
+      wanted = state;
+      if (!failingCell(app.table, state.tab)) return play(tabs.find((t) => t.name === state.tab) || tabs[0], state);
+      frame({ name: state.tab, title: 'Loading the counterexample …' });
+      try {
+        const tab = await tabOfCell(app, state.tab);
+        if (wanted === state) play(tab, state);
+      } catch (e) {
+        if (wanted === state) frame({ title: 'The counterexample cannot be played' }, el('p', { class: 'error', 'data-error': true }, sentence(e.message)));
+      }
+      if (wanted === state) window.scrollTo(0, 0);
     },
     key(e) {
-      if (root.getBoundingClientRect().bottom > innerHeight / 2) theater?.player.key(e);
+      if (theater?.root.getBoundingClientRect().bottom > innerHeight / 3) theater.player.key(e);
     },
-    stop: () => theater?.stop(),
   };
 }

@@ -1,0 +1,46 @@
+// The start page's table of modes against faults. A cell that fails links to its counterexample.
+import { counted, el, sentence } from './dom.js';
+import { addressOf, emptyState } from './address.js';
+
+// modeTableOf returns one table for each guarantee, and marks the result that current names.
+export function modeTableOf({ cells, notes }, current) {
+  const rows = [...new Set(cells.map((c) => c.faults))].map((faults) => cells.filter((c) => c.faults === faults));
+  const footnotes = new Set(cells.flatMap((c) => c.results).filter((r) => r.note).map((r) => `* ${r.note}`));
+  const link = (r) =>
+    el('a', { href: addressOf({ ...emptyState('start'), tab: r.name }), 'data-result': r.name, 'aria-current': r.name === current ? 'page' : null }, `▶ fails in ${counted(r.steps.length, 'step')}`);
+  const result = (r) => el('td', { class: r.verdict }, r.steps ? link(r) : r.verdict, r.note && ' *');
+  const table = ({ guarantee }, i) =>
+    el(
+      'table',
+      {},
+      el('caption', {}, guarantee),
+      el('thead', {}, el('tr', {}, ['Faults', ...rows[0].map((c) => c.mode)].map((text) => el('th', { scope: 'col' }, text)))),
+      el('tbody', {}, rows.map((row) => el('tr', {}, el('th', { scope: 'row' }, row[0].faults), row.map((c) => result(c.results[i]))))),
+    );
+  return el(
+    'section',
+    { class: 'modes', 'data-modes': true },
+    el('h2', {}, 'Which mode survives which faults?'),
+    el('p', {}, rows[0].map((c) => [el('strong', {}, c.mode), `: ${c.summary}. `])),
+    el('div', {}, cells[0].results.map(table)),
+    [...footnotes, `These are the stored results of mc compare. ${notes.join(' ')}`].map((text) => el('p', { class: 'dim source' }, text)),
+  );
+}
+
+// failingCell returns the cell whose counterexample has the given name, if there is one.
+export function failingCell(table, name) {
+  return table?.cells?.find((c) => c.results.some((r) => r.name === name && r.steps));
+}
+
+// tabOfCell plays a counterexample, beside the first mode that keeps the guarantee under the same faults.
+export async function tabOfCell(app, name) {
+  const cell = failingCell(app.table, name);
+  const i = cell.results.findIndex((r) => r.name === name);
+  const { steps, witness } = cell.results[i];
+  const fixed = app.table.cells.find((c) => c.faults === cell.faults && c.results[i].verdict === 'holds');
+  const film = await app.ask({ op: 'play-out', place: cell.place, other: (fixed || cell).place, steps });
+  film.sides = (fixed ? [cell, fixed] : [cell]).map((c, n) => ({ ...film.sides[n], title: fixed && `Mode ${c.mode}` }));
+  const captions = film.sides[0].frames.map((_, at) => fixed && at > steps.length && 'The replicas return and catch up.');
+  captions[steps.length] = sentence(witness);
+  return { name, film, captions, locked: true, hide: ['epochs', 'last known'], title: `How ${cell.mode} mode fails with ${cell.faults}` };
+}

@@ -1,0 +1,49 @@
+package explore
+
+// This file reads the start page's table of modes against faults, and plays its counterexamples.
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"mc/model"
+)
+
+// tableFile stores the results of mc compare. TestStoredTable repeats its searches.
+const tableFile = "help/compare.json"
+
+// modeTable is the content of tableFile, and the response to askTable.
+type modeTable struct {
+	Cells []modeCell `json:"cells,omitempty"` // row by row
+	Notes []string   `json:"notes,omitempty"`
+}
+
+type modeCell struct {
+	Mode    string `json:"mode"`
+	Summary string `json:"summary"`
+	Faults  string `json:"faults"`
+	Place   Place  `json:"place"`
+	Results []struct {
+		Name      string        `json:"name"` // in addresses
+		Guarantee string        `json:"guarantee"`
+		Note      string        `json:"note,omitempty"` // how the search weakened the guarantee
+		Verdict   model.Verdict `json:"verdict"`
+		Steps     []string      `json:"steps,omitempty"`
+		Witness   string        `json:"witness,omitempty"`
+	} `json:"results"`
+}
+
+// table returns the stored table, which is empty if the suite has none.
+func (e *Engine) table() (*modeTable, error) {
+	t := &modeTable{}
+	data, err := e.suite.Specs.Data(tableFile)
+	if err == nil {
+		err = json.Unmarshal(data, t)
+	}
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("%s: %w", e.suite.Specs.Shown(tableFile), err)
+	}
+	return t, nil
+}

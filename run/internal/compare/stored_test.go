@@ -1,0 +1,74 @@
+package compare
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/explorer"
+	"mc/invariants/kafka"
+	"mc/run/internal/load"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/specs"
+)
+
+var updateTable = flag.Bool("update-table", false, "rewrite the table of the explorer's start page")
+
+// TestStoredTable compares the table of the explorer's start page with real searches.
+// The type modeTable in run/explore describes the file.
+func TestStoredTable(t *testing.T) {
+	type object = map[string]any
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	entry := registry.Of(*kafka.Template)
+	program := load.Host{Suite: suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}, Notify: func(string) {}}
+	table, err := Plan(program, nil, nil)
+	must(err)
+	var cells []object
+	var notes []string
+	for _, c := range table.Cells() {
+		must(c.Run(t.Context(), program, explorer.Options{Workers: 1}))
+		target, err := c.Load(t.Context(), program, explorer.Options{})
+		must(err)
+		set := target.Spec.Constants()
+		notes = append(notes, "Bounds: "+strings.Join(c.Sizes(), ", ")+", "+c.chosenBounds()+".")
+		var results []object
+		for _, g := range c.Catalog.Guarantees {
+			r := c.Result(g)
+			result := object{"name": c.Name() + "." + g.Property, "guarantee": g.Text, "verdict": r.Verdict}
+			if r.Name != g.Property {
+				result["note"] = g.Weaker.Note
+			}
+			if r.Trace != nil {
+				session, err := entry.Begin(set, nil)
+				must(err)
+				result["steps"], err = session.Course(r.Trace)
+				must(err)
+				result["witness"] = r.Trace.Property.Witness
+			}
+			results = append(results, result)
+		}
+		cells = append(cells, object{"mode": c.Column(), "summary": c.Mode.Summary, "faults": c.Row(),
+			"place": object{"model": entry.Name(), "set": set}, "results": results})
+	}
+	if notes = slices.Compact(notes); !table.Complete() || len(notes) != 1 {
+		t.Fatalf("the page needs a complete table with one set of bounds, and got %q", notes)
+	}
+	want, err := json.MarshalIndent(object{"cells": cells, "notes": append(notes, table[0][0].Catalog.Caveat+".")}, "", " ")
+	must(err)
+	const file = "../../../specs/help/compare.json"
+	if want = append(want, '\n'); *updateTable {
+		must(os.WriteFile(file, want, 0o644))
+	}
+	if got, err := os.ReadFile(file); err != nil || string(got) != string(want) {
+		t.Errorf("%s is out of date (%v); run go test ./run/internal/compare -run TestStoredTable -update-table", file, err)
+	}
+}
