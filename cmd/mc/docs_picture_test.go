@@ -173,7 +173,7 @@ func (p *readmePicture) state(before, now *stateview.Picture) {
 		}
 		p.box("lane", 0, y, pictureRight, height, 9)
 		p.text("b", 10, y+20, node.Name)
-		p.text("dim", 90, y+20, strings.Join(facts, " · "))
+		p.text("dim", 96, y+20, strings.Join(facts, " · "))
 	}
 	for i, m := range now.Messages {
 		middle := func(name string) int {
@@ -183,7 +183,7 @@ func (p *readmePicture) state(before, now *stateview.Picture) {
 		p.printf(`<path class="wire" d="M%d %dc50 0 50 %d 8 %[3]d"/><path class="blue" d="M%[1]d %[4]d l11-6v12z"/>`, pictureRight, from, to-from, to)
 		p.moving(0, (from-to)/2, func() {
 			name, arguments, _ := strings.Cut(strings.TrimSuffix(m.Text, ")"), " (")
-			lines := slices.DeleteFunc([]string{name, arguments}, func(line string) bool { return line == "" })
+			lines := slices.DeleteFunc(append([]string{name}, strings.Split(arguments, ", ")...), func(line string) bool { return line == "" })
 			top := (from+to)/2 - 4 - 7*len(lines)
 			p.box("blue", pictureRight+10, top, 114, 8+14*len(lines), 7)
 			for n, line := range lines {

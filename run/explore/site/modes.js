@@ -8,14 +8,14 @@ export function modeTableOf({ cells, notes }, current) {
   const footnotes = new Set(cells.flatMap((c) => c.results).filter((r) => r.note).map((r) => `* ${r.note}`));
   const link = (r) =>
     el('a', { href: addressOf({ ...emptyState('start'), tab: r.name }), 'data-result': r.name, 'aria-current': r.name === current ? 'page' : null }, `▶ fails in ${counted(r.steps.length, 'step')}`);
-  const result = (r) => el('td', { class: r.verdict }, r.steps ? link(r) : r.verdict, r.note && ' *');
+  const result = (r) => el('td', { class: r.verdict }, r.steps ? link(r) : r.verdict);
   const table = ({ guarantee }, i) =>
     el(
       'table',
       {},
       el('caption', {}, guarantee),
       el('thead', {}, el('tr', {}, ['Faults', ...rows[0].map((c) => c.mode)].map((text) => el('th', { scope: 'col' }, text)))),
-      el('tbody', {}, rows.map((row) => el('tr', {}, el('th', { scope: 'row' }, row[0].faults), row.map((c) => result(c.results[i]))))),
+      el('tbody', {}, rows.map((row) => el('tr', {}, el('th', { scope: 'row' }, row[0].faults, row[0].results[i].note && '\u00a0*'), row.map((c) => result(c.results[i]))))),
     );
   return el(
     'section',
