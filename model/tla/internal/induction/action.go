@@ -163,7 +163,7 @@ func (e *encoder) takeApart(x *ir.Expr, s *scope, assigned *state) (outcomes []o
 	case ir.Forall:
 		return e.forall(x, s, assigned)
 	case ir.Eq, ir.In, ir.SubsetEq:
-		if v := e.target(x.Args[0], s, e.mode == initializing || e.mode == generating); v != nil {
+		if v := s.Target(x.Args[0], e.mode == initializing || e.mode == generating); v != nil {
 			if right, _ := e.resolved(x.Args[1], s); x.Op == ir.Eq && e.mode == stepping && right.Op == ir.Var && right.Var == v {
 				return e.keep(x.Args[1], s, assigned)
 			}
@@ -187,17 +187,6 @@ func (e *encoder) onlyIf(condition bit, assigned *state, consequence func() []ou
 	outcomes := e.then(only(condition, assigned), func(*state) []outcome { return consequence() })
 	conditions := append(slices.Repeat([]bit{condition}, len(outcomes)), condition.not())
 	return e.join(append(outcomes, only(condition.not(), assigned)...), conditions)
-}
-
-// target returns the variable that an equation with the left operand x can assign, or nil.
-func (e *encoder) target(x *ir.Expr, s *scope, primed bool) *ir.Variable {
-	switch x, s = e.resolved(x, s); {
-	case x.Op == ir.Prime && !primed:
-		return e.target(x.Args[0], s, true)
-	case x.Op == ir.Var && primed:
-		return x.Var
-	}
-	return nil
 }
 
 // assignable returns the values that x' = e, x' \in S or x' \subseteq S allows.
@@ -356,8 +345,8 @@ func (e *encoder) hasAbstractVariable(x *ir.Expr, s *scope) (found bool) {
 		return !found
 	})
 	// An argument may bring in such a variable.
-	for ; s != nil && !found; s = s.outer {
-		found = s.expr != nil && s.def == nil && e.hasAbstractVariable(s.expr, s.scope)
+	for ; s != nil && !found; s = s.Outer {
+		found = s.Expr != nil && s.Def == nil && e.hasAbstractVariable(s.Expr, s.Home)
 	}
 	return found
 }

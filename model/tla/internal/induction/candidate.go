@@ -101,7 +101,7 @@ func (e *encoder) permits(v *ir.Variable, x *ir.Expr, s *scope) bool {
 		e.postponed, e.readsUnassigned = append(e.postponed, key), true
 		return false
 	}
-	if s.dependsOnInputs() {
+	if dependsOnInputs(s) {
 		x = nil
 	}
 	e.cutTypes = append(e.cutTypes, cutType{name: v.Name, condition: x, scope: s})
@@ -109,9 +109,9 @@ func (e *encoder) permits(v *ir.Variable, x *ir.Expr, s *scope) bool {
 }
 
 // dependsOnInputs reports whether some identifier is bound to a value that is not a constant.
-func (s *scope) dependsOnInputs() bool {
-	for ; s != nil; s = s.outer {
-		if s.value != nil && !s.value.isConstant() || s.def == nil && s.scope.dependsOnInputs() {
+func dependsOnInputs(s *scope) bool {
+	for ; s != nil; s = s.Outer {
+		if v := s.Data.value; v != nil && !v.isConstant() || s.Def == nil && dependsOnInputs(s.Home) {
 			return true
 		}
 	}
@@ -135,7 +135,7 @@ func (e *encoder) mayAssign(x *ir.Expr, s *scope, assigned *state) bool {
 	e.spend()
 	switch x, s = e.resolved(x, s); x.Op {
 	case ir.Eq, ir.In, ir.SubsetEq:
-		v := e.target(x.Args[0], s, true)
+		v := s.Target(x.Args[0], true)
 		return v != nil && assigned.variables[v.Index].when != yes
 	case ir.And, ir.Or, ir.Implies, ir.If, ir.Case, ir.Exists, ir.Forall:
 		s = e.withUnknown(x.Bounds, s)
@@ -148,7 +148,7 @@ func (e *encoder) mayAssign(x *ir.Expr, s *scope, assigned *state) bool {
 func (e *encoder) withUnknown(bounds []ir.Bound, s *scope) *scope {
 	for _, b := range bounds {
 		for _, p := range b.Params {
-			s = s.with(p, e.void)
+			s = s.With(p, binding{value: e.void})
 		}
 	}
 	return s

@@ -21,6 +21,10 @@
 // that one state, and the solver looks for another. If there are too many, the check ends
 // without a verdict and names the construct that raised the doubt.
 //
+// # Without bounds
+//
+// If no obligation fails, package unbounded tries the same obligations without the bounds.
+//
 // # Trust
 //
 // The evaluator confirms each failure. A proof rests on the encoder and the solver. The tests

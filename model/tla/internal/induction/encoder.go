@@ -49,7 +49,7 @@ type encoder struct {
 	terms      int   // the number of terms so far
 	void       *term // the term of an evaluation that never has a value
 	equalities map[[2]*term]predicate
-	globals    map[*ir.Def]*binding
+	globals    map[*ir.Def]*scope
 	reusables  map[*ir.Expr]*reusable
 	binders    map[*ir.Expr]*ir.Expr // the results of computable
 	classes    [][]value.Value       // of interchangeable model values; see symmetry.go
@@ -78,7 +78,7 @@ func newEncoder(ctx context.Context, spec *ir.Spec, program *eval.Program) *enco
 		circuit: newCircuit(), ctx: ctx, spec: spec, program: program, heap: program.Table().NewHeap(),
 		userFiles: map[string]bool{}, constants: map[value.Value]*term{}, void: new(term),
 		reusables: map[*ir.Expr]*reusable{}, binders: map[*ir.Expr]*ir.Expr{},
-		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*binding{}, free: map[*ir.Variable]bool{}, at: spec.Next.Expr, path: yes,
+		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*scope{}, free: map[*ir.Variable]bool{}, at: spec.Next.Expr, path: yes,
 	}
 	e.onGate = e.spend
 	for _, f := range spec.Sources {

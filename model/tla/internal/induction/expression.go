@@ -91,7 +91,7 @@ func (e *encoder) dispatch(x *ir.Expr, s *scope) *term {
 	case ir.Except:
 		f := e.eval(x.Args[0], s)
 		for _, u := range x.Updates {
-			f = e.except(f, e.evalAll(u.Path, s), func(old *term) *term { return e.eval(u.Value, s.with(u.At, old)) })
+			f = e.except(f, e.evalAll(u.Path, s), func(old *term) *term { return e.eval(u.Value, s.With(u.At, binding{value: old})) })
 		}
 		return e.stored(f)
 	case ir.Prime:
@@ -159,7 +159,7 @@ func (e *encoder) primed(x *ir.Expr, s *scope) (t *term) {
 func (e *encoder) named(x *ir.Expr, s *scope) *term {
 	switch {
 	case x.Op == ir.ParamRef && len(x.Args) == 0:
-		return e.force(s.lookup(x.Param))
+		return e.force(s.Lookup(x.Param))
 	case x.Op == ir.Call && len(x.Args) == 0:
 		return e.force(e.definition(x.Def, s))
 	}

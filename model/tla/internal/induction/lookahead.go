@@ -87,7 +87,7 @@ func (e *encoder) offer(c closure, v *ir.Variable, skipped *ir.Expr) (_ option, 
 		if e.markComponents(c.Args[0], c.scope, kept); kept[v] {
 			return option{yes, e.variable(v)}, true
 		}
-	case !isAssignment(c.Expr) || c.Args[1] == skipped || e.target(c.Args[0], c.scope, e.mode == initializing) != v:
+	case !isAssignment(c.Expr) || c.Args[1] == skipped || c.scope.Target(c.Args[0], e.mode == initializing) != v:
 	case c.Op == ir.Eq:
 		return option{yes, e.settle(e.eval(c.Args[1], c.scope))}, true
 	default:

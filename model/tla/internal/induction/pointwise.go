@@ -159,7 +159,7 @@ func (l *outliner) collectAll(bounds []ir.Bound, body *ir.Expr, s *scope) {
 	}
 	// A set in the state may be empty, so the body restricts only the parts that its identifier selects.
 	v, inner := new(ir.Variable), &outliner{l.encoder, map[*ir.Variable]*outline{}, l.round, l.domains}
-	each := &scope{outer: s, name: b.Params[0], binding: binding{expr: &ir.Expr{Op: ir.Var, Var: v}, path: yes}}
+	each := &scope{Outer: s, Name: b.Params[0], Expr: &ir.Expr{Op: ir.Var, Var: v}, Data: binding{path: yes}}
 	if set := l.partOf(b.Set, s); set != nil {
 		if set.elements == nil {
 			set.elements = new(outline)
@@ -174,7 +174,7 @@ func (l *outliner) collectAll(bounds []ir.Bound, body *ir.Expr, s *scope) {
 	}
 	if keys != nil {
 		for _, key := range keys.elements {
-			l.collectAll(bounds[1:], body, s.with(b.Params[0], key.term))
+			l.collectAll(bounds[1:], body, s.With(b.Params[0], binding{value: key.term}))
 		}
 	}
 }

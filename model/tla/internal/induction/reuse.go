@@ -28,8 +28,8 @@ func (e *encoder) reuse(x *ir.Expr, s *scope) *term {
 		last.addNames(x)
 		e.reusables[x] = last
 	}
-	for s != nil && !last.names[s.name] {
-		s = s.outer
+	for s != nil && !last.names[s.Name] {
+		s = s.Outer
 	}
 	r := last.result
 	// A doubt may stand for a recursive call that only the earlier use did not reach.

@@ -6,22 +6,15 @@ import (
 	"slices"
 
 	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/lexical"
 )
 
-// A scope is a list of bindings, starting with the innermost. The empty scope is nil.
-type scope struct {
-	outer *scope
-	name  any // an *ir.Param or *ir.Def
-	binding
-}
+type scope = lexical.Scope[binding]
 
-// A binding gives a name a value, or an expression with its scope.
+// A binding has the value of a name, or the results of its expression.
 type binding struct {
 	value   *term
-	expr    *ir.Expr
-	scope   *scope
-	def     *ir.Def // if the name is a definition
-	path    bit     // true wherever the binding is used
+	path    bit // true wherever the binding is used
 	results []result
 }
 
@@ -60,61 +53,50 @@ func (e *encoder) within(current, next *state, f func()) reads {
 	return used
 }
 
-func (s *scope) with(name any, t *term) *scope {
-	return &scope{outer: s, name: name, binding: binding{value: t}}
-}
-
-func (s *scope) lookup(name any) *binding {
-	for s.name != name {
-		s = s.outer
-	}
-	return &s.binding
-}
-
 // definition returns the binding of a definition.
-func (e *encoder) definition(def *ir.Def, s *scope) *binding {
+func (e *encoder) definition(def *ir.Def, s *scope) *scope {
 	if def.Local {
-		return s.lookup(def)
+		return s.Lookup(def)
 	}
 	if e.globals[def] == nil {
-		e.globals[def] = &binding{expr: def.Body, def: def, path: yes}
+		e.globals[def] = &scope{Expr: def.Body, Def: def, Data: binding{path: yes}}
 	}
 	return e.globals[def]
 }
 
 // force returns the value of a binding.
-func (e *encoder) force(b *binding) *term {
-	if b.value != nil {
-		return b.value
+func (e *encoder) force(b *scope) *term {
+	if b.Data.value != nil {
+		return b.Data.value
 	}
-	i := slices.IndexFunc(b.results, func(r result) bool {
+	i := slices.IndexFunc(b.Data.results, func(r result) bool {
 		return (!r.readsCurrent || r.current == e.current) && (!r.readsNext || r.next == e.next)
 	})
 	if i < 0 {
 		r := e.compute(b)
-		if len(b.results) == maxResults {
-			b.results = slices.Delete(b.results, 1, 2)
+		if len(b.Data.results) == maxResults {
+			b.Data.results = slices.Delete(b.Data.results, 1, 2)
 		}
-		i, b.results = len(b.results), append(b.results, r)
+		i, b.Data.results = len(b.Data.results), append(b.Data.results, r)
 	}
-	r := &b.results[i]
+	r := &b.Data.results[i]
 	e.include(r.reads)
 	e.doubt = e.or(e.doubt, r.doubt)
 	return r.term
 }
 
-func (e *encoder) compute(b *binding) result {
+func (e *encoder) compute(b *scope) result {
 	r, path := result{current: e.current, next: e.next}, e.path
-	e.path = b.path // The result must serve every use.
+	e.path = b.Data.path // The result must serve every use.
 	r.doubt = e.capture(func() {
 		r.reads = e.within(e.current, e.next, func() {
 			switch {
-			case b.def == nil || !b.def.Recursive:
-				r.term = e.eval(b.expr, b.scope)
-			case b.def.Function && b.expr.Op == ir.Function:
-				r.term = e.function(b.expr, b.scope, true)
+			case b.Def == nil || !b.Def.Recursive:
+				r.term = e.eval(b.Expr, b.Home)
+			case b.Def.Function && b.Expr.Op == ir.Function:
+				r.term = e.function(b.Expr, b.Home, true)
 			default:
-				e.recurse(func() { r.term = e.eval(b.expr, b.scope) })
+				e.recurse(func() { r.term = e.eval(b.Expr, b.Home) })
 			}
 		})
 	})
@@ -122,8 +104,8 @@ func (e *encoder) compute(b *binding) result {
 	if r.term == nil {
 		r.term = e.void
 	}
-	if r.doubt != no && b.def != nil && !b.def.Local && b.expr.Level == ir.ConstantLevel && len(e.symmetric) == 0 {
-		if t := e.evaluated(b.expr); t != nil {
+	if r.doubt != no && b.Def != nil && !b.Def.Local && b.Expr.Level == ir.ConstantLevel && len(e.symmetric) == 0 {
+		if t := e.evaluated(b.Expr); t != nil {
 			return result{term: t}
 		}
 	}
@@ -143,91 +125,37 @@ func (e *encoder) evaluated(x *ir.Expr) *term {
 	return e.constant(v)
 }
 
-// bindArguments returns the scope of the body of a call.
-func (e *encoder) bindArguments(def *ir.Def, outer *scope, args []*ir.Expr, s *scope) *scope {
-	for i, p := range def.Params {
-		outer = &scope{outer: outer, name: p, binding: binding{expr: args[i], scope: s, path: e.path}}
-	}
-	return outer
-}
-
-// lambda returns the definition that an operator argument stands for, with its scope.
-func lambda(x *ir.Expr, s *scope) (*ir.Def, *scope) {
-	for x.Op != ir.Lambda {
-		if x.Op == ir.ParamRef {
-			b := s.lookup(x.Param)
-			x, s = b.expr, b.scope
-		} else {
-			x = x.Args[0]
-		}
-	}
-	return x.Def, s
-}
-
 // callWith applies an operator argument to values.
 func (e *encoder) callWith(operator *ir.Expr, s *scope, values []*term) *term {
-	def, s := lambda(operator, s)
+	def, s := s.Lambda(operator)
 	for i, p := range def.Params {
-		s = s.with(p, values[i])
+		s = s.With(p, binding{value: values[i]})
 	}
 	return e.eval(def.Body, s)
 }
 
-// unfold returns the expression that a name, call or LET stands for, with its scope.
-// It returns nil for other expressions, and for a name that is bound to a value.
+// unfold is lexical.Scope.Unfold on the current path.
 func (e *encoder) unfold(x *ir.Expr, s *scope) (*ir.Expr, *scope) {
-	switch x.Op {
-	case ir.Substituted, ir.InLambda:
-		return x.Args[0], s
-	case ir.Let:
-		outer := s
-		for _, def := range x.Defs {
-			s = &scope{outer: s, name: def, binding: binding{expr: def.Body, def: def, path: e.path}}
-		}
-		for local := s; local != outer; local = local.outer {
-			local.scope = s
-		}
-		return x.Args[0], s
-	case ir.Call:
-		if x.Def.Function {
-			return nil, nil
-		}
-		return x.Def.Body, e.bindArguments(x.Def, e.definition(x.Def, s).scope, x.Args, s)
-	case ir.ParamRef:
-		b := s.lookup(x.Param)
-		if len(x.Args) == 0 {
-			return b.expr, b.scope
-		}
-		def, outer := lambda(b.expr, b.scope)
-		return def.Body, e.bindArguments(def, outer, x.Args, s)
-	}
-	return nil, nil
+	return s.Unfold(x, binding{path: e.path})
 }
 
-// resolved unfolds x as far as it can without entering a recursion.
+// resolved is lexical.Scope.Resolve on the current path.
 func (e *encoder) resolved(x *ir.Expr, s *scope) (*ir.Expr, *scope) {
-	for x.Op != ir.Call || !x.Def.Recursive {
-		inner, innerScope := e.unfold(x, s)
-		if inner == nil {
-			break
-		}
-		x, s = inner, innerScope
-	}
-	return x, s
+	return s.Resolve(x, binding{path: e.path})
 }
 
 // bind returns a scope in which the pattern of each bound matches its value.
 func (e *encoder) bind(bounds []ir.Bound, s *scope, values []*term) *scope {
 	for i, b := range bounds {
 		if !b.Tuple {
-			s = s.with(b.Params[0], values[i])
+			s = s.With(b.Params[0], binding{value: values[i]})
 			continue
 		}
 		items := e.itemsOf(values[i])
 		e.raise(e.same(e.length(items), e.integer(len(b.Params))).not())
 		tuple := e.sequence(items)
 		for k, p := range b.Params {
-			s = s.with(p, e.entryOf(tuple, e.integer(k+1)).term)
+			s = s.With(p, binding{value: e.entryOf(tuple, e.integer(k+1)).term})
 		}
 	}
 	return s

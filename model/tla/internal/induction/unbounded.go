@@ -43,7 +43,7 @@ func (p *prover) arbitraryConstants(names []*ir.Expr) (constants []unbounded.Con
 
 // constantValue returns the canonical value of a constant expression, or None.
 func (p *prover) constantValue(m *eval.Machine, x *ir.Expr) value.Value {
-	f, err := p.program.Formula(x)
+	f, err := p.program.Formula(Computable(x))
 	if err != nil || x.Level > ir.ConstantLevel || refuseEffects([]*ir.Expr{x}) != nil {
 		return value.None
 	}
@@ -59,7 +59,7 @@ func (p *prover) constantValue(m *eval.Machine, x *ir.Expr) value.Value {
 func (p *prover) assumptionsOn(constants []unbounded.Constant) (assumptions []*ir.Expr) {
 	m := newMachine(p.ctx, p.program)
 	for _, f := range p.spec.Assumptions {
-		for _, conjunct := range newClaim(f.Name, f.Expr).conjuncts {
+		for _, conjunct := range Conjuncts(f.Expr) {
 			uses := false
 			ir.Walk(conjunct, func(x *ir.Expr) bool {
 				uses = uses || slices.ContainsFunc(constants, func(c unbounded.Constant) bool { return c.Def == x.Def })

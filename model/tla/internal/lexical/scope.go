@@ -8,22 +8,21 @@ import "mc/model/tla/internal/ir"
 // T is what an evaluator keeps for a name, such as its value.
 type Scope[T any] struct {
 	Outer *Scope[T]
+	Name  any       // an *ir.Param or *ir.Def
 	Expr  *ir.Expr  // nil if the name is bound to a value
 	Home  *Scope[T] // the scope of Expr
 	Def   *ir.Def   // set if the name is a definition
 	Data  T
-
-	name any // an *ir.Param or *ir.Def
 }
 
 // With binds an identifier to a value.
 func (s *Scope[T]) With(name *ir.Param, value T) *Scope[T] {
-	return &Scope[T]{Outer: s, name: name, Data: value}
+	return &Scope[T]{Outer: s, Name: name, Data: value}
 }
 
 // Lookup returns the binding of an *ir.Param or a local *ir.Def.
 func (s *Scope[T]) Lookup(name any) *Scope[T] {
-	for s.name != name {
+	for s.Name != name {
 		s = s.Outer
 	}
 	return s
@@ -54,7 +53,7 @@ func (s *Scope[T]) Unfold(x *ir.Expr, data T) (*ir.Expr, *Scope[T]) {
 	case x.Op == ir.Let:
 		inner = s
 		for _, def := range x.Defs {
-			inner = &Scope[T]{Outer: inner, name: def, Expr: def.Body, Def: def, Data: data}
+			inner = &Scope[T]{Outer: inner, Name: def, Expr: def.Body, Def: def, Data: data}
 		}
 		for local := inner; local != s; local = local.Outer {
 			local.Home = inner
@@ -74,7 +73,7 @@ func (s *Scope[T]) Unfold(x *ir.Expr, data T) (*ir.Expr, *Scope[T]) {
 		return nil, nil
 	}
 	for i, p := range def.Params {
-		inner = &Scope[T]{Outer: inner, name: p, Expr: x.Args[i], Home: s, Data: data}
+		inner = &Scope[T]{Outer: inner, Name: p, Expr: x.Args[i], Home: s, Data: data}
 	}
 	return def.Body, inner
 }
