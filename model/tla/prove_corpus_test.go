@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -12,6 +13,12 @@ import (
 	"mc/internal/proof"
 	"mc/model/tla"
 )
+
+// provedWithoutBounds lists the modules of testdata/inductive.txt that the second prover must prove.
+var provedWithoutBounds = strings.Fields(`Bakery-Boulangerie/Bakery Bakery-Boulangerie/Boulanger FiniteMonotonic/CRDT_proof Paxos/Voting
+	ReadersWriters/ReadersWriters_proof SpanningTree/SpanTree_proof SpecifyingSystems/FIFO/InnerFIFO_proof SpecifyingSystems/TLC/AlternatingBit_proof
+	barriers/Barriers ewd998/AsyncTerminationDetection ewd998/AsyncTerminationDetection_proof glowingRaccoon/clean_proof glowingRaccoon/stages_proof
+	lamport_mutex/LamportMutex_proofs tcp/tcp_proof`)
 
 // proveExample checks one line of testdata/inductive.txt. It returns the result and its reason.
 func proveExample(t *testing.T, examples string, columns []string, maxInt int) (result, reason string) {
@@ -30,6 +37,12 @@ func proveExample(t *testing.T, examples string, columns []string, maxInt int) (
 		return "refused", err.Error()
 	}
 	r, err := spec.System().Source.Prove(proof.Options{Context: t.Context(), Invariants: strings.Split(columns[2], ` /\ `), MaxInt: maxInt, MaxLength: 3, Workers: 1})
+	if slices.Contains(provedWithoutBounds, columns[1]) {
+		o := proof.Options{Context: t.Context(), Invariants: strings.Split(columns[2], ` /\ `), UnboundedOptions: proof.UnboundedOptions{Stages: proof.OnlyUnbounded}}
+		if attempt := must(spec.System().Source.Prove(o)).Unbounded; !attempt.Proved() {
+			t.Errorf("the proof without bounds gives %+v", attempt)
+		}
+	}
 	switch {
 	case err != nil:
 		return "refused", err.Error()

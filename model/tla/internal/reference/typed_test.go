@@ -121,6 +121,7 @@ type typedGenerator struct {
 	generator
 	risk  float64 // the probability of accepting a rule that can fail
 	types []string
+	avoid *regexp.Regexp // if set, it matches the rules that must not be used
 }
 
 func newTypedGenerator(seed int) *typedGenerator {
@@ -200,7 +201,7 @@ func (g *typedGenerator) expression(t string, c typedContext) string {
 		}
 		rule := g.pick(rules...)
 		if rule[0] == '?' && g.Float64() >= g.risk || strings.Contains(rule, "~A") && c.variables == nil ||
-			(strings.HasPrefix(rule, "Part") || strings.HasPrefix(rule, "With")) && !c.instances {
+			(strings.HasPrefix(rule, "Part") || strings.HasPrefix(rule, "With")) && !c.instances || g.avoid != nil && g.avoid.MatchString(rule) {
 			continue
 		}
 		if text := g.fill(strings.TrimPrefix(rule, "?"), parameter, c); text != "" {

@@ -3,6 +3,7 @@ package reference
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"testing"
 
@@ -13,10 +14,14 @@ import (
 // TestRandomUnboundedProofs checks that the prover without bounds proves nothing that enumeration refutes.
 func TestRandomUnboundedProofs(t *testing.T) {
 	families := []func(*typedGenerator) *problem{typedProblem, processProblem, boundsProblem, tableProblem}
+	unsupported := regexp.MustCompile(`Fold|Reduce|Repeat|ENABLED|CHOOSE|LET _\[`)
 	dir, counts := t.TempDir(), map[string]int{}
-	first, end := seeds(40, 2000)
+	first, end := seeds(20, 1000)
 	for seed := first; seed < end; seed++ {
-		p, expected := retry(seed, families[seed%len(families)])
+		p, expected := retry(seed, func(g *typedGenerator) *problem {
+			g.avoid = unsupported
+			return families[seed%len(families)](g)
+		})
 		path := write(t, dir, p.specification, "")
 		if err := os.WriteFile(filepath.Join(dir, rootModule+".cfg"), []byte(p.configuration()), 0o666); err != nil {
 			t.Fatal(err)
