@@ -45,6 +45,8 @@ type levelStore interface {
 	// expand checks the states of the last level. Unless the search halts or is settled
 	// first, it also adds their new successors as the next level.
 	expand() error
+	// checkExcess checks the level that the state limit has dropped; see state_limit.go.
+	checkExcess(ended bool) error
 	// end is called if the search stops without expanding its last level.
 	end() error
 	// restore loads the states of a checkpoint.
@@ -143,7 +145,7 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 	depth := int(s.progress.depth.Load()) // A store may expand several narrow levels at a time.
 	longest := s.decide(depth, b.takeFind)
 
-	// The workers apply the state limit, but they can miss their last batches.
+	// The workers can complete a level that exceeds the state limit.
 	tooMany := len(b.sizes) > depth && s.limits.HaltIfTooMany(b.distinct())
 	if tooMany && b.dir != nil {
 		if err := b.save(nil); err != nil { // A resumed search can use the new level.
@@ -152,7 +154,13 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 	}
 	if len(b.sizes) == depth || tooMany || s.settled() && longest <= depth {
 		b.collectCounts()
+		ended := len(b.sizes) > depth
 		b.dropAfter(depth)
+		if b.hasExcessLevel() {
+			if err := b.checkExcessLevel(ended); err != nil {
+				return false, err
+			}
+		}
 		return false, b.store.end()
 	}
 	b.seal()

@@ -85,6 +85,7 @@ type savedDecision struct {
 	Length  int
 	Find    savedFind
 	Premise bool
+	Waiver  string `json:",omitempty"`
 }
 
 type savedFind struct {
@@ -111,7 +112,7 @@ func (l *levelCounts) checkpoint() *checkpoint {
 	c := s.header()
 	c.Sizes, c.Total, c.Sealed, c.ByDepth, c.Elapsed = l.sizes, s.total.Clone(), l.sealed.Clone(), l.byDepth, time.Since(s.started)
 	for _, d := range s.decisions {
-		c.Claims = append(c.Claims, savedDecision{d.Length, savedOf(d.Find), d.Premise.Load()})
+		c.Claims = append(c.Claims, savedDecision{d.Length, savedOf(d.Find), d.Premise.Load(), d.Waiver()})
 	}
 	return &c
 }
@@ -142,6 +143,7 @@ func (l *levelCounts) restoreCounts(c *checkpoint) {
 	for i, d := range l.s.decisions {
 		d.Length, d.Find = c.Claims[i].Length, c.Claims[i].Find.restored()
 		d.Premise.Store(c.Claims[i].Premise)
+		d.Waive(c.Claims[i].Waiver)
 	}
 }
 
@@ -205,3 +207,13 @@ func (c checkpoint) HasEncoding() bool {
 
 func (c shardSearch) HasEncoding() bool { return c.Ranked.Encoding != nil }
 func (r shardReport) HasEncoding() bool { return r.Encoding != nil }
+
+// HasWaivers selects the version of the manifest; see runs.HasWaivers.
+func (c checkpoint) HasWaivers() bool { return anyWaived(c.Claims) }
+
+func (c shardSearch) HasWaivers() bool { return anyWaived(c.Claims) }
+func (r shardReport) HasWaivers() bool { return r.Waivers != nil }
+
+func anyWaived(list []savedDecision) bool {
+	return slices.ContainsFunc(list, func(d savedDecision) bool { return d.Waiver != "" })
+}

@@ -60,6 +60,9 @@ func (d *decision) result(record conclude.Record) PropertyResult[core.State] {
 	default:
 		r.Verdict, r.Witness = record.Verdict(conclude.Property{Kind: p.Kind, Untested: untested})
 	}
+	if !r.Verdict.HasTrace() {
+		r.Waived = d.Waiver()
+	}
 	return r
 }
 

@@ -149,7 +149,7 @@ func (r *fifoTasks) checkingPartial(p *plan) (*plan, error) {
 // combine adds up the reports of visits, and returns the finds that a single worker would have.
 func (r *fifoTasks) combine(p *plan, done []*report) (*pendingEnd, error) {
 	s, end := r.s, &pendingEnd{Level: p.Level}
-	best, err := r.addReports(done)
+	best, err := r.addReports(p, done)
 	if err != nil {
 		return nil, err
 	}
@@ -207,8 +207,11 @@ func (r *fifoTasks) merged(p *plan, done []*report) (*plan, error) {
 		r.setSizes(r.sizes[:p.Level-1])
 		return r.checkingPartial(next)
 	}
-	switch {
-	case !r.sealLevel():
+	switch sealed := r.sealLevel(); {
+	case !sealed && r.hasExcessLevel():
+		r.state.Pending = &pendingEnd{Level: p.Level - 1, Finds: make([]savedFind, len(r.s.decisions))}
+		return r.checkingPartial(next)
+	case !sealed:
 		return r.ending(next), nil
 	case !r.s.settled():
 		return r.foldAndExpand(next, leastFile)

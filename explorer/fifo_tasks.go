@@ -123,7 +123,7 @@ func (r *fifoTasks) visit(p *plan, i int) (*report, error) {
 	if t.positions, err = r.folder.Positions(r.state.Frontier, &p.Tasks[i]); err != nil {
 		return nil, err
 	}
-	if pending := r.state.Pending; pending != nil {
+	if pending := r.state.Pending; pending != nil && pending.First != nil {
 		n, _ := slices.BinarySearch(t.positions, pending.First.Next)
 		t.positions = t.positions[:n]
 	}

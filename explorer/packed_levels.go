@@ -26,10 +26,12 @@ type packedLevels struct {
 	memory  uint64        // the size of the set at which the search halts; 0 means no limit
 	levels  []store.Level // may include a level that the search has dropped
 
-	workers []*packedWorker
-	running sync.WaitGroup
-	meeting meeting
-	missing atomic.Bool // the system refused memory, so the next level lacks states
+	workers   []*packedWorker
+	active    []*packedWorker // in the current level
+	abandonAt uint64          // see statesToAbandonLevel
+	running   sync.WaitGroup
+	meeting   meeting
+	missing   atomic.Bool // the system refused memory, so the next level lacks states
 
 	rest store.Level // of a resumed level
 	done int         // the portions of rest that were expanded before the checkpoint
@@ -53,7 +55,7 @@ func (inMemory) Overfull() bool { return false }
 
 func newPackedLevels(b *breadthFirst) (_ *packedLevels, err error) {
 	s, kind := b.s, storeNamed(b.s.opt.Store)
-	p := &packedLevels{breadthFirst: b, packer: pack.ForMask(s.m.Mask()), spiller: inMemory{}}
+	p := &packedLevels{breadthFirst: b, packer: pack.ForMask(s.m.Mask()), spiller: inMemory{}, abandonAt: s.limits.MaxStates}
 	if kind.inParts && p.packer.Words() > 1 {
 		p.packer = pack.ForMaskInParts(s.m.Mask())
 	} else if kind.inParts { // A state of one word has no parts to share.
@@ -142,6 +144,7 @@ func (p *packedLevels) expand() error {
 			w.out.Begin(min(1024, max(16, frontier/uint64(64*len(p.workers)))))
 		}
 	}
+	p.active, p.abandonAt = active, p.statesToAbandonLevel()
 	err := p.visitPortions(func() error { return p.runWorkers(active) }, p.atPause)
 	if err != nil || limits.CheckOnly.Load() {
 		return err

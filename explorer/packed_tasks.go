@@ -151,9 +151,13 @@ func (r *packedTasks) openLevel(g *shards.Segment, task *shards.Task) (level sto
 
 func (r *packedTasks) visited(p *plan, done []*report) (*plan, error) {
 	next := &plan{Number: p.Number + 1, Level: p.Level, Segments: p.Segments}
-	best, err := r.addReports(done)
+	best, err := r.addReports(p, done)
 	if err != nil {
 		return nil, err
+	}
+	if r.isExcess(p) {
+		r.s.decide(p.Level-1, func(i int) expand.Find { return asSuccessor(best[i]) })
+		return r.ending(next), nil
 	}
 	r.measure(0, done, time.Second)
 	longest := r.s.decide(p.Level, func(i int) expand.Find { return best[i] })
@@ -198,7 +202,11 @@ func (r *packedTasks) prepareMerge(o *shards.MergeOptions) (added func() sum.Sum
 func (r *packedTasks) merged(p *plan, done []*report) (*plan, error) {
 	const leastFile = 1 << 16 // states
 	next := r.addMerged(p, done)
-	if !r.sealLevel() || r.s.settled() {
+	switch sealed := r.sealLevel(); {
+	case !sealed && r.hasExcessLevel():
+		next.Work = shards.Judge
+		return r.planVisits(next)
+	case !sealed || r.s.settled():
 		return r.ending(next), nil
 	}
 	return r.foldAndExpand(next, leastFile)

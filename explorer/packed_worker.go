@@ -68,7 +68,7 @@ func (w *packedWorker) visitPortions() {
 		w.visitStates()
 
 		w.checkWriter()
-		limits.HaltIfTooMany(w.s.progress.states.Load())
+		p.haltIfTooMany(w.s.progress.states.Load())
 		limits.HaltIfFull(p.set.Bytes(), p.memory)
 		if p.spiller.Pressed() || p.dir.due() {
 			limits.Pause.Store(true)
@@ -109,7 +109,7 @@ func (w *packedWorker) Add(b *store.Batch) {
 		w.makeRoom()
 	}
 	if w.s.limits.MaxStates > 0 { // Otherwise the shared counter would cost a cache miss.
-		w.s.limits.HaltIfTooMany(w.s.progress.states.Load() + w.out.Added() - w.shown)
+		w.levels.haltIfTooMany(w.s.progress.states.Load() + w.out.Added() - w.shown)
 	}
 }
 

@@ -89,6 +89,10 @@ type PropertyResult[S comparable] struct {
 	Path    *model.Path[S] // to a violation or a goal; nil if there is none
 	Breaks  *Breaks        // all of them, if Options.Continue asked for that
 
+	// Waived is a result of the property's Waived function in a checked state. If it is set, the
+	// verdict says nothing about such states. It is empty if the property has a trace.
+	Waived string
+
 	// Of a claim about runs that go on for ever: the fairness that was supposed,
 	// a run that breaks it, or what it holds by only because of bounds.
 	Fairness string

@@ -45,7 +45,7 @@ func (b *breadthFirst) saveSealed() error {
 	c.Total, c.Finds = c.Sealed, make([]savedFind, len(c.Claims))
 	for i, d := range b.s.decisions {
 		if d.Length > depth || d.Length == depth && d.Find.At == expand.AtState {
-			c.Claims[i] = savedDecision{Premise: c.Claims[i].Premise}
+			c.Claims[i] = savedDecision{Premise: c.Claims[i].Premise, Waiver: c.Claims[i].Waiver}
 		}
 	}
 	if err := b.dir.saveLevels(c); err != nil {

@@ -228,16 +228,19 @@ func (r *sharded) follow(p *plan, done []*report) (*plan, error) {
 }
 
 // addReports adds up the counts of expansions, and returns the best find for each property.
-func (r *sharded) addReports(done []*report) ([]expand.Find, error) {
+func (r *sharded) addReports(p *plan, done []*report) ([]expand.Find, error) {
 	s := r.s
 	best := make([]expand.Find, len(s.decisions))
 	for _, one := range done {
 		if !s.total.Alike(&one.Search.Tally) || len(one.Search.Finds) != len(best) || len(one.Search.Premises) != len(best) {
 			return nil, &runs.Damaged{Path: r.dir, What: "the actions or properties in a task report do not match the model"}
 		}
-		s.total.Add(&one.Search.Tally)
+		if !r.isExcess(p) {
+			s.total.Add(&one.Search.Tally)
+		}
 		for i, f := range one.Search.Finds {
 			best[i].Merge(new(f.restored()))
+			s.decisions[i].Waive(one.Search.Waivers[i])
 			if one.Search.Premises[i] {
 				s.decisions[i].Premise.Store(true)
 			}

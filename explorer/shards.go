@@ -149,6 +149,7 @@ type shardReport struct {
 	Tally    expand.Tally
 	Finds    []savedFind
 	Premises []bool
+	Waivers  map[int]string `json:",omitempty"` // by property
 	Sum      sum.Sum
 	Least    [][]uint64 // by path that passes the level
 

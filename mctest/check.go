@@ -16,7 +16,8 @@ import (
 	"mc/traces/tell"
 )
 
-// Check explores a model, and makes a subtest of each property.
+// Check explores a model, and makes a subtest of each property. The subtest logs what its verdict
+// leaves out, such as a waiver.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
 	check(t, core.Of(m), optionsOf(given))
@@ -133,6 +134,9 @@ func (c *checking) report(t *testing.T, name string, r *explorer.Result[core.Sta
 	if !given {
 		want, given = c.o.expect[name]
 	}
+	for _, m := range c.omissions(name, p) {
+		t.Logf("%s; %s", p.Verdict, m.Text)
+	}
 	switch passed := passes(r, judge.Property{Kind: p.Kind, Verdict: p.Verdict, Expect: judge.Expectation{Verdict: want}}); {
 	case passed && !given && p.Verdict == model.Vacuous:
 		t.Log("holds vacuously: " + cmp.Or(p.Witness, "its premise was never true"))
@@ -146,6 +150,15 @@ func (c *checking) report(t *testing.T, name string, r *explorer.Result[core.Sta
 	default:
 		c.wrong(t, r, p, given, want)
 	}
+}
+
+// omissions returns what the verdict on a property leaves out.
+func (c *checking) omissions(name string, p *explorer.PropertyResult[core.State]) judge.Omissions {
+	list := slices.Concat(judge.OfWaiver(name, p.Waived), judge.OfFairness(name, p.Witness), judge.OfConfiguration(c.m.Source))
+	if s := c.m.Source; s != nil {
+		list = append(list, judge.OfTranslations(s.Stale, s.TranslationWarnings)...)
+	}
+	return list
 }
 
 // reportUndecided reports a verdict that a limit left open. It is a failure except in a short test.

@@ -60,6 +60,10 @@ func TestChild(t *testing.T) {
 		m := stairs(true, 8)
 		m.Properties[0] = model.Invariant("within", "Nobody is far above.", func(*uint16) error { return nil })
 		mctest.Check(t, m)
+	case "waived":
+		m := stairs(false, 8)
+		m.Properties[0].Waived = func(s *uint16) string { return map[uint16]string{4: "on the landing"}[*s] }
+		mctest.Check(t, m)
 	case "tla":
 		checkCounter(t)
 	case "typo":
@@ -105,6 +109,11 @@ func in(t *testing.T, dir, how string, pass bool, args []string, words ...string
 	if t.Failed() {
 		t.Fatalf("%s", out)
 	}
+}
+
+func TestWaiverIsLogged(t *testing.T) {
+	in(t, t.TempDir(), "waived", true, nil, "holds; within is waived on the landing")
+	in(t, t.TempDir(), "sound", true, nil, "!waived")
 }
 
 // TestFailure: a failure is told, saved, taken again before anything is searched, and

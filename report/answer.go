@@ -43,7 +43,7 @@ func (o *Outcome) answer(wider bool) string {
 			parts = append(parts, text)
 		}
 	}
-	return cmp.Or(strings.Join(parts, ", "), "no property checked") + o.waivers()
+	return cmp.Or(strings.Join(parts, ", "), "no property checked")
 }
 
 // noun is the displayed name of the property's kind.

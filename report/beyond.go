@@ -34,7 +34,7 @@ func (o *Outcome) violatedWithin() bool {
 	return slices.ContainsFunc(o.Properties, func(p Property) bool { return p.Verdict == model.Violated && p.Wider == nil })
 }
 
-// caveats returns the clauses that follow the verdict in the headline.
+// caveats returns the clauses about other bounds and settings that follow the verdict.
 func (r *Report) caveats() (text string) {
 	o := r.Outcome
 	other := func(p Property) bool { return p.Verdict == model.Violated && !p.foundByMC() }
@@ -50,7 +50,7 @@ func (r *Report) caveats() (text string) {
 	if o.Verdict == model.Violated && r.WideningStopped {
 		text += "; the search with wider bounds stopped at a limit"
 	}
-	return text + o.Omissions().Suffix()
+	return text
 }
 
 // widerBounds qualifies the verdict of a property that only wider bounds violate.

@@ -47,10 +47,10 @@ func (o *Outcome) Limits(constants []string) (words []string) {
 	return words
 }
 
-// within is what the headline says of the bounds of a verdict.
+// within describes the search in the headline of a pass that has a line about its bounds.
 func (o *Outcome) within() string {
 	if words := o.Binding(); o.Verdict == model.Holds && len(o.Properties)*len(words) > 0 {
-		return " within the bounds below"
+		return " in an exhaustive search"
 	}
 	return ""
 }

@@ -20,7 +20,7 @@ func TestBounds(t *testing.T) {
 		Budgets: []explorer.BudgetUse{use("kills", 1, 12, 3, "epochs"), use("epochs", 2, 0, 3, "kills"), use("reads", 1, 0, 0),
 			use("crashes", 0, 0, 0)}}
 	for what, is := range map[string]struct{ got, want string }{
-		"headline": {o.within(), " within the bounds below"},
+		"headline": {o.within(), " in an exhaustive search"},
 		"binding":  {strings.Join(o.Binding(), " and "), "kills <= 1 and epochs <= 2"},
 		"bounds":   {o.bounds(), "the limit kills <= 1 blocked a step in 12 of the explored states; the limit epochs <= 2 has no effect unless you also raise kills; limits that did not restrict the search: reads"},
 		"left out": {o.leftOut(), "no crashes"},

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/judge"
 	"mc/model"
 	"mc/term"
 )
@@ -32,10 +33,8 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	if taken := r.Subject.taken(); taken != "" {
 		size = taken + "; " + size
 	}
-	text := r.verdicts() + r.controlsInLine() + r.caveats()
-	if o.skippedFairness() {
-		text += "; unneeded fairness conditions were skipped"
-	}
+	// The verdicts name their own waivers, and the controls have their own summary.
+	text := r.verdicts() + r.controlsInLine() + r.caveats() + o.Omissions().Except(judge.Waiver).Except(judge.SkippedControl).Suffix()
 	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (%s)\n", mark, width, r.Subject.Name, text, size)
 	return err
 }
@@ -108,6 +107,7 @@ type Totals struct {
 	Specs, Failed int
 	Unchecked     int // claims about progress that none of them checked
 	Saved, Broken int // traces of earlier failures that were taken again, and those that still do harm
+	Omitting      int // specs whose results have an omission
 	Cached        int // taken from an earlier run
 	Took          time.Duration
 	Part          string // of the suite that these are: "shard 2/4"; empty for all
@@ -125,6 +125,9 @@ func (t Totals) Summary(w io.Writer, style Style, advice Advice) error {
 	}
 	if t.Unchecked > 0 {
 		text += fmt.Sprintf("; %d liveness properties not checked", t.Unchecked)
+	}
+	if t.Omitting > 0 {
+		text += fmt.Sprintf("; %d with omissions", t.Omitting)
 	}
 	if t.Broken > 0 {
 		text += style.paint(term.BoldRed, fmt.Sprintf("; %d of %s still failing", t.Broken, plural(t.Saved, "saved trace")))

@@ -3,9 +3,9 @@ package report
 // This file lists what a result leaves out.
 
 import (
-	"fmt"
-	"path/filepath"
+	"slices"
 
+	"mc/internal/core"
 	"mc/internal/judge"
 )
 
@@ -13,6 +13,10 @@ import (
 func (o *Outcome) Omissions() (list judge.Omissions) {
 	if m := o.Module; m != nil {
 		list = translationOmissions(m.Stale, m.TranslationWarnings)
+	}
+	for _, p := range o.Properties {
+		list = append(list, judge.OfWaiver(p.Name, p.Waived)...)
+		list = append(list, judge.OfFairness(p.Name, p.Witness)...)
 	}
 	return append(list, o.Omitted...)
 }
@@ -23,16 +27,37 @@ func (s *Simulation) Omissions() judge.Omissions {
 	if s.Stale {
 		stale = []string{""}
 	}
-	return append(translationOmissions(stale, s.TranslationWarnings), s.Omitted...)
+	var list judge.Omissions
+	for _, p := range s.Properties {
+		if p.Undecided() {
+			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Property: p.Name, Text: "liveness was not checked"})
+		}
+	}
+	return slices.Concat(list, translationOmissions(stale, s.TranslationWarnings), s.Omitted)
 }
 
-func translationOmissions(stale []string, warnings []TranslationWarning) (list judge.Omissions) {
+func translationOmissions(stale []string, warnings []TranslationWarning) judge.Omissions {
+	var places []core.SourceWarning
 	for _, w := range warnings {
-		list = append(list, judge.Omission{Kind: judge.AlteredTranslation, File: w.File, Line: w.Line, Detail: w.Message,
-			Text: fmt.Sprintf("warning: the PlusCal translation changes the algorithm's meaning at %s:%d", filepath.Base(w.File), w.Line)})
+		places = append(places, core.SourceWarning(w))
 	}
-	for _, file := range stale {
-		list = append(list, judge.Omission{Kind: judge.StaleTranslation, File: file, Text: "the PlusCal translation is stale"})
+	return judge.OfTranslations(stale, places)
+}
+
+// remedies returns the details of the omissions that no other line of the text explains.
+func (o *Outcome) remedies() (lines []string) {
+	for _, m := range o.Omissions() {
+		if (m.Kind == judge.SkippedFairness || m.Kind == judge.DisabledAction) && !slices.Contains(lines, m.Detail) {
+			lines = append(lines, m.Detail)
+		}
 	}
-	return list
+	return lines
+}
+
+// waiver qualifies the verdict of a property that did not apply in some state.
+func (p *Property) waiver() string {
+	if p.Waived == "" {
+		return ""
+	}
+	return " but is waived " + p.Waived
 }

@@ -80,7 +80,7 @@ type Property struct {
 	Fairness string   // that a claim about runs that go on for ever was decided under
 	Waits    []string // budgets that the runs wait for which would break such a claim, as "fences <= 2"
 
-	// Waived says why a property that holds stopped applying during a script.
+	// Waived says why a property without a trace did not apply in some checked state.
 	Waived string
 
 	// Lacks are conditions on the constants without which it is about nothing,

@@ -184,9 +184,6 @@ func (r *Report) Warnings() (lines []string) {
 		}
 	}
 	for _, p := range r.Outcome.Properties {
-		if p.Waived != "" {
-			lines = append(lines, fmt.Sprintf("%s is waived %s, so it says nothing about the rest of the script", p.Name, p.Waived))
-		}
 		if p.Short != traces.Complete {
 			lines = append(lines, fmt.Sprintf("the trace of %s may not be minimal: %v", p.Name, p.Short))
 		}
@@ -205,15 +202,7 @@ func (r *Report) Warnings() (lines []string) {
 	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
 		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(m.Skipped, ", "))
 	}
-	if r.Outcome.skippedFairness() {
-		lines = append(lines, core.SkippedFairness)
-	}
-	return append(lines, r.Notes...)
-}
-
-// skippedFairness reports whether a liveness check may have missed an evaluation error.
-func (o *Outcome) skippedFairness() bool {
-	return slices.ContainsFunc(o.Properties, func(p Property) bool { return strings.HasSuffix(p.Witness, core.SkippedFairness) })
+	return slices.Concat(lines, r.Outcome.remedies(), r.Notes)
 }
 
 // premised ends the sentence about a premise with what it lacks.

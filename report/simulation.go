@@ -153,9 +153,6 @@ func (t *walks) head() {
 	if t.Broken() {
 		word = t.style.paint(term.BoldRed, string(model.Violated))
 	}
-	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Undecided() }) {
-		word += "; liveness was not checked"
-	}
 	word += t.Omissions().Suffix()
 	t.printf("%s: %s\n", t.style.paint(term.Bold, t.Subject.Name), word)
 	if taken := t.Subject.taken(); taken != "" {
@@ -182,6 +179,11 @@ func (t *walks) properties() {
 	for i := range t.Properties {
 		p := &t.Properties[i]
 		said := p.Word()
+		for _, m := range t.Omitted {
+			if m.Property == p.Name {
+				said += "; " + m.Text
+			}
+		}
 		if p.Trace != nil { // A postcondition has none.
 			if p.Kind.Temporal() {
 				said += fmt.Sprintf(" in random walk %d", p.Walk)

@@ -8,6 +8,8 @@ import (
 	"text/tabwriter"
 
 	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
@@ -126,7 +128,7 @@ func (t *writer) head() {
 		name += " " + t.Subject.Changed
 	}
 	t.printf("%s: %s", t.style.paint(term.Bold, name), t.summary())
-	t.printf("%s", t.caveats())
+	t.printf("%s%s", t.caveats(), t.Outcome.Omissions().Suffix())
 	if t.Exit != nil {
 		t.printf(" (exit %d)", *t.Exit)
 	}
@@ -192,13 +194,13 @@ func (t *writer) properties() {
 func (r *Report) Said(i int) string {
 	p := r.Outcome.Properties[i]
 	said := p.result(r.Outcome.Model, r.Findings[i].Note)
-	if p.Witness != "" {
-		said += ": " + p.Witness
+	if witness, _ := core.CutSkippedFairness(p.Witness); witness != "" {
+		said += ": " + witness
 	}
 	if p.foundByMC() {
 		said += "; cause: a bug " + wording.FoundByMC
 	}
-	return said + p.asked() + r.beyondOf(p.Name) + r.Outcome.Omissions().Of(p.Name).Suffix()
+	return said + p.asked() + r.beyondOf(p.Name) + r.Outcome.Omissions().Of(p.Name).Except(judge.Waiver).Suffix()
 }
 
 func (t *writer) counts() {

@@ -47,7 +47,7 @@ func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result
 // whyInconclusive says why the walks tested too little to count as a pass, or returns "".
 func whyInconclusive(r *Result[core.State]) string {
 	open := r.Properties == nil || slices.ContainsFunc(r.Properties, func(p Property[core.State]) bool { return !p.Found })
-	record := conclude.Record{Sampled: true, Steps: r.Steps, Unchecked: r.Checked == 0}
+	record := conclude.Record{Sampled: true, Steps: r.Steps, Unchecked: r.Checked == 0, Restriction: r.Inconclusive}
 	verdict, why := record.Verdict(conclude.Property{Kind: model.Always})
 	if verdict != model.Inconclusive || !open || slices.ContainsFunc(r.Properties, isViolation) {
 		return ""

@@ -37,6 +37,8 @@ type Result[S comparable] struct {
 	Encoding []string
 	// Inconclusive says why the walks tested too little to count as a pass. It is usually empty.
 	Inconclusive string
+	// Unfinished names the formulas whose evaluation had run for a long time when the simulation ended.
+	Unfinished []string
 }
 
 // Property is a property and the walk that decides it, if one does. Of the temporal
@@ -55,6 +57,8 @@ type Property[S comparable] struct {
 	Loop int
 	// Postcondition marks a formula that describes all walks. Its violation has neither Path nor Short.
 	Postcondition bool
+	// Waived is as in [mc/explorer.PropertyResult].
+	Waived string
 }
 
 // Rule tells how often a rule was taken.
@@ -80,6 +84,7 @@ type simulation struct {
 	sampled   uint64 // the number of steps at the last call of the recoder
 	next      uint64 // the first walk that is not taken yet
 	control   limit.Control
+	clock     coarseClock
 
 	// These fields are set only for a model with effects.
 	live   *core.System
@@ -96,9 +101,9 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 	var properties []Property[S]
 	for _, p := range r.Properties {
 		properties = append(properties, Property[S]{p.Name, p.Kind, p.Found, p.Walk, p.Step, p.Witness,
-			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop, p.Postcondition})
+			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop, p.Postcondition, p.Waived})
 	}
-	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding, r.Inconclusive}, nil
+	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding, r.Inconclusive, r.Unfinished}, nil
 }
 
 // WalkSystem is Walk for an untyped model, such as a TLA+ specification. After the walks, it
@@ -120,6 +125,7 @@ func runWalks(ctx context.Context, m *core.System, o Options) (*Result[core.Stat
 	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
 	s.control.Timeout = o.Timeout
 	defer s.control.Watch(ctx, limit.Watching{Spent: m.LoadTime})()
+	defer s.clock.start()()
 	if m.LimitValues != nil {
 		defer m.LimitValues(0)
 	}
@@ -203,6 +209,7 @@ func (s *simulation) startWalkers(m *core.System, starts *starts) {
 			worker.SetInterrupt(s.over)
 		}
 		w := newWalker(worker, &s.o, starts, s.decisions)
+		w.clock = &s.clock
 		w.over, w.sampling, s.walkers = &s.control.Aborted, s.m.NewRecoder != nil, append(s.walkers, w)
 		if w.status = s.status; w.status != nil {
 			w.status.Predecessors, w.live, w.decode = w.predecessors, s.live, s.newDecoder()
@@ -276,6 +283,7 @@ func (s *simulation) round() error {
 			for n := number.Add(1) - 1; n < to && !s.over() && !exited(s.status); n = number.Add(1) - 1 {
 				if w.run(n); w.err != nil {
 					if s.interrupted(w.err) {
+						s.noteUnfinished(w)
 						w.err = nil
 					}
 					return
@@ -394,6 +402,7 @@ func (s *simulation) result() (*Result[core.State], error) {
 		}
 		r.Properties = append(r.Properties, p)
 	}
+	s.addUnfinished(r)
 	r.Elapsed = time.Since(s.began)
 	return r, nil
 }
@@ -403,6 +412,7 @@ func (s *simulation) property(i int, f find) (Property[core.State], error) {
 	p := Property[core.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Path: f.path,
 		Premise: c.Premise == nil || s.decisions[i].Premise.Load()}
 	if !f.met {
+		p.Waived = s.decisions[i].Waiver()
 		return p, nil
 	}
 	if p.Path == nil {

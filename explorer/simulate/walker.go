@@ -8,6 +8,7 @@ import (
 	"math/bits"
 	"math/rand/v2"
 	"sync/atomic"
+	"time"
 
 	"mc/explorer/internal/expand"
 	"mc/internal/core"
@@ -74,6 +75,10 @@ type walker struct {
 	live   *core.System
 	decode func(from, to core.Ptr) // nil if m has that encoding
 
+	clock      *coarseClock // set together with over
+	stepBegan  time.Duration
+	inLiveness bool // the walk has ended, and its temporal formulas are being checked
+
 	over   *atomic.Bool // ends a walk early; nil if the walk is to be written down
 	tally  tally
 	finds  []find
@@ -91,6 +96,9 @@ type draw struct {
 // tally counts what a walker has done.
 type tally struct {
 	walks, steps uint64
+	finished     uint64   // walks that the end of the simulation did not cut short
+	unfinished   string   // see Result.Unfinished
+	stuck        bool     // that evaluation took most of the time
 	checked      uint64   // see Result.Checked
 	ended        uint64   // walks at a state without a step within the constraint
 	fired        []uint64 // by rule
@@ -167,6 +175,7 @@ func (w *walker) stopOn(err error) {
 func (w *walker) take(number uint64) {
 	w.source.Seed(w.o.Seed, number)
 	w.walk, w.at, w.alternative, w.stay.continues = number, 0, nil, false
+	w.inLiveness = false
 	w.deal()
 	start := w.starts.choose(w.below)
 	w.m.Copy(w.state, start.Ptr())
@@ -177,8 +186,11 @@ func (w *walker) take(number uint64) {
 	w.tally.walks++
 	w.focus(0, 0)
 	for w.at < w.o.Depth && (w.record == nil || w.at < w.until) && !exited(w.status) {
-		if w.over != nil && w.over.Load() {
-			return
+		if w.over != nil {
+			if w.over.Load() {
+				return
+			}
+			w.stepBegan = w.clock.now()
 		}
 		if !w.step() {
 			w.tally.ended++
@@ -188,7 +200,9 @@ func (w *walker) take(number uint64) {
 			w.tally.checked++
 		}
 	}
+	w.inLiveness = true
 	w.checkLiveness()
+	w.tally.finished++
 	if w.o.visit != nil && w.record == nil {
 		w.stopOn(w.o.visit(w.m, number, &w.behavior))
 	}

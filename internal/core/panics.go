@@ -119,6 +119,14 @@ func (g *Stepper) Premise(p *Property, s Ptr) bool {
 	return holds
 }
 
+// Waived calls p.Waived, with panics attributed to p.
+func (g *Stepper) Waived(p *Property, s Ptr) string {
+	g.Evaluating(p, s)
+	reason := p.Waived(s)
+	g.Evaluated()
+	return reason
+}
+
 // location describes the activity as the prefix of an error message.
 func (g *Stepper) location() string {
 	name, state := "", g.successor

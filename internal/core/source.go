@@ -25,6 +25,13 @@ type Source struct {
 	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
 	TranslationWarnings []SourceWarning
 
+	// Unconfigured reports that the module has no configuration, and that no property was named instead.
+	Unconfigured bool
+	// EnabledUses lists the properties whose verdicts depend on ENABLED or on a fairness condition.
+	EnabledUses func() []EnabledUse
+	// HiddenInputs reports that a check can read files that Inputs does not list after loading.
+	HiddenInputs bool
+
 	// Inputs returns the data files that the model has read so far, and a digest of each
 	// environment variable that it has read.
 	Inputs func() ([]SourceFile, map[string]string)
@@ -119,6 +126,14 @@ type TestSource struct {
 type Call struct {
 	Name  string
 	Outer model.Action // the action that a trace has for the same step
+}
+
+// EnabledUse is an ENABLED or a fairness condition on which a property depends.
+type EnabledUse struct {
+	Property string // empty if every property depends on it
+	File     string
+	Line     int
+	Fairness bool
 }
 
 // Summary describes a finished search.

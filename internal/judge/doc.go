@@ -7,5 +7,7 @@
 //   - [Violation] gives the exit code of an unexpected violation.
 //   - [Trace] selects the trace to show.
 //
+// [Omissions] lists what a result leaves out.
+//
 // Where released callers differ, a field of [Options] or a [Preference] names the difference.
 package judge

@@ -37,7 +37,7 @@ func TestSimulation(t *testing.T) {
 		{Walks{Properties: []Sampled{{Kind: model.Deadlock, Found: true}, {Kind: model.Always, Found: true}}, Interrupted: true}, Safety},
 		{Walks{Interrupted: true, Inconclusive: true}, Interrupted},
 		{Walks{Inconclusive: true}, Inconclusive},
-		{Walks{Omissions: Omissions{StaleTranslation: true}}, Inconclusive},
+		{Walks{Omissions: Omissions{{Kind: StaleTranslation}}}, Inconclusive},
 	} {
 		if got := Simulation(c.walks, Options{Strict: true}); got != c.want {
 			t.Errorf("%+v: got %d", c, got)

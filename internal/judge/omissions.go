@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -23,6 +24,8 @@ type Omission struct {
 	// File and Line locate the cause in a TLA+ module, if it has a place there.
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
+
+	reason string // of a waiver
 }
 
 // OmissionKind classifies an omission. JSON results and SARIF rules contain the values, so they must not change.
@@ -53,13 +56,38 @@ func (list Omissions) Of(property string) Omissions {
 	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool { return m.Property != "" && m.Property != property })
 }
 
+// Except returns the omissions of the other kinds.
+func (list Omissions) Except(kind OmissionKind) Omissions {
+	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool { return m.Kind == kind })
+}
+
 // Suffix returns the text that follows a verdict. Each clause starts with a semicolon.
+// Similar omissions share one clause.
 func (list Omissions) Suffix() string {
 	var text strings.Builder
-	for _, m := range list {
-		text.WriteString("; " + m.Text)
+	for rest := slices.Clone(list); len(rest) > 0; {
+		first, before := rest[0], len(rest)
+		rest = slices.DeleteFunc(rest, first.resembles)
+		text.WriteString("; " + first.clause(before-len(rest)))
 	}
 	return text.String()
+}
+
+func (m Omission) resembles(other Omission) bool {
+	return m.Kind == other.Kind && (m.Text == other.Text || m.Kind == AlteredTranslation || m.reason != "" && m.reason == other.reason)
+}
+
+// clause describes n omissions that resemble m.
+func (m Omission) clause(n int) string {
+	switch {
+	case n > 1 && m.reason != "":
+		return fmt.Sprintf("%d properties are waived %s", n, m.reason)
+	case n == 2 && m.Kind == AlteredTranslation:
+		return m.Text + " and 1 other place"
+	case n > 2 && m.Kind == AlteredTranslation:
+		return fmt.Sprintf("%s and %d other places", m.Text, n-1)
+	}
+	return m.Text
 }
 
 // Code returns the exit code of a result that has these omissions and passes otherwise.
@@ -67,7 +95,7 @@ func (list Omissions) Code(o Options) Code { return codeIf(o.Strict && len(list)
 
 // Qualify returns the finding on a property after the omissions are taken into account.
 func (list Omissions) Qualify(f Finding, property string, o Options) Finding {
-	own := list.Of(property)
+	own := list.Of(property).Except(SkippedControl) // A control has its own result.
 	has := func(kind OmissionKind) bool {
 		return slices.ContainsFunc(own, func(m Omission) bool { return m.Kind == kind })
 	}

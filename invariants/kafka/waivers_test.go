@@ -18,7 +18,7 @@ func TestWaiversMatchDescriptions(t *testing.T) {
 		{LossyCrashes: 1}: "power failure", {DiskReplacements: 1}: "power failure",
 		{UncleanElections: 1}: "unclean election", {AdminElections: 1}: "unclean election", {Kills: 1}: "process crash",
 	} {
-		documented := regexp.MustCompile(`(does not apply after|stops checking this property once) [^.]*` + strings.Replace(event, "power failure", "(power failure|loses power)", 1))
+		documented := regexp.MustCompile(`(does not apply after|does not require this after|stops checking this property once) [^.]*` + strings.Replace(event, "power failure", "(power failure|loses power)", 1))
 		for _, p := range m.Properties {
 			if waived := p.Waived != nil && p.Waived(&State{Used: used}) != ""; waived != documented.MatchString(p.Doc) {
 				t.Errorf("%s: waived after %s is %v, but the description is: %s", p.Name, event, waived, p.Doc)

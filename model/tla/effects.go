@@ -238,6 +238,11 @@ func (w *worker) addInputs(out *core.Source) {
 	}
 	afterSearch, _ := effectsOf(append(codeOf(s.postconditions), s.alias)...)
 	out.Repeatable = s.effects == nil && afterSearch == 0 && s.runtime.Repeatable()
+	used, _ := s.program.Uses()
+	if out.HiddenInputs = used&effect.Run != 0; used&effect.Read != 0 {
+		inSearch, _ := effectsOf(slices.Concat(s.searchFormulas(), codeOf(s.possible), codeOf(s.periodic))...)
+		out.HiddenInputs = out.HiddenInputs || (inSearch|afterSearch)&effect.Read != 0
+	}
 	if s.postconditions != nil || s.possible != nil {
 		out.Conclude = s.conclude
 	}

@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/schedule"
@@ -133,4 +134,9 @@ func describeEffects(m *core.System, cut explorer.Cut, out *report.Module) {
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		out.Inputs = append(out.Inputs, "$"+name)
 	}
+}
+
+// moduleOmissions returns what every check of a module with the job's settings leaves out.
+func moduleOmissions(m *core.System, job Job) judge.Omissions {
+	return append(judge.OfConfiguration(m.Source), judge.OfDisabledActions(m.Source, job.Without, job.Options.Check)...)
 }

@@ -131,9 +131,7 @@ func (p *played) judge(property *core.Property) (v report.Property, err error) {
 		v.Verdict = model.Vacuous
 	}
 	if n < 0 {
-		if last := p.path.Last(); property.Waived != nil {
-			v.Waived = property.Waived(last.Ptr())
-		}
+		v.Waived = p.waiver(property)
 		return v, nil
 	}
 	prefix := p.prefix(n)
@@ -162,6 +160,15 @@ func (p *played) first(property *core.Property) int {
 func (p *played) meetsPremise(property *core.Property) bool {
 	return property.Premise == nil || property.Premise(p.path.Start.Ptr()) ||
 		slices.ContainsFunc(p.path.Steps, func(t core.Transition) bool { return property.Premise(t.After.Ptr()) })
+}
+
+// waiver returns why the property does not apply in the last state of the run that waives it, or "".
+func (p *played) waiver(property *core.Property) (reason string) {
+	for n := len(p.path.Steps); n >= 0 && reason == "" && property.Waived != nil; n-- {
+		prefix := p.prefix(n)
+		reason = property.Waived(prefix.Last().Ptr())
+	}
+	return reason
 }
 
 // prefix is the run up to its n-th action.

@@ -5,6 +5,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/model"
 	"mc/report"
 	"mc/traces"
@@ -33,12 +34,17 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	out.Stale = m.Source != nil && len(m.Source.Stale) > 0
 	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
+	out.Omitted = moduleOmissions(m, job)
+	for _, formula := range r.Unfinished {
+		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.UnfinishedEvaluation, Text: "the evaluation of " + formula + " did not finish"})
+	}
 	for i := range r.Properties {
 		p, err := walked(m, &r.Properties[i], job, notable(settings))
 		if err != nil {
 			return nil, err
 		}
 		out.Properties = append(out.Properties, *p)
+		out.Omitted = append(out.Omitted, judge.OfWaiver(p.Name, r.Properties[i].Waived)...)
 	}
 	return out, nil
 }

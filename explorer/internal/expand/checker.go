@@ -131,6 +131,9 @@ func (c *Checker) CheckExcluded(state core.Ptr) {
 }
 
 func (c *Checker) checkState(at Where, state core.Ptr) {
+	for _, i := range c.roster.waivers {
+		c.roster.decisions[i].Waive(c.stepper.Waived(c.properties[i], state))
+	}
 	checks := c.checks
 	for k := range checks {
 		check := &checks[k]

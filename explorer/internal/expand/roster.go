@@ -15,6 +15,25 @@ type Decision struct {
 	Length   int         // states in the trace that decides it; 0 = open
 	Find     Find        // what decided it
 	Premise  atomic.Bool // was true somewhere
+	waiver   atomic.Pointer[string]
+}
+
+// Waiver returns why the property did not apply in some checked state, or "".
+func (d *Decision) Waiver() string {
+	if reason := d.waiver.Load(); reason != nil {
+		return *reason
+	}
+	return ""
+}
+
+// Waive records a result of Property.Waived. It keeps the least reason, which does not
+// depend on the order of the checks.
+func (d *Decision) Waive(reason string) {
+	for reason != "" {
+		if known := d.waiver.Load(); known != nil && *known <= reason || d.waiver.CompareAndSwap(known, new(reason)) {
+			return
+		}
+	}
 }
 
 // Roster is the open properties by what has to be looked at, as indices; with
@@ -23,6 +42,7 @@ type Roster struct {
 	Open       int // so many
 	counts     Counts
 	premises   []int // whose premise is evaluated
+	waivers    []int // that can be waived
 	states     []int // judged in every state
 	steps      []int // judged on every step
 	successors []int // judged in states without a successor
@@ -40,6 +60,9 @@ func Open(decisions []*Decision, c Counts) *Roster {
 		}
 		if r.open(i) {
 			r.Open++
+		}
+		if p.Waived != nil && r.open(i) {
+			r.waivers = append(r.waivers, i)
 		}
 		if c.Breaks || r.open(i) {
 			r.add(i, p)

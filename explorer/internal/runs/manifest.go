@@ -16,7 +16,7 @@ import (
 const manifestSchema = manifestFamily + "4"
 
 // flatSchema names the form of a manifest that describes an encoding of states, which
-// manifestSchema has no fields for. Every other manifest keeps manifestSchema.
+// manifestSchema has no fields for.
 const flatSchema = manifestFamily + "5"
 
 // HasEncoding reports whether the contents of a manifest, or a part of them, need flatSchema.
@@ -25,8 +25,20 @@ func HasEncoding(contents any) bool {
 	return ok && c.HasEncoding()
 }
 
+// waiverSchema names the form of a manifest that records a waived property.
+const waiverSchema = manifestFamily + "6"
+
+// HasWaivers reports whether the contents of a manifest, or a part of them, need waiverSchema.
+func HasWaivers(contents any) bool {
+	c, ok := contents.(interface{ HasWaivers() bool })
+	return ok && c.HasWaivers()
+}
+
 // schemaOf returns the form of a manifest with the given contents.
 func schemaOf(contents any) string {
+	if HasWaivers(contents) {
+		return waiverSchema
+	}
 	if HasEncoding(contents) {
 		return flatSchema
 	}
@@ -164,7 +176,7 @@ func openBody(path string, text []byte, older ...string) (body []byte, err error
 	if !bytes.Equal(text, sealBody(m.Schema, m.Run)) {
 		return nil, &Damaged{path, 0, "the checksum of the manifest does not match"}
 	}
-	if m.Schema != manifestSchema && m.Schema != flatSchema && !slices.Contains(older, m.Schema) {
+	if m.Schema != manifestSchema && m.Schema != flatSchema && m.Schema != waiverSchema && !slices.Contains(older, m.Schema) {
 		return nil, &Foreign{path, fmt.Sprintf("it has format %q, but this program reads %q", m.Schema, manifestSchema)}
 	}
 	// Every object that mc writes has indented fields. Denser text would take far

@@ -37,6 +37,9 @@ type Plan[T any] struct {
 // HasEncoding selects the version of the plan's file; see runs.HasEncoding.
 func (p *Plan[T]) HasEncoding() bool { return p != nil && runs.HasEncoding(p.Search) }
 
+// HasWaivers also selects that version; see runs.HasWaivers.
+func (p *Plan[T]) HasWaivers() bool { return p != nil && runs.HasWaivers(p.Search) }
+
 // Task is a part of the work.
 type Task struct {
 	Pieces []Piece  `json:",omitempty"` // of the level
@@ -175,6 +178,9 @@ type Report[T any] struct {
 
 // HasEncoding selects the version of the report's file; see runs.HasEncoding.
 func (r *Report[T]) HasEncoding() bool { return r != nil && runs.HasEncoding(r.Search) }
+
+// HasWaivers also selects that version; see runs.HasWaivers.
+func (r *Report[T]) HasWaivers() bool { return r != nil && runs.HasWaivers(r.Search) }
 
 // Done tells whether a task has a report.
 func (f Folder) Done(a Attempt) (bool, error) { return f.there(reportName(a.Plan, a.Task)) }

@@ -126,6 +126,9 @@ func (s *Summary) addSpec(result Result) {
 	}
 	if r := result.Report; r != nil {
 		s.Totals.Unchecked += len(result.Request.Spec.Liveness)
+		if len(r.Outcome.Omissions()) > 0 {
+			s.Totals.Omitting++
+		}
 		if r.Cached {
 			s.Totals.Cached++
 		}

@@ -50,6 +50,10 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 		}
 		r.Controls = append(r.Controls, result)
 	}
+	// Flags that vary a built-in spec make a new check, for which the user has written no control.
+	if n := len(q.Spec.Controls); n > 0 && skip != "" && r.Met && q.Origin != load.FromBuiltin {
+		r.Outcome.Omitted = append(r.Outcome.Omitted, skippedControls(n, skip))
+	}
 	r.Met = r.Met && code == verdict.OK
 	return code
 }

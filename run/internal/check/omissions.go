@@ -1,10 +1,14 @@
 package check
 
-// This file judges the omissions that become known after the search.
+// This file collects and judges the omissions that become known after the search.
 
 import (
+	"context"
+	"fmt"
+
 	"mc/internal/judge"
 	"mc/report"
+	"mc/run/registry"
 	"mc/run/verdict"
 )
 
@@ -20,4 +24,33 @@ func judgeOmissions(q Request, r *report.Report) verdict.Code {
 	code := verdict.Code(list.Code(options))
 	r.Met = r.Met && code == verdict.OK
 	return code
+}
+
+func skippedControls(n int, reason string) judge.Omission {
+	text := "1 control not checked"
+	if n > 1 {
+		text = fmt.Sprintf("%d controls not checked", n)
+	}
+	return judge.Omission{Kind: judge.SkippedControl, Text: text, Detail: text + ", because " + reason}
+}
+
+// waiverCollector copies the waivers that searches with wider bounds reach to the first outcome.
+type waiverCollector struct {
+	registry.Entry
+	first *report.Outcome
+}
+
+func (w waiverCollector) Check(ctx context.Context, job registry.Job) (*report.Outcome, error) {
+	out, err := w.Entry.Check(ctx, job)
+	if err != nil {
+		return nil, err
+	}
+	for _, wider := range out.Properties {
+		for i, p := range w.first.Properties {
+			if p.Name == wider.Name && p.Trace == nil && p.Waived == "" {
+				w.first.Properties[i].Waived = wider.Waived
+			}
+		}
+	}
+	return out, nil
 }

@@ -110,7 +110,7 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 
 // widenPlan gives a widening the time that the first search left, and no saved run.
 func (q Request) widenPlan(first *report.Outcome) widen.Plan {
-	plan := widen.Plan{Entry: q.Entry, Job: q.Job, Fixed: map[string]bool{}}
+	plan := widen.Plan{Entry: waiverCollector{q.Entry, first}, Job: q.Job, Fixed: map[string]bool{}}
 	o := &plan.Job.Options
 	o.Progress, o.Dir, o.Continue, o.Coverage = nil, "", false, false
 	o.Resume, o.Checkpoint, o.Result = false, 0, ""

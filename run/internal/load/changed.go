@@ -2,8 +2,10 @@ package load
 
 import (
 	"context"
+	"slices"
 
 	"mc/run/internal/filetree"
+	"mc/run/registry"
 	"mc/run/suite"
 )
 
@@ -24,7 +26,17 @@ func (l *Loader) ChangedSince(ctx context.Context, revision string, targets []Ta
 		return targets, false, nil
 	}
 	for i, t := range targets {
-		for _, file := range append([]string{files[i]}, t.Spec.Sources...) {
+		if m := registry.Module(t.Entry); m != nil && m.System().Source.HiddenInputs {
+			l.Notifyf("counting %s as changed, because only its search shows which files it reads", t.Spec.Name)
+			changed = append(changed, t)
+			continue
+		}
+		inputs := append([]string{files[i]}, t.Spec.Sources...)
+		for _, control := range t.Controls {
+			inputs = append(inputs, control.Spec.Sources...)
+		}
+		slices.Sort(inputs)
+		for _, file := range slices.Compact(inputs) {
 			differs, err := changes.Changed(ctx, file)
 			if err != nil {
 				return nil, false, err

@@ -40,6 +40,7 @@ type Spec struct {
 	Symmetry, View, Alias, Periodic *Formula  // nil if absent
 	CheckDeadlock                   bool
 	Skipped                         []string // invariants and properties of the configuration that were deselected
+	Unconfigured                    bool     // there is no configuration, and the options name no property
 
 	// Sources has the root module, the other modules in the order of reading,
 	// and then the configuration. It omits built-in modules.

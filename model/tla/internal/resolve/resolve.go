@@ -85,6 +85,7 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	l.warnAboutBooleans(cfg)
 	spec, scope = buildModel(root, cfg, l)
 	spec.Sources, spec.Warnings = slices.Clip(l.sources), slices.Clip(l.warnings)
+	spec.Unconfigured = l.configMissing && l.Check == nil && l.Predicates == nil
 	scope.model.loaded, l.Cancelled = true, nil
 	return spec, scope, nil
 }

@@ -1,0 +1,68 @@
+package judge
+
+// This file words the omissions that mc's commands and package mctest share.
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+)
+
+// OfWaiver returns the omission for a result of [mc/model.Property.Waived], which may be empty.
+func OfWaiver(property, reason string) Omissions {
+	if reason == "" {
+		return nil
+	}
+	return Omissions{{Kind: Waiver, Property: property, Text: property + " is waived " + reason, reason: reason}}
+}
+
+// OfFairness returns the omission of a liveness check that skipped fairness conditions.
+func OfFairness(property, witness string) Omissions {
+	if _, skipped := core.CutSkippedFairness(witness); !skipped {
+		return nil
+	}
+	return Omissions{{Kind: SkippedFairness, Property: property, Text: "unneeded fairness conditions were skipped", Detail: core.SkippedFairness}}
+}
+
+// OfTranslations returns the omissions for PlusCal translations that may differ from their algorithms.
+func OfTranslations(stale []string, warnings []core.SourceWarning) (list Omissions) {
+	for _, w := range warnings {
+		list = append(list, Omission{Kind: AlteredTranslation, File: w.File, Line: w.Line, Detail: w.Message,
+			Text: fmt.Sprintf("warning: the PlusCal translation changes the algorithm's meaning at %s:%d", filepath.Base(w.File), w.Line)})
+	}
+	for _, file := range stale {
+		list = append(list, Omission{Kind: StaleTranslation, File: file, Text: "the PlusCal translation is stale"})
+	}
+	return list
+}
+
+// OfConfiguration returns the omission of a module that has neither a configuration nor named properties.
+func OfConfiguration(s *core.Source) Omissions {
+	if s == nil || !s.Unconfigured {
+		return nil
+	}
+	return Omissions{{Kind: MissingConfig, File: s.Module, Text: "no invariant was checked, because the module has no configuration"}}
+}
+
+// OfDisabledActions returns the omissions that arise because ENABLED and fairness conditions
+// read the module's own definitions, in which no action is disabled. A nil list checks all properties.
+func OfDisabledActions(s *core.Source, disabled, checked []string) (list Omissions) {
+	if s == nil || len(disabled) == 0 {
+		return nil
+	}
+	for _, use := range s.EnabledUses() {
+		subject := "ENABLED"
+		if use.Fairness {
+			subject = "fairness"
+		}
+		if use.Property == "" || checked == nil || slices.Contains(slices.Concat(checked, s.Possible), use.Property) {
+			text := subject + " treats the disabled actions as enabled"
+			list = append(list, Omission{Kind: DisabledAction, Property: use.Property, File: use.File, Line: use.Line, Text: text,
+				Detail: text + "; redefine " + strings.Join(disabled, ", ") + " as FALSE instead"})
+		}
+	}
+	return list
+}
