@@ -11,7 +11,6 @@ import (
 	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/proof"
-	"mc/report"
 )
 
 // omissions returns what the result leaves out.
@@ -32,11 +31,7 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 	for _, name := range unchecked {
 		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Text: name + " was not checked"})
 	}
-	module := &report.Module{Stale: r.source.Stale}
-	for _, w := range r.source.TranslationWarnings {
-		module.TranslationWarnings = append(module.TranslationWarnings, report.TranslationWarning{File: w.File, Line: w.Line, Message: w.Message})
-	}
-	return append(list, (&report.Outcome{Module: module}).Omissions()...)
+	return append(list, judge.OfTranslations(r.source.Stale, r.source.TranslationWarnings)...)
 }
 
 // exceededBound returns one omission for all the ways to leave the bounds.
