@@ -2,6 +2,7 @@
 # inductive invariant, and each case changes the constants of its configuration.
 - modules: [KafkaReplication, KafkaInductive]
   inductive: [IndInv]
+  # max_int applies unless a proof without bounds succeeds.
   max_int: 6  # The counterexample of tla-kip-966-data-loss reaches partition epoch 4.
   statement:
     parameters:

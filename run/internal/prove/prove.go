@@ -107,7 +107,7 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 	limited, stop := budget.Start(ctx, limits)
 	defer stop()
 	advance, stopProgress := reportProgress(q.Progress)
-	result, err := sys.Source.Prove(proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
+	result, err := inStages(sys.Source, proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
 		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance, UnboundedOptions: q.unboundedOptions()})
 	stopProgress()
 	stopped := context.Cause(limited)

@@ -113,3 +113,19 @@ func TestKafkaProofWithZ3(t *testing.T) {
 		t.Error("the proofs exported nothing")
 	}
 }
+
+func TestLargerBoundIsAFallback(t *testing.T) {
+	for attempt, want := range map[*proof.Unbounded][]int{{}: {3}, {Open: []proof.Cell{{}}}: {3, 6}} {
+		var bounds []int
+		source := &core.Source{Prove: func(o proof.Options) (*proof.Result[core.State], error) {
+			if bounds = append(bounds, o.MaxInt); o.Stages == proof.OnlyBounded {
+				return &proof.Result[core.State]{}, nil
+			}
+			return &proof.Result[core.State]{Unbounded: attempt}, nil
+		}}
+		r, err := inStages(source, proof.Options{MaxInt: 6, UnboundedOptions: Request{}.unboundedOptions()})
+		if err != nil || r.Unbounded != attempt || !slices.Equal(bounds, want) {
+			t.Errorf("got %+v, %v after the bounds %v, want the bounds %v", r, err, bounds, want)
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"mc/internal/proof"
 	"mc/internal/testtier"
 	"mc/model/tla/internal/eval"
+	"mc/model/tla/internal/value"
 )
 
 var (
@@ -27,9 +28,8 @@ const falseProof = "false proof"
 // A tally counts claims by what the oracle and the prover say about them.
 type tally map[string]int
 
-// record gives a claim to the prover. The flaw is empty if the oracle found none.
-func (c tally) record(m *model, seed int, invariant, flaw string, arbitrary ...string) {
-	r := m.proveUnbounded(invariant, randomWork, arbitrary...)
+// record counts the prover's result for a claim. The flaw is empty if the oracle found none.
+func (c tally) record(m *model, seed int, invariant, flaw string, r *proof.Unbounded) {
 	switch {
 	case flaw != "" && r.Proved():
 		m.Fatalf("%s for seed %d: %s is %s\n%s", falseProof, seed, invariant, flaw, m.text)
@@ -86,7 +86,8 @@ func (m *model) flawIn(states []eval.State, invariant string) string {
 func TestRandomValues(t *testing.T) {
 	eachSeed(t, 150, 4000, []string{"false", "undefined"}, func(c tally, seed int) {
 		g := newGenerator(valueGrammar, seed)
-		observed, changed, action := g.claim("IIIBBQS"[g.IntN(7)], 1+g.IntN(3))
+		kind := "IIIBBQS"[g.IntN(7)]
+		observed, changed, action := g.claim(kind, 1+g.IntN(3))
 		names := variablesOf(observed + action)
 		start := conjunction(names, func(name string) string {
 			if variables[name].kind == 'E' {
@@ -101,29 +102,38 @@ Next == ~done /\ done' = TRUE /\ %s
 Observed == %s
 After(claim) == TypeOK /\ done \in BOOLEAN /\ (IF done THEN claim ELSE Start)`, start, action, observed), initAndNext)
 		states, err := m.search(1000)
-		flaw := "undefined"
-		if err == nil {
-			flaw = m.flawIn(states, "After({Observed} # {})")
-		}
-		if flaw != "" {
-			c.record(m, seed, "After({Observed} # {})", flaw)
-			return
-		}
 		var values []string
-		isDone, value := m.formula("done"), m.formula("Observed")
+		isDone, observe := m.formula("done"), m.formula("Observed")
 		for _, s := range states {
-			if done, _ := m.machine.Holds(isDone, s, nil); done {
-				v, err := m.machine.Value(value, s, nil)
-				m.check(err)
-				values = append(values, m.machine.Heap().Format(v))
+			if done, _ := m.machine.Holds(isDone, s, nil); done && err == nil {
+				var v value.Value
+				if v, err = m.machine.Value(observe, s, nil); err == nil {
+					values = append(values, m.machine.Heap().Format(v))
+				}
 			}
 		}
+		// One lemma is checked for errors after each step, so it need not have a value in unreachable states.
+		record := func(claim, flaw string) {
+			r := m.proveUnbounded("After("+claim+")", randomWork)
+			r.Open = slices.DeleteFunc(r.Open, func(c proof.Cell) bool { return c.Obligation == proof.Definedness })
+			c.record(m, seed, claim, flaw, r)
+		}
+		if err != nil {
+			record("Observed = Observed", "undefined")
+			if kind == 'I' { // This claim also brings in the axioms of the value.
+				record("Observed # 77", "undefined")
+			}
+			return
+		}
+		if flaw := m.flawIn(states, "TypeOK"); flaw != "" {
+			record("TRUE", flaw)
+			return
+		}
 		slices.Sort(values)
-		// The second form makes the prover evaluate the expression after the type conditions, without doubts.
-		form := g.pick("After(%s)", `After(TRUE) /\ (done => %s)`)
-		c.record(m, seed, fmt.Sprintf(`After(Observed \in {%s})`, strings.Join(slices.Compact(slices.Clone(values)), ", ")), "")
+		values = slices.Compact(values)
+		record(`Observed \in {`+strings.Join(values, ", ")+"}", "")
 		if len(values) > 0 {
-			c.record(m, seed, fmt.Sprintf(form, "Observed # ("+g.pick(values...)+")"), "false")
+			record("Observed # ("+g.pick(values...)+")", "false")
 		}
 	})
 }
@@ -176,7 +186,7 @@ func TestRandomLoops(t *testing.T) {
 		if flaw == "" && m.flawWithin(6)+m.searchFlaw() != "" {
 			flaw = late
 		}
-		c.record(m, seed, "Ind", flaw)
+		c.record(m, seed, "Ind", flaw, m.proveUnbounded("Ind", randomWork))
 	})
 }
 
@@ -194,6 +204,6 @@ func TestRandomConstants(t *testing.T) {
 				flaw = other
 			}
 		}
-		c.record(m, seed, "Ind", flaw, "P", "N")
+		c.record(m, seed, "Ind", flaw, m.proveUnbounded("Ind", randomWork, "P", "N"))
 	})
 }
