@@ -38,13 +38,13 @@ type driver struct {
 	applied   map[string]bool     // the names of actions
 	taken     map[transition]bool // the steps between two identified classes
 
-	walked map[*modelState]bool // the states whose refusals a walk has tried
-	outer  *outerRun            // nil unless the actions have their outer names
+	walked map[*modelState]int // the number of known labels when a walk last tried the refusals of a state
+	outer  *outerRun           // nil unless the actions have their outer names
 }
 
 func newDriver(t *testing.T, o *options) *driver {
 	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}, taken: map[transition]bool{},
-		walked: map[*modelState]bool{}}
+		walked: map[*modelState]int{}}
 }
 
 func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
@@ -68,7 +68,7 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 			}
 		}
 	}
-	for _, note := range []string{d.untested(), d.guards()} {
+	for _, note := range []string{d.untested(), d.grouped(), d.guards()} {
 		if failed == nil && note != "" {
 			t.Log(note)
 		}
@@ -120,7 +120,7 @@ func (d *driver) afterStep(from, to []*position, done test) (refusals []string) 
 	if d.outer != nil && from != nil {
 		d.outer.note(&d.follower, to[0], done.labels[len(done.labels)-1])
 	}
-	if d.refusals == nil || !d.isFirstVisit(to) {
+	if d.refusals == nil || !d.needsRefusals(to) {
 		return nil
 	}
 	return d.disabledIn(to)

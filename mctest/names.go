@@ -2,9 +2,9 @@ package mctest
 
 // This file keeps drivers working that were written for release caf6cdcf.
 //
-// That release gave every step of Next == (A \/ B) /\ UNCHANGED h the outer name Next. A driver for the
-// inner names A and B can pass under the outer name by accident: its default case does nothing, or always
-// performs the same action. Such a pass therefore counts only with evidence that the driver knows the name.
+// That release gave every step of Next == (A \/ B) /\ UNCHANGED h the outer name Next. Its drivers may call
+// t.Fatal for any other name, so they must receive none after a pass. The exception is a pass in which Next
+// could change the state but never did, because a driver for the inner names A and B may just ignore Next.
 
 import (
 	"slices"
@@ -22,6 +22,8 @@ type outerRun struct {
 	explaining map[uint16][]string
 	// chose is set if the driver has performed different inner actions of a rule, or its only one.
 	chose bool
+	// idled is set if a step with an outer name left the state unchanged, although it could have changed it.
+	idled bool
 }
 
 func (o *outerRun) changedState() bool { return len(o.explaining) > 0 }
@@ -30,7 +32,13 @@ func (o *outerRun) changedState() bool { return len(o.explaining) > 0 }
 func (o *outerRun) note(f *follower, to *position, label string) {
 	m, rule := f.model, to.Action.Rule
 	inner := m.InnerNames(int(rule))
-	if o.chose || inner == nil || cmp.Equal(to.before.view, to.view, comparison) {
+	if o.chose || inner == nil {
+		return
+	}
+	if cmp.Equal(to.before.view, to.view, comparison) {
+		o.idled = o.idled || slices.ContainsFunc(to.before.outcomes[label], func(other outcome) bool {
+			return !cmp.Equal(f.lookUp(other.After).view, to.view, comparison)
+		})
 		return
 	}
 	if o.explaining[rule] == nil {
@@ -61,7 +69,7 @@ func searchWithEitherNames(t *testing.T, sys *core.System, impl implementation, 
 	}
 	t.Logf("The action %s. Without mctest.Refusals, the outer name is tried first.", m.Groups())
 	d, failed, err := search(impl, true)
-	if d.outer.chose {
+	if passed := failed == nil && err == nil; d.outer.chose || passed && (d.outer.changedState() || !d.outer.idled) {
 		return d, failed, err
 	}
 	// A driver that knows a name treats it differently from an unknown one.
@@ -70,6 +78,14 @@ func searchWithEitherNames(t *testing.T, sys *core.System, impl implementation, 
 		return d, failed, err
 	}
 	return search(impl, false)
+}
+
+// grouped says what a pass under the outer names leaves untested, or returns "".
+func (d *driver) grouped() string {
+	if d.outer == nil {
+		return ""
+	}
+	return "The action " + d.model.Groups() + ". The tests did not apply these inner actions by name, so a wrong one can pass; add mctest.Refusals()."
 }
 
 // withUnknownNames changes the outer names that are not also inner names.

@@ -52,17 +52,19 @@ func (r *running) refuse(label string) (possible bool) {
 	return true
 }
 
-// isFirstVisit reports whether the refusals of the current positions are still to be tried, and notes the visit.
-func (d *driver) isFirstVisit(at []*position) (first bool) {
+// needsRefusals reports whether the refusals of the current positions are still to be tried, and notes the visit.
+func (d *driver) needsRefusals(at []*position) (needed bool) {
 	switch {
 	case d.current != nil:
-		first, d.current.refused = !d.current.refused, true
+		needed, d.current.refused = !d.current.refused, true
 	case len(at) > 1:
-		first = true
+		needed = true
 	case at[0].within:
-		first, d.walked[at[0].modelState] = !d.walked[at[0].modelState], true
+		// The outcomes that the implementation chooses can enable actions that no walk planned.
+		known, visited := d.walked[at[0].modelState]
+		needed, d.walked[at[0].modelState] = !visited || known < len(d.named), len(d.named)
 	}
-	return first
+	return needed
 }
 
 // guards says how far the guards were tested.
