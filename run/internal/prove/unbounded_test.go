@@ -98,11 +98,14 @@ func TestKafkaProofWithZ3(t *testing.T) {
 	}
 	confirmed := 0
 	eachKafkaTheorem(t, func(c proof.Cell, obligation, refutation string) {
-		// The solver only has to read the obligation, because it cannot decide every quantified formula.
-		if answer := solve(refutation + "(reset)\n" + strings.TrimSuffix(obligation, "(check-sat)\n")); answer != "unsat" {
+		if answer := solve(refutation); answer != "unsat" {
 			t.Errorf("%s: z3 answers %q", claimOf(cellOf(c)), answer)
 		}
 		if confirmed++; cellOf(c).Obligation == proofjson.Implication {
+			// z3 4.8 cannot decide every quantified formula, and takes minutes to read some of them.
+			if answer := solve(strings.TrimSuffix(obligation, "(check-sat)\n")); answer != "" {
+				t.Errorf("%s: z3 cannot read the obligation: %s", claimOf(cellOf(c)), answer)
+			}
 			facts, _, _ := strings.Cut(refutation, "; The negated goal")
 			if answer := solve(facts + "(check-sat)\n"); answer != "sat" {
 				t.Errorf("%s: z3 answers %q without the goal", claimOf(cellOf(c)), answer)
