@@ -51,6 +51,9 @@ type evaluation struct {
 	env     *environment
 	step    int
 	timeout time.Duration
+
+	// startBudget starts the budget for loading, or for one expression.
+	startBudget func(budget.Limits) (context.Context, context.CancelFunc)
 }
 
 // Run prints the value of the expression, or of each expression on standard input.
@@ -58,7 +61,12 @@ func (c *evalCommand) Run(env *environment) error {
 	if err := c.contradictions(); err != nil {
 		return err
 	}
-	e := &evaluation{env: env, timeout: c.Timeout}
+	e := &evaluation{env: env, timeout: c.Timeout, startBudget: startBudget}
+	if c.Expression != nil { // Without a prompt to return to, a signal ends the whole command.
+		ctx, stop := interruptible()
+		defer stop()
+		e.startBudget = func(l budget.Limits) (context.Context, context.CancelFunc) { return budget.Start(ctx, l) }
+	}
 	sys, err := c.load(e)
 	if err != nil {
 		return err
@@ -100,7 +108,7 @@ func (c *evalCommand) contradictions() error {
 
 // load gives e its Evaluator, and returns the model.
 func (c *evalCommand) load(e *evaluation) (*core.System, error) {
-	ctx, stop := startBudget(budget.Limits{Time: c.Timeout, Memory: uint64(c.Memory), Metered: c.Trace == ""})
+	ctx, stop := e.startBudget(budget.Limits{Time: c.Timeout, Memory: uint64(c.Memory), Metered: c.Trace == ""})
 	defer stop()
 	req := load.Request{Model: c.Module, Overrides: c.overrides(), Runtime: c.runtime(), Print: e.env.printToStdout()}
 	req.Set, req.Search.Timeout, req.Search.Memory = c.Set, c.Timeout, uint64(c.Memory)
@@ -152,7 +160,7 @@ func (e *evaluation) print(text string) error {
 	if err != nil {
 		return err
 	}
-	ctx, stop := startBudget(budget.Limits{Time: e.timeout, Metered: true})
+	ctx, stop := e.startBudget(budget.Limits{Time: e.timeout, Metered: true})
 	defer stop()
 	if e.step != allSteps {
 		return e.printValue(ctx, x, e.step, "")
