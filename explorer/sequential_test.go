@@ -326,17 +326,33 @@ func TestSequentialViolationAtStateLimit(t *testing.T) {
 	}
 }
 
-// The last saved level of this model has a violation and, after it, an evaluation error.
+// One level of this model has a violation and, after it, an evaluation error. A search that is
+// saved at any point before the violation must report the violation after a migration.
 func TestMigrationKeepsTheFirstEvent(t *testing.T) {
-	m, disk := randomInterpreted(187, 3000), runstest.NewMemory()
-	opt := m.inDirectory(disk, 1, false)
-	opt.MaxStates = 20
-	if _, r, err := m.search(opt); err != nil || r.Checkpoint == "" {
-		t.Fatalf("the search saved no checkpoint: %v", err)
+	m, saved := randomInterpreted(187, 3000), 0
+	for limit := 1; limit <= 20; limit++ {
+		for _, limits := range []explorer.Options{{MaxStates: uint64(limit)}, {MaxDepth: limit}} {
+			opt := m.inDirectory(runstest.NewMemory(), 1, false)
+			opt.MaxStates, opt.MaxDepth = limits.MaxStates, limits.MaxDepth
+			got, r, err := m.search(opt)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r.Checkpoint == "" {
+				if diff := cmp.Diff(m.reference(), got); diff != "" {
+					t.Errorf("limit %d: neither a checkpoint nor the violation:\n%s", limit, diff)
+				}
+				continue
+			}
+			saved++
+			opt = opt.AsBuild("new", "", "")
+			opt.MaxStates, opt.MaxDepth, opt.Resume = 0, 0, true
+			m.expect(t, opt, m.reference())
+		}
 	}
-	opt = opt.AsBuild("new", "", "")
-	opt.MaxStates, opt.Resume = 0, true
-	m.expect(t, opt, m.reference())
+	if saved == 0 {
+		t.Error("no search saved a checkpoint")
+	}
 }
 
 func TestSequentialResume(t *testing.T) {
