@@ -46,6 +46,14 @@ func TestReplayAcceptsOnlyFixes(t *testing.T) {
 	}
 }
 
+func TestReplayRejectsWaivedSearch(t *testing.T) {
+	t.Chdir(t.TempDir())
+	wantReplay(t, "check -q kip-101-data-loss --check hw-within-maximal-isr -o t.json", verdict.Safety, "")
+	const replay = "replay --strict t.json --set truncation=epoch-offset"
+	wantReplay(t, replay, verdict.OK, "but not under")
+	wantReplay(t, replay+" --set power_failures=1", verdict.Inconclusive, "waived after a power failure")
+}
+
 func TestDiagnosisNamesNoFixThatIsPresent(t *testing.T) {
 	wantReplay(t, "check -q kip-101-fixed --set power_failures=1 --check hw-within-controller-isr", verdict.Safety,
 		"flushed to disk. Under version kip-966, the same steps no longer")

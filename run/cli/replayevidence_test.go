@@ -78,3 +78,50 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 	edit(verdict.Safety, "Bank.json  NoOverdraft violated after 1 step", "from - 1", "from - 2")
 	runLine(t, verdict.OK, "replay s/testdata/mc/Bank.2.json")
 }
+
+func TestReplayRejectsWeakEvidence(t *testing.T) {
+	files := counterFiles(`Top == 3
+Most == 2
+Wide == FALSE
+Up == x \in 0..2 /\ x' = IF x = 2 THEN Top ELSE x + 1
+Jump == Wide /\ ((x = 0 /\ x' \in -110000..-1) \/ (x < 0 /\ x' = 3))
+Next == Up \/ Jump
+Inv == x <= Most
+Moves == ENABLED Up`)
+	files["moves.cfg"] = "INIT Init NEXT Next INVARIANT Moves"
+	files["Weak.tla"] = strings.NewReplacer("MODULE M", "MODULE Weak", "x <= Most", "x <= Top").Replace(files["M.tla"])
+	files["Live.tla"] = strings.NewReplacer("MODULE M", "MODULE Live", "Up == ", "Up == (x = 3 /\\ x' = 0) \\/ (", "x + 1", "x + 1)").Replace(files["M.tla"])
+	workspace(t, files)
+	runLine(t, verdict.Safety, "check -q M.tla -o t.json")
+	runLine(t, verdict.Safety, "check -q M.tla --check Moves -o moves.json")
+	runLine(t, verdict.Safety, "check -q M.tla --check Moves --without Jump -o without.json")
+	runLine(t, verdict.OK, "replay --strict t.json --set Top=0")
+	for args, text := range map[string]string{
+		"t.json --set Top=0 --set Wide=TRUE": "covered only shorter traces",
+		"t.json --as Weak.tla":               "only the meaning of the property",
+		"without.json --set Top=0":           "ENABLED treats the disabled actions",
+	} {
+		out, _ := runLine(t, verdict.Inconclusive, "replay --strict "+args)
+		wantText(t, strings.Join(strings.Fields(out), " "), text)
+	}
+	runLine(t, verdict.OK, "replay --strict moves.json --as Live.tla --config moves.cfg")
+}
+
+func TestReplayRejectsStaleTranslation(t *testing.T) {
+	workspace(t, map[string]string{"A.cfg": "CONSTANT Fix = FALSE SPECIFICATION Spec INVARIANT Inv", "A.tla": `---- MODULE A ----
+EXTENDS Integers
+CONSTANT Fix
+(* --algorithm A { variable x = 0; { a: x := IF Fix THEN 1 ELSE 5 } } *)
+Inv == x < 3
+====
+`})
+	const replay = "replay t.json --strict --set Fix=TRUE"
+	runLine(t, verdict.OK, "translate A.tla")
+	runLine(t, verdict.Safety, "check -q A.tla -o t.json")
+	runLine(t, verdict.OK, replay)
+	if err := os.WriteFile("A.tla", []byte(strings.Replace(readText(t, "A.tla"), "THEN 1", "THEN 7", 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	out, _ := runLine(t, verdict.Inconclusive, replay)
+	wantText(t, out, "stale")
+}

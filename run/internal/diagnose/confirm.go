@@ -3,11 +3,15 @@ package diagnose
 // This file decides whether a replay without a violation is evidence of a fix.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 
+	"mc/explorer"
+	"mc/internal/judge"
 	"mc/model"
+	"mc/report"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -62,17 +66,37 @@ func Confirm(ctx context.Context, models registry.Models, r Rules, c *traces.Com
 		c.Caveat = "a search of the changed model failed: " + firstLine(err)
 		return nil
 	}
-	c.Evidence, c.Confirmed, c.Remains = d.evidence(), confirmable && d.confirmed(), d.Search.Remaining > 0
+	c.Evidence, c.Confirmed, c.Remains = d.evidence(), confirmable && d.confirmed() && d.Search.caveat == "", d.Search.Remaining > 0
 	switch {
 	case c.Confirmed:
 		c.Caveat = ""
-	case ctx.Err() != nil && !c.Remains:
-		c.Caveat = searchStopped
+	case c.Remains:
+	case skipped:
+		c.Caveat = cmp.Or(c.Caveat, d.Search.caveat)
+	default:
+		c.Caveat = cmp.Or(c.Caveat, d.Search.caveat, searchShallow)
 	}
 	return nil
 }
 
-const searchStopped = "a limit or an interrupt stopped the search for other counterexamples"
+const (
+	searchStopped = "a limit or an interrupt stopped the search for other counterexamples"
+	searchShallow = "the search for other counterexamples covered only shorter traces"
+)
+
+// searchCaveat returns why a search that found no counterexample confirms no fix at any depth, or "".
+func searchCaveat(out *report.Outcome) string {
+	stopped := len(out.Cut.Reasons) > 0
+	switch omitted := out.Omissions().Except(judge.SkippedFairness); {
+	case stopped && !out.Cut.By(explorer.MaxStates):
+		return searchStopped
+	case !stopped && out.Properties[0].Verdict == model.Inconclusive:
+		return "the search for other counterexamples reached no verdict"
+	case len(omitted) > 0:
+		return omitted[0].Text
+	}
+	return ""
+}
 
 // keepsLostRecords reports whether the second run takes every step and commits the records that the
 // first run loses. Such a run is direct evidence that a version fixes this loss, whatever other bugs it has.

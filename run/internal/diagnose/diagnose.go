@@ -63,6 +63,8 @@ type Search struct {
 	Exhaustive bool
 	Deep       bool // the search covered every trace that is as long as the counterexample
 	Remaining  int  // states in a counterexample that the search found, or 0
+
+	caveat string // see searchCaveat
 }
 
 // Diagnosis is a fix with the evidence that it removes a counterexample.

@@ -6,12 +6,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"mc/explorer"
 	"mc/internal/budget"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/tlatext"
 	"mc/model"
 	"mc/run/internal/expression"
@@ -77,6 +79,25 @@ func fieldsOf(text string) (names, values []string) {
 	return names, v.Items
 }
 
+// moduleCaveat returns why a replay on the changed specification shows no fix, whatever a search finds, or "".
+func moduleCaveat(changed *core.Source, c *traces.Comparison) string {
+	if omitted := judge.OfTranslations(changed.Stale, changed.TranslationWarnings); len(omitted) > 0 {
+		return omitted[0].Text
+	}
+	f := c.File
+	if c.Parting >= 0 || f.Loop != nil || f.Property.Name == model.DeadlockName || core.HasOwnStart(f.Source.Set) {
+		return ""
+	}
+	if !maps.Equal(changed.Set, f.Source.Set) { // A constant of the property can be a capacity.
+		return ""
+	}
+	// A new action can make ENABLED true in the same states.
+	if slices.ContainsFunc(changed.EnabledUses(), func(u core.EnabledUse) bool { return u.Property == "" || u.Property == f.Property.Name }) {
+		return ""
+	}
+	return "the steps reach the same states, and only the meaning of the property has changed"
+}
+
 // SearchModule searches the changed specification if a replay ends without the violation, and states
 // the result in c.Evidence. An inconclusive replay stays so, because a module does not say which
 // of its constants are bounds. isVersion means that the change is only a named version.
@@ -85,7 +106,7 @@ func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Compari
 	if c.Broken[1] || f.Verdict != model.Violated || f.Property.Name == "" {
 		return
 	}
-	c.Caveat = cmp.Or(c.Caveat, c.Unreached())
+	c.Caveat = cmp.Or(c.Caveat, c.Unreached(), moduleCaveat(registry.Module(changed).System().Source, c))
 	states := uint64(mostStates)
 	if !c.Inconclusive() {
 		if isVersion && keepsLostRecords(c) || core.HasOwnStart(f.Source.Set) {
@@ -99,6 +120,12 @@ func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Compari
 	defer stop()
 	out, err := changed.Check(ctx, registry.Job{Without: f.Without, Options: explorer.Options{
 		Memory: budget.Memory(ctx) / 2, Symmetry: symmetry, Check: []string{name}, MaxStates: states}})
+	if err == nil && out.Properties[0].Trace == nil && !c.Inconclusive() {
+		c.Caveat = searchCaveat(out)
+		if out.Cut.By(explorer.MaxStates) && out.States.Depth < f.States() {
+			c.Caveat = searchShallow
+		}
+	}
 	search := "A separate search under " + c.Label(1)
 	switch {
 	case err != nil:
@@ -110,9 +137,6 @@ func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Compari
 	case out.Exhaustive && out.Properties[0].Verdict == model.Holds:
 		c.Evidence = fmt.Sprintf("%s finds no violation of %s in any of the %d states that the configuration allows.", search, name, out.States.Distinct)
 	case len(out.Cut.Reasons) > 0:
-		if !out.Cut.By(explorer.MaxStates) {
-			c.Caveat = cmp.Or(c.Caveat, searchStopped)
-		}
 		c.Evidence = fmt.Sprintf("%s was stopped by %s, so other steps may still violate %s. Run mc check for a complete search.", search, out.Cut.Reasons[0], name)
 	default:
 		c.Evidence = fmt.Sprintf("%s finds no violation but is incomplete, so other steps may still violate %s.", search, name)

@@ -60,7 +60,7 @@ func (t *trial) search(ctx context.Context, fixed registry.Variant, states uint6
 		*budget -= min(*budget, out.States.Distinct)
 	}
 	s := Search{States: out.States.Distinct, Exhaustive: out.Exhaustive, Remaining: out.Properties[0].States(),
-		Deep: out.Exhaustive || out.States.Depth >= f.States()}
+		Deep: out.Exhaustive || out.States.Depth >= f.States(), caveat: searchCaveat(out)}
 	if out.Cut.By(explorer.MaxStates) {
 		s.States = states
 	}
