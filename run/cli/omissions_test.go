@@ -102,3 +102,28 @@ Named == x = 0 \/ TLCGet("action").name = "Up"`))
 	runLine(t, verdict.OK, "check M.tla --check Inv,Named")
 	runLine(t, 76, "check M.tla --check Used")
 }
+
+func TestSimulationOmitsControls(t *testing.T) {
+	counterWorkspace(t, noFix)
+	for flag, code := range map[string]verdict.Code{"": verdict.OK, "--strict": verdict.Inconclusive} {
+		out, _ := runLine(t, code, "simulate c.yaml --walks 2 "+flag)
+		wantText(t, out, "1 control not checked")
+	}
+}
+
+func TestControlsShareTheTimeout(t *testing.T) {
+	counterWorkspace(t, "controls: {a: {set: {Max: 2000000000}}, b: {set: {Max: 2000000001}}}")
+	out, _ := runLine(t, verdict.Inconclusive, "check c.yaml --json --timeout 2s")
+	wantText(t, out, "earlier searches used up the time limit")
+}
+
+func TestExpectedPostcondition(t *testing.T) {
+	files := counterFiles("Next == x' = 1 - x\nInv == x < 2\nZero == x = 0\nN == 9\nPost == TLCGet(\"stats\").distinct = N")
+	files["M.cfg"] += "POSTCONDITION Post\n"
+	workspace(t, files)
+	runLine(t, verdict.OK, "check M.tla --strict --expect Post=violated")
+	runLine(t, verdict.OK, "check M.tla --strict --expect Post=holds --set N=2")
+	runLine(t, verdict.Assumption, "check M.tla --expect Post=holds")
+	runLine(t, verdict.Unmet, "check M.tla --expect Post=violated --set N=2")
+	runLine(t, verdict.Inconclusive, "check M.tla --check Zero --expect Zero=violated --expect Post=holds")
+}

@@ -92,7 +92,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err != nil {
 		return errors.Join(exit.Search(p.Spec.Name, err), traceOutput(c.Output).saveError(p.Spec.Name, err))
 	}
-	code := check.JudgeSimulation(s, p.Spec, c.Strict)
+	code := check.JudgeSimulation(s, p, c.Strict)
 	c.annotate(env, p, s)
 	loader := env.loader(req)
 	for _, q := range s.Properties {

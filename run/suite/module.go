@@ -82,6 +82,8 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	if r.vocabulary, err = entry.Vocabulary(spec.Constants()); err != nil {
 		return nil, err
 	}
+	source := module.System().Source
+	r.postconditions = slices.Concat(source.Possible, source.Postconditions)
 	r.check()
 	r.expect()
 	r.without()

@@ -22,6 +22,8 @@ type resolver struct {
 	spec       *specfile.Spec
 	vocabulary *registry.Vocabulary
 	problems   specfile.Problems
+
+	postconditions []string // of a module, including the predicates of _POSSIBLE
 }
 
 // Resolve makes sure that everything a spec names exists; afterwards the spec
@@ -353,6 +355,10 @@ func (r *resolver) expect() {
 	resolved, fromFile := map[string]specfile.Expectation{}, map[string]bool{}
 	for _, name := range slices.Sorted(maps.Keys(r.spec.Expect)) {
 		path, e := "expect."+name, r.spec.Expect[name]
+		if slices.Contains(r.postconditions, name) { // Every search has a result for it.
+			resolved[name] = e
+			continue
+		}
 		found := r.properties(path, name)
 		switch i := slices.IndexFunc(found, r.checked); {
 		case found != nil && i < 0:

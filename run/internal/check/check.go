@@ -55,7 +55,7 @@ type Request struct {
 	Widen    Widening // when to repeat the search with wider bounds
 
 	// Confirm allows short searches that confirm recorded violations with the settings of
-	// this check. Timeout, if positive, limits them together with the main search.
+	// this check. Timeout, if positive, limits them and the controls together with the main search.
 	Confirm bool
 	Timeout time.Duration
 
@@ -80,10 +80,12 @@ func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.C
 	if q.Strict {
 		ctx = core.WithEagerFairness(ctx)
 	}
+	began := time.Now()
 	out, cached, err := c.outcome(ctx, q)
 	if err != nil {
 		return nil, 0, err
 	}
+	spent := min(time.Since(began), elapsed(out)) // A cached or resumed outcome includes earlier time.
 	judged := verdict.Judge(out, q.Spec.Expect, q.Strict)
 	r, code := newReport(q, out, judged), judged.Code
 	r.Cached = cached
@@ -107,7 +109,7 @@ func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.C
 		return nil, 0, err
 	}
 	dropUnprovenCause(q, r)
-	code = verdict.Worse(code, c.runControls(ctx, q, r))
+	code = verdict.Worse(code, c.runControls(ctx, q, r, spent))
 	return r, verdict.Worse(code, judgeOmissions(q, r)), nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"mc/explorer"
 	"mc/internal/core"
@@ -26,8 +27,9 @@ import (
 type controlCheck struct{ load.Control }
 
 // runControls adds the results of the spec's controls to r, and returns their exit code.
-func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) (code verdict.Code) {
-	skip := q.SkipControls
+// The controls share the part of q.Timeout that the main search has not spent.
+func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report, spent time.Duration) (code verdict.Code) {
+	skip, deadline := q.SkipControls, time.Now().Add(q.Timeout-spent)
 	if !r.Met {
 		skip = "the spec's own check did not pass"
 	}
@@ -35,6 +37,9 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 		result, set := report.Control{Name: given.Name}, load.ControlChanges(given)
 		for _, name := range slices.Sorted(maps.Keys(set)) {
 			result.Changes = append(result.Changes, report.Key{Name: name, Value: set[name]})
+		}
+		if q.Timeout > 0 {
+			q.Job.Options.Timeout = time.Until(deadline).Truncate(time.Millisecond)
 		}
 		switch i := slices.IndexFunc(q.Controls, func(c load.Control) bool { return c.Name == given.Name }); {
 		case skip != "" && r.Met && q.Strict && q.Origin != load.FromBuiltin:
@@ -44,6 +49,9 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report) 
 			result.Result, result.Detail = report.ControlSkipped, skip
 		case i < 0:
 			result.Result, result.Detail = report.ControlError, "the control was not resolved"
+			code = verdict.Worse(code, verdict.Inconclusive)
+		case q.Timeout > 0 && q.Job.Options.Timeout <= 0:
+			result.Result, result.Detail = report.ControlInconclusive, "earlier searches used up the time limit. Raise the limit"
 			code = verdict.Worse(code, verdict.Inconclusive)
 		default:
 			code = verdict.Worse(code, c.runControl(ctx, q, controlCheck{q.Controls[i]}, r, &result))

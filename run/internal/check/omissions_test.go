@@ -52,7 +52,7 @@ func wantWaiver(t *testing.T, property string, faults map[string]string, reason 
 	}
 	want := map[bool]verdict.Code{true: verdict.OK, false: verdict.Inconclusive}[reason == ""]
 	q.Strict, q.Spec.Expect = true, map[string]specfile.Expectation{property: {Verdict: r.Outcome.Properties[0].Verdict}}
-	if _, code := run(t, q); code != want || check.JudgeSimulation(walks, q.Spec, true) != want {
+	if _, code := run(t, q); code != want || check.JudgeSimulation(walks, q.Target, true) != want {
 		t.Errorf("a strict search or simulation does not give %d; the search gives %d", want, code)
 	}
 }

@@ -8,12 +8,18 @@ import (
 	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/report"
+	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/run/verdict"
 )
 
-// JudgeSimulation marks the results in s that the spec expects, and returns the exit code.
-func JudgeSimulation(s *report.Simulation, spec *specfile.Spec, strict bool) verdict.Code {
+// JudgeSimulation marks the results in s that the spec expects, adds its controls to the
+// omissions, and returns the exit code.
+func JudgeSimulation(s *report.Simulation, t load.Target, strict bool) verdict.Code {
+	spec := t.Spec
+	if n := len(spec.Controls); n > 0 && t.Origin != load.FromBuiltin {
+		s.Omitted = append(s.Omitted, skippedControls(n, "a simulation runs no controls"))
+	}
 	walks := judge.Walks{Interrupted: s.Interrupted, Inconclusive: s.Inconclusive != "" || s.Cut && s.Steps == 0,
 		Omissions: s.Omissions()}
 	for i, p := range s.Properties {
