@@ -233,6 +233,9 @@ func (e *encoder) computable(x *ir.Expr) *ir.Expr {
 // A range that is too large to list remains a choice within the bounds.
 func (e *encoder) choiceSets(x *ir.Expr, s *scope) []*term {
 	guarded := withGuardedRanges(x, guardLevel(e.mode == initializing || e.mode == generating))
+	if guarded != x && e.needsAssignment(guarded, s) {
+		guarded = x
+	}
 	sets := e.boundSets(guarded, s)
 	for i, b := range x.Bounds {
 		if b.Set != guarded.Bounds[i].Set && sizeOf(sets[i]) > maxEager {
@@ -240,4 +243,14 @@ func (e *encoder) choiceSets(x *ir.Expr, s *scope) []*term {
 		}
 	}
 	return sets
+}
+
+// needsAssignment reports whether the sets of a binder read a variable that may have no value yet.
+// The level of a guard does not show that if the variable is in the argument for a parameter.
+func (e *encoder) needsAssignment(x *ir.Expr, s *scope) bool {
+	outer := e.readsUnassigned
+	defer func() { e.readsUnassigned = outer }()
+	e.readsUnassigned = false
+	e.tentatively(func() { e.boundSets(x, s) })
+	return e.readsUnassigned && e.mode != generating // The generator postpones such a conjunct.
 }
