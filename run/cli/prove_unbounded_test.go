@@ -50,7 +50,7 @@ func TestProveWithoutBounds(t *testing.T) {
 		{"--check Small --json", verdict.OK, []string{`"open":[{"obligation":"implication","formula":"Small"}]`}},
 		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:15", "cannot use the operator ToString"}},
 		{"--any Procs --any Step --any Procs", verdict.OK, []string{"holds (exit 0)", "any Procs, Spare = {b}, any Step",
-			"for any nonempty finite set Procs and any integer Step, provided that Step > 0."}},
+			"for any nonempty finite set Procs of new model values and any integer Step, provided that Step > 0."}},
 		{"--any Procs,Step --json", verdict.OK, []string{`"sets":["Procs"],"integers":["Step"],"assumptions":["Step > 0"]`}},
 		{"--any Procs --check Few", verdict.Inconclusive, []string{"holds-within-bounds; proved only for the configured Procs (exit 3)", "Procs = {a, b}", "the lemmas imply Few"}},
 	} {

@@ -29,14 +29,19 @@ func (r *Report) skippedAssumptions() (list judge.Omissions) {
 	return list
 }
 
-// replacementAdvice names the infinite sets that the configuration replaces, or returns "".
-func (r *Report) replacementAdvice() string {
-	var names []string
+// replacedSets returns the infinite sets that the configuration replaces.
+func (r *Report) replacedSets() (names []string) {
 	for _, name := range []string{"Nat", "Int", "Seq"} {
 		if r.Constants[name] != "" {
 			names = append(names, name)
 		}
 	}
+	return names
+}
+
+// replacementAdvice names the infinite sets that the configuration replaces, or returns "".
+func (r *Report) replacementAdvice() string {
+	names := r.replacedSets()
 	if names == nil {
 		return ""
 	}

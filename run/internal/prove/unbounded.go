@@ -90,13 +90,16 @@ func (r *Report) fixedConstants() judge.Omission {
 func (r *Report) generality() (text string) {
 	if r.isUnbounded() {
 		text = ", with no bound on integers or sequences"
+		if names := r.replacedSets(); names != nil {
+			text += " other than the configuration's replacement of " + enumerate(names)
+		}
 	}
 	if !succeeded(r.Any) {
 		return text
 	}
 	var constants []string
 	for _, name := range r.Any.Sets {
-		constants = append(constants, "any nonempty finite set "+name)
+		constants = append(constants, "any nonempty finite set "+name+" of new model values")
 	}
 	for _, name := range r.Any.Integers {
 		constants = append(constants, "any integer "+name)
