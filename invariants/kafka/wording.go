@@ -100,6 +100,18 @@ func uncheckedLosses(values map[string]string, checked []string) (risks []string
 	return risks
 }
 
+// describeFeatures names the KIP of a protocol version, and says if the values undo KIP-966 or KIP-101.
+func describeFeatures(version string, values map[string]string) string {
+	text := "with " + strings.ToUpper(version)
+	if version == "kip-966" && values["elr"] == "off" {
+		text = "without KIP-966"
+	}
+	if strings.HasSuffix(values["truncation"], "high-watermark") {
+		text += ", changed to truncate to the high watermark"
+	}
+	return text
+}
+
 // withRelease names a protocol version with the release that is closest to it. The
 // release is marked as approximate if one of its differences can affect a run with these values.
 func withRelease(version string, values map[string]string) (text string, approximate bool) {
@@ -110,7 +122,7 @@ func withRelease(version string, values map[string]string) (text string, approxi
 	closest := slices.MinFunc(based, func(a, b model.Variant) int { return len(a.Set) - len(b.Set) })
 	text = closest.Name
 	if strings.HasPrefix(version, "kip-") {
-		text += " (with " + strings.ToUpper(version) + ")"
+		text += " (" + describeFeatures(version, values) + ")"
 	}
 	// The values come from a model that was built, so they are valid.
 	constants, _ := kafka.Template.Constants(nil)

@@ -23,7 +23,7 @@ type checkCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
-	Mode string `aliases:"as" placeholder:"MODE" help:"Check the guarantees of a mode, without a spec. ${modes}." generic:"-"`
+	Mode singleMode `aliases:"as" placeholder:"MODE" help:"Check the guarantees of a mode, without a spec. ${modes}." generic:"-"`
 	parameterFlags
 	overrideFlags
 
@@ -88,7 +88,7 @@ func (c *checkCommand) newRun(args []string) *checkRun {
 		Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval), Keep: true}
 	req.Runtime, req.NoCompile = c.runtime(c.Seed, c.NoDeadlock), c.NoCompile
 	if values := c.values(); c.Mode != "" || len(values) > 0 {
-		req.Question = &modes.Question{Mode: c.Mode, Release: c.Release, Values: values}
+		req.Question = &modes.Question{Mode: string(c.Mode), Release: c.Release, Values: values}
 	}
 	req.Minimize, req.Args = c.Minimize, args
 	return &checkRun{checkFlags: c.checkFlags, request: req}

@@ -14,9 +14,9 @@ import (
 
 // initCommand is mc init.
 type initCommand struct {
-	Dir     string `arg:"" optional:"" help:"The root of your repository. Default: the current directory."`
-	Mode    string `placeholder:"MODE" help:"The mode to check. ${modes}. Default: the last of these."`
-	Release string `placeholder:"RELEASE" help:"Check this release, with its known bugs, instead of a mode."`
+	Dir     string     `arg:"" optional:"" help:"The root of your repository. Default: the current directory."`
+	Mode    singleMode `placeholder:"MODE" help:"The mode to check. ${modes}. Default: the last of these."`
+	Release string     `placeholder:"RELEASE" help:"Check this release, with its known bugs, instead of a mode."`
 	parameterFlags
 }
 
@@ -30,7 +30,10 @@ func (c *initCommand) Run(env *environment) error {
 	if env.modes().Mode(c.Dir) != nil && !isDirectory(c.Dir) {
 		return usage("%s is a mode, not a directory; run %s", c.Dir, suggest.Command("init", "--mode", c.Dir))
 	}
-	q := &modes.Question{Mode: c.Mode, Release: c.Release, Values: c.values()}
+	if _, _, isVersion := env.loader(load.Request{}).ProtocolVersion(c.Dir); c.Dir != "" && isVersion && !isDirectory(c.Dir) {
+		return usage("%s is a release, not a directory; run %s", c.Dir, suggest.Command("init", "--release", c.Dir))
+	}
+	q := &modes.Question{Mode: string(c.Mode), Release: c.Release, Values: c.values()}
 	target, err := env.loader(load.Request{Question: q}).One(context.Background(), "write") // A Go model loads at once.
 	if err != nil {
 		return err

@@ -7,11 +7,28 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"mc/run/cli/internal/suggest"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 )
 
 // This file declares the flags that a program's modes supply.
+
+// singleMode is the --mode flag of a command that takes one mode.
+type singleMode string
+
+// Decode refuses a second mode, which would otherwise replace the first one without notice.
+func (m *singleMode) Decode(ctx *kong.DecodeContext) error {
+	var name string
+	if err := ctx.Scan.PopValueInto("mode", &name); err != nil {
+		return err
+	}
+	if *m != "" && !strings.EqualFold(string(*m), name) {
+		return fmt.Errorf("cannot use both %s and %s; remove one of them, or run %s", *m, name, suggest.Command("compare", string(*m), name))
+	}
+	*m = singleMode(name)
+	return nil
+}
 
 // parameterFlags has one flag for each parameter of the modes.
 type parameterFlags struct{ kong.Plugins }

@@ -56,7 +56,8 @@ bounds:
   - {name: session_expirations, largest: ["2", replicas - 1, crashes + power-failures], doc: "at least 2, replicas - 1, and one for each fault"}
   - {name: lag_timeouts, largest: ["1"]}
   - {name: session_recoveries, largest: ["0"]}
-  - {name: max_leader_epoch, largest: ["7"]}
+  - {name: max_leader_epoch, largest: ["7"],
+     warning: "Some traces reached the model's highest leader epoch, so mc may not have tried all of these faults together."}
 
 probe:
   raise:
@@ -85,5 +86,6 @@ rows:
 
 controls:
   - {name: without-elr, modes: [elr], needs: {power-failures: 1}, set: "{elr: off}"}
-  - {name: legacy-truncation, modes: [epoch, elr], needs: {replicas: 3}, set: "{truncation: fenced-high-watermark}"}
-  - {name: only-copy-loses-power, set: "{min_insync_replicas: 1, power_failures: 1}"}
+  - {name: legacy-truncation, needs: {replicas: 3}, set: "{truncation: fenced-high-watermark}"}
+  # This control changes only a bound. If it also changed a setting, it would be inconclusive.
+  - {name: every-copy-loses-power, set: "{power_failures: 2}"}

@@ -24,6 +24,9 @@ func (c *Checker) record() (*matrix.Record, error) {
 // addKnownViolations lists the recorded violations that a result could hide. These
 // concern the properties that hold, and those that a bug found by mc violates first.
 func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.Report) error {
+	if q.Scenario != nil && len(q.Overrides.Set) > 0 { // The overrides may lower the bounds that mc chose.
+		return c.noteSmallBounds(ctx, q, r)
+	}
 	var properties, masked, reported []string
 	for _, p := range r.Outcome.Properties {
 		switch {

@@ -91,6 +91,11 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check kip-101-fixed --mode elr", verdict.Usage, `remove kip-101-fixed`},
 		{"check kip-101-fixed --set brokers=3", verdict.Usage, `did you mean "replicas"`},
 		{"compare --release 9.x", verdict.Usage, `--release 9.x`},
+		{"check --mode legacy --mode elr --replicas 1", verdict.Usage, `mc compare legacy elr`},
+		{"check --mode elr --as ELR --replicas 1", verdict.OK, `elr mode`},
+		{"check --mode epoch --replicas 2 --power-failures 1 --set session_expirations=0", verdict.OK, `the bounds hide a violation`},
+		{"check --mode epoch --replicas 1 --crashes 7", verdict.OK, `highest leader epoch`},
+		{"check --mode epoch --replicas 1", verdict.OK, `log end offset\n\nmc searched all`},
 		{"list modes", verdict.OK, `epoch +followers truncate by leader epoch`},
 	} {
 		t.Run(c.line, func(t *testing.T) { mc(t, c.line, c.code, c.pattern) })
@@ -127,4 +132,38 @@ func TestInit(t *testing.T) {
 	if mc(t, "init", verdict.OK, `Kept `); read(workflow) != "edited" {
 		t.Error("mc init replaced the workflow")
 	}
+}
+
+func TestStarterOfASafeScenarioPasses(t *testing.T) {
+	for flags, setup := range map[string]string{
+		"--mode legacy": `without KIP-966, changed to truncate`,
+		"--mode epoch":  `\(without KIP-966\)`,
+		"--mode elr":    `\(with KIP-966\)`,
+		"--release 3.9": `Kafka 3.9`,
+	} {
+		t.Run(flags, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			mc(t, "init --replicas 2 "+flags, verdict.OK)
+			mc(t, "check specs", verdict.OK, setup, `the check fails as required`)
+		})
+	}
+}
+
+func TestStarterUnderAnotherMode(t *testing.T) {
+	t.Chdir(t.TempDir())
+	mc(t, "init 3.9", verdict.Usage, `mc init --release 3.9`)
+	mc(t, "init --mode legacy --mode elr", verdict.Usage, `cannot use both`)
+	mc(t, "init --replicas 2 --power-failures 1", verdict.OK)
+	mc(t, "check specs --mode epoch", verdict.Safety, `elr=off`)
+	mc(t, "check specs --mode legacy", verdict.Safety, `truncation=fenced-high-watermark`)
+	mc(t, "check specs --mode new", verdict.Usage, `no such mode`)
+	mc(t, "check specs --mode elr --release 3.9", verdict.Usage, `cannot use both`)
+}
+
+func TestStarterWithThreeReplicas(t *testing.T) {
+	t.Chdir(t.TempDir())
+	mc(t, "init safe --release 4.1 --min-isr 3 --crashes 0", verdict.OK)
+	mc(t, "check safe/specs", verdict.OK, `control legacy-truncation: the check fails as required`)
+	mc(t, "init unsafe --mode legacy --crashes 0", verdict.OK)
+	mc(t, "check unsafe/specs", verdict.Safety)
 }

@@ -89,6 +89,21 @@ func (p *page) footnotes(cells ...*Cell) {
 			p.wrap(m.Warning)
 		}
 	}
+	for _, b := range cells[0].Catalog.Bounds {
+		if b.Warning != "" && slices.ContainsFunc(cells, func(c *Cell) bool { return c.count(model.Holds) > 0 && c.reached(b) }) {
+			p.wrap(b.Warning)
+		}
+	}
+}
+
+// reached reports whether a bound alone prevented a step of the cell's search.
+func (c *Cell) reached(bound modes.Bound) bool {
+	for _, b := range c.Report.Outcome.Budgets {
+		if wording.Constant(c.Catalog.Model, b.Constant) == bound.Name {
+			return b.Stopped > 0
+		}
+	}
+	return false
 }
 
 // chosenBounds describes the bounds that the user did not choose.

@@ -41,16 +41,15 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 	}
 	q, specs := l.completeQuestion(c)
 	if len(specs) > 0 || l.Model != "" && l.Model != c.Model {
-		if q.Mode != "" {
-			return fmt.Errorf("%s needs no spec or model; remove %s, or replay a counterexample with mc replay TRACE %s",
-				l.Option("mode", q.Mode), l.Model+strings.Join(specs, " "), l.Option("as", q.Mode))
-		}
 		for _, p := range c.Parameters {
 			if n, given := q.Values[p.Name]; given {
 				found.overrides.Set = append(slices.Clip(found.overrides.Set), p.Constant+"="+strconv.Itoa(n))
 			}
 		}
-		return l.read(found)
+		if err := l.read(found); err != nil || q.Mode == "" {
+			return err
+		}
+		return l.changeMode(found, c, entry, q)
 	}
 	if q.Values, err = l.parameters(c, entry); err != nil {
 		return err
@@ -60,6 +59,24 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 	}
 	place := specfile.Place{Flag: strings.Join(found.scenario.Args(l.OptionPrefix)[:2], " ")}
 	found.specs = []*specfile.Spec{found.scenario.Spec(entry.Variants().Key(), place)}
+	return nil
+}
+
+// changeMode overrides the mode of specs that have one, such as a starter spec.
+func (l *Loader) changeMode(found *foundSpecs, c *modes.Catalog, entry registry.Entry, q modes.Question) error {
+	s, err := c.Scenario(modes.Question{Mode: q.Mode, Release: q.Release}, l.OptionPrefix)
+	if err != nil {
+		return err
+	}
+	for _, spec := range found.specs {
+		if set, err := entry.Current(spec.Constants()); err != nil || spec.Model != c.Model || c.ModeOf(entry, set) == nil {
+			return fmt.Errorf("%s applies only to a spec that mc init wrote for a mode; remove %s, or replay a counterexample with mc replay TRACE %s",
+				l.Option("mode", q.Mode), l.Model+strings.Join(l.Names, " "), l.Option("as", q.Mode))
+		}
+	}
+	for _, setting := range s.Mode.Set {
+		found.overrides.Set = append(slices.Clip(found.overrides.Set), setting.Name+"="+setting.Value)
+	}
 	return nil
 }
 

@@ -71,6 +71,7 @@ type Parameter struct {
 type Bound struct {
 	Name, Doc string
 	Largest   []string // sums such as "a + b - 1"; the value is the largest of them
+	Warning   string   // follows a passing result in which the bound prevented a step
 }
 
 // Guarantee is an invariant with its English name.
