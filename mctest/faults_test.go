@@ -98,3 +98,18 @@ Next == Deposit \/ Close \/ \E v \in 1..2 : Pay(v)`, "")
 		}, Refusals())
 	}
 }
+
+// The graph has Release(1) only, and the first state of its class enables that action.
+func TestRefusalsInEachVisitedStateOfAView(t *testing.T) {
+	sys := systemOf(t, lockModule+"\nHeld == n # 0", "VIEW Held")
+	for checksOwner, want := range map[bool]string{true: "passed", false: "the model disables Release("} {
+		wantOutcome(t, sys, want, func(c *counter, step Step) {
+			switch p := Arg[int](step, "p"); {
+			case step.Action == "Acquire" && c.N == 0:
+				c.N = p
+			case step.Action == "Release" && (c.N == p || !checksOwner):
+				c.N = 0
+			}
+		}, Refusals())
+	}
+}

@@ -57,6 +57,10 @@ func (d *driver) needsRefusals(at []*position) (needed bool) {
 	switch {
 	case d.current != nil:
 		needed, d.current.refused = !d.current.refused, true
+		// The states that a VIEW merges can disable different arguments.
+		if _, visited := d.walked[at[0].modelState]; !visited && len(at) == 1 {
+			needed, d.walked[at[0].modelState] = true, len(d.named)
+		}
 	case len(at) > 1:
 		needed = true
 	case at[0].within:
