@@ -75,7 +75,15 @@ type resultFlags struct {
 }
 
 // Run checks the specs.
-func (c *checkCommand) Run(env *environment) error { return c.newRun(env.args).run(env) }
+func (c *checkCommand) Run(env *environment) error {
+	run := c.newRun(env.args)
+	if run.request.Question != nil { // Otherwise the last --release wins, as in earlier releases of mc.
+		if err := requireOneRelease(env.args, c.Release); err != nil {
+			return err
+		}
+	}
+	return run.run(env)
+}
 
 func (c *checkCommand) files() outfile.Plan { return c.newRun(nil).files() }
 

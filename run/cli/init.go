@@ -33,6 +33,9 @@ func (c *initCommand) Run(env *environment) error {
 	if _, _, isVersion := env.loader(load.Request{}).ProtocolVersion(c.Dir); c.Dir != "" && isVersion && !isDirectory(c.Dir) {
 		return usage("%s is a release, not a directory; run %s", c.Dir, suggest.Command("init", "--release", c.Dir))
 	}
+	if err := requireOneRelease(env.args, c.Release); err != nil {
+		return err
+	}
 	q := &modes.Question{Mode: string(c.Mode), Release: c.Release, Values: c.values()}
 	target, err := env.loader(load.Request{Question: q}).One(context.Background(), "write") // A Go model loads at once.
 	if err != nil {

@@ -30,6 +30,20 @@ func (m *singleMode) Decode(ctx *kong.DecodeContext) error {
 	return nil
 }
 
+// requireOneRelease refuses a command line in which the last --release replaces a different one.
+func requireOneRelease(args []string, last string) error {
+	for i, arg := range args {
+		name, found := strings.CutPrefix(arg, "--release=")
+		if i > 0 && args[i-1] == "--release" {
+			name, found = arg, true
+		}
+		if found && name != last {
+			return usage("--release: cannot use both %s and %s; remove one of them, or run %s", name, last, suggest.Command("compare", name, last))
+		}
+	}
+	return nil
+}
+
 // parameterFlags has one flag for each parameter of the modes.
 type parameterFlags struct{ kong.Plugins }
 

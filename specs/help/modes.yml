@@ -31,8 +31,8 @@ modes:
 
 version: kip-966
 design:
-  - {name: reapply_same_partition_epoch, value: "off", doc: omits a bug of Kafka 4}
-  - {name: reelection_resets_follower_state, value: "on", doc: omits a bug of Kafka 4}
+  - {name: reapply_same_partition_epoch, value: "off", doc: omits a known Kafka bug}
+  - {name: reelection_resets_follower_state, value: "on", doc: omits a known Kafka bug}
   - {name: hw_waits_for_caught_up, value: "off", doc: the leader commits as early as it can}
 search:
   - {name: fetch_response_hw, value: after, doc: a response has the newest high watermark}

@@ -96,6 +96,9 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check --mode epoch --replicas 2 --power-failures 1 --set session_expirations=0", verdict.OK, `the bounds hide a violation`},
 		{"check --mode epoch --replicas 1 --crashes 7", verdict.OK, `highest leader epoch`},
 		{"check --mode epoch --replicas 1", verdict.OK, `log end offset\n\nmc searched all`},
+		{"check --release 3.9 --release 4.1 --replicas 2 --power-failures 1", verdict.Usage, `mc compare 3.9 4.1`},
+		{"check --release=3.9 --release 3.9 --replicas 1", verdict.OK, `Kafka 3.9`},
+		{"check --mode epoch --replicas 2 --max-depth 2", verdict.Inconclusive, `Raise or remove --max-depth`},
 		{"list modes", verdict.OK, `epoch +followers truncate by leader epoch`},
 	} {
 		t.Run(c.line, func(t *testing.T) { mc(t, c.line, c.code, c.pattern) })
@@ -151,6 +154,7 @@ func TestStarterOfASafeScenarioPasses(t *testing.T) {
 
 func TestStarterUnderAnotherMode(t *testing.T) {
 	t.Chdir(t.TempDir())
+	mc(t, "init --release=3.9 --release=4.1", verdict.Usage, `cannot use both`)
 	mc(t, "init 3.9", verdict.Usage, `mc init --release 3.9`)
 	mc(t, "init --mode legacy --mode elr", verdict.Usage, `cannot use both`)
 	mc(t, "init --replicas 2 --power-failures 1", verdict.OK)

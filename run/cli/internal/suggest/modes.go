@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/explorer"
 	"mc/run/internal/compare"
 	"mc/run/internal/modes"
 )
@@ -48,7 +49,10 @@ func AfterModes(t compare.Table) (text string) {
 			}
 		}
 		text = fmt.Sprintf("A search stopped early. Raise its limit: --max-states (default %d), --memory or --timeout.\n", first.Catalog.MaxStates)
-		if flags != nil {
+		atDepth := func(r explorer.Reason) bool { return r.Kind == explorer.MaxDepth }
+		if first.Report != nil && slices.ContainsFunc(first.Report.Outcome.Cut.Reasons, atDepth) {
+			text = "A search stopped early. Raise or remove --max-depth.\n"
+		} else if flags != nil {
 			text += "For a smaller search, lower " + strings.Join(flags, " or ") + ".\n"
 		}
 	}
