@@ -52,7 +52,7 @@ func (p *prover) encode(symmetric bool) *problem {
 				inSteps = append(inSteps, c.Expr)
 			}
 		}
-		e.classes, e.symmetric = findSymmetry(e.heap, p.spec.ModelValues, inSteps...), map[value.Value]int{}
+		e.classes, e.symmetric = findSymmetry(e.heap, p.spec.ModelValues, nil, inSteps...), map[value.Value]int{}
 		for i, class := range e.classes {
 			for _, v := range class {
 				e.symmetric[v] = i

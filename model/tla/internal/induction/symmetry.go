@@ -12,12 +12,17 @@ import (
 	"slices"
 
 	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/unbounded"
 	"mc/model/tla/internal/value"
 )
 
 // findSymmetry returns the sets of two or more untyped model values that can be permuted.
-func findSymmetry(h *value.Heap, names []string, formulas ...*ir.Expr) (classes [][]value.Value) {
+// The result does not depend on the configured values of the arbitrary constants.
+func findSymmetry(h *value.Heap, names []string, arbitrary []unbounded.Constant, formulas ...*ir.Expr) (classes [][]value.Value) {
 	literals, known := map[value.Value]bool{}, map[*ir.Expr]value.Value{}
+	for _, c := range arbitrary {
+		known[c.Def.Body] = value.None
+	}
 	for _, f := range formulas {
 		ir.Walk(f, func(x *ir.Expr) bool {
 			v := literalSet(h, x, known)

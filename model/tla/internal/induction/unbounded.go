@@ -115,7 +115,7 @@ func (p *prover) proveUnbounded(r *Result, arbitrary []unbounded.Constant) *proo
 		problem.MaybeDisabled = append(problem.MaybeDisabled, action.Disabled || p.options.Stages == proof.OnlyUnbounded)
 	}
 	if !p.options.NoSymmetry {
-		problem.Symmetric = namesOf(e.heap, findSymmetry(e.heap, p.spec.ModelValues, append([]*ir.Expr{p.invariant, p.spec.Next.Expr}, problem.Assumptions...)...))
+		problem.Symmetric = namesOf(e.heap, findSymmetry(e.heap, p.spec.ModelValues, arbitrary, append([]*ir.Expr{p.invariant, p.spec.Next.Expr}, problem.Assumptions...)...))
 	}
 	found := unbounded.Prove(p.ctx, problem)
 	for _, v := range found.Untyped {

@@ -113,6 +113,17 @@ Init == x = 2  Next == x' = x`, initAndNext)
 	}
 }
 
+func TestArbitraryConstantBreaksSymmetry(t *testing.T) {
+	for _, pairs := range []string{`{{A, 2}, {B, N}}`, `{{A, N}, {B, 2}}`, `{{A, 2}, {B, Alias}}`} {
+		m := load(t, `CONSTANTS A, B VARIABLE x
+Alias == N
+Step(p) == x' = IF {p, 2} \in `+pairs+` THEN 0 ELSE 1
+Init == x = 0  Next == \E p \in P : Step(p)`, "A = p1 B = p2"+initAndNext)
+		expect(m, m.proveUnbounded(`x = 0`, caseWork), "proved")
+		expect(m, m.proveUnbounded(`x = 0`, caseWork, "N"), "open")
+	}
+}
+
 func TestCancellation(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
