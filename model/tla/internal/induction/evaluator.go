@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/internal/proof"
@@ -159,9 +160,27 @@ func (j *job) enumerate(c cell, x *ir.Expr, cuts []cut, from ...eval.State) (sta
 		if len(j.problem.classes) > 0 && mayBeInfinite(x) { // The cuts may lack those of an instance that was skipped.
 			panic(stop{errAsymmetric})
 		}
+		j.refuseSkippedChoice(x, err)
 		j.record(c, err, from...)
 	}
 	return states, err == nil && cuts == nil && len(states) < maxEnumerated
+}
+
+// refuseSkippedChoice stops the job if an error in x may come from a choice without a cut.
+// The encoder can skip what follows an unsupported construct. The evaluator then meets an
+// infinite set, or a range whose guard assigns a variable through a parameter.
+func (j *job) refuseSkippedChoice(x *ir.Expr, err error) {
+	d, _ := errors.AsType[*source.Diagnostic](err)
+	if !strings.HasPrefix(d.Message, "cannot enumerate the infinite set") &&
+		!(strings.HasSuffix(d.Message, "is used before it has a value") && RangesOverInfiniteSet(x)) {
+		return
+	}
+	for _, n := range j.problem.notes {
+		if n.construct != "" && !n.infinite && j.query.holds(n.when) && j.query.holds(n.path) &&
+			contains(x, func(part *ir.Expr) bool { return part.Span == n.at.Span }) {
+			panic(stop{n.refusal()})
+		}
+	}
 }
 
 // satisfies reports whether the initial predicate or an action is true of a state or step.
