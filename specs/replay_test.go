@@ -74,3 +74,24 @@ func TestEditedScript(t *testing.T) {
 	}
 	insert("Kill b1", "set by process_crashes=1")
 }
+
+func TestReplayReportsWaiverOfAnotherProperty(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const spec = `name: power
+model: kafka
+generation: kip-903
+set: {replicas: 2, min_insync_replicas: 2, records: 1, process_crashes: 0, power_failures: 1}
+check: [committed-on-leader, hw-within-maximal-isr]
+`
+	if err := os.WriteFile("power.yaml", []byte(spec), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantReplay(t, "check -q power.yaml --check committed-on-leader -o t.json", verdict.Safety, "")
+	wantReplay(t, "replay --strict t.json --as kip-966", verdict.Inconclusive, "hw-within-maximal-isr is waived after a power failure")
+}
+
+func TestSupersededFixIsReleased(t *testing.T) {
+	t.Chdir(t.TempDir())
+	wantReplay(t, "init --mode legacy", verdict.OK, "")
+	wantReplay(t, "check specs", verdict.Safety, "Bugs that later versions fix: * KIP-101")
+}

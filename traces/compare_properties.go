@@ -78,7 +78,8 @@ func (r *replayedRun) violation(name string, loop *Loop) (at *attempt, witness s
 }
 
 // CheckProperties evaluates further properties in the second run, and sets c.Others. A property that
-// cannot be evaluated gives a Caveat. Goals are ignored, as are liveness properties without a cycle.
+// cannot be evaluated gives a Caveat, as does a named property that is waived.
+// Goals are ignored, as are liveness properties without a cycle.
 //
 // For a Go model, nil selects the default safety properties that the first run satisfies.
 func (c *Comparison) CheckProperties(names []string) error {
@@ -86,7 +87,8 @@ func (c *Comparison) CheckProperties(names []string) error {
 	if second == nil {
 		return errNoRuns
 	}
-	if names == nil && first != nil {
+	configured := names != nil
+	if !configured && first != nil {
 		for _, p := range first.m.Properties {
 			if p.OnRequest || p.Kind.Temporal() {
 				continue
@@ -111,9 +113,33 @@ func (c *Comparison) CheckProperties(names []string) error {
 			c.Others = append(c.Others, Violation{Property: name, Witness: c.File.Labelled(witness)})
 		case second.dropped:
 			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("it evaluated %s in only %d of the possible steps", name, len(second.visits)))
+		case configured && !c.Broken[1]:
+			reason, err := second.waiver(name)
+			if err != nil {
+				return err
+			} else if reason != "" {
+				c.Caveat = cmp.Or(c.Caveat, name+" is waived "+reason)
+			}
 		}
 	}
 	return nil
+}
+
+// waiver returns why a safety property does not apply in some state of the run, or "".
+func (r *replayedRun) waiver(name string) (string, error) {
+	return execute(r.m, func() (string, error) {
+		for _, p := range r.m.Parts(name) {
+			if p.Waived == nil || p.Kind.IsGoal() || p.Kind.Temporal() {
+				continue
+			}
+			for _, v := range r.visits {
+				if reason := r.m.guard.Waived(p, v.step.After.Ptr()); reason != "" {
+					return reason, nil
+				}
+			}
+		}
+		return "", nil
+	})
 }
 
 var errNoRuns = errors.New("traces: the comparison does not come from a replay")

@@ -130,7 +130,7 @@ func (m *catalog) change(set map[string]string) (fix Fix) {
 		switch finding, found := wording.FindingFixedBy(c.Name + "=" + value); {
 		case found:
 			fix.Kind, fix.Specs = Finding, []string{finding.Spec}
-		case c.Role == model.OfVariant && (value == c.Default || m.comes(c.Name, value)):
+		case c.Role == model.OfVariant && (value == c.Default || m.comes(c.Name, value) || Superseded(m.variants, c, value, c.Default)):
 		case c.Role == model.OfVariant && len(wording.Refs(tickets)) > 0:
 			fix.Kind = Unreleased
 		default:

@@ -23,7 +23,7 @@ import (
 // It is the same search as that of the diagnosis that suggests r.
 func Confirm(ctx context.Context, models registry.Models, r Rules, c *traces.Comparison) error {
 	f := c.File
-	if !c.Broken[0] || c.Broken[1] || c.Caveat != "" || f.Verdict != model.Violated || f.Loop != nil {
+	if !c.Broken[0] || c.Broken[1] || c.Caveat != "" || f.Verdict != model.Violated || f.Loop != nil && c.Inconclusive() {
 		return nil
 	}
 	own, err := Owner(models, f)
@@ -101,7 +101,7 @@ func searchCaveat(out *report.Outcome) string {
 // keepsLostRecords reports whether the second run takes every step and commits the records that the
 // first run loses. Such a run is direct evidence that a version fixes this loss, whatever other bugs it has.
 func keepsLostRecords(c *traces.Comparison) bool {
-	return len(c.File.Analysis().Losses) > 0 && !c.Inconclusive() && c.Unreached() == ""
+	return c.File.Loop == nil && len(c.File.Analysis().Losses) > 0 && !c.Inconclusive() && c.Unreached() == ""
 }
 
 // classify returns a bound that r changes, if any. It also reports whether every change of r is one

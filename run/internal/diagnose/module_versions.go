@@ -116,7 +116,12 @@ func SearchModule(ctx context.Context, changed registry.Entry, c *traces.Compari
 	}
 	module, name := registry.Module(changed), f.Property.Name
 	symmetry := f.Symmetry && f.Loop == nil && module.Symmetry() != ""
-	ctx, stop := budget.StartOptional(ctx)
+	var stop func()
+	if c.Inconclusive() {
+		ctx, stop = budget.StartOptional(ctx)
+	} else { // The search decides the result, so only the limits of the command apply.
+		ctx, stop = budget.Start(ctx, budget.Limits{})
+	}
 	defer stop()
 	out, err := changed.Check(ctx, registry.Job{Without: f.Without, Options: explorer.Options{
 		Memory: budget.Memory(ctx) / 2, Symmetry: symmetry, Check: []string{name}, MaxStates: states}})

@@ -51,8 +51,13 @@ func (t *trial) search(ctx context.Context, fixed registry.Variant, states uint6
 		return Search{}, nil
 	}
 	f, o := t.Trace, t.limit.Options
+	var fairness string
+	if f.Loop != nil {
+		fairness = f.Loop.Fairness
+	}
 	out, err := fixed.Entry.Check(ctx, registry.Job{Set: fixed.Set, Without: f.Without, Options: explorer.Options{
-		Workers: cmp.Or(o.Workers, 1), Timeout: o.Timeout, Memory: cmp.Or(o.Memory, budget.Memory(ctx)), Symmetry: f.Symmetry, Check: []string{f.Property.Name}, MaxStates: states}})
+		Workers: cmp.Or(o.Workers, 1), Timeout: o.Timeout, Memory: cmp.Or(o.Memory, budget.Memory(ctx)),
+		Symmetry: f.Symmetry && f.Loop == nil, Fairness: fairness, Check: []string{f.Property.Name}, MaxStates: states}})
 	if err != nil {
 		return Search{}, err
 	}
