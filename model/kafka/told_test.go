@@ -3,6 +3,7 @@ package kafka
 import (
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -204,6 +205,13 @@ func (x toldStep) holdEligible(t *testing.T, l int) {
 	}
 	if members != "" && !strings.Contains(members, name(l)) {
 		t.Fatalf("%s is in no such set: %s", name(l), m[0])
+	}
+	if order := x.p.impl().Assignment(c); strings.Contains(m[2], "of the assignment") {
+		for _, id := range order[:slices.Index(order[:], NodeOf(l))] {
+			if b := id.Index(); strings.Contains(members, name(b)) && !away(b) {
+				t.Fatalf("%s comes before %s: %s", name(b), name(l), m[0])
+			}
+		}
 	}
 	for b := range l {
 		if strings.Contains(m[2], "the first replica in") && strings.Contains(members, name(b)) && !away(b) {

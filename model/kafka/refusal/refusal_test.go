@@ -248,7 +248,7 @@ func (p picture) field(lane, name string) string {
 // TestReasonsAreTrue reads the sentences that people go by most against the view.
 func TestReasonsAreTrue(t *testing.T) {
 	read := make([]int, len(readings))
-	walks(t, 1, testtier.Pick(20, 40), func(m *model.Model[kafka.State], p *kafka.Protocol, s *kafka.State) {
+	verify := func(m *model.Model[kafka.State], p *kafka.Protocol, s *kafka.State) {
 		view := picture(m.Describe(s))
 		for i, r := range m.Rules {
 			if r.Absent {
@@ -268,10 +268,32 @@ func TestReasonsAreTrue(t *testing.T) {
 				}
 			}
 		}
-	})
+	}
+	walks(t, 1, testtier.Pick(20, 40), verify)
+	nearStart(t, verify)
 	for j, n := range read {
 		if n == 0 {
 			t.Errorf("no reason was %q", readings[j].sentence)
 		}
 	}
+}
+
+// nearStart visits every state within two steps of the start of a model with the common faults.
+// Unlike those of the walks, these states do not change when the model gains a constant.
+func nearStart(t *testing.T, visit func(*model.Model[kafka.State], *kafka.Protocol, *kafka.State)) {
+	m, values, err := kafka.Template.Build(map[string]string{"kills": "2", "fences": "2", "unfences": "1", "planned_elections": "1"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := kafka.NewProtocol(values)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var descend func(s kafka.State, steps int)
+	descend = func(s kafka.State, steps int) {
+		if visit(m, p, &s); steps > 0 {
+			m.Expand(&s, model.NewSteps(func(_ model.Action, next *kafka.State) { descend(*next, steps-1) }))
+		}
+	}
+	m.Init(func(s kafka.State) { descend(s, 2) })
 }

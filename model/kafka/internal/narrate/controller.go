@@ -112,6 +112,8 @@ func (p *Narrator) electionReason(rule string, before, after *protocol.State) st
 	l, one := name(c.Leader.Index()), "the first replica"
 	if p.AnyLeader {
 		one = "a replica"
+	} else if c.Order != 0 { // A reassignment has changed the order of preference.
+		one = "the first replica (in the order of the assignment " + p.Assignment(c).String() + ")"
 	}
 	switch kind := p.electionKindOf(before, after); {
 	case rule == "DeposedWrites":
