@@ -16,7 +16,7 @@ func OfWaiver(property, reason string) Omissions {
 	if reason == "" {
 		return nil
 	}
-	return Omissions{{Kind: Waiver, Property: property, Text: property + " is waived " + reason, reason: reason}}
+	return Omissions{{Kind: Waiver, Property: property, Text: property + " is waived " + reason, Reason: reason}}
 }
 
 // OfFairness returns the omission of a liveness check that skipped fairness conditions.

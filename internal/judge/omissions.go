@@ -25,7 +25,8 @@ type Omission struct {
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
 
-	reason string // of a waiver
+	// Reason says when a waiver applies, such as "after a crash".
+	Reason string `json:"reason,omitempty"`
 }
 
 // OmissionKind classifies an omission. JSON results and SARIF rules contain the values, so they must not change.
@@ -74,14 +75,14 @@ func (list Omissions) Suffix() string {
 }
 
 func (m Omission) resembles(other Omission) bool {
-	return m.Kind == other.Kind && (m.Text == other.Text || m.Kind == AlteredTranslation || m.reason != "" && m.reason == other.reason)
+	return m.Kind == other.Kind && (m.Text == other.Text || m.Kind == AlteredTranslation || m.Reason != "" && m.Reason == other.Reason)
 }
 
 // clause describes n omissions that resemble m.
 func (m Omission) clause(n int) string {
 	switch {
-	case n > 1 && m.reason != "":
-		return fmt.Sprintf("%d properties are waived %s", n, m.reason)
+	case n > 1 && m.Reason != "":
+		return fmt.Sprintf("%d properties are waived %s", n, m.Reason)
 	case n == 2 && m.Kind == AlteredTranslation:
 		return m.Text + " and 1 other place"
 	case n > 2 && m.Kind == AlteredTranslation:
