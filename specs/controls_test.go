@@ -62,7 +62,23 @@ func introductorySpecs(t *testing.T) (texts []string) {
 			}
 		}
 	}
-	return texts
+	return append(texts, starterSpec(t))
+}
+
+// starterSpec returns the spec that mc init writes, with which the CI guide begins.
+func starterSpec(t *testing.T) string {
+	dir := t.TempDir()
+	var out bytes.Buffer
+	code := mc([]string{"init", dir}, &out, &out)
+	files, _ := filepath.Glob(filepath.Join(dir, "specs", "*.yaml"))
+	if code != verdict.OK || len(files) != 1 {
+		t.Fatalf("exit code %d, specs %v\n%s", code, files, &out)
+	}
+	text, err := os.ReadFile(files[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
 }
 
 // TestIntroductorySpecsCanFail requires a working control in each of these specs that expects no violation.

@@ -177,7 +177,8 @@ func TestLocate(t *testing.T) {
 	for _, f.Source.Dir = range []string{filepath.ToSlash(filepath.Dir(filepath.Dir(original))), ".."} {
 		for traceDir, want := range map[string]string{t.TempDir(): original, filepath.Dir(copied): copied} {
 			got := must(f.Source.Locate(filepath.Join(traceDir, "trace.json")))
-			if !slices.Equal([]string{got.Module, got.Config}, []string{want, strings.TrimSuffix(want, "tla") + "cfg"}) {
+			sameFile := func(a, b string) bool { return os.SameFile(must(os.Stat(a)), must(os.Stat(b))) }
+			if !slices.EqualFunc([]string{got.Module, got.Config}, []string{want, strings.TrimSuffix(want, "tla") + "cfg"}, sameFile) {
 				t.Errorf("got %s and %s, want %s", got.Module, got.Config, want)
 			}
 		}

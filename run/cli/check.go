@@ -23,7 +23,7 @@ type checkCommand struct {
 	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs)."`
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
-	Mode singleMode `aliases:"as" placeholder:"MODE" help:"Check the guarantees of a mode, without a spec. ${modes}." generic:"-"`
+	Mode singleMode `aliases:"as" placeholder:"MODE" help:"Check the guarantees of a mode. No spec is needed. ${modes}." generic:"-"`
 	parameterFlags
 	overrideFlags
 

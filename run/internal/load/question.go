@@ -3,7 +3,6 @@ package load
 // This file builds the spec of a request that selects a mode or sets its parameters.
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -29,7 +28,7 @@ func (h Host) Modes() (*modes.Catalog, registry.Entry, error) {
 			return c, entry, nil
 		}
 	}
-	return nil, nil, errors.New("no model in this program has modes")
+	return nil, nil, fmt.Errorf("no model in this program has modes, so %s and its alias %s do not apply; check a spec instead", h.Option("mode"), h.Option("as"))
 }
 
 // readQuestion adds the spec of the request's question. If the request names specs,

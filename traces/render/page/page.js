@@ -80,7 +80,7 @@ function remember() {
 function tell() {
   const s = data.steps[now];
   const rule = [s.ref && 'See ' + s.ref, s.aside && 'the violation does not depend on this step'].filter(Boolean).join(' · ');
-  const continued = now > data.end, title = continued ? 'the replicas catch up after the end of the trace' : s.title;
+  const continued = now > data.end, title = continued ? 'the run continues after the end of the trace' : s.title;
   const words = continued ? [s, s.other].map((side, n) => 'Under ' + data.names[n] + ': ' + side.title + '.').join(' ') : s.words;
   $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + ' of ' + last + ': ' : 'Start: ') + title + '. '), words || '', ' ', el('span', { class: 'rule' }, rule && '(' + rule + ')'));
   const lanes = (s.lanes || []).filter(l => showAll || l.rows.some(r => r[1] !== r[2]));
