@@ -163,6 +163,9 @@ func (e *encoder) takeApart(x *ir.Expr, s *scope, assigned *state) (outcomes []o
 	case ir.Forall:
 		return e.forall(x, s, assigned)
 	case ir.Eq, ir.In, ir.SubsetEq:
+		if e.skips != nil && e.mode != enumerating && x.Op != ir.Eq && e.skips(x.Args[1]) {
+			return only(yes, assigned)
+		}
 		if v := s.Target(x.Args[0], e.mode == initializing || e.mode == generating); v != nil {
 			if right, _ := e.resolved(x.Args[1], s); x.Op == ir.Eq && e.mode == stepping && right.Op == ir.Var && right.Var == v {
 				return e.keep(x.Args[1], s, assigned)

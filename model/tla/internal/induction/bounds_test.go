@@ -94,6 +94,11 @@ func TestOrderOfConjuncts(t *testing.T) {
 		{`x = 0 /\ y = 0`, `$`, `x \in 0..8`, `x' \in Nat; x' = x - 1; y' = y`, "proved"},
 		{`x = 0 /\ y = 0`, `$`, `x \in 0..8`, `x' \in Nat; UNCHANGED <<x, y>>`, "proved"},
 		{`x = 0 /\ y = 0`, `$`, `x \in 0..8`, `x' \in Nat; x > 8; y' = y`, "proved"},
+		{`x = 0 /\ y = 0`, `$`, `x \in 0..8 /\ y \in 0..9`, `x' \in Nat; (y' \in 0..9 /\ x' = y')`, "Next breaks"},
+		{`x = 0 /\ y = 0`, `$`, `x \in 0..8`, `x' \in Nat; (x' = 9 \/ x' = 1); y' = y`, "Next breaks"},
+		{`x = 0 /\ y = 0`, `$`, `x \in 0..8 /\ y \in 0..9`, `x' \in Nat; y' \in Nat; (\E n \in 5..9 : x' = n /\ y' = n)`, "Next breaks"},
+		{`x = 0 /\ y = 0`, `$`, `x \in 0..8`, `x' \in Nat; (IF x < 9 THEN x' = x + 1 ELSE x' = 0); y' = y`, "Next breaks"},
+		{`$`, `UNCHANGED <<x, y>>`, `x \in 0..8`, `x \in Nat; (y \in 0..9 /\ x = y)`, "breaks"},
 	} {
 		eachOrder(nil, strings.Split(c.conjuncts, "; "), func(order []string) {
 			body := strings.Replace(fmt.Sprintf("VARIABLES x, y\nInit == %s\nNext == %s\nInd == %s", c.init, c.next, c.ind), "$", strings.Join(order, ` /\ `), 1)

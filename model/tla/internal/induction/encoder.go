@@ -58,8 +58,9 @@ type encoder struct {
 
 	free map[*ir.Variable]bool // the variables that the invariant does not restrict; see candidate
 
-	required  []closure // the conjunctions around the current part of an action; see lookahead.go
-	tentative bool      // the evaluation need not reach the current expression
+	required  []closure               // the conjunctions around the current part of an action; see lookahead.go
+	skips     func(set *ir.Expr) bool // if set, selects the choices that offerOfRest ignores
+	tentative bool                    // the evaluation need not reach the current expression
 
 	mode mode
 	choices

@@ -76,7 +76,26 @@ func (e *encoder) widen(c *cut, v *ir.Variable, set *term) {
 			c.omits = e.and(c.omits, doubt)
 		}
 	}
+	if c.omits != no && e.skips == nil && len(e.required) > 0 {
+		isSite := func(x *ir.Expr) bool { return x == c.site }
+		offers = append(offers, e.offerOfRest(isSite, v, set), e.offerOfRest(mayBeInfinite, v, set))
+	}
 	c.chosen = e.pickListed(slices.DeleteFunc(offers, func(o option) bool { return o.when == no }))
+}
+
+// offerOfRest returns the element of set that the whole formula assigns to v without the choices from
+// the skipped sets. It finds the values that depend on a later assignment, a branch or a quantifier.
+func (e *encoder) offerOfRest(skips func(set *ir.Expr) bool, v *ir.Variable, set *term) option {
+	required, cuts, offer := e.required, e.cuts, option{no, e.void}
+	e.required, e.skips = nil, skips
+	defer func() { e.required, e.cuts, e.skips = required, cuts, nil }()
+	doubt := e.tentatively(func() {
+		for _, o := range e.act(required[0].Expr, required[0].scope, e.emptyState()) { // There is at most one outcome.
+			value := o.variables[v.Index]
+			offer = option{e.both(e.and(o.when, value.when), func() bit { return e.member(value.term, set) }), value.term}
+		}
+	})
+	return option{e.and(offer.when, doubt.not()), offer.term}
 }
 
 // offer returns the value that a conjunct would assign to v. It skips the conjunct with the given right operand.
