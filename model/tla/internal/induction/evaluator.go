@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"mc/internal/core"
 	"mc/internal/proof"
@@ -171,8 +170,11 @@ func (j *job) enumerate(c cell, x *ir.Expr, cuts []cut, from ...eval.State) (sta
 // infinite set, or a range whose guard assigns a variable through a parameter.
 func (j *job) refuseSkippedChoice(x *ir.Expr, err error) {
 	d, _ := errors.AsType[*source.Diagnostic](err)
-	if !strings.HasPrefix(d.Message, "cannot enumerate the infinite set") &&
-		!(strings.HasSuffix(d.Message, "is used before it has a value") && RangesOverInfiniteSet(x)) {
+	failedAt := func(part *ir.Expr) bool {
+		isVariable := part.Op == ir.Var || part.Op == ir.Prime
+		return part.Span == d.Span && (mayBeInfinite(part) || isVariable && RangesOverInfiniteSet(x))
+	}
+	if d == nil || !contains(x, failedAt) {
 		return
 	}
 	for _, n := range j.problem.notes {
