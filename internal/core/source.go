@@ -93,6 +93,10 @@ type Source struct {
 	// allow the check to start.
 	Prove func(proof.Options) (*proof.Result[State], error)
 
+	// UnusedSymmetry returns a SYMMETRY that the configuration lacks and that is sound for it, or nil.
+	// It may be called during a search.
+	UnusedSymmetry func() *SymmetryDefinition
+
 	// Outline locates the initial predicate and the actions.
 	Outline func() Outline
 
@@ -111,6 +115,14 @@ type Source struct {
 	ForTests func() (*TestSource, error)
 	// Whole is like Unabbreviated, but it returns an error if a value is too long even for that.
 	Whole func(s Ptr) ([]model.Field, error)
+}
+
+// SymmetryDefinition defines the permutations of some sets of interchangeable model values.
+type SymmetryDefinition struct {
+	Sets         []string // their names in the root module
+	Permutations int
+	Name         string   // of the definition
+	Lines        []string // for the end of the root module
 }
 
 // TestSource has what generated tests need from a Source. Its actions are inner actions: in

@@ -59,6 +59,7 @@ func (p *checkPrinter) connect(q *check.Request) {
 		}
 		q.Step = func(line string) { show(program.Name() + ": " + line) }
 		q.Job.Options.Progress = p.progress.Of(term.Visible(q.Spec.Name))
+		q.Hint = func(text string) { p.notify("hint: " + text) }
 	}
 	if p.batch.Size() == 1 && !p.JSON && !p.Verbose && !p.Full {
 		q.Loss = func(r *report.Report) {

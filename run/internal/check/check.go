@@ -63,6 +63,7 @@ type Request struct {
 
 	Commands Commands          // nil leaves the commands in the report empty
 	Step     func(line string) // receives one line for each search of a widening
+	Hint     func(text string) // receives advice on how to shorten a long search, at most once
 
 	// Loss, if set, receives an interim report with the first data-loss counterexample of a check
 	// of several properties, before or during a widening. It stays the final report's first cause.
@@ -154,7 +155,15 @@ func (c *Checker) outcome(ctx context.Context, q Request) (out *report.Outcome, 
 }
 
 func (c *Checker) search(ctx context.Context, q Request) (*report.Outcome, error) {
-	run := func(job registry.Job) (*report.Outcome, error) { return suite.Run(ctx, q.Entry, q.Spec, job) }
+	hint := newSymmetryHint(q)
+	run := func(job registry.Job) (*report.Outcome, error) {
+		job.Options.Progress = hint.during(job.Options.Progress)
+		out, err := suite.Run(ctx, q.Entry, q.Spec, job)
+		if err == nil {
+			hint.after(out)
+		}
+		return out, err
+	}
 	if c.Crew == nil {
 		return run(q.Job)
 	}

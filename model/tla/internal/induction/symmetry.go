@@ -11,6 +11,7 @@ package induction
 import (
 	"slices"
 
+	"mc/model/tla/internal/flow"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/unbounded"
 	"mc/model/tla/internal/value"
@@ -137,4 +138,43 @@ func (e *encoder) representatives(arguments []*term, elements []option) (kept []
 		}
 	}
 	return kept
+}
+
+// A SymmetricSet is a definition whose value is a set of interchangeable model values.
+type SymmetricSet struct {
+	Name string
+	Size int
+}
+
+// SymmetricSets returns disjoint sets whose elements occur in the state, and whose permutations
+// preserve the formulas. Unlike a proof, a search has no type invariant with which to decide
+// doubts, so a set is omitted if its order could matter at all.
+//
+// The function lookup returns the meaning of a name in the root module, or nil.
+func SymmetricSets(spec *ir.Spec, formulas []*ir.Expr, lookup func(name string) *ir.Expr) (sets []SymmetricSet) {
+	h := value.NewTable(spec.Names).NewHeap() // The table of a search must not change.
+	classes := findSymmetry(h, flow.Unordered(formulas), nil, formulas...)
+	var names []string
+	for _, c := range spec.Constants {
+		names = append(names, c.Name)
+	}
+	known := map[*ir.Expr]value.Value{}
+	for _, f := range formulas {
+		ir.Walk(f, func(x *ir.Expr) bool {
+			if x.Op == ir.Call && h.IsSet(literalSet(h, x, known)) && !slices.Contains(names, x.Def.Name) {
+				names = append(names, x.Def.Name)
+			}
+			return true
+		})
+	}
+	for _, class := range classes {
+		set := sortedSet(h, class)
+		for _, name := range names {
+			if x := lookup(name); x != nil && literalSet(h, x, known) == set {
+				sets = append(sets, SymmetricSet{name, len(class)})
+				break
+			}
+		}
+	}
+	return sets
 }
