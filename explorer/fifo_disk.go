@@ -50,7 +50,6 @@ type fifoFiles struct {
 
 // openFiles returns the keeper of the set, and gives it to the run directory if there is one.
 func (f *fifoLevels) openFiles() *fifoFiles {
-	const mostValueBytes = 4 << 30 // The table of values cannot grow much further.
 	s, memory := f.s, f.s.limits.Memory
 	files := &fifoFiles{Ranked: f.set, migrating: s.opt.migration != nil}
 	if f.dir == nil {
@@ -59,7 +58,7 @@ func (f *fifoLevels) openFiles() *fifoFiles {
 	files.folder, f.dir.keeper, f.dir.slowSaves = shards.Folder{Disk: f.dir.disk, Dir: f.dir.path}, files, true
 	// Tasks evaluate a copy of the model, so memory must have room for its constants twice.
 	if f.canUseTasks() && (memory == 0 || s.valueBytes() <= memory/4) {
-		files.maxValueBytes = min(cmp.Or(memory/3, mostValueBytes), mostValueBytes)
+		files.maxValueBytes = min(cmp.Or(memory/3, mostValueBytes()), mostValueBytes())
 	}
 	return files
 }
@@ -227,7 +226,7 @@ func (t *taskRun) step() error {
 	s.progress.generated.Add(t.visitors.generated.Swap(0))
 	switch {
 	case errors.Is(err, core.ErrMemory):
-		s.limits.HaltAt(limit.Memory)
+		s.haltForValues(err)
 	case err == nil:
 		t.Done = append(t.Done, made)
 	case err != errAborted:

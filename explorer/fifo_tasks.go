@@ -45,7 +45,7 @@ type visitors struct {
 
 // The shares of visitors.memory. Values normally reach half of their limit. A merge runs
 // while no candidates are being gathered.
-func (v *visitors) valueLimit() int64   { return int64(min(max(v.memory/4*3, 4<<20), 4<<30)) }
+func (v *visitors) valueLimit() int64   { return int64(min(max(v.memory/4*3, 4<<20), mostValueBytes())) }
 func (v *visitors) gatherBytes() uint64 { return v.memory / 4 }
 func (v *visitors) mergeBytes() uint64  { return v.memory / 3 }
 func (v *visitors) filterBytes() uint64 { return v.memory / 12 }
@@ -144,7 +144,11 @@ func (r *fifoTasks) visit(p *plan, i int) (*report, error) {
 	}
 	err = t.run(workers)
 	made, unwritten := t.report(a, workers)
-	if errors.Is(err, core.ErrMemory) {
+	switch {
+	case !errors.Is(err, core.ErrMemory), errors.As(err, new(*core.TableFull)):
+	case uint64(v.valueLimit()) == mostValueBytes():
+		err = &core.TableFull{Bytes: mostValueBytes()}
+	default:
 		err = fmt.Errorf("explorer: the values of one step need more than the %d MiB that the memory limit leaves them: %w", v.valueLimit()>>20, core.ErrMemory)
 	}
 	return made, cmp.Or(err, unwritten)

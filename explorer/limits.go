@@ -85,10 +85,22 @@ func (s *search) haltIfNoRoom(err error, bytes uint64) bool {
 // abortIfFull ends the search at once if an evaluation exceeded the memory limit.
 func (s *search) abortIfFull(err error) {
 	if errors.Is(err, core.ErrMemory) {
-		s.limits.HaltAt(limit.Memory)
+		s.haltForValues(err)
 		s.limits.Abort()
 	}
 }
+
+// haltForValues halts the search at the limit that caused err, which wraps core.ErrMemory.
+func (s *search) haltForValues(err error) {
+	if table, ok := errors.AsType[*core.TableFull](err); ok {
+		s.limits.Halt(limit.Reason{Kind: limit.ValueTable, Limit: table.Bytes})
+	} else {
+		s.limits.HaltAt(limit.Memory)
+	}
+}
+
+// mostValueBytes returns the size of the values at which a search with files stops using their table.
+func mostValueBytes() uint64 { return core.ValueTableBytes / 15 * 8 }
 
 // refused reports whether the operating system refused an allocation.
 func refused(err error) bool {

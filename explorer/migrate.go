@@ -144,7 +144,7 @@ func (b *breadthFirst) recompute(ctx context.Context) error {
 		return err
 	case ctx.Err() != nil:
 		return migrationStopped(b.dir.path, ctx.Err())
-	case s.cut.By(SystemMemory) || s.cut.By(Memory):
+	case s.cut.By(SystemMemory) || s.cut.By(Memory) || s.cut.By(ValueTable):
 		return migrationStopped(b.dir.path, syscall.ENOMEM)
 	}
 	if differs := b.resultMismatch(m.saved); differs != "" {

@@ -191,6 +191,7 @@ const (
 	Memory
 	Interrupted
 	SystemMemory
+	ValueTable // the table of a TLA+ module's values has reached its fixed size
 )
 
 // String is the reason in words: "max-depth 5", "interrupted".
@@ -206,6 +207,8 @@ func (r Reason) String() string {
 		return fmt.Sprintf("memory %d bytes", r.Limit)
 	case Interrupted:
 		return "interrupted"
+	case ValueTable:
+		return fmt.Sprintf("value table %d bytes", r.Limit)
 	case SystemMemory:
 		return fmt.Sprintf("system memory at %d bytes", r.Limit)
 	}

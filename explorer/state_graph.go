@@ -77,7 +77,9 @@ func (s *search) decideOnGraph(source graphSource, states uint64, fates []*fate,
 	defer s.progress.does("checking liveness")()
 	err := s.buildAndDecide(source, states, fates, stop)
 	why := ""
-	switch {
+	switch table, full := errors.AsType[*core.TableFull](err); {
+	case full:
+		why = table.Error()
 	case errors.Is(err, temporal.ErrTooComplex):
 		why = err.Error()
 	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, core.ErrMemory), refused(err):

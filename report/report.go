@@ -234,6 +234,11 @@ func (r *Report) cuts() (lines []string) {
 			if line = with(line, r.Outcome.Run.shared()); r.Outcome.Module == nil || r.Outcome.Run.Files == nil {
 				line = with(line, r.Advice.Spill)
 			}
+		case explorer.ValueTable:
+			line += fmt.Sprintf("; the table holds at most %v of TLA+ sets and functions, whatever the memory limit, so use smaller constants or a constraint", Size(reason.Limit))
+			if r.Outcome.Run.Files == nil && r.Advice.Spill != "" {
+				line += "; for a safety check without effects, you can instead " + r.Advice.Spill
+			}
 		case explorer.SystemMemory:
 			line = with(line, r.Advice.Limit)
 		}
@@ -298,8 +303,11 @@ func (r *Report) Interrupted() bool {
 
 // cause is a reason for which a run was cut, as a noun.
 func cause(reason explorer.Reason) string {
-	if reason.Kind == explorer.Interrupted {
+	switch reason.Kind {
+	case explorer.Interrupted:
 		return "an interrupt"
+	case explorer.ValueTable:
+		return "a full value table"
 	}
 	return reason.String()
 }

@@ -114,6 +114,7 @@ func limitOf(ctx context.Context, err error) error {
 		return nil
 	case ctx.Err() != nil:
 		return ctx.Err()
+	case errors.As(err, new(*core.TableFull)): // No option raises that limit, so the error is reported.
 	case errors.Is(err, core.ErrMemory), errors.Is(err, core.ErrAbandoned):
 		return core.ErrMemory
 	}

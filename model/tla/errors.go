@@ -46,7 +46,7 @@ type Error struct {
 	report string
 	cause  *source.Diagnostic
 	role   role
-	full   bool // the memory limit was reached
+	full   error // the limit on memory that was reached, or nil
 }
 
 // role is the purpose of the formula whose evaluation failed. TLC's exit status depends on it.
@@ -64,12 +64,7 @@ const (
 func (e *Error) Error() string { return e.report }
 
 // Unwrap returns the cause of an error that only the memory limit caused, and otherwise nil.
-func (e *Error) Unwrap() error {
-	if e.full {
-		return core.ErrMemory
-	}
-	return nil
-}
+func (e *Error) Unwrap() error { return e.full }
 
 // ExitCode returns the status with which TLC exits after an error of this kind.
 // Unsupported input has the status of a configuration error.
@@ -101,8 +96,14 @@ func errorIn(r role, err error) error {
 	if !ok {
 		return err
 	}
+	var full error
+	if table, ok := errors.AsType[*core.TableFull](err); ok {
+		full = table
+	} else if errors.Is(err, core.ErrMemory) {
+		full = core.ErrMemory
+	}
 	return &Error{Kind: ErrorKind(d.Class.String()), Position: Position(d.Span.Position()), Message: source.Escape(d.Message), report: d.Error(), role: r, cause: d,
-		full: errors.Is(err, core.ErrMemory)}
+		full: full}
 }
 
 // catch runs operations of package value on behalf of the formula at the given span.

@@ -264,7 +264,7 @@ func (w *widening) next(ctx context.Context) error {
 
 // beyondLimits reports whether a search stopped at a limit that a retry would reach again.
 func beyondLimits(out *report.Outcome) bool {
-	return out.Cut.By(explorer.Memory) || out.Cut.By(explorer.MaxDepth)
+	return out.Cut.By(explorer.Memory) || out.Cut.By(explorer.ValueTable) || out.Cut.By(explorer.MaxDepth)
 }
 
 // learn notes how much one more of a budget costs.

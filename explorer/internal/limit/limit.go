@@ -27,6 +27,7 @@ const (
 	Memory
 	Interrupt
 	SystemMemory // the operating system refused an allocation
+	ValueTable   // the table of an interpreted model's values has reached its fixed size
 )
 
 // Reason is a limit that was reached.

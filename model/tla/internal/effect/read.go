@@ -239,7 +239,9 @@ func (c *Call) read(name string, key readKey, convert func(*dataFile) val) (resu
 	var v val
 	err := value.Catch(func() { v = h.Intern(convert(f)) })
 	if cause, failed := err.(*value.Error); failed && cause.Class == value.Memory {
-		full, err = true, &value.Error{Class: value.Memory, Message: "the data in " + path + " needs more memory than the limit allows"}
+		if full = true; cause.Full == nil {
+			err = &value.Error{Class: value.Memory, Message: "the data in " + path + " needs more memory than the limit allows"}
+		}
 	} else if !failed || !f.stream {
 		c.record(Input{Path: path, Digest: f.digest(), Copy: copyName(name), counted: counted})
 	}

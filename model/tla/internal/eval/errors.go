@@ -37,7 +37,7 @@ func (m *Machine) errorAt(n *node, class source.Class, format string, args ...an
 }
 
 func (m *Machine) failDomain(n *node, key value.Value) {
-	panic(m.errorAt(n, source.Evaluation, "%s is outside the domain of the function", m.heap.Brief(key)))
+	panic(m.errorAt(n, source.Evaluation, "%s is outside the domain of the function", m.heap.Key(key)))
 }
 
 // variableName returns a variable as the formula that is running would write it.
@@ -78,13 +78,13 @@ func (m *Machine) failIncomplete() {
 }
 
 // warn reports a warning once for each place in the source.
-func (m *Machine) warn(n *node, message string) {
+func (m *Machine) warn(n *node, message func() string) {
 	p := m.program
 	if _, seen := p.warned.Load(n.scope.expr); m == p.folder || m.silent && !seen { // A search may never evaluate the expression.
 		panic(abort{errGaveUp})
 	}
 	if _, seen := p.warned.LoadOrStore(n.scope.expr, true); !seen && p.options.Warn != nil {
-		p.options.Warn(n.scope.expr.Span, message)
+		p.options.Warn(n.scope.expr.Span, message())
 	}
 }
 

@@ -270,7 +270,9 @@ func (u *update) apply(m *Machine, f value.Value, path []valueCode) value.Value 
 		for _, rest := range path[1:] {
 			rest(m)
 		}
-		m.warn(u.node, "EXCEPT names an element outside the domain of the function, so it changes nothing")
+		m.warn(u.node, func() string {
+			return "EXCEPT names an element outside the domain of the function, so it changes nothing" + m.heap.TypeNote(key, m.heap.DomainID(f))
+		})
 		return f
 	}
 	return m.heap.With(f, i, u.apply(m, m.heap.Items(f)[i], path[1:]))

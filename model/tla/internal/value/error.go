@@ -1,6 +1,11 @@
 package value
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+
+	"mc/internal/core"
+)
 
 // Class is the category of an Error.
 type Class uint8
@@ -31,9 +36,19 @@ type Error struct {
 	Message string
 
 	WrongType bool // an operand is another kind of value than the operation needs
+
+	Full *core.TableFull // set if the size of the table, and not its limit, caused a Memory error
 }
 
 func (e *Error) Error() string { return e.Message }
+
+// Unwrap returns Full, if it is set.
+func (e *Error) Unwrap() error {
+	if e.Full == nil {
+		return nil
+	}
+	return e.Full
+}
 
 // Fail panics with an evaluation error.
 func Fail(format string, args ...any) { FailAs(Evaluation, format, args...) }
@@ -77,6 +92,44 @@ func (h *Heap) describe(v Value) string {
 		noun = "typed model value"
 	}
 	return "the " + noun + " " + h.Brief(v)
+}
+
+// TypeNote returns a clause for a message that v was not found among some values. The text of a
+// model value looks like a field name, so the clause names a model value and a string that are
+// spelled alike. It is empty if v and the values have no such pair.
+func (h *Heap) TypeNote(v, among Value) string {
+	others := h.namesIn(among)
+	for _, name := range h.namesIn(v) {
+		i := slices.IndexFunc(others, func(x Value) bool { return x != name && h.Text(x) == h.Text(name) })
+		if i >= 0 && !slices.Contains(others, name) {
+			return fmt.Sprintf("; %s differs from %s", h.describe(name), h.describe(others[i]))
+		}
+	}
+	return ""
+}
+
+// namesIn returns the strings and model values among the outermost parts of v.
+func (h *Heap) namesIn(v Value) (names []Value) {
+	const maxParts = 256
+	parts := []Value{v}
+	for i := 0; i < min(len(parts), maxParts); i++ {
+		switch h.Kind(parts[i]) {
+		case KindModel, KindString:
+			names = append(names, parts[i])
+		case KindTuple, KindFunc, KindSet:
+			items := h.Items(parts[i])
+			parts = append(append(parts, h.DomainID(parts[i])), items[:min(len(items), maxParts)]...)
+		}
+	}
+	return names
+}
+
+// Key is like Brief, but it names the type of a model value, whose text does not show it.
+func (h *Heap) Key(v Value) string {
+	if h.Kind(v) == KindModel {
+		return h.describe(v)
+	}
+	return h.Brief(v)
 }
 
 // CheckDepth limits the recursion of another package into a nested value.

@@ -78,12 +78,16 @@ func (h *Heap) Apply(f, x Value) Value {
 	i := h.Index(f, x)
 	switch {
 	case i >= 0:
-	case h.is(f, KindTuple):
+	case h.is(f, KindTuple) && h.Kind(x) == KindInt:
 		Fail("index %s is outside the domain 1..%d of %s", h.Brief(x), h.node(f).len(), h.describe(f))
+	case h.is(f, KindTuple):
+		Fail("%s is outside the domain 1..%d of %s", h.describe(x), h.node(f).len(), h.describe(f))
+	case h.IsRecord(f) && h.Kind(x) != KindString:
+		Fail("%s is outside the domain of %s, whose field names are strings%s", h.describe(x), h.describe(f), h.TypeNote(x, h.DomainID(f)))
 	case h.IsRecord(f):
 		Fail("%s has no field %s", h.describe(f), h.Brief(x))
 	default:
-		Fail("%s is outside the domain of %s", h.Brief(x), h.describe(f))
+		Fail("%s is outside the domain of %s%s", h.Key(x), h.describe(f), h.TypeNote(x, h.DomainID(f)))
 	}
 	return h.Items(f)[i]
 }

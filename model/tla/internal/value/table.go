@@ -4,6 +4,8 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+
+	"mc/internal/core"
 )
 
 const (
@@ -53,7 +55,7 @@ func NewTable(names []string) *Table {
 			t.names = append(t.names, name)
 		}
 	}
-	t.canonical = newRegion(t.dir, nodeBase, keptBase)
+	t.canonical = newRegion(t.dir, nodeBase, min(keptBase, nodeBase+Value(core.ValueTableBytes/unitBytes)))
 	t.kept = newRegion(t.dir, keptBase, temporaryBase)
 	for i := range t.indexes {
 		slots := make(index, initialSlots)
@@ -208,8 +210,14 @@ func (t *Table) startChunk(r *region, v, units Value) (start Value, ok bool) {
 	if start = nextChunk(v); Value(atomic.LoadUint32(top)) >= start {
 		return None, false
 	}
-	if start+units >= r.end {
-		FailAs(Memory, "the table of values reached its maximum size of %d MiB", int64(r.end-r.base)*unitBytes>>20)
+	end := r.end
+	if t.limit.Load() > 0 { // A search leaves room for its counterexamples, which it builds without a limit.
+		end -= max(chunkUnits, (r.end-r.base)/128)
+	}
+	if start+units >= end {
+		t.bytes.Add(-int64(units) * unitBytes)
+		full := &core.TableFull{Bytes: uint64(r.end-r.base) * unitBytes}
+		panic(&Error{Class: Memory, Message: full.Error(), Full: full})
 	}
 	r.mapChunks(start, int(units/chunkUnits)+1)
 	t.bytes.Add(int64(start-Value(atomic.SwapUint32(top, uint32(start+units)))) * unitBytes)

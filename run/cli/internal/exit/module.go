@@ -44,6 +44,8 @@ func AddHint(err error) error {
 	}
 	switch {
 	case errors.As(err, new(*hintedError)):
+	case errors.As(err, new(*core.TableFull)):
+		return &hintedError{cause: err, message: err.Error() + "\nThe result is inconclusive."}
 	case errors.Is(err, core.ErrMemory):
 		return raise("--memory")
 	case errors.Is(err, context.DeadlineExceeded):

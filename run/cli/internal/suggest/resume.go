@@ -63,7 +63,7 @@ func (c Check) howToResume(out *report.Outcome) string {
 	switch {
 	case dir == "" && len(out.Cut.Reasons) > 0:
 		return NoCheckpoints(c.Job.Options)
-	case dir == "":
+	case dir == "", out.Cut.By(explorer.ValueTable): // A resumed search would fill the table again.
 		return ""
 	}
 	for _, reason := range out.Cut.Reasons {

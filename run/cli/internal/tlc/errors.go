@@ -25,6 +25,9 @@ func (r *run) printError(err error) int {
 	case errors.Is(err, errParsing):
 		r.errorf(codeParsingFailed, "Parsing or semantic analysis failed.")
 		return int(verdict.BadModule)
+	case errors.As(err, new(*core.TableFull)):
+		r.errorf(codeGeneral, "%v", err)
+		return exitSystem
 	case errors.Is(err, core.ErrMemory):
 		r.errorf(codeGeneral, "%v\nRaise -Xmx.", err)
 		return exitSystem

@@ -23,7 +23,8 @@ import (
 func (r *run) runSearch(ctx context.Context) (int, error) {
 	o := r.searchOptions()
 	checker := check.Checker{Suite: &r.host.Suite}
-	result, code, err := checker.Run(ctx, check.Request{Target: load.Target{Spec: r.spec, Entry: r.entry, Job: suite.Job(r.spec, o, r.host.Version)}})
+	result, code, err := checker.Run(ctx, check.Request{Target: load.Target{Spec: r.spec, Entry: r.entry, Job: suite.Job(r.spec, o, r.host.Version)},
+		Hint: func(text string) { r.infof(codeGeneral, "Hint: %s", text) }})
 	if err != nil {
 		return 0, err
 	}
@@ -126,6 +127,10 @@ func (r *run) printVerdict(out *report.Outcome, code verdict.Code) (exit int, er
 	case out.Cut.By(explorer.Memory) || out.Cut.By(explorer.SystemMemory):
 		r.errorf(codeGeneral, "The search ran out of memory before it was complete. Raise -Xmx, or add -checkpoint 30 so that states can move to disk.")
 		r.printCheckpoint(out)
+		exit = exitSystem
+	case out.Cut.By(explorer.ValueTable):
+		r.errorf(codeGeneral, "The search is incomplete, because the table of TLA+ values is full. -Xmx does not enlarge it. "+
+			"Use smaller constants or a constraint. For a safety check without effects, you can instead add -checkpoint 30 so that states can move to disk.")
 		exit = exitSystem
 	case limited: // TLC reports success at the limits of -dfid and stopAfter.
 		r.message(codeGeneral, warningMessage, fmt.Sprintf("The search is incomplete, because it stopped at a limit (%v). The unexplored states may contain an error.", out.Cut.Reasons[0]))
