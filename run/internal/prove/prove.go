@@ -107,8 +107,10 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 	limited, stop := budget.Start(ctx, limits)
 	defer stop()
 	advance, stopProgress := reportProgress(q.Progress)
-	result, err := inStages(sys.Source, proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
-		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance, UnboundedOptions: q.unboundedOptions()})
+	options := proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
+		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance, UnboundedOptions: q.unboundedOptions()}
+	result, err := inStages(sys.Source, &options)
+	q.MaxInt = options.MaxInt
 	stopProgress()
 	stopped := context.Cause(limited)
 	if err != nil && stopped != nil && (errors.Is(err, stopped) || errors.Is(err, limited.Err())) {

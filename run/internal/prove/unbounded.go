@@ -30,18 +30,20 @@ func (q Request) unboundedOptions() proof.UnboundedOptions {
 
 // inStages runs the provers. A proof without bounds makes a costly bound needless, so the
 // bounded prover starts with the default one, and uses o.MaxInt only if that decides nothing.
-func inStages(source *core.Source, o proof.Options) (*proof.Result[core.State], error) {
+// inStages sets o.MaxInt to the bound of the result.
+func inStages(source *core.Source, o *proof.Options) (*proof.Result[core.State], error) {
 	if o.Stages == proof.OnlyBounded || o.MaxInt <= DefaultBound {
-		return source.Prove(o)
+		return source.Prove(*o)
 	}
-	small := o
+	small := *o
 	small.MaxInt = DefaultBound
 	first, err := source.Prove(small)
 	if err != nil || len(first.Failures) > 0 || first.Stopped != nil || first.General.Proved() || first.Unbounded.Proved() {
+		o.MaxInt = small.MaxInt
 		return first, err
 	}
 	o.UnboundedOptions = proof.UnboundedOptions{}
-	result, err := source.Prove(o)
+	result, err := source.Prove(*o)
 	if err == nil {
 		result.General, result.Unbounded = first.General, first.Unbounded
 	}

@@ -126,8 +126,9 @@ func TestLargerBoundIsAFallback(t *testing.T) {
 			}
 			return &proof.Result[core.State]{Unbounded: attempt}, nil
 		}}
-		r, err := inStages(source, proof.Options{MaxInt: 6, UnboundedOptions: Request{}.unboundedOptions()})
-		if err != nil || r.Unbounded != attempt || !slices.Equal(bounds, want) {
+		o := proof.Options{MaxInt: 6, UnboundedOptions: Request{}.unboundedOptions()}
+		r, err := inStages(source, &o)
+		if err != nil || r.Unbounded != attempt || !slices.Equal(bounds, want) || o.MaxInt != want[len(want)-1] {
 			t.Errorf("got %+v, %v after the bounds %v, want the bounds %v", r, err, bounds, want)
 		}
 	}
