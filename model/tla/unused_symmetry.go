@@ -14,7 +14,7 @@ import (
 )
 
 // maxSuggestedPermutations limits a suggested group, because the cost of each state grows with the group.
-const maxSuggestedPermutations = 40320
+const maxSuggestedPermutations = 5040
 
 // unusedSymmetry implements core.Source.UnusedSymmetry.
 func (s *Spec) unusedSymmetry() *core.SymmetryDefinition {
