@@ -2,6 +2,7 @@ package core
 
 import (
 	"cmp"
+	"context"
 	"os"
 	"path/filepath"
 	"slices"
@@ -24,6 +25,8 @@ type Source struct {
 
 	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
 	TranslationWarnings []SourceWarning
+	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see ForProof.
+	SkippedAssumptions []SourceWarning
 
 	// Unconfigured reports that the module has no configuration, and that no property was named instead.
 	Unconfigured bool
@@ -116,6 +119,17 @@ type Source struct {
 	// Whole is like Unabbreviated, but it returns an error if a value is too long even for that.
 	Whole func(s Ptr) ([]model.Field, error)
 }
+
+type forProofKey struct{}
+
+// ForProof returns a context under which loading a model accepts an assumption that cannot be
+// evaluated because it ranges over an infinite set.
+func ForProof(ctx context.Context) context.Context {
+	return context.WithValue(ctx, forProofKey{}, true)
+}
+
+// IsForProof reports whether ctx, which may be nil, comes from ForProof.
+func IsForProof(ctx context.Context) bool { return ctx != nil && ctx.Value(forProofKey{}) != nil }
 
 // SymmetryDefinition defines the permutations of some sets of interchangeable model values.
 type SymmetryDefinition struct {

@@ -4,17 +4,13 @@ package tla
 
 import (
 	"errors"
-	"slices"
 
+	"mc/internal/core"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/induction"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 )
-
-// SkippedAssumptions returns an error for each conjunct of an assumption that
-// [Options.SkipInfiniteAssumptions] left unchecked.
-func (s *Spec) SkippedAssumptions() []*Error { return slices.Clone(s.skippedAssumptions) }
 
 // checkFiniteParts checks each conjunct of an assumption that does not need the elements of an infinite set.
 func (s *Spec) checkFiniteParts(m *eval.Machine, assumption ir.Formula) error {
@@ -30,8 +26,8 @@ func (s *Spec) checkFiniteParts(m *eval.Machine, assumption ir.Formula) error {
 		d, _ := errors.AsType[*source.Diagnostic](err)
 		switch {
 		case d != nil && d.Class == source.Evaluation && induction.RangesOverInfiniteSet(conjunct):
-			skipped, _ := errors.AsType[*Error](publicError(source.Errorf(source.Unsupported, conjunct.Span, "%s", d.Message)))
-			s.skippedAssumptions = append(s.skippedAssumptions, skipped)
+			at := conjunct.Span.Position()
+			s.skippedAssumptions = append(s.skippedAssumptions, core.SourceWarning{File: at.File, Line: at.Line, Message: source.Escape(d.Message)})
 		case err != nil:
 			return errorIn(assumptionRole, err)
 		case !holds:

@@ -50,10 +50,6 @@ type Options struct {
 	// and the path of the module may be empty.
 	DefinitionsOnly bool
 
-	// SkipInfiniteAssumptions accepts an assumption that cannot be evaluated because it ranges
-	// over an infinite set, as a proof does. [Spec.SkippedAssumptions] lists those assumptions.
-	SkipInfiniteAssumptions bool
-
 	// LikeTLC omits two checks that TLC lacks. A temporal formula as INIT or NEXT is an error
 	// only when it is evaluated, and a simulation skips the initial predicate of a PROPERTY.
 	LikeTLC bool
@@ -169,7 +165,7 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 	m := s.program.NewMachine()
 	defer m.Heap().Shrink()
 	check := s.checkAssumption
-	if s.options.SkipInfiniteAssumptions || core.HasOwnStart(s.options.Set) { // The latter is the trace of a proof.
+	if core.IsForProof(s.options.Context) || core.HasOwnStart(s.options.Set) { // The latter is the trace of a proof.
 		check = s.checkFiniteParts
 	}
 	for _, assumption := range s.resolved.Assumptions {

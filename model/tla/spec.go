@@ -28,7 +28,7 @@ type Spec struct {
 	loadTime time.Duration
 	budget   *budget.Budget // of the command that loaded the specification; may be nil
 
-	skippedAssumptions []*Error
+	skippedAssumptions []core.SourceWarning
 
 	rules  []core.Rule
 	labels labelTable

@@ -3,8 +3,11 @@ package prove
 // This file handles what a module or its configuration says about infinite sets.
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 
+	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/sourcefs"
 	"mc/model/tla"
@@ -15,14 +18,15 @@ import (
 func Prepare(s *suite.Suite) {
 	adjust := s.AdjustModule
 	s.AdjustModule = func(o *tla.Options) {
-		if o.SkipInfiniteAssumptions = true; adjust != nil {
+		if adjust != nil {
 			adjust(o)
 		}
+		o.Context = core.ForProof(cmp.Or(o.Context, context.Background()))
 	}
 }
 
 func (r *Report) skippedAssumptions() (list judge.Omissions) {
-	for _, e := range r.request.Module.SkippedAssumptions() {
+	for _, e := range r.source.SkippedAssumptions {
 		text := fmt.Sprintf("the assumption at %s:%d was not checked", sourcefs.Base(e.File), e.Line)
 		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, File: e.File, Line: e.Line, Text: text, Detail: text + ": " + e.Message})
 	}
