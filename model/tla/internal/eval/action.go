@@ -219,8 +219,7 @@ func (g *generator) branching(n *node, p position, next testCode) testCode {
 	case ir.Or:
 		code = alternatives(transform(n.args, func(a *node) testCode { return g.action(a, p, next) }))
 	case ir.Exists:
-		l := g.loop(n, g.action(n.args[1], p, keeping(n.slots[0].index, next)), false)
-		code = func(m *Machine) bool { return !l.run(m) }
+		code = g.existential(n, p, g.action(n.args[1], p, keeping(n.slots[0].index, next)))
 	default:
 		code = g.universal(n, p, next)
 	}

@@ -27,7 +27,7 @@ var grammar = map[byte][]string{
 	'A': {"`X /\\ `Y /\\ `Z", "`X /\\ UNCHANGED <<y, z>>", "`P /\\ `X /\\ `Y /\\ `Z", "`A \\/ `A", "\\E $ \\in `S : `a"},
 }
 
-func derive(r *rand.Rand, symbol byte, depth int, names []string) string {
+func derive(r *rand.Rand, grammar map[byte][]string, symbol byte, depth int, names []string) string {
 	rules := grammar[symbol]
 	if depth <= 0 {
 		rules = rules[:3]
@@ -40,9 +40,9 @@ func derive(r *rand.Rand, symbol byte, depth int, names []string) string {
 			text += names[r.IntN(len(names))]
 		case '`':
 			if i++; rule[i] >= 'a' {
-				text += derive(r, rule[i]-'a'+'A', depth-1, append(slices.Clip(names), fresh, fresh))
+				text += derive(r, grammar, rule[i]-'a'+'A', depth-1, append(slices.Clip(names), fresh, fresh))
 			} else {
-				text += derive(r, rule[i], depth-1, names)
+				text += derive(r, grammar, rule[i], depth-1, names)
 			}
 		default:
 			text += rule[i : i+1]
@@ -80,7 +80,7 @@ func FuzzOptimizations(f *testing.F) {
 
 func compareCompilations(t *testing.T, seed uint64) {
 	const sum = "RECURSIVE Sum(_)\nSum(s) == IF s = {} THEN 0 ELSE LET e == CHOOSE e \\in s : TRUE IN e + Sum(s \\ {e})\n"
-	next := derive(rand.New(rand.NewPCG(seed, 0)), 'A', 3+int(seed%4), []string{"x", "y", "2"})
+	next := derive(rand.New(rand.NewPCG(seed, 0)), grammar, 'A', 3+int(seed%4), []string{"x", "y", "2"})
 	var runs [][]string
 	inBothModes(modelOf(sum+"Next == "+next, ""), func(_ *Program, m *Machine) { runs = append(runs, transitions(m)) })
 	for i, want := range runs[1] {

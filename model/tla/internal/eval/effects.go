@@ -119,8 +119,7 @@ func (g *generator) relation(n *node, outer *dependencies) testCode {
 	case ir.Or:
 		code = g.precheck(n, p, alternatives(transform(n.args, func(a *node) testCode { return g.relation(a, outer) })))
 	case ir.Exists:
-		l := g.loop(n, g.relation(n.args[1], outer), false)
-		code = g.precheck(n, p, func(m *Machine) bool { return !l.run(m) })
+		code = g.precheck(n, p, g.existential(n, p, g.relation(n.args[1], outer)))
 	default:
 		code = g.action(n, p, emit)
 	}
@@ -131,12 +130,11 @@ func (g *generator) relation(n *node, outer *dependencies) testCode {
 }
 
 func (g *generator) memoizeEffects(reads dependencies, code testCode) testCode {
-	s, p := g.newMemo(reads, g.lowerer.root), g.lowerer.program
+	s, p := g.newMemo(g.newMemoIndex(), reads, g.lowerer.root), g.lowerer.program
 	p.effectMemos = append(p.effectMemos, s.index)
 	return func(m *Machine) bool {
 		t := &m.memos[s.index]
-		if t.bypass > 0 {
-			t.bypass--
+		if t.isBypassed() {
 			return code(m)
 		}
 		var key memoKey

@@ -50,6 +50,7 @@ type generated struct {
 	reads  *node
 	kept   *keptValue
 
+	signature         signature // 0 until it is known
 	pathCell          int
 	precondition      *node
 	preconditionKnown bool
@@ -81,8 +82,7 @@ func (g *generator) value(n *node) valueCode {
 	}
 	memoized := g.planMemo(n)
 	if n.isBoolean() && n.op != ir.Var {
-		test := g.predicate(n)
-		c.value = func(m *Machine) value.Value { return value.Bool(test(m)) }
+		c.value = asValue(g.predicate(n))
 	} else {
 		c.value = g.expression(n)
 	}
@@ -99,6 +99,11 @@ func (g *generator) value(n *node) valueCode {
 	return c.value
 }
 
+//go:noinline
+func asValue(test testCode) valueCode {
+	return func(m *Machine) value.Value { return value.Bool(test(m)) }
+}
+
 // test returns the code for a node that must be a Boolean.
 func (g *generator) test(n *node) testCode {
 	c := g.of(n)
@@ -107,6 +112,10 @@ func (g *generator) test(n *node) testCode {
 	}
 	if (n.isBoolean() && n.op != ir.Var || n.op == ir.If) && !g.planMemo(n) && !g.isCached(n) {
 		c.test = g.predicate(n)
+		return c.test
+	}
+	if n.isBoolean() && n.op != ir.Var && !g.isCached(n) {
+		c.test = g.memoizeTest(n, g.predicate(n))
 		return c.test
 	}
 	code := g.value(n)

@@ -158,7 +158,7 @@ func (l *lowerer) call(e *ir.Expr, s scope) *node {
 	default:
 		n = l.lower(def.Body, inner.withArguments(def, args))
 	}
-	l.expansions[key] = expansion{n, args}
+	l.expansions[key], n.isDefinition = expansion{n, args}, true
 	return l.reach(s, n)
 }
 

@@ -18,12 +18,15 @@ const (
 	// reviewMisses is the number of misses after which a table is reviewed.
 	reviewMisses = 256
 	maxStrikes   = 12
+	// minSharedCost is the cost from which a definition has a table for the sake of its other uses.
+	minSharedCost = 200
 )
 
 // A memo is the part of a memoized node that all machines share.
 type memo struct {
 	index      int // in Machine.memos
 	key        []path
+	variable   int // in Machine.vars, if that is the whole key, and otherwise -1
 	compute    valueCode
 	assigned   bool  // the result would probably be interned anyway
 	cost       int64 // of compute, apart from what it adds to Machine.work
@@ -33,8 +36,9 @@ type memo struct {
 // A memoTable is a direct-mapped cache. It is bypassed for increasing periods
 // while its hits save less work than its lookups cost.
 type memoTable struct {
-	entries   []value.Value // each entry is a key followed by the result or None
-	bypass    int32         // the number of evaluations for which the table stays off
+	entries   []value.Value                 // each entry is a key followed by the result or None
+	screened  *[1 << screenBits]screenEntry // replaces entries in the table of a screen
+	bypass    int32                         // the number of evaluations for which the table stays off
 	bits      uint8
 	strikes   uint8
 	misses    int32
@@ -78,17 +82,26 @@ func (g *generator) planMemo(n *node) bool {
 		return false
 	}
 	for _, a := range n.args {
-		if a.uses == 1 && a.sameKey(&n.dependencies) {
+		if a.uses == 1 && a.sameKey(&n.dependencies) && !(a.isDefinition && a.fullCost >= minSharedCost) {
 			g.of(a).covered = true
 		}
 	}
 	return !c.covered
 }
 
-func (g *generator) newMemo(d dependencies, f *frame) memo {
+func (g *generator) newMemoIndex() int {
 	g.lowerer.program.memoCount++
+	return g.lowerer.program.memoCount - 1
+}
+
+func (g *generator) newMemo(index int, d dependencies, f *frame) memo {
+	variable := -1
+	if len(d.paths) == 1 && len(d.free) == 0 && d.paths[0].pathLength == 1 {
+		variable = d.paths[0].index
+	}
 	return memo{
-		index:      g.lowerer.program.memoCount - 1,
+		variable:   variable,
+		index:      index,
 		lookupCost: int64(lookupCost(d)),
 		key: transform(slices.Concat(d.paths, d.free), func(n *node) path {
 			p, _ := g.path(n, f)
@@ -97,33 +110,64 @@ func (g *generator) newMemo(d dependencies, f *frame) memo {
 	}
 }
 
-func (g *generator) memoize(n *node, compute valueCode) valueCode {
-	s := g.newMemo(n.dependencies, n.scope.frame)
+// valueMemo returns the memo for the value of n.
+func (g *generator) valueMemo(n *node, compute valueCode) *memo {
+	s := g.newMemo(g.memoIndexOf(n), n.dependencies, n.scope.frame)
 	s.compute, s.assigned, s.cost = compute, g.of(n).assigned, int64(n.cost)
 	if s.assigned {
 		s.cost += internCost
 	}
+	return &s
+}
+
+func (g *generator) memoize(n *node, compute valueCode) valueCode {
+	s := g.valueMemo(n, compute)
+	index := s.index
 	return func(m *Machine) value.Value {
-		t := &m.memos[s.index]
-		if t.bypass > 0 {
-			t.bypass--
-			return s.compute(m)
+		if t := &m.memos[index]; !t.isBypassed() {
+			return s.value(m, t)
 		}
-		var key memoKey
-		entry, found := s.find(m, t, &key)
-		if found && entry[len(entry)-1] != value.None {
-			t.hits++
-			return entry[len(entry)-1]
-		}
-		before := m.work
-		v := s.compute(m)
-		// A temporary result is worth storing only once its key has recurred.
-		if !v.Stable() && entry != nil && (found || s.assigned) {
-			v = s.keep(m, v)
-		}
-		s.record(m, t, entry, &key, v, m.work-before)
-		return v
+		return compute(m)
 	}
+}
+
+// memoizeTest is memoize for a Boolean operation.
+func (g *generator) memoizeTest(n *node, test testCode) testCode {
+	s := g.valueMemo(n, asValue(test))
+	index := s.index
+	return func(m *Machine) bool {
+		if t := &m.memos[index]; !t.isBypassed() {
+			return s.value(m, t) == value.True
+		}
+		return test(m)
+	}
+}
+
+// isBypassed counts an evaluation, and reports whether the table is off for it.
+func (t *memoTable) isBypassed() bool {
+	if t.bypass > 0 {
+		t.bypass--
+		return true
+	}
+	return false
+}
+
+// value returns the stored result, or computes and stores it.
+func (s *memo) value(m *Machine, t *memoTable) value.Value {
+	var key memoKey
+	entry, found := s.find(m, t, &key)
+	if found && entry[len(entry)-1] != value.None {
+		t.hits++
+		return entry[len(entry)-1]
+	}
+	before := m.work
+	v := s.compute(m)
+	// A temporary result is worth storing only once its key has recurred.
+	if !v.Stable() && entry != nil && (found || s.assigned) {
+		v = s.keep(m, v)
+	}
+	s.record(m, t, entry, &key, v, m.work-before)
+	return v
 }
 
 type memoKey [maxKeyLength]value.Value
@@ -132,7 +176,14 @@ type memoKey [maxKeyLength]value.Value
 // has that key. The entry is nil if the key cannot be stored.
 func (s *memo) find(m *Machine, t *memoTable, key *memoKey) (entry []value.Value, found bool) {
 	var hash uint64
-	m.work += s.lookupCost
+	if m.work += s.lookupCost; s.variable >= 0 && t.entries != nil {
+		v := m.vars[s.variable]
+		if key[0] = v; !v.Stable() {
+			return nil, false
+		}
+		entry = t.entries[mix(0, v)>>((64-t.bits)&63)*2:][:2]
+		return entry, entry[0] == v
+	}
 	for i := range s.key {
 		p := &s.key[i]
 		var v value.Value
@@ -197,12 +248,7 @@ func (s *memo) record(m *Machine, t *memoTable, entry []value.Value, key *memoKe
 func (s *memo) review(m *Machine, t *memoTable) {
 	misses := int64(t.misses)
 	saved, spent := t.hits*(t.missWork/misses), (t.hits+2*misses)*s.lookupCost
-	if saved < spent {
-		t.strikes = min(t.strikes+1, maxStrikes)
-		t.bypass = 32 << t.strikes
-	} else {
-		t.strikes /= 2
-	}
+	t.suspendUnless(saved >= spent)
 	growth := 4 * len(t.entries)
 	if t.evictions>>t.bits > 0 && t.hits < 64*misses && t.bits < maxMemoBits && m.memoBytes+growth <= memoBudget &&
 		m.program.caches.reserve(growth) {
@@ -215,4 +261,14 @@ func (s *memo) review(m *Machine, t *memoTable) {
 		m.memoBytes += growth
 	}
 	t.hits, t.misses, t.missWork = 0, 0, 0
+}
+
+// suspendUnless turns an unprofitable table off, for longer each time.
+func (t *memoTable) suspendUnless(profitable bool) {
+	if profitable {
+		t.strikes /= 2
+		return
+	}
+	t.strikes = min(t.strikes+1, maxStrikes)
+	t.bypass = 32 << t.strikes
 }

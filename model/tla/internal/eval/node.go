@@ -68,6 +68,8 @@ type node struct {
 	hasUniversal bool
 	// hasChoice marks a node that may have a disjunction or an \E in such a place.
 	hasChoice bool
+	// isDefinition marks the expansion of a call, which other formulas may also contain.
+	isDefinition bool
 	// isEntry marks the opSlot of a scope; see lowerer.entering.
 	isEntry bool
 	// sourceOrder has the indexes of the operands of a record with effects, in the order of their evaluation.

@@ -48,7 +48,7 @@ func (g *generator) precondition(n *node) *node {
 // precheck skips the code of the action n where a memo table shows that its
 // precondition is false. A precondition usually reads much less than its action.
 func (g *generator) precheck(n *node, p position, code testCode) testCode {
-	if g.caching != cacheAcrossStates || p.enabled || p.mayBeComplete() {
+	if !g.usesPreconditions(p) {
 		return code
 	}
 	condition := g.precondition(n)
@@ -56,12 +56,11 @@ func (g *generator) precheck(n *node, p position, code testCode) testCode {
 		condition.fullCost < 2*lookupCost(condition.dependencies) {
 		return code
 	}
-	s, test := g.newMemo(condition.dependencies, n.scope.frame), g.predicate(condition)
+	s, test := g.newMemo(g.newMemoIndex(), condition.dependencies, n.scope.frame), g.predicate(condition)
 	s.cost = int64(condition.cost)
 	return func(m *Machine) bool {
 		t := &m.memos[s.index]
-		if t.bypass > 0 {
-			t.bypass--
+		if t.isBypassed() {
 			return code(m)
 		}
 		var key memoKey
@@ -78,4 +77,17 @@ func (g *generator) precheck(n *node, p position, code testCode) testCode {
 		s.record(m, t, entry, &key, value.Bool(holds), m.work-before)
 		return !holds || code(m)
 	}
+}
+
+func (g *generator) usesPreconditions(p position) bool {
+	return g.caching == cacheAcrossStates && !p.enabled && !p.mayBeComplete()
+}
+
+// existential returns the code of the action n, an \E whose body has the given code.
+func (g *generator) existential(n *node, p position, body testCode) testCode {
+	l := g.loop(n, body, false)
+	if g.usesPreconditions(p) {
+		g.screened(l, g.precondition(n.args[1]), true)
+	}
+	return func(m *Machine) bool { return !l.run(m) }
 }

@@ -48,12 +48,14 @@ type Program struct {
 	warned       *sync.Map // of *ir.Expr
 	caches       cacheLimit
 
-	mu         sync.Mutex // guards compilation and the fields below
-	folder     *Machine   // evaluates constants
-	memoCount  int
-	constants  map[*ir.Def]*atomic.Uint32
-	recursions map[*ir.Def]recursion
-	usages     map[*ir.Def]usage
+	mu          sync.Mutex // guards compilation and the fields below
+	folder      *Machine   // evaluates constants
+	memoCount   int
+	signatures  map[signatureKey]signature
+	sharedMemos map[sharedMemo]int
+	constants   map[*ir.Def]*atomic.Uint32
+	recursions  map[*ir.Def]recursion
+	usages      map[*ir.Def]usage
 }
 
 // Binding gives a stable value to a parameter that is free in a formula.
@@ -110,16 +112,18 @@ type unit struct {
 // The values that it adds to the new table depend only on spec.
 func Compile(spec *ir.Spec, options Options) (*Program, error) {
 	p := &Program{
-		spec:       spec,
-		options:    options,
-		warned:     new(sync.Map),
-		table:      value.NewTable(spec.Names),
-		variables:  len(spec.Variables),
-		width:      len(spec.Variables) + len(spec.Abstract),
-		constants:  map[*ir.Def]*atomic.Uint32{},
-		recursions: map[*ir.Def]recursion{},
-		usages:     map[*ir.Def]usage{},
-		banks:      bankCount,
+		spec:        spec,
+		options:     options,
+		warned:      new(sync.Map),
+		table:       value.NewTable(spec.Names),
+		variables:   len(spec.Variables),
+		width:       len(spec.Variables) + len(spec.Abstract),
+		constants:   map[*ir.Def]*atomic.Uint32{},
+		recursions:  map[*ir.Def]recursion{},
+		usages:      map[*ir.Def]usage{},
+		signatures:  map[signatureKey]signature{},
+		sharedMemos: map[sharedMemo]int{},
+		banks:       bankCount,
 	}
 	for _, f := range spec.Formulas() {
 		p.usage = p.usage.with(p.usageOf(f.Expr))

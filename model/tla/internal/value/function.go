@@ -1,5 +1,7 @@
 package value
 
+import "cmp"
+
 // NewTuple returns a tuple of length n and its items, which the caller must fill.
 func (h *Heap) NewTuple(n int) (Value, []Value) {
 	if n == 0 {
@@ -97,7 +99,7 @@ func (h *Heap) Apply(f, x Value) Value {
 func (h *Heap) Index(f, x Value) int {
 	n := h.function(f)
 	if n.domain != None {
-		return h.locate(n.domain, x)
+		return max(-1, h.locate(n.domain, x))
 	}
 	if i := x - smallInt(1); i < Value(n.len()) {
 		return int(i)
@@ -141,19 +143,62 @@ func (h *Heap) MapsTo(key, v Value) Value {
 	return h.build(KindFunc, h.build(KindSet, None, key), v)
 }
 
+// Extend returns f @@ (key :> v).
+func (h *Heap) Extend(f, key, v Value) Value {
+	oldDomain := h.DomainID(f)
+	if oldDomain == None {
+		if h.Find(f, key) != None {
+			return f
+		}
+		return h.Merge(f, h.MapsTo(key, v))
+	}
+	at := h.locate(oldDomain, key)
+	if at >= 0 {
+		return f
+	}
+	kind, domain, old := KindFunc, h.withElement(oldDomain, ^at, key), h.Items(f)
+	if key.IsSmallInt() && isOneToN(h.Items(domain)) {
+		kind, domain = KindTuple, None
+	}
+	result, values := h.allocate(kind, domain, len(old)+1)
+	insert(values, old, ^at, v)
+	return result
+}
+
+// withElement returns an explicit set with a new element at the given index. Many bags have the
+// same domain, so the result is cached if the table already holds it.
+func (h *Heap) withElement(set Value, at int, x Value) Value {
+	cached := h.position(set, x)
+	known := cached.set == set && cached.element == x
+	if known && cached.extended != None {
+		return cached.extended
+	}
+	result, items := h.allocate(KindSet, None, h.node(set).len()+1)
+	if insert(items, h.Items(set), at, x); known && max(set, x).Canonical() {
+		cached.extended = h.table.find(lookupHash(KindSet, None, items), KindSet, None, items)
+		return cmp.Or(cached.extended, result)
+	}
+	return result
+}
+
+// insert fills dst with the items of src and, at the given index, with v.
+func insert(dst, src []Value, at int, v Value) {
+	copy(dst, src[:at])
+	dst[at] = v
+	copy(dst[at+1:], src[at:])
+}
+
 // Merge returns f @@ g, in which f takes precedence.
 func (h *Heap) Merge(f, g Value) Value {
+	if h.is(f, KindFunc) && h.is(g, KindFunc) && h.node(g).len() == 1 {
+		return h.Extend(f, h.Items(h.node(g).domain)[0], h.node(g).item(0))
+	}
 	large, small := f, g
 	if len(h.Values(f)) < len(h.Values(g)) {
 		large, small = g, f
 	}
 	oldDomain := h.Expand(h.Domain(large))
 	oldKeys, oldValues, added := h.Items(oldDomain), h.Items(large), h.Items(small)
-	if large == f && len(added) == 1 { // f @@ (key :> default) usually adds nothing.
-		if _, found := h.search(oldKeys, h.Elements(h.Domain(small))[0]); found {
-			return f
-		}
-	}
 	domain, keys := h.allocate(KindSet, None, len(oldKeys)+len(added))
 	keys = keys[:0]
 	base := h.Begin()

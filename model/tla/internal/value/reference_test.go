@@ -203,6 +203,13 @@ func TestFunctionsMatchReference(t *testing.T) {
 			wantTree(t, h, "Apply", h.Apply(f, x), a.values[i])
 		}
 		wantTree(t, h, "Merge", h.Merge(f, anyHandle(t, h, b)), merged)
+		for range 3 { // Later passes find the domains in the table, and then in the cache.
+			extended := f
+			for i, key := range b.keys {
+				extended = h.Intern(h.Extend(extended, anyHandle(t, h, key), anyHandle(t, h, b.values[i])))
+			}
+			wantTree(t, h, "Extend", extended, merged)
+		}
 	})
 }
 

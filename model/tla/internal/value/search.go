@@ -12,14 +12,16 @@ const (
 // position caches the index of a stable value in a stable set.
 type position struct {
 	set, element Value
-	index        int32 // -1 if the element is absent
+	index        int32 // see locate
+	extended     Value // the canonical set with the absent element added, or None if that is unknown
 }
 
 func (h *Heap) position(set, x Value) *position {
 	return &h.positions[(set*(golden>>32)>>(32-positionBits)+x)%(1<<positionBits)]
 }
 
-// locate returns the index of x in an explicit set, or -1.
+// locate returns the index of x in an explicit set. If x is absent, the result is negative:
+// the complement of the index at which x belongs.
 func (h *Heap) locate(set, x Value) int {
 	cached := h.position(set, x)
 	if cached.set == set && cached.element == x {
@@ -31,12 +33,13 @@ func (h *Heap) locate(set, x Value) int {
 		index = slices.Index(items, x)
 	}
 	if index < 0 {
-		if i, found := h.search(items, x); found {
-			index = i
+		var found bool
+		if index, found = h.search(items, x); !found {
+			index = ^index
 		}
 	}
 	if set.Stable() && x.Stable() {
-		*cached = position{set, x, int32(index)}
+		*cached = position{set: set, element: x, index: int32(index)}
 	}
 	return index
 }

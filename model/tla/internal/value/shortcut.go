@@ -19,6 +19,14 @@ func (h *Heap) Explicit(s Value) ([]Value, bool) {
 	return nil, false
 }
 
+// TupleItems returns the items of s if it is a KindTuple, and otherwise nil.
+func (h *Heap) TupleItems(s Value) []Value {
+	if h.is(s, KindTuple) {
+		return h.Items(s)
+	}
+	return nil
+}
+
 // Find returns f[x], or None if f[x] is undefined.
 // It may also return None if f or x is not canonical.
 func (h *Heap) Find(f, x Value) Value {
@@ -51,6 +59,6 @@ func (h *Heap) findUncached(f *node, x Value) Value {
 	if index < 0 {
 		return None
 	}
-	*h.position(f.domain, x) = position{f.domain, x, int32(index)}
+	*h.position(f.domain, x) = position{set: f.domain, element: x, index: int32(index)}
 	return f.item(index)
 }
