@@ -233,11 +233,6 @@ func (sp *Specializer) Join(t *Term, operands []*Term) *Term {
 	return term(sp.l.junction(t.scope, node{op: t.op, asAction: t.asAction, args: nodesOf(operands)}))
 }
 
-// Conjunction returns the conjunction of terms.
-func (sp *Specializer) Conjunction(list []*Term) *Term {
-	return term(sp.l.and(list[0].scope, nodesOf(list)...))
-}
-
 // Tuple returns the tuple of terms.
 func (sp *Specializer) Tuple(list []*Term) *Term {
 	return term(sp.l.add(sp.root, node{op: ir.Tuple, args: nodesOf(list), unfoldable: true}))
@@ -287,43 +282,6 @@ func (l *lowerer) valuesOf(n *node) (keys value.Value, values func() []*node) {
 		}
 	}
 	return value.None, nil
-}
-
-// Equations splits an Equal of functions that list their values. The Equal is true exactly
-// if all the results are, and it can fail only where one of them does.
-func (sp *Specializer) Equations(t *Term) (equations []*Term) {
-	l := sp.l
-	equal := func(a, b *node) { equations = append(equations, term(l.operation(t.scope, ir.Eq, a, b))) }
-	var split func(n *node) (value.Value, func() []*node)
-	split = func(n *node) (value.Value, func() []*node) {
-		if n.op != ir.Except {
-			return l.valuesOf(n)
-		}
-		keys, values := split(n.args[0])
-		if keys == value.None || l.position(keys, n.args[2]) < 0 {
-			return value.None, nil
-		}
-		return keys, func() []*node {
-			parts, i := slices.Clone(values()), l.position(keys, n.args[2])
-			if len(n.args) > 3 {
-				parts[i] = l.operation(n.scope, ir.Except, slices.Concat(parts[i:i+1], n.args[1:2], n.args[3:])...)
-				return parts
-			}
-			if !parts[i].total { // The value that is replaced can fail.
-				equal(parts[i], parts[i])
-			}
-			parts[i] = n.args[1]
-			return parts
-		}
-	}
-	keys, left := split(t.args[0])
-	if others, right := split(t.args[1]); keys != value.None && keys == others {
-		values := right()
-		for i, part := range left() {
-			equal(part, values[i])
-		}
-	}
-	return equations
 }
 
 // Position returns the index of a constant key in a shape, or -1.
@@ -403,14 +361,6 @@ func (t *Term) DomainOf() *Term {
 		return t.Arg(0)
 	}
 	return nil
-}
-
-// Filter returns S and P if t is {x \in S : P}, and otherwise nil. Term.Identifier gives x.
-func (t *Term) Filter() (set, condition *Term) {
-	if t.op != ir.SetFilter || len(t.args) != 2 {
-		return nil, nil
-	}
-	return t.Arg(0), t.Arg(1)
 }
 
 // Uses reports whether an identifier is free in t.

@@ -82,8 +82,10 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 			list = slices.Concat(t.Args(), list)
 		case fixed && !(t.IsUniversal() && p.isComplete(at)):
 			list = slices.Concat(conjuncts, list)
+		case !t.IsPrimed() && p.isComplete(at):
+			ops = append(ops, p.predicate(t, sc))
 		case !t.IsPrimed():
-			ops = append(ops, p.guard(t, &list, sc, at))
+			ops = append(ops, p.exhaustive(t, sc, at))
 		case variable >= 0 && t.Kind() == eval.Equal:
 			if !p.isDefined(t.Arg(1), at) {
 				return sequence(append(ops, new(fallback))...)
@@ -102,31 +104,6 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 		}
 	}
 	return sequence(append(ops, next(at))...)
-}
-
-// guard compiles a conjunct without primes. It also takes the following guards from
-// the list if they can share a lookup, and a filter would gain nothing from keeping them apart.
-func (p *Program) guard(t *eval.Term, list *[]*eval.Term, sc *scope, at place) operation {
-	guards, reads := []*eval.Term{t}, p.reads(p.resolve(t, sc), sc)
-	for ; len(*list) > 0 && t.HasCode(); *list = (*list)[1:] {
-		other := (*list)[0]
-		own := p.reads(p.resolve(other, sc), sc)
-		both := reads.union(own)
-		if sc != nil && sc.sieved && reads.hasFields() && len(own) > 0 && !own.hasFields() { // A sieve can use it on its own.
-			break
-		}
-		if other.IsPrimed() || !other.HasCode() || !p.isNarrow(both) || (sc == nil || !reads.hasFields()) && !slices.Equal(both, reads) {
-			break
-		}
-		guards, reads = append(guards, other), both
-	}
-	if len(guards) > 1 {
-		t = p.terms.Conjunction(guards)
-	}
-	if !p.isComplete(at) {
-		return p.exhaustive(t, sc, at)
-	}
-	return p.predicate(t, sc)
 }
 
 // exhaustive compiles a guard that tries every way of satisfying t. Within ENABLED, package

@@ -109,10 +109,6 @@ func (a *assignment) update(shape *eval.Shape, base *eval.Term, change func()) {
 // setWide is set for a term that reads too much for one lookup.
 func (a *assignment) setWide(shape *eval.Shape, t *eval.Term) {
 	a.flush()
-	if t.Kind() == eval.If {
-		a.ops = append(a.ops, &branch{a.predicate(t.Arg(0), a.scope), a.alternative(shape, t.Arg(1)), a.alternative(shape, t.Arg(2))})
-		return
-	}
 	before := *a
 	a.ops = append(a.ops, a.selecting(t, a.scope, func(t *eval.Term, _ *scope) operation { return before.alternative(shape, t) },
 		a.newWrite([]pendingWrite{{shape, t}}, replace)))

@@ -20,7 +20,6 @@
 // Each operation runs and returns a Boolean.
 //
 //	constant   returns its value
-//	bits       compares some bits of a register with a constant
 //	test       returns the result of a lookup, which may cache another operation
 //	not, all, any, branch
 //	           combine the results of other operations

@@ -19,14 +19,6 @@ type function struct{ code func(*Machine) bool }
 
 func (f *function) run(m *Machine) bool { return f.code(m) }
 
-// bitsOp reports whether the masked bits of a register are as wanted.
-type bitsOp struct {
-	register     uint8
-	mask, wanted uint64
-}
-
-func (b *bitsOp) run(m *Machine) bool { return m.registers[b.register]&b.mask == b.wanted }
-
 type test struct{ lookup }
 
 func (t *test) run(m *Machine) bool { return t.word(m) != 0 }

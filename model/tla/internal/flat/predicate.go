@@ -31,9 +31,6 @@ func (p *Program) newPredicate(t *eval.Term, sc *scope) operation {
 	if t.Kind() == eval.Constant && t.Value().IsBool() {
 		return constant(t.Value() == value.True)
 	}
-	if op := p.bitTest(t); op != nil {
-		return op
-	}
 	if t.HasEffects() {
 		return p.giveUp(t, "an operator with effects is not compiled")
 	}
@@ -93,23 +90,6 @@ func cost(op operation) (total int) {
 	return total
 }
 
-// bitTest compiles a bit of a set or its negation, and returns nil for any other term.
-func (p *Program) bitTest(t *eval.Term) *bitsOp {
-	if t.Kind() == eval.Not {
-		b := p.bitTest(t.Arg(0))
-		if b != nil {
-			b.wanted ^= b.mask
-		}
-		return b
-	}
-	shape := t.Shape()
-	if shape == nil || shape.Kind != eval.Leaf || !p.layout.fields[shape.Field].isBit {
-		return nil
-	}
-	bit := p.reads(t, nil)[0]
-	return &bitsOp{bit.register, bit.mask, bit.mask}
-}
-
 // opaque compiles a predicate to one lookup.
 func (p *Program) opaque(t *eval.Term, sc *scope) operation {
 	e := p.evaluation(t, sc)
@@ -143,12 +123,7 @@ func (p *Program) decompose(t *eval.Term, sc *scope) operation {
 		found := newContinuation(func(place) operation { return constant(true) })
 		return &enabled{p.addFilters(p.action(t.Arg(0), sc, place{enabled: true}, found), map[operation]operation{})}
 	case eval.Equal:
-		if op := p.equality(t, sc); op != nil {
-			return op
-		}
-		if equations := p.terms.Equations(t); len(equations) > 0 && t.HasCode() {
-			return &not{&anyOp{transform(equations, func(t *eval.Term) operation { return negate(p.predicate(t, sc)) }), true}}
-		}
+		return p.equality(t, sc)
 	}
 	return nil
 }
@@ -207,37 +182,13 @@ func appendMerged(ops []operation, op operation) []operation {
 // junction compiles the operands of an And or Or. Adjacent operands share a lookup if they can.
 func (p *Program) junction(t *eval.Term, sc *scope) (ops []operation) {
 	for operands := t.Args(); len(operands) > 0; {
-		op, n := p.bitRun(operands, t.Kind() == eval.Or)
-		if op == nil {
-			if n = p.narrowRun(operands, sc); n == 1 {
-				op = p.predicate(operands[0], sc)
-			} else {
-				op = p.predicate(p.terms.Join(t, operands[:n]), sc)
-			}
+		part, n := operands[0], p.narrowRun(operands, sc)
+		if n > 1 {
+			part = p.terms.Join(t, operands[:n])
 		}
-		ops, operands = append(ops, op), operands[n:]
+		ops, operands = append(ops, p.predicate(part, sc)), operands[n:]
 	}
 	return ops
-}
-
-// bitRun compiles the conjunction or disjunction of the leading tests of bits of one register.
-func (p *Program) bitRun(operands []*eval.Term, or bool) (_ operation, count int) {
-	run := new(bitsOp)
-	for ; count < len(operands); count++ {
-		b := p.bitTest(operands[count])
-		if b == nil || count > 0 && (b.register != run.register || b.mask&run.mask != 0) {
-			break
-		}
-		run = &bitsOp{b.register, run.mask | b.mask, run.wanted | b.wanted}
-	}
-	switch {
-	case count < 2:
-		return nil, 0
-	case or:
-		run.wanted ^= run.mask
-		return &not{run}, count
-	}
-	return run, count
 }
 
 // narrowRun returns how many of the leading terms can share one lookup. It is at least 1.

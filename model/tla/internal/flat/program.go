@@ -151,7 +151,6 @@ type scope struct {
 	outer      *scope
 	identifier *eval.Term
 	at         uint8
-	sieved     bool       // this identifier or an outer one belongs to a sievedLoop
 	standsFor  *eval.Term // see Program.resolve; may be nil
 }
 
@@ -163,7 +162,7 @@ func (sc *scope) bind(identifier *eval.Term) *scope {
 	case sc.at == registers-1:
 		return nil
 	}
-	return &scope{outer: sc, identifier: identifier, at: sc.at + 1, sieved: sc.sieved}
+	return &scope{outer: sc, identifier: identifier, at: sc.at + 1}
 }
 
 func (sc *scope) register(identifier *eval.Term) uint8 {

@@ -43,8 +43,6 @@ func (r region) union(other region) region {
 	return r
 }
 
-func (r region) hasFields() bool { return len(r) > 0 && r[0].register < boundBase }
-
 func (r region) overlaps(other region) bool {
 	return slices.ContainsFunc(r, func(a bitMask) bool {
 		return slices.ContainsFunc(other, func(b bitMask) bool { return a.register == b.register && a.mask&b.mask != 0 })

@@ -79,7 +79,7 @@ func (s *sieve) load(m *Machine) *sieveState {
 		}
 		state.elements, state.loops = append(state.elements, *known), state.loops|known.loops
 	}
-	state.whole, m.work = whole, m.work+int64(len(state.elements))
+	state.whole = whole
 	return state
 }
 
@@ -120,9 +120,6 @@ type sievedLoop struct {
 	// passed has the guards that precede a part of the condition, and that do not read the
 	// element. If one fails, the loop skips nothing, so that the body decides whether it is reached.
 	passed []operation
-	// filter is the condition of a set of the form {x \in S : P}, or nil. It precedes the body,
-	// and runs for every element even if the loop ends early, because it can fail.
-	filter operation
 }
 
 func (l *sievedLoop) run(m *Machine) (found bool) {
@@ -130,7 +127,7 @@ func (l *sievedLoop) run(m *Machine) (found bool) {
 	if state == nil {
 		return false
 	}
-	if len(state.elements) == 0 || l.filter != nil {
+	if len(state.elements) == 0 {
 		l.checkOthers(m)
 	}
 	if len(l.passed) > 0 && !m.speculate(func() { (&anyOp{l.passed, true}).run(m) }) {
@@ -141,14 +138,10 @@ func (l *sievedLoop) run(m *Machine) (found bool) {
 	}
 	bound := (*[2]uint64)(m.registers[l.register:])
 	outer, saved := *bound, l.save(m)
-	ended := false
 	for i := range state.elements {
 		if e := &state.elements[i]; e.loops&bit == bit {
 			*bound = [2]uint64{uint64(e.element), uint64(e.value)}
-			if (l.filter == nil || l.filter.run(m)) && !ended {
-				ended = l.iterate(m, saved, &found)
-			}
-			if ended && l.filter == nil || m.failed() {
+			if l.iterate(m, saved, &found) {
 				break
 			}
 		}
@@ -158,14 +151,10 @@ func (l *sievedLoop) run(m *Machine) (found bool) {
 	return found
 }
 
-// newSievedLoop is newLoop for a quantifier over a field with a handle, over its domain, or over
-// a subset of either with a condition. The loop is nil for any other quantifier. The caller must
-// set its body, and then call share.
+// newSievedLoop is newLoop for a quantifier over a field with a handle, or over its domain.
+// The loop is nil for any other quantifier. The caller must set its body, and then call share.
 func (p *Program) newSievedLoop(t *eval.Term, sc *scope) (*sievedLoop, *scope) {
-	whole, condition := t.Arg(0).Filter()
-	if whole == nil {
-		whole = t.Arg(0)
-	}
+	whole := t.Arg(0)
 	f := whole.DomainOf()
 	if f != nil {
 		whole = f
@@ -178,20 +167,10 @@ func (p *Program) newSievedLoop(t *eval.Term, sc *scope) (*sievedLoop, *scope) {
 	if l == nil || inner.bind(nil) == nil {
 		return nil, nil
 	}
-	// The identifiers of both binders have the same registers.
-	scopeOf := func(binder *eval.Term) *scope {
-		inner := sc.bind(binder.Identifier()).bind(nil)
-		inner.sieved = true
-		if f != nil {
-			inner.identifier, inner.standsFor = p.terms.ValueAt(f, binder)
-		}
-		return inner
+	if inner = inner.bind(nil); f != nil {
+		inner.identifier, inner.standsFor = p.terms.ValueAt(f, t)
 	}
-	sieved := &sievedLoop{loop: *l, sieve: &sieve{field: &p.layout.fields[shape.Field], overDomain: f != nil}}
-	if condition != nil {
-		sieved.filter = p.sievedTest(condition, scopeOf(t.Arg(0)), false)
-	}
-	return sieved, scopeOf(t)
+	return &sievedLoop{loop: *l, sieve: &sieve{field: &p.layout.fields[shape.Field], overDomain: f != nil}}, inner
 }
 
 // share makes a loop with a body use the sieve of the other loops over its set.
@@ -202,11 +181,7 @@ func (p *Program) share(l *sievedLoop) operation {
 	} else {
 		l.sieve.id, p.sieves[key] = int(p.sieveCount.Add(1))-1, l.sieve
 	}
-	body := l.body
-	if l.filter != nil {
-		body = sequence(l.filter, body)
-	}
-	if condition, _ := p.elementCondition(body, l.register, &l.passed); condition != constant(true) {
+	if condition, _ := p.elementCondition(l.body, l.register, &l.passed); condition != constant(true) {
 		l.bit, l.sieve.conditions = 1<<len(l.sieve.conditions), append(l.sieve.conditions, sieveCondition{condition, l.register})
 	} else {
 		l.passed = nil
@@ -224,13 +199,12 @@ func (p *Program) elementCondition(op operation, register uint8, passed *[]opera
 	}
 	if isGuard {
 		own := func(part bitMask) bool { return part.register == register || part.register == register+1 }
-		_, total := op.(*bitsOp)
 		switch {
 		case !slices.ContainsFunc(reads, func(part bitMask) bool { return !own(part) }):
 			return op, true
 		case slices.ContainsFunc(reads, own):
 			return constant(true), false
-		case !total && !slices.Contains(*passed, op):
+		case !slices.Contains(*passed, op):
 			*passed = append(*passed, op)
 		}
 		return constant(!p.never[op]), true
