@@ -82,6 +82,7 @@ func (f *fifoLevels) askRecoder() (*core.Recoding, error) {
 		}
 		f.system.Copy(to, core.PtrOf(&state[0]))
 	}
+	p.Fits = func(m *core.System) bool { return f.set.Fits(m.Words(), f.s.keyWords(m)) }
 	next := f.recoder.Recode(p)
 	return next, failure
 }

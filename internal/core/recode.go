@@ -56,6 +56,9 @@ type Progress struct {
 	// It is the number of further steps that the simulation expects to take, if it finds nothing.
 	Planned uint64
 
+	// Fits, if set, reports whether the stored states would fit the memory limit as states of a System.
+	Fits func(*System) bool
+
 	// State copies the state with the given rank, in the current encoding.
 	State func(rank uint64, to Ptr)
 }

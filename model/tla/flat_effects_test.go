@@ -121,7 +121,7 @@ func TestTrialHasNoEffects(t *testing.T) {
 		sys := load(Options{Print: func(string) { printed++ }}).System()
 		progress, r := oneInitialState(sys), sys.NewRecoder(sys, core.Exact).(*recoder)
 		before := printed
-		if r.compile(progress, 1<<50, 1<<47, nil); r.current == nil || printed > before {
+		if r.compile(progress, 1<<50, 1<<47); r.current == nil || printed > before {
 			t.Errorf("the compilation printed %d lines: %s", printed-before, r.Notes())
 		}
 	})

@@ -24,6 +24,9 @@ type compilation struct {
 	view      *flatView
 	program   *flat.Program
 
+	work atomic.Int64               // that the workers have reported
+	busy atomic.Pointer[flatWorker] // the first worker that expanded a state
+
 	// These count the states that the original System expanded or produced.
 	givenUp, misfits atomic.Int64
 	actionsGivenUp   atomic.Int64      // its expansions of a single action
@@ -44,22 +47,37 @@ func (c *compilation) recentMisfits(h *value.Heap) (states []eval.State) {
 type flatWorker struct {
 	_ [16]uint64 // avoids false sharing between workers
 	*compilation
-	base    *core.System
-	machine *flat.Machine
-	words   int
-	spare   *flat.Successors // nil during an expansion, because the engine may start another
-	listed  flat.Successors
-	decoded [2]eval.State
-	stop    func() bool // may be nil
-	_       [16]uint64
+	base     *core.System
+	machine  *flat.Machine
+	words    int
+	spare    *flat.Successors // nil during an expansion, because the engine may start another
+	listed   flat.Successors
+	decoded  [2]eval.State
+	stop     func() bool // may be nil
+	reported int64       // the work that the compilation has counted
+	_        [16]uint64
 }
 
 // newWorker returns a worker. It needs a base, which is a worker of the original System, only for its own System.
 func (c *compilation) newWorker(base *core.System) *flatWorker {
 	w := &flatWorker{compilation: c, base: base, words: c.program.Layout().Words}
-	w.machine = c.program.NewMachine(func() bool { return w.stop != nil && w.stop() })
+	w.machine = c.program.NewMachine(w.poll)
 	w.decoded = [2]eval.State{c.spec.newState(), c.spec.newState()}
 	return w
+}
+
+// poll reports the work of w, and whether it must stop.
+func (w *flatWorker) poll() bool {
+	work := w.machine.Work()
+	w.work.Add(work - w.reported)
+	w.reported = work
+	return w.stop != nil && w.stop()
+}
+
+func (w *flatWorker) markBusy() {
+	if w.busy.Load() == nil {
+		w.busy.Store(w)
+	}
 }
 
 // newState returns memory for a state of the original System.
@@ -81,10 +99,7 @@ func (w *flatWorker) system() *core.System {
 	sys.NewWorker, sys.NewRecoder = w.compilation.system, nil // Source keeps the original encoding, as traces do.
 	sys.NewCopy, sys.NewCodec, sys.Effects = nil, nil, nil    // Effects records states in the original encoding.
 	if base.Work != nil {
-		sys.Work = func() int64 {
-			work, _ := w.program.Work()
-			return work + base.Work()
-		}
+		sys.Work = func() int64 { return w.work.Load() + base.Work() }
 	}
 	sys.SetInterrupt = func(stop func() bool) {
 		w.stop = stop
@@ -147,6 +162,7 @@ func (w *flatWorker) encode(words []uint64, s core.Ptr) core.Ptr {
 func (w *flatWorker) convert(conversion func()) { failOn(catch(w.spec.resolved.Next.Span, conversion)) }
 
 func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	w.markBusy()
 	out := w.spare
 	if w.spare = nil; out == nil {
 		out = new(flat.Successors)
@@ -163,6 +179,7 @@ func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.P
 }
 
 func (w *flatWorker) listNext(s core.Ptr) ([]uint64, []uint16, bool) {
+	w.markBusy()
 	ok := w.machine.Next(w.packed(s), &w.listed)
 	return w.listed.States, w.listed.Actions, ok
 }

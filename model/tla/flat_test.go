@@ -187,7 +187,7 @@ func TestTrial(t *testing.T) {
 		spec := load(Options{})
 		sys := spec.System()
 		r := sys.NewRecoder(sys, core.Exact).(*recoder)
-		if r.compile(oneInitialState(sys), 1<<50, 1<<47, nil); r.current == nil {
+		if r.compile(oneInitialState(sys), 1<<50, 1<<47); r.current == nil {
 			t.Errorf("the model was not compiled: %s", r.Notes())
 		}
 	})

@@ -1,8 +1,8 @@
 package tla
 
 // This file decides when a search compiles its model to flat states, widens their layout,
-// or returns to the evaluator. The decisions never affect a result. They use counted work, in the
-// unit of eval.Machine.Work, so they do not depend on the speed or the load of the machine.
+// or returns to the evaluator. The decisions never affect a result. The work of the evaluator, in the
+// unit of eval.Machine.Work, decides when to compile. Timed trials decide whether the code stays.
 
 import (
 	"cmp"
@@ -22,8 +22,11 @@ const (
 	minBudget = 2 << 20
 	// budgetShare is the ratio of the expected work of the rest of the search to the budget.
 	budgetShare = 4
-	// trialShare is the ratio of the work of a search to that of a trial.
-	trialShare = 64
+	// trialShare is the ratio of the states that a search expands to those of a trial.
+	trialShare = 48
+	// reviewGrowth and retryGrowth are the factors by which a search grows before the next trial,
+	// after the compiled code has won or lost.
+	reviewGrowth, retryGrowth = 3, 16
 	// minMeasured is the least work from which the cost of a state is estimated.
 	minMeasured = 1 << 19
 	// conversionWork is the work of converting one stored state.
@@ -46,18 +49,19 @@ type recoder struct {
 	refusal   string // why the search uses the original System
 	final     bool   // the search will not compile again
 
-	meter    *atomic.Int64 // the work of the original System
-	retired  int64         // the work of earlier Programs, less that of earlier searches
-	frontier uint64        // of the previous level
-	since    milestone     // where the current measurement began
-	metered  milestone     // of the original System, before the previous level
-	lost     int64         // the work of the original System since the encoding last changed
-	perState int64         // the cost of a state to the original System
-	cost     int64         // of the last compilation
-	reviewAt int64         // the work of the search at the next review
+	meter     *atomic.Int64 // the work of the original System
+	stopwatch stopwatch
+	frontier  uint64    // of the previous level
+	since     milestone // where the current measurement began
+	metered   milestone // of the original System, before the previous level
+	lost      int64     // the work of the original System since the encoding last changed
+	perState  int64     // the cost of a state to the original System
+	cost      int64     // of the last compilation
+	reviewAt  int64     // the expanded states at the next trial
+	wasSlower bool      // compiled code has lost a trial
 }
 
-// A milestone is the work of a search after it has expanded some states.
+// A milestone is the work of the original System after a search has expanded some states.
 type milestone struct{ work, states int64 }
 
 // perStateSince returns the cost of a state between two milestones.
@@ -66,17 +70,8 @@ func (m milestone) perStateSince(start milestone) int64 {
 }
 
 func (w *worker) newRecoder(original *core.System, r core.Reduction) core.Recoder {
-	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, retired: -w.meter.Load()}
-}
-
-// work returns the work of the search so far, without that of its decisions.
-func (r *recoder) work() int64 {
-	sum := r.meter.Load() + r.retired
-	if r.current != nil {
-		work, _ := r.current.program.Work()
-		sum += work
-	}
-	return sum
+	start := milestone{work: w.meter.Load()}
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, stopwatch: wallTime, since: start, metered: start}
 }
 
 // Recode implements core.Recoder.
@@ -84,32 +79,31 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	if r.final || p.Frontier == 0 {
 		return nil
 	}
-	previous, now := r.current, milestone{r.work(), int64(p.States - p.Frontier)}
+	previous, now := r.current, milestone{r.meter.Load(), int64(p.States - p.Frontier)}
 	if now.states == 0 { // The work so far is that of the initial states.
 		r.since = now
 	} else if previous == nil && now.work-r.since.work >= minMeasured {
 		r.perState, r.since = now.perStateSince(r.since), now
 	}
-	budget, metered := r.remaining(p)/budgetShare, milestone{r.meter.Load(), now.states}
-	lostPerState := float64(metered.work-r.metered.work) / float64(max(1, metered.states-r.metered.states))
-	r.frontier, r.metered, r.lost = p.Frontier, metered, r.lost+metered.work-r.metered.work
+	budget := r.remaining(p) / budgetShare
+	lostPerState := float64(now.work-r.metered.work) / float64(max(1, now.states-r.metered.states))
+	r.frontier, r.metered, r.lost = p.Frontier, now, r.lost+now.work-r.metered.work
 	switch {
 	case previous == nil:
 		if r.perState > 0 && r.perState < 2*conversionWork {
 			r.refusal = "the evaluator does too little work per state to gain from them."
-		} else if budget >= max(minBudget, 2*r.cost) {
-			r.compile(p, budget, budget/8, nil)
+		} else if budget >= max(minBudget, 2*r.cost) && now.states >= r.reviewAt {
+			r.compile(p, budget, budget/8)
 		}
 	case budget > r.cost && r.repaysWidening(p, budget*budgetShare, lostPerState):
-		r.compile(p, budget, min(budget/8, now.work/trialShare), nil)
-	case now.work > r.reviewAt && now.states > r.since.states:
-		r.review(p, now, budget*budgetShare)
+		r.compile(p, budget, min(budget/8, now.states*r.perState/128))
+	case now.states >= r.reviewAt:
+		r.review(p, budget*budgetShare)
 	}
 	if r.current == previous {
 		return nil
 	}
-	r.retired += now.work - r.work()
-	r.since, r.lost, r.reviewAt = now, 0, now.work+4*r.cost
+	r.since, r.lost = now, 0
 	return r.recoding(previous, r.current)
 }
 
@@ -144,12 +138,12 @@ func expansionsWithinLimits(p core.Progress, growth float64) float64 {
 	return states
 }
 
-// changeWork estimates the work of another compilation, and of converting the states.
-func (r *recoder) changeWork(p core.Progress) int64 {
+// conversionOf estimates the work of converting the stored states.
+func conversionOf(p core.Progress) int64 {
 	if p.Planned > 0 { // A simulation stores no states.
-		return 2 * r.cost
+		return 0
 	}
-	return 2*r.cost + int64(p.States)*conversionWork
+	return int64(p.States) * conversionWork
 }
 
 // repaysWidening reports whether the states that do not fit the layout are expected to cost more than
@@ -161,18 +155,18 @@ func (r *recoder) repaysWidening(p core.Progress, remaining int64, lostPerState 
 	// The original System also evaluates what is not compiled, and a new layout does not change that.
 	share := min(1, float64(misfits)/float64(max(1, r.lost)))
 	expected := spreading * share * lostPerState * float64(remaining) / float64(max(1, r.perState))
-	return 4*min(r.lost, misfits) > r.cost && expected > float64(r.changeWork(p))
+	return 4*min(r.lost, misfits) > r.cost && expected > float64(2*r.cost+conversionOf(p))
 }
 
 // compile samples the states for the given work, and replaces the current Program if it finishes
-// within the budget. If accept is not nil, it must also accept the layout.
-func (r *recoder) compile(p core.Progress, budget, sampling int64, accept func(*flat.Layout) bool) {
+// within the budget.
+func (r *recoder) compile(p core.Progress, budget, sampling int64) {
 	var c *compilation
 	err := eval.Catch(func() {
 		layout := r.sample(p, r.effortWithin(sampling, p), flat.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*flat.MaxWords))
-		} else if accept == nil || accept(layout) {
+		} else {
 			c = r.newCompilation(layout, max(budget, 2*r.cost))
 		}
 	})
@@ -183,7 +177,7 @@ func (r *recoder) compile(p core.Progress, budget, sampling int64, accept func(*
 		r.stop(firstLine(err))
 	case c != nil:
 		r.cost = c.program.Cost() + r.sampler.cost
-		r.adopt(p, c, budget)
+		r.adopt(p, c, budget*budgetShare)
 	}
 }
 
@@ -202,39 +196,56 @@ func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilatio
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, program: flat.Compile(r.spec.program, layout, o)}
 }
 
-// adopt makes c the current compilation, unless it fails a trial.
-func (r *recoder) adopt(p core.Progress, c *compilation, budget int64) {
-	risky := r.current == nil && (p.Frontier >= largeLevel || p.States/p.Frontier >= longChain)
-	if !risky {
-		budget = 0
+// adopt makes c the current compilation, unless it fails a trial. It is given the work that the
+// original System would still need.
+func (r *recoder) adopt(p core.Progress, c *compilation, remaining int64) {
+	states, tolerance := int64(0), 2.0 // The tables of c are still empty.
+	if r.current == nil && (r.wasSlower || p.Frontier >= largeLevel || p.States/p.Frontier >= longChain) {
+		states = r.trialStates(p, remaining)
 	}
-	switch outcome := r.sampler.trial(p, r.current, c, min(r.cost, budget*budgetShare/trialShare)); {
-	case outcome.differs:
-		r.stop("the compiled model gave other successors than the evaluator; please report this")
-	case risky && outcome.compiled > 3*outcome.original: // Its tables are still almost empty.
-		r.stop(evaluatorIsFaster)
+	if r.wasSlower {
+		tolerance = 1
+	}
+	switch t := r.sampler.try(p, r.current, c, states); {
+	case t.differs:
+		r.stop(resultsDiffer)
+	case t.relativeTime() > tolerance:
+		r.suspend(p)
 	default:
-		r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, outcome.original)
+		r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
+		r.reviewAt = r.metered.states + max(1, r.cost/max(1, r.perState))
 	}
 }
 
-const evaluatorIsFaster = "the evaluator is faster for this model"
+const resultsDiffer = "the compiled model gave other successors than the evaluator; please report this"
 
-// review checks that the current Program pays, and whether a larger sample gives a better layout.
+// trialStates returns the number of states that a trial may visit. All workers wait for it.
+func (r *recoder) trialStates(p core.Progress, remaining int64) int64 {
+	return remaining / cmp.Or(r.perState, 1000) / trialShare / int64(max(1, p.Workers))
+}
+
+// review returns to the original System if that is faster by enough to repay the conversion.
 // It is given the work that the original System would still need.
-func (r *recoder) review(p core.Progress, now milestone, remaining int64) {
-	c, perState, budget := r.current, now.perStateSince(r.since), now.work/trialShare
-	r.since, r.reviewAt = now, 3*now.work
-	if 2*perState > r.perState { // Deeper states also cost the evaluator more.
-		if original := r.sampler.trial(p, c, nil, budget).original; original > 0 && perState > original {
-			r.stop(evaluatorIsFaster)
-			return
-		}
+func (r *recoder) review(p core.Progress, remaining int64) {
+	const noise = 0.05
+	states := r.trialStates(p, remaining)
+	if states < 2*minRounds {
+		return
 	}
-	compiled := float64(remaining) * float64(perState) / float64(max(1, r.perState))
-	if handles := c.program.Layout().Handles(); handles > 0 && compiled > 4*float64(r.changeWork(p)) {
-		r.compile(p, 8*budget, budget, func(l *flat.Layout) bool { return l.Handles() < handles })
+	r.reviewAt = reviewGrowth * r.metered.states
+	t := r.sampler.try(p, r.current, r.current, states)
+	switch saved := (t.relativeTime() - 1 - noise) * float64(remaining); {
+	case t.differs:
+		r.stop(resultsDiffer)
+	case saved > float64(conversionOf(p)) && (p.Fits == nil || p.Fits(r.original)):
+		r.suspend(p)
 	}
+}
+
+// suspend returns to the original System until the search is much larger. Tables gain from a longer search.
+func (r *recoder) suspend(p core.Progress) {
+	r.stop("the evaluator is faster for this model")
+	r.final, r.wasSlower, r.reviewAt = false, true, retryGrowth*int64(p.States)
 }
 
 // stop returns to the original System for the rest of the search.
@@ -244,7 +255,7 @@ func (r *recoder) stop(reason string) {
 			r.refusal += " " + note + "."
 		}
 	}
-	r.current, r.final = nil, true
+	r.current, r.sampler, r.final = nil, nil, true
 }
 
 // symmetry returns the group by which the search reduces its states, or nil.

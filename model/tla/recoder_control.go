@@ -1,6 +1,6 @@
 package tla
 
-// This file lets package flattest take the decisions that a recoder otherwise bases on counted work.
+// This file lets package flattest take the decisions that a recoder otherwise bases on its measurements.
 
 import (
 	"mc/internal/core"

@@ -1,6 +1,6 @@
 package tla
 
-// This file samples the states of a search, to infer a layout and to try a compiled Program.
+// This file samples the states of a search, to infer a layout.
 
 import (
 	"math/rand/v2"
@@ -13,24 +13,27 @@ import (
 
 // sampler evaluates the model beside a search. Its evaluations print nothing and have no effects, and their errors are ignored.
 type sampler struct {
-	recoder  *recoder
-	worker   *worker
-	system   *core.System // of worker
-	profile  *flat.Profile
-	random   *rand.Rand
-	observed int64 // values
-	limit    int64 // of the work; 0 if there is none
-	cost     int64 // of the last layout
+	recoder *recoder
+	worker  *worker
+	// rival is the evaluator of the trials. Random walks would teach it to turn its caches off.
+	rival     *worker
+	evaluator *core.System // of rival
+	profile   *flat.Profile
+	random    *rand.Rand
+	observed  int64 // values
+	limit     int64 // of the work; 0 if there is none
+	cost      int64 // of the last layout
 }
 
 func (r *recoder) newSampler() *sampler {
 	s := &sampler{recoder: r, worker: &worker{spec: r.spec, muted: true, silent: true}, random: rand.New(rand.NewPCG(1, 2))}
-	s.system = s.worker.system()
+	s.rival = &worker{spec: r.spec, muted: true, silent: true}
+	s.evaluator = s.rival.system()
 	if r.original.Key == nil {
-		s.system.Key, s.system.KeyWords = nil, 0
+		s.evaluator.Key, s.evaluator.KeyWords = nil, 0
 	}
 	// An evaluation beyond the first violation may never end.
-	s.system.SetInterrupt(func() bool { return s.limit > 0 && s.work() > s.limit+minBudget })
+	s.worker.setInterrupt(func() bool { return s.limit > 0 && s.work() > s.limit+minBudget })
 	s.profile = flat.NewProfile(s.worker.heap(), len(r.spec.resolved.Variables), r.symmetry())
 	return s
 }
@@ -145,115 +148,4 @@ func (s *sampler) step(state eval.State) (chosen eval.State) {
 		return observed < maxObserved
 	})
 	return chosen
-}
-
-// trialOutcome compares a compilation with the original System.
-type trialOutcome struct {
-	differs            bool
-	original, compiled int64 // the cost of a state; 0 if it is unknown
-}
-
-// trial visits adjacent recent states with the original System and with a candidate, for about the
-// given work. The search holds its states in the encoding of c. Both c and candidate may be nil.
-func (s *sampler) trial(p core.Progress, c, candidate *compilation, budget int64) (outcome trialOutcome) {
-	const round, minTrial = 16, 512 // states
-	s.limit = s.work() + budget
-	original, work := s.newVisitor(s.system), s.work
-	var w *flatWorker
-	var compiled *visitor
-	if candidate != nil {
-		w = (&compilation{spec: candidate.spec, reduction: candidate.reduction, view: candidate.view, program: candidate.program}).newWorker(s.system)
-		work = func() int64 { return s.work() + w.machine.Work() }
-		w.stop, compiled = func() bool { return work() > s.limit+minBudget }, s.newVisitor(w.system())
-	}
-	type totals struct{ states, original, both int64 }
-	rounds := []totals{{both: work()}}
-	_ = eval.Catch(func() {
-		read, words, sum := s.reader(p, c), make([]uint64, flat.MaxWords), rounds[0]
-		for rank := p.States - min(p.States, max((p.Frontier+1)/2, minTrial)); rank < p.States && (len(rounds) == 1 || sum.both < s.limit); {
-			for end := min(rank+round, p.States); rank < end; rank++ {
-				state, before := read(rank), s.work()
-				if !original.visit(pointerTo(state)) {
-					return
-				}
-				if sum.states, sum.original = sum.states+1, sum.original+s.work()-before; w == nil {
-					continue
-				}
-				if w.machine.Encode(w.packed(core.PtrOf(&words[0])), state); !compiled.visit(core.PtrOf(&words[0])) {
-					return
-				}
-				outcome.differs = outcome.differs || !w.areEqual(compiled.successors, original.successors) || !slices.Equal(compiled.verdicts, original.verdicts)
-			}
-			sum.both = work()
-			rounds = append(rounds, sum)
-		}
-	})
-	// The first half fills the caches.
-	middle, last := rounds[(len(rounds)-1)/2], rounds[len(rounds)-1]
-	if states := last.states - middle.states; states > 0 {
-		outcome.original = (last.original - middle.original) / states
-		outcome.compiled = (last.both-middle.both)/states - outcome.original
-	}
-	return outcome
-}
-
-// areEqual reports whether adjacent packed states are the given states of the original System.
-func (w *flatWorker) areEqual(packed, original []uint64) bool {
-	n := w.base.Words()
-	if len(packed)/w.words != len(original)/n {
-		return false
-	}
-	for i := range len(packed) / w.words {
-		if w.machine.Decode(w.decoded[0], packed[i*w.words:][:w.words]); !slices.Equal(w.decoded[0], w.spec.state(core.PtrOf(&original[i*n]))) {
-			return false
-		}
-	}
-	return true
-}
-
-// A visitor does with one state what a search does, apart from storing the successors.
-type visitor struct {
-	system       *core.System
-	stepper      *core.Stepper
-	states, step int // the numbers of temporal atoms
-
-	successors []uint64
-	verdicts   []bool
-}
-
-func (s *sampler) newVisitor(sys *core.System) *visitor {
-	v := &visitor{system: sys, stepper: sys.NewStepper(s.recoder.reduction)}
-	if l := s.recoder.spec.liveness; l != nil {
-		v.states, v.step = len(l.states), len(l.steps)
-	}
-	return v
-}
-
-// visit reports whether every evaluation succeeded.
-func (v *visitor) visit(state core.Ptr) bool {
-	sys := v.system
-	v.successors, v.verdicts = v.successors[:0], v.verdicts[:0]
-	note := func(holds bool) { v.verdicts = append(v.verdicts, holds) }
-	return v.stepper.Guard(func() {
-		for _, p := range sys.Properties {
-			note(p.State == nil || p.State(state) == nil)
-		}
-		for atom := range v.states {
-			note(sys.Temporal.State(atom, state))
-		}
-	}) == nil && v.stepper.Successors(state, func(st *core.Step) {
-		v.successors = append(v.successors, sys.WordsOf(st.State)...)
-		for i := range sys.Properties {
-			if p := &sys.Properties[i]; p.Step != nil {
-				note(p.Step(state, st.Action, st.State) == nil)
-			}
-		}
-		within := v.stepper.Within(st.State) && v.stepper.Allows(st.State)
-		if note(within); within {
-			v.stepper.Identity(st.State)
-		}
-		for atom := 0; atom < v.step && within && !sys.Equal(state, st.State); atom++ {
-			note(sys.Temporal.Step(atom, state, st.State))
-		}
-	}) == nil
 }

@@ -171,6 +171,16 @@ func (a *assignment) newWrite(writes []pendingWrite, mode writeMode) operation {
 	if constants := a.constantWrite(w, terms, encode); constants != nil {
 		return constants
 	}
+	if shape := writes[0].shape; len(writes) == 1 && shape.Kind == eval.Leaf {
+		e, f := a.evaluation(terms[0], a.scope), &layout.fields[shape.Field]
+		w.lookup = a.newLookup(a.Program.reads(terms[0], a.scope), 1, func(m *Machine, result []uint64) {
+			m.evaluate(e, func(v value.Value) (fits bool) {
+				result[0], fits = f.encode(m.heap.Intern(v))
+				return fits
+			})
+		})
+		return w
+	}
 	tuple := a.terms.Tuple(terms)
 	e := a.evaluation(tuple, a.scope)
 	w.lookup = a.newLookup(a.Program.reads(tuple, a.scope), len(w.target), func(m *Machine, result []uint64) {

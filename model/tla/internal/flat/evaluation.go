@@ -57,7 +57,7 @@ func (m *Machine) evaluate(e evaluation, use func(value.Value) bool) {
 	if m.require(c != nil); m.failed() {
 		return
 	}
-	m.inputs, m.work = m.inputs[:0], m.work+evaluationWork
+	m.inputs = m.inputs[:0]
 	m.evaluations++
 	for _, in := range c.inputs {
 		if in.field == nil {

@@ -2,7 +2,6 @@ package flat
 
 import (
 	"math"
-	"math/bits"
 
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/value"
@@ -125,15 +124,7 @@ func (l *Layout) place(h *value.Heap, pl *plan, variable int) *eval.Shape {
 	return shape
 }
 
-// Handles returns the number of fields that have no dictionary.
-func (l *Layout) Handles() (count int) {
-	for _, part := range l.handles {
-		count += bits.OnesCount64(part.mask) / handleBits
-	}
-	return count
-}
-
-// WithHandles returns the variables that have such fields.
+// WithHandles returns the variables that have a field without a dictionary.
 func (l *Layout) WithHandles() (variables []int) {
 	for i, shape := range l.variables {
 		if l.hasHandle(l.region(shape, currentBase)) {
@@ -213,15 +204,21 @@ func (l *Layout) put(h *value.Heap, shape *eval.Shape, v value.Value, state []ui
 	case eval.Subset:
 		return l.putElements(h, shape, v, state, func(value.Value) bool { return false })
 	}
-	f, v := &l.fields[shape.Field], h.Intern(v)
+	f := &l.fields[shape.Field]
+	bits, fits := f.encode(h.Intern(v))
+	state[f.word] |= bits
+	return fits
+}
+
+// encode returns the bits of a canonical value, in place, and whether the value fits.
+func (f *field) encode(v value.Value) (uint64, bool) {
 	code, fits := uint64(v), true
 	if f.dictionary != nil {
 		code, fits = f.dictionary.code(v)
 	} else if f.isBit {
 		code, fits = code-uint64(value.False), v.IsBool()
 	}
-	state[f.word] |= code << f.shift & f.mask
-	return fits
+	return code << f.shift & f.mask, fits
 }
 
 // putElements is put for a Subset. It asks ignores about an element that has no bit.

@@ -179,7 +179,6 @@ func (l *lookup) compute(m *Machine) []uint64 {
 	if m.failed() {
 		return noEntries[:l.stride-l.keySize]
 	}
-	m.work += missWork
 	result := m.reserve(l.stride - l.keySize)
 	l.fill(m, result)
 	m.release(result)
@@ -216,7 +215,7 @@ probing:
 func (l *lookup) makeRoom(m *Machine, t *table) bool {
 	size, hits, misses := int(t.mask+1), t.hits, int64(t.count)/2
 	cheap := l.cheap && 2*int64(t.evaluations) < misses
-	t.hits, t.evaluations, m.work = 0, 0, m.work+hits*hitWork
+	t.hits, t.evaluations = 0, 0
 	limit, pays := maxEntries, 4*hits > misses
 	if cheap {
 		limit, pays = maxEntries/16, hits > misses

@@ -24,31 +24,29 @@ type Machine struct {
 
 	out *Successors
 
-	program      *Program
-	evaluator    *eval.Machine
-	single       *singleAction // nil until it is needed
-	heap         *value.Heap
-	permuter     *value.Permuter // nil without symmetry
-	images       imageCache
-	inputs       []value.Value
-	lists        []value.Value
-	selected     []value.Value // a stack of lists under construction
-	specialized  []operation   // the first stands for any operation once the Machine has failed
-	tableBytes   int
-	iterations   int
-	evaluations  uint32 // wraps around
-	sieves       []*sieveState
-	work, states int64  // see Work
-	reported     int64  // the work that the Program has counted
-	fills        uint64 // see Faults.inject
-	cancelled    func() bool
+	program     *Program
+	evaluator   *eval.Machine
+	single      *singleAction // nil until it is needed
+	heap        *value.Heap
+	permuter    *value.Permuter // nil without symmetry
+	images      imageCache
+	inputs      []value.Value
+	lists       []value.Value
+	selected    []value.Value // a stack of lists under construction
+	specialized []operation   // the first stands for any operation once the Machine has failed
+	tableBytes  int
+	iterations  int
+	evaluations uint32 // wraps around
+	sieves      []*sieveState
+	fills       uint64 // see Faults.inject
+	cancelled   func() bool
 }
 
 // NewMachine returns a Machine with empty tables. It gives up when cancelled returns true.
 func (p *Program) NewMachine(cancelled func() bool) *Machine {
-	m := &Machine{program: p, evaluator: p.terms.NewMachine(), cancelled: cancelled}
+	m := &Machine{program: p, evaluator: p.terms.NewMachine()}
 	m.heap, m.next = m.evaluator.Heap(), m.registers[nextBase:][:p.layout.Words]
-	m.evaluator.Interrupt(cancelled)
+	m.Interrupt(cancelled)
 	if p.symmetry != nil {
 		m.permuter = m.heap.NewPermuter(p.symmetry)
 	}
@@ -56,9 +54,17 @@ func (p *Program) NewMachine(cancelled func() bool) *Machine {
 	return m
 }
 
+// Interrupt replaces the function that makes m give up. The Machine calls it at regular intervals of Work.
+func (m *Machine) Interrupt(cancelled func() bool) {
+	m.cancelled = cancelled
+	m.evaluator.Interrupt(cancelled)
+}
+
+// Work returns the work of the loops and evaluations of m. It omits the lookups, so it does not predict time.
+func (m *Machine) Work() int64 { return int64(m.iterations) + m.evaluator.Work() }
+
 // forget empties the tables.
 func (m *Machine) forget() {
-	m.work += m.hitWork()
 	m.tables, m.lists, m.specialized, m.tableBytes = nil, nil, []operation{constant(false)}, 0
 	m.addTables()
 }
@@ -112,9 +118,6 @@ func (m *Machine) expand(relation operation, state []uint64, out *Successors) bo
 	}
 	if m.loadUnchanged(state); !m.failed() {
 		relation.run(m)
-	}
-	if m.states++; m.states == reportInterval {
-		m.report()
 	}
 	return !m.failed()
 }

@@ -13,21 +13,20 @@ import (
 
 // A Program is a model that is compiled for one layout. It is safe for concurrent use.
 type Program struct {
-	layout       *Layout
-	next         operation
-	byAction     func() *actionFilters
-	predicates   map[*eval.Formula]*Predicate
-	functions    []*lookup     // nil for one that is not compiled
-	decoders     []lookup      // by variable
-	encoders     []write       // by variable
-	symmetry     *value.Group  // may be nil
-	stages       []stage       // see Machine.Least
-	images       []imageLookup // see Machine.Representative
-	imageOf      []int         // by field, the index in images
-	tableBudget  int           // the bytes by which the tables of one Machine may grow
-	lookups      atomic.Int32
-	sieveCount   atomic.Int32
-	work, states atomic.Int64 // see Work
+	layout      *Layout
+	next        operation
+	byAction    func() *actionFilters
+	predicates  map[*eval.Formula]*Predicate
+	functions   []*lookup     // nil for one that is not compiled
+	decoders    []lookup      // by variable
+	encoders    []write       // by variable
+	symmetry    *value.Group  // may be nil
+	stages      []stage       // see Machine.Least
+	images      []imageLookup // see Machine.Representative
+	imageOf     []int         // by field, the index in images
+	tableBudget int           // the bytes by which the tables of one Machine may grow
+	lookups     atomic.Int32
+	sieveCount  atomic.Int32
 
 	// Compilation continues while machines run, for the values that they meet.
 	mu        sync.Mutex
@@ -110,6 +109,18 @@ func (p *Program) extend(compile func()) bool {
 	defer p.mu.Unlock()
 	defer clear(p.sieves)
 	return eval.Catch(compile) == nil
+}
+
+// Cost returns the work of the compilation so far, in the unit of eval.Machine.Work.
+func (p *Program) Cost() int64 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.cost()
+}
+
+func (p *Program) cost() int64 {
+	const operationWork = 600
+	return p.terms.Work() + int64(p.size)*operationWork
 }
 
 // grow accounts for one more operation.
