@@ -5,14 +5,16 @@ about: >-
   removal leaves the ISR smaller than min.insync.replicas. A broker that restarts after a power failure is removed
   from both the ISR and the ELR, so the partition waits for a replica that has every committed record. The spec uses 3
   replicas and 1 record, and allows 1 power failure and 3 expired sessions. It excludes lag timeouts, unclean leader
-  elections and planned leader changes. It assumes that a fenced broker must restart to return. Outside these bounds,
-  records can still be lost: see two-power-failures and docs/findings.md. This spec and kip-966-data-loss both
-  assume that the unrelated bug KAFKA-18991 is fixed.
+  elections and planned leader changes. One fenced broker can return without restarting,
+  so the controller can elect it from the ELR. The spec assumes that two unrelated bugs are fixed: KAFKA-18991, and
+  the bug of late-metadata-update, which Kafka 4.4 still has and which loses a record within these bounds. Outside
+  these bounds, records can still be lost: see two-power-failures and docs/findings.md.
 model: kafka
 generation: 4.0-elr
-set: {replicas: 3, min_insync_replicas: 2, records: 1, power_failures: 1, session_expirations: 3, session_recoveries: 0,
-      lag_timeouts: 0, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on}
-without: [Elect, ProposeShrink, Unfence]
+set: {replicas: 3, min_insync_replicas: 2, records: 1, power_failures: 1, session_expirations: 3, session_recoveries: 1,
+      lag_timeouts: 0, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on,
+      reapply_same_partition_epoch: off}
+without: [Elect, ProposeShrink]
 check: [committed-on-leader]
 expect:
   committed-on-leader: holds

@@ -54,7 +54,7 @@ func TestModuleCounts(t *testing.T) {
 	if testtier.Full() {
 		matchOutput(t, []string{"check", "KafkaReplication"}, 0, `2,233,167 states generated, 396,551 distinct`)
 		matchOutput(t, []string{"check", "tla-kip-101-fixed"}, 0, `388,415 states generated, 97,492 distinct`)
-		matchOutput(t, []string{"check", "tla-kip-966-fixed"}, 0, `575,950 states generated, 117,639 distinct`)
+		matchOutput(t, []string{"check", "tla-kip-966-fixed"}, 0, `4,180,275 states generated, 774,083 distinct`)
 	}
 }
 

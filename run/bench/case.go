@@ -177,6 +177,8 @@ func Typical() []Case {
 	module := func(spec, constant, value string) Case {
 		return Case{Name: spec, Kind: Engine, Spec: spec, Set: map[string]string{constant: value}, Workers: 1}
 	}
+	elr := module("tla-kip-966-fixed", "MaxLagTimeouts", "1")
+	elr.Set["MaxUnfences"] = "0"
 	return []Case{ladder(middle, both, exact, 1), flagship(variants[len(variants)-1], 1),
-		module("tla-kip-101-fixed", "MaxRecords", "2"), module("tla-kip-966-fixed", "MaxLagTimeouts", "1")}
+		module("tla-kip-101-fixed", "MaxRecords", "2"), elr}
 }

@@ -6,7 +6,9 @@
 (* "mc prove KafkaReplication" checks this in two cases: power never fails, *)
 (* or there are fewer crashes and power failures than min ISR. Neither case *)
 (* has a budget for records, lag timeouts, fences or unfences. The epochs   *)
-(* and the lengths of the logs have no bound either.                        *)
+(* and the lengths of the logs have no bound either. Preferred elections    *)
+(* are on. KeepsStaleOffsets would break FollowerLeoOK, and                 *)
+(* ForgetsExpansion would break IsrOK.                                      *)
 EXTENDS KafkaReplication
 
 CONSTANT Unlimited  \* a budget that never runs out

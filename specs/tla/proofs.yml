@@ -8,7 +8,7 @@
     parameters:
       - {constant: Replicas, given: the brokers, any: any number of brokers}
       - {constant: MinIsr, given: min ISR, any: any min ISR}
-    caveat: This theorem is about the module KafkaReplication, which omits known bugs of Kafka releases.
+    caveat: This theorem is about the module KafkaReplication, without the known bugs of Kafka releases.
   cases:
     - name: kafka-without-power-failures
       title: If power never fails, no number of crashes loses a committed record.

@@ -100,20 +100,28 @@ func (l *Loader) continuedTarget(spec *specfile.Spec, o Overrides) (Target, erro
 	return t, err
 }
 
-// savedBuiltinSpec returns a built-in TLA+ spec as it was when the run began, because its current
-// text may not fit the module of that time. It returns nil for any other spec.
+// savedBuiltinSpec returns a built-in spec as it was when the run began, because its current text
+// may have other bounds, or not fit the module of that time. It returns nil for any other spec.
 func (l *Loader) savedBuiltinSpec(run *SavedRun, spec *specfile.Spec) *specfile.Spec {
 	specs := l.Suite.Specs
-	if run.Text == "" || run.Module != "" || !specfile.IsModule(spec.Model) {
+	isModule := specfile.IsModule(spec.Model)
+	if run.Text == "" || run.Module != "" {
 		return nil
 	}
 	file, ok := specs.Path(specs.Current(run.File))
-	if !ok || l.Saved == nil && (spec.File() != specs.Shown(file) || !builtin.Is(spec.Model)) {
+	if !ok || l.Saved == nil && (spec.File() != specs.Shown(file) || isModule && !builtin.Is(spec.Model)) {
 		return nil
 	}
 	saved, err := specs.ParseText(file, []byte(run.Text))
 	if err != nil {
 		return nil // The search then compares the run with the current spec.
+	}
+	if !isModule {
+		// A user's file can have the path of a built-in spec, so compare the texts too.
+		current, err := l.Suite.Embedded(spec.Name)
+		if err != nil || current.Text != spec.Text || run.File == specs.Shown(file) || maps.Equal(saved.Set, current.Set) {
+			return nil
+		}
 	}
 	if saved.Text != spec.Text {
 		l.warn(fmt.Sprintf("the built-in spec %s has changed since this run was saved, so mc uses the saved spec", spec.Name))

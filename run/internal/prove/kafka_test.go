@@ -39,7 +39,25 @@ var brokenLemmas = map[string]string{
 	"offset reset, also in BecomeFollower": "FollowerLeoOK",
 	"unclean exclusion":                    "CandidatesKeep",
 	"restart leaves ISR":                   "CandidatesKeep",
+
+	"divergence check, offset half":              "EpochsStartAlike",
+	"a new leader caches its epoch (KAFKA-7415)": "LeaderOwnsEpoch",
+	"truncation trims the epoch cache":           "CacheDescribesLog",
+	"a follower's HW is capped at its LEO":       "HwIsCommitted",
+	"a pending shrink stays in the maximal ISR":  "IsrOK",
+	"the ELR is cleared at min ISR":              "ControllerOK",
+	"the min-ISR gate counts the confirmed ISR":  "CandidatesKeep",
+	lastLeaderRule: "ControllerOK",
+
+	// Only recovery needs these rules.
+	"KIP-279":                        "",
+	"an ELR member can be elected":   "",
+	"a divergent follower truncates": "",
+	"a follower can rejoin the ISR":  "",
 }
+
+// lastLeaderRule matters only if enough brokers crash to empty the ISR and the ELR.
+const lastLeaderRule = "the last known leader must be unfenced (KAFKA-19522)"
 
 func readText(t *testing.T, name string) string {
 	t.Helper()
@@ -120,8 +138,8 @@ func wantBroken(t *testing.T, r *Report, lemma string) {
 // .ci/run checks the proof of the intact module.
 func TestDeletedRuleBreaksALemma(t *testing.T) {
 	var deletions []struct {
-		Rule  string
-		Edits []edit
+		Rule, CaughtBy string
+		Edits          []edit
 	}
 	if err := json.Unmarshal([]byte(readText(t, "testdata/deletions.json")), &deletions); err != nil || len(deletions) != len(brokenLemmas) {
 		t.Fatalf("read %d deletions, want one for each of the %d entries of brokenLemmas: %v", len(deletions), len(brokenLemmas), err)
@@ -130,18 +148,35 @@ func TestDeletedRuleBreaksALemma(t *testing.T) {
 		t.Run(d.Rule, func(t *testing.T) {
 			lemma, listed := brokenLemmas[d.Rule]
 			switch {
-			case !listed:
+			case !listed, lemma == "" && d.CaughtBy == "proof":
 				t.Fatal("name a lemma in brokenLemmas")
 			case d.Rule != "join: high watermark":
 				testtier.FullOnly(t)
 			}
-			if r := proveKafka(t, d.Edits, nil, 2); lemma != "" {
+			var set map[string]string
+			if d.Rule == lastLeaderRule {
+				set = map[string]string{"MaxCrashes": "Unlimited", "MaxPowerFailures": "0"}
+			}
+			if r := proveKafka(t, d.Edits, set, 2); lemma != "" {
 				wantBroken(t, r, lemma)
 				wantOpen(t, r)
 			} else if !r.proved() {
 				t.Errorf("got %s without the rule, want a proof", r.Verdict)
 			}
 		})
+	}
+}
+
+// TestBugBreaksALemma turns on each unfixed Kafka bug. The header of KafkaInductive names the lemmas.
+func TestBugBreaksALemma(t *testing.T) {
+	testtier.FullOnly(t)
+	for bug, lemma := range map[string]string{"KeepsStaleOffsets": "FollowerLeoOK", "ForgetsExpansion": "IsrOK"} {
+		r := proveKafka(t, nil, map[string]string{bug + "[KafkaReplication]": "TRUE"}, 2)
+		wantBroken(t, r, lemma)
+		wantOpen(t, r)
+		if slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return f.Formula == "TypeOK" }) {
+			t.Errorf("%s breaks TypeOK", bug)
+		}
 	}
 }
 
@@ -181,7 +216,7 @@ func TestTheoremIsStated(t *testing.T) {
 			t.Fatal(err)
 		}
 		const want = "lose no committed record, for the brokers {b1}, min ISR 2 and the bounds below. " +
-			"This theorem is about the module KafkaReplication, which omits known bugs of Kafka releases."
+			"This theorem is about the module KafkaReplication, without the known bugs of Kafka releases."
 		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, want) || strings.Contains(text, "constants:") != verbose {
 			t.Errorf("with Verbose = %v, got:\n%s", verbose, &out)
 		}

@@ -23,26 +23,46 @@ var (
 	configPath = filepath.Join(moduleDir, "KafkaReplication.cfg")
 )
 
-// deletion removes one safety rule from the module.
+// deletion removes one rule from the module.
 type deletion struct {
 	Rule     string
-	CaughtBy string // the shipped spec that then fails; empty if no invariant needs the rule
+	CaughtBy string // the shipped spec that then fails, or "proof"; empty if no invariant needs the rule
 	Mark     string // the module's comment on a rule that no invariant needs
+	Slow     bool   // whether only the full tier runs the spec
 	Edits    []struct{ Old, New string }
 }
 
-// shippedCheck returns the options of a shipped spec, or of the default configuration.
-func shippedCheck(t *testing.T, name string) tla.Options {
+// shippedCheck returns the root module and the options of a shipped spec, or of the default configuration.
+func shippedCheck(t *testing.T, name string) (module string, o tla.Options) {
 	t.Helper()
 	if name == "KafkaReplication" {
-		return tla.Options{Config: configPath}
+		return modulePath, tla.Options{Config: configPath}
 	}
 	path := filepath.Join(moduleDir, name+".yaml")
 	spec, err := specfile.Parse(path, []byte(readText(t, path)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return tla.Options{Config: configPath, Set: spec.Set, Check: spec.Check}
+	module = filepath.Join(moduleDir, filepath.Base(spec.Model))
+	return module, tla.Options{Config: strings.TrimSuffix(module, ".tla") + ".cfg", Set: spec.Set, Check: spec.Check}
+}
+
+// verdictsWith runs a shipped check on the copy of KafkaReplication in dir.
+func verdictsWith(t *testing.T, dir, name string) map[string]model.Verdict {
+	t.Helper()
+	module, o := shippedCheck(t, name)
+	root := filepath.Join(dir, filepath.Base(module))
+	if module != modulePath {
+		writeText(t, root, readText(t, module))
+	}
+	return verdictsOf(t, root, o)
+}
+
+func writeText(t *testing.T, path, text string) {
+	t.Helper()
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func readText(t *testing.T, path string) string {
@@ -58,7 +78,7 @@ func anyViolated(verdicts map[string]model.Verdict) bool {
 	return slices.Contains(slices.Collect(maps.Values(verdicts)), model.Violated)
 }
 
-// TestDeletedRuleFailsShippedSpec deletes each safety rule in turn. TestPassingChecks shows
+// TestDeletedRuleFailsShippedSpec deletes each rule in turn. TestPassingChecks shows
 // that the same specs pass on the intact module.
 func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 	var deletions []deletion
@@ -71,11 +91,17 @@ func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 			for _, edit := range d.Edits {
 				path = edited(t, path, dir, edit.Old, edit.New)
 			}
+			if d.CaughtBy == "proof" {
+				t.Skip("TestDeletedRuleBreaksALemma in run/internal/prove checks this rule")
+			}
+			if d.Slow {
+				testtier.FullOnly(t)
+			}
 			if d.CaughtBy != "" {
 				if _, passes := passingChecks[d.CaughtBy]; !passes {
 					t.Errorf("passingChecks lacks %s", d.CaughtBy)
 				}
-				if verdicts := verdictsOf(t, path, shippedCheck(t, d.CaughtBy)); !anyViolated(verdicts) {
+				if verdicts := verdictsWith(t, dir, d.CaughtBy); !anyViolated(verdicts) {
 					t.Errorf("%s gives %v without the rule, want a violation", d.CaughtBy, verdicts)
 				}
 				return
@@ -84,7 +110,7 @@ func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 				t.Errorf("no spec needs the rule, but the module lacks the comment %q", d.Mark)
 			}
 			for name := range passingChecks {
-				if testtier.Full() && anyViolated(verdictsOf(t, path, shippedCheck(t, name))) {
+				if testtier.Full() && anyViolated(verdictsWith(t, dir, name)) {
 					t.Errorf("the module says that no invariant needs the rule, but %s fails without it", name)
 				}
 			}
@@ -104,13 +130,16 @@ func TestDefaultNeedsBothFixes(t *testing.T) {
 
 // passingChecks has the number of distinct states of each shipped check that passes.
 var passingChecks = map[string]uint64{
-	"KafkaReplication":     396551,
-	"tla-safety-rules":     1650153,
-	"tla-epoch-fencing":    1488183,
-	"tla-reelected-leader": 106988,
-	"tla-hw-within-isr":    308531,
-	"tla-kip-101-fixed":    97492,
-	"tla-kip-966-fixed":    117639,
+	"KafkaReplication":           396551,
+	"tla-safety-rules":           1650153,
+	"tla-epoch-fencing":          1488183,
+	"tla-reelected-leader":       106988,
+	"tla-hw-within-isr":          308531,
+	"tla-kip-101-fixed":          97492,
+	"tla-kip-966-fixed":          774083,
+	"tla-preferred-elections":    83161,
+	"tla-recovery":               403820,
+	"tla-recovery-three-brokers": 119034,
 }
 
 // TestPassingChecks leaves the large searches to the full tier; .ci/run also checks them.
@@ -120,7 +149,8 @@ func TestPassingChecks(t *testing.T) {
 			if states > 200_000 {
 				testtier.FullOnly(t)
 			}
-			result := search(t, modulePath, shippedCheck(t, name), 0)
+			module, o := shippedCheck(t, name)
+			result := search(t, module, o, 0)
 			for _, p := range result.Properties {
 				if p.Verdict != model.Holds {
 					t.Errorf("%s is %s", p.Name, p.Verdict)
@@ -133,30 +163,36 @@ func TestPassingChecks(t *testing.T) {
 	}
 }
 
-func TestPassingChecksOfTLC(t *testing.T) {
+// runTLC runs TLC on a shipped check, and returns its output.
+func runTLC(t *testing.T, name string) (string, error) {
+	t.Helper()
 	command := strings.Fields(os.Getenv("MC_TLC"))
 	if len(command) == 0 {
 		t.Skip("set MC_TLC to a command that runs TLC")
 	}
+	module, o := shippedCheck(t, name)
+	config, dir := readText(t, o.Config), t.TempDir()
+	for constant, value := range o.Set {
+		config = regexp.MustCompile(`(?m)^ +`+constant+` = .*\n`).ReplaceAllString(config, "")
+		config += fmt.Sprintf("CONSTANT %s = %s\n", constant, value)
+	}
+	if o.Check != nil {
+		config = regexp.MustCompile(`INVARIANTS .*`).ReplaceAllString(config, "INVARIANTS "+strings.Join(o.Check, " "))
+	}
+	for path, text := range map[string]string{modulePath: readText(t, modulePath), module: readText(t, module), o.Config: config} {
+		writeText(t, filepath.Join(dir, filepath.Base(path)), text)
+	}
+	tlc := exec.Command(command[0], append(command[1:], filepath.Base(module))...)
+	tlc.Dir = dir
+	output, err := tlc.CombinedOutput()
+	return string(output), err
+}
+
+func TestPassingChecksOfTLC(t *testing.T) {
 	for name, states := range passingChecks {
 		t.Run(name, func(t *testing.T) {
-			o, config, dir := shippedCheck(t, name), readText(t, configPath), t.TempDir()
-			for constant, value := range o.Set {
-				config = regexp.MustCompile(`(?m)^ +`+constant+` = .*\n`).ReplaceAllString(config, "")
-				config += fmt.Sprintf("CONSTANT %s = %s\n", constant, value)
-			}
-			if o.Check != nil {
-				config = regexp.MustCompile(`INVARIANTS .*`).ReplaceAllString(config, "INVARIANTS "+strings.Join(o.Check, " "))
-			}
-			for file, text := range map[string]string{"KafkaReplication.tla": readText(t, modulePath), "KafkaReplication.cfg": config} {
-				if err := os.WriteFile(filepath.Join(dir, file), []byte(text), 0o644); err != nil {
-					t.Fatal(err)
-				}
-			}
-			tlc := exec.Command(command[0], append(command[1:], "KafkaReplication.tla")...)
-			tlc.Dir = dir
-			output, err := tlc.CombinedOutput()
-			if want := fmt.Sprintf(" %d distinct states found, 0 states left", states); err != nil || !strings.Contains(string(output), want) {
+			output, err := runTLC(t, name)
+			if want := fmt.Sprintf(" %d distinct states found, 0 states left", states); err != nil || !strings.Contains(output, want) {
 				t.Errorf("TLC did not report%s (%v):\n%s", want, err, output)
 			}
 		})

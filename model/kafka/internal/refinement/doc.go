@@ -9,12 +9,13 @@
 // The module describes the protocol version kip-966 with these changes:
 //
 //   - The proposed fixes for two bugs that mc found are on (reapply_same_partition_epoch=off,
-//     reelection_resets_follower_state=on).
+//     reelection_resets_follower_state=on), as they are in the module by default.
 //   - Without EpochTruncation, followers truncate as in Kafka 0.10. Fetches stay fenced
 //     by leader epoch, so that the two modes differ in nothing else.
 //
 // RestartLeavesIsr = FALSE is unclean_restart_leaves_isr=off, and ElectLastLeader = FALSE is
-// recovery=none. The faults are lag timeouts, expired sessions, process crashes and power failures.
+// recovery=none. The faults are lag timeouts, expired sessions, process crashes, power failures
+// and preferred elections.
 //
 // # Where the mapping is not a plain function
 //

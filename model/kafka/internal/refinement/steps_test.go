@@ -197,7 +197,7 @@ func (r *recorder) check(t *testing.T, module string) (step int, failed bool) {
 	dir := t.TempDir()
 	config := fmt.Sprintf(`CONSTANTS EpochTruncation = %s ElrEnabled = %s Replicas = %s MinIsr = %d RestartWithinSession = %s
 		MaxRecords = 1 MaxLagTimeouts = 1 MaxFences = 1 MaxUnfences = 1 MaxCrashes = 1 MaxPowerFailures = 1
-		RestartLeavesIsr = %s ElectLastLeader = %s
+		RestartLeavesIsr = %s ElectLastLeader = %s PreferredElections = [KafkaReplication] TRUE
 		None = None b1 = b1 b2 = b2 b3 = b3 INIT StepInit NEXT StepNext INVARIANT Allowed CHECK_DEADLOCK FALSE`,
 		boolean(r.epochTruncation), boolean(r.elr), r.p.AllBrokers(), r.p.MinIsr, boolean(r.p.RestartBeforeFence),
 		boolean(r.p.ReregRemovesIsr), boolean(r.p.Recovery == protocol.RecoverLastLeader))
@@ -249,7 +249,7 @@ func TestRandomTransitions(t *testing.T) {
 		t.Run(v.String(), func(t *testing.T) {
 			configurations := []string{manyFaults + " restart_before_fence=on", manyFaults, manyFaults + " min_insync_replicas=1",
 				manyFaults + " replicas=2 restart_before_fence=on", manyFaults + " replicas=2 min_insync_replicas=3",
-				manyFaults + " restart_before_fence=on recovery=none unclean_restart_leaves_isr=off"}
+				manyFaults + " restart_before_fence=on recovery=none unclean_restart_leaves_isr=off", manyFaults + " planned_elections=3"}
 			for k, bounds := range configurations[:testtier.Pick(1, len(configurations))] {
 				r := newRecorder(t, v, bounds)
 				r.sample(uint64(10*i+k), testtier.Pick(150, 4000), testtier.Pick(1, 8))
