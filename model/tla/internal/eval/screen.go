@@ -87,6 +87,8 @@ func (in *screenInputs) add(n, slot *node) bool {
 	case n == slot:
 		in.readsSlot = true
 		return true
+	case len(n.slots) > 0: // In v[j][x], the function v[j] changes with an identifier that n binds.
+		return false
 	case n.pathLength > 1 && n.args[1] == slot:
 		if f := n.args[0]; in.function == nil && !slices.Contains(f.free, slot) {
 			in.function = f
