@@ -51,6 +51,14 @@ func TestSymmetryHintCanBePasted(t *testing.T) {
 	}
 }
 
+func TestSymmetryHintNamesAnEmbeddedConfiguration(t *testing.T) {
+	files := ownersFiles("")
+	workspace(t, map[string]string{"M.tla": files["M.tla"] + "---- CONFIG M ----\n" + files["M.cfg"] + "====\n"})
+	_, hint := runLine(t, verdict.Inconclusive, "check M.tla --max-states 5")
+	wantText(t, hint, "Add to the CONFIG section of M.tla:")
+	wantText(t, hint, "can hide an evaluation error")
+}
+
 func TestSymmetryHintFollowsTheCommand(t *testing.T) {
 	workspace(t, ownersFiles(""))
 	for _, flags := range []string{"-q", "--symmetry off", "--check deadlock", "--never has[p1]={1}"} {

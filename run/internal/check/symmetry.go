@@ -40,10 +40,15 @@ func newSymmetryHint(q Request) symmetryHint {
 			return
 		}
 		if d := source.UnusedSymmetry(); d != nil {
+			module, config := term.Visible(source.Module), term.Visible(source.Config)
+			if source.Module == source.Config {
+				module, config = "the module in "+module, "the CONFIG section of "+config
+			}
 			q.Hint(fmt.Sprintf("the model values within %s are interchangeable, so a new search with SYMMETRY needs up to %d times fewer states.\n"+
 				"Add to %s, above its closing ====:\n    %s\nAdd to %s:\n    SYMMETRY %s\n"+
-				"This advice holds for the current constants and formulas, and not for liveness properties.",
-				strings.Join(d.Sets, " and within "), d.Permutations, term.Visible(source.Module), strings.Join(d.Lines, "\n    "), term.Visible(source.Config), d.Name))
+				"This advice holds for the current constants and formulas, and not for liveness properties.\n"+
+				"Symmetry can hide an evaluation error that depends on the order in which a quantifier visits these values.",
+				strings.Join(d.Sets, " and within "), d.Permutations, module, strings.Join(d.Lines, "\n    "), config, d.Name))
 		}
 	})
 }

@@ -33,6 +33,8 @@ type analysis struct {
 	expressions, depth int
 	asserts            int // the uses of Assert so far
 	gaveUp             bool
+	// enumerates is set if a search takes every branch of the next expression, to find all successors.
+	enumerates bool
 }
 
 // A binding is the meaning of a parameter, or the scope of a local definition.
@@ -52,17 +54,19 @@ type argument struct {
 }
 
 type call struct {
-	scope  *binding
-	args   []argument
-	result *shape
+	scope   *binding
+	args    []argument
+	result  *shape
+	asserts bool
 }
 
 // Unordered returns the sorted names of the model values that can reach a variable, but no
 // operator that depends on their order or names. It returns nil if the formulas have effects
-// other than printing, or are too large to analyze.
-func Unordered(formulas []*ir.Expr) (names []string) {
+// other than printing, or are too large to analyze. One of the formulas is the next-state relation.
+func Unordered(formulas []*ir.Expr, next *ir.Expr) (names []string) {
 	a := &analysis{variables: map[*ir.Variable]*shape{}, literals: map[string][]*shape{}, active: map[*ir.Def]*call{}}
 	for _, f := range formulas {
+		a.enumerates = f == next
 		a.infer(f, nil)
 	}
 	if a.gaveUp {
@@ -101,6 +105,8 @@ func (b *binding) find(p *ir.Param, d *ir.Def) argument {
 }
 
 func (a *analysis) infer(x *ir.Expr, scope *binding) *shape {
+	enumerates := a.enumerates
+	a.enumerates = false
 	a.depth++
 	defer func() { a.depth-- }()
 	if a.expressions++; a.gaveUp || a.expressions > maxExpressions || a.depth > maxDepth {
@@ -117,7 +123,9 @@ func (a *analysis) infer(x *ir.Expr, scope *binding) *shape {
 		}
 		return a.apply(bound, a.arguments(x, scope))
 	case ir.Call:
-		return a.apply(argument{operator: x.Def, scope: scope.find(nil, x.Def).scope}, a.arguments(x, scope))
+		args := a.arguments(x, scope)
+		a.enumerates = enumerates && !x.Def.Recursive
+		return a.apply(argument{operator: x.Def, scope: scope.find(nil, x.Def).scope}, args)
 	case ir.Builtin:
 		return a.native(x.Text, a.arguments(x, scope))
 	case ir.Let:
@@ -128,9 +136,10 @@ func (a *analysis) infer(x *ir.Expr, scope *binding) *shape {
 		for b := inner; b != scope; b = b.outer {
 			b.scope = inner
 		}
+		a.enumerates = enumerates
 		return a.infer(x.Args[0], inner)
 	case ir.Forall, ir.Exists, ir.Choose, ir.SetFilter, ir.SetMap, ir.Function:
-		return a.binder(x, scope)
+		return a.binder(x, scope, enumerates && x.Op == ir.Exists)
 	case ir.Except:
 		f := a.infer(x.Args[0], scope)
 		for _, u := range x.Updates {
@@ -148,10 +157,17 @@ func (a *analysis) infer(x *ir.Expr, scope *binding) *shape {
 	}
 	operands := make([]*shape, len(x.Args))
 	for i, operand := range x.Args {
+		a.enumerates = enumerates && (x.Op == ir.And || x.Op == ir.Or || x.Op == ir.If && i > 0 || x.Op == ir.Case && i%2 == 1)
 		operands[i] = a.infer(operand, scope)
+		if x.Op == ir.And && mayAssign(operand) { // Once all variables have values, the rest is only tested.
+			enumerates = false
+		}
 	}
 	return a.combine(x, operands)
 }
+
+// mayAssign reports whether a conjunct can be an action. A parameter can stand for one.
+func mayAssign(x *ir.Expr) bool { return x.Level >= ir.ActionLevel || x.Op == ir.ParamRef }
 
 // partAt returns the part of a function that an index selects.
 func partAt(index *ir.Expr) part {
@@ -225,7 +241,7 @@ func (a *analysis) combine(x *ir.Expr, operands []*shape) *shape {
 	return result
 }
 
-func (a *analysis) binder(x *ir.Expr, scope *binding) *shape {
+func (a *analysis) binder(x *ir.Expr, scope *binding, visitsAll bool) *shape {
 	inner, elements := scope, make([]*shape, len(x.Bounds))
 	for i, b := range x.Bounds {
 		if elements[i] = new(shape); b.Set != nil {
@@ -240,6 +256,7 @@ func (a *analysis) binder(x *ir.Expr, scope *binding) *shape {
 		}
 	}
 	asserts := a.asserts
+	a.enumerates = visitsAll
 	body := a.infer(x.Args[0], inner)
 	switch x.Op {
 	case ir.Choose:
@@ -255,7 +272,7 @@ func (a *analysis) binder(x *ir.Expr, scope *binding) *shape {
 		}
 		return functionOf(elements[0], body)
 	}
-	if visitsAll := x.Op == ir.Exists && x.Level == ir.ActionLevel; a.asserts > asserts && !visitsAll {
+	if a.asserts > asserts && !(visitsAll && x.Level == ir.ActionLevel) {
 		a.ordered = append(a.ordered, elements...)
 	}
 	return new(shape)
@@ -294,15 +311,27 @@ func (a *analysis) apply(op argument, args []argument) *shape {
 				unify(first.value, arg.value)
 			}
 		}
+		if outer.asserts {
+			a.asserts++
+		}
 		return outer.result
 	}
 	result, inner := new(shape), op.scope
 	if d.Recursive {
-		a.active[d] = &call{op.scope, args, result}
+		a.active[d] = &call{scope: op.scope, args: args, result: result}
 		defer func() { a.active[d] = outer }()
 	}
 	for i, p := range d.Params {
 		inner = &binding{outer: inner, param: p, argument: args[i]}
 	}
-	return unify(result, a.infer(d.Body, inner))
+	before := a.asserts
+	unify(result, a.infer(d.Body, inner))
+	if d.Recursive && a.asserts > before { // The recursive calls and their arguments can also use Assert.
+		a.active[d].asserts = true
+		for b := inner; b != op.scope; b = b.outer {
+			b.asserts = true
+		}
+		unify(result, a.infer(d.Body, inner))
+	}
+	return result
 }

@@ -153,7 +153,7 @@ type SymmetricSet struct {
 // The function lookup returns the meaning of a name in the root module, or nil.
 func SymmetricSets(spec *ir.Spec, formulas []*ir.Expr, lookup func(name string) *ir.Expr) (sets []SymmetricSet) {
 	h := value.NewTable(spec.Names).NewHeap() // The table of a search must not change.
-	classes := findSymmetry(h, flow.Unordered(formulas), nil, formulas...)
+	classes := findSymmetry(h, flow.Unordered(formulas, spec.Next.Expr), nil, formulas...)
 	var names []string
 	for _, c := range spec.Constants {
 		names = append(names, c.Name)
