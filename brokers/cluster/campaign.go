@@ -28,9 +28,13 @@ type trial struct {
 	random    *rand.Rand // draws the reassignments and the lengths of cut tails
 	faults    map[int]campaign.Fault
 	topicIDs  map[string][16]byte
-	ledgers   map[partitionID]*campaign.Ledger
+	ledgers   map[string]*campaign.Ledger
 	producers *producers
 	recording campaign.Recording
+
+	backupIDs    map[string][16]byte // the topics in the controller's backup
+	deleted      map[string]bool     // the topics that a step has deleted and no step has created since
+	staleBrokers bool                // the brokers still have the metadata that the controller lost
 }
 
 // parseSeeds adds a seed or a range of seeds.
@@ -80,14 +84,18 @@ func (o *options) recordCampaign(ctx context.Context, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
+	draw, prefix := campaign.Draw, k.version
+	if o.controllerFaults {
+		draw, prefix = campaign.DrawControllerFault, k.version+"-controller"
+	}
 	for _, seed := range o.seeds {
-		out := filepath.Join(o.campaign, fmt.Sprintf("%s-seed%d", k.version, seed))
+		out := filepath.Join(o.campaign, fmt.Sprintf("%s-seed%d", prefix, seed))
 		if _, err := os.Stat(filepath.Join(out, campaign.TruthFile)); err == nil {
 			o.progress(stderr, "%s is already recorded", out)
 			continue
 		}
 		o.progress(stderr, "recording %s", out)
-		if err := o.recordSchedule(ctx, k, campaign.Draw(seed), out, stderr); err != nil {
+		if err := o.recordSchedule(ctx, k, draw(seed), out, stderr); err != nil {
 			return fmt.Errorf("%s: %w", out, err)
 		}
 	}
@@ -150,7 +158,7 @@ func newTrial(k kafka, s campaign.Schedule, dir string) (*trial, error) {
 	}
 	return &trial{
 		cluster: c, schedule: s, random: rand.New(rand.NewPCG(s.Seed, 1)), faults: map[int]campaign.Fault{},
-		topicIDs: map[string][16]byte{}, ledgers: map[partitionID]*campaign.Ledger{},
+		deleted: map[string]bool{}, topicIDs: map[string][16]byte{}, ledgers: map[string]*campaign.Ledger{},
 		recording: campaign.Recording{Release: k.version, Seed: s.Seed, Mild: s.Mild},
 	}, nil
 }
@@ -210,12 +218,7 @@ func (t *trial) boot(ctx context.Context) error {
 			return err
 		}
 	}
-	for _, topic := range t.schedule.Topics {
-		if err := t.createTopic(ctx, topic); err != nil {
-			return err
-		}
-	}
-	return nil
+	return t.createMissing(ctx, campaign.LateTopic)
 }
 
 // save copies the logs of the stopped cluster to out, and then writes the truth.

@@ -52,7 +52,7 @@ func (c *cluster) saveArchives() {
 
 // formatController formats the controller's directory, from the cache if possible.
 func (c *cluster) formatController() error {
-	data, template := filepath.Join(c.controller.dir, "data"), c.kafka.cached("controller-data")
+	data, template := c.controllerData(), c.kafka.cached("controller-data")
 	if _, err := os.Stat(template); err == nil {
 		return os.CopyFS(data, os.DirFS(template))
 	}

@@ -107,6 +107,23 @@ func segments(dir string) (paths []string) {
 	return paths
 }
 
+// strayFolders returns the logs of a partition that a broker has set aside on a disk.
+func strayFolders(disk, partition string) (paths []string) {
+	entries, _ := os.ReadDir(disk) // a failed disk has no folders
+	for _, e := range entries {
+		if strings.HasPrefix(e.Name(), partition+".") && strings.HasSuffix(e.Name(), "-stray") {
+			paths = append(paths, filepath.Join(disk, e.Name()))
+		}
+	}
+	return paths
+}
+
+// hasOtherTopic reports whether a partition's directory names a different topic ID.
+func hasOtherTopic(dir string, id [16]byte) bool {
+	text, err := os.ReadFile(filepath.Join(dir, "partition.metadata"))
+	return err == nil && !strings.Contains(string(text), base64.RawURLEncoding.EncodeToString(id[:]))
+}
+
 // readReplica reads the records in a partition's directory, which a broker may be writing.
 func readReplica(dir string) (campaign.Replica, error) {
 	r := campaign.Replica{Values: map[int64]string{}}

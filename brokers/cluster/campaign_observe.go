@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -19,7 +18,7 @@ type partitionState struct {
 
 // view returns the partitions as the running brokers see them, and whether they all
 // agree on the current topics. Without a running broker, the view is empty.
-func (t *trial) view(ctx context.Context) (view map[partitionID]partitionState, agreed bool) {
+func (t *trial) view(ctx context.Context) (view map[string]partitionState, agreed bool) {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
 	for _, n := range t.brokers {
@@ -27,16 +26,16 @@ func (t *trial) view(ctx context.Context) (view map[partitionID]partitionState, 
 			continue
 		}
 		topics, err := t.clients.metadata(ctx, n)
-		if err != nil || len(topics) != len(t.topicIDs) {
+		if err != nil || !t.staleBrokers && len(topics) != len(t.topicIDs) {
 			return nil, false
 		}
-		own := map[partitionID]partitionState{}
+		own := map[string]partitionState{}
 		for _, topic := range topics {
-			if topic.TopicID != t.topicIDs[*topic.Topic] {
+			if !t.staleBrokers && topic.TopicID != t.topicIDs[*topic.Topic] {
 				return nil, false
 			}
 			for _, p := range topic.Partitions {
-				own[partitionID{topic.TopicID, p.Partition}] = partitionState{p.Leader, p.LeaderEpoch, p.Replicas, p.ISR}
+				own[partitionName(*topic.Topic, p.Partition)] = partitionState{p.Leader, p.LeaderEpoch, p.Replicas, p.ISR}
 			}
 		}
 		if view != nil && !reflect.DeepEqual(view, own) {
@@ -53,7 +52,7 @@ func (t *trial) runs(n *node) bool { return n.up() && t.faults[n.id].Kind != cam
 // time to write. In a healthy cluster, it first waits for every replica to join the ISR.
 func (t *trial) settle(ctx context.Context, healthy bool) error {
 	const quiet, catchUp = 2 * time.Second, 40 * time.Second
-	var last map[partitionID]partitionState
+	var last map[string]partitionState
 	began, changed := time.Now(), time.Now()
 	return poll(ctx, startTimeout, func() bool {
 		view, agreed := t.view(ctx)
@@ -73,7 +72,7 @@ func (t *trial) settle(ctx context.Context, healthy bool) error {
 // observe audits every partition. It reads the disks and the sizes of the logs
 // between two equal views, so that both belong to the same leaders.
 func (t *trial) observe(ctx context.Context) (point campaign.Point, err error) {
-	var ledgers map[partitionID]*campaign.Ledger
+	var ledgers map[string]*campaign.Ledger
 	timeout := poll(ctx, startTimeout, func() bool {
 		before, agreed := t.view(ctx)
 		if !agreed {
@@ -92,7 +91,9 @@ func (t *trial) observe(ctx context.Context) (point campaign.Point, err error) {
 func (t *trial) awaitRecords(ctx context.Context) error {
 	partitions := 0
 	for _, topic := range t.schedule.Topics {
-		partitions += topic.Partitions
+		if topic.Name != campaign.LateTopic {
+			partitions += topic.Partitions
+		}
 	}
 	return poll(ctx, startTimeout, func() bool {
 		t.updateLedgers()
@@ -106,31 +107,38 @@ func (t *trial) updateLedgers() {
 	}
 }
 
-func (t *trial) ledger(id partitionID) *campaign.Ledger {
-	if t.ledgers[id] == nil {
-		t.ledgers[id] = &campaign.Ledger{}
+func (t *trial) ledger(name string) *campaign.Ledger {
+	if t.ledgers[name] == nil {
+		t.ledgers[name] = &campaign.Ledger{}
 	}
-	return t.ledgers[id]
+	return t.ledgers[name]
 }
 
 // audit returns the current point, and the ledgers to continue with if the point is used.
-func (t *trial) audit(view map[partitionID]partitionState) (campaign.Point, map[partitionID]*campaign.Ledger, error) {
+func (t *trial) audit(view map[string]partitionState) (campaign.Point, map[string]*campaign.Ledger, error) {
 	point := campaign.Point{Time: time.Now(), LogBytes: map[string]int64{}, Partitions: map[string]campaign.Audit{}}
-	ledgers := map[partitionID]*campaign.Ledger{}
+	ledgers := map[string]*campaign.Ledger{}
 	for _, topic := range t.schedule.Topics {
 		for p := range topic.Partitions {
-			id, name := partitionID{t.topicIDs[topic.Name], int32(p)}, fmt.Sprintf("%s-%d", topic.Name, p)
+			name := partitionName(topic.Name, int32(p))
+			topicID, exists := t.topicIDs[topic.Name]
+			if !exists && t.ledgers[name] == nil {
+				if t.deleted[topic.Name] {
+					point.Partitions[name] = campaign.Audit{Truth: campaign.Deleted, Leader: -1}
+				}
+				continue
+			}
 			leader := -1
-			if state, known := view[id]; known {
+			if state, known := view[name]; known {
 				leader = int(state.leader)
 			}
-			replicas, err := t.readReplicas(name, leader)
+			replicas, err := t.readReplicas(name, topicID, leader)
 			if err != nil {
 				return point, nil, err
 			}
-			ledgers[id] = t.ledger(id).Clone()
-			a := ledgers[id].Audit(replicas)
-			a.Leader, a.ISR = leader, view[id].isr
+			ledgers[name] = t.ledger(name).Clone()
+			a := ledgers[name].Audit(replicas)
+			a.Leader, a.ISR = leader, view[name].isr
 			point.Partitions[name] = a
 		}
 	}
@@ -144,12 +152,13 @@ func (t *trial) audit(view map[partitionID]partitionState) (campaign.Point, map[
 	return point, ledgers, nil
 }
 
-// readReplicas reads every copy of a partition, including those on failed disks.
-func (t *trial) readReplicas(partition string, leader int) (replicas []campaign.Replica, err error) {
+// readReplicas reads every copy of a partition, including those that the cluster cannot
+// use: on failed disks, in stray folders, and of a topic that the controller lacks.
+func (t *trial) readReplicas(partition string, topicID [16]byte, leader int) (replicas []campaign.Replica, err error) {
 	for _, n := range t.brokers {
 		for disk := range campaign.Disks {
-			for _, suffix := range []string{"", failedSuffix} {
-				dir := filepath.Join(n.disk(disk)+suffix, partition)
+			live := filepath.Join(n.disk(disk), partition)
+			for _, dir := range append(strayFolders(n.disk(disk), partition), live, filepath.Join(n.disk(disk)+failedSuffix, partition)) {
 				if len(segments(dir)) == 0 {
 					continue
 				}
@@ -157,7 +166,8 @@ func (t *trial) readReplicas(partition string, leader int) (replicas []campaign.
 				if err != nil {
 					return nil, err
 				}
-				r.Leader, r.Failed = n.id == leader && t.runs(n), suffix != ""
+				r.Leader = n.id == leader && t.runs(n)
+				r.Failed = dir != live || !r.Leader && hasOtherTopic(dir, topicID)
 				replicas = append(replicas, r)
 			}
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -9,14 +10,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// A partitionID tells apart the partitions of a re-created topic.
-type partitionID struct {
-	topic [16]byte
-	index int32
-}
+func partitionName(topic string, index int32) string { return fmt.Sprintf("%s-%d", topic, index) }
 
 type acknowledgment struct {
-	partition partitionID
+	partition string
 	offset    int64
 	value     string
 }
@@ -72,10 +69,10 @@ func (p *producers) send(ctx context.Context, x *clients, n *node, value string)
 	}
 	r := kmsg.NewPtrProduceRequest()
 	r.Acks, r.TimeoutMillis = -1, 1500
-	ids := map[string][16]byte{}
+	names := map[[16]byte]string{}
 	for _, topic := range topics {
 		rt := kmsg.ProduceRequestTopic{Topic: *topic.Topic, TopicID: topic.TopicID}
-		ids[rt.Topic] = rt.TopicID
+		names[rt.TopicID] = rt.Topic
 		for _, part := range topic.Partitions {
 			if int(part.Leader) == n.id {
 				rt.Partitions = append(rt.Partitions, kmsg.ProduceRequestTopicPartition{Partition: part.Partition, Records: batch([]string{value})})
@@ -95,13 +92,10 @@ func (p *producers) send(ctx context.Context, x *clients, n *node, value string)
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	for _, topic := range answer.(*kmsg.ProduceResponse).Topics {
-		id, byName := ids[topic.Topic]
-		if !byName {
-			id = topic.TopicID
-		}
+		name := cmp.Or(topic.Topic, names[topic.TopicID])
 		for _, part := range topic.Partitions {
 			if part.ErrorCode == 0 {
-				p.acknowledged = append(p.acknowledged, acknowledgment{partitionID{id, part.Partition}, part.BaseOffset, value})
+				p.acknowledged = append(p.acknowledged, acknowledgment{partitionName(name, part.Partition), part.BaseOffset, value})
 			}
 		}
 	}

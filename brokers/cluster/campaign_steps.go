@@ -29,7 +29,19 @@ func (t *trial) apply(ctx context.Context, s campaign.Step) error {
 	case campaign.Reassign:
 		return t.reassign(ctx)
 	case campaign.Recreate:
-		return t.recreate(ctx)
+		return t.deleteTopic(ctx, campaign.RecreatedTopic, true)
+	case campaign.Delete:
+		return t.deleteTopic(ctx, campaign.DeletedTopic, false)
+	case campaign.Create:
+		return t.createMissing(ctx, campaign.DeletedTopic)
+	case campaign.BackUp:
+		return t.backUp()
+	case campaign.LoseMetadata:
+		return t.replaceMetadata(ctx, map[string][16]byte{}, t.formatController)
+	case campaign.RollBack:
+		return t.replaceMetadata(ctx, t.backupIDs, func() error { return os.Rename(t.controllerBackup(), t.controllerData()) })
+	case campaign.Rejoin:
+		return t.rejoin()
 	case campaign.ElectPreferred:
 		return t.electAll(ctx, 0)
 	case campaign.ElectUnclean:
@@ -190,13 +202,13 @@ func (t *trial) drawReplicas(count int) (replicas []int32) {
 	return replicas
 }
 
-// recreate deletes a topic and creates it again. The producers wait meanwhile,
+// deleteTopic deletes a topic and may create it again. The producers wait meanwhile,
 // because a produce request to Kafka 3 identifies its topic only by name.
-func (t *trial) recreate(ctx context.Context) error {
+func (t *trial) deleteTopic(ctx context.Context, name string, recreate bool) error {
 	t.producers.gate.Lock()
 	defer t.producers.gate.Unlock()
 	r := kmsg.NewPtrDeleteTopicsRequest()
-	r.Topics = []kmsg.DeleteTopicsRequestTopic{{TopicID: t.topicIDs[campaign.RecreatedTopic]}}
+	r.Topics = []kmsg.DeleteTopicsRequestTopic{{TopicID: t.topicIDs[name]}}
 	answer, err := t.admin(ctx, r)
 	if err != nil {
 		return err
@@ -204,9 +216,17 @@ func (t *trial) recreate(ctx context.Context) error {
 	if err := kerr.ErrorForCode(answer.(*kmsg.DeleteTopicsResponse).Topics[0].ErrorCode); err != nil {
 		return err
 	}
-	i := slices.IndexFunc(t.schedule.Topics, func(topic campaign.Topic) bool { return topic.Name == campaign.RecreatedTopic })
-	if err := t.createTopic(ctx, t.schedule.Topics[i]); err != nil {
-		return err
+	i := slices.IndexFunc(t.schedule.Topics, func(topic campaign.Topic) bool { return topic.Name == name })
+	t.updateLedgers()
+	for p := range int32(t.schedule.Topics[i].Partitions) {
+		delete(t.ledgers, partitionName(name, p))
+	}
+	delete(t.topicIDs, name)
+	t.deleted[name] = !recreate
+	if recreate {
+		if err := t.createTopic(ctx, t.schedule.Topics[i]); err != nil {
+			return err
+		}
 	}
 	return poll(ctx, startTimeout, func() bool { _, agreed := t.view(ctx); return agreed })
 }
@@ -216,6 +236,9 @@ func (t *trial) recreate(ctx context.Context) error {
 func (t *trial) reassign(ctx context.Context) error {
 	r := kmsg.NewPtrAlterPartitionAssignmentsRequest()
 	for _, topic := range t.schedule.Topics {
+		if _, exists := t.topicIDs[topic.Name]; !exists {
+			continue
+		}
 		rt := kmsg.AlterPartitionAssignmentsRequestTopic{Topic: topic.Name}
 		for _, p := range t.random.Perm(topic.Partitions)[:(topic.Partitions+1)/2] {
 			count := topic.Replicas

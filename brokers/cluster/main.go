@@ -38,6 +38,8 @@ type options struct {
 	campaign string   // the directory of a campaign's recordings
 	seeds    []uint64 // the schedules to record
 	judge    string   // the mc program that judges the recordings
+
+	controllerFaults bool // the seeds give schedules with controller faults
 }
 
 func main() {
@@ -93,6 +95,7 @@ func parseFlags(args []string, stderr io.Writer) (*options, error) {
 	f.BoolVar(&o.quiet, "q", false, "say nothing but the result")
 	f.StringVar(&o.campaign, "campaign", "", "`directory` for the recordings of a fault campaign, which needs no driver file")
 	f.Func("seeds", "with --campaign, record the schedules of these `seeds`, such as 7 or 1-10", o.parseSeeds)
+	f.BoolVar(&o.controllerFaults, "controller-faults", false, "with --seeds, record schedules that lose or roll back the controller's metadata log")
 	f.StringVar(&o.judge, "judge", "", "with --campaign, compare the verdicts of this mc `program` with every recording")
 	f.Usage = func() {
 		fmt.Fprintln(stderr, "usage: cluster [flags] FILE\n       cluster --campaign DIR [--seeds N-M] [--judge MC] [flags]\n\nFILE is a driver file, - for standard input.")
@@ -100,6 +103,9 @@ func parseFlags(args []string, stderr io.Writer) (*options, error) {
 	}
 	if err := f.Parse(args); err != nil {
 		return nil, err
+	}
+	if o.controllerFaults && len(o.seeds) == 0 {
+		return nil, errors.New("--controller-faults needs --campaign and --seeds")
 	}
 	if work := len(o.seeds) > 0 || o.judge != ""; work || o.campaign != "" {
 		if !work || o.campaign == "" || f.NArg() > 0 || o.record != "" || o.rounds != 1 {

@@ -46,6 +46,27 @@ func TestSchedules(t *testing.T) {
 	}
 }
 
+func TestControllerSchedules(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := range uint64(60) {
+		s := DrawControllerFault(seed)
+		index := func(a Action) int { return slices.IndexFunc(s.Steps, func(step Step) bool { return step.Action == a }) }
+		fault := max(index(LoseMetadata), index(RollBack))
+		judged := slices.DeleteFunc(slices.Clone(s.Steps), func(step Step) bool { return !step.Judged })
+		if !reflect.DeepEqual(s, DrawControllerFault(seed)) || len(judged) != Points || index(Delete) < 0 || index(Rejoin) != fault+1 ||
+			(index(BackUp) >= 0) != (index(RollBack) >= 0) || index(BackUp) > fault {
+			t.Fatalf("seed %d: %v", seed, s.Steps)
+		}
+		kind := s.Steps[fault].String()
+		if before := s.Steps[fault-1]; before.Action == Inject {
+			kind += before.String()
+		}
+		if seen[kind] = true; len(seen) != min(int(seed)+1, 6) {
+			t.Fatalf("the seeds up to %d give %v", seed, seen)
+		}
+	}
+}
+
 func TestLedger(t *testing.T) {
 	holds := func(start int64, values ...string) Replica {
 		r := Replica{Start: start, Values: map[int64]string{}}
@@ -128,6 +149,8 @@ func TestJudge(t *testing.T) {
 		{false, []Truth{Kept}, "unknown", true, "False losses: 0"},
 		{false, []Truth{Kept}, calledLost, false, "FALSE LOSS"},
 		{false, []Truth{Offline}, calledLost, false, "FALSE LOSS"},
+		{false, []Truth{Deleted}, cleared, true, "False losses: 0"},
+		{false, []Truth{Deleted}, atRisk, false, "FALSE LOSS"},
 		{false, []Truth{Lost}, "unknown", true, "1 with lost records"},
 		{false, []Truth{Lost}, cleared, false, "FALSE ALL-CLEAR"},
 		{false, []Truth{Lost}, "", false, "FALSE ALL-CLEAR"},

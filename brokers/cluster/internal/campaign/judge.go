@@ -18,12 +18,13 @@ import (
 // The verdicts of mc validate for a partition, and absent for a partition that it omits.
 const (
 	cleared    = "no loss seen"
+	atRisk     = "at risk"
 	calledLost = "lost"
 	absent     = "absent"
 )
 
 // verdicts are in order of seriousness.
-var verdicts = []string{absent, cleared, "unknown", "at risk", calledLost}
+var verdicts = []string{absent, cleared, "unknown", atRisk, calledLost}
 
 // lostEarlier is the truth of a partition that had lost records at an earlier point, for
 // example before its topic was re-created. No verdict is wrong for it.
@@ -166,7 +167,7 @@ func (r *Report) count(truth Truth, verdict, place string) {
 	switch {
 	case (verdict == cleared || verdict == absent) && (truth == Lost || truth == Stranded):
 		r.falseClears = append(r.falseClears, place)
-	case verdict == calledLost && truth != Lost && truth != lostEarlier:
+	case verdict == calledLost && truth != Lost && truth != lostEarlier, verdict == atRisk && truth == Deleted:
 		r.falseLosses = append(r.falseLosses, place)
 	}
 }
@@ -199,7 +200,7 @@ func (r *Report) Print(w io.Writer) error {
 	list("FALSE ALL-CLEAR", r.falseClears)
 	fmt.Fprintf(t, "Schedules: %d (%d mild, %d with lost records), each judged at %d points\n", r.schedules, r.mild, r.lossy, Points)
 	fmt.Fprintf(t, "truth\t%s\n", strings.Join(verdicts, "\t"))
-	for _, truth := range []Truth{Kept, Offline, Stranded, Lost, lostEarlier} {
+	for _, truth := range []Truth{Kept, Offline, Stranded, Lost, lostEarlier, Deleted} {
 		fmt.Fprint(t, truth)
 		for _, verdict := range verdicts {
 			fmt.Fprintf(t, "\t%d", r.counts[truth][verdict])

@@ -70,7 +70,7 @@ func (s Step) String() string {
 	return strings.TrimSpace(string(s.Action) + " " + strings.Join(faults, ", "))
 }
 
-// A Topic is created before the first step.
+// A Topic is created before the first step, unless it is LateTopic.
 type Topic struct {
 	Name       string
 	Partitions int

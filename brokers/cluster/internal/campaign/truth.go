@@ -8,20 +8,21 @@ type Truth string
 const (
 	Kept     Truth = "kept"     // a running leader has every record
 	Offline  Truth = "offline"  // no leader runs, but every record is on a working disk
-	Stranded Truth = "stranded" // no leader runs, and some record is only on a failed disk
+	Stranded Truth = "stranded" // no leader runs, and some record is only on a failed disk or in a log that the metadata lacks
 	Lost     Truth = "lost"     // the leader lacks a record, or no disk has it
+	Deleted  Truth = "deleted"  // the topic was deleted on request
 )
 
 // A Replica is the content of a partition's directory on one broker.
 type Replica struct {
 	Leader bool             // the broker runs and leads the partition
-	Failed bool             // the log directory has failed
+	Failed bool             // the log directory has failed, or the metadata lacks the log
 	Start  int64            // the base offset of the first segment
 	Values map[int64]string // the records by offset
 }
 
-// A Ledger holds the acknowledged records of one partition. A re-created topic
-// starts with new ledgers.
+// A Ledger holds the acknowledged records of one partition. Only the deletion
+// of the topic on request discards it.
 type Ledger struct {
 	records []record
 }
