@@ -23,6 +23,10 @@ type container struct {
 	custom    bool   // the command does not appear to start a broker
 	external  string // the place that refers to a configuration in another file
 	required  bool   // that other file is missing from the input
+
+	docker     bool // Docker runs the container, not Kubernetes
+	fixedHost  bool // the container has a fixed host name
+	configured bool // variables or arguments give the broker some setting
 }
 
 var (
@@ -48,7 +52,7 @@ func (r *reader) container(name string) *container {
 func (r *reader) compose(services *node) {
 	for _, service := range services.children {
 		c := r.container(service.key)
-		c.service = true
+		c.service, c.docker, c.fixedHost = true, true, c.fixedHost || service.has("hostname")
 		if extends := service.get("extends"); extends.line > 0 {
 			base := services.get(cmp.Or(extends.text, extends.get("service").text))
 			if extends.has("file") || base.has("extends") {
@@ -83,7 +87,7 @@ func (r *reader) readContainer(c *container, n *node) {
 	for _, item := range slices.Concat(n.get("environment").children, n.get("env").children) {
 		c.variables = append(c.variables, envEntry(item))
 	}
-	c.mounts = append(c.mounts, serviceMounts(n)...)
+	c.mounts = append(c.mounts, r.serviceMounts(n)...)
 	for _, item := range n.get("env_file").items() {
 		if f := r.findEnvFile(n.file, cmp.Or(item.text, item.get("path").text)); f != nil {
 			c.fromFiles, f.used = lastWins(append(c.fromFiles, f.variables...)), true
@@ -178,7 +182,7 @@ func (r *reader) addContainer(c *container) *scope {
 		settings = append(settings, p)
 	}
 	s := r.addNode(c.name, lastWins(settings))
-	s.container, r.mounts = c, append(r.mounts, c.mounts...)
+	s.container, c.configured, c.image.Value = c, len(settings) > 0, image
 	s.external, s.required = c.external, c.required
 	// A container without settings of its own runs the configuration that was given with it.
 	s.complete = !r.supplied || anyName(settings, brokerOnly)

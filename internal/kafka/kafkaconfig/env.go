@@ -91,21 +91,34 @@ func (r *reader) addEnvFiles() (empty []string) {
 		}
 	}
 	for _, f := range unused {
-		before, image, run := r.recognized, "", &container{}
+		before, image := r.recognized, ""
+		var runs []*scope
+		var overrides []Property
 		for _, line := range f.unread {
 			r.createTopics(line.Value, line.Place)
+			for _, m := range overrideFlag.FindAllStringSubmatch(line.Value, -1) {
+				overrides = append(overrides, Property{m[1], m[2], line.Place})
+			}
+			broker := ""
 			if !runsImage.MatchString(line.Value) {
 				continue
 			}
-			run.mounts = append(run.mounts, commandMounts(line)...)
 			for word := range strings.FieldsSeq(line.Value) {
 				if brokerImage.MatchString(word) && strings.Contains(word, "/") && !strings.Contains(word, ":/") {
-					run.image = Property{Value: word, Place: line.Place}
+					broker = word
 				}
 				if m := brokerImage.FindStringSubmatch(word); m != nil && m[2] != "" && parsed(m[2]).Name != "" {
 					image = word
 					r.addImage(word, line.Place)
 				}
+			}
+			// A later command without settings runs one of the image's tools.
+			if broker != "" && len(runs) < maxDirs {
+				if run := r.readRun(f, line, broker); len(runs) == 0 || run.container.configured {
+					runs = append(slices.DeleteFunc(runs, func(s *scope) bool { return !s.container.configured }), run)
+				}
+			} else if mounts := commandMounts(line); len(mounts) > 0 {
+				r.fileUsers = append(r.fileUsers, &container{mounts: mounts})
 			}
 		}
 		for _, v := range f.variables {
@@ -114,9 +127,13 @@ func (r *reader) addEnvFiles() (empty []string) {
 			}
 		}
 		if settings := r.fromEnvironment(f.variables, image); len(settings) > 0 || image != "" {
-			r.mounts = append(r.mounts, run.mounts...)
-			if s := r.addBroker(f.name, settings); run.image.Value != "" {
-				s.container = run
+			s := r.addBroker(f.name, settings)
+			for _, p := range overrides {
+				s.noteDirs(p)
+			}
+			if last := len(runs) - 1; last >= 0 {
+				s.container, r.runs = runs[last].container, append(r.runs, runs[:last]...)
+				s.container.configured = len(settings) > 0
 			}
 		}
 		if r.recognized == before {
@@ -148,6 +165,8 @@ func (r *reader) fromEnvironment(variables []Property, image string) (settings [
 			}
 		case !relevant(name) && relevant(spellings[squash(name)]):
 			r.ignoreVariable(v, "It does not spell the name of a broker setting.")
+		case name == logDirs && bitnamiForm && plainPrefix.MatchString(image):
+			r.ignoreVariable(v, "Use the prefix KAFKA_ without CFG_.")
 		case !relevant(name), name == zookeeperConnect, name == processRoles:
 			settings = append(settings, Property{name, v.Value, v.Place})
 		case bitnamiForm && plainPrefix.MatchString(image):

@@ -13,9 +13,10 @@ var (
 	// otherComponent matches the squashed keys of sections that do not configure brokers.
 	otherComponent = lazyregexp.New(`^(cp)?(kafka)?(zookeeper|connect|schemaregistry|mirrormaker2?|ksql(db|server)?|rest(proxy)?|controlcenter|` +
 		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata)$`)
-	mskSection = lazyregexp.New(`^(aws|amazon)?msk(cluster)?$`)
-	unresolved = lazyregexp.New(`^\$\{[^{}]*\}$`)
-	otherKind  = lazyregexp.New(`^(Secret|CustomResourceDefinition|PrometheusRule|(Kafka)?(Connect|Connector|MirrorMaker2?|Bridge|User|RestProxy)|SchemaRegistry|ControlCenter|KsqlDB)$`)
+	chartSection = lazyregexp.New(`^values(object)?$|kafka$`)
+	mskSection   = lazyregexp.New(`^(aws|amazon)?msk(cluster)?$`)
+	unresolved   = lazyregexp.New(`^\$\{[^{}]*\}$`)
+	otherKind    = lazyregexp.New(`^(Secret|CustomResourceDefinition|PrometheusRule|(Kafka)?(Connect|Connector|MirrorMaker2?|Bridge|User|RestProxy)|SchemaRegistry|ControlCenter|KsqlDB)$`)
 )
 
 // readYAML reads Compose files, Kubernetes resources and Helm values.
@@ -171,6 +172,12 @@ func (r *reader) walkChildren(n *node, s *scope) {
 		for _, child := range n.children {
 			r.checkPersistenceFlag(child)
 		}
+		if chartSection.MatchString(squash(n.key)) && !n.has("kafka") {
+			r.checkStorage(n)
+		}
+		for _, values := range n.get("values").items() {
+			r.checkEmbeddedValues(values)
+		}
 	}
 	r.chartRelease(n, r.recognized > before && !n.has("kafka"))
 }
@@ -261,6 +268,7 @@ func (r *reader) resource(n *node) {
 	case kind.text == "Kafka":
 		r.kafkaResource(n)
 	default:
+		dropClaimedVolumes(spec)
 		r.walkChildren(n, r.shared)
 		r.supplied = r.supplied || kind.text == "ConfigMap" && r.recognized > before
 	}
@@ -293,6 +301,10 @@ func (r *reader) kafkaResource(n *node) {
 		if version.text != "" {
 			r.addRelease(version.text, version.place())
 		}
+	}
+	if n.get("metadata", "annotations", "strimzi.io/node-pools").text == "enabled" { // The pools define the storage.
+		kafka := spec.get("kafka")
+		kafka.children = slices.DeleteFunc(slices.Clone(kafka.children), func(c *node) bool { return c.key == "storage" })
 	}
 	r.walkChildren(spec, s)
 }

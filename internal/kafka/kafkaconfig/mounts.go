@@ -3,6 +3,7 @@ package kafkaconfig
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 
 	"mc/internal/lazyregexp"
@@ -16,13 +17,16 @@ type mount struct {
 }
 
 const (
-	inMemory  = "a tmpfs mount, which is emptied when the container stops"
-	podVolume = "a volume that Kubernetes deletes with the pod"
+	inMemory      = "a tmpfs mount, which is emptied when the container stops"
+	hostTemporary = "a temporary directory of the host"
+	podVolume     = "a volume that Kubernetes deletes with the pod"
 )
 
 var (
-	volumeSpec = lazyregexp.New(`^(.+):([/$][^:]*)(?::[\w,]+)?$`)
-	mountFlag  = lazyregexp.New(`\s(-v|--volume|--tmpfs|--mount)[=\s]+(\S+)`)
+	volumeSpec     = lazyregexp.New(`^(.+):([/$][^:]*)(?::[\w,]+)?$`)
+	hostFlag       = lazyregexp.New(`\s(-h|--hostname)[=\s]`)
+	declaresVolume = lazyregexp.New(`confluentinc/cp-|apache/kafka([:@]|$)`)
+	mountFlag      = lazyregexp.New(`\s(-v|--volume|--tmpfs|--mount)[=\s]+(\S+)`)
 )
 
 // bind returns the mount of a named volume or a host directory. It returns
@@ -33,7 +37,7 @@ func bind(source, target, at string) []mount {
 		return nil
 	}
 	if isTemporary(source) {
-		m.volatile = "a temporary directory of the host"
+		m.volatile = hostTemporary
 	}
 	return []mount{m}
 }
@@ -53,15 +57,15 @@ func parseTmpfs(text, at string) mount {
 }
 
 // serviceMounts returns the mounts of a Compose service.
-func serviceMounts(n *node) (mounts []mount) {
+func (r *reader) serviceMounts(n *node) (mounts []mount) {
 	for _, v := range n.get("volumes").children {
 		switch {
 		case v.text != "":
-			mounts = append(mounts, parseVolume(v.text, v.place())...)
+			mounts = append(mounts, parseVolume(r.expandSource(v.text), v.place())...)
 		case v.get("type").text == "tmpfs":
 			mounts = append(mounts, parseTmpfs(v.get("target").text, v.place()))
 		default:
-			mounts = append(mounts, bind(v.get("source").text, v.get("target").text, v.place())...)
+			mounts = append(mounts, bind(r.expandSource(v.get("source").text), v.get("target").text, v.place())...)
 		}
 	}
 	for _, v := range n.get("tmpfs").items() {
@@ -70,17 +74,30 @@ func serviceMounts(n *node) (mounts []mount) {
 	return mounts
 }
 
-// readNamedVolumes marks the mounts of the Compose volumes that are in memory.
+// expandSource substitutes the variable with which a volume's source begins, if
+// that gives a temporary directory.
+func (r *reader) expandSource(text string) string {
+	if m := variable.FindStringSubmatch(text); m != nil && strings.HasPrefix(text, m[0]) {
+		if value, _ := r.lookup(m[1] + m[2]); isTemporary(cmp.Or(value, m[4])) {
+			return r.expand(m[0]) + text[len(m[0]):]
+		}
+	}
+	return text
+}
+
+// readNamedVolumes marks the mounts of the Compose volumes that do not persist.
 func (r *reader) readNamedVolumes(volumes *node) {
-	tmpfs := map[string]bool{}
+	volatile := map[string]string{}
 	for _, v := range volumes.children {
-		tmpfs[v.key] = v.get("driver_opts", "type").text == "tmpfs"
+		if options := v.get("driver_opts"); options.get("type").text == "tmpfs" {
+			volatile[v.key] = inMemory
+		} else if isTemporary(options.get("device").text) {
+			volatile[v.key] = hostTemporary
+		}
 	}
 	for _, c := range r.containers {
 		for i, m := range c.mounts {
-			if tmpfs[m.source] {
-				c.mounts[i].volatile = inMemory
-			}
+			c.mounts[i].volatile = cmp.Or(volatile[m.source], m.volatile)
 		}
 	}
 }
@@ -104,7 +121,28 @@ func commandMounts(line Property) (mounts []mount) {
 	return mounts
 }
 
+// readRun returns the storage of the broker that a line of a script starts.
+func (r *reader) readRun(f *envFile, line Property, image string) *scope {
+	s := newScope(line.Place)
+	s.container = &container{image: Property{Value: image, Place: line.Place}, mounts: commandMounts(line), docker: true, fixedHost: hostFlag.MatchString(line.Value)}
+	for _, v := range f.variables {
+		if name, ok := envSetting(v.Name); ok && v.Place == line.Place {
+			s.container.configured = true
+			s.noteDirs(Property{name, v.Value, v.Place})
+		}
+	}
+	return s
+}
+
 func (r *reader) podContainer(n *node) *container { return r.container(n.place() + n.get("name").text) }
+
+// dropClaimedVolumes removes the volumes of a StatefulSet's pod that its claim templates replace.
+func dropClaimedVolumes(spec *node) {
+	volumes := spec.get("template", "spec", "volumes")
+	for _, claim := range spec.get("volumeClaimTemplates").children {
+		volumes.children = slices.DeleteFunc(slices.Clone(volumes.children), func(v *node) bool { return v.get("name").text == claim.get("metadata", "name").text })
+	}
+}
 
 // readPodVolumes records the mounts of a pod's containers. A volume that the pod
 // does not define comes from a claim template.
@@ -128,12 +166,16 @@ func (r *reader) readPodVolumes(pod *node) {
 
 // mountOf returns the innermost mount that contains dir, or nil. A later mount
 // replaces an earlier one with the same target.
-func mountOf(mounts []mount, dir string) (found *mount) {
+func (c *container) mountOf(dir string) (found *mount) {
 	dir, longest := path.Clean(dir)+"/", 0
-	for i, m := range mounts {
+	for i, m := range c.mounts {
 		if target := path.Clean(m.target); len(target) >= longest && strings.HasPrefix(dir, target+"/") {
-			found, longest = &mounts[i], len(target)
+			found, longest = &c.mounts[i], len(target)
 		}
+	}
+	// Docker mounts an anonymous volume at each path that the image declares.
+	if c.docker && declaresVolume.MatchString(c.image.Value) && strings.HasPrefix(dir, imageVolume+"/") && longest < len(imageVolume) {
+		return nil
 	}
 	return found
 }

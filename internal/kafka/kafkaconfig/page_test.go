@@ -113,7 +113,7 @@ One replica or a minimum ISR size of 1 counts as avoidable data loss. ~__consume
 | A replication factor above the number of brokers in a Strimzi or MSK cluster | Kafka cannot create the topic. For a Compose file, which may show only some brokers, mc prints a warning. |
 | Ephemeral storage in Strimzi, or ~persistence.enabled=false~ in a chart, also for controllers and ZooKeeper | Avoidable data loss |
 | A log or metadata directory on ~emptyDir~ or ~tmpfs~, or in a temporary directory such as ~/tmp~ without a volume | Avoidable data loss |
-| A container without a volume for its logs, or a broker without ~log.dirs~ | A warning, because another file may add it |
+| A Kafka or ZooKeeper container without a volume for its data, or a broker without ~log.dirs~ | A warning, because another file may add it |
 
 ## Vendor versions
 

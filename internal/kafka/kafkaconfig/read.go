@@ -72,7 +72,9 @@ type reader struct {
 	nodes, topics scopes
 	shared        *scope // applies to every node
 	containers    map[string]*container
-	mounts        []mount // of all brokers
+	fileUsers     []*container // the containers that take log.dirs from a separate file
+	runs          []*scope     // the storage of the brokers that a script starts, except the last
+	otherDirs     []Property   // the log directories of hosts and pools that share a scope
 	envFiles      []*envFile
 	overridden    map[string]string // arguments by canonical name
 	rest          []Property

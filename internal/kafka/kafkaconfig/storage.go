@@ -3,6 +3,7 @@ package kafkaconfig
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -15,17 +16,18 @@ const (
 	logDir      = "log.dir"
 	metadataDir = "metadata.log.dir"
 	defaultDir  = "/tmp/kafka-logs"
-	maxDirs     = 100 // of one setting
+	imageVolume = "/var/lib/kafka/data" // The images of Apache and Confluent declare this volume.
+	maxDirs     = 100                   // of one setting
 )
 
 var (
-	temporaryDir = lazyregexp.New(`^((/private)?(/var)?/tmp|/dev/shm|(/var)?/run|(?i:[a-z]:(/windows|/users/[^/]+/appdata/local)?/te?mp))/`)
+	temporaryDir = lazyregexp.New(`^(\$\{?TMPDIR\}?|(/private)?(/var)?/tmp|/dev/shm|(/var)?/run|(?i:[a-z]:(/windows|/users/[^/]+/appdata/local)?/te?mp))/`)
 	// dirsKey matches the squashed keys under which charts and modules name log directories.
-	dirsKey        = lazyregexp.New(`^(kafka)?(cfg|broker)?(logs?dirs|(metadatalogdir))$|^kafkadatadirs?$`)
+	dirsKey        = lazyregexp.New(`^(kafka)?(cfg|broker|controller|data)?(logs?dirs|(metadatalogdir))$|^kafkadatadirs?$`)
 	persistenceKey = lazyregexp.New(`^(kafka)?(broker|controller|zookeeper)?persistenceenabled$`)
 
-	// imageDirs lists parts of image names with the images' default log directories.
-	imageDirs = [][2]string{{"bitnami", "/bitnami/kafka/data"}, {"confluentinc/cp-", "/var/lib/kafka/data"}, {"wurstmeister/", "/kafka"}, {"apache/kafka", defaultDir}}
+	zooKeeperImage = lazyregexp.New(`(^|/)(cp-)?zookeeper([:@][^/]*)?$`)
+	zooKeeperDir   = lazyregexp.New(`^/(data|datalog|bitnami(/zookeeper)?|var/lib/zookeeper(/log)?|.*zookeeper.*/data)/?$`)
 )
 
 func isTemporary(dir string) bool {
@@ -57,9 +59,13 @@ func (r *reader) readStorage(n *node, s *scope) {
 		for _, item := range n.items() {
 			dirs = append(dirs, item.text)
 		}
+		// One file can give each host or pool its own directories.
+		if other := s.dirs[logDirs]; strings.HasPrefix(other.Place, n.file+":") && len(r.otherDirs) < maxDirs {
+			r.otherDirs = append(r.otherDirs, other)
+		}
 		s.noteDirs(Property{logDirs, strings.Join(dirs, ","), n.place()})
 	case key == "persistence" && n.has("mountPath"):
-		r.mounts = append(r.mounts, mount{target: n.get("mountPath").text})
+		r.fileUsers = append(r.fileUsers, &container{mounts: []mount{{target: n.get("mountPath").text}}})
 	case strings.HasPrefix(key, "kafka"):
 		r.checkPersistenceFlag(n)
 	case key == "storageconfigs": // Koperator
@@ -73,12 +79,35 @@ func (r *reader) readStorage(n *node, s *scope) {
 
 // checkStorage checks whether a section of a Strimzi resource or a chart gives pods a persistent volume.
 func (r *reader) checkStorage(n *node) {
-	if enabled := n.get("persistence", "enabled"); squash(enabled.text) == "false" {
+	if enabled := n.get("persistence", "enabled"); isFalse(enabled.text) {
 		r.reportPodStorage(enabled.place(), "persistence.enabled=true")
 	}
 	for _, volume := range append([]*node{n.get("storage")}, n.get("storage", "volumes").children...) {
 		if kind := volume.get("type"); kind.text == "ephemeral" {
 			r.reportPodStorage(kind.place(), "the storage type to persistent-claim")
+		}
+	}
+}
+
+func isFalse(text string) bool { return slices.Contains([]string{"false", "no", "off"}, squash(text)) }
+
+// checkEmbeddedValues checks the Helm values that Terraform or Argo CD passes as a string.
+func (r *reader) checkEmbeddedValues(n *node) {
+	if !strings.Contains(n.text, "persistence") {
+		return
+	}
+	documents, err := parseYAML(n.file, strings.Repeat("\n", n.line)+n.text) // The padding keeps the line numbers.
+	if err != nil {
+		r.warn("mc cannot read the Helm values at %s, so it did not check their storage.", n.place())
+	}
+	for _, d := range documents {
+		if d.has("kafka") {
+			d = d.get("kafka")
+		}
+		for _, section := range []*node{d, d.get("broker"), d.get("controller"), d.get("zookeeper")} {
+			if !isFalse(section.get("enabled").text) && section.get("replicaCount").text != "0" {
+				r.checkStorage(section)
+			}
 		}
 	}
 }
@@ -89,7 +118,7 @@ func (r *reader) checkPersistenceFlag(n *node) {
 	if n.has("value") {
 		name, value = n.get("name").text, n.get("value").text
 	}
-	if persistenceKey.MatchString(squash(name)) && squash(value) == "false" {
+	if persistenceKey.MatchString(squash(name)) && isFalse(value) {
 		r.reportPodStorage(n.place(), name+"=true")
 	}
 	if n.key == "set" {
@@ -114,6 +143,14 @@ func (r *reader) checkLogDirs() {
 	nodes := append([]*scope{r.shared}, r.nodes.list...)
 	stated := slices.ContainsFunc(nodes, func(s *scope) bool { return s.container == nil && s.dirs[logDirs].Value != "" })
 	for _, s := range nodes {
+		if s.container != nil && s.dirs[logDirs].Value == "" {
+			r.fileUsers = append(r.fileUsers, s.container)
+		}
+	}
+	for _, p := range r.otherDirs {
+		r.checkDirs(nil, p)
+	}
+	for _, s := range append(nodes, r.runs...) {
 		setting := func(name string) Property {
 			if p := r.shared.dirs[name]; p.Place == CommandLine {
 				return p
@@ -121,6 +158,9 @@ func (r *reader) checkLogDirs() {
 			return cmp.Or(s.dirs[name], r.shared.dirs[name])
 		}
 		data, metadata := cmp.Or(setting(logDirs), setting(logDir)), setting(metadataDir)
+		if c := s.container; c != nil && data.Name == logDir && c.defaultDir() != "" && c.defaultDir() != defaultDir {
+			data = Property{} // The image sets log.dirs, which overrides log.dir.
+		}
 		r.checkDirs(s.container, metadata)
 		switch {
 		case s.controllerOnly && metadata.Value != "", s == r.shared && data.Name == logDir && stated:
@@ -132,42 +172,93 @@ func (r *reader) checkLogDirs() {
 			r.warn("%s does not set log.dirs. The default, %s, is not persistent.", s.file, defaultDir)
 		}
 	}
+	if !slices.ContainsFunc(nodes, func(s *scope) bool { return s.kraft }) {
+		for _, name := range slices.Sorted(maps.Keys(r.containers)) {
+			r.checkZooKeeper(r.containers[name])
+		}
+	}
 }
 
-// checkDirs checks the directories of one setting. The container may be nil.
+// checkDirs checks the directories of one setting. If c is nil, the setting is in a
+// separate file, which any container without such a setting may use.
 func (r *reader) checkDirs(c *container, p Property) {
-	mounts := r.mounts // Any container may run a separate configuration file.
-	if c != nil {
-		mounts = c.mounts
-	}
 	change := p.Name + " to a directory on a persistent volume"
 	for _, written := range strings.SplitN(p.Value, ",", maxDirs) {
 		dir := unquote(r.expand(written))
-		switch m := cmp.Or(mountOf(mounts, dir), mountOf(mounts, written)); {
-		case dir == "", m != nil && m.volatile == "":
+		if dir == "" {
+			continue
+		}
+		users := r.fileUsers
+		if c != nil {
+			users = []*container{c}
+		}
+		var m *mount
+		mounted := false
+		for _, user := range users {
+			if found := cmp.Or(user.mountOf(dir), user.mountOf(written)); found != nil && (m == nil || m.volatile == "") {
+				m = found
+			}
+			mounted = mounted || len(user.mounts) > 0
+		}
+		switch {
+		case m != nil && m.volatile == "":
 		case m != nil:
 			r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: %s (%s) is on %s.", m.place, p.Name, p.Place, m.volatile), change)
 		case isTemporary(dir):
 			r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: %s is in a temporary directory, which a restart or a cleanup job can empty.", p.Place, p.Name), change)
-		case c != nil && (len(mounts) == 0 || !strings.HasPrefix(dir, "$")):
+		case len(users) > 0 && (!mounted || !strings.HasPrefix(dir, "$")):
 			r.warn("mc found no volume for %s (%s). Without one, the storage is not persistent, and a replaced container loses its log.", p.Name, p.Place)
 		}
+	}
+}
+
+// defaultDir returns the log directory of the container's image, or "" if it is unknown.
+func (c *container) defaultDir() string {
+	switch image := c.image.Value; {
+	case c.external != "":
+	case strings.Contains(image, "bitnami"):
+		return "/bitnami/kafka/data"
+	case strings.Contains(image, "confluentinc/cp-"):
+		return imageVolume
+	case strings.Contains(image, "wurstmeister/"):
+		return "/kafka"
+	case strings.Contains(image, "apache/kafka") && c.configured:
+		return defaultDir
+	case strings.Contains(image, "apache/kafka"):
+		return "/tmp/kraft-combined-logs" // from the sample configuration
+	}
+	return ""
+}
+
+// checkZooKeeper checks the volumes of a ZooKeeper container, and ignores other containers.
+func (r *reader) checkZooKeeper(c *container) {
+	if !zooKeeperImage.MatchString(c.image.Value) {
+		return
+	}
+	for _, m := range c.mounts {
+		if m.volatile != "" && zooKeeperDir.MatchString(m.target) {
+			r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: ZooKeeper keeps the cluster's metadata on %s.", m.place, m.volatile), "ZooKeeper's data volume to a persistent one")
+		}
+	}
+	if len(c.mounts) == 0 {
+		r.warn("mc found no volume for ZooKeeper (%s). Without one, the cluster's metadata is not persistent.", c.image.Place)
 	}
 }
 
 // checkImageDir checks a container whose log directory the input does not state.
 func (r *reader) checkImageDir(c *container) {
 	var m *mount
-	i := slices.IndexFunc(imageDirs, func(d [2]string) bool { return strings.Contains(c.image.Value, d[0]) })
-	known := i >= 0 && c.external == ""
+	known := c.defaultDir() != ""
 	if known {
-		m = mountOf(c.mounts, imageDirs[i][1])
+		m = c.mountOf(c.defaultDir())
 	} else if j := slices.IndexFunc(c.mounts, func(m mount) bool { return strings.HasSuffix(m.source, "data") || path.Base(m.target) == "data" }); j >= 0 {
 		m = &c.mounts[j]
 	}
 	switch {
 	case m != nil && m.volatile != "":
 		r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: the log directory is on %s.", m.place, m.volatile), "the data volume to a persistent one")
+	case m != nil && known && c.docker && !c.fixedHost && strings.Contains(c.image.Value, "wurstmeister/"):
+		r.warn("The image (%s) names its log directory after the host name, which changes with the container, so the storage is not persistent. Set log.dirs.", c.image.Place)
 	case m == nil && c.image.Value != "" && (known || !slices.ContainsFunc(c.mounts, func(m mount) bool { return m.volatile == "" })):
 		r.warn("mc found no volume for the image's default log directory (%s). Without one, the storage is not persistent. Mount a volume and set log.dirs to it.", c.image.Place)
 	}
