@@ -19,7 +19,8 @@
 // only a stopped or ineligible replica has are AtRisk.
 //
 // Only a logged deletion ends the custody of a topic (deletion.go). A topic that
-// disappears without one is never cleared (lostmetadata.go).
+// disappears without one is never cleared (lostmetadata.go), nor is a partition
+// whose metadata went back to an earlier state (rollback.go).
 package dataloss
 
 import (
@@ -132,6 +133,7 @@ func (r *Report) judge(p *Partition, events []Event) {
 			next = histories[i+1+n]
 		}
 		t.checkRollback()
+		t.checkLogStarts()
 		t.checkEnd(next, i == current)
 		p.Shortened = append(p.Shortened, t.shortenedLogs()...)
 		if !lost && (i == 0 || len(t.replicas) > 0) {

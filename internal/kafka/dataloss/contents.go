@@ -18,6 +18,8 @@ type contents struct {
 	openings []*opening
 	starts   []*Event // the messages that give the log start offset
 	corrupt  *Event   // recovery's message before the next opening
+
+	shortened bool // some opening was short
 }
 
 // opening is a broker's loading or creation of its log.
@@ -101,7 +103,7 @@ func (r *replica) open(e *Event, end int64, empty bool) {
 		return
 	}
 	r.openings, r.starts = append(r.openings, o), append(r.starts, e)
-	r.end, r.endProof, r.corrupt = end, e, nil
+	r.end, r.endProof, r.corrupt, r.shortened = end, e, nil, r.shortened || o.short()
 	if e.Dir != "" {
 		r.dir = e.Dir
 	}

@@ -24,6 +24,7 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 	if len(now.events) == 0 {
 		return
 	}
+	now.keepLossesOfRemovedLogs()
 	d := now.findDisappearance(next)
 	if at := now.deletedAt(d); at != never {
 		now.checkDeletion(min(at, d.at))
@@ -33,7 +34,7 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 		t.partition.strays = append(t.partition.strays, now.strayFolders(r)...)
 	}
 	switch {
-	case d.at != never || d.reset != nil:
+	case d.at != never || d.reset != nil || d.omission != nil:
 		now.reportDisappearance(d)
 	case current:
 		now.checkSurvivors()
@@ -44,8 +45,9 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 // request, or never.
 func (t *timeline) deletedAt(d disappearance) int64 {
 	in, at, identified := t.report.in, never, false
+	undone, _ := t.findRevival()
 	note := func(e *Event) {
-		if e != nil && e.at <= t.report.endOfPeriod() {
+		if e != nil && e.at <= t.report.endOfPeriod() && e != undone {
 			at = min(at, e.at)
 		}
 	}
@@ -57,6 +59,10 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 	if d.successor != nil {
 		until = d.successor.at
 	}
+	forgotten := cmp.Or(d.reset, d.omission)
+	if forgotten != nil { // A later deletion by name is that of another topic.
+		until = min(until, forgotten.at)
+	}
 	for _, e := range during(in.deletedNames[t.partition.Topic], d.first, until) {
 		if e.TopicID == "" || !identified {
 			note(e)
@@ -64,7 +70,7 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 	}
 	for _, r := range t.replicas {
 		// A broker that loads a new metadata log deletes the topics that this log lacks.
-		if t.deletedWithTopic(r) && (d.reset == nil || r.deletion.at < d.reset.at) {
+		if t.deletedWithTopic(r) && (forgotten == nil || r.deletion.at < forgotten.at) {
 			note(r.deletion)
 		}
 	}
@@ -81,9 +87,42 @@ func (t *timeline) deletedWithTopic(r *replica) bool {
 	if ep := t.lastEpoch(); ep != nil && ep.replicas != nil && !slices.Contains(ep.replicas, r.id) {
 		return false
 	}
-	return !slices.ContainsFunc(t.replicas, func(other *replica) bool {
-		return other.epoch > r.epoch || !other.deleted && len(other.roles) > 0 && other.lastRole().at > r.deletion.at+minSkew
-	})
+	return !t.servedAfter(r.deletion) && !slices.ContainsFunc(t.replicas, func(other *replica) bool { return other.epoch > r.epoch })
+}
+
+// servedAfter reports whether a remaining replica received a state of the
+// partition after a deletion, which therefore did not end the topic.
+func (t *timeline) servedAfter(deletion *Event) bool {
+	return deletion.at != 0 && slices.ContainsFunc(t.replicas, func(r *replica) bool { return !r.deleted && r.updated > deletion.at+minSkew })
+}
+
+// keepLossesOfRemovedLogs keeps the losses that a shortened log proved until its
+// broker removed it.
+func (t *timeline) keepLossesOfRemovedLogs() {
+	for _, r := range t.replicas {
+		if e := r.shortRemoval; e != nil && e.at != 0 && len(t.losses) == 0 {
+			t.keepLossesBefore(e.at, e.at)
+		}
+	}
+}
+
+// checkLogStarts finds a log that lost its oldest records while it was closed.
+// A broker logs every such removal by retention or DeleteRecords.
+func (t *timeline) checkLogStarts() {
+	if t.partition.events.lacksStarts {
+		return
+	}
+	for _, r := range t.replicas {
+		var last *Event
+		for _, e := range r.starts {
+			if e.Kind == kafkalog.LogLoaded && last != nil && last.stream.source == e.stream.source && last.Kind != kafkalog.LogReset && e.StartOffset > max(last.StartOffset, 0) {
+				t.gap(e.at, e.at, Gap{brokerName(r.id) + " restarted without its oldest records, and its log shows no retention or request that removed them.", compareRecords})
+			}
+			if !e.isRole() {
+				last = e
+			}
+		}
+	}
 }
 
 // checkDeletion applies rule 4 of the chain of custody just before the deletion.

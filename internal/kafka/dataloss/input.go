@@ -48,6 +48,7 @@ type input struct {
 	deletedNames  map[string][]*Event // by topic name
 	// metadataResets holds the starts of a controller with an empty metadata log.
 	metadataResets []*Event
+	replays        []*replay
 }
 
 // source is the lines of one file that have the same container or host prefix.
@@ -272,6 +273,8 @@ func (in *input) add(e *Event) {
 		// Log start offsets only refine a finding, so they must not fill the list.
 		if list := in.partition(key); list != nil && (e.Kind != kafkalog.LogStartMoved || list.count < maxListEvents/4 && in.store.bytes < limit/4) {
 			in.store.add(list, e, limit)
+		} else if list != nil {
+			list.lacksStarts = true
 		}
 	}
 }

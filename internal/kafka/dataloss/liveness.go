@@ -46,15 +46,26 @@ func (r *Report) findSilentNodes() {
 			}
 		}
 	}
+	// A starting controller repeats old records, which cannot undo a later fencing.
+	replaying, fenced := map[int32]bool{}, map[int32]int64{}
 	for _, e := range in.nodeEvents {
-		switch {
+		switch replayed := replaying[e.Node] && !e.Metadata && e.BrokerEpoch >= 0; {
 		case e.at > end:
+		case e.startsController(), e.Kind == kafkalog.ControllerElected:
+			replaying[e.Node] = e.startsController()
 		case e.Kind == kafkalog.BrokerFenced:
 			suspected[e.Broker] = max(suspected[e.Broker], e.at)
+			if !replayed {
+				fenced[e.Broker] = e.at
+			}
 		case e.Kind == kafkalog.BrokerUnfenced && suspected[e.Broker] <= e.at+minSkew:
-			delete(suspected, e.Broker)
+			if !replayed {
+				delete(fenced, e.Broker)
+			}
+			suspected[e.Broker] = fenced[e.Broker]
 		case e.Kind == kafkalog.Started && suspected[e.Node] <= e.at+minSkew:
 			delete(suspected, e.Node)
+			delete(fenced, e.Node)
 		}
 	}
 	first, last := int64(math.MaxInt64), int64(0)

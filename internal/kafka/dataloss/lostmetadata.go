@@ -26,6 +26,7 @@ type disappearance struct {
 	first     int64  // the time of the topic's first message
 	at        int64  // the time of the first removal or of the successor, or never
 	reset     *Event // the start of a new metadata log, or nil
+	omission  *Event // the activation of a controller that lacks the topic, or nil
 	successor *Event // the first message of the next topic with that name, or nil
 	// removals are the brokers' messages that they no longer host the log.
 	removals []*Event
@@ -67,6 +68,9 @@ func (t *timeline) findDisappearance(next []*Event) disappearance {
 	if resets := during(t.report.in.metadataResets, known, end); len(resets) > 0 && !t.report.ZooKeeper && (known > 0 || slices.ContainsFunc(d.removals, (*Event).isStray)) {
 		d.reset = resets[len(resets)-1]
 	}
+	if d.reset == nil {
+		d.omission = t.omission(known, end)
+	}
 	return d
 }
 
@@ -103,7 +107,7 @@ func (t *timeline) reportDisappearance(d disappearance) {
 	if !t.report.overlaps(0, until) {
 		return
 	}
-	evidence := cite(append([]*Event{committed, d.reset}, d.removals...)...)
+	evidence := cite(append([]*Event{committed, d.reset, d.omission}, d.removals...)...)
 	gap := Gap{summary, collectDeletion}
 	if d.reset != nil {
 		summary, gap = causeMetadataLost, Gap{causeMetadataLost, compareRecords}
@@ -148,55 +152,4 @@ func (d disappearance) risk(holders []int32, evidence []Evidence) *Risk {
 		return nil
 	}
 	return risk
-}
-
-// checkRollback looks for states that one metadata log cannot have produced. The
-// chain of custody is then void, because it orders the events by their epochs.
-func (t *timeline) checkRollback() {
-	var earlier, later *Event
-	conflict := func(a, b *Event) {
-		if a.at > b.at {
-			a, b = b, a
-		}
-		if later == nil && a.at != 0 && t.report.overlaps(b.at, 0) {
-			earlier, later = a, b
-		}
-	}
-	leaders, isrs := map[int32]*Event{}, map[int32]*Event{} // by leader epoch and by partition epoch
-	var last, beforeRestart *Event                          // states of the current broker
-	for _, e := range t.events {
-		if e.isRestart() {
-			beforeRestart = last
-		}
-		if e.Node < 0 || !e.isRole() && e.Kind != kafkalog.ISRUpdated && e.Kind != kafkalog.StayFollower {
-			continue
-		}
-		if b := beforeRestart; b != nil && b.Node == e.Node &&
-			(0 <= e.LeaderEpoch && e.LeaderEpoch < b.LeaderEpoch || 0 <= e.PartitionEpoch && e.PartitionEpoch < b.PartitionEpoch) {
-			conflict(b, e)
-		}
-		last, beforeRestart = e, nil
-		if e.isRole() && e.Leader != unknown {
-			if other := leaders[e.LeaderEpoch]; other != nil && other.Leader != e.Leader {
-				conflict(other, e)
-			}
-			leaders[e.LeaderEpoch] = e
-		}
-		if len(e.ISR) > 0 && e.PartitionEpoch >= 0 {
-			if other := isrs[e.PartitionEpoch]; other != nil && !sameBrokers(other.ISR, e.ISR) {
-				conflict(other, e)
-			}
-			isrs[e.PartitionEpoch] = e
-		}
-	}
-	if later != nil {
-		p := t.partition
-		p.Custody = append(p.Custody, Link{Broker: later.Node, LeaderEpoch: max(later.LeaderEpoch, 0), Broken: true, Summary: doubtRollback, Evidence: cite(earlier, later)})
-		p.doubt = doubtRollback
-		p.addGap(Gap{doubtRollback, compareRecords})
-	}
-}
-
-func sameBrokers(a, b []int32) bool {
-	return len(a) == len(b) && !slices.ContainsFunc(a, func(id int32) bool { return !slices.Contains(b, id) })
 }

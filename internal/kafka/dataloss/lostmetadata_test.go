@@ -31,6 +31,20 @@ func (c *cluster) runMetadata(script string) *cluster {
 		case "replay": // A restarted controller repeats the records of an earlier topic.
 			c.log(simController, "controller", "[QuorumController id=9] Replayed PartitionRecord for new partition t-0 with topic ID Old and PartitionRegistration(replicas=[1], isr=[1], leader=1, leaderEpoch=0, partitionEpoch=0).")
 			c.log(simController, "controller", "[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID Old.")
+		case "reload", "forget": // The controller restarts with or without the topic.
+			c.log(simController, "controller", "[ControllerServer id=9] Starting controller")
+			c.log(simController, "controller", "[QuorumController id=9] Replayed TopicRecord for topic other with topic ID Other.")
+			if verb == "reload" {
+				c.log(simController, "controller", "[QuorumController id=9] Replayed TopicRecord for topic t with topic ID %s.", topicID)
+			}
+			c.log(simController, "controller", "[QuorumController id=9] Becoming the active controller at epoch 2, next write offset 9.")
+		case "expire":
+			c.log(id, "server", "[UnifiedLog partition=t-0, dir=/d] Incremented log start offset to 1 due to segment deletion")
+		case "headless": // The broker restarts without its oldest segment.
+			c.run(fmt.Sprint("start", id))
+			for _, f := range c.files {
+				f.Data = bytes.ReplaceAll(f.Data, []byte("logStartOffset=0"), []byte("logStartOffset=1"))
+			}
 		case "create":
 			c.create()
 		case "rollback":
@@ -68,9 +82,14 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		{"stop3 delete1 delete2", "no loss seen", 0},
 		{"stop3 delete1 delete2 stray3 create", "no loss seen", 0},
 		{stopped + "remove " + strays + "create", "no loss seen", 0},
+		{"reload", "no loss seen", 0},
+		{"remove forget", "no loss seen", 0},
+		{"delete1 delete2 delete3 forget", "no loss seen", 0},
 		{"replay", "no loss seen", 0},
 		{"completed create", "no loss seen", 0},
 
+		{"forget", "unknown", 0},
+		{"forget delete1 delete2 delete3", "unknown", 0},
 		{"create", "unknown", 0},
 		{"create remove", "unknown", 0},
 		{stopped + strays, "unknown", 3},
@@ -79,6 +98,17 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		{"lag3 delete3 move2 stop1 stop2 stray1 stray2", "unknown", 2}, // a reassignment
 		{stopped + "rollback boot1 boot2 boot3", "unknown", 0},
 		{"stop3 write fetch2 stop2 stop1 rollback start3", "at risk", 0},
+		{"expire1 stop1 headless1 fetch1 move1", "no loss seen", 0},
+		{"stop1 headless1 fetch1 move1", "unknown", 0},
+		{stopped + "remove reload start1 write crash1", "at risk", 0}, // A rollback undoes the deletion.
+		{"lag3 delete3 lag2 write fetch2 lag2 write blackout", "at risk", 0},
+		{stopped + "rollback boot1 boot2 boot3 write write fetch2 fetch3 move3", "unknown", 0},
+		{stopped + "reset " + strays + "create remove delete1 delete2 delete3", "lost 0-0", 3},
+		{stopped + "reset " + strays + "create reset create", "lost 0-0", 3},
+		{stopped + "reset purge1 purge2 purge3 completed", "lost 0-0", 0},
+		{wiped + "stop1 rollback boot1", "lost 1-2", 0},
+		{wiped + "stop1 wipe1 boot1 expire1", "lost 1-2", 0},
+		{wiped + "start2 unclean2 delete1", "lost 1-2@4", 0},
 
 		{"reset", "at risk", 0},
 		{stopped + "reset " + strays, "at risk", 3},
@@ -133,6 +163,23 @@ func TestRestartWithoutMetadata(t *testing.T) {
 			t.Errorf("%+v: got %s; %s", c, state(p), details)
 		}
 	}
+}
+
+func TestLaterLinesKeepALoss(t *testing.T) {
+	steps := strings.Fields("write stop# crash# start# boot# unclean# elect# fetch# move# lag# wipe# cut# reset remove stray# purge# delete# create")
+	proptest.CheckN(t, 200, func(t *rapid.T) {
+		script := replicated + rapid.SampledFrom([]string{
+			"stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1",
+			"stop2 stop3 write write stop1 start2 unclean2 start1",
+			"move2 stop1 stop3 stop2 wipe1 wipe2 wipe3 boot1 boot2 boot3",
+		}).Draw(t, "loss")
+		for range rapid.IntRange(0, 6).Draw(t, "steps") {
+			script += " " + strings.ReplaceAll(rapid.SampledFrom(steps).Draw(t, "step"), "#", fmt.Sprint(rapid.IntRange(1, 3).Draw(t, "broker")))
+		}
+		if _, p := newCluster(style{life: true}).runMetadata(script).analyze(t); p.Verdict != Lost {
+			t.Fatalf("%s: got %s", script, summary(p))
+		}
+	})
 }
 
 // TestEndingsOfRandomHistories compares the verdicts before and after the end of a topic.

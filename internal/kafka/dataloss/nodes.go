@@ -167,6 +167,7 @@ func (r *Report) readNodeEvents() {
 	}
 	slices.SortStableFunc(in.nodeEvents, byTime)
 	in.nodeEvents = dropDuplicates(in.nodeEvents)
+	in.findReplays()
 	in.deletedTopics, in.deletedNames = map[string]*Event{}, map[string][]*Event{}
 	for _, e := range in.nodeEvents {
 		n := in.nodes[e.Node]

@@ -59,6 +59,9 @@ type replica struct {
 	// unclaimed reports that the broker has found the log but does not host it yet.
 	unclaimed bool
 	strays    []*Event // the renamings to -stray folders
+	// shortRemoval is the first removal of a log that a restart had shortened, or nil.
+	shortRemoval *Event
+	updated      int64 // the time at which the broker last received a state of the partition
 	// retired holds the times at which the running broker deleted the log, by epoch.
 	retired map[int32]int64
 	contents
@@ -122,6 +125,9 @@ func (r *replica) read(e *Event) {
 	}
 	r.dir = cmp.Or(r.dir, e.Dir)
 	r.track(e)
+	if e.LeaderEpoch >= 0 || e.Kind == kafkalog.ISRUpdated {
+		r.updated = e.at
+	}
 	if e.isRole() || e.isRestart() || e.Kind == kafkalog.HighWatermarkLoaded || e.Kind == kafkalog.LogOrphaned {
 		r.unclaimed = e.Kind == kafkalog.LogLoaded || e.Kind == kafkalog.LogOrphaned
 	}
@@ -140,6 +146,9 @@ func (r *replica) read(e *Event) {
 		r.loaded = true
 	case kafkalog.LogDeleted:
 		r.deleted, r.deletion, r.watermark = true, e, nil
+		if r.shortRemoval == nil && r.shortened {
+			r.shortRemoval = e
+		}
 		r.instructed = !r.unclaimed && !e.isStray()
 		if e.isStray() {
 			r.strays = append(r.strays, e)

@@ -35,6 +35,8 @@ type eventList struct {
 	count   int
 	dropped bool
 	base    deltaBase
+
+	lacksStarts bool // some changes of the log start offset are not stored
 }
 
 // deltaBase holds the last time and offset in a list. The encoding stores
