@@ -80,6 +80,12 @@ func (o Options) WithNarrowLevels() Options {
 	return o
 }
 
+// WithPortions returns o with a fixed number of states in the portions of a search in FIFO order.
+func (o Options) WithPortions(states uint64) Options {
+	o.portionSize = states
+	return o
+}
+
 // WithEagerStates returns o with another number of states in which all fairness conditions are evaluated.
 func (o Options) WithEagerStates(states uint64) Options {
 	o.eagerStates = states

@@ -157,9 +157,12 @@ func (f *fifoLevels) expandInMemory() error {
 	if err := f.visit(frontier); err != nil {
 		return err
 	}
+	if err := f.endAtStateLimit(); err != nil {
+		return err
+	}
 	switch first, halted := f.first.Load(), f.s.limits.CheckOnly.Load(); {
 	case first != nil:
-		if !first.expanding || halted && !f.reachedStateLimit() {
+		if !first.expanding || halted {
 			return f.endAtFirstEvent(nil)
 		}
 		if err := f.set.EndLevel(make([]int64, len(f.s.m.Rules))); err != nil {
@@ -209,13 +212,6 @@ func (f *fifoLevels) lastLevel() store.RankRange {
 	return f.set.Range(f.distinct()-f.lastSize(), f.distinct())
 }
 
-// reachedStateLimit reports whether the limit on states halted the search, and the set is intact.
-// The states discovered so far must then be checked before an expansion ends the search.
-func (f *fifoLevels) reachedStateLimit() bool {
-	why, _ := f.s.limits.Reason()
-	return why.Kind == limit.States && f.set.Err() == nil && !f.s.limits.Aborted.Load()
-}
-
 // visit divides states among the workers. The cost of a state varies by orders of
 // magnitude between models, so the division uses the counted cost.
 func (f *fifoLevels) visit(level store.RankRange) error {
@@ -228,7 +224,7 @@ func (f *fifoLevels) visit(level store.RankRange) error {
 	for len(f.workers) < int(workers) {
 		f.addWorker()
 	}
-	size := min(maxPortion, max(1, portionWork/f.cost.perState))
+	size := cmp.Or(f.s.opt.portionSize, min(maxPortion, max(1, portionWork/f.cost.perState)))
 	f.visiting, f.narrowLimit = level, 0
 	if workers > 1 {
 		size = min(size, max(1, states/(16*workers)))

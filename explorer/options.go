@@ -95,6 +95,7 @@ type Options struct {
 	firstCheck, maxUnreduced uint64      // for tests; 0 selects the constant of the same name
 	firstNarrowDepth         int         // likewise
 	eagerStates              uint64      // 0 selects the constant of the same name
+	portionSize              uint64      // for tests; 0 derives it from the cost of a state
 	root                     fs.FS       // for tests: the files of the system; nil is the machine's
 	limit                    MemoryLimit // that Memory is
 	build                    *build.Info // nil is the running program

@@ -77,12 +77,13 @@ type interpreted struct {
 	rarity                     uint32 // each kind of violation or error affects one node in so many, or none if 0
 	view, symmetry, constraint bool
 	recodes                    bool
+	noErrors                   bool
 }
 
 const interpretedRules = 300
 
 func randomInterpreted(seed uint64, nodes uint32) interpreted {
-	return interpreted{seed, nodes, []uint32{0, 20, nodes / 4, nodes, nodes * 4}[seed%5], seed&1 != 0, seed&2 != 0, seed&4 != 0, seed%3 == 1}
+	return interpreted{seed, nodes, []uint32{0, 20, nodes / 4, nodes, nodes * 4}[seed%5], seed&1 != 0, seed&2 != 0, seed&4 != 0, seed%3 == 1, false}
 }
 
 func (m interpreted) hash(what string, n uint32) uint32 {
@@ -94,7 +95,7 @@ func (m interpreted) hash(what string, n uint32) uint32 {
 }
 
 func (m interpreted) has(what string, n uint32) bool {
-	return m.rarity > 0 && m.hash(what, n)%m.rarity == 0
+	return m.rarity > 0 && m.hash(what, n)%m.rarity == 0 && !(m.noErrors && strings.HasPrefix(what, "error"))
 }
 
 func (m interpreted) within(n uint32) bool { return !m.constraint || n%11 != 1 }
@@ -172,13 +173,27 @@ type searchEnd struct {
 
 // reference is TLC's algorithm for one worker.
 func (m interpreted) reference() searchEnd {
+	events, whole := m.events(true)
+	if len(events) == 0 {
+		return whole
+	}
+	return events[0].searchEnd
+}
+
+// referenceEvent is a violation or an error, with the number of states that were discovered up to it.
+type referenceEvent struct {
+	searchEnd
+	states uint64
+}
+
+// events returns the violations and errors in TLC's order, and the counts of the search.
+func (m interpreted) events(stopAtFirst bool) (events []referenceEvent, _ searchEnd) {
 	var queue [][]uint32
-	var end searchEnd
 	whole, seen := searchEnd{Created: map[string]uint64{}}, map[uint32]bool{}
 	check := func(trace []uint32, causes ...string) {
 		for _, cause := range causes {
-			if end.Cause == "" && m.has(cause, trace[len(trace)-1]) {
-				end = searchEnd{Cause: cause, Trace: trace}
+			if m.has(cause, trace[len(trace)-1]) {
+				events = append(events, referenceEvent{searchEnd{Cause: cause, Trace: trace}, uint64(len(seen))})
 			}
 		}
 	}
@@ -191,14 +206,18 @@ func (m interpreted) reference() searchEnd {
 			key /= 3
 		}
 		inModel := m.within(n) && (from == nil || m.allows(from[len(from)-1], n))
-		if !inModel || !seen[key] {
+		fresh := inModel && !seen[key]
+		if fresh {
+			seen[key] = true
+		}
+		if !inModel || fresh {
 			check(trace, "error in A", "A", "error in B", "B")
 		}
 		if from != nil {
 			check(trace, "error in Step", "Step")
 		}
-		if inModel && !seen[key] {
-			seen[key], queue = true, append(queue, trace)
+		if fresh {
+			queue = append(queue, trace)
 			if len(whole.Levels) < len(trace) {
 				whole.Levels = append(whole.Levels, 0)
 			}
@@ -210,17 +229,14 @@ func (m interpreted) reference() searchEnd {
 	for n := range uint32(5) {
 		discover(nil, n)
 	}
-	for ; len(queue) > 0 && end.Cause == ""; queue = queue[1:] {
+	for ; len(queue) > 0 && (!stopAtFirst || events == nil); queue = queue[1:] {
 		nodes, _ := m.next(queue[0][len(queue[0])-1])
 		for _, n := range nodes {
 			discover(queue[0], n)
 		}
 		check(queue[0], "deadlock", "error in Next")
 	}
-	if end.Cause == "" {
-		return whole
-	}
-	return end
+	return events, whole
 }
 
 func (m interpreted) options(workers int) explorer.Options {

@@ -3,14 +3,17 @@ package explorer
 // This file checks the level in which a breadth-first search reaches Options.MaxStates.
 //
 // The counts omit that level, so a find in it is recorded as a successor of the level before.
-// The checked states must not depend on the workers. A search in FIFO order checks the states
-// whose rank is within the limit. Other levels have no order, so the search completes them.
+// The checked states must not depend on the workers. A search in FIFO order ends where a single
+// worker would discover the first state beyond the limit, and checks the states before that one.
+// Other levels have no order, so the search completes them.
 
 import (
 	"math"
+	"slices"
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
+	"mc/internal/core"
 )
 
 // hasExcessLevel reports whether the state limit has dropped a level that could decide a property.
@@ -39,6 +42,74 @@ func asSuccessor(f expand.Find) expand.Find {
 		f.At = expand.Outside
 	}
 	return f
+}
+
+// endAtStateLimit halts the search if the visit of a level has exceeded the state limit. The workers
+// notice that limit late, so endAtStateLimit discards what they have found beyond it.
+func (f *fifoLevels) endAtStateLimit() error {
+	s, limits, first := f.s, &f.s.limits, f.first.Load()
+	if why, halted := limits.Reason(); limits.MaxStates == 0 || halted && why.Kind != limit.States || f.set.Err() != nil || limits.Aborted.Load() {
+		return nil
+	}
+	if first != nil && !first.expanding || len(s.decisions) > 0 && f.open.Load() == 0 && !s.opt.KeepGoing {
+		limits.Reset() // The checks of the level end the search, and they precede its expansions.
+		limits.HaltIfTooMany(f.distinct())
+		limits.CheckOnly.Store(true)
+		return nil
+	}
+	if exceeds, err := f.set.Exceeds(limits.MaxStates); err != nil {
+		return f.dir.failed("moving states to disk", err)
+	} else if !exceeds {
+		return nil
+	}
+	limits.HaltAt(limit.States)
+	// If the workers have not paused, the run is not saved yet. A resumed search needs all finds.
+	if !limits.CheckOnly.Swap(true) && f.dir != nil && first == nil {
+		if err := f.save(new(f.work.position())); err != nil {
+			return err
+		}
+	}
+	f.first.Store(nil) // The set takes no state after an event, so the limit came first.
+	for i, find := range f.takeFinds() {
+		if find.At == expand.Nowhere {
+			continue
+		}
+		if within, err := f.precedesStateLimit(i, find); err != nil {
+			return err
+		} else if within {
+			f.checkers[0].Finds[i] = find
+		}
+	}
+	return nil
+}
+
+// precedesStateLimit reports whether a find for property i precedes the discovery of the first state beyond the limit.
+func (f *fifoLevels) precedesStateLimit(i int, find expand.Find) (bool, error) {
+	s := f.s
+	if e := s.decisions[i].eventOf(find); !e.expanding || s.limits.TooMany(f.distinct()) {
+		return !e.expanding, nil
+	}
+	beyond, parent, err := f.set.State(s.limits.MaxStates)
+	if err != nil || find.Rank != parent {
+		return find.Rank < parent, err
+	}
+	// One expansion has produced both, so only a repetition shows their order.
+	state, _, err := f.set.State(parent)
+	if err != nil {
+		return false, err
+	}
+	o := s.expanderOptions(f.system)
+	o.Stop = &s.limits.Aborted
+	var x *expand.FIFOExpander
+	x = expand.NewFIFO(o, expand.Output{CheapKeys: true, Decided: func(int, expand.Where) {}, Offer: func(_, successor []uint64, _ uint16) {
+		if slices.Equal(successor, beyond) {
+			x.Abandon()
+		}
+	}})
+	x.Begin(s.open)
+	x.Load(&state[0], parent)
+	repeated := x.Guard(x.Expand) == core.ErrAbandoned && !s.limits.Aborted.Load()
+	return !repeated || x.Finds[i].At != expand.Nowhere, nil
 }
 
 func (f *fifoLevels) checkExcess(ended bool) error {

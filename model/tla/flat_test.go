@@ -68,31 +68,11 @@ func TestAuditOfRandomSpecifications(t *testing.T) {
 	}
 }
 
-// depthOf returns a depth that limits a search to about the given number of states. A limit on
-// the states would not do, because timing decides whether it or an error in its level ends a search.
-func depthOf(sys *core.System, states int) (depth int) {
-	known, stepper := map[core.State]bool{}, sys.NewStepper(core.Exact)
-	var level []core.State
-	add := func(st *core.Step) {
-		if s := sys.State(st.State); !known[s] {
-			known[s], level = true, append(level, s)
-		}
-	}
-	for _ = stepper.Initial(add); len(level) > 0 && len(known) <= states; depth++ {
-		previous := level
-		level = nil
-		for _, s := range previous {
-			_ = stepper.Successors(s.Ptr(), add) // The search reports an error.
-		}
-	}
-	return depth + 1
-}
-
 // searchResult lists the counts, traces, warnings and errors of a search, with the faults of a seed unless counts is nil.
 func searchResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches) (lines []string) {
 	var warnings []string
 	spec := load(Options{NoCompile: counts == nil, Warn: func(text string) { warnings = append(warnings, text) }})
-	o := explorer.Options{Workers: 1, Check: spec.Checks(), Symmetry: spec.Symmetry() != "", KeepGoing: true, MaxDepth: depthOf(load(Options{}).System(), 100)}
+	o := explorer.Options{Workers: 1, Check: spec.Checks(), Symmetry: spec.Symmetry() != "", KeepGoing: true, MaxStates: uint64(20 + seed*97%600)}
 	if counts != nil {
 		o.Workers += seed / 2 % 2
 	}
@@ -104,7 +84,7 @@ func searchResult(t *testing.T, load func(Options) *Spec, seed int, counts *flat
 	if err != nil {
 		return []string{err.Error()}
 	}
-	lines = []string{fmt.Sprint(r.Verdict, r.States)}
+	lines = []string{fmt.Sprint(r.Verdict, r.States, r.Cut)}
 	for _, p := range r.Properties {
 		lines = append(lines, fmt.Sprint(p.Name, p.Verdict))
 		for i := 0; p.Path != nil && i < len(p.Path.Steps); i++ {

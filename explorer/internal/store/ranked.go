@@ -188,6 +188,14 @@ func (r *Ranked) growOrSpill() error {
 // Len returns the number of ranked states.
 func (r *Ranked) Len() uint64 { return r.count.Load() }
 
+// Exceeds reports whether the set has more than n states. If so, Len counts all of them. No writer may run.
+func (r *Ranked) Exceeds(n uint64) (_ bool, err error) {
+	if r.External() && r.Len()+r.top() > n {
+		err = r.spill()
+	}
+	return r.Len() > n, err
+}
+
 // Bytes returns the memory in use, including the side data.
 func (r *Ranked) Bytes() uint64 { return r.bufferBytes.Load() + r.side.bytes() }
 
