@@ -68,6 +68,8 @@ var limits = map[explorer.ReasonKind]*modifier{
 	explorer.Interrupted: {name: "interrupt", flags: flags{}.and("", check, shardInline, simulate, tlcSearch, tlcSimulate)},
 	// A test cannot exhaust the system's memory without harm to the other cells.
 	explorer.SystemMemory: {name: "system memory"},
+	// All cells share the size of the table, so TestFullValueTable in run/cli covers this reason.
+	explorer.ValueTable: {name: "value table"},
 }
 
 // stops returns every reason for stopping: those of the explorer, and those that TLC adds.
