@@ -68,11 +68,36 @@ func TestAuditOfRandomSpecifications(t *testing.T) {
 	}
 }
 
+// depthOf returns a depth that limits a search to about the given number of states.
+func depthOf(sys *core.System, states int) (depth int) {
+	known, stepper := map[core.State]bool{}, sys.NewStepper(core.Exact)
+	var level []core.State
+	add := func(st *core.Step) {
+		if s := sys.State(st.State); !known[s] {
+			known[s], level = true, append(level, s)
+		}
+	}
+	for _ = stepper.Initial(add); len(level) > 0 && len(known) <= states; depth++ {
+		previous := level
+		level = nil
+		for _, s := range previous {
+			_ = stepper.Successors(s.Ptr(), add) // The search reports an error.
+		}
+	}
+	return depth + 1
+}
+
 // searchResult lists the counts, traces, warnings and errors of a search, with the faults of a seed unless counts is nil.
-func searchResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches) (lines []string) {
+// The search runs once under a depth limit, and once under a state limit.
+func searchResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches) []string {
+	return append(limitedResult(t, load, seed, counts, explorer.Options{MaxDepth: depthOf(load(Options{}).System(), 100)}),
+		limitedResult(t, load, seed, counts, explorer.Options{MaxStates: uint64(5 + seed*37%150)})...)
+}
+
+func limitedResult(t *testing.T, load func(Options) *Spec, seed int, counts *flattest.Switches, o explorer.Options) (lines []string) {
 	var warnings []string
 	spec := load(Options{NoCompile: counts == nil, Warn: func(text string) { warnings = append(warnings, text) }})
-	o := explorer.Options{Workers: 1, Check: spec.Checks(), Symmetry: spec.Symmetry() != "", KeepGoing: true, MaxStates: uint64(20 + seed*97%600)}
+	o.Workers, o.Check, o.Symmetry, o.KeepGoing = 1, spec.Checks(), spec.Symmetry() != "", true
 	if counts != nil {
 		o.Workers += seed / 2 % 2
 	}
