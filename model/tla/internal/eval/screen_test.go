@@ -33,6 +33,8 @@ var similarScans = [][2]string{
 	{`\E i \in 1..Len(z) : z[i] + i = 2`, `\E i \in 1..Len(z) : z[i] + i = 3`},
 	{`\E p \in {<<x, z[1]>>, <<3, z[2]>>} : p[2] = 1`, `\E p \in {<<x, z[1]>>, <<3, z[2]>>} : p[2] = 2`},
 	{`\E i \in 1..Len(z) : 2 \div z[i] = 1`, `\A i \in 1..Len(z) : z[i] = 0 \/ x \div z[i] = 1`},
+	{`\E j \in 1..Len(z) : z[j] + j = 3`, `\A i \in 1..Len(z) : \E j \in 1..Len(z) : z[i] + i = 3`},
+	{`\E j \in 1..Len(z) : z[j] + j = 4`, `\A i \in 1..Len(z) : i > 1 => \E j \in 1..Len(z) : z[i] + i = 4`},
 	{`\E i \in DOMAIN y : i \notin DOMAIN z`, `\E i \in DOMAIN z : i \notin DOMAIN y`},
 }
 

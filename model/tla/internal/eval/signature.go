@@ -18,6 +18,7 @@ const unique signature = -1
 
 type signatureKey struct {
 	nodeKey
+	free  int // The operands number the free slots first, and then the bound ones.
 	slots int
 	shape *Shape
 	place *ir.Expr // of an operation that can give a warning
@@ -53,7 +54,7 @@ func (g *generator) signature(n *node) signature {
 	if !ok {
 		return unique
 	}
-	key := signatureKey{nodeKey{n.op, n.unrolled, n.asAction, n.val, n.index, n.text, operands, nil, nil}, len(n.slots), n.shape, nil}
+	key := signatureKey{nodeKey{n.op, n.unrolled, n.asAction, n.val, n.index, n.text, operands, nil, nil}, len(n.free), len(n.slots), n.shape, nil}
 	switch n.op {
 	case opSlot:
 		key.index = 0
