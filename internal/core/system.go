@@ -110,7 +110,7 @@ type System struct {
 	SetInterrupt func(stop func() bool)
 
 	// Work, if set, returns the work that this System and its workers have done, in units of
-	// a few nanoseconds. The count may lag, but it does not depend on the speed of the machine.
+	// a few nanoseconds. The count may lag, and it depends on the encoding.
 	Work func() int64
 
 	// NewRecoder, if set, returns the Recoder for one search of this System. The argument

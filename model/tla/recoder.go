@@ -58,6 +58,7 @@ type recoder struct {
 	perState  int64     // the cost of a state to the original System
 	cost      int64     // of the last compilation
 	reviewAt  int64     // the expanded states at the next trial
+	lead      int64     // about how many times as fast the compiled code was; a lead makes trials rarer and shorter
 	wasSlower bool      // compiled code has lost a trial
 }
 
@@ -71,7 +72,7 @@ func (m milestone) perStateSince(start milestone) int64 {
 
 func (w *worker) newRecoder(original *core.System, r core.Reduction) core.Recoder {
 	start := milestone{work: w.meter.Load()}
-	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, stopwatch: wallTime, since: start, metered: start}
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, stopwatch: wallTime, lead: 1, since: start, metered: start}
 }
 
 // Recode implements core.Recoder.
@@ -227,13 +228,19 @@ func (r *recoder) trialStates(p core.Progress, remaining int64) int64 {
 // review returns to the original System if that is faster by enough to repay the conversion.
 // It is given the work that the original System would still need.
 func (r *recoder) review(p core.Progress, remaining int64) {
-	const noise = 0.05
-	states := r.trialStates(p, remaining)
+	const noise, maxLead = 0.05, 3
+	states := r.trialStates(p, remaining) / (r.lead * r.lead)
 	if states < 2*minRounds {
 		return
 	}
-	r.reviewAt = reviewGrowth * r.metered.states
 	t := r.sampler.try(p, r.current, r.current, states)
+	if ratio := t.relativeTime(); ratio > 0 {
+		if ratio > 1 && r.lead > 1 { // A short trial cannot overturn a lead.
+			t = r.sampler.try(p, r.current, r.current, r.trialStates(p, remaining))
+		}
+		r.lead = int64(min(max(1/ratio, 1), maxLead))
+	}
+	r.reviewAt = reviewGrowth * r.lead * r.metered.states
 	switch saved := (t.relativeTime() - 1 - noise) * float64(remaining); {
 	case t.differs:
 		r.stop(resultsDiffer)

@@ -58,7 +58,7 @@ func (t *trial) relativeTime() float64 {
 func (t *trial) isClear(share float64) bool {
 	const minShare, evidence = 0.125, 0.07
 	ratio := t.relativeTime()
-	return ratio > 0 && share > minShare && share*math.Abs(math.Log(ratio)) > evidence
+	return ratio > 0 && share > min(minShare, ratio/4) && share*math.Abs(math.Log(ratio)) > evidence
 }
 
 // try visits about the given number of recent states with a candidate and with the original
@@ -69,7 +69,10 @@ func (s *sampler) try(p core.Progress, c, candidate *compilation, states int64) 
 	if busy := candidate.busy.Load(); busy != nil { // Its tables are filled, and no worker runs.
 		w.machine = busy.machine
 		w.machine.Interrupt(w.poll)
-		defer w.machine.Interrupt(busy.poll)
+		defer func(before int64) {
+			busy.reported += w.machine.Work() - before // The search did not do this work.
+			w.machine.Interrupt(busy.poll)
+		}(w.machine.Work())
 	}
 	t := &trial{sampler: s, worker: w, original: s.newVisitor(s.evaluator), compiled: s.newVisitor(w.system())}
 	t.original.walks, t.compiled.walks = p.Planned > 0, p.Planned > 0
