@@ -81,7 +81,7 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	})
 	cfg := l.loadConfig(root)
 	cfg.Invariants, cfg.Postconditions = append(cfg.Invariants, invariants...), append(cfg.Postconditions, postconditions...)
-	applySettings(cfg, root, options.Set)
+	l.applySettings(cfg, root, options.Set)
 	l.warnAboutBooleans(cfg)
 	spec, scope = buildModel(root, cfg, l)
 	spec.Sources, spec.Warnings = slices.Clip(l.sources), slices.Clip(l.warnings)

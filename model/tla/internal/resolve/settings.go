@@ -40,25 +40,24 @@ func settingText(a config.Assignment) string {
 
 // applySettings edits cfg as a user would edit the file. A setting takes the
 // place of its assignment, because the order decides the ranks of model values.
-func applySettings(cfg *config.Config, root *module, settings map[string]string) {
-	for _, key := range slices.Sorted(maps.Keys(settings)) {
-		if key == core.StartSetting {
+func (l *loader) applySettings(cfg *config.Config, root *module, settings map[string]string) {
+	applied := map[string]string{}
+	for _, given := range slices.Sorted(maps.Keys(settings)) {
+		if given == core.StartSetting {
 			continue
 		}
+		target := l.settingTarget(cfg, root, given)
+		key := settingKey(target)
 		i := effectiveAssignment(cfg, key)
-		name := key
-		if i >= 0 {
-			name = cfg.Constants[i].Name.Name
-		}
-		if (i < 0 || cfg.Constants[i].Module.Name == "") && !root.scope.symbols[syntax.Canonical(name)].assignable() {
-			known := slices.DeleteFunc(slices.Collect(root.scope.all()), func(s *symbol) bool { return !s.assignable() })
-			panic(configError(source.Span{}, "cannot set %s: module %s has no such constant or definition", key, root.name).
-				WithSpelling(suggestion(key, namesOf(known))))
-		}
-		text := strings.TrimSpace(settings[key])
+		text := strings.TrimSpace(settings[given])
 		text = spellBoolean(text, i >= 0 && cfg.Constants[i].Value != nil && cfg.Constants[i].Value.Kind == config.Bool)
+		if earlier, ok := applied[key]; ok && earlier != text {
+			panic(configError(source.Span{}, "%s is set to %s, but %s is set to %s", target.Name.Name, earlier, given, text).
+				WithRemedy("both name the same definition, so give them the same value"))
+		}
+		applied[key] = text
 		if i < 0 {
-			cfg.Constants = append(cfg.Constants, config.Assignment{Name: syntax.Ident{Name: key}})
+			cfg.Constants = append(cfg.Constants, target)
 		} else if settingText(cfg.Constants[i]) == text {
 			continue
 		}
@@ -68,6 +67,44 @@ func applySettings(cfg *config.Config, root *module, settings map[string]string)
 			}
 		}
 	}
+}
+
+// settingTarget returns an assignment to the symbol that a setting names. The key of a
+// LOCAL definition is Name[Module], or only its name if that is unambiguous.
+func (l *loader) settingTarget(cfg *config.Config, root *module, key string) config.Assignment {
+	a := config.Assignment{Name: syntax.Ident{Name: key}}
+	if i := effectiveAssignment(cfg, key); i >= 0 {
+		a = cfg.Constants[i]
+	}
+	visible := root.scope.symbols[syntax.Canonical(a.Name.Name)]
+	if a.Module.Name != "" || visible.assignable() {
+		return a
+	}
+	name, _, _ := strings.Cut(key, "[")
+	var keys []string
+	for _, m := range l.bound {
+		s := m.scope.symbols[name]
+		if s == nil || !s.local || s.kind != definitionSymbol || s.module != m || s.target != nil || m.library {
+			continue
+		}
+		qualified := config.Assignment{Name: syntax.Ident{Name: name}, Module: syntax.Ident{Name: m.name}}
+		if key == settingKey(qualified) && m == root {
+			return config.Assignment{Name: qualified.Name} // A plain assignment would hide a qualified one.
+		}
+		if key == settingKey(qualified) || key == name && visible == nil {
+			a, keys = qualified, append(keys, settingKey(qualified))
+		}
+	}
+	switch {
+	case len(keys) == 0:
+		known := slices.DeleteFunc(slices.Collect(root.scope.all()), func(s *symbol) bool { return !s.assignable() })
+		panic(configError(source.Span{}, "cannot set %s: module %s has no such constant or definition", key, root.name).
+			WithSpelling(suggestion(key, namesOf(known))))
+	case len(keys) > 1:
+		panic(configError(source.Span{}, "cannot set %s: several modules have a LOCAL definition of that name", key).
+			WithRemedy("set %s", strings.Join(keys, " or ")))
+	}
+	return a
 }
 
 // spellBoolean converts true and false, which would be model values, to TRUE and FALSE.
