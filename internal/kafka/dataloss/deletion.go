@@ -26,7 +26,7 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 	}
 	now.keepLossesOfRemovedLogs()
 	d := now.findDisappearance(next)
-	if at := now.deletedAt(d); at != never {
+	if at := now.deletedAt(d); at != never && !now.erasedBefore(d, at) {
 		now.checkDeletion(min(at, d.at))
 		return
 	}
@@ -38,6 +38,9 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 		now.reportDisappearance(d)
 	case current:
 		now.checkSurvivors()
+		if e := now.unsettledRefusal(); e != nil {
+			now.reportRefusal(e)
+		}
 	}
 }
 
@@ -59,7 +62,7 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 	if d.successor != nil {
 		until = d.successor.at
 	}
-	forgotten := cmp.Or(d.reset, d.omission)
+	forgotten := cmp.Or(d.reset, d.omission, t.unsettledRefusal())
 	if forgotten != nil { // A later deletion by name is that of another topic.
 		until = min(until, forgotten.at)
 	}
@@ -75,6 +78,13 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 		}
 	}
 	return at
+}
+
+// erasedBefore reports whether the loss of the metadata had made every broker
+// delete its log before the given time. A deletion cannot withdraw that loss.
+func (t *timeline) erasedBefore(d disappearance, at int64) bool {
+	return d.reset != nil && d.reset.at < at && d.at < at &&
+		!slices.ContainsFunc(t.replicas, func(r *replica) bool { return !r.deleted || r.deletion.isStray() || r.deletion.at >= at })
 }
 
 // deletedWithTopic reports whether the controller told r to delete its log, other

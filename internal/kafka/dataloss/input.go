@@ -49,6 +49,7 @@ type input struct {
 	// metadataResets holds the starts of a controller with an empty metadata log.
 	metadataResets []*Event
 	replays        []*replay
+	refusals       []*Event // see refusalPhrase
 }
 
 // source is the lines of one file that have the same container or host prefix.
@@ -133,6 +134,7 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 		return
 	}
 	if e == nil {
+		in.noteRefusal(l)
 		in.otherLine(l)
 		return
 	}
@@ -141,6 +143,9 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	in.legacy = in.legacy || e.Template != nil && e.Template.IsLegacy()
 	s := in.streamOf(l, e.Node)
 	s.observe(l, e)
+	if l.Level != logbundle.Info {
+		in.noteRefusal(l)
+	}
 	s.source.config = nil
 	if e.Kind == kafkalog.BrokerStarting {
 		e.Kind = kafkalog.Starting

@@ -38,6 +38,8 @@ func (c *cluster) runMetadata(script string) *cluster {
 				c.log(simController, "controller", "[QuorumController id=9] Replayed TopicRecord for topic t with topic ID %s.", topicID)
 			}
 			c.log(simController, "controller", "[QuorumController id=9] Becoming the active controller at epoch 2, next write offset 9.")
+		case "refuse":
+			c.log(id, "server", "Encountered fatal fault: Unexpected error in raft IO thread\n%s", refusal)
 		case "expire":
 			c.log(id, "server", "[UnifiedLog partition=t-0, dir=/d] Incremented log start offset to 1 due to segment deletion")
 		case "headless": // The broker restarts without its oldest segment.
@@ -87,6 +89,14 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		{"delete1 delete2 delete3 forget", "no loss seen", 0},
 		{"replay", "no loss seen", 0},
 		{"completed create", "no loss seen", 0},
+
+		{"delete1 delete2 delete3 refuse1", "no loss seen", 0},
+		{"refuse3 move2", "no loss seen", 0},
+		{"refuse1 refuse2 refuse3", "unknown", 0},
+		{"refuse3 delete1 delete2", "unknown", 0},
+		{stopped + "reset purge1 purge2 purge3 reload remove", "lost 0-0", 0},
+		{wiped + "refuse1", "lost 1-2", 0},
+		{wiped + "stop1 forget stray2 stray3", "lost 1-2", 2},
 
 		{"forget", "unknown", 0},
 		{"forget delete1 delete2 delete3", "unknown", 0},

@@ -168,6 +168,10 @@ func (r *Report) readNodeEvents() {
 	slices.SortStableFunc(in.nodeEvents, byTime)
 	in.nodeEvents = dropDuplicates(in.nodeEvents)
 	in.findReplays()
+	for _, e := range in.refusals {
+		e.locate()
+	}
+	slices.SortStableFunc(in.refusals, byTime)
 	in.deletedTopics, in.deletedNames = map[string]*Event{}, map[string][]*Event{}
 	for _, e := range in.nodeEvents {
 		n := in.nodes[e.Node]

@@ -88,6 +88,9 @@ func (t *timeline) checkRollback() {
 	before := t.before(until)
 	before.findLosses()
 	t.findings = append(t.findings, before.findings...)
+	if revival != nil { // checkDeletion does not run for an undone deletion.
+		t.keepLossesBefore(until, until)
+	}
 }
 
 // findRevival returns the controller's deletion of the topic and the first role

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -35,6 +36,49 @@ func TestRecordedRollback(t *testing.T) {
 		}
 		if p := r.Partitions[0]; p.Verdict != c.want || !strings.Contains(fmt.Sprint(p.Gaps), c.gap) {
 			t.Errorf("case %d: got %s %v, want %s with %q", i, summary(p), p.Gaps, c.want, c.gap)
+		}
+	}
+}
+
+const refusal = "org.apache.kafka.common.KafkaException: The leader requested truncation to offset 183, which is below the current high watermark LogOffsetMetadata(offset=333, metadata=Optional.empty)"
+
+func TestRollbackInBrokerLogs(t *testing.T) {
+	const fault = " ERROR Encountered fatal fault: Unexpected error in raft IO thread (org.apache.kafka.server.fault.ProcessTerminatingFaultHandler)\r\n" + refusal + "\r\n"
+	for _, c := range []struct {
+		text    string
+		base    int64
+		options Options
+		doubted bool
+	}{
+		{"", 0, Options{}, false},
+		{"[2026-03-02 01:00:00,000]" + fault, 0, Options{}, true},
+		{"[2026-03-02 01:00:00,000]" + fault, 0, Options{Until: "00:30"}, false},
+		{"[2026-03-01 23:00:00,000]" + fault, 0, Options{}, false}, // The topic is newer.
+		{"[2026-03-01 23:00:00,000]" + fault, 7, Options{}, true},
+		{`{"@timestamp":"2026-03-02T01:00:00.000Z","level":"ERROR","message":"Encountered fatal fault: ` + refusal + "\"}\n", 0, Options{}, true},
+	} {
+		sim := newCluster(style{life: true, base: c.base}).run(replicated)
+		if c.base > 0 { // The logs begin after the topic's creation.
+			clear(sim.files)
+		}
+		sim.run("move2 move1").files["k1/server.log"] = &fstest.MapFile{Data: []byte(c.text)}
+		r, err := AnalyzeFS(t.Context(), sim.files, c.options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p := r.Partitions[0]
+		if strings.Contains(fmt.Sprint(p.Gaps), doubtRefusal) != c.doubted || (p.Verdict == NoLossSeen) == c.doubted || !strings.Contains(fmt.Sprint(r.Caveats), "metadata are intact") {
+			t.Errorf("%+v: got %s %v %v", c, summary(p), p.Gaps, r.Caveats)
+		}
+	}
+}
+
+func TestUndoneDeletionKeepsALoss(t *testing.T) {
+	const loss = replicated + "move2 move1 stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1 stop1 "
+	for _, ending := range []string{"", "remove reload start1", "remove reload rollback start2"} {
+		_, p := newCluster(style{life: true}).runMetadata(loss + ending).analyze(t)
+		if !slices.ContainsFunc(p.Findings, func(f Finding) bool { return f.Class == Committed && f.First == 1 && f.Last == 2 }) {
+			t.Errorf("%q: got %s, want the loss of offsets 1-2", ending, summary(p))
 		}
 	}
 }
