@@ -32,6 +32,7 @@ func (c *Checker) noteCorrection(ctx context.Context, q Request, r *report.Repor
 	}
 	o := suite.Options(spec)
 	o.Workers, o.Memory, o.Timeout = q.Job.Options.Workers, q.Job.Options.Memory, q.Job.Options.Timeout
+	o.MaxDepth, o.MaxStates = q.Job.Options.MaxDepth, q.Job.Options.MaxStates // Otherwise a limit would look like a correction.
 	if o.MaxStates == 0 || o.MaxStates > maxUncorrectedStates {
 		o.MaxStates = maxUncorrectedStates
 	}

@@ -41,3 +41,21 @@ func TestSpecOfAnUncorrectedModel(t *testing.T) {
 		}
 	}
 }
+
+func TestLimitIsNoCorrection(t *testing.T) {
+	const text = "name: small\nmodel: kafka\nset: {generation: 4.0-elr, records: 1, replicas: 2, unfences: 0}\nexpect: {committed-never-lost: holds}\n"
+	spec, err := specfile.Parse("small.yaml", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	entry, err := builtin.Resolve(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := suite.Options(spec)
+	o.MaxDepth = 2
+	r, code := run(t, check.Request{Target: load.Target{Spec: spec, Entry: entry, Job: suite.Job(spec, o, "test")}})
+	if code != verdict.Inconclusive || strings.Contains(strings.Join(r.Notes, "\n"), "earlier mc release") {
+		t.Errorf("exit code %d and notes %q", code, r.Notes)
+	}
+}
