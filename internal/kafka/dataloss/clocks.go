@@ -161,7 +161,8 @@ func (in *input) sampleElections() map[clock][]sightings {
 // The boots are the clock's messages about starts of the process.
 func datesElection(e *Event, c clock, entered map[clock]*Event, boots []*Event) bool {
 	previous := entered[c]
-	if e.isRestart() || e.isRole() {
+	loaded := previous != nil && previous.Kind == kafkalog.LogLoaded
+	if e.isRole() || e.isRestart() && (!loaded || e.Kind != kafkalog.ReplicaCreated) {
 		entered[c] = e
 	}
 	switch {
@@ -169,6 +170,8 @@ func datesElection(e *Event, c clock, entered map[clock]*Event, boots []*Event) 
 		return false
 	case !e.isRole():
 		return e.isElection()
+	case loaded: // Even epoch 0 began before the restart.
+		return false
 	case e.LeaderEpoch == 0:
 		created := previous != nil && previous.Kind == kafkalog.LogCreated
 		return e.Offset == 0 && (e.PartitionEpoch == 0 || e.PartitionEpoch == unknown && created)

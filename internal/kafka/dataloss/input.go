@@ -75,6 +75,8 @@ type stream struct {
 	offset      int64
 
 	broker, controller bool
+	// fromStart reports that the first line precedes a controller's replay.
+	fromStart bool
 	// server reports INFO lines that the stock configuration writes to server.log.
 	server   bool
 	config   map[string]string
@@ -182,6 +184,7 @@ func (s *stream) observe(l *logbundle.Line, e *kafkalog.Event) {
 	if l.Clock != logbundle.NoClock {
 		if s.clock == logbundle.NoClock {
 			s.clock, s.first, s.last = l.Clock, l.Time, l.Time
+			s.fromStart = bytes.Contains(l.Message, []byte("Creating new QuorumController"))
 		}
 		// Start-up scripts and agents write to the same output in other layouts.
 		if (l.Clock == logbundle.TimeOfDay) == (s.clock == logbundle.TimeOfDay) {

@@ -15,7 +15,7 @@ var refusalPhrase = []byte("The leader requested truncation to offset")
 // noteRefusal keeps l if it has that exception. A stack trace has the time of the
 // entry before it.
 func (in *input) noteRefusal(l *logbundle.Line) {
-	if !bytes.Contains(l.Text, refusalPhrase) && !bytes.Contains(l.Message, refusalPhrase) {
+	if !bytes.Contains(l.Text, refusalPhrase) && !bytes.Contains(l.Message, refusalPhrase) && !bytes.Contains(l.Record, refusalPhrase) {
 		return
 	}
 	s := in.streamOf(l, unknown)

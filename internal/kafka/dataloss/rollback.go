@@ -1,7 +1,9 @@
 package dataloss
 
 import (
+	"cmp"
 	"slices"
+	"sort"
 
 	"mc/internal/kafka/kafkalog"
 )
@@ -19,19 +21,17 @@ func (e *Event) startsController() bool {
 
 // findReplays keeps the replays that one file shows completely.
 func (in *input) findReplays() {
-	open, listsTopics := map[int32]*replay{}, map[*stream]bool{}
+	open := map[int32]*replay{}
 	for _, e := range in.nodeEvents {
 		switch r := open[e.Node]; {
 		case e.startsController():
 			open[e.Node] = &replay{start: e, topics: map[string]bool{}}
-		case e.Kind == kafkalog.TopicCreated:
-			if listsTopics[e.stream] = true; r != nil {
-				r.topics[e.TopicID] = true
-			}
+		case e.Kind == kafkalog.TopicCreated && r != nil:
+			r.topics[e.TopicID] = true
 		case e.Kind == kafkalog.TopicDeleted && r != nil:
 			delete(r.topics, e.TopicID)
 		case e.Kind == kafkalog.ControllerElected && r != nil:
-			if s := e.stream; listsTopics[s] && s.first-s.offset <= r.start.at+minSkew {
+			if s := e.stream; s.fromStart || s.first-s.offset <= r.start.at+minSkew {
 				r.activation, in.replays = e, append(in.replays, r)
 			}
 			delete(open, e.Node)
@@ -59,6 +59,9 @@ func (t *timeline) omission(from, to int64) *Event {
 func (t *timeline) checkRollback() {
 	earlier, later := t.findConflict()
 	deletion, revival := t.findRevival()
+	if revival == nil {
+		deletion, revival = t.findRevivalOnBrokers()
+	}
 	if later == nil || revival != nil && revival.at < later.at {
 		earlier, later = deletion, revival
 	}
@@ -88,9 +91,7 @@ func (t *timeline) checkRollback() {
 	before := t.before(until)
 	before.findLosses()
 	t.findings = append(t.findings, before.findings...)
-	if revival != nil { // checkDeletion does not run for an undone deletion.
-		t.keepLossesBefore(until, until)
-	}
+	t.keepLossesBefore(until, until)
 }
 
 // findRevival returns the controller's deletion of the topic and the first role
@@ -117,6 +118,63 @@ func (t *timeline) findRevival() (deletion, revival *Event) {
 		return nil, nil
 	}
 	return deletion, revival
+}
+
+// findRevivalOnBrokers is like findRevival for logs without the controller's
+// messages. The whole ISR deleted its logs on request, and the next role is that
+// of a reopened log. In a reassignment, a running replica takes over at once.
+func (t *timeline) findRevivalOnBrokers() (deletion, revival *Event) {
+	var at int64
+	for _, r := range t.replicas {
+		for _, retired := range r.retired {
+			if retired > at && t.reopenedAfter(retired) != nil {
+				at = retired
+			}
+		}
+	}
+	if at == 0 || t.report.ZooKeeper {
+		return nil, nil
+	}
+	revival = t.reopenedAfter(at)
+	before := t.before(revival.at)
+	var isr []int32
+	for _, ep := range before.epochs {
+		if ep.isr != nil {
+			isr = ep.isr.ISR
+		}
+	}
+	// The partition may have moved to brokers whose logs are missing.
+	if len(isr) == 0 || revival.Leader >= 0 && before.replica(revival.Leader) == nil {
+		return nil, nil
+	}
+	d := before.findDisappearance(nil)
+	forgotten := cmp.Or(d.reset, d.omission, before.unsettledRefusal())
+	for _, id := range isr {
+		r := before.replica(id)
+		if r == nil || !before.deletedWithTopic(r) || forgotten != nil && forgotten.at <= r.deletion.at {
+			return nil, nil
+		}
+		if deletion == nil || r.deletion.at < deletion.at {
+			deletion = r.deletion
+		}
+	}
+	return deletion, revival
+}
+
+// reopenedAfter returns the first role after the given time if it is in the
+// period and its broker has just opened the log. Otherwise it returns nil.
+func (t *timeline) reopenedAfter(at int64) *Event {
+	var first *role
+	for _, r := range t.replicas {
+		i := sort.Search(len(r.roles), func(i int) bool { return r.roles[i].at > at })
+		if i < len(r.roles) && (first == nil || r.roles[i].at < first.at) {
+			first = r.roles[i]
+		}
+	}
+	if first == nil || !first.restarted || !t.report.overlaps(first.at, 0) {
+		return nil
+	}
+	return first.Event
 }
 
 // findConflict returns the first two states whose epochs went back or were reused.

@@ -53,6 +53,10 @@ type Line struct {
 	Message []byte
 	// Logger and Thread are empty if the layout omits them.
 	Logger, Thread []byte
+	// Record is the JSON object that the line begins, or nil. Layouts put an
+	// exception under many different keys. Record is only for searching, because
+	// the parser decodes the message in place.
+	Record []byte
 
 	// Entry is true if the line starts a log entry. Any other line continues
 	// the previous entry of its source, whose time and level it has, or belongs

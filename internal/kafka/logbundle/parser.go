@@ -182,7 +182,9 @@ func (p *parser) parseJSON(b []byte, env *envelope) bool {
 	env.source = p.name(env, r.appendSource(names[:0]))
 	env.layers++
 	env.unterminated = false
+	p.line.Record = object
 	p.parseRecord(&r, env)
+	p.line.Record = nil
 	return true
 }
 
@@ -243,4 +245,5 @@ func (p *parser) emit(s *source, env *envelope) {
 	l.Number, l.Source, l.Cut, l.Level = env.number, env.source, env.cut, s.level
 	l.Time, l.Clock, l.Coarse = s.last.millis, s.last.clock, s.last.coarse
 	p.handle(l)
+	l.Record = nil
 }

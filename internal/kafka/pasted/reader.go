@@ -70,7 +70,9 @@ func (r *Reader) hold(l *logbundle.Line) {
 	r.parts = slices.Grow(r.parts, 1)[:len(r.parts)+1]
 	p := &r.parts[len(r.parts)-1]
 	p.Line, p.buffer = *l, append(append(p.buffer[:0], l.Text...), l.Message...)
-	p.Text, p.Message, p.Logger, p.Thread = p.buffer[:len(l.Text)], p.buffer[len(l.Text):], nil, nil
+	n := len(p.buffer)
+	p.buffer = append(p.buffer, l.Record...)
+	p.Text, p.Message, p.Record, p.Logger, p.Thread = p.buffer[:len(l.Text)], p.buffer[len(l.Text):n:n], p.buffer[n:], nil, nil
 }
 
 // bareMessage removes quotation marks, and everything up to the level, from a
