@@ -43,7 +43,8 @@ func TestSpecOfAnUncorrectedModel(t *testing.T) {
 }
 
 func TestLimitIsNoCorrection(t *testing.T) {
-	const text = "name: small\nmodel: kafka\nset: {generation: 4.0-elr, records: 1, replicas: 2, unfences: 0}\nexpect: {committed-never-lost: holds}\n"
+	const text = "name: small\nmodel: kafka\ngeneration: 4.0-elr\nset: {records: 1, replicas: 2, unfences: 0}\n" +
+		"check: [committed-never-lost]\nexpect: {committed-never-lost: holds}\n"
 	spec, err := specfile.Parse("small.yaml", []byte(text))
 	if err != nil {
 		t.Fatal(err)
