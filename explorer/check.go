@@ -28,7 +28,7 @@ func Check[S comparable](ctx context.Context, m *model.Model[S], opt Options) (*
 // results follow those of the selected properties, and count in the verdict.
 func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
 	began := time.Now()
-	r, err := runSearch(ctx, m, opt)
+	r, err := searchWithAbstraction(ctx, m, opt)
 	if err != nil {
 		return nil, err
 	}

@@ -63,11 +63,11 @@ func (s *search) findPredecessors(packer *pack.Packer, work *portions, traces []
 func (s *search) leastPredecessors(packer *pack.Packer, work *portions, traces []*partialTrace) ([][]uint64, error) {
 	m, least, words := s.m.ForWorker(), make([][]uint64, len(traces)), packer.Words()
 	g, in, buf := m.NewStepper(s.reduction()), m.New(), make([]uint64, maxPortion*words)
+	improves := func(best []uint64) bool { return best == nil || slices.Compare(m.WordsOf(in), best) < 0 }
 	visit := func(st *core.Step) {
 		g.Normalize(st.State)
 		for i, t := range traces {
-			if slices.Equal(m.WordsOf(st.State), t.back[len(t.back)-1]) &&
-				(least[i] == nil || slices.Compare(m.WordsOf(in), least[i]) < 0) {
+			if slices.Equal(m.WordsOf(st.State), t.back[len(t.back)-1]) && improves(least[i]) {
 				least[i] = slices.Clone(m.WordsOf(in))
 			}
 		}
@@ -79,6 +79,9 @@ func (s *search) leastPredecessors(packer *pack.Packer, work *portions, traces [
 		}
 		for ; len(states) > 0; states = states[words:] {
 			packer.Unpack(unsafe.Pointer(in), &states[0])
+			if !slices.ContainsFunc(least, improves) {
+				continue
+			}
 			// A state that the search left unexpanded may overflow without harm to the trace.
 			if err := g.Successors(in, visit); err != nil && !overflowed(err) {
 				return nil, modelError(err)

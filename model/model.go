@@ -250,9 +250,10 @@ type Model[S comparable] struct {
 	// Migration reads what an earlier version of the model recorded. It may be nil.
 	Migration *Migration[S]
 
-	leftOut []string     // the rules that Without has taken away
-	layout  reflect.Type // of a state in a Box; nil if that is S
-	_       struct{}
+	leftOut     []string     // the rules that Without has taken away
+	layout      reflect.Type // of a state in a Box; nil if that is S
+	abstraction any          // see core.Abstraction
+	_           struct{}
 }
 
 // Text renders an action the way specs, traces and --without name it:

@@ -50,6 +50,11 @@ func (untypedAPI) Vocabularies(template unsafe.Pointer) *[]*wording.Vocabulary {
 	return &(*Template[raw])(template).vocabularies
 }
 
+// Abstraction returns the address of the abstraction in a Model of any state type.
+func (untypedAPI) Abstraction(model unsafe.Pointer) *any {
+	return &(*untypedModel)(model).abstraction
+}
+
 func (untypedAPI) NewGatherer(size uintptr, batch int, sink func([]Action)) *Gatherer[raw] {
 	g := new(Gatherer[raw])
 	g.buffer.init(size, batch, sink)

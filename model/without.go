@@ -19,6 +19,9 @@ func without(untyped unsafe.Pointer, names []string) (unsafe.Pointer, error) {
 	m := (*untypedModel)(untyped)
 	out := *m
 	out.Rules = slices.Clone(m.Rules)
+	if len(names) > 0 {
+		out.abstraction = nil // It may rely on any action.
+	}
 	banned := map[string]map[string]bool{}
 	for _, name := range names {
 		rule, instance, _ := strings.Cut(strings.Join(strings.Fields(name), " "), " ")

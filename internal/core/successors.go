@@ -106,6 +106,14 @@ func (g *Stepper) init(sys *System, r Reduction, batch int, sink func([]model.Ac
 	buffers := make([]uint64, 2*sys.Words()+3*gap)
 	g.current, g.normal = PtrOf(&buffers[gap]), PtrOf(&buffers[sys.Words()+2*gap])
 	g.sys, g.reduction, g.step.stepper = sys, r, g
+	if deliver := sink; sys.abstract != nil {
+		sink = func(actions []model.Action) {
+			for i := range actions {
+				sys.abstract.Erase(g.gatherer.At(i))
+			}
+			deliver(actions)
+		}
+	}
 	g.gatherer = untyped.NewGatherer(sys.size, batch, sink)
 	switch {
 	case r == Symmetry:

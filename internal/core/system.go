@@ -133,6 +133,9 @@ type System struct {
 	// Temporal is set if the model has properties of kind TemporalFormula.
 	Temporal *Temporal
 
+	// AsymmetricPredicate, if set, says why a user's predicate forbids the use of Canonical.
+	AsymmetricPredicate string
+
 	// Source is set if the model was loaded from source files.
 	Source *Source
 
@@ -146,10 +149,11 @@ type System struct {
 	// model has no View.
 	Render func(s Ptr) string
 
-	next   NextFunc
-	status *Status // see SetEffects
-	layout reflect.Type
-	size   uintptr // exceeds the size of layout only for a model.Box
+	next     NextFunc
+	abstract *Abstraction // set if this System is the abstract model
+	status   *Status      // see SetEffects
+	layout   reflect.Type
+	size     uintptr // exceeds the size of layout only for a model.Box
 }
 
 // SideData is an append-only table outside the states, such as interned values.
@@ -169,6 +173,7 @@ type SideData interface {
 // untyped holds the functions of package model that need a state size or type.
 var untyped = reflect.Zero(reflect.TypeFor[model.Template[Raw]]().Field(0).Type).Interface().(interface {
 	Vocabularies(template unsafe.Pointer) *[]*wording.Vocabulary
+	Abstraction(model unsafe.Pointer) *any
 	NewGatherer(size uintptr, batch int, sink func([]model.Action)) *model.Gatherer[Raw]
 	Reset(*model.Gatherer[Raw])
 	Emit(out *Steps, a model.Action, after Ptr)

@@ -32,9 +32,13 @@ type Vocabulary struct {
 	Findings []Finding
 	Sizes    []string // the bounds that limit the size of a model, not its faults
 	Losses   []string // the impacts that mean data loss
+	Tuning   []string // the constants that change only how a search runs
 	Diagram  *Diagram
 	Recovery *Recovery
 	History  History // nil if the model has no release history
+
+	// SymmetricTerms says that the terms of predicates treat all participants alike.
+	SymmetricTerms bool
 
 	// Setup summarizes a run's version and main constants in one line.
 	Setup func(values map[string]string) string
@@ -202,4 +206,14 @@ func ModelOf(impacts []string) string {
 		}
 	}
 	return ""
+}
+
+// IsTuning reports whether a constant changes only how a search runs.
+func IsTuning(model, constant string) bool {
+	return slices.ContainsFunc(vocabularies(model), func(v *Vocabulary) bool { return slices.Contains(v.Tuning, constant) })
+}
+
+// HasSymmetricTerms reports whether a predicate is symmetric unless it names a participant.
+func HasSymmetricTerms(model string) bool {
+	return slices.ContainsFunc(vocabularies(model), func(v *Vocabulary) bool { return v.SymmetricTerms })
 }

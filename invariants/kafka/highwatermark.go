@@ -40,7 +40,8 @@ func (c *catalogue) hwFamily() {
 		func(s *State) error { return c.everyHWWithinIsr(s, true) })
 	c.promisedIf(false)
 	c.always("every-hw-within-running-isr", nil, "KIP-101, KIP-966",
-		"No broker's high watermark may exceed the LEO of any running replica in the controller's ISR.",
+		"No broker's high watermark may exceed the LEO of any running replica in the controller's ISR. "+
+			"A restarted broker counts as running once it has registered with the controller.",
 		func(s *State) error { return c.everyHWWithinIsr(s, false) })
 	c.promisedIf(false)
 }
@@ -55,7 +56,7 @@ func (c *catalogue) everyHWWithinIsr(s *State, includeStopped bool) error {
 	}
 	hw := s.Brokers[highest].HW
 	for f := range c.p.Brokers {
-		if b := &s.Brokers[f]; b.Log.End < hw && s.Controller.Isr.Has(f) && (includeStopped || !b.Down()) {
+		if b := &s.Brokers[f]; b.Log.End < hw && s.Controller.Isr.Has(f) && (includeStopped || !b.Down() && b.Boot != kafka.Starting) {
 			return wrong("%s is %d, but %s has LEO %d and is in the ISR", hwOf(highest), hw, name(f), b.Log.End)
 		}
 	}

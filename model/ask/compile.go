@@ -48,6 +48,9 @@ type compiler struct {
 	choices int // how many the quantifiers around a part go through
 	noting  int // how many names are bound around the parts that a witness tells of
 	noted   []shown
+
+	terms            []string // those that the predicate reads
+	namesParticipant bool     // the predicate names a member of the default domain
 }
 
 // complaint is a panic that compile turns into an error.
@@ -228,6 +231,7 @@ func (c *compiler) named(n *node, want *Type) code {
 	if t.Forgotten {
 		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
 	}
+	c.terms = append(c.terms, t.Name)
 	args := make([]func(*frame) int, len(n.kids))
 	things := make([]bool, len(n.kids))
 	for i, kid := range n.kids {
@@ -254,6 +258,7 @@ func (c *compiler) plain(n *node, want *Type) (code, bool) {
 		return code{yes: func(*frame) bool { return v }}, true
 	case want != nil && want.Shape == Thing:
 		if i, ok := want.Of.number(n.name); ok {
+			c.namesParticipant = c.namesParticipant || want.Of == c.v.Default && i != None
 			return constant(*want, i)
 		}
 	case want != nil && want.Shape == Set && n.name == "unknown",
@@ -276,6 +281,7 @@ func (c *compiler) plain(n *node, want *Type) (code, bool) {
 func (c *compiler) thing(name string) (k code, found bool) {
 	for _, d := range c.v.Domains {
 		if i := slices.Index(d.Names, name); i >= 0 && !found {
+			c.namesParticipant = c.namesParticipant || d == c.v.Default
 			k, found = code{typ: Type{Thing, d}, num: func(*frame) int { return i }}, true
 		}
 	}

@@ -18,6 +18,9 @@ type Predicate struct {
 	parts  []part  // what must be so together in them
 	shown  []shown // what its witness tells
 	frames *sync.Pool
+
+	terms            []string // see compiler
+	namesParticipant bool
 }
 
 // layer is an any around the rest of a predicate.
@@ -49,6 +52,7 @@ func Compile(v *Vocabulary, text string) (_ *Predicate, err *Problem) {
 	c := &compiler{v: v, tree: t, slots: map[*node]*slot{}, noting: -1, choices: 1}
 	p := &Predicate{Text: text, yes: c.truth(t.root)}
 	p.Steps, p.memory, p.Bits = c.steps, c.memory, c.bits
+	p.terms, p.namesParticipant = c.terms, c.namesParticipant
 	p.frames = &sync.Pool{New: func() any { return new(frame) }}
 	c.take(p)
 	return p, nil

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"mc/internal/core"
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -123,7 +124,29 @@ func AnswerSystem(sys *core.System, words *Vocabulary, questions []Question) (*c
 	case n > 0:
 		sys = sys.Edit(all.remembering)
 	}
-	return sys.Edit(func(sys *core.System) { prepend(sys, asked) }), nil
+	return sys.Edit(func(sys *core.System) {
+		prepend(sys, asked)
+		for _, p := range all.all {
+			p.restrictReductions(sys)
+		}
+	}), nil
+}
+
+// restrictReductions records which reductions of sys preserve the predicate.
+func (p remembered) restrictReductions(sys *core.System) {
+	if p.namesParticipant || !wording.HasSymmetricTerms(sys.Name) {
+		sys.AsymmetricPredicate = fmt.Sprintf("the predicate %s may refer to a specific participant", p.name)
+	}
+	a := sys.Abstraction()
+	switch {
+	case a == nil:
+	case p.Bits > 0: // Its history is part of every state.
+		sys.SetAbstraction(nil)
+	case !p.Steps && !slices.ContainsFunc(p.terms, func(term string) bool { return !slices.Contains(a.Terms, term) }):
+		extended := *a
+		extended.Properties = append(slices.Clip(a.Properties), p.name)
+		sys.SetAbstraction(&extended)
+	}
 }
 
 // prepend adds properties before the model's own.

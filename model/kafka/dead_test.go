@@ -216,6 +216,9 @@ func TestEveryConstantActs(t *testing.T) {
 		if !testtier.Full() && k%12 != 0 && c.Name != "numbers" {
 			continue
 		}
+		if c.Name == catalog.StateReduction { // It must not change the model. Package reduce tests it.
+			continue
+		}
 		for i, value := range values(c)[1:] {
 			before := values(c)[i]
 			acts := slices.ContainsFunc(likely(all, c), func(g ground) bool {

@@ -87,7 +87,7 @@ func (e *entry) Vocabulary(set map[string]string) (*Vocabulary, error) {
 		_, err := m.Without(names...)
 		return err
 	}}
-	v.Endless = m.Endless
+	v.Endless, v.Asymmetric = m.Endless, m.AsymmetricPredicate
 	if m.Canonical == nil {
 		v.Asymmetric = m.Asymmetric
 		if v.Asymmetric == "" {
@@ -302,7 +302,7 @@ func (e *entry) settings(set map[string]string, values model.Values) ([]report.S
 		bound := !c.Switch && c.Choices == nil
 		notable := key == "" || c.Name == key || c.Text(v) != own[c.Name] || c.Text(v) != c.Default || bound && v != 0
 		notable = notable || hasOtherMode(e, set, c)
-		out[i] = report.Setting{Name: c.Name, Text: c.Text(v), Notable: notable && !c.NotThere}
+		out[i] = report.Setting{Name: c.Name, Text: c.Text(v), Notable: notable && !c.NotThere && !wording.IsTuning(e.Name(), c.Name)}
 		if c.Name != key && !c.NotThere {
 			out[i].Former = c.FormerName()
 		}

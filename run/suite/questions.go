@@ -39,9 +39,6 @@ func (r *resolver) questions(entry registry.Entry) registry.Entry {
 			}
 			r.problems = append(r.problems, r.spec.Misasked(q, wrong))
 		}
-		if r.spec.Symmetry == specfile.On {
-			r.complain("symmetry", "symmetry reduction cannot be used with the predicate %s, which may refer to a specific participant; turn symmetry off or remove the predicate", q.Name)
-		}
 	}
 	if len(r.problems) > before {
 		asked := r.spec.Questions // which nothing more is to be said of

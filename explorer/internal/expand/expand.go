@@ -33,7 +33,9 @@ type Expander struct {
 	bulk     bool // successors can be packed all at once
 	starting bool // the initial states are being added
 	between  bool // no rule is running
-	_        [16]uint64
+
+	secured func(core.Ptr) bool // see core.System.Secured
+	_       [16]uint64
 }
 
 // New returns an Expander that passes its results to sink.
@@ -51,6 +53,9 @@ func New(o Options, sink Sink) *Expander {
 func (x *Expander) Begin(open *Roster) {
 	if !x.Checker.Begin(open) {
 		return
+	}
+	if x.secured = nil; len(x.checks) == 1 && open.Open == 1 {
+		x.secured = x.m.Secured(x.checks[0].property)
 	}
 	x.steps.WithArgs(len(open.steps) > 0)
 	x.apart = len(open.steps) > 0 || x.size == 1 || open.counts.Coverage || x.packer.Incremental() || x.m.ActionConstraint != nil
@@ -82,6 +87,9 @@ func (x *Expander) Start() {
 // Expand passes the successors of the current state to the sink, now or in a later call.
 // If the state is expanded again, nothing is counted; that requires Options.Each.
 func (x *Expander) Expand(again bool) {
+	if x.secured != nil && x.secured(x.in) {
+		return
+	}
 	x.Again, x.visits = again, x.visits+1
 	successors := x.steps.Gather()
 	if x.apart {

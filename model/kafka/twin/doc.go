@@ -29,7 +29,7 @@
 //   - Update the partition: elr, recovery, unclean_elections, max_leader_epoch, next_leader
 //   - Produce: track_acks, reads_beyond_end
 //   - Fetch and FetchEarly: fence_fetch, truncation, ignore_diverging_fetch_offset,
-//     divergence_before_range, out_of_range, fetch_records, fetch_response_hw,
+//     skip_divergence_check, divergence_before_range, out_of_range, fetch_records, fetch_response_hw,
 //     isr_join_needs_epoch_start, isr_update, two_step_isr_expansion
 //   - FetchWaits: fetch_waits
 //   - Respond: ignore_hw_on_divergence, last_fetched_epoch_kept, out_of_range

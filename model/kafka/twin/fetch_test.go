@@ -249,7 +249,7 @@ func (t *twin) look(s *state, l, f int) answer {
 		if epoch == none || b.log.end < lead.logStart && !t.on("divergence_before_range") {
 			return answer{kind: outOfRange, epoch: none, end: lead.log.end}
 		}
-		if epoch != latest || end < b.log.end {
+		if !t.on("skip_divergence_check") && (epoch != latest || end < b.log.end) {
 			return answer{kind: diverging, epoch: epoch, end: end}
 		}
 	}

@@ -5,6 +5,9 @@ import (
 	"mc/model/kafka/internal/protocol"
 )
 
+// StateReduction names the constant that changes only how a search runs.
+const StateReduction = "state_reduction"
+
 // Options are the constants that add detail to the environment. They are the same in every version.
 var Options = declare(model.OfScenario, []Entry{
 	{
@@ -32,6 +35,14 @@ var Options = declare(model.OfScenario, []Entry{
 			"number of records ignores discarded records, so producers can keep writing.",
 		Field:   choice(func(p *config) *protocol.Normalization { return &p.Numbers }, "kept", "renumbered", "sliding"),
 		Default: "kept",
+	},
+	{
+		Name: StateReduction,
+		Doc: "Lets a search merge states that differ only in details that its properties cannot observe. The verdicts and the " +
+			"lengths of counterexamples stay the same, and only the number of states falls. mc ignores this constant where " +
+			"another constant, a property or a flag needs those details.",
+		Field:   onOff(func(p *config) *bool { return &p.Bounds().StateReduction }),
+		Default: "off",
 	},
 	{
 		Name: "reader", Alias: "consumer",

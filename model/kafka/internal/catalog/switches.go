@@ -550,6 +550,17 @@ var Switches = declare(model.OfVariant, []Entry{
 		},
 	},
 	{
+		Name: "skip_divergence_check",
+		Doc: "Injects a bug: the leader does not check a Fetch request for log divergence, so a follower keeps records that " +
+			"the leader never had.",
+		Field:   onOff(func(p *config) *bool { return &p.SkipDivergenceCheck }),
+		Default: "off",
+		Needs:   []string{withDivergingFetch},
+		Values: map[string]Phrases{
+			"off": {Prevents: "A follower cannot count as having a committed record while it has another record at that offset."},
+		},
+	},
+	{
 		Name: "split_expand", Alias: "two_step_isr_expansion", Ref: "KAFKA-15221",
 		Doc: "An ISR expansion takes two steps: the leader first checks that the follower may join, and later builds the " +
 			"AlterPartition request.",

@@ -5,7 +5,8 @@ import "mc/internal/wording"
 // Vocabulary collects the display text of all entries.
 func Vocabulary() *wording.Vocabulary {
 	v := &wording.Vocabulary{Constants: map[string]string{}, Events: map[string]wording.Noun{}, Behaviors: map[string]string{},
-		Causes: map[string]string{}, Fixes: map[string]string{}, Features: map[string]string{}, History: releaseHistory{}}
+		Causes: map[string]string{}, Fixes: map[string]string{}, Features: map[string]string{}, History: releaseHistory{},
+		Tuning: []string{StateReduction}, SymmetricTerms: true}
 	for e := range All {
 		if e.Alias != "" {
 			v.Constants[e.Name] = e.Alias

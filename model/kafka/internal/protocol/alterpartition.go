@@ -178,10 +178,9 @@ func (p *Protocol) HandleAlterPartitionResponse(s *State, out *Steps) {
 		leader, response := &next.Brokers[l], p.Request(s, l)
 		*p.Request(next, l) = AlterPartitionRequest{}
 		switch {
-		case !leader.awaits(response):
-		case response.Answer == IneligibleReplica:
+		case leader.drops(response):
 			leader.Change = IsrChange{}
-		case response.Answer == Accepted && response.Version >= leader.Version:
+		case leader.adopts(response):
 			// In KRaft, the same partition epoch arrives again in a metadata update. See becomeLeader.
 			leader.NewsDue = leader.NewsDue || p.EqualEpochNews && response.Version > leader.Version
 			leader.Isr, leader.Version, leader.Change = response.Isr, response.Version, IsrChange{}
@@ -195,6 +194,16 @@ func (p *Protocol) HandleAlterPartitionResponse(s *State, out *Steps) {
 // awaits reports whether the broker still leads in the request's epoch and waits for a response.
 func (b *Broker) awaits(request *AlterPartitionRequest) bool {
 	return b.Role == Leader && b.Epoch == request.Epoch && (b.Change.Kind == Expand || b.Change.Kind == Shrink)
+}
+
+// drops reports whether the response makes the leader abandon its pending change.
+func (b *Broker) drops(response *AlterPartitionRequest) bool {
+	return b.awaits(response) && response.Answer == IneligibleReplica
+}
+
+// adopts reports whether the leader takes its ISR from the response.
+func (b *Broker) adopts(response *AlterPartitionRequest) bool {
+	return b.awaits(response) && response.Answer == Accepted && response.Version >= b.Version
 }
 
 // orphanRequest runs when broker b stops. A request in flight still reaches the

@@ -13,6 +13,7 @@ type Bounds struct {
 	FetchRecords        Offset // per response
 	MaxLeaderEpoch      LeaderEpoch
 	FirstAcks, LastAcks uint8 // the range of acks settings that producers use
+	StateReduction      bool  // a search can use the abstraction in package reduce
 
 	Crashes, PowerFailures, ControlledShutdowns               Bound
 	SessionExpirations, SessionRecoveries, LagTimeouts        Bound

@@ -12,6 +12,7 @@ type Switches struct {
 	TruncateEveryEpochBump  bool // a follower truncates even if the leader is the same (KAFKA-7164)
 	CacheTruncOnNoop        bool // every truncation also truncates the epoch cache (KAFKA-10706)
 	CacheWithoutBatchEpochs bool // bug: records without an epoch leave gaps in the cache (KAFKA-7897)
+	SkipDivergenceCheck     bool // injected bug: the leader never reports a diverging epoch
 	DivergeSkipsStateUpdate bool // the leader ignores a divergent fetch offset (KAFKA-13141)
 	DivergeSkipsHW          bool // a follower ignores the high watermark of a diverging response (KAFKA-14704)
 	DivergenceBeforeRange   bool // bug: divergence hides OFFSET_OUT_OF_RANGE (KAFKA-12996)

@@ -1,7 +1,8 @@
 // Package reduce makes the Kafka model's state space smaller without changing any verdict.
 //
-//	symmetry.go  merges states that differ only in broker names (with marks.go and rename.go)
-//	renumber.go  merges states that differ only in growing epochs and offsets
-//	mask.go      lists the bits of a state that a configuration can set
-//	unused.go    clears the other fields in a user's initial state
+//	symmetry.go     merges states that differ only in broker names (with marks.go and rename.go)
+//	renumber.go     merges states that differ only in growing epochs and offsets
+//	abstraction.go  selects the reductions of state_reduction=on (erase.go, epochs.go and abstractactions.go)
+//	mask.go         lists the bits of a state that a configuration can set
+//	unused.go       clears the other fields in a user's initial state
 package reduce

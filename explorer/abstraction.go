@@ -1,0 +1,94 @@
+package explorer
+
+// This file searches a model's abstraction in place of the model; see core.Abstraction.
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"mc/internal/core"
+)
+
+// abstractIdentity ends the identity of a saved run whose states are abstract.
+const abstractIdentity = "; abstract"
+
+// searchWithAbstraction is runSearch, but it tries the abstract model first. If that search
+// finds a spurious counterexample, it searches m itself. The verdicts and the lengths of
+// the counterexamples are therefore those of m.
+func searchWithAbstraction(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+	abstract := abstractModel(m, opt)
+	if abstract == nil {
+		return runSearch(ctx, m, opt)
+	}
+	began, first := time.Now(), opt
+	first.Identity += abstractIdentity
+	r, err := runSearch(ctx, abstract, first)
+	if err != nil {
+		return nil, err
+	}
+	if concretize(m, r.Properties) {
+		r.Forgets = m.Abstraction().Doc
+		return r, nil
+	}
+	if opt.Dir != "" {
+		if err := r.Kept.Release(); err != nil {
+			return nil, err
+		}
+		if _, err := Discard(opt.Dir); err != nil && !errors.As(err, new(*NothingToResume)) {
+			return nil, err
+		}
+	}
+	if opt.Resume = false; opt.Timeout > 0 {
+		opt.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
+	}
+	return runSearch(ctx, m, opt)
+}
+
+// abstractModel returns the abstract model, or nil if the options ask for more than
+// verdicts and counterexamples, or continue a search of m itself.
+func abstractModel(m *core.System, opt Options) *core.System {
+	if m == nil || m.Abstraction() == nil || opt.KeepGoing || opt.Continue || opt.Coverage || opt.Sums || opt.Result != "" {
+		return nil
+	}
+	if opt.Resume {
+		saved, err := readSummary(opt.diskOrOS(), opt.Dir)
+		if err != nil || saved.Origin == nil || !strings.HasSuffix(saved.Origin.Identity, abstractIdentity) {
+			return nil
+		}
+	}
+	properties, err := m.Select(opt.Check)
+	if err != nil || len(properties) == 0 {
+		return nil
+	}
+	return m.Abstract(properties)
+}
+
+// concretize replaces each abstract trace with the trace that its actions have in m.
+// It reports false if one of them is spurious.
+func concretize(m *core.System, results []PropertyResult[core.State]) bool {
+	for i := range results {
+		r := &results[i]
+		if r.Path == nil {
+			continue
+		}
+		path := &core.Path{Start: r.Path.Start}
+		for _, step := range r.Path.Steps {
+			after, enabled := m.Successor(path.Last().Ptr(), step.Action)
+			if !enabled {
+				return false
+			}
+			path.Steps = append(path.Steps, core.Transition{Action: step.Action, After: after})
+		}
+		property, _ := m.Property(r.Name)
+		decided, why := m.DecidedAt(property, *path)
+		if !decided {
+			return false
+		}
+		if r.Path = path; why != nil {
+			r.Witness = why.Error()
+		}
+	}
+	return true
+}

@@ -1,0 +1,116 @@
+package reduce
+
+// This file decides which reductions a configuration allows.
+//
+// The reductions form an abstract model; see core.Abstraction. Each one must leave a way to
+// reach every observable state in no more steps. It may also allow new traces, because the
+// search replays each counterexample on the real model, and rejects a spurious one.
+
+import (
+	"slices"
+
+	"mc/internal/core"
+	"mc/model/kafka/internal/catalog"
+	"mc/model/kafka/internal/protocol"
+)
+
+// An observable state consists of the logs without their epochs, the high watermarks, the
+// controller's state without its epochs, and the brokers that run or act as leader.
+// These properties and terms read nothing else.
+var (
+	observableProperties = []string{"committed-on-leader", "committed-somewhere", "committed-stable", "hw-within-controller-isr",
+		"strong-isr", "every-hw-within-isr", "every-hw-within-running-isr", logMatching}
+	observableTerms = []string{"leo", "hw", "up", "log", "sees", "committed", "conflict", "all_records", "brokers", "leaders", "known_isr",
+		"leader", "true_leader", "isr", "elr", "last_known", "fenced", "stopping", "min_isr", "under_replicated", "under_min_isr"}
+)
+
+const logMatching = "log-matching-below-hw"
+
+// coveredEvents are the bounded events that the arguments for the reductions consider.
+var coveredEvents = []string{"kills", "lossy_crashes", "clean_stops", "fences", "unfences", "elections", "unclean_elections", "lag_timeouts"}
+
+// abstractor holds the reductions that are valid for a configuration.
+type abstractor struct {
+	*protocol.Protocol
+
+	requests  bool // eraseRequest
+	refunds   bool // the part of eraseRequest that cancels a shrink
+	followers bool // eraseOrphan, and the actions in abstractactions.go
+	offsets   bool // eraseOffsets
+}
+
+// Abstraction returns the abstraction that the configuration selects, or nil.
+func Abstraction(p *protocol.Protocol) *core.Abstraction {
+	if !p.Bounds().StateReduction || !covered(p) {
+		return nil
+	}
+	return newAbstractor(p).abstraction()
+}
+
+// covered reports whether the configuration has only core actions.
+func covered(p *protocol.Protocol) bool {
+	for i := range catalog.Bounds {
+		if e := &catalog.Bounds[i]; e.Bound(p).Enabled() && !slices.Contains(coveredEvents, e.Name) {
+			return false
+		}
+	}
+	return p.Numbers == protocol.KeepNumbers && p.ReplyHW == protocol.HWAfterFetch &&
+		!(p.AnyNewer || p.OneRequest || p.Reassigns || p.HasReader || p.TornWrites || p.ReadsBeyondEnd || p.FetchWaits || p.RangeInSteps)
+}
+
+func newAbstractor(p *protocol.Protocol) *abstractor {
+	older, newer := &protocol.Broker{Leader: 1}, &protocol.Broker{Leader: 1, Epoch: 1}
+	fenced := p.FetchIsFenced(older, newer) && p.FetchIsFenced(newer, older) && !p.SendsOffsetsForLeaderEpoch()
+	// A new leader epoch discards a follower's response and all other state of its fetcher.
+	forgets := p.DropStaleFetches && !p.DeafWhileStopping && !p.Tracks().FetcherFailures && !p.Tracks().OmittedFetchEpoch &&
+		(p.Truncation == protocol.TruncateToHighWatermark || p.TruncateEveryEpochBump && !p.TruncatesInSecondStep())
+	// No step of another broker, or of the controller, depends on a response being processed.
+	private := !p.HaltsOutOfRange() && p.Recovery < protocol.RecoverBalanced
+
+	a := &abstractor{Protocol: p, followers: fenced && forgets && private}
+	a.requests = p.IsrUpdate == protocol.ViaAlterPartition && p.SingleController
+	a.refunds = a.requests && !p.HWWaitsForCaughtUp
+	a.offsets = a.followers && a.refunds && p.ReelectionResetsRemotes && p.ReregRemovesIsr && !p.EqualEpochNews && !p.SplitExpand
+	return a
+}
+
+func (a *abstractor) abstraction() *core.Abstraction {
+	widest := Mask(a.Protocol, 0)
+	for b := range a.Brokers { // After renumbering, epoch 0 can start at any offset.
+		cache := &widest.Brokers[b].Cache
+		cache[0] |= cache[1]
+	}
+	return &core.Abstraction{
+		Doc:        "after state reduction, which merges states that the checked properties cannot tell apart",
+		Rule:       a.rule,
+		Erase:      func(s core.Ptr) { a.erase(core.As[protocol.State](s)) },
+		Widest:     core.PtrOf(widest),
+		Properties: observableProperties,
+		Terms:      observableTerms,
+		Secured:    map[string]func(core.Ptr) bool{logMatching: func(s core.Ptr) bool { return a.cannotDiverge(core.As[protocol.State](s)) }},
+	}
+}
+
+// cannotDiverge reports whether no two logs can ever hold different records at one offset.
+//
+// Only Produce creates a record, and a follower appends a record at the offset from which
+// the leader read it. Once every record is produced, no new record can appear at an offset.
+func (a *abstractor) cannotDiverge(s *protocol.State) bool {
+	if s.Used.Records < a.Bounds().Records {
+		return false
+	}
+	var first [protocol.Capacity]protocol.Record
+	for b := range a.Brokers {
+		x := &s.Brokers[b]
+		if x.Response.Records[0] != 0 { // The response may have the only copy.
+			return false
+		}
+		for o, r := range x.Log.Records[:x.Log.End] {
+			if first[o] != 0 && first[o] != r {
+				return false
+			}
+			first[o] = r
+		}
+	}
+	return true
+}

@@ -1,0 +1,109 @@
+package reduce
+
+// This file removes the details of a state that can only delay or forbid steps.
+
+import "mc/model/kafka/internal/protocol"
+
+func (a *abstractor) erase(s *protocol.State) {
+	if r := &s.Alter; a.requests && r.Progress != protocol.NoRequest && a.IsStaleRequest(&s.Controller, r, r.From.Index()) {
+		*r = protocol.AlterPartitionRequest{}
+	}
+	for b := range a.Brokers {
+		x := &s.Brokers[b]
+		if a.requests && x.Request.Progress != protocol.NoRequest {
+			a.eraseRequest(s, b)
+		}
+		switch {
+		case a.followers && x.Role == protocol.Follower:
+			eraseOrphan(s, x)
+		case a.offsets && x.Role == protocol.Leader:
+			a.eraseOffsets(s, x)
+			a.eraseDeposed(s, x)
+		}
+	}
+	renumber(a.Protocol, s)
+	renumberLeaderEpochs(a.Protocol, s)
+	renumberBrokerEpochs(a.Protocol, s)
+}
+
+// eraseRequest removes an AlterPartition request that the controller will reject as stale,
+// or a response that the leader will ignore.
+//
+// Epochs only grow, so such a message stays useless. Its only effect is that the leader cannot
+// propose another change. A shrink is optional anyway, and fetch makes an expansion optional.
+// The same holds for a pending shrink that cannot succeed, unless it affects the maximal ISR.
+// Its lag timeouts are returned too, because a lower count forbids no step.
+func (a *abstractor) eraseRequest(s *protocol.State, l int) {
+	leader := &s.Brokers[l]
+	switch r := &leader.Request; {
+	case r.Progress == protocol.ResponseInFlight && a.IgnoresResponse(leader, r):
+		*r = protocol.AlterPartitionRequest{}
+	case r.Progress == protocol.RequestInFlight && a.IsStaleRequest(&s.Controller, r, l):
+		*r = protocol.AlterPartitionRequest{}
+		if a.refunds && leader.Change.Kind == protocol.Shrink && a.MaximalIsr(leader) == leader.Isr {
+			s.Used.LagTimeouts -= min(s.Used.LagTimeouts, uint8(leader.Change.Brokers.Len()))
+			leader.Change = protocol.IsrChange{}
+		}
+	}
+}
+
+// eraseOrphan removes the metadata of a follower whose leader will never serve it.
+//
+// A broker applies only the latest metadata, so it cannot become the leader of a past epoch.
+// Until its next metadata update, the follower therefore behaves like a restarted broker.
+// Its response has no effect, because respond processes any other response first.
+func eraseOrphan(s *protocol.State, follower *protocol.Broker) {
+	if follower.Leader != protocol.NoBroker {
+		leader := &s.Brokers[follower.Leader.Index()]
+		if follower.Epoch == s.Controller.Epoch || leader.Role == protocol.Leader && leader.Epoch == follower.Epoch {
+			return
+		}
+	}
+	follower.Role, follower.Leader, follower.Epoch, follower.Response = protocol.Idle, protocol.NoBroker, 0, protocol.Response{}
+}
+
+// eraseOffsets makes a leader forget the fetch offsets that cannot raise its high watermark.
+//
+// An unknown offset holds the high watermark back, exactly as an offset at or below it does.
+// A follower outside the ISR joins only through a fetch, which records a new offset. The broker
+// epoch of an ISR member decides no request, because a restart removes the member from the ISR.
+// A fetch that repeats a forgotten offset does not recompute the watermark; see fetch.
+//
+// An unknown offset also lets a follower lag that has the whole log. That would cause spurious
+// counterexamples, so such an offset stays while the leader can still shrink the ISR.
+func (a *abstractor) eraseOffsets(s *protocol.State, leader *protocol.Broker) {
+	canShrink := s.Used.LagTimeouts < a.Bounds().LagTimeouts.Limit && leader.Epoch == s.Controller.Epoch
+	for f := range a.Brokers {
+		r := &leader.Remotes[f]
+		if r.End.Known() && !canRaiseHW(leader, f) && !(canShrink && members(leader).Has(f) && r.End.Is(leader.Log.End)) {
+			*r = protocol.FollowerState{}
+		}
+	}
+}
+
+// eraseDeposed removes the offsets and the pending expansion of a deposed leader that can
+// never raise its high watermark again. Nothing else reads them.
+//
+// Without a request outstanding, the leader's ISR is final. If one member has left the leader's
+// epoch, that member's offset is final too.
+func (a *abstractor) eraseDeposed(s *protocol.State, leader *protocol.Broker) {
+	if leader.Epoch == s.Controller.Epoch || leader.Request.Progress != protocol.NoRequest {
+		return
+	}
+	for f := range a.Brokers {
+		member := &s.Brokers[f]
+		left := member != leader && (member.Role != protocol.Follower || member.Epoch != leader.Epoch)
+		if left && leader.Isr.Has(f) && !canRaiseHW(leader, f) {
+			leader.Remotes, leader.Change = [protocol.MaxBrokers]protocol.FollowerState{}, protocol.IsrChange{}
+			return
+		}
+	}
+}
+
+// members returns the leader's ISR and the replica that it is adding.
+func members(leader *protocol.Broker) protocol.BrokerSet { return leader.Isr | leader.Change.Brokers }
+
+// canRaiseHW reports whether the leader waits for follower f, and has its offset above the high watermark.
+func canRaiseHW(leader *protocol.Broker, f int) bool {
+	return members(leader).Has(f) && leader.Remotes[f].End.AtLeast(leader.HW+1)
+}

@@ -1,0 +1,43 @@
+package reduce
+
+import (
+	"mc/internal/core"
+	"mc/model/kafka/internal/protocol"
+)
+
+// WrongAbstractions returns abstractions that each have one mistake, by name.
+func WrongAbstractions(p *protocol.Protocol) map[string]*core.Abstraction {
+	alsoErasing := func(mistake func(s *protocol.State, b *protocol.Broker)) *core.Abstraction {
+		a := newAbstractor(p).abstraction()
+		erase := a.Erase
+		a.Erase = func(s core.Ptr) {
+			state := core.As[protocol.State](s)
+			for b := range p.Brokers {
+				mistake(state, &state.Brokers[b])
+			}
+			erase(s)
+		}
+		return a
+	}
+	unguarded := &abstractor{Protocol: p, requests: true, refunds: true, followers: true, offsets: true}
+	early := newAbstractor(p).abstraction()
+	early.Secured[logMatching] = func(s core.Ptr) bool { return core.As[protocol.State](s).Used.Records > 0 }
+	early.Properties = []string{logMatching}
+	return map[string]*core.Abstraction{
+		"every reduction applies to every configuration": unguarded.abstraction(),
+		"logs with one record cannot diverge":            early,
+		"a follower ignores the high watermark": alsoErasing(func(_ *protocol.State, b *protocol.Broker) {
+			if b.Response.Kind == protocol.Fetched {
+				b.Response.HW = b.HW
+			}
+		}),
+		"a leader forgets every offset": alsoErasing(func(_ *protocol.State, b *protocol.Broker) {
+			b.Remotes = [protocol.MaxBrokers]protocol.FollowerState{}
+		}),
+		"a deposed leader receives no response": alsoErasing(func(s *protocol.State, b *protocol.Broker) {
+			if b.Request.Progress == protocol.ResponseInFlight && b.Epoch < s.Controller.Epoch {
+				b.Request = protocol.AlterPartitionRequest{}
+			}
+		}),
+	}
+}
