@@ -1,6 +1,8 @@
 // Package comparejson defines the JSON output of mc compare.
 package comparejson
 
+import "mc/internal/judge"
+
 // Schema identifies the format of a Document.
 const Schema = "mc.compare/1"
 
@@ -21,6 +23,10 @@ type Cell struct {
 	States     uint64         `json:"states"`
 	Command    string         `json:"command"`
 	Trace      string         `json:"trace,omitempty"`
+
+	Omissions judge.Omissions `json:"omissions,omitempty"`
+	Notes     []string        `json:"notes,omitempty"` // why the cell lacks a guarantee, or has smaller parameters
+	Proof     string          `json:"proof,omitempty"` // the command that proves the guarantees for any number of records
 }
 
 // Guarantee is the verdict on one guarantee in one cell.

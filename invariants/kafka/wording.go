@@ -38,6 +38,8 @@ var displayText = &wording.Vocabulary{
 		"acked-all-never-lost":     {"acknowledged records never lost", "acknowledged writes never lost"},
 		"hw-within-maximal-isr":    hwWithinIsr,
 		"hw-within-controller-isr": hwWithinIsr,
+		"every-hw-within-isr":      {"high watermark never exceeds an ISR member's log end offset"},
+		"log-matching-below-hw":    {"replicas never disagree below their high watermarks"},
 	},
 	Families: map[string]string{
 		"committed offsets are never lost":                     "durability of committed records",

@@ -146,7 +146,8 @@ func (c *checkRun) run(env *environment) error {
 	batch := check.Batch{Traces: form.Of(regressions, c.Shard), Unmatched: selection.Unmatched, Strict: c.Strict}
 	for _, t := range targets {
 		batch.Requests = append(batch.Requests, check.Request{Target: t, Strict: c.Strict, Widen: c.widening(),
-			Modified: len(t.Overrides.Set) > 0 || t.Overrides.Release != "", Confirm: len(targets) == 1, Timeout: c.request.Search.Timeout})
+			Modified: len(t.Overrides.Set) > 0 || t.Overrides.Release != "", Confirm: len(targets) == 1, Timeout: c.request.Search.Timeout,
+			MaxStates: c.request.Search.MaxStates})
 	}
 	printer := newCheckPrinter(env, c, loader, &batch)
 	checker := &check.Checker{Suite: &loader.Suite, Crew: suite.NewCrew(c.Jobs, len(targets), c.request.Search.Memory), Warn: printer.notify}

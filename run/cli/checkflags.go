@@ -36,7 +36,7 @@ func (c *checkRun) validateTargets(ctx context.Context, env *environment, target
 		if err := load.RequireGoModel(t.Spec, "--widen", "raise their constants with --set"); err != nil && c.Widen {
 			return err
 		}
-		if t.Scenario != nil && c.Widen {
+		if t.IsQuestion() && c.Widen {
 			return usage("--widen needs a spec; write one with mc init, or allow more faults")
 		}
 		if t.Spec.Script() != nil {

@@ -130,7 +130,7 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 	switch {
 	case p.JSON:
 		return r.JSON(p.env.out)
-	case target != nil && p.showsGuarantees(target):
+	case target != nil && len(p.batch.Requests) == 1 && p.showsGuarantees(target, r):
 		r.Again = p.suggestions(*target).Repeat(r)
 		cell := &compare.Cell{Scenario: target.Scenario, Report: r}
 		text, err := cell.Text(style)
@@ -160,10 +160,10 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 }
 
 // showsGuarantees reports whether the short result of a scenario covers everything that the flags ask for.
-func (p *checkPrinter) showsGuarantees(t *load.Target) bool {
-	o, search := t.Overrides, p.request.Search
-	o.Release = ""
-	return t.Scenario != nil && !o.ChangesCheck() && !o.Deadlock && len(o.Expect) == 0 && !p.Verbose && !p.Full && !search.Coverage && !search.Continue
+func (p *checkPrinter) showsGuarantees(t *load.Target, r *report.Report) bool {
+	search := p.request.Search
+	return t.Scenario != nil && len(t.Spec.Expect) == 0 && len(r.Outcome.Properties) > 0 && r.Widened == nil &&
+		!p.Verbose && !p.Full && !search.Coverage && !search.Continue
 }
 
 // finish prints the summary of a check that ended without an error, and writes the CI reports in

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -90,39 +91,43 @@ func (c *compareCommand) columns(catalog *modes.Catalog, host load.Host) (list [
 	return list
 }
 
-// fill validates every cell and output. It then runs the cells until ctx ends.
-func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loader, table compare.Table) (err error) {
-	cells, search := table.Cells(), explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}
-	targets := make([]load.Target, len(cells))
-	for i, cell := range cells {
-		if targets[i], err = cell.Load(ctx, l.Host, search); err != nil {
-			return err
-		}
+// fill validates every cell and output. It then runs the cells until ctx ends, and saves their traces.
+func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loader, table compare.Table) error {
+	if err := table.Load(ctx, l.Host, explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}); err != nil {
+		return err
+	}
+	cells := table.Cells()
+	var targets []load.Target
+	for _, cell := range cells {
+		targets = append(targets, cell.Target)
 	}
 	if err := c.outputs().prepare(targets); err != nil {
 		return err
 	}
 	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
 	defer line.Clear()
-	for i, cell := range cells {
-		if !c.Quiet {
-			name := fmt.Sprintf("%d/%d %s, %s", i+1, len(cells), cell.Column(), cell.Row())
-			line.Say(name)
-			search.Progress = line.Of(name)
+	err := table.Run(ctx, l.Host, c.MaxStates, func(i int, cell *compare.Cell) func(explorer.Progress) {
+		if c.Quiet {
+			return nil
 		}
-		if err := cell.Run(ctx, l.Host, search); err != nil {
-			return exit.Search(cell.Name(), err)
-		}
-		if err := c.outputs().traces.saveReport(ctx, l, cell.Report); err != nil || ctx.Err() != nil {
-			return err
+		name := fmt.Sprintf("%d/%d %s, %s", i+1, len(cells), cell.Column(), cell.Row())
+		line.Say(name)
+		return line.Of(name)
+	})
+	if failed, ok := errors.AsType[*compare.SearchError](err); ok {
+		return exit.Search(failed.Cell, failed.Err)
+	}
+	for _, cell := range cells {
+		if cell.Report != nil && err == nil {
+			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report)
 		}
 	}
-	return nil
+	return err
 }
 
 func (c *compareCommand) print(env *environment, table compare.Table) error {
 	if c.JSON {
-		return json.NewEncoder(env.out).Encode(table.Document(func(cell *compare.Cell) string { return suggest.CheckScenario(cell.Scenario) }))
+		return json.NewEncoder(env.out).Encode(table.Document(func(cell *compare.Cell) string { return suggest.CheckScenario(cell.Scenario) }, suggest.Prove))
 	}
 	_, err := io.WriteString(env.out, table.Text(env.style(false))+suggest.Example(table)+suggest.AfterModes(table))
 	return err

@@ -1,15 +1,16 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"path/filepath"
 
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
+	"mc/run/internal/check"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/internal/starter"
+	"mc/run/verdict"
 )
 
 // initCommand is mc init.
@@ -37,7 +38,10 @@ func (c *initCommand) Run(env *environment) error {
 		return err
 	}
 	q := &modes.Question{Mode: string(c.Mode), Release: c.Release, Values: c.values()}
-	target, err := env.loader(load.Request{Question: q}).One(context.Background(), "write") // A Go model loads at once.
+	ctx, stop := interruptible()
+	defer stop()
+	loader := env.loader(load.Request{Question: q})
+	target, err := loader.One(ctx, "write")
 	if err != nil {
 		return err
 	}
@@ -45,10 +49,20 @@ func (c *initCommand) Run(env *environment) error {
 	if spec.Exists() {
 		return usage("%s already exists, so nothing was written; edit that file, or remove it first", spec.Path)
 	}
+	if target.Scenario, err = (&check.Checker{Suite: &loader.Suite}).Affordable(ctx, target); err != nil {
+		return exit.Search(target.Spec.Name, err)
+	}
+	if ctx.Err() != nil {
+		return exit.Status(verdict.Interrupted)
+	}
+	spec, _ = starter.Files(c.Dir, target.Scenario, target.Entry.Variants().Key())
 	if _, err := spec.Create(); err != nil {
 		return exit.IO(err)
 	}
 	fmt.Fprintf(env.out, "Wrote %s, which checks %s.\n", spec.Path, target.Scenario.Subject())
+	for _, note := range target.Scenario.Notes() {
+		fmt.Fprintln(env.out, note)
+	}
 	switch created, err := workflow.Create(); {
 	case err != nil:
 		return exit.IO(err)

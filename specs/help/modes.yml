@@ -2,16 +2,23 @@
 # The type Catalog in run/internal/modes describes each key.
 model: kafka
 product: Kafka
-caveat: The modes are Kafka's current design. Releases have further bugs
+caveat: Each mode has all of Kafka's other fixes. Releases have further bugs
 example_release: "3.9"
 spec_name: replication
 max_states: 20000000
+affordable_states: 2000000
+affordable: [replicas <= 3, crashes + power-failures <= 2]
 
 modes:
   - name: legacy
     summary: followers truncate to their high watermark
     version: Kafka 0.10.2
-    warning: Legacy mode is still unsafe. It loses records with three replicas, or with two and planned elections.
+    warning:
+      text: legacy mode is still unsafe
+      detail: >-
+        Legacy mode is still unsafe. It loses records with three replicas, or with two and planned elections.
+        The restart scenario of KIP-101 needs an older controller:
+      command: check --release 0.10.2 --replicas 2
     set:
       - {name: truncation, value: fenced-high-watermark, doc: "epoch and elr mode: on-fetch"}
       - {name: elr, value: "off", doc: "elr mode: on"}
@@ -37,14 +44,15 @@ design:
 search:
   - {name: fetch_response_hw, value: after, doc: a response has the newest high watermark}
   - {name: next_leader, value: any, doc: any eligible replica can win an election}
+  - {name: state_reduction, value: "on", doc: the same results from fewer states}
 
 parameters:
   - {name: replicas, aliases: [brokers, replication-factor], constant: replicas, default: 3, min: 1, max: 5,
      one: 1 replica, many: "%d replicas", help: "Number of replicas. Default: 3."}
   - {name: min-isr, aliases: [min-insync-replicas], constant: min_insync_replicas, default: 2, min: 1, max: 5, at_most: replicas,
      one: min ISR 1, many: "min ISR %d", help: "The topic's min.insync.replicas. Default: 2."}
-  - {name: records, constant: records, default: 1, min: 1, max: 20,
-     one: 1 record, many: "%d records", help: "Number of records to produce. Default: 1."}
+  - {name: records, constant: records, default: 2, fallback: 1, min: 1, max: 20,
+     one: 1 record, many: "%d records", help: "Number of records to produce. Default: 2, or 1 if that search is too large."}
   - {name: crashes, constant: process_crashes, fault: true, default: 1, max: 7,
      one: 1 crash, many: "%d crashes", help: "Maximum number of broker crashes, which keep unflushed records. Default: 1, unless you name another fault."}
   - {name: power-failures, constant: power_failures, fault: true, max: 7,
@@ -56,8 +64,11 @@ bounds:
   - {name: session_expirations, largest: ["2", replicas - 1, crashes + power-failures], doc: "at least 2, replicas - 1, and one for each fault"}
   - {name: lag_timeouts, largest: ["1"]}
   - {name: session_recoveries, largest: ["0"]}
-  - {name: max_leader_epoch, largest: ["7"],
-     warning: "Some traces reached the model's highest leader epoch, so mc may not have tried all of these faults together."}
+  - name: max_leader_epoch
+    largest: ["7"]
+    warning:
+      text: some traces reached the highest leader epoch
+      detail: Some traces reached the model's highest leader epoch, so mc may not have tried all of these faults together.
 
 probe:
   raise:
@@ -71,12 +82,33 @@ probe:
 guarantees:
   - property: committed-on-leader
     text: Committed offsets are never lost
+    related: [acked-all-never-lost, committed-somewhere]
   - property: every-hw-within-isr
     text: The high watermark never exceeds an ISR member's log end offset
     weaker:
       with: power-failures
       property: every-hw-within-running-isr
-      note: Running ISR members only. A broker that loses power stays in the ISR until its session expires.
+      note: >-
+        Running ISR members only, and a restarted one only once it has registered.
+        A broker that loses power stays in the ISR until its session expires.
+  - property: log-matching-below-hw
+    text: Replicas never disagree below their high watermarks
+    if: [2 <= records]
+    otherwise: With one record, logs cannot diverge, so this check does not test truncation by epoch.
+
+proofs:
+  - mode: epoch
+    if: [power-failures <= 0]
+    text: epoch mode without power failures
+    command: prove KafkaReplication --set ElrEnabled=FALSE --set MaxPowerFailures=0 --any Replicas --any MinIsr
+  - mode: elr
+    if: [replicas <= 3, 3 <= replicas, min-isr <= 2, 2 <= min-isr, crashes + power-failures <= 1]
+    text: elr mode without power failures, or with one fault
+    command: prove KafkaReplication
+  - mode: elr
+    if: [power-failures <= 0]
+    text: elr mode without power failures
+    command: prove KafkaReplication --set MaxPowerFailures=0 --any Replicas --any MinIsr
 
 rows:
   - {crashes: 0}
@@ -85,7 +117,12 @@ rows:
   - {crashes: 1, power-failures: 1}
 
 controls:
-  - {name: without-elr, modes: [elr], needs: {power-failures: 1}, set: "{elr: off}"}
-  - {name: legacy-truncation, needs: {replicas: 3}, set: "{truncation: fenced-high-watermark}"}
+  # Logs diverge only if a new leader can accept a write, for which the ISR may have to grow again.
+  - {name: without-divergence-check, modes: [epoch, elr], if: [2 <= records, min-isr + 1 <= replicas],
+     set: "{skip_divergence_check: on}", violates: log-matching-below-hw, also: true}
+  - {name: without-divergence-check, modes: [epoch, elr], if: [2 <= records, 3 <= replicas, replicas <= min-isr, 1 <= crashes + power-failures],
+     set: "{skip_divergence_check: on}", violates: log-matching-below-hw, also: true}
+  - {name: without-elr, modes: [elr], if: [1 <= power-failures], set: "{elr: off}"}
+  - {name: legacy-truncation, if: [3 <= replicas], set: "{truncation: fenced-high-watermark}"}
   # This control changes only a bound. If it also changed a setting, it would be inconclusive.
   - {name: every-copy-loses-power, set: "{power_failures: 2}"}

@@ -81,8 +81,8 @@ func UnmatchedError(config string) error {
 // runSpecs checks the specs concurrently.
 func (c *Checker) runSpecs(ctx context.Context, requests []Request, s *Summary, emit func(Result) error) (err error) {
 	run := func(ctx context.Context, i int) Result {
-		result := Result{Name: requests[i].Spec.Name, Request: &requests[i]}
-		if result.Report, result.Code, result.Err = c.Run(ctx, requests[i]); result.Err != nil {
+		result := c.RunAffordable(ctx, requests[i])
+		if result.Err != nil {
 			code, inModule := load.ModuleCode(result.Err)
 			result.Code, result.Fatal = code, !inModule || len(requests) == 1
 		}

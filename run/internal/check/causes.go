@@ -30,7 +30,7 @@ type violation struct {
 // groups reports whether a check's violations are grouped. A spec with expectations or a
 // script is about particular properties, so its report lists those.
 func (q Request) groups() bool {
-	return q.Scenario == nil && q.Entry.Variants().Key() != "" && len(q.Spec.Expect) == 0 && q.Spec.Script() == nil
+	return !q.IsQuestion() && q.Entry.Variants().Key() != "" && len(q.Spec.Expect) == 0 && q.Spec.Script() == nil
 }
 
 // violations returns the counterexamples of a report, including those of its widening.

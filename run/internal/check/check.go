@@ -59,6 +59,8 @@ type Request struct {
 	Confirm bool
 	Timeout time.Duration
 
+	MaxStates uint64 // the user's limit, which replaces the catalog's limit on an affordable search
+
 	undiagnosed bool // the caller needs only the verdicts
 
 	Commands Commands          // nil leaves the commands in the report empty
@@ -107,6 +109,9 @@ func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.C
 		r.Causes, r.TracePrinted = q.causes(q.violations(r), loss.trace), loss.trace != nil && q.Loss != nil
 	}
 	if err := c.addKnownViolations(ctx, q, r); err != nil {
+		return nil, 0, err
+	}
+	if err := c.qualifyScenario(ctx, q, r); err != nil {
 		return nil, 0, err
 	}
 	dropUnprovenCause(q, r)
@@ -173,7 +178,7 @@ func (c *Checker) search(ctx context.Context, q Request) (*report.Outcome, error
 // diagnose names the fix of each counterexample. Reading the fixes of the known scenarios
 // takes time, so they are candidates only if the spec does not announce the result.
 func (c *Checker) diagnose(ctx context.Context, q Request, out *report.Outcome, unexpected bool) error {
-	if s := q.Scenario; s != nil && s.Mode != nil && !q.Modified {
+	if s := q.Scenario; q.IsQuestion() && s.Mode != nil && len(s.Changes) == 0 {
 		return diagnoseMode(ctx, q, out)
 	}
 	// Bugs list their specs by current name, and the traces have the name that the user gave.

@@ -24,7 +24,7 @@ func (c *Checker) record() (*matrix.Record, error) {
 // addKnownViolations lists the recorded violations that a result could hide. These
 // concern the properties that hold, and those that a bug found by mc violates first.
 func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.Report) error {
-	if q.Scenario != nil && len(q.Overrides.Set) > 0 { // The overrides may lower the bounds that mc chose.
+	if q.IsQuestion() && len(q.Overrides.Set) > 0 { // The overrides may lower the bounds that mc chose.
 		return c.noteSmallBounds(ctx, q, r)
 	}
 	var properties, masked, reported []string
@@ -37,7 +37,7 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 			reported = append(reported, p.Known[0].Specs...)
 		}
 	}
-	if properties == nil && !r.Grouped() || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || q.Scenario != nil || c.unmodifiedBuiltin(q) {
+	if properties == nil && !r.Grouped() || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || q.IsQuestion() || c.unmodifiedBuiltin(q) {
 		return nil
 	}
 	record, err := c.record()

@@ -2,6 +2,7 @@ package compare_test
 
 import (
 	"encoding/json"
+	"io"
 	"os"
 	"regexp"
 	"strings"
@@ -17,12 +18,16 @@ import (
 	"mc/specs"
 )
 
+func execute(line string, out io.Writer) verdict.Code {
+	s := suite.Suite{Models: run.Models{run.OfLanguage(*kafka.Template, script.Language())}, Specs: suite.Specs{Files: specs.Files}}
+	return cli.Main(s, strings.Fields(strings.TrimPrefix(line, "mc ")), out, out)
+}
+
 // mc runs a command line, and checks its exit code and that its output matches the patterns.
 func mc(t *testing.T, line string, want verdict.Code, patterns ...string) string {
 	t.Helper()
-	s := suite.Suite{Models: run.Models{run.OfLanguage(*kafka.Template, script.Language())}, Specs: suite.Specs{Files: specs.Files}}
 	var out strings.Builder
-	if code := cli.Main(s, strings.Fields(strings.TrimPrefix(line, "mc ")), &out, &out); code != want {
+	if code := execute(line, &out); code != want {
 		t.Fatalf("%s: exit code %d, want %d\n%s", line, code, want, &out)
 	}
 	for _, pattern := range patterns {
@@ -70,11 +75,11 @@ func TestResultsAndErrors(t *testing.T) {
 		code    verdict.Code
 		pattern string
 	}{
-		{"check --mode EPOCH --brokers 2", verdict.OK, `min ISR 2, 1 record, 1 crash\nmc also allows: 2 broker session`},
-		{"check elr --replicas 2 --power-failures 1", verdict.OK, `1 record, 1 power failure\n`},
+		{"check --mode EPOCH --brokers 2", verdict.OK, `min ISR 2, 2 records, 1 crash\nAlso allowed: 2 broker session`},
+		{"check elr --replicas 2 --power-failures 1", verdict.OK, `2 records, 1 power failure\n`},
 		{"check --as legacy --replicas 2", verdict.OK, `still unsafe`},
-		{"check --mode legacy --replicas 2 --set planned_elections=2", verdict.Safety, `committed-on-leader +violated`},
-		{"check --mode elr --replicas 2 --set power_failures=1", verdict.OK, `every-hw-within-running-isr`},
+		{"check --mode legacy --replicas 2 --set planned_elections=2", verdict.Safety, `(?s)Changed: planned_elections=2.*FAILS.*Committed offsets`},
+		{"check --mode elr --replicas 2 --set power_failures=1", verdict.OK, `log end offset \*`},
 		{"check --release 3.9 --replicas 2 --power-failures 1", verdict.Safety, `KIP-966`},
 		{"check --mode elr --replicas 5 --max-states 100", verdict.Inconclusive, `(?s)incomplete.*lower --replicas`},
 		{"compare --max-states 100", verdict.Inconclusive, `(?s)incomplete.*--max-states`},
@@ -94,8 +99,10 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check --mode legacy --mode elr --replicas 1", verdict.Usage, `mc compare legacy elr`},
 		{"check --mode elr --as ELR --replicas 1", verdict.OK, `elr mode`},
 		{"check --mode epoch --replicas 2 --power-failures 1 --set session_expirations=0", verdict.OK, `the bounds hide a violation`},
-		{"check --mode epoch --replicas 1 --crashes 7", verdict.OK, `highest leader epoch`},
-		{"check --mode epoch --replicas 1", verdict.OK, `log end offset\n\nmc searched all`},
+		{"check --mode epoch --replicas 1 --crashes 7 --strict", verdict.OK, `3 of 3 guarantees hold`}, // Renumbered epochs reach no bound.
+		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off", verdict.OK, `highest leader epoch`},
+		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off --strict", verdict.Inconclusive, `highest leader epoch`},
+		{"check --mode epoch --replicas 1", verdict.OK, `high watermarks\n\nmc searched all`},
 		{"check --release 3.9 --release 4.1 --replicas 2 --power-failures 1", verdict.Usage, `mc compare 3.9 4.1`},
 		{"check --release=3.9 --release 3.9 --replicas 1", verdict.OK, `Kafka 3.9`},
 		{"check --mode epoch --replicas 2 --max-depth 2", verdict.Inconclusive, `Raise or remove --max-depth`},
@@ -139,9 +146,9 @@ func TestInit(t *testing.T) {
 
 func TestStarterOfASafeScenarioPasses(t *testing.T) {
 	for flags, setup := range map[string]string{
-		"--mode legacy": `without KIP-966, changed to truncate`,
-		"--mode epoch":  `\(without KIP-966\)`,
-		"--mode elr":    `\(with KIP-966\)`,
+		"--mode legacy": `legacy mode: 3 of 3 guarantees hold; legacy mode is still unsafe`,
+		"--mode epoch":  `epoch mode: 3 of 3 guarantees hold`,
+		"--mode elr":    `elr mode: 3 of 3 guarantees hold`,
 		"--release 3.9": `Kafka 3.9`,
 	} {
 		t.Run(flags, func(t *testing.T) {
@@ -158,8 +165,8 @@ func TestStarterUnderAnotherMode(t *testing.T) {
 	mc(t, "init 3.9", verdict.Usage, `mc init --release 3.9`)
 	mc(t, "init --mode legacy --mode elr", verdict.Usage, `cannot use both`)
 	mc(t, "init --replicas 2 --power-failures 1", verdict.OK)
-	mc(t, "check specs --mode epoch", verdict.Safety, `elr=off`)
-	mc(t, "check specs --mode legacy", verdict.Safety, `truncation=fenced-high-watermark`)
+	mc(t, "check specs --mode epoch", verdict.Safety, `^epoch mode: `)
+	mc(t, "check specs --mode legacy", verdict.Safety, `^legacy mode: `)
 	mc(t, "check specs --mode new", verdict.Usage, `no such mode`)
 	mc(t, "check specs --mode elr --release 3.9", verdict.Usage, `cannot use both`)
 }

@@ -1,6 +1,6 @@
 // Package compare checks the modes of a protocol against faults, and prints the results.
 //
-// [Plan] lists the cells of the table, and [Cell.Run] searches one of them.
+// [Plan] lists the cells of the table, and [Table.Run] searches them.
 package compare
 
 import (
@@ -20,8 +20,9 @@ import (
 type Cell struct {
 	*modes.Scenario
 
-	// Report has one property for each guarantee of the catalog. It is nil until the cell has run.
+	// Report is nil until the cell has run. Report.Trace is then the counterexample, if there is one.
 	Report *report.Report
+	Target load.Target // set by Table.Load
 }
 
 // Table has a row for each set of faults, and a column for each mode or release.
@@ -63,25 +64,56 @@ func Plan(host load.Host, columns []modes.Question, values map[string]int) (Tabl
 // Cells returns the cells row by row.
 func (t Table) Cells() []*Cell { return slices.Concat(t...) }
 
-// Load resolves the spec of the cell.
-func (c *Cell) Load(ctx context.Context, host load.Host, search explorer.Options) (load.Target, error) {
-	q := &modes.Question{Release: c.Release, Values: c.Values}
-	if c.Mode != nil {
-		q.Mode = c.Mode.Name
+// Load resolves the spec of every cell.
+func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options) (err error) {
+	for _, c := range t.Cells() {
+		q := &modes.Question{Release: c.Release, Values: c.Given}
+		if c.Mode != nil {
+			q.Mode = c.Mode.Name
+		}
+		if c.Target, err = load.New(host, load.Request{Question: q, Search: search}).One(ctx, "compare"); err != nil {
+			return err
+		}
 	}
-	return load.New(host, load.Request{Question: q, Search: search}).One(ctx, "compare")
+	return nil
 }
 
-// Run searches the cell and sets its Report. Report.Trace is then the counterexample, if there is one.
-func (c *Cell) Run(ctx context.Context, host load.Host, search explorer.Options) error {
-	target, err := c.Load(ctx, host, search)
-	if err != nil {
-		return err
+// Run searches the loaded cells until ctx ends. It searches every fallback first, so that
+// the larger searches cannot use up a time limit. maxStates is the user's limit, or 0.
+// begin, if set, returns the progress function of each search.
+func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin func(i int, c *Cell) func(explorer.Progress)) error {
+	checker, cells := check.Checker{Suite: &host.Suite}, t.Cells()
+	results := make([]check.Result, len(cells))
+	for _, first := range []bool{true, false} {
+		for i, c := range cells {
+			if ctx.Err() != nil && (i > 0 || !first) || !first && c.Target.Fallback == nil { // The first cell supplies the bounds.
+				continue
+			}
+			q := check.Request{Target: c.Target, MaxStates: maxStates}.Undiagnosed()
+			if begin != nil {
+				q.Job.Options.Progress = begin(i, c)
+			}
+			if first {
+				results[i] = checker.RunFallback(ctx, q)
+			} else {
+				results[i] = checker.RunDefaults(ctx, q, results[i])
+			}
+			if err := results[i].Err; err != nil {
+				return &SearchError{c.Name(), err}
+			}
+			c.Scenario, c.Report = results[i].Request.Scenario, results[i].Report
+		}
 	}
-	checker := check.Checker{Suite: &host.Suite}
-	c.Report, _, err = checker.Run(ctx, check.Request{Target: target}.Undiagnosed())
-	return err
+	return nil
 }
+
+// SearchError is the failure of the search of a cell.
+type SearchError struct {
+	Cell string
+	Err  error
+}
+
+func (e *SearchError) Error() string { return e.Cell + ": " + e.Err.Error() }
 
 // Result returns the result for a guarantee. Its verdict is holds, violated or inconclusive.
 func (c *Cell) Result(g modes.Guarantee) report.Property {
@@ -97,7 +129,7 @@ func (c *Cell) Result(g modes.Guarantee) report.Property {
 
 // count returns the number of guarantees with a verdict.
 func (c *Cell) count(v model.Verdict) (n int) {
-	for _, g := range c.Catalog.Guarantees {
+	for _, g := range c.Guarantees() {
 		if c.Result(g).Verdict == v {
 			n++
 		}
@@ -105,9 +137,33 @@ func (c *Cell) count(v model.Verdict) (n int) {
 	return n
 }
 
-// Complete reports whether every cell has a verdict on every guarantee.
+// Complete reports whether every cell has a verdict on every property.
 func (t Table) Complete() bool {
-	return !slices.ContainsFunc(t.Cells(), func(c *Cell) bool { return c.count(model.Inconclusive) > 0 })
+	return !slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
+		return c.Report == nil || slices.ContainsFunc(c.Report.Outcome.Properties, c.isOpen)
+	})
+}
+
+// isOpen reports whether a limit left a property without a verdict.
+func (c *Cell) isOpen(p report.Property) bool {
+	return p.Verdict == model.Inconclusive || p.Trace == nil && len(c.Report.Outcome.Cut.Reasons) > 0
+}
+
+// Proof returns the theorem that covers the cell, or nil. No theorem covers a cell that
+// has a violation, or that checks a property other than the guarantees.
+func (c *Cell) Proof() *modes.Proof {
+	if c.Report == nil || c.Report.Trace() != nil || !c.checksOnlyGuarantees() {
+		return nil
+	}
+	return c.Scenario.Proof()
+}
+
+func (c *Cell) checksOnlyGuarantees() bool {
+	properties := c.Report.Outcome.Properties
+	return len(properties) > 0 && !slices.ContainsFunc(properties, func(p report.Property) bool {
+		g, ok := c.Catalog.GuaranteeOf(p.Name)
+		return !ok || p.Name != c.Property(g) && p.Name != g.Weaker.Property
+	})
 }
 
 // Example returns a cell with a counterexample, and the cell to its right. It prefers

@@ -33,8 +33,16 @@ func must[T any](value T, err error) T {
 	return value
 }
 
+// row returns the loaded cells of every mode.
 func row(t *testing.T, replicas, minIsr, crashes, powerFailures int) []*Cell {
-	return must(Plan(testHost(t), nil, map[string]int{"replicas": replicas, "min-isr": minIsr, "crashes": crashes, "power-failures": powerFailures}))[0]
+	table := must(Plan(testHost(t), nil, map[string]int{"replicas": replicas, "min-isr": minIsr, "crashes": crashes, "power-failures": powerFailures}))
+	return must(table, table.Load(t.Context(), testHost(t), explorer.Options{}))[0]
+}
+
+func search(t *testing.T, cells ...*Cell) {
+	if err := (Table{cells}).Run(t.Context(), testHost(t), 0, nil); err != nil {
+		t.Fatal(err)
+	}
 }
 
 // grid returns every mode with up to three replicas, each min ISR, and up to two faults.
@@ -80,15 +88,13 @@ func moduleVerdicts(t *testing.T, c *Cell) (verdicts []model.Verdict) {
 func TestVerdictsEqualTheModule(t *testing.T) {
 	for _, c := range grid(t) {
 		t.Run(strings.Join(c.Args(""), "-"), func(t *testing.T) {
-			if err := c.Run(t.Context(), testHost(t), explorer.Options{}); err != nil {
-				t.Fatal(err)
-			}
+			search(t, c)
 			got := []model.Verdict{c.Result(c.Catalog.Guarantees[0]).Verdict, c.Result(c.Catalog.Guarantees[1]).Verdict}
 			t.Log(got, c.Report.Outcome.States.Distinct, "states")
 			if want := moduleVerdicts(t, c); !slices.Equal(got, want) || c.count(model.Inconclusive) > 0 {
 				t.Errorf("the verdicts are %v, and those of the module are %v", got, want)
 			}
-			if omitted := c.Report.Outcome.Omissions(); len(omitted) > 0 {
+			if omitted := c.Report.Outcome.Omissions(); len(omitted) > 0 != (c.Mode.Warning != nil && got[0] == model.Holds) {
 				t.Errorf("the result has omissions: %v", omitted)
 			}
 		})
@@ -98,7 +104,7 @@ func TestVerdictsEqualTheModule(t *testing.T) {
 // A pass of elr mode means little unless a replica is elected from the ELR after a commit.
 func TestBoundsReachAnElectionFromTheELR(t *testing.T) {
 	for _, c := range []*Cell{row(t, 3, 2, 1, 0)[2], row(t, 3, 2, 0, 1)[2]} {
-		m, _, err := kafka.Template.Build(must(c.Load(t.Context(), testHost(t), explorer.Options{})).Job.Set)
+		m, _, err := kafka.Template.Build(c.Target.Job.Set)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -123,23 +129,26 @@ func TestStarterControlsFail(t *testing.T) {
 		if mode := c.Catalog.ModeOf(target.Entry, target.Job.Set); mode != c.Mode {
 			t.Errorf("%v: the starter spec has mode %v", c.Args(""), mode)
 		}
-		control := target.Controls[0]
-		job := suite.Job(control.Spec, explorer.Options{Check: control.Violates[0], Symmetry: true}, "")
-		if verdict := must(control.Entry.Check(t.Context(), job)).Verdict; verdict != model.Violated {
-			t.Errorf("%v: control %s %s", c.Args(""), control.Name, verdict)
+		for _, control := range target.Controls {
+			job := suite.Job(control.Spec, explorer.Options{Check: control.Violates[0], Symmetry: true}, "")
+			if verdict := must(control.Entry.Check(t.Context(), job)).Verdict; verdict != model.Violated {
+				t.Errorf("%v: control %s %s", c.Args(""), control.Name, verdict)
+			}
+		}
+		if !slices.Equal(target.Spec.Check, c.Target.Spec.Check) || len(target.Controls) == 0 {
+			t.Errorf("%v: the starter spec checks %v with %d controls, and the mode checks %v", c.Args(""), target.Spec.Check, len(target.Controls), c.Target.Spec.Check)
 		}
 	}
 }
 
 func TestTraceMovesToTheModelOfAnotherMode(t *testing.T) {
-	host, cells := testHost(t), row(t, 2, 2, 1, 1)
+	cells := row(t, 2, 2, 1, 1)
+	search(t, cells...)
 	for _, from := range cells {
-		if err := from.Run(t.Context(), host, explorer.Options{}); err != nil {
-			t.Fatal(err)
-		}
 		for _, to := range cells {
-			target := must(to.Load(t.Context(), host, explorer.Options{}))
+			target := to.Target
 			moved := must(to.Mode.Apply(target.Entry, from.Report.Trace().Constants))
+			moved["state_reduction"] = "on" // A trace does not record how it was found.
 			if got, want := modes.Values(target.Entry, moved), modes.Values(target.Entry, target.Job.Set); fmt.Sprint(got) != fmt.Sprint(want) {
 				t.Errorf("%s as %s has %v, want %v", from.Column(), to.Column(), got, want)
 			}

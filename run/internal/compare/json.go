@@ -2,21 +2,22 @@ package compare
 
 import "mc/internal/comparejson"
 
-// Document returns the JSON form of the table. command returns the command that shows a cell.
-func (t Table) Document(command func(*Cell) string) comparejson.Document {
+// Document returns the JSON form of the table. The functions return the commands that show and prove a cell.
+func (t Table) Document(command, proof func(*Cell) string) comparejson.Document {
 	d := comparejson.Document{Schema: comparejson.Schema, Complete: t.Complete()}
 	for _, c := range t.Cells() {
-		cell := comparejson.Cell{Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c)}
+		cell := comparejson.Cell{Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
+			Notes: c.Notes(), Proof: proof(c)}
 		if c.Mode != nil {
 			cell.Mode = c.Mode.Name
 		}
 		if c.Report != nil {
-			cell.States, cell.Trace = c.Report.Outcome.States.Distinct, c.Report.Saved
+			cell.States, cell.Trace, cell.Omissions = c.Report.Outcome.States.Distinct, c.Report.Saved, c.Report.Outcome.Omissions()
 		}
 		for _, b := range c.Catalog.Bounds {
 			cell.Bounds[b.Name] = b.Value(c.Values)
 		}
-		for _, g := range c.Catalog.Guarantees {
+		for _, g := range c.Guarantees() {
 			p := c.Result(g)
 			result := comparejson.Guarantee{Name: g.Text, Property: p.Name, Verdict: string(p.Verdict)}
 			if p.Name != g.Property {

@@ -32,13 +32,13 @@ func TestStoredTable(t *testing.T) {
 	program := load.Host{Suite: suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}, Notify: func(string) {}}
 	table, err := Plan(program, nil, nil)
 	must(err)
+	must(table.Load(t.Context(), program, explorer.Options{Workers: 1}))
+	must(table.Run(t.Context(), program, 0, nil))
 	var cells []object
 	var notes []string
 	for _, c := range table.Cells() {
-		must(c.Run(t.Context(), program, explorer.Options{Workers: 1}))
-		target, err := c.Load(t.Context(), program, explorer.Options{})
-		must(err)
-		set := target.Spec.Constants()
+		set := c.Target.Spec.Constants()
+		delete(set, "state_reduction") // The page plays traces, and does not search.
 		notes = append(notes, "Bounds: "+strings.Join(c.Sizes(), ", ")+", "+c.chosenBounds()+".")
 		var results []object
 		for _, g := range c.Catalog.Guarantees {

@@ -1,6 +1,6 @@
 package compare
 
-// This file prints a table or one cell as text.
+// This file prints a table as text.
 
 import (
 	"cmp"
@@ -8,18 +8,20 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/modes"
 	"mc/term"
-	"mc/traces/tell"
 )
 
 // page accumulates text.
 type page struct {
 	strings.Builder
 	style report.Style
+
+	notes []string // the footnotes with numbers
 }
 
 func (p *page) wrap(text string) {
@@ -34,7 +36,8 @@ type entry struct {
 	verdict model.Verdict
 }
 
-var colors = map[model.Verdict]term.Color{model.Holds: term.BoldGreen, model.Violated: term.BoldRed, model.Inconclusive: term.BoldAmber}
+var colors = map[model.Verdict]term.Color{model.Holds: term.BoldGreen, model.Violated: term.BoldRed, model.Inconclusive: term.BoldAmber,
+	model.Reached: term.BoldGreen, model.Unreachable: term.BoldRed, model.Vacuous: term.BoldAmber, model.HoldsWithinBounds: term.BoldAmber}
 
 // grid prints aligned columns. A row with one entry is a heading.
 func (p *page) grid(rows [][]entry) {
@@ -55,55 +58,43 @@ func (p *page) grid(rows [][]entry) {
 	}
 }
 
-func (c *Cell) entry(g modes.Guarantee) entry {
-	r := c.Result(g)
-	e := entry{"holds", r.Verdict}
-	switch r.Verdict {
-	case model.Inconclusive:
-		e.text = "incomplete"
-	case model.Violated:
-		e.text = fmt.Sprintf("FAILS (%s)", wording.Count(len(r.Trace.Steps), "step"))
+// result returns the entry for the verdict on a property, with a footnote for each omission.
+func (p *page) result(c *Cell, r report.Property) entry {
+	e := entry{strings.ReplaceAll(string(r.Verdict), "-", " "), r.Verdict}
+	switch {
+	case c.Report == nil || c.isOpen(r):
+		return entry{"incomplete", model.Inconclusive}
+	case r.Verdict == model.Violated:
+		e.text = "FAILS"
+	}
+	if r.Trace != nil {
+		e.text += fmt.Sprintf(" (%s)", wording.Count(len(r.Trace.Steps), "step"))
+	}
+	for _, m := range c.Report.Outcome.Omissions().Of(r.Name).Except(judge.SkippedControl) {
+		e.text += p.note(cmp.Or(m.Detail, m.Text))
 	}
 	return e
 }
 
-// mark returns the sign of the footnote on a weakened guarantee, or "".
-func (c *Cell) mark(g modes.Guarantee) string {
-	if c.Property(g) != g.Property {
-		return " *"
+// note adds a footnote, and returns the reference to it.
+func (p *page) note(text string) string {
+	if !slices.Contains(p.notes, text) {
+		p.notes = append(p.notes, text)
 	}
-	return ""
+	return fmt.Sprintf(" [%d]", slices.Index(p.notes, text)+1)
 }
 
-func (p *page) footnotes(cells ...*Cell) {
-	for _, g := range cells[0].Catalog.Guarantees {
-		if slices.ContainsFunc(cells, func(c *Cell) bool { return c.mark(g) != "" }) {
-			p.wrap("* " + g.Weaker.Note)
+// footnotes prints the note of each weakened guarantee, and then the numbered ones.
+func (p *page) footnotes(weakened ...modes.Guarantee) {
+	for _, g := range weakened {
+		p.wrap("* " + g.Weaker.Note)
+	}
+	for i, text := range p.notes {
+		sentences, command, found := strings.Cut(text, "\n")
+		if p.wrap(fmt.Sprintf("[%d] %s", i+1, sentences)); found {
+			fmt.Fprintln(p, command)
 		}
 	}
-	for _, m := range cells[0].Catalog.Modes {
-		passes := func(c *Cell) bool {
-			return c.Mode != nil && c.Mode.Name == m.Name && c.count(model.Holds) == len(c.Catalog.Guarantees)
-		}
-		if m.Warning != "" && slices.ContainsFunc(cells, passes) {
-			p.wrap(m.Warning)
-		}
-	}
-	for _, b := range cells[0].Catalog.Bounds {
-		if b.Warning != "" && slices.ContainsFunc(cells, func(c *Cell) bool { return c.count(model.Holds) > 0 && c.reached(b) }) {
-			p.wrap(b.Warning)
-		}
-	}
-}
-
-// reached reports whether a bound alone prevented a step of the cell's search.
-func (c *Cell) reached(bound modes.Bound) bool {
-	for _, b := range c.Report.Outcome.Budgets {
-		if wording.Constant(c.Catalog.Model, b.Constant) == bound.Name {
-			return b.Stopped > 0
-		}
-	}
-	return false
 }
 
 // chosenBounds describes the bounds that the user did not choose.
@@ -123,13 +114,17 @@ func (c *Cell) chosenBounds() string {
 }
 
 // Row describes the faults of the cell.
-func (c *Cell) Row() string { return cmp.Or(strings.Join(c.Faults(), " + "), "no further fault") }
+func (c *Cell) Row() string { return cmp.Or(strings.Join(c.Faults(), " + "), "no crash") }
 
 // Text returns the table, with one section for each guarantee. The first cell must have run.
 func (t Table) Text(style report.Style) string {
 	p, first := &page{style: style}, t[0][0]
-	p.wrap("Bounds: " + strings.Join(first.Sizes(), ", "))
-	p.wrap("mc also allows: " + first.chosenBounds())
+	largest := first
+	if i := slices.IndexFunc(t.Cells(), func(c *Cell) bool { return c.Report != nil && !c.FellBack }); i >= 0 {
+		largest = t.Cells()[i]
+	}
+	p.wrap("Bounds: " + strings.Join(largest.Sizes(), ", "))
+	p.wrap("Every row also allows " + first.chosenBounds())
 	for _, row := range t {
 		if c := row[0]; c.Report != nil && c.chosenBounds() != first.chosenBounds() {
 			p.wrap("With " + c.Row() + ": " + c.chosenBounds())
@@ -139,18 +134,28 @@ func (t Table) Text(style report.Style) string {
 	for _, c := range t[0] {
 		rows[1] = append(rows[1], entry{text: c.Column()})
 	}
-	for _, g := range first.Catalog.Guarantees {
+	var weakened []modes.Guarantee
+	for _, g := range largest.Guarantees() {
 		rows = append(rows, []entry{{text: g.Text}})
 		for _, cells := range t {
-			row := []entry{{text: "  " + cells[0].Row() + cells[0].mark(g)}}
+			row := []entry{{text: "  " + cells[0].Row()}}
+			if cells[0].Property(g) != g.Property {
+				row[0].text += " *"
+			}
 			for _, c := range cells {
-				row = append(row, c.entry(g))
+				row = append(row, p.cell(c, g, largest))
 			}
 			rows = append(rows, row)
 		}
+		if slices.ContainsFunc(t.Cells(), func(c *Cell) bool { return c.Property(g) != g.Property }) {
+			weakened = append(weakened, g)
+		}
 	}
 	p.grid(rows)
-	p.footnotes(t.Cells()...)
+	p.footnotes(weakened...)
+	for _, note := range largest.Notes() {
+		p.wrap(note)
+	}
 	rows = [][]entry{{{}}}
 	for _, c := range t[0] {
 		if c.Mode != nil {
@@ -163,57 +168,14 @@ func (t Table) Text(style report.Style) string {
 	return p.String()
 }
 
-// Text returns the verdicts of a cell that has run, and its first counterexample.
-func (c *Cell) Text(style report.Style) (string, error) {
-	p, r := &page{style: style}, c.Report
-	fmt.Fprintln(p, c.headline())
-	if c.Mode != nil {
-		p.wrap("Mode: " + c.Mode.Summary)
-	} else {
-		p.wrap("Release: " + r.Subject.Setup)
+// cell returns the entry for a guarantee. It marks a cell that is smaller than the table's bounds.
+func (p *page) cell(c *Cell, g modes.Guarantee, largest *Cell) entry {
+	e := entry{"not checked", model.Inconclusive}
+	if g.If.Hold(c.Values) {
+		e = p.result(c, c.Result(g))
 	}
-	p.wrap("Bounds: " + strings.Join(append(c.Sizes(), c.Faults()...), ", "))
-	p.wrap("mc also allows: " + c.chosenBounds())
-	rows := [][]entry{{{}}}
-	for _, g := range c.Catalog.Guarantees {
-		rows = append(rows, []entry{{}, c.entry(g), {text: g.Text + c.mark(g)}})
+	if c.FellBack && !largest.FellBack && e.verdict != model.Violated {
+		e.text += p.note(strings.Join(c.Notes(), " "))
 	}
-	p.grid(rows)
-	p.footnotes(c)
-	p.WriteByte('\n')
-	if f := r.Trace(); f != nil {
-		o := tell.Options{Color: style.Color, Width: style.Width, Unicode: true, Unfolded: true, Whole: r.Advice.Whole(r, f)}
-		if f.Closed != nil {
-			o.Compare = r.Advice.Compare(r, f)
-		}
-		if err := tell.Brief(p, f, o); err != nil {
-			return "", err
-		}
-		p.WriteByte('\n')
-	}
-	if r.Outcome.Exhaustive {
-		p.wrap(fmt.Sprintf("mc searched all %d states within these bounds. It did not try other faults.", r.Outcome.States.Distinct))
-	}
-	// The bounds disable some actions on purpose, so those need no warning.
-	outcome, quiet := *r.Outcome, *r
-	outcome.Actions, quiet.Outcome = nil, &outcome
-	for _, warning := range quiet.Warnings() {
-		fmt.Fprintln(p, "warning:", warning)
-	}
-	return p.String(), nil
-}
-
-func (c *Cell) headline() string {
-	total := wording.Count(len(c.Catalog.Guarantees), "guarantee")
-	text := fmt.Sprintf("%d of %s hold", c.count(model.Holds), total)
-	if n := c.count(model.Violated); n > 0 {
-		text = fmt.Sprintf("%d of %s violated", n, total)
-	} else if c.count(model.Inconclusive) > 0 {
-		text = "incomplete, no verdict"
-	}
-	text = c.Subject() + ": " + text + c.Report.Outcome.Omissions().Suffix()
-	if code := c.Report.Exit; code != nil {
-		text += fmt.Sprintf(" (exit %d)", *code)
-	}
-	return text
+	return e
 }

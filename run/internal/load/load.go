@@ -51,9 +51,10 @@ func (l *Loader) Specs(ctx context.Context) (*Selection, error) {
 	if selection == nil {
 		return nil, err
 	}
+	catalog, entry, _ := l.Modes() // Most programs have none.
 	for i := range selection.Targets {
 		t := &selection.Targets[i]
-		err := l.resolve(ctx, t)
+		err := l.resolveWithModes(ctx, t, catalog, entry)
 		switch {
 		case errors.Is(err, context.Canceled), errors.As(err, new(*requestError)):
 			return nil, err
@@ -160,7 +161,7 @@ func (l *Loader) job(t *Target) registry.Job {
 	o.MaxDepth, o.MaxStates = cmp.Or(o.MaxDepth, own.MaxDepth), cmp.Or(o.MaxStates, own.MaxStates)
 	o.Timeout, o.Memory = cmp.Or(o.Timeout, own.Timeout), cmp.Or(o.Memory, own.Memory)
 	if o.Dir != "" {
-		o.Note, o.Warn = l.newSavedRun(t.Spec).encode(), l.warn
+		o.Note, o.Warn = l.newSavedRun(t).encode(), l.warn
 	}
 	job := suite.Job(t.Spec, o, l.Version)
 	job.Minimize = l.Minimize

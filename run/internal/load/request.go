@@ -77,7 +77,10 @@ type Target struct {
 	Entry registry.Entry // the model
 	Job   registry.Job   // the constants and the options of the search
 
-	Scenario *modes.Scenario // set if Spec was built from a question
+	// Scenario is set if Spec was built from a question, or if it is the spec that mc init writes.
+	Scenario *modes.Scenario
+	// Fallback is set if a default of the question may make the search too large.
+	Fallback *Target
 
 	Origin    Origin
 	Overrides Overrides // as applied to Spec
@@ -87,6 +90,9 @@ type Target struct {
 
 	written *specfile.Spec // Spec before the overrides, with its settings not yet converted to constants
 }
+
+// IsQuestion reports whether the spec was built from a question.
+func (t *Target) IsQuestion() bool { return t.Scenario != nil && t.Origin == FromModel }
 
 // Selection is the result of a request.
 type Selection struct {

@@ -29,6 +29,9 @@ type SavedRun struct {
 	// Corrected is false if the run began with the release presets of f4025b4 or earlier.
 	Corrected bool `json:"corrected,omitempty"`
 
+	// Parameters has the values of the run's scenario. It is nil up to release 8bd68332.
+	Parameters map[string]int `json:"parameters,omitempty"`
+
 	// Module and Config name the copies of the TLA+ files in the directory of a distributed run.
 	Module string `json:"module,omitempty"`
 	Config string `json:"config,omitempty"`
@@ -45,8 +48,14 @@ func ParseSavedRun(dir, note string) (*SavedRun, bool) {
 	return run, err == nil && len(run.Args) > 0
 }
 
-func (l *Loader) newSavedRun(spec *specfile.Spec) *SavedRun {
+func (l *Loader) newSavedRun(t *Target) *SavedRun {
+	spec := t.Spec
 	run := &SavedRun{Args: l.Args, Text: spec.Text, Corrected: !spec.Uncorrected}
+	if continued := l.continuedRun(); continued != nil {
+		run.Parameters = continued.Parameters
+	} else if t.IsQuestion() {
+		run.Parameters = t.Scenario.Values
+	}
 	if spec.Text != "" {
 		run.File = strings.Join(l.Names, " ") // A run has one spec.
 	}
@@ -136,7 +145,7 @@ func (l *Loader) Shards(t Target, dir string) (explorer.Shards, error) {
 	job := suite.Job(t.Spec, o, l.Version)
 	job.Options.Dir = ""
 	if l.Saved == nil {
-		run := l.newSavedRun(t.Spec)
+		run := l.newSavedRun(&t)
 		if module := registry.Module(t.Entry); module != nil {
 			run.Module, run.Config = sourcefs.Base(module.Files()[0]), sourcefs.Base(module.Config())
 		}

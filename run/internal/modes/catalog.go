@@ -28,6 +28,11 @@ type Catalog struct {
 	SpecName       string `yaml:"spec_name"`  // of a starter spec
 	MaxStates      uint64 `yaml:"max_states"` // the default limit of one search
 
+	// A default that has a fallback applies if its search needs at most AffordableStates.
+	// Under the conditions Affordable, the search of a mode is known to be small enough.
+	AffordableStates uint64 `yaml:"affordable_states"`
+	Affordable       Conditions
+
 	Modes   []Mode    // oldest first; the last one is the default
 	Version string    // the protocol version on which the modes are based
 	Design  []Setting // changes to that version, which do not apply to a release
@@ -41,16 +46,23 @@ type Catalog struct {
 
 	Guarantees []Guarantee      // the main one comes first
 	Rows       []map[string]int // the faults of each row of a comparison
-	Controls   []Control        // a starter spec gets the first one that applies
+	Proofs     []Proof          // a scenario cites the first one that applies
+	Controls   []Control        // a starter spec gets those that apply, up to the first without Also
 }
 
 // Mode is one design of the protocol. All modes set the same constants.
 type Mode struct {
 	Name, Summary string
-	Ref           string // the proposal that the mode adds to the previous one
-	Version       string // what the protocol version of the same name models, if there is one
-	Warning       string // follows a result in which the mode passes
+	Ref           string   // the proposal that the mode adds to the previous one
+	Version       string   // what the protocol version of the same name models, if there is one
+	Warning       *Warning // qualifies a result in which the mode passes
 	Set           []Setting
+}
+
+// Warning is an omission of a passing result; see judge.Omission.
+type Warning struct {
+	Text, Detail string
+	Command      string // if set, the arguments of a command that follows Detail
 }
 
 // Setting is a constant with its value and an optional comment.
@@ -62,6 +74,7 @@ type Parameter struct {
 	Aliases           []string
 	Constant          string
 	Default, Min, Max int
+	Fallback          int    // if not 0, replaces a default whose search is too large
 	AtMost            string `yaml:"at_most"` // an earlier parameter that limits this one
 	Fault             bool   // choosing any fault sets the defaults of all faults to 0
 	One, Many         string // the text for the value 1, and the format for other values
@@ -71,13 +84,25 @@ type Parameter struct {
 type Bound struct {
 	Name, Doc string
 	Largest   []string // sums such as "a + b - 1"; the value is the largest of them
-	Warning   string   // follows a passing result in which the bound prevented a step
+	Warning   *Warning // qualifies a passing result in which the bound prevented a step
 }
 
 // Guarantee is an invariant with its English name.
 type Guarantee struct {
 	Property, Text string
+	Related        []string // other properties whose known violations concern the guarantee
 	Weaker         Weakening
+
+	If        Conditions // the guarantee can fail only under these conditions, and is checked only then
+	Otherwise string     // a sentence that says so
+}
+
+// Proof is a theorem that covers every guarantee of some scenarios, for any number of records.
+type Proof struct {
+	Mode    string
+	If      Conditions
+	Text    string // names the scenarios
+	Command string // the arguments that check the proof
 }
 
 // Weakening replaces an invariant that no mode can keep under some fault.
@@ -87,12 +112,17 @@ type Weakening struct {
 	Note     string // states the difference
 }
 
-// Control is a change of constants that violates the main guarantee.
+// Fault names the fault in a sentence.
+func (w Weakening) Fault() string { return strings.ReplaceAll(w.With, "-", " ") }
+
+// Control is a change of constants that violates a guarantee.
 type Control struct {
-	Name  string
-	Modes []string       // the modes to which it applies; nil means all modes and releases
-	Needs map[string]int // the smallest values of parameters
-	Set   string         // a YAML mapping
+	Name     string
+	Modes    []string // the modes to which it applies; nil means all modes and releases
+	If       Conditions
+	Set      string // a YAML mapping
+	Violates string // an invariant; the default is that of the main guarantee
+	Also     bool   // the spec gets a later control too
 }
 
 // Read returns the catalog of a program, or nil if the program has none.

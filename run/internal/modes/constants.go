@@ -3,8 +3,10 @@ package modes
 // This file recognizes and changes the mode in the constants of a spec or a trace.
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 
 	"mc/internal/wording"
 	"mc/run/registry"
@@ -37,6 +39,25 @@ func (c *Catalog) ModeOf(e registry.Entry, set map[string]string) *Mode {
 		}
 	}
 	return nil
+}
+
+// ScenarioOf returns the scenario whose mode or release and whose parameters some constants
+// have, or nil. release is the name under which the constants select their version.
+func (c *Catalog) ScenarioOf(e registry.Entry, set map[string]string, release string) *Scenario {
+	values, q := Values(e, set), Question{Values: map[string]int{}}
+	differs := func(s Setting) bool { return values[s.Name] != s.Value }
+	if version := values[e.Variants().Key()]; version != c.Version {
+		q.Release = cmp.Or(release, version)
+	} else if i := slices.IndexFunc(c.Modes, func(m Mode) bool { return !slices.ContainsFunc(m.Set, differs) }); i >= 0 {
+		q.Mode = c.Modes[i].Name
+	} else {
+		return nil
+	}
+	for _, p := range c.Parameters {
+		q.Values[p.Name], _ = strconv.Atoi(values[p.Constant]) // Every parameter is a number.
+	}
+	s, _ := c.Scenario(q, "") // Values outside the limits of the parameters have no scenario.
+	return s
 }
 
 // Apply returns a copy of set in mode m. A constant that has its default gets the default of m.

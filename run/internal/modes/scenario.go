@@ -5,6 +5,7 @@ package modes
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,11 +23,17 @@ type Scenario struct {
 	Mode    *Mode // nil for a release
 	Release string
 	Values  map[string]int
+
+	Given    map[string]int // the values that the user chose
+	Changes  []string       // NAME=VALUE for each constant that differs from those of Spec
+	FellBack bool           // a parameter has its fallback, because its default is too large
+
+	prefix string // precedes the name of an option
 }
 
 // Scenario validates and completes a question. In errors, prefix precedes the name of an option.
 func (c *Catalog) Scenario(q Question, prefix string) (*Scenario, error) {
-	s := &Scenario{Catalog: c, Release: q.Release, Values: map[string]int{}}
+	s := &Scenario{Catalog: c, Release: q.Release, Values: map[string]int{}, Given: q.Values, prefix: prefix}
 	if q.Release == "" {
 		if s.Mode = c.Mode(cmp.Or(q.Mode, c.Modes[len(c.Modes)-1].Name)); s.Mode == nil {
 			return nil, fmt.Errorf("%smode %s: there is no such mode; use one of %s, or name a release with %[1]srelease", prefix, q.Mode, strings.Join(c.Names(), ", "))
@@ -59,20 +66,91 @@ func (c *Catalog) NamesFault(q Question) bool {
 	})
 }
 
+// Fallback returns the scenario with a fallback in place of each default that has one.
+// It returns nil if the scenario uses no such default.
+func (s *Scenario) Fallback() *Scenario {
+	smaller := *s
+	smaller.Values, smaller.FellBack = maps.Clone(s.Values), true
+	for _, p := range s.Catalog.Parameters {
+		if _, given := s.Given[p.Name]; !given && p.Fallback > 0 {
+			smaller.Values[p.Name] = p.Fallback
+		}
+	}
+	if maps.Equal(smaller.Values, s.Values) {
+		return nil
+	}
+	return &smaller
+}
+
 // Value evaluates the bound for the given parameters.
 func (b Bound) Value(parameters map[string]int) (largest int) {
 	for _, expression := range b.Largest {
-		sum := 0
-		for term := range strings.SplitSeq(strings.ReplaceAll(expression, " - ", " + -"), " + ") {
-			n, err := strconv.Atoi(term)
-			if err != nil {
-				n = parameters[term]
-			}
-			sum += n
-		}
-		largest = max(largest, sum)
+		largest = max(largest, sum(expression, parameters))
 	}
 	return largest
+}
+
+// Conditions are comparisons of sums, such as "a + 1 <= b".
+type Conditions []string
+
+// Hold reports whether every condition is true for the given parameters.
+func (list Conditions) Hold(parameters map[string]int) bool {
+	return !slices.ContainsFunc(list, func(condition string) bool {
+		left, right, _ := strings.Cut(condition, " <= ")
+		return sum(left, parameters) > sum(right, parameters)
+	})
+}
+
+func sum(expression string, parameters map[string]int) (total int) {
+	for term := range strings.SplitSeq(strings.ReplaceAll(expression, " - ", " + -"), " + ") {
+		n, err := strconv.Atoi(term)
+		if err != nil {
+			n = parameters[term]
+		}
+		total += n
+	}
+	return total
+}
+
+// Guarantees returns the guarantees that can fail in this scenario.
+func (s *Scenario) Guarantees() []Guarantee {
+	return slices.DeleteFunc(slices.Clone(s.Catalog.Guarantees), func(g Guarantee) bool { return !g.If.Hold(s.Values) })
+}
+
+// Notes returns a sentence for each guarantee that cannot fail in this scenario, and for each
+// fallback that it uses.
+func (s *Scenario) Notes() (sentences []string) {
+	for _, g := range s.Catalog.Guarantees {
+		if !g.If.Hold(s.Values) {
+			sentences = append(sentences, g.Otherwise)
+		}
+	}
+	for _, p := range s.Catalog.Parameters {
+		if s.FellBack && p.Fallback > 0 {
+			sentences = append(sentences, fmt.Sprintf("The search with %s is too large for a default. To run it, add %s%s %d.", p.Count(p.Default), s.prefix, p.Name, p.Default))
+		}
+	}
+	return sentences
+}
+
+// GuaranteeOf returns the guarantee that an invariant checks, in its strong or its weaker form.
+func (c *Catalog) GuaranteeOf(property string) (Guarantee, bool) {
+	for _, g := range c.Guarantees {
+		if property == g.Property || property == g.Weaker.Property {
+			return g, true
+		}
+	}
+	return Guarantee{}, false
+}
+
+// Proof returns the theorem that covers the scenario, or nil.
+func (s *Scenario) Proof() *Proof {
+	for i, p := range s.Catalog.Proofs {
+		if s.Mode != nil && s.Mode.Name == p.Mode && len(s.Changes) == 0 && p.If.Hold(s.Values) {
+			return &s.Catalog.Proofs[i]
+		}
+	}
+	return nil
 }
 
 // Property returns the invariant that checks a guarantee in this scenario.
@@ -93,6 +171,9 @@ func (s *Scenario) Args(prefix string) []string {
 		omitted := p.Default
 		if p.Fault && s.Faults() != nil {
 			omitted = 0
+		}
+		if _, given := s.Given[p.Name]; given && p.Fallback > 0 {
+			omitted = -1 // The default could fall back.
 		}
 		if n := s.Values[p.Name]; n != omitted {
 			args = append(args, prefix+p.Name, strconv.Itoa(n))
@@ -117,15 +198,19 @@ func (s *Scenario) Faults() []string { return s.describe(true) }
 
 func (s *Scenario) describe(faults bool) (list []string) {
 	for _, p := range s.Catalog.Parameters {
-		switch n := s.Values[p.Name]; {
-		case p.Fault != faults || n == 0:
-		case n == 1:
-			list = append(list, p.One)
-		default:
-			list = append(list, fmt.Sprintf(p.Many, n))
+		if n := s.Values[p.Name]; p.Fault == faults && n > 0 {
+			list = append(list, p.Count(n))
 		}
 	}
 	return list
+}
+
+// Count describes a value of the parameter.
+func (p Parameter) Count(n int) string {
+	if n == 1 {
+		return p.One
+	}
+	return fmt.Sprintf(p.Many, n)
 }
 
 // Name returns the name of the scenario's spec, such as "legacy-1-crash".

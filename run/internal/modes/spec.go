@@ -3,6 +3,7 @@ package modes
 // This file writes the spec of a scenario.
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -23,7 +24,7 @@ func (s *Scenario) Spec(key string, place specfile.Place) *specfile.Spec {
 	for _, setting := range slices.Concat(s.chosen(), s.derived()) {
 		spec.Set[setting.Name] = setting.Value
 	}
-	for _, g := range c.Guarantees {
+	for _, g := range s.Guarantees() {
 		spec.Check = append(spec.Check, s.Property(g))
 	}
 	if s.Mode == nil { // The diagnosis of a release tries the cited fixes first.
@@ -56,8 +57,8 @@ func (s *Scenario) derived() (list []Setting) {
 	return list
 }
 
-// Starter returns the text of a commented spec with a control, for users to edit.
-// It checks the weaker form of each guarantee, so that users can add any fault.
+// Starter returns the text of a commented spec with controls, for users to edit.
+// It checks what Spec checks.
 func (s *Scenario) Starter(key string) string {
 	c := s.Catalog
 	var text strings.Builder
@@ -79,24 +80,25 @@ func (s *Scenario) Starter(key string) string {
 	settings(s.derived())
 	line("symmetry: on\nlimits: {states: %d}\ncheck:", c.MaxStates)
 	for _, g := range c.Guarantees {
-		if line("  # %s.", g.Text); g.Weaker.Property == "" {
-			line("  - %s", g.Property)
-		} else {
+		switch line("  # %s.", g.Text); {
+		case !g.If.Hold(s.Values):
+			line("  # %s\n  # - %s", g.Otherwise, g.Property)
+		case s.Property(g) != g.Property:
 			line("  # %s\n  - %s", g.Weaker.Note, g.Weaker.Property)
+		case g.Weaker.Property != "":
+			line("  # With %s, check %s instead.\n  - %s", g.Weaker.Fault(), g.Weaker.Property, g.Property)
+		default:
+			line("  - %s", g.Property)
 		}
 	}
-	if i := slices.IndexFunc(c.Controls, s.allows); i >= 0 {
-		line("# A control is a change that must cause a violation. It shows that this check can fail.")
-		line("controls:\n  %s: {set: %s, violates: %s}", c.Controls[i].Name, c.Controls[i].Set, c.Guarantees[0].Property)
+	line("# A control is a change that must cause a violation. It shows that this check can fail.\ncontrols:")
+	for _, control := range c.Controls {
+		if !control.If.Hold(s.Values) || control.Modes != nil && (s.Mode == nil || !slices.Contains(control.Modes, s.Mode.Name)) {
+			continue
+		}
+		if line("  %s: {set: %s, violates: %s}", control.Name, control.Set, cmp.Or(control.Violates, c.Guarantees[0].Property)); !control.Also {
+			break
+		}
 	}
 	return text.String()
-}
-
-func (s *Scenario) allows(c Control) bool {
-	for name, least := range c.Needs {
-		if s.Values[name] < least {
-			return false
-		}
-	}
-	return c.Modes == nil || s.Mode != nil && slices.Contains(c.Modes, s.Mode.Name)
 }

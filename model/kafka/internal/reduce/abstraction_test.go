@@ -77,11 +77,11 @@ func compareVerdicts(t *testing.T, m *model.Model[kafka.State], limit uint64) (d
 	core.SetAbstraction(&plain, nil)
 	want, err := explorer.Check(t.Context(), &plain, options)
 	if err != nil {
-		t.Fatal(err)
+		return "without the abstraction: " + err.Error(), false, false
 	}
 	got, err := explorer.Check(t.Context(), m, options)
 	if err != nil {
-		t.Fatal(err)
+		return err.Error(), false, false
 	}
 	decided = true
 	for i, w := range want.Properties {
@@ -121,7 +121,7 @@ func TestAbstractionKeepsVerdicts(t *testing.T) {
 		set, m := randomReducible(r)
 		difference, complete, repeated := compareVerdicts(t, m, testtier.Pick[uint64](5_000, 300_000))
 		if difference != "" {
-			t.Fatalf("%v: %s", set, difference)
+			t.Errorf("%v: %s", set, difference)
 		}
 		decided += int(protocol.Bit(complete))
 		spurious += int(protocol.Bit(repeated))
@@ -203,7 +203,7 @@ func TestAbstractionReachesEveryObservableState(t *testing.T) {
 	for range testtier.Pick(25, 600) {
 		set, m := randomReducible(r)
 		if problem := unsimulated(t, m, testtier.Pick(5_000, 200_000)); problem != "" {
-			t.Fatalf("%v: %s", set, problem)
+			t.Errorf("%v: %s", set, problem)
 		}
 	}
 }

@@ -128,9 +128,9 @@ func cacheMask(p *protocol.Protocol) (c protocol.EpochCache) {
 	for e := range p.Bounds().MaxLeaderEpoch + 1 {
 		c[e] = ones[protocol.Optional[protocol.Offset]](p.MaxLogLength() + 1)
 	}
-	// After a stale truncation, or one that leaves an empty epoch in the cache, records
-	// of an older epoch can replace a newer entry.
-	stray := !p.DropStaleFetches || p.RemovedPartitionIsCut || !p.CacheTruncOnNoop
+	// After a stale or missing truncation, or one that leaves an empty epoch in the cache,
+	// records of an older epoch can replace a newer entry.
+	stray := !p.DropStaleFetches || p.RemovedPartitionIsCut || !p.CacheTruncOnNoop || p.SkipDivergenceCheck
 	if p.RecoveryKeepsEpochZero && p.CacheRepairedOnLoad && p.SwapKeepsEpoch && !p.CacheWithoutBatchEpochs && !stray && !p.KeepsStarts {
 		c[0] = protocol.Some(protocol.Offset(0)) // Epoch 0 always starts at offset 0.
 	}

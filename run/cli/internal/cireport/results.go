@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"mc/model/tla"
@@ -18,13 +17,13 @@ import (
 
 // Results holds one result for each spec of a command, followed by those of other files.
 type Results struct {
-	specs []*specfile.Spec
+	index map[*specfile.Spec]int // into list
 	list  []pipeline.Result
 }
 
 // NewResults returns the results of targets that have not run. Each is a failure until [Results.Set] replaces it.
 func NewResults(targets []load.Target) *Results {
-	results := new(Results)
+	results := &Results{index: map[*specfile.Spec]int{}}
 	for _, t := range targets {
 		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Failed: "not run: mc exited before it reached this spec"}
 		r.Line = func(property string) int {
@@ -39,7 +38,10 @@ func NewResults(targets []load.Target) *Results {
 				return at.File, at.Line
 			}
 		}
-		results.specs, results.list = append(results.specs, t.Spec), append(results.list, r)
+		if results.index[t.Spec] = len(results.list); t.Fallback != nil {
+			results.index[t.Fallback.Spec] = len(results.list)
+		}
+		results.list = append(results.list, r)
 	}
 	return results
 }
@@ -69,7 +71,7 @@ func OfLoadError(err error) *Results {
 
 // Set records the report and the error of a target's spec. Either may be nil.
 func (rs *Results) Set(spec *specfile.Spec, r *report.Report, err error) *pipeline.Result {
-	result := &rs.list[slices.Index(rs.specs, spec)]
+	result := &rs.list[rs.index[spec]]
 	result.Report, result.Failed = r, ""
 	setError(result, err)
 	return result

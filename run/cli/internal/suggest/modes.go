@@ -38,7 +38,27 @@ func Example(t compare.Table) string {
 	return text
 }
 
-// AfterModes returns the last lines of a result: advice on an incomplete search, and a pointer to releases.
+// Prove returns the command that checks the theorem about a cell, or "".
+func Prove(c *compare.Cell) string {
+	if p := c.Proof(); p != nil {
+		return Command(strings.Fields(p.Command)...)
+	}
+	return ""
+}
+
+// proofs returns a line for each theorem that covers a cell of the table.
+func proofs(t compare.Table) (text string) {
+	var cited []string
+	for _, c := range t.Cells() {
+		if p := c.Proof(); p != nil && !slices.Contains(cited, p.Command) {
+			cited = append(cited, p.Command)
+			text += fmt.Sprintf("Proved in TLA+ for any number of records, in %s:\n  %s\n", p.Text, Prove(c))
+		}
+	}
+	return text
+}
+
+// AfterModes returns the last lines of a result: advice on an incomplete search, the proofs, and a pointer to releases.
 func AfterModes(t compare.Table) (text string) {
 	first := t[0][0]
 	if !t.Complete() {
@@ -48,7 +68,7 @@ func AfterModes(t compare.Table) (text string) {
 				flags = append(flags, "--"+p.Name)
 			}
 		}
-		text = fmt.Sprintf("A search stopped early. Raise its limit: --max-states (default %d), --memory or --timeout.\n", first.Catalog.MaxStates)
+		text = "A search stopped early. Raise its limit: --max-states, --memory or --timeout.\n"
 		atDepth := func(r explorer.Reason) bool { return r.Kind == explorer.MaxDepth }
 		if first.Report != nil && slices.ContainsFunc(first.Report.Outcome.Cut.Reasons, atDepth) {
 			text = "A search stopped early. Raise or remove --max-depth.\n"
@@ -57,9 +77,9 @@ func AfterModes(t compare.Table) (text string) {
 		}
 	}
 	if first.Mode != nil {
-		return text + first.Catalog.Caveat + ": try --release " + first.Catalog.ExampleRelease + ".\n"
+		return text + proofs(t) + first.Catalog.Caveat + ": try --release " + first.Catalog.ExampleRelease + ".\n"
 	}
-	return text + "For this release's bugs under other faults, run " + Command("check", "--release", first.Release) + "\n"
+	return text + proofs(t) + "For this release's bugs under other faults, run " + Command("check", "--release", first.Release) + "\n"
 }
 
 // Start lists the commands with which a new user can begin, one on each line.

@@ -1,0 +1,110 @@
+package check
+
+// This file says what the pass of a mode or a release leaves out.
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/explorer"
+	"mc/internal/judge"
+	"mc/internal/program"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/modes"
+	"mc/run/matrix"
+)
+
+// qualifyScenario adds an omission to each property that holds only because of a choice that mc made.
+func (c *Checker) qualifyScenario(ctx context.Context, q Request, r *report.Report) (err error) {
+	s, out := q.Scenario, r.Outcome
+	if s == nil {
+		return nil
+	}
+	r.Notes = append(r.Notes, s.Notes()...)
+	var known *modes.Warning // of the mode or the release
+	for _, p := range out.Properties {
+		if p.Verdict != model.Holds && p.Verdict != model.Unreachable {
+			continue
+		}
+		warnings := reachedBounds(s.Catalog, out.Budgets)
+		if _, isGuarantee := s.Catalog.GuaranteeOf(p.Name); isGuarantee {
+			if known == nil {
+				if known, err = c.knownLosses(ctx, q, out); err != nil {
+					return err
+				}
+			}
+			warnings = append(warnings, known)
+		}
+		for _, w := range slices.DeleteFunc(warnings, func(w *modes.Warning) bool { return w == nil }) {
+			m := judge.Omission{Kind: judge.SmallBounds, Property: p.Name, Text: w.Text, Detail: w.Detail}
+			if w.Command != "" {
+				m.Detail += "\n  " + program.Name() + " " + w.Command
+			}
+			out.Omitted = append(out.Omitted, m)
+		}
+	}
+	return nil
+}
+
+// knownLosses returns the warning of a mode whose search found no loss, or one that names
+// the recorded violations of a release. It returns nil if there is nothing to warn of.
+func (c *Checker) knownLosses(ctx context.Context, q Request, out *report.Outcome) (*modes.Warning, error) {
+	s := q.Scenario
+	if s.Mode != nil {
+		lost := slices.ContainsFunc(out.Properties, func(p report.Property) bool {
+			return p.Name == s.Catalog.Guarantees[0].Property && p.Verdict == model.Violated
+		})
+		if lost || changesMode(s) {
+			return nil, nil
+		}
+		return s.Mode.Warning, nil
+	}
+	record, err := c.record()
+	if err != nil {
+		return nil, err
+	}
+	var properties, specs []string
+	for _, g := range s.Catalog.Guarantees {
+		properties = slices.Concat(properties, []string{g.Property}, g.Related)
+	}
+	constants, err := q.Entry.Constants(q.Job.Set)
+	if err != nil {
+		return nil, err
+	}
+	// A violation that only a setting removes, such as unclean leader election, is not a bug of the release.
+	changesProtocol := func(k matrix.Turned) bool {
+		return slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == k.Key && c.Role == model.OfVariant })
+	}
+	for _, v := range record.Violations(ctx, q.Entry, q.Job.Set, properties, 0) {
+		if v.Cell.Closed == nil || slices.ContainsFunc(v.Cell.Closed.Keys, changesProtocol) {
+			specs = append(specs, v.Name)
+		}
+	}
+	if slices.Sort(specs); specs == nil {
+		return nil, nil
+	}
+	return &modes.Warning{Text: "other bounds have known violations", Command: "check --release " + s.Release,
+		Detail: fmt.Sprintf("With other bounds, %s has known violations (%s). To search for them, run:", s.Subject(), strings.Join(slices.Compact(specs), ", "))}, nil
+}
+
+// changesMode reports whether an override replaces the first constant that selects the scenario's mode.
+func changesMode(s *modes.Scenario) bool {
+	return slices.ContainsFunc(s.Changes, func(change string) bool { return strings.HasPrefix(change, s.Mode.Set[0].Name+"=") })
+}
+
+// reachedBounds returns the warnings of the bounds that alone prevented a step.
+func reachedBounds(c *modes.Catalog, uses []explorer.BudgetUse) (warnings []*modes.Warning) {
+	for _, b := range c.Bounds {
+		if slices.ContainsFunc(uses, func(u explorer.BudgetUse) bool {
+			return u.Stopped > 0 && wording.Constant(c.Model, u.Constant) == b.Name
+		}) {
+			warnings = append(warnings, b.Warning)
+		}
+	}
+	return warnings
+}
+

@@ -1,0 +1,126 @@
+package compare
+
+// This file prints one cell as the result of mc check.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/modes"
+	"mc/term"
+	"mc/traces/tell"
+)
+
+// Text returns the verdicts of a cell that has run, its controls, and its first counterexample.
+func (c *Cell) Text(style report.Style) (string, error) {
+	p, r := &page{style: style}, c.Report
+	fmt.Fprintln(p, c.headline())
+	if c.Mode != nil {
+		p.wrap("Mode: " + c.Mode.Summary)
+	} else {
+		p.wrap("Release: " + r.Subject.Setup)
+	}
+	if c.Changes != nil {
+		p.wrap("Changed: " + term.Visible(strings.Join(c.Changes, ", ")))
+	}
+	p.wrap("Bounds: " + strings.Join(append(c.Sizes(), c.Faults()...), ", "))
+	p.wrap("Also allowed: " + c.chosenBounds())
+	p.properties(c)
+	for _, note := range c.Notes() {
+		p.wrap(note)
+	}
+	p.WriteByte('\n')
+	if f := r.Trace(); f != nil {
+		o := tell.Options{Color: style.Color, Width: style.Width, Unicode: true, Unfolded: true, Whole: r.Advice.Whole(r, f)}
+		if f.Closed != nil {
+			o.Compare = r.Advice.Compare(r, f)
+		}
+		if err := tell.Brief(p, f, o); err != nil {
+			return "", err
+		}
+		p.WriteByte('\n')
+	}
+	for _, control := range r.Controls {
+		if r.Met || control.Result != report.ControlSkipped {
+			p.wrap(term.Visible("control " + control.Name + ": " + control.String()))
+		}
+	}
+	if r.Outcome.Exhaustive {
+		p.wrap(fmt.Sprintf("mc searched all %d states within these bounds. It did not try other faults.", r.Outcome.States.Distinct))
+	}
+	// The bounds disable some actions on purpose, so those need no warning.
+	outcome, quiet := *r.Outcome, *r
+	outcome.Actions, quiet.Outcome = nil, &outcome
+	for _, warning := range quiet.Warnings() {
+		if !slices.Contains(c.Notes(), warning) {
+			fmt.Fprintln(p, "warning:", warning)
+		}
+	}
+	return p.String(), nil
+}
+
+// properties prints a row for each property, and the footnotes.
+func (p *page) properties(c *Cell) {
+	rows := [][]entry{{{}}}
+	var weakened []modes.Guarantee
+	for _, r := range c.Report.Outcome.Properties {
+		text := r.Name
+		switch g, ok := c.Catalog.GuaranteeOf(r.Name); {
+		case r.Asked != "":
+			text = term.Visible(r.Name + ": " + r.Asked)
+		case !ok:
+		case r.Name != g.Property:
+			text, weakened = g.Text+" *", append(weakened, g)
+		case c.Property(g) != g.Property:
+			text = g.Text + p.note("No mode keeps this form under "+g.Weaker.Fault()+". Check "+g.Weaker.Property+" instead.")
+		default:
+			text = g.Text
+		}
+		rows = append(rows, []entry{{}, p.result(c, r), {text: text}})
+	}
+	p.grid(rows)
+	p.footnotes(weakened...)
+}
+
+func (c *Cell) headline() string {
+	r := c.Report
+	failed, passed := 0, 0
+	for _, p := range r.Outcome.Properties {
+		switch {
+		case c.isOpen(p):
+		case p.Verdict == model.Violated || p.Verdict == model.Unreachable:
+			failed++
+		case p.Verdict == model.Holds || p.Verdict == model.Reached:
+			passed++
+		}
+	}
+	noun, fail, pass := "check", "failed", "passed"
+	if c.checksOnlyGuarantees() {
+		noun, fail, pass = "guarantee", "violated", "hold"
+	}
+	total := wording.Count(len(r.Outcome.Properties), noun)
+	text := fmt.Sprintf("%d of %s %s", passed, total, pass)
+	if failed > 0 {
+		text = fmt.Sprintf("%d of %s %s", failed, total, fail)
+	} else if !(Table{{c}}).Complete() {
+		text = "incomplete, no verdict"
+	}
+	if slices.ContainsFunc(r.Controls, func(k report.Control) bool {
+		return k.Result != report.ControlDetected && k.Result != report.ControlSkipped
+	}) {
+		text += "; a control did not fail as required"
+	}
+	subject := c.Subject()
+	if c.Changes != nil {
+		subject += ", changed"
+	}
+	text = subject + ": " + text + r.Outcome.Omissions().Suffix()
+	if r.Exit != nil {
+		text += fmt.Sprintf(" (exit %d)", *r.Exit)
+	}
+	return text
+}

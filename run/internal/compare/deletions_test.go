@@ -1,0 +1,76 @@
+//go:build matrix
+
+package compare_test
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// deletion is the Go form of an edit in specs/tla/testdata/deletions.json.
+type deletion struct {
+	Rule  string
+	Seen  bool // the edit changes the table
+	Edits []struct{ File, Old, New string }
+}
+
+func check[T any](t *testing.T) func(T, error) T {
+	return func(value T, err error) T {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return value
+	}
+}
+
+// tableWith builds mc with the edits to the protocol, and returns the output of mc compare.
+func tableWith(t *testing.T, d deletion) string {
+	dir, read := t.TempDir(), check[[]byte](t)
+	protocol := check[string](t)(filepath.Abs("../../../model/kafka/internal/protocol"))
+	replace := map[string]string{}
+	for _, e := range d.Edits {
+		original, edited := filepath.Join(protocol, e.File), filepath.Join(dir, e.File)
+		source := original
+		if replace[original] != "" {
+			source = edited
+		}
+		text := string(read(os.ReadFile(source)))
+		if strings.Count(text, e.Old) != 1 {
+			t.Fatalf("%s must have %q exactly once", e.File, e.Old)
+		}
+		read(nil, os.WriteFile(edited, []byte(strings.Replace(text, e.Old, e.New, 1)), 0o666))
+		replace[original] = edited
+	}
+	overlay, binary := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "mc.exe")
+	read(nil, os.WriteFile(overlay, read(json.Marshal(map[string]any{"Replace": replace})), 0o666))
+	if out, err := exec.Command("go", "build", "-overlay", overlay, "-o", binary, "mc/cmd/mc").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	out, err := exec.Command(binary, "compare", "-q").CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return string(out)
+}
+
+// docs/what-a-pass-means.md lists the rules whose deletion leaves the table unchanged.
+func TestTableSeesDeletedRules(t *testing.T) {
+	var deletions []deletion
+	read := check[[]byte](t)
+	read(nil, json.Unmarshal(read(os.ReadFile("testdata/deletions.json")), &deletions))
+	original := tableWith(t, deletion{})
+	for _, d := range deletions {
+		t.Run(d.Rule, func(t *testing.T) {
+			table := tableWith(t, d)
+			if seen := table != original; seen != d.Seen {
+				t.Errorf("the edit changes the table: %t, want %t", seen, d.Seen)
+			}
+			t.Logf("%d cells fail, and %d without the edit", strings.Count(table, "FAILS"), strings.Count(original, "FAILS"))
+		})
+	}
+}

@@ -1,0 +1,94 @@
+package load
+
+// This file resolves the specs of modes: those of questions, and the one that mc init writes.
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"mc/internal/wording"
+	"mc/run/internal/modes"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+// isStarter reports whether a spec is a search with the name and the model that mc init uses.
+func isStarter(c *modes.Catalog, s *specfile.Spec) bool {
+	return s.Name == c.SpecName && s.Model == c.Model && s.Script() == nil && s.Init == nil
+}
+
+// resolveWithModes is resolve. For the spec of a mode, it also sets Scenario and Fallback.
+// The catalog is nil if the program has no modes.
+func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catalog, entry registry.Entry) error {
+	if c == nil || t.Scenario == nil && !isStarter(c, t.Spec) {
+		return l.resolve(ctx, t)
+	}
+	if err := l.resolveScenario(ctx, t, c, entry); err != nil || !t.IsQuestion() {
+		return err
+	}
+	smaller := t.Scenario.Fallback()
+	if smaller == nil || l.continuedRun() != nil || l.isAffordable(t) {
+		return nil
+	}
+	fallback, err := l.newTarget(l.specOf(smaller, entry), t.Overrides)
+	if fallback.Scenario = smaller; err == nil && l.resolveScenario(ctx, &fallback, c, entry) == nil { // An override may need the default.
+		t.Fallback = &fallback
+	}
+	return nil
+}
+
+// isAffordable reports whether the search of a question is known to be small, and has no limit of the user's.
+func (l *Loader) isAffordable(t *Target) bool {
+	o, s := l.Search, t.Scenario
+	limited := o.MaxDepth > 0 || o.MaxStates > 0 || o.Timeout > 0 || o.Memory > 0
+	unreduced := o.Continue || o.Coverage || o.Sums || t.Overrides.ChangesCheck() || t.Overrides.Deadlock || t.Overrides.Symmetry == "off"
+	return s.Mode != nil && s.Catalog.Affordable.Hold(s.Values) && !limited && !unreduced && o.Search == ""
+}
+
+// resolveScenario resolves a spec for which mc chose symmetry reduction. It turns that
+// reduction off if a property or a constant forbids it, unless the user asked for it.
+func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalog, entry registry.Entry) error {
+	plain := *t
+	plain.Spec = t.Spec.Clone()
+	plain.Spec.Symmetry = specfile.Off
+	if err := l.resolve(ctx, t); err != nil {
+		if t.Overrides.Symmetry != "" {
+			return err
+		}
+		if err := l.resolve(ctx, &plain); err != nil {
+			return err
+		}
+		*t = plain
+	}
+	if t.Scenario == nil {
+		if t.Scenario = c.ScenarioOf(entry, t.Job.Set, t.Spec.Asked); t.Scenario == nil {
+			return nil
+		}
+	}
+	standard := l.specOf(t.Scenario, entry)
+	standard.Uncorrected = t.Spec.Uncorrected
+	if _, err := l.Suite.Resolve(standard); err != nil { // The file has another version, which the modes do not support.
+		t.Scenario = nil
+		return nil
+	}
+	t.Scenario.Changes = changes(entry, standard.Constants(), t.Job.Set)
+	for _, action := range t.Job.Without {
+		t.Scenario.Changes = append(t.Scenario.Changes, "no "+action)
+	}
+	return nil
+}
+
+// changes lists the constants that either set names, and whose value in the second one differs.
+func changes(entry registry.Entry, standard, set map[string]string) (list []string) {
+	before, after := modes.Values(entry, standard), modes.Values(entry, set)
+	named := maps.Clone(standard)
+	maps.Copy(named, set)
+	for name := range named {
+		if shown := wording.Constant(entry.Name(), name); before[shown] != after[shown] && !wording.IsTuning(entry.Name(), name) {
+			list = append(list, shown+"="+after[shown])
+		}
+	}
+	slices.Sort(list)
+	return list
+}
