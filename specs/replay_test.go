@@ -93,5 +93,6 @@ check: [committed-on-leader, hw-within-maximal-isr]
 func TestSupersededFixIsReleased(t *testing.T) {
 	t.Chdir(t.TempDir())
 	wantReplay(t, "init --mode legacy", verdict.OK, "")
-	wantReplay(t, "check specs", verdict.Safety, "Bugs that later versions fix: * KIP-101")
+	wantReplay(t, "check specs", verdict.Safety, "Fixed by KIP-101: under epoch mode")
+	wantReplay(t, "check specs --full", verdict.Safety, "Bugs that later versions fix: * KIP-101")
 }

@@ -107,7 +107,7 @@ var layers = [][]string{
 	{"mc/cmd", "mc/brokers"}, // whoever runs something; neither knows the other
 	{"mc/run", "mc/mctest"},  // a command, and go test
 	{"mc/report", "mc/internal/testgen"},
-	{"mc/internal/proofjson"},
+	{"mc/internal/proofjson", "mc/internal/comparejson"},
 	{"mc/internal/judge"},
 	{"mc/traces", "mc/explorer"}, // beside each other: neither knows the other
 	{"mc/term"},

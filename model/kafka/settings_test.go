@@ -47,6 +47,8 @@ func some(c model.Constant) (texts []string) {
 // later are settings that act beyond the first states of a small run, each with
 // what it takes.
 var later = map[string]string{
+	"state_reduction":        "a search, whose results it must not change",
+	"skip_divergence_check":  "two records at one offset",
 	"cache_trunc_on_noop":    "an epoch without records that is deposed",
 	"out_of_range":           "a follower whose log is longer than its leader's",
 	"range_questions":        "a follower whose log is longer than its leader's",

@@ -178,9 +178,16 @@ func (c *Checker) search(ctx context.Context, q Request) (*report.Outcome, error
 // diagnose names the fix of each counterexample. Reading the fixes of the known scenarios
 // takes time, so they are candidates only if the spec does not announce the result.
 func (c *Checker) diagnose(ctx context.Context, q Request, out *report.Outcome, unexpected bool) error {
-	if s := q.Scenario; q.IsQuestion() && s.Mode != nil && len(s.Changes) == 0 {
-		return diagnoseMode(ctx, q, out)
+	isMode := q.Scenario != nil && q.Scenario.Mode != nil && len(q.Scenario.Changes) == 0
+	if !isMode || !q.IsQuestion() {
+		if err := c.diagnoseVersion(ctx, q, out, unexpected); err != nil || !isMode {
+			return err
+		}
 	}
+	return diagnoseMode(ctx, q, out)
+}
+
+func (c *Checker) diagnoseVersion(ctx context.Context, q Request, out *report.Outcome, unexpected bool) error {
 	// Bugs list their specs by current name, and the traces have the name that the user gave.
 	for _, p := range out.Properties {
 		if f := p.Trace; f != nil && slices.Contains(q.Spec.Formerly, f.Spec.Name) {

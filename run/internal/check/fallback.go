@@ -14,20 +14,18 @@ import (
 	"mc/run/internal/modes"
 )
 
-// growth is the least factor by which the defaults multiply the states of a fallback.
-const growth = 5
-
 // RunAffordable is Run. If the target has a fallback, RunAffordable checks that first, and
 // returns the result of the defaults only if they are affordable.
 func (c *Checker) RunAffordable(ctx context.Context, q Request) Result {
 	return c.RunDefaults(ctx, q, c.RunFallback(ctx, q))
 }
 
-// Affordable returns the scenario that RunAffordable would report. It searches no more than it must.
+// Affordable returns the scenario that RunAffordable would report. It gives up early if the fallback is large.
 func (c *Checker) Affordable(ctx context.Context, t load.Target) (*modes.Scenario, error) {
 	if t.Fallback == nil {
 		return t.Scenario, nil
 	}
+	const growth = 5 // the least factor by which the defaults multiply the states of a fallback
 	fallback := *t.Fallback
 	fallback.Job.Options.MaxStates, t.Fallback = t.Scenario.Catalog.AffordableStates/growth, &fallback
 	result := c.RunAffordable(ctx, Request{Target: t}.Undiagnosed())
@@ -55,10 +53,10 @@ func (c *Checker) RunDefaults(ctx context.Context, q Request, fallback Result) R
 	if o.Timeout > 0 {
 		o.Timeout = (o.Timeout - elapsed(first)).Truncate(time.Millisecond)
 	}
-	if len(first.Cut.Reasons) > 0 || growth*first.States.Distinct > o.MaxStates || q.Timeout > 0 && o.Timeout <= 0 {
+	if len(first.Cut.Reasons) > 0 || q.Timeout > 0 && o.Timeout <= 0 {
 		return fallback
 	}
-	o.Dir, o.Checkpoint, o.Note = "", 0, ""
+	o.Dir, o.Resume, o.Checkpoint, o.Note = "", false, 0, ""
 	result := c.result(ctx, q)
 	if result.Err != nil {
 		return result
@@ -67,7 +65,8 @@ func (c *Checker) RunDefaults(ctx context.Context, q Request, fallback Result) R
 	isNew := func(p report.Property) bool {
 		return p.Trace != nil && !slices.ContainsFunc(first.Properties, func(old report.Property) bool { return old.Name == p.Name && old.Trace != nil })
 	}
-	if len(out.Cut.Reasons) > 0 && !out.Cut.By(explorer.Interrupted) && !slices.ContainsFunc(out.Properties, isNew) {
+	cancelsPass := out.Cut.By(explorer.Interrupted) && fallback.Report.Trace() == nil
+	if len(out.Cut.Reasons) > 0 && !cancelsPass && !slices.ContainsFunc(out.Properties, isNew) {
 		return fallback
 	}
 	out.Run.Kept = first.Run.Kept // The caller releases the run directory.

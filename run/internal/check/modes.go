@@ -3,6 +3,7 @@ package check
 // This file has the steps of a check that use the program's modes.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -40,12 +41,14 @@ func reorderTraces(ctx context.Context, q Request, out *report.Outcome) {
 }
 
 // diagnoseMode names the later mode that removes the first counterexample.
-func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) (err error) {
+func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) error {
 	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }); i >= 0 {
 		f := out.Properties[i].Trace
-		f.Closed, err = diagnose.FindMode(ctx, q.Entry, f, q.Scenario.Catalog.After(q.Scenario.Mode.Name))
+		cure, err := diagnose.FindMode(ctx, q.Entry, f, q.Scenario.Catalog.After(q.Scenario.Mode.Name))
+		f.Closed = cmp.Or(cure, f.Closed)
+		return err
 	}
-	return err
+	return nil
 }
 
 // noteSmallBounds adds an omission if the spec's own faults lose data once they have the

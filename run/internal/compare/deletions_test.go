@@ -14,7 +14,7 @@ import (
 // deletion is the Go form of an edit in specs/tla/testdata/deletions.json.
 type deletion struct {
 	Rule  string
-	Seen  bool // the edit changes the table
+	Seen  bool // the edit makes more cells fail
 	Edits []struct{ File, Old, New string }
 }
 
@@ -58,19 +58,17 @@ func tableWith(t *testing.T, d deletion) string {
 	return string(out)
 }
 
-// docs/what-a-pass-means.md lists the rules whose deletion leaves the table unchanged.
+// docs/what-a-pass-means.md lists the rules whose deletion makes no cell fail.
 func TestTableSeesDeletedRules(t *testing.T) {
 	var deletions []deletion
 	read := check[[]byte](t)
 	read(nil, json.Unmarshal(read(os.ReadFile("testdata/deletions.json")), &deletions))
-	original := tableWith(t, deletion{})
+	original := strings.Count(tableWith(t, deletion{}), "FAILS")
 	for _, d := range deletions {
 		t.Run(d.Rule, func(t *testing.T) {
-			table := tableWith(t, d)
-			if seen := table != original; seen != d.Seen {
-				t.Errorf("the edit changes the table: %t, want %t", seen, d.Seen)
+			if failing := strings.Count(tableWith(t, d), "FAILS"); failing > original != d.Seen {
+				t.Errorf("%d cells fail, and %d without the edit; update the entry and the manual", failing, original)
 			}
-			t.Logf("%d cells fail, and %d without the edit", strings.Count(table, "FAILS"), strings.Count(original, "FAILS"))
 		})
 	}
 }

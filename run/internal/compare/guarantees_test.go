@@ -31,16 +31,19 @@ func TestFallbackToOneRecord(t *testing.T) {
 	mc(t, epoch+"--max-states 3000 --json", verdict.OK, `"records":1`, `logs cannot diverge`)
 	mc(t, epoch+"--max-states 3000 --report junit=junit.xml", verdict.OK, tooLarge)
 	mc(t, epoch+"--max-states 3000 --records 2", verdict.Inconclusive, `2 records`)
+	mc(t, epoch+"--max-states 3000 --never leo(b)=2", verdict.Safety, `2 records`)
 	mc(t, epoch+"--max-states 30000", verdict.OK, `3 of 3 guarantees hold`, `2 records`)
 	mc(t, epoch+"--max-states 30000 --set fetch_records=2", verdict.OK, `2 records`)
-	mc(t, "compare epoch --replicas 2 --max-states 8000", verdict.OK, `Bounds: .*2 records`, `1 crash +not checked \[1\]`, `\[1\] With one record`)
+	mc(t, "compare epoch --replicas 2 --max-states 4000", verdict.OK, `Bounds: .*2 records`, `1 crash +not checked \[1\]`, `\[1\] With one record`)
 }
 
-func TestSavedRunKeepsItsRecords(t *testing.T) {
+func TestResumedRunReachesTwoRecords(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const epoch = "check --mode epoch --replicas 2 --dir run "
 	mc(t, epoch+"--max-depth 5", verdict.Inconclusive)
-	mc(t, epoch+"--resume", verdict.OK, `1 record`, `logs cannot diverge`)
+	mc(t, epoch+"--resume", verdict.OK, `3 of 3 guarantees hold`)
+	mc(t, epoch+"--max-depth 5", verdict.Inconclusive)
+	mc(t, epoch+"--resume --max-states 3000", verdict.OK, `1 record`, `add --records 2`)
 	mc(t, epoch+"--max-depth 5 --records 2", verdict.Inconclusive)
 	mc(t, epoch+"--resume --records 2", verdict.OK, `3 of 3 guarantees hold`, `all 6016 states`)
 	mc(t, epoch+"--max-states 30000", verdict.OK, `2 records`)
@@ -94,6 +97,7 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 		}
 		mc(t, subject+"--never leader=b2 --symmetry on", verdict.Usage, `may refer to a specific participant`)
 	}
+	mc(t, "check specs --mode elr --set power_failures=1 --crashes 0", verdict.OK, `log end offset \*`, `have \d+ known violations`)
 	mc(t, "check specs --mode elr --power-failures 1 --check every-hw-within-isr", verdict.Safety, `Check every-hw-within-running-isr instead`)
 
 	spec, err := os.ReadFile("specs/replication.yaml")

@@ -45,11 +45,8 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 				found.overrides.Set = append(slices.Clip(found.overrides.Set), p.Constant+"="+strconv.Itoa(n))
 			}
 		}
-		if err := l.read(found); err != nil {
+		if err := l.read(found); err != nil || q.Mode == "" {
 			return err
-		}
-		if weakenStarters(found.specs, c, q); q.Mode == "" {
-			return nil
 		}
 		return l.changeMode(found, c, entry, q)
 	}
@@ -59,12 +56,14 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 	if found.scenario, err = c.Scenario(q, l.OptionPrefix); err != nil {
 		return err
 	}
+	// Up to release 8bd68332, the fallbacks were the defaults, and no guarantee had a condition.
 	run := l.continuedRun()
-	if smaller := found.scenario.Fallback(); run != nil && smaller != nil && !maps.Equal(run.Parameters, found.scenario.Values) {
+	isOld := run != nil && run.Parameters == nil
+	if smaller := found.scenario.Fallback(); isOld && smaller != nil {
 		found.scenario, smaller.FellBack = smaller, false
 	}
 	spec := l.specOf(found.scenario, entry)
-	if run != nil && run.Parameters == nil { // The releases that saved such runs had no guarantee with a condition.
+	if isOld {
 		spec.Check = slices.DeleteFunc(spec.Check, func(property string) bool { g, _ := c.GuaranteeOf(property); return g.If != nil })
 	}
 	found.specs = []*specfile.Spec{spec}
@@ -72,18 +71,7 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 }
 
 func (l *Loader) specOf(s *modes.Scenario, entry registry.Entry) *specfile.Spec {
-	return s.Spec(entry.Variants().Key(), specfile.Place{Flag: strings.Join(s.Args(l.OptionPrefix)[:2], " ")})
-}
-
-// weakenStarters gives each starter spec the form of the guarantees that the question's faults allow.
-func weakenStarters(specs []*specfile.Spec, c *modes.Catalog, q modes.Question) {
-	for _, spec := range specs {
-		for i, property := range spec.Check {
-			if g, _ := c.GuaranteeOf(property); isStarter(c, spec) && q.Values[g.Weaker.With] > 0 {
-				spec.Check[i] = g.Weaker.Property
-			}
-		}
-	}
+	return s.Spec(entry.Variants().Key(), specfile.Place{Flag: strings.Join(s.Selector(), " ")})
 }
 
 // changeMode overrides the mode of specs that have one, such as a starter spec.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"mc/internal/wording"
 	"mc/run/internal/modes"
@@ -27,8 +28,8 @@ func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catal
 	if err := l.resolveScenario(ctx, t, c, entry); err != nil || !t.IsQuestion() {
 		return err
 	}
-	smaller := t.Scenario.Fallback()
-	if smaller == nil || l.continuedRun() != nil || l.isAffordable(t) {
+	smaller, run := t.Scenario.Fallback(), l.continuedRun()
+	if smaller == nil || run == nil && l.isAffordable(t) || run != nil && !maps.Equal(run.Parameters, smaller.Values) {
 		return nil
 	}
 	fallback, err := l.newTarget(l.specOf(smaller, entry), t.Overrides)
@@ -52,6 +53,7 @@ func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalo
 	plain := *t
 	plain.Spec = t.Spec.Clone()
 	plain.Spec.Symmetry = specfile.Off
+	asked := slices.Clone(t.Spec.Check)
 	if err := l.resolve(ctx, t); err != nil {
 		if t.Overrides.Symmetry != "" {
 			return err
@@ -62,8 +64,15 @@ func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalo
 		*t = plain
 	}
 	if t.Scenario == nil {
-		if t.Scenario = c.ScenarioOf(entry, t.Job.Set, t.Spec.Asked); t.Scenario == nil {
+		if t.Scenario = c.ScenarioOf(entry, t.Job.Set, t.Spec.Asked, l.OptionPrefix); t.Scenario == nil {
 			return nil
+		}
+	}
+	for _, g := range c.Guarantees { // The sentence of a guarantee stands for the form that the faults allow.
+		isSentence := func(name string) bool { return strings.EqualFold(name, g.Text) }
+		if i := slices.Index(t.Spec.Check, g.Property); i >= 0 && slices.ContainsFunc(asked, isSentence) && !slices.Contains(asked, g.Property) {
+			t.Spec.Check[i] = t.Scenario.Property(g)
+			t.Job.Options.Check = t.Spec.Check
 		}
 	}
 	standard := l.specOf(t.Scenario, entry)

@@ -42,8 +42,9 @@ func (c *Catalog) ModeOf(e registry.Entry, set map[string]string) *Mode {
 }
 
 // ScenarioOf returns the scenario whose mode or release and whose parameters some constants
-// have, or nil. release is the name under which the constants select their version.
-func (c *Catalog) ScenarioOf(e registry.Entry, set map[string]string, release string) *Scenario {
+// have, or nil. release is the name under which the constants select their version,
+// and prefix precedes the name of an option.
+func (c *Catalog) ScenarioOf(e registry.Entry, set map[string]string, release, prefix string) *Scenario {
 	values, q := Values(e, set), Question{Values: map[string]int{}}
 	differs := func(s Setting) bool { return values[s.Name] != s.Value }
 	if version := values[e.Variants().Key()]; version != c.Version {
@@ -56,7 +57,7 @@ func (c *Catalog) ScenarioOf(e registry.Entry, set map[string]string, release st
 	for _, p := range c.Parameters {
 		q.Values[p.Name], _ = strconv.Atoi(values[p.Constant]) // Every parameter is a number.
 	}
-	s, _ := c.Scenario(q, "") // Values outside the limits of the parameters have no scenario.
+	s, _ := c.Scenario(q, prefix) // Values outside the limits of the parameters have no scenario.
 	return s
 }
 

@@ -182,6 +182,9 @@ func (s *Scenario) Args(prefix string) []string {
 	return args
 }
 
+// Selector returns the option that selects the mode or the release.
+func (s *Scenario) Selector() []string { return s.Args(s.prefix)[:2] }
+
 // Subject names the mode or the release.
 func (s *Scenario) Subject() string {
 	if s.Mode == nil {

@@ -80,15 +80,13 @@ func (s *Scenario) Starter(key string) string {
 	settings(s.derived())
 	line("symmetry: on\nlimits: {states: %d}\ncheck:", c.MaxStates)
 	for _, g := range c.Guarantees {
-		switch line("  # %s.", g.Text); {
+		switch {
 		case !g.If.Hold(s.Values):
 			line("  # %s\n  # - %s", g.Otherwise, g.Property)
-		case s.Property(g) != g.Property:
-			line("  # %s\n  - %s", g.Weaker.Note, g.Weaker.Property)
 		case g.Weaker.Property != "":
-			line("  # With %s, check %s instead.\n  - %s", g.Weaker.Fault(), g.Weaker.Property, g.Property)
+			line("  # This sentence stands for %s, or with %s for %s.\n  - %s", g.Property, g.Weaker.Fault(), g.Weaker.Property, g.Text)
 		default:
-			line("  - %s", g.Property)
+			line("  # %s.\n  - %s", g.Text, g.Property)
 		}
 	}
 	line("# A control is a change that must cause a violation. It shows that this check can fail.\ncontrols:")

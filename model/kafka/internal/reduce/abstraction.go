@@ -69,7 +69,8 @@ func newAbstractor(p *protocol.Protocol) *abstractor {
 
 	a := &abstractor{Protocol: p, followers: fenced && forgets && private}
 	a.requests = p.IsrUpdate == protocol.ViaAlterPartition && p.SingleController
-	a.refunds = a.requests && !p.HWWaitsForCaughtUp
+	shrinking := &protocol.Broker{Isr: 1, Change: protocol.IsrChange{Kind: protocol.Shrink, Brokers: 1}}
+	a.refunds = a.requests && !p.HWWaitsForCaughtUp && p.MaximalIsr(shrinking) == shrinking.Isr
 	a.offsets = a.followers && a.refunds && p.ReelectionResetsRemotes && p.ReregRemovesIsr && !p.EqualEpochNews && !p.SplitExpand
 	return a
 }

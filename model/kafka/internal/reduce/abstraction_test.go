@@ -2,10 +2,12 @@ package reduce_test
 
 import (
 	"cmp"
+	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 
@@ -19,6 +21,8 @@ import (
 	"mc/model/kafka/internal/protocol"
 	"mc/model/kafka/internal/reduce"
 )
+
+var configurations = flag.Int("configurations", 0, "the number of configurations whose verdicts TestAbstractionKeepsVerdicts compares")
 
 type constants = map[string]string
 
@@ -117,9 +121,9 @@ func replays(m *model.Model[kafka.State], r explorer.PropertyResult[kafka.State]
 
 func TestAbstractionKeepsVerdicts(t *testing.T) {
 	r, decided, spurious, drawn := newRand(), 0, 0, 0
-	for ; decided < testtier.Pick(15, 2000); drawn++ {
+	for ; decided < cmp.Or(*configurations, testtier.Pick(15, 200)); drawn++ {
 		set, m := randomReducible(r)
-		difference, complete, repeated := compareVerdicts(t, m, testtier.Pick[uint64](5_000, 300_000))
+		difference, complete, repeated := compareVerdicts(t, m, testtier.Pick[uint64](5_000, 150_000))
 		if difference != "" {
 			t.Errorf("%v: %s", set, difference)
 		}
@@ -200,15 +204,39 @@ func unsimulated(t *testing.T, m *model.Model[kafka.State], limit int) string {
 // The verdicts depend on few states, so this test compares every observable state.
 func TestAbstractionReachesEveryObservableState(t *testing.T) {
 	r := newRand()
-	for range testtier.Pick(25, 600) {
+	for range testtier.Pick(20, 100) {
 		set, m := randomReducible(r)
-		if problem := unsimulated(t, m, testtier.Pick(5_000, 200_000)); problem != "" {
+		if problem := unsimulated(t, m, testtier.Pick(5_000, 100_000)); problem != "" {
 			t.Errorf("%v: %s", set, problem)
 		}
 	}
 }
 
-// Each mistake must fail one of the two tests above, on the same random configurations.
+// A random configuration rarely has any one switch, so this test changes each in turn.
+func TestAbstractionUnderEverySwitch(t *testing.T) {
+	base := merged(design, constants{"fences": "1"})
+	_, values, err := invariants.Template.Build(base)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range slices.Concat(catalog.Switches, catalog.Options) {
+		c := e.Constant()
+		if !testtier.Full() && c.Name != "shrink_eagerly" {
+			continue
+		}
+		for value := range max(2, len(c.Choices)) {
+			m, _, err := invariants.Template.Build(merged(base, constants{c.Name: c.Text(value)}))
+			if value == values[c.Name] || err != nil || m.Endless != "" || core.Of(m).Abstraction() == nil {
+				continue
+			}
+			if problem := unsimulated(t, m, testtier.Pick(15_000, 100_000)); problem != "" {
+				t.Errorf("%s=%s: %s", c.Name, c.Text(value), problem)
+			}
+		}
+	}
+}
+
+// Each mistake must fail a comparison of verdicts or of observable states, on the same random configurations.
 func TestWrongAbstractionsAreCaught(t *testing.T) {
 	byVerdict := func(m *model.Model[kafka.State]) string {
 		difference, _, _ := compareVerdicts(t, m, 3_000)

@@ -40,7 +40,7 @@ func (a *abstractor) eraseRequest(s *protocol.State, l int) {
 		*r = protocol.AlterPartitionRequest{}
 	case r.Progress == protocol.RequestInFlight && a.IsStaleRequest(&s.Controller, r, l):
 		*r = protocol.AlterPartitionRequest{}
-		if a.refunds && leader.Change.Kind == protocol.Shrink && a.MaximalIsr(leader) == leader.Isr {
+		if a.refunds && leader.Change.Kind == protocol.Shrink {
 			s.Used.LagTimeouts -= min(s.Used.LagTimeouts, uint8(leader.Change.Brokers.Len()))
 			leader.Change = protocol.IsrChange{}
 		}
@@ -84,8 +84,8 @@ func (a *abstractor) eraseOffsets(s *protocol.State, leader *protocol.Broker) {
 // eraseDeposed removes the offsets and the pending expansion of a deposed leader that can
 // never raise its high watermark again. Nothing else reads them.
 //
-// Without a request outstanding, the leader's ISR is final. If one member has left the leader's
-// epoch, that member's offset is final too.
+// Without a request outstanding, the leader's ISR is final, and it waits for every member.
+// If a member has left the leader's epoch, that member's offset is final too.
 func (a *abstractor) eraseDeposed(s *protocol.State, leader *protocol.Broker) {
 	if leader.Epoch == s.Controller.Epoch || leader.Request.Progress != protocol.NoRequest {
 		return
