@@ -34,12 +34,17 @@ func (c *catalogue) hwFamily() {
 	c.always("strong-isr", []string{"K03f"}, "KIP-320",
 		"Every running replica in the controller's ISR must have the same records as the leader, up to the leader's high watermark. This property also applies to a replaced leader that still acts as leader.", c.strongIsr)
 	c.promisedIf(c.fenced() && !c.p.LosesStoredRecords() && !c.p.UncleanPossible())
-	c.always("every-hw-within-isr", nil, "KIP-101",
+	// One alias names the stronger of the next two invariants that the faults allow.
+	var strong, weak []string
+	if strong = []string{"hw-within-isr-leo"}; c.p.LossyCrashes() > 0 {
+		strong, weak = nil, strong
+	}
+	c.always("every-hw-within-isr", strong, "KIP-101",
 		"No broker's high watermark may exceed the LEO of any replica in the controller's ISR, running or stopped. "+
 			"A power failure violates this property in every version.",
 		func(s *State) error { return c.everyHWWithinIsr(s, true) })
 	c.promisedIf(false)
-	c.always("every-hw-within-running-isr", nil, "KIP-101, KIP-966",
+	c.always("every-hw-within-running-isr", weak, "KIP-101, KIP-966",
 		"No broker's high watermark may exceed the LEO of any running replica in the controller's ISR. "+
 			"A restarted broker counts as running once it has registered with the controller.",
 		func(s *State) error { return c.everyHWWithinIsr(s, false) })

@@ -84,6 +84,7 @@ guarantees:
     text: Committed offsets are never lost
     related: [acked-all-never-lost, committed-somewhere]
   - property: every-hw-within-isr
+    alias: hw-within-isr-leo
     text: The high watermark never exceeds an ISR member's log end offset
     weaker:
       with: power-failures

@@ -12,6 +12,7 @@ import (
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
+	"mc/run/verdict"
 )
 
 // RunAffordable is Run. If the target has a fallback, RunAffordable checks that first, and
@@ -28,7 +29,11 @@ func (c *Checker) Affordable(ctx context.Context, t load.Target) (*modes.Scenari
 	const growth = 5 // the least factor by which the defaults multiply the states of a fallback
 	fallback := *t.Fallback
 	fallback.Job.Options.MaxStates, t.Fallback = t.Scenario.Catalog.AffordableStates/growth, &fallback
-	result := c.RunAffordable(ctx, Request{Target: t}.Undiagnosed())
+	q := Request{Target: t}.Undiagnosed()
+	result := c.RunFallback(ctx, q)
+	if result.Err == nil && len(result.Report.Outcome.Cut.Reasons) == 0 {
+		result = c.RunDefaults(ctx, q, result)
+	}
 	return result.Request.Scenario, result.Err
 }
 
@@ -53,7 +58,9 @@ func (c *Checker) RunDefaults(ctx context.Context, q Request, fallback Result) R
 	if o.Timeout > 0 {
 		o.Timeout = (o.Timeout - elapsed(first)).Truncate(time.Millisecond)
 	}
-	if len(first.Cut.Reasons) > 0 || q.Timeout > 0 && o.Timeout <= 0 {
+	// A counterexample can need two records, and still lie within a limit on depth or states.
+	spent := func(r explorer.Reason) bool { return r.Kind != explorer.MaxDepth && r.Kind != explorer.MaxStates }
+	if slices.ContainsFunc(first.Cut.Reasons, spent) || q.Timeout > 0 && o.Timeout <= 0 {
 		return fallback
 	}
 	o.Dir, o.Resume, o.Checkpoint, o.Note = "", false, 0, ""
@@ -65,8 +72,11 @@ func (c *Checker) RunDefaults(ctx context.Context, q Request, fallback Result) R
 	isNew := func(p report.Property) bool {
 		return p.Trace != nil && !slices.ContainsFunc(first.Properties, func(old report.Property) bool { return old.Name == p.Name && old.Trace != nil })
 	}
-	cancelsPass := out.Cut.By(explorer.Interrupted) && fallback.Report.Trace() == nil
-	if len(out.Cut.Reasons) > 0 && !cancelsPass && !slices.ContainsFunc(out.Properties, isNew) {
+	switch failed := fallback.Code == verdict.Safety || fallback.Code == verdict.Liveness; {
+	case len(out.Cut.Reasons) == 0:
+	case failed && result.Code != fallback.Code:
+		return fallback
+	case !out.Cut.By(explorer.Interrupted) && !slices.ContainsFunc(out.Properties, isNew):
 		return fallback
 	}
 	out.Run.Kept = first.Run.Kept // The caller releases the run directory.

@@ -125,8 +125,7 @@ func TestStarterControlsFail(t *testing.T) {
 	host := testHost(t)
 	for _, c := range slices.Concat(grid(t), row(t, 3, 2, 0, 0)[1:2]) {
 		spec := must(specfile.Parse("replication.yaml", []byte(c.Starter("generation"))))
-		request := load.Request{Model: "kafka", WithControls: true, Select: func([]*specfile.Spec) ([]*specfile.Spec, error) { return []*specfile.Spec{spec}, nil }}
-		target := must(load.New(host, request).One(t.Context(), "check"))
+		target := must(load.New(host, load.Request{WithControls: true}).Spec(t.Context(), spec))
 		if mode := c.Catalog.ModeOf(target.Entry, target.Job.Set); mode != c.Mode {
 			t.Errorf("%v: the starter spec has mode %v", c.Args(""), mode)
 		}

@@ -31,6 +31,7 @@ func TestFallbackToOneRecord(t *testing.T) {
 	mc(t, epoch+"--max-states 3000 --json", verdict.OK, `"records":1`, `logs cannot diverge`)
 	mc(t, epoch+"--max-states 3000 --report junit=junit.xml", verdict.OK, tooLarge)
 	mc(t, epoch+"--max-states 3000 --records 2", verdict.Inconclusive, `2 records`)
+	mc(t, epoch+"--max-depth 4 --never leo(b)=2", verdict.Safety, `2 records`)
 	mc(t, epoch+"--max-states 3000 --never leo(b)=2", verdict.Safety, `2 records`)
 	mc(t, epoch+"--max-states 30000", verdict.OK, `3 of 3 guarantees hold`, `2 records`)
 	mc(t, epoch+"--max-states 30000 --set fetch_records=2", verdict.OK, `2 records`)
@@ -98,6 +99,8 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 		mc(t, subject+"--never leader=b2 --symmetry on", verdict.Usage, `may refer to a specific participant`)
 	}
 	mc(t, "check specs --mode elr --set power_failures=1 --crashes 0", verdict.OK, `log end offset \*`, `have \d+ known violations`)
+	mc(t, "check specs --mode elr --power-failures 1 --crashes 0 --expect every-hw-within-running-isr=holds", verdict.OK)
+	mc(t, "matrix specs/replication.yaml --columns kip-966", verdict.OK)
 	mc(t, "check specs --mode elr --power-failures 1 --check every-hw-within-isr", verdict.Safety, `Check every-hw-within-running-isr instead`)
 
 	spec, err := os.ReadFile("specs/replication.yaml")

@@ -6,7 +6,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"mc/internal/wording"
 	"mc/run/internal/modes"
@@ -53,7 +52,6 @@ func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalo
 	plain := *t
 	plain.Spec = t.Spec.Clone()
 	plain.Spec.Symmetry = specfile.Off
-	asked := slices.Clone(t.Spec.Check)
 	if err := l.resolve(ctx, t); err != nil {
 		if t.Overrides.Symmetry != "" {
 			return err
@@ -66,13 +64,6 @@ func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalo
 	if t.Scenario == nil {
 		if t.Scenario = c.ScenarioOf(entry, t.Job.Set, t.Spec.Asked, l.OptionPrefix); t.Scenario == nil {
 			return nil
-		}
-	}
-	for _, g := range c.Guarantees { // The sentence of a guarantee stands for the form that the faults allow.
-		isSentence := func(name string) bool { return strings.EqualFold(name, g.Text) }
-		if i := slices.Index(t.Spec.Check, g.Property); i >= 0 && slices.ContainsFunc(asked, isSentence) && !slices.Contains(asked, g.Property) {
-			t.Spec.Check[i] = t.Scenario.Property(g)
-			t.Job.Options.Check = t.Spec.Check
 		}
 	}
 	standard := l.specOf(t.Scenario, entry)

@@ -92,6 +92,7 @@ type Guarantee struct {
 	Property, Text string
 	Related        []string // other properties whose known violations concern the guarantee
 	Weaker         Weakening
+	Alias          string // the model's name for whichever form applies
 
 	If        Conditions // the guarantee can fail only under these conditions, and is checked only then
 	Otherwise string     // a sentence that says so

@@ -80,13 +80,13 @@ func (s *Scenario) Starter(key string) string {
 	settings(s.derived())
 	line("symmetry: on\nlimits: {states: %d}\ncheck:", c.MaxStates)
 	for _, g := range c.Guarantees {
-		switch {
+		switch line("  # %s.", g.Text); {
 		case !g.If.Hold(s.Values):
 			line("  # %s\n  # - %s", g.Otherwise, g.Property)
-		case g.Weaker.Property != "":
-			line("  # This sentence stands for %s, or with %s for %s.\n  - %s", g.Property, g.Weaker.Fault(), g.Weaker.Property, g.Text)
+		case g.Alias != "":
+			line("  # This name means %s, or with %s %s.\n  - %s", g.Property, g.Weaker.Fault(), g.Weaker.Property, g.Alias)
 		default:
-			line("  # %s.\n  - %s", g.Text, g.Property)
+			line("  - %s", g.Property)
 		}
 	}
 	line("# A control is a change that must cause a violation. It shows that this check can fail.\ncontrols:")
