@@ -14,6 +14,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"syscall"
 	"time"
@@ -267,11 +268,30 @@ func (d *runDirectory) writeBegun() error {
 	return err
 }
 
-// keep hands the directory and its lock to the caller, who removes the files later.
+// keep leaves the removal of the files to the caller. The directory is unlocked until then,
+// so that any process can resume or discard the run.
 func (d *runDirectory) keep(whole bool) *Kept {
-	k := &Kept{Dir: d.path, Whole: whole, clear: d.clear, unlock: d.unlock}
-	d.unlock = nil
-	return k
+	if d.unlock == nil {
+		return &Kept{Dir: d.path, Whole: whole, clear: d.clear}
+	}
+	read := func() (c checkpoint) {
+		_ = runs.ReadManifest(d.disk, d.manifest(), &c) // A missing manifest differs from any other.
+		return c
+	}
+	kept := read()
+	return &Kept{Dir: d.path, Whole: whole, clear: func() error {
+		unlock, err := lock(d.path, func(string) {})
+		if err == nil {
+			defer unlock()
+		}
+		if now := read(); !reflect.DeepEqual(now, kept) && (now.Run != kept.Run || now.Ended == nil) {
+			return nil // The result is gone, and any files belong to a later run.
+		}
+		if err != nil {
+			return err
+		}
+		return d.clear()
+	}}
 }
 
 // abandon removes the files of a run that has failed before its first checkpoint.

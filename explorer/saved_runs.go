@@ -22,8 +22,7 @@ type Kept struct {
 	// false if it could not be written; what was saved before is there.
 	Whole bool
 
-	clear  func() error
-	unlock func()
+	clear func() error
 }
 
 // Release removes the files of the run: its result is where it is to be. A nil
@@ -32,11 +31,7 @@ func (k *Kept) Release() error {
 	if k == nil {
 		return nil
 	}
-	err := k.clear()
-	if k.unlock != nil {
-		k.unlock()
-	}
-	return err
+	return k.clear()
 }
 
 // SavedRun is what a directory says of the run that it holds.
