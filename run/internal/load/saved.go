@@ -101,6 +101,8 @@ func (l *Loader) continuedTarget(spec *specfile.Spec, o Overrides) (Target, erro
 	t, err := l.newTarget(cmp.Or(saved, spec), o)
 	if saved != nil {
 		spec, t.Origin = saved, FromBuiltin
+	} else if run.Text != "" && run.Text != spec.Text && l.Saved == nil && filepath.Clean(run.File) == filepath.Clean(spec.File()) {
+		l.warn(fmt.Sprintf("%s has changed since this run was saved; the run continues only if its search is the same", run.File))
 	}
 	spec.Uncorrected, spec.BuiltinRelease = !run.Corrected, run.builtinRelease
 	if l.Saved != nil && run.Module != "" {
@@ -117,8 +119,12 @@ func (l *Loader) savedBuiltinSpec(run *SavedRun, spec *specfile.Spec) *specfile.
 	if run.Text == "" || run.Module != "" {
 		return nil
 	}
-	file, ok := specs.Path(specs.Current(run.File))
-	if !ok || l.Saved == nil && (spec.File() != specs.Shown(file) || isModule && !builtin.Is(spec.Model)) {
+	name := run.File
+	if !isModule && filepath.Clean(name) == filepath.Clean(spec.File()) {
+		name = spec.Name // An upgrade may have replaced the file, which is then a copy of the built-in spec.
+	}
+	file, ok := specs.Path(specs.Current(name))
+	if !ok || l.Saved == nil && (name == run.File && spec.File() != specs.Shown(file) || isModule && !builtin.Is(spec.Model)) {
 		return nil
 	}
 	saved, err := specs.ParseText(file, []byte(run.Text))
@@ -128,7 +134,7 @@ func (l *Loader) savedBuiltinSpec(run *SavedRun, spec *specfile.Spec) *specfile.
 	if !isModule {
 		// A user's file can have the path of a built-in spec, so compare the texts too.
 		current, err := l.Suite.Embedded(spec.Name)
-		if err != nil || current.Text != spec.Text || run.File == specs.Shown(file) || maps.Equal(saved.Set, current.Set) {
+		if err != nil || current.Text != spec.Text || maps.Equal(saved.Set, current.Set) {
 			return nil
 		}
 	}
