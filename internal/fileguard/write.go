@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 )
 
 // Write replaces a file that is not an input. It writes a temporary file in the same
@@ -118,6 +119,17 @@ func beside(path string) (*os.File, error) {
 		_ = f.Chmod(mode) // as it was, where the system has such a thing
 	}
 	return f, nil
+}
+
+var temporaryName = regexp.MustCompile(`^\.(.+)\.\d+\.tmp$`)
+
+// Destination returns the name that a temporary file of this package was to receive.
+// It returns any other name unchanged.
+func Destination(name string) (destination string, isTemporary bool) {
+	if match := temporaryName.FindStringSubmatch(name); match != nil {
+		return match[1], true
+	}
+	return name, false
 }
 
 // opens reports why a file cannot be written.

@@ -15,6 +15,7 @@ import (
 	"mc/run/internal/check"
 	"mc/run/internal/compare"
 	"mc/run/internal/load"
+	"mc/run/verdict"
 	"mc/term"
 )
 
@@ -111,7 +112,7 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	}
 	p.suggestions(*target).Advise(r)
 	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
-	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r)
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == verdict.OK)
 	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {
 		r.Exit = new(int(result.Code)) // Nothing else can change the exit code.
 	}
@@ -135,7 +136,7 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 		cell := &compare.Cell{Scenario: target.Scenario, Report: r}
 		text, err := cell.Text(style)
 		if err == nil {
-			_, err = fmt.Fprint(out, text, suggest.AfterModes(compare.Table{{cell}}))
+			_, err = fmt.Fprint(out, text, suggest.AfterModes(compare.Table{{cell}}, r.Interrupted()))
 		}
 		return err
 	case target != nil && len(p.batch.Requests) == 1:

@@ -64,10 +64,11 @@ func (c *compareCommand) Run(env *environment) error {
 		if err := c.fill(ctx, env, loader, table); err != nil {
 			return err
 		}
-		switch err := c.print(env, table); {
+		interrupted := budget.Err(ctx) == context.Canceled
+		switch err := c.print(env, table, interrupted); {
 		case err != nil || table.Complete():
 			return exit.IO(err)
-		case budget.Err(ctx) == context.Canceled:
+		case interrupted:
 			return exit.Status(verdict.Interrupted)
 		}
 		return exit.Status(verdict.Inconclusive)
@@ -119,16 +120,16 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	}
 	for _, cell := range cells {
 		if cell.Report != nil && err == nil {
-			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report)
+			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report, compare.Table{{cell}}.Complete())
 		}
 	}
 	return err
 }
 
-func (c *compareCommand) print(env *environment, table compare.Table) error {
+func (c *compareCommand) print(env *environment, table compare.Table, interrupted bool) error {
 	if c.JSON {
 		return json.NewEncoder(env.out).Encode(table.Document(func(cell *compare.Cell) string { return suggest.CheckScenario(cell.Scenario) }, suggest.Prove))
 	}
-	_, err := io.WriteString(env.out, table.Text(env.style(false))+suggest.Example(table)+suggest.AfterModes(table))
+	_, err := io.WriteString(env.out, table.Text(env.style(false))+suggest.Example(table)+suggest.AfterModes(table, interrupted))
 	return err
 }

@@ -203,7 +203,7 @@ func (p *proving) run(ctx context.Context) error {
 		code = verdict.Worse(code, verdict.Interrupted)
 	}
 	if p.Output != "" && !traceOutput(p.Output).isDir() && !p.saved {
-		if err := traceOutput(p.Output).removeStale(p.loader); err != nil {
+		if err := traceOutput(p.Output).removeStale(p.loader, code == verdict.OK); err != nil {
 			return err
 		}
 	}
@@ -279,7 +279,7 @@ func (p *proving) print(r *prove.Report, i int) error {
 }
 
 // save writes the traces that -o asks for. In a directory, it numbers them as the text
-// numbers the failures, and removes the traces that an earlier run left.
+// numbers the failures, and removes an earlier run's traces if the proof passes or has new ones.
 func (p *proving) save(r *prove.Report) error {
 	if !traceOutput(p.Output).isDir() {
 		for i := 0; p.Output != "" && !p.saved && i < len(r.Failures); i++ {
@@ -299,6 +299,10 @@ func (p *proving) save(r *prove.Report) error {
 		if err := p.saveFailure(r, i, path(i+1), series.Write); err != nil {
 			return exit.IO(err)
 		}
+	}
+	if r.Code != verdict.OK && series.Len() == 0 {
+		notifyKept(p.loader, series.Earlier()...)
+		return nil
 	}
 	return exit.IO(series.Commit())
 }

@@ -98,7 +98,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	for _, q := range s.Properties {
 		c.prepareTrace(ctx, loader, q.Trace, false)
 	}
-	if err := c.save(ctx, loader, s); err != nil {
+	if err := c.save(ctx, loader, s, code == verdict.OK); err != nil {
 		return err
 	}
 	if err := c.print(env, s); err != nil {
@@ -247,13 +247,13 @@ func (c *simulateCommand) annotate(env *environment, p load.Target, s *report.Si
 }
 
 // save writes the trace to the file that -o names.
-func (c *simulateCommand) save(ctx context.Context, loader *load.Loader, s *report.Simulation) error {
+func (c *simulateCommand) save(ctx context.Context, loader *load.Loader, s *report.Simulation, passed bool) error {
 	p := s.Trace()
 	switch {
 	case c.Output == "":
 		return nil
 	case p == nil:
-		return traceOutput(c.Output).removeStale(loader)
+		return traceOutput(c.Output).removeStale(loader, passed)
 	}
 	format := formatOf(c.Output)
 	if format.ReadsBack {

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/internal/fileguard"
@@ -40,14 +41,14 @@ func (o traceOutput) file(spec, extension string) string {
 
 // saveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
 // A directory receives the trace and the HTML report of a failure only.
-func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.Report) error {
+func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.Report, passed bool) error {
 	switch {
 	case o == "":
 		return nil
 	case o.isDir():
-		return o.saveFailure(ctx, l, r)
+		return o.saveFailure(ctx, l, r, passed)
 	case r.Trace() == nil:
-		return o.removeStale(l)
+		return o.removeStale(l, passed)
 	}
 	f, format := r.Trace(), formatOf(string(o))
 	if format.ReadsBack {
@@ -63,15 +64,20 @@ func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.R
 	return saveTrace(string(o), f, "", format.Name, options)
 }
 
-func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, r *report.Report) error {
+func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, r *report.Report, passed bool) error {
 	f := r.Wrong()
 	trace := regression.FileFor(o.file(r.Subject.Name, "json"), f)
 	if f == nil && regression.IsKept(trace) {
 		return nil
 	}
+	paths := []string{strings.TrimSuffix(trace, ".json") + ".html", trace}
+	if f == nil && !passed {
+		notifyKept(l, paths...)
+		return nil
+	}
 	var files fileguard.Set
 	defer files.Discard()
-	for _, file := range []string{strings.TrimSuffix(trace, ".json") + ".html", trace} {
+	for _, file := range paths {
 		if f == nil {
 			if _, err := ownfile.Trace.Remove(file); err != nil {
 				return exit.IO(err)
@@ -112,8 +118,12 @@ func (o traceOutput) saveError(spec string, err error) error {
 	return saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(suggest.Command("replay", file)))
 }
 
-// removeStale reports that there is no trace, and removes that of an earlier run, which could be mistaken for one.
-func (o traceOutput) removeStale(l *load.Loader) error {
+// removeStale reports that there is no trace. After a pass, it removes the trace of an earlier run,
+// which could be mistaken for a new one.
+func (o traceOutput) removeStale(l *load.Loader, passed bool) error {
+	if !passed && notifyKept(l, string(o)) {
+		return nil
+	}
 	if regression.IsKept(string(o)) && filetree.Existing(string(o)) != "" {
 		l.Notifyf("the check produced no trace; %s is kept as a regression test", o)
 		return nil
@@ -130,6 +140,15 @@ func (o traceOutput) removeStale(l *load.Loader) error {
 		l.Notifyf("the check produced no trace, so %s was not written", o)
 	}
 	return nil
+}
+
+// notifyKept names those of the files that hold an earlier run's trace, and reports whether there are any.
+func notifyKept(l *load.Loader, files ...string) bool {
+	kept := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !ownfile.Trace.Matches(file) })
+	if len(kept) > 0 {
+		l.Notifyf("the check produced no trace, but did not pass; kept %s, left by an earlier run", strings.Join(kept, " and "))
+	}
+	return len(kept) > 0
 }
 
 // formatOf returns the format that the extension of a file selects. The default is JSON.

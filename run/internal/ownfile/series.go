@@ -2,9 +2,11 @@ package ownfile
 
 import (
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"mc/internal/fileguard"
@@ -15,6 +17,7 @@ type Series struct {
 	kind    Kind
 	earlier map[string]bool // the earlier files that no new one replaces
 	files   fileguard.Set
+	written int
 
 	// Replaces reports whether the directory had files of the series.
 	Replaces bool
@@ -32,15 +35,28 @@ func (k Kind) NewSeries(path func(number int) string) (*Series, error) {
 	s := &Series{kind: k, earlier: map[string]bool{}}
 	entries, err := os.ReadDir(dir)
 	for _, entry := range entries {
-		if match := lastNumber.FindStringSubmatch(entry.Name()); match != nil {
-			n, _ := strconv.Atoi(match[1]) // A number out of range gives another name.
-			if filepath.Base(path(n)) == entry.Name() && k.Matches(path(n)) {
-				s.earlier[path(n)], s.Replaces = true, true
-			}
+		name, isTemporary := fileguard.Destination(entry.Name())
+		match := lastNumber.FindStringSubmatch(name)
+		if match == nil {
+			continue
+		}
+		n, _ := strconv.Atoi(match[1]) // A number out of range gives another name.
+		switch file := filepath.Join(dir, entry.Name()); {
+		case filepath.Base(path(n)) != name:
+		case !isTemporary && k.Matches(path(n)):
+			s.earlier[path(n)], s.Replaces = true, true
+		case isTemporary && entry.Type().IsRegular() && !k.IsForeign(file):
+			_, _ = fileguard.Remove(file) // A killed run left the file. The series does not depend on its removal.
 		}
 	}
 	return s, err
 }
+
+// Len returns the number of new files.
+func (s *Series) Len() int { return s.written }
+
+// Earlier returns the earlier files that no new one replaces, in sorted order.
+func (s *Series) Earlier() []string { return slices.Sorted(maps.Keys(s.earlier)) }
 
 // Write prepares one file of the series.
 func (s *Series) Write(file string, write func(io.Writer) error) error {
@@ -50,6 +66,7 @@ func (s *Series) Write(file string, write func(io.Writer) error) error {
 		}
 	}
 	delete(s.earlier, file)
+	s.written++
 	return s.files.Write(file, write)
 }
 

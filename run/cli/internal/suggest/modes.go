@@ -59,9 +59,11 @@ func proofs(t compare.Table) (text string) {
 }
 
 // AfterModes returns the last lines of a result: advice on an incomplete search, the proofs, and a pointer to releases.
-func AfterModes(t compare.Table) (text string) {
+func AfterModes(t compare.Table, interrupted bool) (text string) {
 	first := t[0][0]
-	if !t.Complete() {
+	if !t.Complete() && interrupted {
+		text = "A search was interrupted. Repeat the command for a verdict.\n"
+	} else if !t.Complete() {
 		var flags []string
 		for _, p := range first.Catalog.Parameters {
 			if p.AtMost == "" && first.Values[p.Name] > p.Min {
