@@ -129,12 +129,7 @@ func (o *Outcome) leftOut() string {
 }
 
 // listed joins words as a sentence has them.
-func listed(words []string) string {
-	if n := len(words) - 1; n > 0 {
-		return strings.Join(words[:n], ", ") + " and " + words[n]
-	}
-	return strings.Join(words, "")
-}
+func listed(words []string) string { return wording.List(words, "and") }
 
 // bound is a budget in a result.
 type bound struct {

@@ -100,7 +100,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	cells := table.Cells()
 	var targets []load.Target
 	for _, cell := range cells {
-		targets = append(targets, cell.Target)
+		targets, cell.Explain = append(targets, cell.Target), c.Output != ""
 	}
 	if err := c.outputs().prepare(targets); err != nil {
 		return err

@@ -31,6 +31,7 @@ type modeCell struct {
 		Note      string        `json:"note,omitempty"` // how the search weakened the guarantee
 		Verdict   model.Verdict `json:"verdict"`
 		Steps     []string      `json:"steps,omitempty"`
+		Title     string        `json:"title,omitempty"`
 		Witness   string        `json:"witness,omitempty"`
 	} `json:"results"`
 }

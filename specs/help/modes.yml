@@ -82,10 +82,12 @@ probe:
 guarantees:
   - property: committed-on-leader
     text: Committed offsets are never lost
+    failure: a committed record is lost
     related: [acked-all-never-lost, committed-somewhere]
   - property: every-hw-within-isr
     alias: hw-within-isr-leo
     text: The high watermark never exceeds an ISR member's log end offset
+    failure: an ISR member's log ends below a high watermark
     weaker:
       with: power-failures
       property: every-hw-within-running-isr
@@ -94,6 +96,7 @@ guarantees:
         A broker that loses power stays in the ISR until its session expires.
   - property: log-matching-below-hw
     text: Replicas never disagree below their high watermarks
+    failure: the logs diverge
     if: [2 <= records]
     otherwise: With one record, logs cannot diverge, so this check does not test truncation by epoch.
 

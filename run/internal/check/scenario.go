@@ -18,7 +18,8 @@ import (
 	"mc/run/matrix"
 )
 
-// qualifyScenario adds an omission to each property that holds only because of a choice that mc made.
+// qualifyScenario adds an omission to each property that holds only because of a choice that mc made,
+// and a title to each counterexample.
 func (c *Checker) qualifyScenario(ctx context.Context, q Request, r *report.Report) (err error) {
 	s, out := q.Scenario, r.Outcome
 	if s == nil {
@@ -27,6 +28,9 @@ func (c *Checker) qualifyScenario(ctx context.Context, q Request, r *report.Repo
 	r.Notes = append(r.Notes, s.Notes()...)
 	var known *modes.Warning // of the mode or the release
 	for _, p := range out.Properties {
+		if p.Verdict == model.Violated && p.Trace != nil && p.Trace.Spec.Title == "" && !q.undiagnosed {
+			p.Trace.Spec.Title = q.Title(out, p)
+		}
 		if p.Verdict != model.Holds && p.Verdict != model.Unreachable {
 			continue
 		}

@@ -63,6 +63,35 @@ func TestCommandsOfTheTable(t *testing.T) {
 	}
 }
 
+// The files of a cell are those of mc check, and their title names the faults that the trace needs.
+func TestReportsEqualThoseOfCheck(t *testing.T) {
+	for _, c := range []struct{ flags, file, title, fix string }{
+		{"--mode legacy --records 1 --crashes 1", "legacy-1-crash",
+			"In legacy mode, a committed record is lost after 2 broker session expirations (1 crash allowed, but not needed)", "epoch mode"},
+		{"--mode epoch --replicas 2 --power-failures 1", "epoch-1-power-failure",
+			"In epoch mode, a committed record is lost after 1 power failure and 2 broker session expirations", "elr mode"},
+	} {
+		files := map[string]string{}
+		for command, code := range map[string]verdict.Code{"compare": verdict.OK, "check": verdict.Safety} {
+			t.Chdir(t.TempDir())
+			mc(t, command+" -q -o out/ "+c.flags, code)
+			for _, extension := range []string{".json", ".html"} {
+				data, err := os.ReadFile("out/" + c.file + extension)
+				if err != nil {
+					t.Fatal(err)
+				}
+				files[command+extension] = string(data)
+			}
+		}
+		if files["compare.json"] != files["check.json"] || files["compare.html"] != files["check.html"] {
+			t.Errorf("%s: mc compare and mc check write different files", c.flags)
+		}
+		if page := files["compare.html"]; !strings.Contains(page, ">"+c.title+"</h1>") || !strings.Contains(page, c.fix) {
+			t.Errorf("%s: the report lacks the title %q or %s", c.flags, c.title, c.fix)
+		}
+	}
+}
+
 func TestLegacyLossAndItsFix(t *testing.T) {
 	t.Chdir(t.TempDir())
 	text := mc(t, "check --mode legacy --crashes 0 -o t.json", verdict.Safety, `(?s)commits record.*truncates.*empty log`, `Fixed by KIP-101`)

@@ -23,6 +23,9 @@ type Cell struct {
 	// Report is nil until the cell has run. Report.Trace is then the counterexample, if there is one.
 	Report *report.Report
 	Target load.Target // set by Table.Load
+
+	// Explain makes Table.Run give each counterexample its title and its fix, as mc check does.
+	Explain bool
 }
 
 // Table has a row for each set of faults, and a column for each mode or release.
@@ -89,7 +92,10 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 			if ctx.Err() != nil && (i > 0 || !first) || !first && c.Target.Fallback == nil { // The first cell supplies the bounds.
 				continue
 			}
-			q := check.Request{Target: c.Target, MaxStates: maxStates}.Undiagnosed()
+			q := check.Request{Target: c.Target, MaxStates: maxStates}
+			if !c.Explain {
+				q = q.Undiagnosed()
+			}
 			if begin != nil {
 				q.Job.Options.Progress = begin(i, c)
 			}

@@ -10,6 +10,7 @@ import (
 
 	"mc/explorer"
 	"mc/invariants/kafka"
+	"mc/run/internal/check"
 	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -53,6 +54,7 @@ func TestStoredTable(t *testing.T) {
 				result["steps"], err = session.Course(r.Trace)
 				must(err)
 				result["witness"] = r.Trace.Property.Witness
+				result["title"] = check.Request{Target: c.Target}.Title(c.Report.Outcome, r)
 			}
 			results = append(results, result)
 		}

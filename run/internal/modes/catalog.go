@@ -90,6 +90,7 @@ type Bound struct {
 // Guarantee is an invariant with its English name.
 type Guarantee struct {
 	Property, Text string
+	Failure        string   // a clause that describes a violation
 	Related        []string // other properties whose known violations concern the guarantee
 	Weaker         Weakening
 	Alias          string // the model's name for whichever form applies

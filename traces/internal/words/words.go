@@ -2,7 +2,11 @@
 // traces share.
 package words
 
-import "strings"
+import (
+	"strings"
+
+	"mc/internal/wording"
+)
 
 // OrNothing words an empty value.
 func OrNothing(text string) string {
@@ -13,13 +17,7 @@ func OrNothing(text string) string {
 }
 
 // List joins items as a sentence does.
-func List(items []string) string {
-	n := len(items)
-	if n < 2 {
-		return strings.Join(items, "")
-	}
-	return strings.Join(items[:n-1], ", ") + " and " + items[n-1]
-}
+func List(items []string) string { return wording.List(items, "and") }
 
 // Sentence ends text with a full stop.
 func Sentence(text string) string {
