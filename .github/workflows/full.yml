@@ -72,14 +72,14 @@ jobs:
 
       - name: Save the recordings of the fault campaign
         if: failure() && matrix.area == 'campaign'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: campaign-recordings
           path: ${{ runner.temp }}/campaign
 
       - name: Save the inputs that fuzzing found
         if: failure() && matrix.area == 'fuzz'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: fuzz-inputs
           path: '**/testdata/fuzz'
