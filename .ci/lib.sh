@@ -104,7 +104,7 @@ check_specs() {
 	cmp "$scratch/first.sarif" "$scratch/cached.sarif"
 }
 
-# ordinary_specs lists the shipped specs that are not in large_specs.
+# ordinary_specs lists the shipped specs that state no proof and are not in large_specs.
 ordinary_specs() {
-	find specs -name '*.yaml' | sort | grep -vxFf <(printf '%s\n' "${large_specs[@]}")
+	grep -rL --include '*.yaml' '^prove:' specs | sort | grep -vxFf <(printf '%s\n' "${large_specs[@]}")
 }

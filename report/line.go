@@ -105,6 +105,7 @@ func (r *Report) verdictOf(i int) string {
 // Totals are the sum of many reports.
 type Totals struct {
 	Specs, Failed int
+	Skipped       int // proofs that were not attempted, because a search failed
 	Unchecked     int // claims about progress that none of them checked
 	Saved, Broken int // traces of earlier failures that were taken again, and those that still do harm
 	Omitting      int // specs whose results have an omission
@@ -122,6 +123,9 @@ func (t Totals) Summary(w io.Writer, style Style, advice Advice) error {
 	text := style.paint(term.BoldGreen, specs+", all as expected")
 	if t.Failed > 0 {
 		text = style.paint(term.BoldRed, fmt.Sprintf("%s, %d not as expected", specs, t.Failed))
+	}
+	if t.Skipped > 0 {
+		text += fmt.Sprintf("; %d skipped", t.Skipped)
 	}
 	if t.Unchecked > 0 {
 		text += fmt.Sprintf("; %d liveness properties not checked", t.Unchecked)

@@ -90,7 +90,7 @@ func TestIntroductorySpecsCanFail(t *testing.T) {
 			t.Fatal(err)
 		}
 		violated := func(e specfile.Expectation) bool { return e.Verdict == model.Violated }
-		if slices.ContainsFunc(slices.Collect(maps.Values(spec.Expect)), violated) {
+		if spec.Proof != nil || slices.ContainsFunc(slices.Collect(maps.Values(spec.Expect)), violated) { // A proof takes no controls.
 			continue
 		}
 		passing++

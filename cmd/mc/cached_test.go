@@ -140,10 +140,10 @@ var took = regexp.MustCompile(`[0-9.]+s`)
 // TestJobs: how many specs are checked at a time, and with how much memory, changes
 // neither what is said nor its order.
 func TestJobs(t *testing.T) {
-	want, codes := "", map[verdict.Code]bool{}
+	want, codes, dir := "", map[verdict.Code]bool{}, suiteOf(t)
 	for _, args := range [][]string{{"--jobs=1"}, {}, {"--jobs=8", "--workers=2"}, {"--jobs=8", "--memory=32MiB"}} {
 		var out, errs bytes.Buffer
-		code := mc(append([]string{"check", "-q", testtier.Pick("die-hard", "../../specs/examples"), suiteOf(t)}, args...), &out, &errs)
+		code := mc(append([]string{"check", "-q", testtier.Pick("die-hard", "../../specs/examples"), dir}, args...), &out, &errs)
 		codes[code] = true
 		got := took.ReplaceAllString(out.String(), "T")
 		if want == "" {

@@ -170,6 +170,17 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 					"set":      {Type: "object", Description: "The constants that the control changes."},
 					"violates": {Types: []string{"array", "string"}, Items: text(""), Description: "The properties that must all fail. Default: any one property that holds without the control."},
 				}}},
+		"prove": {Type: "object", Required: []string{"inductive"}, AdditionalProperties: nothing(),
+			Description: "Makes the spec a proof instead of a search. The invariants under `check` must follow from an inductive invariant of the TLA+ module.",
+			Properties: map[string]*jsonschema.Schema{
+				"inductive":  texts("The lemmas of the inductive invariant, as for `mc prove --invariant`."),
+				"any":        texts("The constants whose values are arbitrary, as for `mc prove --any`."),
+				"max_int":    positive("The bound on integers, which applies unless a proof without bounds succeeds. Default: 3."),
+				"max_length": positive("The same bound on the length of sequences. Default: 3."),
+				"parameters": {Type: "object", Description: "The constants whose values complete the title. Each has the words before its value (`given`) and the words for an arbitrary value (`any`).",
+					AdditionalProperties: &jsonschema.Schema{Type: "object", AdditionalProperties: nothing(), Properties: map[string]*jsonschema.Schema{"given": text(""), "any": text("")}}},
+				"caveat": text("A sentence that says what the theorem does not cover."),
+			}},
 		"never": predicates("A condition that must never be true, written as a predicate. To check several conditions, use a map from names to predicates."),
 		"goal": predicates("A condition that mc should try to reach, written as a predicate. mc finds a shortest trace that makes the condition true. " +
 			"For several goals, use a map from names to predicates."),

@@ -13,18 +13,18 @@ import (
 	"mc/internal/testtier"
 )
 
-// TestGuideWorkflow runs the commands of the workflow in docs/ci.md in an empty repository.
+// TestGuideWorkflow runs the commands of the workflow of mc init on the spec of docs/ci.md, in an empty repository.
 // The script .ci/lint runs actionlint on that workflow.
 func TestGuideWorkflow(t *testing.T) {
 	if _, err := exec.LookPath("git"); err != nil || runtime.GOOS == "windows" {
 		t.Skip("the workflow needs git and a Unix shell")
 	}
-	blocks := yamlBlocks("ci.md") // the spec, then the workflow
+	blocks := yamlBlocks("ci.md")
 	var workflow struct {
 		Env  map[string]string
 		Jobs map[string]struct{ Steps []struct{ Run string } }
 	}
-	if err := yaml.Unmarshal([]byte(blocks[1]), &workflow); err != nil {
+	if err := yaml.Unmarshal([]byte(contents("../../run/internal/starter/workflow.yml")), &workflow); err != nil {
 		t.Fatal(err)
 	}
 	var commands []string

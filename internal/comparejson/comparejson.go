@@ -15,6 +15,7 @@ type Document struct {
 
 // Cell is the JSON form of a cell.
 type Cell struct {
+	Module     string         `json:"module,omitempty"`
 	Mode       string         `json:"mode,omitempty"`
 	Release    string         `json:"release,omitempty"`
 	Parameters map[string]int `json:"parameters"`
@@ -36,4 +37,5 @@ type Guarantee struct {
 	Note     string `json:"note,omitempty"`
 	Verdict  string `json:"verdict"`
 	Steps    int    `json:"steps,omitempty"`
+	Original string `json:"original,omitempty"` // the verdict of the built-in module, if Module is a copy
 }

@@ -118,7 +118,7 @@ func (c *checkRun) run(env *environment) error {
 	ctx, stop := startBudget(budget.Limits{Memory: c.request.Search.Memory, Metered: true})
 	defer stop()
 
-	c.request.WithConfigs, c.request.WithControls, c.request.Print = true, true, env.printToStdout()
+	c.request.WithConfigs, c.request.WithControls, c.request.WithProofs, c.request.Print = true, true, true, env.printToStdout()
 	loader := env.loader(c.request)
 	selection, err := loader.Specs(ctx)
 	if err != nil {
@@ -132,7 +132,7 @@ func (c *checkRun) run(env *environment) error {
 	if err := c.validateTargets(ctx, env, targets); err != nil {
 		return err
 	}
-	if !c.Quiet {
+	if env.warnIfBuiltin("check", targets); !c.Quiet {
 		env.announceNames(loader, targets)
 	}
 	if err := c.outputs().prepare(targets); err != nil {
@@ -150,7 +150,7 @@ func (c *checkRun) run(env *environment) error {
 			MaxStates: c.request.Search.MaxStates})
 	}
 	printer := newCheckPrinter(env, c, loader, &batch)
-	checker := &check.Checker{Suite: &loader.Suite, Crew: suite.NewCrew(c.Jobs, len(targets), c.request.Search.Memory), Warn: printer.notify}
+	checker := &check.Checker{Suite: &loader.Suite, Crew: suite.NewCrew(c.Jobs, len(targets)-batch.Proofs(), c.request.Search.Memory), Warn: printer.notify}
 	// A single spec is searched every time, unless the user names a cache.
 	if c.request.Search.Dir == "" && !c.Widen && (c.Cache != "" || len(targets) > 1) {
 		if checker.Cache, err = c.openCache(env); err != nil {

@@ -36,6 +36,9 @@ func (c *checkRun) validateTargets(ctx context.Context, env *environment, target
 		if err := load.RequireGoModel(t.Spec, "--widen", "raise their constants with --set"); err != nil && c.Widen {
 			return err
 		}
+		if o := c.request.Search; t.Proof != nil && len(targets) == 1 && (o.Dir != "" || o.Coverage) {
+			return usage("--dir and --coverage apply only to searches, but %s is a proof; remove the flag", t.Spec.Name)
+		}
 		if t.IsQuestion() && c.Widen {
 			return usage("--widen needs a spec; write one with mc init, or allow more faults")
 		}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -30,6 +31,13 @@ type checkPrinter struct {
 	nameWidth int // of the longest name of a spec
 	ci        *cireport.Results
 	printed   []*report.Report
+
+	proofTraces proofTraces
+	failure     suiteFailure
+	explained   bool // the counterexample of failure has been printed
+
+	// held has the lines of a suite with proofs until it is known which failure must precede them.
+	held *bytes.Buffer
 }
 
 // newCheckPrinter returns the printer of a batch, and connects the batch's requests to it.
@@ -42,6 +50,10 @@ func newCheckPrinter(env *environment, c *checkRun, loader *load.Loader, batch *
 		targets, p.nameWidth = append(targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
 	}
 	p.ci = cireport.NewResults(targets)
+	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), loader: loader}
+	if batch.Searched = p.explainSearch; batch.Proofs() > 0 && p.printsLines() {
+		p.held = new(bytes.Buffer)
+	}
 	return p
 }
 
@@ -51,6 +63,12 @@ func (p *checkPrinter) suggestions(t load.Target) suggest.Check {
 
 // connect sets the callbacks through which a request reports its progress.
 func (p *checkPrinter) connect(q *check.Request) {
+	if q.Proof != nil {
+		if q.Proof.Flags = proofFlags("max_int", "max_length"); !p.Quiet {
+			q.Proof.Progress = func(line string) { p.progress.Say(term.Visible(q.Spec.Name) + ": " + line) }
+		}
+		return
+	}
 	commands := p.suggestions(q.Target)
 	q.Commands = commands
 	if !p.Quiet {
@@ -80,7 +98,11 @@ func (p *checkPrinter) result(ctx context.Context, result check.Result) error {
 	switch {
 	case result.Request != nil && result.Err != nil:
 		return p.specError(result)
+	case result.Proof != nil:
+		p.failure.add(result)
+		return p.proofResult(result)
 	case result.Request != nil:
+		p.failure.add(result)
 		return p.specReport(ctx, result)
 	}
 	p.ci.Add(result.Name, result.Report, result.Err)
@@ -112,7 +134,7 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	}
 	p.suggestions(*target).Advise(r)
 	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
-	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == verdict.OK)
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == verdict.OK || r.Outcome.Exhaustive)
 	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {
 		r.Exit = new(int(result.Code)) // Nothing else can change the exit code.
 	}
@@ -148,16 +170,20 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 		if r.Grouped() && !p.Widen && !p.Verbose {
 			shown.Widened = nil // The causes summarize its tables.
 		}
-		return shown.Text(out, style)
+		if err := shown.Text(out, style); err != nil {
+			return err
+		}
+		_, err := fmt.Fprint(out, p.suggestions(*target).OnOriginal(r))
+		return err
 	case p.Verbose:
 		if target != nil {
 			r.Again = p.suggestions(*target).Alone()
 		}
 		return r.Text(out, style)
 	case target == nil:
-		return r.Line(out, style, 0)
+		return r.Line(p.lines(), style, 0)
 	}
-	return r.Line(out, style, p.nameWidth)
+	return r.Line(p.lines(), style, p.nameWidth)
 }
 
 // showsGuarantees reports whether the short result of a scenario covers everything that the flags ask for.
@@ -171,11 +197,17 @@ func (p *checkPrinter) showsGuarantees(t *load.Target, r *report.Report) bool {
 // any case. It deletes a result from its run directory only after every output is complete.
 func (p *checkPrinter) finish(ctx context.Context, s check.Summary, err error) error {
 	p.progress.Clear()
+	err = cmp.Or(err, p.explainProof(ctx))
+	err = cmp.Or(err, exit.IO(p.release()))
 	if err == nil && s.Interrupted != nil {
 		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, s.NotRun))
 	}
 	if err == nil && !p.JSON && (len(p.batch.Requests) != 1 || p.batch.Size() != 1) {
-		err = exit.IO(s.Totals.Summary(p.env.prose, p.env.style(false), suggest.Advice))
+		advice := suggest.Advice
+		if p.explained && s.Totals.Failed == 1 || p.failure.search == nil && p.failure.proof != nil {
+			advice.Traces = ""
+		}
+		err = exit.IO(s.Totals.Summary(p.env.prose, p.env.style(false), advice))
 	}
 	if err := p.env.writeReports(p.Report, p.ci); err != nil {
 		for _, r := range p.printed {

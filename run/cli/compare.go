@@ -1,28 +1,35 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/explorer"
 	"mc/internal/budget"
+	"mc/internal/builtin"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
 	"mc/run/cli/outfile"
 	"mc/run/cli/progress"
 	"mc/run/internal/compare"
+	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
+	"mc/run/internal/tlaload"
+	"mc/run/specfile"
 	"mc/run/verdict"
 )
 
 // compareCommand is mc compare.
 type compareCommand struct {
-	Columns []string `arg:"" optional:"" name:"mode" help:"The modes or releases to compare. Default: every mode."`
+	Columns []string `arg:"" optional:"" name:"mode" help:"The modes or releases to compare. Default: every mode. If you name your copy of the TLA+ module (see mc init --module), mc compares it with the original."`
 	Mode    []string `placeholder:"MODE" help:"Show a column for this mode. Repeatable. ${modes}."`
 	Release []string `placeholder:"RELEASE" help:"Show a column for this release, with its known bugs. Repeatable."`
 	parameterFlags
@@ -56,11 +63,11 @@ func (c *compareCommand) Run(env *environment) error {
 		return usage("--workers must not be negative")
 	}
 	loader := env.loader(load.Request{})
-	table, err := compare.Plan(loader.Host, c.columns(env.modes(), loader.Host), c.values())
-	if err != nil {
-		return err
-	}
 	return c.withinLimits(func(ctx context.Context) error {
+		table, err := c.load(ctx, env, loader.Host)
+		if err != nil {
+			return err
+		}
 		if err := c.fill(ctx, env, loader, table); err != nil {
 			return err
 		}
@@ -75,8 +82,54 @@ func (c *compareCommand) Run(env *environment) error {
 	})
 }
 
-func (c *compareCommand) columns(catalog *modes.Catalog, host load.Host) (list []modes.Question) {
+// load returns the table of the built-in model, or of the module among the arguments.
+func (c *compareCommand) load(ctx context.Context, env *environment, host load.Host) (compare.Table, error) {
+	search := explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}
+	catalog, missing := host.ModuleModes()
+	var modules, names []string
 	for _, name := range c.Columns {
+		switch {
+		case specfile.IsModule(name):
+			modules = append(modules, name)
+		case missing == nil && filetree.Existing(filepath.Join(name, catalog.Model)) != "" && catalog.Mode(name) == nil:
+			modules = append(modules, filepath.Join(name, catalog.Model))
+		case missing == nil && name+".tla" == catalog.Model:
+			modules = append(modules, cmp.Or(filetree.Existing(catalog.Model), tlaload.Original(env.Specs.Files, catalog.Model)))
+		default:
+			names = append(names, name)
+		}
+	}
+	columns := c.columns(names, env.modes(), host)
+	if len(modules) == 0 || builtin.Is(modules[0]) {
+		env.warnOfEditedCopy("compare")
+	}
+	switch {
+	case modules == nil:
+		table, err := compare.Plan(host, columns, c.values())
+		if err != nil {
+			return nil, err
+		}
+		return table, table.Load(ctx, host, search)
+	case missing != nil:
+		return nil, missing
+	case len(modules) > 1:
+		return nil, usage("mc compares one module with the built-in original; remove %s", modules[1])
+	case slices.ContainsFunc(columns, func(q modes.Question) bool { return q.Release != "" }):
+		return nil, usage("a TLA+ module has no releases; name some of the modes %s, or none", strings.Join(catalog.Names(), ", "))
+	}
+	table, err := compare.PlanWith(catalog, host.OptionPrefix, columns, c.values())
+	if err != nil {
+		return nil, err
+	}
+	original := tlaload.Original(env.Specs.Files, catalog.Model)
+	if original == modules[0] {
+		original = ""
+	}
+	return table, table.LoadModule(ctx, host, search, modules[0], original)
+}
+
+func (c *compareCommand) columns(names []string, catalog *modes.Catalog, host load.Host) (list []modes.Question) {
+	for _, name := range names {
 		if _, _, isVersion := host.ProtocolVersion(name); isVersion && catalog.Mode(name) == nil {
 			list = append(list, modes.Question{Release: name})
 		} else {
@@ -92,11 +145,8 @@ func (c *compareCommand) columns(catalog *modes.Catalog, host load.Host) (list [
 	return list
 }
 
-// fill validates every cell and output. It then runs the cells until ctx ends, and saves their traces.
+// fill validates every output. It then runs the cells until ctx ends, and saves their traces.
 func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loader, table compare.Table) error {
-	if err := table.Load(ctx, l.Host, explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}); err != nil {
-		return err
-	}
 	cells := table.Cells()
 	var targets []load.Target
 	for _, cell := range cells {
@@ -111,7 +161,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 		if c.Quiet {
 			return nil
 		}
-		name := fmt.Sprintf("%d/%d %s, %s", i+1, len(cells), cell.Column(), cell.Row())
+		name := fmt.Sprintf("%d/%d %s, %s", i+1, len(table.Searches()), cell.Column(), cell.Row())
 		line.Say(name)
 		return line.Of(name)
 	})
@@ -128,7 +178,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 
 func (c *compareCommand) print(env *environment, table compare.Table, interrupted bool) error {
 	if c.JSON {
-		return json.NewEncoder(env.out).Encode(table.Document(func(cell *compare.Cell) string { return suggest.CheckScenario(cell.Scenario) }, suggest.Prove))
+		return json.NewEncoder(env.out).Encode(table.Document(func(cell *compare.Cell) string { return suggest.CheckCell(cell) }, suggest.Prove))
 	}
 	_, err := io.WriteString(env.out, table.Text(env.style(false))+suggest.Example(table)+suggest.AfterModes(table, interrupted))
 	return err

@@ -74,7 +74,7 @@ func newEnvironment(s suite.Suite, args []string, stdout, stderr io.Writer) *env
 // loader returns the loader of a request. Every command gets its specs and traces from one.
 func (env *environment) loader(req load.Request) *load.Loader {
 	return load.New(load.Host{Suite: env.Suite, Version: version(), OptionPrefix: "--",
-		Notify: env.notify, AddHint: exit.AddHint, CheckOutputs: env.checkOutputs}, req)
+		Notify: env.notify, AddHint: env.addHint, CheckOutputs: env.checkOutputs}, req)
 }
 
 // loadOne validates a request and loads its only spec. The purpose, such as "draw", appears in errors.

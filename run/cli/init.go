@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
@@ -10,6 +11,7 @@ import (
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/internal/starter"
+	"mc/run/specfile"
 	"mc/run/verdict"
 )
 
@@ -18,12 +20,13 @@ type initCommand struct {
 	Dir     string     `arg:"" optional:"" help:"The root of your repository. Default: the current directory."`
 	Mode    singleMode `placeholder:"MODE" help:"The mode to check. ${modes}. Default: the last of these."`
 	Release string     `placeholder:"RELEASE" help:"Check this release, with its known bugs, instead of a mode."`
+	Module  bool       `help:"Write the protocol as a TLA+ module that you can edit, with the searches and the proofs that check it."`
 	parameterFlags
 }
 
 // Help returns the details for mc help init.
 func (c *initCommand) Help() string {
-	return "The spec goes into specs, and the workflow into .github/workflows. mc overwrites nothing."
+	return "The specs go into specs, and the workflow into .github/workflows. mc overwrites nothing."
 }
 
 // Run writes the spec and the workflow.
@@ -33,6 +36,9 @@ func (c *initCommand) Run(env *environment) error {
 	}
 	if _, _, isVersion := env.loader(load.Request{}).ProtocolVersion(c.Dir); c.Dir != "" && isVersion && !isDirectory(c.Dir) {
 		return usage("%s is a release, not a directory; run %s", c.Dir, suggest.Command("init", "--release", c.Dir))
+	}
+	if c.Module {
+		return c.writeModule(env)
 	}
 	if err := requireOneRelease(env.args, c.Release); err != nil {
 		return err
@@ -45,7 +51,7 @@ func (c *initCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	spec, workflow := starter.Files(c.Dir, target.Scenario, target.Entry.Variants().Key())
+	spec := starter.Spec(c.Dir, target.Scenario, target.Entry.Variants().Key())
 	if spec.Exists() {
 		return usage("%s already exists, so nothing was written; edit that file, or remove it first", spec.Path)
 	}
@@ -55,7 +61,7 @@ func (c *initCommand) Run(env *environment) error {
 	if ctx.Err() != nil {
 		return exit.Status(verdict.Interrupted)
 	}
-	spec, _ = starter.Files(c.Dir, target.Scenario, target.Entry.Variants().Key())
+	spec = starter.Spec(c.Dir, target.Scenario, target.Entry.Variants().Key())
 	if _, err := spec.Create(); err != nil {
 		return exit.IO(err)
 	}
@@ -63,6 +69,52 @@ func (c *initCommand) Run(env *environment) error {
 	for _, note := range target.Scenario.Notes() {
 		fmt.Fprintln(env.out, note)
 	}
+	return c.writeWorkflow(env)
+}
+
+// writeModule writes the module, its specs and the workflow. It keeps the files that exist.
+func (c *initCommand) writeModule(env *environment) error {
+	if c.Mode != "" || c.Release != "" || len(c.values()) > 0 {
+		return usage("--module takes no mode, release or size; set the constants in the files that it writes")
+	}
+	if specfile.IsModule(c.Dir) {
+		return usage("--module takes no file name; name a directory, or none for the current one")
+	}
+	host := env.loader(load.Request{}).Host
+	catalog, err := host.ModuleModes()
+	if err != nil {
+		return err
+	}
+	ctx, stop := interruptible()
+	defer stop()
+	files, err := starter.ModuleFiles(ctx, host, c.Dir, catalog)
+	if err != nil {
+		return err
+	}
+	module := filepath.Join(c.Dir, starter.SpecDir, catalog.Model)
+	if !slices.ContainsFunc(files, func(f starter.File) bool { return !f.Exists() }) {
+		return usage("%s and its specs already exist, so nothing was written; edit those files, or remove them first", module)
+	}
+	for _, f := range files {
+		switch created, err := f.Create(); {
+		case err != nil:
+			return exit.IO(err)
+		case created:
+			fmt.Fprintf(env.out, "Wrote %s\n", f.Path)
+		default:
+			fmt.Fprintf(env.out, "Kept %s, which already exists.\n", f.Path)
+		}
+	}
+	if err := c.writeWorkflow(env); err != nil {
+		return err
+	}
+	fmt.Fprintf(env.out, "Then edit %s and repeat it. To see which faults your version survives, run: %s\n", module, suggest.Command("compare", module))
+	return nil
+}
+
+// writeWorkflow writes the workflow unless it exists, and names the command that it runs.
+func (c *initCommand) writeWorkflow(env *environment) error {
+	workflow := starter.Workflow(c.Dir)
 	switch created, err := workflow.Create(); {
 	case err != nil:
 		return exit.IO(err)
@@ -71,6 +123,6 @@ func (c *initCommand) Run(env *environment) error {
 	default:
 		fmt.Fprintf(env.out, "Kept %s, which already exists.\n", workflow.Path)
 	}
-	fmt.Fprintf(env.out, "Run the check: %s\n", suggest.Command("check", filepath.Dir(spec.Path)))
+	fmt.Fprintf(env.out, "Run the check: %s\n", suggest.Command("check", filepath.Join(c.Dir, starter.SpecDir)))
 	return nil
 }

@@ -20,7 +20,7 @@ import (
 type commands struct {
 	Check     checkCommand     `cmd:"" help:"Check invariants and liveness properties."`
 	Compare   compareCommand   `cmd:"" help:"Show which faults each mode of the protocol survives."`
-	Init      initCommand      `cmd:"" help:"Write a spec and a GitHub workflow that checks it."`
+	Init      initCommand      `cmd:"" help:"Write a spec, or a protocol to edit, and a GitHub workflow that checks it."`
 	Simulate  simulateCommand  `cmd:"" help:"Look for violations in random executions instead of checking every state."`
 	Prove     proveCommand     `cmd:"" help:"Prove invariants of a TLA+ module for executions of any length."`
 	Tests     testsCommand     `cmd:"" help:"Write behaviors of a model as tests for an implementation."`

@@ -2,12 +2,20 @@ package cli
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
+	"mc/internal/core"
 	"mc/internal/program"
 	"mc/internal/sourcefs"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
+	"mc/run/internal/filetree"
 	"mc/run/internal/load"
+	"mc/run/internal/starter"
+	"mc/run/internal/tlaload"
 	"mc/run/specfile"
 )
 
@@ -104,4 +112,33 @@ func (env *environment) warnControlsUnchecked(s *specfile.Spec) {
 	if len(s.Controls) > 0 && load.OriginOf(env.Specs, s) != load.FromBuiltin {
 		fmt.Fprintf(env.err, "mc: warning: the controls of %s were not checked; only %s runs controls\n", s.Name, program.Hint("mc check"))
 	}
+}
+
+// warnOfEditedCopy warns that a command uses a built-in model, if the project has an edited copy of the module.
+func (env *environment) warnOfEditedCopy(command string) {
+	catalog, err := load.Host{Suite: env.Suite}.ModuleModes()
+	if err != nil {
+		return
+	}
+	file := filetree.Existing(filepath.Join(starter.SpecDir, catalog.Model))
+	if tlaload.EditedModule(env.Specs.Files, []string{file}) != "" {
+		env.Warn(fmt.Sprintf("this result is for a built-in model, not for your edited %s; for that, run %s", file, suggest.Command(command, starter.SpecDir)))
+	}
+}
+
+// warnIfBuiltin is warnOfEditedCopy if a target is a mode or a built-in module.
+func (env *environment) warnIfBuiltin(command string, targets []load.Target) {
+	if slices.ContainsFunc(targets, func(t load.Target) bool { return t.IsQuestion() || builtin.Is(t.Spec.Model) }) {
+		env.warnOfEditedCopy(command)
+	}
+}
+
+// addHint is exit.AddHint. It also says where to get the configuration of a copy of the built-in module.
+func (env *environment) addHint(err error) error {
+	catalog, missing := load.Host{Suite: env.Suite}.ModuleModes()
+	isCopy := func(arg string) bool { return sourcefs.Base(arg) == catalog.Model }
+	if core.NeedOf(err) == core.NeedsConfig && missing == nil && slices.ContainsFunc(env.args, isCopy) {
+		err = fmt.Errorf("%w\n  hint: %s writes this module with its configuration and its specs", err, suggest.Command("init", "--module"))
+	}
+	return exit.AddHint(err)
 }

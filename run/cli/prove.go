@@ -3,16 +3,15 @@ package cli
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
 
 	"mc/explorer"
 	"mc/internal/budget"
+	"mc/internal/builtin"
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/form"
@@ -23,9 +22,7 @@ import (
 	"mc/run/internal/check"
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
-	"mc/run/internal/ownfile"
 	"mc/run/internal/prove"
-	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/term"
@@ -35,14 +32,14 @@ import (
 type proveCommand struct {
 	Specs []string `arg:"" name:"spec" help:"A TLA+ module (Spec.tla), a spec file that names one, a directory of spec files and TLC configurations, or the name of a built-in module."`
 
-	Invariant []string `sep:"none" placeholder:"NAME" help:"A lemma of the inductive invariant: a definition of the module, or a TLA+ expression. Repeat the flag to prove a conjunction. A built-in proof needs none."`
+	Invariant []string `sep:"none" placeholder:"NAME" help:"A lemma of the inductive invariant: a definition of the module, or a TLA+ expression. Repeat the flag to prove a conjunction. Default: the key prove of the spec, or of the specs beside the module."`
 	moduleFlags
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`
 
 	Any []string `placeholder:"CONSTANT" help:"Prove the invariants for any value of a constant that the assumptions allow: any integer, or any nonempty finite set in place of a set of model values. Repeatable."`
 
-	MaxInt    *int `placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3, unless a built-in proof has its own bound. With this flag or --max-length, mc tries no proof without bounds."`
+	MaxInt    *int `placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3, unless the spec has its own bound. With this flag or --max-length, mc tries no proof without bounds."`
 	MaxLength *int `placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`
 	Strict    bool `help:"Fail if the result leaves something out, such as the steps beyond a bound (verdict holds-within-bounds) or a PROPERTY."`
 
@@ -56,13 +53,13 @@ type proveCommand struct {
 	SMTLIB  string   `name:"smtlib" placeholder:"DIR" help:"Write the queries of the proof without bounds to DIR as SMT-LIB scripts, which another solver can check."`
 	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
 	Full    bool     `help:"Print the state and the step of every failure."`
-	Verbose bool     `short:"v" help:"Also print the table of lemmas for a successful proof, the constants of a built-in theorem, the symmetry that was used, and the time."`
+	Verbose bool     `short:"v" help:"Also print the table of lemmas for a successful proof, the constants of a theorem, the symmetry that was used, and the time."`
 }
 
 func (c *proveCommand) request() load.Request {
 	req := overrideFlags{modelFlags: modelFlags{moduleFlags: c.moduleFlags, Set: c.Set}, Check: c.Check}.request("", c.Specs...)
 	req.Search = explorer.Options{Workers: c.Workers, Timeout: time.Duration(c.Timeout), Memory: uint64(c.Memory)}
-	req.WithConfigs = true
+	req.WithConfigs, req.WithProofs = true, true
 	return req
 }
 
@@ -80,20 +77,16 @@ func (c *proveCommand) files() outfile.Plan {
 type proving struct {
 	*proveCommand
 	*load.Selection
-	env      *environment
-	loader   *load.Loader
-	settings map[*specfile.Spec]prove.Defaults
-	asked    map[*specfile.Spec][]string // the names in --check, or else in the spec's own list
-	line     *progress.Line
-	ci       *cireport.Results
-
-	saved bool // -o FILE has been written
+	env    *environment
+	loader *load.Loader
+	line   *progress.Line
+	ci     *cireport.Results
+	traces proofTraces
 }
 
 // Run checks the proofs one after the other, each with all workers.
 func (c *proveCommand) Run(env *environment) error {
-	p := &proving{proveCommand: c, env: env, settings: map[*specfile.Spec]prove.Defaults{}, asked: map[*specfile.Spec][]string{},
-		line: &progress.Line{Out: env.status, Terminal: env.errTTY}}
+	p := &proving{proveCommand: c, env: env, line: &progress.Line{Out: env.status, Terminal: env.errTTY}}
 	if c.MaxInt != nil && *c.MaxInt < 0 || c.MaxLength != nil && *c.MaxLength < 0 || c.Workers < 0 || c.Timeout < 0 {
 		return usage("--max-int, --max-length, --workers and --timeout cannot be negative; omit them to use the defaults")
 	}
@@ -114,9 +107,10 @@ func (c *proveCommand) Run(env *environment) error {
 	}
 	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
-	req.Print, req.Select = env.printToStdout(), p.selectSpecs
+	req.Print = env.printToStdout()
+	req.Select = func(specs []*specfile.Spec) ([]*specfile.Spec, error) { return p.selectSpecs(ctx, specs) }
 	p.loader = env.loader(req)
-	prove.Prepare(&p.loader.Suite)
+	p.traces = proofTraces{traceOutput: traceOutput(c.Output), loader: p.loader}
 	var err error
 	if p.Selection, err = p.loader.Specs(ctx); err != nil {
 		return env.reportLoadError(c.Report, err)
@@ -124,45 +118,42 @@ func (c *proveCommand) Run(env *environment) error {
 	if err := c.outputs().prepare(p.Targets); err != nil {
 		return err
 	}
+	env.warnIfBuiltin("prove", p.Targets)
 	p.ci = cireport.NewResults(p.Targets)
 	err = p.run(ctx)
 	return cmp.Or(env.writeReports(c.Report, p.ci), err)
 }
 
-// selectSpecs replaces a built-in module by the cases of its theorem, and refuses the specs that have no proof.
-func (p *proving) selectSpecs(loaded []*specfile.Spec) (specs []*specfile.Spec, err error) {
-	var problems specfile.Problems
+// selectSpecs replaces a module by the specs that state its proofs, and applies the flags to each proof.
+func (p *proving) selectSpecs(ctx context.Context, loaded []*specfile.Spec) (specs []*specfile.Spec, err error) {
+	isSearch := func(s *specfile.Spec) bool { return s.Proof == nil }
+	isFile := func(name string) bool { return !filetree.IsDir(name) }
+	if proofs := slices.DeleteFunc(slices.Clone(loaded), isSearch); p.Invariant == nil && !slices.ContainsFunc(p.Specs, isFile) &&
+		0 < len(proofs) && len(proofs) < len(loaded) {
+		p.env.notify(fmt.Sprintf("only %d of the %d specs state a proof; to run the others too, use %s", len(proofs), len(loaded), program.Hint("mc check")))
+		loaded = proofs
+	}
 	for _, s := range loaded {
-		cases, inductive, settings := []*specfile.Spec{s}, p.Invariant, prove.Defaults{}
-		if s.Text == "" {
-			own, theirs, err := prove.Builtin(p.env.Specs, s.Model)
-			if err != nil {
+		var proofs []*specfile.Spec
+		if s.Text == "" && (p.Invariant == nil || builtin.Is(s.Model)) {
+			if proofs, err = p.loader.ProofsOf(ctx, s.Model); err != nil {
 				return nil, err
 			}
-			if own != nil {
-				cases, settings = own, theirs
-			}
-			if inductive == nil {
-				inductive = theirs.Inductive
-			}
 		}
-		if refusal := prove.Refuse(s); refusal != nil {
-			problems = append(problems, specfile.ProblemsOf(refusal)...)
-		} else if inductive == nil {
+		if proofs == nil {
+			proofs = []*specfile.Spec{s}
+		}
+		specs = append(specs, proofs...)
+	}
+	for _, s := range specs {
+		if s.Proof == nil && p.Invariant == nil && prove.Refuse(s) == nil {
 			return nil, usage("name the inductive invariant of %s with --invariant; it must include a type invariant that lists the values of each variable", s.Name)
 		}
-		settings.Inductive = inductive
-		for _, one := range cases {
-			specs, p.settings[one] = append(specs, one), settings
-			switch {
-			case len(p.Check) == 0:
-				p.asked[one] = slices.Clone(one.Check)
-			case !slices.Contains(p.Check, "none"):
-				p.asked[one] = p.Check
-			}
+		if s.Proof = cmp.Or(s.Proof, new(specfile.Proof)); p.Invariant != nil {
+			s.Proof.Inductive = p.Invariant
 		}
 	}
-	return specs, problems.Err()
+	return specs, nil
 }
 
 func (p *proving) run(ctx context.Context) error {
@@ -185,7 +176,7 @@ func (p *proving) run(ctx context.Context) error {
 			code = verdict.Worse(code, r.Code)
 		}
 		result.Proof, result.Omissions = r.Findings(), r.Omissions
-		unsaved := p.save(r)
+		unsaved := p.traces.save(r)
 		if err := errors.Join(p.print(r, i), unsaved); err != nil {
 			return err
 		}
@@ -202,10 +193,8 @@ func (p *proving) run(ctx context.Context) error {
 	if ctx.Err() != nil && proved < len(p.Targets) {
 		code = verdict.Worse(code, verdict.Interrupted)
 	}
-	if p.Output != "" && !traceOutput(p.Output).isDir() && !p.saved {
-		if err := traceOutput(p.Output).removeStale(p.loader, code == verdict.OK); err != nil {
-			return err
-		}
+	if err := p.traces.finish(code == verdict.OK); err != nil {
+		return err
 	}
 	if total := len(p.Targets) + len(p.Unmatched); total != 1 && !p.JSON {
 		fmt.Fprintf(p.env.prose, "\n%d of %d proofs passed (exit %d)\n", proved, total, code)
@@ -215,14 +204,14 @@ func (p *proving) run(ctx context.Context) error {
 
 func (p *proving) prove(ctx context.Context, one load.Target) (*prove.Report, error) {
 	defer p.line.Clear()
-	settings := p.settings[one.Spec]
-	maxInt, maxLength := cmp.Or(settings.MaxInt, prove.DefaultBound), prove.DefaultBound
-	q := prove.Request{Spec: one.Spec, Module: registry.Module(one.Entry), Inductive: settings.Inductive, Asked: p.asked[one.Spec],
-		MaxInt: *cmp.Or(p.MaxInt, &maxInt), MaxLength: *cmp.Or(p.MaxLength, &maxLength), ExplicitBounds: p.MaxInt != nil || p.MaxLength != nil,
-		Any: p.Any, Statement: settings.Statement, Workers: p.Workers, Strict: p.Strict, Version: version(),
-		Flags: prove.Flags{MaxInt: "--max-int", MaxLength: "--max-length", Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}}
-	if one.Spec.Text == "" && (len(p.Invariant)+len(p.Check) > 0 || p.Config != "" || !q.Statement.Covers(p.Set)) {
-		one.Spec.Title = "" // The title of a built-in case is about its own invariants and constants.
+	q := *one.Proof
+	q.MaxInt, q.MaxLength, q.ExplicitBounds = *cmp.Or(p.MaxInt, &q.MaxInt), *cmp.Or(p.MaxLength, &q.MaxLength), p.MaxInt != nil || p.MaxLength != nil
+	q.Strict, q.Flags = p.Strict, proofFlags("--max-int", "--max-length")
+	if p.Any != nil {
+		q.Any = p.Any
+	}
+	if q.Parameters != nil && p.Invariant != nil {
+		one.Spec.Title = "" // A theorem rests on its own lemmas.
 	}
 	if !p.Quiet {
 		q.Progress = func(line string) { p.line.Say(term.Visible(one.Spec.Name) + ": " + line) }
@@ -260,9 +249,7 @@ func (p *proving) report(spec string, code verdict.Code, err error) {
 
 func (p *proving) print(r *prove.Report, i int) error {
 	if p.JSON {
-		encoder := json.NewEncoder(p.env.out)
-		encoder.SetEscapeHTML(false)
-		return exit.IO(encoder.Encode(r.Document))
+		return exit.IO(r.JSON(p.env.out))
 	}
 	if i > 0 {
 		fmt.Fprintln(p.env.out)
@@ -275,49 +262,5 @@ func (p *proving) print(r *prove.Report, i int) error {
 	if len(r.Failures) > 0 && r.Failures[0].State != nil && p.Output == "" {
 		fmt.Fprintln(p.env.prose, program.Hint("To inspect the first failure, add -o step.json and run mc explore step.json."))
 	}
-	return nil
-}
-
-// save writes the traces that -o asks for. In a directory, it numbers them as the text
-// numbers the failures, and removes an earlier run's traces if the proof passes or has new ones.
-func (p *proving) save(r *prove.Report) error {
-	if !traceOutput(p.Output).isDir() {
-		for i := 0; p.Output != "" && !p.saved && i < len(r.Failures); i++ {
-			if err := p.saveFailure(r, i, p.Output, create); err != nil {
-				return err
-			}
-		}
-		return nil
-	}
-	path := func(number int) string { return traceOutput(p.Output).file(r.Spec, fmt.Sprint(number, ".json")) }
-	series, err := ownfile.Trace.NewSeries(path)
-	if err != nil {
-		return exit.IO(err)
-	}
-	defer series.Discard()
-	for i := range r.Failures {
-		if err := p.saveFailure(r, i, path(i+1), series.Write); err != nil {
-			return exit.IO(err)
-		}
-	}
-	if r.Code != verdict.OK && series.Len() == 0 {
-		notifyKept(p.loader, series.Earlier()...)
-		return nil
-	}
-	return exit.IO(series.Commit())
-}
-
-func (p *proving) saveFailure(r *prove.Report, i int, file string, write func(string, func(io.Writer) error) error) error {
-	f, err := r.Trace(i)
-	if err != nil { // The result stands without its trace.
-		fmt.Fprintf(p.env.err, "mc: warning: %v\n", err)
-	}
-	if f == nil {
-		return nil
-	}
-	if err := write(file, traceWriter(file, f, "", formatOf(file).Name, renderOptions(""))); err != nil {
-		return err
-	}
-	r.Failures[i].Trace, p.saved = file, true
 	return nil
 }

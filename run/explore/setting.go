@@ -26,7 +26,7 @@ func (e *Engine) home() *Home {
 	catalog.Sort(sections, names, func(name string) string { return name })
 	for _, name := range names {
 		spec, err := e.suite.Embedded(name)
-		if err != nil {
+		if err != nil || spec.Proof != nil {
 			continue // a broken one is told by whoever opens it
 		}
 		text := keywords(spec)

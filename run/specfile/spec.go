@@ -60,6 +60,9 @@ type Spec struct {
 	// Controls are the changes under which the check must fail.
 	Controls []Control
 
+	// Proof is set if the spec states a proof. Only the commands check and prove accept such a spec.
+	Proof *Proof
+
 	// Questions are what the spec asks for beside the properties of its model.
 	Questions []ask.Question
 

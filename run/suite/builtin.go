@@ -11,6 +11,8 @@ import (
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/run/internal/names"
+	"mc/run/internal/tlaload"
+	"mc/run/specfile"
 )
 
 // useBuiltinFiles lets a saved copy of a built-in spec run in any directory. If the module or
@@ -44,7 +46,7 @@ func (r *resolver) useBuiltinFiles() {
 		switch similar := r.misspelling(dir, name); {
 		case similar != "":
 			r.complain(key, "%s is not beside this spec, but %s is; rename that file, or set %s to %s for the built-in one", name, similar, setting, *path)
-		case !isCopy:
+		case !isCopy || setting == "model" && tlaload.EditedModule(specs.Files, modulesIn(dir)) != "":
 			r.complain(key, "%s is not beside this spec; add your file, or set %s to %s for the built-in one", name, setting, *path)
 		default:
 			r.warn(key, "%s is not beside this spec, so mc uses its built-in file of that name", name)
@@ -63,6 +65,17 @@ func (r *resolver) useBuiltinFiles() {
 			spec.Config = config
 		}
 	}
+}
+
+// modulesIn returns the TLA+ modules in a directory.
+func modulesIn(dir string) (files []string) {
+	entries, _ := os.ReadDir(dir) // An unreadable directory has no file that a spec could use.
+	for _, e := range entries {
+		if specfile.IsModule(e.Name()) {
+			files = append(files, filepath.Join(dir, e.Name()))
+		}
+	}
+	return files
 }
 
 // useEarlierRelease replaces the spec's built-in files with those of its BuiltinRelease.

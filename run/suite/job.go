@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer"
 	"mc/report"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -28,6 +29,9 @@ func Job(s *specfile.Spec, o explorer.Options, version string) registry.Job {
 
 // Run plays the spec's script, or explores its model.
 func Run(ctx context.Context, entry registry.Entry, s *specfile.Spec, job registry.Job) (*report.Outcome, error) {
+	if err := tlaload.RefuseProof(s); err != nil {
+		return nil, err
+	}
 	if sc := s.Script(); sc != nil {
 		return entry.Play(job, *sc)
 	}

@@ -129,6 +129,9 @@ func (r *resolver) refuseModuleKeys() {
 	if r.spec.Config != "" {
 		r.complain("config", "only a TLA+ module has a configuration, and %s is a model in Go; remove config", r.spec.Model)
 	}
+	if r.spec.Proof != nil {
+		r.complain("prove", "a proof needs a TLA+ module, and %s is a model in Go; remove prove", r.spec.Model)
+	}
 	if r.spec.Library != nil {
 		r.complain("library", "only a TLA+ module has a search path, and %s is a model in Go; remove library", r.spec.Model)
 	}

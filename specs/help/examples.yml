@@ -7,6 +7,7 @@ examples:
     - {run: mc compare, does: "Compare the legacy, epoch and elr modes"}
     - {run: mc check --mode legacy -o trace.json, does: Find the data loss that KIP-101 fixed}
     - {run: mc replay trace.json --as epoch, does: Run the same steps with leader epochs}
+    - {run: mc init --module, does: Check your own change to the protocol}
     - {run: mc check kip-101-data-loss, does: Check a built-in spec}
     - {run: mc check Spec.tla, does: Check a TLA+ or PlusCal module}
   compare:
@@ -14,6 +15,7 @@ examples:
     - {run: mc compare --replicas 2 -o traces, does: Use two replicas and save the counterexamples}
   init:
     - {run: mc init --mode epoch, does: Check epoch mode with one crash in CI}
+    - {run: mc init --module, does: "Write the protocol as a TLA+ module, to check your own change"}
   check:
     - {run: mc check --mode legacy -o trace.json, does: Find and save the KIP-101 data loss}
     - {run: mc check --release 3.9 --power-failures 1, does: Check a release against a fault}

@@ -5,10 +5,12 @@ package check
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"mc/report"
 	"mc/run/internal/load"
+	"mc/run/internal/prove"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
@@ -19,16 +21,26 @@ type Batch struct {
 	Requests  []Request
 	Unmatched []string // see [load.Selection]
 	Strict    bool     // applies to Traces
+
+	// Searched, if set, is called between the searches and the proofs. An error ends the batch.
+	Searched func() error
 }
+
+// Proofs returns the number of specs that state a proof.
+func (b Batch) Proofs() int { return len(slices.DeleteFunc(slices.Clone(b.Requests), isSearch)) }
+
+func isSearch(q Request) bool { return q.Proof == nil }
 
 // Size returns the number of items in the batch.
 func (b Batch) Size() int { return len(b.Traces) + len(b.Requests) + len(b.Unmatched) }
 
-// Result is the result of one item of a batch. It has either a Report or an Err.
+// Result is the result of one item of a batch. It has a Report, a Proof or an Err.
 type Result struct {
 	Name    string
 	Request *Request // nil for a regression trace or an unmatched configuration
 	Report  *report.Report
+	Proof   *prove.Report
+	Skipped bool // the proof was not attempted
 	Err     error
 	Code    verdict.Code
 
@@ -47,8 +59,8 @@ type Summary struct {
 	NotRun      int // the number of specs that did not start
 }
 
-// RunAll checks a batch. It passes each result to emit, in the order of the batch and on the
-// caller's goroutine. A fatal result or an error from emit ends the batch.
+// RunAll checks a batch. It passes each result to emit, on the caller's goroutine and in the order
+// of the batch, except that the proofs follow the searches. A fatal result or an error from emit ends the batch.
 func (c *Checker) RunAll(ctx context.Context, b Batch, emit func(Result) error) (s Summary, err error) {
 	start := time.Now()
 	for _, saved := range b.Traces {
@@ -58,7 +70,7 @@ func (c *Checker) RunAll(ctx context.Context, b Batch, emit func(Result) error) 
 			return s, err
 		}
 	}
-	if err := c.runSpecs(ctx, b.Requests, &s, emit); err != nil {
+	if err := c.runSpecs(ctx, b, &s, emit); err != nil {
 		return s, err
 	}
 	for _, config := range b.Unmatched {
@@ -78,34 +90,45 @@ func UnmatchedError(config string) error {
 		"start its name with the module's name, or name both files in a YAML spec", config)
 }
 
-// runSpecs checks the specs concurrently.
-func (c *Checker) runSpecs(ctx context.Context, requests []Request, s *Summary, emit func(Result) error) (err error) {
-	run := func(ctx context.Context, i int) Result {
-		result := c.RunAffordable(ctx, requests[i])
+// runSpecs checks the searches concurrently, and then each proof with all workers.
+func (c *Checker) runSpecs(ctx context.Context, b Batch, s *Summary, emit func(Result) error) (err error) {
+	searches := slices.DeleteFunc(slices.Clone(b.Requests), func(q Request) bool { return !isSearch(q) })
+	var failed []Result
+	done, incomplete := 0, false
+	take := func(_ int, result Result) bool {
 		if result.Err != nil {
 			code, inModule := load.ModuleCode(result.Err)
-			result.Code, result.Fatal = code, !inModule || len(requests) == 1
+			result.Code, result.Fatal = code, !inModule || len(b.Requests) == 1
 		}
-		return result
-	}
-	jobs := 1
-	if c.Crew != nil {
-		jobs = c.Crew.Jobs
-	}
-	var last *report.Report
-	incomplete := false
-	suite.InOrder(ctx, len(requests), jobs, run, func(_ int, result Result) bool {
 		s.addSpec(result)
-		if last = result.Report; last != nil {
-			incomplete = incomplete || last.Interrupted() || last.WideningStopped || last.Outcome.Run.Kept != nil
+		if done++; result.Code != verdict.OK {
+			failed = append(failed, result)
+		}
+		if r := result.Report; r != nil {
+			s.Interrupted, incomplete = r, incomplete || r.Interrupted() || r.WideningStopped || r.Outcome.Run.Kept != nil
 		}
 		if err = emit(result); err == nil && result.Fatal {
 			err = result.Err
 		}
 		return err == nil
-	})
-	if s.NotRun = len(requests) - s.Totals.Specs; ctx.Err() != nil && (s.NotRun > 0 || incomplete) {
-		s.Code, s.Interrupted = verdict.Worse(s.Code, verdict.Interrupted), last
+	}
+	jobs := 1
+	if c.Crew != nil {
+		jobs = c.Crew.Jobs
+	}
+	suite.InOrder(ctx, len(searches), jobs, func(ctx context.Context, i int) Result { return c.RunAffordable(ctx, searches[i]) }, take)
+	if err == nil && b.Searched != nil {
+		err = b.Searched()
+	}
+	for i, q := range b.Requests {
+		if !isSearch(q) && err == nil && (ctx.Err() == nil || done == 0) {
+			take(i, c.prove(ctx, q, failed))
+		}
+	}
+	if s.NotRun = len(b.Requests) - done; ctx.Err() != nil && (s.NotRun > 0 || incomplete) {
+		s.Code = verdict.Worse(s.Code, verdict.Interrupted)
+	} else {
+		s.Interrupted = nil
 	}
 	return err
 }
@@ -121,8 +144,14 @@ func (s *Summary) addTrace(result Result) {
 func (s *Summary) addSpec(result Result) {
 	s.Code = verdict.Worse(s.Code, result.Code)
 	s.Totals.Specs++
-	if result.Code != verdict.OK {
+	switch {
+	case result.Skipped:
+		s.Totals.Skipped++
+	case result.Code != verdict.OK:
 		s.Totals.Failed++
+	}
+	if result.Proof != nil && len(result.Proof.Omissions) > 0 {
+		s.Totals.Omitting++
 	}
 	if r := result.Report; r != nil {
 		s.Totals.Unchecked += len(result.Request.Spec.Liveness)

@@ -150,12 +150,8 @@ func TestInit(t *testing.T) {
 		return strings.ReplaceAll(string(data), "\r\n", "\n")
 	}
 	const spec, workflow = "specs/replication.yaml", ".github/workflows/mc.yml"
-	guide := read("../../../docs/ci.md")
 	t.Chdir(t.TempDir())
 	check := after(mc(t, "init --replicas 2 --power-failures 1", verdict.OK), "Run the check: ")
-	if !strings.Contains(guide, "```yaml\n"+read(workflow)+"```") {
-		t.Error("docs/ci.md and run/internal/starter/workflow.yml have different workflows")
-	}
 	mc(t, check+" --strict", verdict.OK, `control without-elr: the check fails as required`)
 
 	for file, text := range map[string]string{spec: strings.Replace(read(spec), "elr: on", "elr: off", 1), workflow: "edited"} {

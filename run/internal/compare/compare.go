@@ -4,6 +4,7 @@
 package compare
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -26,6 +27,11 @@ type Cell struct {
 
 	// Explain makes Table.Run give each counterexample its title and its fix, as mc check does.
 	Explain bool
+
+	// Table.LoadModule sets these fields.
+	Module   string
+	Settings map[string]string // the constants that differ from the module's configuration
+	Original *Cell             // the same cell of the module that Module is a copy of; may be nil
 }
 
 // Table has a row for each set of faults, and a column for each mode or release.
@@ -38,6 +44,11 @@ func Plan(host load.Host, columns []modes.Question, values map[string]int) (Tabl
 	if err != nil {
 		return nil, err
 	}
+	return PlanWith(catalog, host.OptionPrefix, columns, values)
+}
+
+// PlanWith is Plan for a given catalog. In errors, prefix precedes the name of an option.
+func PlanWith(catalog *modes.Catalog, prefix string, columns []modes.Question, values map[string]int) (Table, error) {
 	if len(columns) == 0 {
 		for _, name := range catalog.Names() {
 			columns = append(columns, modes.Question{Mode: name})
@@ -52,7 +63,7 @@ func Plan(host load.Host, columns []modes.Question, values map[string]int) (Tabl
 		for _, q := range columns {
 			q.Values = maps.Clone(faults)
 			maps.Copy(q.Values, values)
-			s, err := catalog.Scenario(q, host.OptionPrefix)
+			s, err := catalog.Scenario(q, prefix)
 			if err != nil {
 				return nil, err
 			}
@@ -66,6 +77,16 @@ func Plan(host load.Host, columns []modes.Question, values map[string]int) (Tabl
 
 // Cells returns the cells row by row.
 func (t Table) Cells() []*Cell { return slices.Concat(t...) }
+
+// Searches returns the cells, each followed by its original if it has one.
+func (t Table) Searches() (cells []*Cell) {
+	for _, c := range t.Cells() {
+		if cells = append(cells, c); c.Original != nil {
+			cells = append(cells, c.Original)
+		}
+	}
+	return cells
+}
 
 // Load resolves the spec of every cell.
 func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options) (err error) {
@@ -85,7 +106,7 @@ func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options
 // the larger searches cannot use up a time limit. maxStates is the user's limit, or 0.
 // begin, if set, returns the progress function of each search.
 func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin func(i int, c *Cell) func(explorer.Progress)) error {
-	checker, cells := check.Checker{Suite: &host.Suite}, t.Cells()
+	checker, cells := check.Checker{Suite: &host.Suite}, t.Searches()
 	results := make([]check.Result, len(cells))
 	for _, first := range []bool{true, false} {
 		for i, c := range cells {
@@ -107,7 +128,7 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 			if err := results[i].Err; err != nil {
 				return &SearchError{c.Name(), err}
 			}
-			c.Scenario, c.Report = results[i].Request.Scenario, results[i].Report
+			c.Scenario, c.Report = cmp.Or(results[i].Request.Scenario, c.Scenario), results[i].Report
 		}
 	}
 	return nil
@@ -145,7 +166,7 @@ func (c *Cell) count(v model.Verdict) (n int) {
 
 // Complete reports whether every cell has a verdict on every property.
 func (t Table) Complete() bool {
-	return !slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
+	return !slices.ContainsFunc(t.Searches(), func(c *Cell) bool {
 		return c.Report == nil || slices.ContainsFunc(c.Report.Outcome.Properties, c.isOpen)
 	})
 }

@@ -6,7 +6,7 @@ import "mc/internal/comparejson"
 func (t Table) Document(command, proof func(*Cell) string) comparejson.Document {
 	d := comparejson.Document{Schema: comparejson.Schema, Complete: t.Complete()}
 	for _, c := range t.Cells() {
-		cell := comparejson.Cell{Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
+		cell := comparejson.Cell{Module: c.Module, Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
 			Notes: c.Notes(), Proof: proof(c)}
 		if c.Mode != nil {
 			cell.Mode = c.Mode.Name
@@ -25,6 +25,9 @@ func (t Table) Document(command, proof func(*Cell) string) comparejson.Document 
 			}
 			if p.Trace != nil {
 				result.Steps = len(p.Trace.Steps)
+			}
+			if c.Original != nil {
+				result.Original = string(c.Original.Result(g).Verdict)
 			}
 			cell.Guarantees = append(cell.Guarantees, result)
 		}

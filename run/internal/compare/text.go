@@ -101,6 +101,9 @@ func (p *page) footnotes(weakened ...modes.Guarantee) {
 func (c *Cell) chosenBounds() string {
 	var limits []string
 	for _, chosen := range c.Catalog.Bounds {
+		if n := chosen.Value(c.Values); n > 0 && c.Module != "" {
+			limits = append(limits, modes.Parameter{One: chosen.One, Many: chosen.Many}.Count(n))
+		}
 		for _, b := range c.Report.Outcome.Budgets {
 			if b.Limit > 0 && wording.Constant(c.Catalog.Model, b.Constant) == chosen.Name {
 				limits = append(limits, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
@@ -123,7 +126,14 @@ func (t Table) Text(style report.Style) string {
 	if i := slices.IndexFunc(t.Cells(), func(c *Cell) bool { return c.Report != nil && !c.FellBack }); i >= 0 {
 		largest = t.Cells()[i]
 	}
-	p.wrap("Bounds: " + strings.Join(largest.Sizes(), ", "))
+	sizes := largest.Sizes()
+	if first.Module != "" {
+		sizes = t[len(t)-1][0].Sizes()
+	}
+	if first.Original != nil {
+		p.wrap(t.changes())
+	}
+	p.wrap("Bounds: " + strings.Join(sizes, ", "))
 	p.wrap("Every row also allows " + first.chosenBounds())
 	for _, row := range t {
 		if c := row[0]; c.Report != nil && c.chosenBounds() != first.chosenBounds() {
@@ -139,6 +149,14 @@ func (t Table) Text(style report.Style) string {
 		rows = append(rows, []entry{{text: g.Text}})
 		for _, cells := range t {
 			row := []entry{{text: "  " + cells[0].Row()}}
+			for _, size := range cells[0].Sizes() {
+				if first.Module != "" && !slices.Contains(sizes, size) {
+					row[0].text += ", " + size
+				}
+			}
+			if first.Module != "" && !g.If.Hold(cells[0].Values) {
+				continue
+			}
 			if cells[0].Property(g) != g.Property {
 				row[0].text += " *"
 			}
@@ -153,6 +171,9 @@ func (t Table) Text(style report.Style) string {
 	}
 	p.grid(rows)
 	p.footnotes(weakened...)
+	if first.Module != "" {
+		largest = t[len(t)-1][0]
+	}
 	for _, note := range largest.Notes() {
 		p.wrap(note)
 	}
@@ -172,7 +193,7 @@ func (t Table) Text(style report.Style) string {
 func (p *page) cell(c *Cell, g modes.Guarantee, largest *Cell) entry {
 	e := entry{"not checked", model.Inconclusive}
 	if g.If.Hold(c.Values) {
-		e = p.result(c, c.Result(g))
+		e = p.withOriginal(p.result(c, c.Result(g)), c, g)
 	}
 	if c.FellBack && !largest.FellBack && e.verdict != model.Violated {
 		e.text += p.note(strings.Join(c.Notes(), " "))

@@ -122,6 +122,11 @@ func (l *Loader) resolve(ctx context.Context, t *Target) (err error) {
 		s.Limits.Time = cmp.Or(l.Search.Timeout, s.Limits.Time)
 		s.Limits.Memory = cmp.Or(report.Size(l.Search.Memory), s.Limits.Memory)
 	}
+	if err := tlaload.RefuseProof(t.Spec); err != nil && !l.WithProofs {
+		return err
+	} else if err != nil {
+		return l.resolveProof(ctx, t)
+	}
 	models, unresolved := l.SuiteWith(ctx), t.Spec.Clone()
 	if t.Entry, err = l.resolveSpec(models, t.Spec); err != nil {
 		return err

@@ -3,6 +3,7 @@ package load
 // This file builds the spec of a request that selects a mode or sets its parameters.
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -29,6 +30,15 @@ func (h Host) Modes() (*modes.Catalog, registry.Entry, error) {
 		}
 	}
 	return nil, nil, fmt.Errorf("no model in this program has modes, so %s and its alias %s do not apply; check a spec instead", h.Option("mode"), h.Option("as"))
+}
+
+// ModuleModes returns the modes of the built-in module that users can copy and edit.
+func (h Host) ModuleModes() (*modes.Catalog, error) {
+	c, err := modes.ReadModule(h.Suite.Specs.Data)
+	if c == nil && err == nil {
+		err = errors.New("this program has no TLA+ module with modes; check your own module with mc check")
+	}
+	return c, err
 }
 
 // readQuestion adds the spec of the request's question. If the request names specs,

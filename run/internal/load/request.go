@@ -4,6 +4,7 @@ import (
 	"mc/explorer"
 	"mc/model/tla"
 	"mc/run/internal/modes"
+	"mc/run/internal/prove"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -49,6 +50,7 @@ type Request struct {
 
 	WithConfigs  bool // a directory also selects the TLC configurations that no spec names
 	WithControls bool // the controls of each spec are resolved too
+	WithProofs   bool // a spec may state a proof
 
 	// Select, if set, may replace or refuse the specs before the overrides apply.
 	Select func([]*specfile.Spec) ([]*specfile.Spec, error)
@@ -76,6 +78,9 @@ type Target struct {
 	Spec  *specfile.Spec
 	Entry registry.Entry // the model
 	Job   registry.Job   // the constants and the options of the search
+
+	// Proof is set, and Job is not, if the spec states a proof.
+	Proof *prove.Request
 
 	// Scenario is set if Spec was built from a question, or if it is the spec that mc init writes.
 	Scenario *modes.Scenario

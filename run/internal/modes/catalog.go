@@ -16,17 +16,21 @@ import (
 	"mc/run/specfile"
 )
 
-// File is the path of the catalog among a program's specs.
-const File = "help/modes.yml"
+// The paths of the catalogs among a program's specs.
+const (
+	File       = "help/modes.yml"
+	ModuleFile = "help/module.yml" // the same modes in a TLA+ module that users can copy and edit
+)
 
 // Catalog declares the modes of one model.
 type Catalog struct {
-	Model          string
-	Product        string // precedes the number of a release
-	Caveat         string // how the modes differ from releases, without a final period
-	ExampleRelease string `yaml:"example_release"`
-	SpecName       string `yaml:"spec_name"`  // of a starter spec
-	MaxStates      uint64 `yaml:"max_states"` // the default limit of one search
+	Model          string   // a model in Go, or the file name of a built-in module
+	Specs          []string // the built-in specs that check a copy of that module
+	Product        string   // precedes the number of a release
+	Caveat         string   // how the modes differ from releases, without a final period
+	ExampleRelease string   `yaml:"example_release"`
+	SpecName       string   `yaml:"spec_name"`  // of a starter spec
+	MaxStates      uint64   `yaml:"max_states"` // the default limit of one search
 
 	// A default that has a fallback applies if its search needs at most AffordableStates.
 	// Under the conditions Affordable, the search of a mode is known to be small enough.
@@ -73,6 +77,7 @@ type Parameter struct {
 	Name, Help        string
 	Aliases           []string
 	Constant          string
+	Member            string // if set, the constant is a set of model values, each with this prefix and a number
 	Default, Min, Max int
 	Fallback          int    // if not 0, replaces a default whose search is too large
 	AtMost            string `yaml:"at_most"` // an earlier parameter that limits this one
@@ -83,6 +88,7 @@ type Parameter struct {
 // Bound is a constant whose value follows from the parameters.
 type Bound struct {
 	Name, Doc string
+	One, Many string   // as in a Parameter, for a model that does not describe its bounds
 	Largest   []string // sums such as "a + b - 1"; the value is the largest of them
 	Warning   *Warning // qualifies a passing result in which the bound prevented a step
 }
@@ -128,8 +134,13 @@ type Control struct {
 }
 
 // Read returns the catalog of a program, or nil if the program has none.
-func Read(read names.ReadFile) (*Catalog, error) {
-	data, err := read(File)
+func Read(read names.ReadFile) (*Catalog, error) { return readFile(read, File) }
+
+// ReadModule is Read for the catalog of a TLA+ module.
+func ReadModule(read names.ReadFile) (*Catalog, error) { return readFile(read, ModuleFile) }
+
+func readFile(read names.ReadFile, file string) (*Catalog, error) {
+	data, err := read(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -141,7 +152,7 @@ func Read(read names.ReadFile) (*Catalog, error) {
 		err = errors.New("the file must list modes and guarantees")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", File, err)
+		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	return c, nil
 }

@@ -35,13 +35,38 @@ func (s *Scenario) Spec(key string, place specfile.Place) *specfile.Spec {
 	return spec
 }
 
+// ModuleSpec is Spec for a catalog of a module, of which file is the original or a copy.
+func (s *Scenario) ModuleSpec(file string) *specfile.Spec {
+	spec := specfile.ForModule(file)
+	spec.Name, spec.Limits.States = s.Name(), s.Catalog.MaxStates
+	for _, setting := range slices.Concat(s.chosen(), s.derived()) {
+		spec.Set[setting.Name] = setting.Value
+	}
+	for _, g := range s.Guarantees() {
+		spec.Check = append(spec.Check, s.Property(g))
+	}
+	return spec
+}
+
+// text returns the value of the parameter's constant.
+func (p Parameter) text(n int) string {
+	if p.Member == "" {
+		return strconv.Itoa(n)
+	}
+	members := make([]string, n)
+	for i := range members {
+		members[i] = p.Member + strconv.Itoa(i+1)
+	}
+	return "{" + strings.Join(members, ", ") + "}"
+}
+
 // chosen returns the settings that the question determines directly.
 func (s *Scenario) chosen() (list []Setting) {
 	if s.Mode != nil {
 		list = slices.Clone(s.Mode.Set)
 	}
 	for _, p := range s.Catalog.Parameters {
-		list = append(list, Setting{Name: p.Constant, Value: strconv.Itoa(s.Values[p.Name])})
+		list = append(list, Setting{Name: p.Constant, Value: p.text(s.Values[p.Name])})
 	}
 	return list
 }

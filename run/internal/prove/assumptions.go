@@ -3,27 +3,11 @@ package prove
 // This file handles what a module or its configuration says about infinite sets.
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 
-	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/sourcefs"
-	"mc/model/tla"
-	"mc/run/suite"
 )
-
-// Prepare makes a suite load its modules for proofs.
-func Prepare(s *suite.Suite) {
-	adjust := s.AdjustModule
-	s.AdjustModule = func(o *tla.Options) {
-		if adjust != nil {
-			adjust(o)
-		}
-		o.Context = core.ForProof(cmp.Or(o.Context, context.Background()))
-	}
-}
 
 func (r *Report) skippedAssumptions() (list judge.Omissions) {
 	for _, e := range r.source.SkippedAssumptions {

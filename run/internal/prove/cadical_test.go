@@ -9,11 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/builtin"
 	"mc/internal/proof"
 	"mc/model/tla"
-	"mc/run/suite"
-	"mc/specs"
 )
 
 // The exit codes of a SAT solver.
@@ -34,18 +31,14 @@ func TestKafkaProofWithCaDiCaL(t *testing.T) {
 	if code := solve(strings.NewReader("p cnf 1 1\n1 0\n")); code != satisfiable {
 		t.Fatalf("%s exits with %d on a satisfiable formula", cadical, code)
 	}
-	cases, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
-	if err != nil || len(cases) == 0 {
-		t.Fatalf("the module has no proof: %v", err)
-	}
-	for _, c := range cases {
+	for _, c := range kafkaProofs(t) {
 		t.Run(c.Name, func(t *testing.T) {
 			spec, err := tla.Load(filepath.Join(moduleDir, "KafkaInductive.tla"), tla.Options{Set: c.Set, Check: c.Check})
 			if err != nil {
 				t.Fatal(err)
 			}
 			formulas, subjects := 0, map[string]bool{}
-			r, err := spec.System().Source.Prove(proof.Options{Context: t.Context(), Invariants: defaults.Inductive, MaxInt: 3, MaxLength: 3, Workers: 1,
+			r, err := spec.System().Source.Prove(proof.Options{Context: t.Context(), Invariants: c.Proof.Inductive, MaxInt: 3, MaxLength: 3, Workers: 1,
 				Refuted: func(name string, formula io.WriterTo) {
 					var text bytes.Buffer
 					if _, err := formula.WriteTo(&text); err != nil {

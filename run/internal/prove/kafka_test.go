@@ -10,12 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/builtin"
 	"mc/internal/proofjson"
 	"mc/internal/testtier"
 	"mc/model/tla"
-	"mc/run/suite"
-	"mc/specs"
+	"mc/run/specfile"
 )
 
 const moduleDir = "../../../specs/tla"
@@ -71,14 +69,23 @@ func readText(t *testing.T, name string) string {
 // The indexes of the cases of the theorem.
 const withoutPowerFailures, withPowerFailures = 0, 1
 
+// kafkaProofs returns the specs that state the cases of the theorem.
+func kafkaProofs(t *testing.T) (cases []*specfile.Spec) {
+	t.Helper()
+	for _, name := range []string{"kafka-without-power-failures", "kafka-with-power-failures"} {
+		spec, err := specfile.Read(filepath.Join(moduleDir, name+".yaml"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		cases = append(cases, spec)
+	}
+	return cases
+}
+
 // kafkaRequest returns a case of the theorem about an edited copy of the module.
 func kafkaRequest(t *testing.T, index int, edits []edit, set map[string]string) Request {
 	t.Helper()
-	cases, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
-	if err != nil || len(cases) != 2 {
-		t.Fatalf("got %d cases, want 2: %v", len(cases), err)
-	}
-	spec, dir := cases[index], t.TempDir()
+	spec, dir := kafkaProofs(t)[index], t.TempDir()
 	for _, name := range []string{"KafkaReplication.tla", "KafkaInductive.tla", "KafkaInductive.cfg"} {
 		text := readText(t, name)
 		for _, e := range edits {
@@ -98,7 +105,7 @@ func kafkaRequest(t *testing.T, index int, edits []edit, set map[string]string) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Request{Spec: spec, Module: module, Inductive: defaults.Inductive, Statement: defaults.Statement}
+	return Request{Spec: spec, Module: module, Inductive: spec.Proof.Inductive, Parameters: spec.Proof.Parameters, Caveat: spec.Proof.Caveat}
 }
 
 // proveKafka checks the case with power failures within a bound.
@@ -200,9 +207,10 @@ func TestTheoremNeedsItsConditions(t *testing.T) {
 // TestKafkaEpochBound checks that the theorem covers the counterexample of tla-kip-966-data-loss.
 func TestKafkaEpochBound(t *testing.T) {
 	const lastPartitionEpoch = 4
-	_, defaults, err := Builtin(suite.Specs{Files: specs.Files}, builtin.Path("tla/KafkaReplication.tla"))
-	if err != nil || defaults.MaxInt < lastPartitionEpoch {
-		t.Errorf("the bound on integers is %d, want at least %d: %v", defaults.MaxInt, lastPartitionEpoch, err)
+	for _, c := range kafkaProofs(t) {
+		if c.Proof.MaxInt < lastPartitionEpoch {
+			t.Errorf("%s bounds the integers at %d, want at least %d", c.Name, c.Proof.MaxInt, lastPartitionEpoch)
+		}
 	}
 }
 
@@ -220,8 +228,5 @@ func TestTheoremIsStated(t *testing.T) {
 		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, want) || strings.Contains(text, "constants:") != verbose {
 			t.Errorf("with Verbose = %v, got:\n%s", verbose, &out)
 		}
-	}
-	if s := r.request.Statement; !s.Covers([]string{"MinIsr = 3"}) || s.Covers([]string{"MinIsr=3", "MaxCrashes=0"}) {
-		t.Error("a title must remain for other parameters, and not for other faults")
 	}
 }

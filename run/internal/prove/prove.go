@@ -37,8 +37,10 @@ type Request struct {
 	Inductive []string // see proof.Options.Invariants
 	Asked     []string // the properties that the command line or the spec file names
 	Any       []string // see proof.UnboundedOptions
-	Statement Statement
 	Scripts   *Scripts // may be nil
+
+	Parameters []specfile.Parameter // see specfile.Proof
+	Caveat     string
 
 	MaxInt, MaxLength int
 	ExplicitBounds    bool // the user chose MaxInt or MaxLength, so the proof keeps its bounds
@@ -64,6 +66,7 @@ type Report struct {
 	examples []example // for each of Document.Failures
 
 	interrupted   bool // a signal ended the proof without bounds
+	unsupported   bool // the prover cannot use a part of the module or of the lemmas
 	staysInBounds bool // see proof.Result
 	noStep        bool // the proof is vacuous although an initial state is within the bounds
 
@@ -134,6 +137,11 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 	return r, nil
 }
 
+// Skip returns the report of a proof that is not attempted.
+func Skip(q Request, reason error) *Report {
+	return newReport(q, q.Module.System(), &proof.Result[core.State]{Stopped: reason})
+}
+
 var errInterrupted = errors.New("interrupted")
 
 // explain returns the reason why a proof stopped, in the words of the command.
@@ -168,7 +176,7 @@ func newReport(q Request, sys *core.System, result *proof.Result[core.State]) *R
 	if result.UsesMaxLength {
 		r.MaxLength = &q.MaxLength
 	}
-	r.Any, r.Unbounded, r.Caveat = r.describeAttempt(result.General), r.describeAttempt(result.Unbounded), q.Statement.Caveat
+	r.Any, r.Unbounded, r.Caveat = r.describeAttempt(result.General), r.describeAttempt(result.Unbounded), q.Caveat
 	r.addObligations(result)
 	for _, f := range result.Failures {
 		r.addFailure(sys, f)
@@ -268,7 +276,7 @@ func (r *Report) judge(result *proof.Result[core.State]) {
 	case result.Stopped != nil:
 		r.Verdict, r.Code = proofjson.Inconclusive, verdict.Inconclusive
 		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported {
-			r.Code = verdict.Code(e.ExitCode())
+			r.Code, r.unsupported = verdict.Code(e.ExitCode()), true
 		}
 	case result.Vacuous:
 		r.Verdict, r.Code = proofjson.Vacuous, verdict.Inconclusive

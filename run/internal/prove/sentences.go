@@ -108,18 +108,15 @@ func (r *Report) conclusion() string {
 
 // advice says what the failures mean.
 func (r *Report) advice() (text string) {
-	has := func(kinds ...string) bool {
-		return slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return slices.Contains(kinds, f.Obligation) })
-	}
 	text = "Nothing is proved." + r.replacementAdvice()
-	if has(proofjson.Initiation) {
+	if r.hasFailure(proofjson.Initiation) {
 		text += " A failure in an initial state is real: correct the formula or the initial predicate."
 	}
-	if has(proofjson.Consecution, proofjson.Implication) {
+	if r.hasFailure(proofjson.Consecution, proofjson.Implication) {
 		text += " A state that satisfies the lemmas may be unreachable, so its failure need not be a bug in the model." +
 			" If the state is unreachable, add a lemma that excludes it."
 	}
-	if has(proofjson.Definedness) {
+	if r.hasFailure(proofjson.Definedness) {
 		text += " Each lemma needs a value in every state that the lemmas before it allow, reachable or not."
 	}
 	return text

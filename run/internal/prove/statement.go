@@ -1,36 +1,15 @@
 package prove
 
-// This file states a built-in theorem in a sentence.
+// This file states a theorem in a sentence.
 
 import (
 	"slices"
 	"strings"
 )
 
-// Statement has the words that qualify the title of each case of a built-in theorem.
-type Statement struct {
-	Parameters []Parameter `yaml:"parameters"`
-	Caveat     string      `yaml:"caveat"` // what the theorem is not about
-}
-
-// Parameter is a constant that the sentence names.
-type Parameter struct {
-	Constant string `yaml:"constant"`
-	Given    string `yaml:"given"` // the words before its value
-	Any      string `yaml:"any"`   // the words for an arbitrary value
-}
-
-// Covers reports whether a title remains true under settings of the form NAME=VALUE.
-func (s Statement) Covers(settings []string) bool {
-	return !slices.ContainsFunc(settings, func(setting string) bool {
-		name, _, _ := strings.Cut(setting, "=")
-		return !slices.ContainsFunc(s.Parameters, func(p Parameter) bool { return p.Constant == strings.TrimSpace(name) })
-	})
-}
-
 // statesTheorem reports whether the first sentence has all that a reader needs to know of the constants.
 func (r *Report) statesTheorem() bool {
-	return r.proved() && r.Title != "" && len(r.request.Statement.Parameters) > 0
+	return r.proved() && r.Title != "" && len(r.request.Parameters) > 0
 }
 
 func (r *Report) isArbitrary(constant string) bool {
@@ -43,7 +22,7 @@ func (r *Report) theorem() string {
 		return r.Title
 	}
 	var conditions []string
-	for _, p := range r.request.Statement.Parameters {
+	for _, p := range r.request.Parameters {
 		if r.isArbitrary(p.Constant) {
 			conditions = append(conditions, p.Any)
 		} else {

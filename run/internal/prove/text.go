@@ -4,6 +4,7 @@ package prove
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -63,6 +64,13 @@ func (r *Report) Text(w io.Writer, style Style) error {
 	p.notes()
 	_, err := io.WriteString(w, p.String())
 	return err
+}
+
+// JSON prints the report as one line.
+func (r *Report) JSON(w io.Writer) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetEscapeHTML(false)
+	return encoder.Encode(r.Document)
 }
 
 func (p *printer) paint(c term.Color, text string) string {

@@ -23,6 +23,7 @@ import (
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/shell"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -100,11 +101,13 @@ type moduleChange struct {
 
 func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) {
 	l, f := m.loader, m.trace
+	m.as = cmp.Or(m.original(), m.as)
+	labels := m.labels()
 	source, err := m.source()
 	if err != nil {
 		return nil, err
 	}
-	labels, isVersion := m.labels(), m.as != "" && !specfile.IsModule(m.as) && len(m.set) == 0 && l.Config == ""
+	isVersion := m.as != "" && !specfile.IsModule(m.as) && len(m.set) == 0 && l.Config == ""
 	if m.as != "" && !specfile.IsModule(m.as) {
 		if err := m.addVersion(ctx, source); err != nil {
 			return nil, err
@@ -116,7 +119,7 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 	maps.Copy(source.Set, recorded)
 	maps.Copy(source.Set, m.set)
 	for _, name := range slices.Sorted(maps.Keys(recorded)) {
-		if _, replaced := m.set[name]; otherFiles && !replaced && name != core.StartSetting {
+		if _, replaced := m.set[name]; otherFiles && !builtin.Is(m.as) && !replaced && name != core.StartSetting {
 			l.Notifyf("warning: the trace was recorded with %s, which still overrides the configuration; use %s to change it",
 				l.Option("set", shell.Quote(name+"="+recorded[name])), l.Option("set"))
 		}
@@ -189,6 +192,20 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 // startsAnywhere reports whether f is the trace of a failed proof, whose first state may be unreachable.
 func startsAnywhere(f *traces.File) bool { return f.Source != nil && core.HasOwnStart(f.Source.Set) }
 
+// original returns the built-in module that m.as names, or "". If the trace is that of a copy of
+// another built-in module, which imports the named one, original returns the built-in form of that root.
+func (m *moduleChange) original() string {
+	embedded, source := m.loader.Suite.Specs.Files, m.trace.Source
+	named := tlaload.Original(embedded, m.as+".tla")
+	if named == "" || sourcefs.Base(m.as) != m.as {
+		return ""
+	}
+	if slices.ContainsFunc(source.Files, func(f traces.SourceFile) bool { return sourcefs.Base(f.Path) == m.as+".tla" }) {
+		return cmp.Or(tlaload.Original(embedded, source.Module), named)
+	}
+	return named
+}
+
 // source returns the specification of the trace with the files that the change names.
 func (m *moduleChange) source() (*traces.Source, error) {
 	source, err := m.trace.Source.Find()
@@ -235,7 +252,9 @@ const recordedRun = "the recorded specification"
 // labels returns the names of the recorded run and of the changed one.
 func (m *moduleChange) labels() [2]string {
 	var before, after []string
-	if m.as != "" {
+	if builtin.Is(m.as) && !builtin.Is(m.trace.Source.Module) {
+		before, after = append(before, "your copy"), append(after, "the original")
+	} else if m.as != "" {
 		before, after = append(before, path.Base(m.trace.Source.Module)), append(after, m.as)
 	}
 	if config := m.loader.Config; config != "" {

@@ -16,10 +16,17 @@ var workflow string
 // File is a file to create.
 type File struct{ Path, Text string }
 
-// Files returns the spec and the workflow for a project in dir. key is the model's constant for versions.
-func Files(dir string, s *modes.Scenario, key string) (spec, ci File) {
-	return File{filepath.Join(dir, "specs", s.Catalog.SpecName+".yaml"), s.Starter(key)},
-		File{filepath.Join(dir, ".github", "workflows", "mc.yml"), workflow}
+// SpecDir is the directory of a project's specs.
+const SpecDir = "specs"
+
+// Spec returns the spec of a scenario for a project in dir. key is the model's constant for versions.
+func Spec(dir string, s *modes.Scenario, key string) File {
+	return File{filepath.Join(dir, SpecDir, s.Catalog.SpecName+".yaml"), s.Starter(key)}
+}
+
+// Workflow returns the GitHub workflow for a project in dir.
+func Workflow(dir string) File {
+	return File{filepath.Join(dir, ".github", "workflows", "mc.yml"), workflow}
 }
 
 // Exists reports whether anything has the file's path, even a broken link.

@@ -4,11 +4,14 @@ package suggest
 
 import (
 	"fmt"
+	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/explorer"
 	"mc/run/internal/compare"
+	"mc/run/internal/filetree"
 	"mc/run/internal/modes"
 )
 
@@ -17,8 +20,40 @@ func CheckScenario(s *modes.Scenario, flags ...string) string {
 	return Command(slices.Concat([]string{"check"}, s.Args("--"), flags)...)
 }
 
+// CheckCell returns the command that repeats the search of a cell.
+func CheckCell(c *compare.Cell, flags ...string) string {
+	if c.Module == "" {
+		return CheckScenario(c.Scenario, flags...)
+	}
+	args := []string{"check", c.Module}
+	for _, name := range slices.Sorted(maps.Keys(c.Settings)) {
+		args = append(args, "--set", name+"="+c.Settings[name])
+	}
+	if !slices.Contains(flags, "--check") {
+		args = append(args, "--check", strings.Join(c.Target.Spec.Check, ","))
+	}
+	return Command(append(args, flags...)...)
+}
+
+// brokenCell returns the lines that show the first guarantee that an edit breaks.
+func brokenCell(t compare.Table) string {
+	for _, g := range t[0][0].Catalog.Guarantees {
+		for _, c := range t.Cells() {
+			if p := c.Result(g); c.Changed(g) && p.Trace != nil {
+				name := strings.TrimSuffix(c.Catalog.Model, ".tla")
+				return "Show a new failure: " + CheckCell(c, "--check", p.Name, "-o", "trace.json") +
+					"\nThen replay it on the original: " + Command("replay", "trace.json", "--as", name) + "\n"
+			}
+		}
+	}
+	return ""
+}
+
 // Example returns the lines that show a failing cell and replay it under the next mode.
 func Example(t compare.Table) string {
+	if t[0][0].Module != "" {
+		return brokenCell(t)
+	}
 	cell, next := t.Example()
 	if cell == nil {
 		return ""
@@ -78,10 +113,22 @@ func AfterModes(t compare.Table, interrupted bool) (text string) {
 			text += "For a smaller search, lower " + strings.Join(flags, " or ") + ".\n"
 		}
 	}
+	if first.Module != "" {
+		return text + first.Catalog.Caveat + ".\n" + fullCheck(first)
+	}
 	if first.Mode != nil {
 		return text + proofs(t) + first.Catalog.Caveat + ": try --release " + first.Catalog.ExampleRelease + ".\n"
 	}
 	return text + proofs(t) + "For this release's bugs under other faults, run " + Command("check", "--release", first.Release) + "\n"
+}
+
+// fullCheck returns the line that points from the table of a module to its suite.
+func fullCheck(c *compare.Cell) string {
+	dir := filepath.Dir(c.Module)
+	if filetree.Existing(filepath.Join(dir, c.Catalog.Specs[0]+".yaml")) == "" {
+		return "To get the specs that check these too, run: " + Command("init", "--module") + "\n"
+	}
+	return "To check these too, run: " + Command("check", dir) + "\n"
 }
 
 // Start lists the commands with which a new user can begin, one on each line.
@@ -93,5 +140,6 @@ func Start(c *modes.Catalog) string {
 		row(m.Summary, "check", "--mode", m.Name)
 	}
 	row("write a spec and a CI workflow", "init")
+	row("check your own change to the protocol", "init", "--module")
 	return text.String()
 }

@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/report"
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/shell"
+	"mc/run/internal/tlaload"
 	"mc/run/specfile"
 	"mc/traces"
 )
@@ -130,25 +132,42 @@ func (c Check) Alone() string {
 }
 
 // Compare returns the command that replays a counterexample with its fix.
-// Only an unchanged built-in spec can be replayed by name; other traces need a file.
 func (c Check) Compare(r *report.Report, f *traces.File) string {
-	replay := func(trace string) string {
-		args := []string{"replay", trace}
-		for word := range strings.FieldsSeq(f.Closed.Rules) {
-			if strings.Contains(word, "=") {
-				args = append(args, "--set", wording.Rules(f.Model, word))
-			} else {
-				args = append(args, "--as", word)
-			}
+	var change []string
+	for word := range strings.FieldsSeq(f.Closed.Rules) {
+		if strings.Contains(word, "=") {
+			change = append(change, "--set", wording.Rules(f.Model, word))
+		} else {
+			change = append(change, "--as", word)
 		}
-		return Command(args...)
 	}
+	return c.replay(r, f, change...)
+}
+
+// OnOriginal returns a line with the command that replays the counterexample of an edited
+// copy of a built-in module on the original. It returns "" for any other result.
+func (c Check) OnOriginal(r *report.Report) string {
+	embedded, f := c.Loader.Suite.Specs.Files, r.Wrong()
+	edited := tlaload.EditedModule(embedded, c.Spec.Sources)
+	if f == nil || edited == "" || tlaload.Original(embedded, c.Spec.Model) == "" {
+		return ""
+	}
+	return "The same steps on the original module: " + c.replay(r, f, "--as", edited) + "\n"
+}
+
+// replay returns the commands that replay a trace with a change. A spec can take the place
+// of the trace file if no flag changed its search.
+func (c Check) replay(r *report.Report, f *traces.File, change ...string) string {
+	replay := func(trace string) string { return Command(append([]string{"replay", trace}, change...)...) }
 	if r.Saved != "" && (!c.TraceDir || r.Wrong() == f) {
 		return replay(r.Saved)
 	}
 	name := specName(c.Spec, c.Origin)
 	sameTrace := !c.Overrides.ChangesCheck() && c.Loader.Saved == nil && c.Job.Options.Shortest() && !r.ViolatedBeyond && len(r.Causes) == 0
-	if sameTrace && c.Origin == load.FromBuiltin && filetree.Existing(name) == "" {
+	if file := c.Spec.File(); sameTrace && f.Source != nil && !builtin.Is(c.Spec.Model) && load.IsSpecFile(file) {
+		return replay(file)
+	}
+	if sameTrace && c.Origin == load.FromBuiltin && filetree.Existing(name) == "" && (f.Source == nil || builtin.Is(c.Spec.Model)) {
 		return replay(name)
 	}
 	check := cmp.Or(r.Again, Command(slices.Concat([]string{"check", name}, overrideArgs(c.Overrides))...))

@@ -1,0 +1,91 @@
+package check_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"mc/run/cli"
+	"mc/run/suite"
+	"mc/run/verdict"
+)
+
+var lockSuite = map[string]string{
+	"Lock.tla": `---- MODULE Lock ----
+CONSTANT Procs
+VARIABLES locked, inside
+Init     == locked = FALSE /\ inside = {}
+Enter(p) == ~locked /\ locked' = TRUE /\ inside' = inside \cup {p}
+Leave(p) == p \in inside /\ locked' = FALSE /\ inside' = inside \ {p}
+Next     == \E p \in Procs : Enter(p) \/ Leave(p)
+TypeOK     == locked \in BOOLEAN /\ inside \in SUBSET Procs
+Mutex      == \A p, q \in inside : p = q
+LockIsHeld == inside # {} => locked
+====
+`,
+	"Lock.cfg":    "CONSTANT Procs = {a, b}\nINIT Init\nNEXT Next\nINVARIANT Mutex\nCHECK_DEADLOCK FALSE\n",
+	"search.yaml": "name: search\nmodel: Lock.tla\n",
+	"mutex.yaml": `name: mutex
+title: At most one process is inside.
+model: Lock.tla
+prove:
+  inductive: [TypeOK, Mutex, LockIsHeld]
+  parameters: {Procs: {given: the processes}}
+`,
+}
+
+func TestProofIsASpec(t *testing.T) {
+	const weak, unlocked = ", LockIsHeld]|]", `~locked /\ |`
+	for _, c := range []struct {
+		edit, command string // edit is OLD|NEW
+		code          verdict.Code
+		output, file  string // a pattern, and a file that it applies to instead of the output
+	}{
+		{"", "check specs", verdict.OK, `^ok search .* ok mutex proved: TypeOK, Mutex, LockIsHeld .* 2 specs, all as expected`, ""},
+		{"", "check specs --json", verdict.OK, `"mc.result/1".*"mc.proof/1".*"verdict":"holds"`, ""},
+		{"", "check specs/mutex.yaml --set Procs={a}", verdict.OK, `At most one process is inside, for the processes \{a\}`, ""},
+		{"  param|  any: [Procs]\n  param", "check specs/mutex.yaml", verdict.OK, `is inside, for any Procs`, ""},
+		{"", "prove specs/Lock.tla", verdict.OK, `^mutex: holds`, ""},
+		{"", "prove specs", verdict.OK, `only 1 of the 2 specs state a proof.* mutex: holds`, ""},
+		{"", "prove specs/Lock.tla --invariant TypeOK", verdict.Safety, `^Lock: not-proved`, ""},
+		{"", "prove specs/search.yaml specs/mutex.yaml", verdict.Usage, `name the inductive invariant of search`, ""},
+
+		{weak, "check specs", verdict.Safety, `^No violation was found.* Enter does not preserve Mutex \(specs.Lock.tla:9\).* FAIL mutex`, ""},
+		{weak, "check specs --report junit=r.xml", verdict.Safety, `<failure.*Enter does not preserve Mutex`, "r.xml"},
+		{weak, "check specs -o out/", verdict.Safety, `"mc.trace`, "out/mutex.1.json"},
+		{weak, "check specs --shard 1/2", verdict.Safety, `not-proved`, ""},
+		{unlocked, "check specs", verdict.Safety, `^search fails. Counterexample .* \?\?\? mutex not proved: skipped`, ""},
+		{unlocked, "check specs --json", verdict.Safety, `"mc.proof/1".*"verdict":"inconclusive"`, ""},
+
+		{"", "check specs --never TRUE", verdict.Usage, `a proof cannot check the predicate`, ""},
+		{"", "check specs/mutex.yaml --dir run", verdict.Usage, `mutex is a proof`, ""},
+		{"", "simulate specs/mutex.yaml", verdict.Usage, `mutex.yaml:\d+.* states a proof`, ""},
+		{"", "replay specs/mutex.yaml", verdict.Usage, `states a proof`, ""},
+		{"[TypeOK, Mutex, LockIsHeld]|[]", "check specs", verdict.Usage, `must name an inductive invariant`, ""},
+		{"{Procs: {|{Nodes: {", "check specs", verdict.Usage, `has no constant Nodes`, ""},
+		{"  inductive|  inductiv", "prove specs/Lock.tla", verdict.Usage, `mutex.yaml:5.*inductive`, ""},
+	} {
+		t.Chdir(t.TempDir())
+		if err := os.Mkdir("specs", 0o777); err != nil {
+			t.Fatal(err)
+		}
+		old, replacement, _ := strings.Cut(c.edit, "|")
+		for name, text := range lockSuite {
+			if err := os.WriteFile(filepath.Join("specs", name), []byte(strings.Replace(text, old, replacement, 1)), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
+		var out strings.Builder
+		code := cli.Main(suite.Suite{}, strings.Fields(c.command), &out, &out)
+		text := out.String()
+		if c.file != "" {
+			data, _ := os.ReadFile(c.file) // A missing file matches no pattern.
+			text = string(data)
+		}
+		if code != c.code || !regexp.MustCompile(c.output).MatchString(strings.Join(strings.Fields(text), " ")) {
+			t.Errorf("%s after %q: exit code %d, want %d and %q\n%s", c.command, c.edit, code, c.code, c.output, text)
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package compare
+
+// This file compares an edited TLA+ module with its original.
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+
+	"mc/explorer"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/run/internal/load"
+	"mc/run/internal/modes"
+	"mc/run/registry"
+	"mc/run/specfile"
+)
+
+// LoadModule is Load for a table that was planned with the catalog of a module. If original
+// is not "", each cell also gets the same cell of that module.
+func (t Table) LoadModule(ctx context.Context, host load.Host, search explorer.Options, module, original string) error {
+	loader := load.New(host, load.Request{Search: search})
+	configured, err := loader.Spec(ctx, specfile.ForModule(module))
+	if err != nil {
+		return err
+	}
+	defaults := registry.Module(configured.Entry).Constants()
+	resolve := func(c *Cell, file string) (err error) {
+		c.Target, err = loader.Spec(ctx, c.ModuleSpec(file))
+		c.Module, c.Target.Job.Options.StopAtFirst = file, false
+		return err
+	}
+	for _, c := range t.Cells() {
+		if err := resolve(c, module); err != nil {
+			return err
+		}
+		c.Settings = maps.Clone(c.Target.Spec.Set)
+		maps.DeleteFunc(c.Settings, func(name, value string) bool { return defaults[name] == value })
+		if original != "" {
+			c.Original = &Cell{Scenario: c.Scenario}
+			if err := resolve(c.Original, original); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// Changed reports whether the module and its original have opposite verdicts on a guarantee.
+func (c *Cell) Changed(g modes.Guarantee) bool {
+	if c.Original == nil {
+		return false
+	}
+	now, before := c.Result(g).Verdict, c.Original.Result(g).Verdict
+	return now != before && now != model.Inconclusive && before != model.Inconclusive
+}
+
+// withOriginal adds the result of the original module to an entry, unless the two are the same.
+func (p *page) withOriginal(e entry, c *Cell, g modes.Guarantee) entry {
+	if c.Original == nil {
+		return e
+	}
+	was, now := c.Original.Result(g), c.Result(g)
+	switch before := p.result(c.Original, was); {
+	case before.text == e.text:
+	case was.Trace != nil && now.Trace != nil:
+		e.text = strings.Replace(e.text, "(", fmt.Sprintf("(%d => ", len(was.Trace.Steps)), 1)
+	default:
+		e.text = before.text + " => " + e.text
+	}
+	return e
+}
+
+// changes summarizes the differences from the original module.
+func (t Table) changes() string {
+	counts := map[model.Verdict]int{}
+	for _, c := range t.Cells() {
+		for _, g := range c.Guarantees() {
+			if c.Changed(g) {
+				counts[c.Result(g).Verdict]++
+			}
+		}
+	}
+	first := t[0][0]
+	subject := "Compared with the original, " + first.Module
+	switch broken, fixed := counts[model.Violated], counts[model.Holds]; {
+	case broken+fixed > 0:
+		return fmt.Sprintf("%s breaks %s and fixes %d. The table shows a change as original => edit.", subject, wording.Count(broken, "cell"), fixed)
+	case !t.Complete():
+		return subject + " changes the verdict of no complete cell."
+	}
+	return subject + " changes no verdict in this table."
+}

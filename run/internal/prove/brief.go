@@ -1,0 +1,115 @@
+package prove
+
+// This file prints a Report as one of the results of a suite.
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mc/internal/proofjson"
+	"mc/term"
+)
+
+// Line prints the result in one line, with the name of the spec padded to a width.
+func (r *Report) Line(w io.Writer, style Style, width int) error {
+	p := r.newPrinter(style)
+	mark, text := p.paint(term.BoldAmber, "??? "), r.Verdict
+	switch {
+	case len(r.Failures) > 0:
+		mark, text = p.paint(term.BoldRed, "FAIL"), "not proved: "+headline(r.Failures[0])
+		if n := len(r.Failures) - 1; n > 0 {
+			text += ", and " + count(n, "more failure")
+		}
+	case r.unsupported:
+		text = "not proved: the prover cannot use the module with these lemmas"
+	case r.Stopped != "":
+		text = "not proved: " + firstLine(r.Stopped)
+	case r.proved() && r.bounded():
+		text = "proved within bounds: " + r.provedNames()
+	case r.proved():
+		text = "proved: " + r.provedNames()
+	}
+	if r.Code == 0 {
+		mark = p.paint(term.BoldGreen, "ok  ")
+	} else if r.proved() && r.unmet() != "" {
+		text += ". " + r.unmet()
+	}
+	_, err := fmt.Fprintf(w, "%s  %-*s  %s  (proof, %.1fs)\n", mark, width, r.Spec, term.Visible(text+r.Omissions.Suffix()), r.Seconds)
+	return err
+}
+
+func (r *Report) provedNames() string {
+	names := slices.Clone(r.Inductive)
+	for _, invariant := range r.Invariants {
+		if !slices.Contains(names, invariant.Name) {
+			names = append(names, invariant.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// NeedsLemmas reports whether a change of the lemmas may let the proof succeed.
+func (r *Report) NeedsLemmas() bool { return len(r.Failures) > 0 || r.unsupported }
+
+// Brief prints the failures without their states, and says what to adapt. details is the
+// command that prints the whole report, or "".
+func (r *Report) Brief(w io.Writer, style Style, details string) error {
+	const most = 6
+	p := r.newPrinter(style)
+	p.wrap("", "The lemmas of "+r.Module+" do not prove "+r.Spec+":")
+	failures := byLemma(r.Failures)
+	for _, f := range failures[:min(len(failures), most)] {
+		text := headline(f)
+		if at := r.formula(f.Formula); at.File != "" {
+			text += fmt.Sprintf(" (%s:%d)", at.File, at.Line)
+		}
+		if p.wrap("  ", text); f.Error != "" {
+			p.diagnostic("    ", f.Error)
+		}
+	}
+	if n := len(failures) - most; n > 0 {
+		p.wrap("  ", "and "+count(n, "more failure"))
+	}
+	if r.Stopped != "" {
+		p.diagnostic("  ", r.Stopped)
+	}
+	if r.unsupported && len(r.Lemmas) > 0 {
+		first := r.Lemmas[0]
+		p.wrap("", fmt.Sprintf("The lemmas begin with %s (%s:%d). A new variable needs its type there. "+
+			"If an action's safety depends on the variable, a further lemma must relate it to the others.", first.Name, first.File, first.Line))
+	}
+	if r.hasFailure(proofjson.Initiation) {
+		p.wrap("", "A lemma that is false in an initial state no longer describes the module. Correct the lemma or the initial predicate.")
+	}
+	if r.hasFailure(proofjson.Consecution, proofjson.Implication) {
+		p.wrap("", "A proof also tries unreachable states, so this result does not show a violation. If the change makes a lemma false, "+
+			"adapt that lemma. If the failure starts in an unreachable state, add a lemma that excludes that state. "+
+			"If no lemma helps, search with larger bounds.")
+	}
+	if details != "" && len(r.Failures) > 0 {
+		fmt.Fprintln(p, "States and steps:", details)
+	}
+	_, err := io.WriteString(w, p.String())
+	return err
+}
+
+// byLemma merges the failures in which several actions do not preserve the same lemma.
+func byLemma(failures []proofjson.Failure) (merged []proofjson.Failure) {
+	for _, f := range failures {
+		i := slices.IndexFunc(merged, func(g proofjson.Failure) bool {
+			return g.Formula == f.Formula && g.Obligation == f.Obligation && g.Error+f.Error == ""
+		})
+		if i < 0 || f.Action == "" {
+			merged = append(merged, f)
+		} else if !slices.Contains(strings.Split(merged[i].Action, " or "), f.Action) {
+			merged[i].Action += " or " + f.Action
+		}
+	}
+	return merged
+}
+
+func (r *Report) hasFailure(obligations ...string) bool {
+	return slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return slices.Contains(obligations, f.Obligation) })
+}

@@ -1,0 +1,47 @@
+# The module that mc init --module copies, and its table for mc compare. The keys are those of modes.yml.
+model: KafkaReplication.tla
+specs: [tla-safety-rules, tla-preferred-elections, tla-recovery, kafka-without-power-failures, kafka-with-power-failures]
+caveat: >-
+  This table cannot see a partition that never recovers, preferred elections, or a loss that needs more records,
+  elections or faults
+max_states: 20000000
+
+modes:
+  - name: legacy
+    summary: followers truncate to their high watermark
+    set: [{name: EpochTruncation, value: "FALSE"}, {name: ElrEnabled, value: "FALSE"}]
+  - name: epoch
+    summary: followers truncate by leader epoch (KIP-101)
+    set: [{name: EpochTruncation, value: "TRUE"}, {name: ElrEnabled, value: "FALSE"}]
+  - name: elr
+    summary: leader epochs and eligible leader replicas (KIP-966)
+    set: [{name: EpochTruncation, value: "TRUE"}, {name: ElrEnabled, value: "TRUE"}]
+
+parameters:
+  - {name: replicas, constant: Replicas, member: b, default: 3, min: 1, max: 5, one: 1 replica, many: "%d replicas"}
+  - {name: min-isr, constant: MinIsr, default: 2, min: 1, max: 5, at_most: replicas, one: min ISR 1, many: "min ISR %d"}
+  - {name: records, constant: MaxRecords, default: 1, min: 1, max: 20, one: 1 record, many: "%d records"}
+  - {name: crashes, constant: MaxCrashes, fault: true, default: 1, max: 7, one: 1 crash, many: "%d crashes"}
+  - {name: power-failures, constant: MaxPowerFailures, fault: true, max: 7, one: 1 power failure, many: "%d power failures"}
+
+bounds:
+  - {name: MaxFences, largest: ["2", replicas - 1, crashes + power-failures], many: "%d broker session expirations"}
+  - {name: MaxLagTimeouts, largest: ["1"], one: 1 follower lag timeout}
+  - {name: MaxUnfences, largest: ["0"]}
+
+guarantees:
+  - {property: CommittedNeverLost, text: Committed offsets are never lost}
+  - property: HwWithinIsr
+    text: The high watermark never exceeds an ISR member's log end offset
+    weaker: {with: power-failures, property: HwWithinRunningIsr, note: Running ISR members only.}
+  - property: LogsAgreeBelowHw
+    text: Replicas never disagree below their high watermarks
+    if: [2 <= records]
+    otherwise: With one record, logs cannot diverge, so such a row does not test truncation by epoch.
+
+# Two records are affordable only without faults.
+rows:
+  - {crashes: 0, records: 2}
+  - {crashes: 1}
+  - {power-failures: 1}
+  - {crashes: 1, power-failures: 1}
