@@ -27,6 +27,8 @@ type Source struct {
 	TranslationWarnings []SourceWarning
 	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see ForProof.
 	SkippedAssumptions []SourceWarning
+	// Conflicts lists the variables that an action both assigns and lists under UNCHANGED.
+	Conflicts []Conflict
 
 	// Unconfigured reports that the module has no configuration, and that no property was named instead.
 	Unconfigured bool
@@ -205,6 +207,14 @@ type SourceFile struct {
 	Path, Digest, Text string
 	// Copy is set for a data file, which has no Text. It is the name of the file in SourceDir.
 	Copy string
+}
+
+// Conflict is an UNCHANGED that lists a variable which the same action assigns.
+type Conflict struct {
+	Variable string
+	File     string
+	Line     int
+	Message  string
 }
 
 // SourceWarning is a warning about a line of a source file.

@@ -39,6 +39,18 @@ func OfTranslations(stale []string, warnings []core.SourceWarning) (list Omissio
 	return list
 }
 
+// OfConflicts returns an omission for each variable that an action both assigns and lists under UNCHANGED.
+func OfConflicts(s *core.Source) (list Omissions) {
+	if s == nil {
+		return nil
+	}
+	for _, c := range s.Conflicts {
+		list = append(list, Omission{Kind: AssignedUnchanged, File: c.File, Line: c.Line, Detail: c.Message,
+			Text: fmt.Sprintf("warning: %s is both assigned and UNCHANGED at %s:%d", c.Variable, filepath.Base(c.File), c.Line)})
+	}
+	return list
+}
+
 // OfConfiguration returns the omission of a module that has neither a configuration nor named properties.
 func OfConfiguration(s *core.Source) Omissions {
 	if s == nil || !s.Unconfigured {

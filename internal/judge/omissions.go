@@ -42,6 +42,7 @@ const (
 	DisabledAction       OmissionKind = "disabled-action"       // ENABLED is true for an action that the search never takes
 	StaleTranslation     OmissionKind = "stale-translation"     // a PlusCal translation does not match its algorithm
 	AlteredTranslation   OmissionKind = "altered-translation"   // a PlusCal translation changes its algorithm's meaning
+	AssignedUnchanged    OmissionKind = "assigned-unchanged"    // an action both assigns a variable and lists it under UNCHANGED
 	UncheckedProperty    OmissionKind = "unchecked-property"    // a configured property was not checked
 	UncheckedAssumption  OmissionKind = "unchecked-assumption"  // an ASSUME was not evaluated
 	ExceededBound        OmissionKind = "exceeded-bound"        // an initial state or a step leaves the bounds of a proof
@@ -75,17 +76,20 @@ func (list Omissions) Suffix() string {
 }
 
 func (m Omission) resembles(other Omission) bool {
-	return m.Kind == other.Kind && (m.Text == other.Text || m.Kind == AlteredTranslation || m.Reason != "" && m.Reason == other.Reason)
+	return m.Kind == other.Kind && (m.Text == other.Text || m.isPlace() || m.Reason != "" && m.Reason == other.Reason)
 }
+
+// isPlace reports whether the text of m ends in a place, to which further places can be added.
+func (m Omission) isPlace() bool { return m.Kind == AlteredTranslation || m.Kind == AssignedUnchanged }
 
 // clause describes n omissions that resemble m.
 func (m Omission) clause(n int) string {
 	switch {
 	case n > 1 && m.Reason != "":
 		return fmt.Sprintf("%d properties are waived %s", n, m.Reason)
-	case n == 2 && m.Kind == AlteredTranslation:
+	case n == 2 && m.isPlace():
 		return m.Text + " and 1 other place"
-	case n > 2 && m.Kind == AlteredTranslation:
+	case n > 2 && m.isPlace():
 		return fmt.Sprintf("%s and %d other places", m.Text, n-1)
 	}
 	return m.Text

@@ -203,6 +203,8 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 	}
 	s.findLog(m)
 	s.findEffects()
+	s.findConflicts(m)
+	s.findSharedIdentifiers(m)
 	return nil
 }
 

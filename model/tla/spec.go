@@ -29,6 +29,7 @@ type Spec struct {
 	budget   *budget.Budget // of the command that loaded the specification; may be nil
 
 	skippedAssumptions []core.SourceWarning
+	conflicts          []core.Conflict
 
 	rules  []core.Rule
 	labels labelTable

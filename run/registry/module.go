@@ -138,5 +138,5 @@ func describeEffects(m *core.System, cut explorer.Cut, out *report.Module) {
 
 // moduleOmissions returns what every check of a module with the job's settings leaves out.
 func moduleOmissions(m *core.System, job Job) judge.Omissions {
-	return append(judge.OfConfiguration(m.Source), judge.OfDisabledActions(m.Source, job.Without, job.Options.Check)...)
+	return slices.Concat(judge.OfConfiguration(m.Source), judge.OfConflicts(m.Source), judge.OfDisabledActions(m.Source, job.Without, job.Options.Check))
 }

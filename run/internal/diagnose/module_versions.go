@@ -81,7 +81,7 @@ func fieldsOf(text string) (names, values []string) {
 
 // moduleCaveat returns why a replay on the changed specification shows no fix, whatever a search finds, or "".
 func moduleCaveat(changed *core.Source, c *traces.Comparison) string {
-	if omitted := judge.OfTranslations(changed.Stale, changed.TranslationWarnings); len(omitted) > 0 {
+	if omitted := append(judge.OfTranslations(changed.Stale, changed.TranslationWarnings), judge.OfConflicts(changed)...); len(omitted) > 0 {
 		return omitted[0].Text
 	}
 	f := c.File

@@ -83,6 +83,8 @@ type Source struct {
 	File   *source.File
 	Stale  bool // the PlusCal translation does not match the algorithm
 
+	HasAlgorithm bool // the module has a PlusCal algorithm
+
 	// TranslationWarnings lists the places where the PlusCal translation changes the algorithm's meaning.
 	TranslationWarnings []Warning
 }

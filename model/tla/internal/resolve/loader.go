@@ -72,7 +72,8 @@ func (l *loader) read(path string, class source.Class, at source.Span) *source.F
 
 func (l *loader) record(module string, file *source.File) {
 	digest := fmt.Sprintf("%x", sha256.Sum256([]byte(file.Text)))
-	l.sources = append(l.sources, ir.Source{Module: module, Path: file.Name, Digest: digest, File: file,
+	_, hasAlgorithm := l.algorithms[file]
+	l.sources = append(l.sources, ir.Source{Module: module, Path: file.Name, Digest: digest, File: file, HasAlgorithm: hasAlgorithm,
 		Stale: l.algorithms[file].Stale != "" || slices.Contains(l.unchecked, file), TranslationWarnings: l.algorithms[file].faults})
 }
 

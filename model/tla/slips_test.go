@@ -1,0 +1,95 @@
+package tla
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func loadSlip(t *testing.T, body, config string) *Spec {
+	t.Helper()
+	base := filepath.Join(t.TempDir(), "M")
+	module := "---- MODULE M ----\nEXTENDS Integers\n" + body + "\n====\n"
+	if err := errors.Join(os.WriteFile(base+".tla", []byte(module), 0o666), os.WriteFile(base+".cfg", []byte(config), 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	spec, err := Load(base+".tla", Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return spec
+}
+
+func TestAssignedAndUnchanged(t *testing.T) {
+	const definitions = `CONSTANT Flag
+VARIABLES x, y
+---- MODULE Inner ----
+VARIABLE v
+Step == v' = 1
+====
+I == INSTANCE Inner WITH v <- x
+vars == <<x, y>>
+Init == x = 0 /\ y = 0
+Set(v, n) == v' = n
+Keep(v) == UNCHANGED v
+Both(A, B) == A /\ B
+With(Op(_)) == Op(1)
+SetIf(c) == IF c THEN x' = 1 ELSE y' = 1
+Next == `
+	for next, want := range map[string]string{
+		`x' = 1 /\ UNCHANGED <<x, y>>`:                                     "x",
+		`UNCHANGED vars /\ y' = y + 1`:                                     "y",
+		`x' \in 0..1 /\ y' = 1 /\ UNCHANGED <<vars>>`:                      "xy",
+		`(x' = 1 \/ y' = 1) /\ UNCHANGED y`:                                "y",
+		`x' = 1 /\ IF y = 0 THEN y' = 1 ELSE UNCHANGED vars`:               "x",
+		`\E n \in 0..1 : Set(x, n) /\ Keep(vars)`:                          "x",
+		`Both(Set(y, 1), UNCHANGED vars)`:                                  "y",
+		`With(LAMBDA n : x' = n) /\ UNCHANGED vars`:                        "x",
+		`LET A == x' = 1 IN A /\ CASE y = 0 -> y' = 1 [] OTHER -> Keep(x)`: "x",
+		`I!Step /\ UNCHANGED vars`:                                         "x",
+		`SetIf(~Flag) /\ UNCHANGED x`:                                      "x",
+		`SetIf(Flag) /\ UNCHANGED x`:                                       "",
+		`((Flag /\ x' = 1) \/ y' = 1) /\ UNCHANGED x`:                      "",
+		`(x' = 1 /\ UNCHANGED y) \/ (y' = 1 /\ UNCHANGED x)`:               "",
+		`x' = x /\ UNCHANGED vars`:                                         "",
+		`ENABLED (x' = 1) /\ UNCHANGED vars`:                               "",
+		`x' = 1 /\ y' = 1 /\ ~UNCHANGED x`:                                 "",
+		`[x' = 1 /\ y' = 1]_vars`:                                          "",
+		`UNCHANGED vars /\ x' \in Nat`:                                     "",
+		`(x' = 1 \/ UNCHANGED x) /\ x' = 1 /\ y' = 1`:                      "",
+		`(y = 0 => x' = 1) /\ (y # 0 => UNCHANGED x) /\ UNCHANGED y`:       "",
+	} {
+		spec := loadSlip(t, definitions+next, "CONSTANT Flag = FALSE INIT Init NEXT Next")
+		var got string
+		for _, c := range spec.conflicts {
+			got += c.Variable
+		}
+		if got != want || len(spec.Warnings()) != len(want) {
+			t.Errorf("%s: conflicts on %q with the warnings %q, want %q", next, got, spec.Warnings(), want)
+		}
+	}
+}
+
+func TestSharedProcessIdentifiers(t *testing.T) {
+	for _, c := range []struct{ first, second, third, want string }{
+		{`\in 1..2`, `\in 2..3`, `= 9`, "{2}"},
+		{`= 1`, `\in 2..3`, `= 1`, "{1}"},
+		{`\in A`, `= 0`, `\in {n + 1 : n \in A}`, "{2}"},
+		{`\in {"a"} \X A`, `\in {"b"} \X A`, `= <<"b", 1>>`, `{<<"b", 1>>}`},
+		{`\in A \cup {2}`, `\in 3..4`, `= 0`, ""},
+		{`\in {}`, `\in {}`, `= 0`, ""},
+	} {
+		spec := loadSlip(t, `CONSTANT A
+(* --algorithm M
+process p `+c.first+` begin P: skip; end process;
+process q `+c.second+` begin Q: skip; end process;
+process r `+c.third+` begin R: skip; end process;
+end algorithm; *)`, "CONSTANT A = {1, 2} SPECIFICATION Spec")
+		got := spec.resolved.Sources[0].TranslationWarnings
+		if c.want == "" && len(got) > 0 || c.want != "" && (len(got) != 1 || !strings.Contains(got[0].Message, "identifiers "+c.want+",")) {
+			t.Errorf("%+v: got the warnings %v", c, got)
+		}
+	}
+}
