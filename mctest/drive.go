@@ -5,6 +5,7 @@ package mctest
 import (
 	"fmt"
 	"reflect"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -67,15 +68,16 @@ func Arg[T any](step Step, name string) (value T) {
 // The type any accepts all of these except sets and functions. Each field of a nested struct must
 // match in some state.
 //
-// The steps of Next == (A \/ B) /\ UNCHANGED h are named A and B. Release caf6cdcf named them Next, so without
-// Refusals, DriveTLA first tries that name. It starts again with A and B if apply ignores or rejects Next.
+// The steps of Next == (A \/ B) /\ UNCHANGED h are named A and B. Release caf6cdcf named them Next. Without
+// Refusals, a driver still receives that name if its source code has the string "Next" but neither "A" nor "B",
+// or if it treats A and B alike, fails, and implements Next. DriveTLA then warns that A and B were not tested.
 //
 // If an action has several outcomes for the same arguments, the implementation may choose any of them.
 // DriveTLA then applies every enabled action in each state that the implementation reaches. The test
 // fails if DriveTLA cannot return to a state, if it never applies a planned action, or if the model has
 // more than 100,000 states. [With] changes that limit through MaxStates. With -short, DriveTLA runs only
-// the tests of the first states (see [Short]), and marks the test as skipped if they pass. The log of a
-// test that passes names the actions that were never applied. It counts the transitions that the
+// the tests of the first states (see [Short]), and marks the test as skipped if they pass. A test that
+// passes warns about the actions that were never applied. Its log counts the transitions that the
 // implementation was never seen to take, and the states that read could not identify.
 func DriveTLA[V any](t *testing.T, spec *tla.Spec, apply func(Step) error, read func() V, given ...Option) {
 	t.Helper()
@@ -95,14 +97,19 @@ func Drive[S comparable, V any](t *testing.T, m *model.Model[S], apply func(Step
 
 // implementation is the code under test.
 type implementation struct {
-	apply func(Step) error
-	read  func() any
-	view  reflect.Type         // of the results of read
-	whole func(core.State) any // set if view is the model's own state type
+	apply  func(Step) error
+	read   func() any
+	view   reflect.Type         // of the results of read
+	whole  func(core.State) any // set if view is the model's own state type
+	source []place              // where the names of the actions may be, the likeliest place first
 }
 
 func implementationOf[V any](apply func(Step) error, read func() V) implementation {
-	return implementation{apply: apply, read: func() any { return read() }, view: reflect.TypeFor[V]()}
+	entry := reflect.ValueOf(apply).Pointer()
+	file, line := runtime.FuncForPC(entry).FileLine(entry)
+	_, caller, _, _ := runtime.Caller(2) // A method value has no file of its own.
+	return implementation{apply: apply, read: func() any { return read() }, view: reflect.TypeFor[V](),
+		source: []place{{file, line}, {file, 0}, {caller, 0}}}
 }
 
 // comparison treats nil as empty, and includes the unexported fields of a Go model's state.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"os"
 	"path"
 	"path/filepath"
 	"strings"
@@ -39,7 +40,9 @@ type driver struct {
 	taken     map[transition]bool // the steps between two identified classes
 
 	walked map[*modelState]int // the number of known labels when a walk last tried the refusals of a state
-	outer  *outerRun           // nil unless the actions have their outer names
+
+	outerNames        bool // the actions have their outer names; see names.go
+	groupChangedState bool // a step with such a name has changed the state
 }
 
 func newDriver(t *testing.T, o *options) *driver {
@@ -49,7 +52,7 @@ func newDriver(t *testing.T, o *options) *driver {
 
 func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 	t.Helper()
-	d, failed, err := searchWithEitherNames(t, sys, impl, o)
+	d, failed, err := searchByName(t, sys, impl, o)
 	switch {
 	case failed != nil:
 		t.Error(d.describe(failed))
@@ -68,10 +71,24 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 			}
 		}
 	}
-	for _, note := range []string{d.untested(), d.grouped(), d.guards()} {
-		if failed == nil && note != "" {
+	if failed == nil {
+		warn(t, d.untested())
+		warn(t, d.grouped())
+		if note := d.guards(); note != "" {
 			t.Log(note)
 		}
+	}
+}
+
+// warn prints a note, if there is one, even without -v.
+func warn(t *testing.T, note string) {
+	t.Helper()
+	switch {
+	case note == "":
+	case testing.Verbose():
+		t.Log(note)
+	default:
+		fmt.Fprintf(os.Stderr, "mctest: %s: %s\n", t.Name(), note)
 	}
 }
 
@@ -94,7 +111,7 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 	if len(d.options.expect) > 0 {
 		return nil, errors.New("a test of an implementation checks no properties; pass Expect to a check of the model instead")
 	}
-	m.OuterNames = d.outer != nil
+	m.OuterNames = d.outerNames
 	d.follower = follower{model: m, impl: impl, states: map[core.State]*modelState{}, labels: map[model.Action]string{}, named: map[string]model.Action{}, passed: d.afterStep}
 	if d.options.refusals {
 		d.refusals, err = testgen.NewRefusals(m, d.options.except)
@@ -117,8 +134,8 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 // afterStep implements follower.passed.
 func (d *driver) afterStep(from, to []*position, done test) (refusals []string) {
 	d.record(from, to, done)
-	if d.outer != nil && from != nil {
-		d.outer.note(&d.follower, to[0], done.labels[len(done.labels)-1])
+	if from != nil {
+		d.noteGroup(to[0])
 	}
 	if d.refusals == nil || !d.needsRefusals(to) {
 		return nil

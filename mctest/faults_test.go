@@ -27,7 +27,7 @@ func TestReleasedDriverReceivesOnlyOuterNames(t *testing.T) {
 				return nil
 			}, func() counter { return c })
 			for _, mode := range []Option{Short(100), Walks(5, 10, 1)} {
-				d, failed, err := searchWithEitherNames(t, sys, impl, optionsOf([]Option{mode}))
+				d, failed, err := searchByName(t, sys, impl, optionsOf([]Option{mode}))
 				if failed != nil || err != nil {
 					t.Fatal(failed, err)
 				}

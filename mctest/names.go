@@ -1,13 +1,19 @@
 package mctest
 
-// This file keeps drivers working that were written for release caf6cdcf.
+// This file chooses between the inner and the outer names of actions.
 //
-// That release gave every step of Next == (A \/ B) /\ UNCHANGED h the outer name Next. Its drivers may call
-// t.Fatal for any other name, so they must receive none after a pass. The exception is a pass in which Next
-// could change the state but never did, because a driver for the inner names A and B may just ignore Next.
+// The steps of Next == (A \/ B) /\ UNCHANGED h are named A and B, but release caf6cdcf named them Next.
+// Drivers of both kinds call t.Fatal for a name that they do not know, and nothing undoes that call.
+// A driver therefore cannot be asked which names it knows, and its source code has to tell.
 
 import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"os"
+	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -16,50 +22,12 @@ import (
 	"mc/internal/testgen"
 )
 
-// outerRun is the evidence from tests with outer names.
-type outerRun struct {
-	// explaining has, for each rule, the inner actions that explain all its changes of the state.
-	explaining map[uint16][]string
-	// chose is set if the driver has performed different inner actions of a rule, or its only one.
-	chose bool
-	// idled is set if a step with an outer name left the state unchanged, although it could have changed it.
-	idled bool
-}
-
-func (o *outerRun) changedState() bool { return len(o.explaining) > 0 }
-
-// note takes account of a correct step.
-func (o *outerRun) note(f *follower, to *position, label string) {
-	m, rule := f.model, to.Action.Rule
-	inner := m.InnerNames(int(rule))
-	if o.chose || inner == nil {
-		return
-	}
-	if cmp.Equal(to.before.view, to.view, comparison) {
-		o.idled = o.idled || slices.ContainsFunc(to.before.outcomes[label], func(other outcome) bool {
-			return !cmp.Equal(f.lookUp(other.After).view, to.view, comparison)
-		})
-		return
-	}
-	if o.explaining[rule] == nil {
-		o.explaining[rule] = slices.Clone(inner)
-	}
-	o.explaining[rule] = slices.DeleteFunc(o.explaining[rule], func(name string) bool {
-		return !slices.ContainsFunc(to.before.outcomes[label], func(other outcome) bool {
-			return m.InnerName(other.Action) == name && cmp.Equal(f.lookUp(other.After).view, to.view, comparison)
-		})
-	})
-	o.chose = len(inner) == 1 || len(o.explaining[rule]) == 0
-}
-
-// searchWithEitherNames is driver.search with the names that the implementation knows.
-func searchWithEitherNames(t *testing.T, sys *core.System, impl implementation, o *options) (*driver, *failure, error) {
+// searchByName is driver.search with the inner names, unless the driver was written for the outer ones.
+func searchByName(t *testing.T, sys *core.System, impl implementation, o *options) (*driver, *failure, error) {
 	t.Helper()
 	search := func(impl implementation, outerNames bool) (*driver, *failure, error) {
 		d := newDriver(t, o)
-		if outerNames {
-			d.outer = &outerRun{explaining: map[uint16][]string{}}
-		}
+		d.outerNames = outerNames
 		failed, err := d.search(sys, impl)
 		return d, failed, err
 	}
@@ -67,35 +35,119 @@ func searchWithEitherNames(t *testing.T, sys *core.System, impl implementation, 
 	if err != nil || o.refusals || m.Groups() == "" {
 		return search(impl, false)
 	}
-	t.Logf("The action %s. Without mctest.Refusals, the outer name is tried first.", m.Groups())
-	d, failed, err := search(impl, true)
-	if passed := failed == nil && err == nil; d.outer.chose || passed && (d.outer.changedState() || !d.outer.idled) {
+	inner, outer := distinctNames(m)
+	hasInner, hasOuter := mentions(impl.source, inner, outer)
+	d, failed, err := search(impl, hasOuter && !hasInner)
+	if hasInner != hasOuter || failed == nil && err == nil {
 		return d, failed, err
 	}
-	// A driver that knows a name treats it differently from an unknown one.
-	other, otherFailed, _ := search(withUnknownNames(m, impl), true)
-	if failed == nil && otherFailed != nil || d.outer.changedState() && !other.outer.changedState() {
-		return d, failed, err
+
+	// The source does not tell. The failure stands, unless the driver makes no difference
+	// between the inner names and implements the outer ones.
+	t.Logf("The action %s. The tests failed with the inner names, and are repeated with the outer ones.", m.Groups())
+	passes := func(name string) bool {
+		_, failed, err := search(renaming(impl, outer, name), true)
+		return failed == nil && err == nil
 	}
-	return search(impl, false)
+	if len(inner) > 1 {
+		if first := passes(inner[0]); slices.ContainsFunc(inner[1:], func(name string) bool { return passes(name) != first }) {
+			return d, failed, err
+		}
+	}
+	old, oldFailed, oldErr := search(impl, true)
+	if old.groupChangedState || oldFailed == nil && oldErr == nil && !passes("unknown action") {
+		return old, oldFailed, oldErr
+	}
+	return d, failed, err
 }
 
-// grouped says what a pass under the outer names leaves untested, or returns "".
-func (d *driver) grouped() string {
-	if d.outer == nil {
-		return ""
+// distinctNames returns the names that only an inner action has, and those that only an outer one has.
+func distinctNames(m *testgen.Model) (inner, outer []string) {
+	all := m.ActionNames()
+	for i, rule := range m.Rules {
+		if m.InnerNames(i) != nil && !slices.Contains(all, rule.Name) {
+			outer = append(outer, rule.Name)
+		}
 	}
-	return "The action " + d.model.Groups() + ". The tests did not apply these inner actions by name, so a wrong one can pass; add mctest.Refusals()."
+	return slices.DeleteFunc(all, func(name string) bool { return m.Rule(name) >= 0 }), outer
 }
 
-// withUnknownNames changes the outer names that are not also inner names.
-func withUnknownNames(m *testgen.Model, impl implementation) implementation {
-	apply, known := impl.apply, m.ActionNames()
+// renaming returns an implementation that receives another name in place of the given ones.
+func renaming(impl implementation, names []string, to string) implementation {
+	apply := impl.apply
 	impl.apply = func(step Step) error {
-		if m.Rule(step.Action) >= 0 && !slices.Contains(known, step.Action) {
-			step.Action = "unknown"
+		if slices.Contains(names, step.Action) {
+			step.Action = to
 		}
 		return apply(step)
 	}
 	return impl
+}
+
+// noteGroup records whether a correct step with an outer name has changed the state.
+// A driver that ignores the name can pass without such a step.
+func (d *driver) noteGroup(to *position) {
+	if d.outerNames && !d.groupChangedState && d.model.InnerNames(int(to.Action.Rule)) != nil {
+		d.groupChangedState = !cmp.Equal(to.before.view, to.view, comparison)
+	}
+}
+
+// grouped says what a pass under the outer names leaves untested, or returns "".
+func (d *driver) grouped() string {
+	if !d.outerNames {
+		return ""
+	}
+	return "The action " + d.model.Groups() + ". The driver does not know these inner actions, so a wrong or missing one can pass; handle each of them by name."
+}
+
+// A place is the line of a Go function, or a whole file if the line is 0.
+type place struct {
+	file string
+	line int
+}
+
+// packageDir is the directory in which go test starts a test, before any call of Chdir.
+var packageDir, _ = os.Getwd()
+
+// mentions reports which of two lists have a name that is a string literal in the first of the places that has any.
+func mentions(places []place, inner, outer []string) (hasInner, hasOuter bool) {
+	for _, p := range places {
+		for _, text := range p.literals() {
+			hasInner, hasOuter = hasInner || slices.Contains(inner, text), hasOuter || slices.Contains(outer, text)
+		}
+		if hasInner || hasOuter {
+			break
+		}
+	}
+	return hasInner, hasOuter
+}
+
+// literals returns the string literals of a place, or nil if its file is not available.
+func (p place) literals() (texts []string) {
+	if !filepath.IsAbs(p.file) { // The test was built with -trimpath.
+		p.file = filepath.Join(packageDir, filepath.Base(p.file))
+	}
+	files := token.NewFileSet()
+	file, err := parser.ParseFile(files, p.file, nil, parser.SkipObjectResolution)
+	if err != nil {
+		return nil
+	}
+	var scope ast.Node = file
+	for n := range ast.Preorder(file) {
+		switch n.(type) {
+		case *ast.FuncDecl, *ast.FuncLit:
+			if files.Position(n.Pos()).Line <= p.line && p.line <= files.Position(n.End()).Line {
+				if scope = n; files.Position(n.Pos()).Line == p.line {
+					p.line = 0 // A later function on this line is another one.
+				}
+			}
+		}
+	}
+	for n := range ast.Preorder(scope) {
+		if literal, ok := n.(*ast.BasicLit); ok && literal.Kind == token.STRING {
+			text, _ := strconv.Unquote(literal.Value) // The parser has accepted the literal.
+			texts = append(texts, text)
+		}
+	}
+	return texts
 }
