@@ -2,6 +2,7 @@ package traces
 
 import (
 	"slices"
+	"strings"
 
 	"mc/model"
 	"mc/traces/internal/views"
@@ -86,9 +87,12 @@ func (c *commits) find(offset int, record string) (commit, bool) {
 	return c.all[i], true
 }
 
-// note adds what is below a high watermark in v and returns what is new.
+// note adds what is below a high watermark in v and returns what is new. A follower commits nothing.
 func (c *commits) note(v model.View, step int) (fresh []commit) {
 	for _, lane := range v.Lanes {
+		if step > 0 && strings.HasPrefix(lane.Badge, "follower of ") {
+			continue
+		}
 		l := views.Log(lane)
 		for o := range min(l.HighWatermark, len(l.Cells)) {
 			record := views.Record(l.Cells[o])

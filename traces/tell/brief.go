@@ -129,10 +129,15 @@ func exampleRecord(f *traces.File) string {
 
 // causeStep returns the first step that the model names as a cause, or else the step
 // that removed a committed record. It returns 0 if no cause is known.
+//
+// A protocol must tolerate a node that has missed an update, so such a cause counts only if there is no other.
 func causeStep(f *traces.File) int {
-	for i := range f.Steps {
-		if !f.Steps[i].Aside && slices.ContainsFunc(f.Steps[i].Turns, func(t model.Turn) bool { return t.Cause != "" }) {
-			return i + 1
+	for _, missed := range []bool{false, true} {
+		isCause := func(t model.Turn) bool { return t.Cause != "" && (t.Kind == model.Missed) == missed }
+		for i := range f.Steps {
+			if !f.Steps[i].Aside && slices.ContainsFunc(f.Steps[i].Turns, isCause) {
+				return i + 1
+			}
 		}
 	}
 	if losses := f.Analysis().Losses; len(losses) > 0 {

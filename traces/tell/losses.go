@@ -122,6 +122,11 @@ func (l loss) title(step int) string {
 // Moment is a moment as a line of a timeline.
 func Moment(m traces.Moment) string { return m.Words() }
 
-// Wrong is where a reader should look first: where a committed record is cut,
-// or the two sets of rules part, or else the end. c may be nil.
-func Wrong(f *traces.File, c *traces.Comparison) int { return traces.Wrong(f, c) }
+// Wrong returns the step to look at first: the cause of a violation, or else the result of [traces.Wrong].
+// c may be nil.
+func Wrong(f *traces.File, c *traces.Comparison) int {
+	if step := causeStep(drawn(f)); step > 0 && f.Verdict == model.Violated {
+		return step
+	}
+	return traces.Wrong(f, c)
+}

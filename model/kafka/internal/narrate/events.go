@@ -22,6 +22,8 @@ func (p *Narrator) keyEvents(rule string, before, after *protocol.State) (out []
 	p.controllerEvent(before, after, add)
 	for b := range p.Brokers {
 		p.staleViewEvents(before, after, b, add)
+		p.admissionEvents(before, after, b, add)
+		p.exposureEvent(before, after, b, add)
 	}
 	p.commitEvent(before, after, add)
 	return out
@@ -126,7 +128,7 @@ func (p *Narrator) staleViewEvents(before, after *protocol.State, b int, add add
 		add(model.Missed, fmt.Sprintf("%s becomes leader in epoch %d after missing epoch %d", name(b), is.Epoch, was.Epoch+1), ", whose metadata it never applied")
 	}
 	if v := after.Used.Values(); is.Log.End > was.Log.End && v > before.Used.Values() && !protocol.IsCurrentLeader(after, b) {
-		add(model.Belief, fmt.Sprintf("%s appends record %s as the leader of epoch %d", name(b), v, is.Epoch),
+		add(model.Missed, fmt.Sprintf("%s appends record %s as the leader of epoch %d", name(b), v, is.Epoch),
 			fmt.Sprintf(", though the partition is already in epoch %d, led by %s", c.Epoch, c.Leader))
 	}
 	for f := range p.Brokers {
@@ -139,6 +141,56 @@ func (p *Narrator) staleViewEvents(before, after *protocol.State, b int, add add
 		}
 		add(model.Belief, fmt.Sprintf("%s believes that %s's log end offset is %d", name(b), name(f), is.Remotes[f].End.Value()),
 			fmt.Sprintf(", though it is actually %d", after.Brokers[f].Log.End)+kept)
+	}
+}
+
+// admissionEvents reports where leader l credits a follower with records that the follower lacks.
+func (p *Narrator) admissionEvents(before, after *protocol.State, l int, add addEvent) {
+	was, is := &before.Brokers[l], &after.Brokers[l]
+	if is.Role != protocol.Leader || was.Role != protocol.Leader || is.Epoch != was.Epoch {
+		return
+	}
+	for f := range p.Brokers {
+		end, log := is.Remotes[f].End, &after.Brokers[f].Log
+		if f == l || !end.Known() {
+			continue
+		}
+		for o := max(is.LocalStart(), after.Brokers[f].LocalStart()); end != was.Remotes[f].End && o < min(end.Value(), log.End, is.Log.End); o++ {
+			if log.Records[o] != is.Log.Records[o] {
+				add(model.Belief, fmt.Sprintf("%s counts %s as having %s", name(l), name(f), recordNames(is.Log.Records[o:o+1])),
+					fmt.Sprintf(", though %s has %s at offset %d", name(f), recordNames(log.Records[o:o+1]), o))
+				break
+			}
+		}
+		if start := epochStart(is); (p.MaximalIsr(is) &^ p.MaximalIsr(was) &^ was.Isr).Has(f) && end.Value() < start {
+			add(model.Belief, fmt.Sprintf("%s considers %s in sync at offset %d", name(l), name(f), end.Value()),
+				fmt.Sprintf(", though %s lacks %s from before epoch %d", name(f), recordNames(is.Log.Records[end.Value():start]), is.Epoch))
+		}
+	}
+}
+
+// epochStart returns the offset at which a leader's own epoch starts. Not every protocol version stores it.
+func epochStart(leader *protocol.Broker) protocol.Offset {
+	o := leader.Log.End
+	for o > leader.LocalStart() && leader.Log.Records[o-1].Epoch() >= leader.Epoch {
+		o--
+	}
+	return o
+}
+
+// exposureEvent reports that follower f raises its high watermark over a record that its leader does not have.
+func (p *Narrator) exposureEvent(before, after *protocol.State, f int, add addEvent) {
+	is := &after.Brokers[f]
+	if is.Role != protocol.Follower || is.Leader == protocol.NoBroker || before.Brokers[f].Role != protocol.Follower {
+		return
+	}
+	leader := &after.Brokers[is.Leader.Index()]
+	for o := max(before.Brokers[f].HW, is.LocalStart(), leader.LocalStart()); leader.Role == protocol.Leader && o < min(is.HW, is.Log.End, leader.Log.End); o++ {
+		if is.Log.Records[o] != leader.Log.Records[o] {
+			add(model.Belief, fmt.Sprintf("%s raises its high watermark over %s", name(f), recordNames(is.Log.Records[o:o+1])),
+				fmt.Sprintf(", though leader %s has %s at offset %d", is.Leader, recordNames(leader.Log.Records[o:o+1]), o))
+			return
+		}
 	}
 }
 
@@ -189,7 +241,9 @@ func (p *Narrator) commitRisks(s *protocol.State, l int) string {
 			lacks |= protocol.SetOf(f)
 		}
 	}
-	if lacks != 0 {
+	if lacks != 0 && x.Change.Kind == protocol.Shrink && lacks.Subset(x.Change.Brokers) {
+		all = append(all, " before the controller has removed "+and(lacks)+" from the ISR")
+	} else if lacks != 0 {
 		all = append(all, " without a copy on ISR member "+and(lacks))
 	}
 	return strings.Join(all, ", and")

@@ -25,7 +25,7 @@ func lagSentences(leader *protocol.Broker, lag protocol.BrokerSet) string {
 
 func (p *Narrator) Shrink(args model.Args, before, after *protocol.State) model.Story {
 	l, who := int(args[0]), and(protocol.BrokerSet(args[1]))
-	s := model.Story{Title: fmt.Sprintf("%s asks to remove lagging %s from the ISR", name(l), who)}
+	s := model.Story{Title: withCommit(fmt.Sprintf("%s asks to remove lagging %s from the ISR", name(l), who), before, after, l)}
 	lag := lagSentences(&before.Brokers[l], protocol.BrokerSet(args[1]))
 	if p.IsrUpdate == protocol.ViaZooKeeper {
 		s.Title = fmt.Sprintf("%s removes lagging %s from the ISR", name(l), who)
@@ -119,7 +119,7 @@ func (p *Narrator) AlterPartitionResponse(args model.Args, before, after *protoc
 	if was.Request = after.Brokers[l].Request; after.Brokers[l] == was {
 		words += " The broker's state does not change."
 	}
-	return model.Story{Title: fmt.Sprintf("%s receives the AlterPartition response", name(l)), Words: words + isrSentence(before, after, l) + hwSentence(before, after, l),
+	return model.Story{Title: withCommit(name(l)+" receives the AlterPartition response", before, after, l), Words: words + isrSentence(before, after, l) + hwSentence(before, after, l),
 		Arrows: []model.Arrow{send(controllerLane, name(l), "AlterPartition response ("+a.Answer.String()+")")}}
 }
 
