@@ -43,7 +43,7 @@ func (r *Report) caveats() (text string) {
 		text = "; cause: a bug " + wording.FoundByMC
 	case o.Verdict == model.Violated:
 	case len(r.Beyond) > 0:
-		text = "; other bounds or settings have " + plural(len(r.Beyond), "known violation")
+		text = "; its bounds and settings exclude " + plural(len(r.Beyond), "known violation")
 	case r.WideningStopped:
 		text = "; the search with wider bounds stopped at a limit"
 	}

@@ -191,7 +191,7 @@ func (t *writer) omitted() {
 		text = ""
 	}
 	if len(t.Beyond) > 0 {
-		text += " " + with(fmt.Sprintf("Other bounds or settings have %s", plural(len(t.Beyond), "known violation")), t.Advice.Rules) + "."
+		text += " " + with(fmt.Sprintf("The bounds and settings of this check exclude %s", plural(len(t.Beyond), "known violation")), t.Advice.Rules) + "."
 	}
 	t.wrap("", strings.TrimSpace(text))
 }

@@ -50,7 +50,7 @@ func TestHelpLayout(t *testing.T) {
 	if overview != helpOutput(t, shipped, "--help") || overview != helpOutput(t, shipped, "help") {
 		t.Error("mc, mc help and mc --help differ")
 	}
-	pages := []string{overview, helpOutput(t, shipped, "help exit-codes")}
+	pages := []string{overview, helpOutput(t, shipped, "help exit-codes"), helpOutput(t, shipped, "help predicates")}
 	for _, name := range helpCommands(t) {
 		if !strings.Contains(overview, "\n  "+strings.Fields(name)[0]+" ") {
 			t.Errorf("the overview omits %s", name)

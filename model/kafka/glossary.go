@@ -99,7 +99,8 @@ var glossary = []model.Term{
 	},
 	{Names: []string{"legacy mode", "legacy", "legacy truncation", "high-watermark truncation"},
 		See:      []string{"epoch mode", "hw-truncation", "kip-101-data-loss"},
-		Sentence: "In legacy mode, a follower truncates its log to its own high watermark, which can delete committed records.",
+		Sentence: "In legacy mode, a follower truncates its log to its own high watermark, which can delete committed records. " +
+			"The mode is today's Kafka with only that rule (truncation=fenced-high-watermark), whereas the version hw-truncation also lacks every later fix.",
 		Picture:  picture("the-high-watermark", "A follower learns the high watermark one fetch after the leader. In legacy mode, a follower that restarts deletes every record after its own mark."),
 		Doc: "Kafka worked this way before KIP-101. mc compare checks this mode. If you replay the trace of a built-in spec, the version `legacy` selects " +
 			"the protocol version hw-truncation of the kafka model, and EpochTruncation = FALSE in the TLA+ module KafkaReplication.",

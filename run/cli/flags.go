@@ -38,7 +38,7 @@ type modelFlags struct {
 
 // predicateFlags add properties that the model does not define.
 type predicateFlags struct {
-	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. To give the check a name in the output, write 'NAME: PREDICATE'. To see the variables that a predicate can use, run mc list terms. For a TLA+ module, PREDICATE is a TLA+ expression. Repeatable."`
+	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. To give the check a name in the output, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. For a TLA+ module, PREDICATE is a TLA+ expression. Repeatable."`
 	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Repeatable."`
 }
 

@@ -45,9 +45,39 @@ func (env *environment) printHelp(_ kong.HelpOptions, ctx *kong.Context) error {
 	return err
 }
 
-// printExitCodes is mc help exit-codes.
-func (env *environment) printExitCodes() error {
+// helpTopics are the pages of mc help that describe no command.
+var helpTopics = map[string]func(*helpPage, helpText){"exit-codes": (*helpPage).exitCodes, "predicates": (*helpPage).predicates}
+
+func (env *environment) printTopic(write func(*helpPage, helpText)) error {
 	p := env.newHelpPage()
+	write(p, env.helpText())
+	_, err := io.WriteString(env.out, p.String())
+	return exit.IO(err)
+}
+
+func (p *helpPage) predicates(text helpText) {
+	p.WriteString("Predicates\n")
+	p.paragraph("A predicate is a condition on a state or a step. With --never, mc check fails if the predicate is ever true, so write the negation of an invariant. " +
+		"With --goal, it finds a shortest trace that makes the predicate true. A spec has the keys never and goal. For a TLA+ module, write a TLA+ expression.")
+	p.paragraph("Syntax")
+	for _, row := range [][2]string{
+		{"= != < <= > >=", "Compare two values."},
+		{"and, or, not, implies", "Combine conditions. Parentheses group them."},
+		{"in, contains, size(S)", "Test or count the members of a set or list."},
+		{"any x: P, all x in S: P", "Quantify over participants, or over a set, list or range. A variable without a quantifier means any."},
+		{"T', T falls, rises, changes", "Use the value of a term after the step, or compare it with the value before."},
+		{"once A later B", "B is true now, and A is true now or was true earlier."},
+	} {
+		p.row(row[0], 27, row[1])
+	}
+	if examples := text.Examples["predicates"]; examples != nil {
+		p.paragraph("Examples")
+		p.examples(examples)
+	}
+	p.paragraph("For the terms of each model, run mc list terms.")
+}
+
+func (p *helpPage) exitCodes(helpText) {
 	p.WriteString("Exit codes\n")
 	for _, code := range exitTerms() {
 		p.row(code.Word, 3, code.Means)
@@ -57,8 +87,6 @@ func (env *environment) printExitCodes() error {
 	p.paragraph("If mc cannot write to standard output, it exits with 74. mc ignores failures to write to standard error. " +
 		"mc also exits with 74 if a search that uses --dir runs out of system memory. " +
 		"To see what that search had found before it failed, use mc run show DIR.")
-	_, err := io.WriteString(env.out, p.String())
-	return exit.IO(err)
 }
 
 // paragraph writes a blank line and wrapped text.
@@ -118,7 +146,7 @@ func (p *helpPage) overview(root *kong.Node, text helpText) {
 			}
 		}
 	}
-	p.paragraph("Run mc help <command> for a command's flags, mc help exit-codes for the exit codes, or mc --version.")
+	p.paragraph("Run mc help <command> for a command's flags. See also mc help predicates, mc help exit-codes and mc --version.")
 }
 
 func (p *helpPage) command(c *kong.Node, text helpText) {

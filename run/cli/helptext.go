@@ -30,6 +30,14 @@ type helpText struct {
 	Summary  string               `yaml:"summary"`  // describes the program
 	Heading  string               `yaml:"heading"`  // of the commands about the modeled system
 	Examples map[string][]example `yaml:"examples"` // by command; "mc" is the overview
+
+	// These keys help a user who guesses wrong.
+	Synonyms map[string]string `yaml:"synonyms"` // by command or flag, separated by spaces
+	Files    []fileKind        `yaml:"files"`
+	Remarks  []struct {
+		Flags []string `yaml:"flags"` // flags that no command has
+		Text  string   `yaml:"text"`
+	} `yaml:"remarks"`
 }
 
 // example is a command line and its purpose. Upper-case words are placeholders.
@@ -49,6 +57,7 @@ func (env *environment) helpText() helpText {
 		text.Model = own.Model
 		text.Summary = cmp.Or(own.Summary, text.Summary)
 		text.Heading = cmp.Or(own.Heading, text.Heading)
+		text.Synonyms, text.Files, text.Remarks = own.Synonyms, own.Files, own.Remarks
 		maps.Copy(text.Examples, own.Examples)
 	}
 	return text

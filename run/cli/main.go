@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"errors"
 	"io"
 	"reflect"
 	"slices"
@@ -9,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"mc/internal/fileguard"
+	"mc/internal/lazyregexp"
 	"mc/internal/program"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/launcher"
@@ -48,7 +51,7 @@ type commands struct {
 	Man        manCommand        `cmd:"" help:"Print the man page."`
 	Complete   completeCommand   `cmd:"" hidden:"" help:"Print completions for the last argument. Used by shell completion scripts."`
 
-	Version kong.VersionFlag `help:"Print the version and exit."`
+	Version versionFlag `help:"Print the version and exit."`
 }
 
 // Main runs one command line with the models and specs of a suite, and returns the exit code.
@@ -88,8 +91,8 @@ func (env *environment) runCommand(args []string) (err error) {
 			panic(p)
 		}
 	}()
-	if slices.Equal(args, []string{"exit-codes", "--help"}) {
-		return env.printExitCodes()
+	if topic := helpTopics[args[0]]; topic != nil && slices.Equal(args[1:], []string{"--help"}) {
+		return env.printTopic(topic)
 	}
 	env.json = asksForJSON(args)
 	parsed, err := env.parser(&commands{}, args).Parse(args)
@@ -97,33 +100,57 @@ func (env *environment) runCommand(args []string) (err error) {
 		return nil // Main reports the failure of standard output.
 	}
 	if err != nil {
-		return syntaxError(args, err)
+		return env.syntaxError(args, err)
 	}
 	command := parsed.Selected().Target
 	env.json = printsJSON(command)
 	if err := env.protect(command.Addr().Interface()); err != nil {
 		return err
 	}
-	return parsed.Run()
+	if err = parsed.Run(); err != nil && !errors.As(err, new(exit.Status)) && slices.Contains([]verdict.Code{verdict.Usage, verdict.BadConfig}, exit.Code(err)) {
+		return env.explainMisplaced(parsed, err)
+	}
+	return err
 }
 
+// refusal matches the parser's message about an unknown word, with or without its own suggestion.
+var refusal = lazyregexp.New(`(?s)^(unknown flag|unexpected argument) (.*?)(?:, did you mean .*)?$`)
+
 // syntaxError adds a remedy to an error of the parser.
-func syntaxError(args []string, err error) error {
-	if hint := tlcFlagHint(args); hint != "" {
-		return usage("%s", hint)
+func (env *environment) syntaxError(args []string, err error) error {
+	failure, ok := errors.AsType[*kong.ParseError](err)
+	if hint := tlcFlagHint(args); hint != "" || !ok || failure.Context == nil {
+		return usage("%s", cmp.Or(hint, err.Error()))
 	}
-	problem := err.Error()
-	if args[0] == "check" && slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--trace") }) {
-		return usage("unknown flag --trace. To save a counterexample, use -o FILE; to run a saved one, use mc replay FILE")
+	m, problem := env.newMistake(failure.Context), err.Error()
+	if errors.Is(err, errVersionAlone) || strings.HasPrefix(problem, "--version:") {
+		return m.misusedVersion()
 	}
 	if argument, ok := strings.CutPrefix(problem, `expected "<`); ok && !strings.HasPrefix(args[0], "-") {
 		name, _, _ := strings.Cut(argument, ">")
 		return usage("the argument <%s> is missing. For usage and examples, run mc help %s", name, args[0])
 	}
-	if !strings.HasSuffix(problem, "?") {
-		problem += "."
+	switch word := refusal.FindStringSubmatch(problem); {
+	case word == nil && strings.HasSuffix(problem, "?"):
+		return usage("%s %s", problem, m.more())
+	case word == nil:
+		return usage("%s. %s", problem, m.more())
+	case word[1] == "unexpected argument":
+		return m.unexpectedArgument(word[2])
+	default:
+		return m.unknownFlag(wholeFlag(args, word[2]))
 	}
-	return usage("%s Run mc --help to list the commands and flags.", problem)
+}
+
+// wholeFlag returns the argument in which the parser found an unknown flag. The parser reads "-mode" as four short flags.
+func wholeFlag(args []string, flag string) string {
+	for _, arg := range args {
+		name, _, _ := strings.Cut(arg, "=")
+		if len(flag) == 2 && len(name) > 2 && name[0] == '-' && name[1] != '-' && strings.Contains(name, flag[1:]) && !slices.Contains(args, flag) {
+			return name
+		}
+	}
+	return flag
 }
 
 // omitOtherCommands returns an option that omits the commands that args does not name.

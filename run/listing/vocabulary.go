@@ -71,6 +71,11 @@ func listModels(models registry.Models, f *Filter) (out Listing, err error) {
 		}
 	}
 	for i, r := range rows {
+		if len(rows) > 1 && f.Text == nil {
+			out.Page.row(r.Name, r.Doc)
+			out.Said = "mc list constants shows the constants of each model"
+			continue
+		}
 		if i > 0 {
 			out.Page.heading("")
 		}

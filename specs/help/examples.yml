@@ -63,3 +63,29 @@ examples:
     - {run: mc learn, does: List the lessons}
   learn check:
     - {run: mc learn check FILE, does: Check your solution to an exercise}
+  predicates:
+    - {run: "mc check --mode epoch --never 'hw(b) > leo(b)'", does: No broker b has its HW above its LEO}
+    - {run: "mc check --mode epoch --goal 'size(isr) = 1'", does: Find how the ISR can shrink to one}
+
+# Words that users guess in place of a command or a flag.
+synonyms:
+  assess: audit lint analyze advise doctor config
+  validate: logs diagnose analyze incident
+  why: error metric troubleshoot
+  matrix: bugs
+  --release: kafka kafka-version broker-version
+  --replicas: nodes servers rf
+  --replication-factor: replicas rf
+  --records: messages writes produce
+  --crashes: faults failures restarts kills
+  --power-failures: faults failures power-loss power-cut outages
+remarks:
+  - flags: [--bootstrap-server, --bootstrap-servers, --bootstrap-controller, --broker-list, --zookeeper, --command-config]
+    text: >-
+      mc does not connect to a cluster. Give mc assess a server.properties file or the saved output of kafka-configs,
+      or give mc validate a directory of broker logs.
+  - flags: [--partitions, --topics]
+    text: The model has one partition, because Kafka replicates each partition on its own. To change its size, use --replicas.
+files:
+  - {is: a broker log, commands: [validate], content: '(?m)^\[\d{4}-\d\d-\d\d[ T][\d:,.]+\] +(TRACE|DEBUG|INFO|WARN|ERROR)\b'}
+  - {is: a Kafka configuration, commands: [assess], content: '(?m)^\s*[a-z]+(\.[a-z]+)+\s*=|\bKAFKA_[A-Z_]+\s*[:=]'}

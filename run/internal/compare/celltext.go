@@ -53,7 +53,7 @@ func (c *Cell) Text(style report.Style) (string, error) {
 		p.wrap(fmt.Sprintf("mc searched all %d states within these bounds. It did not try other faults.", r.Outcome.States.Distinct))
 	}
 	if n := len(r.Beyond); n > 0 {
-		p.wrap(fmt.Sprintf("Other bounds or settings have %s. To list them, add -v.", wording.Count(n, "known violation")))
+		p.wrap(fmt.Sprintf("These bounds and settings exclude %s. To list them, add -v.", wording.Count(n, "known violation")))
 	}
 	// The bounds disable some actions on purpose, so those need no warning.
 	outcome, quiet := *r.Outcome, *r

@@ -87,7 +87,7 @@ func (d *Diagnosis) evidence() string {
 	case s.Deep:
 		return fmt.Sprintf("Under %s, a search of up to %d states finds no violation.", d.label(), s.States)
 	default:
-		return fmt.Sprintf("Under %s, a search of up to %d states finds no violation, but covers only shorter traces.", d.label(), s.States)
+		return fmt.Sprintf("Under %s, a search of up to %d states finds no violation, but it stopped before it reached traces as long as this one.", d.label(), s.States)
 	}
 }
 

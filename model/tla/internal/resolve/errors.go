@@ -78,6 +78,9 @@ func (b *binder) undefined(name syntax.Ident) *source.Diagnostic {
 	if name.Name == "-." {
 		d.Message = "unary minus is not defined"
 	}
+	if remedy := syntax.BooleanRemedy(name.Name); remedy != "" {
+		return d.WithRemedy("%s", remedy)
+	}
 	if slices.Contains(b.defining, name.Name) {
 		return d.WithRemedy("to use %s in its own definition, declare it with RECURSIVE first", name.Name)
 	}

@@ -28,7 +28,7 @@ func (p *parser) exprAfter(left Token) Expr {
 			p.expectFor(t, "]")
 			p.lastOperator = nil
 			e = &Index{p.since(first), e, args}
-		case (t.op.isInfix() || t.op.isPostfix()) && takesOperand(left, t):
+		case (t.op.isInfix() || t.op.isPostfix()) && p.takesOperand(left, t):
 			p.noteInfix()
 			p.lastOperator = p.next().op
 			args := []Expr{e}
@@ -45,7 +45,7 @@ func (p *parser) exprAfter(left Token) Expr {
 
 // takesOperand reports whether the operand between two operators belongs to the
 // right one.
-func takesOperand(left, right Token) bool {
+func (p *parser) takesOperand(left, right Token) bool {
 	switch {
 	case left.op == nil, right.op.tighterThan(left.op):
 		return true
@@ -58,7 +58,17 @@ func takesOperand(left, right Token) bool {
 	if left.isBullet() && right.isBullet() {
 		d.WithRemedy("add parentheses, or align the bullets of each list in one column")
 	}
+	for i := p.pos - 1; i >= 0 && p.tokens[i].Span.Start > left.Span.Start; i-- {
+		if remedy := BooleanRemedy(p.tokens[i].Text); remedy != "" {
+			d.WithRemedy("%s", remedy)
+		}
+	}
 	panic(d)
+}
+
+// BooleanRemedy names the TLA+ form of another language's Boolean operator, or returns "".
+func BooleanRemedy(operator string) string {
+	return map[string]string{"&&": `write /\ for "and", not &&`, "||": `write \/ for "or", not ||`}[operator]
 }
 
 // operand parses an expression up to its first infix or postfix operator.

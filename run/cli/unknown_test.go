@@ -1,0 +1,36 @@
+package cli
+
+import (
+	"io"
+	"maps"
+	"regexp"
+	"slices"
+	"testing"
+
+	"github.com/alecthomas/kong"
+
+	"mc/invariants/kafka"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/specs"
+)
+
+// A synonym of a renamed command or flag would never be suggested.
+func TestSynonymsHaveTargets(t *testing.T) {
+	s := suite.Suite{Models: registry.Models{registry.Of(*kafka.Template)}, Specs: suite.Specs{Files: specs.Files}}
+	env := newEnvironment(s, nil, io.Discard, io.Discard)
+	all, text := env.parser(&commands{}, nil).Model.Children, env.helpText()
+	names := slices.Concat(slices.Collect(maps.Keys(synonyms)), slices.Collect(maps.Keys(text.Synonyms)))
+	for _, kind := range slices.Concat(genericKinds, text.Files) {
+		regexp.MustCompile(kind.Content)
+		names = append(names, kind.Commands...)
+	}
+	for _, name := range names {
+		if !slices.ContainsFunc(all, func(c *kong.Node) bool { return c.Name == name || hasFlag(c, name) }) {
+			t.Errorf("%s is neither a command nor a flag", name)
+		}
+	}
+	if len(text.Synonyms) == 0 {
+		t.Error("the help file was not read")
+	}
+}
