@@ -130,15 +130,27 @@ func exampleRecord(f *traces.File) string {
 // causeStep returns the first step that the model names as a cause, or else the step
 // that removed a committed record. It returns 0 if no cause is known.
 //
-// A protocol must tolerate a node that has missed an update, so such a cause counts only if there is no other.
+// A protocol must tolerate a node that has missed an update, so such a cause counts only if there
+// is no other. It must also tolerate a loss, so a wrong belief that follows a loss takes its place.
 func causeStep(f *traces.File) int {
-	for _, missed := range []bool{false, true} {
-		isCause := func(t model.Turn) bool { return t.Cause != "" && (t.Kind == model.Missed) == missed }
-		for i := range f.Steps {
-			if !f.Steps[i].Aside && slices.ContainsFunc(f.Steps[i].Turns, isCause) {
+	missed, loss := 0, 0
+	for i := range f.Steps {
+		for _, t := range f.Steps[i].Turns {
+			switch {
+			case t.Cause == "" || f.Steps[i].Aside:
+			case t.Kind == model.Missed:
+				missed = cmp.Or(missed, i+1)
+			case t.Kind == model.Loss:
+				loss = cmp.Or(loss, i+1)
+			case t.Kind == model.Belief:
 				return i + 1
+			default:
+				return cmp.Or(loss, i+1)
 			}
 		}
+	}
+	if step := cmp.Or(loss, missed); step > 0 {
+		return step
 	}
 	if losses := f.Analysis().Losses; len(losses) > 0 {
 		return cmp.Or(losses[0].Cut, losses[0].Early)

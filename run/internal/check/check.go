@@ -180,6 +180,7 @@ func (c *Checker) search(ctx context.Context, q Request) (*report.Outcome, error
 func (c *Checker) diagnose(ctx context.Context, q Request, out *report.Outcome, unexpected bool) error {
 	isMode := q.Scenario != nil && q.Scenario.Mode != nil && len(q.Scenario.Changes) == 0
 	if !isMode || !q.IsQuestion() {
+		defer citeChanges(q, out)()
 		if err := c.diagnoseVersion(ctx, q, out, unexpected); err != nil || !isMode {
 			return err
 		}

@@ -40,6 +40,33 @@ func reorderTraces(ctx context.Context, q Request, out *report.Outcome) {
 	}
 }
 
+// citeChanges makes each counterexample cite the tickets of the rules that the user has changed in
+// a scenario, so that a diagnosis first tries to restore those rules. The result undoes that.
+func citeChanges(q Request, out *report.Outcome) (undo func()) {
+	if q.Scenario == nil {
+		return func() {}
+	}
+	var tickets []string
+	constants, _ := q.Entry.Constants(q.Job.Set) // The search has accepted them.
+	for _, c := range constants {
+		changes := func(change string) bool { return strings.HasPrefix(change, c.Display()+"=") }
+		if c.Role == model.OfVariant && c.Ref != "" && slices.ContainsFunc(q.Scenario.Changes, changes) {
+			tickets = append(tickets, strings.Split(c.Ref, ", ")...)
+		}
+	}
+	cited := map[*traces.File][]string{}
+	for _, p := range out.Properties {
+		if f := p.Trace; f != nil && tickets != nil {
+			cited[f], f.Spec.Refs = f.Spec.Refs, slices.Concat(f.Spec.Refs, tickets)
+		}
+	}
+	return func() {
+		for f, refs := range cited {
+			f.Spec.Refs = refs
+		}
+	}
+}
+
 // diagnoseMode names the later mode that removes the first counterexample.
 func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) error {
 	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }); i >= 0 {

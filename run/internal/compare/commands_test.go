@@ -116,7 +116,7 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check epoch --max-states 1", verdict.Inconclusive, `^mc: epoch here means Kafka 0.11.*--mode epoch`},
 		{"check", verdict.Usage, `(?s)mc compare.*--mode legacy.*mc init`},
 		{"check elr", verdict.Usage, `--mode elr`},
-		{"check --trace t.json", verdict.Usage, `-o FILE`},
+		{"check --trace t.json", verdict.Usage, `--output`},
 		{"check --mode new", verdict.Usage, `legacy, epoch, elr`},
 		{"check --mode elr --release 3.9", verdict.Usage, `cannot use both`},
 		{"check --replicas 2 --set replication.factor=3", verdict.Usage, `cannot use both`},
@@ -207,9 +207,10 @@ func TestStarterWithThreeReplicas(t *testing.T) {
 // The mark and the explanation must name the step in which the changed rule acts.
 func TestCauseOfAChangedRule(t *testing.T) {
 	for _, c := range []struct{ change, property, step, why string }{
-		{"isr_join_needs_epoch_start=off --records 1", "committed-on-leader", `fetches from offset 0 \[pending on b3: add`, `b3 considers b2 in sync at offset 0, though b2 lacks record r1`},
+		{"isr_join_needs_epoch_start=off --records 1", "committed-on-leader", `fetches from offset 0 \[pending on b3: add`, `b3 considers b2 in sync at offset 0, though b2 lacks record r1.*KAFKA-7128`},
 		{"skip_divergence_check=on", "committed-on-leader", `fetches from offset 1; b2 commits`, `b2 counts b3 as having record r1, though b3 has record r2`},
 		{"ignore_hw_on_divergence=off", "log-matching-below-hw", `receives the leader's response`, `b1 raises its high watermark over record r1`},
+		{"unclean_restart_leaves_isr=off --records 1 --power-failures 1", "committed-on-leader", `b3 restarts`, `b3 restarts and stays in the ELR, though it lacks committed record r1.*unclean_restart_leaves_isr=on`},
 		{"shrink_isr_before_confirmation=on --records 1", "committed-on-leader", `pending on b2: remove`, `before the controller has removed b3`},
 	} {
 		text := mc(t, "check -q --mode elr --crashes 0 --check "+c.property+" --set "+c.change, verdict.Safety, c.step+`.*<- cause`, `(?s)Why: .*`+strings.ReplaceAll(c.why, " ", `\s`))

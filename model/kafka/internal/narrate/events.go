@@ -24,6 +24,7 @@ func (p *Narrator) keyEvents(rule string, before, after *protocol.State) (out []
 		p.staleViewEvents(before, after, b, add)
 		p.admissionEvents(before, after, b, add)
 		p.exposureEvent(before, after, b, add)
+		eligibilityEvent(before, after, b, add)
 	}
 	p.commitEvent(before, after, add)
 	return out
@@ -167,6 +168,27 @@ func (p *Narrator) admissionEvents(before, after *protocol.State, l int, add add
 				fmt.Sprintf(", though %s lacks %s from before epoch %d", name(f), recordNames(is.Log.Records[end.Value():start]), is.Epoch))
 		}
 	}
+}
+
+// eligibilityEvent reports that the controller admits or keeps broker b as a candidate for
+// leader without all committed records. controllerEvent reports the election of such a broker.
+func eligibilityEvent(before, after *protocol.State, b int, add addEvent) {
+	was, c := &before.Controller, &after.Controller
+	missing, restarts := recordNames(missingRecords(after, b)), before.Brokers[b].Down() && !after.Brokers[b].Down()
+	words := ""
+	switch {
+	case missing == "" || c.Leader != protocol.NoBroker && c.Leader.Index() == b:
+		return
+	case c.Isr.Has(b) && !was.Isr.Has(b):
+		words = name(b) + " joins the ISR"
+	case restarts && c.Isr.Has(b):
+		words = name(b) + " restarts and stays in the ISR"
+	case restarts && c.Elr.Has(b):
+		words = name(b) + " restarts and stays in the ELR"
+	default:
+		return
+	}
+	add(model.Belief, words, ", though it lacks committed "+missing)
 }
 
 // epochStart returns the offset at which a leader's own epoch starts. Not every protocol version stores it.
