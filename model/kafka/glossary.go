@@ -99,10 +99,10 @@ var glossary = []model.Term{
 	},
 	{Names: []string{"legacy mode", "legacy", "legacy truncation", "high-watermark truncation"},
 		See:      []string{"epoch mode", "hw-truncation", "kip-101-data-loss"},
-		Sentence: "In legacy mode, a follower truncates its log to its own high watermark, which can delete committed records. " +
-			"The mode is today's Kafka with only that rule (truncation=fenced-high-watermark), whereas the version hw-truncation also lacks every later fix.",
+		Sentence: "In legacy mode, a follower truncates its log to its own high watermark, which can delete committed records.",
 		Picture:  picture("the-high-watermark", "A follower learns the high watermark one fetch after the leader. In legacy mode, a follower that restarts deletes every record after its own mark."),
-		Doc: "Kafka worked this way before KIP-101. mc compare checks this mode. If you replay the trace of a built-in spec, the version `legacy` selects " +
+		Doc: "Kafka worked this way before KIP-101. mc compare checks this mode, which is today's Kafka with only that rule (truncation=fenced-high-watermark). " +
+			"The protocol version hw-truncation also lacks every later fix. If you replay the trace of a built-in spec, the version `legacy` selects " +
 			"the protocol version hw-truncation of the kafka model, and EpochTruncation = FALSE in the TLA+ module KafkaReplication.",
 	},
 	{Names: []string{"epoch mode", "epoch", "epoch truncation", "leader epoch truncation"},

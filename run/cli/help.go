@@ -146,7 +146,7 @@ func (p *helpPage) overview(root *kong.Node, text helpText) {
 			}
 		}
 	}
-	p.paragraph("Run mc help <command> for a command's flags. See also mc help predicates, mc help exit-codes and mc --version.")
+	p.paragraph("Run mc help <command> for its flags. See also mc help predicates, mc help exit-codes, mc --version.")
 }
 
 func (p *helpPage) command(c *kong.Node, text helpText) {

@@ -98,7 +98,7 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 		}
 		mc(t, subject+"--never leader=b2 --symmetry on", verdict.Usage, `may refer to a specific participant`)
 	}
-	mc(t, "check specs --mode elr --set power_failures=1 --crashes 0", verdict.OK, `log end offset \*`, `have \d+ known violations`)
+	mc(t, "check specs --mode elr --set power_failures=1 --crashes 0", verdict.OK, `log end offset \*`, `exclude \d+ known violations`)
 	mc(t, "check specs --mode elr --power-failures 1 --crashes 0 --expect every-hw-within-running-isr=holds", verdict.OK)
 	mc(t, "matrix specs/replication.yaml --columns kip-966", verdict.OK)
 	mc(t, "check specs --mode elr --power-failures 1 --check every-hw-within-isr", verdict.Safety, `Check every-hw-within-running-isr instead`)
