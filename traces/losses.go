@@ -2,7 +2,6 @@ package traces
 
 import (
 	"slices"
-	"strings"
 
 	"mc/model"
 	"mc/traces/internal/views"
@@ -90,7 +89,7 @@ func (c *commits) find(offset int, record string) (commit, bool) {
 // note adds what is below a high watermark in v and returns what is new. A follower commits nothing.
 func (c *commits) note(v model.View, step int) (fresh []commit) {
 	for _, lane := range v.Lanes {
-		if step > 0 && strings.HasPrefix(lane.Badge, "follower of ") {
+		if step > 0 && views.Follows(lane) {
 			continue
 		}
 		l := views.Log(lane)
