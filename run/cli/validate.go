@@ -21,7 +21,7 @@ import (
 
 // validateCommand is mc validate.
 type validateCommand struct {
-	Paths []string `arg:"" name:"path" help:"Directories, archives or files with the logs of all brokers and controllers."`
+	Paths []string `arg:"" name:"path" help:"Directories, archives or files with the logs of all brokers and controllers, and optionally their data directories."`
 
 	Topic     string `placeholder:"NAME" help:"Check only this topic. Default: all topics."`
 	Partition *int32 `placeholder:"N" help:"Check only this partition number. Default: all partitions."`

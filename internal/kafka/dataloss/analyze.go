@@ -21,6 +21,9 @@
 // Only a logged deletion ends the custody of a topic (deletion.go). A topic that
 // disappears without one is never cleared (lostmetadata.go), nor is a partition
 // whose metadata went back to an earlier state (rollback.go).
+//
+// If the input has data directories, package datadir examines them, and its
+// findings can only make a verdict worse (disks.go).
 package dataloss
 
 import (
@@ -67,7 +70,7 @@ func (in *input) analyze(ctx context.Context, read func(logbundle.Handler) ([]*l
 	if err != nil {
 		return nil, err
 	}
-	files, err := read(logbundle.Handler{Line: in.reader.Add, End: in.endFile, Binary: in.binary, Progress: in.options.Progress})
+	files, err := read(logbundle.Handler{Raw: in.segment, Line: in.reader.Add, End: in.endFile, Binary: in.binary, Progress: in.options.Progress})
 	if err != nil {
 		return nil, err
 	}
@@ -100,6 +103,7 @@ func (in *input) analyze(ctx context.Context, read func(logbundle.Handler) ([]*l
 			r.Partitions = append(r.Partitions, p)
 		}
 	}
+	r.describeDisks()
 	slices.Sort(r.Topics)
 	r.Topics = slices.Compact(r.Topics)
 	slices.SortFunc(r.Partitions, func(a, b *Partition) int {
@@ -147,6 +151,7 @@ func (r *Report) judge(p *Partition, events []Event) {
 			}
 		}
 	}
+	lost = r.checkDisks(p, histories) || lost
 	slices.SortStableFunc(p.Findings, func(a, b Finding) int {
 		return slices.Index(classOrder, a.Class) - slices.Index(classOrder, b.Class)
 	})

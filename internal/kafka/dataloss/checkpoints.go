@@ -4,6 +4,7 @@ import (
 	"path"
 	"strings"
 
+	"mc/internal/kafka/datadir"
 	"mc/internal/kafka/kafkalog"
 	"mc/internal/kafka/logbundle"
 )
@@ -31,7 +32,7 @@ type checkpoint struct {
 
 // checkpointLine reports whether l belongs to a file of a log directory.
 func (in *input) checkpointLine(l *logbundle.Line) bool {
-	if !strings.HasSuffix(l.File.Name, highWatermarkFile) && !strings.HasSuffix(l.File.Name, nodeIDFile) {
+	if name := l.File.Name; !strings.HasSuffix(name, highWatermarkFile) && !strings.HasSuffix(name, nodeIDFile) && !datadir.Describes(name) {
 		return false
 	}
 	if len(in.text.checkpoint) < maxCheckpointBytes {
@@ -51,6 +52,9 @@ func (in *input) endCheckpoint(f *logbundle.File) {
 		if id, ok := kafkalog.ParseClusterID(in.text.checkpoint); ok {
 			in.identity.observe(id, f.Name)
 		}
+		return
+	}
+	if !strings.HasSuffix(f.Name, highWatermarkFile) {
 		return
 	}
 	c, err := kafkalog.ParseCheckpoint(in.text.checkpoint)

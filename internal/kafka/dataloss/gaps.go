@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/kafka/datadir"
 	"mc/internal/kafka/kafkalog"
 	"mc/internal/kafka/logbundle"
 )
@@ -121,9 +122,11 @@ func (r *Report) checkFiles() {
 	count := 0
 	for _, f := range r.Files {
 		var reason string
-		switch {
+		switch topic, _, isSegment := datadir.IsSegment(f.Name); {
 		case f.Err != nil:
 			reason = fmt.Sprintf("%s was not read completely: %v.", f.Name, f.Err)
+		case isSegment && topic == "" && f.Bytes > 0 && !r.Used(f):
+			reason = fmt.Sprintf("%s is a segment outside a partition's folder, so it was not examined.", f.Name)
 		case f.Kind == logbundle.Log && f.Damaged > 0:
 			reason = fmt.Sprintf("%s has damaged lines.", f.Name)
 		default:

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/kafka/datadir"
 	"mc/internal/kafka/kafkalog"
 	"mc/internal/kafka/logbundle"
 	"mc/internal/kafka/pasted"
@@ -38,6 +39,7 @@ type input struct {
 	identity        clusterIdentity
 	metadataInput
 	checkpointInput
+	disks datadir.Disks
 
 	// overflow reports that a limit was reached that affects all partitions.
 	overflow bool
@@ -239,6 +241,7 @@ func (in *input) endFile(f *logbundle.File) {
 		in.used[f] = true
 	}
 	in.endCheckpoint(f)
+	in.endDiskFile(f)
 	if in.text.err != nil && f.Err == nil {
 		f.Err = fmt.Errorf("line %d: %w", in.text.errLine, in.text.err)
 	}

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"mc/internal/kafka/datadir"
 	"mc/internal/kafka/logbundle"
 )
 
@@ -55,7 +56,7 @@ type Report struct {
 	clusterStopped bool
 }
 
-// Used reports whether f was read as a log, as metadata or as a checkpoint.
+// Used reports whether f was read as a log, as metadata or as part of a data directory.
 func (r *Report) Used(f *logbundle.File) bool { return r.in.used[f] }
 
 // Node is a broker or controller whose logs were read.
@@ -109,7 +110,8 @@ type Partition struct {
 	events      *eventList
 	incarnation int      // the incarnation that History returns
 	strays      []*Event // the renamings of logs whose topic was not deleted
-	doubt       string   // the cause of a broken link, or ""
+	disks       datadir.Result
+	doubt       string // the cause of a broken link, or ""
 }
 
 // Name returns the partition's name as Kafka logs it.

@@ -1,0 +1,385 @@
+package datadir
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+)
+
+// Partition is the state of a partition at the end of the input.
+type Partition struct {
+	Topic    string
+	Index    int32
+	TopicID  string  // empty if unknown
+	Leader   int32   // negative if there is none
+	Replicas []int32 // empty if unknown
+	ISR, ELR []int32
+	// Since holds the time at which the metadata log last made a broker the leader
+	// or added it to the ISR. An older copy of its disk does not show that role.
+	Since map[int32]int64
+	// Ended holds the time at which the metadata log ended each leader epoch.
+	Ended map[int32]int64
+	// Compacted and Tiered give the topic's cleanup.policy and remote.storage.enable.
+	Compacted, Tiered bool
+}
+
+// Severity orders findings.
+type Severity int
+
+// The severities, from worst to best.
+const (
+	Lost    Severity = iota // the leader or every replica lacks committed records
+	AtRisk                  // another replica is damaged
+	Unknown                 // the files show neither damage nor its absence
+)
+
+// Finding is a problem of one replica.
+type Finding struct {
+	Severity
+	Broker int32 // negative if unknown
+	// First and Last are inclusive. First is greater if the offsets are unknown.
+	First, Last int64
+	Holders     []int32 // the other brokers that have some or all of the records
+	File        string
+	Text        string // the predicate of a sentence about Broker
+}
+
+// Result is what the disks show about a partition.
+type Result struct {
+	Findings []Finding // worst first
+	Examined []int32   // the brokers whose segments were read
+	// Early reports that a replica was copied before its last records arrived.
+	Early bool
+	// Compacted reports that compaction prevents a complete comparison.
+	Compacted bool
+}
+
+// copySkew is the uncertainty, in milliseconds, of the time of a copy.
+const copySkew = 1000
+
+// replica is a folder with the offsets that its files give.
+type replica struct {
+	*folder
+	span                   // from the log start offset to the log end offset
+	highWatermark, cleaned int64
+	copied                 int64
+	runs                   []run
+	has                    spans // includes what compaction removed
+	assigned               bool
+	current                bool // the copy is not older than the broker's role
+}
+
+type checker struct {
+	Partition
+	Result
+	replicas []*replica
+	complete bool // every replica was read to its end
+	// The highest high watermark, cleaner checkpoint, log start offset and base
+	// offset of an active segment.
+	committed, cleaned, start, active int64
+}
+
+// Check examines and compares the replicas of a partition.
+func (d *Disks) Check(p Partition) Result {
+	c := &checker{Partition: p, complete: len(p.Replicas) > 0}
+	c.load(d)
+	for _, r := range c.replicas {
+		if !r.assigned {
+			continue // The broker deletes the folder when it next runs.
+		}
+		c.checkStart(r)
+		c.checkSegments(r)
+		c.checkEnd(r)
+		c.checkAgreement(r)
+	}
+	c.checkHighWatermark()
+	c.Result.Compacted = c.cleaned > 0
+	slices.SortStableFunc(c.Findings, func(a, b Finding) int { return cmp.Compare(a.Severity, b.Severity) })
+	return c.Result
+}
+
+func (c *checker) load(d *Disks) {
+	k := key{c.Topic, c.Index}
+	var deleted int64 // by DeleteRecords, which applies to all replicas
+	gapped := 0
+	for _, f := range d.folders[k] {
+		if len(f.segments) == 0 || f.topicID != "" && c.TopicID != "" && f.topicID != c.TopicID {
+			continue
+		}
+		r := c.newReplica(f, k)
+		for _, dir := range d.dirs { // Only one of a broker's directories has the metadata log.
+			if f.copied == 0 && f.broker >= 0 && dir.broker == f.broker {
+				r.copied = max(r.copied, dir.copied)
+			}
+		}
+		r.current = r.copied == 0 || r.copied >= c.Since[r.broker]
+		deleted = max(deleted, f.offsets[logStartFile][k])
+		if slices.ContainsFunc(f.segments, func(s *segment) bool { return s.gaps > 0 && s.fault == "" }) {
+			gapped++
+		}
+	}
+	slices.SortFunc(c.replicas, func(a, b *replica) int { return cmp.Or(cmp.Compare(a.broker, b.broker), cmp.Compare(a.path, b.path)) })
+	// Gaps inside the segments of every replica suggest an earlier cleanup.policy.
+	c.Partition.Compacted = c.Partition.Compacted || c.cleaned > 0 || gapped == len(c.replicas)
+	for _, r := range c.replicas {
+		// The epoch cache shows a deletion before the checkpoint does, but a rebuilt cache also starts late.
+		r.base = max(r.base, deleted, min(r.epochStart, c.start))
+		var faulty []span
+		for _, s := range r.segments {
+			faulty = append(faulty, s.faulty)
+		}
+		_, has := union(faulty).split(span{r.base, min(r.end, c.cleaned)})
+		for _, run := range r.runs {
+			has = append(has, run.span)
+		}
+		r.has = union(has)
+	}
+	for _, id := range c.Replicas {
+		if slices.Contains(c.Examined, id) {
+			continue
+		}
+		c.complete = false
+		for _, dir := range d.dirs {
+			if dir.broker == id && d.Segments > 0 && c.eligible(id) {
+				c.Findings = append(c.Findings, Finding{Severity: Unknown, Broker: id, Last: -1, Text: "can be elected, but its data directories have no segment of this partition"})
+				break
+			}
+		}
+	}
+}
+
+func (c *checker) newReplica(f *folder, k key) *replica {
+	slices.SortStableFunc(f.segments, func(a, b *segment) int { return cmp.Compare(a.base, b.base) })
+	last := f.segments[len(f.segments)-1]
+	r := &replica{folder: f, span: span{f.segments[0].base, last.end}, copied: f.copied,
+		highWatermark: f.offsets[highWatermarkFile][k], cleaned: f.offsets[cleanerFile][k],
+		assigned: len(c.Replicas) == 0 || f.broker < 0 || slices.Contains(c.Replicas, f.broker)}
+	for i, s := range f.segments {
+		if i+1 < len(f.segments) {
+			s.faulty.end = min(s.faulty.end, f.segments[i+1].base)
+		}
+		for _, run := range s.runs {
+			if n := len(r.runs); n == 0 || run.base >= r.runs[n-1].end {
+				r.runs = append(r.runs, run)
+			}
+		}
+		c.complete = c.complete && !s.unknown
+	}
+	if f.broker < 0 {
+		c.report(Unknown, r, f.path, span{}, nil, "has a data directory without a readable "+nodeIDFile)
+	} else if c.Examined = append(c.Examined, f.broker); f.offsets[highWatermarkFile] == nil {
+		c.report(Unknown, r, f.name, span{}, nil, "has a data directory without a readable "+highWatermarkFile)
+	}
+	c.replicas = append(c.replicas, r)
+	c.committed, c.cleaned = max(c.committed, r.highWatermark), max(c.cleaned, r.cleaned)
+	c.start, c.active = max(c.start, r.base), max(c.active, last.base)
+	return r
+}
+
+func (c *checker) eligible(id int32) bool {
+	return slices.Contains(c.ISR, id) || slices.Contains(c.ELR, id)
+}
+
+func (c *checker) leads(r *replica) bool {
+	return r.broker >= 0 && r.broker == c.Leader && r.current && !r.stopped
+}
+
+func (c *checker) report(severity Severity, r *replica, file string, s span, holders []int32, text string) {
+	if s.empty() {
+		s = span{}
+	}
+	c.Findings = append(c.Findings, Finding{severity, r.broker, s.base, s.end - 1, holders, file, text})
+}
+
+// holders returns the brokers, other than that of r, that have some offsets of s.
+// It also reports whether any offset of s is on no replica.
+func (c *checker) holders(r *replica, s span) (ids []int32, nowhere bool) {
+	var held []span
+	for _, o := range c.replicas {
+		inside, _ := o.has.split(s)
+		if held = append(held, inside...); inside != nil && o.broker >= 0 && o.broker != r.broker {
+			ids = append(ids, o.broker)
+		}
+	}
+	_, outside := union(held).split(s)
+	return slices.Compact(ids), outside != nil
+}
+
+// lacks reports offsets that r cannot serve and that fetching does not repair.
+func (c *checker) lacks(r *replica, file string, s span, text string) {
+	severity, committed := AtRisk, s.within(span{0, c.committed})
+	if _, nowhere := c.holders(r, committed); !committed.empty() && (c.leads(r) || nowhere && c.complete) {
+		severity, s = Lost, committed
+	}
+	holders, _ := c.holders(r, s)
+	c.report(severity, r, file, s, holders, text)
+}
+
+// checkStart looks for oldest segments that Kafka did not delete. Retention
+// moves the start of the epoch cache, and removing a file does not.
+func (c *checker) checkStart(r *replica) {
+	s := span{max(r.epochStart, r.offsets[logStartFile][key{c.Topic, c.Index}]), r.segments[0].base}
+	if holders, _ := c.holders(r, s); !s.empty() && !c.Tiered && (r.epochStart >= 0 || holders != nil) {
+		c.report(Unknown, r, r.path, s, holders, fmt.Sprintf("has no segment for %v, and its checkpoints show no deletion of them", s))
+	}
+}
+
+// checkSegments looks for damaged batches and gaps between the start and the end of r.
+func (c *checker) checkSegments(r *replica) {
+	for i, s := range r.segments {
+		last, next := i == len(r.segments)-1, s.end
+		if !last {
+			next = r.segments[i+1].base
+		}
+		faulty := s.faulty
+		if faulty.end == math.MaxInt64 {
+			faulty.end = c.committed
+		}
+		switch {
+		case s.fault == "" || s.torn && last || !last && next <= r.base:
+		case s.unknown:
+			c.report(Unknown, r, s.file, span{}, nil, "has a segment that was not examined: "+s.fault)
+		case faulty.empty():
+			c.report(AtRisk, r, s.file, span{}, nil, "has a damaged segment: "+s.fault)
+		default:
+			c.lacks(r, s.file, faulty, fmt.Sprintf("cannot serve %v: %s", faulty, s.fault))
+		}
+		if next < s.end {
+			severity := AtRisk
+			if c.Partition.Compacted { // The cleaner may have merged the segments during the copy.
+				severity = Unknown
+			}
+			c.report(severity, r, s.file, span{next, s.end}, nil, fmt.Sprintf("has two segments for %v", span{next, s.end}))
+		}
+		if s.gaps > maxGaps && s.lastGap > max(c.cleaned, r.base) {
+			c.report(Unknown, r, s.file, span{}, nil, fmt.Sprintf("has a segment with %d gaps, which no cleaner checkpoint covers", s.gaps))
+		}
+		_, gaps := r.has.split(span{max(s.base, r.base), next})
+		for _, gap := range gaps {
+			if gap.within(s.faulty).empty() {
+				c.checkGap(r, s, gap)
+			}
+		}
+		c.checkCleaned(r, s, span{max(s.end, r.base), min(next, c.cleaned)})
+	}
+}
+
+func (c *checker) checkGap(r *replica, s *segment, gap span) {
+	holders, _ := c.holders(r, gap)
+	if c.Partition.Compacted && (gap.base < c.active || holders == nil) {
+		// The cleaner writes its checkpoint after it has replaced the segments.
+		c.report(Unknown, r, s.file, gap, holders, fmt.Sprintf("lacks %v, and no cleaner checkpoint shows that compaction removed them", gap))
+	} else {
+		c.lacks(r, s.file, gap, fmt.Sprintf("lacks %v, although its log continues after them", gap))
+	}
+}
+
+// checkCleaned examines a gap after a compacted segment. Records that the most
+// compacted replica keeps there are expired tombstones, or r has lost a segment.
+func (c *checker) checkCleaned(r *replica, s *segment, gap span) {
+	if gap.empty() || s.fault != "" {
+		return
+	}
+	for _, o := range c.replicas {
+		if o.cleaned == c.cleaned && slices.ContainsFunc(o.runs, func(x run) bool { return x.data && x.within(gap) == x.span }) {
+			c.report(Unknown, r, s.file, gap, []int32{o.broker}, fmt.Sprintf("has no record at %v, although compaction kept some on another replica", gap))
+			return
+		}
+	}
+}
+
+// checkEnd requires every committed offset of a replica that can be elected. A
+// running broker also lacks the offsets that were committed after it was copied.
+func (c *checker) checkEnd(r *replica) {
+	last := r.segments[len(r.segments)-1]
+	if !c.eligible(r.broker) || last.fault != "" && !last.torn && last.faulty.base == last.end {
+		return
+	}
+	down := r.stopped || c.Leader < 0 || !slices.Contains(c.ISR, r.broker)
+	var certain, possible int64
+	for _, o := range c.replicas {
+		ended := c.Ended[o.epochAt(r.end)] // when the first missing record's epoch ended
+		switch {
+		case o.highWatermark <= r.end:
+		case r.current && (down || o.copiedBefore(r) || ended > 0 && ended <= r.copied):
+			certain = max(certain, o.highWatermark)
+		case r.current && r.copiedBefore(o) && r.copied >= c.Since[c.Leader] && !last.torn:
+			c.Early = true
+		default:
+			possible = max(possible, o.highWatermark)
+		}
+	}
+	severity, s, text := AtRisk, span{r.end, certain}, "can be elected, but its log ends before the committed %v"
+	if s.empty() {
+		severity, s.end, text = Unknown, possible, "lacks the committed %v, unless they arrived after its segments were copied"
+	}
+	if text = fmt.Sprintf(text, s); last.torn {
+		text += "; " + last.fault
+	}
+	if holders, _ := c.holders(r, s); !s.empty() {
+		c.report(severity, r, last.file, s, holders, text)
+	}
+}
+
+// checkHighWatermark looks for committed offsets beyond the end of every log.
+func (c *checker) checkHighWatermark() {
+	s, severity := span{0, c.committed}, Lost
+	var witness *replica
+	for _, r := range c.replicas {
+		if s.base = max(s.base, r.end); r.highWatermark == c.committed {
+			witness = r
+		}
+		if !c.complete || !r.stopped || !r.current {
+			severity = Unknown
+		}
+	}
+	if !s.empty() {
+		c.report(severity, witness, witness.path, s, nil, fmt.Sprintf("has high watermark %d, but no replica in the input has %v", c.committed, s))
+	}
+}
+
+// checkAgreement looks for records of other replicas in whose place r has
+// different ones. An uncommitted tail may differ, because r truncates it.
+func (c *checker) checkAgreement(r *replica) {
+	first := len(c.Findings)
+	for _, o := range c.replicas {
+		if o == r {
+			continue
+		}
+		different, relabeled := compare(r.runs, o.runs, c.cleaned)
+		for n, s := range slices.Concat(different, relabeled) {
+			committed := s.within(span{0, o.highWatermark})
+			severity, subject := AtRisk, "records"
+			if n >= len(different) {
+				subject = "leader epoch"
+			}
+			switch early := !r.current || !r.stopped && r.copiedBefore(o); {
+			case c.Partition.Compacted && s.base < c.active && r.epochAt(s.base) == o.epochAt(s.base):
+				severity = Unknown // The cleaner may be rewriting the batches.
+			case !committed.empty() && c.leads(r) && n < len(different):
+				severity, s = Lost, committed
+			case s.end < min(r.end, o.end): // The logs agree again, so no truncation repairs them.
+			case committed.empty() || s.base >= r.highWatermark && (early || !c.eligible(r.broker)):
+				continue
+			}
+			same := func(f Finding) bool { return f.Severity == severity && f.First == s.base && f.Last == s.end-1 }
+			if i := slices.IndexFunc(c.Findings[first:], same); i >= 0 {
+				c.Findings[first+i].Holders = append(c.Findings[first+i].Holders, o.broker)
+			} else if len(c.Findings) < first+maxGaps || severity == Lost {
+				c.report(severity, r, r.path, s, []int32{o.broker}, fmt.Sprintf("disagrees with another replica about the %s at %v", subject, s))
+			}
+		}
+	}
+}
+
+// epochAt returns the leader epoch of the first run that ends after offset, or -1.
+func (r *replica) epochAt(offset int64) int32 {
+	i, _ := slices.BinarySearchFunc(r.runs, offset+1, func(x run, end int64) int { return cmp.Compare(x.end, end) })
+	if i == len(r.runs) {
+		return -1
+	}
+	return r.runs[i].epoch
+}
+
+func (r *replica) copiedBefore(o *replica) bool { return r.copied > 0 && r.copied < o.copied-copySkew }

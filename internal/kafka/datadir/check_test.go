@@ -1,0 +1,210 @@
+package datadir
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
+)
+
+// cluster holds files by name. A directory's name is its broker's id, and its
+// file "time" gives the second at which it was copied.
+type cluster map[string][]byte
+
+func name(base int64) string { return fmt.Sprintf("%020d.log", base) }
+
+// healthy has three replicas of 30 committed records in three segments.
+func healthy() cluster {
+	c := cluster{}
+	for _, dir := range []string{"1", "2", "3"} {
+		c[dir+"/"+nodeIDFile], c[dir+"/time"] = []byte("node.id="+dir), []byte{100}
+		c[dir+"/t-0/"+epochFile] = []byte("0\n1\n1 0\n")
+		c.set(dir, highWatermarkFile, 30)
+		for base := int64(0); base < 30; base += 10 {
+			c.put(dir, base, batches(base, base+10, 1))
+		}
+	}
+	return c
+}
+
+func state() Partition {
+	return Partition{Topic: "t", Leader: 1, Replicas: []int32{1, 2, 3}, ISR: []int32{1, 2, 3}}
+}
+
+// write sets a file in each of the directories, or removes it if data is nil.
+func (c cluster) write(dirs, file string, data []byte) {
+	for _, dir := range dirs {
+		if c[string(dir)+"/"+file] = data; data == nil {
+			delete(c, string(dir)+"/"+file)
+		}
+	}
+}
+
+func (c cluster) put(dirs string, base int64, parts ...[]byte) {
+	c.write(dirs, "t-0/"+name(base), slices.Concat(parts...))
+}
+
+func (c cluster) set(dirs, file string, offset int64) {
+	c.write(dirs, file, fmt.Appendf(nil, "0\n1\nt 0 %d\n", offset))
+}
+
+func (c cluster) stop(dirs string) { c.write(dirs, shutdownFile, []byte{}) }
+
+func (c cluster) check(t interface{ Fatal(...any) }, p Partition) string {
+	var d Disks
+	for file, data := range c { // in any order
+		var err error
+		if _, _, ok := IsSegment(file); ok {
+			err = d.AddSegment(file, bytes.NewReader(data))
+		} else if Describes(file) {
+			err = d.AddText(file, data)
+		} else if dir, ok := strings.CutSuffix(file, "/time"); ok {
+			d.AddMetadataTime(dir+"/__cluster_metadata-0/x", int64(data[0])*1000)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var list []string
+	for _, f := range d.Check(p).Findings {
+		text := fmt.Sprintf("%s b%d", [...]string{"lost", "risk", "unknown"}[f.Severity], f.Broker)
+		if f.First <= f.Last {
+			text += fmt.Sprintf(" %d-%d %v", f.First, f.Last, f.Holders)
+		}
+		list = append(list, text)
+	}
+	return strings.Join(list, "; ")
+}
+
+func TestCheck(t *testing.T) {
+	type P = *Partition
+	short, flipped := batches(20, 25, 1), patched(batches(10, 20, 1), 135, 0)
+	for _, test := range []struct {
+		name, want string
+		change     func(cluster, P)
+	}{
+		{"healthy", "", func(cluster, P) {}},
+		{"other segment boundaries", "", func(c cluster, _ P) { c.put("2", 0, batches(0, 20, 1)); c.put("2", 10) }},
+		{"gap on a follower", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10) }},
+		{"gap outside the ISR", "risk b2 10-19 [1 3]", func(c cluster, p P) { c.put("2", 10); p.ISR = []int32{1, 3} }},
+		{"gap on the leader", "lost b1 10-19 [2 3]", func(c cluster, _ P) { c.put("1", 10) }},
+		{"gap in an old copy of the leader", "risk b1 10-19 [2 3]", func(c cluster, p P) { c.put("1", 10); p.Since = map[int32]int64{1: 200_000} }},
+		{"gap everywhere", "lost b1 10-19 []; lost b2 10-19 []; lost b3 10-19 []", func(c cluster, p P) { c.put("123", 10); p.Leader = -1 }},
+		{"gap in a removed replica", "", func(c cluster, p P) { c.put("3", 10); p.Replicas = []int32{1, 2} }},
+		{"emptied segment", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c["2/t-0/"+name(10)] = nil }},
+		{"wrong CRC", "risk b2 11-11 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped) }},
+		{"truncated older segment", "risk b2 11-19 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped[:100]) }},
+		{"overlapping segments", "risk b2 10-11 []", func(c cluster, _ P) { c.put("2", 0, batches(0, 12, 1)) }},
+		{"old format", "unknown b1", func(c cluster, _ P) { c.put("1", 10, patched(flipped, 16, 1)) }},
+
+		{"torn uncommitted batch", "", func(c cluster, _ P) { c.put("1", 20, batches(20, 31, 1)[:750]) }},
+		{"preallocated segment", "", func(c cluster, _ P) { c.put("1", 20, batches(20, 30, 1), make([]byte, 500)) }},
+		{"torn committed batch", "risk b2 29-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, batches(20, 30, 1)[:690]); c.stop("2") }},
+		{"short stopped ISR member", "risk b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c.stop("2") }},
+		{"short ELR member", "risk b2 25-29 [1 3]", func(c cluster, p P) { c.put("2", 20, short); p.ISR, p.ELR = []int32{1}, []int32{2} }},
+		{"lagging follower", "", func(c cluster, p P) { c.put("2", 20, short); p.ISR = []int32{1, 3} }},
+		{"short later copy", "risk b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c["2/time"] = []byte{110} }},
+		{"short simultaneous copy", "unknown b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c.set("2", highWatermarkFile, 25) }},
+		{"short earlier copy", "", func(c cluster, _ P) {
+			c.put("2", 20, short)
+			c.set("2", highWatermarkFile, 25)
+			c["2/time"] = []byte{90}
+		}},
+		{"below its own high watermark", "unknown b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c["2/time"] = []byte{90} }},
+		{"short after the epoch ended", "risk b2 25-29 [1 3]", func(c cluster, p P) { c.put("2", 20, short); p.Ended = map[int32]int64{1: 50_000} }},
+		{"all short and stopped", "lost b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); c.stop("123"); p.ISR = nil }},
+		{"all short after a crash", "unknown b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); p.ISR = nil }},
+
+		{"uncommitted tail that a producer sent again", "", func(c cluster, p P) {
+			c.put("13", 20, short, batches(25, 30, 2))
+			c.set("2", highWatermarkFile, 25)
+			p.ISR = []int32{1, 3}
+		}},
+		{"divergent uncommitted tail", "", func(c cluster, p P) {
+			c.put("13", 20, short, batch(25, 30, 2, "new"))
+			c.set("2", highWatermarkFile, 25)
+			p.ISR = []int32{1, 3}
+		}},
+		{"divergent ISR member", "risk b2 25-29 [1 3]", func(c cluster, _ P) {
+			c.put("13", 20, short, batch(25, 30, 2, "new"))
+			c.set("2", highWatermarkFile, 25)
+		}},
+		{"other records in the same epoch", "lost b1 25-29 [2]; risk b2 25-29 [1 3]; risk b3 25-29 [2]", func(c cluster, _ P) { c.put("2", 20, short, batch(25, 30, 1, "other")) }},
+		{"changed epoch", "risk b1 29-29 [2]; risk b2 29-29 [1 3]; risk b3 29-29 [2]", func(c cluster, _ P) { c.put("2", 20, batches(20, 29, 1), batches(29, 30, 5)) }},
+
+		{"retention", "", func(c cluster, _ P) { c.put("2", 0); c["2/t-0/"+epochFile] = []byte("0\n1\n1 10\n") }},
+		{"tiered storage", "", func(c cluster, p P) { c.put("2", 0); p.Tiered = true }},
+		{"deleted records", "", func(c cluster, _ P) { c.put("2", 10); c.set("1", logStartFile, 22) }},
+		{"removed oldest segment", "unknown b2 0-9 [1 3]", func(c cluster, _ P) { c.put("2", 0) }},
+		{"gap before a rebuilt epoch cache", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10); c["2/t-0/"+epochFile] = []byte("0\n1\n1 25\n") }},
+		{"compaction", "", func(c cluster, _ P) { c.put("1", 0, batch(18, 20, 1, "")); c.put("1", 10); c.set("1", cleanerFile, 20) }},
+		{"compaction in progress", "unknown b1 0-7 [2 3]", func(c cluster, p P) { c.put("1", 0, batches(8, 10, 1)); p.Compacted = true }},
+		{"removed compacted segment", "unknown b2 10-19 [1]", func(c cluster, _ P) { c.put("2", 10); c.set("123", cleanerFile, 20) }},
+		{"wrong CRC after compaction", "risk b2 11-11 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped); c.set("123", cleanerFile, 20) }},
+
+		{"missing replica", "unknown b2", func(c cluster, _ P) { c.put("2", 0); c.put("2", 10); c.put("2", 20) }},
+		{"earlier topic", "unknown b2", func(c cluster, p P) {
+			c["2/t-0/"+topicIDFile], p.TopicID = []byte("topic_id: LgKreX97TUi89FkbmolNGA"), "AgKreX97TUi89FkbmolNGA"
+		}},
+		{"deleted folder", "", func(c cluster, _ P) { c["2/t-0.c2a129f7-delete/"+name(10)] = flipped }},
+		{"no checkpoint", "unknown b2", func(c cluster, _ P) { c.write("2", highWatermarkFile, nil) }},
+		{"no broker id", "unknown b-2", func(c cluster, _ P) { c.write("2", nodeIDFile, nil) }},
+	} {
+		c, p := healthy(), state()
+		test.change(c, &p)
+		if got := c.check(t, p); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+// The base offset and the leader epoch are outside the CRC.
+func TestEveryChangedBitIsFound(t *testing.T) {
+	for _, base := range []int64{10, 20} {
+		for bit := range 62 * 8 {
+			c, data := healthy(), batches(base, base+10, 1)
+			data[9*70+bit/8] ^= 1 << (bit % 8)
+			if c.put("2", base, data); c.check(t, state()) == "" {
+				t.Errorf("no finding for bit %d of the last batch of segment %d", bit, base)
+			}
+		}
+	}
+}
+
+// Summaries must give the same answer as a comparison of all batches, wherever the segments begin.
+func TestComparisonOfLongLogs(t *testing.T) {
+	proptest.CheckN(t, 40, func(t *rapid.T) {
+		sizes := rapid.SliceOfN(rapid.Int64Range(1, 40), 300, 600).Draw(t, "sizes")
+		changed := rapid.IntRange(-100, len(sizes)-1).Draw(t, "changed")
+		var runs [2][]run
+		var want span
+		for r := range runs {
+			var data []byte
+			var base, end int64
+			every := rapid.IntRange(20, 700).Draw(t, "batches in a segment")
+			for i, n := range sizes {
+				payload := "same"
+				if r == 1 && i == changed {
+					payload, want = "other", span{end, end + n}
+				}
+				data, end = append(data, batch(end, end+n, int32(i/250), payload)...), end+n
+				if (i+1)%every == 0 || i == len(sizes)-1 {
+					s := segment{span: span{base, base}}
+					if err := s.read(bytes.NewReader(data)); err != nil {
+						t.Fatal(err)
+					}
+					runs[r], data, base = append(runs[r], s.runs...), nil, end
+				}
+			}
+		}
+		got, relabeled := compare(runs[0], runs[1], 0)
+		if _, missed := got.split(want); missed != nil || relabeled != nil || want.empty() != (got == nil) || got != nil && got[0].end-got[0].base > 600 {
+			t.Fatalf("got %v and %v, want %v", got, relabeled, want)
+		}
+	})
+}

@@ -1,0 +1,54 @@
+package datadir
+
+// compare returns the offsets at which two replicas have different records, and
+// those at which they have the same records with different leader epochs. It
+// compares the content from the offset from on, between the run boundaries that
+// the replicas share. Elsewhere it compares only the epochs.
+func compare(a, b []run, from int64) (different, relabeled spans) {
+	var byEpoch, same, bySum []span
+	// The sums cover the runs since the common boundary start, unless start is -1.
+	start, sumA, sumB := int64(-1), uint64(0), uint64(0)
+	var previous int64
+	for len(a) > 0 && len(b) > 0 {
+		x, y := a[0], b[0]
+		if both := x.within(y.span); !both.empty() {
+			if x.epoch != y.epoch {
+				byEpoch = append(byEpoch, both)
+			}
+			switch {
+			case x.sparse || y.sparse || both.base < from:
+				start = -1
+			case x.base == y.base:
+				start, sumA, sumB = x.base, 0, 0
+			case both.base != previous:
+				start = -1
+			}
+			previous = both.end
+		} else {
+			start = -1
+		}
+		if x.end <= y.end {
+			a, sumA = a[1:], sumA+x.sum
+		}
+		if y.end <= x.end {
+			b, sumB = b[1:], sumB+y.sum
+		}
+		if x.end == y.end && start >= 0 && sumA == sumB {
+			same = append(same, span{start, x.end})
+		} else if x.end == y.end && start >= 0 {
+			bySum = append(bySum, span{start, x.end})
+		}
+	}
+	epochs, equal := union(byEpoch), union(same)
+	for _, s := range epochs {
+		inside, outside := equal.split(s)
+		relabeled, different = append(relabeled, inside...), append(different, outside...)
+	}
+	for _, s := range bySum {
+		// Epochs locate a difference exactly, and sums only to within a stride.
+		if inside, _ := epochs.split(s); inside == nil {
+			different = append(different, s)
+		}
+	}
+	return union(different), relabeled
+}

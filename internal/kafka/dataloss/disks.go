@@ -1,0 +1,188 @@
+package dataloss
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mc/internal/kafka/datadir"
+	"mc/internal/kafka/kafkalog"
+	"mc/internal/kafka/logbundle"
+	"mc/internal/wording"
+)
+
+const (
+	causeDamage  = "The replicas' segments are damaged, incomplete or different."
+	collectDisks = "Copy all data directories of the broker again, if possible while it is stopped, or inspect the segments with kafka-dump-log.sh."
+)
+
+// segment reads f if it is a segment of a selected partition.
+func (in *input) segment(f *logbundle.File, r io.Reader) (handled bool, err error) {
+	topic, index, ok := datadir.IsSegment(f.Name)
+	if !ok || topic == "" {
+		return false, nil
+	}
+	if key := (partitionKey{topic, index}); in.partition(key) != nil && in.options.selects(key) {
+		in.used[f], err = true, in.disks.AddSegment(f.Name, r)
+	}
+	return true, err
+}
+
+// endDiskFile passes an empty segment or a small file of a data directory to in.disks.
+func (in *input) endDiskFile(f *logbundle.File) {
+	var err error
+	switch {
+	case datadir.Describes(f.Name) && (f.Kind == logbundle.Text || f.Kind == logbundle.Empty):
+		err = in.disks.AddText(f.Name, in.text.checkpoint)
+	case f.Kind == logbundle.Empty:
+		_, err = in.segment(f, strings.NewReader(""))
+	case f.Err != nil && !in.used[f]: // An unreadable segment is not a missing one.
+		_, err = in.segment(f, failingReader{f.Err})
+	}
+	f.Err = cmp.Or(f.Err, err)
+}
+
+type failingReader struct{ err error }
+
+func (r failingReader) Read([]byte) (int, error) { return 0, r.err }
+
+// finalState returns the last state of a partition. It prefers the metadata log,
+// which is as old as the disks, to the text logs.
+func (r *Report) finalState(p *Partition, history []*Event) datadir.Partition {
+	policy, _ := r.Setting(p.Topic, "cleanup.policy")
+	standard, _ := r.Setting(p.Topic, "log.cleanup.policy")
+	tiered, _ := r.Setting(p.Topic, "remote.storage.enable")
+	s := datadir.Partition{Topic: p.Topic, Index: p.Index, Leader: unknown, Replicas: p.Replicas, Since: map[int32]int64{}, Ended: map[int32]int64{},
+		Compacted: strings.Contains(cmp.Or(policy, standard), "compact"), Tiered: strings.EqualFold(tiered, "true")}
+	metadata := slices.ContainsFunc(history, func(e *Event) bool { return e.Metadata && e.ISR != nil })
+	history = slices.DeleteFunc(slices.Clone(history), func(e *Event) bool { return e.Metadata != metadata || e.mayBeReplayed() })
+	slices.SortStableFunc(history, byTime)
+	for _, e := range history {
+		s.TopicID = cmp.Or(e.TopicID, s.TopicID)
+		leader := s.Leader
+		if e.Kind == kafkalog.BecomeLeader {
+			leader = e.Node
+		} else if e.Leader != unknown {
+			leader = e.Leader
+		}
+		for _, id := range e.ISR {
+			if metadata && !e.Snapshot && (!slices.Contains(s.ISR, id) || id == leader && id != s.Leader) {
+				s.Since[id] = e.at
+			}
+		}
+		if s.Leader = leader; e.ISR != nil {
+			s.ISR = e.ISR
+		}
+		if e.ELR != nil {
+			s.ELR = e.ELR
+		}
+		if e.Elected {
+			s.Ended[e.LeaderEpoch-1] = e.at
+		}
+		if metadata && e.Replicas != nil {
+			s.Replicas = e.Replicas
+		}
+	}
+	return s
+}
+
+// checkDisks adds the findings of the data directories to p. It reports whether
+// they prove a loss.
+func (r *Report) checkDisks(p *Partition, histories [][]*Event) (lost bool) {
+	if r.in.disks.Segments == 0 {
+		return false
+	}
+	var latest []*Event
+	for i, history := range histories {
+		if i == 0 || r.in.succeeds(history) {
+			latest = history
+		}
+	}
+	state := r.finalState(p, latest)
+	if r.in.deletedTopics[state.TopicID] != nil {
+		return false
+	}
+	p.disks = r.in.disks.Check(state)
+	for _, f := range p.disks.Findings {
+		f.Holders = slices.DeleteFunc(f.Holders, func(id int32) bool { return id < 0 })
+		text := brokerName(f.Broker) + " " + f.Text + "."
+		if len(f.Holders) > 0 {
+			text += fmt.Sprintf(" Records at those offsets remain on %s.", brokerList(f.Holders))
+		}
+		if f.Severity == datadir.Unknown {
+			if f.File != "" {
+				text = f.File + ": " + text
+			}
+			p.Unsettled = true
+			p.addGap(Gap{text, collectDisks})
+			continue
+		}
+		lost = lost || f.Severity == datadir.Lost
+		p.addDamage(f, Evidence{File: f.File, Text: text})
+	}
+	return lost
+}
+
+// addDamage adds a Lost or AtRisk finding to the loss that it overlaps, if any.
+func (p *Partition) addDamage(f datadir.Finding, e Evidence) {
+	i := slices.IndexFunc(p.Findings, func(o Finding) bool { return o.Class == Committed && o.First <= f.Last && f.First <= o.Last })
+	switch {
+	case i >= 0:
+		loss := &p.Findings[i]
+		loss.AtLeast = loss.AtLeast || f.Severity == datadir.Lost && (f.First < loss.First || f.Last > loss.Last)
+		loss.Evidence = append(loss.Evidence, e)
+		if f.Severity == datadir.Lost {
+			loss.Holders = slices.Compact(slices.Sorted(slices.Values(slices.Concat(loss.Holders, f.Holders))))
+		}
+	case f.Severity == datadir.Lost:
+		p.Findings = append(p.Findings, Finding{Class: Committed, First: f.First, Last: f.Last, Cause: causeDamage, Holders: f.Holders, Evidence: []Evidence{e}})
+	default:
+		if p.Risk == nil {
+			p.Risk = &Risk{First: f.First, Last: f.Last, Holders: f.Holders, Lacking: []int32{f.Broker},
+				Summary: "A replica cannot serve the same records as the others, and an election can make it the leader."}
+			p.Cause = cmp.Or(p.Cause, causeDamage)
+		}
+		p.Risk.AtLeast = p.Risk.AtLeast || f.First < p.Risk.First || f.Last > p.Risk.Last
+		p.Risk.Evidence = append(p.Risk.Evidence, e)
+	}
+	if i < 0 && len(f.Holders) > 0 {
+		p.preserve(f.Holders)
+		p.addAction(actionPreserve(f.Holders))
+		p.addAction("Make an intact replica the leader, and then rebuild the damaged replica from it. Fetching does not repair the middle of a log.")
+	}
+}
+
+// describeDisks states which segments were examined, and what they cannot show.
+func (r *Report) describeDisks() {
+	if r.in.disks.Segments == 0 {
+		r.Caveats = append(r.Caveats, "No segment was examined. To find damage inside the replicas, add the brokers' data directories to the input.")
+		return
+	}
+	var absent []int32
+	early, compacted := 0, 0
+	for _, p := range r.Partitions {
+		for _, id := range p.Replicas {
+			if !slices.Contains(p.disks.Examined, id) && !slices.Contains(absent, id) {
+				absent = append(absent, id)
+			}
+		}
+		if p.disks.Early {
+			early++
+		}
+		if p.disks.Compacted {
+			compacted++
+		}
+	}
+	r.Caveats = append(r.Caveats, fmt.Sprintf("mc examined %s. Replicas that agree do not prove that nothing was lost, because all of them may have truncated the same records.", wording.Count(r.in.disks.Segments, "segment")))
+	if slices.Sort(absent); absent != nil {
+		r.Caveats = append(r.Caveats, fmt.Sprintf("Some replicas were not examined, because the input lacks their segments on %s.", brokerList(absent)))
+	}
+	if early > 0 {
+		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, the latest records were not compared, because the disks were copied at different times.", wording.Count(early, "partition")))
+	}
+	if compacted > 0 {
+		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, compaction has removed records. mc does not read keys, so it can mistake a lost record for a compacted one.", wording.Count(compacted, "partition")))
+	}
+}

@@ -1,0 +1,89 @@
+package dataloss
+
+import (
+	"fmt"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"mc/internal/kafka/logbundle"
+)
+
+// unpack returns the files of an archive in testdata.
+func unpack(t *testing.T, name string) fstest.MapFS {
+	t.Helper()
+	files := fstest.MapFS{}
+	_, err := logbundle.Read(t.Context(), []string{"testdata/" + name}, logbundle.Handler{
+		Raw: func(f *logbundle.File, r io.Reader) (bool, error) {
+			data, err := io.ReadAll(r)
+			files[f.Name] = &fstest.MapFile{Data: data}
+			return true, err
+		},
+		End: func(f *logbundle.File) {
+			if f.Kind == logbundle.Empty {
+				files[f.Name] = &fstest.MapFile{}
+			}
+		}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+// uncleared lists the partitions in a folder that are lost or at risk, and counts the unknown ones.
+func uncleared(t *testing.T, files fs.FS, dir string) (string, *Report) {
+	t.Helper()
+	sub, _ := fs.Sub(files, dir)
+	r, err := AnalyzeFS(t.Context(), sub, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var list []string
+	unknown := 0
+	for _, p := range r.Partitions {
+		switch p.Verdict {
+		case Lost:
+			list = append(list, fmt.Sprint(p.Name(), " ", summary(p), " ", p.Preserve))
+		case AtRisk:
+			list = append(list, fmt.Sprintf("%s at risk %d-%d %v", p.Name(), p.Risk.First, p.Risk.Last, p.Preserve))
+		case Unknown:
+			unknown++
+		}
+	}
+	return strings.Join(append(list, fmt.Sprint(unknown, " unknown")), "; "), r
+}
+
+// testdata/README.md describes the faults.
+func TestRealDisks(t *testing.T) {
+	files := unpack(t, "damaged-replicas-4.4.0.tar.zst")
+	for dir, want := range map[string]string{
+		"1-healthy":   "0 unknown",
+		"2-reelected": "reelect-0 at risk 101-105 [1]; 5 unknown",
+		"3-offline":   "flip-0 at risk 6-8 [1 3]; hole-0 at risk 108-134 [1 3]; nocache-0 at risk 100-159 [1]; reelect-0 lost 101-105@3 []; unclean-0 at risk 100-159 [1]; 0 unknown",
+		"5-recovered": "flip-0 lost 6-8 [1 3]; hole-0 lost 108-134 [1 3]; nocache-0 lost 100-159@2 [1]; reelect-0 lost 101-105@3 []; unclean-0 lost 100-159@2 []; 0 unknown",
+	} {
+		if got, r := uncleared(t, files, dir); got != want || !slices.ContainsFunc(r.Caveats, func(s string) bool { return strings.Contains(s, "do not prove that nothing was lost") }) {
+			t.Errorf("%s: got %q, want %q; caveats %q", dir, got, want, r.Caveats)
+		}
+	}
+	if got, r := uncleared(t, files, "1-healthy/logs"); got != "0 unknown" || !strings.HasPrefix(r.Caveats[len(r.Caveats)-1], "No segment was examined.") {
+		t.Errorf("logs alone: got %q and %q", got, r.Caveats)
+	}
+	if _, r := uncleared(t, files, "1-healthy/disks"); slices.ContainsFunc(r.Partitions, func(p *Partition) bool { return p.Verdict != Unknown }) {
+		t.Error("disks that agree gave a verdict without logs")
+	}
+
+	const segment = "1-healthy/disks/data2/hole-0/00000000000000000027.log"
+	intact := files[segment]
+	files[segment] = &fstest.MapFile{}
+	if got, _ := uncleared(t, files, "1-healthy"); got != "hole-0 lost 27-53 [1 3]; 0 unknown" {
+		t.Errorf("an emptied segment of the leader gave %q", got)
+	}
+	files[segment], files["1-healthy/00000000000000000027.log"] = intact, intact
+	if got, r := uncleared(t, files, "1-healthy"); got != fmt.Sprint(len(r.Partitions), " unknown") {
+		t.Errorf("a segment outside its folder gave %q", got)
+	}
+}
