@@ -171,7 +171,7 @@ func (s *segment) readOrdinary(b []byte) (n int) {
 	}
 	r := &s.runs[len(s.runs)-1]
 	// The batch that ends the run or changes the stride takes the slow path.
-	limit := min((r.base>>s.stride+1)<<s.stride, s.base+min(1<<(s.stride+strideBits), math.MaxInt32))
+	limit := min((r.base>>s.stride+1)<<s.stride, s.base+min(int64(1)<<(s.stride+strideBits), math.MaxInt32))
 	for len(b) >= headerSize {
 		size := int64(binary.BigEndian.Uint32(b[lengthAt:])) + epochAt
 		end, crc := r.end+int64(binary.BigEndian.Uint32(b[lastDeltaAt:]))+1, binary.BigEndian.Uint32(b[crcAt:])
