@@ -156,10 +156,12 @@ func (p *Partition) addDamage(f datadir.Finding, e Evidence) {
 
 // describeDisks states which segments were examined, and what they cannot show.
 func (r *Report) describeDisks() {
+	const assumption = "mc assumes that a broker is running, and that its disk and the cluster's metadata are intact, until a log line shows otherwise."
 	if r.in.disks.Segments == 0 {
-		r.Caveats = append(r.Caveats, "No segment was examined. To find damage inside the replicas, add the brokers' data directories to the input.")
+		r.Caveats = append(r.Caveats, "No segment was examined; to check the replicas, add their data directories. "+assumption)
 		return
 	}
+	r.Caveats = append(r.Caveats, assumption)
 	var absent []int32
 	early, compacted := 0, 0
 	for _, p := range r.Partitions {

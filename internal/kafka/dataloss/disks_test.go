@@ -69,7 +69,7 @@ func TestRealDisks(t *testing.T) {
 			t.Errorf("%s: got %q, want %q; caveats %q", dir, got, want, r.Caveats)
 		}
 	}
-	if got, r := uncleared(t, files, "1-healthy/logs"); got != "0 unknown" || !strings.HasPrefix(r.Caveats[len(r.Caveats)-1], "No segment was examined.") {
+	if got, r := uncleared(t, files, "1-healthy/logs"); got != "0 unknown" || !strings.HasPrefix(r.Caveats[len(r.Caveats)-1], "No segment was examined") {
 		t.Errorf("logs alone: got %q and %q", got, r.Caveats)
 	}
 	if _, r := uncleared(t, files, "1-healthy/disks"); slices.ContainsFunc(r.Partitions, func(p *Partition) bool { return p.Verdict != Unknown }) {

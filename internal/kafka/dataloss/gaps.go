@@ -107,7 +107,6 @@ func (r *Report) describeInput() {
 	}
 	r.Caveats = []string{
 		"Broker logs do not show which records were acknowledged. If producers use acks=1, any truncated record may have been acknowledged.",
-		"mc assumes that a broker is running, and that its disk and the cluster's metadata are intact, until a log line shows otherwise.",
 	}
 	if r.clusterStopped {
 		r.Caveats = append(r.Caveats, "The logs end with a shutdown of all nodes, and cannot show later changes to their disks.")
