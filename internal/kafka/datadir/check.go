@@ -117,10 +117,11 @@ func (c *checker) load(d *Disks) {
 		deleted = max(deleted, f.offsets[logStartFile][k])
 		if slices.ContainsFunc(f.segments, func(s *segment) bool { return s.gaps > 0 && s.fault == "" }) {
 			gapped++
+			c.Partition.Compacted = c.Partition.Compacted || f.offsets[cleanerFile] == nil
 		}
 	}
 	slices.SortFunc(c.replicas, func(a, b *replica) int { return cmp.Or(cmp.Compare(a.broker, b.broker), cmp.Compare(a.path, b.path)) })
-	// Gaps inside the segments of every replica suggest an earlier cleanup.policy.
+	// Gaps inside segments suggest compaction if every replica has them, or if the cleaner checkpoint is missing.
 	c.Partition.Compacted = c.Partition.Compacted || c.cleaned > 0 || gapped == len(c.replicas)
 	for _, r := range c.replicas {
 		// The epoch cache shows a deletion before the checkpoint does, but a rebuilt cache also starts late.
@@ -141,7 +142,7 @@ func (c *checker) load(d *Disks) {
 		}
 		c.complete = false
 		for _, dir := range d.dirs {
-			if dir.broker == id && d.Segments > 0 && c.eligible(id) {
+			if dir.broker == id && c.eligible(id) {
 				c.Findings = append(c.Findings, Finding{Severity: Unknown, Broker: id, Last: -1, Text: "can be elected, but its data directories have no segment of this partition"})
 				break
 			}
@@ -164,7 +165,7 @@ func (c *checker) newReplica(f *folder, k key) *replica {
 				r.runs = append(r.runs, run)
 			}
 		}
-		c.complete = c.complete && !s.unknown
+		c.complete = c.complete && !s.unknown && !f.partial
 	}
 	if f.broker < 0 {
 		c.report(Unknown, r, f.path, span{}, nil, "has a data directory without a readable "+nodeIDFile)
@@ -178,7 +179,7 @@ func (c *checker) newReplica(f *folder, k key) *replica {
 }
 
 func (c *checker) eligible(id int32) bool {
-	return slices.Contains(c.ISR, id) || slices.Contains(c.ELR, id)
+	return id >= 0 && id == c.Leader || slices.Contains(c.ISR, id) || slices.Contains(c.ELR, id)
 }
 
 func (c *checker) leads(r *replica) bool {
@@ -188,6 +189,9 @@ func (c *checker) leads(r *replica) bool {
 func (c *checker) report(severity Severity, r *replica, file string, s span, holders []int32, text string) {
 	if s.empty() {
 		s = span{}
+	}
+	if r.partial {
+		severity, text = Unknown, text+", but its archive is incomplete"
 	}
 	c.Findings = append(c.Findings, Finding{severity, r.broker, s.base, s.end - 1, holders, file, text})
 }
@@ -225,6 +229,16 @@ func (c *checker) checkStart(r *replica) {
 	}
 }
 
+// unfinished reports whether the last segment of r ends in an unfinished write,
+// which log recovery removes. Kafka skips recovery after a clean shutdown.
+func (c *checker) unfinished(r *replica) bool {
+	torn, needed := r.segments[len(r.segments)-1].torn, r.highWatermark
+	if torn == garbled { // The broker counts the batch as part of its log.
+		needed = c.committed
+	}
+	return torn != noTear && (!r.stopped || r.end >= needed)
+}
+
 // checkSegments looks for damaged batches and gaps between the start and the end of r.
 func (c *checker) checkSegments(r *replica) {
 	for i, s := range r.segments {
@@ -232,12 +246,12 @@ func (c *checker) checkSegments(r *replica) {
 		if !last {
 			next = r.segments[i+1].base
 		}
-		faulty := s.faulty
+		faulty := s.faulty.within(span{r.base, math.MaxInt64})
 		if faulty.end == math.MaxInt64 {
 			faulty.end = c.committed
 		}
 		switch {
-		case s.fault == "" || s.torn && last || !last && next <= r.base:
+		case s.fault == "" || last && c.unfinished(r) || !last && next <= r.base:
 		case s.unknown:
 			c.report(Unknown, r, s.file, span{}, nil, "has a segment that was not examined: "+s.fault)
 		case faulty.empty():
@@ -270,41 +284,62 @@ func (c *checker) checkGap(r *replica, s *segment, gap span) {
 	if c.Partition.Compacted && (gap.base < c.active || holders == nil) {
 		// The cleaner writes its checkpoint after it has replaced the segments.
 		c.report(Unknown, r, s.file, gap, holders, fmt.Sprintf("lacks %v, and no cleaner checkpoint shows that compaction removed them", gap))
+	} else if gap.end == r.epochStart {
+		c.report(Unknown, r, s.file, gap, holders, fmt.Sprintf("lacks %v, unless retention deleted them during the copy", gap))
 	} else {
 		c.lacks(r, s.file, gap, fmt.Sprintf("lacks %v, although its log continues after them", gap))
 	}
 }
 
-// checkCleaned examines a gap after a compacted segment. Records that the most
-// compacted replica keeps there are expired tombstones, or r has lost a segment.
+// checkCleaned examines a gap after a compacted segment. A record that compaction
+// cannot have replaced is an expired tombstone, or r has lost a segment.
 func (c *checker) checkCleaned(r *replica, s *segment, gap span) {
 	if gap.empty() || s.fault != "" {
 		return
 	}
 	for _, o := range c.replicas {
-		if o.cleaned == c.cleaned && slices.ContainsFunc(o.runs, func(x run) bool { return x.data && x.within(gap) == x.span }) {
+		// The keys below o.cleaned are distinct, so each later offset replaces at most one record.
+		if o.leastRecords(gap.within(span{0, o.cleaned})) > c.cleaned-o.cleaned {
 			c.report(Unknown, r, s.file, gap, []int32{o.broker}, fmt.Sprintf("has no record at %v, although compaction kept some on another replica", gap))
 			return
 		}
 	}
+	if gap.base < r.cleaned && r.cleaned <= gap.end {
+		c.report(Unknown, r, s.file, gap, nil, fmt.Sprintf("has no record at %v, although compaction keeps the last batch that it cleans", gap))
+	}
+}
+
+// leastRecords returns a lower bound on the number of records that r has in s.
+func (r *replica) leastRecords(s span) (n int64) {
+	for _, x := range r.runsFrom(s.base) {
+		both := x.within(s)
+		if both.empty() {
+			break
+		}
+		n += max(0, x.records-(both.base-x.base)-(x.end-both.end))
+	}
+	return n
 }
 
 // checkEnd requires every committed offset of a replica that can be elected. A
 // running broker also lacks the offsets that were committed after it was copied.
 func (c *checker) checkEnd(r *replica) {
 	last := r.segments[len(r.segments)-1]
-	if !c.eligible(r.broker) || last.fault != "" && !last.torn && last.faulty.base == last.end {
+	if !c.eligible(r.broker) || last.fault != "" && !c.unfinished(r) && last.faulty.base == last.end {
 		return
 	}
-	down := r.stopped || c.Leader < 0 || !slices.Contains(c.ISR, r.broker)
+	torn := last.torn > padded
+	offline := c.Leader < 0 || r.broker != c.Leader && !slices.Contains(c.ISR, r.broker)
 	var certain, possible int64
 	for _, o := range c.replicas {
 		ended := c.Ended[o.epochAt(r.end)] // when the first missing record's epoch ended
+		// A stopped broker can have restarted after a copy that has no date.
+		down := offline || r.stopped && (r.copied > 0 || o == r)
 		switch {
 		case o.highWatermark <= r.end:
 		case r.current && (down || o.copiedBefore(r) || ended > 0 && ended <= r.copied):
 			certain = max(certain, o.highWatermark)
-		case r.current && r.copiedBefore(o) && r.copied >= c.Since[c.Leader] && !last.torn:
+		case r.current && r.copiedBefore(o) && r.copied >= c.Since[c.Leader] && !torn:
 			c.Early = true
 		default:
 			possible = max(possible, o.highWatermark)
@@ -314,7 +349,7 @@ func (c *checker) checkEnd(r *replica) {
 	if s.empty() {
 		severity, s.end, text = Unknown, possible, "lacks the committed %v, unless they arrived after its segments were copied"
 	}
-	if text = fmt.Sprintf(text, s); last.torn {
+	if text = fmt.Sprintf(text, s); torn {
 		text += "; " + last.fault
 	}
 	if holders, _ := c.holders(r, s); !s.empty() {
@@ -360,6 +395,7 @@ func (c *checker) checkAgreement(r *replica) {
 			case !committed.empty() && c.leads(r) && n < len(different):
 				severity, s = Lost, committed
 			case s.end < min(r.end, o.end): // The logs agree again, so no truncation repairs them.
+			case r.epochAt(s.base) == o.epochAt(s.base): // Truncation compares only the epochs.
 			case committed.empty() || s.base >= r.highWatermark && (early || !c.eligible(r.broker)):
 				continue
 			}
@@ -373,13 +409,18 @@ func (c *checker) checkAgreement(r *replica) {
 	}
 }
 
+// runsFrom returns the runs that end after offset.
+func (r *replica) runsFrom(offset int64) []run {
+	i, _ := slices.BinarySearchFunc(r.runs, offset+1, func(x run, end int64) int { return cmp.Compare(x.end, end) })
+	return r.runs[i:]
+}
+
 // epochAt returns the leader epoch of the first run that ends after offset, or -1.
 func (r *replica) epochAt(offset int64) int32 {
-	i, _ := slices.BinarySearchFunc(r.runs, offset+1, func(x run, end int64) int { return cmp.Compare(x.end, end) })
-	if i == len(r.runs) {
-		return -1
+	if runs := r.runsFrom(offset); len(runs) > 0 {
+		return runs[0].epoch
 	}
-	return r.runs[i].epoch
+	return -1
 }
 
 func (r *replica) copiedBefore(o *replica) bool { return r.copied > 0 && r.copied < o.copied-copySkew }

@@ -25,6 +25,7 @@ func healthy() cluster {
 		c[dir+"/"+nodeIDFile], c[dir+"/time"] = []byte("node.id="+dir), []byte{100}
 		c[dir+"/t-0/"+epochFile] = []byte("0\n1\n1 0\n")
 		c.set(dir, highWatermarkFile, 30)
+		c.set(dir, cleanerFile, 0)
 		for base := int64(0); base < 30; base += 10 {
 			c.put(dir, base, batches(base, base+10, 1))
 		}
@@ -104,6 +105,29 @@ func TestCheck(t *testing.T) {
 
 		{"torn uncommitted batch", "", func(c cluster, _ P) { c.put("1", 20, batches(20, 31, 1)[:750]) }},
 		{"preallocated segment", "", func(c cluster, _ P) { c.put("1", 20, batches(20, 30, 1), make([]byte, 500)) }},
+		{"preallocated earlier copy", "", func(c cluster, _ P) {
+			c.put("2", 20, short, make([]byte, 500))
+			c.set("2", highWatermarkFile, 25)
+			c["2/time"] = []byte{90}
+		}},
+		{"torn batch after a crash", "", func(c cluster, p P) { c.put("2", 20, batches(20, 30, 1)[:690]); p.ISR = []int32{1, 3} }},
+		{"wrong last CRC after a clean stop", "risk b2 29-29 [1 3]", func(c cluster, p P) {
+			c.put("2", 20, patched(batches(20, 30, 1), 695, 0))
+			c.stop("2")
+			p.ISR = []int32{1, 3}
+		}},
+		{"wrong length after a clean stop", "risk b2 21-29 [1 3]", func(c cluster, p P) {
+			c.put("2", 20, patched(batches(20, 30, 1), 79, 1))
+			c.stop("2")
+			p.ISR = []int32{1, 3}
+		}},
+		{"undated copy from a rolling restart", "unknown b2 25-29 [1 3]", func(c cluster, _ P) {
+			c.put("2", 20, short)
+			c.set("2", highWatermarkFile, 25)
+			c.stop("2")
+			c.write("123", "time", nil)
+		}},
+		{"short leader of an unknown ISR", "unknown b1 25-29 [2 3]", func(c cluster, p P) { c.put("1", 20, short); p.ISR = nil }},
 		{"torn committed batch", "risk b2 29-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, batches(20, 30, 1)[:690]); c.stop("2") }},
 		{"short stopped ISR member", "risk b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c.stop("2") }},
 		{"short ELR member", "risk b2 25-29 [1 3]", func(c cluster, p P) { c.put("2", 20, short); p.ISR, p.ELR = []int32{1}, []int32{2} }},
@@ -117,8 +141,8 @@ func TestCheck(t *testing.T) {
 		}},
 		{"below its own high watermark", "unknown b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c["2/time"] = []byte{90} }},
 		{"short after the epoch ended", "risk b2 25-29 [1 3]", func(c cluster, p P) { c.put("2", 20, short); p.Ended = map[int32]int64{1: 50_000} }},
-		{"all short and stopped", "lost b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); c.stop("123"); p.ISR = nil }},
-		{"all short after a crash", "unknown b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); p.ISR = nil }},
+		{"all short and stopped", "lost b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); c.stop("123"); p.Leader, p.ISR = -1, nil }},
+		{"all short after a crash", "unknown b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); p.Leader, p.ISR = -1, nil }},
 
 		{"uncommitted tail that a producer sent again", "", func(c cluster, p P) {
 			c.put("13", 20, short, batches(25, 30, 2))
@@ -135,16 +159,51 @@ func TestCheck(t *testing.T) {
 			c.set("2", highWatermarkFile, 25)
 		}},
 		{"other records in the same epoch", "lost b1 25-29 [2]; risk b2 25-29 [1 3]; risk b3 25-29 [2]", func(c cluster, _ P) { c.put("2", 20, short, batch(25, 30, 1, "other")) }},
+		{"other tail in the same epoch", "risk b1 30-30 [2]; risk b2 30-30 [1]", func(c cluster, _ P) {
+			c.put("1", 30, batch(30, 31, 1, "one"))
+			c.put("2", 30, batch(30, 31, 1, "other"))
+		}},
+		{"batches of another partition", "lost b1 20-29 [2]; risk b2 20-29 [1 3]; risk b3 20-29 [2]", func(c cluster, _ P) { c.put("2", 20, batch(20, 33, 1, "")); c.put("13", 20, batch(20, 30, 1, "")) }},
+		{"exchanged segments", "risk b2 20-29 []; risk b2 10-19 [1 3]; risk b2 20-29 [1 3]", func(c cluster, _ P) { c.put("2", 10, batches(20, 30, 1)); c.put("2", 20, batches(10, 20, 1)) }},
+		{"gap after many elections", "risk b2 230-230 [1 3]", func(c cluster, _ P) {
+			var elections []byte
+			for o := int64(30); o < 229; o++ {
+				elections = append(elections, batches(o, o+1, int32(o))...)
+			}
+			c.put("13", 30, elections, batches(229, 240, 300))
+			c.put("2", 30, elections, batches(229, 230, 300), batches(231, 240, 300))
+		}},
 		{"changed epoch", "risk b1 29-29 [2]; risk b2 29-29 [1 3]; risk b3 29-29 [2]", func(c cluster, _ P) { c.put("2", 20, batches(20, 29, 1), batches(29, 30, 5)) }},
 
 		{"retention", "", func(c cluster, _ P) { c.put("2", 0); c["2/t-0/"+epochFile] = []byte("0\n1\n1 10\n") }},
 		{"tiered storage", "", func(c cluster, p P) { c.put("2", 0); p.Tiered = true }},
 		{"deleted records", "", func(c cluster, _ P) { c.put("2", 10); c.set("1", logStartFile, 22) }},
+		{"wrong CRC in deleted records", "risk b1", func(c cluster, _ P) { c.put("1", 10, flipped); c.set("1", logStartFile, 15) }},
+		{"retention during the copy", "unknown b1 10-19 [2 3]", func(c cluster, _ P) { c.put("1", 10); c["1/t-0/"+epochFile] = []byte("0\n1\n1 20\n") }},
 		{"removed oldest segment", "unknown b2 0-9 [1 3]", func(c cluster, _ P) { c.put("2", 0) }},
 		{"gap before a rebuilt epoch cache", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10); c["2/t-0/"+epochFile] = []byte("0\n1\n1 25\n") }},
-		{"compaction", "", func(c cluster, _ P) { c.put("1", 0, batch(18, 20, 1, "")); c.put("1", 10); c.set("1", cleanerFile, 20) }},
+		{"compaction", "", func(c cluster, _ P) { c.put("1", 0, batch(19, 20, 1, "")); c.put("1", 10); c.set("1", cleanerFile, 20) }},
 		{"compaction in progress", "unknown b1 0-7 [2 3]", func(c cluster, p P) { c.put("1", 0, batches(8, 10, 1)); p.Compacted = true }},
 		{"removed compacted segment", "unknown b2 10-19 [1]", func(c cluster, _ P) { c.put("2", 10); c.set("123", cleanerFile, 20) }},
+		{"compaction without its checkpoint", "unknown b1 0-7 [2 3]", func(c cluster, _ P) { c.put("1", 0, batches(8, 10, 1)); c.write("1", cleanerFile, nil) }},
+		{"removed last compacted segment", "unknown b2 10-19 []", func(c cluster, _ P) { c.put("2", 10); c.set("2", cleanerFile, 20) }},
+		{"removed segment of the most compacted replica", "unknown b2 10-19 [1]", func(c cluster, _ P) {
+			c.put("2", 10)
+			c.set("13", cleanerFile, 20)
+			c.set("2", cleanerFile, 29)
+		}},
+		{"segment that further compaction explains", "", func(c cluster, _ P) {
+			c.put("2", 10)
+			c.set("13", cleanerFile, 20)
+			c.set("2", cleanerFile, 30)
+		}},
+		{"removed compacted segment inside a longer run", "unknown b2 10-19 [1]", func(c cluster, _ P) {
+			c.put("13", 0, batches(0, 5000, 1))
+			c.put("123", 10)
+			c.put("13", 20)
+			c.put("2", 20, batches(20, 5000, 1))
+			c.set("123", cleanerFile, 30)
+		}},
 		{"wrong CRC after compaction", "risk b2 11-11 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped); c.set("123", cleanerFile, 20) }},
 
 		{"missing replica", "unknown b2", func(c cluster, _ P) { c.put("2", 0); c.put("2", 10); c.put("2", 20) }},
@@ -152,6 +211,9 @@ func TestCheck(t *testing.T) {
 			c["2/t-0/"+topicIDFile], p.TopicID = []byte("topic_id: LgKreX97TUi89FkbmolNGA"), "AgKreX97TUi89FkbmolNGA"
 		}},
 		{"deleted folder", "", func(c cluster, _ P) { c["2/t-0.c2a129f7-delete/"+name(10)] = flipped }},
+		{"future and stray folders", "", func(c cluster, _ P) {
+			c["2/t-0.c2a129f7-future/"+name(0)], c["2/t-0.c2a129f7-stray/"+name(10)] = three, flipped
+		}},
 		{"no checkpoint", "unknown b2", func(c cluster, _ P) { c.write("2", highWatermarkFile, nil) }},
 		{"no broker id", "unknown b-2", func(c cluster, _ P) { c.write("2", nodeIDFile, nil) }},
 	} {

@@ -3,7 +3,8 @@ package datadir
 // compare returns the offsets at which two replicas have different records, and
 // those at which they have the same records with different leader epochs. It
 // compares the content from the offset from on, between the run boundaries that
-// the replicas share. Elsewhere it compares only the epochs.
+// the replicas share. Elsewhere it compares only the epochs, and the
+// boundaries of the runs' last batches, which compaction preserves.
 func compare(a, b []run, from int64) (different, relabeled spans) {
 	var byEpoch, same, bySum []span
 	// The sums cover the runs since the common boundary start, unless start is -1.
@@ -24,6 +25,12 @@ func compare(a, b []run, from int64) (different, relabeled spans) {
 				start = -1
 			}
 			previous = both.end
+			if x.epoch == y.epoch && (x.splits(y) || y.splits(x)) {
+				if start >= 0 {
+					both.base = start
+				}
+				bySum = append(bySum, both)
+			}
 		} else {
 			start = -1
 		}
@@ -52,3 +59,6 @@ func compare(a, b []run, from int64) (different, relabeled spans) {
 	}
 	return union(different), relabeled
 }
+
+// splits reports whether r ends inside the last batch of o.
+func (r run) splits(o run) bool { return o.last < r.end && r.end < o.end }

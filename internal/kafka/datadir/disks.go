@@ -26,6 +26,8 @@ type Disks struct {
 	folders map[key][]*folder
 	// Segments counts the segments that were read.
 	Segments int
+	// Skipped reports that the input has segments that the caller did not select.
+	Skipped bool
 }
 
 type key struct {
@@ -50,6 +52,7 @@ type folder struct {
 	topicID    string
 	epochStart int64 // the first offset in the leader epoch cache, or -1
 	segments   []*segment
+	partial    bool // the input may lack some of the files
 }
 
 // The files that describe a directory or a folder.
@@ -124,6 +127,10 @@ func (d *Disks) AddSegment(name string, r io.Reader) error {
 	return s.read(r)
 }
 
+// MarkPartial notes that a segment comes from an archive that was not read to
+// its end. A file that its folder lacks may then exist on the broker.
+func (d *Disks) MarkPartial(name string) { d.folderOf(name).partial = true }
+
 // AddText reads a file for which Describes is true.
 func (d *Disks) AddText(name string, text []byte) error {
 	switch base := path.Base(name); base {
@@ -152,6 +159,9 @@ func (d *Disks) AddText(name string, text []byte) error {
 	}
 	return nil
 }
+
+// Empty reports whether the input has no segment of any partition.
+func (d *Disks) Empty() bool { return d.Segments == 0 && !d.Skipped }
 
 // AddMetadataTime notes the time, in Unix milliseconds, of the last record in a
 // file of the metadata log. A running broker appends a record twice a second,

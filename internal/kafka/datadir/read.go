@@ -42,11 +42,22 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // run summarizes consecutive intact batches of one leader epoch.
 type run struct {
 	span
-	sum    uint64 // of the batches' hashes, so that the sums of runs can be added
-	epoch  int32
-	sparse bool // the run contains gaps
-	data   bool // the run contains a record other than a transaction marker
+	last    int64  // the base offset of the last batch
+	records int64  // without transaction markers
+	sum     uint64 // of the batches' hashes, so that the sums of runs can be added
+	epoch   int32
+	sparse  bool // the run contains gaps
 }
+
+// tear is a fault that an unfinished write can leave at the end of a file.
+type tear int
+
+const (
+	noTear    tear = iota
+	padded         // zeros follow the last batch, as with log.preallocate
+	truncated      // the file ends inside a batch
+	garbled        // the last batch fails its CRC check
+)
 
 // segment summarizes a segment file in bounded memory.
 //
@@ -58,18 +69,19 @@ type segment struct {
 	span // from the offset in the file's name to the end of the last intact batch
 	runs []run
 
-	stride        int   // as a power of two
-	gaps          int   // between intact batches
-	lastGap       int64 // the end of the last of those gaps
-	fault         string
-	faulty        span // between the intact batches around the first fault
-	torn, unknown bool // the fault can be an unfinished write; the fault is not known to be damage
+	stride  int   // as a power of two
+	gaps    int   // between intact batches
+	lastGap int64 // the end of the last of those gaps
+	fault   string
+	faulty  span // between the intact batches around the first fault
+	torn    tear
+	unknown bool // the fault is not known to be damage
 }
 
-// fail records the first fault. torn says whether an unfinished write can cause it.
-func (s *segment) fail(position int64, torn bool, format string, args ...any) {
+// fail records the first fault.
+func (s *segment) fail(position int64, torn tear, format string, args ...any) {
 	if s.fault != "" {
-		s.torn = false
+		s.torn = noTear
 		return
 	}
 	s.fault = fmt.Sprintf("the batch at byte %d ", position) + fmt.Sprintf(format, args...)
@@ -79,7 +91,7 @@ func (s *segment) fail(position int64, torn bool, format string, args ...any) {
 // giveUp records why the rest of the segment cannot be examined.
 func (s *segment) giveUp(position int64, format string, args ...any) {
 	s.unknown = s.fault == ""
-	s.fail(position, false, format, args...)
+	s.fail(position, noTear, format, args...)
 }
 
 // read summarizes the batches of r. It returns only the errors of r.
@@ -110,20 +122,21 @@ func (s *segment) read(r io.Reader) error {
 				have, window = have+n, window[n:]
 			}
 			if have < headerSize {
-				s.fail(position, true, "is truncated: the file ends after %d of the %d bytes of its header", have, headerSize)
+				s.fail(position, truncated, "is truncated: the file ends after %d of the %d bytes of its header", have, headerSize)
 				break
 			}
 		}
 		h = h[:headerSize]
 		size = int64(binary.BigEndian.Uint32(h[lengthAt:])) + epochAt
 		if size == epochAt {
-			// With log.preallocate, zeros follow the last batch of the active segment.
 			zeros := isZero(h)
 			for ; zeros && fill(); window = nil {
 				zeros = isZero(window)
 			}
-			if !zeros || !s.torn {
-				s.fail(position, zeros, "is empty: its length is 0")
+			if !zeros {
+				s.fail(position, noTear, "is empty: its length is 0")
+			} else if s.torn == noTear {
+				s.fail(position, padded, "is empty: its length is 0")
 			}
 			break
 		}
@@ -132,7 +145,7 @@ func (s *segment) read(r io.Reader) error {
 		}
 		base, epoch := int64(binary.BigEndian.Uint64(h)), int32(binary.BigEndian.Uint32(h[epochAt:]))
 		last, want := int64(binary.BigEndian.Uint32(h[lastDeltaAt:])), binary.BigEndian.Uint32(h[crcAt:])
-		data := h[attributesAt+1]&controlBit == 0 && binary.BigEndian.Uint32(h[countAt:]) > 0
+		count := records(h)
 
 		var crc uint32
 		if have > 0 {
@@ -147,26 +160,26 @@ func (s *segment) read(r io.Reader) error {
 		}
 		switch {
 		case rest > 0:
-			s.fail(position, true, "is truncated: the file ends after %d of its %d bytes", size-int64(rest), size)
+			s.fail(position, truncated, "is truncated: the file ends after %d of its %d bytes", size-int64(rest), size)
 		case crc != want:
-			s.fail(position, true, "fails its CRC check")
+			s.fail(position, garbled, "fails its CRC check")
 		case base < s.end || base-s.base > math.MaxInt32-last: // Kafka's indexes hold 32-bit relative offsets.
-			s.fail(position, false, "has the base offset %d, which is out of order", base)
+			s.fail(position, noTear, "has the base offset %d, which is out of order", base)
 		default:
-			s.add(position, run{span: span{base, base + last + 1}, epoch: epoch, sum: hash(base, crc), data: data})
+			s.add(position, run{span: span{base, base + last + 1}, last: base, records: count, epoch: epoch, sum: hash(base, crc)})
 		}
 	}
 	if err == nil || err == io.EOF {
 		return nil
 	}
-	s.fault, s.faulty, s.torn, s.unknown = "the file cannot be read to its end", span{s.end, math.MaxInt64}, false, true
+	s.fault, s.faulty, s.torn, s.unknown = "the file cannot be read to its end", span{s.end, math.MaxInt64}, noTear, true
 	return err
 }
 
 // readOrdinary is the fast path of read. It takes the intact batches at the start
 // of b that only lengthen the last run, and returns their size.
 func (s *segment) readOrdinary(b []byte) (n int) {
-	if len(s.runs) == 0 || s.fault != "" || !s.runs[len(s.runs)-1].data {
+	if len(s.runs) == 0 || s.fault != "" {
 		return 0
 	}
 	r := &s.runs[len(s.runs)-1]
@@ -179,11 +192,19 @@ func (s *segment) readOrdinary(b []byte) (n int) {
 			int32(binary.BigEndian.Uint32(b[epochAt:])) != r.epoch || crc32.Update(0, castagnoli, b[attributesAt:size]) != crc {
 			break
 		}
-		r.sum, r.end = r.sum+hash(r.end, crc), end
+		r.sum, r.records, r.last, r.end = r.sum+hash(r.end, crc), r.records+records(b), r.end, end
 		b, n = b[size:], n+int(size)
 	}
 	s.end = r.end
 	return n
+}
+
+// records returns the number of records in a batch, or 0 for a transaction marker.
+func records(header []byte) int64 {
+	if header[attributesAt+1]&controlBit != 0 {
+		return 0
+	}
+	return int64(binary.BigEndian.Uint32(header[countAt:]))
 }
 
 func hash(base int64, crc uint32) uint64 { return (uint64(crc) + 1) * uint64(2*base+1) }
@@ -194,11 +215,11 @@ func isZero(b []byte) bool { return bytes.Count(b, []byte{0}) == len(b) }
 func (s *segment) checkHeader(position, size int64, magic byte) bool {
 	switch {
 	case size > maxBatchSize:
-		s.fail(position, false, "is oversized: it declares %d bytes, and the limit is 1 GiB", size)
+		s.fail(position, noTear, "is oversized: it declares %d bytes, and the limit is 1 GiB", size)
 	case magic != 2:
 		s.giveUp(position, "has format version %d, and mc reads only version 2", magic)
 	case size < headerSize:
-		s.fail(position, false, "is too short: it declares %d bytes, and its header alone has %d", size, headerSize)
+		s.fail(position, noTear, "is too short: it declares %d bytes, and its header alone has %d", size, headerSize)
 	case len(s.runs) >= maxRuns:
 		s.giveUp(position, "follows more leader changes than mc keeps for one segment")
 	default:
@@ -210,10 +231,10 @@ func (s *segment) checkHeader(position, size int64, magic byte) bool {
 // add appends an intact batch.
 func (s *segment) add(position int64, b run) {
 	if n := len(s.runs); n > 0 && b.epoch < s.runs[n-1].epoch {
-		s.fail(position, false, "has leader epoch %d, after a batch with epoch %d", b.epoch, s.runs[n-1].epoch)
+		s.fail(position, noTear, "has leader epoch %d, after a batch with epoch %d", b.epoch, s.runs[n-1].epoch)
 	}
 	if s.fault != "" {
-		s.faulty.end, s.torn = min(s.faulty.end, b.base), false
+		s.faulty.end, s.torn = min(s.faulty.end, b.base), noTear
 	}
 	if b.base > s.end {
 		s.gaps, s.lastGap = s.gaps+1, b.base
@@ -223,7 +244,7 @@ func (s *segment) add(position int64, b run) {
 		old := s.runs
 		s.stride, s.runs = stride, old[:0]
 		for _, r := range old {
-			s.extend(r, false)
+			s.extend(r, s.gaps > maxGaps && len(s.runs) > maxGaps+2<<strideBits)
 		}
 	}
 	s.extend(b, s.gaps > maxGaps)
@@ -234,9 +255,9 @@ func (s *segment) extend(r run, acrossGap bool) {
 	if n := len(s.runs); n > 0 {
 		last := &s.runs[n-1]
 		gap := last.end < r.base
-		if last.epoch == r.epoch && last.base>>s.stride == last.end>>s.stride && (!gap || acrossGap || n > maxGaps+2<<strideBits) {
-			last.end, last.sum = r.end, last.sum+r.sum
-			last.sparse, last.data = last.sparse || r.sparse || gap, last.data || r.data
+		if last.epoch == r.epoch && last.base>>s.stride == last.end>>s.stride && (!gap || acrossGap) {
+			last.last, last.end, last.sparse = r.last, r.end, last.sparse || r.sparse || gap
+			last.records, last.sum = last.records+r.records, last.sum+r.sum
 			return
 		}
 	}

@@ -50,22 +50,22 @@ var faults = []struct {
 	data  []byte
 	fault string
 	end   int64
-	torn  bool
+	torn  tear
 }{
-	{nil, "", 0, false},
-	{three, "", 3, false},
-	{three[:150], "the batch at byte 140 is truncated: the file ends after 10 of the 61 bytes of its header", 2, true},
-	{three[:205], "the batch at byte 140 is truncated: the file ends after 65 of its 70 bytes", 2, true},
-	{slices.Concat(three, make([]byte, 100)), "the batch at byte 210 is empty: its length is 0", 3, true},
-	{patched(three, 70, make([]byte, 70)...), "the batch at byte 70 is empty: its length is 0", 1, false},
-	{patched(three, 78, 0xff), "the batch at byte 70 is oversized: it declares 4278190150 bytes, and the limit is 1 GiB", 1, false},
-	{patched(three, 81, 5), "the batch at byte 70 is too short: it declares 17 bytes, and its header alone has 61", 1, false},
-	{patched(three, 86, 1), "the batch at byte 70 has format version 1, and mc reads only version 2", 1, false},
-	{patched(three, 135, 0), "the batch at byte 70 fails its CRC check", 3, false},
-	{patched(three, 205, 0), "the batch at byte 140 fails its CRC check", 2, true},
-	{patched(three, 77, 0), "the batch at byte 70 has the base offset 0, which is out of order", 3, false},
-	{patched(three, 70, 0x7f), "the batch at byte 70 has the base offset 9151314442816847873, which is out of order", 3, false},
-	{patched(three, 85, 0), "the batch at byte 70 has leader epoch 0, after a batch with epoch 1", 3, false},
+	{nil, "", 0, noTear},
+	{three, "", 3, noTear},
+	{three[:150], "the batch at byte 140 is truncated: the file ends after 10 of the 61 bytes of its header", 2, truncated},
+	{three[:205], "the batch at byte 140 is truncated: the file ends after 65 of its 70 bytes", 2, truncated},
+	{slices.Concat(three, make([]byte, 100)), "the batch at byte 210 is empty: its length is 0", 3, padded},
+	{patched(three, 70, make([]byte, 70)...), "the batch at byte 70 is empty: its length is 0", 1, noTear},
+	{patched(three, 78, 0xff), "the batch at byte 70 is oversized: it declares 4278190150 bytes, and the limit is 1 GiB", 1, noTear},
+	{patched(three, 81, 5), "the batch at byte 70 is too short: it declares 17 bytes, and its header alone has 61", 1, noTear},
+	{patched(three, 86, 1), "the batch at byte 70 has format version 1, and mc reads only version 2", 1, noTear},
+	{patched(three, 135, 0), "the batch at byte 70 fails its CRC check", 3, noTear},
+	{patched(three, 205, 0), "the batch at byte 140 fails its CRC check", 2, garbled},
+	{patched(three, 77, 0), "the batch at byte 70 has the base offset 0, which is out of order", 3, noTear},
+	{patched(three, 70, 0x7f), "the batch at byte 70 has the base offset 9151314442816847873, which is out of order", 3, noTear},
+	{patched(three, 85, 0), "the batch at byte 70 has leader epoch 0, after a batch with epoch 1", 3, noTear},
 }
 
 func TestFaults(t *testing.T) {

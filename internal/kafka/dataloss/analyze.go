@@ -77,6 +77,7 @@ func (in *input) analyze(ctx context.Context, read func(logbundle.Handler) ([]*l
 	if err := in.identity.conflict; err != nil {
 		return nil, err
 	}
+	in.markPartialDisks(files)
 	in.storeMetadata()
 	in.addNoticedPartitions()
 	in.attributeStreams()

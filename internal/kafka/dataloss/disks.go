@@ -1,6 +1,7 @@
 package dataloss
 
 import (
+	"bufio"
 	"cmp"
 	"fmt"
 	"io"
@@ -24,10 +25,34 @@ func (in *input) segment(f *logbundle.File, r io.Reader) (handled bool, err erro
 	if !ok || topic == "" {
 		return false, nil
 	}
+	if buffered, ok := r.(*bufio.Reader); ok { // Users copy the metadata log to folders such as controller-1.
+		if head, _ := buffered.Peek(512); kafkalog.IsCertainlyMetadataLog(head) {
+			return false, nil
+		}
+	}
 	if key := (partitionKey{topic, index}); in.partition(key) != nil && in.options.selects(key) {
 		in.used[f], err = true, in.disks.AddSegment(f.Name, r)
+	} else {
+		in.disks.Skipped = true
 	}
 	return true, err
+}
+
+// markPartialDisks finds the segments of the archives that were not read to their end.
+func (in *input) markPartialDisks(files []*logbundle.File) {
+	broken := map[string]bool{}
+	for _, f := range files {
+		if f.Kind == logbundle.Skipped && f.Err != nil {
+			broken[f.Path] = true
+		}
+	}
+	for _, f := range files {
+		if f.Archived && broken[f.Path] {
+			if topic, _, ok := datadir.IsSegment(f.Name); ok && topic != "" {
+				in.disks.MarkPartial(f.Name)
+			}
+		}
+	}
 }
 
 // endDiskFile passes an empty segment or a small file of a data directory to in.disks.
@@ -91,7 +116,7 @@ func (r *Report) finalState(p *Partition, history []*Event) datadir.Partition {
 // checkDisks adds the findings of the data directories to p. It reports whether
 // they prove a loss.
 func (r *Report) checkDisks(p *Partition, histories [][]*Event) (lost bool) {
-	if r.in.disks.Segments == 0 {
+	if r.in.disks.Empty() {
 		return false
 	}
 	var latest []*Event

@@ -1,14 +1,19 @@
 package dataloss
 
 import (
+	"archive/tar"
+	"bytes"
+	"encoding/binary"
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 
+	"mc/internal/kafka/kafkalog"
 	"mc/internal/kafka/logbundle"
 )
 
@@ -85,5 +90,62 @@ func TestRealDisks(t *testing.T) {
 	files[segment], files["1-healthy/00000000000000000027.log"] = intact, intact
 	if got, r := uncleared(t, files, "1-healthy"); got != fmt.Sprint(len(r.Partitions), " unknown") {
 		t.Errorf("a segment outside its folder gave %q", got)
+	}
+}
+
+func TestIncompleteDisks(t *testing.T) {
+	all := unpack(t, "damaged-replicas-4.4.0.tar.zst")
+	// without returns the healthy moment without the files whose names contain part.
+	without := func(part string) fstest.MapFS {
+		files := fstest.MapFS{}
+		for name, f := range all {
+			if name, ok := strings.CutPrefix(name, "1-healthy/"); ok && !strings.Contains(name, part) {
+				files[name] = f
+			}
+		}
+		return files
+	}
+	verdict := func(files fstest.MapFS) Verdict {
+		r, err := AnalyzeFS(t.Context(), files, Options{Topic: "hole"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r.Partitions[0].Verdict
+	}
+	if got := verdict(without("/hole-0/")); got != Unknown {
+		t.Errorf("a selected topic without any folder is %v", got)
+	}
+
+	// The archive of the leader's disk ends before one of its segments.
+	const leader, segment = "disks/data2/", "disks/data2/hole-0/00000000000000000027.log"
+	var archive bytes.Buffer
+	w, rest := tar.NewWriter(&archive), without(segment)
+	maps.DeleteFunc(rest, func(name string, _ *fstest.MapFile) bool { return !strings.HasPrefix(name, leader) })
+	if err := w.AddFS(rest); err != nil || w.Flush() != nil {
+		t.Fatal(err)
+	}
+	files := without(leader)
+	files["data2.tar"] = &fstest.MapFile{Data: archive.Bytes()}
+	if got := verdict(files); got != Unknown {
+		t.Errorf("a truncated archive gave %v", got)
+	}
+	if err := w.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if files["data2.tar"].Data = archive.Bytes(); verdict(files) != Lost {
+		t.Errorf("a complete archive without the segment gave %v", verdict(files))
+	}
+
+	files = without("disks/")
+	files["controller-9/00000000000000000000.log"] = all["1-healthy/disks/data9/__cluster_metadata-0/00000000000000000000.log"]
+	if got, r := uncleared(t, files, "."); got != "0 unknown" || !r.Metadata {
+		t.Errorf("a metadata log in a folder that is named like a partition gave %q", got)
+	}
+	batches := files["controller-9/00000000000000000000.log"].Data
+	for len(batches) > 0 && (batches[22] != 0 || !kafkalog.IsCertainlyMetadataLog(batches[:min(512, len(batches))])) {
+		batches = batches[12+binary.BigEndian.Uint32(batches[8:]):]
+	}
+	if len(batches) == 0 {
+		t.Error("no NoOpRecord of a real metadata log was recognized")
 	}
 }

@@ -56,6 +56,13 @@ func IsMetadataLog(head []byte) bool {
 	return !w.failed && key == nil && frame == frameVersion && apiKey < 64 && version < 16
 }
 
+// IsCertainlyMetadataLog is like IsMetadataLog, but also needs a Raft control batch
+// or a NoOpRecord in head, because a producer's record can resemble a metadata record.
+func IsCertainlyMetadataLog(head []byte) bool {
+	const noOpValue = "\x08\x01\x14\x00\x00" // length, frame version, type, version and tagged fields
+	return IsMetadataLog(head) && (binary.BigEndian.Uint16(head[batchAttributesAt:]) == controlBit || contains(head, noOpValue))
+}
+
 // ReadBinary reads a segment or snapshot and calls emit for each relevant record.
 // The file's name gives a snapshot's offset. The records before an error are valid.
 func (m *MetadataReader) ReadBinary(name string, r io.Reader, emit func(*Record)) error {
