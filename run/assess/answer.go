@@ -102,10 +102,11 @@ type Finding struct {
 	Evidence     string `json:"evidence,omitempty"`      // where the loss was reproduced: cluster, classes or model
 	EvidenceNote string `json:"evidence_note,omitempty"` // the releases and the limits of that test
 
-	harm  *Harm
-	steps []string // of the counterexample
-	trace *traces.File
-	rank  int // of the impact
+	harm    *Harm
+	steps   []string        // of the counterexample
+	example *counterexample // nil if a probe found the risk
+	trace   *traces.File
+	rank    int // of the impact
 }
 
 // Ran is a search.

@@ -20,7 +20,7 @@ type counterexample struct {
 }
 
 // unknownCause is the risk for a violation that no known fix removes.
-// Every known setting is a candidate remedy.
+// The settings that help against any known risk are its candidate remedies.
 func (s *search) unknownCause(property string) *Harm {
 	h := &Harm{Name: "unknown-cause", Title: "Data loss with no single known cause", Property: property, Likely: Often,
 		Story: "No single known fix removes this counterexample. It may combine several causes.", Shows: []string{}}
@@ -175,7 +175,7 @@ func (s *search) record(f *Finding, h *Harm, c *counterexample) error {
 	if err != nil {
 		return err
 	}
-	f.harm, f.steps = h, c.steps
+	f.harm, f.steps, f.example = h, c.steps, c
 	s.setTrace(f, file, c.set, takes)
 	return nil
 }

@@ -12,7 +12,8 @@
 // An assessment plays the known scenarios on the cluster (scenario.go). It then
 // searches every combination of one fault, two faults, and so on (sweep.go). Each
 // counterexample is attributed to a risk whose fix removes it, and the search goes on
-// with that fix applied (cause.go).
+// with that fix applied (cause.go). A loss is avoidable if a rerun with the recommended
+// settings lacks it (recommended.go), or if its risk has a remedy that is not optional.
 //
 // The search uses one record at first. If it finds no loss, it tries two records. The
 // report gives the source of each setting's value. If the settings do not say whether

@@ -8,8 +8,10 @@ import (
 )
 
 // remedies returns the remedies of a risk that the cluster can adopt.
-func (s *search) remedies(h *Harm) []Remedy {
-	return slices.DeleteFunc(slices.Clone(h.Remedies), func(r Remedy) bool {
+func (s *search) remedies(h *Harm) []Remedy { return s.available(h.Remedies) }
+
+func (s *search) available(remedies []Remedy) []Remedy {
+	return slices.DeleteFunc(slices.Clone(remedies), func(r Remedy) bool {
 		return r.Within != nil && !slices.Contains(r.Within, s.setup.Variant) ||
 			s.unmet(s.base, r.Needs).Why != "" || s.changed(s.base, r.Set) == nil
 	})
@@ -18,6 +20,9 @@ func (s *search) remedies(h *Harm) []Remedy {
 // testRemedies checks which remedies remove the counterexample.
 func (s *search) testRemedies(f *Finding, c *counterexample) error {
 	f.Remedies, f.Avoidable = nil, false
+	if err := s.testRecommended(f, c); err != nil {
+		return err
+	}
 	for _, r := range s.remedies(f.harm) {
 		i, err := s.firstFix(f.harm, c, r.Set)
 		if err != nil {

@@ -39,6 +39,9 @@ type Configuration struct {
 	Omitted    string            `yaml:"omitted"`    // what no search covers
 	Macros     map[string]string `yaml:"macros"`     // named steps for scenarios; $ is the argument
 	Conditions map[string]string `yaml:"conditions"` // display text for the conditions of risks
+
+	Recommended []Remedy `yaml:"recommended"` // the settings without which a loss counts as avoidable
+	Unmodeled   []Idle   `yaml:"unmodeled"`   // words of the faults that the model lacks, with the advice
 }
 
 // Guarantee is a property that detects the loss of acknowledged data.

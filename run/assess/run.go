@@ -40,6 +40,7 @@ type search struct {
 	vocabulary *registry.Vocabulary
 	work       *workLimit
 	risks      []*Finding // those that the release and the settings allow
+	lacking    []Remedy   // the recommended settings that the cluster does not have
 	answer     *Answer
 }
 
@@ -56,6 +57,9 @@ func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error)
 	if err := s.otherValue(); err != nil {
 		return nil, err
 	}
+	if err := s.sweepRecommended(); err != nil {
+		return nil, err
+	}
 	if err := s.summarize(); err != nil {
 		return nil, err
 	}
@@ -64,7 +68,16 @@ func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error)
 }
 
 // begin starts the assessment of one setup with the known risks.
-func (k *Know) begin(ctx context.Context, setup *Setup, o Options, work *workLimit) (_ *search, err error) {
+func (k *Know) begin(ctx context.Context, setup *Setup, o Options, work *workLimit) (*search, error) {
+	s, err := k.newSearch(ctx, setup, o, work)
+	if err != nil {
+		return nil, err
+	}
+	return s, s.lookAtRisks()
+}
+
+// newSearch lists the risks that a setup allows.
+func (k *Know) newSearch(ctx context.Context, setup *Setup, o Options, work *workLimit) (_ *search, err error) {
 	o.States = cmp.Or(o.States, usualStates)
 	if o.Survive == nil {
 		o.Survive = k.defaultFaults()
@@ -76,6 +89,7 @@ func (k *Know) begin(ctx context.Context, setup *Setup, o Options, work *workLim
 		return nil, err
 	}
 	s.base, s.answer.Notes = s.derive(setup.Set)
+	s.lacking = s.available(k.Recommended)
 	for i := range k.Harms {
 		h := &k.Harms[i]
 		if note := s.ruledOut(h, s.base); note.Why != "" {
@@ -85,13 +99,17 @@ func (k *Know) begin(ctx context.Context, setup *Setup, o Options, work *workLim
 			s.risks = append(s.risks, s.newFinding(h))
 		}
 	}
+	return s, nil
+}
+
+func (s *search) lookAtRisks() error {
 	for i, f := range s.risks {
 		s.progress("risk %d/%d: %s", i+1, len(s.risks), f.Title)
-		if err := cmp.Or(s.look(f), ctx.Err()); err != nil {
-			return nil, err
+		if err := cmp.Or(s.look(f), s.ctx.Err()); err != nil {
+			return err
 		}
 	}
-	return s, nil
+	return nil
 }
 
 func (k *Know) defaultFaults() Survive {

@@ -39,6 +39,10 @@ func (k *Know) sound() error {
 			c.say("%s: guarantees: there is no property %q", configurationFile, g.Property)
 		}
 	}
+	for _, r := range k.Recommended {
+		c.set(r.Name, r.Set)
+		c.needs(r.Name, r.Needs)
+	}
 	for _, d := range k.Derived {
 		c.set("derived", d.Set)
 		c.needs("derived", d.Needs)

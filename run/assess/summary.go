@@ -68,7 +68,7 @@ func (s *search) verdict() Verdict {
 	switch {
 	case s.setup.blocked() != "":
 		return WritesFail
-	case len(s.setup.Problems) > 0, slices.ContainsFunc(a.Found, func(f Finding) bool { return f.Loss && f.Avoidable && (s.breaksGuarantee(&f) || !s.lossFound()) }):
+	case len(s.setup.Problems) > 0, slices.ContainsFunc(a.Found, func(f Finding) bool { return f.Loss && f.Avoidable }):
 		return AvoidableLoss
 	case slices.ContainsFunc(a.Found, func(f Finding) bool { return f.Loss }):
 		return Loss
@@ -97,10 +97,10 @@ const (
 
 func (k *Know) sectionOf(f *Finding) section {
 	switch {
+	case f.Loss && f.Avoidable:
+		return avoidableLosses
 	case !k.breaksGuarantee(f) && (!f.Loss || !f.Bug):
 		return otherRisks
-	case f.Avoidable:
-		return avoidableLosses
 	case f.Bug:
 		return upstreamBugs
 	}

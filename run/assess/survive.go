@@ -73,6 +73,12 @@ func (k *Know) counted(text string) (*Event, int, error) {
 			return e, n, nil
 		}
 	}
+	words := " " + strings.ReplaceAll(name, "-", " ") + " "
+	for _, fault := range k.Unmodeled {
+		if slices.ContainsFunc(fault.Names, func(w string) bool { return strings.Contains(words, " "+w+" ") || strings.Contains(words, " "+w+"s ") }) {
+			return nil, 0, &Mistake{fmt.Sprintf("cannot assess %q: %s", name, fault.Why)}
+		}
+	}
 	var all []string
 	for i := range k.Events {
 		all = append(all, k.Events[i].words()...)

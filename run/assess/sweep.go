@@ -70,7 +70,7 @@ func (s *search) required(n int) bool {
 	}
 	return slices.ContainsFunc(s.risks, func(f *Finding) bool {
 		return s.guaranteeOf(f.harm) != nil && !s.found(f) && s.unmet(s.limited(s.base, s.answer.Survive), f.harm.Needs).Why == "" &&
-			slices.ContainsFunc(s.remedies(f.harm), func(r Remedy) bool { return !r.Proposed && !r.Optional })
+			(s.excludes(combined(s.lacking), f.harm) || slices.ContainsFunc(s.remedies(f.harm), func(r Remedy) bool { return !r.Proposed && !r.Optional }))
 	})
 }
 

@@ -107,3 +107,11 @@ func TestVerdictFollowsRecommendations(t *testing.T) {
 		}
 	}
 }
+
+func TestSitesAreRefused(t *testing.T) {
+	for _, fault := range []string{"1 datacenter failure", "loss of a data center", "2 racks", "an availability-zone outage"} {
+		if _, err := shippedRisks(t).Survives(fault); err == nil || !strings.Contains(err.Error(), "does not model sites") {
+			t.Errorf("%s: %v", fault, err)
+		}
+	}
+}

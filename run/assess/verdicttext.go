@@ -15,7 +15,9 @@ func (t *writer) verdict(a *Answer) {
 	t.problems(a.Setup)
 	var changes []string
 	for i, f := range a.Found {
-		if change := f.change(); change != "" && t.know.sectionOf(&f) == avoidableLosses {
+		change := f.change()
+		named := slices.ContainsFunc(a.Found[:i], func(earlier Finding) bool { return earlier.change() == change })
+		if change != "" && !named && t.know.sectionOf(&f) == avoidableLosses {
 			changes = append(changes, fmt.Sprintf("%s (risk %d)", change, i+1))
 		}
 	}

@@ -455,7 +455,11 @@ func (t *writer) told(s *Told) {
 		t.para("", "Protocol version: "+s.Generation+changedConstants(s.modelName(), s.Varies))
 	}
 	for _, c := range s.Claims {
-		t.para("", fmt.Sprintf("Property %s (expected: %s): %s", c.Property, c.shown, c.Doc))
+		expected := ""
+		if c.shown != "" {
+			expected = " (expected: " + c.shown + ")"
+		}
+		t.para("", fmt.Sprintf("Property %s%s: %s", c.Property, expected, c.Doc))
 	}
 	if s.Impact != "" {
 		t.para("", "Impact: "+wording.Impact(s.modelName(), s.Impact)+".")

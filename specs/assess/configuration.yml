@@ -77,6 +77,23 @@ events:
   - {name: admin unclean election, also: [unclean election, manual unclean election, admin-requested unclean election], budget: admin_unclean_elections}
   - {name: min.insync.replicas change, also: [min isr change], budget: min_isr_changes, routine: true}
 
+# Faults that --survive refuses with advice, by a word of their name.
+unmodeled:
+  - names: [site, datacenter, datacentre, data center, data centre, dc, rack, zone, az, region]
+    why: >-
+      mc does not model sites, racks or the placement of replicas. To approximate the loss of a site, allow one power
+      failure and one session expiry for each replica there. mc may then choose any brokers for these faults
+
+# A loss is avoidable if a rerun with these settings lacks it. If several of them suffice, mc names
+# the first. The fields are those of the remedies in harms.yml.
+recommended:
+  - {set: {acks: all}, name: acks=all, says: the leader then responds only after every ISR member has the record}
+  - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition then stays offline until an ISR member returns}
+  - {set: {min_insync_replicas: "2"}, needs: [min_insync_replicas=1, "replicas>1"], name: min.insync.replicas=2, says: the leader then acknowledges a record only when two brokers have it}
+  - {set: {replicas: "3", min_insync_replicas: "2"}, needs: [replicas=1], name: replication.factor=3 with min.insync.replicas=2, says: existing topics need a partition reassignment to gain replicas}
+  - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: [elr=off], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
+  - {set: {replicas: "3"}, needs: [replicas=2], name: replication.factor=3, says: existing topics need a partition reassignment to gain replicas}
+
 # The property that decides the verdict, for each value of acks.
 guarantees:
   - {property: acked-all-never-lost, set: {acks: all}}
@@ -122,7 +139,7 @@ derived:
 workloads:
   - {name: 1 record}
   - {name: 2 records, set: {records: "2"}}
-omitted: larger workloads, partition reassignments, retention and transactions
+omitted: sites and racks, larger workloads, partition reassignments, retention and transactions
 
 # Steps for the scenarios in harms.yml. Steps of brokers that do not exist are skipped.
 macros:

@@ -15,7 +15,8 @@
 # probes:    fault bounds to search, as an alternative to scenarios
 # behind:    risks that make this one redundant when they are found
 # likely:    always (no race is needed), often (the default), window, rare; model-labelled
-# remedies:  settings or proposed fixes; mc checks each one against the counterexample.
+# remedies:  settings or proposed fixes; mc checks each one against the counterexample. List one of the
+#            recommended settings (configuration.yml) only if the risk returns with more faults.
 #            An optional remedy goes beyond the recommended configuration, so it does not make
 #            a loss avoidable. Kafka's documentation advises against forced flushes.
 # evidence:  where the loss was reproduced: cluster, classes, or model (the default for a bug).
@@ -31,7 +32,6 @@
   story: >-
     The partition has a single copy of each record. No other broker can restore a lost record.
   remedies:
-    - {set: {replicas: "3", min_insync_replicas: "2"}, needs: [replicas=1], name: replication.factor=3 with min.insync.replicas=2, says: existing topics need a partition reassignment to gain replicas}
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: unclean-election
@@ -54,8 +54,6 @@
     - "the metric UncleanLeaderElectionsPerSec rises above 0"
     - "consumers see the latest offset decrease"
     - "a follower logs 'Truncating to offset N' with N below its high watermark. Some releases do not warn about this truncation (KAFKA-19474)"
-  remedies:
-    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition then stays offline until an ISR member returns}
 
 - name: admin-unclean-election
   title: An admin-requested unclean election loses acknowledged records
@@ -442,8 +440,6 @@
   shows:
     - "before the loss, UnderReplicatedPartitions is above 0 while UnderMinIsrPartitionCount stays at 0"
   remedies:
-    - {set: {min_insync_replicas: "2"}, needs: [min_insync_replicas=1, "replicas>1"], name: min.insync.replicas=2, says: the leader then acknowledges a record only when two brokers have it}
-    - {set: {min_insync_replicas: "2", elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: [elr=off], name: min.insync.replicas=2 with eligible.leader.replicas.version=1, says: neither setting is enough on its own}
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: min-isr-lowered
@@ -481,7 +477,6 @@
     - "before the loss, the metrics UnderMinIsrPartitionCount and OfflinePartitionsCount are above 0"
     - "after the loss, a follower logs 'Truncating to offset N' with N below its high watermark. Some releases do not warn about this truncation (KAFKA-19474)"
   remedies:
-    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: disk-replaced
@@ -562,8 +557,6 @@
     read the record.
   shows:
     - "the former leader logs 'Truncating partition ...' (INFO) although the Produce request succeeded"
-  remedies:
-    - {set: {acks: all}, name: acks=all, says: the leader then responds only after every ISR member has the record}
 
 - name: every-copy-gone
   title: A committed record is lost when all brokers that have it lose power before flushing
@@ -600,7 +593,6 @@
   shows:
     - "consumers get OFFSET_OUT_OF_RANGE, or one consumer has read records that others never see"
   remedies:
-    - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition then stays offline until an ISR member returns}
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
 - name: written-but-not-shown

@@ -119,6 +119,13 @@ entries:
       - Shrinking ISR from .. to ..
       - Shrinking ISR
       - ISR shrink
+      - follower falls out of the ISR
+      - replica drops out of the ISR
+      - follower leaves the ISR
+      - replica is removed from the ISR
+      - follower is out of sync
+      - replica fell out of sync
+      - replica gets kicked out of the ISR
     templates: [isr-shrink]
     by: a leader
     is: depends
@@ -279,13 +286,14 @@ entries:
       - "Failed to enqueue ISR change state <state> for partition <partition>"
       - "Failed to enqueue ISR change state"
     by: a leader
-    is: harm
+    is: depends
     means: >-
-      The leader tried to resend an ISR change (an AlterPartition request) to the controller, but could not queue the
-      request. The leader keeps waiting for a response to the request that it never sent, so the ISR stops changing. No
-      records are lost.
-    releases: 2.7 to 3.0
-    next: Move leadership to another broker, or restart the leader.
+      The leader could not queue an ISR change (an AlterPartition request), because an earlier ISR change for the
+      partition is still in flight. That can happen if the controller is slow, and the leader tries again later. If the
+      line repeats and the ISR stops changing, the leader may be waiting for the response to a request that it never
+      sent (KAFKA-14010). No records are lost.
+    releases: All releases since 2.7 log this line. KAFKA-14010 affects 2.7 to 3.0.
+    next: Check whether the controller responds. If the ISR stays unchanged, move leadership to another broker, or restart the leader.
     see: [KAFKA-14010, proposal_after_error, pending-resolves]
   - name: directory-stopped
     words:

@@ -40,7 +40,7 @@ entries:
     next: Compare the leader epochs of the two brokers. The broker with the lower epoch is the former leader.
     see: [one-leader-per-epoch, R04, R14, R33, R37, commit_by, former-leader-alter-partition-rejected]
   - name: consumer goes back
-    words: [latest offset decreases, consumer goes back, consumer read a record that later does not exist, record that was read and is gone, negative consumer lag, consumer lag is negative, latest offset went back, latest offset goes back, latest offset, offset lookup goes back, log end offset went back]
+    words: [latest offset decreases, consumer goes back, consumer read a record that later does not exist, record that was read and is gone, negative consumer lag, consumer lag is negative, latest offset went back, latest offset goes back, latest offset, offset lookup goes back, log end offset went back, offsets go backwards, offsets going backwards after a leader election, offset went backwards after a leader change, non-monotonic offsets, KAFKA-2334]
     by: consumers
     is: depends
     means: >-
@@ -50,7 +50,7 @@ entries:
       data has been lost, however, if a record disappears after a consumer has read it from the leader. In Kafka 2.8.0
       to 3.4.0, a consumer could also read an uncommitted record from a follower (KAFKA-14704).
     releases: >-
-      Since 2.2 (KIP-207), a new leader returns an error instead of an outdated latest offset. A former leader can still
+      Since 2.2 (KIP-207, KAFKA-2334), a new leader returns an error instead of an outdated latest offset. A former leader can still
       report an outdated offset.
     next: If records are missing from the log, look for an unclean leader election or a power failure.
     see: [R38, KIP-207, latest-offset-monotone, consumer-repeatable, R15, R39]
@@ -222,10 +222,24 @@ entries:
     is: depends
     means: >-
       A reassignment cannot finish until the new replicas join the ISR. A target broker may be down, its fetcher may
-      have failed, or the replication throttle may be below the write rate. The old replicas keep their records in the
-      meantime.
-    releases: all
+      have failed, or the replication throttle may be below the write rate. A replica that stays assigned, but is out
+      of the ISR, can also block the reassignment. The old replicas keep their records in the meantime.
+    releases: >-
+      All releases wait for the new replicas. Since 4.3 (KAFKA-19975), Kafka waits for the other target replicas only if
+      the reassignment lowers the replication factor.
     next: >-
-      Run `kafka-reassign-partitions.sh --list` to find the new replicas. On the brokers that host the new replicas,
-      look for fetcher errors and check that the replication lag is decreasing.
-    see: [reassignment-ends-in-sync, KAFKA-16121]
+      Run `kafka-reassign-partitions.sh --list` to find the target replicas, and compare them with the ISR. On the
+      brokers that are missing from the ISR, look for fetcher errors and check that the replication lag is decreasing.
+    see: [reassignment-ends-in-sync, KAFKA-16121, completes_with_lagging_replica]
+  - name: offline leader shrinks the ISR
+    words: [KAFKA-7837, leader with a failed log directory shrinks the ISR]
+    by: a leader
+    is: left out
+    means: >-
+      A leader must not shrink the ISR of a partition whose log directory has failed. With KAFKA-7837, the periodic check
+      for lagging followers could miss a partition that went offline during the check, and still remove its followers.
+      The partition can then be left without an ISR member that can lead. mc's model does not have this race.
+    releases: The bug affects ZooKeeper mode, and was fixed in January 2019.
+    left_out: the race of KAFKA-7837
+    next: Repair the leader's log directory. An unclean election of a follower can lose records.
+    see: [dir_failures]

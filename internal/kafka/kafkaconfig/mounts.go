@@ -25,7 +25,7 @@ const (
 var (
 	volumeSpec     = lazyregexp.New(`^(.+):([/$][^:]*)(?::[\w,]+)?$`)
 	hostFlag       = lazyregexp.New(`\s(-h|--hostname)[=\s]`)
-	declaresVolume = lazyregexp.New(`confluentinc/cp-|apache/kafka([:@]|$)`)
+	declaresVolume = lazyregexp.New(`confluentinc/(cp-|confluent-local)|apache/kafka([:@]|$)`)
 	mountFlag      = lazyregexp.New(`\s(-v|--volume|--tmpfs|--mount)[=\s]+(\S+)`)
 )
 

@@ -224,8 +224,8 @@ func (c *container) defaultDir() string {
 		return "/kafka"
 	case strings.Contains(image, "apache/kafka") && c.configured:
 		return defaultDir
-	case strings.Contains(image, "apache/kafka"):
-		return "/tmp/kraft-combined-logs" // from the sample configuration
+	case strings.Contains(image, "apache/kafka"), strings.Contains(image, "confluentinc/confluent-local"):
+		return "/tmp/kraft-combined-logs" // from the sample configuration, or the image's default for KAFKA_LOG_DIRS
 	}
 	return ""
 }

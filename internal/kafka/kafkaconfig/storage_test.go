@@ -60,6 +60,8 @@ func TestStorageThatDoesNotPersist(t *testing.T) {
 		{"a.yml", image + "apache/kafka:3.9.0\n    volumes: ['k:/tmp/kraft-combined-logs']", ""},
 		{"a.yml", image + "apache/kafka:3.9.0\n    volumes: ['k:/tmp/kafka-logs']", "warning"},
 		{"a.yml", image + "apache/kafka:3.9.0\n    volumes: ['k:/tmp/kafka-logs']\n    environment: {KAFKA_NODE_ID: 1}", ""},
+		{"a.yml", image + "confluentinc/confluent-local:7.6.1\n    volumes: ['k:/var/lib/kafka/data']", "warning"},
+		{"a.yml", image + "confluentinc/confluent-local:7.6.1\n    volumes: ['k:/tmp/kraft-combined-logs']\n    environment: {KAFKA_NODE_ID: 1}", ""},
 		{"a.yml", image + "wurstmeister/kafka\n    volumes: ['k:/kafka']", "warning"},
 		{"a.yml", image + "wurstmeister/kafka\n    volumes: ['k:/kafka']\n    hostname: k", ""},
 		{"a.yml", keeper, "warning"},
