@@ -41,8 +41,9 @@ type driver struct {
 
 	walked map[*modelState]int // the number of known labels when a walk last tried the refusals of a state
 
-	outerNames        bool // the actions have their outer names; see names.go
-	groupChangedState bool // a step with such a name has changed the state
+	outerNames        bool   // the actions have their outer names; see names.go
+	groupChangedState bool   // a step with such a name has changed the state
+	stateHash         uint64 // of the sequence of states under such names
 }
 
 func newDriver(t *testing.T, o *options) *driver {

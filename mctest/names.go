@@ -10,6 +10,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"hash/maphash"
 	"os"
 	"path/filepath"
 	"slices"
@@ -45,17 +46,26 @@ func searchByName(t *testing.T, sys *core.System, impl implementation, o *option
 	// The source does not tell. The failure stands, unless the driver makes no difference
 	// between the inner names and implements the outer ones.
 	t.Logf("The action %s. The tests failed with the inner names, and are repeated with the outer ones.", m.Groups())
-	passes := func(name string) bool {
-		_, failed, err := search(renaming(impl, outer, name), true)
-		return failed == nil && err == nil
+	type response struct {
+		passed bool
+		states uint64
+	}
+	respond := func(name string) response {
+		d, failed, err := search(renaming(impl, outer, name), true)
+		return response{failed == nil && err == nil, d.stateHash}
 	}
 	if len(inner) > 1 {
-		if first := passes(inner[0]); slices.ContainsFunc(inner[1:], func(name string) bool { return passes(name) != first }) {
+		first := respond(inner[0])
+		repeatable := respond(inner[0]) == first // The states of a random driver differ under any name.
+		if slices.ContainsFunc(inner[1:], func(name string) bool {
+			r := respond(name)
+			return r.passed != first.passed || repeatable && r != first
+		}) {
 			return d, failed, err
 		}
 	}
 	old, oldFailed, oldErr := search(impl, true)
-	if old.groupChangedState || oldFailed == nil && oldErr == nil && !passes("unknown action") {
+	if old.groupChangedState || oldFailed == nil && oldErr == nil && !respond("unknown action").passed {
 		return old, oldFailed, oldErr
 	}
 	return d, failed, err
@@ -84,10 +94,16 @@ func renaming(impl implementation, names []string, to string) implementation {
 	return impl
 }
 
-// noteGroup records whether a correct step with an outer name has changed the state.
-// A driver that ignores the name can pass without such a step.
+var stateSeed = maphash.MakeSeed()
+
+// noteGroup records the state after a correct step, and whether a step with an outer name has
+// changed the state. A driver that ignores the name can pass without such a step.
 func (d *driver) noteGroup(to *position) {
-	if d.outerNames && !d.groupChangedState && d.model.InnerNames(int(to.Action.Rule)) != nil {
+	if !d.outerNames {
+		return
+	}
+	d.stateHash = 31*d.stateHash + maphash.Comparable(stateSeed, to.state)
+	if !d.groupChangedState && d.model.InnerNames(int(to.Action.Rule)) != nil {
 		d.groupChangedState = !cmp.Equal(to.before.view, to.view, comparison)
 	}
 }

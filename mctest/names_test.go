@@ -39,6 +39,32 @@ func TestElseBranchHidesNoAction(t *testing.T) {
 	}
 }
 
+// If the source lacks the names, code that performs one action in place of another must still fail.
+func TestDriverWithoutLiteralNames(t *testing.T) {
+	sys := systemOf(t, threeActions, "")
+	up, down, reset := [4]int{1, 2, 3, 0}, [4]int{0, 0, 1, 2}, [4]int{}
+	for _, code := range [][3][4]int{{up, down, reset}, {up, up, reset}, {up, reset, reset}, {up, reset, down}} {
+		var c counter
+		impl := implementationOf(func(step Step) error {
+			switch strings.ToLower(step.Action) {
+			case "init":
+				c.N = 0
+			case "down":
+				c.N = code[1][c.N]
+			case "reset":
+				c.N = code[2][c.N]
+			default:
+				c.N = code[0][c.N]
+			}
+			return nil
+		}, func() counter { return c })
+		impl.source = nil
+		if got := outcomeOf(t, sys, impl); strings.Contains(got, "passed") != (code == [3][4]int{up, down, reset}) {
+			t.Errorf("%v: %s", code, got)
+		}
+	}
+}
+
 type strictCounter struct {
 	t *testing.T
 	counter
