@@ -50,6 +50,8 @@ Next == `
 		`LET A == x' = 1 IN A /\ CASE y = 0 -> y' = 1 [] OTHER -> Keep(x)`: "x",
 		`I!Step /\ UNCHANGED vars`:                                         "x",
 		`SetIf(~Flag) /\ UNCHANGED x`:                                      "x",
+		`(IF y = 0 THEN UNCHANGED vars ELSE y' = 0) /\ x' = 1`:             "x",
+		`UNCHANGED vars /\ x' \in {1, 2}`:                                  "x",
 		`SetIf(Flag) /\ UNCHANGED x`:                                       "",
 		`((Flag /\ x' = 1) \/ y' = 1) /\ UNCHANGED x`:                      "",
 		`(x' = 1 /\ UNCHANGED y) \/ (y' = 1 /\ UNCHANGED x)`:               "",
@@ -57,7 +59,7 @@ Next == `
 		`ENABLED (x' = 1) /\ UNCHANGED vars`:                               "",
 		`x' = 1 /\ y' = 1 /\ ~UNCHANGED x`:                                 "",
 		`[x' = 1 /\ y' = 1]_vars`:                                          "",
-		`UNCHANGED vars /\ x' \in Nat`:                                     "",
+		`Keep(vars) /\ x' \in Nat`:                                         "",
 		`(x' = 1 \/ UNCHANGED x) /\ x' = 1 /\ y' = 1`:                      "",
 		`(y = 0 => x' = 1) /\ (y # 0 => UNCHANGED x) /\ UNCHANGED y`:       "",
 	} {

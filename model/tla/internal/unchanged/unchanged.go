@@ -262,10 +262,16 @@ func (a *analysis) conjunction(conjuncts []*ir.Expr, scope *binding) *summary {
 			}
 		}
 		// After UNCHANGED, an assignment is only a test. That is a common way to select steps, as in
-		// Next /\ x' \in Allowed, unless the UNCHANGED is in every branch.
+		// Next /\ x' \in Allowed, unless the UNCHANGED is in every branch or no branch assigns x.
 		for _, v := range sorted(next.assigned) {
-			if assigned := next.assigned[v]; s.kept[v].always && !assigned.choice {
-				a.report(Conflict{v, assigned.at, s.kept[v].at})
+			assigned := next.assigned[v]
+			kept, isKept := s.kept[v]
+			_, isAssigned := s.assigned[v]
+			if assigned.choice { // A choice counts only if it is written beside the UNCHANGED.
+				isKept = conjunct.Op == ir.In && slices.ContainsFunc(conjuncts, func(e *ir.Expr) bool { return e.Span == kept.at })
+			}
+			if isKept && (kept.always || assigned.always && !isAssigned) {
+				a.report(Conflict{v, assigned.at, kept.at})
 			}
 		}
 		s.assigned.addConjunct(next.assigned)
