@@ -66,6 +66,9 @@ func TestGuideWorkflow(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(repository, "specs", "one-crash.yaml"), []byte(strings.Replace(blocks[0], c.old, c.new, 1)), 0o666); err != nil {
 			t.Fatal(err)
 		}
+		if err := os.RemoveAll(filepath.Join(repository, "mc-traces")); err != nil { // Each job has a new checkout.
+			t.Fatal(err)
+		}
 		out, code := shell(repository, commands[1], "PATH="+bin+":"+os.Getenv("PATH"), "GITHUB_WORKSPACE="+repository, "GITHUB_STEP_SUMMARY="+summary)
 		_, err := os.Stat(filepath.Join(repository, "mc-traces", "one-crash.html"))
 		if code != c.code || !strings.Contains(out, c.output) || (err == nil) != c.trace {
