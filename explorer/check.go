@@ -40,7 +40,7 @@ func CheckSystem(ctx context.Context, m *core.System, opt Options) (*Result[core
 
 // runSearch decides the selected properties, and frees the states.
 func runSearch(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
-	if core.HasEagerFairness(ctx) {
+	if opt.EagerFairness {
 		opt.eagerStates = math.MaxUint64
 	}
 	s, err := newSearch(m, opt)

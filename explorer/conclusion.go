@@ -85,9 +85,7 @@ func (d *decision) addLiveness(r *PropertyResult[core.State], record conclude.Re
 			worst, r.Verdict, r.Witness, r.Run, r.Excuse = rank, verdict, witness, f.broken, f.excused
 		}
 	}
-	if r.Verdict != model.Violated && r.Verdict != model.Inconclusive && slices.ContainsFunc(d.fates, func(f *fate) bool { return f.skipped }) {
-		r.Witness = core.AddSkippedFairness(r.Witness)
-	}
+	r.SkippedFairness = r.Verdict != model.Violated && r.Verdict != model.Inconclusive && slices.ContainsFunc(d.fates, func(f *fate) bool { return f.skipped })
 }
 
 // shorter reports whether a counterexample is shorter than another one. Either may be nil.

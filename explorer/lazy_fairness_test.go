@@ -80,7 +80,7 @@ func TestLazyFairnessChangesNoResult(t *testing.T) {
 			}
 			for _, p := range r.Properties {
 				verdicts[p.Verdict]++
-				witness, skipped := core.CutSkippedFairness(p.Witness)
+				witness, skipped := p.Witness, p.SkippedFairness
 				if skipped && eager > 1 {
 					t.Errorf("seed %d: an eager check says that it skipped conditions", seed)
 				}
@@ -152,11 +152,12 @@ func TestSkippedFairnessIsReported(t *testing.T) {
 		if err != nil {
 			t.Fatal(c.name, err)
 		}
-		if _, skipped := core.CutSkippedFairness(r.Properties[0].Witness); skipped != c.skips {
+		if r.Properties[0].SkippedFairness != c.skips {
 			t.Errorf("%s: got %+v", c.name, r.Properties[0])
 		}
-		r, err = explorer.CheckSystem(core.WithEagerFairness(t.Context()), spec.System(), o)
-		if (err != nil) != c.fails || err == nil && strings.Contains(r.Properties[0].Witness, core.SkippedFairness) {
+		o.EagerFairness = true
+		r, err = explorer.CheckSystem(t.Context(), spec.System(), o)
+		if (err != nil) != c.fails || err == nil && r.Properties[0].SkippedFairness {
 			t.Errorf("%s: an eager check gives %+v, %v", c.name, r, err)
 		}
 	}

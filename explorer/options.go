@@ -38,6 +38,8 @@ type Options struct {
 	// SumLayout is the state layout that a certificate records for its sums. Empty
 	// selects the model's own layout, which sharded runs always use.
 	SumLayout string
+	// EagerFairness evaluates every fairness condition in every state; see [PropertyResult.SkippedFairness].
+	EagerFairness bool
 	// Symmetry explores one state of each orbit of the model's Canonical.
 	Symmetry bool
 

@@ -18,7 +18,7 @@ import (
 // A postcondition describes a complete search, and a violation that ends the check takes
 // precedence over its failure. TLC also treats a search that its time limit stopped as complete.
 func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Result[core.State], spent time.Duration) error {
-	if m.Source == nil || m.Source.Conclude == nil || conclude.IsAuxiliary(ctx) {
+	if m.Source == nil || m.Source.Conclude == nil {
 		return nil
 	}
 	results, stopped := m.Conclude(ctx, budget.Limits{Time: opt.Timeout, Spent: spent, Memory: r.Memory.Bytes}, summarize(m, r))

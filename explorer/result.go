@@ -93,6 +93,10 @@ type PropertyResult[S comparable] struct {
 	// verdict says nothing about such states. It is empty if the property has a trace.
 	Waived string
 
+	// SkippedFairness is set if the check skipped fairness conditions where they cannot affect
+	// the verdict, and so may have missed an evaluation error in one.
+	SkippedFairness bool
+
 	// Of a claim about runs that go on for ever: the fairness that was supposed,
 	// a run that breaks it, or what it holds by only because of bounds.
 	Fairness string

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/core"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
@@ -197,8 +196,7 @@ func (t *writer) propertyRows() {
 		}
 		t.row(mark+"  "+term.Pad(p.Name, width)+"  ", p.result(t.Outcome.Model, f.Note)+p.asked())
 		if !t.printsTrace(t.style) || p.Trace != t.Trace() || p.Trace.Property.Witness != p.Witness {
-			witness, _ := core.CutSkippedFairness(p.Witness) // One note covers all properties.
-			t.wrap(strings.Repeat(" ", len(mark)+4), witness)
+			t.wrap(strings.Repeat(" ", len(mark)+4), p.Witness)
 		}
 	}
 }

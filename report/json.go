@@ -196,7 +196,7 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 	}
 	for i, p := range o.Properties {
 		q := property{Name: p.Name, Kind: p.KindText(), Verdict: p.Verdict, Impact: p.Impact, Known: p.Known, Diagnosis: p.Diagnosis, Wider: p.Wider,
-			Note: r.Findings[i].Note, Lacks: p.Lacks, Witness: p.Witness, Asked: p.Asked, Fairness: p.Fairness,
+			Note: r.Findings[i].Note, Lacks: p.Lacks, Witness: p.qualifiedWitness(), Asked: p.Asked, Fairness: p.Fairness,
 			TraceLength: p.States(), Counted: countedOf(p.Breaks), Waived: p.Waived}
 		if q.Trace, err = inlineTrace(encoder, o.withFormerNames(p.Trace)); err != nil {
 			return out, err

@@ -4,6 +4,7 @@ package report
 
 import (
 	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/internal/judge"
@@ -16,7 +17,7 @@ func (o *Outcome) Omissions() (list judge.Omissions) {
 	}
 	for _, p := range o.Properties {
 		list = append(list, judge.OfWaiver(p.Name, p.Waived)...)
-		list = append(list, judge.OfFairness(p.Name, p.Witness)...)
+		list = append(list, judge.OfFairness(p.Name, p.SkippedFairness)...)
 	}
 	return append(list, o.Omitted...)
 }
@@ -60,4 +61,12 @@ func (p *Property) waiver() string {
 		return ""
 	}
 	return " but is waived " + p.Waived
+}
+
+// qualifiedWitness returns the witness of a JSON result, which also mentions skipped fairness conditions.
+func (p *Property) qualifiedWitness() string {
+	if !p.SkippedFairness {
+		return p.Witness
+	}
+	return strings.TrimPrefix(p.Witness+"; "+judge.FairnessNote, "; ")
 }

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/model"
 	"mc/traces"
@@ -177,8 +176,8 @@ func (r *Report) Warnings() (lines []string) {
 		lines = append(lines, "these actions were never possible in any explored state: "+r.few(names))
 	}
 	for _, p := range r.Outcome.Properties {
-		if witness, _ := core.CutSkippedFairness(p.Witness); p.Verdict == model.Vacuous && witness != "" {
-			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, witness, premised(p.without(r.Outcome.Model))))
+		if p.Verdict == model.Vacuous && p.Witness != "" {
+			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, p.Witness, premised(p.without(r.Outcome.Model))))
 		} else if p.Verdict == model.Vacuous {
 			lines = append(lines, fmt.Sprintf("%s holds vacuously: its premise was never true%s", p.Name, premised(p.without(r.Outcome.Model))))
 		}

@@ -8,7 +8,6 @@ import (
 	"text/tabwriter"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
@@ -194,8 +193,8 @@ func (t *writer) properties() {
 func (r *Report) Said(i int) string {
 	p := r.Outcome.Properties[i]
 	said := p.result(r.Outcome.Model, r.Findings[i].Note)
-	if witness, _ := core.CutSkippedFairness(p.Witness); witness != "" {
-		said += ": " + witness
+	if p.Witness != "" {
+		said += ": " + p.Witness
 	}
 	if p.foundByMC() {
 		said += "; cause: a bug " + wording.FoundByMC

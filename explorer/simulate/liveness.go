@@ -12,7 +12,6 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/expand"
-	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -85,7 +84,7 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (violated 
 		}
 		return nil
 	})
-	r, err := explorer.CheckSystem(conclude.Auxiliary(context.Background()), &graph, explorer.Options{Check: names, Workers: 1, Memory: explorer.NoLimit})
+	r, err := explorer.CheckSystem(context.Background(), graph.WithoutPostconditions(), explorer.Options{Check: names, Workers: 1, Memory: explorer.NoLimit})
 	if err != nil {
 		return nil, false, err
 	}

@@ -44,7 +44,8 @@ type Options struct {
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)
 
-	visit core.WalkVisitor // from the context; may be nil
+	// Visit, if set, receives the walks. It is for mc's own packages.
+	Visit core.WalkVisitor
 
 	_ struct{}
 }

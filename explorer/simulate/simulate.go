@@ -121,7 +121,6 @@ func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.St
 }
 
 func runWalks(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
-	o.visit = core.WalkVisitorOf(ctx)
 	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
 	s.control.Timeout = o.Timeout
 	defer s.control.Watch(ctx, limit.Watching{Spent: m.LoadTime})()
@@ -187,7 +186,7 @@ func (s *simulation) prepare() error {
 		return err
 	}
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
-	if s.m.NewRecoder != nil && s.o.visit == nil { // The visitor needs the states in the encoding of the model.
+	if s.m.NewRecoder != nil && s.o.Visit == nil { // The visitor needs the states in the encoding of the model.
 		s.recoder = s.m.NewRecoder(cmp.Or(s.live, s.m), core.Exact)
 	}
 	return nil

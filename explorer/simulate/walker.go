@@ -203,8 +203,8 @@ func (w *walker) take(number uint64) {
 	w.inLiveness = true
 	w.checkLiveness()
 	w.tally.finished++
-	if w.o.visit != nil && w.record == nil {
-		w.stopOn(w.o.visit(w.m, number, &w.behavior))
+	if w.o.Visit != nil && w.record == nil {
+		w.stopOn(w.o.Visit(w.m, number, &w.behavior))
 	}
 }
 
@@ -346,7 +346,7 @@ func (w *walker) arrive(checked bool) {
 	if w.record != nil {
 		w.record.Steps = append(w.record.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
 	}
-	if len(w.liveness) > 0 || w.status != nil || w.o.visit != nil {
+	if len(w.liveness) > 0 || w.status != nil || w.o.Visit != nil {
 		w.behavior.Steps = append(w.behavior.Steps, core.Transition{Action: w.action, After: w.recorded(w.chosen)})
 	}
 	if w.sampling && w.tally.steps%sampleInterval == 1 && len(w.samples) < maxSamples {

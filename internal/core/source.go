@@ -2,7 +2,6 @@ package core
 
 import (
 	"cmp"
-	"context"
 	"os"
 	"path/filepath"
 	"slices"
@@ -25,7 +24,7 @@ type Source struct {
 
 	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
 	TranslationWarnings []SourceWarning
-	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see ForProof.
+	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see tla.Options.ForProof.
 	SkippedAssumptions []SourceWarning
 	// Conflicts lists the variables that an action both assigns and lists under UNCHANGED.
 	Conflicts []Conflict
@@ -122,16 +121,16 @@ type Source struct {
 	Whole func(s Ptr) ([]model.Field, error)
 }
 
-type forProofKey struct{}
-
-// ForProof returns a context under which loading a model accepts an assumption that cannot be
-// evaluated because it ranges over an infinite set.
-func ForProof(ctx context.Context) context.Context {
-	return context.WithValue(ctx, forProofKey{}, true)
+// WithoutPostconditions returns the system for a search that only serves another check, such as
+// the search for a cycle in a random walk. Postconditions can have effects.
+func (m *System) WithoutPostconditions() *System {
+	if m.Source == nil {
+		return m
+	}
+	system, source := *m, *m.Source
+	system.Source, source.Conclude = &source, nil
+	return &system
 }
-
-// IsForProof reports whether ctx, which may be nil, comes from ForProof.
-func IsForProof(ctx context.Context) bool { return ctx != nil && ctx.Value(forProofKey{}) != nil }
 
 // SymmetryDefinition defines the permutations of some sets of interchangeable model values.
 type SymmetryDefinition struct {

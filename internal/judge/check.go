@@ -31,6 +31,7 @@ type Result struct {
 	Limited    bool // a limit or an interrupt stopped the search; a constraint is not a limit
 	Scripted   bool // the result is that of a script
 	Omissions  Omissions
+	Controls   []Code // of each control of the spec that ran
 }
 
 // Property is the verdict on one property, with the expected one.
@@ -65,13 +66,16 @@ type Finding struct {
 // Check compares the verdicts of a search or a script with the expected ones.
 func Check(r Result, o Options) (j Judgement) {
 	j.Code = r.Omissions.Code(o)
+	for _, code := range r.Controls {
+		j.Code = Worse(j.Code, code)
+	}
 	for _, p := range r.Properties {
 		f := r.Omissions.Qualify(r.compare(p, o), p.Name, o)
-		j.Findings, j.Code = append(j.Findings, f), worse(j.Code, f.Code)
+		j.Findings, j.Code = append(j.Findings, f), Worse(j.Code, f.Code)
 	}
 	if len(r.Properties) == 0 {
 		incomplete := r.Limited || r.Verdict == model.Inconclusive || o.Strict && r.Verdict != model.Holds
-		j.Code = worse(j.Code, codeIf(incomplete, Inconclusive))
+		j.Code = Worse(j.Code, codeIf(incomplete, Inconclusive))
 	}
 	return j
 }

@@ -7,7 +7,7 @@ import (
 	"mc/model"
 )
 
-// Code is the exit code for a result. Package verdict publishes these codes with those for errors.
+// Code is an exit code. Package verdict publishes these codes.
 type Code int
 
 // The codes from 10 to 14 are those of TLC.
@@ -23,11 +23,28 @@ const (
 	Interrupted  Code = 130
 )
 
-// Precedence orders the codes. If several apply, the first one is the exit code.
-var Precedence = []Code{Interrupted, Assumption, Assertion, Safety, Liveness, Deadlock, Unmet, Inconclusive, OK}
+// The codes of errors, which package verdict describes.
+const (
+	Usage          Code = 2
+	IO             Code = 74
+	Fault          Code = 75
+	InvariantFault Code = 76
+	LivenessFault  Code = 77
+	BadModule      Code = 150
+	BadConfig      Code = 151
+	TooLarge       Code = 152
+)
 
-func worse(a, b Code) Code {
-	return Precedence[min(slices.Index(Precedence, a), slices.Index(Precedence, b))]
+// Precedence orders the codes. An error comes before every result.
+var Precedence = []Code{Usage, BadModule, BadConfig, IO, Fault, InvariantFault, LivenessFault, TooLarge,
+	Interrupted, Assumption, Assertion, Safety, Liveness, Deadlock, Unmet, Inconclusive, OK}
+
+// Worse returns the exit code of a run to which both codes apply.
+func Worse(a, b Code) Code {
+	if slices.Index(Precedence, a) < slices.Index(Precedence, b) {
+		return a
+	}
+	return b
 }
 
 // Violation returns the exit code for an unexpected violation of p.

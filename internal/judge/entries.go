@@ -19,12 +19,15 @@ func OfWaiver(property, reason string) Omissions {
 	return Omissions{{Kind: Waiver, Property: property, Text: property + " is waived " + reason, Reason: reason}}
 }
 
+// FairnessNote explains the omission SkippedFairness.
+const FairnessNote = "mc skipped fairness conditions where they cannot affect the verdict; mc check --strict evaluates all"
+
 // OfFairness returns the omission of a liveness check that skipped fairness conditions.
-func OfFairness(property, witness string) Omissions {
-	if _, skipped := core.CutSkippedFairness(witness); !skipped {
+func OfFairness(property string, skipped bool) Omissions {
+	if !skipped {
 		return nil
 	}
-	return Omissions{{Kind: SkippedFairness, Property: property, Text: "unneeded fairness conditions were skipped", Detail: core.SkippedFairness}}
+	return Omissions{{Kind: SkippedFairness, Property: property, Text: "unneeded fairness conditions were skipped", Detail: FairnessNote}}
 }
 
 // OfTranslations returns the omissions for PlusCal translations that may differ from their algorithms.

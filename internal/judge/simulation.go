@@ -34,7 +34,7 @@ func (p Sampled) Fails() bool { return p.Found && !p.Kind.IsGoal() && !p.Expecte
 func Simulation(w Walks, o Options) (code Code) {
 	for _, p := range w.Properties {
 		if p.Fails() {
-			code = worse(code, Violation(Property{Kind: p.Kind, Part: p.Part}, o))
+			code = Worse(code, Violation(Property{Kind: p.Kind, Part: p.Part}, o))
 		}
 	}
 	switch {
@@ -43,5 +43,5 @@ func Simulation(w Walks, o Options) (code Code) {
 	case w.Interrupted:
 		return Interrupted
 	}
-	return worse(w.Omissions.Code(o), codeIf(w.Inconclusive, Inconclusive))
+	return Worse(w.Omissions.Code(o), codeIf(w.Inconclusive, Inconclusive))
 }

@@ -54,6 +54,9 @@ type Options struct {
 	// only when it is evaluated, and a simulation skips the initial predicate of a PROPERTY.
 	LikeTLC bool
 
+	// ForProof accepts an assumption that cannot be evaluated because it ranges over an infinite set.
+	ForProof bool
+
 	// Invariants and Postconditions list expressions to check in addition. They are evaluated in the scope
 	// of the root module, and the text of each is its name.
 	Invariants, Postconditions []string
@@ -165,7 +168,7 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 	m := s.program.NewMachine()
 	defer m.Heap().Shrink()
 	check := s.checkAssumption
-	if core.IsForProof(s.options.Context) || core.HasOwnStart(s.options.Set) { // The latter is the trace of a proof.
+	if s.options.ForProof || core.HasOwnStart(s.options.Set) { // The latter is the trace of a proof.
 		check = s.checkFiniteParts
 	}
 	for _, assumption := range s.resolved.Assumptions {

@@ -11,10 +11,13 @@ import (
 	"mc/report"
 	"mc/run/cli/form"
 	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
 	"mc/run/cli/outfile"
 	"mc/run/internal/check"
+	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
+	"mc/run/matrix"
 	"mc/run/suite"
 )
 
@@ -146,11 +149,12 @@ func (c *checkRun) run(env *environment) error {
 	batch := check.Batch{Traces: form.Of(regressions, c.Shard), Unmatched: selection.Unmatched, Strict: c.Strict}
 	for _, t := range targets {
 		batch.Requests = append(batch.Requests, check.Request{Target: t, Strict: c.Strict, Widen: c.widening(),
-			Modified: len(t.Overrides.Set) > 0 || t.Overrides.Release != "", Confirm: len(targets) == 1, Timeout: c.request.Search.Timeout,
+			Confirm: len(targets) == 1, Timeout: c.request.Search.Timeout,
 			MaxStates: c.request.Search.MaxStates})
 	}
 	printer := newCheckPrinter(env, c, loader, &batch)
-	checker := &check.Checker{Suite: &loader.Suite, Crew: suite.NewCrew(c.Jobs, len(targets)-batch.Proofs(), c.request.Search.Memory), Warn: printer.notify}
+	checker := &check.Checker{Suite: &loader.Suite, History: history.New(&loader.Suite, func(s matrix.Story) string { return suggest.Cell(env.Specs, s) }),
+		Crew: suite.NewCrew(c.Jobs, len(targets)-batch.Proofs(), c.request.Search.Memory), Warn: printer.notify}
 	// A single spec is searched every time, unless the user names a cache.
 	if c.request.Search.Dir == "" && !c.Widen && (c.Cache != "" || len(targets) > 1) {
 		if checker.Cache, err = c.openCache(env); err != nil {

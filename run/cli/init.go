@@ -8,6 +8,7 @@ import (
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
 	"mc/run/internal/check"
+	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/internal/starter"
@@ -55,7 +56,7 @@ func (c *initCommand) Run(env *environment) error {
 	if spec.Exists() {
 		return usage("%s already exists, so nothing was written; edit that file, or remove it first", spec.Path)
 	}
-	if target.Scenario, err = (&check.Checker{Suite: &loader.Suite}).Affordable(ctx, target); err != nil {
+	if target.Scenario, err = (&check.Checker{Suite: &loader.Suite, History: history.New(&loader.Suite, nil)}).Affordable(ctx, target); err != nil {
 		return exit.Search(target.Spec.Name, err)
 	}
 	if ctx.Err() != nil {

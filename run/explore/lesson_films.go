@@ -10,6 +10,7 @@ import (
 
 	"mc/model"
 	"mc/model/schedule"
+	"mc/run/internal/load"
 	"mc/run/lesson"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -72,13 +73,13 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 			firstBlank = i
 		}
 	}
-	entry, err := e.suite.Resolve(spec)
+	t, err := load.Resolve(e.suite, spec)
 	if err != nil {
 		return err
 	}
 	place := Place{Model: spec.Model, Set: maps.Clone(spec.Constants()), Without: spec.Without, Init: spec.Init}
 	if spec.Script() != nil {
-		if err := e.makeRoom(entry, spec, given, place.Set); err != nil {
+		if err := e.makeRoom(t.Entry, spec, given, place.Set); err != nil {
 			return err
 		}
 	}
@@ -92,7 +93,7 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 			return f, err
 		}
 		script := schedule.Script{Init: spec.Init, Steps: spec.Script().Steps[:steps]}
-		out, err := entry.Play(registry.Job{Set: place.Set, Without: spec.Without}, script)
+		out, err := t.Entry.Play(registry.Job{Set: place.Set, Without: spec.Without}, script)
 		if err != nil {
 			return nil, err
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/run/internal/load"
 	"mc/run/lesson"
 	"mc/run/specfile"
 )
@@ -150,7 +151,7 @@ func (e *Engine) placeOf(text string) (*Place, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := e.suite.Resolve(spec); err != nil {
+	if _, err := load.Resolve(e.suite, spec); err != nil {
 		return nil, err
 	}
 	return &Place{Model: spec.Model, Set: spec.Constants(), Without: spec.Without}, nil

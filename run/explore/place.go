@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"mc/model"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -63,10 +64,11 @@ func (e *Engine) build(asked Place) (*place, error) {
 		spec.Init = asked.Init
 	}
 	resolved := e.sources.resolving(spec)
-	entry, err := e.suite.Resolve(spec)
+	t, err := load.Resolve(e.suite, spec)
 	if resolved(err); err != nil {
 		return nil, err
 	}
+	entry := t.Entry
 	for _, warning := range spec.Warnings {
 		if warning.Place.Line == 0 { // caused by the request, not by the spec file
 			return nil, warning

@@ -11,6 +11,7 @@ import (
 
 	"mc/model"
 	"mc/report"
+	"mc/run/internal/load"
 	"mc/run/suite"
 	"mc/traces"
 	"mc/traces/tell"
@@ -235,11 +236,11 @@ func (b *Book) Run(name string) (*traces.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	entry, err := b.suite.Resolve(spec)
+	t, err := load.Resolve(b.suite, spec)
 	if err != nil {
 		return nil, err
 	}
-	out, err := suite.Run(context.Background(), entry, spec, suite.Job(spec, suite.Options(spec), ""))
+	out, err := suite.Run(context.Background(), t.Entry, spec, t.Job)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}

@@ -12,6 +12,7 @@ import (
 	"mc/model/ask"
 	"mc/model/schedule"
 	"mc/report"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -73,9 +74,11 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 	}
 	g.ask()
 	g.given = maps.Clone(spec.Set) // a script is given more
-	if g.entry, err = b.suite.Resolve(spec); err != nil {
+	t, err := load.Resolve(b.suite, spec)
+	if err != nil {
 		return nil, err
 	}
+	g.entry = t.Entry
 	if err := spec.Warnings.Err(); err != nil { // an answer must not contain settings without effect
 		return nil, err
 	}

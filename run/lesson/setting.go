@@ -8,7 +8,7 @@ import (
 
 	"mc/model"
 	"mc/report"
-	"mc/run/suite"
+	"mc/run/internal/load"
 )
 
 // setting explores the model under the reader's constants.
@@ -74,11 +74,11 @@ func (g *grader) changed() (names string, ok bool) {
 func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint string) error {
 	before := *g.start
 	before.Check = []string{p.Name}
-	entry, err := g.book.suite.Resolve(&before)
+	t, err := load.Resolve(g.book.suite, &before)
 	if err != nil {
 		return err
 	}
-	out, err := entry.Check(ctx, suite.Job(&before, suite.Options(&before), ""))
+	out, err := t.Entry.Check(ctx, t.Job)
 	if err != nil || out.Properties[0].Trace == nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"mc/model"
 	"mc/run/internal/catalog"
 	"mc/run/internal/display"
+	"mc/run/internal/load"
 	"mc/run/matrix"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -277,10 +278,11 @@ func rank(models registry.Models, r specRow) int {
 
 // under notes what the row has to do with the variants.
 func (r *specRow) under(s *suite.Suite, spec *specfile.Spec, named []variant, cells []broken) error {
-	entry, err := s.Resolve(spec)
+	t, err := load.Resolve(s, spec)
 	if err != nil {
 		return err
 	}
+	entry := t.Entry
 	for _, c := range cells {
 		if c.Spec == spec.Name {
 			r.Violated = append(r.Violated, c)

@@ -5,6 +5,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/diagnose/known"
 )
 
 // The values of Cell.Affected, besides NotApplicable.
@@ -25,7 +26,7 @@ func (r *Row) bug() *wording.Bug {
 // recordedBug returns the bug that the spec cites and enables, or nil. A spec that
 // cites a ticket but enables its fix is about some other problem.
 func (r *Row) recordedBug() *wording.Bug {
-	values := settled(r.Entry, r.Spec.Constants())
+	values := known.EffectiveValues(r.Entry, r.Spec.Constants())
 	return wording.HistoryOf(r.Entry.Name()).Bug(r.Spec.Refs, func(constant, value string) bool {
 		_, own := r.Own[constant]
 		return values[constant] == value && (own || r.Own == nil)

@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/diagnose/known"
 	"mc/run/registry"
 )
 
@@ -53,7 +54,7 @@ func (v Violation) Description() string {
 // set selects. If a violation was recorded with other protocol settings, a search checks
 // that it still occurs. These searches together visit at most states states.
 func (r *Record) Violations(ctx context.Context, e registry.Entry, set map[string]string, properties []string, states uint64) (list []Violation) {
-	checked := settled(e, set)
+	checked := known.EffectiveValues(e, set)
 	for _, s := range r.scenarios(e, set, properties, Violated) {
 		if cell, ok := r.violation(s); ok {
 			list = append(list, Violation{s.Story, cell, !s.alike, checked, s.mitigated})
@@ -141,7 +142,7 @@ func (r *Record) scenarios(e registry.Entry, set map[string]string, properties [
 		if cell.Verdict != wanted && maps.Equal(recorded, there.Set) {
 			continue
 		}
-		s := scenario{cell: cell, recorded: settled(there.Entry, recorded)}
+		s := scenario{cell: cell, recorded: known.EffectiveValues(there.Entry, recorded)}
 		t := row.task(column, there.Entry, there.Set, row.States)
 		var reason string
 		if s.values, reason = inapplicable(row, t.entry, t.job); reason != "" {
@@ -159,7 +160,7 @@ func (r *Record) scenarios(e registry.Entry, set map[string]string, properties [
 // mitigations returns the settings of set that fix a recorded violation without being part
 // of the protocol version, such as flushing every write. They apply to every scenario.
 func (r *Record) mitigations(e registry.Entry, constants []model.Constant, set map[string]string) map[string]string {
-	values, found := settled(e, set), map[string]string{}
+	values, found := known.EffectiveValues(e, set), map[string]string{}
 	for _, c := range constants {
 		if _, given := set[c.Name]; !given || c.Role != model.OfScenario {
 			continue

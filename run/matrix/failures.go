@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"mc/model"
+	"mc/run/internal/diagnose/known"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -110,7 +112,7 @@ func (f *failures) expected() error {
 	if err != nil {
 		return err
 	}
-	for _, file := range specsExpecting(f.suite.Specs, model.Violated) {
+	for _, file := range known.SpecsExpecting(f.suite.Specs, model.Violated) {
 		spec, err := f.suite.Specs.Parse(file)
 		if err != nil {
 			return err
@@ -118,7 +120,7 @@ func (f *failures) expected() error {
 		if spec.Model != f.entry.Name() || spec.Script() != nil {
 			continue
 		}
-		if _, err := f.suite.Resolve(spec); err != nil {
+		if _, err := load.Resolve(f.suite, spec); err != nil {
 			return err
 		}
 		there, err := registry.Protocol(f.entry, spec.Constants())

@@ -15,6 +15,7 @@ import (
 	"mc/model"
 	"mc/model/schedule"
 	"mc/run/cache"
+	"mc/run/internal/diagnose/known"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -227,7 +228,7 @@ func inapplicable(r *Row, e registry.Entry, job registry.Job) (values map[string
 			return nil, worded(e, err)
 		}
 	}
-	values, err = resolved(e, constants, job.Set)
+	values, err = known.ResolveValues(e, constants, job.Set)
 	if err != nil {
 		return nil, worded(e, err)
 	}
@@ -256,26 +257,6 @@ func applies(e registry.Entry, constants []model.Constant, set map[string]string
 	given[key] = constants[i].Default
 	_, err := e.Constants(given)
 	return err
-}
-
-// resolved are the values of all constants; of the variant only if its name
-// means something that no other constant says.
-func resolved(e registry.Entry, constants []model.Constant, set map[string]string) (map[string]string, error) {
-	values, err := model.Resolve(constants, set)
-	if err != nil {
-		return nil, err
-	}
-	out := make(map[string]string, len(constants))
-	for _, c := range constants {
-		if e.Variants().Selects(c.Name) {
-			continue // it acts only through the other values
-		}
-		text := c.Text(values[c.Name])
-		if c.Name != e.Variants().Key() || e.Variants().ByName(text) {
-			out[c.Name] = text
-		}
-	}
-	return out, nil
 }
 
 // worded is what a model says against a mixture, without its own name.

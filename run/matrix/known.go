@@ -1,13 +1,11 @@
 package matrix
 
 import (
-	"cmp"
 	"context"
-	"maps"
-	"slices"
 
 	"mc/report"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/diagnose/known"
 	"mc/run/registry"
 )
 
@@ -20,15 +18,9 @@ func (o *Owners) Tell(ctx context.Context, e registry.Entry, job registry.Job, o
 // bugs groups the safety scenarios of a model by their fix. Smaller fixes come first.
 func (o *Owners) bugs(model string) (list []diagnose.Bug) {
 	for _, one := range o.list {
-		if one.model != model || len(one.own) == 0 || one.runs {
-			continue
+		if one.model == model && !one.runs {
+			list = known.AddBug(list, one.own, one.spec, one.refs)
 		}
-		i := slices.IndexFunc(list, func(b diagnose.Bug) bool { return maps.Equal(b.Fix, one.own) })
-		if i < 0 {
-			i, list = len(list), append(list, diagnose.Bug{Fix: one.own})
-		}
-		list[i].Add(one.spec, one.refs)
 	}
-	slices.SortStableFunc(list, func(a, b diagnose.Bug) int { return cmp.Compare(len(a.Fix), len(b.Fix)) })
-	return list
+	return known.SmallestFirst(list)
 }

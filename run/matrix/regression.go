@@ -6,23 +6,13 @@ import (
 	"slices"
 
 	"mc/model"
+	"mc/run/internal/diagnose/known"
 )
-
-// protects reports whether a value prevents a failure and the newest protocol still has it.
-// A release in between may lack the value because of a regression.
-func protects(versions *model.Variants, c model.Constant, value string) bool {
-	if versions == nil || c.Prevents.By != value {
-		return false
-	}
-	protocols := versions.Families[0].List
-	newest, _ := versions.Cell(protocols[len(protocols)-1].Name, c.Name)
-	return value == newest
-}
 
 // enablesBug reports whether a change, other than the row's own fix, removes a protection.
 func (t *trials) enablesBug(k Turned) bool {
 	return t.own[k.Key] != k.Value && slices.ContainsFunc(t.constants, func(c model.Constant) bool {
-		return c.Name == k.Key && protects(t.row.Entry.Variants(), c, k.Was)
+		return c.Name == k.Key && known.Protects(t.row.Entry.Variants(), c, k.Was)
 	})
 }
 

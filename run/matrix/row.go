@@ -2,15 +2,13 @@ package matrix
 
 import (
 	"cmp"
-	"errors"
-	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
 
 	"mc/model"
 	"mc/model/schedule"
+	"mc/run/internal/diagnose/known"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -70,28 +68,19 @@ type Choice struct {
 }
 
 // CuratedFile is where a suite keeps its list of curated rows, beside its specs.
-const CuratedFile = "matrix/rows.yml"
+const CuratedFile = known.ScenarioFile
 
 // Curated lists the rows that a suite comes with; there may be none.
 func Curated(specs suite.Specs) ([]Choice, error) {
-	text, err := specs.Data(CuratedFile)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
+	list, err := known.List(specs)
+	return choicesOf(list), err
+}
+
+func choicesOf(list []known.Listed) (all []Choice) {
+	for _, listed := range list {
+		all = append(all, Choice(listed))
 	}
-	var all []Choice
-	if err == nil {
-		err = specfile.Beside(text, &all)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("matrix: %s: %w", CuratedFile, err)
-	}
-	named := specs.Named()
-	for i := range all {
-		if _, present := named[all[i].Spec]; !present {
-			all[i].Spec = specs.Current(all[i].Spec)
-		}
-	}
-	return all, nil
+	return all
 }
 
 // under is the row's model as a column has it, and the constants of the row

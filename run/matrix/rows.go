@@ -3,40 +3,30 @@ package matrix
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"mc/internal/wording"
-	"mc/model"
-	"mc/run/registry"
+	"mc/run/internal/diagnose/known"
+	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/run/suite"
 )
 
 // CuratedRows are the rows that the suite comes with.
 func CuratedRows(s *suite.Suite) ([]Row, error) {
-	choices, err := Curated(s.Specs)
+	list, err := known.List(s.Specs)
+	if err != nil {
+		return nil, err
+	}
+	scenarios, err := known.Scenarios(s, list)
 	if err != nil {
 		return nil, err
 	}
 	var rows []Row
-	reader, named := s.Reader(), s.Specs.Named()
-	for _, choice := range choices {
-		file, there := named[choice.Spec]
-		if !there {
-			_, err := s.Embedded(choice.Spec) // which says what there is
-			return nil, err
-		}
-		spec, err := s.Specs.Parse(file)
-		if err != nil {
-			return nil, err
-		}
-		entry, err := reader.Resolve(spec)
-		if err != nil {
-			return nil, err
-		}
-		row, err := rowIn(entry, s, spec, choice.Property)
+	choices := choicesOf(list)
+	for _, scenario := range scenarios {
+		row, err := rowIn(s, scenario)
 		if err != nil {
 			return nil, err
 		}
@@ -181,27 +171,26 @@ func (row Row) asCurated(choices []Choice, builtIn bool) Row {
 
 // RowOf makes a row of a spec and one of its properties.
 func RowOf(suite *suite.Suite, s *specfile.Spec, property string) (Row, error) {
-	entry, err := suite.Resolve(s)
+	t, err := load.Resolve(suite, s)
 	if err != nil {
 		return Row{}, err
 	}
-	return rowIn(entry, suite, s, property)
+	scenario := known.Scenario{Spec: s, Entry: t.Entry}
+	if t.Entry.Variants() != nil {
+		if scenario, err = known.NewScenario(t.Entry, s, property); err != nil {
+			return Row{}, err
+		}
+	}
+	return rowIn(suite, scenario)
 }
 
-// rowIn makes a row of a spec whose names are resolved against its model.
-func rowIn(entry registry.Entry, suite *suite.Suite, s *specfile.Spec, property string) (Row, error) {
-	if entry.Variants() == nil {
+// rowIn makes the row of a scenario.
+func rowIn(suite *suite.Suite, scenario known.Scenario) (Row, error) {
+	s, p := scenario.Spec, scenario.Property
+	if scenario.Entry.Variants() == nil {
 		return Row{}, &unaskable{s.Complain("model", "%s has no protocol versions to compare; mc list variants shows the models that do", s.Model)}
 	}
-	v, err := entry.Vocabulary(s.Constants())
-	if err != nil {
-		return Row{}, err
-	}
-	p, ok := v.Property(property)
-	if !ok {
-		return Row{}, fmt.Errorf("%s: %s has no property %q%s", s.Name, s.Model, property, model.Nearest(property, v.PropertyNames()))
-	}
-	row := Row{Spec: s, Entry: entry, Models: suite.Models, Property: p.Name, Impact: p.Impact, States: DefaultStates}
+	row := Row{Spec: s, Entry: scenario.Entry, Models: suite.Models, Property: p.Name, Impact: p.Impact, States: DefaultStates}
 	if p.Temporal {
 		row.Fairness = cmp.Or(s.Fairness, p.Fairness)
 	}

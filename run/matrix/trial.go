@@ -8,6 +8,7 @@ import (
 
 	"mc/model"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/diagnose/known"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -154,7 +155,7 @@ func realise(e registry.Entry, bases []map[string]string, want map[string]string
 	for _, base := range bases {
 		set = maps.Clone(base)
 		for range rounds {
-			values = settled(e, set)
+			values = known.EffectiveValues(e, set)
 			if values == nil {
 				break
 			}

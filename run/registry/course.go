@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
 	"mc/traces"
@@ -255,7 +254,7 @@ func (c *course) seek(names []string) (func(context.Context, explorer.Options) (
 	})
 	return func(ctx context.Context, o explorer.Options) (*Way, error) {
 		o.Check = []string{sought}
-		r, err := explorer.CheckSystem(conclude.Auxiliary(ctx), m, o)
+		r, err := explorer.CheckSystem(ctx, m.WithoutPostconditions(), o)
 		if err != nil {
 			return nil, err
 		}

@@ -151,7 +151,7 @@ func (e *entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 	out.Model, out.Impacts, out.Constants = e.template.Name, e.template.Impacts, settings
 	for _, p := range r.Properties {
 		v := report.Property{Name: p.Name, Kind: p.Kind, Verdict: p.Verdict, Witness: p.Witness, Breaks: p.Breaks,
-			Waived: p.Waived, Fairness: p.Fairness, Lacks: model.Unmet(constants, values, needs(m, p.Name))}
+			Waived: p.Waived, Fairness: p.Fairness, SkippedFairness: p.SkippedFairness, Lacks: model.Unmet(constants, values, needs(m, p.Name))}
 		if p.Postcondition {
 			v.Part = core.PostconditionPart
 		} else if claim, found := m.Property(p.Name); found {

@@ -93,7 +93,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 // load loads the module of a spec within the spec's limits on time and memory.
 func (s *Suite) load(spec *specfile.Spec) (*tla.Spec, error) {
 	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: spec.Set, Check: spec.Check, Print: s.Print, Warn: s.Warn,
-		Memory: uint64(spec.Limits.Memory), NoCompile: s.NoCompile, Runtime: s.Runtime}
+		Memory: uint64(spec.Limits.Memory), NoCompile: s.NoCompile, Runtime: s.Runtime, ForProof: spec.Proof != nil}
 	if s.AdjustModule != nil {
 		s.AdjustModule(&o)
 	}

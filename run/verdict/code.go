@@ -2,7 +2,6 @@ package verdict
 
 import (
 	"fmt"
-	"slices"
 
 	"mc/internal/judge"
 )
@@ -31,15 +30,6 @@ const (
 	BadConfig      Code = 151
 	TooLarge       Code = 152
 )
-
-// precedence orders the codes. An error comes before every result.
-var precedence = func() []Code {
-	codes := []Code{Usage, BadModule, BadConfig, IO, Fault, InvariantFault, LivenessFault, TooLarge}
-	for _, code := range judge.Precedence {
-		codes = append(codes, Code(code))
-	}
-	return codes
-}()
 
 // meanings are the codes in ascending order, each with what it says.
 var meanings = []struct {
@@ -84,9 +74,4 @@ func (c Code) String() string {
 }
 
 // Worse returns the one of two codes that a run ends with.
-func Worse(a, b Code) Code {
-	if slices.Index(precedence, a) < slices.Index(precedence, b) {
-		return a
-	}
-	return b
-}
+func Worse(a, b Code) Code { return Code(judge.Worse(judge.Code(a), judge.Code(b))) }

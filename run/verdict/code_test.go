@@ -3,6 +3,8 @@ package verdict
 import (
 	"slices"
 	"testing"
+
+	"mc/internal/judge"
 )
 
 // TestCodes: each code that a run can end with is told, in ascending order.
@@ -11,12 +13,12 @@ func TestCodes(t *testing.T) {
 	if !slices.IsSorted(codes) {
 		t.Errorf("%d is not in ascending order", codes)
 	}
-	for _, c := range precedence {
-		if !slices.Contains(codes, c) {
+	for _, c := range judge.Precedence {
+		if !slices.Contains(codes, Code(c)) {
 			t.Errorf("%d is not told", int(c))
 		}
 	}
-	if len(codes) != len(precedence) {
-		t.Errorf("%d codes are told, and %d can come", len(codes), len(precedence))
+	if len(codes) != len(judge.Precedence) {
+		t.Errorf("%d codes are told, and %d can come", len(codes), len(judge.Precedence))
 	}
 }

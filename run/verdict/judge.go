@@ -3,6 +3,7 @@ package verdict
 import (
 	"mc/internal/judge"
 	"mc/report"
+	"mc/run/internal/judgement"
 	"mc/run/specfile"
 )
 
@@ -21,13 +22,7 @@ type Judgement struct {
 
 // Judge compares each property of the outcome with what expect says of it.
 func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict bool) Judgement {
-	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil}
-	r.Omissions = out.Omissions()
-	for _, p := range out.Properties {
-		r.Properties = append(r.Properties, judge.Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Script: p.Script,
-			Verdict: p.Verdict, Length: p.States(), Expect: judge.Expectation(expect[p.Name])})
-	}
-	decided := judge.Check(r, judge.Options{Strict: strict})
+	decided := judgement.Of(out, expect, strict)
 	j := Judgement{Code: Code(decided.Code), Expected: decided.Code == judge.OK}
 	for _, f := range decided.Findings {
 		j.Findings = append(j.Findings, Finding{Code(f.Code), f.Note})

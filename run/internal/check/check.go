@@ -1,8 +1,8 @@
 // Package check turns a resolved spec into its final report and exit code.
 //
-// [Checker.Run] is the only place that decides a verdict. It searches the model, diagnoses
-// each counterexample, repeats the search with wider bounds if the request allows it, and
-// adds the known violations that the bounds may hide. It then runs the spec's controls.
+// [Checker.Run] first collects every result. It searches the model, diagnoses each counterexample,
+// repeats the search with wider bounds if the request allows it, adds the known violations that
+// the bounds may hide, and runs the spec's controls. It then judges all of that together.
 // [Checker.RunAll] does so for several specs, and combines their exit codes.
 package check
 
@@ -15,44 +15,41 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/diagnose/known"
+	"mc/run/internal/judgement"
 	"mc/run/internal/load"
-	"mc/run/matrix"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
 )
 
-// Checker holds what the checks of several specs share. Only Suite is required.
-// Run may be called concurrently.
+// Checker holds what the checks of several specs share. Run may be called concurrently.
 type Checker struct {
-	Suite *suite.Suite
+	Suite   *suite.Suite
+	History History // required for a model that has versions
+
+	// The other fields are optional.
 	Crew  *suite.Crew          // divides CPUs and memory among concurrent searches
 	Cache *cache.Cache         // stores the outcomes of complete searches
 	Warn  func(message string) // receives problems that do not affect the result
 
-	owners    sync.Map // by model name, a function that returns its *matrix.Owners
+	bugs      sync.Map // by model name, a function that returns the result of known.Bugs
 	cacheFull sync.Once
-	recorded  struct {
-		sync.Once
-		record *matrix.Record
-		err    error
-	}
 }
 
 // Request is one check. Only the Spec, Entry and Job of its Target are required.
 type Request struct {
 	load.Target
 
-	Strict   bool     // holds-within-bounds and vacuous are failures
-	Modified bool     // the caller changed constants of the spec
-	Widen    Widening // when to repeat the search with wider bounds
+	Strict bool     // holds-within-bounds and vacuous are failures
+	Widen  Widening // when to repeat the search with wider bounds
 
 	// Confirm allows short searches that confirm recorded violations with the settings of
 	// this check. Timeout, if positive, limits them and the controls together with the main search.
@@ -72,6 +69,9 @@ type Request struct {
 	Loss func(interim *report.Report)
 }
 
+// modified reports whether the caller changed constants of the spec.
+func (q Request) modified() bool { return len(q.Overrides.Set) > 0 || q.Overrides.Release != "" }
+
 // IsBareModel reports whether s stands for a model with its default settings, not for a spec file.
 func IsBareModel(s *specfile.Spec) bool { return s.Name == s.Model && s.Hash == "" }
 
@@ -80,43 +80,47 @@ func (c *Checker) Run(ctx context.Context, q Request) (*report.Report, verdict.C
 	if q.Commands == nil {
 		q.Commands = noCommands{}
 	}
-	if q.Strict {
-		ctx = core.WithEagerFairness(ctx)
-	}
+	q.Job.Options.EagerFairness = q.Strict
 	began := time.Now()
 	out, cached, err := c.outcome(ctx, q)
 	if err != nil {
 		return nil, 0, err
 	}
 	spent := min(time.Since(began), elapsed(out)) // A cached or resumed outcome includes earlier time.
-	judged := verdict.Judge(out, q.Spec.Expect, q.Strict)
-	r, code := newReport(q, out, judged), judged.Code
-	r.Cached = cached
-	c.noteCorrection(ctx, q, r)
-	if q.groups() {
-		r.Includes = diagnose.Included(q.Entry, q.Job.Set)
+	r, passed := newReport(q, out, cached), q.passes(out)
+	if !passed {
+		c.noteCorrection(ctx, q, r)
 	}
 	loss := &firstLoss{Request: q, report: r}
-	if q.widens(out, judged.Expected) {
+	if q.widens(out, passed) {
 		loss.offer(q.violations(r)...)
-		widened, err := c.widen(ctx, q, r, loss)
+		changed, err := c.widen(ctx, q, r, loss)
 		if err != nil {
 			return nil, 0, err
 		}
-		code = verdict.Worse(code, widened)
+		passed = passed && !changed
 	}
 	if q.groups() {
 		r.Causes, r.TracePrinted = q.causes(q.violations(r), loss.trace), loss.trace != nil && q.Loss != nil
 	}
-	if err := c.addKnownViolations(ctx, q, r); err != nil {
+	if err := c.addKnownViolations(ctx, q, r, passed); err != nil {
 		return nil, 0, err
 	}
 	if err := c.qualifyScenario(ctx, q, r); err != nil {
 		return nil, 0, err
 	}
+	controls := c.runControls(ctx, q, r, passed, spent)
+
+	j := judgement.Of(out, q.Spec.Expect, q.Strict, controls...)
+	judgement.Record(r, j)
 	dropUnprovenCause(q, r)
-	code = verdict.Worse(code, c.runControls(ctx, q, r, spent))
-	return r, verdict.Worse(code, judgeOmissions(q, r)), nil
+	return r, verdict.Code(j.Code), nil
+}
+
+// passes reports whether a search meets the spec's expectations. That selects the further
+// work of a check, such as the controls, but is not its verdict.
+func (q Request) passes(out *report.Outcome) bool {
+	return judgement.Of(out, q.Spec.Expect, q.Strict).Code == judge.OK
 }
 
 // outcome returns the diagnosed result of the main search, from the cache if possible.
@@ -147,7 +151,7 @@ func (c *Checker) outcome(ctx context.Context, q Request) (out *report.Outcome, 
 		reorderTraces(ctx, q, out)
 	}
 	if !q.undiagnosed {
-		if err := c.diagnose(ctx, q, out, !verdict.Judge(out, q.Spec.Expect, q.Strict).Expected); err != nil {
+		if err := c.diagnose(ctx, q, out, !q.passes(out)); err != nil {
 			return nil, false, err
 		}
 	}
@@ -197,13 +201,13 @@ func (c *Checker) diagnoseVersion(ctx context.Context, q Request, out *report.Ou
 		}
 	}
 	applies := func(p report.Property) bool { return diagnose.Applies(&p) }
-	if !unexpected && !q.Modified || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || !slices.ContainsFunc(out.Properties, applies) {
+	if !unexpected && !q.modified() || q.Spec.Script() != nil || q.Entry.Variants().Key() == "" || !slices.ContainsFunc(out.Properties, applies) {
 		return diagnose.Explain(ctx, c.Suite.Models, q.Entry, out, nil, q.Job.Options)
 	}
-	load, _ := c.owners.LoadOrStore(q.Entry.Name(), sync.OnceValues(func() (*matrix.Owners, error) { return matrix.OwnersOf(c.Suite, q.Entry) }))
-	owners, err := load.(func() (*matrix.Owners, error))()
+	read, _ := c.bugs.LoadOrStore(q.Entry.Name(), sync.OnceValues(func() ([]diagnose.Bug, error) { return known.Bugs(c.Suite, q.Entry) }))
+	bugs, err := read.(func() ([]diagnose.Bug, error))()
 	if err == nil {
-		owners.Tell(ctx, q.Entry, q.Job, out)
+		_ = diagnose.Explain(ctx, nil, q.Entry, out, bugs, q.Job.Options) // A counterexample stands without a diagnosis.
 	}
 	return err
 }
@@ -217,12 +221,15 @@ func (c *Checker) warnf(format string, args ...any) {
 // shortest reports whether the search order yields shortest counterexamples.
 func (q Request) shortest() bool { return explorer.Options{Search: q.Job.Options.Search}.Shortest() }
 
-func newReport(q Request, out *report.Outcome, judged verdict.Judgement) *report.Report {
+func newReport(q Request, out *report.Outcome, cached bool) *report.Report {
 	s := q.Spec
 	r := &report.Report{
 		Subject: report.Subject{Name: s.Name, Title: s.Title, Without: s.Without, Setup: setupOf(out),
 			Asked: s.Asked, Taken: s.Taken, Announced: len(s.Expect) > 0, Unchecked: s.Liveness},
-		Outcome: out, Findings: judged.Told(), Met: judged.Expected, Search: q.Job.Options.Search,
+		Outcome: out, Cached: cached, Search: q.Job.Options.Search,
+	}
+	if q.groups() {
+		r.Includes = diagnose.Included(q.Entry, q.Job.Set)
 	}
 	if !q.shortest() {
 		r.Notes = append(r.Notes, r.Search+" search: counterexamples may not be the shortest, so their expected lengths were not checked")

@@ -10,6 +10,7 @@ import (
 	"mc/model/kafka/script"
 	"mc/report"
 	"mc/run/internal/check"
+	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -30,12 +31,17 @@ func request(t *testing.T, set map[string]string, states uint64, properties ...s
 	if err != nil {
 		t.Fatal(err)
 	}
-	return check.Request{Target: load.Target{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test")}, Modified: true}
+	var assignments []string
+	for name, value := range set {
+		assignments = append(assignments, name+"="+value)
+	}
+	return check.Request{Target: load.Target{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test"),
+		Overrides: load.Overrides{Set: assignments}}}
 }
 
 func run(t *testing.T, q check.Request) (*report.Report, verdict.Code) {
 	t.Helper()
-	r, code, err := (&check.Checker{Suite: builtin}).Run(t.Context(), q)
+	r, code, err := (&check.Checker{Suite: builtin, History: history.New(builtin, nil)}).Run(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)
 	}

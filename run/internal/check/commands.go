@@ -2,7 +2,6 @@ package check
 
 import (
 	"mc/report"
-	"mc/run/matrix"
 	"mc/run/widen"
 )
 
@@ -12,12 +11,9 @@ type Commands interface {
 	Raised(raised []widen.Raise, property string) string
 	// Scenario repeats a known scenario that a widening ran after the search first.
 	Scenario(first *report.Outcome, t *widen.Tried) string
-	// Recorded reproduces a violation from the recorded matrix.
-	Recorded(s matrix.Story) string
 }
 
 type noCommands struct{}
 
 func (noCommands) Raised([]widen.Raise, string) string           { return "" }
 func (noCommands) Scenario(*report.Outcome, *widen.Tried) string { return "" }
-func (noCommands) Recorded(matrix.Story) string                  { return "" }

@@ -14,23 +14,23 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/suite"
-	"mc/run/verdict"
 )
 
 // controlCheck searches and judges one control.
 type controlCheck struct{ load.Control }
 
-// runControls adds the results of the spec's controls to r, and returns their exit code.
+// runControls adds the results of the spec's controls to r, and returns their exit codes.
 // The controls share the part of q.Timeout that the main search has not spent.
-func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report, spent time.Duration) (code verdict.Code) {
+func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report, passed bool, spent time.Duration) (codes []judge.Code) {
 	skip, deadline := q.SkipControls, time.Now().Add(q.Timeout-spent)
-	if !r.Met {
+	if !passed {
 		skip = "the spec's own check did not pass"
 	}
 	for _, given := range q.Spec.Controls {
@@ -42,36 +42,35 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report, 
 			q.Job.Options.Timeout = time.Until(deadline).Truncate(time.Millisecond)
 		}
 		switch i := slices.IndexFunc(q.Controls, func(c load.Control) bool { return c.Name == given.Name }); {
-		case skip != "" && r.Met && q.Strict && q.Origin != load.FromBuiltin:
+		case skip != "" && passed && q.Strict && q.Origin != load.FromBuiltin:
 			result.Result, result.Detail = report.ControlInconclusive, "the check did not run because "+skip+", and a strict check requires it"
-			code = verdict.Worse(code, verdict.Inconclusive)
+			codes = append(codes, judge.Inconclusive)
 		case skip != "":
 			result.Result, result.Detail = report.ControlSkipped, skip
 		case i < 0:
 			result.Result, result.Detail = report.ControlError, "the control was not resolved"
-			code = verdict.Worse(code, verdict.Inconclusive)
+			codes = append(codes, judge.Inconclusive)
 		case q.Timeout > 0 && q.Job.Options.Timeout <= 0:
 			result.Result, result.Detail = report.ControlInconclusive, "earlier searches used up the time limit. Raise the limit"
-			code = verdict.Worse(code, verdict.Inconclusive)
+			codes = append(codes, judge.Inconclusive)
 		default:
-			code = verdict.Worse(code, c.runControl(ctx, q, controlCheck{q.Controls[i]}, r, &result))
+			codes = append(codes, c.runControl(ctx, q, controlCheck{q.Controls[i]}, r, &result))
 		}
 		r.Controls = append(r.Controls, result)
 	}
 	// Flags that vary a built-in spec make a new check, for which the user has written no control.
-	if n := len(q.Spec.Controls); n > 0 && skip != "" && r.Met && q.Origin != load.FromBuiltin {
+	if n := len(q.Spec.Controls); n > 0 && skip != "" && passed && q.Origin != load.FromBuiltin {
 		r.Outcome.Omitted = append(r.Outcome.Omitted, skippedControls(n, skip))
 	}
-	r.Met = r.Met && code == verdict.OK
-	return code
+	return codes
 }
 
 // runControl searches the model with a control's changes, and fills in result.
-func (c *Checker) runControl(ctx context.Context, q Request, control controlCheck, r *report.Report, result *report.Control) verdict.Code {
+func (c *Checker) runControl(ctx context.Context, q Request, control controlCheck, r *report.Report, result *report.Control) judge.Code {
 	targets, err := control.targets(r.Outcome)
 	if err != nil {
 		result.Result, result.Detail = report.ControlError, err.Error()
-		return verdict.Usage
+		return judge.Usage
 	}
 	out, _, err := c.outcome(ctx, control.request(q, targets))
 	if err != nil {
@@ -99,13 +98,13 @@ func (c *Checker) runControl(ctx context.Context, q Request, control controlChec
 		return control.judgeBounds(r, out, result)
 	case !control.isMetBy(slices.Concat(result.Failed, open)):
 		result.Result, result.Detail = report.ControlMissed, whyMissed(r.Outcome, out, passed)
-		return verdict.Unmet
+		return judge.Unmet
 	}
 	result.Result, result.Detail = report.ControlInconclusive, whyOpen(out, open)
 	if out.Cut.By(explorer.Interrupted) {
-		return verdict.Interrupted
+		return judge.Interrupted
 	}
-	return verdict.Inconclusive
+	return judge.Inconclusive
 }
 
 // isMetBy reports whether the failure of the given properties satisfies the control.
@@ -225,24 +224,24 @@ func scriptFailure(out *report.Outcome) string {
 
 // judgeError records an error of a control's search. Only a failed assertion that the control
 // asks for counts as the required failure.
-func (c controlCheck) judgeError(ctx context.Context, err error, result *report.Control) verdict.Code {
+func (c controlCheck) judgeError(ctx context.Context, err error, result *report.Control) judge.Code {
 	result.Result, result.Detail = report.ControlInconclusive, err.Error()
 	switch {
 	case ctx.Err() != nil:
-		return verdict.Interrupted
+		return judge.Interrupted
 	case load.IsLimit(err):
-		return verdict.Inconclusive
+		return judge.Inconclusive
 	}
 	result.Result = report.ControlError
 	e, ok := errors.AsType[*tla.Error](err)
 	if !ok {
-		return verdict.Fault
+		return judge.Fault
 	}
-	code := verdict.Code(e.ExitCode())
-	if code == verdict.Assertion && c.WantsAssertion {
+	code := judge.Code(e.ExitCode())
+	if code == judge.Assertion && c.WantsAssertion {
 		result.Result, result.Failed = report.ControlDetected, []string{load.Assertion}
-		return verdict.OK
-	} else if code == verdict.Assertion {
+		return judge.OK
+	} else if code == judge.Assertion {
 		result.Detail += "\nIf that is the intended failure, add violates: " + load.Assertion
 	}
 	return code
@@ -250,14 +249,14 @@ func (c controlCheck) judgeError(ctx context.Context, err error, result *report.
 
 // judgeBounds qualifies a failure that a control's search found with higher bounds than the spec's.
 // If the control also changes the protocol, the failure does not show that the spec detects that change.
-func (c controlCheck) judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) verdict.Code {
+func (c controlCheck) judgeBounds(r *report.Report, out *report.Outcome, result *report.Control) judge.Code {
 	if out.Script != nil { // The steps are the only bound.
-		return verdict.OK
+		return judge.OK
 	}
 	constants, err := c.Entry.Constants(c.Spec.Constants())
 	if err != nil {
 		result.Result, result.Detail = report.ControlError, err.Error()
-		return verdict.Fault
+		return judge.Fault
 	}
 	var raised []string
 	changesProtocol := false
@@ -276,16 +275,16 @@ func (c controlCheck) judgeBounds(r *report.Report, out *report.Outcome, result 
 		}
 	}
 	if raised == nil {
-		return verdict.OK
+		return judge.OK
 	}
 	problem := "raises the bound " + strings.Join(raised, " and the bound ") + ", so it does not show that the spec's own bounds detect a bug"
 	if !changesProtocol {
 		r.Notes = append(r.Notes, "control "+result.Name+" "+problem)
-		return verdict.OK
+		return judge.OK
 	}
 	result.Result = report.ControlInconclusive
 	result.Detail += ", but the control " + problem + ". Set the bounds in the spec, not in the control"
-	return verdict.Inconclusive
+	return judge.Inconclusive
 }
 
 // limitOf returns the limit of the budget that a constant sets, if there is one.

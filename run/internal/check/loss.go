@@ -5,7 +5,6 @@ import (
 
 	"mc/model"
 	"mc/report"
-	"mc/run/matrix"
 	"mc/traces"
 )
 
@@ -41,7 +40,7 @@ const quickScenario = 200_000
 
 // likeliestFirst moves to the front the scenario whose data loss this version is best known
 // for: the one that the nearest version fixes, or else one that no setting causes.
-func (l *firstLoss) likeliestFirst(known []matrix.Failure) []matrix.Failure {
+func (l *firstLoss) likeliestFirst(known []Failure) []Failure {
 	properties, err := l.Entry.Vocabulary(l.Job.Set)
 	constants, _ := l.Entry.Constants(l.Job.Set)
 	if !l.watching() || err != nil {
@@ -55,12 +54,8 @@ func (l *firstLoss) likeliestFirst(known []matrix.Failure) []matrix.Failure {
 		if p, _ := properties.Property(f.Property); l.severity(p.Impact) != 0 || f.States == 0 || f.States > limit || len(f.Fix) == 0 {
 			continue
 		}
-		var fix []report.Key
-		for _, k := range f.Fix {
-			fix = append(fix, report.Key{Name: k.Key, Value: k.Value})
-		}
-		rank := 2 * l.versionsUntil(fix)
-		if slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == fix[0].Name && c.Role != model.OfVariant }) {
+		rank := 2 * l.versionsUntil(f.Fix)
+		if slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == f.Fix[0].Name && c.Role != model.OfVariant }) {
 			rank++
 		}
 		if best < 0 || rank < bestRank {

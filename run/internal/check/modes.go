@@ -80,11 +80,11 @@ func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) error {
 
 // noteSmallBounds adds an omission if the spec's own faults lose data once they have the
 // bounds that they need. The evidence is a counterexample from a short search.
-func (c *Checker) noteSmallBounds(ctx context.Context, q Request, r *report.Report) error {
+func (c *Checker) noteSmallBounds(ctx context.Context, q Request, r *report.Report, passed bool) error {
 	i := slices.IndexFunc(r.Outcome.Properties, func(p report.Property) bool {
 		return p.Verdict == model.Holds && p.Kind == model.Always && wording.IsLoss(r.Outcome.Model, p.Impact)
 	})
-	if i < 0 || !r.Met || r.Widened != nil {
+	if i < 0 || !passed || r.Widened != nil {
 		return nil
 	}
 	catalog, err := modes.Read(c.Suite.Specs.Data)

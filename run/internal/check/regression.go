@@ -10,6 +10,7 @@ import (
 
 	"mc/model"
 	"mc/report"
+	"mc/run/internal/judgement"
 	"mc/run/internal/regression"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -40,8 +41,8 @@ func (c *Checker) replay(ctx context.Context, saved suite.Saved, b Batch) Result
 			expect[property] = specfile.Expectation{Verdict: out.Verdict}
 		}
 	}
-	judged := verdict.Judge(out, expect, b.Strict)
-	r := &report.Report{Subject: report.Subject{Name: saved.File, Title: spec.Title}, Outcome: out,
-		Findings: judged.Told(), Met: judged.Expected, Saved: saved.File}
-	return Result{Name: saved.File, Report: r, Code: judged.Code}
+	r := &report.Report{Subject: report.Subject{Name: saved.File, Title: spec.Title}, Outcome: out, Saved: saved.File}
+	j := judgement.Of(out, expect, b.Strict)
+	judgement.Record(r, j)
+	return Result{Name: saved.File, Report: r, Code: verdict.Code(j.Code)}
 }

@@ -15,7 +15,6 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/modes"
-	"mc/run/matrix"
 )
 
 // qualifyScenario adds an omission to each property that holds only because of a choice that mc made,
@@ -67,25 +66,17 @@ func (c *Checker) knownLosses(ctx context.Context, q Request, out *report.Outcom
 		}
 		return s.Mode.Warning, nil
 	}
-	record, err := c.record()
-	if err != nil {
-		return nil, err
-	}
 	var properties, specs []string
 	for _, g := range s.Catalog.Guarantees {
 		properties = slices.Concat(properties, []string{g.Property}, g.Related)
 	}
-	constants, err := q.Entry.Constants(q.Job.Set)
+	known, err := c.History.Violations(ctx, q, properties, 0)
 	if err != nil {
 		return nil, err
 	}
-	// A violation that only a setting removes, such as unclean leader election, is not a bug of the release.
-	changesProtocol := func(k matrix.Turned) bool {
-		return slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == k.Key && c.Role == model.OfVariant })
-	}
-	for _, v := range record.Violations(ctx, q.Entry, q.Job.Set, properties, 0) {
-		if v.Cell.Closed == nil || slices.ContainsFunc(v.Cell.Closed.Keys, changesProtocol) {
-			specs = append(specs, v.Name)
+	for _, v := range known {
+		if v.IsBug {
+			specs = append(specs, v.Spec)
 		}
 	}
 	if slices.Sort(specs); specs == nil {

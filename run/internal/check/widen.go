@@ -11,9 +11,7 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
-	"mc/run/matrix"
 	"mc/run/registry"
-	"mc/run/verdict"
 	"mc/run/widen"
 	"mc/traces"
 )
@@ -58,19 +56,18 @@ func (q Request) widens(out *report.Outcome, passed bool) bool {
 	return true
 }
 
-// widen searches with wider bounds, updates r and returns the exit code of the new results.
-func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *firstLoss) (verdict.Code, error) {
+// widen searches with wider bounds, updates r, and reports whether a verdict changed.
+func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *firstLoss) (changed bool, err error) {
 	began, first, plan := time.Now(), r.Outcome, q.widenPlan(r.Outcome)
-	var known []matrix.Failure
-	if IsBareModel(q.Spec) {
-		var err error
-		if known, err = matrix.Failures(c.Suite, q.Entry, q.Job.Set); err != nil {
-			return 0, err
+	var known []Failure
+	if IsBareModel(q.Spec) && q.Entry.Variants().Key() != "" {
+		if known, err = c.History.Failures(q.Entry, q.Job.Set); err != nil {
+			return false, err
 		}
 	}
-	known = slices.DeleteFunc(known, func(f matrix.Failure) bool { return q.Spec.Check != nil && !slices.Contains(q.Spec.Check, f.Property) })
+	known = slices.DeleteFunc(known, func(f Failure) bool { return q.Spec.Check != nil && !slices.Contains(q.Spec.Check, f.Property) })
 	for _, f := range loss.likeliestFirst(known) {
-		plan.Failures = append(plan.Failures, widen.Failure{Name: f.Spec, Property: f.Property, Set: f.Set, Without: f.Without, States: f.States})
+		plan.Failures = append(plan.Failures, f.Failure)
 	}
 	searching, stop := context.WithCancel(ctx)
 	defer stop()
@@ -97,7 +94,7 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 	}
 	result, err := widen.Widen(searching, plan, first)
 	if err = cmp.Or(err, failed); err != nil {
-		return 0, err
+		return false, err
 	}
 	for i := range result.Tried {
 		if t := &result.Tried[i]; t.Found() {
@@ -156,14 +153,14 @@ func shortCause(d *report.Diagnosis) string {
 }
 
 // adoptWidening makes the results of a widening part of the report's verdicts, so that
-// every output format gives the same answer. It returns the exit code for these results.
-func (c *Checker) adoptWidening(ctx context.Context, q Request, r *report.Report, told *widen.Told) (code verdict.Code, err error) {
+// every output format gives the same answer. It reports whether a verdict changed.
+func (c *Checker) adoptWidening(ctx context.Context, q Request, r *report.Report, told *widen.Told) (changed bool, err error) {
 	out := r.Outcome
 	r.Widened, r.WideningStopped = told, told.Left > 0 && len(told.Open) > len(told.Idle)
 	// Without a list of properties, the known scenarios also check properties that the first search did not.
 	for _, t := range told.Tried {
 		if t.Found() && !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return p.Name == t.Property }) {
-			out.Properties, r.Findings = append(out.Properties, report.Property{Name: t.Property, Kind: t.Outcome.Properties[0].Kind}), append(r.Findings, report.Finding{})
+			out.Properties = append(out.Properties, report.Property{Name: t.Property, Kind: t.Outcome.Properties[0].Kind})
 		}
 	}
 	var verdicts []model.Verdict
@@ -172,21 +169,19 @@ func (c *Checker) adoptWidening(ctx context.Context, q Request, r *report.Report
 		if p.Trace == nil && !p.Kind.IsGoal() {
 			wider, err := c.widerVerdict(ctx, q, told, *p)
 			if err != nil {
-				return 0, err
+				return false, err
 			}
 			if wider.Verdict != p.Verdict {
-				judged := verdict.Judge(&report.Outcome{Properties: []report.Property{wider}}, nil, false)
-				*p, r.Findings[i], r.Met = wider, judged.Told()[0], false
-				code = verdict.Worse(code, judged.Code)
+				*p, changed = wider, true
 				r.ViolatedBeyond = r.ViolatedBeyond || p.Wider != nil
 			}
 		}
 		verdicts = append(verdicts, p.Verdict)
 	}
-	if code != verdict.OK {
+	if changed {
 		out.Verdict = model.Overall(verdicts, out.Exhaustive)
 	}
-	return code, nil
+	return changed, nil
 }
 
 // widerVerdict returns the result for p after the widening.

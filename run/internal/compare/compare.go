@@ -13,6 +13,7 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"
+	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 )
@@ -106,7 +107,7 @@ func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options
 // the larger searches cannot use up a time limit. maxStates is the user's limit, or 0.
 // begin, if set, returns the progress function of each search.
 func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin func(i int, c *Cell) func(explorer.Progress)) error {
-	checker, cells := check.Checker{Suite: &host.Suite}, t.Searches()
+	checker, cells := check.Checker{Suite: &host.Suite, History: history.New(&host.Suite, nil)}, t.Searches()
 	results := make([]check.Result, len(cells))
 	for _, first := range []bool{true, false} {
 		for i, c := range cells {

@@ -13,6 +13,7 @@ import (
 	cluster "mc/model/kafka"
 	"mc/model/kafka/script"
 	"mc/run/internal/check"
+	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/registry"
@@ -162,7 +163,7 @@ func TestSmallBoundsNameTheSettingToRaise(t *testing.T) {
 		spec := must(specfile.Parse("s.yaml", []byte("name: s\nmodel: kafka\ncheck: [committed-on-leader]\n"+
 			"set: {replicas: 2, power_failures: 1, lag_timeouts: 0, session_recoveries: 0, max_leader_epoch: 1, elr: "+elr+"}\n")))
 		target := must(load.New(host, load.Request{Overrides: load.Overrides{Set: set}}).Spec(t.Context(), spec))
-		r, _, err := (&check.Checker{Suite: &host.Suite}).Run(t.Context(), check.Request{Target: target}.Undiagnosed())
+		r, _, err := (&check.Checker{Suite: &host.Suite, History: history.New(&host.Suite, nil)}).Run(t.Context(), check.Request{Target: target}.Undiagnosed())
 		return must(r, err).Outcome.Verdict, r.Outcome.Omissions().Suffix()
 	}
 	verdict, note := run("off")

@@ -100,6 +100,17 @@ func (l *Loader) Spec(ctx context.Context, spec *specfile.Spec) (Target, error) 
 	return t, err
 }
 
+// Resolve loads a spec as it is written, for a caller that has no request. The spec must not state a proof.
+func Resolve(s *suite.Suite, spec *specfile.Spec) (t Target, err error) {
+	if err := tlaload.RefuseProof(spec); err != nil {
+		return t, err
+	}
+	if t.Entry, err = s.Resolve(spec); err == nil {
+		t.Spec, t.Job = spec, suite.Job(spec, suite.Options(spec), "")
+	}
+	return t, err
+}
+
 // Definitions loads the definitions and constants of the TLA+ module in the request's Model.
 // Without a module, it loads only the standard definitions.
 func (l *Loader) Definitions(ctx context.Context) (*tla.Spec, error) {

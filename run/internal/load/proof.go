@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"mc/internal/builtin"
-	"mc/internal/core"
 	"mc/internal/sourcefs"
 	"mc/run/internal/filetree"
 	"mc/run/internal/prove"
@@ -28,7 +27,7 @@ func (l *Loader) resolveProof(ctx context.Context, t *Target) (err error) {
 	}
 	asked := slices.Clone(s.Check)
 	s.Limits.Depth, s.Limits.States = cmp.Or(l.Search.MaxDepth, s.Limits.Depth), cmp.Or(l.Search.MaxStates, s.Limits.States) // The result lists them as ignored.
-	if t.Entry, err = l.resolveSpec(l.SuiteWith(core.ForProof(ctx)), s); err != nil {
+	if t.Entry, err = l.resolveSpec(l.SuiteWith(ctx), s); err != nil {
 		return err
 	}
 	module := registry.Module(t.Entry)

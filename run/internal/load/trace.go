@@ -19,11 +19,11 @@ import (
 	"mc/report"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/filetree"
+	"mc/run/internal/judgement"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
-	"mc/run/verdict"
 	"mc/traces"
 	"mc/traces/render"
 )
@@ -115,8 +115,8 @@ func (l *Loader) traceOfSpec(ctx context.Context, name string) (*traces.File, er
 	if err != nil {
 		return nil, &SearchError{err}
 	}
-	judged := verdict.Judge(out, t.Spec.Expect, false)
-	r := report.Report{Outcome: out, Findings: judged.Told(), Met: judged.Expected}
+	r := &report.Report{Outcome: out}
+	judgement.Record(r, judgement.Of(out, t.Spec.Expect, false))
 	switch f := r.Trace(); {
 	case f != nil:
 		return f, l.protectSources(f)

@@ -49,9 +49,6 @@ func (c Check) Scenario(first *report.Outcome, t *widen.Tried) string {
 	return c.checkProperty(flag("--model", c.Spec.Model), c.requiredConstants(first, t), t.Set, c.disabledActions(t), t.Property)
 }
 
-// Recorded returns the command that reproduces a cell of the recorded matrix.
-func (c Check) Recorded(s matrix.Story) string { return Cell(c.Loader.Suite.Specs, s) }
-
 // checkProperty returns a check of one property with the user's flags.
 // The constants in names get their values from set instead.
 func (c Check) checkProperty(subject, names []string, set map[string]string, without []string, property string) string {

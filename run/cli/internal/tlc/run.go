@@ -20,6 +20,7 @@ import (
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -132,11 +133,11 @@ func (r *run) load(ctx context.Context) error {
 	}
 	s.Warn = func(text string) { r.warnf(codeGeneral, "%s", text) }
 	s.AdjustModule = func(o *tla.Options) { r.adjust(ctx, o) }
-	var err error
-	if r.entry, err = s.Resolve(r.spec); err != nil {
+	t, err := load.Resolve(s, r.spec)
+	if err != nil {
 		return err
 	}
-	r.system = registry.Module(r.entry).System()
+	r.entry, r.system = t.Entry, registry.Module(t.Entry).System()
 	r.outline = r.system.Source.Outline()
 	r.spec.Check = slices.DeleteFunc(r.spec.Check, func(name string) bool { return r.noDeadlock && name == model.DeadlockName })
 	return nil

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/temporal"
 	"mc/model"
 	"mc/report"
@@ -209,13 +210,12 @@ func skippedStates(out *report.Outcome) string {
 func (r *run) printCaveats(out *report.Outcome) {
 	skipped := false
 	for _, p := range out.Properties {
-		witness, found := core.CutSkippedFairness(p.Witness)
-		if skipped = skipped || found; p.Kind.Temporal() && p.Verdict != model.Holds {
-			r.warnf(codeConstraints, "The verdict on the property %s is %s: %s", p.Name, p.Verdict, witness)
+		if skipped = skipped || p.SkippedFairness; p.Kind.Temporal() && p.Verdict != model.Holds {
+			r.warnf(codeConstraints, "The verdict on the property %s is %s: %s", p.Name, p.Verdict, p.Witness)
 		}
 	}
 	if skipped {
-		r.infof(codeGeneral, "%s.", core.SkippedFairness)
+		r.infof(codeGeneral, "%s.", judge.FairnessNote)
 	}
 }
 

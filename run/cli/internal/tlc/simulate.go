@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mc/explorer/simulate"
-	"mc/internal/core"
 	"mc/model"
 	"mc/report"
 )
@@ -27,7 +26,7 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 		}
 	}
 	if r.walkPrefix != "" {
-		ctx = core.WithWalkVisitor(ctx, r.walkWriter())
+		o.Visit = r.walkWriter()
 	}
 	s, err := r.entry.Walk(ctx, job, o)
 	if err != nil {

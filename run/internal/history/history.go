@@ -1,0 +1,86 @@
+// Package history answers the questions of a check from the recorded tables of mc matrix.
+package history
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/check"
+	"mc/run/matrix"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/run/widen"
+)
+
+// History implements [check.History]. It reads the tables on first use.
+type History struct {
+	suite   *suite.Suite
+	record  func() (*matrix.Record, error)
+	command func(matrix.Story) string
+}
+
+// New returns the history of a suite. command, if set, returns the command that reproduces a cell.
+func New(s *suite.Suite, command func(matrix.Story) string) *History {
+	return &History{s, sync.OnceValues(func() (*matrix.Record, error) { return matrix.NewRecord(s) }), command}
+}
+
+// Failures implements [check.History].
+func (h *History) Failures(e registry.Entry, set map[string]string) (list []check.Failure, err error) {
+	known, err := matrix.Failures(h.suite, e, set)
+	for _, f := range known {
+		one := check.Failure{Failure: widen.Failure{Name: f.Spec, Property: f.Property, Set: f.Set, Without: f.Without, States: f.States}}
+		for _, k := range f.Fix {
+			one.Fix = append(one.Fix, report.Key{Name: k.Key, Value: k.Value})
+		}
+		list = append(list, one)
+	}
+	return list, err
+}
+
+// Fixed implements [check.History].
+func (h *History) Fixed(e registry.Entry, set map[string]string, properties []string) ([]string, error) {
+	record, err := h.record()
+	if err != nil {
+		return nil, err
+	}
+	return record.Fixed(e, set, properties), nil
+}
+
+// Violations implements [check.History].
+func (h *History) Violations(ctx context.Context, q check.Request, properties []string, states uint64) (list []check.Violation, err error) {
+	record, err := h.record()
+	if err != nil {
+		return nil, err
+	}
+	constants, err := q.Entry.Constants(q.Job.Set)
+	if err != nil {
+		return nil, err
+	}
+	changesProtocol := func(k matrix.Turned) bool {
+		return slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == k.Key && c.Role == model.OfVariant })
+	}
+	for _, v := range record.Violations(ctx, q.Entry, q.Job.Set, properties, states) {
+		known := report.KnownViolation{Property: v.Row.Property, Spec: v.Name, Title: wording.Title(v.Name, v.Row.Spec.Title),
+			Description: v.Description(), Unconfirmed: v.Unconfirmed}
+		if h.command != nil {
+			known.Command = h.command(inRequestedRelease(q, v.Story))
+		}
+		list = append(list, check.Violation{KnownViolation: known, IsBug: v.Cell.Closed == nil || slices.ContainsFunc(v.Cell.Closed.Keys, changesProtocol)})
+	}
+	return list, nil
+}
+
+// inRequestedRelease names the release of a search as the user named it.
+func inRequestedRelease(q check.Request, s matrix.Story) matrix.Story {
+	if meant, err := q.Entry.Variants().Resolve(q.Spec.Asked); err == nil && q.Spec.Asked != "" {
+		s.Job.Set = maps.Clone(s.Job.Set)
+		maps.DeleteFunc(s.Job.Set, func(name, value string) bool { return meant.Set[name] == value })
+		s.Job.Set[q.Entry.Variants().Key()], s.Column.Name = q.Spec.Asked, q.Spec.Asked
+	}
+	return s
+}

@@ -1,0 +1,30 @@
+// Package judgement applies package judge to the outcome of a spec.
+package judgement
+
+import (
+	"mc/internal/judge"
+	"mc/report"
+	"mc/run/specfile"
+)
+
+// Of compares an outcome with the expected verdicts. controls has the code of each control that ran.
+func Of(out *report.Outcome, expect map[string]specfile.Expectation, strict bool, controls ...judge.Code) judge.Judgement {
+	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil,
+		Omissions: out.Omissions(), Controls: controls}
+	for _, p := range out.Properties {
+		one := judge.Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States()}
+		if p.Wider == nil { // An expectation is about the spec's own bounds.
+			one.Expect = judge.Expectation(expect[p.Name])
+		}
+		r.Properties = append(r.Properties, one)
+	}
+	return judge.Check(r, judge.Options{Strict: strict})
+}
+
+// Record stores a judgement in the report of its outcome.
+func Record(r *report.Report, j judge.Judgement) {
+	r.Met, r.Findings = j.Code == judge.OK, nil
+	for _, f := range j.Findings {
+		r.Findings = append(r.Findings, report.Finding{Met: f.Code == judge.OK, Open: f.Code == judge.Inconclusive, Note: f.Note})
+	}
+}
