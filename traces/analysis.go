@@ -1,5 +1,10 @@
 package traces
 
+import (
+	"mc/internal/stateview"
+	"mc/traces/internal/views"
+)
+
 // Analysis is what became of the records of a trace. It reads the pictures of
 // the logs only, so there is one for every model that keeps logs; for the
 // others it is empty.
@@ -10,7 +15,9 @@ type Analysis struct {
 
 	Cuts     []Loss   // every step at which a replica cuts committed records for good
 	Missing  []Loss   // the committed records that the violation finds missing
-	Timeline []Moment // what was committed, acknowledged and cut, in the order of steps
+	Timeline []Moment // what was committed, acknowledged, cut and lost, in the order of steps
+
+	endsInLoss bool
 }
 
 // Analysis is made at the first call and kept: f must not be changed after it,
@@ -20,22 +27,16 @@ func (f *File) Analysis() *Analysis {
 		f.analysis = &Analysis{}
 	}
 	if f.analysis == nil {
-		a := &Analysis{Cuts: cuts(f), Missing: absent(f)}
-		a.Losses = once(a.Cuts)
-		if len(a.Cuts) == 0 {
-			a.Losses = a.Missing
-		}
-		a.Timeline = timeline(f, a.Cuts)
-		f.analysis = a
+		f.analysis = analyze(f)
 	}
 	return f.analysis
 }
 
 // Moment is a step after which records were for the first time below a high
-// watermark, or acknowledged, or were cut although they had been.
+// watermark, or acknowledged, or were cut although they had been, or were lost.
 type Moment struct {
 	Step    int
-	What    string // MomentCommitted, MomentAcked or MomentCut
+	What    string // MomentCommitted, MomentAcked, MomentCut or MomentLost
 	Records []string
 	Lane    string // whose high watermark or log, or who was told
 }
@@ -45,29 +46,44 @@ const (
 	MomentCommitted = "committed"
 	MomentAcked     = "acknowledged"
 	MomentCut       = "cut"
+
+	// MomentLost means that the acting leader, which is Moment.Lane, lacks committed records.
+	// Without such a leader, Lane is empty and no replica has them.
+	MomentLost = "lost"
 )
 
-// timeline merges the commits, acknowledgements and losses of f, in the order
-// of steps.
-func timeline(f *File, losses []Loss) []Moment {
-	committed := commits{}
-	var out []Moment
-	for i := range f.States() {
-		for _, m := range committed.note(f.Frame(i).View, i) {
-			if n := len(out); n > 0 && out[n-1].Step == i && out[n-1].What == MomentCommitted && out[n-1].Lane == m.lane {
-				out[n-1].Records = append(out[n-1].Records, m.record)
-				continue
-			}
-			out = append(out, Moment{i, MomentCommitted, []string{m.record}, m.lane})
-		}
-		if m, any := f.acked(i); any {
-			out = append(out, m)
-		}
-		for _, l := range losses {
-			if l.Cut == i {
-				out = append(out, Moment{i, MomentCut, l.Records, l.From})
-			}
+func analyze(f *File) *Analysis {
+	a, ledger := &Analysis{}, &stateview.Ledger{}
+	note := func(step int, what, lane, record string) {
+		if n := len(a.Timeline) - 1; n >= 0 && a.Timeline[n].Step == step && a.Timeline[n].What == what && a.Timeline[n].Lane == lane {
+			a.Timeline[n].Records = append(a.Timeline[n].Records, record)
+		} else {
+			a.Timeline = append(a.Timeline, Moment{step, what, []string{record}, lane})
 		}
 	}
-	return out
+	for i := range f.States() {
+		view := f.Frame(i).View
+		var cuts []Loss
+		for k := 0; i > 0 && k < len(view.Lanes); k++ {
+			cuts = append(cuts, f.cutFrom(view.Lanes[k], i, ledger)...)
+		}
+		news := ledger.Add(view)
+		for _, c := range news.Committed {
+			note(i, MomentCommitted, c.By, views.Record(c.Cell))
+		}
+		if m, any := f.acked(i); any {
+			a.Timeline = append(a.Timeline, m)
+		}
+		for _, l := range cuts {
+			a.Cuts, a.Timeline = append(a.Cuts, l), append(a.Timeline, Moment{i, MomentCut, l.Records, l.From})
+		}
+		for _, c := range news.Lost {
+			note(i, MomentLost, news.Leader, c.Cell.Text)
+		}
+	}
+	a.Missing, a.endsInLoss = absent(f, ledger), ledger.HasLoss()
+	if a.Losses = once(a.Cuts); a.Cuts == nil {
+		a.Losses = a.Missing
+	}
+	return a
 }

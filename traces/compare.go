@@ -67,7 +67,7 @@ type Pair struct {
 	Changes []Change `json:"changes,omitempty"`
 	Enabled []string `json:"enabled,omitempty"` // what it could do instead
 
-	// In a TLA+ comparison, Reason says why the step is not enabled. Outcomes is the number of
+	// Reason says why the step is not enabled, in a TLA+ comparison. Outcomes is the number of
 	// states among which the replay chose, or 0 if it had no choice.
 	Reason   string `json:"reason,omitempty"`
 	Outcomes int    `json:"outcomes,omitempty"`
@@ -87,8 +87,7 @@ func Compare[S comparable](a *model.Model[S], f *File, b *model.Model[S], names 
 // For a TLA+ trace it ignores a, and b takes the same actions with the same arguments.
 func CompareSystem(a *core.System, f *File, b *core.System, names [2]string) (*Comparison, error) {
 	if f.Source != nil && b.Source != nil {
-		other := newExecutor(b)
-		return execute(other, func() (*Comparison, error) { return compareModules(f, other, names) })
+		return compareWithRecording(f, b, names)
 	}
 	own, err := ReplaySystem(a, f)
 	if err != nil {
@@ -119,7 +118,7 @@ func CompareSystem(a *core.System, f *File, b *core.System, names [2]string) (*C
 		return c, nil
 	})
 	if err == nil {
-		c.runs[0] = runOf(original, &own.Path, nil)
+		c.runs[0] = runOf(original, &own.Path)
 	}
 	return c, err
 }
@@ -131,59 +130,47 @@ func (c *Comparison) Inconclusive() bool {
 	return !c.Broken[1] && !c.Confirmed && (c.Caveat != "" || slices.ContainsFunc(c.Pairs, func(p Pair) bool { return p.Kind == NotTaken }))
 }
 
-// insertable reports whether the second model may take an action before a step of the trace.
-type insertable func(step int, action model.Action) bool
+// compareWithRecording compares b with the states and the verdict that f records.
+func compareWithRecording(f *File, b *core.System, names [2]string) (*Comparison, error) {
+	recorded := &Replayed[core.State]{Broken: f.Verdict == model.Violated || f.Verdict == model.Reached, Witness: f.Property.Witness}
+	m := newExecutor(b)
+	return execute(m, func() (*Comparison, error) { return compare(recorded, f, m, nil, names) })
+}
 
 // compare takes the steps of f under b. The replay of f under its own model is own.
-func compare(own *Replayed[core.State], f *File, b *executor, aids insertable, names [2]string) (*Comparison, error) {
-	starts := b.initialStates()
-	if len(starts) == 0 {
-		return nil, fmt.Errorf("traces: %s has no initial state", b.Name)
+func compare(own *Replayed[core.State], f *File, b *executor, mayInsert insertable, names [2]string) (*Comparison, error) {
+	if name := f.Property.Name; b.Source != nil && name != "" && len(b.Parts(name)) == 0 {
+		return nil, &FileError{`key "property"`, fmt.Sprintf("the configuration does not check %q", name), "add it to the configuration"}
 	}
-	c := &companion{b: b, f: f, aids: aids, out: &Comparison{Names: names, File: f, Parting: -1}}
-	c.property, _ = b.Property(f.Property.Name)
-	if err := c.begin(nearest(b, starts, f)); err != nil {
+	r := &follower{m: b, f: f, mayInsert: mayInsert}
+	if err := r.run(); err != nil {
 		return nil, err
 	}
-	for i := range f.Steps {
-		if err := c.step(i + 1); err != nil {
-			return nil, err
-		}
+	end := r.attempts[0]
+	c := &Comparison{Names: names, File: f, Parting: -1, Broken: [2]bool{own.Broken, r.decided}, firstLast: own.Path.Last(), last: end.step.After}
+	c.runs[1] = &replayedRun{m: b, visits: r.visits, dropped: r.dropped, end: end}
+	if r.closed {
+		c.runs[1].cycle = end.lasso(f.Loop.To)
 	}
-	c.out.firstLast = own.Path.Last()
-	c.out.last, c.out.runs[1] = c.path.Last(), runOf(b, &c.path, c.after)
-	c.out.Broken[0], c.out.Witness[0] = own.Broken, own.Witness
-	c.out.Broken[1], c.out.Witness[1] = c.judge()
-	if own.Broken && !c.out.Broken[1] && f.Verdict == model.Violated {
-		c.qualify()
+	if !r.decided {
+		c.Caveat = r.caveat
 	}
-	for i, w := range c.out.Witness {
-		c.out.Witness[i] = f.Labelled(w)
+	if b.Source != nil {
+		c.Witness = [2]string{own.Witness, r.witness}
+		return c, c.pairVariables(b, end.history())
 	}
-	return c.out, nil
-}
-
-// companion runs a schedule of one model on another.
-type companion struct {
-	b        *executor
-	f        *File
-	property *core.Property
-	aids     insertable
-	path     core.Path
-	after    []int // by state of the trace: how many steps b has taken there
-	out      *Comparison
-	apart    []Change // fields in which the two differ from the start
-}
-
-// nearest is the initial state of b that looks most like f's.
-func nearest(b *executor, starts []core.State, f *File) core.State {
-	best, least := starts[0], -1
-	for _, s := range starts {
-		if n := len(DiffShared(f.Start.View, f.describe(b.Describe(s.Ptr())))); least < 0 || n < least {
-			best, least = s, n
-		}
+	taken := end
+	for taken.skipped {
+		taken = taken.parent
 	}
-	return best
+	if still, witness := r.decides(taken); still {
+		r.witness = witness // The description of a Go model's run ends with the last state.
+	}
+	c.Witness = [2]string{f.Labelled(own.Witness), f.Labelled(r.witness)}
+	if own.Broken && !r.decided && f.Verdict == model.Violated {
+		c.qualify(b)
+	}
+	return c, c.pairViews(b, end.history())
 }
 
 // aidsOf finds the rules of b that a does not have, or never enables along
@@ -214,160 +201,90 @@ func enabledAlong(a *executor, path *core.Path) (enabled []map[string][]model.Ar
 	return enabled
 }
 
-func (c *companion) begin(start core.State) error {
-	c.path.Start = start
-	fr, err := frame(c.b, c.property, start.Ptr())
-	if err != nil {
-		return err
-	}
-	c.f.labelView(&fr.View)
-	c.add(Pair{Frame: fr, Kind: Differs})
-	return nil
-}
-
-// add closes a pair: is it the same as the trace's?
-func (c *companion) add(p Pair) {
-	p.Step = len(c.out.Pairs)
-	p.Changes = c.differences(&p)
-	if p.Kind == Differs && len(p.Changes) == 0 {
-		p.Kind = Same
-	}
-	if p.Kind != Same && c.out.Parting < 0 {
-		c.out.Parting = p.Step
-	}
-	c.out.Pairs = append(c.out.Pairs, p)
-	c.after = append(c.after, len(c.path.Steps))
-}
-
-// judge reports whether b's run breaks the property, and why or why not. A claim
-// about what goes on for ever is asked of the run that does in b what the trace's
-// does for ever: goes back to where it went back, or stays.
-func (c *companion) judge() (broken bool, why string) {
-	if c.property == nil || !c.property.Kind.Temporal() || c.f.Loop == nil {
-		broken, why, _ := explained(c.b, c.property, &c.path)
-		return broken, why.Text
-	}
-	lasso := &core.Lasso{Path: c.path, Loop: c.after[c.f.Loop.To]}
-	if _, err := closing(c.b, lasso); err != nil {
-		c.out.Caveat = "the cycle does not close: no step returns to the state " + model.AfterStep(c.f.Loop.To)
-		return false, c.out.Caveat
-	}
-	c.out.runs[1].cycle = lasso
-	got, err := assess(c.b, c.property, c.f.Loop, lasso)
-	if err != nil {
-		c.out.Caveat = "it could not evaluate the property on the cycle"
-		return false, err.Error()
-	}
-	return got.Broken, got.Why
-}
-
-// qualify examines a second run that does not end in the violation of a counterexample.
-// The run may violate the property earlier, or the property may not apply to it.
-func (c *companion) qualify() {
-	if c.property == nil {
-		c.out.Caveat = "that model has no property " + c.f.Property.Name
+// qualify finds out whether the property applies to a second run that does not violate it.
+func (c *Comparison) qualify(b *executor) {
+	p, known := b.Property(c.File.Property.Name)
+	if !known {
+		c.Caveat = "that model has no property " + c.File.Property.Name
 		return
 	}
-	if c.property.Kind.Temporal() {
+	if p.Kind.Temporal() {
 		return
 	}
-	for n := range c.path.Steps {
-		if broken, why := decided(c.b, c.property, &core.Path{Start: c.path.Start, Steps: c.path.Steps[:n]}); broken {
-			step, _ := slices.BinarySearch(c.after, n)
-			c.out.Broken[1], c.out.Witness[1] = true, whichState(step)+", "+why.Text
-			return
-		}
-	}
-	c.out.premiseUnmet = !slices.ContainsFunc(c.out.runs[1].visits, func(v visit) bool { return c.b.guard.Premise(c.property, v.step.After.Ptr()) })
-	if last := c.path.Last(); c.property.Waived != nil {
-		if why := c.property.Waived(last.Ptr()); why != "" {
-			c.out.Caveat = "the property is waived " + why
+	c.premiseUnmet = !slices.ContainsFunc(c.runs[1].visits, func(v visit) bool { return b.guard.Premise(p, v.step.After.Ptr()) })
+	if p.Waived != nil {
+		if why := p.Waived(c.last.Ptr()); why != "" {
+			c.Caveat = "the property is waived " + why
 		}
 	}
 }
 
-// differences are those between the two states, but for fields in which the
-// two differ already as they start, with the same logs: what such a field
-// means is not the same for both, as for an epoch cache that one of them fills
-// at every change of leader and the other at the first record.
-func (c *companion) differences(p *Pair) []Change {
-	all := DiffShared(c.f.Frame(p.Step).View, p.Frame.View)
-	if p.Step == 0 && !slices.ContainsFunc(all, Change.OfReplica) {
-		c.apart = all
-	}
-	return slices.DeleteFunc(slices.Clone(all), func(x Change) bool {
-		return slices.ContainsFunc(c.apart, func(y Change) bool { return x.Field == y.Field })
-	})
-}
-
-// step takes step i of the schedule, if it can.
-func (c *companion) step(i int) error {
-	e := &c.f.Steps[i-1]
-	before := c.path.Last()
-	moves := c.reach(before.Ptr(), e, i)
-	if len(moves) == 0 {
-		fr, err := frame(c.b, c.property, before.Ptr())
-		c.f.labelView(&fr.View)
-		d := notEnabled(c.b, before.Ptr(), e, i)
-		c.add(Pair{Kind: NotTaken, Frame: fr, Enabled: d.Enabled})
-		return err
-	}
-	p := Pair{Kind: Differs}
-	for n, move := range moves {
-		told, err := c.tell(before.Ptr(), &move)
+// pairViews sets c.Pairs and c.Parting from the second run of a Go model.
+func (c *Comparison) pairViews(b *executor, run []*attempt) (err error) {
+	f := c.File
+	property, _ := b.Property(f.Property.Name)
+	var apart []Change
+	var extra []Event
+	for _, a := range run {
+		p := a.pair(len(c.Pairs))
+		if a.parent == nil || a.skipped {
+			p.Frame, err = frame(b, property, a.step.After.Ptr())
+			f.labelView(&p.Frame.View)
+		} else {
+			var e Event
+			if e, err = f.describeStep(b, a.parent.step.After, a.step); a.inserted && err == nil {
+				extra = append(extra, e)
+				continue
+			}
+			p.Other, p.Frame, p.Extra, extra = &e, e.Frame, extra, nil
+		}
 		if err != nil {
 			return err
 		}
-		if n == len(moves)-1 {
-			p.Other, p.Frame = &told, told.Frame
-		} else {
-			p.Extra = append(p.Extra, told)
+		// A field that differs from the start, with equal logs, has another meaning in each model.
+		// For example, one epoch cache grows at every change of leader, and another at the first record.
+		p.Changes = DiffShared(f.Frame(p.Step).View, p.Frame.View)
+		if p.Step == 0 && !slices.ContainsFunc(p.Changes, Change.OfReplica) {
+			apart = slices.Clone(p.Changes)
 		}
-		before = move.After
+		p.Changes = slices.DeleteFunc(p.Changes, func(x Change) bool {
+			return slices.ContainsFunc(apart, func(y Change) bool { return x.Field == y.Field })
+		})
+		if c.add(p, b, a); c.Pairs[p.Step].Kind != Same && c.Parting < 0 {
+			c.Parting = p.Step
+		}
 	}
-	c.path.Steps = append(c.path.Steps, moves...)
-	c.add(p)
 	return nil
 }
 
-func (c *companion) tell(before core.Ptr, move *core.Transition) (Event, error) {
-	e, err := event(c.b, c.property, before, move, nil)
-	e.Changes = Diff(c.b.Describe(before), e.View)
-	c.f.labelEvent(&e)
+// pair returns the pair of step i without its states.
+func (a *attempt) pair(i int) Pair {
+	if a.outcomes > 1 {
+		return Pair{Step: i, Outcomes: a.outcomes}
+	}
+	return Pair{Step: i}
+}
+
+// add classifies and appends the pair of an attempt.
+func (c *Comparison) add(p Pair, b *executor, a *attempt) {
+	switch {
+	case a.skipped:
+		p.Kind, p.Enabled = NotTaken, notEnabled(b, a.step.After.Ptr(), &c.File.Steps[p.Step-1], p.Step).Enabled
+	case len(p.Changes) > 0:
+		p.Kind = Differs
+	default:
+		p.Kind = Same
+	}
+	c.Pairs = append(c.Pairs, p)
+}
+
+// describeStep describes a step of another Go model with the property and the labels of f.
+func (f *File) describeStep(m *executor, before core.State, step core.Transition) (Event, error) {
+	property, _ := m.Property(f.Property.Name)
+	e, err := event(m, property, before.Ptr(), &step, nil)
+	e.Changes = Diff(m.Describe(before.Ptr()), e.View)
+	f.labelEvent(&e)
 	return e, err
-}
-
-// detour bounds the steps that the other model may take of its own before one
-// step of the schedule.
-const detour = 4
-
-// reach finds the fewest steps of b from s of which the last is e, step i, and the
-// others are aids.
-func (c *companion) reach(s core.Ptr, e *Event, i int) []core.Transition {
-	seen := core.NewSet(c.b.Size())
-	seen.Add(s, -1, model.Action{})
-	for n, depth := 0, 0; depth <= detour; depth++ {
-		for end := seen.Len(); n < end; n++ {
-			if moves := movesOf(c.b, seen.At(n), e); len(moves) > 0 {
-				return append(seen.Path(n).Steps, c.best(moves, e))
-			}
-			c.b.visitSuccessors(seen.At(n), func(step *core.Step) {
-				if depth < detour && c.aids(i, step.Action) {
-					seen.Add(step.State, n, step.Action)
-				}
-			})
-		}
-	}
-	return nil
-}
-
-// best is, among steps of the same name, the one that looks most like the
-// trace's.
-func (c *companion) best(moves []core.Transition, e *Event) core.Transition {
-	return slices.MinFunc(moves, func(x, y core.Transition) int {
-		return len(DiffShared(e.View, c.f.describe(c.b.Describe(x.After.Ptr())))) - len(DiffShared(e.View,
-			c.f.describe(c.b.Describe(y.After.Ptr()))))
-	})
 }
 
 // Label returns Names[side] for display, with constants under their aliases.

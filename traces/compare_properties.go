@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/stateview"
 	"mc/model"
 	"mc/traces/internal/words"
 )
@@ -36,13 +37,12 @@ type visit struct {
 	traceStep int
 }
 
-// runOf returns the run of a path. after has the number of steps taken at each state of the trace.
-func runOf(m *executor, path *core.Path, after []int) *replayedRun {
+// runOf returns the run of a path that takes the steps of the trace.
+func runOf(m *executor, path *core.Path) *replayedRun {
 	r := &replayedRun{m: m}
-	for n, step := range append([]core.Transition{{After: path.Start}}, path.Steps...) {
-		traceStep, _ := slices.BinarySearch(after, n)
+	for i, step := range append([]core.Transition{{After: path.Start}}, path.Steps...) {
 		r.end = &attempt{parent: r.end, step: step}
-		r.visits = append(r.visits, visit{r.end, traceStep})
+		r.visits = append(r.visits, visit{r.end, i})
 	}
 	return r
 }
@@ -77,8 +77,8 @@ func (r *replayedRun) violation(name string, loop *Loop) (at *attempt, witness s
 	return nil, "", nil
 }
 
-// CheckProperties evaluates further properties in the second run, and sets c.Others. A property that
-// cannot be evaluated gives a Caveat, as does a named property that is waived.
+// CheckProperties evaluates the named properties and those of [Spec.Checked] in the second run, and sets
+// c.Others. A property that cannot be evaluated gives a Caveat, as does a listed one that is missing or waived.
 // Goals are ignored, as are liveness properties without a cycle.
 //
 // For a Go model, nil selects the default safety properties that the first run satisfies.
@@ -87,8 +87,8 @@ func (c *Comparison) CheckProperties(names []string) error {
 	if second == nil {
 		return errNoRuns
 	}
-	configured := names != nil
-	if !configured && first != nil {
+	listed := slices.Concat(names, c.File.Spec.Checked)
+	if names == nil && first != nil {
 		for _, p := range first.m.Properties {
 			if p.OnRequest || p.Kind.Temporal() {
 				continue
@@ -99,10 +99,17 @@ func (c *Comparison) CheckProperties(names []string) error {
 		}
 	}
 	c.Others = nil
-	for _, name := range names {
-		if parts := second.m.Parts(name); len(parts) == 0 || second.m.WholeName(parts[0]) == c.File.Property.Name {
+	done := map[string]bool{c.File.Property.Name: true}
+	for _, name := range slices.Concat(names, c.File.Spec.Checked) {
+		parts, configured := second.m.Parts(name), slices.Contains(listed, name)
+		if parts == nil && configured && !done[name] {
+			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("the check had the property %s, and that %s does not", name, second.m.noun()))
+		}
+		// After a skipped step, the run may stop anywhere, so a deadlock says nothing about the change.
+		if parts == nil || done[second.m.WholeName(parts[0])] || name == model.DeadlockName && c.Inconclusive() {
 			continue
 		}
+		done[second.m.WholeName(parts[0])] = true
 		switch witness, err := second.check(name, c.File.Loop); {
 		case second.m.err != nil:
 			return second.m.err
@@ -110,7 +117,7 @@ func (c *Comparison) CheckProperties(names []string) error {
 			cause, _, _ := strings.Cut(err.Error(), "\n")
 			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("%s cannot be evaluated: %s", name, cause))
 		case witness != "":
-			c.Others = append(c.Others, Violation{Property: name, Witness: c.File.Labelled(witness)})
+			c.Others = append(c.Others, Violation{name, c.File.Labelled(witness), slices.Contains(c.File.Spec.Expected, name)})
 		case second.dropped:
 			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("it evaluated %s in only %d of the possible steps", name, len(second.visits)))
 		case configured && !c.Broken[1]:
@@ -175,13 +182,13 @@ func (c *Comparison) Counterexample() (*File, error) {
 // Unreached returns a clause that says why the second run never reaches the situation in which the
 // first run violates the property. It returns "" if no such reason is known.
 func (c *Comparison) Unreached() string {
-	var committed commits
-	for i, p := range c.Pairs {
-		committed.note(p.Frame.View, i)
+	var ledger stateview.Ledger
+	for _, p := range c.Pairs {
+		ledger.Add(p.Frame.View)
 	}
 	for _, l := range c.File.Analysis().Losses {
 		for _, name := range l.Names {
-			if !slices.ContainsFunc(committed.all, func(x commit) bool { return x.text == name }) {
+			if !slices.ContainsFunc(ledger.Commits, func(x *stateview.Commit) bool { return x.Cell.Text == name }) {
 				return "the steps never commit record " + words.Name(name)
 			}
 		}
@@ -195,12 +202,5 @@ func (c *Comparison) Unreached() string {
 // FollowSystem takes the actions of f on a model that may no longer reproduce its states.
 // The first run of the comparison is the recorded one. FollowSystem is for mc's own packages.
 func FollowSystem(sys *core.System, f *File) (*Comparison, error) {
-	names := [2]string{"the recorded model", "the current model"}
-	if f.Source != nil {
-		return CompareSystem(sys, f, sys, names)
-	}
-	m, recorded := newExecutor(sys), &Replayed[core.State]{Broken: f.Verdict == model.Violated, Witness: f.Property.Witness}
-	return execute(m, func() (*Comparison, error) {
-		return compare(recorded, f, m, func(int, model.Action) bool { return false }, names)
-	})
+	return compareWithRecording(f, sys, [2]string{"the recorded model", "the current model"})
 }

@@ -78,7 +78,7 @@ func Parse(text []byte) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if schema == schemaEdited {
+	if hasEdits(schema) {
 		return parseEdited(text)
 	}
 	f := new(File)
@@ -203,7 +203,7 @@ func (f *File) Verify() error {
 	if err := f.complete(); err != nil {
 		return err
 	}
-	if f.Schema == schemaEdited {
+	if hasEdits(f.Schema) {
 		return f.verifyEdited()
 	}
 	if err := f.verifyContent(); err != nil {
@@ -252,7 +252,10 @@ func (f *File) complete() error {
 		return Missing("the end of the file", "steps")
 	case len(f.Start.State) == 0:
 		return Missing("the initial state", "state")
-	case f.Schema == schemaEdited: // It can have the keys of every other format.
+	case f.Schema == schemaChecked || f.Schema == schemaCheckedEdited:
+	case f.schema() == schemaChecked:
+		return &FileError{`key "checked"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
+	case f.Schema == schemaEdited: // It can have the keys of every earlier format.
 	case f.Schema == SchemaLoop && f.Loop == nil:
 		return Missing("the file header", "loop")
 	case f.Schema == SchemaAsked && len(f.Asked) == 0:

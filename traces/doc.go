@@ -30,8 +30,9 @@
 // Equal traces have equal bytes. Each step and the whole file carry a checksum.
 //
 // The "schema" field names the version. mc.trace/1 is a finite trace, and later versions add
-// a cycle (2), user-defined predicates (3), a custom initial state (4), TLA+ sources (5) and
-// a compact form for large traces (6). docs/reference/json.md describes every field.
+// a cycle (2), user-defined predicates (3), a custom initial state (4), TLA+ sources (5), a compact
+// form for large traces (6) and the properties of the check (7, or 8 in the compact form).
+// docs/reference/json.md describes every field.
 //
 // Some information is recomputed instead of stored. Change.What comes from the views before
 // and after a step, and Replay restores Property.About from the model.

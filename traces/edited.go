@@ -71,7 +71,9 @@ func (e *editedFile) sum() string {
 // sealEdited returns f as mc.trace/6 and sets the schema and checksums of f.
 func (f *File) sealEdited() (*editedFile, error) {
 	edits := f.allEdits()
-	f.Schema = schemaEdited
+	if f.Schema = schemaEdited; f.schema() == schemaChecked {
+		f.Schema = schemaCheckedEdited
+	}
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {
 		e, s := &f.Steps[i], &out.Steps[i]

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"mc/internal/core"
-	"mc/internal/stateview"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces/internal/views"
@@ -32,7 +31,7 @@ func (c *Comparison) PlayedOut() *Comparison {
 		return c
 	}
 	settings := wording.RecoveryOf(c.File.Model)
-	if settings == nil || settings.Leader == nil || !losesRecord(c.File) {
+	if settings == nil || settings.Leader == nil || !c.File.Analysis().endsInLoss {
 		return c
 	}
 	out, f := *c, *c.File
@@ -46,19 +45,9 @@ func (c *Comparison) PlayedOut() *Comparison {
 		f.Steps = append(f.Steps, own)
 		out.Pairs = append(out.Pairs, Pair{Step: len(f.Steps), Kind: Differs, Other: &other, Frame: other.Frame, Changes: DiffShared(own.View, other.View)})
 	}
-	analysis := *c.File.Analysis()
-	analysis.Cuts = cuts(&f)
-	analysis.Timeline = timeline(&f, analysis.Cuts)
-	f.analysis = &analysis
+	f.analysis = analyze(&f)
+	f.analysis.Losses, f.analysis.Missing = c.File.Analysis().Losses, c.File.Analysis().Missing
 	return &out
-}
-
-func losesRecord(f *File) (lost bool) {
-	painter := stateview.Painter{Brief: true}
-	for i := range f.States() {
-		lost = painter.Next(f.Frame(i).View, nil).Lost != nil
-	}
-	return lost
 }
 
 func stepOrPause(steps []Event, i int, last *Frame) Event {
@@ -94,11 +83,9 @@ func (c *Comparison) continued(build builder, constants map[string]string, state
 	}
 	m := newExecutor(sys)
 	err = m.run(func() error {
-		run := &companion{b: m, f: c.File}
-		run.property, _ = m.Property(c.File.Property.Name)
 		for moves := catchUp(m, state, settings); moves != nil; moves = catchUp(m, state, settings) {
 			for _, move := range moves {
-				e, err := run.tell(state.Ptr(), &move)
+				e, err := c.File.describeStep(m, state, move)
 				if err != nil {
 					return err
 				}

@@ -98,9 +98,39 @@ func (m *executor) overflow(err error) error {
 	return nil
 }
 
-func (m *executor) initialStates() (states []core.State) {
-	m.fail(m.rules.Initial(func(step *core.Step) { states = append(states, m.State(step.State)) }))
-	return states
+// eachSuccessor visits the steps from s until visit returns false or an evaluation fails.
+// A search reports a violation among the steps that precede an error, so they are valid in a trace.
+// Only an evaluation error in TLA+ leaves the operation intact.
+func (m *executor) eachSuccessor(s core.State, visit func(core.Transition) bool) error {
+	if m.err != nil {
+		return m.err
+	}
+	err := ignoreAbandoned(m.rules.Successors(s.Ptr(), func(step *core.Step) {
+		if !visit(m.transition(step)) {
+			m.rules.Abandon()
+		}
+	}))
+	if m.Source == nil {
+		_ = m.overflow(err)
+		return m.err
+	}
+	return err
+}
+
+// eachInitial visits the initial states until visit returns false. An error fails the operation.
+func (m *executor) eachInitial(visit func(core.State) bool) {
+	m.fail(ignoreAbandoned(m.rules.Initial(func(step *core.Step) {
+		if !visit(m.State(step.State)) {
+			m.rules.Abandon()
+		}
+	})))
+}
+
+func ignoreAbandoned(err error) error {
+	if err == core.ErrAbandoned {
+		return nil
+	}
+	return err
 }
 
 // visitSuccessors calls visit for each step from s that fits the state's encoding.

@@ -78,7 +78,12 @@ func TestPanicNamesRuleStateAndLine(t *testing.T) {
 
 func TestPanicOutsideRules(t *testing.T) {
 	m := counterModel(noHook)
-	m.Properties[0].State = func(*count) error { panic("boom") }
+	m.Properties[0].State = func(s *count) error {
+		if s.N == 3 {
+			panic("boom")
+		}
+		return nil
+	}
 	checkOperations(t, core.Of(m), `small in state \{N:3\}: panic: boom`)
 }
 

@@ -22,16 +22,25 @@ const (
 
 	// schemaEdited is the format of any large trace. It stores each state as an edit.
 	schemaEdited = "mc.trace/6"
+
+	// schemaChecked and schemaCheckedEdited are the plain and the large format of a trace
+	// that lists the properties of its check. They can have the keys of every other format.
+	schemaChecked       = "mc.trace/7"
+	schemaCheckedEdited = "mc.trace/8"
 )
 
 // Schemas are the formats that Read takes.
-var Schemas = []string{Schema, SchemaLoop, SchemaAsked, SchemaInit, SchemaSource, schemaEdited}
+var Schemas = []string{Schema, SchemaLoop, SchemaAsked, SchemaInit, SchemaSource, schemaEdited, schemaChecked, schemaCheckedEdited}
+
+// hasEdits reports whether a format stores each state as an edit.
+func hasEdits(schema string) bool { return schema == schemaEdited || schema == schemaCheckedEdited }
 
 // File is one run of one model with its types erased: all that is needed to
 // show the run, and to take it again step by step years later. Its JSON form
 // is mc.trace/5 if it has a Source, else mc.trace/4 if a reader said where it starts, else mc.trace/3 if one asked for
 // something, else mc.trace/2 if it has a loop, else mc.trace/1; the same File is always the same bytes.
-// A trace of more than about 1 MiB is written as mc.trace/6 instead.
+// A trace of more than about 1 MiB is written as mc.trace/6 instead. If [Spec.Checked] is set,
+// the formats are mc.trace/7 and mc.trace/8.
 //
 // A TLA+ trace whose states exceed 64 MiB has a State and a complete View only in Start
 // and in its last step. Its other Changes may have a primed Field and a formula in
@@ -70,6 +79,11 @@ type Spec struct {
 	Title string   `json:"title,omitempty"`
 	Hash  string   `json:"hash,omitempty"`
 	Refs  []string `json:"refs,omitempty"`
+
+	// Checked lists the properties of the check, which a replay with a change evaluates too.
+	// Expected lists those that the spec expects to be violated.
+	Checked  []string `json:"checked,omitempty"`
+	Expected []string `json:"expected,omitempty"`
 }
 
 // Explored is how much was searched until the run was found.
@@ -137,6 +151,8 @@ type Event struct {
 // schema is the format that f is written in.
 func (f *File) schema() string {
 	switch {
+	case len(f.Spec.Checked)+len(f.Spec.Expected) > 0:
+		return schemaChecked
 	case f.Source != nil && len(f.Asked) > 0: // No other format has both keys.
 		return schemaEdited
 	case f.Source != nil:

@@ -3,6 +3,7 @@ package traces
 import (
 	"slices"
 
+	"mc/internal/stateview"
 	"mc/model"
 	"mc/traces/internal/views"
 )
@@ -51,86 +52,33 @@ func (l Loss) within(k Loss) bool {
 	return true
 }
 
-// cuts finds every step at which a replica cuts committed records for good.
-func cuts(f *File) []Loss {
-	var out []Loss
-	committed := commits{}
-	committed.note(f.Start.View, 0)
-	for i := 1; i <= len(f.Steps); i++ {
-		before, after := f.Frame(i-1).View, f.Frame(i).View
-		for _, lane := range after.Lanes {
-			out = append(out, f.cutFrom(views.Lane(before, lane.Name), lane, i, &committed)...)
-		}
-		committed.note(after, i)
-	}
-	return out
-}
-
-// commit is a record, where it was first seen below a high watermark.
-type commit struct {
-	offset       int
-	record, text string
-	step         int
-	lane         string
-}
-
-// commits are the records seen below a high watermark, in the order in which
-// they came there.
-type commits struct{ all []commit }
-
-func (c *commits) find(offset int, record string) (commit, bool) {
-	i := slices.IndexFunc(c.all, func(x commit) bool { return x.offset == offset && x.record == record })
-	if i < 0 {
-		return commit{}, false
-	}
-	return c.all[i], true
-}
-
-// note adds what is below a high watermark in v and returns what is new. A follower commits nothing.
-func (c *commits) note(v model.View, step int) (fresh []commit) {
-	for _, lane := range v.Lanes {
-		if step > 0 && views.Follows(lane) {
-			continue
-		}
-		l := views.Log(lane)
-		for o := range min(l.HighWatermark, len(l.Cells)) {
-			record := views.Record(l.Cells[o])
-			if _, known := c.find(o, record); !known && !views.Deleted(l, o) {
-				fresh = append(fresh, commit{o, record, l.Cells[o].Text, step, lane.Name})
-				c.all = append(c.all, fresh[len(fresh)-1])
-			}
-		}
-	}
-	return fresh
-}
-
 // absent finds the committed records that the violation's witness speaks of
 // and that a replica of which it speaks does not have.
-func absent(f *File) (out []Loss) {
+func absent(f *File, ledger *stateview.Ledger) (out []Loss) {
 	about := &f.Property.About
 	if f.Verdict != model.Violated || len(about.Lanes) == 0 {
 		return nil
-	}
-	committed := commits{}
-	for i := range f.States() {
-		committed.note(f.Frame(i).View, i)
 	}
 	for _, lane := range f.Last().View.Lanes {
 		if lane.Log == nil || !slices.Contains(about.Lanes, lane.Name) {
 			continue
 		}
-		for _, c := range committed.all {
-			told := slices.Contains(about.Records, c.text) || slices.Contains(about.Offsets, c.offset)
-			if told && c.lane != lane.Name && !views.Deleted(*lane.Log, c.offset) && views.At(*lane.Log, c.offset) != c.record {
-				out = append(out, Loss{
-					Records: []string{c.record}, Names: []string{c.text}, Offset: c.offset, Committed: c.step, By: c.lane,
-					From:  lane.Name,
-					Early: f.lastCut(lane.Name, c.offset, c.record), Holders: f.holders(c.offset, c.record),
-				})
+		for _, c := range ledger.Commits {
+			record, told := views.Record(c.Cell), slices.Contains(about.Records, c.Cell.Text) || slices.Contains(about.Offsets, c.Offset)
+			if told && c.By != lane.Name && !views.Deleted(*lane.Log, c.Offset) && views.At(*lane.Log, c.Offset) != record {
+				l := f.lossOf(c, lane.Name)
+				l.Early = f.lastCut(lane.Name, c.Offset, record)
+				out = append(out, l)
 			}
 		}
 	}
 	return out
+}
+
+func (f *File) lossOf(c *stateview.Commit, from string) Loss {
+	record := views.Record(c.Cell)
+	return Loss{Records: []string{record}, Names: []string{c.Cell.Text}, Offset: c.Offset, Committed: c.Step, By: c.By,
+		From: from, Holders: f.holders(c.Offset, record)}
 }
 
 // lastCut is the last step that took a record from a replica; 0 if none did.
@@ -144,24 +92,22 @@ func (f *File) lastCut(lane string, offset int, record string) int {
 	return 0
 }
 
-func (f *File) cutFrom(was, is model.Lane, step int, committed *commits) []Loss {
-	var out []Loss
-	l := views.Log(was)
-	for o, c := range l.Cells {
-		record := views.Record(c)
-		m, known := committed.find(o, record)
-		back := views.At(views.Log(views.Lane(f.Last().View, is.Name)), o) == record
-		if !known || back || views.Deleted(views.Log(is), o) || views.At(views.Log(is), o) == record {
+// cutFrom returns the committed records that a step removes from a replica for good.
+// The ledger has the states before the step.
+func (f *File) cutFrom(is model.Lane, step int, ledger *stateview.Ledger) (out []Loss) {
+	for o, cell := range views.Log(views.Lane(f.Frame(step-1).View, is.Name)).Cells {
+		c, record := ledger.Find(o, cell), views.Record(cell)
+		if c == nil || views.Deleted(views.Log(is), o) || views.At(views.Log(is), o) == record ||
+			views.At(views.Log(views.Lane(f.Last().View, is.Name)), o) == record {
 			continue
 		}
-		if n := len(out); n > 0 && out[n-1].Committed == m.step && out[n-1].Offset+len(out[n-1].Records) == o {
-			out[n-1].Records, out[n-1].Names = append(out[n-1].Records, record), append(out[n-1].Names, c.Text)
+		if n := len(out); n > 0 && out[n-1].Committed == c.Step && out[n-1].Offset+len(out[n-1].Records) == o {
+			out[n-1].Records, out[n-1].Names = append(out[n-1].Records, record), append(out[n-1].Names, cell.Text)
 			continue
 		}
-		out = append(out, Loss{
-			Records: []string{record}, Names: []string{c.Text}, Offset: o, Committed: m.step, By: m.lane,
-			Cut: step, From: is.Name, Holders: f.holders(o, record),
-		})
+		l := f.lossOf(c, is.Name)
+		l.Cut = step
+		out = append(out, l)
 	}
 	return out
 }

@@ -56,6 +56,9 @@ func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
 		Constants: map[string]string{}, Without: meta.Without, Symmetry: meta.Symmetry,
 		Explored: meta.Explored, Property: about, Verdict: meta.Verdict, Steps: []Event{},
 	}
+	if !needsList(m, f) {
+		f.Spec.Checked, f.Spec.Expected = nil, nil
+	}
 	for name, text := range meta.Constants {
 		f.Constants[name] = text
 	}
@@ -95,6 +98,15 @@ func unlabelled(m *executor, path *core.Path, meta Meta) (*File, error) {
 	f.Property.Witness, f.Property.About, f.Property.Ref = why.Text, why, cmp.Or(location, f.Property.Ref)
 	findReasons(m, path, f)
 	return f, nil
+}
+
+// needsList reports whether a replay needs f.Spec.Checked. Without it, the file has an earlier format.
+func needsList(m *executor, f *File) bool {
+	isOther := func(name string) bool {
+		parts := m.Parts(name)
+		return name != model.DeadlockName && (parts == nil || !parts[0].Kind.IsGoal() && m.WholeName(parts[0]) != f.Property.Name)
+	}
+	return f.Verdict == model.Violated && (slices.ContainsFunc(f.Spec.Checked, isOther) || m.Source != nil && len(m.Source.Skipped) > 0)
 }
 
 // propertyOf finds the property that a run is about and describes it.

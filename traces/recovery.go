@@ -42,16 +42,15 @@ func RecoverSystem(c *Comparison, build func(constants map[string]string) (*core
 	}
 	m, recovery := newExecutor(sys), &Recovery{}
 	err = m.run(func() error {
-		run := &companion{b: m, f: f, path: core.Path{Start: c.last}}
-		run.property, _ = m.Property(f.Property.Name)
+		path := &core.Path{Start: c.last}
+		property, _ := m.Property(f.Property.Name)
 		for _, move := range shortestWithoutFaults(m, c.last, serving) {
-			before := run.path.Last()
-			e, err := run.tell(before.Ptr(), &move)
+			e, err := f.describeStep(m, path.Last(), move)
 			if err != nil {
 				return err
 			}
-			run.path.Steps, recovery.Steps = append(run.path.Steps, move), append(recovery.Steps, e)
-			if broken, why := decided(m, run.property, &run.path); broken {
+			path.Steps, recovery.Steps = append(path.Steps, move), append(recovery.Steps, e)
+			if broken, why := decided(m, property, path); broken {
 				recovery.Broken, recovery.Witness = true, f.Labelled(why.Text)
 				break
 			}

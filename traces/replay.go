@@ -1,12 +1,13 @@
 package traces
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/internal/core"
 	"mc/model"
-	"mc/traces/internal/words"
 )
 
 // Kinds of Divergence.
@@ -69,38 +70,134 @@ func Replay[S comparable](m *model.Model[S], f *File) (*Replayed[S], error) {
 // If no initial state matches, the path has no start.
 func ReplaySystem(sys *core.System, f *File) (*Replayed[core.State], error) {
 	m := newExecutor(sys)
-	out := &Replayed[core.State]{}
-	if f.Source != nil && m.Source != nil { // An edited copy of a module may have another name.
-		return out, m.run(func() error { return replayVariables(m, f, out) })
-	}
-	if f.Model != m.Name || f.Source != nil || m.Source != nil {
+	// An edited copy of a module may have another name.
+	if (f.Source == nil) != (m.Source == nil) || f.Source == nil && f.Model != m.Name {
 		return nil, &FileError{`key "model"`, fmt.Sprintf("the trace was recorded with model %s, not %s", f.Model, m.Name),
 			"replay it with the model that it names"}
 	}
+	out := &Replayed[core.State]{}
 	return out, m.run(func() error { return replay(m, f, out) })
 }
 
-// replay stores in out the part of f that m allows.
+// maxCandidates limits the states that a replay follows besides one for each step.
+const maxCandidates = 100_000
+
+// replay stores in out the part of f that m allows. It follows every state that matches the trace.
 func replay(m *executor, f *File, out *Replayed[core.State]) error {
-	start, err := findStart(m, f)
+	candidates, err := matchingStarts(m, f)
 	if err != nil {
 		return err
 	}
-	out.Path.Start = start
-	told := news{}
+	room := maxCandidates + 1 - len(candidates)
 	for i := range f.Steps {
-		before := out.Path.Last()
-		step, err := takeStep(m, before, f, i+1)
+		next, err := matchingSteps(m, f, candidates, i+1, room+1)
 		if err != nil {
+			out.Path = candidates[0].lasso(0).Path
+			restoreTurns(m, &out.Path, f)
 			return err
 		}
-		f.turnsOf(i, m.Story(step.Action, before.Ptr(), step.After.Ptr()), told)
-		out.Path.Steps = append(out.Path.Steps, step)
+		candidates, room = next, room+1-len(next)
 	}
-	if err := closes(m, &out.Path, f); err != nil {
-		return err
+	for _, a := range candidates {
+		out.Path = a.lasso(0).Path
+		restoreTurns(m, &out.Path, f)
+		if err = closes(m, &out.Path, f); err == nil {
+			err = judge(m, out, f)
+		}
+		if _, diverged := err.(*Divergence); !diverged {
+			break
+		}
 	}
-	return judge(m, out, f)
+	if f.Source != nil && f.drawing == nil {
+		f.drawing = draw(m, &out.Path)
+	}
+	if err == nil && f.reasons == nil {
+		findReasons(m, &out.Path, f)
+	}
+	return err
+}
+
+// restoreTurns restores what a Go model says about each step beyond the text in the file.
+func restoreTurns(m *executor, path *core.Path, f *File) {
+	told := news{}
+	for i := 0; i < len(path.Steps) && m.Source == nil; i++ {
+		step := path.Steps[i]
+		f.turnsOf(i, m.Story(step.Action, stateAt(path, i).Ptr(), step.After.Ptr()), told)
+	}
+}
+
+func matchingStarts(m *executor, f *File) (candidates []*attempt, err error) {
+	recorded, err := recordedAt(m, f, 0)
+	if err = cmp.Or(err, recorded.checkDeclared()); err != nil {
+		return nil, err
+	}
+	var last core.State
+	starts := 0
+	m.eachInitial(func(s core.State) bool {
+		if last, starts = s, starts+1; recorded.matches(s) {
+			candidates = append(candidates, &attempt{step: core.Transition{After: s}})
+		}
+		return candidates == nil || !recorded.unique()
+	})
+	if candidates != nil {
+		return candidates, nil
+	}
+	d := &Divergence{Kind: StartDiffers, Detail: "the trace's first state is not an initial state of the " + m.noun()}
+	if starts == 1 {
+		recorded.describe(d, last)
+	}
+	return nil, d
+}
+
+// matchingSteps returns the successors of the candidates that match step i, and fails if they exceed limit.
+func matchingSteps(m *executor, f *File, candidates []*attempt, i, limit int) (next []*attempt, err error) {
+	recorded, err := recordedAt(m, f, i)
+	if err != nil {
+		return nil, err
+	}
+	seen := map[core.State]bool{}
+	for _, a := range candidates {
+		err = cmp.Or(err, m.eachOutcome(a.step.After, &f.Steps[i-1], func(t core.Transition) bool {
+			if seen[t.After] || !recorded.matches(t.After) {
+				return true
+			}
+			seen[t.After], next = true, append(next, &attempt{parent: a, step: t})
+			return !recorded.unique() && len(next) <= limit
+		}))
+		if len(next) > limit {
+			return nil, fmt.Errorf("traces: step %d: more than %d states match the trace, because it lacks variables of the specification; "+
+				"check the specification to get a new trace", i, maxCandidates)
+		}
+	}
+	if next != nil {
+		return next, nil
+	} else if err != nil {
+		return nil, err
+	}
+	return nil, divergence(recorded, candidates[0].step.After, i)
+}
+
+// divergence explains why no successor of a state matches step i.
+func divergence(recorded recordedState, from core.State, i int) (d *Divergence) {
+	m, e := recorded.m, &recorded.f.Steps[i-1]
+	var nearest core.Ptr
+	steps := m.successors(from.Ptr())
+	for _, t := range steps {
+		if !m.hasLabel(t.Action, e) || m.overBudget() {
+			continue
+		}
+		other := &Divergence{Step: i, Action: e.Action, Kind: StateDiffers, Detail: "the action leads to a different state"}
+		if recorded.describe(other, t.After); d == nil || len(other.Changes) < len(d.Changes) {
+			d, nearest = other, t.After.Ptr()
+		}
+	}
+	if d == nil {
+		d = notEnabled(m, from.Ptr(), e, i)
+	}
+	if k := slices.IndexFunc(steps, func(t core.Transition) bool { return recorded.matches(t.After) }); k >= 0 {
+		d.Detail += ". The action " + m.Text(steps[k].Action) + " leads to the recorded state, so the behavior may still be possible"
+	}
+	return nameCorrection(d, m, e, from.Ptr(), nearest)
 }
 
 // judge evaluates the property at the end and asks that it fails as the file
@@ -156,74 +253,6 @@ func (f *File) lastAction() string {
 	return "start"
 }
 
-// findStart finds the initial state of m that f starts in.
-func findStart(m *executor, f *File) (start core.State, err error) {
-	starts := m.initialStates()
-	for _, s := range starts {
-		if same, err := matches(m, &f.Start, s.Ptr()); same || err != nil {
-			return s, err
-		}
-	}
-	const detail = "the trace's first state matches none of the model's %d initial states"
-	d := &Divergence{Kind: StartDiffers, Detail: fmt.Sprintf(detail, len(starts))}
-	if len(starts) == 1 {
-		d.tell(differences(m, f, &f.Start, starts[0].Ptr()))
-	}
-	return start, d
-}
-
-// takeStep takes step i of f from s.
-func takeStep(m *executor, s core.State, f *File, i int) (core.Transition, error) {
-	e := &f.Steps[i-1]
-	moves := movesOf(m, s.Ptr(), e)
-	for _, move := range moves {
-		if same, err := matches(m, &e.Frame, move.After.Ptr()); same || err != nil {
-			return move, err
-		}
-	}
-	if len(moves) == 0 {
-		return core.Transition{}, nameCorrection(notEnabled(m, s.Ptr(), e, i), m, e, s.Ptr(), nil)
-	}
-	d := &Divergence{Step: i, Action: e.Action, Kind: StateDiffers, Detail: "the model reaches a different state"}
-	d.tell(differences(m, f, &e.Frame, moves[0].After.Ptr()))
-	return core.Transition{}, nameCorrection(d, m, e, s.Ptr(), moves[0].After.Ptr())
-}
-
-// tell adds differences to what is said of a divergence.
-func (d *Divergence) tell(changes []Change) {
-	d.Changes = changes
-	d.Detail += changesInWords(changes)
-}
-
-// differences are those that people see, or else those of the exact states.
-func differences(m *executor, f *File, was *Frame, is core.Ptr) []Change {
-	view := was.View
-	if current, ok := recordedView(m, was, is); ok {
-		view = f.describe(current)
-	}
-	if changes := Diff(view, f.describe(m.Describe(is))); len(changes) > 0 {
-		return changes
-	}
-	text, err := stateJSON(m.System, is)
-	if err != nil {
-		return nil
-	}
-	return diffStates(was.State, text)
-}
-
-// movesOf are the steps of m from s that carry e's rule and arguments.
-// Arguments are compared as texts, so that a file outlives a renumbering.
-func movesOf(m *executor, s core.Ptr, e *Event) (moves []core.Transition) {
-	m.visitSuccessors(s, func(step *core.Step) {
-		a := step.Action
-		current := m.Rules[a.Rule].Name == e.Rule && m.Text(a) == e.Action || m.Source != nil && sameLabel(m, a, e)
-		if current || m.Migration != nil && m.Migration.FormerAction(m.Text(a)) == e.Action {
-			moves = append(moves, m.transition(step))
-		}
-	})
-	return moves
-}
-
 // notEnabled describes why m cannot take step i from s. If the step's rule overflows
 // in s, the step may well be enabled, so the operation fails.
 func notEnabled(m *executor, s core.Ptr, e *Event, i int) *Divergence {
@@ -245,15 +274,4 @@ func notEnabled(m *executor, s core.Ptr, e *Event, i int) *Divergence {
 		d.Detail += "; enabled actions: " + strings.Join(d.Enabled[:min(len(d.Enabled), 6)], ", ")
 	}
 	return d
-}
-
-// changesInWords continues a sentence with the first few differences.
-func changesInWords(changes []Change) string {
-	const few = 4
-	told := make([]string, 0, few)
-	for _, c := range changes[:min(len(changes), few)] {
-		told = append(told, fmt.Sprintf("%s %s is %s in the model but %s in the trace", c.Lane, c.Field, words.OrNothing(c.After),
-			words.OrNothing(c.Before)))
-	}
-	return ": " + strings.Join(told, "; ")
 }

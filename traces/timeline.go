@@ -22,6 +22,11 @@ func (m Moment) Words() string {
 	switch m.What {
 	case MomentCut:
 		return fmt.Sprintf("%s removed from %s", records, m.Lane)
+	case MomentLost:
+		if m.Lane == "" {
+			return fmt.Sprintf("%s lost: no replica has a copy", records)
+		}
+		return fmt.Sprintf("%s lost: the leader %s has no copy", records, m.Lane)
 	case MomentAcked:
 		return fmt.Sprintf("%s acknowledged to the producer", records)
 	}

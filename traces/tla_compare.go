@@ -14,54 +14,31 @@ import (
 	"mc/traces/internal/views"
 )
 
-// compareModules is CompareSystem for a TLA+ trace. The first run is the recorded one.
+// pairVariables sets c.Pairs and c.Parting from the second run of a TLA+ specification.
 // Both runs show diagrams if both have them, and otherwise their variables.
-func compareModules(f *File, b *executor, names [2]string) (*Comparison, error) {
-	if name := f.Property.Name; name != "" && len(b.Parts(name)) == 0 {
-		return nil, &FileError{`key "property"`, fmt.Sprintf("the configuration does not check %q", name), "add it to the configuration"}
-	}
-	r := &follower{m: b, f: f}
-	if err := r.run(); err != nil {
-		return nil, err
-	}
-	c := &Comparison{Names: names, Parting: -1, Witness: [2]string{f.Property.Witness, r.witness}}
-	c.Broken = [2]bool{f.Verdict == model.Violated || f.Verdict == model.Reached, r.decided}
-	c.runs[1] = &replayedRun{m: b, visits: r.visits, dropped: r.dropped, end: r.attempts[0]}
-	if r.closed {
-		c.runs[1].cycle = r.attempts[0].lasso(f.Loop.To)
-	}
-	if !r.decided {
-		c.Caveat = r.caveat
-	}
-	run, states := r.attempts[0].history(), &core.Path{}
-	states.Start = run[0].step.After
+func (c *Comparison) pairVariables(b *executor, run []*attempt) error {
+	states := &core.Path{Start: run[0].step.After}
 	for _, a := range run[1:] {
 		states.Steps = append(states.Steps, a.step) // A skipped step repeats its state.
 	}
-	shown, err := c.chooseViews(f, b, states)
+	shown, err := c.chooseViews(c.File, b, states)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for i, a := range run {
-		p := Pair{Step: i, Kind: Same, Frame: Frame{View: shown[i]}, Changes: DiffShared(c.File.Frame(i).View, shown[i])}
-		if a.outcomes > 1 {
-			p.Outcomes = a.outcomes
-		}
-		if len(p.Changes) > 0 {
-			p.Kind = Differs
-		}
+		p := a.pair(i)
+		p.Frame, p.Changes = Frame{View: shown[i]}, DiffShared(c.File.Frame(i).View, shown[i])
 		switch {
 		case a.skipped:
-			s, e := a.step.After.Ptr(), &f.Steps[i-1]
-			p.Kind, p.Enabled, p.Reason = NotTaken, notEnabled(b, s, e, i).Enabled, whyDisabled(b, s, e)
+			p.Reason = whyDisabled(b, a.step.After.Ptr(), &c.File.Steps[i-1])
 		case i > 0:
 			p.Other = &Event{Rule: b.Rules[a.step.Action.Rule].Name, Frame: p.Frame, Changes: Diff(shown[i-1], shown[i])}
 			p.Other.setLabel(b.Source.Label(a.step.Action))
 		}
-		c.Pairs = append(c.Pairs, p)
+		c.add(p, b, a)
 	}
 	c.Parting = firstDifference(c.Pairs)
-	return c, nil
+	return nil
 }
 
 // chooseViews sets c.File, and returns the corresponding views of the second run.

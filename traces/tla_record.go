@@ -80,35 +80,6 @@ func (f *File) NamedVariables(i int) (*Named, error) {
 	return out, nil
 }
 
-// eachSuccessor visits the steps from s until visit returns false or an evaluation fails.
-// A search reports a violation among the steps that precede an error, so they are valid in a trace.
-func (m *executor) eachSuccessor(s core.State, visit func(core.Transition) bool) error {
-	if m.err != nil {
-		return m.err
-	}
-	return ignoreAbandoned(m.rules.Successors(s.Ptr(), func(step *core.Step) {
-		if !visit(m.transition(step)) {
-			m.rules.Abandon()
-		}
-	}))
-}
-
-// eachInitial visits the initial states until visit returns false. An error fails the operation.
-func (m *executor) eachInitial(visit func(core.State) bool) {
-	m.fail(ignoreAbandoned(m.rules.Initial(func(step *core.Step) {
-		if !visit(m.State(step.State)) {
-			m.rules.Abandon()
-		}
-	})))
-}
-
-func ignoreAbandoned(err error) error {
-	if err == core.ErrAbandoned {
-		return nil
-	}
-	return err
-}
-
 // withArguments returns path with the arguments of its actions, which a search of a
 // TLA+ model omits. It leaves steps unchanged that the model cannot take.
 func withArguments(m *executor, path *core.Path) *core.Path {

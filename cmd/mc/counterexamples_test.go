@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -29,7 +30,7 @@ import (
 func TestExpectedCounterexamples(t *testing.T) {
 	t.Parallel()
 	quick := []string{"die-hard", "kip-101-data-loss", "kafka-14010-progress-broken", "commit-takes-two-fetches"}
-	taken, kept := 0, 0
+	taken, kept, losses := 0, 0, 0
 	for _, file := range shippedSpecs.Paths() {
 		if !testtier.Full() && !slices.Contains(quick, strings.TrimSuffix(filepath.Base(file), ".yaml")) {
 			continue
@@ -47,13 +48,46 @@ func TestExpectedCounterexamples(t *testing.T) {
 			for _, f := range tracesOf(t, s, entry) {
 				kept++
 				survives(t, entry, f)
+				losses += compareLostRecords(t, f)
 			}
 		})
 	}
 	if kept < taken*3/4 || taken < testtier.Pick(len(quick), 20) {
 		t.Errorf("only %d traces were found in %d specs", kept, taken)
 	}
-	t.Logf("%d traces of %d specs", kept, taken)
+	if losses == 0 {
+		t.Error("no trace loses a record")
+	}
+	t.Logf("%d traces of %d specs, with %d losses", kept, taken, losses)
+}
+
+var (
+	lossInWords   = regexp.MustCompile(`(?:record (\S+) is|records (.+?) are|(\d+) records, \S+ to \S+, are) lost: (?:the leader|no replica)`)
+	lossInDiagram = regexp.MustCompile(`<text class="bd"[^>]*>(\S+|\d+ records) lost</text>`)
+)
+
+// compareLostRecords checks that text, SVG and HTML name the same lost records, and returns the number of losses.
+func compareLostRecords(t *testing.T, f *traces.File) int {
+	t.Helper()
+	losses := func(format string, pattern *regexp.Regexp) (found []string) {
+		for _, m := range pattern.FindAllStringSubmatch(string(rendered(t, f, format, nil)), -1) {
+			switch {
+			case m[1] != "":
+				found = append(found, m[1])
+			case m[2] != "": // A diagram only counts the records of a list.
+				found = append(found, fmt.Sprint(strings.Count(m[2], ",")+2, " records"))
+			default:
+				found = append(found, m[3]+" records")
+			}
+		}
+		slices.Sort(found)
+		return slices.Compact(found)
+	}
+	text, svg, html := losses("text", lossInWords), losses("svg", lossInDiagram), losses("html", lossInWords)
+	if !slices.Equal(text, svg) || !slices.Equal(text, html) {
+		t.Errorf("%s: the lost records are %q in text, %q in SVG and %q in HTML", f.Property.Name, text, svg, html)
+	}
+	return len(text)
 }
 
 func embeddedSpec(t *testing.T, file string) *specfile.Spec {

@@ -57,9 +57,15 @@ var formats = []format{
 	{traces.SchemaSource, reflect.TypeFor[traces.File](), []string{
 		`printf -- '---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == \\E y \\in {1} : x = 0 /\\ x'"'"' = y\n====' >M.tla; echo INIT I NEXT N >M.cfg; ` +
 			"mc check -q M.tla -o t.json >/dev/null; cat t.json"}},
-	{largeTrace, reflect.TypeFor[traces.File](), []string{
+	{largeTraces[0], reflect.TypeFor[traces.File](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> i]\nN == x'"'"' = x + 1 /\\ UNCHANGED y\nP == x < 120\n====' >M.tla; ` +
 			"echo INIT I NEXT N INVARIANT P >M.cfg; mc check -q M.tla -o t.json >/dev/null; cat t.json"}},
+	{"mc.trace/7", reflect.TypeFor[traces.File](), []string{
+		`printf -- '---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == x'"'"' = 1\nP == x = 0\nQ == x # 2\n====' >M.tla; ` +
+			"echo INIT I NEXT N INVARIANT P Q >M.cfg; mc check -q M.tla -o t.json >/dev/null; cat t.json"}},
+	{largeTraces[1], reflect.TypeFor[traces.File](), []string{
+		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> i]\nN == x'"'"' = x + 1 /\\ UNCHANGED y\nP == x < 120\nQ == x >= 0\n====' >M.tla; ` +
+			"echo INIT I NEXT N INVARIANT P Q >M.cfg; mc check -q M.tla -o t.json >/dev/null; cat t.json"}},
 	{report.ValidationSchema, report.Shapes()[report.ValidationSchema], []string{
 		"mc validate -q --json --topic orders.v1 --partition 1 brokers/recorded/testdata/stock/p01-unclean-election-stock-logs-4.1.1.tar.gz",
 		"mc validate -q --json brokers/recorded/testdata/d02-last-known-leader-fenced-4.0.0.tar.gz",
@@ -167,7 +173,7 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	raw, words := &jsonschema.Schema{}, &jsonschema.Schema{Type: "string"}
 	types := map[reflect.Type]*jsonschema.Schema{reflect.TypeFor[json.RawMessage](): raw}
 	if of != reflect.TypeFor[traces.File]() {
-		trace := strict(t, traces.Schema, reflect.TypeFor[traces.File]())
+		trace := strict(t, "mc.trace/7", reflect.TypeFor[traces.File]())
 		trace.Schema, trace.Title = "", ""
 		trace.Properties["schema"] = words // any version
 		allowEdits(trace)
@@ -205,12 +211,16 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	if err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}
-	if name == largeTrace {
+	if slices.Contains(largeTraces, name) {
 		for _, frame := range allowEdits(s) {
 			delete(frame.Properties, "state")
 			delete(frame.Properties, "view")
 			frame.Required = append(frame.Required, "edits")
 		}
+	}
+	if slices.Contains(traces.Schemas[:6], name) {
+		delete(s.Properties["spec"].Properties, "checked")
+		delete(s.Properties["spec"].Properties, "expected")
 	}
 	s.Schema, s.Title = "https://json-schema.org/draft/2020-12/schema", name
 	var constant any = name
@@ -218,7 +228,7 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	return s
 }
 
-const largeTrace = "mc.trace/6"
+var largeTraces = []string{"mc.trace/6", "mc.trace/8"}
 
 // allowEdits lets the states in the schema of a trace be edits, and returns their schemas.
 func allowEdits(trace *jsonschema.Schema) []*jsonschema.Schema {

@@ -24,6 +24,9 @@ type Source struct {
 
 	// TranslationWarnings lists the places where a PlusCal translation changes its algorithm's meaning.
 	TranslationWarnings []SourceWarning
+	// Skipped lists the properties of the configuration that the check omits.
+	Skipped []string
+
 	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see tla.Options.ForProof.
 	SkippedAssumptions []SourceWarning
 	// Conflicts lists the variables that an action both assigns and lists under UNCHANGED.

@@ -79,7 +79,7 @@ type Painter struct {
 	Durability Durability
 
 	previous *model.View
-	ledger   ledger
+	ledger   Ledger
 }
 
 // Next describes the next state. The messages are those of the step that led to it.
@@ -88,10 +88,10 @@ func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
 	before := cmp.Or(p.previous, &view)
 	p.previous = &view
 	leaders := leadersOf(view)
-	p.ledger.note(view, leaders)
+	news := p.ledger.Add(view)
 	out := &Picture{Nodes: []Node{}, Drawing: view.Picture}
 	out.Messages = slices.Concat(messages, acknowledgment(*before, view, leaders, messages))
-	out.Lost, out.Safe = p.ledger.verdict(view, leaders)
+	out.Lost, out.Safe = p.ledger.verdict(news.Leader != "")
 	for _, lane := range view.Lanes {
 		was := laneOf(*before, lane.Name)
 		node := Node{Name: lane.Name, Role: lane.Badge, Leader: leaders[lane.Name], Off: lane.Off, Sets: setsOf(view, lane.Name)}
@@ -101,9 +101,9 @@ func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
 		node.Changed = was.Badge != lane.Badge || !slices.Equal(was.Fields, lane.Fields) || !slices.Equal(cellsOf(was), cellsOf(lane))
 		node.Facts = p.facts(view, was, lane)
 		if lane.Log != nil {
-			node.Log = p.ledger.log(was, lane)
-			for offset := range lane.Log.Cells {
-				node.Log.Records[offset].Unflushed = p.Durability.Unflushed(lane, offset)
+			node.Log = p.ledger.Log(was, lane)
+			for i := range node.Log.Records { // The animation shows what changed.
+				node.Log.Records[i].Unflushed, node.Log.Records[i].Changed = p.Durability.Unflushed(lane, i), false
 			}
 			out.Columns = max(out.Columns, min(lane.Log.Capacity, 3))
 		}

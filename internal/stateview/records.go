@@ -27,6 +27,7 @@ type Record struct {
 	Count  int    `json:"count,omitempty"` // of a run
 
 	Unflushed bool `json:"unflushed,omitempty"`
+	Changed   bool `json:"-"` // the last step appended or removed the record
 }
 
 // The values of Record.State. With the last three, the replica does not have the record.
@@ -39,17 +40,20 @@ const (
 	Lost        = "lost"      // committed, and missing from an acting leader or from every replica
 )
 
-// entry is a committed record.
-type entry struct {
-	offset int
-	cell   model.Cell
-	lost   bool
-	had    map[string]bool // the replicas that ever had the record, and the leaders that lacked it
+// Commit is a committed record.
+type Commit struct {
+	Offset int
+	Cell   model.Cell
+	Step   int    // in which it was committed
+	By     string // the replica whose high watermark covered it first
+
+	lost bool
+	had  map[string]bool // the replicas that ever had the record, and the leaders that lacked it
 }
 
-func (e *entry) in(lane model.Lane) bool {
+func (c *Commit) in(lane model.Lane) bool {
 	cells := cellsOf(lane)
-	return e.offset < len(cells) && (cells[e.offset] == e.cell || cells[e.offset].Text == "")
+	return c.Offset < len(cells) && (cells[c.Offset] == c.Cell || cells[c.Offset].Text == "")
 }
 
 type position struct {
@@ -57,18 +61,33 @@ type position struct {
 	cell   model.Cell
 }
 
-// ledger remembers the committed records of a trace.
-type ledger struct {
-	entries   []*entry
-	committed map[position]bool
+// Ledger decides which records of a trace are committed, deleted and lost. Every output
+// format uses it. The zero value has seen no state.
+type Ledger struct {
+	Commits []*Commit // in the order of their steps
+
+	states    int
+	committed map[position]*Commit
 	held      map[position]map[string]bool // the replicas that ever had each record
+}
+
+// Find returns the commit of a record, or nil.
+func (l *Ledger) Find(offset int, cell model.Cell) *Commit {
+	return l.committed[position{offset, cell}]
+}
+
+// News is what a state adds to a ledger.
+type News struct {
+	Committed, Lost []*Commit
+	Leader          string // the acting leader, or ""
 }
 
 var recordText = lazyregexp.New(`^(.+)@e(\d+)$`)
 
 // committedIn returns the committed prefixes of a state: the log in the field "committed",
-// or else each replica's records below its high watermark.
-func committedIn(view model.View) (logs [][]model.Cell) {
+// or else each replica's records below its high watermark. A follower commits nothing,
+// so its high watermark counts only in the initial state.
+func committedIn(view model.View, initial bool) (logs [][]model.Cell) {
 	if list, ok := strings.CutPrefix(strings.TrimSuffix(authority(view, committedField), "]"), "["); ok {
 		var cells []model.Cell
 		for item := range strings.SplitSeq(list, ", ") {
@@ -84,17 +103,19 @@ func committedIn(view model.View) (logs [][]model.Cell) {
 		}
 	}
 	for _, lane := range view.Lanes {
-		if cells := cellsOf(lane); cells != nil {
+		if cells := cellsOf(lane); cells != nil && (initial || !strings.HasPrefix(lane.Badge, "follower")) {
 			logs = append(logs, cells[:max(0, min(lane.Log.HighWatermark, len(cells)))])
 		}
 	}
 	return logs
 }
 
-// note adds a state. A lost record stays lost until an acting leader has it again.
-func (l *ledger) note(view model.View, leaders map[string]string) {
+// Add notes the next state. A lost record stays lost until an acting leader has it again.
+func (l *Ledger) Add(view model.View) (news News) {
+	step, leaders := l.states, leadersOf(view)
+	l.states++
 	if l.held == nil {
-		l.committed, l.held = map[position]bool{}, map[position]map[string]bool{}
+		l.committed, l.held = map[position]*Commit{}, map[position]map[string]bool{}
 	}
 	holders := func(at position) map[string]bool {
 		if l.held[at] == nil {
@@ -107,32 +128,45 @@ func (l *ledger) note(view model.View, leaders map[string]string) {
 			holders(position{offset, cell})[lane.Name] = true
 		}
 	}
-	for _, cells := range committedIn(view) {
+	for _, cells := range committedIn(view, step == 0) {
 		for offset, cell := range cells {
-			if at := (position{offset, cell}); cell.Text != "" && !l.committed[at] {
-				l.committed[at] = true
-				l.entries = append(l.entries, &entry{offset: offset, cell: cell, had: holders(at)})
+			if at := (position{offset, cell}); cell.Text != "" && l.committed[at] == nil {
+				c := &Commit{Offset: offset, Cell: cell, Step: step, By: "a leader", had: holders(at)}
+				covers := func(lane model.Lane) bool { return c.in(lane) && offset < lane.Log.HighWatermark }
+				if i := slices.IndexFunc(view.Lanes, covers); i >= 0 {
+					c.By = view.Lanes[i].Name
+				}
+				l.committed[at], l.Commits, news.Committed = c, append(l.Commits, c), append(news.Committed, c)
 			}
 		}
 	}
-	for _, e := range l.entries {
-		e.lost = e.lost || !slices.ContainsFunc(view.Lanes, e.in)
+	for _, c := range l.Commits {
+		known := c.lost
+		c.lost = c.lost || !slices.ContainsFunc(view.Lanes, c.in)
 		for _, lane := range view.Lanes {
 			if leaders[lane.Name] == Acting {
-				e.lost, e.had[lane.Name] = !e.in(lane), true
+				c.lost, c.had[lane.Name], news.Leader = !c.in(lane), true, lane.Name
 			}
 		}
+		if c.lost && !known {
+			news.Lost = append(news.Lost, c)
+		}
 	}
+	return news
+}
+
+// HasLoss reports whether a record is lost in the last state.
+func (l *Ledger) HasLoss() bool {
+	return slices.ContainsFunc(l.Commits, func(c *Commit) bool { return c.lost })
 }
 
 // verdict returns the lost records, and the committed records that an acting leader has.
-func (l *ledger) verdict(view model.View, leaders map[string]string) (lost, safe []string) {
-	led := slices.ContainsFunc(view.Lanes, func(lane model.Lane) bool { return leaders[lane.Name] == Acting })
-	for _, e := range l.entries {
-		if e.lost {
-			lost = append(lost, e.cell.Text)
+func (l *Ledger) verdict(led bool) (lost, safe []string) {
+	for _, c := range l.Commits {
+		if c.lost {
+			lost = append(lost, c.Cell.Text)
 		} else if led {
-			safe = append(safe, e.cell.Text)
+			safe = append(safe, c.Cell.Text)
 		}
 	}
 	return abridged(lost), abridged(safe)
@@ -145,79 +179,39 @@ func abridged(names []string) []string {
 	return names
 }
 
-// log describes a replica's log after a step.
-func (l *ledger) log(was, lane model.Lane) *Log {
-	cells := lane.Log.Cells
+// Log describes a replica's log in the last state. The lane was is the replica in an earlier state.
+func (l *Ledger) Log(was, lane model.Lane) *Log {
+	cells, before := lane.Log.Cells, cellsOf(was)
 	out := &Log{End: len(cells), HW: lane.Log.HighWatermark}
 	add := func(offset int, cell model.Cell, state string) {
-		out.Records = append(out.Records, Record{Offset: offset, Text: cell.Text, Epoch: cell.Epoch, State: state})
+		had := offset < len(before) && before[offset] == cell
+		out.Records = append(out.Records, Record{Offset: offset, Text: cell.Text, Epoch: cell.Epoch, State: state,
+			Changed: had != (len(out.Records) < len(cells))})
 	}
 	for offset, cell := range cells {
 		switch {
 		case cell.Text == "":
 			add(offset, cell, Expired)
-		case l.committed[position{offset, cell}]:
+		case l.Find(offset, cell) != nil:
 			add(offset, cell, Committed)
 		default:
 			add(offset, cell, Uncommitted)
 		}
 	}
-	for _, e := range l.entries {
+	for _, c := range l.Commits {
 		switch {
-		case e.in(lane) || !e.had[lane.Name]:
-		case e.lost:
-			add(e.offset, e.cell, Lost)
+		case c.in(lane) || !c.had[lane.Name]:
+		case c.lost:
+			add(c.Offset, c.Cell, Lost)
 		default:
-			add(e.offset, e.cell, Deleted)
+			add(c.Offset, c.Cell, Deleted)
 		}
 	}
-	for offset, cell := range cellsOf(was) {
-		if offset >= len(cells) && cell.Text != "" && !l.committed[position{offset, cell}] {
+	for offset, cell := range before {
+		if offset >= len(cells) && cell.Text != "" && l.Find(offset, cell) == nil {
 			add(offset, cell, Truncated)
 		}
 	}
 	slices.SortStableFunc(out.Records[len(cells):], func(a, b Record) int { return a.Offset - b.Offset })
 	return out
-}
-
-// maxColumns is the length above which logs are folded.
-const maxColumns = 6
-
-// fold merges runs of similar records if a log is long, at the same offsets in all logs.
-// It returns the number of cells in the longest log.
-func fold(nodes []Node) (columns int) {
-	var logs []*Log
-	starts := map[int]bool{}
-	for _, node := range nodes {
-		if node.Log == nil {
-			continue
-		}
-		records := node.Log.Records
-		logs, columns, starts[node.Log.HW] = append(logs, node.Log), max(columns, len(records)), true
-		for i, r := range records {
-			if i == 0 || records[i-1].State != r.State || records[i-1].Epoch != r.Epoch || records[i-1].Offset != r.Offset-1 ||
-				records[i-1].Unflushed != r.Unflushed {
-				starts[r.Offset] = true
-			}
-		}
-		starts[node.Log.End] = true
-	}
-	if columns <= maxColumns {
-		return columns
-	}
-	columns = 0
-	for _, log := range logs {
-		var runs []Record
-		first := ""
-		for _, r := range log.Records {
-			if starts[r.Offset] {
-				runs, first = append(runs, r), r.Text
-				continue
-			}
-			run := &runs[len(runs)-1]
-			run.Text, run.Count = first+"…"+r.Text, r.Offset-run.Offset+1
-		}
-		log.Records, columns = runs, max(columns, len(runs))
-	}
-	return columns
 }

@@ -1,5 +1,8 @@
-// Package stateview holds the browser's views of a trace, which the explorer and the HTML export
-// share. picture.js draws the animated cluster picture that a [Painter] describes. stateview.js
+// Package stateview describes the states of a trace for display. A [Ledger] decides which records
+// are committed, deleted and lost. The text and SVG printers draw its [Grid].
+//
+// The explorer and the HTML export share two scripts.
+// picture.js draws the animated cluster picture that a [Painter] describes. stateview.js
 // shows a TLA+ trace as a list of steps, and its state as a foldable tree.
 //
 // The scripts are ES modules without imports. Their top-level names start with "pic" and "sv",

@@ -98,7 +98,7 @@ func (w *worker) source() *core.Source {
 		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label, StepsTo: w.stepsTo,
 		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, Outline: s.outline, Subactions: w.subactions, Prove: s.prove,
 		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables, ForTests: w.forTests,
-		Unconfigured: s.resolved.Unconfigured, EnabledUses: s.enabledUses, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Conflicts: s.conflicts,
+		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, EnabledUses: s.enabledUses, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Conflicts: s.conflicts,
 		UseLabels: func(sys *core.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)

@@ -1,14 +1,12 @@
 package render
 
 import (
-	"fmt"
 	"slices"
 
 	"mc/internal/stateview"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/fold"
 	"mc/traces/internal/notes"
 	"mc/traces/internal/views"
 )
@@ -59,10 +57,7 @@ type drawing struct {
 	head    int // height of the titles
 	otherAt int // where the block of the other rules begins
 	moments [][]traces.Moment
-	lost    map[string]bool   // "lane step offset" of records that were committed and cut
-	missing map[string]string // "lane offset" of committed records that a replica never had
-
-	lostAt map[int][]string // the lost records, by the step at which the cluster picture first marks them
+	grids   [2]map[column]stateview.Grid // the logs of each version
 
 	// quiet holds pictures of unchanged lanes by their text: the name under
 	// which one is drawn already. Nil draws each anew.
@@ -89,7 +84,7 @@ func (b band) bottom() int { return b.y + b.height }
 // newDrawing draws a timeline with one column per step, or columns to be set in
 // rows, in which steps that repeat the same action share one.
 func newDrawing(f *traces.File, c *traces.Comparison, timeline bool) *drawing {
-	d := &drawing{f: f, c: c, timeline: timeline, moments: byStep(f), lost: map[string]bool{}, missing: map[string]string{}}
+	d := &drawing{f: f, c: c, timeline: timeline, moments: byStep(f)}
 	d.lanes, d.columns = participants(f), columnsOf(f, c, !timeline && !lacksValues(f))
 	d.end, d.durability[0] = lastOwnStep(f, c), stateview.DurabilityOf(f.Model, f.Constants)
 	if c != nil {
@@ -100,16 +95,8 @@ func newDrawing(f *traces.File, c *traces.Comparison, timeline bool) *drawing {
 	if f.Source != nil {
 		d.notes = notes.OfModule(len(f.Steps), func(i int) model.View { return f.Frame(i).View })
 	}
-	for _, l := range f.Analysis().Cuts {
-		for n := range l.Records {
-			d.lost[fmt.Sprint(l.From, " ", l.Cut, " ", l.Offset+n)] = true
-		}
-	}
-	for _, l := range f.Analysis().Missing {
-		d.missing[fmt.Sprint(l.From, " ", l.Offset)] = l.Names[0]
-	}
-	d.lostAt = lostByStep(f)
 	d.measure()
+	d.describeLogs()
 	d.layOut(0, len(d.columns))
 	return d
 }
@@ -182,7 +169,7 @@ func (d *drawing) measure() {
 		d.logs = d.logs || views.HasLogs(v)
 		for _, lane := range v.Lanes {
 			l := views.Log(lane)
-			longest = max(longest, len(l.Cells), min(l.Capacity, fold.Above), l.HighWatermark)
+			longest = max(longest, len(l.Cells), min(l.Capacity, stateview.LongLog), l.HighWatermark)
 			for _, c := range l.Cells {
 				text = max(text, term.Width(c.Text))
 			}
@@ -191,7 +178,7 @@ func (d *drawing) measure() {
 			}
 		}
 	}
-	d.line, d.long = longest, longest > fold.Above
+	d.line, d.long = longest, longest > stateview.LongLog
 	if d.long {
 		d.line = foldedCells
 	}
@@ -260,9 +247,8 @@ func (d *drawing) stack(y int, columns []column) (out []band) {
 	for _, name := range d.lanes {
 		b := band{name: name, y: y}
 		for _, c := range columns {
-			was, is := d.views(c)
-			b.log = b.log || views.Lane(is, name).Log != nil
-			b.lines = max(b.lines, linesIn(d.slots(c), max(len(views.Log(views.Lane(was, name)).Cells), len(views.Log(views.Lane(is, name)).Cells))))
+			b.log = b.log || d.grids[0][c][name] != nil
+			b.lines = max(b.lines, d.linesIn(d.grids[0][c], name))
 		}
 		for _, c := range columns {
 			b.texts = max(b.texts, len(d.fieldLines(b, c))+len(d.saidIn(name, c)))
@@ -321,9 +307,7 @@ func (d *drawing) stackOthers(columns []column) {
 		b := &d.others[i]
 		b.y, b.lines, b.texts = y, 1, 0
 		for _, c := range columns {
-			was, is := d.otherViews(c)
-			b.lines = max(b.lines, linesIn(d.otherSlots(c), max(len(views.Log(views.Lane(was, b.name)).Cells),
-				len(views.Log(views.Lane(is, b.name)).Cells))))
+			b.lines = max(b.lines, d.linesIn(d.grids[1][c], b.name))
 			b.texts = max(b.texts, len(d.otherLines(*b, c)))
 		}
 		b.close(d.timeline)

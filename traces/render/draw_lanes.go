@@ -8,7 +8,6 @@ import (
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/fold"
 	"mc/traces/internal/views"
 )
 
@@ -19,9 +18,8 @@ func (d *drawing) draw(i int) []byte {
 	if !d.timeline {
 		d.titles(p, c)
 	}
-	slots := d.slots(c)
 	for _, b := range d.bands {
-		d.band(p, b, c, slots)
+		d.band(p, b, c)
 	}
 	d.arrows(p, c)
 	if d.c != nil {
@@ -31,7 +29,7 @@ func (d *drawing) draw(i int) []byte {
 }
 
 // band draws one lane.
-func (d *drawing) band(p *pen, b band, c column, slots []slot) {
+func (d *drawing) band(p *pen, b band, c column) {
 	before, after := d.views(c)
 	was, is := views.Lane(before, b.name), views.Lane(after, b.name)
 	class := laneClass(is, c.to == 0 || len(traces.DiffLane(was, is)) > 0)
@@ -39,11 +37,7 @@ func (d *drawing) band(p *pen, b band, c column, slots []slot) {
 	inner := &pen{}
 	switch {
 	case b.log:
-		log := fold.Pair{Was: views.Log(was), Is: views.Log(is), Lost: d.cutsOf(b.name, c)}
-		d.replica(inner, b, was, is, log, slots, c.to)
-		if d.last(c) {
-			d.absent(inner, b, log, slots)
-		}
+		d.replica(inner, b, was, is, d.grids[0][c], c.to)
 	case !d.timeline:
 		inner.text("ln", columnMargin, b.y+13, b.name)
 	}
@@ -182,7 +176,6 @@ func (d *drawing) other(p *pen, c column) {
 		return
 	}
 	before, after := d.otherViews(c)
-	slots := d.otherSlots(c)
 	for _, b := range d.others {
 		was, is := views.Lane(before, b.name), views.Lane(after, b.name)
 		class := laneClass(is, c.to == 0 || len(traces.DiffLane(was, is)) > 0)
@@ -192,7 +185,7 @@ func (d *drawing) other(p *pen, c column) {
 		d.ground(p, b, class, c)
 		inner := &pen{}
 		if b.log {
-			d.replica(inner, b, was, is, fold.Pair{Was: views.Log(was), Is: views.Log(is)}, slots, -1)
+			d.replica(inner, b, was, is, d.grids[1][c], -1)
 		}
 		d.lines(inner, b.textAt(), d.otherLines(b, c))
 		d.group(p, class, inner)

@@ -1,86 +1,70 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 
+	"mc/internal/stateview"
 	"mc/model"
 	"mc/term"
-	"mc/traces/internal/fold"
 	"mc/traces/internal/views"
 )
 
-// slot is where a fold is drawn in a band: line, position in the line, and
+// slot is where a run is drawn in a band: line, position in the line, and
 // width, in cells.
 type slot struct {
-	fold.Fold
+	stateview.Run
 	line, at, span int
 }
 
-// slots places the offsets of a column's logs; all replicas share them, so
-// that equal offsets stand below each other.
-func (d *drawing) slots(c column) []slot {
-	was, is := d.views(c)
-	logs, longest := fold.Logs(was, is)
-	i := 0
-	for _, lane := range is.Lanes {
-		if lane.Log != nil {
-			logs[i].Lost = d.cutsOf(lane.Name, c)
-			i++
-		}
-	}
-	if d.last(c) {
-		for o := longest; len(d.missing) > 0 && o < longest+fold.Above; o++ {
-			for _, lane := range is.Lanes {
-				if _, missing := d.missing[fmt.Sprint(lane.Name, " ", o)]; missing {
-					longest = o + 1
-				}
+// describeLogs sets d.grids. The last state also shows the records that the violation finds missing.
+func (d *drawing) describeLogs() {
+	describe := func(view func(i int) model.View) map[column]stateview.Grid {
+		grids, ledger := map[column]stateview.Grid{}, &stateview.Ledger{}
+		for _, c := range d.columns {
+			for i := c.from; i <= c.to; i++ {
+				ledger.Add(view(i))
 			}
+			grids[c] = ledger.Grid(view(max(c.from-1, 0)), view(c.to))
 		}
+		return grids
 	}
-	return d.place(fold.Offsets(logs, longest, d.long))
+	if !d.logs {
+		return
+	}
+	d.grids[0] = describe(func(i int) model.View { return d.f.Frame(i).View })
+	if d.c != nil {
+		d.grids[1] = describe(func(i int) model.View { return d.c.Pairs[i].Frame.View })
+	}
+	for _, l := range d.f.Analysis().Missing {
+		d.grids[0][column{d.end, d.end}][l.From].Add(stateview.Record{Offset: l.Offset, Text: l.Names[0], State: stateview.Deleted})
+	}
 }
 
-func (d *drawing) otherSlots(c column) []slot {
-	logs, longest := fold.Logs(d.otherViews(c))
-	return d.place(fold.Offsets(logs, longest, d.long))
-}
-
-// place sets folds in lines; a fold of several records takes two cells.
-func (d *drawing) place(folds []fold.Fold) []slot {
-	out := make([]slot, len(folds))
+// slots places the runs of a grid in lines. All replicas share them, so that equal
+// offsets are aligned. A run of several records takes two cells.
+func (d *drawing) slots(grid stateview.Grid) (out []slot) {
 	line, at := 0, 0
-	for i, f := range folds {
-		span := min(f.Past-f.From, 2)
+	for _, run := range grid.Runs(d.long) {
+		span := min(run.Past-run.From, 2)
 		if at > 0 && at+span > d.line {
 			line, at = line+1, 0
 		}
-		out[i] = slot{f, line, at, span}
+		out = append(out, slot{run, line, at, span})
 		at += span
 	}
 	return out
 }
 
-// linesIn is how many lines the first n offsets take, at least one.
-func linesIn(slots []slot, n int) int {
+// linesIn returns the number of lines that a replica's log takes, at least one.
+func (d *drawing) linesIn(grid stateview.Grid, replica string) int {
 	lines := 1
-	for _, s := range slots {
-		if s.From < n {
+	for _, s := range d.slots(grid) {
+		if log := grid[replica]; log != nil && s.From < log.Width() {
 			lines = s.line + 1
 		}
 	}
 	return lines
-}
-
-// cutsOf tells of each offset whether a committed record is lost there.
-func (d *drawing) cutsOf(lane string, c column) func(offset int) bool {
-	return func(offset int) bool {
-		for i := c.from; i <= c.to; i++ {
-			if d.lost[fmt.Sprint(lane, " ", i, " ", offset)] {
-				return true
-			}
-		}
-		return false
-	}
 }
 
 // corner is where a slot is drawn.
@@ -90,9 +74,10 @@ func (d *drawing) corner(b band, s slot) (x, y int) {
 
 // replica draws a log with its name, role and high watermark, as it is after
 // step i; -1 for what is no state of the trace.
-func (d *drawing) replica(p *pen, b band, was, is model.Lane, log fold.Pair, slots []slot, i int) {
-	class, hw, y := "mo en", fmt.Sprintf("HW %d", log.Is.HighWatermark), b.y+13
-	if log.Was.HighWatermark != log.Is.HighWatermark {
+func (d *drawing) replica(p *pen, b band, was, is model.Lane, grid stateview.Grid, i int) {
+	log, slots := cmp.Or(grid[b.name], &stateview.Log{}), d.slots(grid)
+	class, hw, y := "mo en", fmt.Sprintf("HW %d", log.HW), b.y+13
+	if views.Log(was).HighWatermark != log.HW {
 		class += " ch"
 	}
 	room := d.chars(10.5)
@@ -116,59 +101,54 @@ func (d *drawing) replica(p *pen, b band, was, is model.Lane, log fold.Pair, slo
 		fmt.Fprintf(p, `<text class="ln" x="%d" y="%d">%s <tspan class="%s">%s</tspan></text>`,
 			columnMargin, b.y+13, escapeXML(b.name), roleClass, escapeXML(role))
 	}
-	d.cells(p, b, log, slots, i)
-	d.mark(p, b, log.Is.HighWatermark, slots)
-}
-
-func (d *drawing) cells(p *pen, b band, log fold.Pair, slots []slot, i int) {
 	for _, s := range slots {
 		d.run(p, b, log, s, i)
 	}
-	if len(log.Was.Cells) == 0 && len(log.Is.Cells) == 0 {
+	if log.Width() == 0 {
 		x, y := d.corner(b, slot{})
 		p.line("room", x+2, y+cellHeight-2, x+d.cell-2, y+cellHeight-2)
 	}
+	d.mark(p, b, log.HW, slots)
 }
 
 // run draws one slot of a log: a record, or a run of them.
-func (d *drawing) run(p *pen, b band, log fold.Pair, s slot, i int) {
-	kind := log.Kind(s.From)
-	if kind.State == fold.None {
+func (d *drawing) run(p *pen, b band, log *stateview.Log, s slot, i int) {
+	records := log.At(s.Run)
+	if records == nil {
 		return
 	}
-	text := log.Cell(s.From).Text
-	if s.Past-s.From > 1 {
-		text += "…" + log.Cell(s.Past-1).Text
+	first, text := records[0], records[0].Text
+	if len(records) > 1 {
+		text += "…" + records[len(records)-1].Text
 	}
 	x, y := d.corner(b, s)
-	switch kind.State {
-	case fold.Cut:
+	switch first.State {
+	case stateview.Truncated:
 		d.box(p, x, y, s.span, "gone", "ce st", text, "")
-	case fold.Lost:
+	case stateview.Deleted, stateview.Lost:
 		d.box(p, x, y, s.span, "lost", "ce ls", text, "")
 	default:
-		class := fmt.Sprintf("e%d", (kind.Epoch%epochColors+epochColors)%epochColors)
-		if kind.State == fold.Fresh {
+		class := fmt.Sprintf("e%d", (first.Epoch%epochColors+epochColors)%epochColors)
+		if first.Changed {
 			class += " new"
 		}
 		if i >= 0 && d.survives(b.name, i, s) {
 			class += " kept"
 		}
-		d.box(p, x, y, s.span, class, "ce", text, caption(log, s, kind))
+		d.box(p, x, y, s.span, class, "ce", text, caption(log, records))
 	}
 }
 
-// caption is the small print of a slot: the epoch where it changes, and how
-// many records a fold holds.
-func caption(log fold.Pair, s slot, kind fold.Kind) string {
-	epoch := fmt.Sprintf("e%d", kind.Epoch)
-	if n := s.Past - s.From; n > 1 {
-		return fmt.Sprintf("%d records, %s", n, epoch)
+// caption is the small print of a slot: the epoch where it changes, and the number of records in a run.
+func caption(log *stateview.Log, records []stateview.Record) string {
+	first := records[0]
+	if len(records) > 1 {
+		return fmt.Sprintf("%d records, e%d", len(records), first.Epoch)
 	}
-	if s.From > 0 && log.Is.Cells[s.From-1].Epoch == kind.Epoch {
+	if before := log.At(stateview.Run{From: first.Offset - 1, Past: first.Offset}); before != nil && before[0].Epoch == first.Epoch {
 		return ""
 	}
-	return epoch
+	return fmt.Sprintf("e%d", first.Epoch)
 }
 
 // box draws a cell of so many widths.
@@ -199,17 +179,6 @@ func (d *drawing) mark(p *pen, b band, hw int, slots []slot) {
 	}
 	x, y := d.corner(b, at)
 	p.line("hw", x-2, y-3, x-2, y+cellHeight+1)
-}
-
-// absent draws, in the last state, the committed records that the violation
-// finds missing where the replica's log has nothing.
-func (d *drawing) absent(p *pen, b band, log fold.Pair, slots []slot) {
-	for _, s := range slots {
-		text, missing := d.missing[fmt.Sprint(b.name, " ", s.From)]
-		if x, y := d.corner(b, s); missing && log.Kind(s.From).State == fold.None {
-			d.box(p, x, y, s.span, "lost", "ce ls", text, "")
-		}
-	}
 }
 
 // survives reports that after step i a slot has a record that is lost elsewhere.

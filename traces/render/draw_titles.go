@@ -72,10 +72,12 @@ func (d *drawing) tag(c column) tag {
 		out = tag{"bd", "violated"}
 	}
 	for i := c.from; i <= c.to; i++ {
-		if names := d.lostAt[i]; len(names) == 1 {
-			return tag{"bd", d.clipped(names[0] + " lost")}
-		} else if len(names) > 1 {
-			return tag{"bd", d.clipped("records lost")}
+		for _, m := range d.moments[i] {
+			if m.What == traces.MomentLost && len(m.Records) == 1 {
+				return tag{"bd", d.clipped(m.Records[0] + " lost")}
+			} else if m.What == traces.MomentLost {
+				return tag{"bd", d.clipped(fmt.Sprintf("%d records lost", len(m.Records)))}
+			}
 		}
 	}
 	for i := c.from; i <= c.to; i++ {

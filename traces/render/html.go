@@ -343,7 +343,7 @@ func pageTimeline(f *traces.File, c *traces.Comparison) []pageMoment {
 	for i, moments := range byStep(f) {
 		for _, m := range moments {
 			class := "good"
-			if m.What == traces.MomentCut {
+			if m.What == traces.MomentCut || m.What == traces.MomentLost {
 				class = "bad"
 			}
 			words := tell.Moment(m)

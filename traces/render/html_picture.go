@@ -56,24 +56,6 @@ func pack(sides [][]*stateview.Picture) *packedPictures {
 	return out
 }
 
-// lostByStep returns the lost records for each step at which the picture marks more of them.
-// A record that one replica deletes is not lost while the acting leader has it.
-func lostByStep(f *traces.File) map[int][]string {
-	if len(f.Analysis().Losses) == 0 {
-		return nil
-	}
-	lost, before := map[int][]string{}, 0
-	painter := stateview.Painter{Model: f.Model, Brief: true}
-	for i := range len(f.Steps) + 1 {
-		names := painter.Next(f.Frame(i).View, nil).Lost
-		if len(names) > before {
-			lost[i] = names
-		}
-		before = len(names)
-	}
-	return lost
-}
-
 // pagePictures returns the picture of each state, for the trace and for the other version
 // if c is not nil. A TLA+ trace has pictures only if it has a replica diagram.
 func pagePictures(f *traces.File, c *traces.Comparison) [][]*stateview.Picture {

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/stateview"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/fold"
 	"mc/traces/internal/views"
 )
 
@@ -124,40 +124,38 @@ func (t *teller) replicas(before, after model.View, changed func(lane string) bo
 
 // lanes draws all logs of a state, below the offsets if these are wanted.
 func (t *teller) lanes(before, after model.View, offsets bool, changed func(lane string) bool) {
-	logs, longest := fold.Logs(before, after)
-	columns := t.columns(logs, longest)
-	if offsets || t.cols > fold.Above { // else every picture has the same columns
+	grid := new(stateview.Ledger).Grid(before, after) // Only the timeline says what is committed or lost.
+	columns := t.columns(grid)
+	if offsets || t.cols > stateview.LongLog { // else every picture has the same columns
 		t.offsets(columns)
 	}
-	i := 0
 	for _, lane := range after.Lanes {
 		if lane.Log != nil {
-			t.replica(lane, logs[i], changed(lane.Name), columns, t.notes.Replica(after, lane.Name))
-			i++
+			t.replica(lane, grid[lane.Name], changed(lane.Name), columns, t.notes.Replica(after, lane.Name))
 		}
 	}
 }
 
-// textColumn is a fold of offsets and the width that it takes.
+// textColumn is a run of offsets and the width that it takes.
 type textColumn struct {
-	fold.Fold
+	stateview.Run
 	width int
 }
 
 // columns divides the offsets for a picture. In short logs every offset has a
 // column, of the same width in the whole story.
-func (t *teller) columns(logs []fold.Pair, longest int) (out []textColumn) {
-	if t.cols <= fold.Above {
+func (t *teller) columns(grid stateview.Grid) (out []textColumn) {
+	if t.cols <= stateview.LongLog {
 		for o := range t.cols {
-			out = append(out, textColumn{fold.Fold{From: o, Past: o + 1}, t.cell})
+			out = append(out, textColumn{stateview.Run{From: o, Past: o + 1}, t.cell})
 		}
 		return out
 	}
-	for _, f := range fold.Offsets(logs, longest, true) {
-		c := textColumn{f, term.Width(offsetText(f)) + 1}
-		for _, l := range logs {
-			if l.Kind(f.From).State != fold.None {
-				c.width = max(c.width, term.Width(l.Text(f))+2)
+	for _, run := range grid.Runs(true) {
+		c := textColumn{run, term.Width(offsetText(run)) + 1}
+		for _, log := range grid {
+			if records := log.At(run); records != nil {
+				c.width = max(c.width, term.Width(recordsText(records))+2)
 			}
 		}
 		out = append(out, c)
@@ -165,8 +163,18 @@ func (t *teller) columns(logs []fold.Pair, longest int) (out []textColumn) {
 	return out
 }
 
-// offsetText is a fold's heading: "3", or "0..9".
-func offsetText(f fold.Fold) string {
+// recordsText names the records of a run: "m0@e0", or "m0..m9@e0".
+func recordsText(records []stateview.Record) string {
+	last := records[len(records)-1]
+	text := views.Record(model.Cell{Text: last.Text, Epoch: last.Epoch})
+	if len(records) > 1 {
+		return records[0].Text + ".." + text
+	}
+	return text
+}
+
+// offsetText is the heading of a run: "3", or "0..9".
+func offsetText(f stateview.Run) string {
 	if f.Past-f.From == 1 {
 		return fmt.Sprint(f.From)
 	}
@@ -190,14 +198,14 @@ func (t *teller) offsets(columns []textColumn) {
 	}
 	line := fmt.Sprintf("%*s", 10+t.name+t.role, "offset")
 	for _, c := range columns {
-		line += " " + term.Pad(offsetText(c.Fold), c.width)
+		line += " " + term.Pad(offsetText(c.Run), c.width)
 	}
 	t.line("%s", t.paint(term.Dim, strings.TrimRight(line, " ")))
 }
 
 // replica draws one log: the mark of a change, name, role, cells, HW, LEO and notes.
 // Notes that do not fit continue on the next line.
-func (t *teller) replica(lane model.Lane, log fold.Pair, changed bool, columns []textColumn, notes []string) {
+func (t *teller) replica(lane model.Lane, log *stateview.Log, changed bool, columns []textColumn, notes []string) {
 	mark := " "
 	if changed {
 		mark = t.sign.changed
@@ -205,11 +213,11 @@ func (t *teller) replica(lane model.Lane, log fold.Pair, changed bool, columns [
 	line := fmt.Sprintf("     %s %s  %s ", mark, term.Pad(lane.Name, t.name), term.Pad(views.Role(lane), t.role))
 	end := 0
 	for _, c := range columns {
-		line += t.gutter(log.Is, c.From) + t.cellText(log, c)
+		line += t.gutter(log, c.From) + t.cellText(log, c)
 		end = c.Past
 	}
-	line += t.gutter(log.Is, end)
-	line = fmt.Sprintf("%s  HW %d, LEO %d", line, log.Is.HighWatermark, len(log.Is.Cells))
+	line += t.gutter(log, end)
+	line = fmt.Sprintf("%s  HW %d, LEO %d", line, log.HW, log.End)
 	lines, separator := []string{line}, "  "
 	for _, note := range notes {
 		last := &lines[len(lines)-1]
@@ -229,24 +237,25 @@ func (t *teller) replica(lane model.Lane, log fold.Pair, changed bool, columns [
 }
 
 // gutter is the column before offset i: the high watermark stands in one.
-func (t *teller) gutter(l model.Log, i int) string {
-	if l.HighWatermark == i {
+func (t *teller) gutter(l *stateview.Log, i int) string {
+	if l.HW == i {
 		return t.sign.hw
 	}
 	return " "
 }
 
-// cellText draws a fold: as it is, as it was if this step cut it, or empty.
-func (t *teller) cellText(log fold.Pair, c textColumn) string {
-	switch log.Kind(c.From).State {
-	case fold.None:
+// cellText draws the records of a run, which this step may have appended or removed.
+func (t *teller) cellText(log *stateview.Log, c textColumn) string {
+	switch records := log.At(c.Run); {
+	case records == nil:
 		return t.paint(term.Dim, term.Pad(t.sign.none, c.width))
-	case fold.Cut, fold.Lost:
-		return t.paint(term.Red, term.Pad(t.sign.cut+log.Text(c.Fold), c.width))
-	case fold.Fresh:
-		return t.paint(term.Green, term.Pad(log.Text(c.Fold), c.width))
+	case c.From >= log.End:
+		return t.paint(term.Red, term.Pad(t.sign.cut+recordsText(records), c.width))
+	case records[0].Changed:
+		return t.paint(term.Green, term.Pad(recordsText(records), c.width))
+	default:
+		return term.Pad(recordsText(records), c.width)
 	}
-	return term.Pad(log.Text(c.Fold), c.width)
 }
 
 // end says how the run goes on, if it does, and what is violated.
@@ -295,14 +304,14 @@ func (t *teller) parts(x *Explanation) {
 	}
 }
 
-// timeline lists what was committed, acknowledged and cut, if anything was.
+// timeline lists what was committed, acknowledged, cut and lost, if anything was.
 func (t *teller) timeline(x *Explanation) {
 	for i, m := range x.Timeline {
 		if i == 0 {
 			t.line("     Timeline:")
 		}
 		color := term.Green
-		if m.What == traces.MomentCut {
+		if m.What == traces.MomentCut || m.What == traces.MomentLost {
 			color = term.Red
 		}
 		t.line("     step %2d  %s", m.Step, t.paint(color, Moment(m)))

@@ -13,8 +13,10 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/explorer"
 	"mc/internal/fileguard"
 	"mc/internal/sourcefs"
+	"mc/model"
 	"mc/model/tla"
 	"mc/report"
 	"mc/run/internal/tlaload"
@@ -179,8 +181,23 @@ func (l *Loader) job(t *Target) registry.Job {
 	if o.Dir != "" {
 		o.Note, o.Warn = l.newSavedRun(t).encode(), l.warn
 	}
-	job := suite.Job(t.Spec, o, l.Version)
+	job := l.newJob(t, o)
 	job.Minimize = l.Minimize
+	return job
+}
+
+// newJob returns a job whose traces list the properties of the check, unless mc itself defines them.
+func (l *Loader) newJob(t *Target, o explorer.Options) registry.Job {
+	job := suite.Job(t.Spec, o, l.Version)
+	if builtIn := t.Origin == FromBuiltin || t.Scenario != nil && t.Spec.Hash == ""; builtIn && len(t.Overrides.Check) == 0 {
+		return job
+	}
+	job.Spec.Checked = t.Spec.Check
+	for _, name := range t.Spec.Check {
+		if t.Spec.Expect[name].Verdict == model.Violated {
+			job.Spec.Expected = append(job.Spec.Expected, name)
+		}
+	}
 	return job
 }
 

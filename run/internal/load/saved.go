@@ -17,7 +17,6 @@ import (
 	"mc/internal/sourcefs"
 	"mc/run/registry"
 	"mc/run/specfile"
-	"mc/run/suite"
 )
 
 // SavedRun records the command that started a run. The manifest of the run stores it as its note.
@@ -148,7 +147,7 @@ func (l *Loader) savedBuiltinSpec(run *SavedRun, spec *specfile.Spec) *specfile.
 func (l *Loader) Shards(t Target, dir string) (explorer.Shards, error) {
 	o := t.Job.Options
 	o.Dir, o.Warn = dir, l.warn // Only the job of a saved search gets an identity.
-	job := suite.Job(t.Spec, o, l.Version)
+	job := l.newJob(&t, o)
 	job.Options.Dir = ""
 	if l.Saved == nil {
 		run := l.newSavedRun(&t)

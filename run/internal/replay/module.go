@@ -162,11 +162,14 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 	}
 	sys, names := module.System(), propertiesOf(m.spec)
 	if names == nil {
-		names = module.Skipped()
-		for i := range sys.Properties {
-			names = append(names, sys.WholeName(&sys.Properties[i]))
+		names = configured(entry)
+	} else if module.ChecksDeadlock() {
+		names = append(names, model.DeadlockName)
+	}
+	for _, name := range m.recordedProperties(ctx, source) {
+		if !slices.Contains(names, name) {
+			names = append(names, name)
 		}
-		names = slices.Compact(names)
 	}
 	var unloaded error
 	if slices.ContainsFunc(names, func(name string) bool { return len(sys.Parts(name)) == 0 }) {
@@ -179,14 +182,42 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 	if err != nil {
 		return nil, err
 	}
-	if module.ChecksDeadlock() && !c.Inconclusive() && !slices.Contains(names, model.DeadlockName) {
-		names = append(names, model.DeadlockName)
-	}
 	if unloaded != nil {
 		cause, _, _ := strings.Cut(unloaded.Error(), "\n")
 		c.Caveat = cmp.Or(c.Caveat, "the other configured properties cannot be loaded: "+cause)
 	}
 	return c, checkProperties(c, names, m.spec)
+}
+
+// configured returns the properties of the configuration of a module that was loaded for a replay.
+func configured(entry registry.Entry) []string {
+	module := registry.Module(entry)
+	sys, names := module.System(), module.Skipped()
+	for i := range sys.Properties {
+		names = append(names, sys.WholeName(&sys.Properties[i]))
+	}
+	if module.ChecksDeadlock() {
+		names = append(names, model.DeadlockName)
+	}
+	return slices.Compact(names)
+}
+
+// recordedProperties returns the properties of the check that produced the trace. If neither the trace nor
+// a built-in spec lists them, they are those of the recorded configuration, as far as it still loads.
+func (m *moduleChange) recordedProperties(ctx context.Context, changed *traces.Source) []string {
+	f := m.trace
+	if f.Spec.Checked != nil || produced(m.spec, f) {
+		return f.Spec.Checked
+	}
+	recorded, err := f.Source.Find()
+	if err != nil || recorded.Config == changed.Config && propertiesOf(m.spec) == nil {
+		return nil
+	}
+	entry, err := m.loader.ModuleFor(ctx, recorded, f)
+	if err != nil {
+		return nil
+	}
+	return configured(entry)
 }
 
 // startsAnywhere reports whether f is the trace of a failed proof, whose first state may be unreachable.

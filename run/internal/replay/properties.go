@@ -18,8 +18,8 @@ import (
 	"mc/traces"
 )
 
-// specOf returns the spec that produced the trace with the given name, or nil. A trace file records only
-// the name and the hash of its spec, so that spec must be built in or in a nearby file of its name.
+// specOf returns the spec that has the name that a trace records, or nil. The spec is built in or in
+// a nearby file. It may have changed since the check, or be another spec of that name.
 func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 	if f.Spec.Name == "" {
 		return nil
@@ -60,11 +60,18 @@ func propertiesOf(spec *specfile.Spec) []string {
 	return slices.Clone(spec.Check)
 }
 
+// produced reports whether spec is known to be the spec of f. The hash of a TLA+ spec also covers its module.
+func produced(spec *specfile.Spec, f *traces.File) bool {
+	return spec != nil && (spec.Hash == f.Spec.Hash || f.Source != nil && builtin.Is(f.Source.Module) && builtin.Is(spec.Model))
+}
+
 // checkProperties evaluates the named properties in the new run. The spec may be nil.
 func checkProperties(c *traces.Comparison, names []string, spec *specfile.Spec) error {
 	err := c.CheckProperties(names)
 	for i, v := range c.Others {
-		c.Others[i].Expected = spec != nil && spec.Expect[v.Property].Verdict == model.Violated
+		if produced(spec, c.File) && spec.Expect[v.Property].Verdict == model.Violated {
+			c.Others[i].Expected = true
+		}
 	}
 	return err
 }

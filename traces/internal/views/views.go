@@ -6,7 +6,6 @@ package views
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mc/model"
 )
@@ -27,12 +26,6 @@ func Role(l model.Lane) string {
 		return "off"
 	}
 	return l.Badge
-}
-
-// Follows reports whether the lane has the role of a follower.
-func Follows(l model.Lane) bool {
-	role, _, _ := strings.Cut(l.Badge, " ")
-	return role == "follower"
 }
 
 // Field is the value of the lane's field of that name, or "".

@@ -108,11 +108,11 @@ func WriteNamed(w io.Writer, f *traces.File, named func(i int) (*traces.Named, e
 // errLarge reports a trace that needs writeStream.
 var errLarge = errors.New("the trace is too large to repeat each step in its state")
 
-// schemaLarge is the format that Seal chooses for a large trace.
-const schemaLarge = "mc.trace/6"
+// largeSchemas are the formats that Seal chooses for a large trace.
+var largeSchemas = []string{"mc.trace/6", "mc.trace/8"}
 
 func encode(f *traces.File, states stateSource) (*document, error) {
-	if f.Schema == schemaLarge {
+	if slices.Contains(largeSchemas, f.Schema) {
 		return nil, errLarge
 	}
 	bare := *f

@@ -1,6 +1,6 @@
 package traces
 
-// This file takes the actions of a TLA+ trace on another specification.
+// This file takes the actions of a trace on another model.
 //
 // An action with fixed arguments can have several outcomes. Choosing one early could hide a
 // violation that another leads to, so the search keeps them all. It skips a step only if no
@@ -28,12 +28,13 @@ type attempt struct {
 	parent    *attempt // nil in an initial state
 	step      core.Transition
 	skipped   bool
+	inserted  bool       // the step is not in the trace, but enables the next one
 	outcomes  int        // the states that the step, or the initial predicate, could have produced
 	distance  int        // the differences from the recorded states, summed over the steps with a choice
 	loopStart core.State // the state in which the trace's cycle starts, once it is reached
 }
 
-// history lists the attempt for each state of the trace so far.
+// history lists the attempts that lead to a, starting with the initial state.
 func (a *attempt) history() (all []*attempt) {
 	for ; a != nil; a = a.parent {
 		all = append(all, a)
@@ -42,16 +43,26 @@ func (a *attempt) history() (all []*attempt) {
 	return all
 }
 
+// withInserted lists the steps that were inserted just before a, and a itself.
+func (a *attempt) withInserted() []*attempt {
+	if a.parent != nil && a.parent.inserted {
+		return append(a.parent.withInserted(), a)
+	}
+	return []*attempt{a}
+}
+
 // lasso returns the steps that were taken. Its Loop is the position of the trace's state loop.
 func (a *attempt) lasso(loop int) *core.Lasso {
 	all := a.history()
 	out := &core.Lasso{Path: core.Path{Start: all[0].step.After}}
-	for i, one := range all[1:] {
+	for _, one := range all[1:] {
 		if !one.skipped {
 			out.Steps = append(out.Steps, one.step)
 		}
-		if i+1 == loop {
-			out.Loop = len(out.Steps)
+		if !one.inserted {
+			if loop--; loop == 0 {
+				out.Loop = len(out.Steps)
+			}
 		}
 	}
 	return out
@@ -70,15 +81,19 @@ func (a *attempt) observed(m *executor) *core.Path {
 	return &core.Path{Start: a.step.After}
 }
 
+// insertable reports whether a model may take an action before a step of the trace.
+type insertable func(step int, action model.Action) bool
+
 // follower searches for the run of m that takes the actions of f. It prefers a run that
 // decides the property, and then the one whose states are nearest to the recorded ones.
 type follower struct {
-	m        *executor
-	f        *File
-	attempts []*attempt // the nearest first
-	visits   []visit
-	dropped  bool // visits is incomplete
-	closed   bool // the first attempt closes the cycle of the trace
+	m         *executor
+	f         *File
+	mayInsert insertable // nil forbids steps that are not in the trace
+	attempts  []*attempt // the nearest first
+	visits    []visit
+	dropped   bool // visits is incomplete
+	closed    bool // the first attempt closes the cycle of the trace
 
 	decided bool
 	witness string
@@ -87,7 +102,7 @@ type follower struct {
 
 func (r *follower) run() error {
 	for i := range r.f.States() {
-		recorded, err := r.f.Variables(i)
+		recorded, err := recordedAt(r.m, r.f, i)
 		if err != nil {
 			return err
 		}
@@ -107,7 +122,7 @@ func (r *follower) run() error {
 
 // noteFinalError looks for the error, such as a failed assertion, that ends a trace without a property.
 func (r *follower) noteFinalError() {
-	if r.f.Property.Name != "" {
+	if r.f.Property.Name != "" || r.m.Source == nil {
 		return
 	}
 	for _, a := range r.attempts {
@@ -119,23 +134,11 @@ func (r *follower) noteFinalError() {
 	}
 }
 
-func (r *follower) distance(s core.State, recorded map[string]string) (n int) {
-	if r.m.overBudget() {
-		return 0
-	}
-	for _, v := range r.m.Source.Variables(s.Ptr()) {
-		if value, known := recorded[v.Name]; known {
-			n += len(diffValues(stateLane, v.Name, value, v.Value))
-		}
-	}
-	return n
-}
-
 // start keeps the initial states that agree with the recorded one. If there is none, it keeps all.
-func (r *follower) start(recorded map[string]string) error {
+func (r *follower) start(recorded recordedState) error {
 	var agreeing []*attempt
 	r.m.eachInitial(func(s core.State) bool {
-		a := &attempt{step: core.Transition{After: s}, distance: r.distance(s, recorded)}
+		a := &attempt{step: core.Transition{After: s}, distance: recorded.distance(s)}
 		if len(r.attempts) <= maxFollowed { // One state too many makes narrow report the limit.
 			r.attempts = append(r.attempts, a)
 		}
@@ -156,7 +159,7 @@ func (r *follower) start(recorded map[string]string) error {
 	return nil
 }
 
-func (r *follower) step(i int, recorded map[string]string) (failure error) {
+func (r *follower) step(i int, recorded recordedState) (failure error) {
 	var next []*attempt
 	seen := map[core.State]bool{}
 	// A liveness property, or one with effects, can tell apart two runs that reach the same state.
@@ -165,7 +168,7 @@ func (r *follower) step(i int, recorded map[string]string) (failure error) {
 		if len(next) > maxFollowed { // narrow reports the limit.
 			break
 		}
-		outcomes, err := r.outcomes(a.step.After, r.f.Steps[i-1].Action)
+		a, outcomes, err := r.reach(a, i)
 		if r.m.overBudget() {
 			return r.m.err
 		}
@@ -174,7 +177,7 @@ func (r *follower) step(i int, recorded map[string]string) (failure error) {
 			one := &attempt{parent: a, step: t, outcomes: len(outcomes), distance: a.distance, loopStart: a.loopStart}
 			if keepAll || !seen[t.After] {
 				if len(r.attempts) > 1 || len(outcomes) > 1 { // Comparing large values is slow.
-					one.distance += r.distance(t.After, recorded)
+					one.distance += recorded.distance(t.After)
 				}
 				seen[t.After], next = true, append(next, one)
 				continue
@@ -199,11 +202,35 @@ func (r *follower) step(i int, recorded map[string]string) (failure error) {
 	return nil
 }
 
+// maxInserted limits the steps that are inserted before one step of the trace.
+const maxInserted = 4
+
+// reach extends a by the fewest inserted steps after which step i is enabled, and returns the outcomes of that step.
+func (r *follower) reach(a *attempt, i int) (*attempt, []core.Transition, error) {
+	queue, seen := []*attempt{a}, map[core.State]bool{a.step.After: true}
+	for depth := range maxInserted + 1 {
+		level := queue
+		queue = nil
+		for _, from := range level {
+			if steps, err := r.outcomes(from.step.After, &r.f.Steps[i-1]); steps != nil || err != nil || r.mayInsert == nil {
+				return from, steps, err
+			}
+			for _, t := range r.m.successors(from.step.After.Ptr()) {
+				if depth < maxInserted && !seen[t.After] && r.mayInsert(i, t.Action) {
+					seen[t.After] = true
+					queue = append(queue, &attempt{parent: from, step: t, inserted: true, distance: a.distance, loopStart: a.loopStart})
+				}
+			}
+		}
+	}
+	return a, nil, nil
+}
+
 // outcomes returns the steps of an action from s to distinct states. It stops once they exceed maxFollowed.
-func (r *follower) outcomes(s core.State, action string) (steps []core.Transition, err error) {
+func (r *follower) outcomes(s core.State, e *Event) (steps []core.Transition, err error) {
 	seen := map[core.State]bool{}
-	err = r.m.eachSuccessor(s, func(t core.Transition) bool {
-		if !seen[t.After] && r.m.Outcomes([]core.Transition{t}, action) != nil {
+	err = r.m.eachOutcome(s, e, func(t core.Transition) bool {
+		if !seen[t.After] {
 			seen[t.After], steps = true, append(steps, t)
 		}
 		return len(steps) <= maxFollowed
@@ -230,27 +257,35 @@ func (r *follower) judge(a *attempt, i int) {
 	if a.skipped {
 		return
 	}
-	if len(r.visits) < maxVisits+i {
-		r.visits = append(r.visits, visit{a, i})
-	} else {
-		r.dropped = true
+	for _, one := range a.withInserted() {
+		if len(r.visits) < maxVisits+i {
+			r.visits = append(r.visits, visit{one, i})
+		} else {
+			r.dropped = true
+		}
+		if r.decided {
+			continue
+		}
+		if r.decided, r.witness = r.decides(one); r.decided {
+			if r.attempts = []*attempt{a}; i < len(r.f.Steps) || one != a {
+				r.witness = whichState(i) + ", " + r.witness
+			}
+		}
 	}
-	if r.decided {
-		return
-	}
+}
+
+// decides reports whether the end of a violates the trace's safety property or reaches its goal.
+func (r *follower) decides(a *attempt) (decided bool, witness string) {
 	path := a.observed(r.m)
 	for _, p := range r.m.Parts(r.f.Property.Name) {
 		if p.Kind.Temporal() {
 			continue
 		}
 		if decided, why, _ := explained(r.m, p, path); decided {
-			r.decided, r.witness, r.attempts = true, why.Text, []*attempt{a}
-			if i < len(r.f.Steps) {
-				r.witness = whichState(i) + ", " + r.witness
-			}
-			return
+			return true, why.Text
 		}
 	}
+	return false, ""
 }
 
 // judgeCycle evaluates a liveness property on the attempts whose cycle closes.
@@ -265,14 +300,16 @@ func (r *follower) judgeCycle() error {
 	}
 	var closed []*attempt
 	for _, a := range r.attempts {
-		closesCycle := func(t core.Transition) bool { return r.m.Alike(t.After.Ptr(), a.loopStart.Ptr()) }
-		if !loop.Stays() && !slices.ContainsFunc(r.m.Outcomes(r.m.successors(a.step.After.Ptr()), loop.Action), closesCycle) {
+		if !r.closesCycle(a) {
 			continue
 		}
 		r.closed = true
 		got, err := assess(r.m, parts[len(parts)-1], loop, a.lasso(loop.To))
-		if err != nil {
+		if err != nil && r.m.Source != nil {
 			return err
+		} else if err != nil { // Another Go model may lack the fairness assumption of the trace.
+			r.caveat, r.witness = "it could not evaluate the property on the cycle", err.Error()
+			return nil
 		}
 		if got.Broken {
 			r.decided, r.witness, r.attempts = true, got.Why, []*attempt{a}
@@ -281,9 +318,25 @@ func (r *follower) judgeCycle() error {
 		closed, r.witness = append(closed, a), cmp.Or(r.witness, got.Why)
 	}
 	if closed == nil {
-		r.caveat = fmt.Sprintf("the cycle does not close: %s does not return to the state %s", loop.Action, model.AfterStep(loop.To))
+		r.caveat = "the cycle does not close: no step returns to the state " + model.AfterStep(loop.To)
+		if r.m.Source == nil {
+			r.witness = r.caveat
+		} else {
+			r.caveat = fmt.Sprintf("the cycle does not close: %s does not return to the state %s", loop.Action, model.AfterStep(loop.To))
+		}
 	} else {
 		r.attempts = closed
 	}
 	return nil
+}
+
+// closesCycle reports whether a step leads from a to the start of the cycle. In TLA+, it must be the recorded action.
+func (r *follower) closesCycle(a *attempt) bool {
+	loop := r.f.Loop
+	if r.m.Source == nil {
+		_, err := closing(r.m, a.lasso(loop.To))
+		return err == nil
+	}
+	returns := func(t core.Transition) bool { return r.m.Alike(t.After.Ptr(), a.loopStart.Ptr()) }
+	return loop.Stays() || slices.ContainsFunc(r.m.Outcomes(r.m.successors(a.step.After.Ptr()), loop.Action), returns)
 }
