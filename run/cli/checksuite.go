@@ -112,10 +112,14 @@ func (p *checkPrinter) explainProof(ctx context.Context) error {
 	if result == nil || !p.printsLines() || ctx.Err() != nil {
 		return nil
 	}
-	if p.held == nil {
+	switch searches := p.batch.Size() - p.batch.Proofs(); {
+	case p.held == nil || p.failure.passed < searches: // A search that did not pass matters more than the lemmas.
+		if err := p.release(); err != nil {
+			return exit.IO(err)
+		}
 		fmt.Fprintln(out)
-	} else if n := p.failure.passed; n > 0 {
-		fmt.Fprintf(out, "No violation was found: %d of %d searches passed.\n", n, p.batch.Size()-p.batch.Proofs())
+	case searches > 0:
+		fmt.Fprintf(out, "No violation was found: %d of %[1]d searches passed.\n", searches)
 	}
 	details := p.suggestions(result.Request.Target).Alone()
 	if details == "" {

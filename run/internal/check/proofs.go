@@ -4,21 +4,28 @@ package check
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"mc/run/internal/prove"
+	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/verdict"
 )
 
-// prove checks a proof, unless a search has violated an invariant of one of the proof's modules.
-// That counterexample says more than the failure of the proof would.
+// prove checks a proof, unless a search of one of the proof's modules has found a counterexample
+// or an evaluation error. That trace says more than the failure of the proof would.
 func (c *Checker) prove(ctx context.Context, q Request, failed []Result) Result {
 	result, p := Result{Name: q.Spec.Name, Request: &q}, *q.Proof
 	p.Strict = q.Strict
 	for _, search := range failed {
-		if search.Report != nil && search.Code == verdict.Safety && specfile.IsModule(search.Request.Spec.Model) && q.Reads(search.Request.Spec.Model) {
-			result.Proof, result.Skipped = prove.Skip(p, fmt.Errorf("skipped, because %s has a counterexample", search.Name)), true
+		finding := "a counterexample"
+		_, erred := errors.AsType[*registry.EvaluationError](search.Err)
+		if erred {
+			finding = "an evaluation error"
+		}
+		if (erred || search.Report != nil && search.Code == verdict.Safety) && specfile.IsModule(search.Request.Spec.Model) && q.Reads(search.Request.Spec.Model) {
+			result.Proof, result.Skipped = prove.Skip(p, fmt.Errorf("skipped, because %s has %s", search.Name, finding)), true
 			result.Code = verdict.Inconclusive
 			return result
 		}

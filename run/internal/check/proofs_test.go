@@ -57,6 +57,8 @@ func TestProofIsASpec(t *testing.T) {
 		{weak, "check specs -o out/", verdict.Safety, `"mc.trace`, "out/mutex.1.json"},
 		{weak, "check specs --shard 1/2", verdict.Safety, `not-proved`, ""},
 		{unlocked, "check specs", verdict.Safety, `^search fails. Counterexample .* \?\?\? mutex not proved: skipped`, ""},
+		{weak, "check specs --max-states 1", verdict.Safety, `\?\?\? search .* FAIL mutex .* Enter does not preserve Mutex`, ""},
+		{`~locked /|(CHOOSE q \in {} : TRUE) /`, "check specs", 75, `\?\?\? mutex not proved: skipped, because search has an evaluation error`, ""},
 		{unlocked, "check specs --json", verdict.Safety, `"mc.proof/1".*"verdict":"inconclusive"`, ""},
 
 		{"", "check specs --never TRUE", verdict.Usage, `a proof cannot check the predicate`, ""},
