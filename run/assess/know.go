@@ -20,6 +20,9 @@ type Know struct {
 
 	Configuration
 	Harms []Harm
+
+	recommended []Remedy // the settings without which a loss counts as avoidable
+	unmodeled   []Idle   // names of the faults that the model lacks, with the advice
 }
 
 // Configuration is what settings and events stand for in a model.
@@ -39,9 +42,14 @@ type Configuration struct {
 	Omitted    string            `yaml:"omitted"`    // what no search covers
 	Macros     map[string]string `yaml:"macros"`     // named steps for scenarios; $ is the argument
 	Conditions map[string]string `yaml:"conditions"` // display text for the conditions of risks
+}
 
-	Recommended []Remedy `yaml:"recommended"` // the settings without which a loss counts as avoidable
-	Unmodeled   []Idle   `yaml:"unmodeled"`   // words of the faults that the model lacks, with the advice
+// configurationKeys holds all keys of the configuration file.
+type configurationKeys struct {
+	Configuration `yaml:",inline"`
+
+	Recommended []Remedy `yaml:"recommended"`
+	Unmodeled   []Idle   `yaml:"unmodeled"`
 }
 
 // Guarantee is a property that detects the loss of acknowledged data.
@@ -178,10 +186,11 @@ const (
 
 // Read reads what a suite knows, and holds every name in it against the model.
 func Read(s *suite.Suite) (*Know, error) {
-	k := &Know{Models: s.Models, suite: s}
-	if err := readFile(s, configurationFile, &k.Configuration); err != nil {
+	var keys configurationKeys
+	if err := readFile(s, configurationFile, &keys); err != nil {
 		return nil, err
 	}
+	k := &Know{Models: s.Models, suite: s, Configuration: keys.Configuration, recommended: keys.Recommended, unmodeled: keys.Unmodeled}
 	if err := readFile(s, harmsFile, &k.Harms); err != nil {
 		return nil, err
 	}

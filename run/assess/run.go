@@ -89,7 +89,7 @@ func (k *Know) newSearch(ctx context.Context, setup *Setup, o Options, work *wor
 		return nil, err
 	}
 	s.base, s.answer.Notes = s.derive(setup.Set)
-	s.lacking = s.available(k.Recommended)
+	s.lacking = s.available(k.recommended)
 	for i := range k.Harms {
 		h := &k.Harms[i]
 		if note := s.ruledOut(h, s.base); note.Why != "" {

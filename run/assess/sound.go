@@ -39,7 +39,7 @@ func (k *Know) sound() error {
 			c.say("%s: guarantees: there is no property %q", configurationFile, g.Property)
 		}
 	}
-	for _, r := range k.Recommended {
+	for _, r := range k.recommended {
 		c.set(r.Name, r.Set)
 		c.needs(r.Name, r.Needs)
 	}

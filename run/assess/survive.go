@@ -74,7 +74,7 @@ func (k *Know) counted(text string) (*Event, int, error) {
 		}
 	}
 	words := " " + strings.ReplaceAll(name, "-", " ") + " "
-	for _, fault := range k.Unmodeled {
+	for _, fault := range k.unmodeled {
 		if slices.ContainsFunc(fault.Names, func(w string) bool { return strings.Contains(words, " "+w+" ") || strings.Contains(words, " "+w+"s ") }) {
 			return nil, 0, &Mistake{fmt.Sprintf("cannot assess %q: %s", name, fault.Why)}
 		}
