@@ -56,7 +56,7 @@ func TestReplayRejectsWaivedSearch(t *testing.T) {
 
 func TestDiagnosisNamesNoFixThatIsPresent(t *testing.T) {
 	wantReplay(t, "check -q kip-101-fixed --set power_failures=1 --check hw-within-controller-isr", verdict.Safety,
-		"flushed to disk. Under version kip-966, the same steps no longer")
+		"stays in the ISR, though it lacks committed record r1. Under version kip-966, the same steps no longer")
 }
 
 func TestEditedScript(t *testing.T) {
