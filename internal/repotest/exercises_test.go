@@ -13,14 +13,14 @@ import (
 )
 
 // TestExercises makes each change of docs/exercises in a copy of the checkout:
-// it takes as many files by hand as DEVELOPING.md says, passes its tests, and
+// it takes as many files by hand as docs/internals/changes.md says, passes its tests, and
 // fails one where a part of it is left out.
 func TestExercises(t *testing.T) {
 	paths, err := filepath.Glob("docs/exercises/*.txt")
 	if err != nil || len(paths) < 5 {
 		t.Fatalf("%d exercises, %v", len(paths), err)
 	}
-	guide, err := os.ReadFile("DEVELOPING.md")
+	guide, err := os.ReadFile("docs/internals/changes.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -29,7 +29,7 @@ func TestExercises(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			e := readExercise(t, path)
 			if row := fmt.Sprintf("| %s | %d |", name, e.files); !strings.Contains(string(guide), row) {
-				t.Errorf("DEVELOPING.md has no row %q", row)
+				t.Errorf("docs/internals/changes.md has no row %q", row)
 			}
 			if n := len(e.byHand()); n != e.files {
 				t.Errorf("%d files by hand, and it says %d: %v", n, e.files, e.byHand())
