@@ -18,7 +18,7 @@ const (
 type UnboundedOptions struct {
 	Stages Stages
 	// Any names constants whose configured values the proof should not depend on.
-	// Each must be an integer or a set of model values.
+	// Each must be an integer, a set of model values, or an element, subset or set of subsets of such sets.
 	Any []string
 	// Export, if set, receives each query as two SMT-LIB scripts: the obligation, and the
 	// refutation without quantifiers that proved it. The refutation is empty if the query stays open.
@@ -46,12 +46,15 @@ type Unbounded struct {
 
 	Arbitrary   []Arbitrary
 	Assumptions []string // the conditions on the arbitrary constants that the attempt assumed
+	Fixed       []string // the other constants of those conditions
 }
 
-// Arbitrary is a constant that stands for any integer, or for any finite, nonempty set of new model values.
+// Arbitrary is a constant that stands for any integer, for any finite, nonempty set of new
+// model values, or for any element of a set that is built from such sets.
 type Arbitrary struct {
 	Name  string
 	IsSet bool
+	In    string // the set of the third kind, such as SUBSET SUBSET Acceptor
 }
 
 // Proved reports whether the attempt took place and proved every obligation.

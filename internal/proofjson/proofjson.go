@@ -79,6 +79,10 @@ type Attempt struct {
 	Sets        []string `json:"sets,omitempty"`
 	Integers    []string `json:"integers,omitempty"`
 	Assumptions []string `json:"assumptions,omitempty"`
+	// Members has the other arbitrary constants, each with the set of its values, such as SUBSET Acceptor.
+	Members map[string]string `json:"members,omitempty"`
+	// Fixed names the constants of the assumptions that keep their configured values.
+	Fixed []string `json:"fixed,omitempty"`
 }
 
 // Cell names an obligation. Its fields are those of a Failure.

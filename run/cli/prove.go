@@ -37,7 +37,7 @@ type proveCommand struct {
 	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant. Write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Check []string `placeholder:"PROPERTY" help:"Comma-separated invariants that must follow from the inductive invariant, or \"none\". Default: those of the configuration."`
 
-	Any []string `placeholder:"CONSTANT" help:"Prove the invariants for any value of a constant that the assumptions allow: any integer, or any nonempty finite set in place of a set of model values. Repeatable."`
+	Any []string `placeholder:"CONSTANT" help:"Prove the invariants for any value of a constant that the assumptions allow: any integer, any nonempty finite set in place of a set of model values, or any element, subset or set of subsets of such a set. Repeatable."`
 
 	MaxInt    *int `placeholder:"N" help:"Let Nat stand for 0..N and Int for -N..N wherever a value is chosen from them. Default: 3, unless the spec has its own bound. With this flag or --max-length, mc tries no proof without bounds."`
 	MaxLength *int `placeholder:"N" help:"Let Seq(S) stand for the sequences of at most N items wherever a value is chosen from it. Default: 3."`

@@ -13,11 +13,11 @@ const proveTickets = "prove Tickets.tla --invariant TypeOK --invariant Issued"
 func ticketsWorkspace(t *testing.T) {
 	t.Helper()
 	workspace(t, map[string]string{
-		"Tickets.cfg": "CONSTANTS Procs = {a, b} Spare = {b} Step = 1 Name = \"n\" INIT Init NEXT Next CHECK_DEADLOCK FALSE",
+		"Tickets.cfg": "CONSTANTS Procs = {a, b} Spare = {b} Both = {b, c} Boss = a Step = 1 Half = 1 Limit = 4 Name = \"n\" INIT Init NEXT Next CHECK_DEADLOCK FALSE",
 		"Tickets.tla": `---- MODULE Tickets ----
 EXTENDS Integers, FiniteSets, TLC
-CONSTANTS Procs, Spare, Step, Name
-ASSUME Step > 0
+CONSTANTS Procs, Spare, Both, Boss, Step, Half, Limit, Name
+ASSUME Step > 0 /\ Half <= 2 * Limit
 VARIABLES next, ticket
 Init == next = 1 /\ ticket = [p \in Procs |-> 0]
 Take(p) == ticket' = [ticket EXCEPT ![p] = next] /\ next' = next + Step
@@ -51,6 +51,9 @@ func TestProveWithoutBounds(t *testing.T) {
 		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:15", "cannot use the operator ToString"}},
 		{"--any Procs --any Step --any Procs", verdict.OK, []string{"holds (exit 0)", "any Procs, Spare = {b}, any Step",
 			"for any nonempty finite set Procs of new model values and any integer Step, provided that Step > 0."}},
+		{"--any Procs,Spare,Boss", verdict.OK, []string{`Procs of new model values, any Boss \in Procs and any Spare \in SUBSET Procs.`}},
+		{"--any Procs,Spare,Half --json", verdict.OK, []string{`"members":{"Spare":"SUBSET Procs"},"fixed":["Limit"]`}},
+		{"--any Half", verdict.OK, []string{"for any integer Half, provided that Half <= 2 * Limit, where Limit stays 4."}},
 		{"--any Procs,Step --json", verdict.OK, []string{`"sets":["Procs"],"integers":["Step"],"assumptions":["Step > 0"]`}},
 		{"--any Procs --check Few", verdict.Inconclusive, []string{"holds-within-bounds; proved only for the configured Procs (exit 3)", "Procs = {a, b}", "the lemmas imply Few"}},
 	} {
@@ -58,7 +61,8 @@ func TestProveWithoutBounds(t *testing.T) {
 		wantText(t, flat(stdout), c.want...)
 	}
 	for flags, want := range map[string]string{
-		"--any procs": "name one of Procs", "--any next": "no such constant", "--any Name": "neither an integer nor", "--any Procs,Spare": "both contain b",
+		"--any procs": "name one of Procs", "--any next": "no such constant", "--any Name": "neither an integer nor", "--any Procs,Both": "both contain b",
+		"--any Boss": "also name the set",
 	} {
 		_, stderr := runLine(t, verdict.BadConfig, proveTickets+" "+flags)
 		wantText(t, flat(stderr), want)

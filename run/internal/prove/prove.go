@@ -147,12 +147,19 @@ var errInterrupted = errors.New("interrupted")
 // explain returns the reason why a proof stopped, in the words of the command.
 func (f Flags) explain(ctx context.Context, stopped error) error {
 	if exceeded, ok := errors.AsType[*budget.Exceeded](stopped); ok {
-		return f.withRemedy(exceeded)
+		return limitError{f.withRemedy(exceeded)}
 	}
 	if stopped != nil && ctx.Err() != nil {
 		return errInterrupted
 	}
 	return stopped
+}
+
+// A limitError says that the limit on time or memory stopped a proof.
+type limitError struct{ error }
+
+func stoppedAtLimit(u *proof.Unbounded) bool {
+	return u != nil && errors.As(u.Stopped, new(limitError))
 }
 
 // withRemedy describes the limit that stopped a proof.
@@ -275,7 +282,9 @@ func (r *Report) judge(result *proof.Result[core.State]) {
 		r.Verdict, r.Code = proofjson.Inconclusive, verdict.Interrupted
 	case result.Stopped != nil:
 		r.Verdict, r.Code = proofjson.Inconclusive, verdict.Inconclusive
-		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported {
+		// With a higher limit, the prover without bounds may accept what the bounded one refuses.
+		atLimit := stoppedAtLimit(result.General) || stoppedAtLimit(result.Unbounded)
+		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported && !atLimit {
 			r.Code, r.unsupported = verdict.Code(e.ExitCode()), true
 		}
 	case result.Vacuous:

@@ -6,6 +6,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"mc/internal/core"
@@ -59,14 +61,17 @@ func (r *Report) describeAttempt(u *proof.Unbounded) *proofjson.Attempt {
 	if u == nil {
 		return nil
 	}
-	a := &proofjson.Attempt{Proved: u.Proved(), Assumptions: u.Assumptions, Queries: u.Queries}
+	a := &proofjson.Attempt{Proved: u.Proved(), Assumptions: u.Assumptions, Fixed: u.Fixed, Members: map[string]string{}, Queries: u.Queries}
 	for _, c := range u.Open {
 		a.Open = append(a.Open, cellOf(c))
 	}
 	for _, c := range u.Arbitrary {
-		if c.IsSet {
+		switch {
+		case c.IsSet:
 			a.Sets = append(a.Sets, c.Name)
-		} else {
+		case c.In != "":
+			a.Members[c.Name] = c.In
+		default:
 			a.Integers = append(a.Integers, c.Name)
 		}
 	}
@@ -106,6 +111,9 @@ func (r *Report) generality() (text string) {
 	for _, name := range r.Any.Integers {
 		constants = append(constants, "any integer "+name)
 	}
+	for _, name := range slices.Sorted(maps.Keys(r.Any.Members)) {
+		constants = append(constants, "any "+name+` \in `+r.Any.Members[name])
+	}
 	text += ", for " + enumerate(constants)
 	conditions := r.Any.Assumptions
 	if len(r.Any.Sets) > 1 {
@@ -113,6 +121,13 @@ func (r *Report) generality() (text string) {
 	}
 	if len(conditions) > 0 {
 		text += ", provided that " + enumerate(conditions)
+	}
+	var fixed []string
+	for _, name := range r.Any.Fixed {
+		fixed = append(fixed, name+" stays "+strings.TrimSpace(strings.TrimPrefix(r.Constants[name], "<-")))
+	}
+	if len(fixed) > 0 {
+		text += ", where " + enumerate(fixed)
 	}
 	return text
 }

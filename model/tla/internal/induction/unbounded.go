@@ -14,31 +14,75 @@ import (
 	"mc/model/tla/internal/value"
 )
 
+// maxConstantDepth is the nesting of a set of subsets, such as a set of quorums.
+const maxConstantDepth = 2
+
 // arbitraryConstants describes the constants that the expressions name.
-func (p *prover) arbitraryConstants(names []*ir.Expr) (constants []unbounded.Constant, err error) {
-	m, owners := newMachine(p.ctx, p.program), map[string]string{}
-	h := m.Heap()
-	for _, x := range names {
-		c, v := unbounded.Constant{Def: x.Def}, p.constantValue(m, x)
-		isSet := v != value.None && h.IsSet(v) && len(h.Items(v)) > 0 &&
-			!slices.ContainsFunc(h.Items(v), func(element value.Value) bool { return !h.IsUntypedModel(element) })
-		switch {
-		case isSet:
-			for _, element := range h.Items(v) {
-				name := h.Text(element)
-				if other := owners[name]; other != "" {
-					return nil, source.Errorf(source.Configuration, source.Span{}, "%s and %s cannot both be arbitrary, because both contain %s", other, x.Def.Name, name).
-						WithRemedy("give them different model values")
-				}
-				c.Elements, owners[name] = append(c.Elements, name), x.Def.Name
-			}
-		case v == value.None || h.Kind(v) != value.KindInt:
-			return nil, source.Errorf(source.Configuration, source.Span{}, "%s cannot be arbitrary, because it is neither an integer nor a nonempty set of untyped model values", x.Def.Name).
-				WithRemedy("give it a value such as 3 or {a, b, c}")
+func (p *prover) arbitraryConstants(names []*ir.Expr) ([]unbounded.Constant, error) {
+	m := newMachine(p.ctx, p.program)
+	h, constants := m.Heap(), make([]unbounded.Constant, len(names))
+	values, atoms := make([]value.Value, len(names)), make([][]string, len(names))
+	var sets []int // of model values
+	for i, x := range names {
+		constants[i].Def, values[i] = x.Def, p.constantValue(m, x)
+		if atoms[i], constants[i].Depth = modelValuesOf(h, values[i]); atoms[i] != nil && constants[i].Depth == 1 {
+			sets = append(sets, i)
 		}
-		constants = append(constants, c)
+	}
+	// A set stands for new model values, unless larger sets have its elements.
+	slices.SortStableFunc(sets, func(i, k int) int { return len(atoms[k]) - len(atoms[i]) })
+	owners := map[string]int{}
+	isNew := func(name string) bool { _, owned := owners[name]; return !owned }
+	for _, i := range sets {
+		shared := slices.IndexFunc(atoms[i], func(name string) bool { return !isNew(name) })
+		if shared < 0 {
+			constants[i].Elements = atoms[i]
+			for _, name := range atoms[i] {
+				owners[name] = i
+			}
+		} else if other := owners[atoms[i][shared]]; slices.ContainsFunc(atoms[i], isNew) || values[other] == values[i] {
+			return nil, source.Errorf(source.Configuration, source.Span{}, "%s and %s cannot both be arbitrary, because both contain %s", names[other].Def.Name, names[i].Def.Name, atoms[i][shared]).
+				WithRemedy("give them different model values, or make one a proper subset of the other")
+		}
+	}
+	for i, v := range values {
+		switch c := &constants[i]; {
+		case c.Elements != nil || v != value.None && h.Kind(v) == value.KindInt:
+		case atoms[i] == nil || c.Depth > maxConstantDepth || slices.ContainsFunc(atoms[i], isNew):
+			return nil, source.Errorf(source.Configuration, source.Span{}, "%s cannot be arbitrary, because it is neither an integer nor a nonempty set of untyped model values, "+
+				"nor an element, a subset or a set of subsets of another arbitrary set", c.Def.Name).WithRemedy("give it a value such as 3 or {a, b, c}, or also name the set that has its model values")
+		default:
+			for _, name := range atoms[i] {
+				c.Bases = append(c.Bases, owners[name])
+			}
+			slices.Sort(c.Bases)
+			c.Bases = slices.Compact(c.Bases)
+		}
 	}
 	return constants, nil
+}
+
+// modelValuesOf lists the untyped model values in v, and the number of sets around each.
+// The list is nil unless v consists of sets and of such values at one depth.
+func modelValuesOf(h *value.Heap, v value.Value) (names []string, depth int) {
+	if v == value.None {
+		return nil, 0
+	}
+	level := []value.Value{v}
+	for ; len(level) > 0 && !slices.ContainsFunc(level, func(v value.Value) bool { return !h.IsSet(v) }); depth++ {
+		var items []value.Value
+		for _, s := range level {
+			items = append(items, h.Items(s)...)
+		}
+		level = items
+	}
+	for _, v := range level {
+		if !h.IsUntypedModel(v) {
+			return nil, 0
+		}
+		names = append(names, h.Text(v))
+	}
+	return names, depth
 }
 
 // constantValue returns the canonical value of a constant expression, or None.
@@ -60,12 +104,7 @@ func (p *prover) assumptionsOn(constants []unbounded.Constant) (assumptions []*i
 	m := newMachine(p.ctx, p.program)
 	for _, f := range p.spec.Assumptions {
 		for _, conjunct := range Conjuncts(f.Expr) {
-			uses := false
-			ir.Walk(conjunct, func(x *ir.Expr) bool {
-				uses = uses || slices.ContainsFunc(constants, func(c unbounded.Constant) bool { return c.Def == x.Def })
-				return !uses
-			})
-			if uses && p.constantValue(m, conjunct) == value.True {
+			if unbounded.Uses(conjunct, constants) && p.constantValue(m, conjunct) == value.True {
 				assumptions = append(assumptions, conjunct)
 			}
 		}
@@ -84,7 +123,7 @@ func (p *prover) withoutBoundedStage() *Result {
 func (p *prover) dropBounds(r *Result, arbitrary []unbounded.Constant) {
 	d, isDiagnostic := errors.AsType[*source.Diagnostic](r.Stopped)
 	isRefusal := isDiagnostic && (d.Class == source.Unsupported || d.Class == source.Limit)
-	if len(r.Failures) > 0 || r.Stopped != nil && !isRefusal || p.ctx.Err() != nil {
+	if len(r.Failures) > 0 || !isRefusal && (r.Stopped != nil || p.ctx.Err() != nil) {
 		return
 	}
 	dependsOnBounds := isRefusal || r.UsesMaxInt || r.UsesMaxLength

@@ -129,9 +129,12 @@ func (s *search) encode(t *Term) sat.Literal {
 	case opZero:
 		return s.literal(s.asInequalities(t))
 	case opAtMost:
-		constant, factors, summands := linear(t.args[0])
+		constant, _, summands := linear(t.args[0])
 		integers := append(Map(summands, s.integer), s.origin)
-		if slices.Equal(factors, []int64{1}) || slices.Equal(factors, []int64{1, -1}) {
+		if isDifference(t.args[0]) {
+			for _, x := range summands {
+				s.differences[x] = append(s.differences[x], t)
+			}
 			return s.difference(integers[0], integers[1], -constant)
 		}
 	case opApply:

@@ -41,8 +41,8 @@ func (s *search) compareCounts(maxDistance int) {
 	var proposals []proposal
 	for _, domain := range slices.Compact(slices.Sorted(slices.Values(Map(s.counts, domainOf)))) {
 		counts := slices.DeleteFunc(slices.Clone(s.counts), func(c *Term) bool { return domainOf(c) != domain })
+		elements := Map(s.countedElements(domain), func(c candidate) *Term { return c.term })
 		counts = slices.Insert(counts, 0, s.Zero)
-		elements := Map(s.elementsOf(domain), func(c candidate) *Term { return c.term })
 		slices.SortStableFunc(elements, func(a, b *Term) int { return s.depthOf(a) - s.depthOf(b) })
 		for _, x := range counts {
 			for _, y := range counts {
@@ -50,6 +50,9 @@ func (s *search) compareCounts(maxDistance int) {
 					proposals = append(proposals, s.compare(x, y, elements, maxDistance)...)
 				}
 			}
+		}
+		if len(s.pending) == 0 && len(s.sums) > 0 && !s.isFocused() && maxDistance >= inQuery {
+			proposals = append(proposals, s.tallies(counts[1:], elements, maxDistance)...)
 		}
 	}
 	if len(s.pending) == 0 {
@@ -91,10 +94,75 @@ func (s *search) compare(x, y *Term, elements []*Term, maxDistance int) []propos
 	}
 	return []proposal{{len(extra) + len(missing) + depth + distance, func() {
 		s.depth = depth
-		if fact := s.comparisonFact(elements[0].sort, x, y, extra, missing); s.learn(fact) {
-			s.comparisons = append(s.comparisons, fact)
-		} else {
-			s.need(fact)
-		}
+		s.learnAboutCounts(s.comparisonFact(elements[0].sort, x, y, extra, missing))
 	}}}
+}
+
+// assume adds a fact to the query, or else to the support. It reports whether the fact is new.
+func (s *search) assume(fact *Term) bool {
+	isNew := s.learn(fact)
+	if !isNew {
+		s.need(fact)
+	}
+	return isNew
+}
+
+// learnAboutCounts assumes a fact that another solver could not derive from the axioms.
+func (s *search) learnAboutCounts(fact *Term) {
+	if s.assume(fact) {
+		s.comparisons = append(s.comparisons, fact)
+	}
+}
+
+// countedElements returns at least one term of the sort of some counts, and each that the solution may have put in their sets.
+func (s *search) countedElements(sort Sort) []candidate {
+	if sort != Int {
+		return s.elementsOf(sort)
+	}
+	terms := slices.Concat(s.chosen, s.indexes)
+	if len(terms) == 0 {
+		terms = append(terms, s.Zero)
+	}
+	return s.distinct(terms)
+}
+
+// needIntervals counts each interval that surrounds the set of a count of integers.
+func (s *search) needIntervals(count *Term) {
+	x := s.intern(opVariable, Int, nil, []int64{0, 0}, nil)
+	var lows, highs []*Term
+	for _, c := range conjuncts(s.isCounted(count, x)) {
+		if positive(c).op != opAtMost {
+			continue
+		}
+		sum := positive(c).args[0]
+		if c.op == opNot {
+			sum = s.Subtract(s.One, sum)
+		}
+		switch factorOf(sum, x, []*Term{x}) {
+		case 1:
+			highs = append(highs, s.Subtract(x, sum))
+		case -1:
+			lows = append(lows, s.Add(x, sum))
+		}
+	}
+	for _, low := range lows {
+		for _, high := range highs {
+			s.learnAboutCounts(s.intervalFact(low, high))
+		}
+	}
+}
+
+// nameCountedSets gives the counted sets handles, if a universal formula ranges over handles.
+func (s *search) nameCountedSets() {
+	isHandle := func(v *Term) bool { return v.sort == Handle }
+	if !slices.ContainsFunc(s.universals, func(q *Term) bool { return slices.ContainsFunc(q.variables(), isHandle) }) {
+		return
+	}
+	for _, count := range s.counts {
+		if !slices.ContainsFunc(count.args, isHandle) {
+			fact, handle := s.subsetFact(count)
+			s.learnAboutCounts(fact)
+			s.need(handle)
+		}
+	}
 }

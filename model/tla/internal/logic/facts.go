@@ -3,8 +3,6 @@ package logic
 // This file constructs every fact that a search adds to a query. Each fact is valid whatever
 // arguments the search selects, so the soundness of the search rests on this file.
 
-import "slices"
-
 // instanceFact says that a universal formula implies its body for some values. It also returns that body.
 func (b *Builder) instanceFact(q *Term, values []*Term) (fact, body *Term) {
 	body = b.substitute(q.body(), q.variables(), values)
@@ -49,25 +47,14 @@ func (b *Builder) excludedMiddleFact(t *Term) *Term {
 	return b.Not(b.formula(opAnd, sortedSet([]*Term{t, b.Not(t)})...))
 }
 
-// sumFact reduces sum <= 0 to a difference. It replaces each other summand by a number,
-// provided that the summand contributes at least as much as that number.
-func (b *Builder) sumFact(sum *Term, numberFor func(*Term) int64) *Term {
-	premise, rest := b.AtMost(sum, b.Zero), sum
-	_, factors, summands := linear(sum)
-	for i, x := range summands {
-		factor := factors[i]
-		if factor*factor == 1 && !slices.Contains(factors[i+1:], factor) {
-			continue
-		}
-		n := b.Number(numberFor(x))
-		rest = b.addMultiple(rest, b.Subtract(n, x), factor)
-		if factor > 0 {
-			premise = b.And(premise, b.AtMost(n, x))
-		} else {
-			premise = b.And(premise, b.AtMost(x, n))
-		}
+// combinationFact says that a weighted total of sums is not positive if none of them is. A negative
+// weight counts as 0. Every number of a term has 32 bits, so no product can overflow unnoticed.
+func (b *Builder) combinationFact(sums []*Term, weights []int64) *Term {
+	premise, total := b.True, b.Zero
+	for i, sum := range sums {
+		premise, total = b.And(premise, b.AtMost(sum, b.Zero)), b.Add(total, b.Multiply(b.Number(max(0, weights[i])), sum))
 	}
-	return b.Implies(premise, b.AtMost(rest, b.Zero))
+	return b.Implies(premise, b.AtMost(total, b.Zero))
 }
 
 func (b *Builder) productFact(x, y, product *Term) *Term {
@@ -80,10 +67,13 @@ func (b *Builder) quotientFact(x, y, quotient *Term) *Term {
 
 func (b *Builder) remainderFact(x, y, remainder *Term) *Term {
 	isReduced := func(n *Term) *Term { return b.And(b.AtMost(b.Zero, n), b.Less(n, y)) }
-	return b.Implies(b.Less(b.Zero, y), b.And(
-		isReduced(remainder),
-		b.Implies(isReduced(x), b.Equal(remainder, x)),
-		b.Implies(b.Equal(x, y), b.Equal(remainder, b.Zero))))
+	ifReduced := func(n *Term) *Term { return b.Implies(isReduced(n), b.Equal(remainder, n)) }
+	return b.Implies(b.Less(b.Zero, y), b.And(isReduced(remainder), ifReduced(x), ifReduced(b.Add(x, y)), ifReduced(b.Subtract(x, y))))
+}
+
+// divisionFact relates the quotient and the remainder.
+func (b *Builder) divisionFact(x, y *Term) *Term {
+	return b.Implies(b.Less(b.Zero, y), b.Equal(x, b.Add(b.Multiply(y, b.Divide(x, y)), b.Modulo(x, y))))
 }
 
 // countFact says that a count is not negative, and that it is positive if its set has an element.
@@ -103,7 +93,7 @@ func (b *Builder) isCounted(count, x *Term) *Term {
 	return b.memberships[key]
 }
 
-// comparisonFact relates the counts of two subsets S and T of a domain. If each element of S
+// comparisonFact relates the counts of two sets S and T of one sort. If each element of S
 // is in T or among the extra terms, and the missing terms are distinct elements of T \ S, then
 // |S| <= |T| + len(extra) - len(missing).
 func (b *Builder) comparisonFact(domain Sort, s, t *Term, extra, missing []*Term) *Term {
@@ -116,4 +106,33 @@ func (b *Builder) comparisonFact(domain Sort, s, t *Term, extra, missing []*Term
 		premise = b.And(premise, b.isCounted(t, x), b.Not(b.isCounted(s, x)), b.Not(isAmong(x, missing[:i])))
 	}
 	return b.Implies(premise, b.AtMost(s, b.Add(t, b.Number(int64(len(extra)-len(missing))))))
+}
+
+// tallyFact relates the counts of two lists of sets of one sort. If no element is in more sets
+// of the first list than of the second, then the first total is at most the second.
+func (b *Builder) tallyFact(left, right []*Term) *Term {
+	element := b.intern(opVariable, left[0].symbol.element.sort, nil, []int64{0, 0}, nil)
+	tally := func(counts []*Term) (total, ofElement *Term) {
+		total, ofElement = b.Zero, b.Zero
+		for _, c := range counts {
+			total, ofElement = b.Add(total, c), b.Add(ofElement, b.If(b.isCounted(c, element), b.One, b.Zero))
+		}
+		return total, ofElement
+	}
+	leftTotal, inLeft := tally(left)
+	rightTotal, inRight := tally(right)
+	return b.Implies(b.Forall([]*Term{element}, b.AtMost(inLeft, inRight)), b.AtMost(leftTotal, rightTotal))
+}
+
+// intervalFact gives the count of the integers from low to high, which must be closed terms.
+func (b *Builder) intervalFact(low, high *Term) *Term {
+	x := b.intern(opVariable, Int, nil, []int64{0, 0}, nil)
+	return b.Equal(b.Count(x, b.Between(low, x, high), nil), b.If(b.AtMost(low, high), b.Add(b.Subtract(high, low), b.One), b.Zero))
+}
+
+// subsetFact says that a handle, which belongs to a count, stands for the set of that count. It also returns the handle.
+func (b *Builder) subsetFact(count *Term) (fact, handle *Term) {
+	element := b.intern(opVariable, count.symbol.element.sort, nil, []int64{0, 0}, nil)
+	handle = b.Apply("#set of "+count.symbol.name, Handle, count.args...)
+	return b.Forall([]*Term{element}, b.Equal(b.Member(handle, element), b.isCounted(count, element))), handle
 }

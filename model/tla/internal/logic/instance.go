@@ -74,6 +74,7 @@ const (
 	fromUses breadth = iota
 	fromBounds
 	fromAll
+	fromIndexes // any integer that is an index somewhere, such as the neighbor in a ring
 )
 
 // A candidate is a closed term with its value.
@@ -83,13 +84,16 @@ type candidate struct {
 }
 
 func (s *search) candidatesFor(v *Term, triggers []trigger, from breadth) []candidate {
-	if v.sort > Atom && from == fromAll {
+	if v.sort > Atom && from >= fromAll {
 		return s.elementsOf(v.sort)
 	}
 	var terms []*Term
 	isPrecise := func(g trigger) bool { return g.symbol != nil && g.symbol.axiom == nil }
-	if v.sort == Int && (from == fromAll || !slices.ContainsFunc(triggers, isPrecise)) {
+	if v.sort == Int && (from >= fromAll || !slices.ContainsFunc(triggers, isPrecise)) {
 		terms = slices.Clone(s.chosen)
+	}
+	if v.sort == Int && from == fromIndexes {
+		terms = append(terms, s.indexes...)
 	}
 	for _, g := range triggers {
 		if g.symbol == nil && from >= fromBounds {

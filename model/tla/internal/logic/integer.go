@@ -107,7 +107,7 @@ func (b *Builder) Multiply(x, y *Term) *Term {
 
 // Divide returns x / y, rounded down. The result is arbitrary unless y is positive.
 func (b *Builder) Divide(x, y *Term) *Term {
-	return b.division("div", x, y, b.quotientFact, func(m, n int64) int64 { return (m - remainder(m, n)) / n })
+	return b.division("div", x, y, b.quotientFact, quotient)
 }
 
 // Modulo returns the remainder of Divide.
@@ -115,6 +115,7 @@ func (b *Builder) Modulo(x, y *Term) *Term {
 	return b.division("mod", x, y, b.remainderFact, remainder)
 }
 
+func quotient(m, n int64) int64  { return (m - remainder(m, n)) / n }
 func remainder(m, n int64) int64 { return (m%n + n) % n }
 
 func (b *Builder) division(name string, x, y *Term, fact func(x, y, result *Term) *Term, compute func(m, n int64) int64) *Term {

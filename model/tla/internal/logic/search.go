@@ -84,6 +84,11 @@ type search struct {
 	depth          int                  // of the facts and terms that are being added
 	bindings       []int64              // the values of the variables, by height
 
+	differences map[*Term][]*Term // the encoded comparisons that the solver understands, by summand
+	sums        []*Term           // the other comparisons on which the solution relies
+	shifts      map[*Term]int64   // what repairSums has added to the solver's values
+
+	pass int // the number of supports so far
 	support
 }
 
@@ -91,7 +96,7 @@ type search struct {
 type note struct {
 	search   int64
 	depth    int // the length of the chain of instances that led to the term
-	neededIn int // the last round in which the solution relied on the term
+	neededIn int // the last pass in which the support had the term
 	literal  sat.Literal
 	integer  sat.Integer
 
@@ -110,6 +115,7 @@ func (b *Builder) newSearch(q Query, attempt int) *search {
 	s := &search{
 		Builder: b, id: b.serial, attempt: attempt, hypothesis: q.Hypothesis, goal: q.Goal, random: rand.NewPCG(1, uint64(attempt)),
 		bounds: map[[2]sat.Integer][]bound{}, instances: map[*Term][]instance{},
+		differences: map[*Term][]*Term{}, shifts: map[*Term]int64{},
 	}
 	if s.isFocused() {
 		s.hypothesis = q.Focus
@@ -138,8 +144,17 @@ func (s *search) run() ending {
 		if s.work > lastWork || s.round > firstRounds+moreRounds*s.attempt || len(s.elements) > firstElements+moreElements*s.attempt {
 			return abandoned
 		}
-		if s.refine() {
+		s.sums = nil
+		clear(s.shifts)
+		s.refine()
+		for s.hasWrongSum && s.repairSums() && len(s.pending) == 0 {
+			s.refine()
+		}
+		if len(s.pending) > 0 {
 			continue
+		}
+		if s.hasWrongSum {
+			return abandoned
 		}
 		if s.allowance++; len(s.counts) == 0 || s.isFocused() || s.allowance > maxAllowance {
 			return saturated
@@ -174,9 +189,10 @@ func (s *search) learn(fact *Term) bool {
 	return true
 }
 
-// refine adds facts that the solution ignores, and reports whether it found any.
-// It uses the cheapest strategy that finds one.
-func (s *search) refine() bool {
+// refine adds facts that the solution ignores. It uses the cheapest strategy that finds one,
+// and it stops at a wrong sum, because the values of the integers then mean nothing.
+func (s *search) refine() {
+	s.pass++
 	s.support.reset()
 	s.need(s.goal)
 	s.goalCounts = len(s.counts)
@@ -193,19 +209,21 @@ func (s *search) refine() bool {
 		func() { s.instantiate(fromAll) },
 		func() { s.takeCheapest(&s.postponed, math.MaxInt) },
 		func() { s.compareCounts(unrelated) },
+		s.nameCountedSets,
+		func() { s.instantiate(fromIndexes) },
+		func() { s.takeCheapest(&s.postponed, math.MaxInt) },
 	}
-	for next := 0; next < len(strategies); {
+	for next := 0; next < len(strategies) && !s.hasWrongSum; {
 		before := s.needed
 		s.depth = 1
 		strategies[next]()
 		if len(s.pending) > 0 {
-			return true
+			return
 		}
 		if next++; s.needed > before { // The cheaper strategies have new terms to work with.
 			next = 0
 		}
 	}
-	return false
 }
 
 // A proposal is a way to add a fact.

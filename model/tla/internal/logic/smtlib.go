@@ -80,7 +80,10 @@ func (w *script) sortOf(t *Term) string {
 	if t.sort < Atom {
 		return [...]string{Bool: "Bool", Int: "Int"}[t.sort]
 	}
-	name := fmt.Sprint("Domain", t.sort-Atom)
+	name := fmt.Sprint("Domain", t.sort-Handle)
+	if t.sort == Handle {
+		name = "Handle"
+	}
 	if !w.declared[name] {
 		w.declared[name] = true
 		fmt.Fprintf(w, "(declare-sort %s 0)\n", name)

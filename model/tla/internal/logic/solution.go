@@ -29,9 +29,11 @@ type support struct {
 	applications   map[point]*Term
 	uses           map[*symbol][]*Term
 	usesDefinition bool
+	hasWrongSum    bool
 	universals     []*Term // the true universal formulas
 	elements       []*Term // of domains
 	chosen         []*Term // the fresh integers of the query
+	indexes        []*Term // the integer arguments of unknown functions, and the other fresh integers
 	counts         []*Term
 	goalCounts     int // the number of leading counts that the goal needs
 
@@ -81,7 +83,7 @@ func (s *search) value(t *Term) int64 {
 		if t.sort == Bool {
 			return bit(s.solver.Value(n.literal))
 		}
-		return s.solver.IntegerValue(n.integer) - s.solver.IntegerValue(s.origin)
+		return s.solver.IntegerValue(n.integer) - s.solver.IntegerValue(s.origin) + s.shifts[t]
 	}
 	switch t.op {
 	case opVariable:
@@ -141,15 +143,15 @@ func (s *search) sumValue(t *Term) int64 {
 }
 
 // need adds a closed term and the reasons for its value to the support. It learns the facts
-// about witnesses, congruence and sums that those reasons violate.
+// about witnesses and congruence that those reasons violate.
 func (s *search) need(t *Term) {
 	s.Spend(1)
 	t = positive(t)
 	n := s.note(t)
-	if n.neededIn == s.round {
+	if n.neededIn == s.pass {
 		return
 	}
-	n.neededIn = s.round
+	n.neededIn = s.pass
 	s.needed++
 	switch {
 	case t.sort == Bool && !n.encoded:
@@ -180,7 +182,7 @@ func (s *search) need(t *Term) {
 		case opApply:
 			s.needApplication(t)
 		case opAtMost:
-			s.checkSum(t)
+			s.needSum(t)
 		}
 	}
 }
@@ -201,7 +203,7 @@ func (s *search) needUnencoded(t *Term) {
 // cheapestFalse returns the false conjunct that adds the least to the support.
 func (s *search) cheapestFalse(conjuncts []*Term) (best *Term) {
 	cost := func(t *Term) int {
-		if s.note(positive(t)).neededIn == s.round {
+		if s.note(positive(t)).neededIn == s.pass {
 			return 0
 		}
 		return 1 + t.height
@@ -227,28 +229,28 @@ func (s *search) needApplication(t *Term) {
 	}
 	s.applications[p], s.uses[t.symbol] = t, append(s.uses[t.symbol], t)
 	s.usesDefinition = s.usesDefinition || t.symbol.axiom != nil
+	for _, a := range t.args {
+		if a.sort == Int && t.symbol.axiom == nil {
+			s.indexes = append(s.indexes, a)
+		}
+	}
 	switch {
 	case t.sort > Atom:
 		s.elements = append(s.elements, t)
 	case t.symbol.member != nil:
-		s.counts = append(s.counts, t)
-	case t.sort == Int && len(t.args) == 0 && s.note(t).depth == 0 && t.symbol.isFresh():
-		s.chosen = append(s.chosen, t)
+		if s.counts = append(s.counts, t); t.symbol.element.sort == Int {
+			s.needIntervals(t)
+		}
+	case t.sort == Int && len(t.args) == 0 && t.symbol.isFresh():
+		if s.note(t).depth == 0 {
+			s.chosen = append(s.chosen, t)
+		} else {
+			s.indexes = append(s.indexes, t)
+		}
+	case t.symbol.standard && t.symbol.name != "*" && len(t.args[1].args) == 0 && t.args[1].op == opSum:
+		s.assume(s.divisionFact(t.args[0], t.args[1]))
 	}
 	s.need(s.axiomFact(t))
-}
-
-// checkSum learns facts if the solution gives a comparison the wrong value.
-func (s *search) checkSum(t *Term) {
-	sum := t.args[0]
-	if s.holds(t) == (s.value(sum) <= 0) {
-		return
-	}
-	if !s.holds(t) {
-		sum = s.Subtract(s.One, sum)
-	}
-	s.learn(s.sumFact(sum, func(*Term) int64 { return 0 })) // The signs of the summands often suffice.
-	s.learn(s.sumFact(sum, s.value))
 }
 
 // needClosedParts adds the parts of the true universal formulas that have no variables.

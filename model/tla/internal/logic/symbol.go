@@ -13,6 +13,8 @@ type signature struct {
 	name      string
 	sort      Sort
 	arguments string // a rune for the sort of each argument
+	// A predicate is true for only finitely many values of its last finiteIn integer arguments, if the others are fixed.
+	finiteIn int
 }
 
 type symbol struct {
@@ -29,8 +31,8 @@ type symbol struct {
 	sites           []any
 }
 
-func (b *Builder) symbolFor(name string, sort Sort, args []*Term) *symbol {
-	key := signature{name, sort, string(Map(args, func(a *Term) rune { return rune(a.sort) }))}
+func (b *Builder) symbolFor(key signature, args []*Term) *symbol {
+	key.arguments = string(Map(args, func(a *Term) rune { return rune(a.sort) }))
 	if b.symbols[key] == nil {
 		b.symbols[key] = &symbol{signature: key, id: len(b.symbols)}
 	}
@@ -39,7 +41,7 @@ func (b *Builder) symbolFor(name string, sort Sort, args []*Term) *symbol {
 
 // Literal returns the atom with a name, which must not be empty.
 func (b *Builder) Literal(name string) *Term {
-	return b.intern(opLiteral, Atom, b.symbolFor(name, Atom, nil), nil, nil)
+	return b.intern(opLiteral, Atom, b.symbolFor(signature{name: name, sort: Atom}, nil), nil, nil)
 }
 
 const freshMark = "!"
@@ -54,17 +56,32 @@ func (f *symbol) isFresh() bool { return strings.Contains(f.name, freshMark) }
 
 // Apply applies the unknown function with a name and a sort, which must not be Atom.
 func (b *Builder) Apply(name string, sort Sort, args ...*Term) *Term {
+	return b.apply(signature{name: name, sort: sort}, args)
+}
+
+// InFiniteSet returns whether a tuple is in the unknown finite set that a name has for some keys.
+func (b *Builder) InFiniteSet(name string, keys, tuple []*Term) *Term {
+	f := signature{name: name, sort: Bool}
+	for _, x := range tuple {
+		f.finiteIn += int(bit(x.sort == Int))
+	}
+	return b.apply(f, slices.Concat(keys, tuple))
+}
+
+// Member returns whether an integer or an atom is in the set for which a handle stands.
+func (b *Builder) Member(handle, x *Term) *Term { return b.Apply("#member", Bool, handle, x) }
+
+func (b *Builder) apply(f signature, args []*Term) *Term {
 	for i, a := range args {
 		switch {
 		case a.op == opIf && a.sort != Bool:
-			return b.Lift(a, func(leaf *Term) *Term {
-				return b.Apply(name, sort, slices.Concat(args[:i], []*Term{leaf}, args[i+1:])...)
-			})
+			return b.Lift(a, func(leaf *Term) *Term { return b.apply(f, slices.Concat(args[:i], []*Term{leaf}, args[i+1:])) })
 		case a.op == opLiteral: // Each literal has its own function of the other arguments.
-			return b.Apply(fmt.Sprintf("%s@%d%q", name, i, a.Name()), sort, slices.Concat(args[:i], args[i+1:])...)
+			f.name = fmt.Sprintf("%s@%d%q", f.name, i, a.Name())
+			return b.apply(f, slices.Concat(args[:i], args[i+1:]))
 		}
 	}
-	return b.intern(opApply, sort, b.symbolFor(name, sort, args), nil, args)
+	return b.intern(opApply, f.sort, b.symbolFor(f, args), nil, args)
 }
 
 // Define returns the result of an operator, such as a minimum, for the values of the variable x
@@ -100,9 +117,12 @@ func (b *Builder) nameFor(operator string, x, member *Term) (name string, parame
 // maxGeneralized limits the constants of a counted set that become parameters.
 const maxGeneralized = 4
 
-// Count returns the number of elements x of a domain that satisfy member.
-// The search first compares counts that have the same site.
+// Count returns the number of values of x that satisfy member, or nil unless the form of member
+// shows that they are finitely many. The search first compares counts that have the same site.
 func (b *Builder) Count(x, member *Term, site any) *Term {
+	if !b.confines(member, x, []*Term{x}) {
+		return nil
+	}
 	// Constant elements become parameters, so that an action and a lemma use the same symbol.
 	var variables, constants []*Term
 	copies := map[*Term]*Term{}

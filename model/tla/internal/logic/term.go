@@ -20,7 +20,8 @@ type Sort int32
 const (
 	Bool Sort = iota
 	Int
-	Atom // a literal, or a conditional among literals and elements of domains
+	Atom   // a literal, or a conditional among literals and elements of domains
+	Handle // stands for a set or a function; see the package comment
 )
 
 type operator uint8

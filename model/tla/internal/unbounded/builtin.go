@@ -72,7 +72,8 @@ func (t *translator) onSets(x *ir.Expr, e environment) *value {
 	case "FiniteSetsExt!Quantify":
 		return t.scalar(t.cardinality(t.filter(operand(), t.predicate(x.Args[1], e))))
 	case "FiniteSets!IsFiniteSet":
-		if operand().finite {
+		if s := operand(); s.finite {
+			t.require(quietly(t, func() *term { return t.hasFinitelyMany(s) }))
 			return t.scalar(t.True)
 		}
 	}

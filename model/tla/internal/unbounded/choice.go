@@ -34,12 +34,10 @@ func (t *translator) unknown(from supply, sort logic.Sort) *term {
 	return v
 }
 
-// needFunctions refuses a supply of variables, because a variable cannot stand for a function.
-func (t *translator) needFunctions(from supply) {
-	if from.variables != nil {
-		t.refuse("a quantifier over sets, sequences or functions of unbounded size")
-	}
-}
+// partsOf returns a supply of functions that depend only on a handle. A variable can thus stand
+// for a whole set or function, and a choice of a step can be an instance of that variable.
+// A state has functions with their own names instead, which guide the search better.
+func partsOf(handle *term) supply { return supply{name: "#part", args: []*term{handle}} }
 
 func (t *translator) generate(g generator, from supply) option {
 	t.Spend(8)
@@ -92,13 +90,37 @@ func (t *translator) pickSubset(base *set, from supply) *set {
 		}
 		return t.listed(elements...)
 	}
-	t.needFunctions(from)
-	s := t.filter(base, func(x *value) *term {
-		return t.Or(logic.Map(t.codes(x), func(c code) *term {
-			return t.And(c.when, t.unknown(from.part(c.shape, c.args...), logic.Bool))
-		})...)
+	if !from.finite {
+		return t.subsetFor(base, t.unknown(from, logic.Handle))
+	}
+	s := t.filterByCode(base, func(c code) *term { return t.InFiniteSet(from.part(c.shape).name, from.args, c.args) })
+	s.finite = true
+	return s
+}
+
+// subsetFor returns the subset of base for which a handle stands.
+func (t *translator) subsetFor(base *set, handle *term) *set {
+	return t.filterByCode(base, func(c code) *term {
+		if c.shape == intShape || c.shape == atomShape {
+			return t.Member(handle, c.args[0])
+		}
+		return t.unknown(partsOf(handle).part(c.shape, c.args...), logic.Bool)
 	})
-	s.finite = s.finite || from.finite
+}
+
+func (t *translator) filterByCode(base *set, keep func(code) *term) *set {
+	return t.filter(base, func(x *value) *term {
+		return t.Or(logic.Map(t.codes(x), func(c code) *term { return t.And(c.when, keep(c)) })...)
+	})
+}
+
+// pickFamily returns an arbitrary set of subsets of a finite set.
+func (t *translator) pickFamily(name string, base *set) *set {
+	s := t.listed()
+	s.generators = []generator{func(from supply) option {
+		handle := t.unknown(from, logic.Handle)
+		return option{t.Apply(name, logic.Bool, handle), t.setValue(t.subsetFor(base, handle))}
+	}}
 	return s
 }
 
@@ -112,7 +134,9 @@ func (t *translator) pickFunction(domain *set, rangeAt func(*value) *set, from s
 		}
 		return option{ok, t.table(domain, values)}
 	}
-	t.needFunctions(from)
+	if !from.finite {
+		from = partsOf(t.unknown(from, logic.Handle))
+	}
 	at := closure(t, func(key *value) option {
 		picked := option{t.False, t.void}
 		for _, c := range t.codes(key) {
@@ -132,14 +156,16 @@ type code struct {
 	args  []*term
 }
 
+const intShape, atomShape = "int", "atom"
+
 // codes returns the codes that v can have. Their conditions exclude each other.
 func (t *translator) codes(v *value) []code {
 	return t.possible(slices.Concat(
 		[]code{
 			{t.And(v.is[boolKind], v.scalar[boolKind]), "true", nil},
 			{t.And(v.is[boolKind], t.Not(v.scalar[boolKind])), "false", nil},
-			{v.is[intKind], "int", []*term{v.scalar[intKind]}},
-			{v.is[atomKind], "atom", []*term{v.scalar[atomKind]}},
+			{v.is[intKind], intShape, []*term{v.scalar[intKind]}},
+			{v.is[atomKind], atomShape, []*term{v.scalar[atomKind]}},
 		},
 		t.compoundCodes(code{when: v.is[setKind], shape: "set("}, v.set, func(*value) *value { return t.scalar(t.True) }),
 		t.compoundCodes(code{when: v.is[functionKind], shape: "function("}, v.function.domain, v.function.at)))

@@ -39,8 +39,11 @@ func (t *translator) extremum(s *set, o order) *value {
 	s = t.filter(s, isInt)
 	has := func(n *term) *term { return t.some(s, func(v *value) *term { return t.Equal(n, v.scalar[intKind]) }) }
 	x := t.Variable(logic.Int)
-	return t.scalar(t.Define(o.first, logic.Int, x, has(x), func(first *term) *term {
-		return t.And(t.Implies(t.nonempty(s), has(first)), t.precedesAll(first, s, o))
+	member := has(x)
+	isFinite := t.Finite(x, member)
+	t.require(isFinite)
+	return t.scalar(t.Define(o.first, logic.Int, x, member, func(first *term) *term {
+		return t.Implies(isFinite, t.And(t.Implies(t.nonempty(s), has(first)), t.precedesAll(first, s, o)))
 	}))
 }
 
@@ -101,17 +104,21 @@ func (t *translator) cardinality(s *set) *term {
 		return count
 	}
 	leaves, onlyScalars := t.leaves(s)
-	if !onlyScalars || slices.ContainsFunc(leaves, func(x *term) bool { return x.Sort() < logic.Atom }) {
-		t.refuse("the Cardinality of a large or unbounded set, unless it has only model values")
+	if !onlyScalars {
+		t.refuse("the Cardinality of a large or unbounded set of sets, records or functions")
 	}
 	for _, sort := range sortsOf(leaves) {
-		if sort > logic.Atom {
+		if sort == logic.Int || sort > logic.Atom {
 			x := t.Variable(sort)
-			count = t.Add(count, t.Count(x, t.contains(s, x), t.at))
+			n := t.Count(x, t.contains(s, x), t.at)
+			if n == nil {
+				t.refuse("the Cardinality of a set that may be infinite")
+			}
+			count = t.Add(count, n)
 		}
 	}
 	for _, x := range leaves {
-		if x.Sort() == logic.Atom {
+		if x.Sort() == logic.Atom || x.Sort() == logic.Bool {
 			count = t.If(t.contains(s, x), t.Add(count, t.One), count)
 		}
 	}

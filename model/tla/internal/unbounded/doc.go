@@ -8,6 +8,8 @@
 // any other set has generators that produce an arbitrary element. A function is a domain and a
 // closure. An unknown sequence is a length and an unknown function, and an unknown subset of a
 // large set is a predicate. An arbitrary set of model values is a domain of package logic.
+// A quantifier over sets or functions ranges over handles, and an arbitrary set of subsets is a
+// predicate on handles.
 //
 // Integers are mathematical, so they never overflow. A CHOOSE is some function of its
 // candidates, so a proof holds for TLC's choice and for every other. No result depends on the
@@ -23,6 +25,8 @@
 //
 // # Finiteness
 //
-// A minimum exists only for a finite set. The translator assumes that the sets of a state are
-// finite, and proves that of each initial state and each successor.
+// A minimum and a count exist only for a finite set. The axioms of a minimum have finiteness as
+// their premise, and package logic counts only a set whose form shows that it is finite. The
+// translator assumes that the sets of a state are finite, and proves that of each initial state
+// and each successor.
 package unbounded

@@ -28,24 +28,50 @@ var mutations = []struct{ name, file, line, right, wrong, test string }{
 	{"an instance holds without its formula", "../logic/facts.go", "b.Implies(q, body)", "q", "b.True", "Values"},
 	{"congruence ignores the arguments", "../logic/facts.go", "b.Implies(same, b.Equal(t, u))", "same", "b.True", "Values"},
 	{"every formula has a counterexample", "../logic/facts.go", "b.Or(q, b.witness(q))", "q", "b.False", "Values"},
-	{"a summand always has its current value", "../logic/facts.go", "b.Implies(premise, b.AtMost(rest, b.Zero))", "premise", "b.AtMost(sum, b.Zero)", "Values"},
 	{"every count is positive", "../logic/facts.go", "b.AtMost(b.Zero, count)", "b.Zero", "b.One", "Constants"},
 	{"extra elements do not count", "../logic/facts.go", "int64(len(extra)-len(missing))", "len(extra)", "0", "Constants"},
+	{"a weight may be negative", "../logic/facts.go", "max(0, weights[i])", "max(0, weights[i])", "weights[i]", "Facts"},
+	{"a combination is strict", "../logic/facts.go", "b.Implies(premise, b.AtMost(total, b.Zero))", "b.AtMost", "b.Less", "Facts"},
+	{"a combination needs no premise", "../logic/facts.go", "b.And(premise, b.AtMost(sum, b.Zero))", "premise", "b.True", "Sums"},
+	{"a division has no remainder", "../logic/facts.go", "b.Divide(x, y)), b.Modulo(x, y))", "b.Modulo(x, y)", "b.Zero", "Facts"},
+	{"a negative number keeps its remainder", "../logic/facts.go", "ifReduced(b.Add(x, y))", "b.Add(x, y)", "b.Subtract(b.Zero, x)", "Facts"},
+	{"a tally is strict", "../logic/facts.go", "b.AtMost(leftTotal, rightTotal)", "b.AtMost", "b.Less", "Quorums"},
+	{"a tally allows an overlap", "../logic/facts.go", "b.AtMost(inLeft, inRight)", "inRight", "b.Add(inRight, inRight)", "Facts"},
+	{"an interval lacks an end", "../logic/facts.go", "b.Add(b.Subtract(high, low), b.One)", "b.One", "b.Zero", "Counts"},
+	{"an empty interval has a negative count", "../logic/facts.go", "b.If(b.AtMost(low, high)", "b.AtMost(low, high)", "b.True", "Facts"},
+	{"all counts have one handle", "../logic/facts.go", "Handle, count.args...)", "count.args", "Map(count.args, func(*Term) *Term { return count.args[0] })", "Facts"},
+	{"one bound makes a set finite", "../logic/finite.go", "b.limits(f, x, -1, open)", "-1", "int64(1)", "Finiteness"},
+	{"one finite part makes a union finite", "../logic/finite.go", "!implies(b.Not(a))", "!implies(b.Not(a))", "!implies(b.Not(t.args[0]))", "Finiteness"},
+	{"a quantified variable is a bound", "../logic/finite.go", "i >= 0 && b.confines(f, v, open)", "b.confines(f, v, open)", "true", "Finiteness"},
+	{"the keys of finite sets are finitely many", "../logic/finite.go", "a.sort == Int && parts > 0", "parts > 0", "true", "Finiteness"},
+	{"all subsets are equal", "choice.go", "t.subsetFor(base, t.unknown(from, logic.Handle))", "from", `supply{name: "one"}`, "Quorums"},
+	{"all functions are equal", "choice.go", "partsOf(t.unknown(from, logic.Handle))", "from", `supply{name: "one"}`, "Quorums"},
+	{"there is only one quorum", "choice.go", "handle := t.unknown(from, logic.Handle)", "from", `supply{name: "one"}`, "Quorums"},
+	{"every subset is a quorum", "choice.go", "t.Apply(name, logic.Bool, handle)", "t.Apply(name, logic.Bool, handle)", "t.True", "Quorums"},
+	{"an arbitrary subset is the whole set", "prove.go", "return p.pickSubset(base, from)", "p.pickSubset(base, from)", "base", "Quorums"},
+	{wrongFlag, "defined.go", "if !s.finite {", "s.finite", "true", ""},
+	{wrongFlag, "defined.go", "if s.finite && onlyScalars", "s.finite", "true", ""},
+	{wrongFlag, "builtin.go", "s := operand(); s.finite", "s.finite", "true", ""},
+	{noGuard, "defined.go", "isFinite := t.Finite(x, member)", "t.Finite(x, member)", "t.True", ""},
+	{wrongWeights, "../logic/simplex.go", "= -r.factors[j]", "-r.factors[j]", "int64(j % 2)", ""},
 }
+
+// These mutations have no test of their own. Only the first two together can cause a false proof.
+const wrongFlag, noGuard, wrongWeights = "every set is expected to be finite", "every set has a minimum", "the simplex method gives wrong weights"
 
 // mutantSource lets an environment variable select a mutation, so that one build has them all.
 const mutantSource = `
-import "os"
-var selectedMutant = os.Getenv("MC_MUTANT")
+import ("os"; "strings")
+var selectedMutants = os.Getenv("MC_MUTANT")
 func mutant[T any](name string, right, wrong T) T {
-	if name == selectedMutant {
+	if strings.Contains(selectedMutants, name) {
 		return wrong
 	}
 	return right
 }`
 
-// buildMutants returns the path of a test program that has every mutation.
-func buildMutants(t *testing.T) string {
+// buildMutants returns the paths of the test programs of both packages, with every mutation.
+func buildMutants(t *testing.T) (programs []string) {
 	check := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -72,29 +98,47 @@ func buildMutants(t *testing.T) string {
 		replaced[path] = filepath.Join(dir, fmt.Sprint(len(replaced), ".go"))
 		check(os.WriteFile(replaced[path], []byte(text), 0o666))
 	}
-	overlay, program := filepath.Join(dir, "overlay.json"), filepath.Join(dir, "mutants.exe")
+	overlay := filepath.Join(dir, "overlay.json")
 	data, err := json.Marshal(map[string]any{"Replace": replaced})
 	check(err)
 	check(os.WriteFile(overlay, data, 0o666))
-	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", program, ".").CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
+	for i, pkg := range []string{"../logic", "."} {
+		programs = append(programs, filepath.Join(dir, fmt.Sprint(i, ".exe")))
+		if out, err := exec.Command("go", "test", "-c", "-vet=off", "-overlay", overlay, "-o", programs[i], pkg).CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
 	}
-	return program
+	return programs
 }
 
 // TestBrokenProver turns on one error at a time, and expects a random test to report a false proof.
+// An error in a part that no proof relies on must not cause one.
 func TestBrokenProver(t *testing.T) {
 	testtier.FullOnly(t) // It runs the compiler.
-	program, found := buildMutants(t), regexp.MustCompile(falseProof+` for seed \d+`)
+	programs, pattern := buildMutants(t), regexp.MustCompile(falseProof+`( for seed \d+)?|panic: .*`)
+	run := func(mutants, tests string, environment ...string) (found string) {
+		for _, program := range programs {
+			cmd := exec.Command(program, "-test.run", tests)
+			cmd.Env = append(append(os.Environ(), "MC_MUTANT="+mutants), environment...)
+			out, _ := cmd.CombinedOutput() // A harmless error may fail a test by losing proofs.
+			found += string(pattern.Find(out))
+		}
+		return found
+	}
 	for _, m := range mutations {
+		if m.test == "" {
+			continue
+		}
 		t.Run(m.name, func(t *testing.T) {
-			cmd := exec.Command(program, "-test.run", "TestRandom"+m.test)
-			cmd.Env = append(os.Environ(), "MC_MUTANT="+m.name)
-			out, err := cmd.CombinedOutput()
-			if err == nil || !found.Match(out) {
-				t.Fatalf("the test did not find the error (%v):\n%s", err, out)
+			found := run(m.name, "TestRandom"+m.test)
+			if t.Log(found); !strings.HasPrefix(found, falseProof) {
+				t.Error("the test did not find the error")
 			}
-			t.Logf("%s", found.Find(out))
 		})
+	}
+	for mutants, want := range map[string]string{wrongFlag: "", wrongWeights: "", wrongFlag + noGuard: falseProof} {
+		if found := run(mutants, "TestClaims|TestQuorums|TestRandom(Sums|Counts)", "MC_TEST_TIER="); found != want {
+			t.Errorf("if %s, the tests report %q, want %q", mutants, found, want)
+		}
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"mc/internal/proof"
 	"mc/model/tla/internal/eval"
@@ -50,6 +51,10 @@ type Constant struct {
 	Def *ir.Def
 	// Elements has the model values of a set. It is nil for an integer.
 	Elements []string
+	// Bases has the indexes of other constants, if the value is made of their elements. At Depth
+	// 0, the constant is an element of their union. At 1 it is a subset, and at 2 a set of subsets.
+	Bases []int
+	Depth int
 }
 
 // Result is the result of Prove.
@@ -96,14 +101,11 @@ func (p *prover) declareConstants() {
 		}
 	}
 	for i, c := range p.Arbitrary {
-		v := p.scalar(p.Apply(c.Def.Name, logic.Int))
-		if c.Elements != nil {
-			v = p.setValue(p.domain(logic.Atom + 1 + logic.Sort(i)))
-		}
-		p.result.Arbitrary = append(p.result.Arbitrary, proof.Arbitrary{Name: c.Def.Name, IsSet: c.Elements != nil})
+		v, described := p.arbitrary(i)
+		p.result.Arbitrary = append(p.result.Arbitrary, described)
 		p.globals[c.Def] = &scope{Data: binding{value: v}}
 		for _, name := range c.Elements {
-			p.refused[name] = "because " + c.Def.Name + " is arbitrary"
+			p.refused[name] = "because " + c.Def.Name + " is arbitrary; make each constant that contains " + name + " arbitrary too"
 		}
 	}
 	p.assumed = p.True
@@ -112,8 +114,61 @@ func (p *prover) declareConstants() {
 		if p.try(func() { holds, defined = p.claim(x, nil) }) == nil && holds != p.True && p.answer(p.assumed, p.assumed, defined, maxLaterWork).Proved {
 			p.assumed = p.And(p.assumed, holds)
 			p.result.Assumptions = append(p.result.Assumptions, x.Span.Summary(maxAssumptionText))
+			ir.Walk(x, p.noteFixed)
 		}
 	}
+}
+
+// noteFixed records x if it is a constant that keeps its configured value. It reports whether the parts of x matter.
+func (p *prover) noteFixed(x *ir.Expr) bool {
+	if x.Op != ir.Call || x.Def.Local {
+		return true
+	}
+	if slices.ContainsFunc(p.Arbitrary, func(c Constant) bool { return c.Def == x.Def }) {
+		return false
+	}
+	isConfigured := slices.ContainsFunc(p.Spec.Constants, func(c ir.Constant) bool { return c.Name == x.Def.Name && c.Text != c.Name })
+	if isConfigured && !Uses(x, p.Arbitrary) && !slices.Contains(p.result.Fixed, x.Def.Name) {
+		p.result.Fixed = append(p.result.Fixed, x.Def.Name)
+	}
+	return true
+}
+
+// Uses reports whether an expression depends on one of the constants.
+func Uses(x *ir.Expr, constants []Constant) (uses bool) {
+	ir.Walk(x, func(x *ir.Expr) bool {
+		uses = uses || slices.ContainsFunc(constants, func(c Constant) bool { return c.Def == x.Def })
+		return !uses
+	})
+	return uses
+}
+
+// arbitrary returns a value that can be each one for which a constant stands.
+func (p *prover) arbitrary(index int) (*value, proof.Arbitrary) {
+	domainOf := func(index int) *set { return p.domain(logic.Handle + 1 + logic.Sort(index)) }
+	c := p.Arbitrary[index]
+	described := proof.Arbitrary{Name: c.Def.Name, IsSet: c.Elements != nil}
+	if c.Elements != nil {
+		return p.setValue(domainOf(index)), described
+	}
+	if c.Bases == nil {
+		return p.scalar(p.Apply(c.Def.Name, logic.Int)), described
+	}
+	base, names := p.listed(), []string(nil)
+	for _, i := range c.Bases {
+		base, names = p.union(base, domainOf(i)), append(names, p.Arbitrary[i].Def.Name)
+	}
+	if described.In = strings.Join(names, ` \cup `); len(names) > 1 && c.Depth > 0 {
+		described.In = "(" + described.In + ")"
+	}
+	described.In = strings.Repeat("SUBSET ", c.Depth) + described.In
+	switch from := (supply{name: c.Def.Name, finite: true}); c.Depth {
+	case 0:
+		return p.pick(base, from).value, described
+	case 1:
+		return p.setValue(quietly(p.translator, func() *set { return p.pickSubset(base, from) })), described
+	}
+	return p.setValue(p.pickFamily(c.Def.Name, base)), described
 }
 
 func (p *prover) emptyState() *state { return &state{make([]*value, len(p.Spec.Variables))} }

@@ -18,7 +18,7 @@ type set struct {
 	elements   []option // they may be equal
 	generators []generator
 	has        func(*value) *term
-	// finite is set if the set is finite for all values of the unknowns, even where a doubt is true.
+	// finite is set if the set is expected to be finite. No result relies on it; see hasFinitelyMany.
 	finite bool
 
 	// The other fields are optional.
@@ -186,7 +186,6 @@ func (t *translator) filter(base *set, keep func(*value) *term) *set {
 func (t *translator) image(base *set, f func(*value) *value) *set {
 	s := t.transform(base, func(x *value) option { return t.always(f(x)) })
 	for i, g := range s.generators {
-		s.finite = s.finite && t.keepsFinite(base.generators[i], f)
 		s.generators[i] = func(from supply) option {
 			from.finite = false // An infinite set can have a finite result.
 			return g(from)
@@ -195,25 +194,39 @@ func (t *translator) image(base *set, f func(*value) *value) *set {
 	return s
 }
 
-// keepsFinite reports whether f has finitely many results for each element. Where f has a
-// doubt, its result may depend on an integer that is no part of the element.
-func (t *translator) keepsFinite(g generator, f func(*value) *value) bool {
-	var variables []*term
-	var x option
-	if t.try(func() { x = t.generate(g, supply{variables: &variables}) }) != nil {
-		return false
+// hasFinitelyMany returns whether s is finite. It does not trust s.finite.
+func (t *translator) hasFinitelyMany(s *set) *term { return t.hasFiniteUnion(s, t.True, nil) }
+
+// hasFiniteUnion returns whether s has finitely many elements in all, for the values of some variables that satisfy a condition.
+func (t *translator) hasFiniteUnion(s *set, when *term, outer []*term) *term {
+	all := t.True
+	if when == t.False {
+		return all
 	}
-	if !slices.ContainsFunc(variables, func(v *term) bool { return v.Sort() == logic.Int && !t.hasPart(x.value, v) }) {
-		return true
+	for _, x := range s.elements {
+		all = t.And(all, t.hasFewValues(x.value, t.And(when, x.when), outer))
 	}
-	return t.capture(func() { t.withQuiet(false, func() { t.under(x.when, func() { f(x.value) }) }) }) == t.False
+	for _, g := range s.generators {
+		variables := slices.Clone(outer)
+		x := t.generate(g, supply{variables: &variables})
+		all = t.And(all, t.hasFewValues(x.value, t.And(when, x.when), variables))
+	}
+	return all
 }
 
-// hasPart reports whether v is always the integer n, or a record or tuple with that part.
-func (t *translator) hasPart(v *value, n *term) bool {
-	f := v.function
-	return v == t.scalar(n) || v.is[functionKind] == t.True &&
-		slices.ContainsFunc(f.domain.elements, func(key option) bool { return key.when == t.True && t.hasPart(f.at(key.value), n) })
+// hasFewValues is like hasFiniteUnion for the values of v. Booleans and atoms are finitely many,
+// and so are the sets and functions that can be built from finitely many parts.
+func (t *translator) hasFewValues(v *value, when *term, variables []*term) *term {
+	if !slices.ContainsFunc(variables, func(x *term) bool { return x.Sort() == logic.Int || x.Sort() == logic.Handle }) {
+		return t.True
+	}
+	n, f := t.Variable(logic.Int), v.function
+	ifFunction := t.And(when, v.is[functionKind])
+	return t.And(
+		t.Finite(n, t.Exists(variables, t.And(when, v.is[intKind], t.Equal(n, v.scalar[intKind])))),
+		t.hasFiniteUnion(v.set, t.And(when, v.is[setKind]), variables),
+		t.hasFiniteUnion(f.domain, ifFunction, variables),
+		t.hasFiniteUnion(t.image(f.domain, f.at), ifFunction, variables))
 }
 
 // every returns \A x \in s : test(x). The doubts of all elements count.

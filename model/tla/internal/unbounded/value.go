@@ -176,11 +176,11 @@ func (t *translator) equal(a, b *value) *term {
 	return result
 }
 
-// hasFiniteSets returns whether every set within v is finite by its construction.
+// hasFiniteSets returns whether every set within v is finite.
 func (t *translator) hasFiniteSets(v *value) *term {
 	return t.And(
 		t.provided(v.is[setKind], func() *term {
-			return t.both(t.Truth(v.set.finite), func() *term { return t.every(v.set, t.hasFiniteSets) })
+			return t.both(t.hasFinitelyMany(v.set), func() *term { return t.every(v.set, t.hasFiniteSets) })
 		}),
 		t.provided(v.is[functionKind], func() *term {
 			return t.every(v.function.domain, func(x *value) *term { return t.hasFiniteSets(v.function.at(x)) })
