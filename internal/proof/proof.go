@@ -23,6 +23,9 @@ type Options struct {
 	MaxInt, MaxLength int
 	// Workers is the number of obligations that are solved in parallel. It does not affect the Result.
 	Workers int
+	// WorkLimit, if positive, stops the check after that much Work, and makes it use one worker.
+	// The unit is about one assignment of the solver. It suits only the stage OnlyBounded.
+	WorkLimit int64
 	// NoSymmetry checks every instance of an action, even if another instance implies it.
 	NoSymmetry bool
 	// Progress, if set, receives the number of finished and of all groups of obligations.
@@ -118,6 +121,10 @@ type Result[State any] struct {
 	Instances, Queries, Gates int
 	// Evaluated is the number of states that the circuit left to the ordinary evaluator.
 	Evaluated int
+	// Work is counted only if Options.WorkLimit is set.
+	Work int64
+	// LargestNumber is the largest integer that the formulas or their constants spell out.
+	LargestNumber int64
 }
 
 // Proved reports whether every obligation holds and is not vacuous.

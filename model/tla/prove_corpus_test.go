@@ -42,6 +42,12 @@ func proveExample(t *testing.T, examples string, columns []string, maxInt int) (
 		if attempt := must(spec.System().Source.Prove(o)).Unbounded; !attempt.Proved() {
 			t.Errorf("the proof without bounds gives %+v", attempt)
 		}
+		if columns[1] == "Paxos/Voting" {
+			o.Any = []string{"Acceptor", "Value", "Quorum"}
+			if attempt := must(spec.System().Source.Prove(o)).General; !attempt.Proved() {
+				t.Errorf("the proof for any quorums gives %+v", attempt)
+			}
+		}
 	}
 	switch {
 	case err != nil:

@@ -28,6 +28,9 @@ TypeOK == next \in Nat /\ ticket \in [Procs -> Nat]
 Issued == \A p \in Procs : ticket[p] < next
 Few == Cardinality({p \in Procs : ticket[p] > 0}) < 3
 Small == next < 100
+Large == next < 30 * 30 * 30
+Power == 2^next > 0
+Quotient == 1 \div (40 - next) >= 0
 Printable == ToString(next) # ""
 Endless == \E n \in Nat : n > next
 ====
@@ -46,9 +49,14 @@ func TestProveWithoutBounds(t *testing.T) {
 		{"--max-int 3", verdict.OK, []string{"holds-within-bounds"}},
 		{"--max-length 3", verdict.OK, []string{"holds-within-bounds"}},
 		{"--invariant Endless", verdict.OK, []string{"Tickets: holds (exit 0)"}},
-		{"--invariant Small", verdict.OK, []string{"holds-within-bounds", "leaves 1 obligation open, which may be true or false: Take preserves Small."}},
-		{"--check Small --json", verdict.OK, []string{`"open":[{"obligation":"implication","formula":"Small"}]`}},
-		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:15", "cannot use the operator ToString"}},
+		{"--invariant Large", verdict.OK, []string{"holds-within-bounds", "leaves 1 obligation open, which may be true or false: Take preserves Large."}},
+		{"--check Large --json", verdict.OK, []string{`"max_int":3`, `"open":[{"obligation":"implication","formula":"Large"}]`}},
+		{"--invariant Small", verdict.Safety, []string{"Take does not preserve Small", "next = 99"}},
+		{"--check Small --json", verdict.Safety, []string{`"verdict":"not-proved"`, `"max_int":192`}},
+		{"--check Small --max-int 3", verdict.OK, []string{"holds-within-bounds"}},
+		{"--check Quotient", verdict.Safety, []string{"Quotient has an evaluation error", "next = 40"}},
+		{"--check Power", verdict.OK, []string{"holds-within-bounds"}}, // An overflow is no counterexample.
+		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:18", "cannot use the operator ToString"}},
 		{"--any Procs --any Step --any Procs", verdict.OK, []string{"holds (exit 0)", "any Procs, Spare = {b}, any Step",
 			"for any nonempty finite set Procs of new model values and any integer Step, provided that Step > 0."}},
 		{"--any Procs,Spare,Boss", verdict.OK, []string{`Procs of new model values, any Boss \in Procs and any Spare \in SUBSET Procs.`}},
@@ -71,6 +79,23 @@ func TestProveWithoutBounds(t *testing.T) {
 	wantText(t, stderr, "omit --max-int")
 }
 
+// TestProveAtALimit has a type that only the prover without bounds accepts, and an invariant that it cannot decide in time.
+func TestProveAtALimit(t *testing.T) {
+	workspace(t, map[string]string{
+		"Seats.cfg": "INIT Init NEXT Next INVARIANT Shared CHECK_DEADLOCK FALSE",
+		"Seats.tla": `---- MODULE Seats ----
+EXTENDS Integers
+VARIABLES ticket, seat
+Init == ticket = 0 /\ seat = [g \in 1..16 |-> 1]
+Next == ticket' = ticket + 2 /\ UNCHANGED seat
+TypeOK == ticket \in {2 * k : k \in Nat} /\ seat \in [1..16 -> 1..15]
+Shared == \E g, h \in 1..16 : g # h /\ seat[g] = seat[h]
+====
+`})
+	stdout, _ := runLine(t, verdict.Inconclusive, "prove Seats.tla --invariant TypeOK --timeout 300ms")
+	wantText(t, flat(stdout), "raise --timeout")
+}
+
 func TestProveWritesScripts(t *testing.T) {
 	ticketsWorkspace(t)
 	count := func(kind string) int {
@@ -78,7 +103,7 @@ func TestProveWritesScripts(t *testing.T) {
 		return len(files)
 	}
 	const first = "smt/Tickets.0001.obligation.smt2"
-	runLine(t, verdict.OK, proveTickets+" --check Small --smtlib smt")
+	runLine(t, verdict.Safety, proveTickets+" --check Small --smtlib smt")
 	wantText(t, readText(t, first), `; mc prove: open: "the lemmas imply Small"`, "(check-sat)")
 	proved := count("refutation")
 	runLine(t, verdict.OK, proveTickets+" --smtlib smt")

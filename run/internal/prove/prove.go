@@ -113,7 +113,7 @@ func Run(ctx context.Context, q Request) (*Report, error) {
 	options := proof.Options{Context: limited, Invariants: q.Inductive, MaxInt: q.MaxInt, MaxLength: q.MaxLength,
 		Workers: cmp.Or(q.Workers, runtime.GOMAXPROCS(0)), Progress: advance, UnboundedOptions: q.unboundedOptions()}
 	result, err := inStages(sys.Source, &options)
-	q.MaxInt = options.MaxInt
+	q.MaxInt, q.MaxLength = options.MaxInt, options.MaxLength
 	stopProgress()
 	stopped := context.Cause(limited)
 	if err != nil && stopped != nil && (errors.Is(err, stopped) || errors.Is(err, limited.Err())) {

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/proof"
 	"mc/internal/proofjson"
@@ -28,28 +27,6 @@ func (q Request) unboundedOptions() proof.UnboundedOptions {
 		o.Export = q.Scripts.add
 	}
 	return o
-}
-
-// inStages runs the provers. A proof without bounds makes a costly bound needless, so the
-// bounded prover starts with the default one, and uses o.MaxInt only if that decides nothing.
-// inStages sets o.MaxInt to the bound of the result.
-func inStages(source *core.Source, o *proof.Options) (*proof.Result[core.State], error) {
-	if o.Stages == proof.OnlyBounded || o.MaxInt <= DefaultBound {
-		return source.Prove(*o)
-	}
-	small := *o
-	small.MaxInt = DefaultBound
-	first, err := source.Prove(small)
-	if err != nil || len(first.Failures) > 0 || first.Stopped != nil || first.General.Proved() || first.Unbounded.Proved() {
-		o.MaxInt = small.MaxInt
-		return first, err
-	}
-	o.UnboundedOptions = proof.UnboundedOptions{}
-	result, err := source.Prove(*o)
-	if err == nil {
-		result.General, result.Unbounded = first.General, first.Unbounded
-	}
-	return result, err
 }
 
 func cellOf(c proof.Cell) proofjson.Cell {

@@ -62,7 +62,7 @@ func eachKafkaTheorem(t *testing.T, export func(c proof.Cell, obligation, refuta
 	for _, theorem := range []struct {
 		kafkaCase int
 		constants []string
-	}{{withoutPowerFailures, nil}, {withPowerFailures, nil}, {withoutPowerFailures, anyBrokers}} {
+	}{{withoutPowerFailures, nil}, {withPowerFailures, nil}, {withoutPowerFailures, anyBrokers}, {withPowerFailures, anyBrokers}} {
 		r, attempt := withoutBoundedStage(t, kafkaRequest(t, theorem.kafkaCase, nil, nil), proof.UnboundedOptions{Any: theorem.constants, Export: export})
 		if !attempt.Proved() {
 			t.Errorf("%v: the obligations %v are open", theorem, attempt.Open)
@@ -114,22 +114,5 @@ func TestKafkaProofWithZ3(t *testing.T) {
 	})
 	if t.Logf("z3 confirms %d refutations", confirmed); confirmed == 0 {
 		t.Error("the proofs exported nothing")
-	}
-}
-
-func TestLargerBoundIsAFallback(t *testing.T) {
-	for attempt, want := range map[*proof.Unbounded][]int{{}: {3}, {Open: []proof.Cell{{}}}: {3, 6}} {
-		var bounds []int
-		source := &core.Source{Prove: func(o proof.Options) (*proof.Result[core.State], error) {
-			if bounds = append(bounds, o.MaxInt); o.Stages == proof.OnlyBounded {
-				return &proof.Result[core.State]{}, nil
-			}
-			return &proof.Result[core.State]{Unbounded: attempt}, nil
-		}}
-		o := proof.Options{MaxInt: 6, UnboundedOptions: Request{}.unboundedOptions()}
-		r, err := inStages(source, &o)
-		if err != nil || r.Unbounded != attempt || !slices.Equal(bounds, want) || o.MaxInt != want[len(want)-1] {
-			t.Errorf("got %+v, %v after the bounds %v, want the bounds %v", r, err, bounds, want)
-		}
 	}
 }

@@ -39,6 +39,7 @@ func catchStop(f func()) (err error) {
 type encoder struct {
 	circuit
 	ctx     context.Context
+	meter   *meter
 	spec    *ir.Spec
 	program *eval.Program
 	heap    *value.Heap
@@ -76,7 +77,7 @@ type encoder struct {
 
 func newEncoder(ctx context.Context, spec *ir.Spec, program *eval.Program) *encoder {
 	e := &encoder{
-		circuit: newCircuit(), ctx: ctx, spec: spec, program: program, heap: program.Table().NewHeap(),
+		circuit: newCircuit(), ctx: ctx, meter: meterOf(ctx), spec: spec, program: program, heap: program.Table().NewHeap(),
 		userFiles: map[string]bool{}, constants: map[value.Value]*term{}, void: new(term),
 		reusables: map[*ir.Expr]*reusable{}, binders: map[*ir.Expr]*ir.Expr{},
 		equalities: map[[2]*term]predicate{}, globals: map[*ir.Def]*scope{}, free: map[*ir.Variable]bool{}, at: spec.Next.Expr, path: yes,
@@ -109,7 +110,7 @@ func (n *note) refusal() error {
 
 // spend stops the encoder at a limit. It runs for each new gate and term, and in loops that may create neither.
 func (e *encoder) spend() {
-	if e.ctx.Err() != nil {
+	if e.meter.spend(encodingCost); e.ctx.Err() != nil {
 		panic(stop{context.Cause(e.ctx)})
 	}
 	if len(e.gates) > maxGates {

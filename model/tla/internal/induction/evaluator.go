@@ -19,8 +19,12 @@ import (
 const maxEnumerated = 100_000
 
 func newMachine(ctx context.Context, program *eval.Program) *eval.Machine {
-	m := program.NewMachine()
-	m.Interrupt(func() bool { return ctx.Err() != nil })
+	m, meter, counted := program.NewMachine(), meterOf(ctx), int64(0)
+	m.Interrupt(func() bool {
+		meter.spend(m.Work() - counted)
+		counted = m.Work()
+		return ctx.Err() != nil
+	})
 	m.Heap().Output = nil
 	return m
 }

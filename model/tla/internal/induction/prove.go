@@ -70,6 +70,12 @@ func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, arbitra
 	if err != nil {
 		return nil, err
 	}
+	var work *meter
+	if options.WorkLimit > 0 {
+		p.ctx, work = withMeter(p.ctx, options.WorkLimit)
+		p.options.Workers = 1
+		defer work.cancel(nil)
+	}
 	var result *Result
 	if options.Stages == proof.OnlyUnbounded {
 		result = p.withoutBoundedStage()
@@ -79,7 +85,20 @@ func Prove(spec *ir.Spec, program *eval.Program, inductive []ir.Formula, arbitra
 	if options.Stages != proof.OnlyBounded {
 		p.dropBounds(result, constants)
 	}
+	if result.LargestNumber = p.largestNumber(); work != nil {
+		result.Work = work.spent
+	}
 	return result, nil
+}
+
+func (p *prover) largestNumber() (largest int64) {
+	ir.Walk(&ir.Expr{Op: ir.And, Args: p.formulas()}, func(x *ir.Expr) bool {
+		if x.Op == ir.Int {
+			largest = max(largest, int64(x.Int), -int64(x.Int))
+		}
+		return true
+	})
+	return largest
 }
 
 // formulas returns the formulas that the obligations use.

@@ -4,6 +4,7 @@ package induction
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -12,19 +13,12 @@ import (
 	"mc/model/tla/internal/sat"
 )
 
-// Solver is the part of a SAT solver that the prover needs. See sat.Solver.
-type Solver interface {
-	NewVariable() sat.Literal
-	Add(literals ...sat.Literal)
-	Solve(ctx context.Context, assumptions ...sat.Literal) (bool, error)
-	Value(l sat.Literal) bool
-}
-
 // A query gives a solver the gates that its questions depend on.
 type query struct {
 	ctx      context.Context
 	circuit  *circuit
-	solver   Solver
+	meter    *meter
+	solver   *sat.Solver
 	literals []sat.Literal // for each gate; 0 if the solver does not have the gate
 	values   []int8        // for each gate in the last solution; 0 if it is not yet computed
 	calls    int
@@ -34,13 +28,13 @@ type query struct {
 }
 
 func newQuery(ctx context.Context, c *circuit, records bool) *query {
-	q := &query{ctx: ctx, circuit: c, solver: new(sat.Solver), records: records}
+	q := &query{ctx: ctx, meter: meterOf(ctx), circuit: c, solver: new(sat.Solver), records: records}
 	q.add(q.newVariable().Not()) // Literal 0 is the constant no.
 	return q
 }
 
 func (q *query) newVariable() sat.Literal {
-	if q.ctx.Err() != nil {
+	if q.meter.spend(variableCost); q.ctx.Err() != nil {
 		panic(stop{context.Cause(q.ctx)})
 	}
 	q.formula.variables++
@@ -118,9 +112,11 @@ func (q *query) possible(bits ...bit) bool {
 		return false
 	}
 	q.calls++
-	found, err := q.solver.Solve(q.ctx, q.literalsOf(bits)...)
-	if err != nil {
-		panic(stop{err})
+	assumptions := q.literalsOf(bits)
+	q.solver.Work, q.solver.MaxWork = 0, q.meter.remaining()
+	found, err := q.solver.Solve(q.ctx, assumptions...)
+	if q.meter.spend(q.solver.Work); err != nil {
+		panic(stop{cmp.Or(context.Cause(q.ctx), err)})
 	}
 	if found {
 		q.values = nil

@@ -144,3 +144,20 @@ func TestCancellation(t *testing.T) {
 		t.Errorf("got %+v, want a bounded proof and a cancelled attempt", r)
 	}
 }
+
+// TestWorkLimit stops the bounded prover in each of its parts.
+func TestWorkLimit(t *testing.T) {
+	for part, claim := range map[string]string{
+		"encoder":   `\A a, b, c \in 0..300 : a + b + c + x >= 0`,
+		"solver":    `\E a, b \in 1..14 : a # b /\ f[a] = f[b]`,
+		"evaluator": `x = 0 => Cardinality({s \in SUBSET (1..26) : Cardinality(s) = 30}) = 0`,
+	} {
+		m := load(t, "VARIABLES x, f\nInit == x = 0 /\\ f = [i \\in 1..14 |-> 1]\nNext == UNCHANGED <<x, f>>\nClaim == "+claim, "INVARIANT Claim"+initAndNext)
+		const limit = 1_000_000
+		o := proof.Options{WorkLimit: limit, Workers: 4}
+		r, again := m.prove(`x \in 0..1 /\ f \in [1..14 -> 1..13]`, o), m.prove(`x \in 0..1 /\ f \in [1..14 -> 1..13]`, o)
+		if r.Stopped == nil || !strings.Contains(r.Stopped.Error(), "limit on work") || r.Work <= limit || r.Work > 3*limit || again.Work != r.Work {
+			t.Errorf("the %s stopped with %v after the work %d, and then %d", part, r.Stopped, r.Work, again.Work)
+		}
+	}
+}
