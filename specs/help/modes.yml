@@ -106,9 +106,9 @@ proofs:
     text: epoch mode without power failures
     command: prove KafkaReplication --set ElrEnabled=FALSE --set MaxPowerFailures=0 --any Replicas --any MinIsr
   - mode: elr
-    if: [replicas <= 3, 3 <= replicas, min-isr <= 2, 2 <= min-isr, crashes + power-failures <= 1]
-    text: elr mode without power failures, or with one fault
-    command: prove KafkaReplication
+    if: [crashes + power-failures + 1 <= min-isr, crashes + power-failures + 1 <= replicas]
+    text: elr mode without power failures, or with fewer faults than min ISR
+    command: prove KafkaReplication --any Replicas --any MinIsr
   - mode: elr
     if: [power-failures <= 0]
     text: elr mode without power failures

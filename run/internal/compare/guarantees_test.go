@@ -115,14 +115,16 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 
 func TestCitedProofsPass(t *testing.T) {
 	mc(t, "check --mode epoch --replicas 5 --max-states 100", verdict.Inconclusive, `(?s)stopped early.*mc prove .*--any Replicas`)
-	for _, line := range []string{"check --mode epoch --replicas 2 --set lag_timeouts=0", "check --mode elr --replicas 2 --power-failures 2", "check --mode legacy --replicas 1"} {
+	for _, line := range []string{"check --mode epoch --replicas 2 --set lag_timeouts=0", "check --mode elr --replicas 2 --power-failures 2", "check --mode legacy --replicas 1",
+		"check --mode elr --replicas 5 --min-isr 3 --crashes 1 --power-failures 2 --max-states 10"} {
 		var out strings.Builder
 		if execute(line, &out); strings.Contains(out.String(), "Proved") {
 			t.Errorf("%s cites a proof:\n%s", line, &out)
 		}
 	}
 	commands := map[string]bool{}
-	for _, flags := range []string{"--mode epoch --replicas 2", "--mode elr --replicas 2", "--mode elr --power-failures 1 --max-states 10"} {
+	for _, flags := range []string{"--mode epoch --replicas 2", "--mode elr --replicas 2 --crashes 2 --max-states 10", "--mode elr --power-failures 1 --max-states 10",
+		"--mode elr --replicas 5 --min-isr 3 --crashes 1 --power-failures 1 --max-states 10"} {
 		var out strings.Builder
 		execute("check "+flags, &out)
 		commands["prove "+after(out.String(), "  mc prove ")] = true

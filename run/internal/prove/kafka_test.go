@@ -202,6 +202,7 @@ func TestTheoremNeedsItsConditions(t *testing.T) {
 	if len(r.Failures) == 0 || r.Failures[0].Formula != "NoLastResort" || r.Failures[0].Obligation != proofjson.Initiation {
 		t.Errorf("one crash and one power failure give %s with the failures %v, want NoLastResort to be false initially", r.Verdict, r.Failures)
 	}
+	wantOpen(t, r)
 }
 
 // TestKafkaEpochBound checks that the theorem covers the counterexample of tla-kip-966-data-loss.
