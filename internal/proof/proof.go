@@ -153,6 +153,8 @@ type Failure[State any] struct {
 	States []State
 	// Err is the evaluation error, or nil if Formula is false.
 	Err error
+	// Overflow is set if Err only says that an integer does not fit in 32 bits.
+	Overflow bool
 	// Reason and Location explain a false Formula, and give the place of its false conjunct. They may be empty.
 	Reason, Location string
 }

@@ -44,6 +44,9 @@ type Unbounded struct {
 	Stopped error  // why the attempt ended early, such as an unsupported construct
 	Queries int
 
+	// Searched is the factor by which a search for a counterexample then multiplied the bounds, or 0 without a search.
+	Searched int
+
 	Arbitrary   []Arbitrary
 	Assumptions []string // the conditions on the arbitrary constants that the attempt assumed
 	Fixed       []string // the other constants of those conditions

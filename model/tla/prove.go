@@ -62,7 +62,8 @@ func (s *Spec) prove(o proof.Options) (*proof.Result[core.State], error) {
 		}
 	}
 	for _, f := range found.Failures {
-		failure := proof.Failure[core.State]{Obligation: f.Obligation, Action: f.Action, Formula: f.Formula, Err: publicError(f.Err), Reason: f.Reason, Location: f.Location}
+		failure := proof.Failure[core.State]{Obligation: f.Obligation, Action: f.Action, Formula: f.Formula, Err: publicError(f.Err), Overflow: f.Overflow,
+			Reason: f.Reason, Location: f.Location}
 		for _, state := range f.States {
 			failure.States = append(failure.States, core.ArrayState(state))
 		}

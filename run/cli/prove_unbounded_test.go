@@ -27,11 +27,12 @@ Next == Stuck \/ Late \/ \E p \in Procs : Take(p)
 TypeOK == next \in Nat /\ ticket \in [Procs -> Nat]
 Issued == \A p \in Procs : ticket[p] < next
 Few == Cardinality({p \in Procs : ticket[p] > 0}) < 3
-Small == next < 100
-Large == next < 30 * 30 * 30
-Power == 2^next > 0
+Small == next < 10 * 10
+Large == next < 100 * 100 * 100
+Cube == next * next * next * next * next >= next
 Quotient == 1 \div (40 - next) >= 0
 Printable == ToString(next) # ""
+Indexed == Printable /\ <<1, 2, 3, 4, 5, 6>>[next + 1] > 0
 Endless == \E n \in Nat : n > next
 ====
 `})
@@ -49,13 +50,15 @@ func TestProveWithoutBounds(t *testing.T) {
 		{"--max-int 3", verdict.OK, []string{"holds-within-bounds"}},
 		{"--max-length 3", verdict.OK, []string{"holds-within-bounds"}},
 		{"--invariant Endless", verdict.OK, []string{"Tickets: holds (exit 0)"}},
-		{"--invariant Large", verdict.OK, []string{"holds-within-bounds", "leaves 1 obligation open, which may be true or false: Take preserves Large."}},
-		{"--check Large --json", verdict.OK, []string{`"max_int":3`, `"open":[{"obligation":"implication","formula":"Large"}]`}},
+		{"--invariant Large", verdict.OK, []string{"holds-within-bounds", "leaves 1 obligation open, which may be true or false: Take preserves Large.",
+			"A search found no counterexample with bounds"}},
 		{"--invariant Small", verdict.Safety, []string{"Take does not preserve Small", "next = 99"}},
 		{"--check Small --json", verdict.Safety, []string{`"verdict":"not-proved"`, `"max_int":192`}},
 		{"--check Small --max-int 3", verdict.OK, []string{"holds-within-bounds"}},
 		{"--check Quotient", verdict.Safety, []string{"Quotient has an evaluation error", "next = 40"}},
-		{"--check Power", verdict.OK, []string{"holds-within-bounds"}}, // An overflow is no counterexample.
+		{"--check Indexed", verdict.Safety, []string{"Indexed has an evaluation error", "next = 6"}},
+		// An overflow is no counterexample.
+		{"--check Cube --json", verdict.OK, []string{`"max_int":3`, `"open":[{"obligation":"implication","formula":"Cube"}]`}},
 		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:18", "cannot use the operator ToString"}},
 		{"--any Procs --any Step --any Procs", verdict.OK, []string{"holds (exit 0)", "any Procs, Spare = {b}, any Step",
 			"for any nonempty finite set Procs of new model values and any integer Step, provided that Step > 0."}},
@@ -90,6 +93,23 @@ Init == ticket = 0 /\ seat = [g \in 1..16 |-> 1]
 Next == ticket' = ticket + 2 /\ UNCHANGED seat
 TypeOK == ticket \in {2 * k : k \in Nat} /\ seat \in [1..16 -> 1..15]
 Shared == \E g, h \in 1..16 : g # h /\ seat[g] = seat[h]
+====
+`})
+	stdout, _ := runLine(t, verdict.Inconclusive, "prove Seats.tla --invariant TypeOK --timeout 300ms")
+	wantText(t, flat(stdout), "raise --timeout")
+}
+
+// TestProveAtALimitBeyondTheBounds has a bounded proof that ends at once, and a case beyond the bounds that no prover decides in time.
+func TestProveAtALimitBeyondTheBounds(t *testing.T) {
+	workspace(t, map[string]string{
+		"Seats.cfg": "INIT Init NEXT Next INVARIANT Shared CHECK_DEADLOCK FALSE",
+		"Seats.tla": `---- MODULE Seats ----
+EXTENDS Integers
+VARIABLES ticket, seat
+Init == ticket = 0 /\ seat = [g \in 1..16 |-> 1]
+Next == ticket' = ticket + 1 /\ UNCHANGED seat
+TypeOK == ticket \in Nat /\ seat \in [1..16 -> 1..15]
+Shared == ticket > 4 => \E g, h \in 1..16 : g # h /\ seat[g] = seat[h]
 ====
 `})
 	stdout, _ := runLine(t, verdict.Inconclusive, "prove Seats.tla --invariant TypeOK --timeout 300ms")

@@ -67,6 +67,8 @@ type Report struct {
 
 	interrupted   bool // a signal ended the proof without bounds
 	unsupported   bool // the prover cannot use a part of the module or of the lemmas
+	atLimit       bool // the limit on time or memory ended the proof without bounds, or the search after it
+	searched      int  // see proof.Unbounded
 	staysInBounds bool // see proof.Result
 	noStep        bool // the proof is vacuous although an initial state is within the bounds
 
@@ -157,10 +159,6 @@ func (f Flags) explain(ctx context.Context, stopped error) error {
 
 // A limitError says that the limit on time or memory stopped a proof.
 type limitError struct{ error }
-
-func stoppedAtLimit(u *proof.Unbounded) bool {
-	return u != nil && errors.As(u.Stopped, new(limitError))
-}
 
 // withRemedy describes the limit that stopped a proof.
 func (f Flags) withRemedy(e *budget.Exceeded) error {
@@ -283,8 +281,7 @@ func (r *Report) judge(result *proof.Result[core.State]) {
 	case result.Stopped != nil:
 		r.Verdict, r.Code = proofjson.Inconclusive, verdict.Inconclusive
 		// With a higher limit, the prover without bounds may accept what the bounded one refuses.
-		atLimit := stoppedAtLimit(result.General) || stoppedAtLimit(result.Unbounded)
-		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported && !atLimit {
+		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported && !r.atLimit {
 			r.Code, r.unsupported = verdict.Code(e.ExitCode()), true
 		}
 	case result.Vacuous:
@@ -317,6 +314,9 @@ func (r *Report) unmet() string {
 	}
 	if r.lacksAny() {
 		return "Nothing is proved for other values of " + enumerate(r.request.Any)
+	}
+	if r.bounded() && r.atLimit {
+		return "A limit stopped the check of values beyond the bounds"
 	}
 	if r.Omissions.Code(judge.Options{Strict: r.request.Strict}) != judge.OK {
 		return r.request.Flags.Strict + " does not accept a result that leaves something out"

@@ -4,6 +4,7 @@ package prove
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"mc/internal/core"
@@ -13,8 +14,9 @@ import (
 const (
 	// followUpWork limits all attempts with larger bounds together, in the units of proof.Options.WorkLimit.
 	followUpWork = 20_000_000
-	// followUpMargin is the factor by which those bounds may exceed the numbers of the model.
-	followUpMargin = 4
+	// The attempts end earlier if their bounds are followUpMargin times the numbers of the model.
+	// They still do minFollowUpWork, because the model may compute a larger number.
+	followUpMargin, minFollowUpWork = 4, 1_000_000
 )
 
 // inStages runs the provers, and sets the bounds of o to those of the result.
@@ -51,31 +53,30 @@ func withinBounds(source *core.Source, o *proof.Options) (*proof.Result[core.Sta
 // followUp looks for a counterexample to the obligations that are proved only within bounds.
 // It doubles the bounds until it finds one, and otherwise returns the first result.
 func followUp(source *core.Source, o *proof.Options, first *proof.Result[core.State]) (*proof.Result[core.State], error) {
-	larger := *o
+	// An overflow does not refute an obligation about mathematical integers.
+	refutes := func(f proof.Failure[core.State]) bool { return !f.Overflow }
+	larger, attempt := *o, first.Unbounded
 	larger.UnboundedOptions, larger.WorkLimit = proof.UnboundedOptions{}, followUpWork
-	enough := followUpMargin * max(DefaultBound, first.LargestNumber)
-	for int64(min(larger.MaxInt, larger.MaxLength)) < enough && larger.WorkLimit > 0 {
+	isDone := func() bool {
+		isLarge := int64(min(larger.MaxInt, larger.MaxLength)) >= followUpMargin*max(DefaultBound, first.LargestNumber)
+		return isLarge && followUpWork-larger.WorkLimit >= minFollowUpWork || larger.WorkLimit <= 0 || max(larger.MaxInt, larger.MaxLength) > math.MaxInt32/2
+	}
+	for attempt.Searched = 1; !isDone(); attempt.Searched *= 2 {
 		larger.MaxInt, larger.MaxLength = max(1, 2*larger.MaxInt), max(1, 2*larger.MaxLength)
 		result, err := source.Prove(larger)
 		switch {
-		case err == nil && slices.ContainsFunc(result.Failures, func(f proof.Failure[core.State]) bool { return refutes(f, first.Unbounded) }):
+		case err == nil && slices.ContainsFunc(result.Failures, refutes):
 			o.MaxInt, o.MaxLength = larger.MaxInt, larger.MaxLength
 			return result, nil
 		case o.Context.Err() != nil:
-			first.Unbounded.Stopped = context.Cause(o.Context)
+			attempt.Stopped = context.Cause(o.Context)
 			return first, nil
-		case err != nil || result.Stopped != nil || result.StaysInBounds:
+		case err != nil || result.Stopped != nil:
 			return first, err
+		case result.StaysInBounds:
+			larger.WorkLimit = 0
 		}
 		larger.WorkLimit -= result.Work
 	}
 	return first, nil
-}
-
-// refutes reports whether a failure shows that the attempt without bounds could not succeed.
-// An evaluation error does so only for an open obligation, because it may be an overflow.
-func refutes(f proof.Failure[core.State], attempt *proof.Unbounded) bool {
-	return f.Err == nil || slices.Contains(attempt.Open, proof.Cell{Obligation: f.Obligation, Action: f.Action, Formula: f.Formula}) ||
-		slices.Contains(attempt.Open, proof.Cell{Obligation: proof.Definedness, Formula: f.Formula}) ||
-		slices.Contains(attempt.Open, proof.Cell{Obligation: proof.Implication, Formula: f.Formula})
 }

@@ -12,20 +12,21 @@ import (
 func TestStages(t *testing.T) {
 	type result = proof.Result[core.State]
 	for _, c := range []struct {
-		name          string
-		proved        bool
-		failsAt       int
-		number, work  int64
-		interrupt     bool
-		bounds        []int
-		reportedBound int
+		name                      string
+		proved, interrupt         bool
+		failsAt, overflowsAt      int
+		number, work              int64
+		bounds                    []int
+		reportedBound, searchedTo int
 	}{
 		{name: "a proof needs no larger bound", proved: true, bounds: []int{3}, reportedBound: 3},
 		{name: "the bound of the spec comes first", failsAt: 6, bounds: []int{3, 6}, reportedBound: 6},
-		{name: "the bounds double", failsAt: 20, number: 20, bounds: []int{3, 6, 12, 24}, reportedBound: 24},
-		{name: "small numbers end the search", bounds: []int{3, 6, 12, 24}, reportedBound: 6},
-		{name: "the attempts share their work", number: 1000, work: followUpWork/3 + 1, bounds: []int{3, 6, 12, 24, 48}, reportedBound: 6},
-		{name: "an interrupt is reported", number: 1000, interrupt: true, bounds: []int{3, 6, 12}, reportedBound: 6},
+		{name: "the bounds double", failsAt: 20, bounds: []int{3, 6, 12, 24}, reportedBound: 24, searchedTo: 2},
+		{name: "the attempts share their work", number: 1000, work: followUpWork/3 + 1, bounds: []int{3, 6, 12, 24, 48}, reportedBound: 6, searchedTo: 8},
+		{name: "small numbers end the search", work: minFollowUpWork, bounds: []int{3, 6, 12, 24}, reportedBound: 6, searchedTo: 4},
+		{name: "cheap attempts pass those numbers", work: minFollowUpWork / 4, bounds: []int{3, 6, 12, 24, 48, 96}, reportedBound: 6, searchedTo: 16},
+		{name: "an overflow is no counterexample", overflowsAt: 12, failsAt: 48, bounds: []int{3, 6, 12, 24, 48}, reportedBound: 48, searchedTo: 4},
+		{name: "an interrupt is reported", interrupt: true, bounds: []int{3, 6, 12}, reportedBound: 6, searchedTo: 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
@@ -42,6 +43,8 @@ func TestStages(t *testing.T) {
 				}
 				if c.failsAt > 0 && o.MaxInt >= c.failsAt {
 					r.Failures = make([]proof.Failure[core.State], 1)
+				} else if c.overflowsAt > 0 && o.MaxInt >= c.overflowsAt {
+					r.Failures = []proof.Failure[core.State]{{Overflow: true}}
 				}
 				if c.interrupt && o.WorkLimit > 0 {
 					cancel()
@@ -53,7 +56,7 @@ func TestStages(t *testing.T) {
 			if err != nil || !slices.Equal(bounds, c.bounds) || o.MaxInt != c.reportedBound {
 				t.Fatalf("got %v and the bound %d after %v, want %d after %v", err, o.MaxInt, bounds, c.reportedBound, c.bounds)
 			}
-			if failed := len(r.Failures) > 0; failed != (c.failsAt > 0) || !failed && r.Unbounded != attempt || (attempt.Stopped != nil) != c.interrupt {
+			if failed := len(r.Failures) > 0; failed != (c.failsAt > 0) || !failed && r.Unbounded != attempt || (attempt.Stopped != nil) != c.interrupt || attempt.Searched != c.searchedTo {
 				t.Errorf("got %+v with the attempt %+v", r, attempt)
 			}
 		})

@@ -55,6 +55,7 @@ func (r *Report) describeAttempt(u *proof.Unbounded) *proofjson.Attempt {
 	if u.Stopped != nil {
 		a.Stopped, r.interrupted = u.Stopped.Error(), r.interrupted || errors.Is(u.Stopped, errInterrupted)
 	}
+	r.atLimit, r.searched = r.atLimit || errors.As(u.Stopped, new(limitError)), max(r.searched, u.Searched)
 	return a
 }
 
@@ -146,5 +147,10 @@ func (r *Report) shortfalls() (sentences []string) {
 	}
 	add(r.Any, "The proof for any "+enumerate(r.request.Any))
 	add(r.Unbounded, "The proof without bounds")
+	if r.searched > 1 {
+		sentences = append(sentences, fmt.Sprintf("A search found no counterexample with bounds %d times as large, and went no further.", r.searched))
+	} else if r.searched == 1 {
+		sentences = append(sentences, "A search for a counterexample with larger bounds did not finish.")
+	}
 	return sentences
 }

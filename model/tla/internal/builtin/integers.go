@@ -62,7 +62,7 @@ func Pow(a, b int) int {
 
 func checked(result int64, a int, operator string, b int) int {
 	if result != int64(int32(result)) {
-		value.Fail("integer overflow: %d %s %d does not fit in 32 bits", a, operator, b)
+		value.Overflow("%d %s %d", a, operator, b)
 	}
 	return int(result)
 }

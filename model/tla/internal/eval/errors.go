@@ -111,7 +111,7 @@ func asError(recovered any) error {
 
 // ValueError returns the error for an operation of package value that failed at a span.
 func ValueError(at source.Span, cause *value.Error) error {
-	d := &source.Diagnostic{Class: source.Limit, Span: at, Message: cause.Message, WrongType: cause.WrongType}
+	d := &source.Diagnostic{Class: source.Limit, Span: at, Message: cause.Message, WrongType: cause.WrongType, Overflow: cause.Overflow}
 	switch cause.Class {
 	case value.Evaluation:
 		d.Class = source.Evaluation

@@ -53,6 +53,9 @@ func (j *job) record(c cell, err error, states ...eval.State) {
 		j.refuseUnsupported(err)
 	}
 	f := ranked{proof.Failure[eval.State]{Obligation: c.kind, Err: err}, j.number}
+	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
+		f.Overflow = d.Overflow
+	}
 	if j.initial {
 		f.Obligation = proof.Initiation
 	}

@@ -49,6 +49,7 @@ type Diagnostic struct {
 	Needs   core.Need
 
 	WrongType   bool // an operand is another kind of value than the operation needs
+	Overflow    bool // an integer result does not fit in 32 bits
 	Misspelling bool // Remedy only suggests another spelling of a name
 
 	Subject string        // errors with the same subject, if it is not empty, have one remedy

@@ -27,7 +27,7 @@ func (h *Heap) Int(n int) Value {
 
 func (h *Heap) largeInt(n int) Value {
 	if n != int(int32(n)) {
-		Fail("integer overflow: %d does not fit in 32 bits", n)
+		Overflow("%d", n)
 	}
 	return h.table.intern(KindInt, None, []Value{Value(n)})
 }

@@ -36,6 +36,7 @@ type Error struct {
 	Message string
 
 	WrongType bool // an operand is another kind of value than the operation needs
+	Overflow  bool // an integer result does not fit in 32 bits
 
 	Full *core.TableFull // set if the size of the table, and not its limit, caused a Memory error
 }
@@ -56,6 +57,11 @@ func Fail(format string, args ...any) { FailAs(Evaluation, format, args...) }
 // FailAs panics with an error of the given class.
 func FailAs(class Class, format string, args ...any) {
 	panic(&Error{Class: class, Message: fmt.Sprintf(format, args...)})
+}
+
+// Overflow fails because an integer, which the arguments describe, is too large.
+func Overflow(format string, args ...any) {
+	panic(&Error{Class: Evaluation, Message: "integer overflow: " + fmt.Sprintf(format, args...) + " does not fit in 32 bits", Overflow: true})
 }
 
 // Catch calls f and returns the *Error that f panics with, if any.

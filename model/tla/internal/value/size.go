@@ -18,7 +18,7 @@ func (h *Heap) Cardinality(s Value) int {
 	}
 	n := h.count(s)
 	if n > math.MaxInt32 {
-		Fail("integer overflow: the cardinality of %s does not fit in 32 bits", h.Brief(s))
+		Overflow("the cardinality of %s", h.Brief(s))
 	}
 	return int(n)
 }
