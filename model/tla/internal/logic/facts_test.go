@@ -133,3 +133,13 @@ func TestCombinationDoesNotOverflow(t *testing.T) {
 		}
 	}
 }
+
+func TestParityEndsEarly(t *testing.T) {
+	const maxWork = 20_000_000
+	b := NewBuilder(t.Context(), math.MaxInt64)
+	twice := func(name string) *Term { return b.addMultiple(b.Zero, b.Apply(name, Int), 2) }
+	odd := b.Equal(twice("x"), b.Add(twice("y"), b.One))
+	if answer := b.Prove(Query{Hypothesis: odd, Focus: odd, Goal: b.False, MaxWork: maxWork}); answer.Disproved || answer.Work > maxWork/20 {
+		t.Errorf("the query took %d units of work, and Disproved is %v", answer.Work, answer.Disproved)
+	}
+}

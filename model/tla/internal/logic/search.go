@@ -87,6 +87,7 @@ type search struct {
 	differences map[*Term][]*Term // the encoded comparisons that the solver understands, by summand
 	sums        []*Term           // the other comparisons on which the solution relies
 	shifts      map[*Term]int64   // what repairSums has added to the solver's values
+	branches    int               // the number of its case splits
 
 	pass int // the number of supports so far
 	support

@@ -4,6 +4,9 @@ package logic
 
 import "slices"
 
+// maxBranches limits the case splits of a search at a fraction. They never end for 2*x = 2*y + 1.
+const maxBranches = 24
+
 // An inequality says that sign * sum + offset <= 0.
 type inequality struct {
 	sum          *Term
@@ -121,6 +124,9 @@ func (s *search) repairSums() bool {
 	}
 	shifted := slices.DeleteFunc(t.rows, func(r row) bool { return t.isSlack(r.basic) })
 	if i := slices.IndexFunc(shifted, func(r row) bool { return r.constant%r.scale != 0 }); i >= 0 {
+		if s.branches++; s.branches > maxBranches {
+			return false
+		}
 		x := unknowns[shifted[i].basic]
 		below := s.value(x) + quotient(shifted[i].constant, shifted[i].scale)
 		s.learn(s.excludedMiddleFact(s.AtMost(x, s.Number(below))))
