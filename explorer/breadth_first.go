@@ -2,15 +2,21 @@ package explorer
 
 // This file searches breadth-first, one level at a time, with any number of workers.
 //
-// A levelStore holds the states and runs the workers. With a run directory, the search
-// saves itself between levels and whenever the workers pause; see resume.go.
+// The files divide the work as follows:
+//   - levels.go stores a level and runs its workers.
+//   - resume.go saves the search between levels, and whenever the workers pause.
+//   - disk.go continues a search that has outgrown memory, in the tasks of a sharded run.
+//   - The files named fifo_* serve only a search in FIFO order (see search.inFIFOOrder), and
+//     predecessors.go and packed_files.go only the others.
 
 import (
 	"context"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/graph"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
@@ -20,9 +26,22 @@ import (
 // breadthFirst is the engine that searches level by level.
 type breadthFirst struct {
 	levelCounts
-	store    levelStore
-	checkers []*expand.Checker // of the store's workers
-	work     portions          // of the current level
+	set    *store.Ranked
+	files  *stateFiles   // see disk.go
+	record *graph.Record // nil unless the search has temporal formulas
+
+	encoding              // see fifo_recode.go
+	recoder  core.Recoder // may be nil
+
+	workers     []*worker // created on demand, because each may need its own evaluator
+	running     sync.WaitGroup
+	work        portions // of the current level
+	visiting    store.RankRange
+	rest        store.RankRange // of a resumed level
+	haltAbove   uint64          // see state_limit.go
+	narrowLimit uint64          // see fifo_narrow.go
+	cost        stateCost       // see cost.go
+	first       firstEvent      // see fifo_events.go
 
 	// A worker that finds the last open property violated stops the expansion of the level.
 	decided []atomic.Bool // by property: a state of the current level decides it
@@ -34,51 +53,15 @@ type breadthFirst struct {
 	ended      *ending       // set if the search has ended elsewhere: in tasks, or before it was resumed
 }
 
-// A levelStore holds the states of a breadth-first search. It is packedLevels for a model
-// in Go, and fifoLevels for a model whose results depend on the order within a level.
-// The search calls it once per level, never per state.
-type levelStore interface {
-	graphSource
-
-	// begin adds the initial states as level 1.
-	begin() error
-	// expand checks the states of the last level. Unless the search halts or is settled
-	// first, it also adds their new successors as the next level.
-	expand() error
-	// checkExcess checks the level that the state limit has dropped; see state_limit.go.
-	checkExcess(ended bool) error
-	// end is called if the search stops without expanding its last level.
-	end() error
-	// restore loads the states of a checkpoint.
-	restore(c *checkpoint) error
-	// trace sets the states of each decision that has a find.
-	trace() error
-	// replay is the replayFunc for those states.
-	replay(states [][]uint64) (*core.Path, error)
-
-	// level returns a complete level, given its index and the number of states before it.
-	level(index int, before uint64) store.Level
-	// newReader returns a reader of those levels for one goroutine.
-	newReader() levelReader
-	// describe adds the size and the encoding of the states to a result.
-	describe(r *Result[core.State])
-	free()
-}
-
 func newBreadthFirst(s *search) (_ *breadthFirst, err error) {
-	b := &breadthFirst{levelCounts: levelCounts{s: s}}
+	b := &breadthFirst{levelCounts: levelCounts{s: s}, cost: stateCost{perState: guessedStateWork}}
 	if s.opt.Dir != "" && storeNamed(s.opt.Store).Resumes {
 		if b.dir, err = openRunDirectory(s.opt, s.header()); err != nil {
 			return nil, err
 		}
 		s.limits.PausesFirst = true
 	}
-	if s.m.Sequential() {
-		b.store, err = newFIFOLevels(b)
-	} else {
-		b.store, err = newPackedLevels(b)
-	}
-	if err != nil {
+	if err := b.openSet(); err != nil {
 		b.dir.close()
 		return nil, err
 	}
@@ -87,7 +70,7 @@ func newBreadthFirst(s *search) (_ *breadthFirst, err error) {
 
 func (b *breadthFirst) close() {
 	b.s.unlimitValues()
-	b.store.free()
+	b.set.Free()
 	b.dir.close()
 }
 
@@ -99,7 +82,7 @@ func (b *breadthFirst) explore(ctx context.Context) error {
 	err := b.visitLevels()
 	if err == nil {
 		b.saveLevelsIfNeeded()
-		err = b.s.checkLiveness(ctx, b.store, b.expanded(), len(b.sizes))
+		err = b.s.checkLiveness(ctx, b, b.expanded(), len(b.sizes))
 	}
 	if err != nil {
 		b.dir.abandon()
@@ -112,10 +95,13 @@ func (b *breadthFirst) visitLevels() error {
 	restored, err := b.resume()
 	if err == nil && !restored {
 		b.beginLevel()
-		err = b.store.begin()
+		err = b.begin()
 	}
 	for more := true; more && err == nil && b.ended == nil && b.lastSize() > 0 && !b.truncated; {
 		more, err = b.visitLevel()
+	}
+	if err == errOutgrown {
+		err = b.continueOnDisk(nil)
 	}
 	if err == nil && b.ended == nil {
 		b.finish()
@@ -133,22 +119,22 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 		s.limits.HaltAt(limit.Depth)
 	}
 	if b.dir != nil && !b.resumed && (b.dir.due() || s.limits.Halted()) {
-		if err := b.save(nil); err != nil {
+		if err := b.save(false); err != nil {
 			return false, err
 		}
 	}
 	b.beginLevel()
 	s.progress.showLevels(b.sizes)
-	if err := b.store.expand(); err != nil || b.ended != nil {
+	if err := b.expand(); err != nil {
 		return false, err
 	}
-	depth := int(s.progress.depth.Load()) // A store may expand several narrow levels at a time.
+	depth := int(s.progress.depth.Load()) // A worker may expand several narrow levels at a time.
 	longest := s.decide(depth, b.takeFind)
 
 	// The workers can complete a level that exceeds the state limit.
 	tooMany := len(b.sizes) > depth && s.limits.HaltIfTooMany(b.distinct())
 	if tooMany && b.dir != nil {
-		if err := b.save(nil); err != nil { // A resumed search can use the new level.
+		if err := b.save(false); err != nil { // A resumed search can use the new level.
 			return false, err
 		}
 	}
@@ -161,11 +147,11 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 				return false, err
 			}
 		}
-		return false, b.store.end()
+		return false, b.saveIfRefused()
 	}
 	b.seal()
 	if states, due := b.earlyCheckDue(); due {
-		err = s.checkLivenessEarly(b.store, states)
+		err = s.checkLivenessEarly(b, states)
 	}
 	return !s.settled(), err
 }
@@ -180,33 +166,35 @@ func (b *breadthFirst) beginLevel() {
 	clear(b.decided)
 	b.open.Store(int64(s.open.Open))
 	s.limits.BeginLevel()
+	b.haltAbove = b.statesToHalt()
 	if b.resumed {
-		for i, f := range b.checkers[0].Finds {
+		for i, f := range b.workers[0].Finds {
 			b.noteFind(i, f.At)
 		}
 	}
 }
 
 // visitPortions runs the workers until they have visited every portion of b.work. When they
-// pause before that, atPause can move states to disk. It reports whether the search can be saved.
-func (b *breadthFirst) visitPortions(runWorkers func() error, atPause func() (canSave bool, err error)) error {
+// pause before that, the search can save itself or move to disk.
+func (b *breadthFirst) visitPortions(workers []*worker) error {
 	limits := &b.s.limits
 	for {
-		if err := runWorkers(); err != nil {
+		if err := b.runWorkers(workers); err != nil {
 			return err
 		}
-		if !limits.Pause.Load() || !limits.Pause.Swap(false) || b.work.position().Finished() {
+		if b.outgrown() {
+			return errOutgrown
+		}
+		if !limits.Pause.Load() || !limits.Pause.Swap(false) || b.work.finished() {
 			return nil
 		}
 		if limits.CheckOnly.Load() {
 			continue // A checkpoint would count states as expanded that were only checked.
 		}
-		canSave, err := atPause()
-		if err == nil && canSave && (b.dir.due() || limits.Halted()) {
-			err = b.save(new(b.work.position()))
-		}
-		if err != nil {
-			return err
+		if b.first.Load() == nil && (b.dir.due() || limits.Halted()) { // A checkpoint cannot hold the event that ends the search.
+			if err := b.save(true); err != nil {
+				return err
+			}
 		}
 		if limits.Halted() {
 			limits.CheckOnly.Store(true)
@@ -228,34 +216,19 @@ func (b *breadthFirst) noteFind(i int, at expand.Where) {
 
 // takeFind removes the workers' finds for property i, and returns the best one.
 func (b *breadthFirst) takeFind(i int) (best expand.Find) {
-	for _, c := range b.checkers {
-		best.Merge(&c.Finds[i])
-		c.Finds[i].At = expand.Nowhere
+	for _, w := range b.workers {
+		best.Merge(&w.Finds[i])
+		w.Finds[i].At = expand.Nowhere
 	}
 	return best
 }
 
 // collectCounts moves the workers' counts to the search.
 func (b *breadthFirst) collectCounts() {
-	for _, c := range b.checkers {
-		b.s.total.Add(&c.Tally)
-		c.Tally.Reset()
+	for _, w := range b.workers {
+		b.s.total.Add(&w.Tally)
+		w.Tally.Reset()
 	}
-}
-
-// endLevel adds the level that the store completes, and whose size it returns.
-func (b *breadthFirst) endLevel(complete func() (size uint64, err error)) error {
-	b.collectCounts()
-	if b.dir.external() {
-		defer b.s.progress.does("merging")()
-	}
-	size, err := complete()
-	if err != nil {
-		return err
-	}
-	b.addLevel(size)
-	b.s.progress.states.Store(b.distinct())
-	return nil
 }
 
 // expanded returns the number of states that the finished search has expanded.
@@ -267,7 +240,7 @@ func (b *breadthFirst) expanded() uint64 {
 }
 
 func (b *breadthFirst) measure(p *Progress) {
-	p.Memory = b.store.bytes()
+	p.Memory = b.bytes()
 	if b.dir != nil {
 		p.Disk = b.dir.disk.Bytes()
 	}
@@ -278,21 +251,21 @@ func (b *breadthFirst) measure(p *Progress) {
 
 func (b *breadthFirst) result() (r *Result[core.State], err error) {
 	s := b.s
-	r = &Result[core.State]{Store: s.opt.Store, Workers: s.opt.Workers, Beyond: b.beyond, StoreBytes: b.store.bytes(),
+	r = &Result[core.State]{Store: s.opt.Store, Workers: s.opt.Workers, Beyond: b.beyond, StoreBytes: b.bytes(),
 		States: States{Distinct: b.distinct(), Depth: len(b.sizes), Levels: b.sizes}}
 	if b.ended == nil || !b.ended.Rebuilt {
-		err = b.store.trace()
+		err = b.trace()
 	}
 	if err == nil {
-		err = s.replayTraces(b.store.replay)
+		err = s.replayTraces(b.replay)
 	}
 	if err == nil {
-		r.Sums, err = b.sums()
+		r.Sums, err = b.digests()
 	}
 	if err != nil {
 		return nil, err
 	}
-	b.store.describe(r)
+	b.describe(r)
 	s.conclude(r, b.byDepth)
 	return r, b.leaveDirectory(r)
 }

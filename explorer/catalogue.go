@@ -20,12 +20,8 @@ type Store struct {
 	Spills  bool // with a directory, what memory has no room for goes to disk
 	Resumes bool // with a directory, a run is saved and can be resumed
 
-	inParts bool // states are packed so that their parts can be told apart
-	open    func(words int, dir string) (store.Set, error)
-	keep    func(store.SpillOptions) (*store.Spilling, error) // with a directory, if the store spills
-
-	// fifo replaces open and keep for a search in FIFO order. It may be nil.
-	fifo func(o store.RankedOptions, dir string) (*store.Ranked, error)
+	inParts bool // the store needs packed states whose parts can be told apart
+	open    func(o store.RankedOptions, dir string) (*store.Ranked, error)
 }
 
 // Search describes an order in which states are visited. Searches lists them.
@@ -61,19 +57,15 @@ const (
 // stores has the default first.
 var stores = []Store{
 	{Name: StoreExact, Doc: "stores complete states", Whole: true, Numbers: true, Files: true, Spills: true, Resumes: true,
-		open: func(words int, _ string) (store.Set, error) { return store.NewExact(words, seed()) },
-		keep: store.NewSpilling,
-		fifo: func(o store.RankedOptions, _ string) (*store.Ranked, error) { return store.NewRanked(o) }},
+		open: func(o store.RankedOptions, _ string) (*store.Ranked, error) { return store.NewRanked(o) }},
 	{Name: StoreInterned, Doc: "saves memory by storing the common parts of states only once, but is slower", Whole: true, inParts: true,
-		open: func(words int, _ string) (store.Set, error) { return store.NewInterned(words, seed()) }},
+		open: func(o store.RankedOptions, _ string) (*store.Ranked, error) { return store.NewInternedRanked(o) }},
 	{Name: StoreFP64, Doc: "keeps states on disk and only their 64-bit hashes in memory, so a hash collision can hide a state", Files: true,
-		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 64, seed(), dir) },
-		fifo: func(o store.RankedOptions, dir string) (*store.Ranked, error) {
+		open: func(o store.RankedOptions, dir string) (*store.Ranked, error) {
 			return store.NewHashedRanked(o, 64, dir)
 		}},
 	{Name: StoreFP128, Doc: "does the same with 128-bit hashes", Files: true,
-		open: func(words int, dir string) (store.Set, error) { return store.NewFingerprints(words, 128, seed(), dir) },
-		fifo: func(o store.RankedOptions, dir string) (*store.Ranked, error) {
+		open: func(o store.RankedOptions, dir string) (*store.Ranked, error) {
 			return store.NewHashedRanked(o, 128, dir)
 		}},
 }

@@ -20,16 +20,16 @@ func TestCatalogueIsWired(t *testing.T) {
 			continue
 		}
 		seen[s.Name] = true
-		set, err := s.open(2, t.TempDir())
+		set, err := s.Open(2, t.TempDir())
 		if err != nil {
 			t.Fatal(err)
 		}
-		if set.Name() != s.Name {
-			t.Errorf("the constructor of %q makes %q", s.Name, set.Name())
+		if set.External() == s.Whole {
+			t.Errorf("store %s: whole states %v, but they start in a file: %v", s.Name, s.Whole, set.External())
 		}
 		set.Free()
-		if (s.keep != nil) != s.Spills || s.Spills != s.Resumes || s.Spills && !s.Files {
-			t.Errorf("store %s: spills %v, resumes %v, but keeps a directory: %v", s.Name, s.Spills, s.Resumes, s.keep != nil)
+		if s.Spills != s.Resumes || s.Spills && (!s.Files || !s.Whole || s.inParts) {
+			t.Errorf("store %s: spills %v, resumes %v, but only the exact set can be saved", s.Name, s.Spills, s.Resumes)
 		}
 	}
 	for _, s := range Searches() {

@@ -6,10 +6,12 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"sync/atomic"
 	"time"
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
+	"mc/explorer/internal/pack"
 	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/model"
@@ -96,6 +98,7 @@ type search struct {
 	limits   limit.Control // replaces the limits in opt
 	progress progress
 	started  time.Time
+	onDisk   atomic.Bool // the search has outgrown memory, and performs tasks
 
 	total    expand.Tally
 	cut      Cut
@@ -152,7 +155,7 @@ func because(reason string) string {
 func (s *search) checkSequentialSupport() error {
 	switch {
 	case !s.m.Sequential():
-	case storeNamed(s.opt.Store).fifo == nil:
+	case storeNamed(s.opt.Store).inParts:
 		return unsupported(s.m, "the "+s.opt.Store+" store", "use the exact store, with a run directory if memory is short")
 	case s.m.Effects != nil && s.opt.Store != StoreExact:
 		return unsupported(s.m, "the "+s.opt.Store+" store together with "+s.m.Effects.Reason, "use the exact store")
@@ -163,6 +166,10 @@ func (s *search) checkSequentialSupport() error {
 	}
 	return nil
 }
+
+// inFIFOOrder reports whether the results depend on the order within a level. The search then keeps
+// the first violation and the first step to each state, as TLC does. Otherwise it keeps the least ones.
+func (s *search) inFIFOOrder() bool { return s.m.Sequential() }
 
 func (s *search) reduction() core.Reduction { return core.ReductionFor(s.opt.Symmetry) }
 
@@ -175,6 +182,13 @@ func (s *search) counts() expand.Counts {
 func (s *search) expanderOptions(m *core.System) expand.Options {
 	return expand.Options{Model: s.newWorker(m), Reduction: s.reduction(), Decisions: s.shared(), Counts: s.counts(),
 		Stop: &s.limits.CheckOnly, Fault: s.fault}
+}
+
+// newExpander returns an expander of packed states. See expand.Options for the parameter each.
+func (s *search) newExpander(packer *pack.Packer, sink expand.Sink, each bool) *expand.Expander {
+	o := s.expanderOptions(s.m)
+	o.Packer, o.Each = packer, each
+	return expand.New(o, sink)
 }
 
 // newWorker returns a worker context of m whose evaluations end when the search is aborted.

@@ -3,13 +3,13 @@ package explorer
 // This file defines the manifest of a run directory. The field names are a stored format.
 
 import (
-	"slices"
 	"time"
 
 	"mc/explorer/internal/distinct"
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs"
+	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
 )
 
@@ -26,9 +26,9 @@ type checkpoint struct {
 	Sealed  expand.Tally // excludes that work
 	ByDepth []atDepth    // by expanded level, for coverage
 	Claims  []savedDecision
-	Finds   []savedFind // in the last level
-	Store   store.Saved
-	Tasks   *savedTasks `json:",omitempty"` // replaces Store and Finds once a search in FIFO order has outgrown memory
+	Finds   []savedFind  // in the last level
+	Store   *store.Saved `json:",omitempty"`
+	Tasks   *savedTasks  `json:",omitempty"` // replaces Store and Finds once the search has outgrown memory
 	Elapsed time.Duration
 }
 
@@ -46,6 +46,9 @@ type ending struct {
 	Rebuilt bool
 	Paths   [][][]uint64
 	Sums    []string `json:",omitempty"` // see Options.Sums
+
+	// Levels holds the states for the liveness check of a search that has outgrown memory.
+	Levels []shards.Segment `json:",omitempty"`
 
 	// Hashed says that a search in FIFO order identified states by their fingerprints.
 	// Each of Paths then holds the arguments of search.replayKeys.
@@ -187,33 +190,14 @@ func (s *search) fits(c *checkpoint) bool {
 	}
 	switch e := c.Ended; {
 	case e == nil:
-		return len(c.Sizes) > 0 && len(c.Sizes) == c.Store.Depth() && len(c.Finds) == len(s.decisions)
-	case !e.Rebuilt && (len(c.Sizes) > 0 || c.Store.Ranked != nil):
-		return len(c.Sizes) == c.Store.Depth()
+		return len(c.Sizes) > 0 && c.Store != nil && len(c.Sizes) == c.Store.Levels && len(c.Finds) == len(s.decisions)
+	case !e.Rebuilt:
+		return c.Store != nil && len(c.Sizes) == c.Store.Levels
 	}
 	for i, claim := range c.Claims {
 		if len(c.Ended.Paths) != len(c.Claims) || claim.Length > 0 && len(c.Ended.Paths[i]) == 0 {
 			return false
 		}
 	}
-	return c.Store.Depth() == 0
-}
-
-// HasEncoding selects the version of the manifest; see runs.HasEncoding.
-func (c checkpoint) HasEncoding() bool {
-	return c.Store.Ranked != nil && c.Store.Ranked.Encoding != nil || c.Ended != nil && c.Ended.Encoding != nil ||
-		c.Tasks != nil && (c.Tasks.Plan.HasEncoding() || slices.ContainsFunc(c.Tasks.Done, (*report).HasEncoding))
-}
-
-func (c shardSearch) HasEncoding() bool { return c.Ranked.Encoding != nil }
-func (r shardReport) HasEncoding() bool { return r.Encoding != nil }
-
-// HasWaivers selects the version of the manifest; see runs.HasWaivers.
-func (c checkpoint) HasWaivers() bool { return anyWaived(c.Claims) }
-
-func (c shardSearch) HasWaivers() bool { return anyWaived(c.Claims) }
-func (r shardReport) HasWaivers() bool { return r.Waivers != nil }
-
-func anyWaived(list []savedDecision) bool {
-	return slices.ContainsFunc(list, func(d savedDecision) bool { return d.Waiver != "" })
+	return c.Store == nil
 }

@@ -62,17 +62,20 @@ func occupiedSlots(t *testing.T, kind explorer.Store) (slots []int) {
 	for ; batch.N < store.BatchSize; batch.N++ {
 		*batch.Slot() = uint64(batch.N)
 	}
-	w := set.Writer(1)
-	w.Begin(store.BatchSize)
-	w.Insert(batch)
-	w.Flush()
-	if err := w.End(); err != nil {
+	w := set.Writer()
+	w.Start(store.Portion{})
+	w.AddBatch(batch)
+	w.Finish()
+	if err := set.EndLevel(make([]int64, 1)); err != nil {
 		t.Fatal(err)
 	}
-	fields := reflect.ValueOf(set).Elem()
-	if kind.Name == explorer.StoreInterned {
-		fields = fields.FieldByName("parts").Elem()
+	holder := "buffer"
+	if !kind.Whole {
+		holder = "prints"
+	} else if kind.Name == explorer.StoreInterned {
+		holder = "interned"
 	}
+	fields := reflect.ValueOf(set).Elem().FieldByName(holder).Elem()
 	table := fields.FieldByName("table")
 	for i := range table.Len() {
 		if !table.Index(i).IsZero() {

@@ -178,7 +178,7 @@ func TestSharedFilesAreNotBelieved(t *testing.T) {
 	for i := range testtier.Pick(8, 20) {
 		m, disk := drawShaft(r, 40), runstest.NewMemory()
 		m.Properties = nil
-		opt := explorer.Options{Dir: "run", MaxDepth: 35, Memory: uint64(1 + i%2<<20)}.OnDisk(disk, 1)
+		opt := explorer.Options{Dir: "run", MaxDepth: 35, Memory: 1}.OnDisk(disk, uint64(1+i%2*20))
 		if got := decided(t, m, opt); got.Checkpoint == "" {
 			t.Fatal("the run was not saved")
 		}

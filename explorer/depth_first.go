@@ -124,7 +124,8 @@ func (d *depthFirst) explore(ctx context.Context) error {
 	s := d.s
 	defer s.watch(ctx, func(p *Progress) { p.Memory = d.shown.Load() })()
 	s.open = s.roster()
-	err := s.addInitialStates(d.x)
+	d.x.Begin(s.open)
+	err := d.x.Start()
 	if err == nil && d.err == nil {
 		d.set.Limit(d.memory(), d.bytes)
 		err = d.x.Guard(d.visitStates)
@@ -200,12 +201,12 @@ func (d *depthFirst) visit(number uint64) {
 		d.tooDeep++
 		return
 	}
-	again := d.set.Mark(number) == waitingAgain
+	d.x.Again = d.set.Mark(number) == waitingAgain
 	if s.limits.MaxDepth > 0 {
 		d.set.SetMark(number, expanded)
 	}
-	d.x.Load(d.set.State(number))
-	d.x.Expand(again)
+	d.x.Load(&d.set.State(number)[0], 0)
+	d.x.Expand()
 }
 
 // Add implements expand.Sink. It checks a new state and adds it to the frontier.

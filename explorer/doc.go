@@ -34,9 +34,9 @@
 //  4. The search ends when every property is decided (unless KeepGoing is set), when no
 //     states remain, or at a limit.
 //
-// The search stores no parent pointers. It rebuilds a counterexample backward, choosing
-// the smallest predecessor in each level. With symmetry reduction, it then replays that
-// path forward, so that the result is a real execution.
+// The search builds a counterexample backward, choosing the smallest predecessor in each
+// level. With symmetry reduction, it then replays that path forward, so that the result is
+// a real execution.
 //
 // Counts, verdicts and counterexamples are the same for any number of workers, because a
 // search that stops early reports only complete levels. A state that several actions

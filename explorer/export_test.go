@@ -12,22 +12,26 @@ import (
 	"mc/model"
 )
 
-// OnDisk returns o with another disk under it, a buffer that may be pressed from
-// so many states on, and few files before levels share them.
+// OnDisk returns o with another disk under it, and the given number of states from
+// which a search may move to that disk.
 func (o Options) OnDisk(d runs.Disk, leastBuffer uint64) Options {
 	o.disk, o.leastBuffer = d, leastBuffer
-	o.segments = 2
 	return o
 }
 
 // Open returns an empty set of this kind for states of the given number of words.
-func (s Store) Open(words int, dir string) (store.Set, error) { return s.open(words, dir) }
+func (s Store) Open(words int, dir string) (*store.Ranked, error) {
+	return s.open(store.RankedOptions{Words: words, Rules: 1, LeastRule: true, Seed: seed(), Committed: func() {}}, dir)
+}
 
 // SharedFiles are the files of a saved run that several levels share.
 func SharedFiles(d runs.Disk, dir string) (names []string, err error) {
 	var c checkpoint
 	err = runs.ReadManifest(d, filepath.Join(dir, runs.ManifestFile), &c)
-	for _, g := range c.Store.Segments {
+	if c.Tasks == nil {
+		return nil, err
+	}
+	for _, g := range c.Tasks.Plan.Segments {
 		for _, p := range g.Parts {
 			if p.Shared() {
 				names = append(names, p.File)
@@ -51,7 +55,7 @@ func RunOutOfMemory[S comparable](m *model.Model[S], opt Options, at int) (stopp
 	failing.Rules = slices.Clone(m.Rules)
 	failing.Rules[0].Expand = func(state *S, out *model.Steps[S]) {
 		if at--; at == 0 && b != nil {
-			b.store.(*packedLevels).haltIfNoRoom(&mem.Refused{})
+			b.workers[0].writer.Fail(&mem.Refused{})
 		}
 		m.Rules[0].Expand(state, out)
 	}

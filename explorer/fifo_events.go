@@ -55,10 +55,10 @@ func (f *firstEvent) precedes(e event) bool {
 }
 
 // takeFinds removes the workers' finds and returns those that a single worker would have.
-func (f *fifoLevels) takeFinds() []expand.Find {
-	finds := make([]expand.Find, len(f.s.decisions))
-	for i, d := range f.s.decisions {
-		if find := f.takeFind(i); !f.first.precedes(d.eventOf(find)) {
+func (b *breadthFirst) takeFinds() []expand.Find {
+	finds := make([]expand.Find, len(b.s.decisions))
+	for i, d := range b.s.decisions {
+		if find := b.takeFind(i); !b.first.precedes(d.eventOf(find)) {
 			finds[i] = find
 		}
 	}
@@ -68,16 +68,16 @@ func (f *fifoLevels) takeFinds() []expand.Find {
 // endAtFirstEvent ends the search at its first event. The partial level, which may be nil,
 // holds the states discovered before that event. Only the finds up to the event remain.
 // An error is returned unless every property was decided before it.
-func (f *fifoLevels) endAtFirstEvent(partial *store.RankRange) error {
-	s := f.s
-	first, finds := f.first.Load(), f.takeFinds()
+func (b *breadthFirst) endAtFirstEvent(partial *store.RankRange) error {
+	s := b.s
+	first, finds := b.first.Load(), b.takeFinds()
 	if partial != nil {
-		if err := f.checkPartial(*partial, finds); err != nil {
+		if err := b.checkPartial(*partial, finds); err != nil {
 			return err
 		}
-		first = cmp.Or(f.first.Load(), first)
+		first = cmp.Or(b.first.Load(), first)
 	}
-	copy(f.checkers[0].Finds, finds)
+	copy(b.workers[0].Finds, finds)
 	open := s.opt.KeepGoing || len(s.decisions) == 0
 	for i, d := range s.decisions {
 		open = open || d.Length == 0 && finds[i].At == expand.Nowhere
@@ -85,34 +85,34 @@ func (f *fifoLevels) endAtFirstEvent(partial *store.RankRange) error {
 	if first == nil || first.err == nil || !open {
 		return nil
 	}
-	s.decide(len(f.sizes), f.takeFind)
-	return f.traceFailure(first.err, first.rank)
+	s.decide(len(b.sizes), b.takeFind)
+	return b.traceFailure(first.err, first.rank)
 }
 
 // checkPartial checks the states of a partial level and updates finds. A partial level
 // is not reported, so a find in it is recorded as a successor of its parent.
-func (f *fifoLevels) checkPartial(partial store.RankRange, finds []expand.Find) (err error) {
-	f.first.Store(nil)
-	f.s.limits.CheckOnly.Store(true)
-	if err := f.visit(partial); err != nil {
+func (b *breadthFirst) checkPartial(partial store.RankRange, finds []expand.Find) (err error) {
+	b.first.Store(nil)
+	b.s.limits.CheckOnly.Store(true)
+	if err := b.visit(partial); err != nil {
 		return err
 	}
-	first, discovery := f.first.Load(), event{expanding: true}
+	first, discovery := b.first.Load(), event{expanding: true}
 	if first != nil {
-		if _, discovery.rank, err = f.set.State(first.rank); err != nil {
+		if _, discovery.rank, err = b.set.State(first.rank); err != nil {
 			return err
 		}
 	}
-	for i, find := range f.takeFinds() {
-		if first != nil && !f.s.decisions[i].eventOf(finds[i]).before(discovery) {
+	for i, find := range b.takeFinds() {
+		if first != nil && !b.s.decisions[i].eventOf(finds[i]).before(discovery) {
 			finds[i] = expand.Find{}
 		}
 		if finds[i].At == expand.Nowhere && find.At != expand.Nowhere {
 			finds[i].At = expand.Outside
-			if finds[i].State, finds[i].Rank, err = f.set.State(find.Rank); err != nil {
+			if finds[i].State, finds[i].Rank, err = b.set.State(find.Rank); err != nil {
 				return err
 			}
-			if finds[i].State, err = f.original(finds[i].State); err != nil {
+			if finds[i].State, err = b.original(finds[i].State); err != nil {
 				return err
 			}
 		}

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/runs"
+	"mc/explorer/internal/shards"
 	"mc/internal/core"
 )
 
@@ -113,4 +115,46 @@ func (s *search) reproduce(f *failure) error {
 		return s.unrepeatable()
 	}
 	return s.traceFailure(err, states, s.replayReal)
+}
+
+// planLinks plans one task, which follows the links of all traces.
+func (r *sharded) planLinks(p *plan) *plan {
+	return r.finalPlan(&plan{Number: p.Number, Segments: p.Segments, Work: shards.Seek, Level: len(r.sizes), Tasks: []shards.Task{{}}})
+}
+
+// trails returns the ends of the traces, and of the path to the error if there is one.
+func (r *sharded) trails() (list []trail) {
+	for _, t := range r.paths {
+		list = append(list, t.d.Find.State)
+	}
+	if f := r.state.Failure; f != nil {
+		list = append(list, f.Trail)
+	}
+	return list
+}
+
+func (r *sharded) followLinks(p *plan) (*report, error) {
+	made := &report{Attempt: shards.Attempt{Plan: p.Number}}
+	for _, t := range r.trails() {
+		keys, err := r.folder.Ancestors(p.Segments, t.level(), t.key())
+		if err != nil {
+			return nil, err
+		}
+		made.Search.Least = append(made.Search.Least, keys)
+	}
+	return made, nil
+}
+
+func (r *sharded) addLinks(p *plan, done []*report) (*plan, error) {
+	keys := done[0].Search.Least
+	if len(keys) != len(r.trails()) {
+		return nil, &runs.Damaged{Path: r.dir, What: "the traces in a task report do not match the plan"}
+	}
+	for i, t := range r.paths {
+		t.back, t.next = [][]uint64{trail(t.d.Find.State).excluded(), keys[i]}, 0
+	}
+	if f := r.state.Failure; f != nil {
+		r.state.Failure = &failure{Trail: f.Trail, Lengths: f.Lengths, Keys: keys[len(r.paths)]}
+	}
+	return r.finalPlan(&plan{Number: p.Number + 1, Segments: p.Segments, Work: shards.Ended}), nil
 }

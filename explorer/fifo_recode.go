@@ -23,7 +23,7 @@ import (
 	"mc/internal/core"
 )
 
-// encoding is the form in which a search in FIFO order holds its states.
+// encoding is the form in which a breadth-first search holds its states.
 type encoding struct {
 	system    *core.System // search.m or an equivalent of it
 	packer    *pack.Packer
@@ -47,43 +47,43 @@ func unpacked(m *core.System) *pack.Packer {
 }
 
 // startRecoder asks the model for a Recoder, if the search can use one.
-func (f *fifoLevels) startRecoder() {
-	s := f.s
-	if s.m.NewRecoder == nil || f.dir != nil && s.m.NewDecoder == nil {
+func (b *breadthFirst) startRecoder() {
+	s := b.s
+	if s.m.NewRecoder == nil || b.dir != nil && s.m.NewDecoder == nil {
 		return
 	}
 	// Sampling creates values. If those cannot move to disk, they must not use up a small limit.
 	const sampleBytes = 8 << 20
-	if memory := s.stateMemory(); f.dir != nil && f.files.maxValueBytes == 0 && memory > 0 && memory < s.valueBytes()+sampleBytes {
+	if memory := s.stateMemory(); b.dir != nil && b.files.maxValueBytes == 0 && memory > 0 && memory < s.valueBytes()+sampleBytes {
 		return
 	}
-	f.recoder = s.m.NewRecoder(s.m, s.reduction())
+	b.recoder = s.m.NewRecoder(s.m, s.reduction())
 }
 
 // encodingNotes describes the encoding of a search that has not moved to files.
-func (f *fifoLevels) encodingNotes() []string {
-	return f.s.m.EncodingNotes(f.recoder, "the memory limit leaves no room for a sample of the states")
+func (b *breadthFirst) encodingNotes() []string {
+	return b.s.m.EncodingNotes(b.recoder, "the memory limit leaves no room for a sample of the states")
 }
 
 // askRecoder returns the encoding that the Recoder wants, or nil.
-func (f *fifoLevels) askRecoder() (*core.Recoding, error) {
+func (b *breadthFirst) askRecoder() (*core.Recoding, error) {
 	var last []uint64 // replaces a state that cannot be read
 	var failure error
-	if f.set.External() {
-		if last, _, failure = f.set.State(f.set.Len() - 1); failure != nil {
+	if b.set.External() {
+		if last, _, failure = b.set.State(b.set.Len() - 1); failure != nil {
 			return nil, failure
 		}
 	}
-	p := f.s.recoderProgress(f.set.Len(), f.lastSize(), len(f.sizes))
-	p.Workers, p.State = f.s.opt.Workers, func(rank uint64, to core.Ptr) {
-		state, _, err := f.set.State(rank)
+	p := b.s.recoderProgress(b.set.Len(), b.lastSize(), len(b.sizes))
+	p.Workers, p.State = b.s.opt.Workers, func(rank uint64, to core.Ptr) {
+		state, _, err := b.set.State(rank)
 		if err != nil {
 			state, failure = last, err
 		}
-		f.system.Copy(to, core.PtrOf(&state[0]))
+		b.system.Copy(to, core.PtrOf(&state[0]))
 	}
-	p.Fits = func(m *core.System) bool { return f.set.Fits(m.Words(), f.s.keyWords(m)) }
-	next := f.recoder.Recode(p)
+	p.Fits = func(m *core.System) bool { return b.set.Fits(m.Words(), b.s.keyWords(m)) }
+	next := b.recoder.Recode(p)
 	return next, failure
 }
 
@@ -97,75 +97,74 @@ func (s *search) recoderProgress(states, frontier uint64, depth int) core.Progre
 }
 
 // newDecoder is store.RankedOptions.Decoder.
-func (f *fifoLevels) newDecoder(saved *store.SavedEncoding) (store.Converter, error) {
-	s := f.s
+func (b *breadthFirst) newDecoder(saved *store.SavedEncoding) (store.Converter, error) {
+	s := b.s
 	if s.m.NewDecoder == nil {
-		return nil, f.dir.damaged(inconsistent)
+		return nil, b.dir.damaged(inconsistent)
 	}
 	decode, err := s.m.NewDecoder(saved.Description, saved.Words)
 	if err != nil {
-		return nil, f.dir.damaged(err.Error())
+		return nil, b.dir.damaged(err.Error())
 	}
 	return s.newConverter(&core.Recoding{System: s.m, NewConverter: func() func(from, to core.Ptr) { return decode }}, saved.Words).withKeys, nil
 }
 
 // limitConversion limits the values that a conversion to the original encoding may create, until
 // end is called. A search whose values exceed that limit can continue only from files.
-func (f *fifoLevels) limitConversion() (end func()) {
+func (b *breadthFirst) limitConversion() (end func()) {
 	const slack = 8 << 20
-	if most := f.files.maxValueBytes; most > 0 {
-		f.s.m.LimitValues(int64(max(most, f.s.valueBytes()) + slack))
+	if most := b.files.maxValueBytes; most > 0 {
+		b.s.m.LimitValues(int64(max(most, b.s.valueBytes()) + slack))
 	}
-	return f.limitValues
+	return b.limitValues
 }
 
 // newCursor returns a cursor that reads the set in the original encoding.
-func (f *fifoLevels) newCursor() *store.Cursor {
+func (b *breadthFirst) newCursor() *store.Cursor {
 	var convert store.Converter
-	if restorer := f.newRestorer(); restorer != nil {
+	if restorer := b.newRestorer(); restorer != nil {
 		convert = restorer.withKeys
 	}
-	return f.set.NewCursor(f.s.m.Words(), f.s.keyWords(f.s.m), convert)
+	return b.set.NewCursor(b.s.m.Words(), b.s.keyWords(b.s.m), convert)
 }
 
 // recode changes the encoding before the last level is expanded, if the Recoder wants that.
-func (f *fifoLevels) recode() error {
-	s := f.s
-	if f.recoder == nil || s.limits.CheckOnly.Load() {
+func (b *breadthFirst) recode() error {
+	s := b.s
+	if b.recoder == nil || s.limits.CheckOnly.Load() {
 		return nil
 	}
-	next, err := f.askRecoder()
+	next, err := b.askRecoder()
 	if next == nil || err != nil {
 		return err
 	}
 	words, keyWords := next.System.Words(), s.keyWords(next.System)
-	if !f.set.Fits(words, keyWords) {
+	if !b.set.Fits(words, keyWords) {
 		s.limits.HaltAt(limit.Memory)
 		return nil
 	}
 	s.unlimitValues() // A conversion cannot stop halfway.
-	from, changed := f.system.Words(), newEncoding(next.System)
+	from, changed := b.system.Words(), newEncoding(next.System)
 	var describe func() []byte
 	if next.System != s.m {
-		changed.restoring = f.recoder.Restore()
+		changed.restoring = b.recoder.Restore()
 		describe = changed.restoring.Describe
 	}
-	err = f.set.Repack(words, keyWords, func() store.Converter { return s.newConverter(next, from).withKeys }, describe)
+	err = b.set.Repack(words, keyWords, func() store.Converter { return s.newConverter(next, from).withKeys }, describe)
 	if _, inFile := errors.AsType[*fs.PathError](err); inFile {
-		return f.dir.failed("converting the states on disk", err)
+		return b.dir.failed("converting the states on disk", err)
 	} else if err != nil {
 		return modelError(err)
 	}
-	f.encoding = changed
-	f.collectCounts()
-	f.workers, f.checkers = nil, nil
-	f.addWorker()
+	b.encoding = changed
+	b.collectCounts()
+	b.workers = []*worker{newWorker(b)}
 	// The old workers' caches are garbage, and the new workers may never cause a collection.
 	const repaysCollection = 12 << 20 // work
-	if f.workDone() > repaysCollection && f.set.Len() >= 1000 {
+	if b.workDone() > repaysCollection && b.set.Len() >= 1000 {
 		debug.FreeOSMemory()
 	}
-	f.applyLimits()
+	b.applyLimits()
 	return nil
 }
 
@@ -211,56 +210,41 @@ func (c *converter) withKeys(old []uint64) (keys, states []uint64, err error) {
 }
 
 // newRestorer returns a converter to the original encoding, or nil if none is needed.
-func (f *fifoLevels) newRestorer() *converter {
-	if f.restoring == nil {
+func (b *breadthFirst) newRestorer() *converter {
+	if b.restoring == nil {
 		return nil
 	}
-	return f.s.newConverter(&core.Recoding{System: f.s.m, NewConverter: f.restoring.NewConverter}, f.system.Words())
+	return b.s.newConverter(&core.Recoding{System: b.s.m, NewConverter: b.restoring.NewConverter}, b.system.Words())
 }
 
 // original returns a state of the current encoding in the original one.
-func (f *fifoLevels) original(state []uint64) ([]uint64, error) {
-	if f.restoring == nil {
+func (b *breadthFirst) original(state []uint64) ([]uint64, error) {
+	if b.restoring == nil {
 		return state, nil
 	}
-	if f.restorer == nil {
-		f.restorer = f.newRestorer()
+	if b.restorer == nil {
+		b.restorer = b.newRestorer()
 	}
-	f.s.unlimitValues() // A trace must not fail for lack of memory.
-	defer f.limitValues()
-	state, err := f.restorer.apply(state)
+	b.s.unlimitValues() // A trace must not fail for lack of memory.
+	defer b.limitValues()
+	state, err := b.restorer.apply(state)
 	return slices.Clone(state), modelError(err)
 }
 
-func (f *fifoLevels) newReader() levelReader {
-	restorer, words := f.newRestorer(), f.s.m.Words()
-	buf := make([]uint64, maxPortion*f.packer.Words())
-	return func(level store.Level, portion store.Portion, visit func(core.Ptr)) error {
-		states, err := level.Read(portion, buf)
-		if err == nil && restorer != nil {
-			states, err = restorer.apply(states)
-		}
-		for ; len(states) > 0 && err == nil; states = states[words:] {
-			visit(core.PtrOf(&states[0]))
-		}
-		return err
-	}
-}
-
 // pathTo returns the states from an initial state to the given rank, in the original encoding.
-func (f *fifoLevels) pathTo(rank uint64) ([][]uint64, error) {
-	states, err := f.set.Path(rank)
+func (b *breadthFirst) pathTo(rank uint64) ([][]uint64, error) {
+	states, err := b.set.Path(rank)
 	for i := 0; i < len(states) && err == nil; i++ {
-		states[i], err = f.original(states[i])
+		states[i], err = b.original(states[i])
 	}
 	return states, err
 }
 
 // restoreFinds converts the finds that the worker has made since the last call.
-func (w *fifoWorker) restoreFinds() (err error) {
+func (w *worker) restoreFinds() (err error) {
 	for _, i := range w.newFinds {
-		f := &w.x.Finds[i]
-		if f.State, err = w.levels.original(f.State); err != nil {
+		f := &w.Finds[i]
+		if f.State, err = w.b.original(f.State); err != nil {
 			return err
 		}
 	}

@@ -103,8 +103,9 @@ type visitTask struct {
 }
 
 // forgetVisits prepares for tasks that need not follow the previous ones.
-func (r *fifoTasks) forgetVisits() {
+func (r *sharded) forgetVisits() {
 	r.visitors.first.Store(nil)
+	r.packed.free()
 	for _, w := range r.visitors.workers {
 		if w.written != nil {
 			w.written.Free()
@@ -113,9 +114,8 @@ func (r *fifoTasks) forgetVisits() {
 	}
 }
 
-// visit performs a task that checks or expands a part of the frontier. At level 0, it
-// generates the initial states.
-func (r *fifoTasks) visit(p *plan, i int) (*report, error) {
+// visitInOrder is visit for a search in FIFO order.
+func (r *sharded) visitInOrder(p *plan, i int) (*report, error) {
 	s, v := r.s, r.visitors
 	a := shards.Attempt{Plan: p.Number, Task: i}
 	t := &visitTask{visitors: v, s: s, level: p.Level, expands: p.Work == shards.Expand, slices: 1}

@@ -43,7 +43,7 @@ func TestOnlyRegularFilesAreOpened(t *testing.T) {
 		"link":      func(path string) error { return os.Symlink(outside, path) },
 		"directory": func(path string) error { return os.Mkdir(path, 0o700) },
 	} {
-		for _, name := range []string{"run.json", "run.json.tmp", "lock", "000000-level.run"} {
+		for _, name := range []string{"run.json", "run.json.tmp", "lock", "000000-states.run"} {
 			dir := t.TempDir()
 			decided(t, chain(9), explorer.Options{Dir: dir, MaxDepth: 2})
 			path := filepath.Join(dir, name)

@@ -165,7 +165,7 @@ func TestFailureLeavesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := namesIn(t, dir)
-	level := filepath.Join(dir, "000000-level.run")
+	level := filepath.Join(dir, "000000-states.run")
 	if err := os.Truncate(level, 70); err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ func reasonOf(why limit.Reason) Reason { return Reason{ReasonKind(why.Kind), why
 // The function measure adds the engine's own figures to a report.
 func (s *search) watch(ctx context.Context, measure func(*Progress)) (stop func()) {
 	last, before := time.Now(), uint64(0)
-	return s.limits.Watch(ctx, limit.Watching{Spent: s.m.LoadTime, Grace: s.gracePeriod(), Tick: func(now time.Time) {
+	return s.limits.Watch(ctx, limit.Watching{Spent: s.m.LoadTime, Grace: s.gracePeriod, Tick: func(now time.Time) {
 		p := s.progress.snapshot(before, now.Sub(last))
 		before, last = p.States, now
 		if s.opt.Progress != nil {
@@ -32,13 +32,13 @@ func (s *search) watch(ctx context.Context, measure func(*Progress)) (stop func(
 }
 
 // gracePeriod returns how long a halted search waits for the model. An interpreted model
-// can take arbitrarily long for one state.
+// can take arbitrarily long for one state, and a task for its states.
 func (s *search) gracePeriod() time.Duration {
 	switch {
-	case s.m.SetInterrupt == nil:
+	case s.m.SetInterrupt == nil && !s.onDisk.Load():
 		return -1
 	case s.limits.PausesFirst:
-		return 5 * time.Second // An abort would prevent the last checkpoint.
+		return 5 * time.Second // An abort would prevent the last checkpoint, or lose a task.
 	}
 	return min(500*time.Millisecond, max(50*time.Millisecond, cmp.Or(s.limits.Timeout, time.Hour)/10))
 }

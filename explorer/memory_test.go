@@ -58,11 +58,8 @@ func TestSystemMemory(t *testing.T) {
 		if c.dir || !c.possible(1) {
 			continue
 		}
-		ration := int64(6 << 20)
-		switch c.store.Name {
-		case explorer.StoreExact:
-			ration = 20 << 20 // states lie in pieces of 16 MiB
-		case explorer.StoreInterned:
+		ration := int64(20 << 20) // states lie in pieces of 16 MiB
+		if c.store.Name == explorer.StoreInterned {
 			ration = 40 << 20 // of two sets, each with a piece of its own
 		}
 		end := mem.Ration(ration)

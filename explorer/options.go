@@ -92,8 +92,7 @@ type Options struct {
 	Progress func(Progress)
 
 	disk                     runs.Disk   // for tests; nil is the machine's
-	leastBuffer              uint64      // for tests; see store.SpillOptions
-	segments                 int         // likewise
+	leastBuffer              uint64      // for tests; see store.RankedOptions
 	firstCheck, maxUnreduced uint64      // for tests; 0 selects the constant of the same name
 	firstNarrowDepth         int         // likewise
 	eagerStates              uint64      // 0 selects the constant of the same name

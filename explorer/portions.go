@@ -19,21 +19,18 @@ type portions struct {
 	next  atomic.Int64
 }
 
-// fill cuts a level into portions, of which the given number are already done. With about
-// 32 portions for each worker, the workers finish at nearly the same time.
-func (p *portions) fill(level store.Level, done, workers int) {
-	p.set(store.Work{Level: level, List: level.Cut(min(maxPortion, max(16, level.Size()/uint64(32*workers)))), Done: done})
+// fill cuts a level into about 32 portions for each worker, so that the workers finish at nearly the same time.
+func (p *portions) fill(level store.Level, workers int) {
+	p.set(level, level.Cut(min(maxPortion, max(16, level.Size()/uint64(32*workers)))))
 }
 
-func (p *portions) set(w store.Work) {
-	p.level, p.list = w.Level, w.List
-	p.next.Store(int64(w.Done))
+func (p *portions) set(level store.Level, list []store.Portion) {
+	p.level, p.list = level, list
+	p.next.Store(0)
 }
 
-// position returns how far the work has come. No worker may be running.
-func (p *portions) position() store.Work {
-	return store.Work{Level: p.level, List: p.list, Done: int(min(p.next.Load(), int64(len(p.list))))}
-}
+// finished reports whether the workers have taken every portion.
+func (p *portions) finished() bool { return p.next.Load() >= int64(len(p.list)) }
 
 // take returns the next portion, if there is one.
 func (p *portions) take() (store.Portion, bool) {

@@ -18,7 +18,9 @@ type progress struct {
 // showLevels notes that the search is expanding the last of the given levels.
 func (p *progress) showLevels(sizes []uint64) {
 	p.depth.Store(int64(len(sizes)))
-	p.frontier.Store(sizes[len(sizes)-1])
+	if len(sizes) > 0 {
+		p.frontier.Store(sizes[len(sizes)-1])
+	}
 	if len(sizes) > 1 {
 		p.previous.Store(sizes[len(sizes)-2])
 	}

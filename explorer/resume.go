@@ -8,39 +8,32 @@ import (
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/runs"
-	"mc/explorer/internal/store"
 	"mc/internal/core"
 )
 
-// spillOptions returns the options of a set with states of the given size and a memory limit.
-func (b *breadthFirst) spillOptions(words int, memory uint64) store.SpillOptions {
-	opt := &b.s.opt
-	o := store.SpillOptions{Words: words, Memory: memory, Workers: opt.Workers, Seed: seed()}
-	if b.dir != nil {
-		o.Disk, o.Dir, o.Run, o.LeastBuffer, o.MostSegments = b.dir.disk, b.dir.path, b.s.identity(), opt.leastBuffer, opt.segments
-	}
-	return o
-}
-
-// save writes a checkpoint. Within a level, work is the position in that level.
-func (b *breadthFirst) save(work *store.Work) error {
+// save writes a checkpoint. The workers may have paused within the last level.
+func (b *breadthFirst) save(withinLevel bool) error {
 	b.collectCounts()
 	c := b.checkpoint()
-	if work == nil {
+	if !withinLevel {
 		c.Sealed = c.Total
 	}
 	for i := range b.s.decisions {
 		best := b.takeFind(i)
-		b.checkers[0].Finds[i] = best
+		b.workers[0].Finds[i] = best
 		c.Finds = append(c.Finds, savedOf(best))
 	}
 	defer b.s.progress.does("saving")()
-	return b.dir.save(c, work)
+	return b.dir.save(c)
 }
 
-// saveSealed writes a checkpoint of the complete levels alone. A resumed search checks the
-// last level again, so the checkpoint omits the finds in that level.
-func (b *breadthFirst) saveSealed() error {
+// saveIfRefused saves the complete levels if a refused allocation has prevented the usual checkpoint.
+// A resumed search checks the last level again, so the checkpoint omits the finds in that level.
+func (b *breadthFirst) saveIfRefused() error {
+	if b.dir == nil || !refused(b.set.Err()) || b.s.inFIFOOrder() { // The files of FIFO order may hold a part of the next level.
+		return nil
+	}
+	b.set.DropOpenLevel(b.lastLevel().From)
 	c, depth := b.checkpoint(), len(b.sizes)
 	c.Total, c.Finds = c.Sealed, make([]savedFind, len(c.Claims))
 	for i, d := range b.s.decisions {
@@ -48,10 +41,7 @@ func (b *breadthFirst) saveSealed() error {
 			c.Claims[i] = savedDecision{Premise: c.Claims[i].Premise, Waiver: c.Claims[i].Waiver}
 		}
 	}
-	if err := b.dir.saveLevels(c); err != nil {
-		return b.dir.failed("saving the run", err)
-	}
-	return nil
+	return b.dir.save(c)
 }
 
 // saveLevelsIfNeeded saves the levels of a search that has just ended, if the liveness check
@@ -87,7 +77,7 @@ func (b *breadthFirst) leaveDirectory(r *Result[core.State]) error {
 // liveness properties on them, or if a trace needs the side data that is saved with them.
 func (b *breadthFirst) saveResult(sums []string) error {
 	s := b.s
-	if b.ended != nil && b.ended.Hashed {
+	if b.ended != nil && b.ended.Rebuilt {
 		return nil // The last checkpoint is the result.
 	}
 	if len(s.temporal()) > 0 || s.m.SideData != nil && len(s.withTraces()) > 0 {
@@ -123,11 +113,11 @@ func (b *breadthFirst) resume() (restored bool, err error) {
 	case c.Tasks == nil:
 		b.restorePosition(c)
 		for i, f := range c.Finds {
-			b.checkers[0].Finds[i] = f.restored()
+			b.workers[0].Finds[i] = f.restored()
 		}
 		b.resumed = true
 	}
-	return true, b.store.restore(c)
+	return true, b.restore(c)
 }
 
 func (b *breadthFirst) restorePosition(c *checkpoint) {
@@ -150,7 +140,7 @@ func (b *breadthFirst) restoreEnd(c *checkpoint) error {
 	b.ended, b.beyond, s.record.Complete, s.cut = e, e.Beyond, e.Whole, restoreCut(e.Frontier, e.Reasons)
 	b.restorePosition(c)
 	if !e.Rebuilt {
-		return b.store.restore(c)
+		return b.restore(c)
 	}
 	for i, d := range s.decisions {
 		d.states = e.Paths[i]
@@ -163,6 +153,7 @@ func (b *breadthFirst) restoreEnd(c *checkpoint) error {
 	if b.dir == nil {
 		return nil
 	}
+	b.files.keepLevels(e.Levels)
 	return b.dir.keeper.Sweep() // A power failure may have brought back removed files.
 }
 

@@ -20,23 +20,10 @@ import (
 	"time"
 
 	"mc/explorer/internal/runs"
-	"mc/explorer/internal/store"
 )
 
 // defaultCheckpoint is the default time between checkpoints.
 const defaultCheckpoint = time.Minute
-
-// keeper is a set of states that can be saved in a run directory.
-type keeper interface {
-	Save(*store.Work) (store.Saved, error)
-	SaveLevels(n int) (store.Saved, error)
-	Written(store.Saved)
-	Reopen(store.Saved) ([]store.Level, error)
-	External() bool
-	LevelBytes() (bytes, states uint64)
-	Sweep() error
-	Clear() error
-}
 
 // runDirectory owns the lock, the manifest and the state files of one run. It knows nothing
 // of the search beyond the checkpoints that it receives. A nil runDirectory supports the
@@ -44,16 +31,15 @@ type keeper interface {
 type runDirectory struct {
 	path      string
 	disk      *runs.Metered
-	header    checkpoint // identifies the run
-	keeper    keeper     // set by the levelStore
-	migration *migration // if set, checkpoints are only staged
+	header    checkpoint  // identifies the run
+	keeper    *stateFiles // set by the search
+	migration *migration  // if set, checkpoints are only staged
 	warn      func(string)
 	unlock    func()
 
-	interval  time.Duration // see Options.Checkpoint
-	slowSaves bool          // saving can read all states, so the default interval grows with its cost
-	saved     time.Time     // of the last checkpoint
-	saveTime  time.Duration // of that checkpoint
+	interval time.Duration // see Options.Checkpoint
+	saved    time.Time     // of the last checkpoint
+	saveTime time.Duration // of that checkpoint
 
 	owned      bool     // the directory is this run's
 	everSaved  bool     // it holds a checkpoint
@@ -179,7 +165,7 @@ func (d *runDirectory) load(resume bool) (*checkpoint, error) {
 		return nil, d.keeper.Sweep()
 	}
 	d.everSaved = true // The checkpoint must stay even if restoring it fails.
-	d.namesFiles = c.Tasks != nil || len(c.Store.Segments) > 0 || c.Store.Ranked != nil
+	d.namesFiles = c.Tasks != nil || c.Store != nil || c.Ended != nil && c.Ended.Levels != nil
 	return &c, nil
 }
 
@@ -204,38 +190,31 @@ func (d *runDirectory) due() bool {
 		return false
 	}
 	interval := cmp.Or(d.interval, defaultCheckpoint)
-	if d.interval == 0 && d.slowSaves {
+	if d.interval == 0 { // Saving can read all states.
 		interval = max(interval, 10*d.saveTime)
 	}
 	return time.Since(d.saved) >= interval
 }
 
-// save writes the states and then c. Within a level, work is the position in that level.
-func (d *runDirectory) save(c *checkpoint, work *store.Work) (err error) {
+// save is saveLevels for a search that fails without the checkpoint.
+func (d *runDirectory) save(c *checkpoint) error {
 	began := time.Now()
-	if c.Store, err = d.keeper.Save(work); err == nil {
-		err = d.commit(c, true)
-	}
-	if err != nil {
+	if err := d.saveLevels(c); err != nil {
 		return d.failed("saving the run", err)
 	}
-	d.keeper.Written(c.Store)
 	d.saveTime = time.Since(began)
 	return nil
 }
 
-// saveLevels writes only the levels that c counts, and then c.
+// saveLevels writes the states, and then c.
 func (d *runDirectory) saveLevels(c *checkpoint) (err error) {
-	if c.Store, err = d.keeper.SaveLevels(len(c.Sizes)); err != nil {
+	if c.Store, err = d.keeper.Save(len(c.Sizes)); err != nil {
 		return err
-	}
-	if c.Ended == nil {
-		c.Store.External = d.keeper.External()
 	}
 	if err := d.commit(c, true); err != nil {
 		return err
 	}
-	d.keeper.Written(c.Store)
+	d.keeper.Written()
 	return nil
 }
 

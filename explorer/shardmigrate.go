@@ -73,9 +73,9 @@ func (r *sharded) migrate(ctx context.Context, extra int) error {
 	if err != nil {
 		return err
 	}
-	defer s.unlimitValues()
 	s.limits.Limits = r.s.limits.Limits
 	m := shardMigration{old: old, files: map[string]bool{}, sharded: openSharded(s, r.dir)}
+	defer m.Close()
 	m.inline, m.began = r.inline, time.Now()
 	if err := m.recompute(ctx, extra); err != nil {
 		m.removeExcept(nil)
@@ -103,7 +103,7 @@ type shardMigration struct {
 func (m *shardMigration) recompute(ctx context.Context, extra int) (err error) {
 	s, saved, limits := m.s, &m.old.Search, m.s.limits.Limits
 	s.limits.MaxDepth, s.limits.MaxStates, s.limits.Timeout = 0, 0, 0
-	if m.at, err = m.tasks.begin(m.old.Number); err != nil {
+	if m.at, err = m.begin(m.old.Number); err != nil {
 		return err
 	}
 	m.files = m.at.Files()

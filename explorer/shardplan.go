@@ -120,7 +120,7 @@ func (r *sharded) little(p *plan) bool {
 	if p.Work == shards.Merge { // some candidates for each state
 		n /= 4
 	}
-	return n <= r.inline.States || p.Work == shards.Seek && p.Of(p.Level).Shared()
+	return n <= r.inline.States || p.Work == shards.Seek && r.seeksInOneFile(p)
 }
 
 // reports reads those of a plan, and tells which tasks have none.
@@ -181,11 +181,7 @@ func (r *sharded) discard(p, next *plan, kept map[string]bool) {
 // result returns the checkpoint that holds the result of a run that has ended.
 func (r *sharded) result() *checkpoint {
 	keepTraces(r.paths)
-	var sums []string
-	for _, one := range r.sums[:min(len(r.sums), len(r.sizes))] {
-		sums = append(sums, one.String())
-	}
-	c, own := r.resultCheckpoint(sums), r.tasks.ownState()
+	c, own := r.resultCheckpoint(formatSums(r.sums[:min(len(r.sums), len(r.sizes))])), r.state
 	c.Elapsed, c.Ended.Hashed, c.Ended.Failure, c.Ended.Values = r.worked, own.Format != 0, own.Failure, own.Values
 	c.Ended.Encoding = own.Encoding
 	return c
@@ -201,7 +197,7 @@ func (r *sharded) end(p *plan, known bool) error {
 		}
 	}
 	if p.Candidates = nil; !r.resumable() {
-		p.Segments, p.Search.Ranked.Frontier = nil, nil
+		p.Segments, p.Search.Tasks.Frontier = nil, nil
 	}
 	if !known {
 		if err := r.write(p); err != nil {
@@ -220,11 +216,14 @@ func (r *sharded) follow(p *plan, done []*report) (*plan, error) {
 			return nil, err
 		}
 		r.measure(1, done, time.Second)
-		return r.tasks.merged(p, done)
+		return r.merged(p, done)
 	case shards.Seek:
-		return r.tasks.traced(p, done)
+		if r.packed != nil {
+			return r.addPredecessors(p, done)
+		}
+		return r.addLinks(p, done)
 	}
-	return r.tasks.visited(p, done)
+	return r.visited(p, done)
 }
 
 // addReports adds up the counts of expansions, and returns the best find for each property.
@@ -307,13 +306,18 @@ func (r *sharded) sealLevel() bool {
 	return true
 }
 
-// foldAndExpand is expansion after levels with fewer than the given states have been moved to shared files.
-func (r *sharded) foldAndExpand(p *plan, least uint64) (*plan, error) {
-	segments, err := r.folder.Fold(shards.Attempt{Plan: p.Number - 1}, p.Segments, max(r.inline.States, least))
-	if err != nil {
+// foldAndExpand is expansion after small levels have been moved to shared files.
+func (r *sharded) foldAndExpand(p *plan) (_ *plan, err error) {
+	const manyLevels = 128
+	most := uint64(1 << 22) // states in a file; visits in FIFO order are slow enough to pay for large files
+	if r.packed != nil && r.local && p.Level > manyLevels {
+		most = math.MaxUint64
+	} else if r.packed != nil { // Tasks cannot divide the search for a predecessor in a shared file.
+		most = 1 << 16
+	}
+	if p.Segments, err = r.folder.Fold(shards.Attempt{Plan: p.Number - 1}, p.Segments, max(r.inline.States, most)); err != nil {
 		return nil, err
 	}
-	p.Segments = segments
 	return r.expansion(p)
 }
 
@@ -333,7 +337,7 @@ func (r *sharded) expansion(p *plan) (*plan, error) {
 	if limits.Halted() {
 		p.Work = shards.Judge
 	}
-	return r.tasks.planVisits(p)
+	return r.planVisits(p)
 }
 
 // each returns the number of states per task, given the states of all tasks and their rate.
@@ -347,9 +351,9 @@ func (r *sharded) each(states uint64, rate float64) uint64 {
 	return max(1, uint64(rate*cmp.Or(r.inline.Target, 30*time.Second).Seconds()))
 }
 
-// cut divides the records of the parts of one kind into tasks.
-func (r *sharded) cut(list []shards.Part, kind shards.Kind, each uint64) ([]shards.Task, error) {
-	open, err := r.folder.Open(shards.OfKind(list, kind))
+// cut divides the records of sorted parts into tasks.
+func (r *sharded) cut(list []shards.Part, each uint64) ([]shards.Task, error) {
+	open, err := r.folder.Open(list)
 	defer parts.Close(open)
 	return r.folder.CutKeys(open, each), err
 }
@@ -358,7 +362,10 @@ func (r *sharded) cut(list []shards.Part, kind shards.Kind, each uint64) ([]shar
 func (r *sharded) ending(p *plan) *plan {
 	r.finish()
 	r.paths, _ = r.s.partialTraces()
-	return r.tasks.planTraces(p)
+	if r.packed != nil {
+		return r.planPredecessors(p)
+	}
+	return r.planLinks(p)
 }
 
 // finalPlan completes a plan that follows the last visit.

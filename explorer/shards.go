@@ -12,6 +12,7 @@ import (
 
 	"mc/explorer/internal/distinct"
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/pack"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
@@ -134,8 +135,8 @@ type shardSearch struct {
 
 	Origin *origin       `json:",omitempty"`
 	Worked time.Duration `json:",omitempty"` // time during which tasks were running
-	Ranked fifoSearch    `json:",omitzero"`
-	Resume *shardSearch  `json:",omitempty"` // the search just before a limit stopped it
+	Tasks  taskState
+	Resume *shardSearch `json:",omitempty"` // the search just before a limit stopped it
 }
 
 // savedCut is in what a search came short of the whole.
@@ -167,59 +168,40 @@ type (
 	report = shards.Report[shardReport]
 )
 
-// sharded implements Shards. It publishes plans and collects reports, and leaves the
-// representation of states to its taskKind.
+// sharded implements Shards. It publishes plans and collects reports; see task_plans.go.
+//
+// Its files have one of two forms. A search in FIFO order identifies states by their fingerprints,
+// and links each to its parent (fifo_tasks.go). Any other search stores whole packed states (packed_files.go).
 type sharded struct {
 	levelCounts
-	tasks  taskKind
 	dir    string
 	folder shards.Folder
 	inline Inline
+	local  bool            // one process performs all tasks; see disk.go
 	paths  []*partialTrace // once the search is over
 	sums   []sum.Sum
 	began  time.Time
 	rates  [2]float64
 	worked time.Duration
 	resume *shardSearch
-}
 
-// A taskKind plans and performs the tasks of a sharded run. It is packedTasks for a model in
-// Go, and fifoTasks for a search in FIFO order. Each method that receives the reports of a
-// plan returns the next plan.
-type taskKind interface {
-	// begin builds level 1, and returns the plan that follows the one with the given number.
-	begin(after int) (*plan, error)
-
-	// A visit checks a part of the last level, and expands it unless the work is shards.Judge.
-	planVisits(p *plan) (*plan, error)
-	visit(p *plan, task int) (*report, error)
-	visited(p *plan, done []*report) (*plan, error)
-
-	// A merge turns successors into a part of the next level. After it, the function
-	// added returns the digest of the new states.
-	prepareMerge(o *shards.MergeOptions) (added func() sum.Sum, err error)
-	merged(p *plan, done []*report) (*plan, error)
-
-	// The last tasks find the states of the traces.
-	planTraces(p *plan) *plan
-	trace(p *plan, task int) (*report, error)
-	traced(p *plan, done []*report) (*plan, error)
-
-	// Plans store the state of the taskKind. It is the zero value for packedTasks.
-	ownState() fifoSearch
-	restoreOwnState(fifoSearch)
-}
-
-func newSharded(s *search, tasks taskKind, folder shards.Folder) *sharded {
-	return &sharded{levelCounts: levelCounts{s: s}, tasks: tasks, dir: folder.Dir, folder: folder}
+	state    taskState
+	visitors *visitors
+	packed   *packedFiles // nil for a search in FIFO order
 }
 
 // openSharded returns the run of a search in a directory.
 func openSharded(s *search, dir string) *sharded {
-	if s.m.Sequential() {
-		return newFIFOTasks(s, dir).sharded
+	s.limitCaches()
+	r := &sharded{levelCounts: levelCounts{s: s}, dir: dir}
+	r.visitors = &visitors{memory: r.memory() - min(r.memory()/2, s.valueBytes()), aborted: &s.limits.Aborted}
+	if s.inFIFOOrder() {
+		r.folder, r.state.Format, r.rates[0] = shards.FIFOFolder(s.opt.diskOrOS(), dir, s.identity()), shards.RankedFormat, guessedVisitRate
+	} else {
+		r.packed = &packedFiles{packer: pack.ForMask(s.m.Mask())}
+		r.folder = shards.PackedFolder(s.opt.diskOrOS(), dir, s.identity(), r.packed.packer.Words())
 	}
-	return newPackedTasks(s, dir).sharded
+	return r
 }
 
 // NewShards makes a search of m in tasks, in a directory. Options.Dir and Resume have no
@@ -236,6 +218,7 @@ func NewShardsSystem(m *core.System, dir string, opt Options) (Shards, error) {
 	if opt.Dir != "" || cmp.Or(opt.Search, BreadthFirst) != BreadthFirst || cmp.Or(opt.Store, StoreExact) != StoreExact {
 		return nil, errors.New("explorer: a sharded run requires breadth-first search, the exact store and its own directory")
 	}
+	opt.SumLayout = ""
 	s, err := newSearch(m, opt)
 	if err != nil {
 		return nil, err
@@ -251,7 +234,10 @@ func NewShardsSystem(m *core.System, dir string, opt Options) (Shards, error) {
 }
 
 // Close gives back what the search has of memory.
-func (r *sharded) Close() { r.s.unlimitValues() }
+func (r *sharded) Close() {
+	r.s.unlimitValues()
+	r.forgetVisits()
+}
 
 // lock keeps others from planning; tasks are done without it.
 func (r *sharded) lock() (unlock func(), err error) {
@@ -294,7 +280,7 @@ func (r *sharded) Init() error {
 		return fmt.Errorf("explorer: cannot copy the source files to the run directory: %w", err)
 	}
 	r.began = time.Now()
-	p, err := r.tasks.begin(0)
+	p, err := r.begin(0)
 	if err == nil {
 		_, err = shards.Write(r.folder, p)
 	}
@@ -326,7 +312,7 @@ func (r *sharded) saved() shardSearch {
 	s, at := r.s, r.checkpoint()
 	c := shardSearch{Counts: at.Counts, Sizes: at.Sizes, Total: at.Total, Sealed: at.Sealed, ByDepth: at.ByDepth, Claims: at.Claims, Origin: at.Origin,
 		Sums: r.sums, Whole: s.record.Complete, Cut: savedCut{s.cut.Frontier, saveReasons(s.cut.Reasons)},
-		Began: r.began, Rates: r.rates, Worked: r.worked, Resume: r.resume, Ranked: r.tasks.ownState()}
+		Began: r.began, Rates: r.rates, Worked: r.worked, Resume: r.resume, Tasks: r.state}
 	if why, halted := s.limits.Reason(); halted {
 		c.Why = new(savedReason(reasonOf(why)))
 	}
@@ -348,10 +334,11 @@ func (r *sharded) restore(p *plan) error {
 	if len(c.Claims) != len(s.decisions) || !s.total.Alike(&c.Total) || !s.total.Alike(&c.Sealed) || len(c.Sizes) == 0 && !c.Ending {
 		return damaged(inconsistent)
 	}
-	if format := r.tasks.ownState().Format; c.Ranked.Format != format {
-		return &runs.Foreign{Path: r.dir, What: fmt.Sprintf("its states have format %d, but this program reads format %d", c.Ranked.Format, format)}
+	if format := r.state.Format; c.Tasks.Format != format {
+		return &runs.Foreign{Path: r.dir, What: fmt.Sprintf("its states have format %d, but this program reads format %d", c.Tasks.Format, format)}
 	}
-	r.tasks.restoreOwnState(c.Ranked)
+	r.state = c.Tasks
+	r.forgetVisits()
 	r.restoreCounts(&checkpoint{Sizes: c.Sizes, Total: c.Total, Sealed: c.Sealed, ByDepth: c.ByDepth, Claims: c.Claims})
 	r.sums, r.began, r.rates, r.worked, r.resume, r.paths = c.Sums, c.Began, c.Rates, c.Worked, c.Resume, nil
 	s.record.Complete, s.cut, s.open = c.Whole, Cut{}, s.roster()

@@ -110,13 +110,15 @@ func (r *sharded) performUntil(ctx context.Context, p *plan, i int) (*report, er
 // perform does a task of a plan.
 func (r *sharded) perform(p *plan, i int) (made *report, err error) {
 	began := time.Now()
-	switch p.Work {
-	case shards.Merge:
+	switch {
+	case p.Work == shards.Merge:
 		made, err = r.merge(p, i)
-	case shards.Seek:
-		made, err = r.tasks.trace(p, i)
+	case p.Work == shards.Seek && r.packed != nil:
+		made, err = r.seekPredecessors(p, i)
+	case p.Work == shards.Seek:
+		made, err = r.followLinks(p)
 	default:
-		made, err = r.tasks.visit(p, i)
+		made, err = r.visit(p, i)
 	}
 	if err == nil {
 		made.Search.Start, made.Search.Took = began.UnixNano(), max(1, time.Since(began))
@@ -125,12 +127,25 @@ func (r *sharded) perform(p *plan, i int) (made *report, err error) {
 	return made, err
 }
 
+// visit performs a task that checks a part of the last level, and expands it unless the work is
+// shards.Judge. At level 0, it generates the initial states.
+func (r *sharded) visit(p *plan, i int) (*report, error) {
+	if r.packed != nil {
+		return r.visitPacked(p, i)
+	}
+	return r.visitInOrder(p, i)
+}
+
 // merge does a task of a merge.
 func (r *sharded) merge(p *plan, i int) (*report, error) {
-	o := shards.MergeOptions{Rules: len(r.s.m.Rules), Workers: r.s.opt.Workers, Memory: r.memory()}
-	added, err := r.tasks.prepareMerge(&o)
-	if err != nil {
-		return nil, err
+	o := shards.MergeOptions{Rules: len(r.s.m.Rules), Workers: r.s.opt.Workers, Memory: r.visitors.mergeBytes()}
+	var adders []*adder
+	for r.s.opt.Sums && r.packed != nil && len(adders) < o.Workers { // In FIFO order, only a visit can add up the states.
+		a, err := r.s.newAdder(r.packed.packer)
+		if err != nil {
+			return nil, err
+		}
+		adders, o.Each = append(adders, a), append(o.Each, a.add)
 	}
 	a := shards.Attempt{Plan: p.Number, Task: i}
 	m, err := r.folder.Merge(a, &p.Tasks[i], p.Candidates, p.Segments, o)
@@ -138,7 +153,7 @@ func (r *sharded) merge(p *plan, i int) (*report, error) {
 		return nil, err
 	}
 	made := &report{Attempt: a, Parts: m.Parts, Created: m.Created, States: m.Read}
-	made.Search.Sum = added()
+	made.Search.Sum = takeSums(adders)
 	return made, nil
 }
 

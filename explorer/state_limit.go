@@ -5,7 +5,7 @@ package explorer
 // The counts omit that level, so a find in it is recorded as a successor of the level before.
 // The checked states must not depend on the workers. A search in FIFO order ends where a single
 // worker would discover the first state beyond the limit, and checks the states before that one.
-// Other levels have no order, so the search completes them.
+// Any other search completes the level, so that it finds the least violation, unless that level is far too large.
 
 import (
 	"math"
@@ -23,16 +23,15 @@ func (c *levelCounts) hasExcessLevel() bool {
 	return why.Kind == limit.States && !s.limits.TooMany(c.distinct()) && len(s.decisions) > 0 && !s.settled() && !s.limits.Aborted.Load()
 }
 
-// checkExcessLevel checks the dropped level. If ended is set, the store has already completed it.
+// checkExcessLevel checks the dropped level. If ended is set, the set has already completed it.
 func (b *breadthFirst) checkExcessLevel(ended bool) error {
 	s, depth, total := b.s, len(b.sizes), b.s.total.Clone()
 	b.beginLevel()
-	err := b.store.checkExcess(ended)
+	err := b.checkExcess(ended)
 	b.collectCounts()
-	b.setSizes(b.sizes[:depth])
 	b.unchecked.Store(false) // An abort does not affect the levels that are reported.
 	s.total = total
-	s.decide(depth, func(i int) expand.Find { return asSuccessor(b.takeFind(i)) })
+	s.decide(depth, b.takeFind)
 	return err
 }
 
@@ -46,59 +45,59 @@ func asSuccessor(f expand.Find) expand.Find {
 
 // endAtStateLimit halts the search if the visit of a level has exceeded the state limit. The workers
 // notice that limit late, so endAtStateLimit discards what they have found beyond it.
-func (f *fifoLevels) endAtStateLimit() error {
-	s, limits, first := f.s, &f.s.limits, f.first.Load()
-	if why, halted := limits.Reason(); limits.MaxStates == 0 || halted && why.Kind != limit.States || f.set.Err() != nil || limits.Aborted.Load() {
+func (b *breadthFirst) endAtStateLimit() error {
+	s, limits, first := b.s, &b.s.limits, b.first.Load()
+	if why, halted := limits.Reason(); limits.MaxStates == 0 || !s.inFIFOOrder() || halted && why.Kind != limit.States || b.set.Err() != nil || limits.Aborted.Load() {
 		return nil
 	}
-	if first != nil && !first.expanding || len(s.decisions) > 0 && f.open.Load() == 0 && !s.opt.KeepGoing {
+	if first != nil && !first.expanding || len(s.decisions) > 0 && b.open.Load() == 0 && !s.opt.KeepGoing {
 		limits.Reset() // The checks of the level end the search, and they precede its expansions.
-		limits.HaltIfTooMany(f.distinct())
+		limits.HaltIfTooMany(b.distinct())
 		limits.CheckOnly.Store(true)
 		return nil
 	}
-	if exceeds, err := f.set.Exceeds(limits.MaxStates); err != nil {
-		return f.dir.failed("moving states to disk", err)
+	if exceeds, err := b.set.Exceeds(limits.MaxStates); err != nil {
+		return b.dir.failed("moving states to disk", err)
 	} else if !exceeds {
 		return nil
 	}
 	limits.HaltAt(limit.States)
 	// If the workers have not paused, the run is not saved yet. A resumed search needs all finds.
-	if !limits.CheckOnly.Swap(true) && f.dir != nil && first == nil {
-		if err := f.save(new(f.work.position())); err != nil {
+	if !limits.CheckOnly.Swap(true) && b.dir != nil && first == nil {
+		if err := b.save(true); err != nil {
 			return err
 		}
 	}
-	f.first.Store(nil) // The set takes no state after an event, so the limit came first.
-	for i, find := range f.takeFinds() {
+	b.first.Store(nil) // The set takes no state after an event, so the limit came first.
+	for i, find := range b.takeFinds() {
 		if find.At == expand.Nowhere {
 			continue
 		}
-		if within, err := f.precedesStateLimit(i, find); err != nil {
+		if within, err := b.precedesStateLimit(i, find); err != nil {
 			return err
 		} else if within {
-			f.checkers[0].Finds[i] = find
+			b.workers[0].Finds[i] = find
 		}
 	}
 	return nil
 }
 
 // precedesStateLimit reports whether a find for property i precedes the discovery of the first state beyond the limit.
-func (f *fifoLevels) precedesStateLimit(i int, find expand.Find) (bool, error) {
-	s := f.s
-	if e := s.decisions[i].eventOf(find); !e.expanding || s.limits.TooMany(f.distinct()) {
+func (b *breadthFirst) precedesStateLimit(i int, find expand.Find) (bool, error) {
+	s := b.s
+	if e := s.decisions[i].eventOf(find); !e.expanding || s.limits.TooMany(b.distinct()) {
 		return !e.expanding, nil
 	}
-	beyond, parent, err := f.set.State(s.limits.MaxStates)
+	beyond, parent, err := b.set.State(s.limits.MaxStates)
 	if err != nil || find.Rank != parent {
 		return find.Rank < parent, err
 	}
 	// One expansion has produced both, so only a repetition shows their order.
-	state, _, err := f.set.State(parent)
+	state, _, err := b.set.State(parent)
 	if err != nil {
 		return false, err
 	}
-	o := s.expanderOptions(f.system)
+	o := s.expanderOptions(b.system)
 	o.Stop = &s.limits.Aborted
 	var x *expand.FIFOExpander
 	x = expand.NewFIFO(o, expand.Output{CheapKeys: true, Decided: func(int, expand.Where) {}, Offer: func(_, successor []uint64, _ uint16) {
@@ -112,48 +111,29 @@ func (f *fifoLevels) precedesStateLimit(i int, find expand.Find) (bool, error) {
 	return !repeated || x.Finds[i].At != expand.Nowhere, nil
 }
 
-func (f *fifoLevels) checkExcess(ended bool) error {
-	if f.set.Err() != nil {
+func (b *breadthFirst) checkExcess(ended bool) error {
+	if b.set.Err() != nil {
 		return nil
 	}
 	if !ended {
-		if err := f.set.EndLevel(f.s.total.Created); err != nil {
-			return f.dir.failed("moving states to disk", err)
+		if err := b.set.EndLevel(b.s.total.Created); err != nil {
+			return b.dir.failed("moving states to disk", err)
 		}
 	}
-	return f.endAtFirstEvent(new(f.set.Range(f.distinct(), min(f.set.Len(), f.s.limits.MaxStates))))
+	return b.checkUnreported(b.set.Range(b.distinct(), min(b.set.Len(), b.haltAbove)))
 }
 
-func (p *packedLevels) checkExcess(ended bool) error {
-	if ended {
-		p.addLevel(p.levels[len(p.sizes)].Size())
-	} else if err := p.addLevelOf(p.active); err != nil {
-		if p.haltIfNoRoom(err) {
-			return nil
-		}
-		return err
-	}
-	return p.expand() // The search has halted, so the workers only check.
-}
-
-// statesToAbandonLevel returns the number of states above which the workers give up completing
-// the next level, because one state can have millions of successors.
-func (p *packedLevels) statesToAbandonLevel() uint64 {
+// statesToHalt returns the number of states above which the workers give up completing the next
+// level. Even a search without FIFO order must give up, because one state can have millions of successors.
+func (b *breadthFirst) statesToHalt() uint64 {
 	const leastExcess = 1 << 14
-	switch most := p.s.limits.MaxStates; {
+	switch most := b.s.limits.MaxStates; {
 	case most == 0 || most > math.MaxUint64/2:
 		return math.MaxUint64
-	case p.distinct() > most || len(p.s.decisions) == 0:
+	case b.s.inFIFOOrder() || len(b.sizes) == 0 || b.distinct() > most || len(b.s.decisions) == 0:
 		return most
 	default:
 		return most + max(most, leastExcess)
-	}
-}
-
-// haltIfTooMany halts the search within a level.
-func (p *packedLevels) haltIfTooMany(states uint64) {
-	if states > p.abandonAt {
-		p.s.limits.HaltAt(limit.States)
 	}
 }
 

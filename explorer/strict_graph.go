@@ -126,7 +126,7 @@ func (g *recordedGraph) bytes() uint64 { return g.q.bytes() }
 // expandedStates implements graphSource. It always returns all expanded states.
 func (g *recordedGraph) expandedStates(_, _ uint64) (*expandedStates, error) {
 	sys, rows := g.system(), &expandedRows{rows: g.rows}
-	return &expandedStates{behaviors: g, Options: graph.Options{Model: sys, Packer: unpacked(sys), States: rows, Levels: []store.Level{rows},
+	return &expandedStates{behaviors: g, Options: graph.Options{Model: sys, Packer: unpacked(sys), States: rows, Level: rows,
 		Steps: uint64(len(g.edges)), Workers: 1, Reduction: core.Forget}}, nil
 }
 

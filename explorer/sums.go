@@ -8,68 +8,108 @@ import (
 	"sync"
 	"unsafe"
 
-	"mc/explorer/internal/store"
+	"mc/explorer/internal/pack"
 	"mc/explorer/internal/sum"
 	"mc/internal/core"
 )
 
-// A levelReader passes the states of a portion to visit, in the model's own encoding.
-type levelReader func(level store.Level, p store.Portion, visit func(core.Ptr)) error
-
-// sums returns the digest of each level, if the options ask for them.
-func (b *breadthFirst) sums() (sums []string, err error) {
-	s := b.s
-	if !s.opt.Sums {
-		return nil, nil
-	}
-	if b.ended != nil && b.ended.Rebuilt {
+// digests returns the digest of each level, if the options ask for them.
+func (b *breadthFirst) digests() ([]string, error) {
+	if b.ended != nil && b.ended.Rebuilt && b.s.opt.Sums {
 		return b.ended.Sums, nil
 	}
-	workers := len(b.checkers)
-	contexts, readers := make([]*core.System, workers), make([]levelReader, workers)
-	for i := range workers {
-		contexts[i], readers[i] = s.m.ForWorker(), b.store.newReader()
+	sums, err := b.sumLevels()
+	return formatSums(sums), err
+}
+
+func formatSums(sums []sum.Sum) (digests []string) {
+	for _, one := range sums {
+		digests = append(digests, one.String())
 	}
-	s.unlimitValues()
-	var before uint64
-	for index, size := range b.sizes {
-		b.work.fill(b.store.level(index, before), 0, workers)
-		before += size
-		parts, errs := make([]sum.Sum, workers), make([]error, workers)
+	return digests
+}
+
+// sumLevels adds up the states of each level in the set, if the options ask for that.
+func (b *breadthFirst) sumLevels() (sums []sum.Sum, err error) {
+	if !b.s.opt.Sums {
+		return nil, nil
+	}
+	adders, restorers := make([]*adder, len(b.workers)), make([]*converter, len(b.workers))
+	for i := range adders {
+		packer := b.packer
+		if restorers[i] = b.newRestorer(); restorers[i] != nil {
+			packer = unpacked(b.s.m)
+		}
+		if adders[i], err = b.s.newAdder(packer); err != nil {
+			return nil, err
+		}
+	}
+	b.s.unlimitValues()
+	for _, level := range b.levels() {
+		b.work.fill(level, len(adders))
+		errs := make([]error, len(adders))
 		var wg sync.WaitGroup
-		for i := range workers {
-			wg.Go(func() { parts[i], errs[i] = b.sumPortions(contexts[i], readers[i]) })
+		for i := range adders {
+			wg.Go(func() { errs[i] = sumPortions(&b.work, b.workers[i].buf, restorers[i], adders[i]) })
 		}
 		wg.Wait()
 		if err := errors.Join(errs...); err != nil {
 			return nil, err
 		}
-		var all sum.Sum
-		for _, part := range parts {
-			all.Add(part)
-		}
-		sums = append(sums, all.String())
+		sums = append(sums, takeSums(adders))
 	}
 	return sums, nil
 }
 
-// sumPortions returns the digest of the portions that one worker takes.
-func (b *breadthFirst) sumPortions(m *core.System, read levelReader) (sum.Sum, error) {
-	add, err := sum.WithLayout(m.Layout(), b.s.opt.SumLayout)
-	if err != nil {
-		return sum.Sum{}, b.s.fault(err.Error())
+// sumPortions adds up the portions that one worker takes. The restorer may be nil.
+func sumPortions(work *portions, buf []uint64, restorer *converter, a *adder) error {
+	for portion, more := work.take(); more; portion, more = work.take() {
+		states, err := work.level.Read(portion, buf)
+		if err == nil && restorer != nil {
+			states, err = restorer.apply(states)
+		}
+		if err != nil {
+			return err
+		}
+		a.add(states)
 	}
-	var digest []byte
-	visit := func(state core.Ptr) {
-		if m.Digest == nil {
-			add.Add(unsafe.Pointer(state))
+	return nil
+}
+
+// adder adds up states on behalf of one goroutine.
+type adder struct {
+	*sum.Summer
+	m      *core.System
+	packer *pack.Packer
+	state  core.Ptr
+	digest []byte
+}
+
+func (s *search) newAdder(packer *pack.Packer) (*adder, error) {
+	summer, err := sum.WithLayout(s.m.Layout(), s.opt.SumLayout)
+	if err != nil {
+		return nil, s.fault(err.Error())
+	}
+	return &adder{Summer: summer, m: s.m.ForWorker(), packer: packer, state: s.m.New()}, nil
+}
+
+// add adds adjacent packed states.
+func (a *adder) add(states []uint64) {
+	for ; len(states) > 0; states = states[a.packer.Words():] {
+		if a.packer.Unpack(unsafe.Pointer(a.state), &states[0]); a.m.Digest == nil {
+			a.Add(unsafe.Pointer(a.state))
 		} else {
-			digest = m.Digest(state, digest[:0])
-			add.Sum.Add(sum.OfBytes(digest))
+			a.digest = a.m.Digest(a.state, a.digest[:0])
+			a.Sum.Add(sum.OfBytes(a.digest))
 		}
 	}
-	for portion, more := b.work.take(); more && err == nil; portion, more = b.work.take() {
-		err = read(b.work.level, portion, visit)
+}
+
+// takeSums returns the total of the adders, and resets them.
+func takeSums(adders []*adder) (total sum.Sum) {
+	for _, a := range adders {
+		total.Add(a.Sum)
+		a.Sum = sum.Sum{}
 	}
-	return add.Sum, err
+	return total
 }

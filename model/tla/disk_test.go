@@ -87,7 +87,6 @@ func inTasks(t *testing.T, load func() *Spec, o explorer.Options, random *rand.R
 		var stand *explorer.Stand
 		if stand, err = runs[0].Next(t.Context(), inline); err == nil {
 			o.Result = stand.Result
-			checkVersions(t, dir)
 			for _, i := range random.Perm(2 * len(stand.Tasks)) {
 				err = errors.Join(err, runs[1].Do(t.Context(), stand.Tasks[i/2]))
 			}
@@ -99,17 +98,6 @@ func inTasks(t *testing.T, load func() *Spec, o explorer.Options, random *rand.R
 	sys := load().System()
 	r, err := explorer.CheckSystem(t.Context(), sys, o)
 	return summary(sys, r, err)
-}
-
-// checkVersions fails if a manifest has a field that its format version lacks.
-func checkVersions(t *testing.T, dir string) {
-	manifests, _ := filepath.Glob(filepath.Join(dir, "*.json"))
-	for _, path := range manifests {
-		data, err := os.ReadFile(path)
-		if text := string(data); err != nil || strings.Contains(text, `"Encoding":`) != strings.Contains(text, `"mc-run/5"`) {
-			t.Fatalf("%s must have version 5 if and only if it has an encoding: %v\n%.2000s", path, err, text)
-		}
-	}
 }
 
 // compareWithMemory checks that a search gives the same result in memory, in tasks and

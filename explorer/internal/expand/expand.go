@@ -3,6 +3,7 @@ package expand
 // This file passes successors to a search in their normal form, packed.
 
 import (
+	"cmp"
 	"fmt"
 	"unsafe"
 
@@ -65,32 +66,38 @@ func (x *Expander) Begin(open *Roster) {
 // Found returns the successor that the sink is receiving. It requires Options.Each.
 func (x *Expander) Found() core.Ptr { return x.steps.Selected() }
 
-// Load makes a packed state the current state.
-func (x *Expander) Load(packed []uint64) {
-	x.packer.Unpack(unsafe.Pointer(x.in), &packed[0])
-}
+// Load makes a packed state the current state. The least find does not depend on its rank.
+func (x *Expander) Load(packed *uint64, _ uint64) { x.packer.Unpack(unsafe.Pointer(x.in), packed) }
 
-// Start passes the initial states to the sink.
-func (x *Expander) Start() {
+// Start passes the initial states to the sink. Its errors are those of Guard and Err.
+func (x *Expander) Start() error {
 	x.starting = true
-	err := x.steps.Initial(func(st *core.Step) {
+	x.fail(x.modelError(x.steps.Initial(func(st *core.Step) {
 		x.Tally.Generated++
 		if x.err == nil {
 			x.steps.Normalize(st.State)
 			x.pass(0, st.State)
 		}
-	})
-	x.fail(x.modelError(err))
+	})))
 	x.starting = false
+	switch err := cmp.Or(x.Guard(x.Flush), x.err); {
+	case err != nil || x.m.HasNext(): // As in TLC, such a model may have no initial state.
+		return err
+	case x.Tally.Generated == 0:
+		return x.fault("Init produces no initial state, so there is nothing to explore")
+	case x.Tally.Outside == x.Tally.Generated:
+		return x.fault("no initial state satisfies the state constraint, so there is nothing to explore")
+	}
+	return nil
 }
 
 // Expand passes the successors of the current state to the sink, now or in a later call.
-// If the state is expanded again, nothing is counted; that requires Options.Each.
-func (x *Expander) Expand(again bool) {
+// Setting Checker.Again requires Options.Each.
+func (x *Expander) Expand() {
 	if x.secured != nil && x.secured(x.in) {
 		return
 	}
-	x.Again, x.visits = again, x.visits+1
+	x.visits++
 	successors := x.steps.Gather()
 	if x.apart {
 		x.passOn()

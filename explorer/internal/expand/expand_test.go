@@ -107,9 +107,9 @@ func TestExpanderAgreesWithTheModel(t *testing.T) {
 			in := o.Model.Clone(core.PtrOf(&s))
 			packed := make([]uint64, c.packer.Words())
 			c.packer.Pack(&packed[0], unsafe.Pointer(in), 1)
-			c.x.Load(packed)
+			c.x.Load(&packed[0], 0)
 			c.x.Check()
-			c.x.Expand(false)
+			c.x.Expand()
 		}
 		c.x.Flush()
 

@@ -124,6 +124,9 @@ func (x *FIFOExpander) Expand() {
 	x.CheckExpanded(x.in, int(x.Tally.Generated-before))
 }
 
+// Flush does nothing, because Expand leaves no successor pending.
+func (x *FIFOExpander) Flush() {}
+
 // offerList offers all successors of the current state, if the model can list them.
 func (x *FIFOExpander) offerList() bool {
 	states, rules, ok := x.steps.ListNext()

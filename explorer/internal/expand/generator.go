@@ -30,6 +30,20 @@ type Options struct {
 	Stop *atomic.Bool
 }
 
+// Visitor is an Expander or a FIFOExpander.
+type Visitor interface {
+	Begin(open *Roster)
+	Start() error
+	Load(state *uint64, rank uint64)
+	Check()
+	Expand()
+	Flush()
+
+	Guard(do func()) error
+	Abandon()
+	Err() error
+}
+
 // generator generates, counts and checks successors.
 type generator struct {
 	Checker

@@ -53,8 +53,8 @@ func expandLarge(from []large, indexes []int) ([]large, error) {
 	packed := make([]uint64, r.packer.Words())
 	for _, s := range from {
 		r.packer.Pack(&packed[0], unsafe.Pointer(r.sys.Clone(core.PtrOf(&s))), 1)
-		x.Load(packed)
-		x.Expand(false)
+		x.Load(&packed[0], 0)
+		x.Expand()
 	}
 	x.Flush()
 	return r.states, x.Err()

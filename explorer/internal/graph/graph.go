@@ -18,8 +18,8 @@ type Options struct {
 	Model   *core.System
 	Packer  *pack.Packer
 	States  States
-	Levels  []store.Level // of States, those that were expanded
-	Steps   uint64        // no more than so many lead out of them
+	Level   store.Level // of States, those that were expanded
+	Steps   uint64      // no more than so many lead out of them
 	Workers int
 	Memory  uint64      // bytes for the graph; 0 is no limit
 	Stop    func() bool // the work is to be given up
@@ -188,13 +188,7 @@ func (g *Graph) Label(q *Questions) error {
 	g.labels = newLabels(q)
 	g.lazy = g.newLaziness()
 	defer func() { g.lazy = nil }()
-	var list []store.Portion
-	var level []store.Level
-	for _, l := range g.Levels {
-		for _, p := range l.Cut(portionStates) {
-			list, level = append(list, p), append(level, l)
-		}
-	}
+	list := g.Level.Cut(portionStates)
 	var at atomic.Int64
 	workers := make([]*rower, max(1, min(g.Workers, len(list)/4)))
 	errs := make([]error, len(workers))
@@ -206,7 +200,7 @@ func (g *Graph) Label(q *Questions) error {
 		wg.Go(func() {
 			errs[i] = w.guard(func() {
 				for k := at.Add(1) - 1; k < int64(len(list)) && !g.giveUp(); k = at.Add(1) - 1 {
-					w.portion(level[k], list[k])
+					w.portion(list[k])
 				}
 			})
 		})

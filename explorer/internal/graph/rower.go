@@ -65,17 +65,14 @@ func newRower(g *Graph) *rower {
 }
 
 // portion finds the rows of some states of a level.
-func (w *rower) portion(level store.Level, p store.Portion) {
+func (w *rower) portion(p store.Portion) {
 	if w.atoms != nil {
 		w.atoms.portion(p)
 		return
 	}
-	n := w.g.Packer.Words()
-	states, _ := level.Read(p, nil) // those of an exact set lie in memory
 	edges := 0
 	for s := p.From; s < p.To && w.err == nil; s++ {
-		w.expand(states[:n])
-		states = states[n:]
+		w.expand(w.g.States.State(s))
 		w.g.kind[s] = w.number(w.state) + 1
 		if w.g.keeps {
 			w.keep(s)

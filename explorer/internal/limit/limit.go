@@ -160,8 +160,8 @@ func (c *Control) TimeLeft() time.Duration { return time.Until(c.deadline) }
 type Watching struct {
 	// Spent is the part of the timeout that was used before the search began.
 	Spent time.Duration
-	// Grace is the time from a timeout or an interrupt to Abort. A negative time never passes.
-	Grace time.Duration
+	// Grace, if set, returns the time from a timeout or an interrupt to Abort. A negative time never passes.
+	Grace func() time.Duration
 	// Tick, if set, is called once a second.
 	Tick func(now time.Time)
 }
@@ -176,8 +176,12 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 	done, interrupted := make(chan struct{}), ctx.Done()
 	halt := func(why Reason) {
 		c.Halt(why)
-		if w.Grace >= 0 && abort == nil {
-			abort = time.After(w.Grace)
+		var grace time.Duration
+		if w.Grace != nil {
+			grace = w.Grace()
+		}
+		if grace >= 0 && abort == nil {
+			abort = time.After(grace)
 		}
 	}
 	var watcher sync.WaitGroup

@@ -58,6 +58,14 @@ func Close(list []*Part) {
 	}
 }
 
+// Size returns the bytes and the records of parts.
+func Size(list []*Part) (bytes, records uint64) {
+	for _, p := range list {
+		bytes, records = bytes+p.Bytes(), records+p.Records
+	}
+	return bytes, records
+}
+
 // Size is the number of states of a level that shares the part.
 func (p *Part) Size(level int) uint64 { return p.Sizes[level-p.From] }
 

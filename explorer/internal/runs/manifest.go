@@ -13,37 +13,10 @@ import (
 
 // manifestSchema names the form of a manifest; it changes when the meaning of
 // the body does.
-const manifestSchema = manifestFamily + "4"
+const manifestSchema = manifestFamily + "7"
 
-// flatSchema names the form of a manifest that describes an encoding of states, which
-// manifestSchema has no fields for.
-const flatSchema = manifestFamily + "5"
-
-// HasEncoding reports whether the contents of a manifest, or a part of them, need flatSchema.
-func HasEncoding(contents any) bool {
-	c, ok := contents.(interface{ HasEncoding() bool })
-	return ok && c.HasEncoding()
-}
-
-// waiverSchema names the form of a manifest that records a waived property.
-const waiverSchema = manifestFamily + "6"
-
-// HasWaivers reports whether the contents of a manifest, or a part of them, need waiverSchema.
-func HasWaivers(contents any) bool {
-	c, ok := contents.(interface{ HasWaivers() bool })
-	return ok && c.HasWaivers()
-}
-
-// schemaOf returns the form of a manifest with the given contents.
-func schemaOf(contents any) string {
-	if HasWaivers(contents) {
-		return waiverSchema
-	}
-	if HasEncoding(contents) {
-		return flatSchema
-	}
-	return manifestSchema
-}
+// olderSchemas are the forms of earlier releases, whose runs are recomputed.
+var olderSchemas = []string{"mc-run/1", "mc-run/2", "mc-run/3", "mc-run/4", "mc-run/5", "mc-run/6"}
 
 // manifestFamily is what the names of all forms begin with.
 const manifestFamily = "mc-run/"
@@ -64,7 +37,7 @@ func WriteManifest(d Disk, path string, contents any) error {
 	if err != nil {
 		return unwritten(path, err)
 	}
-	if err := write(f, sealBody(schemaOf(contents), body)); err != nil {
+	if err := write(f, sealBody(manifestSchema, body)); err != nil {
 		f.Close()
 		d.Remove(temporary(path))
 		return unwritten(path, err)
@@ -88,7 +61,7 @@ func WriteOnce(d Disk, path, who string, contents any) (first bool, err error) {
 	if err != nil {
 		return false, unwritten(path, err)
 	}
-	if err = write(f, sealBody(schemaOf(contents), body)); err != nil {
+	if err = write(f, sealBody(manifestSchema, body)); err != nil {
 		f.Close()
 	} else {
 		first, err = publishOnce(d, f, own, path)
@@ -135,7 +108,7 @@ func ReadSummary(d Disk, path string, contents any) error {
 	if err != nil {
 		return err
 	}
-	body, err := openBody(path, text, manifestFamily+"1", manifestFamily+"2", manifestFamily+"3")
+	body, err := openBody(path, text, olderSchemas...)
 	if err != nil {
 		return err
 	}
@@ -176,7 +149,7 @@ func openBody(path string, text []byte, older ...string) (body []byte, err error
 	if !bytes.Equal(text, sealBody(m.Schema, m.Run)) {
 		return nil, &Damaged{path, 0, "the checksum of the manifest does not match"}
 	}
-	if m.Schema != manifestSchema && m.Schema != flatSchema && m.Schema != waiverSchema && !slices.Contains(older, m.Schema) {
+	if m.Schema != manifestSchema && !slices.Contains(older, m.Schema) {
 		return nil, &Foreign{path, fmt.Sprintf("it has format %q, but this program reads %q", m.Schema, manifestSchema)}
 	}
 	// Every object that mc writes has indented fields. Denser text would take far

@@ -46,25 +46,8 @@ func TestManifest(t *testing.T) {
 	if err := runs.WriteManifest(d, path, func() {}); err == nil {
 		t.Error("a function was written")
 	}
-	if text := string(d.Get(path)); !strings.HasPrefix(text, "{\"schema\": \"mc-run/4\",\n\"checksum\": \"") {
+	if text := string(d.Get(path)); !strings.HasPrefix(text, "{\"schema\": \"mc-run/7\",\n\"checksum\": \"") {
 		t.Errorf("the manifest is\n%s", text)
-	}
-}
-
-type flatProgress struct{ Flat bool }
-
-func (p flatProgress) HasEncoding() bool { return p.Flat }
-
-func TestFlatStatesHaveTheirOwnVersion(t *testing.T) {
-	for schema, want := range map[string]flatProgress{`"mc-run/4"`: {false}, `"mc-run/5"`: {true}} {
-		d := runstest.NewMemory()
-		if err := runs.WriteManifest(d, path, want); err != nil {
-			t.Fatal(err)
-		}
-		var got flatProgress
-		if err := runs.ReadManifest(d, path, &got); err != nil || got != want || !strings.Contains(string(d.Get(path)), schema) {
-			t.Errorf("read %+v, %v from\n%s\nwant %+v and the schema %s", got, err, d.Get(path), want, schema)
-		}
 	}
 }
 

@@ -25,6 +25,13 @@ func (m *Metered) Bytes() uint64 {
 	return m.now
 }
 
+// Size returns the size of a file that was made or read through m.
+func (m *Metered) Size(path string) uint64 {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.sizes[path]
+}
+
 // Peak is the most bytes that lay there at a time.
 func (m *Metered) Peak() uint64 {
 	m.mu.Lock()

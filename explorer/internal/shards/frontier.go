@@ -111,7 +111,7 @@ func (w *FrontierWriter) Next() uint64 { return w.next }
 // Add writes a successor of the state at position from, whose key starts with parentKey.
 // The rule is -1 for a state that no rule is credited with.
 func (w *FrontierWriter) Add(c core.Codec, state []uint64, key [2]uint64, from, parentKey uint64, rule int) {
-	w.keys.add([]uint64{key[0], key[1], w.next, parentKey, uint64(rule + 1)})
+	w.keys.add([]uint64{key[0], key[1], w.next, parentKey, uint64(rule + 1)}, 0)
 	w.links, w.units = append(w.links, key[0], from), c.Append(w.units, state)
 	if w.next++; len(w.links) == 2<<indexBits || len(w.units) >= blockUnits {
 		w.Flush()
@@ -120,7 +120,7 @@ func (w *FrontierWriter) Add(c core.Codec, state []uint64, key [2]uint64, from, 
 
 // AddExpanded writes the key of a state that needs no further visit.
 func (w *FrontierWriter) AddExpanded(key [2]uint64, parentKey uint64) {
-	w.keys.add([]uint64{key[0], key[1], 0, parentKey, 0})
+	w.keys.add([]uint64{key[0], key[1], 0, parentKey, 0}, 0)
 }
 
 // Flush ends the open block. The next state may use another Codec.
@@ -158,9 +158,7 @@ func (w *FrontierWriter) Flush() {
 }
 
 // Bytes returns the memory of the candidates that are not written yet.
-func (w *FrontierWriter) Bytes() uint64 {
-	return uint64(w.keys.records.Len() * 8 * (kindWords[Keys] + 1))
-}
+func (w *FrontierWriter) Bytes() uint64 { return w.keys.Bytes() }
 
 // Err returns the first failure.
 func (w *FrontierWriter) Err() error { return cmp.Or(w.err, w.keys.Err()) }

@@ -13,8 +13,9 @@ type Gatherer struct {
 	files   parts.Folder
 	kind    string
 	of      Kind // of the parts
-	key     int  // words that identify a record
-	most    int  // records that there is room for
+	form    parts.Saved
+	key     int // words that identify a record
+	most    int // records that there is room for
 	records *parts.Records
 	done    []Part
 	err     error
@@ -23,20 +24,21 @@ type Gatherer struct {
 // Gather makes a gatherer that takes so many bytes.
 func (f Folder) Gather(a Attempt, bytes uint64) *Gatherer {
 	most := bytes / uint64(8*(f.Words+1)) / 2 // as many again while it grows
-	return &Gatherer{files: f.files(), kind: a.kind("candidates"), key: f.Words, most: max(1024, int(most)), records: parts.NewRecords(f.Words)}
+	return &Gatherer{files: f.files(), kind: a.kind("candidates"), form: parts.Saved{Sorted: true, Rules: true}, key: f.Words,
+		most: max(1024, int(most)), records: parts.NewRecords(f.Words)}
 }
 
 // gatherKind makes a gatherer of the records of one kind.
 func (f Folder) gatherKind(a Attempt, kind Kind, bytes uint64) *Gatherer {
 	g := f.of(kind).Gather(a, bytes)
-	g.kind, g.of, g.key = a.kind(string(kind)), kind, min(g.key, fingerprintWords)
+	g.kind, g.of, g.form.Rules, g.key = a.kind(string(kind)), kind, false, min(g.key, fingerprintWords)
 	g.files.Plain = kind == Keys // They consist mostly of hashes.
 	return g
 }
 
-// add takes one record.
-func (g *Gatherer) add(record []uint64) {
-	g.records.Add(record, 0)
+// add takes one record with its rule or level.
+func (g *Gatherer) add(record []uint64, mark uint64) {
+	g.records.Add(record, mark)
 	g.makeRoom()
 }
 
@@ -67,7 +69,7 @@ func (g *Gatherer) order() {
 // write makes a file of what is at hand.
 func (g *Gatherer) write() {
 	if g.err == nil && g.records.Len() > 0 {
-		p, err := g.files.Write(g.kind, parts.Saved{Sorted: true, Rules: g.of == ""}, g.records.All)
+		p, err := g.files.Write(g.kind, g.form, g.records.All)
 		if g.err = err; err == nil {
 			var kept Part
 			kept, g.err = keep(&g.files, p)
@@ -77,6 +79,9 @@ func (g *Gatherer) write() {
 	}
 	g.records.Empty()
 }
+
+// Bytes returns the memory of the records that are not written yet.
+func (g *Gatherer) Bytes() uint64 { return uint64(g.records.Len() * 8 * (g.files.Words + 1)) }
 
 // Err is the first failure.
 func (g *Gatherer) Err() error { return cmp.Or(g.err, g.records.Err) }

@@ -14,9 +14,8 @@ type MergeOptions struct {
 	Workers int    // goroutines
 	Memory  uint64 // bytes, for all of them
 
-	// Each makes a function that is shown every new state, for one goroutine; nil if
-	// nobody wants to see them.
-	Each func() func(state []uint64)
+	// Each is nil, or has a function for each goroutine that receives every new state.
+	Each []func(state []uint64)
 }
 
 // Merged is what a merge came to.
@@ -26,10 +25,13 @@ type Merged struct {
 	Read    uint64 // candidates
 }
 
+// Candidates returns the parts of a list that a merge reads.
+func (f Folder) Candidates(list []Part) []Part { return OfKind(list, f.form.candidates) }
+
 // Merge keeps of the candidates in the range of a task those that no level in the
 // segments has.
 func (f Folder) Merge(a Attempt, task *Task, candidates []Part, segments []Segment, o MergeOptions) (*Merged, error) {
-	found, err := f.Open(OfKind(candidates, f.form.candidates))
+	found, err := f.Open(f.Candidates(candidates))
 	if err != nil {
 		return nil, err
 	}
@@ -49,7 +51,7 @@ func (f Folder) Merge(a Attempt, task *Task, candidates []Part, segments []Segme
 		files := f.files()
 		sieves[i] = &parts.Sieve{Folder: &files, Kind: a.kind("level"), Candidates: found, Seen: seen, Created: make([]int64, o.Rules)}
 		if o.Each != nil {
-			sieves[i].Each = o.Each()
+			sieves[i].Each = o.Each[i]
 		}
 		first := lo
 		wg.Go(func() { made[i], errs[i] = f.form.sift(f, a, o.Memory/uint64(o.Workers), sieves[i], first, mine) })
@@ -98,7 +100,7 @@ func siftFIFO(f Folder, a Attempt, memory uint64, sieve *parts.Sieve, lo []uint6
 	sieve.Keep = func(candidate []uint64) []uint64 {
 		position, parent, rule := candidate[2:3], candidate[3], candidate[4]
 		if position[0] != 0 {
-			order.add(position)
+			order.add(position, 0)
 		}
 		if rule-1 < uint64(len(sieve.Created)) {
 			sieve.Created[rule-1]++
@@ -126,7 +128,7 @@ func (f Folder) Fold(a Attempt, segments []Segment, most uint64) ([]Segment, err
 			levels += segments[from].Levels
 			states += segments[from].States()
 		}
-		if n-from < few {
+		if n-from < few || !f.canShare() {
 			return segments, nil
 		}
 		one, err := f.fold(a, segments[from:n], levels)

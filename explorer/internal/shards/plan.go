@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 
 	"mc/explorer/internal/runs"
-	"mc/explorer/internal/store"
 )
 
 // Work is what the tasks of a plan do.
@@ -34,12 +33,6 @@ type Plan[T any] struct {
 	Search     T
 }
 
-// HasEncoding selects the version of the plan's file; see runs.HasEncoding.
-func (p *Plan[T]) HasEncoding() bool { return p != nil && runs.HasEncoding(p.Search) }
-
-// HasWaivers also selects that version; see runs.HasWaivers.
-func (p *Plan[T]) HasWaivers() bool { return p != nil && runs.HasWaivers(p.Search) }
-
 // Task is a part of the work.
 type Task struct {
 	Pieces []Piece  `json:",omitempty"` // of the level
@@ -51,28 +44,8 @@ type Task struct {
 // Piece are some blocks of a part of a level.
 type Piece struct{ Part, From, To int }
 
-// Portions are the pieces as the level has them.
-func (t *Task) Portions() (list []store.Portion) {
-	for _, p := range t.Pieces {
-		for b := p.From; b < p.To; b++ {
-			list = append(list, store.Block(p.Part, b))
-		}
-	}
-	return list
-}
-
 // Last is the segment with the newest level.
 func (p *Plan[T]) Last() *Segment { return &p.Segments[len(p.Segments)-1] }
-
-// Of is the segment with a level.
-func (p *Plan[T]) Of(level int) *Segment {
-	for i := range p.Segments {
-		if g := &p.Segments[i]; level >= g.From && level < g.From+g.Levels {
-			return g
-		}
-	}
-	return nil
-}
 
 // Files are the names of the files that a plan needs.
 func (p *Plan[T]) Files() map[string]bool {
@@ -175,12 +148,6 @@ type Report[T any] struct {
 	Seconds float64 // that it took
 	Search  T
 }
-
-// HasEncoding selects the version of the report's file; see runs.HasEncoding.
-func (r *Report[T]) HasEncoding() bool { return r != nil && runs.HasEncoding(r.Search) }
-
-// HasWaivers also selects that version; see runs.HasWaivers.
-func (r *Report[T]) HasWaivers() bool { return r != nil && runs.HasWaivers(r.Search) }
 
 // Done tells whether a task has a report.
 func (f Folder) Done(a Attempt) (bool, error) { return f.there(reportName(a.Plan, a.Task)) }

@@ -26,9 +26,10 @@ type arena struct {
 // maxChunks bounds the arena: at 16 MiB each, a terabyte.
 const maxChunks = 1 << 16
 
-func newArena(words int) *arena {
+// newArena returns an empty arena whose chunks have at most the given size.
+func newArena(words, bytes int) *arena {
 	a := &arena{words: words, maps: map[uint64][]uint64{}}
-	for chunkBytes>>(a.shift+1) >= words*8 {
+	for bytes>>(a.shift+1) >= words*8 {
 		a.shift++
 	}
 	a.mask, a.chunks = 1<<a.shift-1, make([]unsafe.Pointer, min(maxChunks, 1<<numberBits>>a.shift+1))

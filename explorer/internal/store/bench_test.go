@@ -1,20 +1,10 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 )
-
-// newSets are the stores that hold everything in memory, and the two that keep
-// fingerprints.
-func newSets(b *testing.B, words int) map[string]func() (Set, error) {
-	return map[string]func() (Set, error){
-		"exact":    func() (Set, error) { return NewExact(words, 0) },
-		"interned": func() (Set, error) { return NewInterned(words, 0) },
-		"fp64":     func() (Set, error) { return NewFingerprints(words, 64, 0, b.TempDir()) },
-		"fp128":    func() (Set, error) { return NewFingerprints(words, 128, 0, b.TempDir()) },
-	}
-}
 
 // numbered fills a batch with states first..first+63 of two words, spread
 // over the table as hashing spreads any.
@@ -32,20 +22,17 @@ func BenchmarkInsert(b *testing.B) {
 	for _, name := range []string{"exact", "interned", "fp64", "fp128"} {
 		for _, states := range []uint64{1 << 16, 1 << 21} {
 			b.Run(fmt.Sprintf("%s/%dk", name, states>>10), func(b *testing.B) {
-				benchmarkInsert(b, newSets(b, 2)[name], states)
+				benchmarkInsert(b, name, states)
 			})
 		}
 	}
 }
 
-func benchmarkInsert(b *testing.B, make func() (Set, error), states uint64) {
+func benchmarkInsert(b *testing.B, name string, states uint64) {
 	b.Run("new", func(b *testing.B) {
 		batch, n, bytes := NewBatch(2), 0, uint64(0)
 		for b.Loop() {
-			set, err := make()
-			if err != nil {
-				b.Fatal(err)
-			}
+			set := openLeastRule(b, name, RankedOptions{Rules: 1})
 			fill(b, set, batch, states)
 			bytes, n = set.Bytes(), n+int(states)
 			set.Free()
@@ -54,39 +41,37 @@ func benchmarkInsert(b *testing.B, make func() (Set, error), states uint64) {
 		b.ReportMetric(float64(bytes)/float64(states), "B/state")
 	})
 	b.Run("hit", func(b *testing.B) {
-		set, err := make()
-		if err != nil {
-			b.Fatal(err)
-		}
+		set := openLeastRule(b, name, RankedOptions{Rules: 1})
 		defer set.Free()
 		batch := NewBatch(2)
 		w := fill(b, set, batch, states)
 		n := 0
 		b.ReportAllocs()
+		w.Start(Portion{0, states})
 		for b.Loop() {
 			numbered(batch, uint64(n)*31%(states-BatchSize))
-			w.Insert(batch)
+			w.AddBatch(batch)
 			n += BatchSize
 		}
-		w.Flush()
-		if w.Added() != states {
-			b.Fatalf("%d states were added, not %d", w.Added(), states)
+		w.Finish()
+		if set.Len() != states {
+			b.Fatalf("%d states were added, not %d", set.Len(), states)
 		}
 		b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(n), "ns/state")
 	})
 }
 
 // fill inserts so many states as one level.
-func fill(b *testing.B, set Set, batch *Batch, states uint64) Writer {
+func fill(b testing.TB, set *Ranked, batch *Batch, states uint64) *RankedWriter {
 	b.Helper()
-	w := set.Writer(1)
-	w.Begin(1024)
+	w := set.Writer()
+	w.Start(Portion{})
 	for first := uint64(0); first < states; first += BatchSize {
 		numbered(batch, first)
-		w.Insert(batch)
+		w.AddBatch(batch)
 	}
-	w.Flush()
-	if err := w.Err(); err != nil {
+	w.Finish()
+	if err := cmp.Or(set.EndLevel(make([]int64, set.opt.Rules)), set.Err()); err != nil {
 		b.Fatal(err)
 	}
 	return w

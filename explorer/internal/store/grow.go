@@ -10,6 +10,15 @@ import (
 	"mc/explorer/internal/mem"
 )
 
+// grow enlarges the table, or returns ErrFull if the budget allows no useful growth.
+func (e *Exact) grow(workers int) error {
+	slots := e.affordable(grown(e.size))
+	if slots <= e.size+e.size/32 {
+		return ErrFull
+	}
+	return e.rehash(slots, workers)
+}
+
 // rehash moves every entry to a table of the given size. Home lines keep their
 // order, so both tables are walked from front to back and the pages behind
 // are given up as soon as they are done with.
@@ -67,7 +76,7 @@ const forgetEvery = 8 << 20 / 64
 
 // forgetEvery is less where memory is short.
 func (e *Exact) forgetEvery() uint64 {
-	if e.spend.short() || e.most > 0 && e.size > e.most/4 {
+	if e.spend.short() {
 		return forgetEvery / 16
 	}
 	return forgetEvery

@@ -68,6 +68,14 @@ func (l *recordLog) open(saved []parts.Saved) error {
 	return nil
 }
 
+// truncate removes and returns the files that hold records from the given position on.
+func (l *recordLog) truncate(position uint64) []*parts.Part {
+	n, _ := slices.BinarySearch(l.ends, position+1)
+	removed := slices.Clone(l.parts[n:])
+	l.parts, l.ends, l.cached = l.parts[:n], l.ends[:n], [2]logBlock{}
+	return removed
+}
+
 func (l *recordLog) close() []*parts.Part { return l.parts }
 
 func (l *recordLog) visit(p Portion, do func(record []uint64)) error {

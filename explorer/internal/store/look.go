@@ -1,11 +1,8 @@
 package store
 
 import (
-	"slices"
 	"sync/atomic"
 	"unsafe"
-
-	"mc/explorer/internal/runs"
 )
 
 // view is what look has to know of an Exact. Its layout is known to the
@@ -19,6 +16,28 @@ type view struct {
 	words  uint64 // hashed words of a state
 	lines  uint64
 	seed   uint64
+}
+
+// stage is a batch on its way into a table. Its layout is known to the assembly.
+type stage struct {
+	hashes [BatchSize]uint64
+	homes  [BatchSize]uint64 // lines of a table
+	lines  uint64            // of that table
+	n      int
+	states []uint64
+	rules  [BatchSize]uint8 // zero unless the set has RankedOptions.LeastRule
+	found  [BatchSize]uint8 // by look
+}
+
+// follow finds the home lines of a stage again if the table has grown.
+func (e *Exact) follow(s *stage) {
+	if s.lines == e.lines {
+		return
+	}
+	for i, h := range s.hashes[:s.n] {
+		s.homes[i], s.found[i] = e.home(h), unknown
+	}
+	s.lines = e.lines
 }
 
 func (e *Exact) view() view {
@@ -78,13 +97,6 @@ func lookPlain(v *view, s *stage) {
 
 // Nobody is what Find gives for a state that is not in the set.
 const Nobody = ^uint64(0)
-
-// Top is a number that is above that of every state. Not every number below is
-// a state's.
-func (e *Exact) Top() uint64 { return e.arena.next.Load() }
-
-// State is the packed state with the given number.
-func (e *Exact) State(number uint64) []uint64 { return e.state(number) }
 
 // Find appends to numbers that of each of some packed states, one behind the
 // other. The table must not grow meanwhile.
@@ -146,50 +158,4 @@ func (e *Exact) number(state []uint64, h uint64) uint64 {
 			}
 		}
 	}
-}
-
-// Copy makes an exact set of the states of some levels, with levels of its own,
-// in so much memory; 0 is no limit.
-func Copy(levels []Level, words int, memory uint64) (*Exact, []Level, error) {
-	e, err := NewExact(words, 0)
-	if err != nil {
-		return nil, nil, err
-	}
-	e.Limit(memory)
-	copies, err := e.copied(levels)
-	if err != nil {
-		e.Free()
-		return nil, nil, err
-	}
-	return e, copies, nil
-}
-
-// copied adds levels of another set.
-func (e *Exact) copied(levels []Level) (copies []Level, err error) {
-	words := e.arena.words
-	w, b := e.Writer(1), NewBatch(words)
-	buf := make([]uint64, runs.BlockRecords*words) // a portion of a file is a block
-	for _, level := range levels {
-		w.Begin(min(1024, max(16, level.Size()/64)))
-		for _, p := range level.Cut(BatchSize) {
-			states, err := level.Read(p, buf)
-			if err != nil {
-				return nil, err
-			}
-			for batch := range slices.Chunk(states, BatchSize*words) {
-				b.N = copy(b.States, batch) / words
-				w.Insert(b)
-			}
-		}
-		w.Flush()
-		if err := w.End(); err != nil {
-			return nil, err
-		}
-		one, _, err := e.EndLevel([]Writer{w})
-		if err != nil {
-			return nil, err
-		}
-		copies = append(copies, one)
-	}
-	return copies, nil
 }

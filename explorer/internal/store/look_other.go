@@ -6,6 +6,4 @@ package store
 // fetches the states that they may be.
 func look(v *view, s *stage) { lookPlain(v, s) }
 
-func seek(table *uint64, s *stage) { seekPlain(table, s) }
-
 func hashStage(v *view, s *stage) { hashStagePlain(v, s) }

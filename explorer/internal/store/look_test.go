@@ -10,49 +10,26 @@ import (
 
 // TestFind: what was inserted is found under its number, in a copy, too, and what
 // was not is nobody's.
-func TestFind(t *testing.T) {
-	proptest.Check(t, func(t *rapid.T) {
-		e, err := NewExact(2, 0)
+func TestFind(test *testing.T) {
+	proptest.Check(test, func(t *rapid.T) {
+		r := openLeastRule(test, rapid.SampledFrom([]string{"exact", "interned", "fp64"}).Draw(t, "store"), RankedOptions{Rules: 1})
+		defer r.Free()
+		n := BatchSize * rapid.Uint64Range(1, 200).Draw(t, "batches")
+		fill(test, r, NewBatch(testWords), n)
+		top := rapid.Uint64Range(1, n).Draw(t, "top")
+		index, err := r.Index(top, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer e.Free()
-		n := rapid.IntRange(1, 20000).Draw(t, "states")
-		w, b := e.Writer(1), NewBatch(2)
-		w.Begin(16)
+		defer index.Free()
 		var all []uint64
-		for i := range n {
-			state := []uint64{uint64(i) * 7, uint64(i) >> 3}
-			all = append(all, state...)
-			b.N += copy(b.State(b.N), state) / 2
-			if b.N == BatchSize || i == n-1 {
-				w.Insert(b)
+		for i := range n + 1 {
+			all = append(all, i%3001, i/3001)
+		}
+		for i, rank := range index.Find(all, nil) {
+			if uint64(i) < top && (rank != uint64(i) || index.State(rank)[0] != all[2*i]) || uint64(i) >= top && rank != Nobody {
+				t.Fatalf("state %d has rank %d of %d", i, rank, top)
 			}
-		}
-		w.Flush()
-		if err := w.End(); err != nil {
-			t.Fatal(err)
-		}
-		level, _, err := e.EndLevel([]Writer{w})
-		if err != nil {
-			t.Fatal(err)
-		}
-		again, levels, err := Copy([]Level{level}, 2, 0)
-		if err != nil || levels[0].Size() != uint64(n) {
-			t.Fatal(err, levels)
-		}
-		defer again.Free()
-		for _, set := range []*Exact{e, again} {
-			seen := map[uint64]bool{}
-			for i, number := range set.Find(all, nil) {
-				if number == Nobody || number >= set.Top() || seen[number] || set.State(number)[0] != uint64(i)*7 {
-					t.Fatalf("state %d has number %d of %d", i, number, set.Top())
-				}
-				seen[number] = true
-			}
-		}
-		if found := e.Find([]uint64{1, 0, 0, 1 << 60}, nil); found[0] != Nobody || found[1] != Nobody {
-			t.Fatalf("what is not there is found: %v", found)
 		}
 	})
 }

@@ -33,7 +33,7 @@ func NewNumbered(words int, seed uint64) (*Numbered, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Numbered{e: e, w: &exactWriter{e: e, created: make([]int64, 1), take: BatchSize}}, nil
+	return &Numbered{e: e, w: &exactWriter{e: e}}, nil
 }
 
 // Limit bounds the memory of the set and what else used counts.
@@ -51,8 +51,7 @@ func (n *Numbered) Number(state []uint64, parent, depth uint64) (number uint64, 
 		return 0, false, n.w.err
 	}
 	before := n.w.added
-	h := Hash(state, n.e.seed)
-	number = n.w.insert(state, h, n.e.home(h), 0, 0)
+	number = n.w.insert(state, Hash(state, n.e.seed))
 	if n.w.added == before || n.w.err != nil {
 		return number, false, n.w.err
 	}

@@ -51,36 +51,23 @@ func TestNumberedAgreesWithAMap(t *testing.T) {
 // TestSetsStayWithinTheirLimit: a set fills what it may take, and no more.
 func TestSetsStayWithinTheirLimit(t *testing.T) {
 	const most = 6 << 20
-	for name, open := range map[string]func() (Set, error){
-		"exact":    func() (Set, error) { return NewExact(2, 0) },
-		"interned": func() (Set, error) { return NewInterned(2, 0) },
-		"fp64":     func() (Set, error) { return NewFingerprints(2, 64, 0, t.TempDir()) },
-		"fp128":    func() (Set, error) { return NewFingerprints(2, 128, 0, t.TempDir()) },
-	} {
-		s, err := open()
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.Limit(most)
-		if err := s.Reserve(1<<30, 1<<30, 1); err != nil || s.Bytes() > most {
-			t.Errorf("%s: a guess that is too high: %v, %d bytes of %d", name, err, s.Bytes(), most)
-		}
-		w := s.Writer(1)
-		w.Begin(BatchSize)
-		b := NewBatch(2)
-		for x := uint64(0); w.Err() == nil && x < 10_000_000 && s.Bytes() <= most; x++ {
+	for name := range openers {
+		s := openLeastRule(t, name, RankedOptions{Rules: 1, Memory: most})
+		w, b := s.Writer(), NewBatch(testWords)
+		w.Start(Portion{})
+		for x := uint64(0); s.Err() == nil && x < 10_000_000 && !s.Full(); x++ {
 			copy(b.State(b.N), []uint64{x / 1024, x % 1024})
 			if b.N++; b.N == BatchSize {
-				w.Insert(b)
+				w.AddBatch(b)
 			}
 		}
-		if err := w.Err(); err != nil && !errors.Is(err, ErrFull) {
+		w.Finish()
+		if err := s.Err(); err != nil && !errors.Is(err, ErrFull) {
 			t.Errorf("%s: %v", name, err)
 		}
 		if n := s.Bytes(); n > most*21/20 || n < most*8/10 {
-			t.Errorf("%s: full with %d bytes of %d, and %d states", name, n, most, w.Added())
+			t.Errorf("%s: full with %d bytes of %d, and %d states", name, n, most, s.Len())
 		}
-		w.Flush()
 		s.Free()
 	}
 }

@@ -10,6 +10,8 @@ package store
 //     state. A record of the buffer lacks the link, which is in a linkTable.
 //   - Until the set spills, record n of the buffer has rank n. Afterward, the log
 //     holds all ranked states, and the buffer holds candidates that the log may repeat.
+//   - With LeastRule, the slot of a record has the rule that its state is credited to, and an
+//     exact set never spills. Otherwise the link has that rule.
 
 import (
 	"cmp"
@@ -19,6 +21,7 @@ import (
 
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/parts"
+	"mc/explorer/internal/runs"
 	"mc/internal/core"
 )
 
@@ -30,10 +33,23 @@ const MaxRankedRules = 1 << linkRuleBits
 
 // RankedOptions configure a Ranked set. Without a Dir, the set stays in memory.
 type RankedOptions struct {
-	SpillOptions
+	Disk    runs.Disk
+	Dir     string
+	Run     [16]byte // the digest that identifies the files of the run
+	Memory  uint64   // bytes; 0 means no limit
+	Workers int
+	Seed    uint64 // of the hashes, which no file holds
+
+	Words    int
 	KeyWords int // 0 if a state is its own key
 	Rules    int
 	Side     core.SideData // may be nil
+
+	// LeastRule credits a state to the least rule that reaches it in its level, and not to the
+	// first. Writers must then use AddBatch, and the caller must watch Outgrown.
+	LeastRule bool
+	// LeastBuffer is the number of states that are too few to move to disk; 0 means 4096.
+	LeastBuffer uint64
 
 	// Committed is called whenever the set may have grown, by one goroutine at a time.
 	Committed func()
@@ -72,18 +88,22 @@ type Ranked struct {
 	links    linkTable // of the buffer
 	log      stateLog
 	saved    *recordLog    // the log or its source, unless the set has fingerprints
-	retired  []*parts.Part // the files in an earlier encoding, until the next checkpoint
+	retired  []*parts.Part // replaced files, until the next checkpoint
 	describe func() []byte // see Repack
 	side     sideFiles
 	files    parts.Folder
 
+	savedLevels uint64 // with LeastRule, the records of the log whose rules are final
+
 	prints       *printTable // nil unless the set has fingerprints
 	temporaryDir string
+	interned     *partTable // nil unless the buffer holds codes in place of states
 
 	writers []*RankedWriter
 	alone   bool    // only one writer runs
 	created []int64 // states of the open level, by rule, without those that the writers hold
 	levels  int     // complete ones
+	opened  uint64  // the number of the first record of the open level
 	err     error
 
 	_                  [8]uint64 // separates what changes with each portion
@@ -136,7 +156,7 @@ func (r *Ranked) tableChanged() {
 
 // ownBytes returns the memory of the set without the side data.
 func (r *Ranked) ownBytes() uint64 {
-	return r.buffer.Bytes() + r.links.bytes(r.top()) + r.prints.bytes()
+	return r.buffer.Bytes() + r.links.bytes(r.top()) + r.prints.bytes() + r.interned.bytes()
 }
 
 // ensure provides memory for the n numbers from first on.
@@ -145,7 +165,7 @@ func (r *Ranked) ensure(first, n uint64) error {
 }
 
 // spills reports whether the states can move to the log.
-func (r *Ranked) spills() bool { return r.opt.Dir != "" || r.prints != nil }
+func (r *Ranked) spills() bool { return r.opt.Dir != "" && !r.opt.LeastRule || r.prints != nil }
 
 // top returns the number of final records in the buffer.
 func (r *Ranked) top() uint64 { return r.buffer.arena.next.Load() }
@@ -157,16 +177,20 @@ func (r *Ranked) crowded(more uint64) bool {
 
 // grow makes room in the table for more records. No other goroutine may use the buffer.
 func (r *Ranked) grow(more uint64) error {
-	for e := r.buffer; r.crowded(more); r.tableChanged() {
-		slots := e.affordable(grown(e.size))
-		if slots <= e.size+e.size/32 {
-			return ErrFull
-		}
-		if err := e.rehash(slots, max(1, r.opt.Workers)); err != nil {
+	for ; r.crowded(more); r.tableChanged() {
+		if err := r.buffer.grow(max(1, r.opt.Workers)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// Reserve grows a small table if more states are expected than it has room for. Early growth moves
+// fewer states, and lookups are faster in a table that is not nearly full. No writer may run.
+func (r *Ranked) Reserve(more uint64) {
+	if e := r.buffer; !r.spills() && e.size < smallTable && r.crowded(more) && e.grow(max(1, r.opt.Workers)) == nil {
+		r.tableChanged() // After a failure, a writer tries again when it needs the room.
+	}
 }
 
 // mustSpill reports whether the buffer exceeds the memory limit and can move to disk.
@@ -174,8 +198,13 @@ func (r *Ranked) mustSpill() bool {
 	if r.prints != nil {
 		return r.top()*uint64(8*r.stride) > min(hashedBufferBytes, cmp.Or(r.opt.Memory/16, hashedBufferBytes)) && r.top() >= BatchSize
 	}
-	return r.opt.Dir != "" && r.overLimit() && r.top() >= cmp.Or(r.opt.LeastBuffer, 4096)
+	return r.spills() && r.pressed()
 }
+
+func (r *Ranked) pressed() bool { return r.overLimit() && r.top() >= cmp.Or(r.opt.LeastBuffer, 4096) }
+
+// Outgrown reports whether the states of an exact set do not fit in memory.
+func (r *Ranked) Outgrown() bool { return r.External() || !r.spills() && r.pressed() }
 
 // growOrSpill makes room for a batch. No other goroutine may use the buffer.
 func (r *Ranked) growOrSpill() error {
@@ -228,6 +257,9 @@ func (r *Ranked) Free() {
 	if r.prints != nil {
 		mem.Free(r.prints.table)
 	}
+	if r.interned != nil {
+		r.interned.Free()
+	}
 }
 
 func (r *Ranked) buffered(number uint64) []uint64 {
@@ -249,6 +281,27 @@ func credit(created []int64, link uint64) {
 	if link>>linkRuleBits != 0 {
 		created[uint16(link)]++
 	}
+}
+
+// linkRules copies the rules in the slots to the links of the open level. No other goroutine may use the buffer.
+func (r *Ranked) linkRules() {
+	if !r.opt.LeastRule {
+		return
+	}
+	for _, slot := range r.buffer.table {
+		if number := slot & numberMask; number > r.opened {
+			link := r.links.at(number - 1)
+			*link = *link>>linkRuleBits<<linkRuleBits | uint64(ruleOf(slot))
+		}
+	}
+}
+
+// slotRule returns the bits that a slot has for the rule of a link.
+func (r *Ranked) slotRule(link uint64) uint64 {
+	if !r.opt.LeastRule {
+		return 0
+	}
+	return link & ruleMask << numberBits
 }
 
 // gatherCredits takes the writers' counts. They are ignored if the log may repeat their states.
@@ -287,7 +340,9 @@ func (r *Ranked) EndLevel(created []int64) error {
 	for rule, n := range r.created {
 		created[rule], r.created[rule] = created[rule]+n, 0
 	}
-	r.levels++
+	if r.levels, r.opened = r.levels+1, r.top(); r.prints != nil && r.opt.LeastRule {
+		r.prints.age(uint64(r.opt.Rules))
+	}
 	return nil
 }
 
@@ -331,6 +386,18 @@ func (r *Ranked) Path(rank uint64) (states [][]uint64, err error) {
 	return states, err
 }
 
+// FirstParent returns a rank below which no state has a successor with the given key. No writer may run.
+func (r *Ranked) FirstParent(key []uint64) uint64 {
+	if r.External() || r.interned != nil {
+		return 0
+	}
+	rank := r.buffer.number(key, Hash(key, r.opt.Seed))
+	if rank >= r.top() {
+		return 0
+	}
+	return max(1, r.links.get(rank)>>linkRuleBits) - 1
+}
+
 // RankRange is a Level whose portions are ranges of ranks.
 type RankRange struct {
 	set *Ranked
@@ -344,15 +411,7 @@ func (r *Ranked) Range(from, to uint64) RankRange { return RankRange{r, Portion{
 func (l *RankRange) Size() uint64 { return l.To - l.From }
 
 // Cut implements Level.
-func (l *RankRange) Cut(size uint64) []Portion { return l.AppendPortions(nil, size) }
-
-// AppendPortions is Cut into an existing list.
-func (l *RankRange) AppendPortions(list []Portion, size uint64) []Portion {
-	for from := l.From; from < l.To; from += size {
-		list = append(list, Portion{from, min(from+size, l.To)})
-	}
-	return list
-}
+func (l *RankRange) Cut(size uint64) []Portion { return l.Append(nil, size) }
 
 // Read implements Level.
 func (l *RankRange) Read(p Portion, buf []uint64) ([]uint64, error) {
@@ -361,15 +420,17 @@ func (l *RankRange) Read(p Portion, buf []uint64) ([]uint64, error) {
 		r.buffer.resize.RLock()
 		defer r.buffer.resize.RUnlock()
 	}
-	if !r.External() {
+	switch {
+	case r.interned != nil:
+		return r.interned.decode(buf, len(r.readBuffered(p, buf))), nil
+	case !r.External():
 		return r.readBuffered(p, buf), nil
-	}
-	if p.From >= p.To || p.To > r.Len() {
+	case p.From >= p.To || p.To > r.Len():
 		return nil, r.inconsistent()
 	}
-	buf = buf[:0]
-	err := r.log.visit(p, func(record []uint64) { buf = append(buf, record[r.stateAt:][:r.words]...) })
-	return buf, err
+	states := buf[:0] // A closure over buf would cost every call an allocation.
+	err := r.log.visit(p, func(record []uint64) { states = append(states, record[r.stateAt:][:r.words]...) })
+	return states, err
 }
 
 // readBuffered copies the states with the given numbers to buf.

@@ -99,7 +99,8 @@ func (r *Ranked) rewriteLog() error {
 		err = log.append(func(write func([]uint64, uint64) error) error {
 			return old.scan(1, func(records []uint64) (err error) {
 				if r.prints != nil {
-					r.prints.addAll(uint64(len(records)/r.stride), func(i uint64) []uint64 { return records[int(i)*r.stride:][:r.keyWords] }, func(uint64) {})
+					key := func(i uint64) []uint64 { return records[int(i)*r.stride:][:r.keyWords] }
+					err = r.prints.addAll(uint64(len(records)/r.stride), key, func(uint64, *uint64, bool) {})
 				}
 				for rest := records; len(rest) > 0 && err == nil; rest = rest[r.stride:] {
 					err = write(rest[:r.stride], 0)

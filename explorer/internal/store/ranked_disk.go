@@ -10,6 +10,8 @@ package store
 //   - A checkpoint removes files only after it is written, so the previous one stays intact.
 //   - All states of a checkpoint have one encoding.
 //   - The saved side data covers every saved state.
+//   - With LeastRule, the rules of the open level can still change. That level has its own
+//     file, which the next checkpoint replaces.
 
 import (
 	"errors"
@@ -20,8 +22,9 @@ import (
 	"mc/internal/core"
 )
 
-// SavedRanks is what a checkpoint holds of a Ranked set.
-type SavedRanks struct {
+// Saved is what a checkpoint holds of a Ranked set.
+type Saved struct {
+	NextFile uint64
 	Levels   int     // complete ones
 	Expanded uint64  // the first rank that is still to be expanded
 	Created  []int64 // states of the open level, by rule
@@ -42,6 +45,7 @@ func (r *Ranked) External() bool { return r.external.Load() }
 // spill moves the buffer's new states to the log. No other goroutine may use the buffer.
 func (r *Ranked) spill() error {
 	r.gatherCredits()
+	r.linkRules()
 	if err := r.rewriteLog(); err != nil {
 		return err
 	}
@@ -52,7 +56,7 @@ func (r *Ranked) spill() error {
 			return err
 		}
 	}
-	if err := r.appendToLog(first); err != nil {
+	if err := r.appendToLog(first, r.top()); err != nil {
 		return err
 	}
 	if r.prints != nil {
@@ -67,6 +71,7 @@ func (r *Ranked) dropBuffer() error {
 	defer r.account()
 	r.buffer.arena.freeBelow(r.scratch.first)
 	r.buffer.arena.next.Store(0)
+	r.opened = 0
 	r.links.clear(r.scratch.first)
 	if err := r.emptyTable(slotsFor(r.scratch.reserved.Load())); err != nil {
 		return err
@@ -97,14 +102,14 @@ func (r *Ranked) markDuplicates() error {
 	})
 }
 
-// appendToLog writes the buffer's records from the given number on, except duplicates.
-func (r *Ranked) appendToLog(first uint64) error {
-	if first == r.top() {
+// appendToLog writes the buffer's records from first up to end, except duplicates.
+func (r *Ranked) appendToLog(first, end uint64) error {
+	if first >= end {
 		return nil
 	}
 	return r.log.append(func(write func([]uint64, uint64) error) error {
 		record := make([]uint64, r.stride)
-		for number := first; number < r.top(); number++ {
+		for number := first; number < end; number++ {
 			if r.External() && *r.links.at(number) == duplicate {
 				continue
 			}
@@ -119,32 +124,61 @@ func (r *Ranked) appendToLog(first uint64) error {
 	})
 }
 
-// Save writes what is not on disk yet. No writer may run. The set itself knows how
-// far the work has come.
-func (r *Ranked) Save(*Work) (Saved, error) { return r.SaveLevels(r.levels) }
-
-// SaveLevels is Save for a finished search that reports its first n levels.
-func (r *Ranked) SaveLevels(n int) (_ Saved, err error) {
-	if r.gatherCredits(); r.External() {
+// Save writes what is not on disk yet, for a search that reports its first n levels. No writer may run.
+func (r *Ranked) Save(n int) (_ *Saved, err error) {
+	switch r.gatherCredits(); {
+	case r.External():
 		err = r.spill()
-	} else {
-		err = r.appendToLog(r.log.len())
+	case r.opt.LeastRule:
+		err = r.replaceOpenLevel()
+	default:
+		err = r.appendToLog(r.log.len(), r.top())
 	}
 	if err == nil {
 		err = r.side.save()
 	}
 	if err != nil {
-		return Saved{}, err
+		return nil, err
 	}
-	ranks := &SavedRanks{n, r.turns.next, slices.Clone(r.created), names(r.saved.parts), r.side.saved, nil}
+	saved := &Saved{r.files.Next, n, r.turns.next, slices.Clone(r.created), nil, r.side.saved, nil}
+	for _, p := range r.saved.parts {
+		saved.States = append(saved.States, p.Saved)
+	}
 	if r.describe != nil {
-		ranks.Encoding = &SavedEncoding{r.opt.Words, r.opt.KeyWords, r.describe()}
+		saved.Encoding = &SavedEncoding{r.opt.Words, r.opt.KeyWords, r.describe()}
 	}
-	return Saved{NextFile: r.files.Next, Ranked: ranks}, r.files.Settle(r.allParts())
+	return saved, r.files.Settle(r.allParts())
 }
 
-// Written removes the files in earlier encodings, which the new checkpoint does not name.
-func (r *Ranked) Written(Saved) {
+// replaceOpenLevel writes the records whose rules may have changed since the last checkpoint.
+// If there are many files, it also replaces the newest ones that are smaller than what follows them.
+func (r *Ranked) replaceOpenLevel() error {
+	const manyFiles = 16
+	r.linkRules()
+	ends := r.saved.ends
+	for n, _ := slices.BinarySearch(ends, r.savedLevels+1); n > manyFiles && ends[n-1]-ends[n-2] <= r.opened-ends[n-1]; n-- {
+		r.savedLevels = ends[n-2]
+	}
+	r.retired = append(r.retired, r.saved.truncate(r.savedLevels)...)
+	if err := r.appendToLog(r.log.len(), r.opened); err != nil {
+		return err
+	}
+	r.savedLevels = r.opened
+	return r.appendToLog(r.opened, r.top())
+}
+
+// DropOpenLevel forgets the open level of a set with LeastRule, so that a checkpoint holds only the
+// complete levels. The last of them starts at the given rank. No state may be added afterward.
+func (r *Ranked) DropOpenLevel(last uint64) {
+	r.gatherCredits()
+	clear(r.created)
+	r.buffer.arena.next.Store(r.opened)
+	r.turns.next = last
+	r.account()
+}
+
+// Written removes the files that the new checkpoint has replaced.
+func (r *Ranked) Written() {
 	for _, p := range r.retired {
 		p.Close()
 		_ = r.files.Remove(p.Name()) // Sweep and Clear remove what remains.
@@ -156,47 +190,47 @@ func (r *Ranked) Written(Saved) {
 // restored, so that the side data is already in memory.
 func (r *Ranked) AssumeSideLoaded() { r.side.loaded = true }
 
-// Reopen opens a checkpoint and leaves its states on disk. It returns no levels; use Range.
-func (r *Ranked) Reopen(saved Saved) ([]Level, error) {
-	ranks := saved.Ranked
+// Reopen opens a checkpoint and leaves its states on disk.
+func (r *Ranked) Reopen(ranks *Saved) error {
 	if ranks == nil || len(ranks.Created) != len(r.created) {
-		return nil, r.inconsistent()
+		return r.inconsistent()
 	}
 	layout := r.recordLayout
 	if e := ranks.Encoding; e != nil {
 		if layout = layoutOf(e.Words, e.KeyWords); e.Words < 1 || e.KeyWords < 0 || r.opt.Decoder == nil {
-			return nil, r.inconsistent()
+			return r.inconsistent()
 		}
 	}
 	r.saved.words = layout.stride
 	if err := r.saved.open(ranks.States); err != nil {
-		return nil, err
+		return err
 	}
 	if err := r.side.load(ranks.Side); err != nil {
-		return nil, err
+		return err
 	}
 	if e := ranks.Encoding; e != nil {
 		convert, err := r.opt.Decoder(e)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		r.log = &convertedLog{stateLog: r.saved, conversion: conversion{from: layout, to: r.recordLayout, convert: convert}}
 	}
-	r.files.Next, r.levels, r.turns.next, r.created = saved.NextFile, ranks.Levels, ranks.Expanded, ranks.Created
+	r.files.Next, r.levels, r.turns.next, r.created = ranks.NextFile, ranks.Levels, ranks.Expanded, ranks.Created
 	r.external.Store(true)
 	r.account()
-	return nil, r.Sweep()
+	return r.Sweep()
 }
 
 // Restore opens a checkpoint and loads its states if they fit in memory. Given the
 // last complete level, it returns the part of it that is still to be expanded.
-func (r *Ranked) Restore(saved Saved, last Portion) (frontier RankRange, err error) {
-	if _, err = r.Reopen(saved); err != nil {
+func (r *Ranked) Restore(saved *Saved, last Portion) (frontier RankRange, err error) {
+	if err = r.Reopen(saved); err != nil {
 		return frontier, err
 	}
 	if r.levels == 0 || r.turns.next < last.From || r.turns.next > last.To || last.To > r.Len() {
 		return frontier, r.inconsistent()
 	}
+	r.opened, r.savedLevels = last.To, last.To
 	switch err = r.log.scan(1, r.reload); {
 	case err == ErrFull || errors.Is(err, core.ErrMemory):
 		err = r.dropBuffer()
@@ -223,11 +257,11 @@ func (r *Ranked) reload(records []uint64) error {
 		to := r.buffered(first)
 		copy(to[copy(to, record[:r.keyWords]):], record[r.keyWords+1:])
 		*r.links.at(first) = record[r.keyWords]
-		r.buffer.add(Hash(record[:r.keyWords], r.opt.Seed), first)
+		r.buffer.add(Hash(record[:r.keyWords], r.opt.Seed), r.slotRule(record[r.keyWords])|(first+1))
 		first++
 	}
 	r.buffer.arena.next.Store(first)
-	r.links.pack(first)
+	r.links.pack(min(first, r.opened))
 	if r.account(); r.overLimit() {
 		return ErrFull
 	}
@@ -243,10 +277,32 @@ func (r *Ranked) allParts() []*parts.Part {
 }
 
 // LevelBytes returns the size of the state files and the number of states in them.
-func (r *Ranked) LevelBytes() (bytes, states uint64) { return sizeOf(r.saved.parts) }
+func (r *Ranked) LevelBytes() (bytes, states uint64) { return parts.Size(r.saved.parts) }
 
-// Sweep removes the files that an interrupted run wrote after its last checkpoint.
-func (r *Ranked) Sweep() error { return sweep(&r.files, r.allParts(), nil) }
+// Sweep removes the files that an interrupted run wrote after its last checkpoint. It leaves
+// unfinished files alone if the directory has files of another kind.
+func (r *Ranked) Sweep() error {
+	files, used := &r.files, map[string]bool{}
+	for _, p := range r.allParts() {
+		used[p.Name()] = true
+	}
+	there, err := runs.Look(files.Disk, files.Dir)
+	if err != nil {
+		return err
+	}
+	files.Next = max(files.Next, there.Next)
+	for _, f := range there.Files {
+		if f.Run == files.Run && !used[f.Name] {
+			err = errors.Join(err, files.Remove(f.Name))
+		}
+	}
+	for _, name := range there.Leftovers {
+		if len(there.Foreign) == 0 {
+			err = errors.Join(err, files.Remove(name))
+		}
+	}
+	return err
+}
 
 // Clear removes every file of the run.
 func (r *Ranked) Clear() (err error) {

@@ -7,17 +7,29 @@ package store
 // fingerprints. The log has every state, so the table can be rebuilt for another encoding.
 
 import (
-	"math/bits"
+	"fmt"
 	"os"
 	"slices"
+	"sync"
 	"unsafe"
 
-	"mc/explorer/internal/mem"
 	"mc/explorer/internal/parts"
 )
 
 // hashedBufferBytes is the size at which the buffer of a set with fingerprints spills.
 const hashedBufferBytes = 8 << 20
+
+// NoPlace reports that a set with fingerprints cannot create its file.
+type NoPlace struct {
+	Dir string // as it was given; may be ""
+	Err error
+}
+
+func (e *NoPlace) Error() string {
+	return fmt.Sprintf("store: cannot create the fingerprint store's files: %v; choose another directory", e.Err)
+}
+
+func (e *NoPlace) Unwrap() error { return e.Err }
 
 // NewHashedRanked returns an empty set with fingerprints of 64 or 128 bits. Its temporary
 // file is in dir, or in the system's directory for such files. The set cannot be saved.
@@ -26,7 +38,7 @@ func NewHashedRanked(o RankedOptions, width int, dir string) (*Ranked, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.prints, r.temporaryDir = &printTable{words: width / 64, seed: o.Seed}, dir
+	r.prints, r.temporaryDir = &printTable{words: width / 64, seed: o.Seed, fresh: 1}, dir
 	log, err := r.newLog()
 	if err != nil {
 		r.Free()
@@ -42,15 +54,26 @@ func (r *Ranked) markSeen() error {
 	if err := r.reservePrints(r.top()); err != nil {
 		return err
 	}
-	r.prints.addAll(r.top(), func(number uint64) []uint64 { return r.buffered(number)[:r.keyWords] },
-		func(number uint64) { *r.links.at(number) = duplicate })
-	return nil
+	t := r.prints
+	return t.addAll(r.top(), func(number uint64) []uint64 { return r.buffered(number)[:r.keyWords] }, func(number uint64, slot *uint64, known bool) {
+		link := r.links.at(number)
+		if had, mark := *slot&printMarkMask, t.fresh+*link&ruleMask; r.opt.LeastRule && !known {
+			*slot |= mark
+		} else if had > mark { // The state is in the open level, and has a higher rule.
+			*slot -= had - mark
+			r.created[had-t.fresh]--
+			r.created[mark-t.fresh]++
+		}
+		if known {
+			*link = duplicate
+		}
+	})
 }
 
 // reservePrints makes room for more fingerprints. Near the memory limit, the table grows in small steps.
 func (r *Ranked) reservePrints(more uint64) error {
 	t := r.prints
-	needed := (t.count+more)/4*5 + 8
+	needed := (t.count+more)/6*7 + printSegments*printSlack
 	if needed <= t.slots {
 		return nil
 	}
@@ -72,85 +95,6 @@ func (r *Ranked) recycleBuffer() error {
 	}
 	r.buffer.arena.next.Store(0)
 	r.reenterScratch()
-	return nil
-}
-
-// printTable is a hash table of fingerprints with linear probing. It is at most four fifths full.
-// The first word of a fingerprint is never 0.
-type printTable struct {
-	words        int // of a fingerprint
-	seed         uint64
-	table        []uint64
-	slots, count uint64
-}
-
-func (t *printTable) bytes() uint64 {
-	if t == nil {
-		return 0
-	}
-	return 8 * uint64(len(t.table))
-}
-
-func (t *printTable) home(first uint64) int {
-	slot, _ := bits.Mul64(first, t.slots)
-	return int(slot) * t.words
-}
-
-// addAll adds the fingerprints of n keys in order, and reports those that were known.
-func (t *printTable) addAll(n uint64, key func(i uint64) []uint64, known func(i uint64)) {
-	var batch [BatchSize][2]uint64
-	for from := uint64(0); from < n; from += BatchSize {
-		prints := batch[:min(BatchSize, n-from)]
-		for i := range prints {
-			k := key(from + uint64(i))
-			if prints[i][0] = max(1, Hash(k, t.seed)); t.words == 2 {
-				prints[i][1] = Hash(k, t.seed^secondSeed)
-			}
-			prefetch(unsafe.Pointer(&t.table[t.home(prints[i][0])]))
-		}
-		for i, p := range prints {
-			if t.add(p[0], p[t.words-1]) {
-				t.count++
-			} else {
-				known(from + uint64(i))
-			}
-		}
-	}
-}
-
-// add reports whether a fingerprint with the given first and last word is new.
-func (t *printTable) add(first, last uint64) bool {
-	for at := t.home(first); ; at += t.words {
-		if at == len(t.table) {
-			at = 0
-		}
-		if word := t.table[at]; word == 0 {
-			t.table[at], t.table[at+t.words-1] = first, last
-			return true
-		} else if word == first && t.table[at+t.words-1] == last {
-			return false
-		}
-	}
-}
-
-// resize keeps the order of the fingerprints, so the old table shrinks while the new one fills.
-func (t *printTable) resize(slots uint64) error {
-	const stretch = 1 << 18 // words
-	table, err := mem.Words(int(slots) * t.words)
-	if err != nil {
-		return err
-	}
-	old := t.table
-	t.table, t.slots = table, slots
-	for some := range slices.Chunk(old, stretch) {
-		for i := 0; i < len(some); i += t.words {
-			if some[i] != 0 {
-				t.add(some[i], some[i+t.words-1])
-			}
-		}
-		mem.Forget(some)
-	}
-	mem.Free(old)
 	return nil
 }
 
@@ -198,8 +142,13 @@ func (l *temporaryLog) append(records parts.Each) error {
 	})
 }
 
+var readBuffers = sync.Pool{New: func() any { return new([]uint64) }}
+
 func (l *temporaryLog) visit(p Portion, do func(record []uint64)) error {
-	records := make([]uint64, int(p.To-p.From)*l.words)
+	buf, n := readBuffers.Get().(*[]uint64), int(p.To-p.From)*l.words
+	defer readBuffers.Put(buf)
+	*buf = slices.Grow((*buf)[:0], n)
+	records := (*buf)[:n]
 	err := l.read(p.From, records)
 	for ; len(records) > 0 && err == nil; records = records[l.words:] {
 		do(records[:l.words])

@@ -118,16 +118,16 @@ func (r *Ranked) storeDistinct(first uint64, keys, states []uint64) {
 			keys, states = keys[r.keyWords:], states[r.words:]
 		}
 		for i, h := range hashes[:n] {
-			e.add(h, first+uint64(i))
+			e.add(h, first+uint64(i)+1)
 		}
 		first += uint64(n)
 	}
 }
 
-// add enters a state that is not in the table. Calls may be concurrent.
-func (e *Exact) add(hash, number uint64) {
+// add enters a state that is not in the table, given the rule and the number of its slot. Calls may be concurrent.
+func (e *Exact) add(hash, bits uint64) {
 	for at, detour := e.home(hash), uint64(0); ; at, detour = e.after(at), detour+1 {
-		line, slot := e.line(at), tagOf(hash)<<tagShift|min(detour, far)<<detourShift|(number+1)
+		line, slot := e.line(at), tagOf(hash)<<tagShift|min(detour, far)<<detourShift|bits
 		for k := range line {
 			if atomic.LoadUint64(&line[k]) == 0 && atomic.CompareAndSwapUint64(&line[k], 0, slot) {
 				return

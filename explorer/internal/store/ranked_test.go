@@ -97,7 +97,7 @@ func (g randomGraph) expand(t *testing.T, r *Ranked, writers []*RankedWriter, le
 func TestRankedAgainstQueue(t *testing.T) {
 	for seed := range testtier.Pick[uint64](8, 400) {
 		g, random := randomGraph{seed, 30_000, seed&1 != 0}, rand.New(rand.NewPCG(seed, 0))
-		o := RankedOptions{SpillOptions: SpillOptions{Words: 1, Workers: 5, Seed: seed}, Rules: 3, Committed: func() {}}
+		o := RankedOptions{Words: 1, Workers: 5, Seed: seed, Rules: 3, Committed: func() {}}
 		if g.keyed {
 			o.KeyWords = 1
 		}
@@ -179,7 +179,7 @@ func TestAddSuccessorsAgainstAdd(t *testing.T) {
 	for words := 1; words <= 4; words++ {
 		var results [2][][]uint64
 		for variant := range results {
-			r, err := NewRanked(RankedOptions{SpillOptions: SpillOptions{Words: words, Workers: 1}, Rules: 3, Committed: func() {}})
+			r, err := NewRanked(RankedOptions{Words: words, Workers: 1, Rules: 3, Committed: func() {}})
 			if err != nil {
 				t.Fatal(err)
 			}

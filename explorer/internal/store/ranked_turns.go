@@ -164,7 +164,10 @@ func (w *RankedWriter) number(p *portionState) {
 	w.due = append(w.due, p)
 }
 
-// report calls Committed in the middle of the portion that has the turn. An error closes the set.
+// Fail closes the set with an error. The writer need not have the turn.
+func (w *RankedWriter) Fail(err error) { w.report(err) }
+
+// report calls Committed in the middle of a portion. An error closes the set.
 func (w *RankedWriter) report(err error) {
 	r, t := w.set, &w.set.turns
 	t.mu.Lock()
@@ -219,10 +222,11 @@ func (w *RankedWriter) move(b *scratchBlock, number uint64) uint64 {
 		}
 		copyWords(v.at(number+1), v.at(from+1), w.stride-1)
 		*links.at(number) = link
-		credit(w.created, link)
-		p := e.slotOf(h, from)
+		if !w.set.opt.LeastRule {
+			credit(w.created, link)
+		}
+		atomic.AddUint64(e.slotOf(h, from), number-from) // Another writer may be changing the slot's rule.
 		number++
-		atomic.StoreUint64(p, *p&^numberMask|number)
 	}
 	return number
 }
@@ -316,8 +320,8 @@ func (r *Ranked) release(b *scratchBlock) {
 func (r *Ranked) reenterScratch() {
 	for _, b := range r.scratch.all {
 		for number := b.first + 1; number < b.end; number++ {
-			if *r.links.at(number) != duplicate {
-				r.buffer.add(b.hashes[number-b.first], number)
+			if link := *r.links.at(number); link != duplicate {
+				r.buffer.add(b.hashes[number-b.first], r.slotRule(link)|(number+1))
 			}
 		}
 	}

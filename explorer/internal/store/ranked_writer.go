@@ -45,6 +45,7 @@ type RankedWriter struct {
 	block    *scratchBlock
 	due      []*portionState // scratch space
 	created  []int64         // by rule
+	parts    partWriter      // of Ranked.interned
 	_        [16]uint64
 }
 
@@ -59,9 +60,15 @@ func (r *Ranked) Writer() *RankedWriter {
 	}
 	w := &RankedWriter{set: r, recordLayout: r.recordLayout, filling: batch(), hashed: batch(), located: batch(),
 		portion: new(portionState), created: apart(len(r.created))}
+	if r.interned != nil {
+		w.parts.e = r.interned.Exact
+	}
 	r.writers = append(r.writers, w)
 	return w
 }
+
+// apart returns n counters that share no cache line with others.
+func apart(n int) []int64 { return make([]int64, n+32)[16 : n+16] }
 
 // Link identifies the step by which a rule produces a successor of the state with rank
 // parent. The parent of an initial state is Root.
@@ -79,6 +86,26 @@ func (w *RankedWriter) Add(key, state unsafe.Pointer, link uint64) {
 	if c.n++; c.n == BatchSize {
 		w.advance()
 	}
+}
+
+// AddBatch offers states that are their own keys, and empties b. Their links name the first state
+// of the portion in place of their parents, or Root if they are initial states.
+func (w *RankedWriter) AddBatch(b *Batch) {
+	c, link := w.filling, Link(w.portion.From, 0)
+	if w.portion.To == 0 {
+		link = Link(Root, 0)
+	}
+	c.n, c.rules, b.N = b.N, b.Rules, 0
+	for i, rule := range c.rules[:c.n] {
+		c.links[i] = link | uint64(rule)
+	}
+	if w.parts.e == nil {
+		c.states, b.States = b.States, c.states
+	} else if err := w.parts.encode(c.states[:c.n], b.States[:c.n*b.Words]); err != nil {
+		c.n = 0
+		w.Fail(err)
+	}
+	w.advance()
 }
 
 // AddSuccessors offers adjacent states that are their own keys, with the rules that produced them
@@ -238,7 +265,7 @@ func (w *RankedWriter) insertAll(c *rankedBatch) {
 		w.locate(c)
 	}
 	v := &r.view
-	for i := skipFinal(v, &c.stage, 0, r.scratch.first); i < c.n; i = skipFinal(v, &c.stage, i+1, r.scratch.first) {
+	for i := w.skipFinal(v, &c.stage, 0); i < c.n; i = w.skipFinal(v, &c.stage, i+1) {
 		if found := uint64(c.found[i]); found < elsewhere {
 			p := (*uint64)(unsafe.Add(v.table, (c.homes[i]*lineSlots+found)*8))
 			if atomic.LoadUint64(p) == 0 && w.claim(p, 0, tagOf(c.hashes[i])<<tagShift, c, i) {
@@ -255,9 +282,9 @@ func (w *RankedWriter) insertAll(c *rankedBatch) {
 }
 
 // skipFinal returns the index of the first candidate, from i on, that is not known to
-// repeat a final record. Most candidates do, so this loop avoids calls and bounds checks.
-func skipFinal(v *view, s *stage, i int, scratch uint64) int {
-	for ; i < s.n; i++ {
+// repeat a final record. It credits the others. Most candidates are repeats, so this loop avoids calls and bounds checks.
+func (w *RankedWriter) skipFinal(v *view, s *stage, i int) int {
+	for scratch, opened := w.set.scratch.first, w.set.opened; i < s.n; i++ {
 		k := uint64(i) % BatchSize
 		found := uint64(s.found[k])
 		if found >= elsewhere {
@@ -273,6 +300,9 @@ func skipFinal(v *view, s *stage, i int, scratch uint64) int {
 				return i
 			}
 		}
+		if ruleOf(slot) > s.rules[k] && slot&numberMask > opened {
+			w.lowerRule((*uint64)(unsafe.Add(v.table, (s.homes[k]*lineSlots+found)*8)), s.rules[k])
+		}
 	}
 	return i
 }
@@ -281,7 +311,11 @@ func skipFinal(v *view, s *stage, i int, scratch uint64) int {
 func (w *RankedWriter) insert(c *rankedBatch, i int) {
 	r, e := w.set, w.set.buffer
 	key, tag := c.states[i*w.keyWords:][:w.keyWords], tagOf(c.hashes[i])
-	for at, detour := c.homes[i], uint64(0); ; at, detour = e.after(at), detour+1 {
+	at, detour := c.homes[i], uint64(0)
+	if c.found[i] == elsewhere {
+		at, detour = e.after(at), 1
+	}
+	for ; ; at, detour = e.after(at), detour+1 {
 		line := e.line(at)
 		for k := 0; k < lineSlots; {
 			p := &line[k]
@@ -294,6 +328,7 @@ func (w *RankedWriter) insert(c *rankedBatch, i int) {
 				k++
 			case slot&numberMask <= r.scratch.first:
 				if same(r.view.at(slot), key) {
+					w.lowerRule(p, c.rules[i])
 					return
 				}
 				k++
@@ -305,12 +340,24 @@ func (w *RankedWriter) insert(c *rankedBatch, i int) {
 				case !equal:
 					k++
 				case link>>linkRuleBits <= c.links[i]>>linkRuleBits:
+					w.lowerRule(p, c.rules[i])
 					return
 				case w.claim(p, slot, slot&^numberMask, c, i):
 					r.supersede(slot&numberMask - 1)
+					w.lowerRule(p, c.rules[i])
 					return
 				}
 			}
+		}
+	}
+}
+
+// lowerRule credits the state of a slot to a rule, if the state is in the open level and has a higher one.
+func (w *RankedWriter) lowerRule(p *uint64, rule uint8) {
+	for slot := atomic.LoadUint64(p); ruleOf(slot) > rule && slot&numberMask > w.set.opened; slot = atomic.LoadUint64(p) {
+		if atomic.CompareAndSwapUint64(p, slot, slot&^(ruleMask<<numberBits)|uint64(rule)<<numberBits) {
+			w.created[ruleOf(slot)]--
+			w.created[rule]++
 		}
 	}
 }
@@ -334,14 +381,18 @@ func (w *RankedWriter) claim(p *uint64, old, bits uint64, c *rankedBatch, i int)
 	if w.stateAt > 0 {
 		copyWords(unsafe.Add(record, 8*w.keyWords), wordAt(c.payloads, i*w.words), w.words)
 	}
+	if old == 0 {
+		bits |= uint64(c.rules[i]) << numberBits
+	}
 	if w.set.alone {
 		*p = bits | (w.next + 1)
 	} else if !atomic.CompareAndSwapUint64(p, old, bits|(w.next+1)) {
 		return false
 	}
-	if w.hasTurn {
+	if least := w.set.opt.LeastRule; least && old == 0 || !least && w.hasTurn { // Otherwise see lowerRule and move.
 		credit(w.created, link)
-	} else {
+	}
+	if !w.hasTurn {
 		w.block.hashes[w.next%scratchRecords] = c.hashes[i]
 	}
 	w.next++

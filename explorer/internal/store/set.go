@@ -2,50 +2,6 @@ package store
 
 import "math/bits"
 
-// Set is what a search has seen, and with it the levels of the search. The
-// work on a level is: each goroutine begins with its Writer, inserts batches
-// and ends; then EndLevel makes a Level of what was new.
-type Set interface {
-	Name() string
-	// Writer makes a writer for a model with so many rules.
-	Writer(rules int) Writer
-	// Reserve makes room for the states that the next level is expected to
-	// add; if that takes more memory, also for those of later levels. It must
-	// not run beside inserts.
-	Reserve(next, later uint64, workers int) error
-	// Limit bounds the memory of the set: a writer that needs more fails with
-	// ErrFull. It must not run beside inserts.
-	Limit(bytes uint64)
-	// EndLevel collects the states that the writers inserted since Begin, and
-	// counts them by the rule they are credited to: the first in the model's
-	// order that reaches the state in this level.
-	EndLevel(writers []Writer) (Level, []int64, error)
-	// Bytes is the memory in use.
-	Bytes() uint64
-	// Omission is the chance that any state was taken for another.
-	Omission() float64
-	// Free gives all memory back; the set must not be used afterwards.
-	Free()
-}
-
-// Writer inserts states on behalf of one goroutine.
-type Writer interface {
-	// Begin starts a level. take is a hint: how many new states to make room
-	// for at a time.
-	Begin(take uint64)
-	// Insert takes the states of b, to add those that are not there, and
-	// empties b.
-	Insert(b *Batch)
-	// Flush adds what Insert has taken and not added yet.
-	Flush()
-	// End finishes this writer's part of the level.
-	End() error
-	// Added counts the states that this writer was the first to insert.
-	Added() uint64
-	// Err is the first failure of this writer.
-	Err() error
-}
-
 // Level is the set of states first reached at one depth.
 type Level interface {
 	Size() uint64
@@ -60,11 +16,19 @@ type Level interface {
 // the level's affair.
 type Portion struct{ From, To uint64 }
 
+// Append appends the parts of p, which have at most the given size, to a list.
+func (p Portion) Append(list []Portion, size uint64) []Portion {
+	for from := p.From; from < p.To; from += size {
+		list = append(list, Portion{from, min(from+size, p.To)})
+	}
+	return list
+}
+
 // BatchSize candidates are inserted at a time, so that their cache misses
 // overlap.
 const BatchSize = 64
 
-// Batch gathers candidates for Insert.
+// Batch gathers packed successors, each with the rule that produced it.
 type Batch struct {
 	_      [16]uint64 // no cache line in common with the batch of another worker
 	Words  int

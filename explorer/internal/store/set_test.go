@@ -1,193 +1,179 @@
 package store
 
 import (
-	"fmt"
 	"math/rand/v2"
+	"runtime"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/testtier"
 )
 
 const testWords = 2
 
-// sets are all stores, made small enough to grow and spill in a test.
-func sets(t *testing.T, workers int) map[string]Set {
-	made := map[string]Set{}
-	add := func(name string, s Set, err error) {
-		if err != nil {
-			t.Fatal(err)
-		}
-		made[name] = s
+// openers create each kind of set, given a directory for temporary files.
+var openers = map[string]func(o RankedOptions, dir string) (*Ranked, error){
+	"exact":    func(o RankedOptions, _ string) (*Ranked, error) { return NewRanked(o) },
+	"interned": func(o RankedOptions, _ string) (*Ranked, error) { return NewInternedRanked(o) },
+	"fp64":     func(o RankedOptions, dir string) (*Ranked, error) { return NewHashedRanked(o, 64, dir) },
+	"fp128":    func(o RankedOptions, dir string) (*Ranked, error) { return NewHashedRanked(o, 128, dir) },
+}
+
+func openLeastRule(t testing.TB, name string, o RankedOptions) *Ranked {
+	o.Words, o.LeastRule, o.Committed = testWords, true, func() {}
+	r, err := openers[name](o, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
 	}
-	exact, err := NewExact(testWords, 0)
-	add("exact", exact, err)
-	interned, err := NewInterned(testWords, 0)
-	add("interned", interned, err)
-	for _, width := range []int{64, 128} {
-		f, err := NewFingerprints(testWords, width, 0, t.TempDir())
-		add(fmt.Sprint("fp", width), f, err)
-	}
-	spilling, err := NewSpilling(SpillOptions{Disk: runstest.NewMemory(), Dir: "d", Words: testWords, Workers: workers, Memory: 1 << 20})
-	add("spilling", spilling, err)
-	return made
+	return r
 }
 
 type stateKey [testWords]uint64
 
-// draw makes the i-th candidate of a level: duplicates are frequent, within
-// the level and with levels before.
-func draw(r *rand.Rand, level int) (stateKey, uint8) {
-	n := r.Uint64N(uint64(20000 * level))
-	return stateKey{n * 0x9e3779b97f4a7c15, n % 977}, uint8(r.UintN(20))
+// ruledGraph is a graph in which many rules lead to each state.
+type ruledGraph struct {
+	size  uint64
+	rules int
 }
 
-// TestSets: whatever the store and however the writers interleave, a level is
-// the set of states that no earlier level has, each credited to the least
-// rule that reaches it in its level.
-func TestSets(t *testing.T) {
-	const workers, levels, rules = 4, 4, 20
-	for name, set := range sets(t, workers) {
-		t.Run(name, func(t *testing.T) {
-			defer set.Free()
-			seen := map[stateKey]bool{}
-			var writers []Writer
-			for range workers {
-				writers = append(writers, set.Writer(rules))
-			}
-			for level := 1; level <= levels; level++ {
-				want := expectLevel(level, workers, seen)
-				for _, w := range writers {
-					w.Begin(64)
+func (g ruledGraph) successors(from stateKey, visit func(to stateKey, rule uint8)) {
+	random := rand.New(rand.NewPCG(from[0], g.size))
+	for range 6 {
+		n := random.Uint64N(g.size)
+		visit(stateKey{n * 0x9e3779b97f4a7c15, n % 977}, uint8(random.IntN(g.rules)))
+	}
+}
+
+// reference returns the states in the order of a queue, and credits each to the least rule in its level.
+func (g ruledGraph) reference() (queue []stateKey, created []int64) {
+	queue, created = []stateKey{{}}, make([]int64, g.rules)
+	seen := map[stateKey]bool{{}: true}
+	for from := 0; from < len(queue); {
+		least, level := map[stateKey]uint8{}, queue[from:]
+		from = len(queue)
+		for _, state := range level {
+			g.successors(state, func(to stateKey, rule uint8) {
+				if !seen[to] {
+					seen[to], least[to], queue = true, rule, append(queue, to)
+				} else if had, open := least[to]; open {
+					least[to] = min(had, rule)
 				}
-				insertLevel(set, level, writers)
-				for _, w := range writers {
-					if err := w.End(); err != nil {
-						t.Fatal(err)
-					}
-				}
-				got, created, err := set.EndLevel(writers)
+			})
+		}
+		for _, rule := range least {
+			created[rule]++
+		}
+	}
+	return queue, created
+}
+
+// expand adds the successors of some states with new writers.
+func (g ruledGraph) expand(t *testing.T, r *Ranked, states RankRange, workers int) {
+	var next atomic.Int64
+	var wg sync.WaitGroup
+	portions, writers := states.Cut(50), make([]*RankedWriter, workers)
+	r.SetWorkers(workers)
+	for i := range writers {
+		writers[i] = r.Writer()
+	}
+	for _, w := range writers {
+		wg.Go(func() {
+			b := NewBatch(testWords)
+			for i := next.Add(1) - 1; i < int64(len(portions)); i = next.Add(1) - 1 {
+				read, err := states.Read(portions[i], make([]uint64, 50*testWords))
 				if err != nil {
-					t.Fatal(err)
+					t.Error(err)
 				}
-				compareLevel(t, got, created, want, rules)
-			}
-			if s, ok := set.(*Spilling); ok && !s.External() {
-				t.Error("the memory was to be too small, but nothing was spilled")
+				w.Start(portions[i])
+				for state := range slices.Chunk(read, testWords) {
+					g.successors(stateKey(state), func(to stateKey, rule uint8) {
+						b.Rules[b.N] = rule
+						if b.N += copy(b.State(b.N), to[:]) / testWords; b.N == BatchSize {
+							w.AddBatch(b)
+							runtime.Gosched() // lets later portions overtake this one
+						}
+					})
+				}
+				w.AddBatch(b)
+				w.Finish()
 			}
 		})
 	}
+	wg.Wait()
 }
 
-func candidates(level, worker int) (list []stateKey, rules []uint8) {
-	r := rand.New(rand.NewPCG(uint64(level), uint64(worker)))
-	for range 30000 {
-		s, rule := draw(r, level)
-		list, rules = append(list, s), append(rules, rule)
-	}
-	return list, rules
-}
-
-// expectLevel is the obvious twin: a map.
-func expectLevel(level, workers int, seen map[stateKey]bool) map[stateKey]uint8 {
-	want := map[stateKey]uint8{}
-	for w := range workers {
-		list, rules := candidates(level, w)
-		for i, s := range list {
-			if had, known := want[s]; !seen[s] && (!known || rules[i] < had) {
-				want[s] = rules[i]
+// TestLeastRuleAgainstMap also saves an exact set twice within each level, and resumes from the second checkpoint.
+func TestLeastRuleAgainstMap(t *testing.T) {
+	for seed := range testtier.Pick[uint64](2, 40) {
+		g := ruledGraph{20_000 + seed, []int{20, MaxRules}[seed%2]}
+		want, wantCreated := g.reference()
+		for name := range openers {
+			o := RankedOptions{Rules: g.rules, Workers: 4, Seed: seed, Memory: 1 << 20}
+			if name == "exact" {
+				o.Disk, o.Dir, o.Memory = runstest.NewMemory(), "run", 0
+			} else if name == "interned" {
+				o.Memory = 0
 			}
-		}
-	}
-	for s := range want {
-		seen[s] = true
-	}
-	return want
-}
-
-// insertLevel inserts in four rounds, with a pause between them as the search
-// makes it.
-func insertLevel(set Set, level int, writers []Writer) {
-	const rounds = 4
-	for round := range rounds {
-		var wg sync.WaitGroup
-		for i, w := range writers {
-			wg.Go(func() {
-				list, rules := candidates(level, i)
-				b := NewBatch(testWords)
-				for k := round * len(list) / rounds; k < (round+1)*len(list)/rounds; k++ {
-					copy(b.State(b.N), list[k][:])
-					b.Rules[b.N] = rules[k]
-					if b.N++; b.N == BatchSize {
-						w.Insert(b)
+			r, created := openLeastRule(t, name, o), make([]int64, g.rules)
+			w, initial := r.Writer(), NewBatch(testWords)
+			initial.N = 1
+			w.Start(Portion{})
+			w.AddBatch(initial)
+			w.Finish()
+			for depth, last := 1, (Portion{}); ; depth++ {
+				if err := r.EndLevel(created); err != nil || r.Err() != nil {
+					t.Fatal(err, r.Err())
+				}
+				if last = (Portion{last.To, r.Len()}); last.From == last.To {
+					break
+				}
+				for i, third := range last.Append(nil, (last.To-last.From+2)/3) {
+					g.expand(t, r, r.Range(third.From, third.To), 1+(depth+i)%4)
+					if o.Dir != "" {
+						r = checkpoint(t, r, depth, last, i == 1)
 					}
 				}
-				w.Insert(b)
-				w.Flush()
-			})
-		}
-		wg.Wait()
-		if s, ok := set.(*Spilling); ok && s.Pressed() {
-			if _, err := s.Relieve(Work{Level: &diskLevel{}}); err != nil {
-				panic(err)
 			}
+			all := r.Range(0, r.Len())
+			states, err := all.Read(all.Portion, make([]uint64, testWords*r.Len()))
+			if err != nil || !slices.EqualFunc(slices.Collect(slices.Chunk(states, testWords)), want, func(a []uint64, b stateKey) bool { return stateKey(a) == b }) {
+				t.Errorf("%s, seed %d: got %d states, %v; want %d in the order of a queue", name, seed, r.Len(), err, len(want))
+			}
+			if !slices.Equal(created, wantCreated) {
+				t.Errorf("%s, seed %d: the rules are credited with %d, want %d", name, seed, created, wantCreated)
+			}
+			r.Free()
 		}
 	}
 }
 
-func compareLevel(t *testing.T, got Level, created []int64, want map[stateKey]uint8, rules int) {
-	t.Helper()
-	counts := make([]int64, rules)
-	for _, rule := range want {
-		counts[rule]++
-	}
-	for i := range counts {
-		if created[i] != counts[i] {
-			t.Fatalf("rule %d is credited with %d states, not %d", i, created[i], counts[i])
-		}
-	}
-	buf, found := make([]uint64, 1024*testWords), map[stateKey]bool{}
-	for _, p := range got.Cut(1024) {
-		states, err := got.Read(p, buf)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for ; len(states) > 0; states = states[testWords:] {
-			s := stateKey(states[:testWords])
-			if _, expected := want[s]; !expected || found[s] {
-				t.Fatalf("state %x is not of this level, or twice in it", s)
-			}
-			found[s] = true
-		}
-	}
-	if len(found) != len(want) || got.Size() != uint64(len(want)) {
-		t.Fatalf("%d states, size %d; want %d", len(found), got.Size(), len(want))
-	}
-}
-
-// TestLeastMemoryIsALimit: a limit of one byte is one, not none.
-func TestLeastMemoryIsALimit(t *testing.T) {
-	s, err := NewSpilling(SpillOptions{Disk: runstest.NewMemory(), Dir: "d", Words: testWords, Workers: 1, Memory: 1, LeastBuffer: 1})
+// checkpoint saves a set. If resume is set, it returns a new set with the saved states.
+func checkpoint(t *testing.T, r *Ranked, depth int, last Portion, resume bool) *Ranked {
+	saved, err := r.Save(depth)
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer s.Free()
-	w, b := s.Writer(1), NewBatch(testWords)
-	w.Begin(1)
-	for i := range 3 {
-		b.State(i)[0] = uint64(i)
-		b.N++
+	if r.Written(); !resume {
+		return r
 	}
-	w.Insert(b)
-	w.Flush()
-	if !s.Pressed() {
-		t.Error("three states fit in one byte")
+	r.Free()
+	r = openLeastRule(t, "exact", r.opt)
+	if _, err := r.Restore(saved, last); err != nil {
+		t.Fatal(err)
 	}
-	if n := s.atATime(); n != 4096 {
-		t.Errorf("%d states are sorted at a time, want the least number worth it", n)
-	}
-	s.budget = 0
-	if s.Pressed() || s.atATime() != sortAtATime {
-		t.Error("no limit is one")
+	return r
+}
+
+func TestSmallestMemoryIsALimit(t *testing.T) {
+	for memory, want := range map[uint64]bool{0: false, 1: true} {
+		r := openLeastRule(t, "exact", RankedOptions{Disk: runstest.NewMemory(), Dir: "run", Rules: 1, Memory: memory, LeastBuffer: 1})
+		fill(t, r, NewBatch(testWords), BatchSize)
+		if r.Outgrown() != want {
+			t.Errorf("with a limit of %d bytes, Outgrown reports %v", memory, !want)
+		}
+		r.Free()
 	}
 }

@@ -39,7 +39,7 @@ func TestPlaces(t *testing.T) {
 // keeps every state, its number and its rule.
 func TestGrowth(t *testing.T) {
 	for _, slots := range []uint64{firstSlots, manyLines * lineSlots} {
-		e, err := NewExact(testWords, 0)
+		e, err := newExact(testWords, 0, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -48,32 +48,28 @@ func TestGrowth(t *testing.T) {
 			t.Fatal(err)
 		}
 		n := capacity(slots) - BatchSize
-		w := e.Writer(20).(*exactWriter)
+		w := &exactWriter{e: e}
 		insert := func() {
-			w.Begin(64)
-			r, b := rand.New(rand.NewPCG(slots, 0)), NewBatch(testWords)
+			r := rand.New(rand.NewPCG(slots, 0))
 			for i := range n {
-				s := b.State(b.N)
-				s[0], s[1] = r.Uint64(), i
-				b.Rules[b.N] = uint8(i % 20)
-				if b.N++; b.N == BatchSize {
-					w.Insert(b)
+				state := []uint64{r.Uint64(), i}
+				h, known := Hash(state, e.seed), w.added
+				if number := w.insert(state, h); w.added > known {
+					*e.slotOf(h, number) |= i % 20 << numberBits
 				}
 			}
-			w.Insert(b)
-			w.Flush()
 		}
 		insert()
-		if e.size != slots || w.Added() != n {
-			t.Fatalf("%d slots, %d states; want %d, %d: the test is to fill the table before it grows", e.size, w.Added(), slots, n)
+		if e.size != slots || w.added != n {
+			t.Fatalf("%d slots, %d states; want %d, %d: the test is to fill the table before it grows", e.size, w.added, slots, n)
 		}
 		for i, grown := range []uint64{slots + slots/4, 2*slots + 8, 5 * slots} {
 			if err := e.rehash(grown, i+1); err != nil {
 				t.Fatal(err)
 			}
 			checkTable(t, e, n)
-			if insert(); w.Added() != n {
-				t.Fatalf("%d states are new after growing to %d slots", w.Added()-n, grown)
+			if insert(); w.added != n {
+				t.Fatalf("%d states are new after growing to %d slots", w.added-n, grown)
 			}
 		}
 	}
@@ -110,7 +106,7 @@ func checkTable(t *testing.T, e *Exact, n uint64) {
 // TestLook: the lines are read the same with and without vector instructions.
 func TestLook(t *testing.T) {
 	proptest.Check(t, func(t *rapid.T) {
-		e, err := NewExact(1, 0)
+		e, err := newExact(1, 0, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

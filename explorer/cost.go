@@ -1,6 +1,6 @@
 package explorer
 
-// This file estimates the cost of a state for a search in FIFO order. It counts work in the unit
+// This file estimates the cost of a state for a breadth-first search. It counts work in the unit
 // of core.System.Work. The estimate decides how a search divides its levels, and affects no result.
 
 const (
@@ -25,10 +25,10 @@ func (c *stateCost) add(work, states uint64) {
 }
 
 // workDone returns the work of the search. Only values for the same encoding are comparable.
-func (f *fifoLevels) workDone() uint64 {
-	work := successorWork * f.s.progress.generated.Load()
-	if f.system.Work != nil {
-		work += uint64(f.system.Work())
+func (b *breadthFirst) workDone() uint64 {
+	work := successorWork * b.s.progress.generated.Load()
+	if b.system.Work != nil {
+		work += uint64(b.system.Work())
 	}
 	return work
 }

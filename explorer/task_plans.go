@@ -1,7 +1,8 @@
 package explorer
 
-// This file plans the tasks of a search in FIFO order. It applies the rules of
-// fifo_events.go across plans, so the search ends at the same event as in memory.
+// This file plans the tasks that visit and merge levels. Each method that receives the reports of a
+// plan returns the next plan. A search in FIFO order applies the rules of fifo_events.go across
+// plans, so it ends at the same event as in memory. Other searches have no such events.
 
 import (
 	"slices"
@@ -9,13 +10,11 @@ import (
 
 	"mc/explorer/internal/distinct"
 	"mc/explorer/internal/expand"
-	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
-	"mc/explorer/internal/sum"
 )
 
-// fifoSearch is the part of a plan that only a search in FIFO order has.
-type fifoSearch struct {
+// taskState is the part of a plan that a search in memory lacks. Packed states need only Pending.
+type taskState struct {
 	Format   int               // shards.RankedFormat
 	Frontier []shards.Part     `json:",omitempty"`
 	Values   distinct.Sketches `json:",omitempty"`
@@ -25,7 +24,7 @@ type fifoSearch struct {
 }
 
 // Parts returns the files that a plan needs besides its levels and candidates.
-func (c *shardSearch) Parts() []shards.Part { return c.Ranked.Frontier }
+func (c *shardSearch) Parts() []shards.Part { return c.Tasks.Frontier }
 
 // savedEvent is an event that ends the search.
 type savedEvent struct {
@@ -54,35 +53,8 @@ type pendingEnd struct {
 	Finds []savedFind
 }
 
-// fifoTasks is the taskKind for a search in FIFO order.
-type fifoTasks struct {
-	*sharded
-	state    fifoSearch
-	visitors *visitors
-}
-
-func newFIFOTasks(s *search, dir string) *fifoTasks {
-	s.limitCaches()
-	t := &fifoTasks{state: fifoSearch{Format: shards.RankedFormat}}
-	t.sharded = newSharded(s, t, shards.FIFOFolder(s.opt.diskOrOS(), dir, s.identity()))
-	t.rates[0] = guessedVisitRate
-	t.visitors = &visitors{memory: t.memory() - min(t.memory()/2, s.valueBytes()), aborted: &s.limits.Aborted}
-	return t
-}
-
-func (r *fifoTasks) ownState() fifoSearch { return r.state }
-
-func (r *fifoTasks) restoreOwnState(state fifoSearch) {
-	r.state = state
-	r.forgetVisits()
-}
-
-func (r *fifoTasks) prepareMerge(o *shards.MergeOptions) (added func() sum.Sum, err error) {
-	o.Memory = r.visitors.mergeBytes()
-	return func() sum.Sum { return sum.Sum{} }, nil // Only a visit can add up the states.
-}
-
-func (r *fifoTasks) begin(after int) (*plan, error) {
+// begin builds level 1, and returns the plan that follows the one with the given number.
+func (r *sharded) begin(after int) (*plan, error) {
 	r.forgetVisits()
 	r.s.open = r.s.roster()
 	at := &plan{Number: after, Work: shards.Expand, Tasks: []shards.Task{{}}}
@@ -108,9 +80,9 @@ func (r *fifoTasks) begin(after int) (*plan, error) {
 }
 
 // mergeAtOnce makes a level of the first candidates of a run, in one task.
-func (r *fifoTasks) mergeAtOnce(after, level int, found []shards.Part) (*plan, error) {
+func (r *sharded) mergeAtOnce(after, level int, found []shards.Part) (*plan, error) {
 	at := &plan{Number: after, Work: shards.Merge, Level: level, Candidates: found, Tasks: []shards.Task{{}}}
-	for _, p := range shards.OfKind(found, shards.Keys) {
+	for _, p := range r.folder.Candidates(found) {
 		at.Tasks[0].States += p.Records
 	}
 	made, err := r.merge(at, 0)
@@ -125,29 +97,33 @@ func (r *fifoTasks) mergeAtOnce(after, level int, found []shards.Part) (*plan, e
 }
 
 // takeFrontier makes the level that a plan has merged the frontier.
-func (r *fifoTasks) takeFrontier(p *plan, made []*report) {
+func (r *sharded) takeFrontier(p *plan, made []*report) {
 	r.state.Frontier = shards.OfKind(p.Candidates, shards.Blocks)
 	for _, one := range made {
 		r.state.Frontier = append(r.state.Frontier, shards.OfKind(one.Parts, shards.Order)...)
 	}
 }
 
-func (r *fifoTasks) planVisits(p *plan) (_ *plan, err error) {
+func (r *sharded) planVisits(p *plan) (_ *plan, err error) {
 	r.visitors.first.Store(nil)
 	r.s.open = r.s.roster()
-	p.Tasks, err = r.cut(r.state.Frontier, shards.Order, min(r.each(p.Last().States(), r.rates[0]), r.visitors.taskStates()))
+	if each := r.each(p.Last().States(), r.rates[0]); r.packed != nil {
+		p.Tasks = shards.CutLevel(p.Last().Parts, each)
+	} else {
+		p.Tasks, err = r.cut(shards.OfKind(r.state.Frontier, shards.Order), min(each, r.visitors.taskStates()))
+	}
 	p.Search = r.saved()
 	return p, err
 }
 
 // checkingPartial plans to check the states that precede the pending event.
-func (r *fifoTasks) checkingPartial(p *plan) (*plan, error) {
+func (r *sharded) checkingPartial(p *plan) (*plan, error) {
 	p.Work = shards.Judge
 	return r.planVisits(p)
 }
 
 // combine adds up the reports of visits, and returns the finds that a single worker would have.
-func (r *fifoTasks) combine(p *plan, done []*report) (*pendingEnd, error) {
+func (r *sharded) combine(p *plan, done []*report) (*pendingEnd, error) {
 	s, end := r.s, &pendingEnd{Level: p.Level}
 	best, err := r.addReports(p, done)
 	if err != nil {
@@ -164,13 +140,13 @@ func (r *fifoTasks) combine(p *plan, done []*report) (*pendingEnd, error) {
 		}
 		end.Finds = append(end.Finds, savedOf(best[i]))
 	}
-	if p.Level > 0 && p.Level <= len(r.sums) {
+	if s.inFIFOOrder() && p.Level > 0 && p.Level <= len(r.sums) {
 		r.sums = append(slices.Clone(r.sums[:p.Level-1]), sumOf(done))
 	}
 	return end, nil
 }
 
-func (r *fifoTasks) visited(p *plan, done []*report) (*plan, error) {
+func (r *sharded) visited(p *plan, done []*report) (*plan, error) {
 	s, next := r.s, &plan{Number: p.Number + 1, Level: p.Level, Segments: p.Segments}
 	end, err := r.combine(p, done)
 	if err != nil {
@@ -179,7 +155,7 @@ func (r *fifoTasks) visited(p *plan, done []*report) (*plan, error) {
 	r.measure(0, done, leastMeasured)
 	switch pending := r.state.Pending; {
 	case pending != nil:
-		return r.endingAt(next, pending.after(end, s.decisions)), nil
+		return r.endingAt(next, pending.after(end, s)), nil
 	case end.First != nil && end.First.Expanding:
 		r.state.Pending = end
 	case end.First != nil || p.Work == shards.Judge:
@@ -194,13 +170,12 @@ func (r *fifoTasks) visited(p *plan, done []*report) (*plan, error) {
 		next.Candidates = append(next.Candidates, one.Parts...)
 	}
 	next.Work, next.Level, r.state.Frontier = shards.Merge, p.Level+1, nil
-	next.Tasks, err = r.cut(next.Candidates, shards.Keys, r.each(r.sizes[p.Level-1], 2*r.rates[1]))
+	next.Tasks, err = r.cut(r.folder.Candidates(next.Candidates), r.each(r.sizes[p.Level-1], 2*r.rates[1]))
 	next.Search = r.saved()
 	return next, err
 }
 
-func (r *fifoTasks) merged(p *plan, done []*report) (*plan, error) {
-	const leastFile = 1 << 22 // states; visits are slow enough to pay for large files
+func (r *sharded) merged(p *plan, done []*report) (*plan, error) {
 	next := r.addMerged(p, done)
 	r.takeFrontier(p, done)
 	if r.state.Pending != nil {
@@ -214,8 +189,8 @@ func (r *fifoTasks) merged(p *plan, done []*report) (*plan, error) {
 	case !sealed:
 		return r.ending(next), nil
 	case !r.s.settled():
-		return r.foldAndExpand(next, leastFile)
-	case r.s.opt.Sums && next.Last().States() > 0: // Only a visit can add up the states.
+		return r.foldAndExpand(next)
+	case r.s.opt.Sums && r.s.inFIFOOrder() && next.Last().States() > 0: // Only a visit can add up the states.
 		next.Work = shards.Judge
 		return r.planVisits(next)
 	}
@@ -224,30 +199,32 @@ func (r *fifoTasks) merged(p *plan, done []*report) (*plan, error) {
 
 // after returns the end of the search, given the checks of the partial level. That level
 // is not reported, so a find in it is recorded as a successor of its parent.
-func (e *pendingEnd) after(partial *pendingEnd, decisions []*decision) *pendingEnd {
+func (e *pendingEnd) after(partial *pendingEnd, s *search) *pendingEnd {
 	end := &pendingEnd{Level: e.Level, First: e.First, Finds: slices.Clone(e.Finds)}
 	if partial.First != nil {
 		end.First = partial.First
 	}
 	for i, f := range partial.Finds {
-		if first := partial.First; first != nil && !decisions[i].eventOf(end.Finds[i].restored()).before(event{expanding: true, rank: first.Trail.parent()}) {
+		if first := partial.First; first != nil && !s.decisions[i].eventOf(end.Finds[i].restored()).before(event{expanding: true, rank: first.Trail.parent()}) {
 			end.Finds[i] = savedFind{}
 		}
 		if end.Finds[i].At == uint8(expand.Nowhere) && f.At != uint8(expand.Nowhere) {
-			end.Finds[i] = savedFind{uint8(expand.Outside), f.State, trail(f.State).parent()}
+			if end.Finds[i] = (savedFind{At: uint8(expand.Outside), State: f.State}); s.inFIFOOrder() {
+				end.Finds[i].Rank = trail(f.State).parent()
+			}
 		}
 	}
 	return end
 }
 
 // decide closes the properties that have finds, and returns the length of the longest trace.
-func (r *fifoTasks) decide(end *pendingEnd) int {
+func (r *sharded) decide(end *pendingEnd) int {
 	return r.s.decide(end.Level, func(i int) expand.Find { return end.Finds[i].restored() })
 }
 
 // endingAt ends the search in a level that is not counted as expanded. An error of the
 // model is reported unless every property was decided before it.
-func (r *fifoTasks) endingAt(p *plan, end *pendingEnd) *plan {
+func (r *sharded) endingAt(p *plan, end *pendingEnd) *plan {
 	s, f := r.s, &failure{}
 	for _, d := range s.decisions {
 		f.Lengths = append(f.Lengths, d.Length)
@@ -262,48 +239,6 @@ func (r *fifoTasks) endingAt(p *plan, end *pendingEnd) *plan {
 		r.dropAfter(end.Level)
 	}
 	return r.ending(p)
-}
-
-// planTraces plans one task, which follows the links of all traces.
-func (r *fifoTasks) planTraces(p *plan) *plan {
-	return r.finalPlan(&plan{Number: p.Number, Segments: p.Segments, Work: shards.Seek, Level: len(r.sizes), Tasks: []shards.Task{{}}})
-}
-
-// trails returns the ends of the traces, and of the path to the error if there is one.
-func (r *fifoTasks) trails() (list []trail) {
-	for _, t := range r.paths {
-		list = append(list, t.d.Find.State)
-	}
-	if f := r.state.Failure; f != nil {
-		list = append(list, f.Trail)
-	}
-	return list
-}
-
-func (r *fifoTasks) trace(p *plan, _ int) (*report, error) {
-	made := &report{Attempt: shards.Attempt{Plan: p.Number}}
-	for _, t := range r.trails() {
-		keys, err := r.folder.Ancestors(p.Segments, t.level(), t.key())
-		if err != nil {
-			return nil, err
-		}
-		made.Search.Least = append(made.Search.Least, keys)
-	}
-	return made, nil
-}
-
-func (r *fifoTasks) traced(p *plan, done []*report) (*plan, error) {
-	keys := done[0].Search.Least
-	if len(keys) != len(r.trails()) {
-		return nil, &runs.Damaged{Path: r.dir, What: "the traces in a task report do not match the plan"}
-	}
-	for i, t := range r.paths {
-		t.back, t.next = [][]uint64{trail(t.d.Find.State).excluded(), keys[i]}, 0
-	}
-	if f := r.state.Failure; f != nil {
-		r.state.Failure = &failure{Trail: f.Trail, Lengths: f.Lengths, Keys: keys[len(r.paths)]}
-	}
-	return r.finalPlan(&plan{Number: p.Number + 1, Segments: p.Segments, Work: shards.Ended}), nil
 }
 
 // The initial guess of the states that one worker visits in a second, and the time
