@@ -165,7 +165,8 @@ func (b *breadthFirst) expand() error {
 	if err := b.endAtStateLimit(); err != nil {
 		return err
 	}
-	switch first, halted := b.first.Load(), b.s.limits.CheckOnly.Load(); {
+	// A set with an error has discarded states, so its open level must never count as complete.
+	switch first, halted := b.first.Load(), b.s.limits.CheckOnly.Load() || b.set.Err() != nil; {
 	case first != nil:
 		if !first.expanding || halted {
 			return b.endAtFirstEvent(nil)

@@ -84,7 +84,9 @@ func (r *sharded) visitPacked(p *plan, i int) (*report, error) {
 			w.err = w.x.Start()
 		} else {
 			wg.Go(func() {
-				w.err = cmp.Or(w.x.Guard(func() { r.visitPortions(w, &work, p.Work == shards.Expand) }), w.err)
+				if err := w.x.Guard(func() { r.visitPortions(w, &work, p.Work == shards.Expand) }); err != nil {
+					w.err = err
+				}
 			})
 		}
 	}

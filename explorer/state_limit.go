@@ -116,7 +116,9 @@ func (b *breadthFirst) checkExcess(ended bool) error {
 		return nil
 	}
 	if !ended {
-		if err := b.set.EndLevel(b.s.total.Created); err != nil {
+		if err := b.set.EndLevel(b.s.total.Created); b.s.haltIfNoRoom(err, b.set.Bytes()) {
+			return nil
+		} else if err != nil {
 			return b.dir.failed("moving states to disk", err)
 		}
 	}

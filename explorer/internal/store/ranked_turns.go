@@ -264,7 +264,9 @@ func (w *RankedWriter) takeBlockOrTurn() {
 			t.mu.Unlock()
 			return
 		case w.hasTurn:
-			w.number(w.portion)
+			if w.number(w.portion); t.closed {
+				r.opt.Committed() // Finish does not call it for a closed set.
+			}
 			w.discards, w.next = t.closed, r.buffer.arena.next.Load()
 			w.reported = w.next
 			t.mu.Unlock()

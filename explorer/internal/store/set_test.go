@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"mc/explorer/internal/mem"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/testtier"
 )
@@ -175,5 +176,31 @@ func TestSmallestMemoryIsALimit(t *testing.T) {
 			t.Errorf("with a limit of %d bytes, Outgrown reports %v", memory, !want)
 		}
 		r.Free()
+	}
+}
+
+// A search learns only from Committed that the set has discarded states.
+func TestRefusalAtChangeOfTurnIsReported(t *testing.T) {
+	r := openLeastRule(t, "exact", RankedOptions{Rules: 1, Workers: 2})
+	defer r.Free()
+	var reported error
+	r.opt.Committed = func() { reported = r.Err() }
+	r.SetWorkers(2)
+	first, second, batch := r.Writer(), r.Writer(), NewBatch(testWords)
+	add := func(from, to uint64) {
+		for ; from < to; from += BatchSize {
+			numbered(batch, from)
+			second.AddBatch(batch)
+		}
+	}
+	first.Start(Portion{0, 1})
+	second.Start(Portion{1, 2})
+	add(0, 2*scratchRecords)
+	first.Finish()
+	defer mem.Ration(0)()
+	add(2*scratchRecords, 4*scratchRecords) // The writer takes the turn, and finds no memory for its records.
+	second.Finish()
+	if r.Err() == nil || reported == nil {
+		t.Errorf("the set has the error %v, and Committed saw %v", r.Err(), reported)
 	}
 }
