@@ -4,8 +4,10 @@ package explorer_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -173,5 +175,42 @@ func TestStoppedSearchesResume(t *testing.T) {
 			}
 			break
 		}
+	}
+}
+
+// A process remembers the successors that it has written. A repeated task must write them again.
+func TestTaskIsRepeatedAfterItsFilesAreLost(t *testing.T) {
+	g, disk := drawLayers(rand.New(rand.NewPCG(0, 3))), runstest.NewMemory()
+	opt := explorer.Options{Check: []string{}, Workers: 1}
+	want := decided(t, g.model(), opt)
+	opt = opt.OnDisk(disk, 1)
+	run, err := explorer.NewShards(g.model(), "run", opt)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer run.Close()
+	for err = run.Init(); err == nil && opt.Result == ""; {
+		var stand *explorer.Stand
+		if stand, err = run.Next(t.Context(), explorer.Inline{States: 1}); err != nil {
+			break
+		}
+		opt.Result = stand.Result
+		for _, task := range stand.Tasks {
+			before, _ := disk.ReadDir("run")
+			err = errors.Join(err, run.Do(t.Context(), task))
+			after, _ := disk.ReadDir("run")
+			for _, name := range after {
+				if !slices.Contains(before, name) {
+					err = errors.Join(err, disk.Remove(filepath.Join("run", name)))
+				}
+			}
+			err = errors.Join(err, run.Do(t.Context(), task))
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := decided(t, g.model(), opt); told(got) != told(want) {
+		t.Errorf("got %swant %s", told(got), told(want))
 	}
 }
