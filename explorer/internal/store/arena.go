@@ -12,6 +12,9 @@ import (
 // when first written.
 const chunkBytes = 16 << 20
 
+// smallChunkBytes is too small for huge pages.
+const smallChunkBytes = chunkBytes / 8
+
 // arena is an append-only array of packed states that never moves.
 type arena struct {
 	words  int

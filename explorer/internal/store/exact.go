@@ -67,6 +67,14 @@ func newExact(words, more int, seed uint64) (*Exact, error) {
 	return e, e.setTable(firstSlots)
 }
 
+// limitMemory gives an empty set its budget. An arena's last huge page is mostly unused, so a small budget gets none.
+func (e *Exact) limitMemory(b *budget) {
+	const smallBudget = 256 << 20
+	if e.spend = b; b.most > 0 && b.most <= smallBudget {
+		e.arena = newArena(e.arena.words, smallChunkBytes)
+	}
+}
+
 func (e *Exact) setTable(slots uint64) error {
 	slots = (slots + lineSlots - 1) &^ (lineSlots - 1)
 	t, err := mem.Words(int(slots))

@@ -34,7 +34,8 @@ func NewInternedRanked(o RankedOptions) (*Ranked, error) {
 		r.Free()
 		return nil, err
 	}
-	table.spend, r.interned = r.buffer.spend, &partTable{table, words}
+	table.limitMemory(r.buffer.spend)
+	r.interned = &partTable{table, words}
 	return r, nil
 }
 

@@ -131,7 +131,7 @@ func (r *Ranked) newBuffer() error {
 	if err != nil {
 		return err
 	}
-	e.spend = &budget{most: r.opt.Memory, used: func() uint64 { return r.ownBytes() + r.side.bytes() }}
+	e.limitMemory(&budget{most: r.opt.Memory, used: func() uint64 { return r.ownBytes() + r.side.bytes() }})
 	numbers := min(1<<numberBits, uint64(maxChunks)<<e.arena.shift)
 	r.buffer, r.scratch = e, scratchSpace{first: numbers - numbers/64}
 	r.tableChanged()
@@ -196,7 +196,7 @@ func (r *Ranked) Reserve(more uint64) {
 // mustSpill reports whether the buffer exceeds the memory limit and can move to disk.
 func (r *Ranked) mustSpill() bool {
 	if r.prints != nil {
-		return r.top()*uint64(8*r.stride) > min(hashedBufferBytes, cmp.Or(r.opt.Memory/16, hashedBufferBytes)) && r.top() >= BatchSize
+		return r.top()*uint64(8*r.stride) > min(hashedBufferBytes, cmp.Or(r.opt.Memory/32, hashedBufferBytes)) && r.top() >= BatchSize
 	}
 	return r.spills() && r.pressed()
 }

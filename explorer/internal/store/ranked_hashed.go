@@ -78,10 +78,11 @@ func (r *Ranked) reservePrints(more uint64) error {
 		return nil
 	}
 	slots := max(grown(t.slots), firstSlots)
-	if most := r.opt.Memory; most > 0 {
-		slots = min(slots, t.slots+(most-min(most, r.Bytes()))/uint64(8*t.words))
+	// A table that leaves no room for a full buffer would end the search early.
+	if most := r.opt.Memory - min(r.opt.Memory/8, 4*hashedBufferBytes); most > 0 {
+		slots = min(slots, t.slots+(most-min(most, t.bytes()+r.side.bytes()))/uint64(8*t.words))
 	}
-	return t.resize(max(slots, needed, t.slots+t.slots/16))
+	return t.resize(max(slots, needed, t.slots+t.slots/64))
 }
 
 // recycleBuffer is dropBuffer for a buffer that will soon be needed again.

@@ -25,8 +25,8 @@ type linkTable struct {
 	forgotten uint64   // the open links below this number take no memory
 }
 
-// newLinkTable returns an empty table. Its chunks are too small for huge pages, because most links are soon packed.
-func newLinkTable() linkTable { return linkTable{open: newArena(1, chunkBytes/8)} }
+// newLinkTable returns an empty table. It needs no huge pages, because most links are soon packed.
+func newLinkTable() linkTable { return linkTable{open: newArena(1, smallChunkBytes)} }
 
 // at returns the address of a link that is not packed.
 func (t *linkTable) at(number uint64) *uint64 { return (*uint64)(t.open.at(number)) }
